@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/mman.h>
 
-#define HUGE_PAGE_BYTES ((size_t)2 << 20) /* of x86-64 and most of arm64 */
+#define HUGE_PAGE_BYTES ((size_t)2 << 20) /* on x86-64 and most arm64 systems */
 
 static size_t round_up(size_t bytes, size_t unit)
 {
@@ -24,7 +24,8 @@ void *sl_aligned_alloc(size_t bytes)
     if (bytes > SIZE_MAX - HUGE_PAGE_BYTES)
         return NULL;
     void *at = aligned_alloc(align, round_up(bytes, align));
-    if (at != NULL && align == HUGE_PAGE_BYTES) /* a wish: without them it is only slower */
+    /* Huge pages only improve speed, so a failure is ignored. */
+    if (at != NULL && align == HUGE_PAGE_BYTES)
         (void)madvise(at, (bytes + HUGE_PAGE_BYTES / 2) / HUGE_PAGE_BYTES * HUGE_PAGE_BYTES,
                       MADV_HUGEPAGE);
     return at;
@@ -52,19 +53,21 @@ void sl_aligned_wipe_and_release(uint8_t *at, size_t bytes)
 {
     if (bytes == 0)
         return;
-    explicit_bzero(at, bytes); /* the system does not wipe what it gets back */
+    explicit_bzero(at, bytes); /* The kernel does not wipe the pages that are returned to it. */
     sl_aligned_release_pages(at, bytes);
 }
 
-/* Packs and shards go back to the system when they are freed. Else the heap keeps them, in holes
- * that the next journey cannot use. */
+/* Makes malloc return freed packs and shards to the system. Otherwise they would fragment the heap,
+ * with gaps that the next operation cannot use. */
 void sl_memory_tune_malloc(bool low_memory)
 {
     const int mmap_threshold = low_memory ? 128 << 10 : 2 << 20;
 
-    (void)mallopt(M_ARENA_MAX, 2); /* each takes 64 MiB of addresses, which may be limited */
+    /* Each arena takes 64 MiB of address space, which may be limited. */
+    (void)mallopt(M_ARENA_MAX, 2);
     (void)mallopt(M_MMAP_THRESHOLD, mmap_threshold);
-    (void)mallopt(M_TRIM_THRESHOLD, 2 * mmap_threshold); /* what glibc would choose with that */
+    /* By default, glibc also trims the heap at twice the mmap threshold. */
+    (void)mallopt(M_TRIM_THRESHOLD, 2 * mmap_threshold);
 }
 
 void sl_memory_trim_heap(void)

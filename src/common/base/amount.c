@@ -15,7 +15,7 @@ struct sl_amount sl_amount_format(uint64_t bytes)
 {
     static const char *const unit[] = { "kB", "MB", "GB", "TB", "PB", "EB" };
     struct sl_amount a;
-    uint64_t tenths = bytes / 100; /* of a kB, and so on */
+    uint64_t tenths = bytes / 100; /* This counts tenths of the current unit, starting with kB. */
     size_t u = 0;
 
     if (bytes < 1000) {
@@ -29,7 +29,7 @@ struct sl_amount sl_amount_format(uint64_t bytes)
     return a;
 }
 
-/* `first` has its number, in the form that goes with it. */
+/* `count_text` is a formatted count such as "3 shards", or is empty. */
 static struct sl_amount_count append_entry_count(const char *count_text, uint64_t entries)
 {
     struct sl_amount_count c;
@@ -74,7 +74,8 @@ bool sl_utc_from_unix(int64_t seconds, struct sl_utc *ret)
 
     if (gmtime_r(&when, &tm) == NULL || tm.tm_year < 1 - 1900 || tm.tm_year > 9999 - 1900)
         return false;
-    ret->year = (unsigned)(tm.tm_year + 1900) % 10000u; /* so that the compiler sees the widths */
+    /* The % operations change no value. They show the compiler how many digits each field has. */
+    ret->year = (unsigned)(tm.tm_year + 1900) % 10000u;
     ret->month = (unsigned)(tm.tm_mon + 1) % 100u;
     ret->day = (unsigned)tm.tm_mday % 100u;
     ret->hour = (unsigned)tm.tm_hour % 100u;

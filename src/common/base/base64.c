@@ -33,7 +33,7 @@ size_t sl_base64_encode_padded(struct sl_view in, char *out)
     return written;
 }
 
-/* 0..63, or 64 for a character that is none of ours. */
+/* Returns 0..63, or 64 for a character that is not in the Base64 alphabet. */
 static uint32_t decode_character(uint8_t c)
 {
     if (c >= 'A' && c <= 'Z')
@@ -64,7 +64,8 @@ bool sl_base64_decode(struct sl_view text, uint8_t *out, size_t *ret_bytes)
             out[written++] = (uint8_t)(bits >> bit_count);
         }
     }
-    /* Six bits over: a lone character, which holds no byte. Else what is over must be zero. */
+    /* Six leftover bits mean a lone last character, which encodes no byte. Any other leftover bits
+     * must be zero. */
     if (bit_count == 6 || (bits & ((1u << bit_count) - 1u)) != 0)
         return false;
     *ret_bytes = written;

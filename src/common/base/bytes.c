@@ -11,7 +11,7 @@
 #include "base/message.h"
 
 #define BUF_FIRST_CAP   256u
-#define ARRAY_FIRST_CAP 64u /* things */
+#define ARRAY_FIRST_CAP 64u /* in array elements */
 
 struct sl_view sl_view_of(const char *text)
 {
@@ -46,6 +46,7 @@ struct sl_view sl_view_until(struct sl_view *in, uint8_t stop)
     return out;
 }
 
+/* Returns a cursor at the start of `in`. */
 struct sl_cur sl_cur_over(struct sl_view in)
 {
     return (struct sl_cur){ .at = in.at, .left = in.len };
@@ -67,6 +68,7 @@ struct sl_view sl_cur_take(struct sl_cur *c, size_t len)
     return out;
 }
 
+/* Consumes `len` bytes, and returns a separate cursor over them. */
 struct sl_cur sl_cur_part(struct sl_cur *c, size_t len)
 {
     struct sl_view in = sl_cur_take(c, len);
@@ -118,13 +120,14 @@ bool sl_cur_done(const struct sl_cur *c)
     return !c->failed && c->left == 0;
 }
 
+/* Returns an empty buffer that may grow to `limit` bytes. */
 struct sl_buf sl_buf_upto(size_t limit)
 {
     return (struct sl_buf){ .limit = limit };
 }
 
-/* Names, bodies and manifests pass through buffers, and whoever seizes the machine reads freed
- * memory as easily as any other. All of it, because `len` may have been set back. */
+/* Buffers hold names, entry bodies and manifests, and an attacker who seizes the machine can also
+ * read freed memory. The entire capacity is wiped, because `len` may have been reduced. */
 static void wipe_buffer(struct sl_buf *b)
 {
     if (b->at != NULL)
@@ -141,7 +144,7 @@ static sl_rc grow_buffer(struct sl_buf *b, size_t needed, struct sl_err *err)
     }
     if (cap > b->limit)
         cap = b->limit;
-    uint8_t *grown = malloc(cap); /* realloc would leave what was here behind */
+    uint8_t *grown = malloc(cap); /* realloc() would free the old content without wiping it. */
     if (grown == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), cap);
     if (b->len > 0)

@@ -58,6 +58,6 @@ struct sl_view sl_buf_view(const struct sl_buf *b);
 void sl_buf_clear(struct sl_buf *b);
 
 /* Ensures capacity for one more element of `size` bytes in an array of `count` elements. When count
- * == *capacity, reallocates *array and doubles *capacity. On failure (SL_E_SYSTEM), *array and
- * *capacity are unchanged. */
+ * == *capacity, reallocates *array and doubles *capacity. On failure (SL_E_SYSTEM), both are
+ * unchanged. */
 sl_rc sl_array_grow(void **array, size_t count, size_t *capacity, size_t size, struct sl_err *err);

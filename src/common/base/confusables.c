@@ -10,7 +10,7 @@
 
 #include "base/message.h"
 
-/* letters that follow each other, each as the Latin one that it looks like; '.': none */
+/* Maps consecutive code points to the Latin letters that they resemble; '.' means none. */
 struct lookalike_range {
     uint32_t first;
     const char *latin;
@@ -20,12 +20,12 @@ static const struct lookalike_range LOOKALIKES[] = {
     { 0xc0, "aaaaaa.ceeeeiiii.nooooo.ouuuuy..aaaaaa.ceeeeiiii.nooooo.ouuuuy.y"
             "aaaaaaccccccccddddeeeeeeeeeegggggggghhhhiiiiiiiiii..jjkk.llllll."
             ".llnnnnnn...oooooo..rrrrrrsssssssstttt..uuuuuuuuuuuuwwyyyzzzzzz." },
-    { 0x3b1, "ab..ezh.ik.mn.o.p..ty.x.." },        /* Greek */
-    { 0x430, "a.b..e....k.mho.pcty.x.........." }, /* Cyrillic */
+    { 0x3b1, "ab..ezh.ik.mn.o.p..ty.x.." },        /* Greek letters */
+    { 0x430, "a.b..e....k.mho.pcty.x.........." }, /* Cyrillic letters */
     { 0x450, "ee...siij...k.y." },
 };
 
-/* Blanks, marks that stand on the letter before them, and what shows nothing at all. */
+/* Returns whether `point` is a space, a combining mark or an invisible character. */
 static bool is_space_mark_or_invisible(uint32_t point)
 {
     static const struct {
@@ -44,10 +44,11 @@ static bool is_space_mark_or_invisible(uint32_t point)
 uint32_t sl_confusables_to_persian(uint32_t point)
 {
     switch (point) {
-    case 0x0643: return 0x06a9; /* kaf */
-    case 0x0649:                /* ye without dots, as it stands at a word's end */
+    case 0x0643: return 0x06a9; /* The Arabic letter kaf becomes the Persian one. */
+    case 0x0649: /* This is the Arabic letter ye without dots, as written at the end of a word. */
     case 0x064a: return 0x06cc;
-    default: return point >= 0x0660 && point <= 0x0669 ? point + 0x90 : point; /* digits */
+    /* Arabic digits become Persian digits. */
+    default: return point >= 0x0660 && point <= 0x0669 ? point + 0x90 : point;
     }
 }
 
@@ -70,7 +71,7 @@ static uint32_t to_lowercase(uint32_t point)
     return sl_confusables_to_persian(point);
 }
 
-/* A capital I is an l to the eye, and an i to who reads aloud: all are one. */
+/* A capital I looks like l, but is read aloud as i, so all three count as one letter. */
 static uint32_t merge_ascii_lookalikes(uint32_t point)
 {
     if (point == 'i' || point == '1' || point == '|')
@@ -80,7 +81,8 @@ static uint32_t merge_ascii_lookalikes(uint32_t point)
 
 static uint32_t to_skeleton_character(uint32_t point)
 {
-    if (point >= 0xff01 && point <= 0xff5e) /* as wide as a Chinese letter */
+    /* Full-width forms, as used in Chinese text, become ASCII. */
+    if (point >= 0xff01 && point <= 0xff5e)
         point -= 0xfee0;
     point = to_lowercase(point);
     for (size_t i = 0; i < sizeof LOOKALIKES / sizeof *LOOKALIKES; i++) {
@@ -101,7 +103,7 @@ void sl_confusables_skeleton(const char *name, char *ret)
         uint32_t point = sl_utf8_decode_char(rest, &len),
                  mapped = len > 0 ? to_skeleton_character(point) : point;
         bool omitted = len > 0 && is_space_mark_or_invisible(point);
-        len = len > 0 ? len : 1; /* a byte that is no UTF-8 stays */
+        len = len > 0 ? len : 1; /* A byte that is not valid UTF-8 is copied unchanged. */
         if (!omitted && mapped >= 0x80 && mapped < 0x800) {
             *ret++ = (char)(0xc0 | mapped >> 6);
             *ret++ = (char)(0x80 | (mapped & 0x3f));

@@ -13,7 +13,8 @@ static bool is_allowed_in_prose(uint32_t point)
     return point == '\n' || point == 0x200e || point == 0x200f || point == 0x61c;
 }
 
-/* Takes one character from *rest. Returns it, or its escape, which is written to `escape`. */
+/* Consumes one character of *rest. Returns that character, or its escape sequence, which is written
+ * to `escape`. */
 static struct sl_view escape_next_character(struct sl_view *rest, enum sl_csv_kind kind,
                                             char escape[ESCAPE_BYTES])
 {

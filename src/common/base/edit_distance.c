@@ -13,7 +13,7 @@ static unsigned min_unsigned(unsigned a, unsigned b)
 
 unsigned sl_edit_distance(const char *typed, const char *name)
 {
-    /* of the letters at hand, and of the two before them */
+    /* Only the current row of the distance matrix and the two rows before it are stored. */
     unsigned rows[3][SL_EDIT_DISTANCE_WORD_MAX + 1];
     size_t len = strlen(typed), columns = strlen(name);
 

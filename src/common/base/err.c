@@ -32,12 +32,12 @@ static void append_format(struct sl_err *err, const char *fmt, ...)
     va_end(ap);
 }
 
-/* What to do about an errno: look elsewhere, try again, or see to the machine. */
+/* The result code tells the caller what to do: look elsewhere, try again, or repair the machine. */
 static sl_rc errno_to_rc(int errnum)
 {
     switch (errnum) {
     case ENOENT: return SL_E_MISSING;
-    case ENODEV: /* the disk or the share is away, and may come back */
+    case ENODEV: /* The disk or network share is disconnected, and may come back. */
     case ENOTCONN:
     case ESTALE:
     case ETIMEDOUT:

@@ -11,12 +11,13 @@
 #include "base/message.h"
 
 #define LENGTH_BYTES sizeof(uint16_t)
-#define WINDOW_BYTES (8u << 10) /* of each run; the longest item fits */
+#define WINDOW_BYTES (8u << 10) /* size of each run's read buffer; the longest item fits */
 
 struct sl_external_sort_run {
-    uint64_t offset, end; /* what is left of it in the file */
+    uint64_t offset, end; /* the range of the file that is not read yet */
     uint8_t *window;
-    size_t window_pos, window_len; /* in that: its next item begins at `window_pos` */
+    /* the unread range of `window`; the next item starts at `window_pos` */
+    size_t window_pos, window_len;
 };
 
 static struct sl_view decode_item(const uint8_t *at)
@@ -34,7 +35,7 @@ static int compare_items(struct sl_view a, struct sl_view b)
     return cmp != 0 ? cmp : (a.len > b.len) - (a.len < b.len);
 }
 
-/* ---- those in memory ---- */
+/* ---- items in memory ---- */
 
 static int compare_items_at_offsets(const void *a, const void *b, void *buffer)
 {
@@ -60,7 +61,8 @@ static sl_rc sort_buffered_items(struct sl_external_sort *s, struct sl_err *err)
     return SL_OK;
 }
 
-/* They become a run. Where that fails they are as they were. */
+/* Sorts the buffered items, and moves them to the temporary file as one run. After a failure they
+ * are still in memory. */
 static sl_rc spill_sorted_run(struct sl_external_sort *s)
 {
     const uint64_t begin = s->run_count > 0 ? s->runs[s->run_count - 1].end : 0;
@@ -110,14 +112,14 @@ sl_rc sl_external_sort_add(struct sl_external_sort *s, struct sl_view item, stru
     return SL_OK;
 }
 
-/* ---- runs ---- */
+/* ---- merging the sorted runs ---- */
 
 static struct sl_view peek_run_item(const struct sl_external_sort_run *r)
 {
     return decode_item(r->window + r->window_pos);
 }
 
-/* All of its next item comes into the window, unless it is at its end. */
+/* Ensures that the run's next item, if it has one, is completely in its read buffer. */
 static sl_rc refill_run_window(const struct sl_external_sort *s, struct sl_external_sort_run *r,
                                struct sl_err *err)
 {
@@ -172,7 +174,7 @@ static sl_rc start_merge(struct sl_external_sort *s, struct sl_err *err)
     return SL_OK;
 }
 
-/* Past the item that was given last. */
+/* Moves past the item that was returned last. */
 static sl_rc advance_to_next_item(struct sl_external_sort *s, struct sl_err *err)
 {
     struct sl_external_sort_run *first = s->runs;
@@ -191,7 +193,7 @@ static sl_rc advance_to_next_item(struct sl_external_sort *s, struct sl_err *err
 
 sl_rc sl_external_sort_next(struct sl_external_sort *s, struct sl_view *ret, struct sl_err *err)
 {
-    if (s->count == 0) /* as after a failure */
+    if (s->count == 0) /* An earlier failure has cleared all items, so this call must fail too. */
         return sl_fail(
             err, SL_E_SYSTEM,
             _("cannot read back a temporary file in the key folder: its disk may be failing"));

@@ -12,7 +12,8 @@
 #define SL_EXTERNAL_SORT_BUFFER_BYTES (512u << 10)
 #define SL_EXTERNAL_SORT_ITEM_MAX     (6u << 10) /* enough for a path and some extra data */
 
-struct sl_external_sort {         /* to start empty, set `spill` and zero the rest; may be moved */
+/* to start empty, set `spill` and zero the rest; may be moved */
+struct sl_external_sort {
     const struct sl_spill *spill; /* or NULL; must outlive this struct */
     size_t count;                 /* total items added */
     struct sl_buf buffer;         /* items in memory, each prefixed by its length */

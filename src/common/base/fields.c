@@ -12,7 +12,7 @@
 #include "base/utf8.h"
 
 #define NAME_MAX_BYTES 32u
-#define VALUE_MAX      200u /* of all that there are */
+#define VALUE_MAX      200u /* bytes in the longest value that any field allows */
 
 bool sl_field_has_prefix(struct sl_view text, const char *prefix)
 {
@@ -33,7 +33,8 @@ bool sl_field_equal(struct sl_view a, struct sl_view b)
     return a.len == b.len && (a.len == 0 || memcmp(a.at, b.at, a.len) == 0);
 }
 
-/* TEXT-7: as it stands in a terminal, and without blanks that mail takes off. */
+/* A value must be printable on a terminal without escaping. It must not start or end with a space,
+ * which email may remove (TEXT-7). */
 static sl_rc check_field_value(const char *name, const char *value, size_t max_len,
                                struct sl_err *err)
 {

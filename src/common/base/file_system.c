@@ -43,10 +43,14 @@ static void identify_from_signature(const struct sl_os *os, const char *device,
         size_t offset;
         const char *bytes, *type;
     } signatures[] = {
-        { 3, "NTFS    ", "ntfs" },      { 3, "EXFAT   ", "exfat" },
-        { 3, "-FVE-FS-", "BitLocker" }, { 0, "LUKS\xba\xbe", "crypto_LUKS" },
-        { 82, "FAT32   ", "vfat" },     { 54, "FAT16   ", "vfat" },
-        { 1080, "\x53\xef", "ext4" }, /* or ext2, ext3: one driver mounts all three */
+        { 3, "NTFS    ", "ntfs" },
+        { 3, "EXFAT   ", "exfat" },
+        { 3, "-FVE-FS-", "BitLocker" },
+        { 0, "LUKS\xba\xbe", "crypto_LUKS" },
+        { 82, "FAT32   ", "vfat" },
+        { 54, "FAT16   ", "vfat" },
+        /* This also matches ext2 and ext3, which the ext4 driver mounts too. */
+        { 1080, "\x53\xef", "ext4" },
     };
     uint8_t start[SIGNATURE_BYTES];
     SL_AUTO_FD f = { os, os->open(os->self, SL_OS_CWD, device, O_RDONLY | O_NONBLOCK, 0, 0) };

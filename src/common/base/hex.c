@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Hexadecimal encoding and decoding. Some input is secret (a home's keys), so the encoder uses no
- * lookup table and does not branch on the data.
+ * Hexadecimal encoding and decoding. Some input is secret (the keys in a key folder), so the
+ * encoder uses no lookup table and does not branch on the data.
  */
 #include "base/hex.h"
 
-/* 0..15: '0' + value, and from ten on as much more as lies between '9' and 'a'. */
+/* Converts 0..15 to a hex digit without a branch. From 10 on, a mask adds the gap between '9' and
+ * 'a'. */
 static char encode_nibble(unsigned value)
 {
     return (char)('0' + value + (((9u - value) >> 8) & ('a' - '9' - 1u)));

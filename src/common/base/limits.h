@@ -22,7 +22,8 @@
 #define SL_SHARD_BYTES        (4u << 20) /* a shard, including its header */
 #define SL_STORED_ENTRY_BYTES (64u << 10)
 #define SL_SHARD_HEADER_BYTES 4096u
-#define SL_SLICE_BYTES        (SL_SHARD_BYTES - SL_SHARD_HEADER_BYTES) /* P in shard.md */
+/* a shard without its header: P in shard.md */
+#define SL_SLICE_BYTES        (SL_SHARD_BYTES - SL_SHARD_HEADER_BYTES)
 
 /* Limits on the contents of a card. */
 #define SL_PATH_MAX       4096u /* bytes of a path relative to the card, without NUL */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Loads a locale under the number of its open folder.
+ * Loads a locale through /proc/self/fd, so that the locale's name is its folder's descriptor
+ * number.
  */
 #include "base/locale_folder.h"
 
@@ -10,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* LOCPATH is set only meanwhile, because other programs would inherit it. */
+/* LOCPATH is restored afterwards, because child processes would inherit it. */
 static void load_locale(int category, const char *folder, const char *name)
 {
     const char *old_path = getenv("LOCPATH");

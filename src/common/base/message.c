@@ -37,9 +37,10 @@ uint32_t sl_utf8_decode_char(struct sl_view in, size_t *length)
     return point;
 }
 
-/* Characters that act instead of being seen: controls, bidi marks and overrides, line and
- * paragraph separators, fillers and joiners that show nothing, byte order mark, tags. ZWNJ and
- * ZWJ (U+200C, U+200D) stay: Persian cannot be written without the first. */
+/* Matches the backslash, and characters that are invisible or change the display: controls, bidi
+ * marks and overrides, line and paragraph separators, fillers, joiners, the byte order mark and
+ * tags. ZWNJ and ZWJ (U+200C, U+200D) are allowed, because Persian cannot be written without
+ * ZWNJ. */
 static bool needs_escaping(uint32_t point)
 {
     static const struct {
@@ -117,7 +118,8 @@ sl_rc sl_alias_check(struct sl_view name, const char *what, struct sl_err *err)
 
 locale_t sl_message_pause_translation(void)
 {
-    return uselocale(newlocale(LC_ALL_MASK, "C", (locale_t)0)); /* "C" is never allocated */
+    /* The "C" locale is static, so it need not be freed. */
+    return uselocale(newlocale(LC_ALL_MASK, "C", (locale_t)0));
 }
 
 void sl_message_resume_translation(locale_t previous)

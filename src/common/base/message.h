@@ -34,8 +34,8 @@ void sl_message_resume_translation(locale_t previous);
  * characters are escaped. Returns `out`. */
 const char *sl_message_escape(struct sl_view name, char *out, size_t capacity);
 
-/* sl_shell_quote() shell-quotes `arg` if it contains characters that are special to a shell. It
- * writes a NUL-terminated result to `out`, which holds `capacity` bytes, and returns `out`. */
+/* sl_shell_quote() quotes `arg` if it contains characters that are special to a shell. It writes a
+ * NUL-terminated result to `out`, which holds `capacity` bytes, and returns `out`. */
 #define SL_SHELL_QUOTED_BYTES(len) ((len)*4u + 3u)
 const char *sl_shell_quote(const char *arg, char *out, size_t capacity);
 

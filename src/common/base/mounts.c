@@ -13,22 +13,22 @@
 #include <string.h>
 #include <sys/sysmacros.h>
 
-#define TABLE_BYTES_MAX (4u << 20) /* a machine full of containers has thousands */
+#define TABLE_BYTES_MAX (4u << 20) /* A machine with many containers has thousands of mounts. */
 
-/* which of a line it is */
+/* positions in a line, counted from 1 */
 enum mountinfo_field { FIELD_DEVICE = 3, FIELD_ROOT = 4, FIELD_FOLDER = 5, FIELD_OPTIONS = 6 };
 
 struct mount {
     char folder[PATH_MAX];
-    struct sl_view device, root, source; /* "8:17", "/", "/dev/sdb1" */
-    struct sl_view id;                   /* the line up to its folder */
+    struct sl_view device, root, source; /* for example "8:17", "/", "/dev/sdb1" */
+    struct sl_view id;                   /* all fields before the mount point */
     bool remote_or_fuse, read_only;
 };
 
-/* What people's desktops and hands mount disks beneath. */
+/* Desktops and users mount removable disks under these folders. */
 static const char *const MEDIA_FOLDERS[] = { "/media/", "/run/media/", "/mnt" };
 
-/* "fuseblk" is a disk: NTFS, or exFAT on older systems. */
+/* "fuseblk" is not listed, because it is a local disk: NTFS, or exFAT on older systems. */
 static const char *const REMOTE_OR_FUSE_TYPES[] = { "nfs",   "cifs", "smb", "autofs",
                                                     "fuse.", "ceph", "afs" };
 
@@ -56,7 +56,7 @@ static bool is_octal_byte(const uint8_t *digits)
            digits[2] >= '0' && digits[2] <= '7';
 }
 
-/* False where it is no path that could be opened. */
+/* Returns false if the path is not absolute, is too long, or contains a NUL. */
 static bool unescape_mount_point(struct sl_view field, char ret[PATH_MAX])
 {
     size_t len = 0;
@@ -76,7 +76,7 @@ static bool unescape_mount_point(struct sl_view field, char ret[PATH_MAX])
     return ret[0] == '/';
 }
 
-/* "ro,noatime" */
+/* `options` is a list such as "ro,noatime". */
 static bool has_read_only_option(struct sl_view options)
 {
     bool ro = false;
@@ -86,7 +86,7 @@ static bool has_read_only_option(struct sl_view options)
     return ro;
 }
 
-/* What stands behind the "-" of a line: type, device, options of the file system itself. */
+/* Parses the fields after the "-" of a line: the file system's type, device and options. */
 static void parse_file_system_fields(struct sl_view line, struct mount *ret)
 {
     ret->remote_or_fuse = is_remote_or_fuse_type(sl_view_until(&line, ' '));
@@ -94,7 +94,7 @@ static void parse_file_system_fields(struct sl_view line, struct mount *ret)
     ret->read_only |= has_read_only_option(line);
 }
 
-/* The next line that has the form above. False: there is none. */
+/* Skips malformed lines. Returns false at the end of the mount table. */
 static bool parse_next_mount(struct sl_view *rest, struct mount *ret)
 {
     while (rest->len > 0) {
@@ -209,7 +209,8 @@ bool sl_mounts_is_remote_or_fuse(const struct sl_mounts *m, const char *path)
     size_t longest_match = 0;
     bool remote_or_fuse = false;
 
-    while (parse_next_mount(&rest, &mount)) /* of two on one folder the later one is seen */
+    /* If two file systems are mounted on one folder, the later one hides the earlier. */
+    while (parse_next_mount(&rest, &mount))
         if (is_within_folder(path, mount.folder) && strlen(mount.folder) >= longest_match) {
             longest_match = strlen(mount.folder);
             remote_or_fuse = mount.remote_or_fuse;

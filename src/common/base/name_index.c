@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A sorted index of names in paged memory. Each sort key consists of the group, the name, a NUL,
- * the insertion number and the note, so that byte order equals row order.
+ * the insertion number and the value, so that byte order equals row order.
  */
 #include "base/name_index.h"
 
@@ -15,7 +15,8 @@
 
 static_assert(ITEM_MAX <= SL_EXTERNAL_SORT_ITEM_MAX, "it can be put aside");
 
-struct row { /* its note stands behind it */
+/* In `rows`, each row is followed by its value. */
+struct row {
     uint64_t name_offset;
     uint32_t group;
     uint16_t name_bytes;
@@ -44,7 +45,7 @@ sl_rc sl_name_index_status(const struct sl_name_index *index, struct sl_err *err
     return sl_pager_status(index->rows.pager, err);
 }
 
-/* ---- names come ---- */
+/* ---- adding names ---- */
 
 static uint8_t *write_big_endian(uint8_t *to, uint64_t number, unsigned bytes)
 {
@@ -98,7 +99,7 @@ sl_rc sl_name_index_build(struct sl_name_index *index, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- and are looked up ---- */
+/* ---- looking up names ---- */
 
 static size_t row_offset(const struct sl_name_index *index, size_t row)
 {
@@ -113,7 +114,7 @@ static struct row read_row(const struct sl_name_index *index, size_t row)
     return ret;
 }
 
-/* Below 0: the row stands before that name. */
+/* Returns a negative number if the row sorts before this group and name, as memcmp() does. */
 static int compare_row_with_name(const struct sl_name_index *index, size_t at, uint32_t group,
                                  struct sl_view name)
 {

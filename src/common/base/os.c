@@ -42,7 +42,8 @@ int sl_os_pwrite_all(const struct sl_os *os, int fd, const void *from, size_t co
     while (done < count) {
         struct iovec piece = { .iov_len = count - done };
         const uint8_t *next = (const uint8_t *)from + done;
-        __builtin_memcpy(&piece.iov_base, &next, sizeof next); /* iovec has no const */
+        /* iov_base is not const, so the pointer is copied to avoid a cast. */
+        __builtin_memcpy(&piece.iov_base, &next, sizeof next);
         ssize_t written = os->pwritev(os->self, fd, &piece, 1, at + (off_t)done);
         if (written < 0)
             return -1;
@@ -74,7 +75,7 @@ int sl_os_write_all(const struct sl_os *os, int fd, const void *from, size_t cou
 
 void sl_fd_clear(struct sl_fd *f)
 {
-    int saved_errno = errno; /* cleaning up must not change what failed */
+    int saved_errno = errno; /* Cleanup must preserve the errno of an earlier failure. */
 
     if (f->fd >= 0 && f->os != NULL)
         (void)f->os->close(f->os->self, f->fd);
@@ -82,7 +83,7 @@ void sl_fd_clear(struct sl_fd *f)
     errno = saved_errno;
 }
 
-/* ---- programs beside us ---- */
+/* ---- child processes ---- */
 
 int sl_child_start(const struct sl_os *os, const struct sl_os_start_args *start_args,
                    struct sl_child *ret)

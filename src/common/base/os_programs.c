@@ -16,7 +16,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define EXTRA_FD 3 /* the descriptor that a program is given besides its first three */
+#define EXTRA_FD 3 /* the descriptor that a child may inherit besides stdin, stdout and stderr */
 
 extern char **environ;
 
@@ -27,16 +27,17 @@ static int read_until_eof(int fd, struct sl_buf *out)
     int rc = 0;
 
     while ((got = TEMP_FAILURE_RETRY(read(fd, chunk, sizeof chunk))) > 0) {
+        /* Reading continues after an error, so that the child can finish writing to the pipe. */
         if (rc == 0 && sl_buf_put(out, (struct sl_view){ chunk, (size_t)got }, NULL) != SL_OK)
-            rc = -1; /* keep reading, so that the child is not killed by a full pipe */
+            rc = -1;
     }
-    explicit_bzero(chunk, sizeof chunk); /* it may have been a passphrase */
+    explicit_bzero(chunk, sizeof chunk); /* The child's output may have been a passphrase. */
     return got < 0 ? -1 : rc;
 }
 
-/* ---- what every child is given ---- */
+/* ---- setup for every child process ---- */
 
-/* In a child: descriptor `child_fd` is `fd`, or where there is none /dev/null. */
+/* Makes the child's descriptor `child_fd` a copy of `fd`, or /dev/null if `fd` is negative. */
 static int redirect_child_fd(posix_spawn_file_actions_t *actions, int fd, int child_fd)
 {
     return fd >= 0 ? posix_spawn_file_actions_adddup2(actions, fd, child_fd)
@@ -44,7 +45,8 @@ static int redirect_child_fd(posix_spawn_file_actions_t *actions, int fd, int ch
                                                       child_fd == 0 ? O_RDONLY : O_WRONLY, 0);
 }
 
-/* What we ignore or hold back it would ignore for ever. */
+/* Gives the child its own process group or session, and resets its signals. It would otherwise keep
+ * ignoring or blocking the signals that this process does. */
 static int set_group_and_signals(posix_spawnattr_t *attributes, bool own_session)
 {
     const int group = own_session ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP;
@@ -61,13 +63,14 @@ static int set_group_and_signals(posix_spawnattr_t *attributes, bool own_session
     return rc != 0 ? rc : posix_spawnattr_setflags(attributes, flags);
 }
 
-/* `how` NULL: as we are. */
+/* If `attributes` is NULL, the child inherits this process's group and signal settings. */
 static int spawn_program(const char *const *argv, const posix_spawn_file_actions_t *actions,
                          const posix_spawnattr_t *attributes, bool no_environment, pid_t *pid)
 {
     char *const *args = NULL, *const empty[] = { NULL };
 
-    __builtin_memcpy(&args, &argv, sizeof args); /* posix_spawnp changes none of them */
+    /* Dropping const is safe, because posix_spawnp() does not change the arguments. */
+    __builtin_memcpy(&args, &argv, sizeof args);
     return posix_spawnp(pid, args[0], actions, attributes, args, no_environment ? empty : environ);
 }
 
@@ -92,7 +95,7 @@ static int decode_wait_status(int status)
     return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
 
-/* ---- one that is waited for ---- */
+/* ---- running a program to completion ---- */
 
 int sl_os_programs_run(void *, const char *const *argv, struct sl_buf *out)
 {
@@ -117,7 +120,7 @@ int sl_os_programs_run(void *, const char *const *argv, struct sl_buf *out)
     return decode_wait_status(status);
 }
 
-/* ---- one that goes on beside us ---- */
+/* ---- running a program in the background ---- */
 
 static void close_pipe(const int ends[2])
 {
@@ -126,7 +129,8 @@ static void close_pipe(const int ends[2])
             (void)close(ends[i]);
 }
 
-/* A descriptor that is 3 already would stay marked to be closed: it goes by way of another. */
+/* The extra descriptor is first copied to a higher number. If it were already 3, it would keep its
+ * close-on-exec flag. */
 static int spawn_with_pipes(const struct sl_os_start_args *args, int in, int out, int errors,
                             pid_t *pid)
 {
@@ -147,7 +151,7 @@ static int spawn_with_pipes(const struct sl_os_start_args *args, int in, int out
                  ? redirect_child_fd(&actions, errors, 2)
                  : rc;
         rc = rc == 0 && extra_fd >= 0 ? redirect_child_fd(&actions, extra_fd, EXTRA_FD) : rc;
-        /* Whoever started us may have left something open, such as a file with a passphrase. */
+        /* Our parent process may have left a descriptor open, such as a file with a passphrase. */
         rc = rc == 0
                  ? posix_spawn_file_actions_addclosefrom_np(&actions, EXTRA_FD + (extra_fd >= 0))
                  : rc;
@@ -161,7 +165,8 @@ static int spawn_with_pipes(const struct sl_os_start_args *args, int in, int out
     return rc;
 }
 
-/* Ends that are 0, 1 or 2 (whoever started us had closed those) would be in each other's way. */
+/* If our parent closed descriptor 0, 1 or 2, a new pipe could get that number and collide with the
+ * child's redirections. So both ends are moved above EXTRA_FD. */
 static int create_pipe_with_high_fds(int ends[2])
 {
     int low[2] = { -1, -1 };
@@ -207,7 +212,8 @@ int sl_os_programs_wait(void *, int child, unsigned ms)
     struct pollfd p = { .fd = pidfd_open(child, 0), .events = POLLIN };
     int status = 0, timeout = ms > INT_MAX ? -1 : (int)ms, ended = 1;
 
-    if (p.fd >= 0) { /* else it is waited for, however long it takes */
+    /* Without a pidfd there is no timeout: waitpid() blocks until the child ends. */
+    if (p.fd >= 0) {
         ended = (int)TEMP_FAILURE_RETRY(poll(&p, 1, timeout));
         (void)close(p.fd);
     }

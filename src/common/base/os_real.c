@@ -31,7 +31,7 @@
 #include "base/os_storage.h"
 #include "base/os_volumes.h"
 
-#define FS_TYPE_FAT   0x4d44 /* linux/magic.h: MSDOS_SUPER_MAGIC, EXFAT_SUPER_MAGIC */
+#define FS_TYPE_FAT   0x4d44 /* values of statfs's f_type, as in linux/magic.h */
 #define FS_TYPE_EXFAT 0x2011bab0
 #define FS_TYPE_BTRFS 0x9123683e
 #define FS_TYPE_UDF   0x15013346
@@ -39,12 +39,12 @@
 #define FS_TYPE_NTFS3 0x7366746e
 
 #define OPEN_RACES_MAX      100u
-#define DIRENT_BUFFER_BYTES 4096u /* of a folder, read at once */
-#define MINCORE_PAGES       4096u /* asked about at once */
+#define DIRENT_BUFFER_BYTES 4096u /* bytes of directory entries that are read in one call */
+#define MINCORE_PAGES       4096u /* pages that one mincore() call examines */
 
-/* ext4 and others grant O_DIRECT for files that they keep otherwise (encrypted, journalled data)
- * and then read them through the cache all the same. So does btrfs with what it has compressed or
- * put beside the file's name, and says of no file which way it goes. */
+/* ext4 and others accept O_DIRECT for encrypted files and journalled data, but still read them
+ * through the cache. btrfs does the same for compressed and inline data, and does not report which
+ * files are affected. */
 static bool supports_direct_io(int fd)
 {
     struct statx x = { 0 };
@@ -60,7 +60,8 @@ static int open_with_retries(int dir, const char *path, int flags, mode_t mode, 
 {
     struct open_how how = { .flags = (uint64_t)(unsigned)flags | O_CLOEXEC, .resolve = resolve };
     long fd = -1;
-    unsigned races = 0; /* EAGAIN: something was renamed while a bounded path was walked */
+    /* openat2() fails with EAGAIN if a rename races with a restricted path lookup. */
+    unsigned races = 0;
 
     if ((flags & (O_CREAT | __O_TMPFILE)) != 0)
         how.mode = mode;
@@ -70,18 +71,17 @@ static int open_with_retries(int dir, const char *path, int flags, mode_t mode, 
              (errno == EINTR || (errno == EAGAIN && resolve != 0 && races++ < OPEN_RACES_MAX)));
     if (fd >= 0 && (flags & O_DIRECT) != 0 && !supports_direct_io((int)fd)) {
         (void)close((int)fd);
-        errno = EINVAL; /* as where it is refused at once */
+        errno = EINVAL; /* A file system that rejects O_DIRECT gives the same error. */
         return -1;
     }
     return (int)fd;
 }
 
-/* ---- what root makes ---- */
+/* ---- ownership of the files that root creates ---- */
 
-/* Somebody who runs the program once as root would be shut out of their own disks, homes and films:
- * what it makes in a person's folder is that person's. Not in a place for everybody (/tmp), where
- * the folder's owner is only its keeper. A file system that knows no owners refuses, and needs
- * none. */
+/* Gives a file that root created to the owner of its folder. Otherwise one run as root would lock
+ * users out of their own disks, key folders and films. Shared folders with the sticky bit (/tmp)
+ * are exempt. The call fails harmlessly on a file system without owners. */
 static void chown_to_folder_owner(int fd, int dir, const char *path)
 {
     char parent[PATH_MAX];
@@ -99,7 +99,8 @@ static void chown_to_folder_owner(int fd, int dir, const char *path)
     (void)!fchownat(fd, "", folder.st_uid, folder.st_gid, AT_EMPTY_PATH);
 }
 
-/* Only what is new is given away: a link to somebody else's file may stand under the name. */
+/* Changes the owner only of a new file, because an existing name may be a link to another user's
+ * file. */
 static int open_as_root(int dir, const char *path, int flags, mode_t mode, uint64_t resolve)
 {
     int fd = open_with_retries(dir, path, flags | O_EXCL, mode, resolve);
@@ -211,11 +212,11 @@ static int real_unlinkat(void *, int dir, const char *path, int flags)
     return unlinkat(dir, path, flags);
 }
 
-/* No more than `capacity` names if that can be: to give one back makes ext4 hash its folder
- * anew. */
+/* Reads at most `capacity` entries if possible, because seeking back to a surplus entry makes ext4
+ * hash the folder again. */
 static ssize_t read_dirents(int fd, size_t capacity, char to[DIRENT_BUFFER_BYTES])
 {
-    const size_t min_bytes = 24; /* that a name takes */
+    const size_t min_bytes = 24; /* This is the size of the smallest directory entry. */
     ssize_t got = getdents64(fd, to,
                              capacity < DIRENT_BUFFER_BYTES / min_bytes ? capacity * min_bytes
                                                                         : DIRENT_BUFFER_BYTES);
@@ -223,8 +224,9 @@ static ssize_t read_dirents(int fd, size_t capacity, char to[DIRENT_BUFFER_BYTES
     return got < 0 && errno == EINVAL ? getdents64(fd, to, DIRENT_BUFFER_BYTES) : got;
 }
 
-/* Raw getdents64, a few names at a time, so that an open folder needs no hidden state: the kernel
- * keeps the place in the descriptor, and lseek puts it after the last name handed out. */
+/* Uses getdents64() directly, so that an open folder needs no state besides its descriptor. The
+ * kernel stores the position, and lseek() moves it to just after the last entry that was
+ * returned. */
 static ssize_t real_list_folder(void *, int fd, struct sl_os_entry *ret, size_t capacity)
 {
     struct dirent64 *entry = NULL;
@@ -259,9 +261,9 @@ static int real_lock(void *, int fd)
     return (int)TEMP_FAILURE_RETRY(flock(fd, LOCK_EX | LOCK_NB));
 }
 
-/* What is in use of FAT and exFAT belongs to a file or a folder, but for two things of exFAT that
- * have no name: the bitmap, a bit for each cluster, and its table of letters (sections 7.1 and 7.2
- * of its specification). */
+/* On FAT and exFAT, all used space belongs to files and folders, except for exFAT's allocation
+ * bitmap (one bit per cluster) and up-case table. See sections 7.1 and 7.2 of the exFAT
+ * specification. */
 static void compute_fat_usage(const struct statvfs *v, long fs_type, struct sl_os_space *ret)
 {
     uint64_t bytes = v->f_frsize, used = (uint64_t)(v->f_blocks - v->f_bfree) * bytes;
@@ -275,8 +277,9 @@ static void compute_fat_usage(const struct statvfs *v, long fs_type, struct sl_o
     ret->has_upcase_table = fs_type == FS_TYPE_EXFAT;
 }
 
-/* UDF leaves out names with the mark "hidden" unless it is told not to, ntfs3 where it is told to.
- * UDF's count of files stands on the disk; the kernel adds a file for each free block. */
+/* UDF does not list "hidden" files unless it is mounted with "unhide"; ntfs3 omits them if it is
+ * mounted with "nohidden". UDF stores its number of files on the disk, and the kernel adds one for
+ * each free block. */
 static void read_mount_details(int fd, const struct statfs *s, struct sl_os_space *ret)
 {
     bool udf = s->f_type == FS_TYPE_UDF, ntfs = s->f_type == FS_TYPE_NTFS3;
@@ -323,8 +326,8 @@ static int real_describe_file_system(void *, int fd, struct sl_os_space *ret)
     return 0;
 }
 
-/* Does mincore(2) find no page of [at, at + count) in memory? It says "all" to who neither owns
- * the file nor may write it, so only "none" is an answer. */
+/* Returns whether mincore(2) finds no page of [at, at + count) in memory. Only true is reliable:
+ * mincore() reports all pages as cached to a user who neither owns the file nor may write it. */
 static bool is_known_uncached(int fd, off_t at, size_t count)
 {
     unsigned char pages[MINCORE_PAGES];
@@ -349,10 +352,10 @@ static bool is_known_uncached(int fd, off_t at, size_t count)
     return true;
 }
 
-/* Is a page of [at, at + count) in memory? 1, 0, or -1 with errno. Where mincore has no answer,
- * RWF_NOWAIT has one, with a flaw: asking for an absent page starts to read it, and a fast disk
- * may bring it before the call returns. That errs towards "in memory", the safe side; from the
- * last page to the first and without reading ahead it errs least. */
+/* Returns 1 if a page of [at, at + count) is in memory, 0 if none is, or -1 with errno. If
+ * mincore() cannot decide, each page is read with RWF_NOWAIT. That starts to load an absent page,
+ * which a fast disk may deliver before the call returns. The wrong result is then "in memory",
+ * which is the safe one. Probing backwards and without readahead makes it least likely. */
 static int probe_page_cache(int fd, off_t at, size_t count)
 {
     uint8_t probe[1];
@@ -448,7 +451,8 @@ static uint64_t real_monotonic_ns(void *)
     return read_clock_ns(CLOCK_MONOTONIC);
 }
 
-/* In this order, a delay between the two readings cannot pass for a suspend. */
+/* The boot clock is read first, so that a delay between the two readings cannot look like a
+ * suspend. */
 static uint64_t real_suspended_ns(void *)
 {
     uint64_t since_boot = read_clock_ns(CLOCK_BOOTTIME), awake = read_clock_ns(CLOCK_MONOTONIC);
@@ -483,7 +487,8 @@ static ssize_t read_secret_line(int tty, uint8_t *to, size_t capacity)
 
     for (;;) {
         uint8_t c = 0;
-        ssize_t got = read(tty, &c, 1); /* one by one: what follows the line is not ours */
+        /* Reading single bytes leaves the input after this line for its next reader. */
+        ssize_t got = read(tty, &c, 1);
         if (got < 0)
             return -1;
         if (got == 0 || c == '\n')
@@ -506,7 +511,8 @@ static ssize_t real_prompt_secret(void *, const char *prompt, void *to, size_t c
     bool got_settings = tcgetattr(tty, &original) == 0;
     no_echo = original;
     no_echo.c_lflag = (no_echo.c_lflag & ~(tcflag_t)ECHO) | ECHONL;
-    if (!got_settings || tcsetattr(tty, TCSAFLUSH, &no_echo) != 0) { /* never with echo */
+    /* A secret is never read unless echo is off. */
+    if (!got_settings || tcsetattr(tty, TCSAFLUSH, &no_echo) != 0) {
         (void)close(tty);
         return -1;
     }
@@ -527,7 +533,8 @@ static int real_wait_ready(void *, int fd, bool to_write, unsigned ms)
     return found < 0 && errno == EINTR ? 0 : found;
 }
 
-/* The leak checker of sanitized builds is another process that looks into this one. */
+/* Sanitized builds must allow ptrace, because their leak checker inspects this process from another
+ * one. */
 #ifdef __SANITIZE_ADDRESS__
 #define MAY_BLOCK_PTRACE 0
 #elif defined(__has_feature)

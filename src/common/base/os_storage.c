@@ -20,36 +20,40 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-#define FS_TYPE_TMPFS 0x01021994 /* linux/magic.h: TMPFS_MAGIC, RAMFS_MAGIC */
+#define FS_TYPE_TMPFS 0x01021994 /* values of statfs's f_type, as in linux/magic.h */
 #define FS_TYPE_RAMFS 0x858458f6
 #define FS_TYPE_FUSE  0x65735546
 
-#define TMPFS_NAME_BYTES 20 /* what each name adds to the size of a folder in a tmpfs */
+#define TMPFS_NAME_BYTES 20 /* bytes that each entry adds to the size of a folder in a tmpfs */
 
-#define DEPTH_MAX 8u /* container file on partition on LVM on RAID ... */
+#define DEPTH_MAX 8u /* storage layers, such as a container file on a partition on LVM on RAID */
 
-struct storage_walk { /* one walk down */
+/* the state of one walk from a file down to its disks */
+struct storage_walk {
     const char *sys;
     struct sl_os_storage *ret;
-    bool unknown;     /* a part of it: then the whole has no name */
-    bool drop_caches; /* empty the caches on the way */
-    int drop_errno;   /* errno of the first that could not be emptied */
+    bool unknown;     /* some disk could not be identified, so no disk names are reported */
+    bool drop_caches; /* flush the cache of every layer */
+    int drop_errno;   /* the error from the first cache that could not be flushed */
     unsigned depth;
-    bool below_loop; /* below a container file: another disk than the card's */
-    struct sl_os_storage_removable *removable_disk; /* NULL: nobody asks */
+    /* the walk has passed a container file, so the next disk is not the card itself */
+    bool below_loop;
+    /* receives the removable disk; NULL if the caller does not need it */
+    struct sl_os_storage_removable *removable_disk;
 };
 
-struct mount_info { /* what mountinfo says of the file system that a file lies on */
+/* the fields of /proc/self/mountinfo for one file system */
+struct mount_info {
     char type[64], source[PATH_MAX], options[PATH_MAX];
-    bool root_mounted; /* from its top, and not a folder of it */
+    bool root_mounted; /* its root is mounted, not a subfolder */
 };
 
 static void walk_file_storage(struct storage_walk *w, int fd);
 static void walk_block_device(struct storage_walk *w, const char *folder);
 
-/* ---- names ---- */
+/* ---- recording results ---- */
 
-/* Add a disk to the set "sda+sdb". */
+/* Adds a name to the set of disks, which is a string such as "sda+sdb". */
 static void add_disk_name(struct storage_walk *w, const char *name)
 {
     char *disks = w->ret->disks;
@@ -70,7 +74,7 @@ static void record_cache_drop_error(struct storage_walk *w, int errnum)
         w->drop_errno = errnum;
 }
 
-/* ---- /sys ---- */
+/* ---- block devices in /sys ---- */
 
 static int read_sysfs_line(const char *folder, const char *file, char *to, size_t capacity)
 {
@@ -88,7 +92,7 @@ static int read_sysfs_line(const char *folder, const char *file, char *to, size_
     return 0;
 }
 
-/* The folder of a block device, e.g. ".../block/sda/sda1". */
+/* Finds the folder of a block device in /sys, such as ".../block/sda/sda1". */
 static int find_sysfs_folder(const struct storage_walk *w, unsigned major_number,
                              unsigned minor_number, char ret[PATH_MAX])
 {
@@ -98,7 +102,7 @@ static int find_sysfs_folder(const struct storage_walk *w, unsigned major_number
     return realpath(link, ret) != NULL ? 0 : -1;
 }
 
-/* Go on below each device that `folder` links to. How many there were. */
+/* Continues the walk at each device that `folder` links to. Returns the number of links. */
 static unsigned walk_linked_devices(struct storage_walk *w, const char *folder)
 {
     char text[64], link_path[PATH_MAX * 2], device[PATH_MAX];
@@ -114,7 +118,7 @@ static unsigned walk_linked_devices(struct storage_walk *w, const char *folder)
         (void)snprintf(link_path, sizeof link_path, "%s/%s", folder, d->d_name);
         if (read_sysfs_line(link_path, "dev", text, sizeof text) == 0 &&
             sscanf(text, "%u:%u", &major_number, &minor_number) ==
-                2 && /* NOLINT(cert-err34-c): the kernel's own */
+                2 && /* NOLINT(cert-err34-c): the kernel wrote it */
             find_sysfs_folder(w, major_number, minor_number, device) == 0)
             walk_block_device(w, device);
         else
@@ -125,7 +129,7 @@ static unsigned walk_linked_devices(struct storage_walk *w, const char *folder)
     return count;
 }
 
-/* A loop device reads its file through the kernel's cache, unless it was told not to. */
+/* A loop device reads its file through the page cache, unless it is set to use direct I/O. */
 static void walk_loop_backing_file(struct storage_walk *w, const char *folder, const char *file)
 {
     char direct[8] = "";
@@ -134,12 +138,14 @@ static void walk_loop_backing_file(struct storage_walk *w, const char *folder, c
     int fd = open(file, (cached && w->drop_caches ? O_RDONLY | O_NONBLOCK : O_PATH) | O_CLOEXEC);
 
     w->ret->has_lower_cache = w->ret->has_lower_cache || cached;
-    if (fd < 0) { /* deleted, another's, or in another mount namespace */
+    /* The file is deleted, belongs to another user, or is in another mount namespace. */
+    if (fd < 0) {
         w->unknown = true;
         record_cache_drop_error(w, errno);
         return;
     }
-    if (cached && w->drop_caches) { /* only clean pages go */
+    /* The file is synced first, because the kernel drops only clean pages. */
+    if (cached && w->drop_caches) {
         int errnum = fsync(fd) == 0 ? posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED) : errno;
         if (errnum != 0)
             record_cache_drop_error(w, errnum);
@@ -148,8 +154,8 @@ static void walk_loop_backing_file(struct storage_walk *w, const char *folder, c
     (void)close(fd);
 }
 
-/* Buses that people plug disks, readers and cards into, as their folders in /sys begin. What sits
- * there says removable=0 as often as not: it means that the disk does not give its medium out. */
+/* The prefixes of the /sys folders of buses for external disks, readers and cards. Disks on them
+ * often report removable=0, which only means that the medium cannot be ejected from the drive. */
 static const char *const HOTPLUG_BUSES[] = {
     "usb", "mmc", "memstick", "thunderbolt", "pcmcia", "fw"
 };
@@ -162,7 +168,8 @@ static bool is_hotplug_bus(const char *name)
     return false;
 }
 
-/* By the disk itself or anything that it hangs on: a port for things outside says "removable". */
+/* Checks the disk and each of its parent devices in /sys, where an external port reports
+ * "removable". */
 static bool can_be_unplugged(const struct storage_walk *w, const char *disk)
 {
     char folder[PATH_MAX], value[16];
@@ -181,7 +188,7 @@ static bool can_be_unplugged(const struct storage_walk *w, const char *disk)
     return false;
 }
 
-/* The first such disk: a volume over two of them is no card. */
+/* Records only the first removable disk, because a volume that spans two disks is not a card. */
 static void record_removable_disk(const struct storage_walk *w, const char *disk,
                                   const char *volume)
 {
@@ -199,7 +206,8 @@ static void walk_block_device(struct storage_walk *w, const char *folder)
 
     (void)snprintf(disk, sizeof disk, "%s", folder);
     (void)snprintf(text, sizeof text, "%s/partition", folder);
-    if (access(text, F_OK) == 0) /* its folder lies inside its disk's */
+    /* In /sys, a partition's folder is inside the folder of its disk. */
+    if (access(text, F_OK) == 0)
         *strrchr(disk, '/') = '\0';
     if (++w->depth > DEPTH_MAX) {
         w->unknown = true;
@@ -226,7 +234,8 @@ static void walk_block_device(struct storage_walk *w, const char *folder)
     w->depth--;
 }
 
-/* btrfs says in mountinfo which of its devices was mounted; the others stand in /sys only. */
+/* For btrfs, mountinfo names only the device that was mounted. The other devices are listed in
+ * /sys. */
 static void walk_btrfs_devices(struct storage_walk *w, const char *folder)
 {
     char path[PATH_MAX * 2], btrfs_folder[PATH_MAX];
@@ -249,7 +258,7 @@ static void walk_btrfs_devices(struct storage_walk *w, const char *folder)
         walk_block_device(w, folder);
 }
 
-/* ---- mountinfo ---- */
+/* ---- the mount table, servers and overlays ---- */
 
 static int find_mount_info(int fd, struct mount_info *ret)
 {
@@ -278,7 +287,7 @@ static int find_mount_info(int fd, struct mount_info *ret)
     return found;
 }
 
-/* Is this host, by name or address, this very machine? No name is looked up. */
+/* Returns whether `host`, a name or an address, is this machine. It makes no DNS query. */
 static bool is_local_host(const char *host)
 {
     char host_name[256] = "", text[INET6_ADDRSTRLEN];
@@ -302,7 +311,7 @@ static bool is_local_host(const char *host)
     return local;
 }
 
-/* The address that NFS and SMB found for their host: addr=192.0.2.7 */
+/* Returns the server's address from an NFS or SMB mount option such as addr=192.0.2.7, or "". */
 static const char *parse_address_option(char *options)
 {
     char *at = options;
@@ -317,7 +326,8 @@ static const char *parse_address_option(char *options)
     return at + 5;
 }
 
-/* The host in nas:/film, //nas/film, ana@nas:film, [2001:db8::7]:/film. NULL: none. */
+/* Returns the host in nas:/film, //nas/film, ana@nas:film or [2001:db8::7]:/film, or NULL if there
+ * is none. */
 static const char *parse_source_host(char *source)
 {
     char *host = source;
@@ -337,8 +347,8 @@ static const char *parse_source_host(char *source)
     return host;
 }
 
-/* What another machine serves has that one's name, and its address besides, since another keeper
- * may be known by either. What this machine serves to itself lies on some disk here. */
+/* Records both the name and the address of a file server, because another keeper may be mounted by
+ * either. If the server is this machine, the data is on an unknown local disk. */
 static void add_server_names(struct storage_walk *w, struct mount_info *m)
 {
     char name[80];
@@ -359,7 +369,7 @@ static void add_server_names(struct storage_walk *w, struct mount_info *m)
     }
 }
 
-/* The names in a folder, "." and ".." among them. */
+/* The count includes "." and "..". */
 static off_t count_folder_entries(int folder)
 {
     int fd = openat(folder, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -377,10 +387,10 @@ static off_t count_folder_entries(int folder)
     return count;
 }
 
-/* A live system hides the upper layer of its overlay, and so does a container on a disk. But an
- * overlay passes on that layer's numbers: a ramfs has no size, and a folder in a tmpfs has no
- * blocks and a fixed size for each name. A folder that is in several layers has one link, and lists
- * more names than the upper layer holds. */
+/* Both a live system (in RAM) and a container (on a disk) hide the upper layer of their overlay.
+ * But the overlay reports that layer's statistics: a ramfs has no size, and a folder in a tmpfs has
+ * no blocks and a fixed size per entry. A folder that is in several layers has one link, and lists
+ * more entries than the upper layer holds. */
 static bool overlay_seems_in_memory(int fd)
 {
     struct statfs s;
@@ -397,7 +407,8 @@ static bool overlay_seems_in_memory(int fd)
     return upper >= 2 && (st.st_nlink == 1 && s.f_files > 0 ? upper <= all : upper == all);
 }
 
-/* The path of the upper layer is from the time of mounting, and may lead elsewhere now. */
+/* The path of an overlay's upper layer was recorded at mount time, and may now lead to another file
+ * system. A different size reveals this. */
 static bool have_same_file_system_size(int fd, int other_fd)
 {
     struct statfs a, b;
@@ -405,8 +416,8 @@ static bool have_same_file_system_size(int fd, int other_fd)
     return fstatfs(fd, &a) == 0 && fstatfs(other_fd, &b) == 0 && a.f_blocks == b.f_blocks;
 }
 
-/* What lies on an overlay lies in the folder on top of it, where that can be reached from here. In
- * a live system it is memory, which newer kernels read with O_DIRECT. */
+/* An overlay stores new files in its upper layer, so the walk continues there if that layer is
+ * accessible. On a live system the layer is RAM, for which newer kernels accept O_DIRECT. */
 static void walk_overlay_upper_layer(struct storage_walk *w, int file, struct mount_info *m)
 {
     char *upper = strstr(m->options, ",upperdir=");
@@ -418,7 +429,8 @@ static void walk_overlay_upper_layer(struct storage_walk *w, int file, struct mo
         fd = open(upper, O_PATH | O_DIRECTORY | O_CLOEXEC);
     }
     if (fd < 0 || !have_same_file_system_size(fd, file) || ++w->depth > DEPTH_MAX) {
-        /* then pages that are gone are the only proof */
+        /* O_DIRECT cannot be trusted on an unknown layer. Only evicting the pages proves a read
+         * from disk. */
         w->unknown = w->ret->has_lower_cache = true;
         w->ret->seems_in_memory |= upper != NULL && overlay_seems_in_memory(file);
     } else {
@@ -429,11 +441,11 @@ static void walk_overlay_upper_layer(struct storage_walk *w, int file, struct mo
         (void)close(fd);
 }
 
-/* ---- a file ---- */
+/* ---- the storage under a file ---- */
 
-/* ZFS has a cache of its own, and takes O_DIRECT for a hint at most; what the host of a virtual
- * machine serves (9p, VirtualBox, VMware) lies in that host's memory; eCryptfs reads the files
- * beneath it as any program does. */
+/* ZFS has its own cache, and treats O_DIRECT only as a hint. The shared folders of a virtual
+ * machine (9p, VirtualBox, VMware) are cached by its host. eCryptfs reads its underlying files
+ * through the page cache. */
 bool sl_os_storage_always_caches(uint32_t fs_type)
 {
     static const uint32_t types[] = { SL_FS_TYPE_ZFS, 0x01021997, 0x786f4256, 0xbacbacbc, 0xf15f };
@@ -444,7 +456,8 @@ bool sl_os_storage_always_caches(uint32_t fs_type)
     return false;
 }
 
-/* A program reads the disk beneath through the kernel's cache of it. Emptying that takes root. */
+/* A FUSE driver reads its disk through the kernel's block device cache, which only root can
+ * flush. */
 static void drop_device_cache(struct storage_walk *w, const char *source)
 {
     int fd = open(source, O_RDONLY | O_CLOEXEC);
@@ -550,7 +563,7 @@ int sl_os_storage_drop_caches(int fd)
     return w.drop_errno == 0 ? 0 : -1;
 }
 
-/* ---- what else formatting the disk would take ---- */
+/* ---- finding a file's removable disk and mount ---- */
 
 int sl_os_storage_find_removable(int fd, struct sl_os_storage_removable *ret)
 {

@@ -9,7 +9,7 @@
 #include "base/os.h"
 
 struct sl_os_storage {
-    char disks[SL_OS_DISK_TEXT]; /* in the format of os->disk() */
+    char disks[SL_OS_DISK_TEXT]; /* in the format of os->disk_names() */
     bool in_memory;              /* some layer is RAM, so nothing survives a power cut */
     bool seems_in_memory;        /* see struct sl_os_space */
     bool fuse;                   /* a program serves the file system (FUSE) */

@@ -18,25 +18,27 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-#define SECTOR_BYTES         512u /* in which /sys counts, whatever the disk's own are */
+/* /sys counts in this unit, whatever the disk's real sector size is. */
+#define SECTOR_BYTES         512u
 #define MBR_ENTRIES_OFFSET   446u
 #define MBR_SIGNATURE_OFFSET 510u
 #define MBR_TYPE_GPT         0xeeu
 #define GPT_SIGNATURE        "EFI PART"
 #define GPT_ENTRY_BYTES      128u
 #define GPT_ENTRIES_MAX      128u
-#define VOLUME_BYTES_MIN     (16u << 20) /* smaller partitions hold boot loaders and the like */
+/* Smaller partitions hold only system data such as boot loaders. */
+#define VOLUME_BYTES_MIN     (16u << 20)
 
-/* ---- kinds ---- */
+/* ---- partition types ---- */
 
 bool sl_os_volumes_is_reserved_type(const char *type)
 {
     static const char *const types[] = {
         "0xef",
-        "c12a7328-f81f-11d2-ba4b-00a0c93ec93b", /* EFI's own */
-        "e3c9e316-0b5c-4db8-817d-f92df00215ae", /* Microsoft's reserved */
-        "8da63339-0007-60c0-c436-083ac8230908", /* Linux's reserved */
-        "21686148-6449-6e6f-744e-656564454649", /* a BIOS's */
+        "c12a7328-f81f-11d2-ba4b-00a0c93ec93b", /* EFI system partition */
+        "e3c9e316-0b5c-4db8-817d-f92df00215ae", /* Microsoft reserved partition */
+        "8da63339-0007-60c0-c436-083ac8230908", /* Linux reserved partition */
+        "21686148-6449-6e6f-744e-656564454649", /* BIOS boot partition */
     };
 
     for (size_t i = 0; i < sizeof types / sizeof *types; i++)
@@ -45,7 +47,7 @@ bool sl_os_volumes_is_reserved_type(const char *type)
     return false;
 }
 
-/* ---- the table ---- */
+/* ---- parsing the partition table ---- */
 
 static struct sl_cur cursor_at_offset(struct sl_view table, uint64_t offset)
 {
@@ -67,7 +69,8 @@ static void read_guid_as_text(struct sl_cur *c, char ret[40])
                    rest[7]);
 }
 
-/* Its header stands in the second sector, and names its rows' first. */
+/* The GPT header is in the second sector, and gives the sector where the partition entries
+ * start. */
 static void find_gpt_partition_type(struct sl_view table, uint32_t sector_bytes, uint64_t offset,
                                     char ret[40])
 {
@@ -119,7 +122,7 @@ void sl_os_volumes_find_type(struct sl_view table, uint64_t offset, char ret[40]
     }
 }
 
-/* ---- one partition ---- */
+/* ---- describing one partition ---- */
 
 static bool read_sysfs_line(const char *folder, const char *file, char *to, size_t capacity)
 {
@@ -142,7 +145,7 @@ static uint64_t read_sysfs_number(const char *folder, const char *file)
     return read_sysfs_line(folder, file, text, sizeof text) ? sl_view_number(sl_view_of(text)) : 0;
 }
 
-/* False: it does not say. */
+/* Returns false if udev has no partition type for this device number. */
 static bool read_partition_type_from_udev(const char *udev, const char *number, char ret[40])
 {
     static const char key[] = "E:ID_PART_ENTRY_TYPE=";
@@ -191,7 +194,7 @@ static void describe_partition(const struct sl_os_storage_removable *removable, 
     ret->reserved = sl_os_volumes_is_reserved_type(type);
 }
 
-/* ---- all of them ---- */
+/* ---- listing the partitions of one disk ---- */
 
 ssize_t sl_os_volumes_list(const struct sl_os_storage_removable *removable, const char *udev,
                            struct sl_os_volume *ret, size_t capacity)
@@ -200,7 +203,7 @@ ssize_t sl_os_volumes_list(const struct sl_os_storage_removable *removable, cons
     struct dirent *d = NULL;
     size_t count = 0;
 
-    /* A file system over the whole disk has taken whatever an old table still names. */
+    /* If a file system fills the entire disk, any partitions in an old table are obsolete. */
     if (removable->disk[0] == '\0' ||
         strcmp(strrchr(removable->disk, '/') + 1, removable->volume) == 0)
         return 0;
@@ -220,9 +223,8 @@ ssize_t sl_os_volumes_list(const struct sl_os_storage_removable *removable, cons
     return (ssize_t)count;
 }
 
-/* ---- those of every removable disk ---- */
+/* ---- listing the volumes of all removable disks ---- */
 
-/* Does a name in `folder` begin with `prefix`? */
 static bool has_entry_with_prefix(const char *folder, const char *prefix)
 {
     struct dirent *d = NULL;
@@ -245,7 +247,7 @@ static bool describe_removable(const char *sys, const char *udev, const char *na
     (void)snprintf(folder, sizeof folder, "%s/class/block/%s", sys, name);
     (void)snprintf(holders, sizeof holders, "%s/holders", folder);
     const uint64_t bytes = read_sysfs_number(folder, "size") * SECTOR_BYTES;
-    /* sdb has its partition sdb1 */
+    /* A disk with partitions is skipped: the folder of sdb then contains sdb1. */
     if (bytes < VOLUME_BYTES_MIN || !read_sysfs_line(folder, "dev", number, sizeof number) ||
         has_entry_with_prefix(holders, "") || has_entry_with_prefix(folder, name))
         return false;
@@ -290,10 +292,10 @@ size_t sl_os_volumes_list_removable(const char *sys, const char *udev, struct sl
     return count;
 }
 
-/* ---- the medium ---- */
+/* ---- identifying the medium in a drive ---- */
 
-/* Laptops have disks on the bus of cards: only "SD" is one that comes out. A disk on the USB bus is
- * on a cable, or a card in a reader that may itself be built in. */
+/* Some laptops have built-in disks on the MMC bus, so only the type "SD" is removable there. A USB
+ * disk is either on a cable, or a card in a reader that may itself be built in. */
 static bool is_card_or_external_disk(const char *disk)
 {
     static const char *const buses[] = { "/usb", "/memstick", "/pcmcia", "/fw" };

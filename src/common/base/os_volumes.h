@@ -8,8 +8,7 @@
 #include "base/os.h"
 #include "base/os_storage.h"
 
-/* Implements os->volumes() for the disk in `removable`. `udev` is "/run/udev/data", except in
- * tests. */
+/* Implements os->volumes() for a removable disk. `udev` is "/run/udev/data", except in tests. */
 ssize_t sl_os_volumes_list(const struct sl_os_storage_removable *removable, const char *udev,
                            struct sl_os_volume *ret, size_t capacity);
 
@@ -17,7 +16,7 @@ ssize_t sl_os_volumes_list(const struct sl_os_storage_removable *removable, cons
 size_t sl_os_volumes_list_removable(const char *sys, const char *udev, struct sl_os_removable *ret,
                                     size_t max);
 
-/* Fills in all of *ret except the file system type, for the disk in `removable`. */
+/* Fills in all of *ret except the file system type. */
 void sl_os_volumes_identify_medium(const struct sl_os_storage_removable *removable,
                                    struct sl_os_medium *ret);
 

@@ -15,26 +15,31 @@
 
 #define PAGE_BYTES SL_SPILL_PAGE_BYTES
 
-struct page_slot {       /* where a page is */
-    uint64_t stamp : 62; /* of what lies aside; 0: nothing does, and it began as zeroes */
+/* records whether a page is in memory, in the temporary file, or both */
+struct page_slot {
+    /* identifies the spilled copy; 0: there is none, and the page starts as zeros */
+    uint64_t stamp : 62;
     bool referenced : 1, dirty : 1;
-    struct sl_frame *frame; /* NULL: it is not in memory */
+    struct sl_frame *frame; /* NULL if the page is not in memory */
 };
 
-/* of an index; as many pages need none */
+/* An index page has this many slots. The same number of pages at the start of an array need no
+ * index. */
 #define INDEX_SLOTS (PAGE_BYTES / sizeof(struct page_slot))
 
 struct sl_page {
     struct page_slot slot;
-    uint32_t file_position; /* in the file; the pages of an index lie behind it */
-    uint32_t next;          /* in its chain of unused ones */
+    uint32_t file_position; /* In the file, an index page is followed by its data pages. */
+    uint32_t next;          /* the next page in the free list */
 };
 
 struct sl_frame {
-    struct sl_frame *index; /* that has its slot; NULL: the pager has */
-    uint32_t slot;          /* its number there */
-    uint32_t number;        /* among the frames */
-    uint32_t loaded_pages;  /* of an index: so many of its own are in memory, or about to be */
+    /* the index page that holds this page's slot, or NULL if the pager holds it */
+    struct sl_frame *index;
+    uint32_t slot;   /* the slot's position in the index page or in the pager */
+    uint32_t number; /* the position in the pager's `frames` */
+    /* for an index page: how many of its data pages are in memory or being loaded */
+    uint32_t loaded_pages;
     union {
         uint8_t bytes[PAGE_BYTES];
         struct page_slot slots[INDEX_SLOTS];
@@ -61,7 +66,7 @@ sl_rc sl_pager_status(const struct sl_pager *p, struct sl_err *err)
     return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", p->error.text);
 }
 
-/* ---- pages go ---- */
+/* ---- evicting pages ---- */
 
 static struct page_slot *find_frame_slot(const struct sl_pager *p, const struct sl_frame *f)
 {
@@ -98,7 +103,8 @@ static void free_frame(struct sl_pager *p, struct sl_frame *frame)
     free(frame);
 }
 
-/* False: there is no room for what the frame holds. */
+/* Writes the frame's page to the temporary file if it has changed, and empties the frame. Returns
+ * false if the file cannot be written. */
 static bool spill_frame(struct sl_pager *p, const struct sl_frame *f)
 {
     struct page_slot *s = find_frame_slot(p, f);
@@ -119,7 +125,8 @@ static bool spill_frame(struct sl_pager *p, const struct sl_frame *f)
     return true;
 }
 
-/* The frame under the hand, emptied. NULL: none can be. */
+/* Evicts the page that the clock algorithm selects. Returns its empty frame, or NULL if no page can
+ * be evicted. */
 static struct sl_frame *evict_one_page(struct sl_pager *p)
 {
     for (size_t steps = 0; steps <= 2 * p->frame_count; steps++) {
@@ -133,14 +140,16 @@ static struct sl_frame *evict_one_page(struct sl_pager *p)
     return NULL;
 }
 
-/* Not only some: what is left of them would keep the heap's own pages from the system. */
+/* Spills all pages, not only the surplus. The remaining ones would be scattered over the heap, so
+ * malloc could not return memory to the system. */
 void sl_pager_shrink(struct sl_pager *p, size_t max_cached)
 {
     lock_pager(p);
     p->max_cached = max_cached < max_cached_pages(p) ? max_cached : max_cached_pages(p);
     const bool must_spill =
         p->spill != NULL && p->error.rc == SL_OK && p->frame_count > max_cached_pages(p);
-    for (unsigned round = 0; must_spill && round < 2; round++) /* pages, then their indices */
+    /* The first round spills data pages, and the second spills their index pages. */
+    for (unsigned round = 0; must_spill && round < 2; round++)
         for (size_t i = p->frame_count; i > 0 && !p->file_full; i--)
             if (p->frames[i - 1]->loaded_pages == 0 && spill_frame(p, p->frames[i - 1]))
                 free_frame(p, p->frames[i - 1]);
@@ -168,7 +177,7 @@ void sl_pager_clear(struct sl_pager *p)
     *p = (struct sl_pager){ .spill = p->spill, .max_cached = p->max_cached };
 }
 
-/* ---- pages come ---- */
+/* ---- loading pages ---- */
 
 static sl_rc acquire_frame(struct sl_pager *p, struct sl_frame **ret, struct sl_err *err)
 {
@@ -211,7 +220,7 @@ static sl_rc load_page(struct sl_pager *p, struct sl_frame *index, uint32_t slot
     return rc;
 }
 
-/* Of a page that is in memory now. NULL: the pager is not sound. */
+/* Ensures that a page is in memory, and returns its slot. Returns NULL if the pager fails. */
 static struct page_slot *get_or_load_page(const struct sl_paged *array, size_t page)
 {
     struct sl_pager *p = array->pager;
@@ -230,7 +239,8 @@ static struct page_slot *get_or_load_page(const struct sl_paged *array, size_t p
                                                                                            : NULL;
 }
 
-/* The byte at `at`, until the next call, and how many of `count` stand with it. NULL: not sound. */
+/* Returns a pointer to the byte at `at`, valid until the next call. Sets *ret_len to how many of
+ * the `count` bytes are in the same page. Returns NULL if the pager has failed. */
 static inline uint8_t *map_byte_range(const struct sl_paged *array, size_t at, size_t count,
                                       bool for_write, size_t *ret_len)
 {
@@ -248,8 +258,9 @@ static inline uint8_t *map_byte_range(const struct sl_paged *array, size_t at, s
     return s->frame->bytes + at % PAGE_BYTES;
 }
 
-/* ---- whose they are ---- */
+/* ---- assigning pages to arrays ---- */
 
+/* Returns the bytes that an array with this many direct pages and index pages can hold. */
 static size_t capacity_in_bytes(size_t pages)
 {
     return (pages <= INDEX_SLOTS ? pages : (pages - INDEX_SLOTS + 1) * INDEX_SLOTS) * PAGE_BYTES;
@@ -264,7 +275,8 @@ static sl_rc add_page(struct sl_paged *array, struct sl_err *err)
     SL_TRY(sl_array_grow(&array_pages, array->count, &array->capacity, sizeof *array->pages, err));
     array->pages = array_pages;
     if (p->free_lists[is_index] == 0) {
-        if (p->file_page_count > UINT32_MAX - 1 - INDEX_SLOTS) /* 16 TiB */
+        /* Page positions have 32 bits, which limits the file to 16 TiB. */
+        if (p->file_page_count > UINT32_MAX - 1 - INDEX_SLOTS)
             return sl_fail_memory(err);
         SL_TRY(
             sl_array_grow(&pager_pages, p->page_count, &p->page_capacity, sizeof *p->pages, err));
@@ -305,7 +317,8 @@ void sl_paged_truncate(struct sl_paged *array, size_t len)
     release_pages_after(array, len);
     const size_t end =
         array->len < capacity_in_bytes(array->count) ? array->len : capacity_in_bytes(array->count);
-    for (size_t at = len, span = 0; at < end; at += span) { /* what grows again is zero */
+    /* The removed bytes must read as zeros if the array grows again. */
+    for (size_t at = len, span = 0; at < end; at += span) {
         uint8_t *data = map_byte_range(array, at, end - at, true, &span);
         if (data == NULL)
             break;
@@ -323,7 +336,7 @@ void sl_paged_clear(struct sl_paged *array)
     *array = (struct sl_paged){ .pager = array->pager };
 }
 
-/* ---- bytes ---- */
+/* ---- reading and writing bytes ---- */
 
 sl_rc sl_paged_grow(struct sl_paged *array, size_t count, struct sl_err *err)
 {
@@ -345,8 +358,8 @@ sl_rc sl_paged_append(struct sl_paged *array, const void *from, size_t count, st
     return sl_pager_status(array->pager, err);
 }
 
-/* Not memcpy(): of that gcc makes `rep movs` where it knows a bound, which is slow for short
- * rows. */
+/* Uses memmove(), because gcc turns a memcpy() of bounded size into `rep movs`, which is slow for
+ * short rows. */
 void sl_paged_read(const struct sl_paged *array, size_t at, void *to, size_t count)
 {
     lock_pager(array->pager);

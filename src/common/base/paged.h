@@ -6,7 +6,7 @@
  *
  * Reads and writes return no status. Once a page could not be loaded, reads return zeros and writes
  * are ignored, so call sl_pager_status() before acting on anything read. A pager is not thread-safe
- * unless it has `lock`.
+ * unless it has a `lock`.
  */
 #pragma once
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Proposes k, and computes what would let a film survive a raid.
+ * Proposes k, the number of keepers needed to restore, and computes how many keepers to move,
+ * update or add so that a film survives a raid.
  */
 #include "base/raid_plan.h"
 

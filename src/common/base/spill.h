@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Interface to temporary files for data that does not fit in memory, for modules that know nothing
- * about keys or homes. Nobody else can read these files, and they are deleted on close.
+ * about keys or key folders. Nobody else can read these files, and they are deleted on close.
  * home/scratch.h implements it.
  */
 #pragma once

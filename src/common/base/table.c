@@ -14,8 +14,8 @@
 #include "base/message.h"
 #include "base/own.h"
 
-#define RUN_BYTES    (128u << 10) /* qsort() takes as much again */
-#define MERGE_FAN_IN 31u          /* runs that become one; each has its share of that memory */
+#define RUN_BYTES    (128u << 10) /* memory for sorting; qsort() allocates the same amount again */
+#define MERGE_FAN_IN 31u /* runs that are merged at a time; their buffers share RUN_BYTES */
 
 struct row_buffer {
     alignas(max_align_t) uint8_t bytes[SL_TABLE_ROW_MAX];
@@ -62,7 +62,7 @@ void sl_table_truncate(struct sl_table *t, size_t count)
     t->count = count;
 }
 
-/* ---- of numbers ---- */
+/* ---- tables of numbers ---- */
 
 struct sl_table sl_table_new_numbers(struct sl_pager *pager)
 {
@@ -97,9 +97,9 @@ void sl_table_set_number(struct sl_table *t, size_t row, size_t number)
 /* ---- sorting ---- */
 
 struct sorted_run {
-    size_t next, end;  /* its rows that were not read yet */
-    uint8_t *buffer;   /* for some of them */
-    size_t at, filled; /* bytes there */
+    size_t next, end;  /* the range of rows that are not read yet */
+    uint8_t *buffer;   /* holds the next few rows */
+    size_t at, filled; /* the read position and the length of `buffer`, in bytes */
 };
 
 struct sorter {
@@ -107,7 +107,7 @@ struct sorter {
     sl_table_compare_fn *compare;
     void *ctx;
     uint8_t *memory;
-    size_t buffer_rows; /* rows that each run has room for, and what comes of them */
+    size_t buffer_rows; /* capacity of each run's buffer, and of the output buffer */
     struct sorted_run heap[MERGE_FAN_IN];
     size_t count;
 };
@@ -129,7 +129,7 @@ static void sort_initial_runs(const struct sorter *s, size_t run_rows)
     }
 }
 
-/* False: it is at its end. */
+/* Returns false at the end of the run. */
 static bool refill_run_buffer(const struct sorter *s, struct sorted_run *r)
 {
     const size_t count = min_size(s->buffer_rows, r->end - r->next);
@@ -163,7 +163,8 @@ static void heap_sift_down(struct sorter *s, size_t at)
     s->heap[at] = r;
 }
 
-/* The runs of so many rows each from row `from` on, WAYS of them at most. */
+/* Merges up to MERGE_FAN_IN sorted runs of `run_rows` rows each, starting at row `from`, and
+ * appends the result to `to`. */
 static sl_rc merge_run_group(struct sorter *s, size_t from, size_t run_rows, struct sl_table *to,
                              struct sl_err *err)
 {
@@ -228,7 +229,7 @@ sl_rc sl_table_sort(struct sl_table *t, sl_table_compare_fn *compare, void *ctx,
     return rc != SL_OK ? rc : sl_pager_status(t->bytes.pager, err);
 }
 
-/* ---- sorted ---- */
+/* ---- operations on sorted tables ---- */
 
 size_t sl_table_lower_bound(const struct sl_table *t, const void *key, sl_table_compare_fn *compare,
                             void *ctx)
@@ -249,7 +250,8 @@ size_t sl_table_lower_bound(const struct sl_table *t, const void *key, sl_table_
 
 void sl_table_remove_duplicates(struct sl_table *t, sl_table_compare_fn *compare, void *ctx)
 {
-    struct row_buffer rows[2]; /* the one that was kept last and the next, in turns */
+    /* The two buffers alternate between the last row that was kept and the next row. */
+    struct row_buffer rows[2];
     size_t kept = 0;
 
     for (size_t i = 0; i < t->count; i++) {

@@ -44,7 +44,7 @@ static inline void sl_table_set(struct sl_table *t, size_t row, const void *valu
 /* ---- tables of numbers ---- */
 
 struct sl_table sl_table_new_numbers(struct sl_pager *pager);
-/* must fit 32 bits */
+/* `number` must fit in 32 bits. */
 sl_rc sl_table_add_number(struct sl_table *t, size_t number, struct sl_err *err);
 uint32_t sl_table_get_number(const struct sl_table *t, size_t row);
 void sl_table_set_number(struct sl_table *t, size_t row, size_t number);
@@ -57,7 +57,7 @@ typedef int sl_table_compare_fn(const void *a, const void *b, void *ctx); /* as 
  * of memory or if the pager has failed; the order of the rows is then undefined. */
 sl_rc sl_table_sort(struct sl_table *t, sl_table_compare_fn *compare, void *ctx,
                     struct sl_err *err);
-/* Searches a sorted table. Returns the first row for which order(row, key) >= 0, or `count` if
+/* Searches a sorted table. Returns the first row for which compare(row, key) >= 0, or `count` if
  * there is none. */
 size_t sl_table_lower_bound(const struct sl_table *t, const void *key, sl_table_compare_fn *compare,
                             void *ctx);

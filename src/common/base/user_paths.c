@@ -26,7 +26,7 @@ bool sl_user_path_resolve(const struct sl_os *os, const char *path, char *ret, s
 
 const char *sl_user_path_temp_folder(void)
 {
-    return "/var/tmp"; /* not /tmp, which is memory on many machines */
+    return "/var/tmp"; /* /tmp is avoided, because it is in RAM on many machines. */
 }
 
 const char *sl_user_path_to_internal(const char *typed)
@@ -46,7 +46,8 @@ void sl_user_paths_convert_message(char *)
 {
 }
 
-/* What no shell acts on, wherever it stands in a word; and all that is not ASCII. */
+/* Returns whether `c` needs no quoting at any position in a shell argument. This includes all
+ * non-ASCII bytes. */
 static bool is_shell_safe_char(char c)
 {
     return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||

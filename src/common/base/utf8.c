@@ -28,7 +28,7 @@ struct sl_view sl_utf8_trim_partial_char(const char *text)
     size_t len = strlen(text), trailing = 0;
     const uint8_t *at = (const uint8_t *)text;
 
-    /* Find the last character's first byte; drop what wants more bytes than there are. */
+    /* Find the first byte of the last character, and drop that character if it is incomplete. */
     while (trailing < len && trailing < 4 && at[len - trailing - 1] >> 6 == 2)
         trailing++;
     if (trailing < len && trailing < 4) {
@@ -47,7 +47,8 @@ sl_rc sl_utf8_check_length(struct sl_view text, size_t max_bytes, const char *wh
 
     for (size_t at = 0, len = 0; at < text.len; at += len) {
         (void)sl_utf8_decode_char((struct sl_view){ text.at + at, text.len - at }, &len);
-        len = len > 0 ? len : 1; /* no UTF-8, and not for us to judge */
+        /* An invalid byte counts as one character; only the length is checked here. */
+        len = len > 0 ? len : 1;
         fit += at + len <= max_bytes ? 1 : 0;
         excess += at + len > max_bytes ? 1 : 0;
     }

@@ -15,8 +15,8 @@ bool sl_utf8_is_valid(struct sl_view in);
  * its end. */
 struct sl_view sl_utf8_trim_partial_char(const char *text);
 
-/* Returns SL_E_USAGE if user-chosen text is longer than `max_bytes` bytes. The message counts the
- * excess in characters, because a letter takes 1 byte in English but 3 in Georgian. `what` names
- * the text: "the name of a roll". */
+/* Returns SL_E_USAGE if user-chosen text is longer than `max_bytes`. The message counts the excess
+ * in characters, because a letter takes 1 byte in English but 3 in Georgian. `what` names the text:
+ * "the name of a roll". */
 sl_rc sl_utf8_check_length(struct sl_view text, size_t max_bytes, const char *what,
                            struct sl_err *err);

@@ -20,8 +20,9 @@ static void add_name(struct sl_verdict_line_names *to, const char *name)
 
     (void)sl_message_escape(sl_view_of(name), escaped, sizeof escaped);
     to->count++;
+    /* A name is never truncated, because it could then be mistaken for another card's name. */
     if (to->omitted > 0 || strlen(escaped) + sizeof ", " > available)
-        to->omitted++; /* whole names only: half of one is another card's */
+        to->omitted++;
     else
         (void)snprintf(to->text + used, available, "%s%s", used > 0 ? ", " : "", escaped);
 }
@@ -79,7 +80,8 @@ static struct name_list format_name_list(const struct sl_verdict_line_names *nam
     return l;
 }
 
-/* PAGE-9 */
+/* The verdict of a guided offload states its conditions: the user really unplugged the card and the
+ * disks, and the card is a single drive (PAGE-9). */
 static void append_unplug_condition(const struct sl_verdict_line *line,
                                     struct sl_verdict_line_text *ret)
 {
@@ -100,7 +102,8 @@ static void append_unplug_condition(const struct sl_verdict_line *line,
                        disks);
 }
 
-/* What it rests on stands behind it: whoever reads only this line may not know who said that. */
+/* Any conditions follow on the same line, because a person who reads only this line may not know
+ * what the user declared. */
 static void write_safe_verdict(const struct sl_verdict_line *line, struct sl_verdict_line_text *ret)
 {
     struct name_list cards = format_name_list(&line->cards), kept = format_name_list(&line->kept);

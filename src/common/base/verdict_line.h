@@ -14,7 +14,7 @@
 
 struct sl_verdict_line_names {
     char text[SL_VERDICT_LINE_NAMES];
-    unsigned count, omitted; /* more: how many of them did not fit */
+    unsigned count, omitted; /* all names, and those of them that did not fit */
 };
 struct sl_verdict_line {                      /* initialise with { 0 } */
     struct sl_verdict_line_names all, unsafe; /* both cards and kept folders */
@@ -39,7 +39,8 @@ void sl_verdict_line_add_folder(struct sl_verdict_line *line, const char *name, 
 /* Records that a source is safe only if `declared_disks` disks are what the user declared them to
  * be. The verdict states this condition. */
 void sl_verdict_line_assume_disks(struct sl_verdict_line *line, unsigned declared_disks);
-/* Records all conditions of a source: its verdict's `declared_disks`, and what came beside it. */
+/* Records all conditions of a source: the disks that the user declared, and what the user had to
+ * unplug in a guided offload. */
 void sl_verdict_line_add_conditions(struct sl_verdict_line *line, unsigned declared_disks,
                                     const struct sl_unplugged *unplugged);
 

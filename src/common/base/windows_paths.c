@@ -16,7 +16,7 @@
 #define SEPARATORS    "/\\"
 #define ESCAPED_BYTES 200u
 
-/* A name is checked before its folder exists, so sl_os_space.windows cannot be asked. */
+/* A name is checked before its folder exists, so sl_os_space.windows is not available yet. */
 static bool is_windows(const struct sl_os *os)
 {
     return os->cannot_bypass_cache;
@@ -27,7 +27,7 @@ static bool is_forbidden_in_name(uint8_t byte)
     return byte < ' ' || strchr("\"*/:<>?\\|", byte) != NULL;
 }
 
-/* "aux", "AUX.tar.gz" and "aux .wav" all name a device. */
+/* On Windows, "aux", "AUX.tar.gz" and "aux .wav" all name a device. */
 static bool is_reserved_device_name(struct sl_view name)
 {
     static const char *const devices[] = { "con", "prn", "aux", "nul", "conin$", "conout$" };
@@ -73,7 +73,7 @@ sl_rc sl_windows_check_path(const struct sl_os *os, const char *path, struct sl_
 {
     const char *at = path + (strncmp(path, "\\\\?\\", 4) == 0 ? 4 : 0);
 
-    at += at[0] != '\0' && at[1] == ':' ? 2 : 0; /* a drive letter */
+    at += at[0] != '\0' && at[1] == ':' ? 2 : 0; /* This skips a drive letter such as "C:". */
     while (*(at += strspn(at, SEPARATORS)) != '\0') {
         const struct sl_view name = { (const uint8_t *)at, strcspn(at, SEPARATORS) };
         if (!sl_view_is(name, ".") && !sl_view_is(name, ".."))
@@ -83,7 +83,6 @@ sl_rc sl_windows_check_path(const struct sl_os *os, const char *path, struct sl_
     return SL_OK;
 }
 
-/* Opens the deepest folder of `path` that exists. */
 static int open_deepest_existing_folder(const struct sl_os *os, const char *path)
 {
     char folder[SL_PATH_MAX + 1];
@@ -110,7 +109,7 @@ sl_rc sl_windows_check_private_path(const struct sl_os *os, const char *path, st
     SL_TRY(sl_windows_check_path(os, path, err));
     (void)sl_message_escape(sl_view_of(path), escaped, sizeof escaped);
     SL_AUTO_FD folder = { os, open_deepest_existing_folder(os, path) };
-    if (folder.fd < 0) /* a missing drive, which the caller reports */
+    if (folder.fd < 0) /* The drive is missing, and the caller will report that. */
         return SL_OK;
     if (os->space(os->self, folder.fd, &space) != 0)
         return sl_fail_errno(err, _("cannot examine '%s'"), escaped);
