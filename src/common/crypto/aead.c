@@ -35,11 +35,11 @@ sl_rc sl_aead_new(struct sl_aead **ret, struct sl_err *err)
     return sl_aead_new_with_library(&sl_aead_openssl, ret, err);
 }
 
-/* With AVX2, libgcrypt has the processor's vectors do ChaCha20 while its other registers do
- * Poly1305; OpenSSL does one after the other. But only OpenSSL has the wider vectors of AVX-512.
- * On an AMD EPYC with AVX2 and data in the CPU cache, libgcrypt takes 0.35 s per GiB, OpenSSL
- * 0.50, Intel's IPsec library 0.63 and libsodium 0.79. For shard tags alone, OpenSSL is the
- * fastest (0.17 s against libgcrypt's 0.32), so they use sl_aead_new(). */
+/* With AVX2, libgcrypt runs ChaCha20 in the vector registers and Poly1305 in the other registers at
+ * the same time; OpenSSL runs one after the other. But only OpenSSL uses AVX-512. On an AMD EPYC
+ * with AVX2 and data in the CPU cache, libgcrypt takes 0.35 s per GiB, OpenSSL 0.50, Intel's IPsec
+ * library 0.63 and libsodium 0.79. For shard tags alone, OpenSSL is the fastest (0.17 s against
+ * libgcrypt's 0.32), so they use sl_aead_new(). */
 const struct sl_aead_library *sl_aead_library_for_chunks(void)
 {
 #ifdef __x86_64__
@@ -82,7 +82,8 @@ bool sl_aead_open(struct sl_aead *aead, const uint8_t nonce[SL_AEAD_NONCE_BYTES]
 {
     uint8_t expected_tag[SL_AEAD_TAG_BYTES];
 
-    memcpy(expected_tag, tag, sizeof expected_tag); /* before `out` may overwrite it */
+    /* The tag is copied first, because the output may overwrite it. */
+    memcpy(expected_tag, tag, sizeof expected_tag);
     if (aead->library->open(aead->context, nonce, aad, (struct sl_view){ in, len }, out,
                             expected_tag))
         return true;

@@ -22,7 +22,7 @@ struct sl_aead_library {
 };
 extern const struct sl_aead_library sl_aead_openssl, sl_aead_gcrypt;
 
-/* the best one for this processor */
+/* Returns the library that is fastest on this processor. */
 const struct sl_aead_library *sl_aead_library_for_chunks(void);
 sl_rc sl_aead_new_with_library(const struct sl_aead_library *library, struct sl_aead **ret,
                                struct sl_err *err);

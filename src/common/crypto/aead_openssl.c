@@ -8,7 +8,8 @@
 #include "crypto/aead_library.h"
 #include "crypto/internal.h"
 
-#define STEP_BYTES 65536u /* OpenSSL counts in int; one chunk is one step */
+/* OpenSSL takes lengths as int, so input is passed in steps of one age chunk. */
+#define STEP_BYTES 65536u
 
 enum direction { DIRECTION_DECRYPT = 0, DIRECTION_ENCRYPT = 1 };
 
@@ -48,7 +49,7 @@ static void update_cipher(EVP_CIPHER_CTX *ctx, struct sl_view in, uint8_t *out)
     }
 }
 
-/* True, unless it opens and the tag that was set is not right. */
+/* Returns false if a decrypted message does not match the tag that was set. */
 static bool encrypt_or_decrypt(EVP_CIPHER_CTX *ctx, struct sl_view aad, struct sl_view in,
                                uint8_t *out)
 {

@@ -83,8 +83,8 @@ sl_rc sl_age_header_create_with_key(const struct sl_age_recipient *recipients, s
                                     const struct sl_age_key *key, struct sl_buf *header,
                                     struct sl_err *err);
 
-/* Like sl_age_header_create(), with a passphrase as the only recipient (scrypt, log2(N) = work,
- * 1..SL_AGE_WORK_MAX). */
+/* Like sl_age_header_create(), with a passphrase as the only recipient (scrypt, log2(N) =
+ * `work_factor`, 1..SL_AGE_WORK_MAX). */
 sl_rc sl_age_header_create_scrypt(struct sl_view passphrase, unsigned work_factor,
                                   struct sl_buf *header, struct sl_age_key *key,
                                   struct sl_err *err);
@@ -116,8 +116,8 @@ sl_rc sl_age_header_check_key(struct sl_view header, const struct sl_age_key *ke
                               struct sl_err *err);
 /* Unwraps the file key with a passphrase. Returns SL_E_REFUSED if the passphrase is wrong or the
  * file is encrypted to keys. A work factor above `max_work_factor` (at most SL_AGE_WORK_MAX) gives
- * SL_E_BROKEN before any memory is allocated; age's test kit treats it as a malformed header. Needs
- * 2^work KiB of memory, and returns SL_E_SYSTEM if that is unavailable. */
+ * SL_E_BROKEN before any memory is allocated; age's test kit treats it as a malformed header. A
+ * work factor of w needs 2^w KiB of memory; if that is unavailable, returns SL_E_SYSTEM. */
 sl_rc sl_age_header_unwrap_scrypt(struct sl_view header, struct sl_view passphrase,
                                   unsigned max_work_factor, struct sl_age_key *key,
                                   struct sl_err *err);

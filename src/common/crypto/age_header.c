@@ -12,7 +12,8 @@
 #include "crypto/derive.h"
 #include "crypto/internal.h"
 
-static const uint8_t ZERO_NONCE[SL_AEAD_NONCE_BYTES]; /* each wrapping key is used once */
+/* A constant nonce is safe, because each wrapping key is used only once. */
+static const uint8_t ZERO_NONCE[SL_AEAD_NONCE_BYTES];
 
 sl_rc sl_age_stanza_wrap_key(struct sl_aead *aead, const char *type, struct sl_view arg,
                              const char *extra_args, struct sl_view file_key, struct sl_buf *out,
@@ -48,7 +49,7 @@ static void compute_header_mac(struct sl_view file_key, struct sl_view mac_input
     sl_wipe(key, sizeof key);
 }
 
-/* Close the header that began at `start`: "---", its MAC, a line feed. */
+/* Ends the header that begins at offset `start` with "---", its MAC and a line feed. */
 static sl_rc append_mac_line(struct sl_buf *header, size_t start, struct sl_view file_key,
                              struct sl_err *err)
 {
@@ -122,7 +123,7 @@ sl_rc sl_age_header_length(struct sl_view in, size_t *ret, struct sl_err *err)
     return SL_OK;
 }
 
-/* A header that is here in full, with nothing behind it. */
+/* Fails if the header is truncated, or if any data follows it. */
 static sl_rc parse_complete_header(struct sl_view header, struct sl_age_header *ret,
                                    struct sl_err *err)
 {
@@ -159,7 +160,8 @@ sl_rc sl_age_header_count_recipients(struct sl_view header, size_t *ret, struct 
     return SL_OK;
 }
 
-/* The file key came out of a stanza; only now is the rest of the header known to be its own. */
+/* Unwrapping the file key authenticates only one stanza. The MAC shows that the rest of the header
+ * belongs to that key too. */
 static sl_rc verify_mac_and_return_key(const struct sl_age_header *parsed,
                                        uint8_t key_bytes[SL_AGE_FILE_KEY_BYTES],
                                        struct sl_age_key *key, struct sl_err *err)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encrypts and decrypts small age files in memory: entries, kits and homes. Larger files use
- * crypto/age_stream.h.
+ * Encrypts and decrypts small age files in memory: entries, kits and the files of a key folder.
+ * Larger files use crypto/age_stream.h.
  */
 #include <stdlib.h>
 
@@ -66,7 +66,7 @@ sl_rc sl_age_encrypt_with_passphrase(struct sl_view passphrase, unsigned work_fa
     return rc;
 }
 
-/* Where the parts of a file lie, and how long its plaintext will be. */
+/* The sections of an age file, and the length of its plaintext. */
 struct file_layout {
     struct sl_view header;
     const uint8_t *nonce;
@@ -98,7 +98,7 @@ static sl_rc parse_file_layout(struct sl_view file, struct file_layout *ret, str
     return SL_OK;
 }
 
-/* Open every chunk into `out`, which has room for all. */
+/* `out` must be large enough for the entire plaintext. */
 static sl_rc decrypt_chunks(const struct sl_age_key *key, const struct file_layout *layout,
                             uint8_t *out, struct sl_err *err)
 {
@@ -130,7 +130,8 @@ sl_rc sl_age_decrypt(struct sl_view file, struct sl_age_identity *const *identit
                        out->limit < SL_SECRET_BYTES_MAX ? out->limit : SL_SECRET_BYTES_MAX);
     SL_TRY(sl_age_header_unwrap_key(layout.header, identities, count, &key, err));
     size_t len = (size_t)layout.plain_bytes;
-    /* Apart, because `out` gets all of it or nothing; guarded, because it may be a key. */
+    /* The plaintext goes to a separate buffer first, so that `out` receives all of it or nothing.
+     * That buffer is guarded, because the plaintext may be a key. */
     sl_rc rc =
         sl_secret_new_zeroed(len > SL_AGE_CHUNK_BYTES ? len : SL_AGE_CHUNK_BYTES, &plain, err);
     if (rc == SL_OK)
@@ -141,7 +142,7 @@ sl_rc sl_age_decrypt(struct sl_view file, struct sl_age_identity *const *identit
     return rc;
 }
 
-/* Where the content of a file that holds a secret will go. */
+/* Parses the layout of an age file, and allocates a secret of the size of its plaintext. */
 static sl_rc parse_and_allocate_plaintext(struct sl_view file, struct file_layout *layout,
                                           struct sl_secret **ret, struct sl_err *err)
 {
@@ -152,7 +153,7 @@ static sl_rc parse_and_allocate_plaintext(struct sl_view file, struct file_layou
     return sl_secret_new_zeroed((size_t)layout->plain_bytes, ret, err);
 }
 
-/* Takes the key; the secret as well, where all of it opened. */
+/* Always frees the file key. On success, moves the secret from *plain to *ret. */
 static sl_rc decrypt_into_secret(struct sl_age_key *key, const struct file_layout *layout,
                                  struct sl_secret **plain, struct sl_secret **ret,
                                  struct sl_err *err)

@@ -46,7 +46,7 @@ sl_rc sl_age_identity_from_bytes(struct sl_view scalar, struct sl_age_identity *
     return create_identity_from_scalar(&copy, ret, err);
 }
 
-/* What is wrong with a key, in words; never the key. */
+/* The message never quotes the key, which may be secret. */
 static const char *describe_bech32_error(enum sl_bech32_result result)
 {
     switch (result) {
@@ -124,7 +124,8 @@ sl_rc sl_age_recipient_parse(struct sl_view text, struct sl_age_recipient *ret, 
         return sl_fail(err, SL_E_USAGE,
                        _("this is not a valid public key to encrypt for ('age1...'): %s"),
                        describe_bech32_error(result));
-    if (!sl_x25519(product, any_scalar, r.point)) /* of low order: the product is public */
+    /* A low-order point would give a shared secret that everybody knows. */
+    if (!sl_x25519(product, any_scalar, r.point))
         return sl_fail(
             err, SL_E_USAGE,
             _("this public key is unsafe: anyone could decrypt files that are encrypted to it"));

@@ -11,7 +11,7 @@
 #include "crypto/internal.h"
 
 #define VERSION_PREFIX "age-encryption.org/"
-#define SHOWN_BYTES    32u /* of a foreign version, in a message */
+#define SHOWN_BYTES    32u /* An error message shows at most this much of an unsupported version. */
 
 bool sl_age_decode_base64(struct sl_view text, uint8_t *ret, size_t count)
 {
@@ -31,7 +31,6 @@ static bool has_prefix(struct sl_view v, const char *text)
     return v.len >= count && memcmp(v.at, text, count) == 0;
 }
 
-/* Every byte of a header is a printable ASCII character, a space or a line feed. */
 static bool all_bytes_in_range(struct sl_view v, uint8_t min, uint8_t max)
 {
     for (size_t i = 0; i < v.len; i++) {
@@ -41,8 +40,8 @@ static bool all_bytes_in_range(struct sl_view v, uint8_t min, uint8_t max)
     return true;
 }
 
-/* Take one line, without its line feed. SL_E_RETRY when it has no end yet and what there is could
- * be one. */
+/* Consumes one line, and returns it without its line feed. A header may contain only printable
+ * ASCII, spaces and line feeds. Returns SL_E_RETRY if the line is valid so far but incomplete. */
 static sl_rc read_header_line(struct sl_cur *c, struct sl_view *ret, struct sl_err *err)
 {
     const uint8_t *end = c->left > 0 ? memchr(c->at, '\n', c->left) : NULL;
@@ -68,7 +67,7 @@ static sl_rc parse_version_line(struct sl_cur *c, struct sl_err *err)
     struct sl_view line = { 0 };
     char escaped[SL_ESCAPED_BYTES(SHOWN_BYTES)];
 
-    /* said before a line end is searched */
+    /* A file of another format is rejected at once, without waiting for a complete line. */
     if (available > 0 && memcmp(c->at, prefix, available) != 0)
         return sl_fail(err, SL_E_BROKEN, _("this is not an encrypted file in the age format"));
     SL_TRY(read_header_line(c, &line, err));
@@ -87,7 +86,7 @@ static sl_rc parse_version_line(struct sl_cur *c, struct sl_err *err)
         sl_message_escape(line, escaped, sizeof escaped));
 }
 
-/* "-> type arg arg": single spaces, no empty argument. */
+/* Parses "-> type arg arg". Arguments are separated by single spaces, and must not be empty. */
 static sl_rc parse_stanza_args(struct sl_view line, struct sl_age_stanza *ret, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(line);
@@ -115,7 +114,7 @@ static sl_rc parse_stanza_args(struct sl_view line, struct sl_age_stanza *ret, s
     return SL_OK;
 }
 
-/* Lines of 64 columns, then one that is shorter, maybe empty. */
+/* A stanza's body consists of lines of 64 columns, and ends with a shorter or empty line. */
 static sl_rc parse_stanza_body(struct sl_cur *c, struct sl_age_stanza *ret, struct sl_err *err)
 {
     struct sl_view line = { 0 };

@@ -40,7 +40,7 @@ void sl_age_payload_free(struct sl_age_payload *p)
     free(p);
 }
 
-/* Eleven bytes of number, big-endian, and whether it is the last. */
+/* The nonce is the chunk's index in eleven big-endian bytes, followed by the last-chunk flag. */
 static void build_chunk_nonce(uint64_t index, bool last, uint8_t ret[SL_AEAD_NONCE_BYTES])
 {
     for (size_t i = 0; i < SL_AEAD_NONCE_BYTES; i++)

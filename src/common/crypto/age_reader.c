@@ -12,7 +12,7 @@
 #include "crypto/armor.h"
 #include "crypto/internal.h"
 
-#define PIECE_BYTES 65536u /* armored text is unwrapped in such pieces */
+#define PIECE_BYTES 65536u /* Armored text is decoded in pieces of this size. */
 #define PENDING_MAX (SL_AGE_HEADER_MAX + PIECE_BYTES)
 
 enum reader_state { AT_START, IN_HEADER, IN_NONCE, IN_CHUNKS };
@@ -21,11 +21,12 @@ struct sl_age_reader {
     struct sl_age_key_provider key_provider;
     enum reader_state state;
     struct sl_armor_reader *armor; /* NULL when the file is not armored */
-    struct sl_buf pending;         /* start, header or nonce, until it is whole */
+    /* buffers the file's first bytes, its header or its nonce until they are complete */
+    struct sl_buf pending;
     struct sl_age_key key;
     struct sl_age_payload *payload;
-    uint64_t chunk_index; /* number of the chunk in `ciphertext` */
-    bool ended;           /* the last chunk went by */
+    uint64_t chunk_index; /* index of the chunk in `ciphertext` */
+    bool ended;           /* the last chunk has been decrypted */
     sl_rc error;
     size_t ciphertext_bytes;
     uint8_t ciphertext[SL_AGE_ENCRYPTED_CHUNK_BYTES];
@@ -58,9 +59,9 @@ void sl_age_reader_free(struct sl_age_reader *r)
     free(r);
 }
 
-/* Whether the chunk at hand is the last is known by what follows it. Where that guess does not
- * fit but the other does, somebody cut the file or added to it: what the chunk says is still
- * its author's, so it is released (as age does), and the file is refused for the rest. */
+/* The caller sets `last` if no data follows the chunk. If the chunk decrypts only with the opposite
+ * flag, the file was truncated or extended. The chunk is still authentic, so its plaintext is
+ * output, as age does, before the error is returned. */
 static sl_rc decrypt_buffered_chunk(struct sl_age_reader *r, bool last, struct sl_buf *out,
                                     struct sl_err *err)
 {
@@ -105,7 +106,6 @@ static sl_rc consume_chunks(struct sl_age_reader *r, struct sl_view in, struct s
     return SL_OK;
 }
 
-/* What `old` holds after its first `count` bytes. */
 static struct sl_view view_from_offset(const struct sl_buf *buffer, size_t offset)
 {
     struct sl_cur c = sl_cur_over(sl_buf_view(buffer));
@@ -136,13 +136,16 @@ static sl_rc consume_header(struct sl_age_reader *r, struct sl_view in, struct s
     bool first = r->pending.len == 0;
 
     if (in.len == 0)
-        return SL_OK; /* armor that holds nothing yet */
+        return SL_OK; /* The armor decoder has produced no bytes yet. */
     SL_TRY(sl_buf_put(&r->pending, in, err));
+    /* The header cannot be complete without another line feed, so it is not parsed again for each
+     * small piece. */
     if (!first && memchr(in.at, '\n', in.len) == NULL && r->pending.len < SL_AGE_HEADER_MAX)
-        return SL_OK; /* no line ends here: spares reading it all again for every small piece */
+        return SL_OK;
     sl_rc rc = sl_age_header_length(sl_buf_view(&r->pending), &count, err);
+    /* If the rest of the header never arrives, handle_end_of_input() reports the error. */
     if (rc == SL_E_RETRY)
-        return SL_OK; /* more will come, or handle_end_of_input() says that it did not */
+        return SL_OK;
     if (rc != SL_OK)
         return rc;
     SL_TRY(r->key_provider.unwrap_key(r->key_provider.self,
@@ -174,7 +177,8 @@ static sl_rc dearmor_and_consume(struct sl_age_reader *r, struct sl_view in, str
         return consume_binary_input(r, in, out, err);
     sl_rc armor_rc = sl_armor_read(r->armor, in, &decoded, err);
     struct sl_err armor_err = err != NULL ? *err : (struct sl_err){ 0 };
-    sl_rc rc = consume_binary_input(r, sl_buf_view(&decoded), out, err); /* what was good before */
+    /* The bytes that were decoded before an error in the armor are still processed. */
+    sl_rc rc = consume_binary_input(r, sl_buf_view(&decoded), out, err);
     if (rc != SL_OK || armor_rc == SL_OK)
         return rc;
     if (err != NULL)
@@ -195,7 +199,8 @@ static sl_rc consume_in_pieces(struct sl_age_reader *r, struct sl_view in, struc
     return SL_OK;
 }
 
-/* Decide whether it is armor, once enough is here (or nothing more will come). */
+/* Decides whether the file is armored, once enough bytes have arrived or the input has ended. Then
+ * processes the buffered bytes. */
 static sl_rc detect_armor(struct sl_age_reader *r, bool at_end, struct sl_buf *out,
                           struct sl_err *err)
 {
@@ -219,8 +224,9 @@ static sl_rc consume_input(struct sl_age_reader *r, struct sl_view in, struct sl
     size_t count = in.len < SL_ARMOR_PEEK ? in.len : SL_ARMOR_PEEK;
     SL_TRY(sl_buf_put(&r->pending, (struct sl_view){ in.at, count }, err));
     SL_TRY(detect_armor(r, false, out, err));
+    /* The input is still too short to detect armor, and all of it is now buffered. */
     if (r->state == AT_START)
-        return SL_OK; /* undecided: all of `in` is held, being short */
+        return SL_OK;
     return consume_in_pieces(r, (struct sl_view){ in.at + count, in.len - count }, out, err);
 }
 
@@ -243,7 +249,7 @@ static sl_rc fail_incomplete_header(const struct sl_age_reader *r, struct sl_err
     sl_rc rc = sl_age_header_length(sl_buf_view(&r->pending), &count, err);
 
     if (rc == SL_E_BROKEN)
-        return rc; /* it was none anyway */
+        return rc; /* The header is malformed, which is a more precise error than "incomplete". */
     return sl_fail(err, SL_E_BROKEN,
                    _("the encrypted file is incomplete: it ends within its header"));
 }

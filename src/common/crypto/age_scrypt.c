@@ -14,13 +14,14 @@
 
 #define LABEL             "age-encryption.org/v1/scrypt"
 #define LABEL_BYTES       (sizeof LABEL - 1)
-#define WORK_FACTOR_CLAMP 1000u /* where counting digits stops */
+/* Larger work factors are clamped to this value, so that parsing cannot overflow. */
+#define WORK_FACTOR_CLAMP 1000u
 
 sl_rc sl_scrypt(struct sl_view passphrase, struct sl_view salt, struct sl_scrypt_cost cost,
                 uint8_t *ret, size_t count, struct sl_err *err)
 {
     static const uint8_t empty[1];
-    /* it wants no NULL */
+    /* libsodium does not accept NULL, even for empty input. */
     const uint8_t *passphrase_bytes = passphrase.len > 0 ? passphrase.at : empty;
     const uint8_t *salt_bytes = salt.len > 0 ? salt.at : empty;
 
@@ -66,7 +67,7 @@ sl_rc sl_age_scrypt_wrap(struct sl_aead *aead, struct sl_view passphrase, unsign
                                   file_key, out, err);
 }
 
-/* ^[1-9][0-9]*$, or 0 where it is not that. Any number above WORK_FACTOR_CLAMP reads as that. */
+/* Returns 0 unless `text` matches ^[1-9][0-9]*$. The result is at most WORK_FACTOR_CLAMP. */
 static unsigned parse_work_factor(struct sl_view text)
 {
     unsigned work_factor = 0;

@@ -2,8 +2,8 @@
  *
  * Streaming encryption and decryption of age files of any length, with or without armor. The caller
  * pushes input as it arrives, and empties the buffer that output is appended to. This module does
- * no I/O. It serves the commands `seal` and `unseal`; packs, whose header and payload are stored
- * separately, use crypto/age.h.
+ * no I/O. It serves the commands `encrypt` and `decrypt`; packs, whose header and payload are
+ * stored separately, use crypto/age.h.
  *
  * A call appends at most its input plus SL_AGE_STREAM_SLACK bytes (50% more for a writer with
  * armor), so the buffer's limit follows from the size of the input pieces.

@@ -13,7 +13,7 @@
 
 struct sl_age_writer {
     struct sl_age_payload *payload;
-    struct sl_buf preamble; /* header and nonce, until the first bytes go out */
+    struct sl_buf preamble; /* the header and the nonce, which are written before the first chunk */
     bool armored;
     struct sl_armor_writer armor;
     uint64_t chunk_index;

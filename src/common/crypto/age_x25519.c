@@ -47,7 +47,7 @@ sl_rc sl_age_x25519_wrap(struct sl_aead *aead, const struct sl_age_recipient *re
     uint8_t ephemeral_share[SL_AGE_X25519_BYTES];
 
     sl_random_bytes(secret, sizeof secret);
-    (void)crypto_scalarmult_base(ephemeral_share, secret); /* always 0 */
+    (void)crypto_scalarmult_base(ephemeral_share, secret); /* This call cannot fail. */
     bool valid = sl_x25519(shared, secret, recipient->point);
     sl_wipe(secret, sizeof secret);
     if (!valid)
@@ -74,7 +74,9 @@ sl_rc sl_age_x25519_check_stanza(const struct sl_age_stanza *stanza, struct sl_e
         return sl_fail(
             err, SL_E_BROKEN,
             _("the encrypted file is damaged: an X25519 public key in its header is malformed"));
-    if (stanza->body_bytes != SL_AGE_WRAPPED_BYTES) /* before opening: no partitioning oracle */
+    /* Checking the length before decryption prevents partitioning oracle attacks, in which one long
+     * ciphertext tests many keys. */
+    if (stanza->body_bytes != SL_AGE_WRAPPED_BYTES)
         return sl_fail(
             err, SL_E_BROKEN,
             _("the encrypted file is damaged: the key in its header has the wrong length"));

@@ -14,7 +14,7 @@
 
 #define COLUMNS    64u
 #define LINE_BYTES 48u
-#define LINE_MAX   (COLUMNS + 1u) /* with a carriage return */
+#define LINE_MAX   (COLUMNS + 1u) /* A line may end with a carriage return. */
 #define DASHES     "-----"
 
 _Static_assert(sizeof((struct sl_armor_writer){ 0 }.pending) == LINE_BYTES, "one line");
@@ -24,10 +24,10 @@ enum reader_state { BEFORE_ARMOR, IN_BODY, AT_END_LINE, AFTER_ARMOR };
 struct sl_armor_reader {
     enum reader_state state;
     unsigned long long line_number; /* number of the line being read */
-    size_t whitespace_bytes;        /* white space outside so far */
+    size_t whitespace_bytes;        /* white space seen so far before or after the armor */
     bool indented;                  /* the line being read began with white space */
     size_t pending_len;
-    uint8_t pending[LINE_MAX]; /* a line whose end has not come yet */
+    uint8_t pending[LINE_MAX]; /* the start of a line whose end has not arrived yet */
 };
 
 static bool is_whitespace(uint8_t c)
@@ -133,7 +133,7 @@ static sl_rc fail_at_current_line(const struct sl_armor_reader *r, const char *r
                    r->line_number, reason);
 }
 
-/* White space around the armor is counted, so that it ends. */
+/* Counts the white space around the armor, so that an endless stream of it is rejected. */
 static sl_rc check_whitespace_limit(struct sl_armor_reader *r, size_t count, struct sl_err *err)
 {
     r->whitespace_bytes += count;
@@ -168,7 +168,7 @@ static sl_rc decode_body_line(struct sl_armor_reader *r, struct sl_view line, st
     return sl_buf_put(out, (struct sl_view){ bytes, written }, err);
 }
 
-/* One line, its line feed taken off. */
+/* `line` does not include its line feed. */
 static sl_rc process_armor_line(struct sl_armor_reader *r, struct sl_view line, struct sl_buf *out,
                                 struct sl_err *err)
 {
@@ -185,7 +185,7 @@ static sl_rc process_armor_line(struct sl_armor_reader *r, struct sl_view line, 
     return SL_OK;
 }
 
-/* Take off what ends within `c`: a whole line, or a piece of one that is kept for later. */
+/* Processes the next line of `c` if it is complete, and otherwise buffers it for the next call. */
 static sl_rc consume_until_newline(struct sl_armor_reader *r, struct sl_cur *c, struct sl_buf *out,
                                    struct sl_err *err)
 {
@@ -194,7 +194,8 @@ static sl_rc consume_until_newline(struct sl_armor_reader *r, struct sl_cur *c, 
 
     if (r->pending_len + piece.len > LINE_MAX)
         return fail_at_current_line(r, _("the line is longer than 64 columns"), err);
-    if (end != NULL && r->pending_len == 0) { /* the usual way: nothing is copied */
+    /* Usually the complete line is in the input, and need not be copied. */
+    if (end != NULL && r->pending_len == 0) {
         (void)sl_cur_take(c, 1);
         return process_armor_line(r, piece, out, err);
     }
@@ -209,8 +210,7 @@ static sl_rc consume_until_newline(struct sl_armor_reader *r, struct sl_cur *c, 
     return process_armor_line(r, line, out, err);
 }
 
-/* Lines of white space before the begin line; white space in front of it on its own line shifts
- * it, which is not forgiven. */
+/* Skips lines of white space before the BEGIN line. Fails if the BEGIN line itself is indented. */
 static sl_rc skip_leading_empty_lines(struct sl_armor_reader *r, struct sl_cur *c,
                                       struct sl_err *err)
 {
@@ -259,7 +259,7 @@ sl_rc sl_armor_read_finish(struct sl_armor_reader *r, struct sl_err *err)
     if (line.len > 0 && line.at[line.len - 1] == '\r')
         line.len--;
     if ((r->state == IN_BODY || r->state == AT_END_LINE) && sl_view_is(line, SL_ARMOR_END))
-        r->state = AFTER_ARMOR; /* it may lack its line feed */
+        r->state = AFTER_ARMOR; /* The END line need not have a line feed. */
     return r->state == AFTER_ARMOR ? SL_OK
                                    : fail_at_current_line(r, _("the END line is missing"), err);
 }

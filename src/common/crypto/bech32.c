@@ -9,12 +9,13 @@
 
 #include "crypto/secret.h"
 
-#define DATA_COUNT     52u /* 32 bytes in groups of five bits */
+#define DATA_COUNT     52u /* 32 bytes need this many groups of five bits. */
 #define CHECKSUM_COUNT 6u
 
 static const char ALPHABET[33] = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
 static const char CAPITALS[33] = "QPZRY9X8GF2TVDW0S3JN54KHCE6MUA7L";
 
+/* Performs one step of the "polymod" function of BIP-173. */
 static uint32_t update_checksum(uint32_t sum, uint32_t value)
 {
     static const uint32_t generator[5] = { 0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd,
@@ -62,7 +63,7 @@ static bool has_mixed_case(struct sl_view text)
     return has_lower && has_upper;
 }
 
-/* Groups of five bits from characters; a character that is none of ours gives false. */
+/* Returns false if a character is not in the Bech32 alphabet. */
 static bool text_to_5bit_groups(struct sl_view text, uint8_t *groups)
 {
     for (size_t i = 0; i < text.len; i++) {
@@ -88,7 +89,8 @@ static bool join_5bit_groups(const uint8_t groups[DATA_COUNT], uint8_t ret[SL_BE
             ret[written++] = (uint8_t)(bits >> bit_count);
         }
     }
-    return (bits & ((1u << bit_count) - 1u)) == 0; /* four bits are over */
+    /* The four leftover padding bits must be zero. */
+    return (bits & ((1u << bit_count) - 1u)) == 0;
 }
 
 enum sl_bech32_result sl_bech32_decode(struct sl_view text, const char *prefix,

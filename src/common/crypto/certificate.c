@@ -20,10 +20,10 @@
 #define SERIAL_BYTES     16u
 #define NAME_BYTES       32u
 #define SECONDS_PER_DAY  86400
-/* 2010-01-01: it begins within sixteen years from here, ... */
+/* A certificate becomes valid within sixteen years after this time, 2010-01-01. */
 #define EARLIEST_START   1262304000
 #define START_RANGE_DAYS 5844u
-#define VALID_DAYS_MIN   7305u /* ... and lasts for twenty to sixty */
+#define VALID_DAYS_MIN   7305u /* A certificate stays valid for twenty to sixty years. */
 #define VALID_RANGE_DAYS 14610u
 
 static void free_bio(BIO **b)
@@ -53,7 +53,8 @@ static bool set_random_serial(X509 *cert)
     uint8_t serial[SERIAL_BYTES];
 
     sl_random_bytes(serial, sizeof serial);
-    serial[0] = (uint8_t)((serial[0] & 0x3f) | 0x40); /* positive, and always as long */
+    /* This makes the serial number positive, and gives it a fixed length. */
+    serial[0] = (uint8_t)((serial[0] & 0x3f) | 0x40);
     BIGNUM *n = BN_bin2bn(serial, sizeof serial, NULL);
     bool ok = n != NULL && BN_to_ASN1_INTEGER(n, X509_get_serialNumber(cert)) != NULL;
     BN_free(n);
@@ -65,10 +66,11 @@ static uint32_t random_below(uint32_t limit)
     uint32_t number = 0;
 
     sl_random_bytes(&number, sizeof number);
-    return number % limit; /* a little uneven, and nothing hangs on it */
+    return number % limit; /* The slight modulo bias does not matter for names and dates. */
 }
 
-/* What somebody might call a machine: whoever scans a network for one name finds one server. */
+/* The name is random and resembles an ordinary host name, so that a network scan for one name finds
+ * only one server. */
 static void generate_host_name(char ret[NAME_BYTES])
 {
     static const char *const separators[] = { "", "-", "." }, *const suffixes[] = { "", ".local",
@@ -80,7 +82,8 @@ static void generate_host_name(char ret[NAME_BYTES])
                    suffixes[random_below(3)]);
 }
 
-/* Dates that say nothing: they are drawn, whatever day it is, and far from running out. */
+/* The dates do not depend on the current time, so they do not reveal when the server was set up.
+ * The expiry date is far in the future. */
 static bool set_random_validity(X509 *cert)
 {
     time_t from = (time_t)EARLIEST_START + (time_t)random_below(START_RANGE_DAYS * SECONDS_PER_DAY);
@@ -111,7 +114,8 @@ sl_rc sl_certificate_new(struct sl_secret **ret, struct sl_err *err)
     AUTO(bio) BIO *out = BIO_new(BIO_s_secmem());
     char *at = NULL;
 
-    (void)sl_crypto_get_algorithms(); /* OpenSSL was started without its configuration file */
+    /* This asserts that OpenSSL was already initialised, without its configuration file. */
+    (void)sl_crypto_get_algorithms();
     if (key == NULL || cert == NULL || out == NULL || !fill_and_sign_certificate(cert, key) ||
         PEM_write_bio_PKCS8PrivateKey(out, key, NULL, NULL, 0, NULL, NULL) != 1 ||
         PEM_write_bio_X509(out, cert) != 1)
@@ -141,7 +145,9 @@ sl_rc sl_certificate_fingerprint(struct sl_view pem, uint8_t ret[SL_SHA256_BYTES
     cert_in = BIO_new_mem_buf(pem.at, (int)pem.len);
     if (key_in == NULL || cert_in == NULL)
         return sl_fail_memory(err);
-    char empty_passphrase[] = ""; /* a sealed key is no key of ours: no terminal is asked for it */
+    /* Our keys are not encrypted. An empty passphrase stops OpenSSL from prompting at the
+     * terminal. */
+    char empty_passphrase[] = "";
     key = PEM_read_bio_PrivateKey(key_in, NULL, NULL, empty_passphrase);
     cert = PEM_read_bio_X509(cert_in, NULL, NULL, empty_passphrase);
     if (key == NULL || cert == NULL || X509_check_private_key(cert, key) != 1 ||

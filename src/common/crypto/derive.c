@@ -17,11 +17,11 @@
 #include "base/message.h"
 #include "crypto/internal.h"
 
-#define HKDF_BYTES_MAX 8160u /* 255 digests */
+#define HKDF_BYTES_MAX 8160u /* HKDF can produce at most 255 digests. */
 
 struct sl_sha256 {
     EVP_MD_CTX *running;
-    EVP_MD_CTX *copy; /* finished in place of the running one */
+    EVP_MD_CTX *copy; /* is finalised instead of `running`, so that hashing can continue */
 };
 
 sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err)
@@ -46,9 +46,9 @@ void sl_sha256_restart(struct sl_sha256 *h)
 }
 
 #ifdef __x86_64__
-/* The processor's SHA instructions know only the lowest part of each vector register. Where a
- * library has left something in the upper ones they take a seventh longer on Intel's cores, and a
- * thread that does nothing but hash inherits that for good. */
+/* The SHA instructions use only the low part of each vector register. On Intel processors they take
+ * a seventh longer if a library has left data in the upper parts. A thread that only hashes would
+ * stay that slow for ever. */
 __attribute__((target("avx"))) static void clear_upper_vector_registers(void)
 {
     __builtin_ia32_vzeroupper();
@@ -99,7 +99,7 @@ void sl_sha256_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_
     EVP_MD_CTX_free(ctx);
 }
 
-/* OpenSSL takes a NULL for "not given"; an empty key or salt is something else. */
+/* OpenSSL treats NULL as "not given", which differs from an empty key or salt. */
 static struct sl_view non_null_view(struct sl_view v)
 {
     return v.len > 0 ? v : (struct sl_view){ .at = (const uint8_t *)"" };
@@ -134,9 +134,9 @@ void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view prefix,
     EVP_MAC_CTX_free(ctx);
 }
 
-/* libgcrypt's. OpenSSL takes and wipes locked memory twice for each text, which costs more than the
- * hashing, and for which all threads queue; libsodium does not use a processor's SHA instructions.
- */
+/* Repeated HMAC uses libgcrypt. OpenSSL allocates and wipes locked memory twice per message, which
+ * costs more than the hashing and makes all threads wait for each other. libsodium does not use the
+ * processor's SHA instructions. */
 struct sl_mac {
     gcry_md_hd_t hmac;
 };
@@ -169,11 +169,11 @@ void sl_mac_free(struct sl_mac *m)
 {
     if (m == NULL)
         return;
-    gcry_md_close(m->hmac); /* wipes */
+    gcry_md_close(m->hmac); /* Closing the handle also wipes the key. */
     free(m);
 }
 
-/* OSSL_PARAM wants a pointer it could write through, and does not. */
+/* OSSL_PARAM requires a non-const pointer, although OpenSSL does not write through it here. */
 static OSSL_PARAM make_octet_string_param(const char *name, struct sl_view v)
 {
     struct sl_view bytes = non_null_view(v);

@@ -11,12 +11,10 @@
 #include "base/message.h"
 #include "crypto/internal.h"
 
-static const char *const OPENSSL_NAMES[] = { /* as OpenSSL has them */
-                                             [SL_DIGEST_MD5] = "MD5",
+static const char *const OPENSSL_NAMES[] = { [SL_DIGEST_MD5] = "MD5",
                                              [SL_DIGEST_SHA1] = "SHA1",
                                              [SL_DIGEST_SHA256] = "SHA2-256",
-                                             [SL_DIGEST_SHA512] = "SHA2-512"
-};
+                                             [SL_DIGEST_SHA512] = "SHA2-512" };
 
 struct sl_digest {
     EVP_MD *md;

@@ -13,7 +13,7 @@
 #include "base/message.h"
 #include "crypto/internal.h"
 
-#define BLOCK_BYTES 128u /* SHA-512's s_in_bytes */
+#define BLOCK_BYTES 128u /* SHA-512's input block size, which RFC 9380 calls s_in_bytes */
 
 _Static_assert(SL_POINT_BYTES == crypto_core_ristretto255_BYTES, "point");
 _Static_assert(SL_SCALAR_BYTES == crypto_core_ristretto255_SCALARBYTES, "scalar");
@@ -21,13 +21,13 @@ _Static_assert(SL_WIDE_BYTES == crypto_core_ristretto255_NONREDUCEDSCALARBYTES, 
 _Static_assert(SL_WIDE_BYTES == crypto_core_ristretto255_HASHBYTES, "hash to a point");
 _Static_assert(SL_WIDE_BYTES == crypto_hash_sha512_BYTES, "SHA-512");
 
-/* The identity is encoded as zeroes, and as nothing else. */
+/* The only encoding of the group's identity element is all zeros. */
 static bool is_identity_point(const uint8_t p[SL_POINT_BYTES])
 {
     return sodium_is_zero(p, SL_POINT_BYTES) == 1;
 }
 
-/* Take `p` over into *ret unless it is the identity; `sodium_rc` is what libsodium said. */
+/* Copies `p` to *ret, unless libsodium reported an error or `p` is the identity element. */
 static bool copy_point_if_valid(int sodium_rc, const uint8_t p[SL_POINT_BYTES],
                                 struct sl_point *ret)
 {
@@ -39,8 +39,8 @@ static bool copy_point_if_valid(int sodium_rc, const uint8_t p[SL_POINT_BYTES],
 
 bool sl_point_decode(const uint8_t in[SL_POINT_BYTES], struct sl_point *ret)
 {
-    /* RFC 9496, 4.3.1. libsodium 1.0.18 ignores the top bit, which would give every point a second
-     * encoding, the identity included. */
+    /* The top bit must be zero (RFC 9496, 4.3.1). libsodium 1.0.18 ignores it, which would give
+     * every point a second encoding, including the identity. */
     if ((in[SL_POINT_BYTES - 1] & 0x80) != 0)
         return false;
     return copy_point_if_valid(crypto_core_ristretto255_is_valid_point(in) == 1 ? 0 : -1, in, ret);
@@ -95,7 +95,6 @@ bool sl_point_mul_base(const struct sl_scalar *n, struct sl_point *ret)
     return multiply_generator(n->bytes, ret);
 }
 
-/* The bytes of a secret scalar. */
 static const uint8_t *expose_scalar_bytes(const struct sl_secret *n)
 {
     struct sl_view bytes = sl_secret_expose(n);
@@ -144,7 +143,8 @@ bool sl_point_sum_get(const struct sl_point_sum *sum, struct sl_point *ret)
     return sum->nonzero;
 }
 
-/* Below the order is what reducing does not change. In constant time: it may be a secret. */
+/* A scalar is below the group's order if reducing it changes nothing. The test is constant-time,
+ * because the scalar may be secret. */
 static bool is_canonical_scalar(const uint8_t in[SL_SCALAR_BYTES])
 {
     uint8_t wide[SL_WIDE_BYTES] = { 0 }, reduced[SL_SCALAR_BYTES];
@@ -214,8 +214,9 @@ sl_rc sl_scalar_generate(struct sl_secret **ret, struct sl_err *err)
 {
     uint8_t wide[SL_WIDE_BYTES];
 
-    /* Not crypto_core_ristretto255_scalar_random(): it draws again when it gets zero, and a
-     * coefficient that cannot be zero is how another sharing leaked (quorum.md). */
+    /* crypto_core_ristretto255_scalar_random() is avoided because it never returns zero. The
+     * coefficients for secret sharing must be uniform, including zero (quorum.md, QUORUM-3):
+     * another implementation leaked information by excluding it. */
     sl_random_bytes(wide, sizeof wide);
     sl_rc rc = sl_scalar_secret_reduce(wide, ret, err);
     sl_wipe(wide, sizeof wide);
@@ -266,14 +267,16 @@ void sl_sha512_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_
 {
     crypto_hash_sha512_state h;
 
-    (void)crypto_hash_sha512_init(&h); /* these three always give 0 */
+    (void)crypto_hash_sha512_init(&h); /* These three calls cannot fail. */
     for (size_t i = 0; i < count; i++)
         (void)crypto_hash_sha512_update(&h, in[i].at, in[i].len);
     (void)crypto_hash_sha512_final(&h, ret);
-    sl_wipe(&h, sizeof h); /* a nonce is hashed from a share */
+    /* The input may be secret: a proof's nonce is hashed from a trustee's share. */
+    sl_wipe(&h, sizeof h);
 }
 
-/* b_0 of RFC 9380: zeroes, message, length, 0, DST' (the DST and its own length). */
+/* Computes b_0 of RFC 9380: the hash of a zero block, the message, the output length, a zero byte,
+ * the domain separation tag and that tag's length. */
 static void hash_first_expansion_block(struct sl_view domain, const struct sl_view *in,
                                        size_t count, size_t len, uint8_t ret[SL_WIDE_BYTES])
 {
@@ -303,8 +306,9 @@ void sl_group_expand_message(struct sl_view domain, const struct sl_view *in, si
     hash_first_expansion_block(domain, in, count, len, first);
     for (size_t at = 0, number = 1; at < len; at += SL_WIDE_BYTES, number++) {
         const uint8_t n = (uint8_t)number;
+        /* `block` is still zero in the first round, so b_1 is hashed from b_0 alone. */
         for (size_t i = 0; i < sizeof mixed; i++)
-            mixed[i] = first[i] ^ block[i]; /* the block before b_1 is zero */
+            mixed[i] = first[i] ^ block[i];
         struct sl_view pieces[] = {
             { mixed, sizeof mixed }, { &n, 1 }, domain, { &domain_len, 1 }
         };
@@ -322,7 +326,7 @@ void sl_group_hash_to_point(struct sl_view domain, const struct sl_view *in, siz
     uint8_t wide[SL_WIDE_BYTES], p[SL_POINT_BYTES];
 
     sl_group_expand_message(domain, in, count, wide, sizeof wide);
-    /* The identity comes out with a chance of 2^-252: never. */
+    /* The result is the identity element with a probability of 2^-252, which is negligible. */
     sl_crypto_abort_unless(
         copy_point_if_valid(crypto_core_ristretto255_from_hash(p, wide), p, ret));
 }

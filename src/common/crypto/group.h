@@ -20,7 +20,7 @@
 struct sl_point { /* public, passed by value */
     uint8_t bytes[SL_POINT_BYTES];
 };
-/* public, such as part of a proof or a trustee's number; below the group's order */
+/* A public scalar below the group's order, such as part of a proof or a trustee's number. */
 struct sl_scalar {
     uint8_t bytes[SL_SCALAR_BYTES];
 };
@@ -79,10 +79,10 @@ sl_rc sl_scalar_secret_reduce(const uint8_t wide[SL_WIDE_BYTES], struct sl_secre
 /* Decodes a secret scalar. Returns SL_E_BROKEN unless `in` is 32 bytes and below the group's
  * order. */
 sl_rc sl_scalar_secret_decode(struct sl_view in, struct sl_secret **ret, struct sl_err *err);
-/* sum = sum x + more: one step of Horner's rule. */
+/* Computes sum = sum * x + coefficient: one step of Horner's rule. */
 void sl_scalar_horner_step(struct sl_secret *sum, const struct sl_scalar *x,
                            const struct sl_secret *coefficient);
-/* sum = sum + n more. */
+/* Computes sum = sum + n * factor. */
 void sl_scalar_add_product(struct sl_secret *sum, const struct sl_scalar *n,
                            const struct sl_secret *factor);
 /* Computes nonce - challenge * key, the public response of a proof (RFC 9497, section 2.2.1). */

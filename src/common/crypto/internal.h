@@ -50,7 +50,7 @@ static inline bool sl_crypto_locked_alloc_guard(void)
     return true;
 }
 void sl_crypto_install_allocators(void); /* call once, before libgcrypt is first used */
-/* makes sl_secret_memory_is_locked() false, so that the user is warned once */
+/* Makes sl_secret_memory_is_locked() return false, so that the user is warned once. */
 void sl_secret_record_mlock_failure(void);
 
 /* ---- raw signatures and X25519, without our framing (for test vectors) ---- */
@@ -116,8 +116,8 @@ bool sl_age_decode_base64(struct sl_view text, uint8_t *ret, size_t count);
 sl_rc sl_age_x25519_check_stanza(const struct sl_age_stanza *stanza, struct sl_err *err);
 sl_rc sl_age_scrypt_check_stanza(const struct sl_age_stanza *stanza, struct sl_err *err);
 
-/* Appends a stanza: its type `type`, `arg` in Base64, `extra_args` (or ""), and `file_key`
- * encrypted with `aead`. The key of `aead` must not encrypt anything else. */
+/* Appends a stanza: its `type`, `arg` in Base64, `extra_args` (or ""), and `file_key` encrypted
+ * with `aead`. The key of `aead` must not encrypt anything else. */
 sl_rc sl_age_stanza_wrap_key(struct sl_aead *aead, const char *type, struct sl_view arg,
                              const char *extra_args, struct sl_view file_key, struct sl_buf *out,
                              struct sl_err *err);
@@ -137,8 +137,8 @@ bool sl_scrypt_cache_find(struct sl_view passphrase, const uint8_t salt[SL_AGE_S
 void sl_scrypt_cache_add(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
                          unsigned work_factor, const uint8_t key[SL_AEAD_KEY_BYTES]);
 
-/* Try to unwrap a stanza that passed its check. On SL_OK, *matched reports whether it matched, and
- * if so `file_key` is filled. A low-order share gives SL_E_BROKEN. */
+/* Try to unwrap a stanza that passed its check. On SL_OK, *matched reports whether the identity or
+ * passphrase fits, and if so `file_key` is filled. A low-order share gives SL_E_BROKEN. */
 sl_rc sl_age_x25519_unwrap(struct sl_aead *aead, const struct sl_age_identity *identity,
                            const struct sl_age_stanza *stanza,
                            uint8_t file_key[SL_AGE_FILE_KEY_BYTES], bool *matched,

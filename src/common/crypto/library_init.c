@@ -42,15 +42,16 @@ static uint32_t get_random_u32(void)
     return number;
 }
 
-/* libsodium keeps the pointer. */
+/* This must be static, because libsodium keeps a pointer to it. */
 static randombytes_implementation os_randombytes = {
     .implementation_name = random_source_name,
     .random = get_random_u32,
     .buf = get_random_bytes,
 };
 
-/* A system's FIPS mode would take ChaCha20 away. A program that has this library inside, and began
- * libgcrypt itself, keeps it as it is: then its keys are not in our locked memory. */
+/* FIPS mode is turned off, because it disables ChaCha20. If a program that embeds Safelight has
+ * already initialised libgcrypt, its settings remain, and libgcrypt's keys are then not in our
+ * locked memory. */
 static sl_rc init_gcrypt(struct sl_err *err)
 {
     if (gcry_control(GCRYCTL_ANY_INITIALIZATION_P) != 0) {
@@ -69,8 +70,9 @@ static sl_rc fetch_openssl_algorithms(struct sl_err *err)
 {
     if (algorithms.hkdf != NULL)
         return SL_OK;
-    /* No openssl.cnf: whoever can write one must not choose our algorithms. Its sentences are
-     * loaded with its first error, and would fill the memory that is locked for keys. */
+    /* openssl.cnf is not loaded, so that an attacker who can write it cannot choose our algorithms.
+     * The error strings are loaded now: OpenSSL would otherwise load them at its first error, and
+     * could fill the memory that is locked for keys. */
     if (OPENSSL_init_crypto(OPENSSL_INIT_NO_LOAD_CONFIG | OPENSSL_INIT_LOAD_CRYPTO_STRINGS, NULL) !=
         1)
         return sl_fail(err, SL_E_SYSTEM, _("cannot initialise OpenSSL"));
@@ -109,6 +111,6 @@ sl_rc sl_crypto_init(const struct sl_os *os, struct sl_err *err)
 
 const struct sl_crypto_algorithms *sl_crypto_get_algorithms(void)
 {
-    assert(algorithms.hkdf != NULL); /* sl_crypto_init() comes first */
+    assert(algorithms.hkdf != NULL); /* sl_crypto_init() must have been called. */
     return &algorithms;
 }

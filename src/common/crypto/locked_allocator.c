@@ -16,9 +16,9 @@
 
 #include "crypto/internal.h"
 
-#define SMALL_BYTES  1024u /* all that OpenSSL asks for */
+#define SMALL_BYTES  1024u /* enough for each allocation in OpenSSL's key setup */
 #define SMALL_BLOCKS 512u
-#define LARGE_BYTES  2048u /* a cipher of libgcrypt */
+#define LARGE_BYTES  2048u /* enough for a cipher context of libgcrypt */
 #define LARGE_BLOCKS 256u
 #define PAGE_BYTES   4096u
 
@@ -26,19 +26,20 @@ static _Alignas(PAGE_BYTES) struct {
     uint8_t small_blocks[SMALL_BLOCKS * SMALL_BYTES], large_blocks[LARGE_BLOCKS * LARGE_BYTES];
 } pool_memory;
 static atomic_bool small_in_use[SMALL_BLOCKS], large_in_use[LARGE_BLOCKS];
-static atomic_int mlock_state; /* 1: yes; -1: the system locks no more */
+/* 0: not tried yet; 1: the pools are locked in RAM; -1: the system refused */
+static atomic_int mlock_state;
 static _Thread_local unsigned locked_scope_depth;
 
-static struct block_pool { /* of one size */
+static struct block_pool { /* A pool holds blocks of one size. */
     uint8_t *base;
     size_t block_bytes, count;
     atomic_bool *in_use;
-    atomic_size_t next; /* where to look first */
+    atomic_size_t next; /* the search for a free block starts here */
 } pools[] = { { pool_memory.small_blocks, SMALL_BYTES, SMALL_BLOCKS, small_in_use, 0 },
               { pool_memory.large_blocks, LARGE_BYTES, LARGE_BLOCKS, large_in_use, 0 } };
 #define POOL_COUNT (sizeof pools / sizeof *pools)
 
-/* NULL: it is no cell. */
+/* Returns NULL if the pointer is not in a pool. */
 static struct block_pool *find_owning_pool(const void *pointer)
 {
     for (struct block_pool *pool = pools; pool < pools + POOL_COUNT; pool++)
@@ -65,6 +66,7 @@ static void *allocate_locked_block(struct block_pool *pool)
     return NULL;
 }
 
+/* Allocates from a locked pool during key setup, and otherwise from the heap. */
 static void *pool_malloc(size_t bytes)
 {
     void *pointer = NULL;
@@ -103,7 +105,7 @@ static void *pool_realloc(void *pointer, size_t bytes)
     return larger;
 }
 
-/* ---- as each library calls them ---- */
+/* ---- adapters for OpenSSL and libgcrypt ---- */
 
 static void *pool_malloc_for_openssl(size_t bytes, const char *, int)
 {
@@ -122,7 +124,7 @@ static void pool_free_for_openssl(void *pointer, const char *, int)
 
 static void install_openssl_allocator(void)
 {
-    /* A test says whether it did. */
+    /* The result is ignored here; a test checks that OpenSSL accepted the allocator. */
     (void)CRYPTO_set_mem_functions(pool_malloc_for_openssl, pool_realloc_for_openssl,
                                    pool_free_for_openssl);
 }
@@ -136,7 +138,8 @@ static int is_in_locked_pool(const void *pointer)
 
 void sl_crypto_install_allocators(void)
 {
-    /* Windows has no .preinit_array, and nothing has used OpenSSL there yet */
+    /* Windows has no .preinit_array, so the allocator is installed here, before any use of
+     * OpenSSL. */
     install_openssl_allocator();
     gcry_set_allocation_handler(pool_malloc, pool_malloc, is_in_locked_pool, pool_realloc,
                                 pool_free);

@@ -29,7 +29,7 @@ void sl_recovery_phrase_encode(const uint8_t key[SL_AGE_X25519_BYTES],
             (bit % NUMBER_BITS == 0 ? 0 : *number << 1) | (payload[bit / 8] >> (7 - bit % 8) & 1u);
     }
     for (size_t i = 0; i < SL_RECOVERY_PHRASE_LENGTH; i++)
-        ret[i]++; /* people count from 1 */
+        ret[i]++; /* The numbers that people write down start at 1. */
     sl_wipe(payload, sizeof payload);
 }
 
@@ -47,7 +47,8 @@ bool sl_recovery_phrase_decode(const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH]
         payload[bit / 8] = (uint8_t)(payload[bit / 8] | bit_value << (7 - bit % 8));
     }
     sl_sha256_of((struct sl_view){ payload, SL_AGE_X25519_BYTES }, hash);
-    bool checksum_ok = hash[0] == payload[SL_AGE_X25519_BYTES]; /* PEOPLE-22 */
+    /* The last eight bits must equal the first byte of the key's SHA-256 (PEOPLE-22). */
+    bool checksum_ok = hash[0] == payload[SL_AGE_X25519_BYTES];
     if (checksum_ok)
         memcpy(ret, payload, SL_AGE_X25519_BYTES);
     sl_wipe(payload, sizeof payload);

@@ -17,11 +17,11 @@
 #include "crypto/internal.h"
 
 #define MAGIC_BYTES      (sizeof MAGIC - 1)
-#define NUMBER_BYTES_MAX 1024u /* bytes: a prime of a key of 16384 bits */
+#define NUMBER_BYTES_MAX 1024u /* the size of one prime of a 16384-bit key */
 
 static const char MAGIC[] = "SLRSAKEY";
 
-/* The short form has the first three, in this order. */
+/* The compact form stores the first three parameters, in this order. */
 enum rsa_param {
     EXPONENT,
     P,
@@ -61,7 +61,7 @@ static void free_key(EVP_PKEY **k)
 
 #define AUTO(kind) __attribute__((cleanup(free_##kind)))
 
-/* ---- to the short form ---- */
+/* ---- from PEM to the compact form ---- */
 
 sl_rc sl_rsa_compact_from_numbers(const struct sl_view numbers[SL_RSA_COMPACT_NUMBERS],
                                   struct sl_secret **ret, struct sl_err *err)
@@ -93,7 +93,8 @@ sl_rc sl_rsa_compact_from_pem(struct sl_view pem, const char *passphrase, struct
 {
     AUTO(numbers) struct numbers n = { 0 };
     AUTO(bio) BIO *in = BIO_new_mem_buf(pem.at, (int)pem.len);
-    char *pass = NULL; /* OpenSSL takes it as something that it may write to, and does not */
+    /* OpenSSL requires a non-const pointer to the passphrase, but does not write through it. */
+    char *pass = NULL;
     SL_AUTO_FREE(secret) *buffer = NULL;
     struct sl_view stored[SL_RSA_COMPACT_NUMBERS] = { 0 };
 
@@ -115,7 +116,7 @@ sl_rc sl_rsa_compact_from_pem(struct sl_view pem, const char *passphrase, struct
                           "the usual kind of RSA key"));
 }
 
-/* ---- and back ---- */
+/* ---- from the compact form to PEM ---- */
 
 bool sl_rsa_is_compact(struct sl_view key)
 {
@@ -146,7 +147,8 @@ static bool parse_compact_key(struct sl_view in, struct numbers *n)
     return true;
 }
 
-/* RFC 8017, 3.2: the private exponent undoes the public one, by (p - 1)(q - 1). */
+/* The private exponent is the inverse of the public one modulo (p - 1)(q - 1); see RFC 8017,
+ * 3.2. */
 static bool derive_remaining_numbers(const struct numbers *n, BN_CTX *bn_ctx)
 {
     BIGNUM *const *values = n->values;
@@ -183,7 +185,8 @@ static EVP_PKEY *build_openssl_key(const struct numbers *n)
     if (ok && (params = OSSL_PARAM_BLD_to_param(builder)) != NULL &&
         EVP_PKEY_fromdata_init(key_ctx) == 1)
         (void)EVP_PKEY_fromdata(key_ctx, &key, EVP_PKEY_KEYPAIR, params);
-    OSSL_PARAM_free(params); /* wiped: its numbers are marked as secure */
+    /* OpenSSL wipes the parameters, because their numbers are marked as secure. */
+    OSSL_PARAM_free(params);
     EVP_PKEY_CTX_free(key_ctx);
     OSSL_PARAM_BLD_free(builder);
     return key;
@@ -209,7 +212,8 @@ sl_rc sl_rsa_compact_to_pem(struct sl_view compact, struct sl_secret **pem, stru
     AUTO(key) EVP_PKEY *key = NULL;
     BN_CTX *bn_ctx = BN_CTX_secure_new();
 
-    (void)sl_crypto_get_algorithms(); /* OpenSSL was started without its configuration file */
+    /* This asserts that OpenSSL was already initialised, without its configuration file. */
+    (void)sl_crypto_get_algorithms();
     if (sl_rsa_is_compact(compact) && bn_ctx != NULL && parse_compact_key(compact, &n) &&
         derive_remaining_numbers(&n, bn_ctx))
         key = build_openssl_key(&n);

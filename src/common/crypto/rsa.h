@@ -11,8 +11,8 @@
 #define SL_RSA_COMPACT_NUMBERS 3
 sl_rc sl_rsa_compact_from_numbers(const struct sl_view numbers[SL_RSA_COMPACT_NUMBERS],
                                   struct sl_secret **ret, struct sl_err *err);
-/* Converts a PEM private key to the compact form. `passphrase` is its passphrase, or "". Returns
- * SL_E_USAGE unless it is a two-prime RSA key. The caller owns *ret. */
+/* Converts a PEM private key to the compact form. `passphrase` may be "". Returns SL_E_USAGE unless
+ * it is a two-prime RSA key. The caller owns *ret. */
 sl_rc sl_rsa_compact_from_pem(struct sl_view pem, const char *passphrase, struct sl_secret **ret,
                               struct sl_err *err);
 bool sl_rsa_is_compact(struct sl_view key);

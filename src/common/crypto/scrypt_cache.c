@@ -13,14 +13,16 @@
 #define CACHE_ENTRIES 48u
 
 struct cache_entry {
-    uint8_t work_factor; /* 0: unused */
+    uint8_t work_factor; /* 0 marks an unused entry */
     uint8_t salt[SL_AGE_SALT_BYTES];
     uint8_t key[SL_AEAD_KEY_BYTES];
-    uint8_t passphrase_mac[crypto_auth_hmacsha256_BYTES]; /* under `key` */
+    /* HMAC of the passphrase, keyed with `key` */
+    uint8_t passphrase_mac[crypto_auth_hmacsha256_BYTES];
 };
 
 static atomic_bool enabled;
-/* The newest entry comes first. A thread takes the table out while it uses it. */
+/* The newest entry comes first. Instead of locking, a thread swaps this pointer with NULL while it
+ * uses the table. */
 static _Atomic(struct sl_secret *) shared_table;
 
 static void replace_shared_table(struct sl_secret *table)

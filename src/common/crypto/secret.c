@@ -13,13 +13,13 @@
 #include "base/message.h"
 #include "crypto/internal.h"
 
-#define CACHED_PER_LENGTH 4u /* of each length */
+#define CACHED_PER_LENGTH 4u
 
 static atomic_bool mlock_failed;
 
-/* Guarded memory costs ten system calls, and every age file that is opened asks for a key and a
- * chunk of it; every roll that is looked into for a key of its session. A
- * few of these stay here once they are freed: wiped, guarded and locked. */
+/* A guarded allocation costs ten system calls. Each decrypted age file needs one for its key and
+ * one for a chunk, and each roll that is read needs one for its session's key. A few freed secrets
+ * of these lengths are therefore kept for reuse: wiped, but still guarded and locked. */
 static const size_t CACHED_LENGTHS[] = { SL_AGE_FILE_KEY_BYTES, SL_AGE_CHUNK_BYTES,
                                          SL_AEAD_KEY_BYTES };
 #define LENGTH_COUNT (sizeof CACHED_LENGTHS / sizeof *CACHED_LENGTHS)
@@ -78,11 +78,11 @@ sl_rc sl_secret_new_zeroed(size_t len, struct sl_secret **ret, struct sl_err *er
         return sl_fail(err, SL_E_SYSTEM,
                        _("out of locked memory: cannot allocate %zu bytes for a key or passphrase"),
                        len);
-    /* sodium_malloc() goes on where the system locks nothing, and does not say so. */
+    /* sodium_malloc() silently ignores a failure to lock the memory, so it is locked again here. */
     if (sodium_mlock(s->at, len) != 0)
         atomic_store(&mlock_failed, true);
     s->len = len;
-    memset(s->at, 0, len); /* libsodium fills with 0xdb */
+    memset(s->at, 0, len); /* libsodium fills new memory with 0xdb. */
     *ret = SL_TAKE(s);
     return SL_OK;
 }
@@ -115,7 +115,7 @@ void sl_secret_free(struct sl_secret *s)
 {
     if (s == NULL || (s->at != NULL && wipe_and_cache_allocation(s)))
         return;
-    sodium_free(s->at); /* wipes; NULL is fine */
+    sodium_free(s->at); /* sodium_free() wipes the memory, and accepts NULL. */
     free(s);
 }
 
@@ -129,6 +129,7 @@ struct sl_view sl_secret_expose(const struct sl_secret *s)
     return (struct sl_view){ .at = s->at, .len = s->len };
 }
 
+/* Returns a pointer through which callers both write and read the secret's bytes. */
 uint8_t *sl_secret_fill(struct sl_secret *s)
 {
     return s->at;

@@ -35,9 +35,12 @@ void sl_secret_free(struct sl_secret *s);
  * be swapped out. */
 bool sl_secret_memory_is_locked(void);
 bool sl_secret_equal(const struct sl_secret *a, const struct sl_secret *b); /* constant time */
-struct sl_view sl_secret_expose(const struct sl_secret *s); /* reviewers grep for "expose" */
-uint8_t *sl_secret_fill(struct sl_secret *s); /* for writing the bytes once, just after creation */
-void sl_wipe(void *at, size_t len);           /* not optimised away */
+/* Returns the secret's bytes for reading. */
+struct sl_view sl_secret_expose(const struct sl_secret *s);
+/* Returns a writable pointer to the secret's bytes. Callers write and also read through it, so a
+ * review of who reads secrets must search for both sl_secret_fill() and sl_secret_expose(). */
+uint8_t *sl_secret_fill(struct sl_secret *s);
+void sl_wipe(void *at, size_t len); /* not optimised away */
 /* sl_wipe_stack() wipes the stack below the caller's frame. Compilers spill vector registers there,
  * which hold fragments of hashed data, and a thread's stack lasts for the entire run. */
 #define SL_STACK_BYTES 4096u /* depth that is wiped */
@@ -65,6 +68,7 @@ struct sl_name_key { /* a session's key for object names, 32 bytes */
 struct sl_tag_key { /* a session's key for shard tags, 32 bytes */
     struct sl_secret *bytes;
 };
-struct sl_state_key { /* a home's key for encrypting its resume state, 32 bytes */
+/* a key folder's key for encrypting its resume state, 32 bytes */
+struct sl_state_key {
     struct sl_secret *bytes;
 };

@@ -28,7 +28,7 @@ static void derive_key_pair(const struct sl_sign_key *key, uint8_t public[SL_SIG
     struct sl_view seed = sl_secret_expose(key->bytes);
 
     assert(seed.len == SL_SIGN_SEED_BYTES);
-    (void)crypto_sign_seed_keypair(public, secret, seed.at); /* always 0 */
+    (void)crypto_sign_seed_keypair(public, secret, seed.at); /* This call cannot fail. */
 }
 
 void sl_sign_get_public_key(const struct sl_sign_key *key, uint8_t ret[SL_SIGN_PUBLIC_BYTES])
@@ -46,7 +46,8 @@ void sl_sign_raw(const struct sl_sign_key *key, struct sl_view message,
     uint8_t secret[crypto_sign_SECRETKEYBYTES];
 
     derive_key_pair(key, public, secret);
-    (void)crypto_sign_detached(ret, NULL, message.at, message.len, secret); /* always 0 */
+    /* This call cannot fail. */
+    (void)crypto_sign_detached(ret, NULL, message.at, message.len, secret);
     sl_wipe(secret, sizeof secret);
 }
 
@@ -56,7 +57,8 @@ bool sl_sign_verify_raw(const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_view 
     return crypto_sign_verify_detached(signature, message.at, message.len, key) == 0;
 }
 
-/* libsodium's own many-part signatures are Ed25519ph, another scheme: so one piece it is. */
+/* The purpose and the message are copied into one buffer, because libsodium's multi-part API uses a
+ * different scheme, Ed25519ph. */
 static struct sl_view prefix_with_purpose(const char *purpose, struct sl_view message,
                                           uint8_t to[FRAMED_MAX])
 {
@@ -83,6 +85,6 @@ bool sl_sign_verify(const uint8_t key[SL_SIGN_PUBLIC_BYTES], const char *purpose
     uint8_t framed[FRAMED_MAX];
 
     if (message.len > SL_SIGN_MESSAGE_MAX)
-        return false; /* nothing of ours signs so much */
+        return false; /* Safelight never signs such a long message. */
     return sl_sign_verify_raw(key, prefix_with_purpose(purpose, message, framed), signature);
 }

@@ -40,7 +40,8 @@ _Static_assert(SL_SSH_SIGNATURE_TEXT == LITERAL_LEN(BEGIN) + BLOB_BASE64_LEN +
 static void build_data_to_sign(struct sl_view text, uint8_t ret[SIGNED_BYTES])
 {
     memcpy(ret, SIGNED_PREFIX, LITERAL_LEN(SIGNED_PREFIX));
-    (void)crypto_hash_sha512(ret + LITERAL_LEN(SIGNED_PREFIX), text.at, text.len); /* always 0 */
+    /* This call cannot fail. */
+    (void)crypto_hash_sha512(ret + LITERAL_LEN(SIGNED_PREFIX), text.at, text.len);
 }
 
 void sl_ssh_sign(const struct sl_sign_key *key, struct sl_view text, struct sl_ssh_signature *ret)
@@ -92,7 +93,7 @@ static bool is_whitespace(uint8_t c)
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
 }
 
-/* What is left without blanks; false where that is more than `capacity`. */
+/* Returns false if the result is longer than `capacity`. */
 static bool copy_without_whitespace(struct sl_view in, char *ret, size_t capacity, size_t *count)
 {
     *count = 0;

@@ -36,7 +36,7 @@ OWNED(store, X509_STORE, X509_STORE_free)
 OWNED(chain, X509_STORE_CTX, X509_STORE_CTX_free)
 #define AUTO(kind) __attribute__((cleanup(free_##kind)))
 
-/* ---- asking ---- */
+/* ---- building requests ---- */
 
 static bool set_nonce(TS_REQ *req, const uint8_t *nonce)
 {
@@ -47,7 +47,7 @@ static bool set_nonce(TS_REQ *req, const uint8_t *nonce)
     return number != NULL && TS_REQ_set_nonce(req, number) == 1;
 }
 
-/* The caller frees it. NULL: OpenSSL has no memory. */
+/* The caller frees the request. Returns NULL if out of memory. */
 static TS_REQ *make_request(const uint8_t hash[SL_SHA256_BYTES], const uint8_t *nonce)
 {
     AUTO(print) TS_MSG_IMPRINT *print = TS_MSG_IMPRINT_new();
@@ -55,7 +55,8 @@ static TS_REQ *make_request(const uint8_t hash[SL_SHA256_BYTES], const uint8_t *
     TS_REQ *req = TS_REQ_new();
     uint8_t copy[SL_SHA256_BYTES];
 
-    for (size_t i = 0; i < sizeof copy; i++) /* OpenSSL asks for bytes that it might change */
+    /* The hash is copied because OpenSSL requires a non-const pointer. */
+    for (size_t i = 0; i < sizeof copy; i++)
         copy[i] = hash[i];
     if (print != NULL && algor != NULL && req != NULL &&
         X509_ALGOR_set0(algor, OBJ_nid2obj(NID_sha256), V_ASN1_NULL, NULL) == 1 &&
@@ -84,7 +85,7 @@ sl_rc sl_timestamp_build_request(const uint8_t hash[SL_SHA256_BYTES],
     return rc;
 }
 
-/* ---- judging ---- */
+/* ---- verifying replies ---- */
 
 static bool read_signing_time(TS_RESP *resp, time_t *ret)
 {
@@ -98,7 +99,7 @@ static bool read_signing_time(TS_RESP *resp, time_t *ret)
     return true;
 }
 
-/* The caller frees it. NULL: it is no reply with a time. */
+/* The caller frees the result. Returns NULL if the reply is malformed or contains no time. */
 static TS_RESP *parse_reply(struct sl_view reply, time_t *when)
 {
     const unsigned char *at = reply.at;
@@ -128,8 +129,8 @@ static bool add_root_certificates(X509_STORE *store, struct sl_view pem)
     return count > 0;
 }
 
-/* The authority's certificate has run out by the time somebody looks: what counts is that it held
- * when it signed. */
+/* Certificates are validated for the time of signing, because they may have expired by the time
+ * somebody verifies the timestamp. */
 static X509_STORE *create_trust_store(struct sl_view roots, time_t when)
 {
     X509_STORE *store = X509_STORE_new();
@@ -169,7 +170,7 @@ static bool verify_hash_and_signature(TS_RESP *resp, const uint8_t hash[SL_SHA25
         X509_STORE_free(store);
         return false;
     }
-    (void)TS_VERIFY_CTX_set_store(ctx, store); /* which it frees */
+    (void)TS_VERIFY_CTX_set_store(ctx, store); /* `ctx` now owns the store, and frees it. */
     (void)TS_VERIFY_CTX_add_flags(ctx, TS_VFY_SIGNATURE);
     return TS_RESP_verify_response(ctx, resp) == 1;
 }
@@ -204,9 +205,9 @@ sl_rc sl_timestamp_verify_reply(struct sl_view reply, const uint8_t hash[SL_SHA2
     return SL_OK;
 }
 
-/* ---- replies that a stranger hands over ---- */
+/* ---- identifying the signer of an untrusted reply ---- */
 
-/* The certificate that the only signature names, which `resp` owns; or NULL. */
+/* Returns NULL unless the reply has exactly one signer. `resp` owns the certificate. */
 static X509 *get_signing_certificate(TS_RESP *resp)
 {
     PKCS7 *token = resp != NULL ? TS_RESP_get_token(resp) : NULL;
@@ -228,7 +229,8 @@ static bool format_x509_name(const X509_NAME *name, char ret[SL_TIMESTAMP_SUBJEC
     return true;
 }
 
-/* In UTF-8 and lower case: one name can be encoded in several ways. */
+/* The name is hashed as lower-case UTF-8, because certificates can encode one name in several
+ * ways. */
 static bool hash_organization(const X509_NAME *name, uint8_t ret[SL_SHA256_BYTES])
 {
     int index = X509_NAME_get_index_by_NID(name, NID_organizationName, -1);
@@ -275,7 +277,7 @@ bool sl_timestamp_is_same_authority(const struct sl_timestamp_signer *a,
            memcmp(a->key, b->key, sizeof a->key) == 0;
 }
 
-/* ---- the two halves ---- */
+/* ---- extracting a reply's claimed time and its root certificate ---- */
 
 static bool is_reply_for_hash(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES])
 {
@@ -314,7 +316,7 @@ static sl_rc append_certificate_pem(X509 *certificate, struct sl_buf *out, struc
     return sl_buf_put(out, (struct sl_view){ (const uint8_t *)text, (size_t)len }, err);
 }
 
-/* The root belongs to `ctx`. NULL: there is none. */
+/* Returns NULL if the signer's chain leads to no trusted root. `ctx` owns the certificate. */
 static X509 *find_trusted_root(TS_RESP *resp, time_t when, X509_STORE *store, X509_STORE_CTX *ctx)
 {
     PKCS7 *token = TS_RESP_get_token(resp);

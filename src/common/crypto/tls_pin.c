@@ -14,7 +14,7 @@ void sl_tls_init_without_config(void)
     (void)OPENSSL_init_crypto(OPENSSL_INIT_NO_LOAD_CONFIG, NULL);
 }
 
-/* Not asked where a session is resumed: then the key is the one that was noted before. */
+/* This is not called for a resumed TLS session, which keeps the key that was recorded earlier. */
 static void record_server_key(struct sl_tls_pin *pin, const X509 *leaf)
 {
     unsigned char *der = NULL;
@@ -34,8 +34,9 @@ static int verify_server_certificate(X509_STORE_CTX *chain, void *ctx)
     record_server_key(pin, leaf);
     pin->has_actual = leaf != NULL &&
                       X509_digest(leaf, sl_crypto_get_algorithms()->sha256, pin->actual, NULL) == 1;
+    /* Without a pin, OpenSSL's default verification applies. */
     if (!pin->is_set)
-        return X509_verify_cert(chain) > 0; /* what OpenSSL does where nobody judges */
+        return X509_verify_cert(chain) > 0;
     pin->mismatch =
         !pin->has_actual || !sl_constant_time_equal(pin->actual, pin->expected, sizeof pin->actual);
     X509_STORE_CTX_set_error(chain, pin->mismatch ? X509_V_ERR_CERT_REJECTED : X509_V_OK);

@@ -23,7 +23,7 @@ const char *sl_bip39_get_word(unsigned index)
     return sl_word_list[index];
 }
 
-/* Eleven bits of `hash` from bit `first_bit` on, most significant first. */
+/* Returns eleven bits of `hash`, starting at `first_bit`, most significant first. */
 static unsigned extract_word_index(const uint8_t *hash, unsigned first_bit)
 {
     unsigned value = 0;
