@@ -16,7 +16,8 @@
 #include "durable/internal.h"
 
 #define FOLDER_FLAGS (O_RDONLY | O_DIRECTORY | O_NOFOLLOW)
-#define NAMES_MAX    300u /* that are looked at in one folder: a fan, and a few beside it */
+/* entries listed per folder: enough for the 256 subfolders "00" to "ff", and a few more */
+#define NAMES_MAX    300u
 #define PROBES_MAX   16u
 
 int sl_durable_parent_fd(const struct sl_durable_parent *parent)
@@ -58,7 +59,7 @@ sl_rc sl_durable_parent_sync(const struct sl_durable_parent *parent, const char 
 
 static uint32_t hash_path(const char *path, size_t len)
 {
-    uint32_t hash = 2166136261u; /* FNV-1a */
+    uint32_t hash = 2166136261u; /* This is the FNV-1a hash function. */
 
     for (size_t i = 0; i < len; i++)
         hash = (hash ^ (uint8_t)path[i]) * 16777619u;
@@ -78,7 +79,7 @@ static bool is_folder_synced(struct sl_filestore *store, const char *path, size_
     return false;
 }
 
-/* Where there is no room for it, or no memory, it is synced again. */
+/* If the cache is full or memory runs out, the folder is simply synced again next time. */
 static void mark_folder_synced(struct sl_filestore *store, const char *path, size_t len)
 {
     char *copy = is_folder_synced(store, path, len) ? NULL : strndup(path, len);
@@ -93,7 +94,8 @@ static void mark_folder_synced(struct sl_filestore *store, const char *path, siz
     free(copy);
 }
 
-/* `name` in the folder path[0..len), which ends with a slash where it is not the shelf's own. */
+/* Marks the subfolder `name` of path[0..len). That path is empty for the store's root, and
+ * otherwise ends with a slash. */
 static void mark_subfolder_synced(struct sl_filestore *store, const char *path, size_t len,
                                   const char *name)
 {
@@ -110,7 +112,7 @@ void sl_durable_free_folder_cache(struct sl_filestore *store)
         free(store->synced_folders[i]);
 }
 
-/* Open the folder `path[0..len)` as it stands. -1 with errno. */
+/* Opens the existing folder path[0..len). Returns -1 with errno on failure. */
 static int open_folder(const struct sl_filestore *store, int dir, const char *path, size_t len)
 {
     char text[SL_PATH_MAX];
@@ -121,7 +123,7 @@ static int open_folder(const struct sl_filestore *store, int dir, const char *pa
     return store->os->open(store->os->self, dir, text, FOLDER_FLAGS, 0, FILESTORE_RESOLVE_FLAGS);
 }
 
-/* -1, with errno: the folder cannot be read. */
+/* Returns the number of entries, or -1 with errno if the folder cannot be read. */
 static ssize_t list_folder_entries(const struct sl_durable_parent *parent, struct sl_os_entry *ret)
 {
     const struct sl_os *os = parent->store->os;
@@ -138,8 +140,9 @@ static ssize_t list_folder_entries(const struct sl_durable_parent *parent, struc
     return got < 0 ? -1 : (ssize_t)count;
 }
 
-/* The folder `name` stood there: whoever made it may not have come to sync the one above,
- * path[0..len). Every folder that stood there before this sync is durable with it. */
+/* The folder `name` already existed, but its creator may have stopped before it synced the parent,
+ * path[0..len). One sync of the parent makes all its existing subfolders durable, so all are marked
+ * as synced. */
 static sl_rc sync_existing_subfolders(struct sl_filestore *store,
                                       const struct sl_durable_parent *parent, const char *path,
                                       size_t len, const char *name, struct sl_err *err)
@@ -156,7 +159,8 @@ static sl_rc sync_existing_subfolders(struct sl_filestore *store,
     return rc;
 }
 
-/* Go from the folder path[0..from) to path[0..to), making it where it is missing. */
+/* Moves *parent from the folder path[0..from) down to path[0..to), which is created if it is
+ * missing. */
 static sl_rc enter_or_create_subfolder(struct sl_filestore *store, struct sl_durable_parent *parent,
                                        const char *path, size_t from, size_t to, struct sl_err *err)
 {
@@ -170,7 +174,8 @@ static sl_rc enter_or_create_subfolder(struct sl_filestore *store, struct sl_dur
     name[to - from] = '\0';
     if (is_folder_synced(store, path, to)) {
         fd = open_folder(store, sl_durable_parent_fd(parent), name, to - from);
-        if (fd < 0 && errno != ENOENT) /* somebody took it away */
+        /* ENOENT means that the folder was deleted, and it is then created again. */
+        if (fd < 0 && errno != ENOENT)
             return fail_unusable_folder(store, name, to - from, err);
     }
     if (fd < 0) {

@@ -65,7 +65,8 @@ sl_rc sl_filestore_open_file(const struct sl_filestore *store, const char *path,
 {
     const struct sl_os *os = store->os;
     struct stat st;
-    int open_flags = O_RDONLY | O_NOFOLLOW | O_NONBLOCK | flags; /* a pipe must not make us wait */
+    /* O_NONBLOCK keeps open() from blocking if the file is a named pipe. */
+    int open_flags = O_RDONLY | O_NOFOLLOW | O_NONBLOCK | flags;
     SL_AUTO_FD f = { os,
                      os->open(os->self, store->dir, path, open_flags, 0, FILESTORE_RESOLVE_FLAGS) };
 
@@ -135,7 +136,7 @@ sl_rc sl_filestore_read(const struct sl_filestore *store, const char *path, stru
     if (content.at == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
                        (size_t)bytes);
-    content.cap = (size_t)bytes; /* so that clearing the buffer wipes it */
+    content.cap = (size_t)bytes; /* sl_buf_clear() wipes `cap` bytes, so it must be set. */
     SL_TRY(read_exactly(store, f.fd, path, content.at, (size_t)bytes, err));
     return sl_buf_put(ret, (struct sl_view){ content.at, (size_t)bytes }, err);
 }

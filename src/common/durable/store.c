@@ -17,7 +17,8 @@
 
 #define PIECES_PER_WRITE 16u
 #define COMPARE_BYTES    (64u << 10)
-#define DIRECT_MIN       (1u << 20) /* below it a copy costs less than waiting for the disk */
+/* For smaller files, copying to the page cache costs less than waiting for a direct write. */
+#define DIRECT_MIN       (1u << 20)
 
 sl_rc sl_filestore_new(const struct sl_os *os, int dir, struct sl_filestore **ret,
                        struct sl_err *err)
@@ -49,7 +50,7 @@ void sl_filestore_free(struct sl_filestore *store)
 void sl_filestore_set_display_path(struct sl_filestore *store, const char *path)
 {
     free(store->display_path);
-    /* without memory the failure is told as the system words it */
+    /* If this allocation fails, errors just use the system's own message. */
     store->display_path = strdup(path);
 }
 
@@ -81,7 +82,8 @@ int sl_filestore_dir_fd(const struct sl_filestore *store)
     return store->dir;
 }
 
-/* Point `ret` at the pieces from offset `skip` of piece `first` on; returns how many it used. */
+/* Fills `ret` with the pieces, starting at offset `skip` of piece number `first`. Returns the
+ * number of iovecs. */
 static int build_iovecs(const struct sl_view *pieces, size_t count, size_t first, size_t skip,
                         struct iovec ret[PIECES_PER_WRITE])
 {
@@ -89,13 +91,14 @@ static int build_iovecs(const struct sl_view *pieces, size_t count, size_t first
 
     for (size_t i = first; i < count && used < (int)PIECES_PER_WRITE; i++, skip = 0) {
         const uint8_t *at = pieces[i].at + skip;
-        memcpy(&ret[used].iov_base, &at, sizeof at); /* iovec has no const */
+        /* iov_base is not const, so the pointer is copied to avoid a cast. */
+        memcpy(&ret[used].iov_base, &at, sizeof at);
         ret[used++].iov_len = pieces[i].len - skip;
     }
     return used;
 }
 
-/* Write all pieces from the file's start. 0, or -1 with errno. */
+/* Writes all pieces at the start of the file. Returns 0, or -1 with errno. */
 static int write_pieces(const struct sl_os *os, int fd, const struct sl_view *pieces, size_t count)
 {
     size_t first = 0, skip = 0;
@@ -103,7 +106,8 @@ static int write_pieces(const struct sl_os *os, int fd, const struct sl_view *pi
 
     for (;;) {
         struct iovec out[PIECES_PER_WRITE];
-        while (first < count && skip == pieces[first].len) { /* empty pieces too */
+        /* Skip the pieces that are empty or completely written. */
+        while (first < count && skip == pieces[first].len) {
             first++;
             skip = 0;
         }
@@ -140,9 +144,9 @@ static bool can_use_direct_io(const struct sl_filestore *store, const struct sl_
     return aligned;
 }
 
-/* What is large is written past the page cache: nobody reads it from there, and copying it there
- * costs a third of all that an offload does. False where that did not come about: the ordinary way
- * is left, and meets every trouble that is not only this one's. */
+/* Large files bypass the page cache: nothing reads them from there, and the copy would cost a third
+ * of an offload's work. Returns false on any failure. The caller then uses a buffered write, which
+ * reports any error that is not specific to direct I/O. */
 static bool try_direct_write_to_temp(struct sl_filestore *store, const struct sl_view *pieces,
                                      size_t count, struct sl_durable_temp *ret)
 {
@@ -175,8 +179,8 @@ static sl_rc write_and_sync_temp_file(struct sl_filestore *store, const char *pa
     return SL_OK;
 }
 
-/* Make sure that what stands under `path` has these bytes and is durable. SL_E_MISSING when
- * nothing stands there. It is synced again because whoever wrote it may not have come to that. */
+/* Checks that the file at `path` has exactly these bytes, and syncs it, because its writer may have
+ * stopped before doing so. Returns SL_E_MISSING if there is no such file. */
 static sl_rc verify_and_sync_existing_file(const struct sl_filestore *store,
                                            const struct sl_durable_parent *parent, const char *path,
                                            const struct sl_view *pieces, size_t count,
@@ -208,8 +212,9 @@ static bool is_unsupported_errno(int errnum)
     return errnum == EINVAL || errnum == ENOSYS || errnum == EOPNOTSUPP;
 }
 
-/* Give a finished temporary file its name unless something stands there (-1, EEXIST). Network
- * and old FUSE file systems lack the rename that never replaces, FAT and some FUSE lack links. */
+/* Gives a temporary file its final name, or returns -1 with EEXIST if that name exists. It needs
+ * two methods: network and old FUSE file systems lack RENAME_NOREPLACE, while FAT and some FUSE
+ * file systems lack hard links. */
 static int rename_without_overwrite(struct sl_durable_temp *t,
                                     const struct sl_durable_parent *parent)
 {
@@ -223,8 +228,9 @@ static int rename_without_overwrite(struct sl_durable_temp *t,
     if (!is_unsupported_errno(errno))
         return -1;
     int rc = os->linkat(os->self, from, t->name, to, parent->name);
+    /* link(2) reports EPERM if the file system does not support hard links. */
     if (rc != 0 && errno == EPERM)
-        errno = EOPNOTSUPP; /* link(2): "the file system does not support hard links" */
+        errno = EOPNOTSUPP;
     return rc;
 }
 
@@ -241,7 +247,7 @@ sl_rc sl_filestore_put(struct sl_filestore *store, const char *path, const struc
     SL_TRY(write_and_sync_temp_file(store, path, pieces, count, &temp, err));
     if (rename_without_overwrite(&temp, &parent) == 0)
         return sl_durable_parent_sync(&parent, parent.name, err);
-    if (errno == EEXIST) { /* another writer was faster */
+    if (errno == EEXIST) { /* Another writer has created the file in the meantime. */
         rc = verify_and_sync_existing_file(store, &parent, path, pieces, count, err);
         if (rc != SL_E_MISSING)
             return rc;

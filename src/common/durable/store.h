@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A durable file store (struct sl_filestore) in one open folder: a keeper's folder on a disk, a
- * home, or a spool. Files are created atomically: written under a temporary name in `t/`, synced,
+ * A durable file store (struct sl_filestore) in one open folder: a keeper's folder on a disk, a key
+ * folder, or a spool. Files are created atomically: written under a temporary name in `t/`, synced,
  * renamed, and then the folder is synced. A kill or power cut at any moment leaves either the
  * complete file or none, and perhaps a leftover in `t/` that the next writer removes.
  *
@@ -98,12 +98,12 @@ sl_rc sl_filestore_list(const struct sl_filestore *store, const char *path,
 sl_rc sl_filestore_list_with_fd(const struct sl_filestore *store, const char *path, int *dir,
                                 sl_filestore_visit_fn visit, void *ctx, struct sl_err *err);
 
-/* Returns whether the concatenated pieces contain exactly `bytes` at offset `offset`. */
+/* Returns whether the concatenated pieces contain exactly `bytes` at `offset`. */
 bool sl_pieces_match_at(const struct sl_view *pieces, size_t count, uint64_t offset,
                         struct sl_view bytes);
 
-/* Checks whether the open file begins with the concatenated pieces, using `buffer` as the read
- * buffer. Returns 1 if it does, 0 if it differs or is shorter, and -1 with errno on failure. */
+/* Checks whether the open file begins with the concatenated pieces, reading it through `buffer`.
+ * Returns 1 if it does, 0 if it differs or is shorter, and -1 with errno on failure. */
 int sl_pieces_match_file(const struct sl_os *os, int fd, const struct sl_view *pieces, size_t count,
                          struct sl_aligned_memory buffer);
 

@@ -25,8 +25,8 @@ static bool is_temp_name(const char *name)
            strspn(name, "0123456789abcdef") == TEMP_NAME_BYTES - 1;
 }
 
-/* A browser writes NAME by way of NAME.crswap, or NAME.1.crswap, and a closed tab leaves that
- * behind. Sets `ret` to NAME. */
+/* A browser writes NAME through a swap file, NAME.crswap or NAME.1.crswap, which remains if the tab
+ * is closed. Returns whether `name` is such a file, and sets `ret` to NAME. */
 static bool parse_browser_swap_name(const char *name, char ret[TEMP_NAME_BYTES])
 {
     const size_t len = strlen(name), suffix = strlen(BROWSER_SUFFIX);
@@ -36,8 +36,8 @@ static bool parse_browser_swap_name(const char *name, char ret[TEMP_NAME_BYTES])
            strcmp(name + len - suffix, BROWSER_SUFFIX) == 0;
 }
 
-/* Remove `name` if nobody is writing it. What cannot be opened or locked stays: it is only in
- * the way, never wrong. */
+/* A file that cannot be opened or locked is left in place. It only wastes space, and never causes a
+ * wrong result. */
 static void remove_file_if_unlocked(const struct sl_os *os, int temp_dir, const char *name)
 {
     int flags = O_RDWR | O_NOFOLLOW | O_NONBLOCK;
@@ -108,8 +108,9 @@ static int generate_temp_name(const struct sl_os *os, char ret[TEMP_NAME_BYTES])
     return 0;
 }
 
-/* Lock the file just made. False when an emptying came between birth and lock: it holds the
- * lock, or the name is gone. A file system without locks gives none to the emptying either. */
+/* Returns false if another writer's cleanup has locked or removed the file since it was created. On
+ * a file system without locks this succeeds, because the cleanup cannot lock and remove files there
+ * either. */
 static bool lock_new_temp_file(const struct sl_durable_temp *t)
 {
     const struct sl_os *os = t->store->os;
@@ -120,7 +121,8 @@ static bool lock_new_temp_file(const struct sl_durable_temp *t)
     return os->fstatat(os->self, t->store->temp_dir, t->name, &st) == 0 || errno != ENOENT;
 }
 
-/* Open it anew. Where O_DIRECT is refused, that is after the file was made. */
+/* A file system that rejects O_DIRECT does so after it has created the file, which must then be
+ * removed. */
 static int create_temp_file(const struct sl_filestore *store, const char *name, int flags)
 {
     const struct sl_os *os = store->os;
@@ -162,7 +164,7 @@ sl_rc sl_durable_temp_new(struct sl_filestore *store, int flags, struct sl_durab
 
 void sl_durable_temp_clear(struct sl_durable_temp *t)
 {
-    int saved_errno = errno; /* cleaning up must not change what failed */
+    int saved_errno = errno; /* Cleanup must preserve the errno of an earlier failure. */
 
     if (t->store == NULL)
         return;
