@@ -106,7 +106,8 @@ unsigned httpd_get_loopback_port(const struct sockaddr *address)
     return ntohl(ipv4.sin_addr.s_addr) == INADDR_LOOPBACK ? ntohs(ipv4.sin_port) : 0;
 }
 
-/* Whoever calls an address of this machine from this machine shows that same address. */
+/* A local client that connects to one of this machine's addresses has that same address as its
+ * source. */
 bool httpd_is_local_client(const struct sockaddr *address, const struct sockaddr_storage *own)
 {
     struct sockaddr_in ipv4, own4;

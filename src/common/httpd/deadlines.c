@@ -19,12 +19,15 @@ static bool has_same_ip(const struct httpd_slot *a, const struct httpd_slot *b)
     return memcmp(&a->client_ip, &b->client_ip, sizeof a->client_ip) == 0;
 }
 
-/* Whose line is given up first: a stranger's before a guest's, then the longest idle one. */
+/* Connections that never made an authorised request are closed first. Among equals, the one that
+ * has been idle longest is closed first. */
 static bool should_evict_before(const struct httpd_slot *a, const struct httpd_slot *b)
 {
     return a->was_authorised != b->was_authorised ? b->was_authorised : a->since_ns < b->since_ns;
 }
 
+/* Shuts down one idle connection if the total, or the count for the newest client's address, is
+ * near its limit. */
 static void evict_idle_connection(struct httpd_tracker *tracker, const struct httpd_slot *newest)
 {
     struct httpd_slot *victim = NULL;
@@ -95,7 +98,8 @@ void httpd_shut_down_expired(struct httpd_tracker *tracker)
 
     sl_spinlock_lock(tracker->os, &tracker->spinlock);
     for (size_t i = 0; i < HTTPD_SLOTS; i++) {
-        /* The descriptor is still this connection's: it is dropped here before it is closed. */
+        /* The descriptor cannot have been reused, because a connection's slot is released before
+         * its descriptor is closed. */
         if (tracker->slots[i].used && tracker->slots[i].deadline_ns <= now)
             (void)shutdown(tracker->slots[i].fd, SHUT_RDWR);
     }

@@ -28,11 +28,12 @@ struct sl_httpd {
     struct MHD_Daemon *daemon;
 };
 
-struct exchange { /* one request, from its first line on */
+/* The state of one request and its response, from the request line onwards. */
+struct exchange {
     struct sl_httpd *server;
     char *target;
     void *state;
-    /* begin_request() was called; end() too; the body goes to reply.to */
+    /* `wants_body` means that the request's body is copied to reply.receive_buffer. */
     bool begin_called, end_called, wants_body;
     uint64_t received, length;
     struct sl_httpd_reply reply;
@@ -46,14 +47,14 @@ static struct httpd_slot *get_connection_slot(struct MHD_Connection *connection)
     return info != NULL ? info->socket_context : NULL;
 }
 
-/* What is small goes at once: the handshake's pieces and the end of an answer would otherwise wait
- * for the other side's word that the piece before has come, a whole way there and back. */
+/* Sends small packets at once. Otherwise the pieces of the TLS handshake and the end of a response
+ * would each wait a round trip, until the client acknowledges the previous packet. */
 static void set_tcp_nodelay(int fd)
 {
     int enable = 1;
 
-    (void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, (const void *)&enable,
-                     sizeof enable); /* else it is only slower */
+    /* A failure is ignored, because it only makes the connection slower. */
+    (void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, (const void *)&enable, sizeof enable);
 }
 
 static void on_connection_event(void *ctx, struct MHD_Connection *connection, void **slot,
@@ -78,7 +79,8 @@ static void on_connection_event(void *ctx, struct MHD_Connection *connection, vo
     }
 }
 
-/* The target as it came, before anybody decodes it. What is given here is the request's own. */
+/* Saves the request target before libmicrohttpd decodes it. The returned pointer is passed to the
+ * other callbacks of this request. */
 static void *on_request_line(void *ctx, const char *target, struct MHD_Connection *connection)
 {
     struct exchange *exchange = calloc(1, sizeof *exchange);
@@ -115,7 +117,7 @@ static void on_request_completed(void *ctx, struct MHD_Connection *connection, v
     free(exchange);
 }
 
-/* ---- the head of a request ---- */
+/* ---- request headers ---- */
 
 static const char *get_request_header(struct MHD_Connection *connection, const char *name)
 {
@@ -128,7 +130,8 @@ static struct sl_view view_or_empty(const char *text)
                              text != NULL ? strlen(text) : 0 };
 }
 
-/* libmicrohttpd has refused what is no number; what is beyond 64 bits is too long for all. */
+/* libmicrohttpd has already rejected a length that is not a number. A length that overflows 64 bits
+ * becomes UINT64_MAX, which exceeds every limit. */
 static uint64_t parse_content_length(const char *text)
 {
     uint64_t value = 0;
@@ -166,7 +169,7 @@ static void parse_request_headers(struct MHD_Connection *connection,
         info != NULL && httpd_is_local_client(info->client_addr, &exchange->server->address);
 }
 
-/* ---- the answer ---- */
+/* ---- responses ---- */
 
 static ssize_t on_read_response_body(void *request_ctx, uint64_t offset, char *to, size_t count)
 {
@@ -232,11 +235,12 @@ static enum MHD_Result queue_response(struct MHD_Connection *connection, struct 
     if (add_response_headers(response, reply) &&
         (!close_after || add_header_if_set(response, MHD_HTTP_HEADER_CONNECTION, "close")))
         result = MHD_queue_response(connection, reply->status, response);
-    MHD_destroy_response(response); /* the queue holds its own share in it */
+    MHD_destroy_response(response); /* The queue holds its own reference to the response. */
     return result;
 }
 
-/* The head is there: the handler says what becomes of the rest. */
+/* Runs once the headers have arrived. The handler then decides whether to receive the body or to
+ * reply without it. */
 static enum MHD_Result begin_request(struct MHD_Connection *connection, struct exchange *exchange,
                                      const char *method)
 {
@@ -254,9 +258,10 @@ static enum MHD_Result begin_request(struct MHD_Connection *connection, struct e
     if (exchange->wants_body || exchange->reply.status < 300)
         httpd_set_deadline(&server->tracker, slot, SL_HTTPD_REQUEST_MS, true);
     exchange->length = request.length;
+    /* libmicrohttpd calls on_request() again when the whole body has arrived. */
     if (!request.has_body || exchange->wants_body ||
         (request.has_length && request.length <= SL_HTTPD_DRAIN_MAX))
-        return MHD_YES; /* libmicrohttpd asks again when all of the body is there */
+        return MHD_YES;
     return queue_response(connection, exchange, true);
 }
 
@@ -270,7 +275,7 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
     (void)url;
     (void)version;
     if (exchange == NULL)
-        return MHD_NO; /* no memory */
+        return MHD_NO; /* on_request_line() ran out of memory. */
     if (!exchange->begin_called)
         return begin_request(connection, exchange, method);
     if (*count > 0) {
@@ -292,9 +297,9 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
                           exchange->reply.status >= 400 && exchange->reply.status != 404);
 }
 
-/* ---- from birth to end ---- */
+/* ---- starting and stopping the server ---- */
 
-/* libmicrohttpd would print what it thinks of strangers, with their addresses. */
+/* libmicrohttpd's default logger would print messages about clients, including their addresses. */
 static void discard_log_message(void *ctx, const char *fmt, va_list ap)
 {
     (void)ctx;
@@ -329,7 +334,7 @@ static struct MHD_Daemon *start_http_daemon(struct sl_httpd *server, const char 
         MHD_OPTION_THREAD_STACK_SIZE, (size_t)STACK_BYTES, MHD_OPTION_NOTIFY_CONNECTION,
         on_connection_event, server, MHD_OPTION_URI_LOG_CALLBACK, on_request_line, server,
         MHD_OPTION_NOTIFY_COMPLETED, on_request_completed,
-        server, /* without a certificate the list ends here */
+        server, /* Without a certificate, the options end here. */
         pem != NULL ? MHD_OPTION_HTTPS_MEM_KEY : MHD_OPTION_END, pem, MHD_OPTION_HTTPS_MEM_CERT,
         pem, MHD_OPTION_HTTPS_PRIORITIES, TLS_PRIORITIES, MHD_OPTION_END);
 }

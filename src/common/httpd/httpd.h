@@ -42,8 +42,7 @@ struct sl_httpd_request {
 };
 
 struct sl_httpd_reply {
-    /* 0, from begin() only: read the body, `length` bytes, into `receive_buffer` */
-    unsigned status;
+    unsigned status; /* 0, from begin() only: read the request's body into `receive_buffer` */
     uint8_t *receive_buffer;  /* with status 0: the handler's buffer */
     const char *content_type; /* Content-Type; NULL: text/plain */
     const char *allow;        /* Allow; NULL: none */
@@ -65,7 +64,7 @@ struct sl_httpd_handler {
     void (*begin)(void *ctx, const struct sl_httpd_request *request, void **state,
                   struct sl_httpd_reply *reply);
     void (*body)(void *ctx, void *state, struct sl_httpd_reply *reply); /* the body is complete */
-    /* Reads up to `count` bytes at offset `offset` of a streamed response. Returning -1 closes the
+    /* Reads up to `count` bytes at `offset` of a streamed response. Returning -1 closes the
      * connection immediately. */
     ssize_t (*read)(void *ctx, void *state, uint64_t offset, uint8_t *to, size_t count);
     void (*end)(void *ctx, void *state);
@@ -92,8 +91,8 @@ void sl_httpd_get_listen_address(const struct sl_httpd *server, char ret[SL_HTTP
  * thread. */
 void sl_httpd_enforce_deadlines(struct sl_httpd *server);
 
-/* Returns whether the connection from port `client_port` to port `server_port` on 127.0.0.1 was
- * opened by the user account that runs this process. Returns false if that is unknown. */
+/* Returns whether the connection from `client_port` to `server_port` on 127.0.0.1 was opened by the
+ * user account that runs this process. Returns false if that is unknown. */
 bool sl_httpd_is_same_user(const struct sl_os *os, unsigned client_port, unsigned server_port);
 /* Returns the user ID that owns this connection according to the kernel's TCP table, or UINT64_MAX
  * if it is not listed. */

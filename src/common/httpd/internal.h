@@ -16,7 +16,8 @@ struct httpd_ip { /* an address without its port */
     uint8_t bytes[16];
 };
 
-struct httpd_slot { /* one connection; accessed only under the latch */
+/* One connection. It is accessed only under the tracker's spinlock. */
+struct httpd_slot {
     bool used, is_shut_down;
     /* an authorised request is being served; one was served earlier */
     bool is_serving, was_authorised;
@@ -51,7 +52,7 @@ sl_rc httpd_parse_address(const char *listen, struct sockaddr_storage *ret, stru
 struct httpd_ip httpd_extract_ip(const struct sockaddr *address);
 void httpd_format_address(const struct sockaddr_storage *address, unsigned port,
                           char ret[SL_HTTPD_LISTEN_TEXT]);
-/* Returns the port of `address` if its address is 127.0.0.1, otherwise 0. */
+/* Returns the port of `address` if its IP address is 127.0.0.1, otherwise 0. */
 unsigned httpd_get_loopback_port(const struct sockaddr *address);
 /* Returns whether the client at `address` is on this machine, which listens at `own`. */
 bool httpd_is_local_client(const struct sockaddr *address, const struct sockaddr_storage *own);

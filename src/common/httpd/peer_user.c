@@ -13,8 +13,9 @@
 
 #define TCP_TABLE_PATH "/proc/self/net/tcp"
 #define TABLE_MAX      (16u << 20)
-#define ESTABLISHED    "01" /* an end that was closed stands there as root's */
-#define TRIES          3u   /* the table changes while it is read, and a line may be passed over */
+/* Only established connections count, because the table shows closed sockets as owned by root. */
+#define ESTABLISHED    "01"
+#define TRIES          3u /* The table changes while it is read, so one reading may miss a line. */
 
 enum { COLUMN_LOCAL = 1, COLUMN_REMOTE, COLUMN_STATE, COLUMN_UID = 7, COLUMNS };
 
