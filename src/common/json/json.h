@@ -38,7 +38,7 @@ bool sl_json_has_field(const struct sl_json *object, const char *key);
 
 /* Get a field of exactly the given type. If it is missing or has another type, they return
  * SL_E_BROKEN with the field's name and leave *ret unchanged. A string ends with its only NUL,
- * which its length does not count. A number must be an integer in [least, most], written without a
+ * which its length does not count. A number must be an integer in [min, max], written without a
  * fraction or exponent. */
 sl_rc sl_json_get_text(const struct sl_json *object, const char *key, struct sl_view *ret,
                        struct sl_err *err);
@@ -58,7 +58,7 @@ sl_rc sl_json_get_base64(const struct sl_json *object, const char *key, uint8_t 
 sl_rc sl_json_get_array(const struct sl_json *object, const char *key, size_t count_max,
                         const struct sl_json **ret, struct sl_err *err);
 
-/* Access array items by index, with the same rules as for fields. `name` names the array in
+/* Access array items by index, with the same rules as for fields. `name` identifies the array in
  * errors. */
 size_t sl_json_array_length(const struct sl_json *array);
 sl_rc sl_json_array_get_int(const struct sl_json *array, size_t index, int64_t min, int64_t max,
@@ -91,13 +91,12 @@ struct sl_json_writer {
 };
 
 struct sl_json_writer sl_json_writer_new(struct sl_buf *out, struct sl_err *err);
-/* key is NULL for the outermost object */
+/* `key` is NULL for the outermost object. */
 void sl_json_begin_object(struct sl_json_writer *writer, const char *key);
 void sl_json_begin_array(struct sl_json_writer *writer, const char *key);
 void sl_json_end(struct sl_json_writer *writer); /* closes the innermost object or array */
-/* SL_E_USAGE unless UTF-8 */
+/* These write a string. The writer fails with SL_E_USAGE if it is not UTF-8 or contains a NUL. */
 void sl_json_put_view(struct sl_json_writer *writer, const char *key, struct sl_view text);
-/* a C string */
 void sl_json_put_string(struct sl_json_writer *writer, const char *key, const char *text);
 void sl_json_put_i64(struct sl_json_writer *writer, const char *key, int64_t value);
 /* 2^63 - 1 at most */

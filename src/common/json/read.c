@@ -12,11 +12,12 @@
 #include "json/json.h"
 #include "json/lenient.h"
 
-/* Jansson would read /dev/urandom, past the seam, to make its hash tables hard to guess. With
- * SL_JSON_FIELDS_MAX fields, guessing them gains nothing. */
+/* Without a fixed seed, Jansson would read /dev/urandom, bypassing the OS abstraction, to randomise
+ * its hash tables. With at most SL_JSON_FIELDS_MAX fields, hash collisions gain an attacker
+ * nothing. */
 #define HASH_SEED 1u
 
-/* What Jansson says goes to a person or a log; the excerpt it quotes is not trusted. */
+/* Jansson's error message quotes untrusted input, so it is escaped before it is shown or logged. */
 #define ESCAPED_BYTES 256u
 
 static const json_t *as_jansson_value(const struct sl_json *value)
@@ -24,7 +25,8 @@ static const json_t *as_jansson_value(const struct sl_json *value)
     return (const json_t *)value;
 }
 
-/* Count brackets and colons outside strings. What is not JSON is Jansson's to refuse. */
+/* Measures the depth and the number of fields by counting brackets and colons outside strings.
+ * Syntax errors are left for Jansson to reject. */
 static bool is_within_parse_limits(struct sl_view in)
 {
     bool in_string = false;
@@ -90,7 +92,7 @@ bool sl_json_has_field(const struct sl_json *object, const char *key)
     return json_object_get(as_jansson_value(object), key) != NULL;
 }
 
-/* The field, or NULL and a failure that says what should stand there. */
+/* Returns SL_E_BROKEN if the field is missing or has another type. */
 static sl_rc get_typed_field(const struct sl_json *object, const char *key, json_type type,
                              const json_t **ret, struct sl_err *err)
 {
@@ -276,7 +278,7 @@ sl_rc sl_json_array_get_array(const struct sl_json *array, size_t index, size_t 
     return check_array_length(value, count_max, name, ret, err);
 }
 
-/* ---- lenient.h ---- */
+/* ---- lenient parsing of other programs' JSON (lenient.h) ---- */
 
 sl_rc sl_json_lenient_parse(struct sl_view in, struct sl_json **ret, struct sl_err *err)
 {
@@ -285,7 +287,7 @@ sl_rc sl_json_lenient_parse(struct sl_view in, struct sl_json **ret, struct sl_e
     json_object_seed(HASH_SEED);
     json_t *root = json_loadb((const char *)in.at, in.len, JSON_DECODE_INT_AS_REAL | JSON_ALLOW_NUL,
                               &parse_error);
-    /* Jansson describes every syntax error, but not every failed allocation. */
+    /* Jansson describes every syntax error, so an empty message means a failed allocation. */
     if (root == NULL &&
         (parse_error.text[0] == '\0' || json_error_code(&parse_error) == json_error_out_of_memory))
         return sl_fail_memory(err);

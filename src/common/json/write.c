@@ -12,8 +12,9 @@
 #include "base/utf8.h"
 #include "json/json.h"
 
-#define NUMBER_TEXT 24u   /* "-9223372036854775808" */
-#define PIECE_BYTES 3072u /* raw bytes turned into text at a time; a multiple of 3, for base64 */
+#define NUMBER_TEXT 24u /* enough for the longest number, "-9223372036854775808" */
+/* bytes that are encoded at a time; a multiple of 3, so that Base64 pads only the last piece */
+#define PIECE_BYTES 3072u
 
 static void append_bytes(struct sl_json_writer *writer, const void *at, size_t len)
 {
@@ -31,13 +32,13 @@ struct sl_json_writer sl_json_writer_new(struct sl_buf *out, struct sl_err *err)
     return (struct sl_json_writer){ .out = out, .err = err, .start_len = out->len };
 }
 
-/* Comma and key of what comes next. */
 static void write_comma_and_key(struct sl_json_writer *writer, const char *key)
 {
     bool in_object = writer->depth > 0 && (writer->object_bits >> writer->depth & 1) != 0;
 
-    assert(in_object == (key != NULL));                /* fields have names, items have none */
-    assert(writer->depth > 0 || !writer->needs_comma); /* one value a line */
+    /* Fields of an object need a key, and array items must not have one. */
+    assert(in_object == (key != NULL));
+    assert(writer->depth > 0 || !writer->needs_comma); /* A line holds only one top-level value. */
     if (writer->needs_comma && !in_object && writer->between_items != NULL)
         writer->between_items(writer->ctx);
     if (writer->needs_comma)
@@ -97,7 +98,7 @@ static void append_escape_sequence(struct sl_json_writer *writer, uint8_t c)
 
 static void append_quoted_string(struct sl_json_writer *writer, struct sl_view text)
 {
-    size_t unescaped = 0; /* how many characters before i need no escape */
+    size_t unescaped = 0; /* This counts the unwritten bytes before `i`, which need no escaping. */
 
     append_bytes(writer, "\"", 1);
     for (size_t i = 0; i < text.len; i++) {
@@ -117,7 +118,8 @@ static void append_quoted_string(struct sl_json_writer *writer, struct sl_view t
 void sl_json_put_view(struct sl_json_writer *writer, const char *key, struct sl_view text)
 {
     write_comma_and_key(writer, key);
-    bool has_nul = text.len > 0 && memchr(text.at, 0, text.len) != NULL; /* readers may refuse it */
+    /* Some JSON parsers reject a NUL in a string. */
+    bool has_nul = text.len > 0 && memchr(text.at, 0, text.len) != NULL;
     if (writer->rc == SL_OK && (has_nul || !sl_utf8_is_valid(text)))
         writer->rc = sl_fail(writer->err, SL_E_USAGE,
                              _("cannot write JSON: a string contains a NUL or is not UTF-8"));
@@ -190,7 +192,7 @@ void sl_json_put_name(struct sl_json_writer *writer, const char *key, const char
 sl_rc sl_json_finish(struct sl_json_writer *writer)
 {
     append_bytes(writer, "\n", 1);
-    /* everything opened was ended, whether or not it could be written */
+    /* The caller must close every object and array, even after a failed write. */
     assert(writer->depth == 0);
     if (writer->rc != SL_OK)
         writer->out->len = writer->start_len;
