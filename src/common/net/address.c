@@ -11,6 +11,8 @@
 #include "base/message.h"
 #include "net/internal.h"
 
+/* Moves the bytes before the first delimiter from `in` to *ret. Returns false, and changes nothing,
+ * if there is no delimiter. */
 static bool consume_until(struct sl_view *in, const char *delimiters, struct sl_view *ret)
 {
     for (size_t i = 0; i < in->len; i++) {
@@ -83,7 +85,7 @@ static void lowercase_ascii(char *text)
             *text = (char)(*text + 32);
 }
 
-/* host[:port] or [v6][:port] */
+/* Parses "host[:port]", where an IPv6 host is in square brackets. */
 static bool parse_host_and_port(struct sl_view in, struct sl_net_url *url)
 {
     struct sl_view host = { 0 };
@@ -217,7 +219,7 @@ void sl_net_format_fingerprint(const uint8_t sha256[SL_NET_FINGERPRINT], char re
     ret[SL_NET_KEY_TEXT - 1] = '\0';
 }
 
-/* ---- the proxy ---- */
+/* ---- network proxy URLs ---- */
 
 static bool is_ip_address(const char *host)
 {
@@ -226,7 +228,7 @@ static bool is_ip_address(const char *host)
     return inet_pton(AF_INET, host, bytes) == 1 || inet_pton(AF_INET6, host, bytes) == 1;
 }
 
-/* [user[:password]@], percents undone. */
+/* Parses and percent-decodes the "user[:password]" part of a proxy URL. */
 static bool parse_proxy_credentials(struct sl_view in, struct sl_net_proxy *parsed)
 {
     struct sl_view user;

@@ -28,11 +28,13 @@ static sl_rc try_connect_once(struct sl_net *net, const char *url, int *fd, stru
     SL_TRY(sl_net_curl_new(net, &net->stream, err));
     curl = net->stream;
     if (!sl_net_begin_attempt(net, curl, NULL) || !SET(CURLOPT_URL, url) ||
-        !SET(CURLOPT_CONNECT_ONLY, 1L) || !SET(CURLOPT_FORBID_REUSE, 0L) || /* or it is closed */
+        /* Otherwise libcurl closes the socket. */
+        !SET(CURLOPT_CONNECT_ONLY, 1L) || !SET(CURLOPT_FORBID_REUSE, 0L) ||
         !SET(CURLOPT_CLOSESOCKETFUNCTION, on_close_socket) || !SET(CURLOPT_CLOSESOCKETDATA, net))
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a connection"));
     CURLcode code = curl_easy_perform(curl);
-    /* a sleep can end the attempt before libcurl reports progress */
+    /* If the computer slept, the attempt may have ended before the progress callback could notice
+     * the sleep. */
     (void)sl_net_check_for_sleep(net);
     if (code == CURLE_OK)
         code = curl_easy_getinfo(curl, CURLINFO_ACTIVESOCKET, &socket_fd);

@@ -16,14 +16,16 @@ static uint64_t now_ns(const struct sl_net_attempt *attempt)
     return attempt->net->os->monotonic_ns(attempt->net->os->self);
 }
 
-/* Remember the first reason; libcurl's own words for an end that we asked for say nothing. */
+/* Keeps the first reason why we abort the attempt. libcurl's own error would say only that a
+ * callback aborted it. */
 static void set_abort_reason(struct sl_net_attempt *attempt, enum sl_net_abort_reason reason)
 {
     if (attempt->abort_reason == SL_NET_NOT_ABORTED)
         attempt->abort_reason = reason;
 }
 
-/* What we held back ourselves is nobody's silence. */
+/* The time that we sleep for the rate limit must not count as a stall. Returns false if the user
+ * cancelled. */
 static bool apply_rate_limit(struct sl_net_attempt *attempt, bool is_upload, size_t bytes)
 {
     uint64_t slept_ns = 0;
@@ -38,7 +40,7 @@ static bool apply_rate_limit(struct sl_net_attempt *attempt, bool is_upload, siz
     return keep_going;
 }
 
-/* ---- out ---- */
+/* ---- the request body ---- */
 
 static size_t on_read_request_body(char *to, size_t size, size_t count, void *ctx)
 {
@@ -83,7 +85,7 @@ static int on_seek_request_body(void *ctx, curl_off_t offset, int origin)
     return left == 0 ? CURL_SEEKFUNC_OK : CURL_SEEKFUNC_FAIL;
 }
 
-/* ---- in: the body ---- */
+/* ---- the response body ---- */
 
 static bool has_fixed_destination(const struct sl_net_request *request)
 {
@@ -149,9 +151,10 @@ static size_t on_response_body(char *from, size_t size, size_t count, void *ctx)
     return apply_rate_limit(attempt, false, total) ? total : 0;
 }
 
-/* ---- in: headers ---- */
+/* ---- the response headers ---- */
 
-/* The value of a header called `name`, blanks around it taken off. */
+/* Returns whether `line` is the header `name`. If so, *ret is its value without surrounding
+ * spaces. */
 static bool match_header(struct sl_view line, const char *name, struct sl_view *ret)
 {
     size_t len = strlen(name);
@@ -169,7 +172,7 @@ static bool match_header(struct sl_view line, const char *name, struct sl_view *
     return true;
 }
 
-/* A value that does not fit whole, or could not be shown, is none. */
+/* A value that is too long, or is not printable ASCII, becomes an empty string. */
 static void copy_header_value(struct sl_view value, char *ret, size_t capacity)
 {
     ret[0] = '\0';
@@ -208,7 +211,8 @@ static void parse_header_line(struct sl_net_response *response, struct sl_view l
         response->length = sl_view_number(value);
 }
 
-/* "HTTP/1.1 200 OK": what stood before it was an interim answer or one that asked for a login. */
+/* A status line such as "HTTP/1.1 200 OK" starts a new response. Anything received before it was an
+ * interim response or a demand for credentials, and is discarded. */
 static void parse_status_line(struct sl_net_attempt *attempt, struct sl_view line)
 {
     const uint8_t *space = memchr(line.at, ' ', line.len);
@@ -224,7 +228,8 @@ static void parse_status_line(struct sl_net_attempt *attempt, struct sl_view lin
         attempt->request->append_to->len = attempt->append_start;
 }
 
-/* A body that says itself that it is too long is not begun. */
+/* Aborts before the body is downloaded if its Content-Length exceeds the limit. Returns whether it
+ * aborted. */
 static bool abort_if_body_too_long(struct sl_net_attempt *attempt)
 {
     const struct sl_net_response *response = &attempt->response;
@@ -237,8 +242,10 @@ static bool abort_if_body_too_long(struct sl_net_attempt *attempt)
     if (!is_body_wanted(attempt) &&
         response->length - body_capacity_left(attempt) <= SL_NET_IGNORED_MAX)
         return false;
+    /* libcurl must continue, to send the credentials. on_transfer_progress() limits the size of
+     * this 401 page. */
     if (response->status == 401 && attempt->request->user != NULL)
-        return false; /* the login is yet to be shown; on_transfer_progress() bounds this page */
+        return false;
     set_abort_reason(attempt, response->status >= 200 && response->status < 300
                                   ? SL_NET_BODY_TOO_LONG
                                   : SL_NET_ERROR_PAGE_CUT);
@@ -273,9 +280,10 @@ static size_t on_response_header(char *from, size_t size, size_t count, void *ct
     return abort_if_body_too_long(attempt) ? 0 : total;
 }
 
-/* ---- watching ---- */
+/* ---- progress and timeouts ---- */
 
-/* What the other end has; of a system that does not tell, what libcurl has given away. */
+/* Returns the bytes that the server has acknowledged. If the system does not report them, returns
+ * `sent`, which is libcurl's count. */
 static uint64_t count_uploaded_bytes(const struct sl_net_attempt *attempt, uint64_t sent)
 {
     uint64_t acked = sent;
@@ -285,7 +293,8 @@ static uint64_t count_uploaded_bytes(const struct sl_net_attempt *attempt, uint6
     return acked;
 }
 
-/* Time asleep is not the server's fault, so every limit starts again. */
+/* The time that this computer was asleep is not the server's fault, so every timeout starts
+ * again. */
 static void restart_timers_after_sleep(struct sl_net_attempt *attempt)
 {
     uint64_t woke_ns = sl_net_check_for_sleep(attempt->net);
@@ -325,7 +334,8 @@ static int on_transfer_progress(void *ctx, curl_off_t download_total, curl_off_t
         sl_net_report_stall(attempt->net, attempt->progress_ns);
     }
     sl_net_tune_tcp_for_outage(attempt->net, attempt->net->socket, attempt->progress_ns);
-    /* Both keep their proportion to the silence, which tests make short. */
+    /* The periods for the minimum speed and for the headers scale with the stall timeout, which
+     * tests shorten. */
     if (now > attempt->window_ns &&
         now - attempt->window_ns >= stall_ns / SL_NET_STALL_MS * SL_NET_SLOW_MS) {
         if (transferred >= attempt->window_bytes &&
@@ -337,17 +347,17 @@ static int on_transfer_progress(void *ctx, curl_off_t download_total, curl_off_t
     if (attempt->headers_start_ns != 0 &&
         now - attempt->headers_start_ns >= stall_ns / SL_NET_STALL_MS * SL_NET_HEADER_MS)
         set_abort_reason(attempt, SL_NET_HEADERS_TOO_SLOW);
-    /* What libcurl reads to its end by itself (the page of a 401) never came past
-     * on_response_body(). */
+    /* libcurl reads the body of a 401 response without calling on_response_body(), so its size must
+     * be limited here. */
     if (attempt->request != NULL && (uint64_t)downloaded > attempt->body_bytes &&
         (uint64_t)downloaded - attempt->body_bytes > SL_NET_IGNORED_MAX)
         set_abort_reason(attempt, SL_NET_BODY_TOO_LONG);
     return attempt->abort_reason != SL_NET_NOT_ABORTED;
 }
 
-/* Before each asking on the wire. libcurl asks again by itself where a connection that it kept
- * turns out dead; that is for `is_idempotent` to allow. After a 401 it asks with the login: an
- * answer was there. */
+/* Runs each time before libcurl sends the request. libcurl resends by itself if a reused connection
+ * is dead, which is allowed only for an idempotent request. Resending with credentials after a 401
+ * is safe, because the server did respond. */
 static int on_before_request(void *ctx, char *remote_ip, char *local_ip, int remote_port,
                              int local_port)
 {

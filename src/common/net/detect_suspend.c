@@ -7,9 +7,12 @@
 #include "net/internal.h"
 
 #define NS_PER_MS      UINT64_C(1000000)
-#define SUSPEND_MIN_NS (500 * NS_PER_MS)  /* less is the jitter of reading two clocks */
-#define CLOCK_GAP_NS   (3000 * NS_PER_MS) /* callers run at least once a second */
-#define REPEATS_MAX    8u /* freezes in a row that each renew the time for retries */
+/* A smaller difference may be only the jitter of reading two clocks. */
+#define SUSPEND_MIN_NS (500 * NS_PER_MS)
+/* Callers check at least once a second, so a gap this long means that the process was frozen. */
+#define CLOCK_GAP_NS   (3000 * NS_PER_MS)
+/* After this many freezes in a row, a freeze no longer extends the time for retries. */
+#define REPEATS_MAX    8u
 
 static struct sl_net_sleep_record *get_sleep_record(const struct sl_net_settings *settings)
 {
@@ -45,7 +48,8 @@ void sl_net_record_clock_gap(const struct sl_net_settings *settings, uint64_t fr
     if (record == NULL || now_ns <= from_ns + CLOCK_GAP_NS)
         return;
     uint64_t woke_ns = __atomic_load_n(&record->woke_ns, __ATOMIC_RELAXED);
-    if (woke_ns >= now_ns - CLOCK_GAP_NS) /* another waiting thread has reported the same gap */
+    /* Another waiting thread has already reported the same gap. */
+    if (woke_ns >= now_ns - CLOCK_GAP_NS)
         return;
     if (woke_ns != 0 && from_ns < woke_ns + SL_NET_WAKE_MS * NS_PER_MS)
         __atomic_add_fetch(&record->repeats, 1, __ATOMIC_RELAXED);
@@ -65,7 +69,7 @@ bool sl_net_has_just_woken(const struct sl_os *os, const struct sl_net_settings 
            os->monotonic_ns(os->self) < woke_ns + SL_NET_WAKE_MS * NS_PER_MS;
 }
 
-/* ---- one connection ---- */
+/* ---- detecting sleep while a connection is in use ---- */
 
 void sl_net_reset_sleep_check(struct sl_net *net)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Gets connections from the dialler, because a sandboxed process cannot make its own.
+ * Gets connections from the dialler, a helper process that opens sockets, because a sandboxed
+ * process cannot open its own.
  */
 #include <errno.h>
 
@@ -10,7 +11,8 @@
 
 #define TICK_MS 250u
 
-/* Returns a descriptor, or -1 with n->attempt.dial_error set. The dialler keeps the timeout. */
+/* Returns a descriptor, or -1 with net->attempt.dial_error set. The dialler process enforces the
+ * timeout. */
 static int request_socket_from_dialler(struct sl_net *net, enum sl_dial_request_type want)
 {
     const struct sl_dial_request request = { want, sl_net_connect_timeout_ms(net) };
@@ -25,7 +27,7 @@ static int request_socket_from_dialler(struct sl_net *net, enum sl_dial_request_
     while (net->os->wait_ready(net->os->self, dialler, false, TICK_MS) == 0) {
         (void)sl_net_check_for_sleep(net);
         sl_net_report_stall(net, start_ns);
-        /* the main process is gone, so no request will follow */
+        /* The main process is gone, so no later request can receive the dialler's unread reply. */
         if (sl_net_is_cancelled(net->settings))
             return -1;
     }
@@ -53,7 +55,8 @@ static int report_already_connected(void *, curl_socket_t, curlsocktype)
     return CURL_SOCKOPT_ALREADY_CONNECTED;
 }
 
-/* libcurl gets a dummy address, so that it looks up no name. A proxy must get the real name. */
+/* libcurl gets a dummy address, so that it makes no DNS lookup. With a proxy, only the proxy's
+ * address is a dummy, because the proxy needs the server's real name. */
 bool sl_net_use_dialler(struct sl_net *net, CURL *curl)
 {
     static char any_host[] = "::127.0.0.1:";

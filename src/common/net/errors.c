@@ -11,8 +11,9 @@
 #include "net/internal.h"
 #include "sandbox/dialler_protocol.h"
 
-#define X509_UNSPECIFIED      1 /* UNSPECIFIED: what libcurl begins with */
-/* numbers of openssl/x509_vfy.h, as CURLINFO_SSL_VERIFYRESULT has them */
+/* These are the codes of openssl/x509_vfy.h, as CURLINFO_SSL_VERIFYRESULT returns them.
+ * X509_UNSPECIFIED is libcurl's initial value. */
+#define X509_UNSPECIFIED      1
 #define X509_NOT_YET_VALID    9
 #define X509_EXPIRED          10
 #define X509_SELF_SIGNED      18
@@ -20,7 +21,7 @@
 #define X509_NO_ISSUER        20
 #define X509_UNVERIFIED_LEAF  21
 
-/* Ended from here: libcurl only knows that it was told to. */
+/* Explains why one of our callbacks aborted the attempt. libcurl does not know the reason. */
 static sl_rc fail_aborted_attempt(struct sl_net *net, struct sl_err *err)
 {
     unsigned stall_s = (sl_net_stall_timeout_ms(net) + 999) / 1000;
@@ -93,7 +94,7 @@ static sl_rc fail_untrusted_certificate(struct sl_net *net, CURL *curl, struct s
               "  if it is the correct certificate, add its authority to the keeper's credentials "
               "(ca=@FILE.pem), or trust only this certificate (PLACE,pin=...)"),
             net->host_port);
-    case 0: /* the authorities agreed; only the name is left to disagree */
+    case 0: /* The certificate chain is valid, so only the host name can be wrong. */
     case X509_UNSPECIFIED:
         return SL_FAIL_AS("bad-cert", err, SL_E_REFUSED,
                           _("the certificate of '%s' is for a different host name"),
@@ -132,7 +133,7 @@ static sl_rc fail_bad_ca_file(struct sl_net *net, struct sl_err *err)
                    SL_CERTIFICATE_BUNDLES[0], net->host_port);
 }
 
-/* ---- reaching ---- */
+/* ---- connection failures ---- */
 
 static sl_rc fail_cannot_connect(struct sl_net *net, CURL *curl, struct sl_err *err)
 {
@@ -244,7 +245,8 @@ sl_rc sl_net_fail_from_curl(struct sl_net *net, CURL *curl, CURLcode code, struc
     case CURLE_RECV_ERROR:
         return sl_fail(err, SL_E_RETRY, _("'%s' closed the connection during a transfer"),
                        net->host_port);
-    case CURLE_OUT_OF_MEMORY: /* libcurl says so too of one header of more than 100 KiB */
+    case CURLE_OUT_OF_MEMORY:
+        /* libcurl also returns this code for a single header of more than 100 KiB. */
         if (net->attempt.request_sent)
             return sl_fail(err, SL_E_BROKEN,
                            _("'%s' sent an HTTP header that is too long, or memory ran out"),

@@ -15,7 +15,8 @@
 #include "base/message.h"
 #include "net/internal.h"
 
-/* libcurl counts who started it, under its own lock; it is never ended. */
+/* Two threads may both get here: curl_global_init() counts its calls under its own lock. libcurl is
+ * never cleaned up. */
 sl_rc sl_net_init_libraries(struct sl_err *err)
 {
     static bool started;
@@ -30,7 +31,8 @@ sl_rc sl_net_init_libraries(struct sl_err *err)
     return SL_OK;
 }
 
-/* Outside a sandbox, every socket is made here. With a proxy: towards it, or not at all. */
+/* Creates every socket outside the sandbox. If a proxy is set, it refuses every destination except
+ * the proxy. */
 static curl_socket_t on_open_socket(void *ctx, curlsocktype purpose, struct curl_sockaddr *address)
 {
     struct sl_net *net = ctx;
@@ -83,7 +85,7 @@ const char *sl_net_find_system_ca_file(const struct sl_os *os)
         if (file.fd >= 0)
             return path;
     }
-    return SL_CERTIFICATE_BUNDLES[0]; /* errors.c reports that it is missing */
+    return SL_CERTIFICATE_BUNDLES[0]; /* No bundle exists. errors.c reports this path as missing. */
 }
 
 static bool set_tls_options(struct sl_net *net, CURL *curl)
@@ -92,7 +94,9 @@ static bool set_tls_options(struct sl_net *net, CURL *curl)
     const struct sl_net_sandbox *sandbox = net->settings->sandbox;
     const struct sl_view pem = trust->ca.len == 0 && sandbox != NULL ? sandbox->roots : trust->ca;
     struct curl_blob ca = { .data = (void *)(uintptr_t)pem.at, .len = pem.len };
-    bool use_ca = !trust->has_pin; /* with a pin the certificate itself is compared, in crypto/ */
+    /* With a pinned certificate, crypto/ compares the certificate itself, and no certificate
+     * authority is used. */
+    bool use_ca = !trust->has_pin;
 
     return SET(CURLOPT_SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2) &&
            SET(CURLOPT_SSL_CTX_FUNCTION, on_new_tls_context) && SET(CURLOPT_SSL_CTX_DATA, net) &&
@@ -120,8 +124,9 @@ static bool set_proxy_options(struct sl_net *net, CURL *curl)
 {
     struct sl_net_proxy proxy = { 0 };
 
+    /* An empty string also disables a proxy that is set in the environment. */
     if (!net->proxied)
-        return SET(CURLOPT_PROXY, ""); /* not the environment's either */
+        return SET(CURLOPT_PROXY, "");
     bool ok = sl_net_parse_proxy(net->settings->proxy, &proxy, NULL) == SL_OK &&
               SET(CURLOPT_PROXY, proxy.host) && SET(CURLOPT_PROXYPORT, (long)proxy.port) &&
               SET(CURLOPT_PROXYTYPE, (long)CURLPROXY_SOCKS5_HOSTNAME) &&

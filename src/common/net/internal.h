@@ -43,7 +43,7 @@ struct sl_net_attempt {
     struct sl_net_response response;
     enum sl_net_abort_reason abort_reason;
     size_t piece_index, piece_offset; /* position in the body of the next byte to send */
-    size_t append_start;              /* initial length of q->grow */
+    size_t append_start;              /* initial length of request->append_to */
     uint64_t header_bytes, body_bytes, dropped;
     uint64_t transferred, progress_ns; /* bytes transferred, and when that count last grew */
     /* byte count and time at the start of the minimum-speed window */
@@ -105,11 +105,10 @@ void sl_net_use_bbr_congestion(int fd);
 /* Records that data was transferred, for any observer of this handle. */
 void sl_net_record_progress(const struct sl_net *net);
 
-/* timeout for establishing a connection */
 unsigned sl_net_connect_timeout_ms(const struct sl_net *net);
 /* Sleeps in short intervals. Returns false if cancelled. */
 bool sl_net_wait_unless_cancelled(const struct sl_os *os, const struct sl_net_settings *settings,
                                   uint64_t ms);
 
-/* rate_limit.c: SL_NET_BUFFER_MAX or SL_NET_BUFFER_LOW */
+/* Returns SL_NET_BUFFER_LOW if the settings ask for low memory, and otherwise SL_NET_BUFFER_MAX. */
 size_t sl_net_buffer_bytes(const struct sl_net_settings *settings);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Network client, with libcurl: HTTP(S) for the keepers that use it, and raw TCP for SSH (ssh/).
- * Only the network process creates a struct sl_net; the main process uses the rules, the rate limit
- * and the parser of addresses, which need no library. If a network proxy is set, no DNS lookup or
- * connection bypasses it.
+ * Only the network process creates a struct sl_net; the main process uses the settings, the rate
+ * limit and the parser of addresses, which need no library. If a network proxy is set, no DNS
+ * lookup or connection bypasses it.
  *
  * A handle reuses its connections between requests and is for one thread. Messages contain no
  * password, token or query string. The caller adds the keeper's name.
@@ -48,7 +48,7 @@ struct sl_net_sleep_record {
     unsigned repeats;               /* atomic: freezes in a row, each soon after the one before */
 };
 
-/* What replaces sockets and files in the network process. */
+/* The network process uses these instead of opening sockets and files itself. */
 struct sl_net_sandbox {
     int dialler;          /* see sandbox/dialler_protocol.h */
     struct sl_view roots; /* the system's root certificates, PEM; empty: there are none */
@@ -94,7 +94,7 @@ struct sl_net_url;
  * accepted, because other kinds resolve host names locally. The host must be an IP address or
  * "localhost", because resolving a name would bypass the proxy. */
 sl_rc sl_net_check_proxy_url(const char *proxy, struct sl_err *err);
-/* Likewise, and sets the proxy's host and port in *ret. */
+/* Validates a proxy URL like sl_net_check_proxy_url(), and sets its host and port in *ret. */
 sl_rc sl_net_get_proxy_address(const char *proxy, struct sl_net_url *ret, struct sl_err *err);
 /* Returns SL_E_USAGE for a rate limit that nothing enforces. */
 sl_rc sl_net_check_rate_limit(const struct sl_net_settings *settings, struct sl_err *err);
@@ -118,14 +118,14 @@ sl_rc sl_net_init_libraries(struct sl_err *err);
 const char *sl_net_find_system_ca_file(const struct sl_os *os);
 
 /* Creates a handle. `os` and `settings` (may be NULL) must outlive it. Returns SL_E_USAGE for
- * invalid rules. The caller owns *ret. */
+ * invalid settings. The caller owns *ret. */
 sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_settings *settings,
                  const struct sl_net_trust *trust, struct sl_net **ret, struct sl_err *err);
 void sl_net_free(struct sl_net *net);
 SL_OWNED(net)
 
-/* Receives the piece at offset `offset` of a 2xx response body. After a retry, a new response
- * begins again at offset 0. */
+/* Receives the piece at `offset` of a 2xx response body. After a retry, a new response begins again
+ * at offset 0. */
 typedef void sl_net_data_fn(void *ctx, unsigned status, size_t offset, struct sl_view bytes);
 
 struct sl_net_request {
@@ -147,7 +147,7 @@ struct sl_net_request {
     void *ctx;
     size_t capacity;
     struct sl_buf *append_to;
-    bool is_idempotent; /* idempotent: network failures are retried with back-off */
+    bool is_idempotent; /* if set, network failures are retried with back-off */
 };
 
 struct sl_net_response {
@@ -168,7 +168,7 @@ struct sl_net_response {
  *   - SL_E_BROKEN: the response is too large or is not HTTP
  *   - SL_E_CANCELLED: stopped
  *
- * On failure, *ret is unchanged and the content of `to` or `append_to` is undefined. */
+ * On failure, *ret is unchanged and the content of `buffer` or `append_to` is undefined. */
 sl_rc sl_net_send_request(struct sl_net *net, const struct sl_net_request *request,
                           struct sl_net_response *ret, struct sl_err *err);
 
@@ -200,8 +200,8 @@ size_t sl_net_peek(int fd, uint8_t *to, size_t capacity);
 size_t sl_net_max_chunk_bytes(const struct sl_net *net, bool is_upload);
 sl_rc sl_net_throttle_transfer(const struct sl_net *net, bool is_upload, size_t bytes,
                                uint64_t *slept_ns, struct sl_err *err);
-/* The same without a handle. sl_net_wait_for_rate_limit() needs a limit, and returns false if
- * stopped. */
+/* Rate limiting without a handle. sl_net_wait_for_rate_limit() requires that a limit is set, and
+ * returns false if cancelled. */
 size_t sl_net_chunk_bytes_for_rate(const struct sl_net_settings *settings, bool is_upload);
 bool sl_net_wait_for_rate_limit(const struct sl_os *os, const struct sl_net_settings *settings,
                                 bool is_upload, size_t bytes);
@@ -231,9 +231,8 @@ void sl_net_tune_tcp_for_outage(const struct sl_net *net, int fd, uint64_t since
 void sl_net_report_stall(struct sl_net *net, uint64_t since_ns);
 /* Returns whether the user cancelled. `settings` may be NULL. */
 bool sl_net_is_cancelled(const struct sl_net_settings *settings);
-/* Returns whether to retry after `attempts` failed attempts, of which `stalls` timed out. For
- * SL_NET_WAKE_MS after a sleep it always does, unless the rules are `optional`. `settings` may be
- * NULL. */
+/* Returns whether to retry after `attempts` failures, of which `stalls` timed out. For
+ * SL_NET_WAKE_MS after a sleep it always does, unless `optional` is set. `settings` may be NULL. */
 bool sl_net_should_retry(const struct sl_os *os, const struct sl_net_settings *settings,
                          unsigned attempts, unsigned stalls);
 /* Waits before attempt number `attempts` + 1, with exponential back-off of at most a minute and
@@ -257,7 +256,7 @@ void sl_net_record_clock_gap(const struct sl_net_settings *settings, uint64_t fr
  * intended. */
 void sl_net_reset_sleep_check(struct sl_net *net);
 uint64_t sl_net_check_for_sleep(struct sl_net *net);
-/* Was this handle's connection opened before the last sleep? */
+/* Returns whether this handle's connection was opened before the computer last slept. */
 bool sl_net_is_stale_after_sleep(const struct sl_net *net);
 
 /* ---- addresses ---- */

@@ -9,7 +9,8 @@
 #include "net/internal.h"
 
 #define SLICE_MS        100u
-#define BURST_NS        250000000ull /* what an idle line may make up for */
+/* After an idle period, this much unused time may be used for a burst. */
+#define BURST_NS        250000000ull
 #define BACK_OFF_MIN_MS 1000u
 #define BACK_OFF_MAX_MS 60000u
 #define NS_PER_S        1000000000ull
@@ -75,7 +76,7 @@ size_t sl_net_buffer_bytes(const struct sl_net_settings *settings)
     return settings->low_memory ? SL_NET_BUFFER_LOW : SL_NET_BUFFER_MAX;
 }
 
-/* So few that no wait is long. */
+/* Under a rate limit, chunks are kept small so that the wait after each chunk is short. */
 size_t sl_net_chunk_bytes_for_rate(const struct sl_net_settings *settings, bool is_upload)
 {
     uint64_t bytes_s = is_upload ? settings->up_bytes_s : settings->down_bytes_s;
@@ -143,8 +144,10 @@ sl_rc sl_net_back_off(const struct sl_os *os, const struct sl_net_settings *sett
     uint64_t delay_ms = BACK_OFF_MIN_MS, jitter = 0;
 
     if (settings != NULL && sl_net_has_just_woken(os, settings)) {
-        attempts = attempts < 2 ? attempts : 2; /* the network may be back at any moment */
-        /* or a minute of failed tries would look like progress */
+        /* After waking, the network may return at any moment, so the delay stays short. */
+        attempts = attempts < 2 ? attempts : 2;
+        /* Clear the time of the last progress, or a minute of failed attempts would look like
+         * progress. */
         if (settings->progress_ns != NULL)
             __atomic_store_n(settings->progress_ns, 0, __ATOMIC_RELAXED);
     }
@@ -154,7 +157,8 @@ sl_rc sl_net_back_off(const struct sl_os *os, const struct sl_net_settings *sett
         delay_ms = BACK_OFF_MAX_MS;
     if (os->random(os->self, &jitter, sizeof jitter) != 0)
         return sl_fail_errno(err, _("cannot get random bytes from the kernel"));
-    /* Half of it certain, half of it drawn: many who failed together do not come back together. */
+    /* Half of the delay is fixed and half is random, so that clients that failed together do not
+     * retry together. */
     if (!sl_net_wait_unless_cancelled(os, settings, delay_ms / 2 + jitter % (delay_ms / 2 + 1)))
         return sl_fail(err, SL_E_CANCELLED, _("stopped while waiting to try again"));
     return SL_OK;

@@ -11,14 +11,19 @@
 #include "net/internal.h"
 
 #define RETRY_AFTER_MAX_S 60
-#define HOST_BYTES_MAX    255u /* what SOCKS carries: libcurl might look up a longer one here */
+/* SOCKS carries no longer host name. libcurl might resolve a longer one locally, which would bypass
+ * the proxy. */
+#define HOST_BYTES_MAX    255u
 
-struct prepared_request { /* what one call of sl_net_send_request() holds */
+/* The resources that one call of sl_net_send_request() holds. */
+struct prepared_request {
     const struct sl_net_request *request;
     struct curl_slist *headers;
     CURLU *url;
     uint64_t body_bytes;
-    bool is_cleartext; /* neither TLS nor this very machine: no password in the clear */
+    /* The connection is neither TLS nor loopback, so Basic authentication would expose the
+     * password. */
+    bool is_cleartext;
 };
 
 static void clear_prepared_request(struct prepared_request *prepared)
@@ -27,7 +32,7 @@ static void clear_prepared_request(struct prepared_request *prepared)
     curl_url_cleanup(prepared->url);
 }
 
-/* ---- judging ---- */
+/* ---- validating a request ---- */
 
 static bool is_single_line(const char *text)
 {
@@ -41,7 +46,7 @@ static sl_rc fail_invalid_url(struct sl_err *err)
                      "no password"));
 }
 
-/* libcurl forgives "http:///x" and takes x for the host. */
+/* libcurl would accept "http:///x" and treat x as the host, so such URLs are rejected here. */
 static bool has_explicit_host(const char *url)
 {
     const char *colon = strstr(url, "://");
@@ -49,7 +54,8 @@ static bool has_explicit_host(const char *url)
     return colon != NULL && colon[3] != '/' && colon[3] != '\\';
 }
 
-/* Sets n->host_port. The text of the URL itself is never shown: its query may hold a signature. */
+/* Also sets net->host_port for messages. The URL itself is never shown, because its query may hold
+ * a signature. */
 static sl_rc parse_request_url(struct sl_net *net, struct prepared_request *prepared,
                                struct sl_err *err)
 {
@@ -111,7 +117,8 @@ static sl_rc prepare_request(struct sl_net *net, struct prepared_request *prepar
                            _("an HTTP header must be one line of the form Name: value"));
         SL_TRY(add_header(prepared, request->headers[i], err));
     }
-    /* No waiting for a "go on" that some servers never say. */
+    /* An empty Expect header stops libcurl from waiting for "100 Continue", which some servers
+     * never send. */
     SL_TRY(add_header(prepared, "Expect:", err));
     for (size_t i = 0; i < request->body_count; i++)
         if (__builtin_add_overflow(prepared->body_bytes, request->body[i].len,
@@ -123,7 +130,8 @@ static sl_rc prepare_request(struct sl_net *net, struct prepared_request *prepar
 
 /* ---- logging in ---- */
 
-/* The copy that libcurl takes as text ends with NUL; ours is in guarded memory. */
+/* libcurl needs a NUL-terminated string, which it copies. Our temporary string is in guarded
+ * memory. */
 static sl_rc set_secret_option(CURL *curl, CURLoption option, const struct sl_secret *secret,
                                bool is_user_name, struct sl_err *err)
 {
@@ -152,8 +160,8 @@ static sl_rc set_credentials(struct sl_net *net, struct prepared_request *prepar
 
     if (prepared->request->user == NULL)
         return SL_OK;
-    /* Once the server said what it wants the login goes with the first asking: without this each
-     * body would be sent twice. */
+    /* Once the server's authentication method is known, the credentials go with the first request.
+     * Otherwise each body would be sent twice. */
     if ((net->auth & methods) != 0)
         methods = net->auth & methods;
     if (!SET(CURLOPT_HTTPAUTH, methods))
@@ -162,6 +170,8 @@ static sl_rc set_credentials(struct sl_net *net, struct prepared_request *prepar
     return set_secret_option(curl, CURLOPT_PASSWORD, prepared->request->password, false, err);
 }
 
+/* Remembers the server's authentication method for later requests. Fails if the server demands an
+ * unencrypted password. */
 static sl_rc check_offered_auth_methods(struct sl_net *net, const struct prepared_request *prepared,
                                         struct sl_err *err)
 {
@@ -183,7 +193,7 @@ static sl_rc check_offered_auth_methods(struct sl_net *net, const struct prepare
     return SL_OK;
 }
 
-/* ---- one try ---- */
+/* ---- one attempt ---- */
 
 static bool set_request_options(struct sl_net *net, struct prepared_request *prepared)
 {
@@ -193,14 +203,15 @@ static bool set_request_options(struct sl_net *net, struct prepared_request *pre
         prepared->body_bytes > 0 || strcmp(method, "PUT") == 0 || strcmp(method, "POST") == 0;
 
     return SET(CURLOPT_CURLU, prepared->url) && SET(CURLOPT_HTTPHEADER, prepared->headers) &&
-           SET(CURLOPT_HTTPGET, 1L) && /* takes back what the last request was */
+           SET(CURLOPT_HTTPGET, 1L) && /* This resets the previous request's method. */
            (!has_body || (SET(CURLOPT_UPLOAD, 1L) &&
                           SET(CURLOPT_INFILESIZE_LARGE, (curl_off_t)prepared->body_bytes))) &&
            (strcmp(method, "HEAD") != 0 || SET(CURLOPT_NOBODY, 1L)) &&
            SET(CURLOPT_CUSTOMREQUEST, strcmp(method, "HEAD") == 0 ? NULL : method);
 }
 
-/* Nothing of this call stays in the handle: not the login, and nothing that is freed with it. */
+/* Removes the credentials from the handle, and the pointers to memory that is freed after this
+ * request. */
 static void clear_request_options(CURL *curl)
 {
     (void)curl_easy_setopt(curl, CURLOPT_USERNAME, NULL);
@@ -209,7 +220,7 @@ static void clear_request_options(CURL *curl)
     (void)curl_easy_setopt(curl, CURLOPT_CURLU, NULL);
 }
 
-/* A connection that was kept through a sleep may be dead without any sign of it. */
+/* A connection that was open while the computer slept may be dead without any sign of it. */
 static sl_rc drop_stale_connection(struct sl_net *net, struct sl_err *err)
 {
     CURL *old = net->http;
@@ -236,7 +247,8 @@ static sl_rc try_request_once(struct sl_net *net, struct prepared_request *prepa
     sl_rc rc = set_credentials(net, prepared, err);
     if (rc == SL_OK) {
         CURLcode code = curl_easy_perform(curl);
-        /* a sleep can end the transfer before libcurl reports progress */
+        /* If the computer slept, the transfer may have ended before the progress callback could
+         * notice the sleep. */
         (void)sl_net_check_for_sleep(net);
         rc = code == CURLE_OK || net->attempt.abort_reason == SL_NET_ERROR_PAGE_CUT
                  ? check_offered_auth_methods(net, prepared, err)
@@ -246,11 +258,11 @@ static sl_rc try_request_once(struct sl_net *net, struct prepared_request *prepa
     return rc;
 }
 
-/* ---- and again ---- */
+/* ---- retries ---- */
 
 bool sl_net_is_retryable_status(unsigned status)
 {
-    /* 501: the server does not know such a request, and will not in a minute. */
+    /* Status 501 means that the server does not implement the request, so a retry cannot help. */
     return status == 408 || status == 425 || status == 429 || (status >= 500 && status != 501);
 }
 

@@ -11,19 +11,21 @@
 #include "net/internal.h"
 
 #define NS_PER_MS          UINT64_C(1000000)
-#define OUTAGE_MIN_MS      1500u /* losses alone make no longer silence */
+#define OUTAGE_MIN_MS      1500u /* Packet loss alone causes only shorter stalls. */
 #define TIMEOUT_MARGIN_MS  2500u
-#define DEFAULT_RTO_MAX_MS 120000u /* TCP_RTO_MAX */
-#define OUTAGE_RTO_MAX_MS  1000u   /* the least that Linux takes */
+#define DEFAULT_RTO_MAX_MS 120000u /* Linux's longest retransmission timeout, TCP_RTO_MAX */
+#define OUTAGE_RTO_MAX_MS  1000u   /* the smallest value that Linux accepts */
 #ifndef TCP_RTO_MAX_MS
-#define TCP_RTO_MAX_MS 44 /* since Linux 6.15 */
+#define TCP_RTO_MAX_MS 44 /* This socket option exists since Linux 6.15. */
 #endif
 
-/* Linux waits with its next try no longer than until a connection counts as dead. That end is kept
- * just ahead of the clock for as long as the silence lasts, and is the system's own otherwise (0).
- * Whoever does not come here for TIMEOUT_MARGIN_MS (the laptop slept) loses the connection, and
- * dials anew. Newer kernels also take a bound for the time between two tries. It holds in a silence
- * only: on a line whose answers need seconds it would send everything twice. */
+/* Linux never delays a retransmission beyond TCP_USER_TIMEOUT. During a stall, that timeout is kept
+ * slightly in the future, which forces frequent retransmissions. At other times it is 0, the
+ * system's default. If this function is not called for TIMEOUT_MARGIN_MS during a stall, as when
+ * the laptop sleeps, the connection is lost and the caller reconnects.
+ *
+ * Newer kernels also accept a maximum retransmission timeout. It is lowered only during a stall,
+ * because a connection with a round trip of seconds would otherwise send everything twice. */
 void sl_net_tune_tcp_for_outage(const struct sl_net *net, int fd, uint64_t since_ns)
 {
     uint64_t now = net->os->monotonic_ns(net->os->self);
@@ -34,24 +36,25 @@ void sl_net_tune_tcp_for_outage(const struct sl_net *net, int fd, uint64_t since
     unsigned rto_max_ms = user_timeout_ms == 0 ? DEFAULT_RTO_MAX_MS : OUTAGE_RTO_MAX_MS;
 
     if (fd < 0)
-        return; /* where neither can be set TCP does as it always did */
+        return; /* The tuning is optional: without it, TCP keeps its default behaviour. */
     (void)setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &user_timeout_ms, sizeof user_timeout_ms);
     (void)setsockopt(fd, IPPROTO_TCP, TCP_RTO_MAX_MS, &rto_max_ms, sizeof rto_max_ms);
 }
 
-/* Debian's usual way, cubic, takes each lost packet for a full line, and fills less than half of
- * one that loses one in twenty. Anybody may ask for BBR once its module is loaded, which our
- * package sees to. Not before the connection stands: a route's own choice would replace it. */
+/* Debian's default congestion control, CUBIC, treats each lost packet as congestion, and uses less
+ * than half of a link that loses 5% of its packets. Any user may choose BBR once its kernel module
+ * is loaded, which our package ensures. Call this after connecting, because a route's own setting
+ * would replace an earlier choice. */
 void sl_net_use_bbr_congestion(int fd)
 {
     static const char algorithm[] = "bbr";
 
-    if (fd >= 0) /* where there is none it is only slower */
+    if (fd >= 0) /* If BBR is unavailable, the connection is only slower. */
         (void)setsockopt(fd, IPPROTO_TCP, TCP_CONGESTION, algorithm, sizeof algorithm - 1);
 }
 
-/* libcurl and libssh count what the system took, which may keep megabytes for a line that lets
- * nothing through. */
+/* libcurl and libssh count the bytes that the kernel accepted, but the kernel may buffer megabytes
+ * for a connection that delivers nothing. */
 bool sl_net_get_acked_bytes(struct sl_net *net, int fd, uint64_t *ret)
 {
     struct tcp_info info = { 0 };
