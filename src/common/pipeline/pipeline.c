@@ -10,14 +10,17 @@
 #include "base/message.h"
 #include "pipeline/threads.h"
 
-struct stage_queue { /* in front of a stage */
+/* the input queue of one stage */
+struct stage_queue {
     const struct shared_state *shared;
     unsigned capacity;
     void *items[SL_PIPELINE_QUEUE_MAX];
-    unsigned first, queued, producers; /* feeders: workers of the stage before, still running */
+    /* `producers` counts the previous stage's workers that are still running. */
+    unsigned first, queued, producers;
 };
 
-struct sl_pipeline { /* what a worker sees: its place in the shared state */
+/* one worker's handle to the pipeline */
+struct sl_pipeline {
     struct shared_state *shared;
     size_t stage_index;
     unsigned worker;
@@ -30,7 +33,7 @@ struct shared_state {
     void *ctx;
     struct stage_queue queues[SL_PIPELINE_STAGES_MAX];
     bool failed, one_thread;
-    bool input_ended; /* written and read by the first stage's one worker only */
+    bool input_ended; /* needs no lock: only the first stage's single worker uses it */
     struct sl_err first_error;
 };
 
@@ -67,7 +70,8 @@ sl_rc sl_pipeline_push(struct sl_pipeline *pipeline, void *item, struct sl_err *
     return failed ? sl_fail(err, SL_E_CANCELLED, _("stopped")) : SL_OK;
 }
 
-/* The next item for this stage, or NULL when the line is finished or has failed. */
+/* Waits for this stage's next item. Returns NULL when no more items will come, or the pipeline has
+ * failed. */
 static void *pop_next_item(struct shared_state *s, size_t stage_index)
 {
     struct stage_queue *queue = &s->queues[stage_index];
@@ -171,7 +175,8 @@ sl_rc sl_pipeline_run(const struct sl_pipeline_stage *stages, size_t count, bool
         workers += stages[i].workers;
     }
     SL_TRY(sl_mutex_new(&s.mutex, err));
-    if (one_thread) /* the first stage's pass() does the work of all that follow */
+    /* With one thread, sl_pipeline_push() in the first stage runs all later stages. */
+    if (one_thread)
         run_stage_worker(&s, 0);
     else if (sl_threads_start(workers, run_stage_worker, cancel_pipeline, &s, &threads, &cause) !=
              SL_OK)

@@ -32,7 +32,7 @@ struct sl_pipeline_stage {
     sl_pipeline_stage_fn *work;
     /* threads for this stage, at least 1; at most SL_THREADS_MAX for all stages */
     unsigned workers;
-    unsigned queue_capacity; /* queue capacity; memory use is sum(waiting) items */
+    unsigned queue_capacity; /* the sum over all stages bounds the number of queued items */
 };
 
 /* Passes `item` to the next stage, blocking while its queue is full. Returns SL_E_CANCELLED if the

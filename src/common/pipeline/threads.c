@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Worker thread groups (crews), and the mutex and condition variable (gate) that synchronise them,
- * using pthreads.
+ * Groups of worker threads, and the mutex with condition variables that synchronises them, using
+ * pthreads.
  */
 #include "pipeline/threads.h"
 
@@ -15,10 +15,11 @@
 #include "base/message.h"
 #include "base/os.h"
 
-/* The system's 8 MiB for each of thirty threads are not there where addresses are limited. */
+/* With limited address space, thirty threads could not each have the default stack of 8 MiB. */
 #define STACK_BYTES ((size_t)2 << 20)
 
-struct waiter { /* in sl_mutex_wait_until() */
+/* a thread that is blocked in sl_mutex_wait_until() */
+struct waiter {
     struct waiter *next;
     bool (*ready)(const void *ctx);
     const void *ctx;
@@ -29,7 +30,8 @@ struct waiter { /* in sl_mutex_wait_until() */
 struct sl_mutex {
     pthread_mutex_t lock;
     pthread_cond_t changed;
-    struct waiter *waiters; /* who came last stands first: its memory is still in the cache */
+    /* The newest waiter is woken first, because its memory is still in the CPU cache. */
+    struct waiter *waiters;
 };
 
 static void init_monotonic_cond(pthread_cond_t *ret)
@@ -62,7 +64,8 @@ void sl_mutex_free(struct sl_mutex *mutex)
     free(mutex);
 }
 
-/* Whether it is, or another who waits for the same. */
+/* Returns whether this waiter, or another one with the same condition, has already been
+ * signalled. */
 static bool is_condition_signalled(const struct sl_mutex *mutex, const struct waiter *w)
 {
     for (const struct waiter *other = mutex->waiters; other != NULL; other = other->next)
@@ -71,7 +74,7 @@ static bool is_condition_signalled(const struct sl_mutex *mutex, const struct wa
     return false;
 }
 
-/* Before the lock is given up. */
+/* Must be called before every release of the lock. */
 static void wake_ready_waiters(struct sl_mutex *mutex)
 {
     for (struct waiter *w = mutex->waiters; w != NULL; w = w->next) {
@@ -100,7 +103,8 @@ void sl_mutex_wake_all(struct sl_mutex *mutex)
 
 static void wait_on_cond(struct sl_mutex *mutex, pthread_cond_t *cond, unsigned ms)
 {
-    const struct sl_os *os = sl_os_real(); /* the kernel's own wait knows no other time */
+    /* The timed wait uses the kernel's clock, so a simulated clock would give a wrong deadline. */
+    const struct sl_os *os = sl_os_real();
     struct timespec deadline;
 
     if (ms == 0) {
@@ -137,7 +141,7 @@ void sl_mutex_wait_until(struct sl_mutex *mutex, bool (*ready)(const void *ctx),
     pthread_cond_destroy(&self.wakeup);
 }
 
-/* ---- the crew ---- */
+/* ---- groups of worker threads ---- */
 
 struct worker {
     struct sl_threads *threads;
@@ -198,7 +202,8 @@ sl_rc sl_threads_start(size_t count, void (*work)(void *ctx, size_t number),
     return SL_OK;
 }
 
-/* What the user chose for the whole program (chrt) holds. Refused, it is only slower. */
+/* A scheduling policy that the user chose for the program (with chrt) is kept. A failure is
+ * ignored, because it only costs speed. */
 void sl_threads_mark_cpu_bound(void)
 {
     struct sched_param priority;
@@ -220,7 +225,7 @@ void sl_threads_join(struct sl_threads *threads)
 struct parallel_loop {
     void (*work)(void *ctx, size_t number);
     void *ctx;
-    size_t count, next; /* next: atomic */
+    size_t count, next; /* `next` is accessed atomically. */
 };
 
 static void run_loop_iterations(void *ctx, size_t number)
