@@ -31,7 +31,8 @@ bool sl_hello_enter_sandbox_and_reply(void)
     theirs.language[sizeof theirs.language - 1] = '\0';
     if (theirs.language[0] != '\0')
         select_language(theirs.language);
-    /* This also makes gettext open the catalogue, which it cannot do in the sandbox. */
+    /* Creating the reply also makes gettext open the translations, which it cannot do in the
+     * sandbox. */
     struct sl_hello ours = sl_hello_create(false);
     ours.confined = sl_sandbox_enter();
     return sl_socket_send_all(SL_HELPER_SOCKET,

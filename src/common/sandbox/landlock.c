@@ -22,7 +22,8 @@ bool sl_landlock_is_missing(void)
     return get_landlock_version() < 1;
 }
 
-/* Version 1 has 13 rights. Version 2 adds REFER, 3 TRUNCATE, and 5 IOCTL_DEV. */
+/* Landlock version 1 has 13 access rights. Version 2 adds REFER, 3 adds TRUNCATE, and 5 adds
+ * IOCTL_DEV. */
 static uint64_t all_access_rights_mask(long version)
 {
     return (UINT64_C(1) << (13 + (version >= 2) + (version >= 3) + (version >= 5))) - 1;

@@ -17,12 +17,14 @@
 #include "sandbox/confine.h"
 
 #ifndef TCP_RTO_MAX_MS
-#define TCP_RTO_MAX_MS 44 /* since Linux 6.15 */
+/* This socket option exists since Linux 6.15, so older headers lack it. */
+#define TCP_RTO_MAX_MS 44
 #endif
 
 #define SEND_FLAGS ((uint32_t)(MSG_DONTWAIT | MSG_NOSIGNAL | MSG_MORE))
 
-/* Conditions on an argument. The kernel ignores the upper half of an int. */
+/* These macros test one argument of a system call. The kernel ignores the upper 32 bits of an int
+ * argument. */
 #define ARG_EQUALS(index, value)                                                                   \
     {                                                                                              \
         index, SCMP_CMP_MASKED_EQ, UINT32_MAX, value                                               \
@@ -33,16 +35,16 @@
     }
 
 static const int ALWAYS_ALLOWED[] = {
-    /* descriptors that it has */
+    /* calls on descriptors that the process already has */
     SCMP_SYS(read), SCMP_SYS(write), SCMP_SYS(writev), SCMP_SYS(close), SCMP_SYS(recvfrom),
     SCMP_SYS(recvmsg), SCMP_SYS(poll), SCMP_SYS(ppoll), SCMP_SYS(shutdown), SCMP_SYS(getsockopt),
     SCMP_SYS(getsockname), SCMP_SYS(getpeername),
-    /* memory */
+    /* calls that manage memory */
     SCMP_SYS(brk), SCMP_SYS(munmap), SCMP_SYS(mremap), SCMP_SYS(mlock), SCMP_SYS(munlock),
-    /* time and randomness */
+    /* calls for time and randomness */
     SCMP_SYS(clock_gettime), SCMP_SYS(gettimeofday), SCMP_SYS(time), SCMP_SYS(clock_nanosleep),
     SCMP_SYS(nanosleep), SCMP_SYS(getrandom),
-    /* the process itself */
+    /* calls that affect only the process itself */
     SCMP_SYS(getpid), SCMP_SYS(gettid), SCMP_SYS(getuid), SCMP_SYS(geteuid), SCMP_SYS(getgid),
     SCMP_SYS(getegid), SCMP_SYS(rt_sigaction), SCMP_SYS(rt_sigprocmask), SCMP_SYS(rt_sigreturn),
     SCMP_SYS(restart_syscall), SCMP_SYS(sched_yield), SCMP_SYS(exit), SCMP_SYS(exit_group)
@@ -65,7 +67,8 @@ static const struct {
     { SCMP_SYS(fcntl), 1, { ARG_EQUALS(1, F_GETFD) } },
     { SCMP_SYS(fcntl), 1, { ARG_EQUALS(1, F_SETFD) } },
     { SCMP_SYS(ioctl), 1, { ARG_EQUALS(1, FIONREAD) } },
-    /* One thread never waits for another, but pthread_once() wakes any that might. */
+    /* The process has one thread and never waits on a futex, but pthread_once() always issues a
+     * wake-up. */
     { SCMP_SYS(futex), 1, { ARG_EQUALS(1, FUTEX_WAKE_PRIVATE) } },
     /* With an address and MSG_FASTOPEN, sendto() would connect. Rarely used flags such as MSG_OOB
      * expose more of the kernel. */
@@ -127,7 +130,9 @@ bool sl_sandbox_enter(void)
 {
     const struct sl_os *os = sl_os_real();
 
-    if (SL_SANITIZED) /* sanitizers need files, threads and terabytes of address space */
+    /* Sanitized builds are not confined: they need files, threads and terabytes of address
+     * space. */
+    if (SL_SANITIZED)
         return load_seccomp_filter(false);
     return os->disable_dumps(os->self) == 0 && limit_memory() && sl_landlock_restrict(NULL, 0) &&
            load_seccomp_filter(true);

@@ -33,7 +33,7 @@ static void wait_for_socket_event(int fd, short event, unsigned ms)
 {
     struct pollfd p = { .fd = fd, .events = event };
 
-    (void)poll(&p, 1, (int)ms); /* the call that follows reports any failure */
+    (void)poll(&p, 1, (int)ms); /* The send or receive call that follows reports any failure. */
 }
 
 ssize_t sl_socket_send(int fd, struct sl_view bytes, unsigned ms)
@@ -48,7 +48,7 @@ ssize_t sl_socket_receive(int fd, uint8_t *to, size_t count, unsigned ms)
     struct iovec data = { to, count };
     struct msghdr message = { .msg_iov = &data, .msg_iovlen = 1 };
 
-    if (count == 0) /* recvmsg() would return 0, as it does at the end */
+    if (count == 0) /* recvmsg() would return 0, which would look like a closed connection. */
         return 0;
     wait_for_socket_event(fd, POLLIN, ms);
     ssize_t got = recvmsg(fd, &message, MSG_DONTWAIT);
@@ -87,7 +87,8 @@ bool sl_socket_send_packet(int fd, const void *packet, size_t size, const int *f
     struct iovec data = { (void *)(uintptr_t)packet, size };
 
     assert(fd_count <= SL_PACKET_FDS_MAX);
-    if (fd_count == 0) /* the filter does not allow sendmsg() */
+    /* Sandboxed processes must use send(), because the seccomp filter does not allow sendmsg(). */
+    if (fd_count == 0)
         return send(fd, packet, size, flags) == (ssize_t)size;
     control.header.cmsg_level = SOL_SOCKET;
     control.header.cmsg_type = SCM_RIGHTS;

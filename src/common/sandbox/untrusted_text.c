@@ -24,7 +24,9 @@ bool sl_untrusted_text_sanitise(struct sl_view text, char *ret, size_t size)
             (void)snprintf(piece, sizeof piece, "\n  ");
             while (at + length < text.len && text.at[at + length] == ' ')
                 length++;
-        } else if (point == '\\') { /* the sender has escaped the names in its message */
+        } else if (point == '\\') {
+            /* Backslashes are kept, because the sender has already escaped the names in its
+             * message. */
             (void)snprintf(piece, sizeof piece, "\\");
         } else {
             (void)sl_message_escape((struct sl_view){ text.at + at, length }, piece, sizeof piece);
