@@ -10,8 +10,10 @@
 #include "base/message.h"
 #include "ssh/internal.h"
 
-#define PENDING_BLOCKS_MAX 256u  /* blocks on their way */
-#define SHORT_READ_MIN     1024u /* a server that gives a block in smaller bits wastes our time */
+#define PENDING_BLOCKS_MAX 256u /* read or write requests that may await a response */
+/* A server that returns a block in smaller pieces than this is rejected, because it wastes our
+ * time. */
+#define SHORT_READ_MIN     1024u
 
 static sl_rc request_stat(struct sl_ssh *ssh, enum sftp_type type, const char *path,
                           struct sl_ssh_stat *ret, struct sl_err *err)
@@ -41,7 +43,8 @@ sl_rc sl_ssh_stat_follow_links(struct sl_ssh *ssh, const char *path, struct sl_s
     return request_stat(ssh, SFTP_STAT, path, ret, err);
 }
 
-/* Is something of this name there? A server that cannot say is asked to do the thing. */
+/* If the server cannot examine the path, the path counts as absent, so that the operation itself is
+ * tried. */
 static sl_rc check_path_exists(struct sl_ssh *ssh, const char *path, bool *ret, struct sl_err *err)
 {
     struct sl_ssh_stat st;
@@ -68,11 +71,12 @@ static uint32_t start_open_request(struct sl_ssh *ssh, const char *path, uint32_
     uint32_t id = sl_ssh_start_path_request(ssh, SFTP_OPEN, path);
 
     sftp_put_u32(&ssh->request, flags);
-    sftp_put_u32(&ssh->request, 0); /* no attributes: the account's umask decides */
+    /* No attributes are sent, so the account's umask decides the permissions. */
+    sftp_put_u32(&ssh->request, 0);
     return id;
 }
 
-/* Nobody waits for the answer: sl_ssh_begin_operation() takes it. */
+/* The next sl_ssh_begin_operation() receives and discards the response. */
 static void close_without_waiting(struct sl_ssh *ssh, const struct sftp_handle *handle)
 {
     if (ssh->lost)
@@ -101,8 +105,8 @@ static sl_rc create_new_file(struct sl_ssh *ssh, const char *path, struct sftp_h
 /* ---- writing ---- */
 
 struct write_state {
-    uint32_t stat_id;               /* of the look at its length; 0: not sent yet */
-    struct sftp_status first_error; /* the first that is not well */
+    uint32_t stat_id; /* ID of the request for the file's size; 0: not sent yet */
+    struct sftp_status first_error;
     struct sftp_attrs attrs;
     bool has_attrs;
 };
@@ -136,7 +140,8 @@ static sl_rc send_block(struct sl_ssh *ssh, const struct sftp_handle *handle, ui
     return sl_ssh_send_request(ssh, err);
 }
 
-/* All of it, its sync, a look at its length, its end; then all the answers. */
+/* Sends the requests to write, sync, stat and close the file, and only then waits for the remaining
+ * responses. */
 static sl_rc send_file(struct sl_ssh *ssh, const struct sftp_handle *handle,
                        const struct sl_view *pieces, size_t count, struct write_state *state,
                        struct sl_err *err)
@@ -167,7 +172,8 @@ static sl_rc send_file(struct sl_ssh *ssh, const struct sftp_handle *handle,
     return SL_OK;
 }
 
-/* SFTP 3 has no word for a full disk: ask how full it is. */
+/* Handles a failed write. SFTP 3 has no status for a full disk, so this asks for the free space to
+ * choose the message. */
 static sl_rc remove_file_and_fail(struct sl_ssh *ssh, const struct sftp_status *status,
                                   const char *path, uint64_t bytes, struct sl_err *err)
 {
@@ -177,7 +183,8 @@ static sl_rc remove_file_and_fail(struct sl_ssh *ssh, const struct sftp_status *
     if (status->code == SFTP_FAILED && !ssh->lost &&
         sl_ssh_get_free_space(ssh, path, &available, NULL) != SL_OK)
         available = UINT64_MAX;
-    if (available < bytes + (1u << 20)) /* what was removed may count as free already */
+    /* The file that was just removed may already count as free space. */
+    if (available < bytes + (1u << 20))
         return sl_fail(err, SL_E_SYSTEM, _("the server's disk is full: %llu bytes are free"),
                        (unsigned long long)available);
     return sl_ssh_status_to_error(status, _("written"), path, err);
@@ -216,7 +223,8 @@ sl_rc sl_ssh_rename(struct sl_ssh *ssh, const char *from, const char *to, struct
     bool exists = false;
 
     SL_TRY(sl_ssh_begin_operation(ssh, err));
-    SL_TRY(check_path_exists(ssh, to, &exists, err)); /* not every server looks before it renames */
+    /* Some servers overwrite an existing file when they rename. */
+    SL_TRY(check_path_exists(ssh, to, &exists, err));
     if (exists)
         return fail_already_exists(to, err);
     (void)sl_ssh_start_path_request(ssh, SFTP_RENAME, from);
@@ -228,7 +236,8 @@ sl_rc sl_ssh_rename(struct sl_ssh *ssh, const char *from, const char *to, struct
                   : sl_ssh_status_to_error(&status, _("given its final name"), to, err);
 }
 
-/* What came back of a request that was sent with the id `first_id` or one of those behind it. */
+/* Receives the response to one of `count` open requests, whose IDs start at `first_id`. The handle
+ * of a folder that cannot be opened stays empty. */
 static sl_rc receive_folder_handle(struct sl_ssh *ssh, uint32_t first_id, size_t count,
                                    struct sftp_handle *handles, struct sl_err *err)
 {
@@ -297,9 +306,10 @@ sl_rc sl_ssh_sync_folders(struct sl_ssh *ssh, const char *const *paths, size_t c
 
 /* ---- reading ---- */
 
-struct block_request { /* a block on its way */
+/* A block that was requested and has not fully arrived. */
+struct block_request {
     uint32_t id;
-    size_t offset, len; /* within what is read; len 0: none */
+    size_t offset, len; /* position within the range being read; len 0: the slot is unused */
 };
 
 struct read_state {
@@ -307,7 +317,7 @@ struct read_state {
     const char *path;
     uint64_t file_offset;
     struct sl_ssh_sink sink;
-    size_t remaining; /* bytes that have not come yet */
+    size_t remaining; /* bytes that have not arrived yet */
     struct block_request pending[PENDING_BLOCKS_MAX];
 };
 
@@ -320,7 +330,8 @@ static sl_rc request_block(struct sl_ssh *ssh, const struct read_state *state,
     return sl_ssh_send_request(ssh, err);
 }
 
-/* One answer; *ret is the block it was to, and has room for the next. */
+/* Receives one response and passes its data to the sink. *ret is the request that it answered,
+ * reduced to the bytes that are still missing. */
 static sl_rc receive_block(struct sl_ssh *ssh, struct read_state *state, struct block_request **ret,
                            struct sl_err *err)
 {
@@ -380,8 +391,8 @@ static sl_rc read_blocks(struct sl_ssh *ssh, struct read_state *state, struct sl
     return SL_OK;
 }
 
-/* Look at the name and open it, in one go. What is neither file nor folder may keep the server at
- * its opening for ever (a pipe), so it is given up together with the connection. */
+/* Sends both requests in one round trip. Opening a special file, such as a pipe, may block the
+ * server for ever, so in that case the connection is abandoned. */
 static sl_rc stat_and_open_file(struct sl_ssh *ssh, const char *path, struct sl_ssh_stat *st,
                                 struct sftp_handle *handle, bool *opened, struct sl_err *err)
 {
@@ -439,7 +450,7 @@ sl_rc sl_ssh_read_range(struct sl_ssh *ssh, const char *path, uint64_t expected_
     return rc;
 }
 
-/* ---- the rest ---- */
+/* ---- folders, removal and free space ---- */
 
 sl_rc sl_ssh_mkdir(struct sl_ssh *ssh, const char *path, struct sl_err *err)
 {
@@ -449,7 +460,8 @@ sl_rc sl_ssh_mkdir(struct sl_ssh *ssh, const char *path, struct sl_err *err)
 
     SL_TRY(sl_ssh_begin_operation(ssh, err));
     (void)sl_ssh_start_path_request(ssh, SFTP_MKDIR, path);
-    sftp_put_u32(&ssh->request, 0x4); /* only these permissions: */
+    /* This flag says that the permissions are the only attribute. */
+    sftp_put_u32(&ssh->request, 0x4);
     sftp_put_u32(&ssh->request, 0700);
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_STATUS, &response, &status, err));
     if (status.code == SFTP_FAILED)
@@ -514,14 +526,15 @@ sl_rc sl_ssh_get_free_space(struct sl_ssh *ssh, const char *path, uint64_t *free
         *free_bytes = UINT64_MAX;
         return SL_OK;
     }
-    /* The folder above, which is there even where the name is not. */
+    /* Ask about the parent folder, which exists even if the file does not. */
     size_t len = slash != NULL && slash > path ? (size_t)(slash - path) : 1;
     memcpy(folder, slash != NULL ? path : ".", len);
     folder[len] = '\0';
     (void)sl_ssh_start_path_request(ssh, SFTP_EXTENDED, "statvfs@openssh.com");
     sftp_put_text(&ssh->request, folder);
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_EXTENDED, &response, &status, err));
-    if (status.code == SFTP_UNSUPPORTED) { /* offered all the same: rclone does so */
+    /* rclone announces this extension even where it does not support it. */
+    if (status.code == SFTP_UNSUPPORTED) {
         *free_bytes = UINT64_MAX;
         return SL_OK;
     }

@@ -15,15 +15,15 @@
 
 #define KEY_TEXT         2800u /* base64 of a public key, with NUL; RSA of 8192 bits has 1400 */
 #define KEY_LINE_BYTES   (KEY_TEXT + 32u)
-#define LINE_MAX_BYTES   4096u /* of known hosts */
+#define LINE_MAX_BYTES   4096u /* longest line of a known_hosts file */
 #define SSH_PORT         22u
 #define HOST_NAME_BYTES  300u /* "[host]:port" */
 #define FINGERPRINT_TEXT 64u  /* "SHA256:" and its base64, with NUL */
-/* a key up to here is shown whole, longer ones by their fingerprint */
-#define SHOWN_MAX        120u
+#define SHOWN_MAX        120u /* Messages show a longer key only by its fingerprint. */
 
 static const struct key_type {
-    const char *name, *algorithms; /* of RSA keys there are several, best first */
+    /* RSA keys have several signature algorithms; the best comes first. */
+    const char *name, *algorithms;
 } KEY_TYPES[] = {
     { "ssh-ed25519", "ssh-ed25519" },
     { "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp256" },
@@ -33,14 +33,14 @@ static const struct key_type {
 };
 #define KEY_TYPE_COUNT (sizeof KEY_TYPES / sizeof *KEY_TYPES)
 
-struct host_key { /* of a server */
+struct host_key {
     const struct key_type *type;
     char base64[KEY_TEXT];
     uint8_t hash[SL_SHA256_BYTES];
-    char fingerprint[FINGERPRINT_TEXT]; /* "SHA256:..." as ssh-keygen -l says it */
+    char fingerprint[FINGERPRINT_TEXT]; /* "SHA256:...", as ssh-keygen -l prints it */
 };
 
-/* False for a sort that is none of ours. */
+/* Returns false if the key's type is not in KEY_TYPES, or the key cannot be exported. */
 static bool import_host_key(ssh_key from, struct host_key *ret)
 {
     uint8_t blob[KEY_TEXT];
@@ -68,9 +68,9 @@ static bool import_host_key(ssh_key from, struct host_key *ret)
     return is_valid;
 }
 
-/* ---- known hosts ---- */
+/* ---- the known_hosts file ---- */
 
-/* Without what ends it, and the blanks before it. */
+/* Consumes one line, and returns it without its line ending and leading spaces. */
 static struct sl_view next_trimmed_line(struct sl_view *text)
 {
     struct sl_view line = sl_view_until(text, '\n');
@@ -82,7 +82,8 @@ static struct sl_view next_trimmed_line(struct sl_view *text)
     return line;
 }
 
-/* As ssh does it: a key for host is none for [host]:2222. */
+/* As in OpenSSH, another port makes another name: a key for "host" is not valid for
+ * "[host]:2222". */
 static void format_known_hosts_name(const char *host, unsigned port, char ret[HOST_NAME_BYTES])
 {
     if (port == SSH_PORT)
@@ -93,9 +94,9 @@ static void format_known_hosts_name(const char *host, unsigned port, char ret[HO
         *c = (char)(*c >= 'A' && *c <= 'Z' ? *c - 'A' + 'a' : *c);
 }
 
-/* The next line that gives `name` a key. Lines with a marker are not for libssh, which would take a
- * revoked key for a good one; nor are those with patterns, of which it knows no exceptions. Lines
- * that it cannot read make nothing known. */
+/* Finds the next line that has a key for the host `name`. Lines with an @ marker are skipped,
+ * because libssh would accept a revoked key. So are lines with patterns, because libssh ignores
+ * their negations, and lines that libssh cannot parse. */
 static bool next_known_host_key(struct sl_view *text, const char *name, struct host_key *ret)
 {
     struct ssh_knownhosts_entry *entry = NULL;
@@ -132,7 +133,8 @@ static bool is_key_revoked(struct sl_view text, const char *base64)
     return false;
 }
 
-/* Of each sort the first key of `name` that is not revoked; one without a sort is none. */
+/* For each key type, finds the first key of the host `name` that is not revoked. Where there is
+ * none, that element's `type` stays NULL. */
 static void find_known_keys(struct sl_view text, const char *name,
                             struct host_key ret[KEY_TYPE_COUNT])
 {
@@ -144,7 +146,7 @@ static void find_known_keys(struct sl_view text, const char *name,
             ret[key.type - KEY_TYPES] = key;
 }
 
-/* "SORT AAAA...", or "SHA256:... SORT" as sl_ssh_find_known_host_key() says it. */
+/* A pin is "TYPE AAAA...", or "SHA256:... TYPE" as sl_ssh_find_known_host_key() writes it. */
 static bool pin_has_key_type(const char *pin, const struct key_type *type)
 {
     size_t len = strlen(type->name);
@@ -176,7 +178,8 @@ sl_rc sl_ssh_find_known_host_key(struct sl_view known_hosts, const char *host, u
 
 /* ---- before the handshake ---- */
 
-/* A server has several keys: ask for one of a sort that is known first, else for Ed25519. */
+/* A server has several host keys. Ask first for the types that we can verify, and then for the
+ * others, starting with Ed25519. */
 sl_rc sl_ssh_set_host_key_types(struct sl_ssh *ssh, const struct sl_ssh_args *args,
                                 struct sl_err *err)
 {
@@ -201,15 +204,15 @@ sl_rc sl_ssh_set_host_key_types(struct sl_ssh *ssh, const struct sl_ssh_args *ar
     return SL_OK;
 }
 
-/* ---- after it ---- */
+/* ---- after the handshake ---- */
 
-/* As .pub files begin. */
+/* Writes "TYPE BASE64", as at the start of a .pub file. */
 static void format_public_key(const struct host_key *key, char ret[KEY_LINE_BYTES])
 {
     (void)snprintf(ret, KEY_LINE_BYTES, "%s %s", key->type->name, key->base64);
 }
 
-/* What is pinned may carry a comment behind the key, as .pub files do. */
+/* The pin may have a comment after the key, as a .pub file does. */
 static bool matches_pin(const char *pin, const struct host_key *key)
 {
     char text[KEY_LINE_BYTES];

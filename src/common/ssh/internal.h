@@ -11,7 +11,7 @@
 #include "ssh/ssh.h"
 #include "ssh/wire.h"
 
-#define SL_SSH_TICK_MS 250u       /* longest wait before `stopped` is polled again */
+#define SL_SSH_TICK_MS 250u       /* longest wait between two checks for cancellation */
 #define SL_SSH_WINDOW  (8u << 20) /* receive window: 8 MiB per 300 ms */
 
 struct sl_ssh {
@@ -32,7 +32,7 @@ struct sl_ssh {
     uint32_t next_id;
     size_t unanswered; /* outstanding requests */
     struct sftp_request request;
-    uint8_t *input; /* unconsumed channel data is came[first..last) */
+    uint8_t *input; /* unconsumed channel data is input[input_start..input_end) */
     size_t input_start, input_end;
     size_t bytes_since_window; /* bytes received since the window was last extended */
 };
@@ -84,8 +84,7 @@ sl_rc sl_ssh_send_and_receive(struct sl_ssh *ssh, enum sftp_type expected,
 /* Parses a status response. Fails with sl_ssh_fail_bad_response() for any other response. */
 sl_rc sl_ssh_expect_status(struct sl_ssh *ssh, const struct sftp_response *response,
                            struct sftp_status *ret, struct sl_err *err);
-/* Converts a status into an error about the operation `operation` on `path`. Returns SL_OK for
- * SFTP_DONE. */
+/* Converts a status into an error about `operation` on `path`. Returns SL_OK for SFTP_OK. */
 sl_rc sl_ssh_status_to_error(const struct sftp_status *status, const char *operation,
                              const char *path, struct sl_err *err);
 /* Negotiates the protocol version and detects the server's extensions. */

@@ -13,10 +13,10 @@
 #include "crypto/secret.h"
 #include "ssh/internal.h"
 
-#define BLOCKS_PER_SIZE 8u /* of each size; a thread of glibc's keeps seven */
+#define BLOCKS_PER_SIZE 8u /* glibc caches seven freed blocks of each size for a thread. */
 #define BLOCK_MAX       4096u
 
-static const char MAGIC[] = "openssh-key-v1"; /* with its NUL */
+static const char MAGIC[] = "openssh-key-v1"; /* The final NUL is part of the magic string. */
 static const char BEGIN_LINE[] = "-----BEGIN OPENSSH PRIVATE KEY-----\n";
 static const char END_LINE[] = "\n-----END OPENSSH PRIVATE KEY-----\n";
 
@@ -28,7 +28,7 @@ sl_rc sl_ssh_copy_secret_with_nul(struct sl_view text, struct sl_secret **ret, s
     return SL_OK;
 }
 
-/* ---- reading ---- */
+/* ---- loading a key ---- */
 
 static sl_rc expand_key_to_pem(struct sl_view key, struct sl_secret **ret, struct sl_err *err)
 {
@@ -47,8 +47,8 @@ static sl_rc expand_key_to_pem(struct sl_view key, struct sl_secret **ret, struc
     return SL_OK;
 }
 
-/* libssh frees pieces of a key as they are. malloc() gives out again what was freed, so blocks of
- * every size are taken and wiped. */
+/* libssh frees pieces of a private key without wiping them. malloc() reuses freed blocks, so this
+ * allocates and wipes blocks of every size. */
 static void wipe_freed_heap_blocks(void)
 {
     void *blocks[BLOCKS_PER_SIZE];
@@ -83,9 +83,9 @@ sl_rc sl_ssh_parse_private_key(struct sl_view key, struct sl_view passphrase, ss
     return SL_OK;
 }
 
-/* ---- in few bytes ---- */
+/* ---- compacting a key ---- */
 
-/* What the base64 between the two lines holds. */
+/* Decodes the base64 between the BEGIN and END lines. */
 static sl_rc decode_key_armor(struct sl_view file, struct sl_secret **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
@@ -108,11 +108,12 @@ static sl_rc reduce_key_to_primes(struct sl_view private, struct sl_secret **ret
     struct sl_cur c = sl_cur_over(private);
     struct sl_view numbers[SL_RSA_COMPACT_NUMBERS];
 
-    (void)sl_cur_take(&c, 8); /* twice the same, to see whether a passphrase was right */
+    /* Skip the two equal numbers that show whether a passphrase was right. */
+    (void)sl_cur_take(&c, 8);
     bool is_rsa = sl_view_is(sftp_read_string(&c), "ssh-rsa");
-    (void)sftp_read_string(&c); /* the modulus */
+    (void)sftp_read_string(&c); /* Skip the modulus. */
     numbers[0] = sftp_read_string(&c);
-    (void)sftp_read_string(&c); /* what undoes the exponent, and the second prime by the first */
+    (void)sftp_read_string(&c); /* Skip the private exponent, and the inverse of q modulo p. */
     (void)sftp_read_string(&c);
     numbers[1] = sftp_read_string(&c);
     numbers[2] = sftp_read_string(&c);
@@ -133,9 +134,9 @@ sl_rc sl_ssh_compact_openssh_key(struct sl_view file, struct sl_secret **ret, st
     bool is_valid =
         sl_cur_take(&c, sizeof MAGIC).len > 0 && memcmp(in.at, MAGIC, sizeof MAGIC) == 0;
     bool is_encrypted = !sl_view_is(sftp_read_string(&c), "none");
-    (void)sftp_read_string(&c); /* how the passphrase becomes a key */
+    (void)sftp_read_string(&c); /* Skip the name and the options of the key derivation function. */
     (void)sftp_read_string(&c);
-    (void)sl_cur_take(&c, 4); /* one key */
+    (void)sl_cur_take(&c, 4); /* Skip the number of keys, which is one. */
     size_t header_len = in.len - c.left;
     (void)sftp_read_string(&c);
     struct sl_view private = { c.at, c.left };
@@ -144,7 +145,8 @@ sl_rc sl_ssh_compact_openssh_key(struct sl_view file, struct sl_secret **ret, st
         return sl_fail(err, SL_E_USAGE, _("this is not a key in OpenSSH format"));
     if (!is_encrypted)
         return reduce_key_to_primes(inner, ret, err);
-    SL_TRY(sl_secret_new_zeroed(header_len + 4 + private.len, ret, err)); /* four zeroes: nothing */
+    /* Four zero bytes, which encode an empty string, replace the public key. */
+    SL_TRY(sl_secret_new_zeroed(header_len + 4 + private.len, ret, err));
     memcpy(sl_secret_fill(*ret), in.at, header_len);
     memcpy(sl_secret_fill(*ret) + header_len + 4, private.at, private.len);
     return SL_OK;
@@ -156,7 +158,7 @@ sl_rc sl_ssh_compact_private_key(struct sl_view key, struct sl_view passphrase,
     SL_AUTO_FREE(secret) *passphrase_copy = NULL;
     ssh_key full_key = NULL;
 
-    /* says what is wrong with it */
+    /* The key is parsed here only to report a bad key or passphrase. */
     SL_TRY(sl_ssh_parse_private_key(key, passphrase, &full_key, err));
     ssh_key_free(full_key);
     if (memmem(key.at, key.len, BEGIN_LINE, sizeof BEGIN_LINE - 2) != NULL)

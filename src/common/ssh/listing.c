@@ -12,7 +12,7 @@
 #define NAME_MAX_BYTES 255u
 
 struct buffered_entry {
-    size_t folder_index, name_offset; /* the name's place in `names` */
+    size_t folder_index, name_offset; /* `name_offset` is an offset into the listing's `names`. */
     struct sl_ssh_stat stat;
 };
 
@@ -20,11 +20,11 @@ struct listing {
     const char *const *paths;
     size_t count;
     struct folder_state {
-        uint32_t id; /* of the request that is due */
+        uint32_t id; /* ID of the pending request */
         bool is_open, is_pending;
         struct sftp_handle handle;
     } folders[SL_SSH_FOLDERS_MAX];
-    void *entries; /* struct buffered_entry[] */
+    void *entries; /* an array of struct buffered_entry */
     size_t entry_count, entry_capacity;
     struct sl_buf names; /* names, each with its NUL */
 };
@@ -99,7 +99,8 @@ static sl_rc request_more_names(struct sl_ssh *ssh, struct folder_state *folder,
     return sl_ssh_send_request(ssh, err);
 }
 
-/* A closing has no folder waiting for it; its answer is only counted. */
+/* Handles one response, and sends the next request for its folder. The response to a CLOSE matches
+ * no pending folder, and is only counted. */
 static sl_rc receive_listing_response(struct sl_ssh *ssh, struct listing *listing,
                                       struct sl_err *err)
 {
@@ -153,7 +154,7 @@ sl_rc sl_ssh_list_folders(struct sl_ssh *ssh, const char *const *paths, size_t c
     listing->count = count;
     listing->names = sl_buf_upto((size_t)SL_SSH_NAMES_MAX * (NAME_MAX_BYTES + 1));
 
-    /* All are opened at once, and asked for names until no answer is due. */
+    /* Open all folders at once, and keep asking for names until no response is outstanding. */
     SL_TRY(sl_ssh_begin_operation(ssh, err));
     for (size_t i = 0; i < count; i++) {
         listing->folders[i].id = sl_ssh_start_path_request(ssh, SFTP_OPENDIR, paths[i]);
@@ -162,7 +163,9 @@ sl_rc sl_ssh_list_folders(struct sl_ssh *ssh, const char *const *paths, size_t c
     }
     while (ssh->unanswered > 0) {
         sl_rc rc = receive_listing_response(ssh, listing, err);
-        if (rc != SL_OK) { /* folders stay open at the server: it closes them with the connection */
+        /* Folders are still open on the server. Abandoning the connection makes the server close
+         * them. */
+        if (rc != SL_OK) {
             ssh->lost = true;
             return rc;
         }

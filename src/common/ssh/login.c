@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * SSH client authentication with a private key from memory, a password, or the user's ssh agent.
- * The agent is reached through the dialler, and may block until the user confirms.
+ * The agent is reached through the dialler process, and may block until the user confirms.
  */
 #include <string.h>
 #include <sys/socket.h>
@@ -10,15 +10,15 @@
 #include "crypto/secret.h"
 #include "ssh/internal.h"
 
-#define PROMPT_ROUNDS_MAX 8u /* times that a server may ask one after the other */
+#define PROMPT_ROUNDS_MAX 8u /* rounds of keyboard-interactive prompts that a server may send */
 
 static const char *secret_as_string(const struct sl_secret *secret)
 {
     return (const char *)sl_secret_expose(secret).at;
 }
 
-/* What a way of logging in came to. Also where the server takes it for one of several that it wants
- * (SSH_AUTH_PARTIAL), another has to follow. */
+/* Sets *logged_in from libssh's result. SSH_AUTH_PARTIAL does not count, because the server then
+ * requires another method too. */
 static sl_rc check_auth_result(struct sl_ssh *ssh, int rc, bool *logged_in, struct sl_err *err)
 {
     if (rc == SSH_AUTH_ERROR && (ssh_get_status(ssh->session) & SSH_CLOSED_ERROR) != 0)
@@ -44,8 +44,8 @@ static sl_rc log_in_with_key(struct sl_ssh *ssh, const struct sl_ssh_args *args,
     return check_auth_result(ssh, rc, logged_in, err);
 }
 
-/* The first question alone, and nobody may read the answer along: a password it is. Others, for a
- * number from a telephone say, get an empty answer. */
+/* Gives the password only once, to a single prompt with hidden input. Other prompts, such as one
+ * for a code from a phone, get an empty answer. */
 static void answer_password_prompt(struct sl_ssh *ssh, const char **password)
 {
     char echo = 1;
@@ -57,7 +57,7 @@ static void answer_password_prompt(struct sl_ssh *ssh, const char **password)
     *password = NULL;
 }
 
-/* Servers that ask PAM often take a password only as the answer to its question. */
+/* Servers that use PAM often accept a password only through keyboard-interactive authentication. */
 static sl_rc log_in_keyboard_interactive(struct sl_ssh *ssh, const char *password, bool *logged_in,
                                          struct sl_err *err)
 {
@@ -72,14 +72,16 @@ static sl_rc log_in_keyboard_interactive(struct sl_ssh *ssh, const char *passwor
     return check_auth_result(ssh, rc, logged_in, err);
 }
 
-/* One way only: a wrong password that is shown twice may shut an account. */
+/* Tries the password with only one method, because sending a wrong password twice may lock the
+ * account. */
 static sl_rc log_in_with_password(struct sl_ssh *ssh, const struct sl_ssh_args *args,
                                   bool *logged_in, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *password = NULL;
     int rc = SSH_AUTH_DENIED;
 
-    /* Which ways it has, says a server that refuses one. */
+    /* A server lists its authentication methods when it refuses one, so try the method "none"
+     * first. */
     while (ssh_userauth_list(ssh->session, NULL) == 0 &&
            (rc = ssh_userauth_none(ssh->session, NULL)) == SSH_AUTH_AGAIN)
         SL_TRY(sl_ssh_wait_for_socket(ssh, err));
@@ -95,7 +97,8 @@ static sl_rc log_in_with_password(struct sl_ssh *ssh, const struct sl_ssh_args *
     return check_auth_result(ssh, rc, logged_in, err);
 }
 
-/* Whether an agent has keys is known before the server is asked about the first of them. */
+/* An immediate SSH_AUTH_DENIED means that no agent has a key: libssh finds that out before it asks
+ * the server. */
 static sl_rc offer_agent_keys(struct sl_ssh *ssh, bool *logged_in, struct sl_err *err)
 {
     int rc = ssh_userauth_agent(ssh->session, NULL);
@@ -110,7 +113,8 @@ static sl_rc offer_agent_keys(struct sl_ssh *ssh, bool *logged_in, struct sl_err
     return check_auth_result(ssh, rc, logged_in, err);
 }
 
-/* libssh closes the stream with the session. Shutting it down ends the relay after the login. */
+/* libssh closes the agent's socket only with the session. The shutdown() ends this process's access
+ * to the agent right after the login. */
 static sl_rc log_in_with_agent(struct sl_ssh *ssh, bool *logged_in, struct sl_err *err)
 {
     const int agent = sl_net_connect_ssh_agent(ssh->net);
@@ -137,8 +141,8 @@ static sl_rc try_all_credentials(struct sl_ssh *ssh, const struct sl_ssh_args *a
     return SL_OK;
 }
 
-/* A server that has seen enough hangs up. That is its no: who comes again and again with the same
- * is taken for an attacker, and shut out. */
+/* A server disconnects after too many failed logins. That must count as a refusal, because a client
+ * that keeps retrying is banned as an attacker. */
 static bool has_too_many_auth_failures(const struct sl_ssh *ssh)
 {
     return strstr(ssh_get_error(ssh->session), "Too many authentication failures") != NULL;

@@ -10,17 +10,19 @@
 #include "base/message.h"
 #include "ssh/internal.h"
 
-#define PROGRESS_MIN_BYTES 1024u  /* bytes that count as a sign of life */
-#define GREETING_MAX       65536u /* bytes that a login prints before SFTP begins */
+#define PROGRESS_MIN_BYTES 1024u  /* Fewer received bytes than this do not count as progress. */
+#define GREETING_MAX       65536u /* bytes of text that a login may print before SFTP begins */
 
-/* What went or came is paid for, where there is a limit. */
+/* Sleeps as long as the rate limit requires for these bytes, and extends the timeouts by the time
+ * slept. */
 static sl_rc apply_rate_limit(struct sl_ssh *ssh, bool is_upload, size_t bytes, struct sl_err *err)
 {
     uint64_t slept_ns = 0;
     sl_rc rc = sl_net_throttle_transfer(ssh->net, is_upload, bytes, &slept_ns, err);
 
+    /* The connection is unusable, because it stopped in the middle of a packet. */
     if (rc != SL_OK)
-        ssh->lost = true; /* in the middle of a packet */
+        ssh->lost = true;
     if (slept_ns > 0)
         sl_net_reset_sleep_check(ssh->net);
     ssh->progress_ns += slept_ns;
@@ -28,7 +30,8 @@ static sl_rc apply_rate_limit(struct sl_ssh *ssh, bool is_upload, size_t bytes, 
     return rc;
 }
 
-/* Out of libssh too, which would keep as much as the server's window takes. */
+/* Writes libssh's buffered data to the socket. Otherwise libssh would buffer as much as the
+ * server's window allows. */
 static sl_rc flush_session(struct sl_ssh *ssh, struct sl_err *err)
 {
     int rc = SSH_AGAIN;
@@ -49,7 +52,7 @@ static sl_rc write_to_channel(struct sl_ssh *ssh, const uint8_t *from, size_t co
         if (sent < 0)
             return sl_ssh_fail_connection_lost(ssh, err);
         SL_TRY(flush_session(ssh, err));
-        if (sent == 0) /* the server's window is closed */
+        if (sent == 0) /* The server's receive window is full. */
             SL_TRY(sl_ssh_wait_for_socket(ssh, err));
         else
             sl_ssh_record_progress(ssh);
@@ -60,8 +63,9 @@ static sl_rc write_to_channel(struct sl_ssh *ssh, const uint8_t *from, size_t co
     return SL_OK;
 }
 
-/* Read what is there. libssh lets 1.28 MB be on their way to us, and as much as it is asked for
- * where that is more: so now and then it is asked for SL_SSH_WINDOW. It gives what it has. */
+/* Reads the data that has arrived. libssh's receive window is 1.28 MB, or the size of a read if
+ * that is larger. So some reads ask for SL_SSH_WINDOW bytes to extend the window; libssh still
+ * returns only what it has. */
 static sl_rc fill_input_buffer(struct sl_ssh *ssh, struct sl_err *err)
 {
     bool extend_window = ssh->bytes_since_window >= SL_SSH_WINDOW / 8;
@@ -88,7 +92,7 @@ static sl_rc fill_input_buffer(struct sl_ssh *ssh, struct sl_err *err)
     return apply_rate_limit(ssh, false, (size_t)got, err);
 }
 
-/* The next `count` bytes of the channel; good until the next call. */
+/* Points *ret to the next `count` bytes of the channel. They are valid until the next call. */
 static sl_rc read_from_channel(struct sl_ssh *ssh, size_t count, const uint8_t **ret,
                                struct sl_err *err)
 {
@@ -100,7 +104,7 @@ static sl_rc read_from_channel(struct sl_ssh *ssh, size_t count, const uint8_t *
     return SL_OK;
 }
 
-/* What follows the length of an answer. */
+/* Receives the rest of a response, whose four-byte length is in `header`. */
 static sl_rc receive_packet_body(struct sl_ssh *ssh, const uint8_t header[4],
                                  struct sftp_response *ret, struct sl_err *err)
 {
@@ -117,8 +121,8 @@ static sl_rc receive_packet_body(struct sl_ssh *ssh, const uint8_t header[4],
     return SL_OK;
 }
 
-/* The first answer. Some accounts print a greeting when somebody logs in, and it comes before it:
- * text has no byte of zero, and an answer begins with one. */
+/* Skips the greeting that some accounts print at login, before the first response. Text has no zero
+ * byte, and a response begins with one. */
 static sl_rc receive_first_response(struct sl_ssh *ssh, struct sftp_response *ret,
                                     struct sl_err *err)
 {
@@ -177,7 +181,7 @@ sl_rc sl_ssh_begin_operation(struct sl_ssh *ssh, struct sl_err *err)
     if (ssh->lost)
         return sl_fail(err, SL_E_RETRY, _("the connection to the SFTP server is no longer open"));
     sl_net_reset_sleep_check(ssh->net);
-    sl_ssh_record_progress(ssh); /* nobody was asked anything while it lay idle */
+    sl_ssh_record_progress(ssh); /* The idle time between operations is not a stall. */
     while (ssh->unanswered > 0)
         SL_TRY(sl_ssh_receive_response(ssh, &response, err));
     ssh->was_denied = false;
@@ -227,8 +231,9 @@ sl_rc sl_ssh_send_and_receive(struct sl_ssh *ssh, enum sftp_type expected,
     if (ret->type == expected && expected != SFTP_RESPONSE_STATUS)
         return SL_OK;
     SL_TRY(sl_ssh_expect_status(ssh, ret, status, err));
+    /* The server reported success but did not send the requested data. */
     if (status->code == SFTP_OK && expected != SFTP_RESPONSE_STATUS)
-        return sl_ssh_fail_bad_response(ssh, err); /* done, and yet not what was asked for */
+        return sl_ssh_fail_bad_response(ssh, err);
     return SL_OK;
 }
 

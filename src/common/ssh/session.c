@@ -11,8 +11,9 @@
 #include "ssh/internal.h"
 
 #define NS_PER_MS           UINT64_C(1000000)
-#define FLOOD_BYTES         (64u << 20)  /* bytes without one answer among them: a flood */
-#define FLOOD_BYTES_OPENING (256u << 10) /* the same before there is a session */
+/* A server that sends this many bytes without a response is flooding us. */
+#define FLOOD_BYTES         (64u << 20)
+#define FLOOD_BYTES_OPENING (256u << 10) /* This lower limit applies until the session is open. */
 #define INPUT_BYTES         ((size_t)SFTP_RESPONSE_MAX + SL_SSH_WINDOW)
 
 #define CIPHERS                                                                                    \
@@ -22,8 +23,9 @@
     "hmac-sha2-256-etm@openssh.com,hmac-sha2-512-etm@openssh.com,hmac-sha2-256,hmac-sha2-512,"     \
     "hmac-sha1"
 
-/* What is offered, best first: fast and sound ciphers, then what older servers have. libssh passes
- * over names that it does not know yet: the first three ways of exchange are new to it. */
+/* The algorithms that we offer: fast and secure ones first, then those that older servers need.
+ * libssh ignores names that it does not know; only recent versions have the first three key
+ * exchanges. */
 static const struct {
     enum ssh_options_e option;
     const char *names;
@@ -44,7 +46,7 @@ static const struct {
       "ssh-rsa" },
 };
 
-/* ---- waiting ---- */
+/* ---- waiting and timeouts ---- */
 
 void sl_ssh_record_progress(struct sl_ssh *ssh)
 {
@@ -70,10 +72,12 @@ sl_rc sl_ssh_wait_for_socket(struct sl_ssh *ssh, struct sl_err *err)
 {
     bool to_write = (ssh_get_status(ssh->session) & SSH_WRITE_PENDING) != 0;
     unsigned stall_ms = sl_net_stall_timeout_ms(ssh->net);
-    int fd = ssh_get_fd(ssh->session); /* closed by libssh where it gave up */
+    /* The descriptor is negative if libssh has closed it after an error. */
+    int fd = ssh_get_fd(ssh->session);
     uint64_t acked = ssh->acked_bytes, woke_ns = sl_net_check_for_sleep(ssh->net);
 
-    if (woke_ns > ssh->progress_ns) /* time asleep is not the server's fault */
+    /* The time that this computer was asleep is not the server's fault. */
+    if (woke_ns > ssh->progress_ns)
         ssh->progress_ns = woke_ns;
     if (sl_net_is_stale_after_sleep(ssh->net) && stall_ms > SL_NET_STALE_MS)
         stall_ms = SL_NET_STALE_MS;
@@ -133,10 +137,10 @@ sl_rc sl_ssh_fail_bad_response(struct sl_ssh *ssh, struct sl_err *err)
     return sl_fail(err, SL_E_BROKEN, _("the server sent an invalid response"));
 }
 
-/* ---- opening ---- */
+/* ---- opening a session ---- */
 
-/* libssh is told no host: it would look it up in the person's known_hosts, which is host_key.c's to
- * do; and it reads no configuration. */
+/* libssh is not given the host name, because it would look it up in the user's known_hosts, and
+ * host_key.c does that check. libssh reads no configuration files either. */
 static sl_rc configure_session(struct sl_ssh *ssh, const struct sl_ssh_args *args,
                                struct sl_err *err)
 {
@@ -160,8 +164,8 @@ static sl_rc configure_session(struct sl_ssh *ssh, const struct sl_ssh_args *arg
     return sl_ssh_set_host_key_types(ssh, args, err);
 }
 
-/* Why there is no handshake. Busy servers turn people away in plain text ("Exceeded MaxStartups"),
- * which libssh passes over: `first_bytes` is what came first. */
+/* Explains a failed handshake. Busy servers refuse clients in plain text ("Exceeded MaxStartups"),
+ * which libssh ignores, so `first_bytes` holds what the server sent first. */
 static sl_rc fail_handshake(struct sl_ssh *ssh, struct sl_view first_bytes, struct sl_err *err)
 {
     const char *message = ssh_get_error(ssh->session),
@@ -191,7 +195,7 @@ static sl_rc perform_handshake(struct sl_ssh *ssh, struct sl_err *err)
     size_t len = 0;
     int rc = ssh_connect(ssh->session);
 
-    ssh->fd = -1; /* libssh has it */
+    ssh->fd = -1; /* libssh owns the socket now. */
     for (; rc == SSH_AGAIN; rc = ssh_connect(ssh->session)) {
         SL_TRY(sl_ssh_wait_for_socket(ssh, err));
         if (ssh->traffic.in_bytes == 0)
@@ -242,7 +246,7 @@ sl_rc sl_ssh_connect(const struct sl_ssh_args *args, struct sl_ssh **ret, struct
     ssh->os = args->os;
     ssh->settings = args->net;
     ssh->fd = -1;
-    ssh->next_id = 1; /* 0 is nobody's */
+    ssh->next_id = 1; /* The ID 0 is reserved to mean "no request". */
     SL_TRY(sl_net_new(args->os, args->net, NULL, &ssh->net, err));
     SL_TRY(sl_net_connect(ssh->net, args->host, args->port, &fd, err));
     SL_TRY(sl_net_detach_socket(ssh->net, fd, SL_SSH_TICK_MS, err));
@@ -269,8 +273,8 @@ sl_rc sl_ssh_open(const struct sl_ssh_args *args, struct sl_ssh **ret, struct sl
     return SL_OK;
 }
 
-/* Sends no goodbye, which could have to wait. ssh_free() closes the socket, but in libssh 0.11 only
- * if no ssh_disconnect() or ssh_silent_disconnect() came before. */
+/* Sends no disconnect message, because that could block. ssh_free() closes the socket, but in
+ * libssh 0.11 only if no ssh_disconnect() or ssh_silent_disconnect() came before. */
 void sl_ssh_free(struct sl_ssh *ssh)
 {
     if (ssh == NULL)

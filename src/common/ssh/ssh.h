@@ -6,8 +6,8 @@
  *
  * A handle is for one thread and one connection. Once the connection is lost
  * (sl_ssh_is_connection_lost), every call returns SL_E_RETRY, and the caller must free the handle
- * and open another. No call waits longer than the stall timeout in the rules, and `stopped` is
- * polled at least once a second. Messages contain no secrets, and the caller adds the keeper's
+ * and open another. No call waits longer than the stall timeout in the settings, and `is_cancelled`
+ * is polled at least once a second. Messages contain no secrets, and the caller adds the keeper's
  * name.
  *
  * Functions that take a path return:
@@ -64,9 +64,9 @@ SL_OWNED(ssh)
 sl_rc sl_ssh_fetch_host_fingerprint(const struct sl_ssh_args *args, char ret[SL_SSH_PIN_TEXT],
                                     struct sl_err *err);
 
-/* Converts a long RSA key to a compact form that does not include its passphrase. `passphrase` is
- * the passphrase, or empty. Returns SL_E_USAGE if the key cannot be read or has another type. The
- * caller owns *ret. */
+/* Converts a long RSA key to a compact form that does not include its passphrase. `passphrase` may
+ * be empty. Returns SL_E_USAGE if the key cannot be read or has another type. The caller owns
+ * *ret. */
 sl_rc sl_ssh_compact_private_key(struct sl_view key, struct sl_view passphrase,
                                  struct sl_secret **ret, struct sl_err *err);
 
@@ -77,15 +77,17 @@ sl_rc sl_ssh_compact_private_key(struct sl_view key, struct sl_view passphrase,
 sl_rc sl_ssh_find_known_host_key(struct sl_view known_hosts, const char *host, unsigned port,
                                  char ret[SL_SSH_PIN_TEXT], struct sl_err *err);
 
-/* describes the connected server */
+/* Describes the connected server. */
 void sl_ssh_get_peer(const struct sl_ssh *ssh, struct sl_net_peer *ret);
-bool sl_ssh_is_connection_lost(const struct sl_ssh *ssh); /* the handle is unusable; open another */
+/* Returns whether the handle is unusable, so that another must be opened. */
+bool sl_ssh_is_connection_lost(const struct sl_ssh *ssh);
 /* Returns whether the computer slept since this session began, so that the connection may be
  * silently dead. */
 bool sl_ssh_is_stale_after_sleep(const struct sl_ssh *ssh);
-bool sl_ssh_was_permission_denied(
-    const struct sl_ssh *ssh); /* the last call failed because permission was denied */
-bool sl_ssh_supports_fsync(const struct sl_ssh *ssh); /* the server can sync (fsync@openssh.com) */
+/* Returns whether the last call failed because permission was denied. */
+bool sl_ssh_was_permission_denied(const struct sl_ssh *ssh);
+/* Returns whether the server has the extension fsync@openssh.com. */
+bool sl_ssh_supports_fsync(const struct sl_ssh *ssh);
 
 enum sl_ssh_file_type { SL_SSH_FILE, SL_SSH_FOLDER, SL_SSH_OTHER };
 struct sl_ssh_stat {
@@ -119,9 +121,9 @@ struct sl_ssh_sink {
     void (*on_data)(void *ctx, size_t at, struct sl_view bytes);
     void *ctx;
 };
-/* Reads exactly `count` bytes at offset `offset`, and sets *actual_size to the size of the file. If
- * the size differs from `expected_size`, nothing is read and the caller must report it. Returns
- * SL_E_REFUSED if it is not a regular file, and SL_E_BROKEN if it shrank during the read. */
+/* Reads exactly `count` bytes at `offset`, and sets *actual_size to the size of the file. If that
+ * differs from `expected_size`, nothing is read and the caller must report it. Returns SL_E_REFUSED
+ * if it is not a regular file, and SL_E_BROKEN if it shrank during the read. */
 sl_rc sl_ssh_read_range(struct sl_ssh *ssh, const char *path, uint64_t expected_size,
                         uint64_t offset, size_t count, struct sl_ssh_sink sink,
                         uint64_t *actual_size, struct sl_err *err);
@@ -139,7 +141,7 @@ typedef sl_rc (*sl_ssh_dir_entry_fn)(void *ctx, const struct sl_ssh_dir_entry *n
 sl_rc sl_ssh_list_folders(struct sl_ssh *ssh, const char *const *paths, size_t count,
                           sl_ssh_dir_entry_fn on_entry, void *ctx, struct sl_err *err);
 
-/* SL_E_REFUSED: it exists */
+/* Returns SL_E_REFUSED if the path exists. */
 sl_rc sl_ssh_mkdir(struct sl_ssh *ssh, const char *path, struct sl_err *err);
 sl_rc sl_ssh_remove(struct sl_ssh *ssh, const char *path, struct sl_err *err);
 sl_rc sl_ssh_rmdir(struct sl_ssh *ssh, const char *path, struct sl_err *err);

@@ -16,7 +16,7 @@
 #define HAS_TIMES    0x00000008u
 #define HAS_EXTENDED 0x80000000u
 
-#define EXTENDED_MAX 64u /* attributes of other makers on one name */
+#define EXTENDED_MAX 64u /* vendor-specific attributes that one file may have */
 
 /* ---- requests ---- */
 
@@ -73,7 +73,7 @@ void sftp_finish_request(struct sftp_request *request)
     store_be32(request->at, (uint32_t)request->len - 4);
 }
 
-/* ---- answers ---- */
+/* ---- responses ---- */
 
 static uint32_t read_be32(struct sl_cur *c)
 {
@@ -109,7 +109,7 @@ bool sftp_parse_response(struct sl_view packet, struct sftp_response *ret)
     return true;
 }
 
-/* Old servers leave the words out, so only the code has to be there. */
+/* Old servers omit the message, so only the status code is required. */
 bool sftp_parse_status(struct sl_cur body, struct sftp_status *ret)
 {
     uint32_t code = read_be32(&body);
@@ -159,7 +159,7 @@ static bool read_file_attrs(struct sl_cur *c, struct sftp_attrs *ret)
     if (attrs.has_mode)
         attrs.mode = read_be32(c);
     if (attrs.has_times) {
-        (void)read_be32(c); /* of access */
+        (void)read_be32(c); /* Skip the access time. */
         attrs.mtime = read_be32(c);
     }
     if ((flags & HAS_EXTENDED) != 0) {
@@ -184,10 +184,11 @@ bool sftp_parse_free_space(struct sl_cur body, uint64_t *free_bytes)
 {
     uint64_t total = 0;
 
-    (void)read_be64(&body); /* block size */
+    (void)read_be64(&body); /* Skip the preferred block size. */
     uint64_t unit = read_be64(&body);
-    (void)read_be64(&body); /* blocks */
-    (void)read_be64(&body); /* free ones, those kept for root included */
+    (void)read_be64(&body); /* Skip the total number of blocks. */
+    /* Skip the count of free blocks that includes those reserved for root. */
+    (void)read_be64(&body);
     uint64_t free_blocks = read_be64(&body);
     if (body.failed)
         return false;
@@ -210,7 +211,7 @@ bool sftp_parse_name(struct sl_cur *body, struct sftp_name *ret)
     struct sftp_name n = { 0 };
 
     n.name = sftp_read_string(body);
-    (void)sftp_read_string(body); /* as `ls -l` shows it */
+    (void)sftp_read_string(body); /* Skip the long name, which is a line in the style of `ls -l`. */
     if (!read_file_attrs(body, &n.attrs))
         return false;
     *ret = n;

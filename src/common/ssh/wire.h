@@ -106,7 +106,8 @@ bool sftp_parse_status(struct sl_cur body, struct sftp_status *ret);
 bool sftp_parse_handle(struct sl_cur body, struct sftp_handle *ret);
 bool sftp_parse_data(struct sl_cur body, struct sl_view *ret);
 bool sftp_parse_attrs(struct sl_cur body, struct sftp_attrs *ret);
-bool sftp_parse_free_space(struct sl_cur body, uint64_t *free_bytes); /* of statvfs@openssh.com */
+/* Parses the response to statvfs@openssh.com. */
+bool sftp_parse_free_space(struct sl_cur body, uint64_t *free_bytes);
 /* Parse a NAME response: first the count, then each name in turn. */
 bool sftp_parse_name_count(struct sl_cur *body, uint32_t *count);
 bool sftp_parse_name(struct sl_cur *body, struct sftp_name *ret);
