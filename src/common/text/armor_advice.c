@@ -31,7 +31,8 @@ static bool contains_age_file(struct sl_view text)
 
 static bool is_utf16(struct sl_view text)
 {
-    static const char utf16_marker[] = "B\0E\0G\0I\0N\0 \0A\0G\0E"; /* in either byte order */
+    /* This pattern matches in either byte order. */
+    static const char utf16_marker[] = "B\0E\0G\0I\0N\0 \0A\0G\0E";
 
     return memmem(text.at, text.len, utf16_marker, sizeof utf16_marker - 1) != NULL;
 }
@@ -69,7 +70,7 @@ static bool has_added_space(struct sl_view body)
         if (sl_field_skip_prefix(&line, SL_ARMOR_END))
             return line.len > 0;
         if (sl_field_has_prefix(line, "-"))
-            return false; /* a truncated END line */
+            return false; /* This is a truncated END line. */
         if (line.len == 0 && !first)
             return true;
         for (size_t i = 0; i < line.len; i++)

@@ -10,9 +10,9 @@
 
 #define SAMPLE_BYTES 512u
 
-/* UTF-16 is known by its mark; without one by the zeroes of what is ASCII in it, every other byte
- * for half of the text at least: no other text has them, and no key or certificate in bytes so
- * many. */
+/* UTF-16 is recognised by its byte order mark. Without one, it is recognised by its ASCII
+ * characters: every other byte is zero in at least half of the text. No other text has zero bytes,
+ * and a binary key or certificate has fewer. */
 static enum text_encoding detect_encoding(struct sl_view file)
 {
     size_t zeroes[2] = { 0 }, sample_len = file.len < SAMPLE_BYTES ? file.len : SAMPLE_BYTES;
@@ -41,7 +41,7 @@ static uint32_t read_utf16_unit(struct text_decoder *decoder)
     uint32_t first = sl_cur_u8(&decoder->in);
 
     if (decoder->in.left == 0)
-        return 0; /* half of one */
+        return 0; /* The input ends in the middle of a 16-bit unit. */
     uint32_t second = sl_cur_u8(&decoder->in);
     return decoder->encoding == TEXT_UTF16_LE ? first | second << 8 : first << 8 | second;
 }
@@ -56,7 +56,8 @@ bool text_next_code_point(struct text_decoder *decoder, uint32_t *ret)
         return len > 0 && *ret != 0;
     }
     *ret = read_utf16_unit(decoder);
-    if (*ret >= 0xd800 && *ret < 0xdc00 && decoder->in.left > 0) { /* the first half of a pair */
+    /* A high surrogate must be followed by a low one. */
+    if (*ret >= 0xd800 && *ret < 0xdc00 && decoder->in.left > 0) {
         uint32_t second = read_utf16_unit(decoder);
         if (second < 0xdc00 || second > 0xdfff)
             return false;
@@ -71,6 +72,6 @@ sl_rc text_append_utf8(uint32_t point, struct sl_buf *ret, struct sl_err *err)
     utf8proc_ssize_t len = utf8proc_encode_char((utf8proc_int32_t)point, bytes);
     sl_rc rc = sl_buf_put(ret, (struct sl_view){ bytes, (size_t)len }, err);
 
-    sl_wipe(bytes, sizeof bytes); /* it may be a key's */
+    sl_wipe(bytes, sizeof bytes); /* The character may be part of a key. */
     return rc;
 }

@@ -22,7 +22,7 @@ sl_rc sl_text_normalise_file_name(struct sl_view name, struct sl_buf *ret, struc
 
     if (len == UTF8PROC_ERROR_NOMEM)
         return sl_fail_memory(err);
-    if (len < 0) /* no UTF-8 */
+    if (len < 0) /* A name that is not UTF-8 is copied unchanged. */
         return sl_buf_put(ret, name, err);
     sl_rc rc = sl_buf_put(ret, (struct sl_view){ composed, (size_t)len }, err);
     free(composed);

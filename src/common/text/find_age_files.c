@@ -17,7 +17,7 @@
 #define BEGIN           "BEGINAGEENCRYPTEDFILE"
 #define END             "ENDAGEENCRYPTEDFILE"
 #define ENCODING_HEADER "content-transfer-encoding:"
-#define DEPTH_MAX       3u /* a mail in a mail in a mail */
+#define DEPTH_MAX       3u /* levels of mails that are attached to other mails */
 
 struct age_search {
     size_t expected_len;
@@ -25,7 +25,7 @@ struct age_search {
     void *ctx;
 };
 
-/* HTML, and the strings of JSON; nothing is left but letters of base 64. */
+/* Decodes one HTML or JSON escape, and drops every character that is not in the Base64 alphabet. */
 static size_t unescape_and_keep_base64(struct sl_view in, uint32_t *ret)
 {
     size_t len = text_unescape_html(in, ret);
@@ -40,7 +40,7 @@ static size_t unescape_and_keep_base64(struct sl_view in, uint32_t *ret)
     return len;
 }
 
-/* ---- files ---- */
+/* ---- age files in ASCII armor ---- */
 
 static sl_rc decode_and_report_file(const struct age_search *search, struct sl_view base64,
                                     struct sl_err *err)
@@ -51,8 +51,8 @@ static sl_rc decode_and_report_file(const struct age_search *search, struct sl_v
     return search->visit(search->ctx, sl_buf_view(&bytes), err);
 }
 
-/* One begins behind its first line, or where somebody left that out; it ends at its last line, or
- * where the next begins. */
+/* A file starts after its BEGIN line, or at age's encoded header if somebody left that line out. It
+ * ends at its END line, or where the next file starts. */
 static sl_rc find_armored_files(const struct age_search *search, struct sl_view stripped,
                                 struct sl_err *err)
 {
@@ -70,7 +70,8 @@ static sl_rc find_armored_files(const struct age_search *search, struct sl_view 
         if (inside && at > start)
             SL_TRY(decode_and_report_file(
                 search, (struct sl_view){ stripped.at + start, at - start }, err));
-        else if (ends) /* of one whose beginning is lost */
+        else if (ends)
+            /* An END line whose beginning is lost is reported as an empty, damaged file. */
             SL_TRY(search->visit(search->ctx, (struct sl_view){ 0 }, err));
         inside = begins || starts_without_begin;
         at += begins ? strlen(BEGIN) - 1 : 0;
@@ -79,7 +80,7 @@ static sl_rc find_armored_files(const struct age_search *search, struct sl_view 
     return SL_OK;
 }
 
-/* ---- parts of a mail that travel in base 64: attached files, and words in other scripts ---- */
+/* ---- mail parts in Base64: attachments, and text in other scripts ---- */
 
 static sl_rc find_age_files(const struct age_search *search, struct sl_view file, unsigned depth,
                             struct sl_err *err);
@@ -95,8 +96,8 @@ static bool is_base64_encoding_header(struct sl_view line)
     return line.len >= 6 && strncasecmp((const char *)line.at, "base64", 6) == 0;
 }
 
-/* *rest stands in the head of such a part, and goes on behind the part; or behind its head, where
- * the part is none. */
+/* On entry, *rest is inside the headers of a Base64 part. On return it is after the part, or only
+ * after the headers if the body is not valid Base64. */
 static sl_rc search_base64_mail_part(const struct age_search *search, struct sl_view *rest,
                                      unsigned depth, struct sl_err *err)
 {
@@ -128,10 +129,10 @@ static sl_rc search_text_for_age_files(const struct age_search *search, struct s
     return plain_text.len > 0 ? find_armored_files(search, sl_buf_view(&plain_text), err) : SL_OK;
 }
 
-/* ---- any file ---- */
+/* ---- searching a whole input ---- */
 
-/* Files without armor may lie one behind the other, and between texts. Where no text follows the
- * expected bytes, it is a longer file. */
+/* Binary age files may follow each other, with text between them. If anything other than text
+ * follows the expected number of bytes, the age file is too long, and is reported as empty. */
 static sl_rc find_age_files(const struct age_search *search, struct sl_view file, unsigned depth,
                             struct sl_err *err)
 {

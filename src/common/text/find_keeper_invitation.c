@@ -42,7 +42,8 @@ static bool copy_hex_token(struct sl_view *rest, const char *name, struct sl_buf
            sl_buf_put(line, token, NULL) == SL_OK;
 }
 
-/* `rest` begins with the scheme. An address without tokens is only mentioned. */
+/* `rest` begins with "keep://". An address that no access tokens follow is not an invitation, and
+ * is ignored. */
 static sl_rc rebuild_invitation_line(struct invitation_search *search, struct sl_view rest,
                                      struct sl_err *err)
 {
@@ -77,7 +78,7 @@ static sl_rc search_part_for_invitation(void *ctx, struct sl_view part, struct s
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(part.len);
 
     SL_TRY(sl_buf_put(&text, part, err));
-    /* this also leaves the ASCII of UTF-16 */
+    /* Dropping the zero bytes also converts ASCII characters in UTF-16 to plain ASCII. */
     text_unescape_in_place(&text, drop_spaces_and_quoting);
     for (size_t at = 0; at < text.len; at++) {
         const uint8_t *next = memmem(text.at + at, text.len - at, SCHEME, strlen(SCHEME));

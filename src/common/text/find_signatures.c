@@ -11,10 +11,11 @@
 #define LITERAL_LEN(text) (sizeof(text) - 1)
 
 static const char BEGIN[] = "-----BEGINSSHSIGNATURE-----", END[] = "-----ENDSSHSIGNATURE-----";
-/* without dashes */
+/* These are the markers after the mail cleanup has removed the dashes. */
 static const char STRIPPED_BEGIN[] = "BEGINSSHSIGNATURE", STRIPPED_END[] = "ENDSSHSIGNATURE";
 
-/* Base 64 as it was before its "=" went the way of all that mail adds. */
+/* Restores the markers and the "=" padding, which the mail cleanup removed, and parses the
+ * result. */
 static bool parse_signature_base64(struct sl_view body, struct sl_ssh_signature *ret)
 {
     char text[SL_SSH_SIGNATURE_TEXT];
@@ -38,7 +39,8 @@ static const uint8_t *find_substring(struct sl_view in, const char *needle, size
     return in.len < len ? NULL : memmem(in.at, in.len, needle, len);
 }
 
-/* Take the next one off *rest, whole or not. False: none begins there. */
+/* Advances *rest past the next BEGIN marker, or returns false if there is none. *body is empty if
+ * the END marker is missing. */
 static bool next_signature_body(struct sl_view *rest, struct sl_view *body)
 {
     const uint8_t *from = find_substring(*rest, STRIPPED_BEGIN, LITERAL_LEN(STRIPPED_BEGIN));

@@ -6,7 +6,7 @@
 
 #include "base/bytes.h"
 
-/* Iterates over the code points of a file in UTF-8 or UTF-16. */
+/* A struct text_decoder iterates over the code points of a file in one of these encodings. */
 enum text_encoding { TEXT_UTF8, TEXT_UTF16_LE, TEXT_UTF16_BE };
 struct text_decoder {
     enum text_encoding encoding;

@@ -10,8 +10,9 @@
 #include "text/internal.h"
 #include "text/text.h"
 
-/* Blanks and line ends, quote marks ('>' and '|'), dashes and the long ones that "--" is turned
- * into, a soft line break's '=', joiners. */
+/* Mail programs add or change these characters: spaces, line ends, quoting marks ('>' and '|'),
+ * dashes (turning "--" into a long one), the '=' of a soft line break, and invisible marks and
+ * joiners. */
 static bool is_added_by_mail(uint32_t point)
 {
     return text_is_space(point) || text_is_invisible_mark(point) ||
@@ -20,7 +21,7 @@ static bool is_added_by_mail(uint32_t point)
            point == 0x2028 || point == 0x200c || point == 0x200d || point == 0xad;
 }
 
-/* A '=' that a mail program wrote as "=3D". */
+/* Quoted-printable encoding writes '=' as "=3D". */
 static bool is_escaped_equals_sign(struct text_decoder *decoder)
 {
     return decoder->encoding == TEXT_UTF8 && decoder->in.left >= 3 &&
@@ -42,7 +43,7 @@ static sl_rc strip_mail_formatting(struct sl_view message, struct sl_buf *ret, s
 }
 
 struct strip_state {
-    size_t file_len; /* bytes of the file */
+    size_t file_len;
     struct sl_buf *out;
 };
 
@@ -62,8 +63,8 @@ sl_rc sl_text_strip_mail_formatting(struct sl_view message, struct sl_buf *ret, 
     return sl_text_for_each_mail_part(message, strip_mail_part, &state, err);
 }
 
-/* The next base 64 between the two lines, taken off *stripped; it is empty where no first line
- * is. */
+/* Sets *body to the Base64 between the next BEGIN and END markers, and advances *stripped past it.
+ * *body is empty if there is no BEGIN marker. */
 static sl_rc next_armor_body(struct sl_view *stripped, struct sl_view *body, struct sl_err *err)
 {
     static const char BEGIN[] = "BEGINAGEENCRYPTEDFILE", END[] = "ENDAGEENCRYPTEDFILE";
@@ -100,7 +101,8 @@ sl_rc sl_text_extract_nth_age_file(struct sl_view message, size_t index, struct 
             return sl_fail(err, SL_E_MISSING, _("this text does not contain an encrypted file"));
     }
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(body.len + 2);
-    SL_TRY(sl_buf_put(&bytes, body, err)); /* base 64 is longer than what it stands for */
+    /* This only reserves space: the decoded bytes are fewer than the Base64 characters. */
+    SL_TRY(sl_buf_put(&bytes, body, err));
     if (!sl_base64_decode(body, bytes.at, &decoded_len))
         return sl_fail(err, SL_E_USAGE,
                        _("the text was changed in transit: characters are missing or altered\n"

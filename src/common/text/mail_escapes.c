@@ -11,7 +11,7 @@
 #include "base/fields.h"
 #include "base/own.h"
 
-#define TAG_BYTES_MAX 2000u /* bytes */
+#define TAG_BYTES_MAX 2000u
 #define ENTITY_MAX    10u
 
 bool text_is_base64_char(uint32_t c)
@@ -31,7 +31,7 @@ uint32_t text_parse_hex_at(struct sl_view in, size_t offset, size_t count)
     return value;
 }
 
-/* Quoted-printable: "=2B", and a line that goes on. */
+/* Decodes an escape such as "=2B", and drops a soft line break ('=' at the end of a line). */
 size_t text_unescape_quoted_printable(struct sl_view in, uint32_t *ret)
 {
     *ret = in.at[0];
@@ -44,7 +44,8 @@ size_t text_unescape_quoted_printable(struct sl_view in, uint32_t *ret)
     return sl_field_has_prefix(in, "=\r\n") ? 3 : sl_field_has_prefix(in, "=\n") ? 2 : 1;
 }
 
-/* "<br>". A '<' of somebody's own words must not swallow what they pasted behind it. */
+/* Returns the length of a tag such as "<br>", or 1 if this '<' starts no tag. A '<' in the sender's
+ * own text must not hide an armored text that was pasted after it. */
 static size_t html_tag_length(struct sl_view in)
 {
     if (in.len < 3 || (!isalpha(in.at[1]) && in.at[1] != '/'))
@@ -59,7 +60,7 @@ static size_t html_tag_length(struct sl_view in)
     return 1;
 }
 
-/* "&#43;", "&#x2F;", "&nbsp;". */
+/* Decodes an entity such as "&#43;", "&#x2F;" or "&nbsp;", and returns its length. */
 static size_t decode_html_entity(struct sl_view in, uint32_t *ret)
 {
     const uint8_t *end = memchr(in.at, ';', in.len < ENTITY_MAX ? in.len : ENTITY_MAX);
@@ -86,7 +87,7 @@ size_t text_unescape_html(struct sl_view in, uint32_t *ret)
     return len;
 }
 
-/* In place: no code is shorter than what it stands for. */
+/* Decoding in place is safe, because the output is never longer than the input. */
 void text_unescape_in_place(struct sl_buf *text, text_unescape_fn *unescape)
 {
     size_t out_len = 0;
@@ -104,12 +105,13 @@ sl_rc text_decode_base64(struct sl_view base64, struct sl_buf *ret, struct sl_er
 {
     size_t decoded_len = 0;
 
-    SL_TRY(sl_buf_put(ret, base64, err)); /* base 64 is longer than what it stands for */
+    /* This only reserves space: the decoded bytes are fewer than the Base64 characters. */
+    SL_TRY(sl_buf_put(ret, base64, err));
     ret->len = base64.len >= 8 && sl_base64_decode(base64, ret->at, &decoded_len) ? decoded_len : 0;
     return SL_OK;
 }
 
-/* The next line, without its end and without padding. */
+/* Consumes one line, and returns it without its line ending and its '=' padding. */
 static struct sl_view next_line_without_padding(struct sl_view *in)
 {
     struct sl_view line = sl_view_until(in, '\n');

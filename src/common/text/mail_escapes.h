@@ -6,7 +6,8 @@
 
 #include "base/bytes.h"
 
-#define TEXT_AGE_IN_BASE64 "YWdlLWVuY3J5cHRpb24ub3JnL3Yx" /* how every age file begins */
+/* Every armored age file begins with these characters. */
+#define TEXT_AGE_IN_BASE64 "YWdlLWVuY3J5cHRpb24ub3JnL3Yx"
 
 static inline struct sl_view text_view_from(struct sl_view in, size_t at)
 {
@@ -14,7 +15,7 @@ static inline struct sl_view text_view_from(struct sl_view in, size_t at)
 }
 
 bool text_is_base64_char(uint32_t c);
-/* Returns the number that `count` hex digits write, or UINT32_MAX if there are not so many. */
+/* Returns the value of `count` hex digits, or UINT32_MAX if there are fewer. */
 uint32_t text_parse_hex_at(struct sl_view in, size_t offset, size_t count);
 
 /* Reads one character or escape at the start of `in`, and returns its length. *ret is the byte that
@@ -22,11 +23,11 @@ uint32_t text_parse_hex_at(struct sl_view in, size_t offset, size_t count);
 typedef size_t text_unescape_fn(struct sl_view in, uint32_t *ret);
 #define TEXT_NO_BYTE 0x100u
 text_unescape_fn text_unescape_quoted_printable;
-text_unescape_fn text_unescape_html; /* drops tags, and entities that are not ASCII */
+text_unescape_fn text_unescape_html; /* Drops tags, and entities that are not ASCII. */
 void text_unescape_in_place(struct sl_buf *text, text_unescape_fn *unescape);
 
 /* Decodes unpadded Base64 into the empty buffer *ret, which stays empty if it is not Base64. */
 sl_rc text_decode_base64(struct sl_view base64, struct sl_buf *ret, struct sl_err *err);
-/* Does the same for the lines of Base64 at the start of *rest, and moves behind them if they are
- * valid. */
+/* Like text_decode_base64(), for the lines of Base64 at the start of *rest. Advances *rest past
+ * them if they are valid. */
 sl_rc text_decode_base64_lines(struct sl_view *rest, struct sl_buf *ret, struct sl_err *err);

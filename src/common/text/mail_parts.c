@@ -10,8 +10,8 @@
 #include "text/mail_escapes.h"
 #include "text/text.h"
 
-#define BOUNDARIES_MAX 16u /* the newest are remembered */
-#define DEPTH_MAX      3u  /* of mails that are attached in Base64 */
+#define BOUNDARIES_MAX 16u /* Only this many of the newest MIME boundaries are remembered. */
+#define DEPTH_MAX      3u  /* levels of mails that are attached to other mails in Base64 */
 
 struct mime_parser {
     sl_text_part_fn *visit;
@@ -19,8 +19,8 @@ struct mime_parser {
     unsigned depth;
     struct sl_view boundaries[BOUNDARIES_MAX];
     size_t boundary_count;
-    bool is_alternative;     /* the parts are versions of one text */
-    bool previous_had_armor; /* and the one before had an armored text */
+    bool is_alternative;     /* multipart/alternative: the parts are versions of one text */
+    bool previous_had_armor; /* the previous part contained an armored text */
 };
 
 struct mime_headers {
@@ -32,7 +32,8 @@ static bool starts_with_nocase(struct sl_view line, const char *text)
     return line.len >= strlen(text) && strncasecmp((const char *)line.at, text, strlen(text)) == 0;
 }
 
-/* Moves *line behind `text`, in either case. */
+/* Advances *line past the first occurrence of `text`, ignoring case. Returns false if there is
+ * none. */
 static bool skip_past_nocase(struct sl_view *line, const char *text)
 {
     for (size_t at = 0; at < line->len; at++)
@@ -76,12 +77,15 @@ static struct mime_headers parse_mime_headers(struct mime_parser *parser, struct
     bool in_mime_header = false;
 
     for (struct sl_view line; (line = sl_view_until(rest, '\n')).len > 0 && line.at[0] != '\r';) {
-        if (line.at[0] != ' ' && line.at[0] != '\t') /* otherwise it continues the last header */
+        /* A line that starts with white space continues the previous header. */
+        if (line.at[0] != ' ' && line.at[0] != '\t')
             in_mime_header = is_mime_header(line);
         if (!in_mime_header)
             continue;
         remember_mime_boundary(parser, line);
-        line = sl_view_until(&line, '='); /* a file's name may be anything */
+        /* Ignore the values of parameters, because a file name could contain any of the keywords
+         * below. */
+        line = sl_view_until(&line, '=');
         headers.base64 |= contains_nocase(line, "base64");
         headers.quoted_printable |= contains_nocase(line, "quoted-printable");
         headers.html |= contains_nocase(line, "text/html");
@@ -97,7 +101,7 @@ static struct mime_headers parse_mime_headers(struct mime_parser *parser, struct
 
 static bool is_end_of_part(const struct mime_parser *parser, struct sl_view line)
 {
-    if (is_mime_header(line)) /* of the next mail in a mailbox */
+    if (is_mime_header(line)) /* A MIME header here belongs to the next mail in a mailbox. */
         return true;
     if (!sl_field_skip_prefix(&line, "--"))
         return false;
@@ -108,7 +112,7 @@ static bool is_end_of_part(const struct mime_parser *parser, struct sl_view line
     return false;
 }
 
-/* Without `parser`, only the next headers end it. */
+/* If `parser` is NULL, boundaries are ignored, and only the next MIME header ends the body. */
 static struct sl_view consume_part_body(const struct mime_parser *parser, struct sl_view *rest)
 {
     const struct sl_view all = *rest;
@@ -139,7 +143,9 @@ static sl_rc decode_and_visit_part(struct mime_parser *parser, struct sl_view *r
         SL_TRY(sl_buf_put(&part, consume_part_body(parser, rest), err));
     if (headers.quoted_printable)
         text_unescape_in_place(&part, text_unescape_quoted_printable);
-    /* One of our own pages may come back with a reply, and its script mentions every marker. */
+    /* Skip parts that contain a script: a reply may include one of Safelight's HTML pages, whose
+     * script mentions every BEGIN marker. Also skip the HTML version of an armored text that was
+     * already found. */
     if (part.len == 0 || contains_text(sl_buf_view(&part), "</script>") ||
         (headers.html && parser->is_alternative && parser->previous_had_armor))
         return SL_OK;

@@ -9,9 +9,9 @@
 
 struct normaliser {
     struct sl_buf *out;
-    size_t trimmed_len;  /* bytes of *out up to the last character that no blank may precede */
-    bool after_cr;       /* a LF that follows belongs to the same line end */
-    unsigned long lines; /* that have ended */
+    size_t trimmed_len;  /* length of *out without the spaces at the end of the current line */
+    bool after_cr;       /* an LF that follows belongs to the same line ending */
+    unsigned long lines; /* number of complete lines */
 };
 
 static sl_rc append_normalised_char(struct normaliser *state, uint32_t point, struct sl_err *err)
@@ -52,7 +52,8 @@ sl_rc sl_text_normalise_file(struct sl_view file, struct sl_buf *ret, struct sl_
                            _("line %lu is not valid text\n"
                              "  save the file again as UTF-8"),
                            state.lines + 1);
-        SL_TRY(sl_buf_put(ret, byte, err)); /* of another encoding */
+        /* A byte in another encoding is copied unchanged, because it may be in a comment. */
+        SL_TRY(sl_buf_put(ret, byte, err));
         state.trimmed_len = ret->len;
         state.after_cr = false;
     }

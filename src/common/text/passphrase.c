@@ -12,7 +12,8 @@
 #include "text/internal.h"
 #include "text/text.h"
 
-/* Leaves out marks, and blanks at either end. Returns how many characters are left. */
+/* Removes invisible marks and the spaces at either end, and replaces Arabic characters with their
+ * Persian look-alikes. Returns the new count. */
 static size_t canonicalise_code_points(utf8proc_int32_t *points, size_t count)
 {
     size_t kept = 0, trimmed_len = 0;
@@ -28,7 +29,8 @@ static size_t canonicalise_code_points(utf8proc_int32_t *points, size_t count)
     return trimmed_len;
 }
 
-/* To UTF-8 in the same room: no character takes more than the four bytes it had. */
+/* Encoding in place is safe, because no character needs more than the four bytes of its code
+ * point. */
 static size_t encode_utf8_in_place(utf8proc_int32_t *points, size_t count)
 {
     uint8_t *to = (uint8_t *)points;
@@ -60,7 +62,7 @@ sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_f
             in = sl_buf_view(&utf8);
     }
     utf8proc_ssize_t count = utf8proc_decompose(in.at, (utf8proc_ssize_t)in.len, NULL, 0, options);
-    if (count <= 0) /* no UTF-8 */
+    if (count <= 0) /* A passphrase that is empty or not UTF-8 is used unchanged. */
         return sl_secret_copy(in, ret, err);
     SL_TRY(sl_secret_new_zeroed((size_t)count * sizeof(utf8proc_int32_t), &buffer, err));
     utf8proc_int32_t *points = (utf8proc_int32_t *)(void *)sl_secret_fill(buffer);

@@ -9,17 +9,17 @@
 
 #include "base/message.h"
 
-#define PREFIX_LEN_MIN 4u /* no two words have the same four first letters */
+#define PREFIX_LEN_MIN 4u /* No two words of the word list share their first four letters. */
 #define WORD_LEN_MAX   32u
 
-/* ---- letters ---- */
+/* ---- words typed as letters ---- */
 
 static bool starts_with(const char *word, const char *typed, size_t len)
 {
     return strncmp(word, typed, len) == 0;
 }
 
-/* A letter more, less or another, or two that changed places. */
+/* A typo is one letter added, removed or replaced, or two neighbouring letters swapped. */
 static bool differs_by_one_typo(const char *a, const char *b)
 {
     size_t len_a = strlen(a), len_b = strlen(b), prefix_len = 0;
@@ -49,7 +49,7 @@ static void suggest_similar_words(const char *typed, struct sl_phrase_word *word
         memcpy(word->typed, typed, len + 1);
 }
 
-/* WORDS-1: whole, or by letters that no other word begins with. */
+/* A word may be typed in full, or as a prefix of four or more letters (WORDS-1). */
 static void find_in_word_list(const char *typed, struct sl_phrase_word *word)
 {
     size_t len = strlen(typed);
@@ -58,18 +58,19 @@ static void find_in_word_list(const char *typed, struct sl_phrase_word *word)
         if (strcmp(sl_bip39_get_word(i), typed) == 0 ||
             (len >= PREFIX_LEN_MIN && starts_with(sl_bip39_get_word(i), typed, len)))
             word->number = i + 1;
+    /* A wrong word is reported with the words that are one typo away (WORDS-2). */
     if (word->number == 0)
-        suggest_similar_words(typed, word); /* WORDS-2 */
+        suggest_similar_words(typed, word);
 }
 
-/* ---- digits ---- */
+/* ---- words typed as numbers ---- */
 
 static bool is_digit(utf8proc_int32_t point)
 {
     return utf8proc_category(point) == UTF8PROC_CATEGORY_ND;
 }
 
-/* The digits of every script stand in a row, from zero on. */
+/* In Unicode, the ten digits of every script have consecutive code points, starting with zero. */
 static unsigned digit_value(utf8proc_int32_t point)
 {
     unsigned value = 0;
@@ -79,16 +80,16 @@ static unsigned digit_value(utf8proc_int32_t point)
     return value % 10;
 }
 
-/* ---- one word ---- */
+/* ---- splitting the text into words ---- */
 
 struct phrase_parser {
     struct sl_phrase_word *words;
     size_t capacity, count;
-    char letters[WORD_LEN_MAX + 1]; /* of the word that is being read */
+    char letters[WORD_LEN_MAX + 1]; /* letters of the current word */
     size_t letter_count;
     unsigned digit_count, number;
-    bool has_invalid_char; /* a sign that no word has */
-    bool unknown;          /* a question mark, and nothing else */
+    bool has_invalid_char; /* it has a character that no word of the list has */
+    bool unknown;          /* it has a question mark, which stands for an unreadable word */
 };
 
 static void finish_word(struct phrase_parser *parser)
@@ -128,11 +129,12 @@ static void parse_code_point(struct phrase_parser *parser, utf8proc_int32_t poin
         parser->number = parser->number <= SL_WORD_COUNT ? 10 * parser->number + digit_value(point)
                                                          : parser->number;
         parser->digit_count++;
-    } else if (point == '?' || point == 0x61f) { /* an Arabic one */
+    } else if (point == '?' || point == 0x61f) { /* U+061F is the Arabic question mark. */
         parser->unknown = true;
-    } else if (utf8proc_category(point) <= UTF8PROC_CATEGORY_NO) { /* letters, marks, numbers */
+    } else if (utf8proc_category(point) <= UTF8PROC_CATEGORY_NO) {
+        /* Any other letter, mark or number makes the word invalid. */
         parser->has_invalid_char = true;
-    } else { /* blanks, and whatever stands between words */
+    } else { /* Spaces, punctuation and symbols separate words. */
         finish_word(parser);
     }
 }
@@ -140,7 +142,7 @@ static void parse_code_point(struct phrase_parser *parser, utf8proc_int32_t poin
 sl_rc sl_phrase_parse_words(struct sl_view text, size_t capacity, struct sl_phrase_word *ret,
                             size_t *count, struct sl_err *err)
 {
-    /* One spelling: small letters without accents, no marks that nobody sees. */
+    /* Normalise the text to lower case, without accents or invisible marks. */
     const utf8proc_option_t options = UTF8PROC_STABLE | UTF8PROC_COMPAT | UTF8PROC_DECOMPOSE |
                                       UTF8PROC_CASEFOLD | UTF8PROC_IGNORE | UTF8PROC_STRIPMARK;
     SL_AUTO_FREE(secret) *buffer = NULL;

@@ -6,16 +6,18 @@
 
 #include <string.h>
 
-/* ---- layout (WORDS-5) ---- */
+/* ---- detecting positions and numbers that were typed beside the words (WORDS-5) ---- */
 
-/* The parts of one entry: Position, Word, Number. The word itself may be typed as a number, so only
- * the whole text shows which layout it has. */
+/* A layout lists what is typed for each word: P is its position in the phrase, W the word, and N
+ * its number in the word list. The word itself may be typed as a number, so only the whole text
+ * shows which layout was used. */
 static const char *const LAYOUTS[] = { "W", "PW", "WN", "PWN", "WP", "NW", "NWP", "PNW" };
 
-#define SCORE_CERTAIN 5 /* a plain phrase begins like this less than once in a billion */
+/* A phrase of words alone reaches this score by chance less than once in a billion. */
+#define SCORE_CERTAIN 5
 
 struct sheet_item {
-    const struct sl_phrase_word *position, *word, *number; /* NULL: left out */
+    const struct sl_phrase_word *position, *word, *number; /* NULL: this part was not typed */
     size_t end;
 };
 
@@ -52,7 +54,8 @@ static bool number_matches_word(const struct sheet_item *item)
     return item->number != NULL && item->word != NULL && item->word->number == item->number->number;
 }
 
-/* A point for each position and number that fits, and one less for each that does not. */
+/* A layout gains a point for each position and number that fits it, and loses one for each that
+ * does not. */
 static int score_layout(const struct sl_phrase_sheet *sheet, const char *layout)
 {
     uint32_t seen = 0;
@@ -67,7 +70,7 @@ static int score_layout(const struct sl_phrase_sheet *sheet, const char *layout)
             score += number_matches_word(&item) ? 1 : -1;
         seen |= position;
     }
-    /* A single small number is a word, unless it is the first position. */
+    /* With only two tokens, a number from 2 to 24 counts as a word and not as a position. */
     return score == 1 && seen > 1u << 1 && sheet->token_count == 2 ? 0 : score;
 }
 
@@ -149,15 +152,16 @@ sl_rc sl_phrase_sheet_add_text(struct sl_phrase_sheet *sheet, struct sl_view tex
     } else if (sheet->problem == SL_PHRASE_NOT_A_WORD || best >= SCORE_CERTAIN ||
                sheet->token_count >= SL_RECOVERY_PHRASE_LENGTH) {
         sheet->token_count = valid_tokens;
-    } else { /* more text may still change the layout */
+    } else { /* Report no problem yet, because more text may show that another layout was meant. */
         sheet->problem = SL_PHRASE_OK;
     }
     return SL_OK;
 }
 
-/* ---- direction (WORDS-6) ---- */
+/* ---- detecting a sheet that was read in the wrong direction (WORDS-6) ---- */
 
-static const unsigned WIDTHS[] = { 4, 6, 2, 12, 3, 8, 24 }; /* our own sheets first */
+/* The possible numbers of columns. Those of Safelight's own sheets are tried first. */
+static const unsigned WIDTHS[] = { 4, 6, 2, 12, 3, 8, 24 };
 
 enum direction {
     DOWN,
@@ -168,14 +172,16 @@ enum direction {
     DIRECTIONS
 };
 
-/* Where word `i` of the phrase is among the typed words, if they form rows of `width`. */
+/* Returns the index of word `i` of the phrase among the typed words, if they form rows of `width`
+ * words. */
 static unsigned typed_index_of_word(enum direction direction, unsigned width, unsigned i)
 {
     unsigned height = SL_RECOVERY_PHRASE_LENGTH / width, row = i % height, column = i / height;
 
     if (direction == FROM_RIGHT)
         return i / width * width + (width - 1 - i % width);
-    if (direction == MIRRORED_DOWN) /* written and typed in columns, from opposite sides */
+    /* The words were both written and typed in columns, but starting from opposite sides. */
+    if (direction == MIRRORED_DOWN)
         return (width - 1 - column) * height + row;
     return (direction == TYPED_DOWN_FROM_RIGHT ? height - 1 - row : row) * width +
            (direction == DOWN_FROM_RIGHT ? width - 1 - column : column);

@@ -9,7 +9,8 @@
 #include "text/internal.h"
 #include "text/text.h"
 
-/* Joiners shape Persian letters, and these marks order words of two scripts. */
+/* These invisible characters are kept: the zero-width joiners shape Persian letters, and the
+ * direction marks order the words in text that mixes two scripts. */
 static bool is_needed_for_persian(uint32_t point)
 {
     return (point >= 0x200c && point <= 0x200f) || point == 0x061c;
@@ -25,7 +26,8 @@ static bool is_unwanted_invisible(uint32_t point)
 
 struct prose_normaliser {
     struct sl_buf *out;
-    size_t trimmed_len, start_len; /* *out up to its last character that is seen; where it began */
+    /* length of *out up to its last visible character; its length at the start */
+    size_t trimmed_len, start_len;
     unsigned long line;
     bool after_cr;
     struct sl_text_removed_chars *removed;

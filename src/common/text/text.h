@@ -56,7 +56,7 @@ sl_rc sl_text_extract_nth_age_file(struct sl_view message, size_t index, struct 
 /* sl_text_for_each_age_file() calls `visit` for every age file in `file`. That may be a single age
  * file, or a saved email, mailbox or chat export with many: quoted, in HTML or JSON, or attached.
  * For a truncated or altered one, `visit` receives what remains, possibly nothing, and should
- * compare its length with the expected `bytes`. Fails if `visit` fails or if out of memory. */
+ * compare its length with `expected_len`. Fails if `visit` fails or if out of memory. */
 typedef sl_rc sl_text_part_fn(void *ctx, struct sl_view bytes, struct sl_err *err);
 sl_rc sl_text_for_each_age_file(struct sl_view file, size_t expected_len, sl_text_part_fn *visit,
                                 void *ctx, struct sl_err *err);

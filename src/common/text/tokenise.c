@@ -19,14 +19,15 @@ struct tokeniser {
     char word[SL_WORD_MAX + 1], written[SL_WORD_MAX + 1];
     size_t len;
     bool too_long;
-    unsigned gap;  /* before the word */
-    bool in_tag;   /* within < and > */
-    uint8_t quote; /* ... and within these marks; 0: outside of any */
+    unsigned gap;  /* SL_GAP_ flags for the separators before the current word */
+    bool in_tag;   /* between the < and > of a tag */
+    uint8_t quote; /* the quotation mark that is open inside the tag; 0: none */
 };
 
-/* ---- one byte after the other, without codes ---- */
+/* ---- decoding escapes ---- */
 
-/* Those that XML has for what it needs itself. */
+/* Consumes one of XML's five predefined entities. Returns false if *rest starts with none of
+ * them. */
 static bool decode_named_entity(struct sl_view *rest, uint8_t *ret)
 {
     static const struct {
@@ -47,7 +48,7 @@ static bool decode_named_entity(struct sl_view *rest, uint8_t *ret)
     return false;
 }
 
-/* One "\u00e9" at `offset`; 0 if there is none. */
+/* Returns the value of an escape such as "\u00e9" at `offset`, or 0 if there is none. */
 static uint32_t parse_json_utf16_unit(struct sl_view text, size_t offset)
 {
     uint8_t unit[2];
@@ -67,7 +68,7 @@ static size_t decode_json_escape(struct sl_view text, uint32_t *ret)
     return pair ? 12 : 6;
 }
 
-/* "&#233;" or "&#xE9;" */
+/* Decodes an entity such as "&#233;" or "&#xE9;". Returns its length, or 0 if it is invalid. */
 static size_t decode_numeric_entity(struct sl_view text, uint32_t *ret)
 {
     if (text.len < 4 || text.at[1] != '#')
@@ -90,7 +91,8 @@ static size_t decode_unicode_escape(struct sl_view *rest, uint8_t ret[4])
     uint32_t point = 0;
     size_t len = 0;
 
-    if (rest->len > 1 && memcmp(rest->at, "\\\\", 2) == 0) { /* the second starts no escape */
+    /* Consume both backslashes, so that the second one does not start an escape. */
+    if (rest->len > 1 && memcmp(rest->at, "\\\\", 2) == 0) {
         point = '\\';
         len = 2;
     } else if (*rest->at == '\\') {
@@ -104,14 +106,16 @@ static size_t decode_unicode_escape(struct sl_view *rest, uint8_t ret[4])
     return (size_t)utf8proc_encode_char((utf8proc_int32_t)point, ret);
 }
 
-/* "%04d" stands for a frame number, not for a control character and a "d". */
+/* In a file name, "%04d" is a placeholder for a frame number. It must not be percent-decoded to a
+ * control character and a "d". */
 static bool is_frame_number_format(struct sl_view text)
 {
     return text.len > 3 && text.at[1] == '0' && text.at[2] >= '1' && text.at[2] <= '9' &&
            text.at[3] == 'd';
 }
 
-/* The next one. True: it stood there as a code, and ends no value. */
+/* Reads the next byte. Returns true if it was escaped (as in "&quot;" or "%22"), because an escaped
+ * byte never ends a value. */
 static bool next_unescaped_byte(struct sl_view *rest, uint8_t *ret)
 {
     const uint8_t *at = rest->at;
@@ -126,9 +130,9 @@ static bool next_unescaped_byte(struct sl_view *rest, uint8_t *ret)
     return was_escaped;
 }
 
-/* ---- words ---- */
+/* ---- collecting words ---- */
 
-/* 0: a word goes on with it. */
+/* Returns the byte's SL_GAP_ flags, or 0 if the byte is part of a word. */
 static unsigned classify_separator(uint8_t byte, bool was_escaped)
 {
     if (byte == '/' || byte == '\\')
@@ -154,7 +158,8 @@ static void track_xml_tag(struct tokeniser *state, uint8_t byte)
     }
 }
 
-/* Small letters; what is no UTF-8 keeps its bytes. */
+/* Converts the current word to lower case and NFC. If the word is not UTF-8, only its ASCII letters
+ * change. */
 static sl_rc case_fold_word(struct tokeniser *state, struct sl_err *err)
 {
     utf8proc_uint8_t *folded = NULL;
@@ -172,7 +177,8 @@ static sl_rc case_fold_word(struct tokeniser *state, struct sl_err *err)
                      UTF8PROC_STABLE | UTF8PROC_COMPOSE | UTF8PROC_CASEFOLD | UTF8PROC_IGNORE);
     if (len == UTF8PROC_ERROR_NOMEM)
         return sl_fail_memory(err);
-    if (len >= 0 && (size_t)len <= SL_WORD_MAX) { /* 0: a mark that nobody sees */
+    /* The length is 0 if the word had only invisible marks. */
+    if (len >= 0 && (size_t)len <= SL_WORD_MAX) {
         memcpy(state->word, folded, (size_t)len);
         state->len = (size_t)len;
     }

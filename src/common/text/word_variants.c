@@ -36,7 +36,8 @@ static uint32_t map_to_title_case(uint32_t point, bool starts_word)
                        : map_to_lower_case(point, starts_word);
 }
 
-/* Keyboards differ in ye and kaf, which look alike. */
+/* Persian and Arabic keyboards give different code points for the letters ye and kaf, which look
+ * alike. */
 static uint32_t map_to_persian(uint32_t point, bool starts_word)
 {
     (void)starts_word;
@@ -91,7 +92,7 @@ static sl_rc visit_mapped_variants(struct sl_view word, char_map_fn *map, sl_tex
     for (bool starts_word = true; decoder.in.left > 0;
          starts_word = text_is_space(point) || point == '-') {
         if (!text_next_code_point(&decoder, &point))
-            return SL_OK; /* no UTF-8, which has no letters to change */
+            return SL_OK; /* A word that is not UTF-8 has no letters that could be mapped. */
         SL_TRY(text_append_utf8(map(point, starts_word), &changed, err));
     }
     for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
