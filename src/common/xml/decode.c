@@ -36,8 +36,8 @@ static bool is_utf16(xmlCharEncoding e)
     return e == XML_CHAR_ENCODING_UTF16LE || e == XML_CHAR_ENCODING_UTF16BE;
 }
 
-/* A document of this one's declaration and nothing else, read by libxml2. NULL where it has none:
- * nothing else of a stranger's gets there. */
+/* Parses only the document's XML declaration, followed by an empty root element, so that no other
+ * untrusted bytes reach libxml2. Returns NULL if there is no declaration. */
 static xmlDocPtr parse_declaration(struct sl_view header)
 {
     static const char prefix[] = "<?xml", root[] = "<a/>";

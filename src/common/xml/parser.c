@@ -37,7 +37,8 @@ static sl_rc call_parser(struct sl_xml_parser *p, struct sl_xml_request request,
     const sl_rc rc = sl_xml_transport_call(p, &request, xml, reply, &p->failure);
     if (rc != SL_OK)
         sl_xml_transport_free(SL_TAKE(p->transport));
-    p->failure.rc = rc == SL_E_RETRY ? SL_E_SYSTEM : rc; /* SL_E_RETRY would blame a keeper */
+    /* SL_E_RETRY is replaced, because callers would take it for a keeper's failure. */
+    p->failure.rc = rc == SL_E_RETRY ? SL_E_SYSTEM : rc;
     return sl_xml_parser_status(p, err);
 }
 
@@ -80,7 +81,8 @@ sl_rc sl_xml_document_put(struct sl_xml_document *d, struct sl_view in, struct s
 {
     while (in.len > 0) {
         size_t step = in.len < PIECE_BYTES ? in.len : PIECE_BYTES;
-        /* libxml2 would search an unfinished tag again with every piece. */
+        /* The piece is extended to the next '<', because libxml2 would scan an unfinished tag again
+         * with every piece. */
         while (d->project && !d->encoded && step < in.len && step < INT32_MAX && in.at[step] != '<')
             step++;
         SL_TRY(parse_piece(d, SL_XML_PUT, (struct sl_view){ in.at, step }, err));

@@ -42,7 +42,7 @@ struct sl_xml_document {
     uint64_t sent, received; /* bytes of XML, and of events */
     bool has_root;
     unsigned depth;
-    struct sl_buf names; /* of the open elements, each with a NUL */
+    struct sl_buf names; /* names of the open elements, each with a NUL */
     size_t name_offsets[SL_XML_PROJECT_DEPTH_MAX];
 };
 void sl_xml_document_clear(struct sl_xml_document *d);

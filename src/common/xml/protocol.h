@@ -11,17 +11,18 @@
 #define SL_XML_PROGRAM   "safelight-xml"
 #define SL_XML_REPLY_MAX (16u << 20)
 
-/* Precedes the struct sl_hello, and keeps its layout as that does. It is all that the program
- * learns of a document before it is confined. */
+/* This message precedes the struct sl_hello, and like that struct it has the same layout in every
+ * version. It is all that the program learns of a document before it enters the sandbox. */
 struct sl_xml_preload {
     char encoding[48]; /* only letters, digits, '.', '_' and '-' */
 };
 
 enum sl_xml_operation { SL_XML_DETECT = 1, SL_XML_PUT, SL_XML_FINISH };
 
-struct sl_xml_request { /* sent as it is, so it has no padding */
+/* The struct is sent as raw bytes, so it must have no padding. */
+struct sl_xml_request {
     uint64_t bytes_max;
-    uint32_t length; /* of the XML that follows */
+    uint32_t length; /* bytes of XML that follow */
     uint8_t operation;
     bool first; /* begins a document, and abandons the previous one */
     bool encoded, project;
@@ -40,7 +41,8 @@ enum sl_xml_event {
 
 /* ---- the side with the keys (replies.c) ---- */
 
-/* Checks each event, and passes it to the callbacks. `last`: it answers SL_XML_FINISH. */
+/* Validates each event, and passes it to the callbacks. `last` says that the reply answers
+ * SL_XML_FINISH. */
 sl_rc sl_xml_dispatch_reply(struct sl_xml_document *d, struct sl_view reply, bool last,
                             struct sl_err *err);
 /* Reports that the program ended, hung or broke the protocol. */

@@ -18,50 +18,59 @@
 #include "base/own.h"
 #include "xml/decode.h"
 
-/* What libxml2 says goes to a person or a log; the excerpt it quotes is not trusted. */
+/* The size limit for an error message from libxml2. The message is shown to the user or logged, and
+ * may quote untrusted input. */
 #define ERROR_TEXT_BYTES 256u
 
 struct sl_xml_reader {
     xmlParserCtxtPtr parser;
     struct sl_xml_callbacks callbacks;
     bool needs_decoding;
-    bool project;         /* see sl_xml_reader_accept_project() */
-    uint8_t closing_char; /* in a project's tag: '>', or the quotation mark that ends the value */
-    struct sl_xml_decoder *decoder;       /* once the first bytes are there, where it decodes */
-    struct sl_err *err;                   /* of the call at hand */
-    uint64_t bytes, bytes_max;            /* come so far, and as many as may */
-    size_t bytes_since_tag, equals_signs; /* bytes, and '=' among them, since the last '<' */
-    sl_rc rc;                             /* the first failure; nothing is told after it */
+    /* The document is an editing program's project; see sl_xml_reader_accept_project(). */
+    bool project;
+    /* While a project's tag is scanned, the character that is awaited: '>', or the quotation mark
+     * that ends an attribute value. */
+    uint8_t closing_char;
+    struct sl_xml_decoder *decoder;       /* created at the first bytes, if `needs_decoding` */
+    struct sl_err *err;                   /* error output of the current API call */
+    uint64_t bytes, bytes_max;            /* input bytes so far, and their limit */
+    size_t bytes_since_tag, equals_signs; /* both counted since the last '<' */
+    sl_rc rc;                             /* the first failure; no callback runs after it */
     unsigned depth;
     unsigned namespace_count; /* namespaces declared by the elements that are open */
-    unsigned namespaces_at_depth[SL_XML_PROJECT_DEPTH_MAX]; /* ... by each */
-    size_t text_offsets[SL_XML_PROJECT_DEPTH_MAX]; /* where each one's text begins in `text` */
-    struct sl_buf text; /* of all open elements; an inner one's goes before the outer's goes on */
+    /* The number of namespaces that each open element declares. */
+    unsigned namespaces_at_depth[SL_XML_PROJECT_DEPTH_MAX];
+    /* The offset in `text` at which each open element's text begins. */
+    size_t text_offsets[SL_XML_PROJECT_DEPTH_MAX];
+    /* The text of all open elements, as a stack: a child's text is removed before its parent's text
+     * continues. */
+    struct sl_buf text;
     struct sl_xml_attributes attributes;
     char first_error[ERROR_TEXT_BYTES];
 };
 
-/* What libxml2 hands to those who hear of errors: theirs to read only since 2.12. */
+/* The argument type of libxml2's error callbacks, which is const from version 2.12. */
 #if LIBXML_VERSION >= 21200
 typedef const xmlError *error_ptr;
 #else
 typedef xmlErrorPtr error_ptr;
 #endif
 
-/* What it says while it decodes reaches no parser, and would be printed. */
+/* Discards errors that belong to no parser, such as decoding errors. libxml2 would otherwise print
+ * them. */
 static void ignore_error(void *ctx, error_ptr e)
 {
     (void)ctx, (void)e;
 }
 
-/* libxml2 is set up before the first thread could ask for it. */
+/* Initialises libxml2 at program start, before any thread can use it. */
 __attribute__((constructor)) static void init_libxml2(void)
 {
     xmlInitParser();
     xmlSetStructuredErrorFunc(NULL, ignore_error);
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored                                                                     \
-    "-Wdeprecated-declarations" /* of 2.12: nothing else hushes threads */
+    "-Wdeprecated-declarations" /* Deprecated in 2.12, but no other call mutes new threads. */
     xmlThrDefSetStructuredErrorFunc(NULL, ignore_error);
 #pragma GCC diagnostic pop
 }
@@ -98,7 +107,8 @@ static const char *string_or_empty(const xmlChar *text)
     return text != NULL ? (const char *)text : "";
 }
 
-/* White space between the children of one element is no text of its, however many there are. */
+/* Discards the current element's text if it is only white space, so that the indentation between
+ * many children does not count towards the text limit. */
 static void drop_blank_text(struct sl_xml_reader *r)
 {
     size_t from = r->depth > 0 ? r->text_offsets[r->depth - 1] : 0;
@@ -142,7 +152,9 @@ static void on_element_start(void *ctx, const xmlChar *name, const xmlChar *pref
     r->depth++;
     r->attributes.count = (unsigned)attribute_count;
     for (size_t i = 0; i < r->attributes.count; i++) {
-        const xmlChar **fields = attributes + 5 * i; /* name, prefix, namespace, value, its end */
+        /* libxml2 passes five pointers for each attribute: name, prefix, namespace, start of the
+         * value, and end of the value. */
+        const xmlChar **fields = attributes + 5 * i;
         r->attributes.at[i].name = sl_view_of(string_or_empty(fields[0]));
         r->attributes.at[i].value = (struct sl_view){ fields[3], (size_t)(fields[4] - fields[3]) };
     }
@@ -194,7 +206,7 @@ static void on_text(void *ctx, const xmlChar *text, int len)
         stop_parsing(r, rc);
 }
 
-/* The first word of what is wrong is the one that counts. */
+/* Records libxml2's first error message, and ignores later ones. */
 static void on_parse_error(void *ctx, error_ptr e)
 {
     struct sl_xml_reader *r = ctx;
@@ -207,7 +219,8 @@ static void on_parse_error(void *ctx, error_ptr e)
                    sl_message_escape(text, printable, sizeof printable), e->line);
 }
 
-/* Counts only the equals signs of attributes, because keyframes in text have any number of them. */
+/* Returns false if a tag of an editing project has too many attributes. Only the equals signs of
+ * attributes are counted, because keyframe data in text can contain any number of them. */
 static bool check_project_limits(struct sl_xml_reader *r, struct sl_view in)
 {
     for (size_t i = 0; i < in.len; i++) {
@@ -226,9 +239,10 @@ static bool check_project_limits(struct sl_xml_reader *r, struct sl_view in)
     return true;
 }
 
-/* libxml2 compares each attribute of an element with all the others. No '<' may stand within a tag,
- * so that the equals signs between two of them bound how many there can be; text with more of
- * them is over SL_XML_TEXT_MAX all the same. NUL stands in no XML, but in every UTF-16 of it. */
+/* Returns false if the input exceeds a limit. libxml2 takes quadratic time in an element's
+ * attributes, so their number is bounded here first. A tag cannot contain '<', so the count of '='
+ * between two '<' is an upper bound; text with more of them would exceed SL_XML_TEXT_MAX anyway.
+ * NUL is refused: it is invalid in XML, but occurs in every UTF-16 document. */
 static bool check_input_limits(struct sl_xml_reader *r, struct sl_view in)
 {
     r->bytes += in.len;
@@ -292,7 +306,7 @@ void sl_xml_reader_free(struct sl_xml_reader *r)
     free(r);
 }
 
-/* Hand libxml2 a piece, and say what it thinks of it. */
+/* Passes one chunk to libxml2, and converts its result into an sl_rc. */
 static sl_rc parse_chunk(struct sl_xml_reader *r, const char *at, size_t len, bool last,
                          struct sl_err *err)
 {
@@ -321,7 +335,8 @@ static sl_rc parse_utf8(struct sl_xml_reader *r, struct sl_view in, struct sl_er
                                (unsigned long long)r->bytes_max);
     while (in.len > 0) {
         size_t step = in.len < SL_XML_TAG_MAX ? in.len : SL_XML_TAG_MAX;
-        /* libxml2 would search an unfinished tag again with every piece. */
+        /* The piece is extended to the next '<', because libxml2 would scan an unfinished tag again
+         * with every piece. */
         while (r->project && step < in.len && step < INT32_MAX && in.at[step] != '<')
             step++;
         SL_TRY(parse_chunk(r, (const char *)in.at, step, false, err));
@@ -382,7 +397,7 @@ sl_rc sl_xml_reader_end(struct sl_xml_reader *r, struct sl_err *err)
     return parse_chunk(r, NULL, 0, true, err);
 }
 
-/* ---- small documents, whole ---- */
+/* ---- parsing a small document in one call ---- */
 
 struct callback_adapter {
     sl_xml_element_fn *on_element;

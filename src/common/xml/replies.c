@@ -7,8 +7,8 @@
 #include "sandbox/untrusted_text.h"
 #include "xml/protocol.h"
 
-/* Bytes of events for each byte of XML. "<a/>" becomes 12 bytes, and one byte of TSCII (Tamil) can
- * become 12 of UTF-8. */
+/* The maximum number of reply bytes for each byte of XML. "<a/>" becomes 12 bytes of events, and
+ * one byte of TSCII (Tamil) can become 12 bytes of UTF-8. */
 #define GROWTH_MAX 12u
 #define NAMES_MAX  ((size_t)SL_XML_PROJECT_DEPTH_MAX * (SL_XML_TAG_MAX + 1))
 
@@ -90,7 +90,8 @@ static sl_rc fail_invalid_xml(struct sl_xml_document *d, struct sl_cur *c, struc
 
     if (!sl_cur_done(c) || message.len >= sizeof shown)
         return reject_reply(d, err);
-    /* An honest message can imitate the verdict too, because it quotes the document. */
+    /* The message is filtered. Even an uncompromised parser quotes the document, so its message
+     * could imitate the verdict ("safe to format"). */
     if (!sl_untrusted_text_sanitise(sl_view_until(&message, '\n'), shown, sizeof shown) ||
         shown[0] == '\0')
         return sl_fail(err, SL_E_BROKEN, _("invalid or incomplete XML: %s"), "?");

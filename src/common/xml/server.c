@@ -5,7 +5,8 @@
 #include "base/message.h"
 #include "xml/protocol.h"
 
-/* A full reply must not look like bad XML. */
+/* Appends bytes to the reply. A full buffer is reported as a lack of memory, so that it is not
+ * mistaken for invalid XML. */
 static sl_rc put_bytes(struct sl_buf *out, struct sl_view bytes, struct sl_err *err)
 {
     return sl_buf_put(out, bytes, NULL) == SL_OK ? SL_OK : sl_fail_memory(err);
@@ -26,7 +27,8 @@ static sl_rc put_string(struct sl_buf *out, struct sl_view text, struct sl_err *
     return put_bytes(out, text, err);
 }
 
-/* Text of exactly `max` bytes may have been truncated within a character already. */
+/* Truncates text to `max` bytes, at a character boundary. Text of exactly `max` bytes is checked
+ * too, because the reader may have cut it inside a character. */
 static struct sl_view truncate_utf8(struct sl_view text, size_t max)
 {
     size_t last = max - 1, length = 0;
@@ -39,7 +41,8 @@ static struct sl_view truncate_utf8(struct sl_view text, size_t max)
     return (struct sl_view){ text.at, last + length };
 }
 
-/* libxml2 lets some invalid UTF-8 through. That is the document's fault, not the parser's. */
+/* libxml2 accepts some invalid UTF-8. It is reported here as an error in the document; otherwise
+ * the receiver would take it for a failure of this parser. */
 static sl_rc put_validated_text(struct sl_buf *out, struct sl_view text, size_t max,
                                 struct sl_err *err)
 {
@@ -91,7 +94,7 @@ static sl_rc begin_document(struct sl_xml_server *s, const struct sl_xml_request
     return SL_OK;
 }
 
-/* Fails only for lack of memory. */
+/* Runs the request and writes its reply. Fails only for lack of memory. */
 static sl_rc write_reply(struct sl_xml_server *s, const struct sl_xml_request *request,
                          struct sl_view xml)
 {

@@ -14,12 +14,13 @@
 
 #define POLL_MS         100u
 #define SECOND_NS       UINT64_C(1000000000)
-#define CALL_TIMEOUT_NS (60 * SECOND_NS) /* a call normally takes a millisecond */
+#define CALL_TIMEOUT_NS (60 * SECOND_NS) /* A call normally takes a millisecond. */
 
 struct sl_xml_transport {
     struct sl_child child;
     struct sl_fd socket;
-    pid_t parent_thread; /* started the program; the kernel kills it when this thread ends */
+    /* The thread that started the helper. The kernel kills the helper when this thread ends. */
+    pid_t parent_thread;
     struct sl_xml_preload loaded;
     uint8_t *reply;
 };
@@ -41,7 +42,9 @@ static sl_rc check_timeout_and_cancel(struct call *c, struct sl_err *err)
     const uint64_t elapsed = now_ns() - c->checked_ns;
 
     c->checked_ns += elapsed;
-    c->waited_ns += elapsed < SECOND_NS ? elapsed : SECOND_NS; /* longer: this process was paused */
+    /* A gap of over a second means that this process was suspended, so only one second of it counts
+     * towards the timeout. */
+    c->waited_ns += elapsed < SECOND_NS ? elapsed : SECOND_NS;
     if (c->parser->check_cancel != NULL)
         SL_TRY(c->parser->check_cancel(c->parser->ctx, err));
     return c->waited_ns < CALL_TIMEOUT_NS ? SL_OK : sl_xml_fail_helper(err);
@@ -94,7 +97,8 @@ static struct sl_xml_preload guess_encoding(struct sl_view xml)
     return strcasecmp(ret.encoding, "utf-8") == 0 ? (struct sl_xml_preload){ "" } : ret;
 }
 
-/* Keeps the running program if it can read the document that begins with `xml`. */
+/* Starts safelight-xml, unless one is already running that can read the document that begins with
+ * `xml`. */
 static sl_rc ensure_helper_running(struct call *c, struct sl_view xml, struct sl_err *err)
 {
     const struct sl_xml_preload needed = guess_encoding(xml);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Functions for the values that callbacks receive. They do not need libxml2.
+ * Helpers for the text and attributes that XML callbacks receive. They do not need libxml2.
  */
 #include "xml/xml.h"
 

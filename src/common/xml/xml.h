@@ -16,7 +16,7 @@
 #define SL_XML_NAMESPACES_MAX 64u   /* total namespaces declared by open elements */
 
 /* Called at the start of each element with text.at == NULL, and at its end with the element's own
- * text, trimmed of white space. `depth` is 1 for the root. `namespace_uri` is the namespace, or "".
+ * text, trimmed of white space. `depth` is 1 for the root. `namespace_uri` is "" if there is none.
  * The arguments are valid only during the call. A failure stops parsing and is returned. */
 typedef sl_rc sl_xml_element_fn(void *ctx, const char *namespace_uri, const char *name,
                                 unsigned depth, struct sl_view text, struct sl_err *err);
