@@ -12,11 +12,12 @@
 #include "base/message.h"
 #include "card/camera_internal.h"
 
-#define PROBES_MAX 256u /* only names that were chosen for it come so far */
+#define PROBES_MAX 256u /* Only names that were crafted to collide need this many probes. */
 
-/* ---- names ---- */
+/* ---- names that other systems cannot store ---- */
 
-/* XML 1.0, section 2.2: what a manifest in XML (ASC MHL) cannot write down. */
+/* Returns whether an XML checksum manifest (ASC MHL) cannot contain this name. See XML 1.0, section
+ * 2.2. */
 static bool is_invalid_in_xml(struct sl_view name)
 {
     for (size_t i = 0, len = 0; i < name.len; i += len) {
@@ -46,7 +47,7 @@ static bool is_windows_device_name(struct sl_view name)
            (memcmp(text, "COM", 3) == 0 || memcmp(text, "LPT", 3) == 0);
 }
 
-/* Microsoft, "Naming Files, Paths, and Namespaces". */
+/* The rules are from Microsoft's "Naming Files, Paths, and Namespaces". */
 static bool is_invalid_on_windows(struct sl_view name)
 {
     uint8_t last = name.at[name.len - 1];
@@ -80,7 +81,7 @@ static bool grow_name_table(struct sl_camera_scan *scan)
     return true;
 }
 
-/* Whether the capitals of all its letters are known. */
+/* Without a UTF-8 locale, only the case of an ASCII path can be folded. */
 static bool can_fold_case(const struct sl_camera_scan *scan, struct sl_view path)
 {
     for (size_t i = 0; scan->locale == (locale_t)0 && i < path.len; i++)
@@ -89,8 +90,8 @@ static bool can_fold_case(const struct sl_camera_scan *scan, struct sl_view path
     return true;
 }
 
-/* A path that is another's but for the case of its letters: a file system without case has room
- * for one of them. Half of the table stays empty, so that looking is short. */
+/* Counts the path if it differs from an earlier one only in case: a case-insensitive file system
+ * can store just one of the two. Half of the hash table stays empty, so that lookups are fast. */
 static void count_case_collision(struct sl_camera_scan *scan, struct sl_view path)
 {
     bool full = 2 * scan->names_count >= scan->names_capacity &&
@@ -101,7 +102,7 @@ static void count_case_collision(struct sl_camera_scan *scan, struct sl_view pat
         return;
     }
     uint64_t hash = sl_camera_hash_path(path, scan->locale);
-    hash += hash == 0; /* 0 is an empty place */
+    hash += hash == 0; /* The value 0 marks an empty slot. */
     size_t at = (size_t)hash & (scan->names_capacity - 1);
     for (unsigned i = 0; scan->name_hashes[at] != 0 && scan->name_hashes[at] != hash; i++) {
         if (i == PROBES_MAX) {
@@ -115,7 +116,7 @@ static void count_case_collision(struct sl_camera_scan *scan, struct sl_view pat
     scan->name_hashes[at] = hash;
 }
 
-/* ---- series ---- */
+/* ---- series of clip numbers ---- */
 
 static void set_bit(uint64_t *bits, uint32_t at)
 {
@@ -128,7 +129,8 @@ static struct series *find_or_add_series(struct sl_camera_scan *scan, size_t row
     uint64_t folder_hash =
         sl_camera_vendors[row].numbers_per_folder ? sl_camera_hash_path(folder, scan->locale) : 0;
 
-    for (size_t i = scan->series_count; i > 0; i--) { /* the last is the likeliest */
+    /* The newest series is the most likely to match. */
+    for (size_t i = scan->series_count; i > 0; i--) {
         struct series *s = scan->series[i - 1];
         if (s->row == row && s->folder_hash == folder_hash && s->letter[0] == match->letter[0] &&
             s->reel_bytes == match->reel_bytes &&
@@ -188,7 +190,8 @@ static bool match_any_pattern(const char *const *patterns, size_t count, struct 
 }
 #define MATCH(list) match_any_pattern(list, sizeof(list) / sizeof *(list), path, folder, &match)
 
-/* Whether the item belongs to this maker; then it is noted. */
+/* Records the item if it matches the patterns of the manufacturer in `row`. Returns true if no
+ * other manufacturer needs to be tried. */
 static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t row,
                                      const struct sl_card_item *item, struct sl_view path,
                                      struct sl_view parent)
@@ -203,7 +206,7 @@ static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t row,
     }
     if (folder) {
         scan->has_marker[row] |= MATCH(vendor->markers);
-        return false; /* a folder may be more than one maker's */
+        return false; /* Several manufacturers may use the same folder name. */
     }
     bool is_sidecar = MATCH(vendor->sidecar);
     if (!is_sidecar && !MATCH(vendor->other_files))
@@ -230,7 +233,7 @@ void sl_camera_scan_item(void *ctx, const struct sl_card_item *item)
     scan->bad_xml_names += is_invalid_in_xml(name);
     scan->bad_windows_names += is_invalid_on_windows(name);
     count_case_collision(scan, path);
-    /* "._C0001.MP4" is what a Mac keeps beside C0001.MP4 on exFAT: no clip. */
+    /* On exFAT, macOS stores the metadata of C0001.MP4 in "._C0001.MP4", which is not a clip. */
     if (sl_card_type_is_skipped(item->type) || (name.len > 1 && memcmp(name.at, "._", 2) == 0))
         return;
     if (item->type == SL_CARD_FILE)
@@ -275,6 +278,6 @@ void sl_camera_scan_free(struct sl_camera_scan *scan)
     free(scan->name_hashes);
     if (scan->locale != (locale_t)0)
         freelocale(scan->locale);
-    sl_wipe(scan, sizeof *scan); /* numbers of the card */
+    sl_wipe(scan, sizeof *scan); /* The struct contains reel and clip numbers from the card. */
     free(scan);
 }

@@ -16,18 +16,19 @@
 #include "base/message.h"
 
 const struct sl_camera_vendor sl_camera_vendors[] = {
-    { /* Panasonic (HC-X2000, AU-EVA1, "Handling the recording data"): 001RAQAM is folder 001, then
-         pixels, frame rate and format, "A", and M or T; its clips are named as ARRI's, so it is
-         asked before. DCIM/100_PANA of the Lumix: P1000001 is folder 100, clip 0001. */
+    { /* Panasonic (HC-X2000, AU-EVA1, "Handling the recording data"): the name 001RAQAM consists
+         * of the folder number 001, codes for pixels, frame rate and format, "A", and M or T. The
+         * clips are named like ARRI's, so this row must come first. In a Lumix's DCIM/100_PANA,
+         * P1000001 is folder 100, clip 0001. */
+      /* ALEXA Classic, XT, Mini (manual, p. 106): a name is "reel, clip, date, camera id (base
+       * 36)", and D001 follows C999. An .arx file is an .ari file compressed by Codex. */
       .id = "panasonic",
       .display_name = "Panasonic",
       .markers = { "!!!???AM/", "!!!???AT/", "!!!_PANA/" },
       .clip = { "!!!???AM/*.MOV", "!!!???AM/*.MP4", "!!!???AT/*.MOV", "!!!???AT/*.MP4",
                 "!!!_PANA/P???####.MOV", "!!!_PANA/P???####.MP4" },
       .numbers_per_folder = true },
-    { /* ALEXA Classic, XT, Mini: manual p. 106, "reel, clip, date, camera id (base 36)"; after C999
-         comes D001. An .arx is an .ari that Codex made smaller. */
-      .id = "arri-raw",
+    { .id = "arri-raw",
       .display_name = "ARRI ALEXA (ARRIRAW frames)",
       .clip = { "@@@@^###_*.ARI", "@@@@^###_*.ARX" },
       .report_gaps = true },
@@ -36,23 +37,29 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
       .clip = { "@@@@^###_!!!!!!!!_????.MXF", "@@@@^###_!!!!!!!!_????.MOV",
                 "@@@@^###_!!!!!!_????.MXF", "@@@@^###_!!!!!!_????.MOV" },
       .report_gaps = true },
-    { /* arri.com, file names of the ALEXA 35: A_0001C001_230202_052359_h12NR.mxf */
+    { /* The ALEXA 35 writes names like A_0001C001_230202_052359_h12NR.mxf (source: arri.com). */
+      /* RED (docs.red.com): a DSMC camera starts a new .R3D file every 4 GB (RED ONE: 2 GB),
+       * numbered _001, _002 and so on. The letter before the clip number is the camera position, A
+       * to Z (955-0196, "Clip Naming Convention"). ProRes and DNxHD files are in the same folders,
+       * with or without the .R3D. REDCINE-X writes the .RMD file later, so its absence is not
+       * reported. */
       .id = "arri-35",
       .display_name = "ARRI ALEXA 35",
       .clip = { "@@@@@@^###_!!!!!!_!!!!!!_?????.MXF" },
       .report_gaps = true },
-    { /* docs.red.com: DSMC begins another .R3D at 4 GB (RED ONE: 2 GB), _001, _002, ... Before the
-         clip's number stands the camera's position, A to Z (955-0196, "Clip Naming Convention").
-         ProRes and DNxHD lie in the same folders, beside the .R3D or alone. The .RMD is written
-         later by REDCINE-X, so none may be missed. */
+    { /* Sony XAVC S and consumer cameras write to PRIVATE/M4ROOT/CLIP, with a C0001M01.XML next to
+       * each C0001.MP4. Clips may also be named after camera and reel: A082C001_260120DB.MP4. Proxy
+       * clips are in SUB, and have the clip's name plus S03 (help guide of the PXW-Z200, "Proxy
+       * Recording"). */
       .id = "red",
       .display_name = "RED",
       .markers = { "*.RDM/", "*.RDC/" },
       .clip = { "@@@@_^###_*_%%%.R3D", "*.RDC/@@@@_^###_*.MOV", "*.RDC/@@@@_^###_*.MXF" },
       .report_gaps = true },
-    { /* Sony, XAVC S and consumer: PRIVATE/M4ROOT/CLIP, a C0001M01.XML beside each C0001.MP4; or
-         named after camera and reel: A082C001_260120DB.MP4. Small copies lie in SUB, named after
-         their clip and S03 (help guide of the PXW-Z200, "Proxy Recording") */
+    { /* Sony XDCAM and XAVC cameras write Clip/C0001.MXF with C0001M01.XML (manual of the
+       * XDS-PD2000). Discs have no XDROOT folder (PDW-1, p. 31). The FX6 and FX9 name clips after
+       * the reel: A001C001_230202AB.MXF. On discs, a proxy clip is Sub/C0001S01.MXF (PDW-1, p. 31).
+       * On cards, it is in XDROOT/SUB and ends in S03.MP4 (help guide of the PXW-Z300). */
       .id = "sony-xavc",
       .display_name = "Sony XAVC (M4ROOT)",
       .letter = "C",
@@ -62,11 +69,7 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
       .sidecar = { "M4ROOT/CLIP/C####M01.XML", "M4ROOT/CLIP/@@@@^###_!!!!!!??M01.XML" },
       .report_gaps = true,
       .numbers_per_folder = true },
-    { /* Sony XDCAM, XAVC (manual of the XDS-PD2000): Clip/C0001.MXF with C0001M01.XML, on discs
-         without XDROOT (PDW-1, p. 31); the FX6 and FX9 name them after the reel:
-         A001C001_230202AB.MXF. Small copies: Sub/C0001S01.MXF on discs (PDW-1, p. 31),
-         XDROOT/SUB and S03.MP4 on cards (help guide of the PXW-Z300) */
-      .id = "sony-xdcam",
+    { .id = "sony-xdcam",
       .display_name = "Sony XDCAM (XDROOT)",
       .letter = "C",
       .markers = { "XDROOT/CLIP/" },
@@ -74,26 +77,30 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
       .proxy_rules = { { "SUB/*S!!.MP4", "CLIP/*" }, { "SUB/*S!!.MXF", "CLIP/*" } },
       .sidecar = { "CLIP/C####M01.XML", "XDROOT/CLIP/@@@@^###_*M01.XML" },
       .report_gaps = true },
-    { /* Sony XDCAM EX: BPAV/CLPR/000_0001_01/000_0001_01.MP4; 4 GB a file */
+    { /* Sony XDCAM EX writes BPAV/CLPR/000_0001_01/000_0001_01.MP4, with at most 4 GB per file. */
+      /* Sony HDV writes names like 00_0001_2007-08-06_165555.M2T. The next file of the same clip
+       * has a later time (source: Adobe XMP Toolkit, SonyHDV_Handler.cpp). */
       .id = "sony-bpav",
       .display_name = "Sony XDCAM EX (BPAV)",
       .markers = { "BPAV/CLPR/" },
       .clip = { "BPAV/CLPR/*/@@@_####_!!.MP4" } },
-    { /* Sony HDV (Adobe, XMP Toolkit, SonyHDV_Handler.cpp): 00_0001_2007-08-06_165555.M2T, the next
-         file of the same clip with a later time */
-      .id = "sony-hdv",
+    { .id = "sony-hdv",
       .display_name = "Sony HDV (HVR)",
       .markers = { "VIDEO/HVR/" },
       .clip = { "VIDEO/HVR/&&_####_*.M2T" } },
-    { /* Photos only: an Alpha's clips are in M4ROOT */
+    { /* This folder has only photos. A Sony Alpha writes its clips to M4ROOT. */
+      /* Canon XF: AA000101 and AA000102 are parts of clip AA0001. XF-AVC and RAW clips have names
+       * like A_0001C001X240512_101112AB_CANON_001.MXF, in which the user can replace "CANON"
+       * (manual of the EOS C80, p. 41). The C70 and older models write A001C004_22032472_CANON.CRM.
+       * The EOS R5 II and later use the folders XFVC and CRM (manual, "Selecting a Recording
+       * Method, Card/Folder"). A proxy clip has its clip's name plus "_Proxy" (C80, p. 41), and may
+       * be on the camera's other card. */
       .id = "sony",
       .display_name = "Sony",
       .markers = { "DCIM/!!!MSDCF/" } },
-    { /* Canon XF: AA000101, AA000102 are parts of AA0001. XF-AVC and RAW (manual of the EOS C80,
-         p. 41): A_0001C001X240512_101112AB_CANON_001.MXF, the last word but one is the user's; the
-         C70 and before: A001C004_22032472_CANON.CRM. The EOS R5 II and later put them into XFVC and
-         CRM (manual, "Selecting a Recording Method, Card/Folder"). A small copy has its clip's
-         name and "_Proxy" behind it (C80, p. 41); it may be on the other card. */
+    { /* Canon EOS and PowerShot cameras write DCIM/100CANON/MVI_0001.MOV (manuals, "Memory Card
+       * Folder Structure"). In folders like 100EOSR5, the user can choose the first four letters of
+       * file names. Photos share the clips' numbering. */
       .id = "canon-xf",
       .display_name = "Canon XF",
       .markers = { "CONTENTS/CLIPS!!!/", "XFVC/REEL_*/", "CRM/REEL_*/" },
@@ -102,8 +109,10 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
                 "@@@@^###?!!!!!!??_CANON*.MXF", "@@@@^###?!!!!!!??_CANON*.MP4",
                 "@@@@^###?!!!!!!??_*.CRM" },
       .proxy_rules = { { "*_PROXY.MP4", "*" } } },
-    { /* Canon EOS, PowerShot (manuals, "Memory Card Folder Structure"): DCIM/100CANON/MVI_0001.MOV;
-         100EOSR5, where the first four letters may be the user's. Photos use the same numbers. */
+    { /* Panasonic P2 (pro-av.panasonic.net): CONTENTS/CLIP/0001AB.XML describes
+       * CONTENTS/VIDEO/0001AB.MXF. The letters are random for each clip, so the names form no
+       * series. Proxy clips are PROXY/XXXXXXXX.MOV (manual of the AJ-PX270, "Checking the proxy
+       * data"). */
       .id = "canon",
       .display_name = "Canon",
       .markers = { "DCIM/!!!CANON/", "DCIM/!!!EOS*/" },
@@ -111,9 +120,8 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
                 "DCIM/!!!CANON/????####.MP4", "DCIM/!!!CANON/????####.MOV",
                 "DCIM/!!!EOS*/????####.MP4", "DCIM/!!!EOS*/????####.MOV", "DCIM/*/????####.CRM" },
       .numbers_per_folder = true },
-    { /* Panasonic P2 (pro-av.panasonic.net): CONTENTS/VIDEO/0001AB.MXF, described by
-         CONTENTS/CLIP/0001AB.XML. The letters are drawn anew each time: no series. Small copies:
-         XXXXXXXX.MOV in PROXY (manual of the AJ-PX270, "Checking the proxy data"). */
+    { /* Sony, Panasonic and Canon use AVCHD. Only its playlists show which files form one take; the
+       * names do not. */
       .id = "panasonic-p2",
       .display_name = "Panasonic P2",
       .markers = { "CONTENTS/VIDEO/" },
@@ -122,17 +130,21 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
                        { "CONTENTS/PROXY/*.MP4", "CONTENTS/VIDEO/*" } },
       .sidecar = { "CONTENTS/CLIP/*.XML" },
       .sidecar_counted = true },
-    { /* Sony, Panasonic, Canon: which files are one take stands in the playlists, not in names */
+    { /* Blackmagic (manual of the URSA Cine, p. 110) writes A001_01011200_C001.braw, and a .braw2
+       * on the second card. ProRes is a .mov file, and CinemaDNG is a folder of frames. The
+       * earliest cameras use names like BMC01_1_2012-08-08_1631_C0002. A .sidecar file exists only
+       * after a setting was changed. Proxy clips have the same names as their clips, in the
+       * subfolder Proxy. */
       .id = "avchd",
       .display_name = "AVCHD",
       .markers = { "AVCHD/BDMV/" },
       .clip = { "BDMV/STREAM/#####.MTS", "BDMV/STREAM/#####.M2TS" },
       .report_gaps = true,
       .numbers_per_folder = true },
-    { /* Blackmagic (manual of the URSA Cine, p. 110): A001_01011200_C001.braw, a .braw2 on the
-         second card, ProRes as .mov, CinemaDNG as a folder of frames. The first cameras:
-         BMC01_1_2012-08-08_1631_C0002. A .sidecar only once something was changed. Small copies
-         lie in a folder Proxy beside their clips, under the same names. */
+    { /* GoPro: GX010001.MP4 and GX020001.MP4 are chapters 1 and 2 of clip 0001. Older models write
+       * GOPR0001.MP4 and GP010001.MP4, and loop recording writes GHAA0001.MP4. Photos share the
+       * clips' numbering. The .THM and .LRV files are optional. GL010001.LRV is the proxy clip of
+       * GX010001.MP4, and GOPR0001.LRV that of GOPR0001.MP4. */
       .id = "blackmagic",
       .display_name = "Blackmagic",
       .letter = "C",
@@ -141,10 +153,9 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
                 "*.BRAW" },
       .proxy_rules = { { "PROXY/*.MP4", "*" }, { "PROXY/*.MOV", "*" } },
       .report_gaps = true },
-    { /* GoPro: GX010001.MP4, GX020001.MP4 are chapters 1 and 2 of 0001; older ones GOPR0001.MP4,
-         GP010001.MP4; in a loop GHAA0001.MP4. Photos use the same numbers; .THM and .LRV may be
-         switched off. GL010001.LRV is the small copy of GX010001.MP4, and GOPR0001.LRV that of
-         GOPR0001.MP4. */
+    { /* DJI drones write to 100MEDIA; newer ones and the Osmo write to DJI_001 (support.dji.com,
+       * "Exporting the Photos or Videos"). Photos share the clips' numbering. The .SRT and .LRF
+       * files are optional. */
       .id = "gopro",
       .display_name = "GoPro",
       .markers = { "!!!GOPRO/" },
@@ -156,8 +167,8 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
                        { "G*.LRV", "G*" } },
       .other_files = { "!!!GOPRO/G???####.*" },
       .report_gaps = true },
-    { /* DJI: 100MEDIA of drones, DJI_001 of newer ones and of the Osmo (support.dji.com, "Exporting
-         the Photos or Videos"). Photos use the same numbers; .SRT and .LRF may be switched off. */
+    { /* Phone users often delete clips, so gaps in the numbers are not reported. Since iOS 14.6,
+       * there is a folder for each month, such as 202405__ or 202405_a. */
       .id = "dji",
       .display_name = "DJI",
       .markers = { "!!!MEDIA/", "DCIM/DJI_!!!/" },
@@ -168,23 +179,26 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
       .other_files = { "DJI_####.*", "DJI_!!!!!!!!!!!!!!_####_*" },
       .report_gaps = true,
       .numbers_per_folder = true },
-    { /* Phones: whoever carries one removes things all day, so gaps say nothing. Since iOS 14.6 a
-         folder a month: 202405__, 202405_a. */
+    { /* Android creates 100ANDRO so that a Mac finds the pictures (see ensureOSXCompatible in its
+       * source). */
       .id = "apple",
       .display_name = "Apple phone",
       .markers = { "DCIM/!!!APPLE/", "DCIM/!!!!!!_?/" },
       .clip = { "!!!APPLE/IMG_####.MOV", "!!!APPLE/*.MOV", "!!!APPLE/*.MP4",
                 "DCIM/!!!!!!_?/IMG_####.MOV", "DCIM/!!!!!!_?/*.MOV", "DCIM/!!!!!!_?/*.MP4" },
       .numbers_per_folder = true },
-    { /* 100ANDRO: Android's own, where a Mac is to find it (ensureOSXCompatible) */
+    { /* Insta360 (insta.pk360.de, "File types") writes one file for each lens, marked 00 and 10,
+       * with the same clip number. LRV_ files are proxy clips: 01 belongs to lens 00, and 11 to
+       * lens 10 or to both lenses combined. Photos share the clips' numbering. */
       .id = "android",
       .display_name = "Android phone",
       .markers = { "DCIM/CAMERA/", "DCIM/!!!ANDRO/" },
       .clip = { "CAMERA/VID_*.MP4", "CAMERA/PXL_*.MP4", "CAMERA/!!!!!!!!_!!!!!!*.MP4",
                 "CAMERA/VID!!!*.MP4", "DCIM/!!!ANDRO/*.MP4" } },
-    { /* Insta360 (insta.pk360.de, "File types"): one file for each lens, 00 and 10, of one number;
-         an LRV_ beside them is a small copy: 01 of lens 00, and 11 of lens 10 or, as one picture,
-         of both. Photos use the same numbers. */
+    { /* Nikon writes DSC_0001.MOV, and the user can change the first three letters (manual of the Z
+       * 8, "File Naming"). A RAW clip's proxy has the same number. A Coolpix writes DSCN0001.MP4 in
+       * 100NIKON. Sony phones also use DSC_, so the Android row must come first. Photos share the
+       * clips' numbering. */
       .id = "insta360",
       .display_name = "Insta360",
       .markers = { "DCIM/CAMERA!!/" },
@@ -193,10 +207,7 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
                        { "LRV_*_11_*.MP4", "VID_*_10_*" },
                        { "LRV_*_11_*.*", "VID_*_00_*" } },
       .numbers_per_folder = true },
-    { /* Nikon: DSC_0001.MOV, where the first three may be the user's (manual of the Z 8, "File
-         Naming"), a RAW clip's small copy has its number; Coolpix DSCN0001.MP4 in 100NIKON. Phones
-         of Sony write DSC_ too, so theirs is asked before. Photos use the same numbers. */
-      .id = "nikon",
+    { .id = "nikon",
       .display_name = "Nikon",
       .markers = { "DCIM/!!!NIKON/", "DCIM/!!!NZ_*/", "DCIM/!!!NCZ_*/" },
       .clip = { "DCIM/*/DSC_####.MOV", "DCIM/*/DSC_####.MP4", "DCIM/*/DSC_####.NEV",
@@ -204,71 +215,74 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
                 "DCIM/!!!NIKON/????####.AVI" },
       .proxy_rules = { { "*.MP4", "*.NEV" } },
       .numbers_per_folder = true },
-    { /* Fujifilm: DCIM/100_FUJI/DSCF0001.MOV; photos use the same numbers */
+    { /* Fujifilm writes DCIM/100_FUJI/DSCF0001.MOV. Photos share the clips' numbering. */
+      /* An Olympus name consists of P, month (1 to C), day and number (manual of the E-10, "Naming
+       * image files"). OM System uses the same names in 100OMSYS. Photos share the clips'
+       * numbering. */
       .id = "fujifilm",
       .display_name = "Fujifilm",
       .markers = { "DCIM/!!!_FUJI/" },
       .clip = { "!!!_FUJI/????####.MOV", "!!!_FUJI/????####.MP4", "!!!_FUJI/????####.AVI" },
       .numbers_per_folder = true },
-    { /* Olympus (manual of the E-10, "Naming image files"): P, month (1 to C), day, number; OM
-         System the same in 100OMSYS. Photos use the same numbers. */
-      .id = "om",
+    { .id = "om",
       .display_name = "OM System, Olympus",
       .markers = { "DCIM/!!!OLYMP/", "DCIM/!!!OMSYS/" },
       .clip = { "!!!OLYMP/????####.MOV", "!!!OLYMP/????####.AVI", "!!!OMSYS/????####.MOV" },
       .numbers_per_folder = true },
-    { /* Leica (manual of the Q3, "Data structure"): L1000001.MOV is folder 100, file 0001 */
+    { /* Leica's L1000001.MOV is file 0001 of folder 100 (manual of the Q3, "Data structure"). */
+      /* Z CAM writes 100ZCAME/ZCAM0099_0000_201811121522.MOV (source: its HTTP API documentation).
+       * The clip number is followed by the part number, which starts at 0. */
       .id = "leica",
       .display_name = "Leica",
       .markers = { "DCIM/!!!LEICA/" },
       .clip = { "!!!LEICA/????####.MOV", "!!!LEICA/????####.MP4" },
       .numbers_per_folder = true },
-    { /* Z CAM (the pages of its HTTP API): 100ZCAME/ZCAM0099_0000_201811121522.MOV; after the
-         clip's number stands that of its file, from 0 */
+    { /* Sigma writes to DCIM/100SIGMA (manual of the dp3 Quattro, "File numbering system"). The
+       * Sigma fp numbers clips separately from photos: A001_020.MOV. We know no source that says
+       * where it stores CinemaDNG. */
       .id = "z-cam",
       .display_name = "Z CAM",
       .markers = { "DCIM/!!!ZCAME/" },
       .clip = { "!!!ZCAME/????####_!!!!_*.MOV", "!!!ZCAME/????####_!!!!_*.MP4", "!!!ZCAME/*.MOV",
                 "!!!ZCAME/*.MP4" },
       .numbers_per_folder = true },
-    { /* Sigma (manual of the dp3 Quattro, "File numbering system"): DCIM/100SIGMA. The fp numbers
-         its clips apart from photos: A001_020.MOV. Where it puts CinemaDNG no source says. */
+    { /* Sound Devices recorders create a folder for each day, such as 18Y12M31/A101_1.WAV, and
+       * optionally a subfolder for each scene (manuals of the 552 and 788T). A MixPre writes
+       * MixPre-001.WAV, with tracks like MixPre-001_1.WAV. */
       .id = "sigma",
       .display_name = "Sigma",
       .markers = { "DCIM/!!!SIGMA/" },
       .clip = { "!!!SIGMA/@@@@_###.MOV", "!!!SIGMA/*.MOV" },
       .numbers_per_folder = true },
-    { /* Sound Devices (manuals of the 552, 788T): a folder a day, 18Y12M31/A101_1.WAV, in it
-         perhaps one a scene. MixPre: MixPre-001.WAV, its tracks MixPre-001_1.WAV. */
+    { /* Zoom writes FOLDER01/ZOOM0001/ZOOM0001_Tr1.WAV. The F series creates a folder for each
+       * take, such as Scene-T001.TAKE or 240512_001.TAKE. The F3 writes only files, such as
+       * 210101_002_Tr1.WAV (manual, p. 61). The H8 creates a project for each take (manual, p. 7).
+       * The tracks of one take count as one clip. */
       .id = "sound-devices",
       .display_name = "Sound Devices",
       .markers = { "!!Y!!M!!/" },
       .clip = { "MIXPRE-###.WAV", "MIXPRE-###_*.WAV", "!!Y!!M!!/*.WAV", "!!Y!!M!!/*/*.WAV" },
       .numbers_per_folder = true },
-    { /* Zoom: FOLDER01/ZOOM0001/ZOOM0001_Tr1.WAV; the F series a folder a take, Scene-T001.TAKE or
-         240512_001.TAKE, the F3 files alone (manual, p. 61: 210101_002_Tr1.WAV), the H8 a project a
-         take (manual, p. 7). Tracks of one take are one clip. */
+    { /* Tascam writes TASCAM_0001_1.wav, or starts with the date, as in 240512_0001 (Portacapture
+       * X6, "File name overview"). The DR series writes DR0000_0001.wav. The tracks of one take
+       * count as one clip. */
       .id = "zoom",
       .display_name = "Zoom",
       .clip = { "FOLDER&&/ZOOM####/*.WAV", "FOLDER&&/ZOOM####.WAV", "ZOOM####*.WAV",
                 "&&&&&&_###.TAKE/", "*.TAKE/", "&&&&&&_###.WAV", "&&&&&&_###_TR*.WAV",
                 "*.H8PRJ" } },
-    { /* Tascam (Portacapture X6, "File name overview"): TASCAM_0001_1.wav or the date, 240512_0001;
-         the DR series DR0000_0001.wav. Tracks of one take are one clip. */
+    { /* The Zoom F8 (manual, p. 35), Tascam's HS series and others all write names like
+       * Scene001-T001.wav, so the name does not identify the manufacturer. */
       .id = "tascam",
       .display_name = "Tascam",
       .clip = { "TASCAM_####*.WAV", "DR&&&&_####*.WAV", "&&&&&&_####.WAV", "&&&&&&_####_*.WAV" } },
-    { /* Scene001-T001.wav: the Zoom F8 (manual, p. 35), Tascam's HS series and others name a take
-         so; whose it is, names do not tell */
-      .id = "sound-recorder",
-      .display_name = "Sound recorder",
-      .clip = { "*-T!!!.WAV" } },
+    { .id = "sound-recorder", .display_name = "Sound recorder", .clip = { "*-T!!!.WAV" } },
 };
 const size_t sl_camera_vendor_count = sizeof sl_camera_vendors / sizeof *sl_camera_vendors;
 _Static_assert(sizeof sl_camera_vendors / sizeof *sl_camera_vendors <= SL_CAMERA_VENDORS_MAX,
                "raise SL_MAKERS_MAX");
 
-/* ---- patterns ---- */
+/* ---- pattern matching ---- */
 
 static bool is_digit(uint8_t b)
 {
@@ -287,7 +301,7 @@ uint64_t sl_camera_hash_path(struct sl_view path, locale_t locale)
 
     for (size_t i = 0, len = 0; i < path.len && count < SL_PATH_MAX; i += len, count++) {
         uint32_t point = sl_utf8_decode_char((struct sl_view){ path.at + i, path.len - i }, &len);
-        if (len == 0) { /* no UTF-8: a byte that is nobody's letter */
+        if (len == 0) { /* An invalid UTF-8 byte gets a value that no character has. */
             folded[count] = UINT32_MAX - path.at[i];
             len = 1;
         } else if (len == 1 || locale == (locale_t)0) {
@@ -305,11 +319,11 @@ static bool is_alnum_or_underscore(uint8_t b)
            b == '_';
 }
 
-/* One byte against one sign of a pattern; what it catches goes into *match. */
+/* Matches one byte against one symbol of a pattern, and adds any capture to *match. */
 static bool match_byte(char symbol, uint8_t b, struct sl_camera_match *match)
 {
     switch (symbol) {
-    case '#': /* at most five in a row of the table */
+    case '#': /* No pattern has more than five of these, so the number cannot overflow. */
         match->number = match->number * 10u + b - '0';
         match->digits++;
         return is_digit(b);
@@ -344,7 +358,8 @@ static bool match_pattern_rest(const char *p, const uint8_t *at, const uint8_t *
             *ret = match;
         return at == end;
     }
-    for (;; at++) { /* the stars of a pattern are two at most, a name has 255 bytes */
+    /* Backtracking is bounded: a pattern has at most two stars, and a name at most 255 bytes. */
+    for (;; at++) {
         if (match_pattern_rest(p + 1, at, end, match, ret))
             return true;
         if (at == end || *at == '/')
@@ -362,7 +377,8 @@ bool sl_camera_match_pattern(const char *pattern, struct sl_view path, bool is_f
     if (for_folder != is_folder)
         return false;
     if (for_folder) {
-        assert(len <= sizeof without_slash); /* the table is ours */
+        /* Patterns come from our own tables, never from input. */
+        assert(len <= sizeof without_slash);
         memcpy(without_slash, pattern, len - 1);
         without_slash[len - 1] = '\0';
         pattern = without_slash;

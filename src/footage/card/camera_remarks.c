@@ -12,7 +12,8 @@
 #include "base/message.h"
 #include "card/camera_internal.h"
 
-struct text_list { /* "A004 C003 to C005, A004 C009 and 2 more" */
+/* a list for a message, such as "A004 C003 to C005, A004 C009 and 2 more" */
+struct text_list {
     char text[140];
     size_t len;
     uint64_t count;
@@ -28,10 +29,11 @@ static void list_printf(struct text_list *list, const char *fmt, ...)
     va_end(ap);
     if (len > 0)
         list->len += (size_t)len < sizeof list->text - list->len ? (size_t)len : 0;
-    list->text[list->len] = '\0'; /* a piece that does not fit whole is left away */
+    list->text[list->len] = '\0'; /* Text that does not fit completely is dropped. */
 }
 
-/* Reel and clip number only: the rest of a name may hold the camera's serial number. */
+/* Lists only the reel and clip number, because the rest of a name may contain the camera's serial
+ * number. */
 static void list_clip_range(struct text_list *list, const char *letter, const char *reel,
                             unsigned digits, uint32_t from, uint32_t until)
 {
@@ -43,7 +45,8 @@ static void list_clip_range(struct text_list *list, const char *letter, const ch
         list_printf(list, _(" to %s%0*" PRIu32), letter, (int)digits, until);
 }
 
-/* What stands before a clip's number: as its name has it, or as this maker always writes it. */
+/* Returns the letter to show before a clip number: the one from the file name, or else the
+ * manufacturer's usual one. */
 static const char *clip_number_prefix(size_t row, const char *captured)
 {
     const char *usual = sl_camera_vendors[row].letter;
@@ -64,7 +67,7 @@ static void add_remark(struct sl_camera_report *report, const char *fmt, ...)
     va_list ap;
 
     if (report->remark_count == SL_CAMERA_REMARKS_MAX)
-        return; /* there are fewer kinds */
+        return; /* This is only a guard: there are fewer kinds of remark than the limit. */
     va_start(ap, fmt);
     (void)vsnprintf(report->remarks[report->remark_count++], sizeof report->remarks[0], fmt, ap);
     va_end(ap);
@@ -75,7 +78,7 @@ static bool is_bit_set(const uint64_t *bits, uint32_t at)
     return (bits[at / 64] >> at % 64 & 1) != 0;
 }
 
-/* ---- whose ---- */
+/* ---- manufacturer and reel ---- */
 
 static uint64_t count_vendor_clips(const struct sl_camera_scan *scan, size_t row)
 {
@@ -99,7 +102,8 @@ static void report_mixed_vendors(const struct sl_camera_scan *scan, struct sl_ca
     (void)snprintf(report->display_name, sizeof report->display_name, "%s", finish_list(&list));
 }
 
-/* Clips say more than folders: a Sony has an empty AVCHD beside its M4ROOT. */
+/* Clips identify the manufacturer better than folders do: a Sony card has an empty AVCHD folder
+ * next to M4ROOT. */
 static void report_vendor(const struct sl_camera_scan *scan, struct sl_camera_report *report)
 {
     size_t with_clips = 0, first = sl_camera_vendor_count, marked = sl_camera_vendor_count;
@@ -130,7 +134,8 @@ static bool has_clips(const struct series *s)
     return false;
 }
 
-/* People call a roll by it. One that begins with a digit is a date or a folder's number. */
+/* Reports the reel name if all clips share one, because people name a roll after it. A name that
+ * begins with a digit is ignored: it is a date or a folder number. */
 static void report_reel_name(const struct sl_camera_scan *scan, struct sl_camera_report *report)
 {
     const struct series *first = NULL;
@@ -150,11 +155,11 @@ static void report_reel_name(const struct sl_camera_scan *scan, struct sl_camera
         (void)snprintf(report->reel, sizeof report->reel, "%s", first->reel);
 }
 
-/* ---- clips ---- */
+/* ---- remarks on clips ---- */
 
-/* After its highest number a camera begins anew at 1. The clips lie on both sides of that then, and
- * the widest gap is where this card has none. Returns the number before it, or
- * SL_CAMERA_NUMBER_LIMIT. */
+/* After its highest clip number, a camera restarts at 1. A card then has both high and low numbers,
+ * and the widest gap between them does not mean that clips are missing. Returns the number before
+ * that gap, or SL_CAMERA_NUMBER_LIMIT if the numbers did not wrap around. */
 static uint32_t find_number_wraparound(const struct series *s)
 {
     uint32_t modulus = 1, first = SL_CAMERA_NUMBER_LIMIT, last = 0, widest = 0,
@@ -181,7 +186,7 @@ static void list_missing_numbers(const struct series *s, struct text_list *list)
     const struct sl_camera_vendor *vendor = &sl_camera_vendors[s->row];
     const uint32_t wrap_after =
         vendor->report_gaps ? find_number_wraparound(s) : SL_CAMERA_NUMBER_LIMIT;
-    uint32_t last = SL_CAMERA_NUMBER_LIMIT; /* none yet */
+    uint32_t last = SL_CAMERA_NUMBER_LIMIT; /* This value means that no number was seen yet. */
 
     for (uint32_t n = 0; vendor->report_gaps && n < SL_CAMERA_NUMBER_LIMIT; n++) {
         if (!is_bit_set(s->used_bits, n))
@@ -245,7 +250,8 @@ static void remark_on_clips(const struct sl_camera_scan *scan, struct sl_camera_
             gaps.text);
     remark_on_missing_parts(&scan->parts, report);
 
-    /* Descriptions: clips without one are named by their numbers, or else counted. */
+    /* Clips without a sidecar file are listed by number where possible, and otherwise only
+     * counted. */
     if (list_from_all_series(scan, list_without_sidecar, &no_sidecar) != NULL)
         add_remark(
             report,
@@ -265,7 +271,6 @@ static void remark_on_clips(const struct sl_camera_scan *scan, struct sl_camera_
                 scan->untracked_clips[row] - scan->untracked_sidecars[row],
                 scan->untracked_clips[row], sl_camera_vendors[row].sidecar[0]);
 
-    /* Empty files. */
     for (uint64_t i = 0; i < scan->empty_count && i < SL_CAMERA_LISTED_MAX; i++) {
         const struct sl_camera_match *match = &scan->empty[i];
         if (match->digits > 0)
@@ -289,7 +294,7 @@ static void remark_on_clips(const struct sl_camera_scan *scan, struct sl_camera_
                    SL_CAMERA_SERIES_MAX);
 }
 
-/* ---- names ---- */
+/* ---- remarks on file names ---- */
 
 static void remark_on_names(const struct sl_camera_scan *scan, struct sl_camera_report *report)
 {

@@ -17,7 +17,8 @@
 
 #define STAY_INSIDE                                                                                \
     (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS | RESOLVE_NO_XDEV)
-#define PATH_STEP_BYTES 2048u /* of a path given to the kernel at once; it takes 4095 */
+/* Longer paths are opened in steps, because the kernel accepts at most 4095 bytes. */
+#define PATH_STEP_BYTES 2048u
 
 const char *sl_card_display_path(struct sl_view path, char out[SL_CARD_SHOWN_BYTES])
 {
@@ -25,10 +26,10 @@ const char *sl_card_display_path(struct sl_view path, char out[SL_CARD_SHOWN_BYT
     size_t len = strlen(sl_message_escape(path, escaped, sizeof escaped));
     const char *from = escaped;
 
-    if (len >
-        SL_CARD_SHOWN_BYTES - sizeof "...") { /* the end of a path says more than its beginning */
+    /* The end of a path is more informative than its beginning. */
+    if (len > SL_CARD_SHOWN_BYTES - sizeof "...") {
         from += len - (SL_CARD_SHOWN_BYTES - sizeof "...");
-        while ((*from & 0xc0) == 0x80) /* never from the middle of a character */
+        while ((*from & 0xc0) == 0x80) /* Do not start in the middle of a UTF-8 character. */
             from++;
     }
     (void)snprintf(out, SL_CARD_SHOWN_BYTES, "%s%.*s", from == escaped ? "" : "...",
@@ -80,7 +81,7 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
     case ENXIO:
     case ENODEV:
     case ENOMEDIUM:
-    case ENOTCONN: /* a program that served it ended */
+    case ENOTCONN: /* The program that served the file system (FUSE) has exited. */
         (void)sl_fail(
             err, SL_E_SYSTEM,
             _("the card was disconnected while '%s' was being read\n"
@@ -93,7 +94,7 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
     if (!sl_card_is_media_errno(errnum))
         return sl_fail(err, SL_E_SYSTEM, _("cannot read '%s' on the card: %s"), shown,
                        description != NULL ? description : "?");
-    (void)sl_fail(err, SL_E_SYSTEM, /* what a pulled card gives, too */
+    (void)sl_fail(err, SL_E_SYSTEM, /* A removed card gives these errors too. */
                   _("cannot read '%s' on the card: %s\n"
                     "  do not format the card; it was removed, or the card, reader or cable is "
                     "faulty: insert it again, or try another reader\n"
@@ -102,8 +103,9 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
     return sl_fail_kind(err, SL_E_SYSTEM, SL_CARD_BAD_AREA);
 }
 
-/* Open for reading and leave access times alone. The kernel grants O_NOATIME to the owner only;
- * elsewhere reading goes before, and the person is told. */
+/* Opens a file for reading without changing its access time. The kernel allows O_NOATIME only for
+ * the file's owner. For other users, the file is opened anyway, and sl_card_atime_remark() informs
+ * the user. */
 static int open_without_atime(struct sl_card *card, int dir, const char *path, int flags,
                               uint64_t resolve)
 {
@@ -119,7 +121,8 @@ static int open_without_atime(struct sl_card *card, int dir, const char *path, i
     return fd;
 }
 
-/* Walk down the front of a path too long for one call, until what is left fits. */
+/* Opens the leading folders of a path that is too long for one call, until the remaining *path is
+ * short enough. */
 static int open_long_path_prefix(struct sl_card *card, struct sl_view *path, struct sl_fd *dir)
 {
     while (path->len > PATH_STEP_BYTES) {
@@ -203,11 +206,11 @@ sl_rc sl_card_check_unchanged(struct sl_card *card, int fd, struct sl_view path,
 sl_rc sl_card_open_file(struct sl_card *card, struct sl_view path,
                         const struct sl_card_stamp *stamp, int flags, int *ret, struct sl_err *err)
 {
-    /* O_NONBLOCK: a fifo put in the file's place must not hold the offload up for ever. */
+    /* With O_NONBLOCK, a FIFO that has replaced the file cannot block the offload for ever. */
     SL_AUTO_FD file = { .os = card->os, .fd = sl_card_open_path(card, path, flags | O_NONBLOCK) };
 
     if (file.fd < 0) {
-        int errnum = errno; /* the caller may look at it */
+        int errnum = errno; /* The caller may inspect errno. */
         sl_rc rc = sl_card_fail_read(path, err);
         errno = errnum;
         return rc;
@@ -246,7 +249,8 @@ static sl_rc open_root(struct sl_card *card, const char *path, struct sl_err *er
     card->in_memory = space.in_memory;
     card->cached_below = space.has_lower_cache;
     card->keeps_atime = space.keeps_atime;
-    if (card->keeps_atime) /* the root was opened before this could be known */
+    /* Opening the root may have set this flag before the mount options were known. */
+    if (card->keeps_atime)
         atomic_store(&card->atime_may_change, false);
     return SL_OK;
 }

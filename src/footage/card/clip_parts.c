@@ -68,7 +68,8 @@ bool sl_clip_parts_is_frame(struct sl_view path)
     return numbering != NULL && numbering->frames;
 }
 
-/* The extension counts, so that the same clip in a second format does not fill a gap. */
+/* The key includes the extension, so that the same clip in a second format does not hide a missing
+ * part. */
 static uint64_t clip_key(const struct numbering *numbering, struct sl_view path,
                          const struct sl_camera_match *name)
 {
@@ -82,7 +83,7 @@ static uint64_t clip_key(const struct numbering *numbering, struct sl_view path,
            sl_camera_hash_path(sl_view_of(text), (locale_t)0);
 }
 
-/* NULL: there is no room for another clip. */
+/* Returns NULL if the table is full or memory runs out. */
 static struct sl_clip_parts_range *find_or_add_clip(struct sl_clip_parts *parts,
                                                     const struct sl_clip_parts_range *clip)
 {

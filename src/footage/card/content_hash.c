@@ -14,7 +14,7 @@
 
 struct sl_content_hash {
     struct sl_sha256 *sha256;
-    XXH3_state_t *xxh; /* of its own: it wants 64 bytes of alignment */
+    XXH3_state_t *xxh; /* allocated separately, because it needs 64-byte alignment */
 };
 
 sl_rc sl_content_hash_new(struct sl_content_hash **ret, struct sl_err *err)
@@ -46,7 +46,7 @@ void sl_content_hash_free(struct sl_content_hash *h)
 void sl_content_hash_restart(struct sl_content_hash *h)
 {
     sl_sha256_restart(h->sha256);
-    sl_wipe(h->xxh, sizeof *h->xxh); /* it keeps the last 256 bytes */
+    sl_wipe(h->xxh, sizeof *h->xxh); /* The XXH3 state buffers the last 256 bytes of input. */
     (void)XXH3_128bits_reset(h->xxh);
 }
 
@@ -57,7 +57,8 @@ void sl_content_hash_update(struct sl_content_hash *h, struct sl_view in)
     sl_wipe_stack();
 }
 
-/* With a frame of its own, as in digests.c. */
+/* XXH3 leaves input on the stack. This function needs its own stack frame, so that the caller's
+ * sl_wipe_stack() erases it. */
 __attribute__((noinline)) static void get_xxh128_digest(const struct sl_content_hash *h,
                                                         struct sl_content_digest *ret)
 {

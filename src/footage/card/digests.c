@@ -13,8 +13,9 @@
 
 struct sl_digest_set {
     unsigned kinds;
-    struct sl_digest *crypto[SL_HASH_COUNT]; /* of those in CRYPTO, made when first asked for */
-    XXH3_state_t *xxh128, *xxh3;             /* of their own: they want 64 bytes of alignment */
+    /* states for the kinds in CRYPTO, created on first use */
+    struct sl_digest *crypto[SL_HASH_COUNT];
+    XXH3_state_t *xxh128, *xxh3; /* allocated separately, because they need 64-byte alignment */
     XXH64_state_t xxh64;
     XXH32_state_t xxh32;
 };
@@ -57,7 +58,7 @@ void sl_digest_set_free(struct sl_digest_set *s)
         return;
     for (int i = 0; i < SL_HASH_COUNT; i++)
         sl_digest_free(s->crypto[i]);
-    if (s->xxh128 != NULL) /* they keep the last 256 bytes */
+    if (s->xxh128 != NULL) /* The XXH3 states buffer the last 256 bytes of input. */
         sl_wipe(s->xxh128, sizeof *s->xxh128);
     if (s->xxh3 != NULL)
         sl_wipe(s->xxh3, sizeof *s->xxh3);
@@ -116,8 +117,8 @@ void sl_digest_set_update(struct sl_digest_set *s, struct sl_view in)
     sl_wipe_stack();
 }
 
-/* XXH3 puts the last stripe of a clip together on the stack: in a frame of its own, because
- * sl_wipe_stack() reaches what lies beneath its caller's. */
+/* XXH3 copies the last bytes of a clip to the stack. This function needs its own stack frame,
+ * because sl_wipe_stack() erases only the stack below its caller's frame. */
 __attribute__((noinline)) static void finish_xxh_digests(const struct sl_digest_set *s,
                                                          struct sl_digests *ret)
 {

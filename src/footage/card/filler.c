@@ -22,7 +22,7 @@ void sl_card_slot_filler_name(uint32_t number, unsigned extra_slots,
     (void)snprintf(ret, SL_FILLER_SLOT_NAME_BYTES, "%0*u", (int)(8 + 15 * extra_slots), number);
 }
 
-/* FAT may show them in small letters. */
+/* Ignores case, because FAT may list the names in lower case. */
 static bool is_filler_name(const char *name)
 {
     return strlen(name) == SL_FILLER_NAME_BYTES - 1 && strncasecmp(name, "FILL", 4) == 0 &&

@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "card/internal.h"
 
-#define NAME_OVERHEAD_BYTES 4u /* that a name counts for, besides its own */
+#define NAME_OVERHEAD_BYTES 4u /* added to each name's length when counting memory */
 
 static sl_rc fail_too_many_names(struct sl_card_walk *w, struct sl_err *err)
 {
@@ -22,7 +22,7 @@ static sl_rc fail_too_many_names(struct sl_card_walk *w, struct sl_err *err)
                    SL_CARD_NAMES_BYTES_MAX >> 20);
 }
 
-/* No sound file system gives such names, but a damaged card or a strange one may. */
+/* An intact file system never lists an invalid name, but a damaged or unusual card may. */
 static bool is_valid_name(const char *name)
 {
     return name[0] != '\0' && strchr(name, '/') == NULL && strcmp(name, ".") != 0 &&

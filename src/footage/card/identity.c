@@ -17,7 +17,8 @@ struct large_file { /* one of the largest files so far */
     uint8_t path[SL_PATH_MAX];
 };
 
-struct sl_card_largest { /* the largest first */
+/* the largest files of a card, in descending order of size */
+struct sl_card_largest {
     size_t count;
     struct large_file file[SL_CARD_SAMPLED_FILES];
 };
@@ -36,11 +37,11 @@ void sl_card_largest_free(struct sl_card_largest *largest)
 {
     if (largest == NULL)
         return;
-    sl_wipe(largest, sizeof *largest); /* names of the card */
+    sl_wipe(largest, sizeof *largest); /* The struct contains file names from the card. */
     free(largest);
 }
 
-/* Equal ones stay in the order of the walk: a newcomer goes behind them. */
+/* Files of equal size stay in walk order: a new file is inserted after them. */
 void sl_card_largest_add(struct sl_card_largest *largest, const struct sl_card_item *item)
 {
     size_t index = largest->count;
@@ -126,20 +127,22 @@ sl_rc sl_card_largest_read_samples(struct sl_card *card, const struct sl_card_la
         sl_rc rc = append_file_samples(card, &largest->file[i], ret, &cause);
         if (rc != SL_OK && !(card->skips_bad_areas && sl_card_is_bad_area(&cause)))
             return copy_error(&cause, err);
-        unreadable += rc != SL_OK ? 1 : 0; /* it goes by what could be read of it */
+        /* The identity uses whatever samples of this file could be read. */
+        unreadable += rc != SL_OK ? 1 : 0;
     }
     return unreadable > 0 && (card->readable_path == NULL || sl_card_is_gone(card))
                ? copy_error(&cause, err)
                : SL_OK;
 }
 
-/* ---- what tells a card ---- */
+/* ---- computing the identity ---- */
 
 #define QUARTER_HOUR_S 900
 
-/* Drivers, borders and summer time move all times of a FAT card together, by quarters of an hour.
- * So the first file's time counts within its quarter, and the others from there on. Not every
- * driver of exFAT tells fractions of a second. */
+/* A different driver, time zone or daylight saving time shifts all times on a FAT card together, by
+ * a multiple of 15 minutes. So the first file's time is hashed modulo 15 minutes, and the other
+ * times relative to it. Fractions of a second are ignored, because not every exFAT driver reports
+ * them. */
 struct identity_hasher {
     struct sl_card_largest *largest;
     struct sl_sha256 *card, *os_files;
@@ -152,7 +155,7 @@ static uint64_t mod_quarter_hour(int64_t time_s)
     return (uint64_t)((time_s % QUARTER_HOUR_S + QUARTER_HOUR_S) % QUARTER_HOUR_S);
 }
 
-/* Of folders no time counts: it moves when a system puts something in. */
+/* Folder times are ignored, because they change when an operating system adds a file. */
 static void add_item_to_identity(struct identity_hasher *hasher, const struct sl_card_item *item)
 {
     struct sl_card_item normalized = { .type = item->type, .stamp.size = item->stamp.size };
@@ -180,12 +183,14 @@ static void add_item_to_identity(struct identity_hasher *hasher, const struct sl
     sl_card_largest_add(hasher->largest, item);
 }
 
-struct denied_items { /* what the walk met and may not read */
+/* items that the walk has no permission to read */
+struct denied_items {
     uint64_t count;
     char first[SL_CARD_SHOWN_BYTES];
 };
 
-/* All of it at once: nobody wants to mend one after the other. The seer has seen every name. */
+/* Reports all denied items in one error, so that the user need not fix them one run at a time. The
+ * observer has received all their names. */
 static sl_rc fail_if_any_denied(const struct denied_items *denied, struct sl_err *err)
 {
     char more[40] = "";
@@ -238,7 +243,7 @@ static sl_rc compute_identity(struct sl_card *card, struct identity_hasher *hash
                               const struct sl_card_observer *observer, struct sl_card_identity *id,
                               struct sl_err *err)
 {
-    static const uint8_t domain[] = "safelight card 2"; /* its NUL counts */
+    static const uint8_t domain[] = "safelight card 2"; /* The NUL is hashed too. */
     SL_AUTO_CLEAR(buf) samples = { 0 };
     struct denied_items denied = { 0 };
     uint8_t listing_hash[SL_SHA256_BYTES];

@@ -11,7 +11,8 @@
 #define QUARTER_HOUR_S 900
 #define SHIFTS         (SL_CARD_LEGACY_IDS_MAX / 2)
 
-struct variant { /* with what systems keep there, or without */
+/* the card's hashes, either with or without operating system files */
+struct variant {
     struct sl_card_largest *largest;
     struct sl_sha256 *walk_hashes[SHIFTS];
 };
@@ -48,7 +49,8 @@ static void hash_item_for_all_shifts(struct variant *variant, const struct sl_ca
     sl_card_largest_add(variant->largest, item);
 }
 
-/* That release could not pass over what is closed. */
+/* Operating system files that we may not read are omitted from both variants, because release 0.1
+ * could not offload a card that had any. */
 static sl_rc hash_both_variants(struct sl_card *card, struct variant variants[2],
                                 bool *has_os_files, struct sl_err *err)
 {
@@ -72,7 +74,7 @@ static sl_rc hash_both_variants(struct sl_card *card, struct variant variants[2]
 static sl_rc compute_variant_ids(struct sl_card *card, const struct variant *variant,
                                  struct sl_card_legacy_id *ret, struct sl_err *err)
 {
-    static const uint8_t domain[] = "safelight card 1"; /* its NUL counts */
+    static const uint8_t domain[] = "safelight card 1"; /* The NUL is hashed too. */
     SL_AUTO_CLEAR(buf) samples = { 0 };
     uint8_t walk_hash[SL_SHA256_BYTES];
 

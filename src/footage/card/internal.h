@@ -20,23 +20,23 @@ struct sl_card_exclusion { /* a path that the user excluded */
 struct sl_card {
     const struct sl_os *os;
     struct sl_fd root;
-    size_t request_bytes;                 /* SL_CARD_REQUEST_BYTES, or _LOW */
-    const struct sl_spill *spill;         /* sl_card_set_spill(), or NULL */
-    struct sl_card_exclusion *exclusions; /* sl_card_exclude_paths() */
+    size_t request_bytes;                 /* SL_CARD_REQUEST_BYTES or SL_CARD_REQUEST_BYTES_LOW */
+    const struct sl_spill *spill;         /* set by sl_card_set_spill(), or NULL */
+    struct sl_card_exclusion *exclusions; /* set by sl_card_exclude_paths() */
     size_t exclusion_count;
     bool in_memory;               /* tmpfs: there is no medium behind the cache */
     bool cached_below;            /* O_DIRECT alone does not reach the disk (base/os.h) */
-    bool skips_bad_areas;         /* sl_card_allow_bad_areas() */
+    bool skips_bad_areas;         /* set by sl_card_allow_bad_areas() */
     bool keeps_atime;             /* the mount changes no access times */
     atomic_bool atime_may_change; /* O_NOATIME was needed but refused */
-    atomic_uint other_readers;    /* sl_card_track_other_reader() */
+    atomic_uint other_readers;    /* counted by sl_card_track_other_reader() */
     char disk[SL_OS_DISK_TEXT];   /* the disk at the time of opening */
-    const struct sl_card_listed_file *listed_files; /* sl_card_set_file_list(); borrowed */
+    const struct sl_card_listed_file *listed_files; /* set by sl_card_set_file_list(); borrowed */
     size_t listed_count;
     char *readable_path; /* a file known to be readable, or NULL (read_errors.c) */
     off_t readable_offset;
-    int64_t time_shift_s; /* sl_card_adjust_listing() */
-    bool omits_os_files;  /* sl_card_adjust_listing() */
+    int64_t time_shift_s; /* set by sl_card_adjust_listing() */
+    bool omits_os_files;  /* set by sl_card_adjust_listing() */
 };
 
 /* Returns whether this errno indicates an unreadable area. Devices, drivers and file systems use
@@ -103,8 +103,8 @@ struct sl_card_retry {
     unsigned tries;
 };
 struct sl_card_retry sl_card_retry_start(const struct sl_card *card);
-/* After a failure described by errno, which is preserved, returns whether to try again. Retries are
- * limited in number, and stop early if the failed attempts took long. */
+/* After a failure described by errno, which is preserved, returns whether to try again, and pauses
+ * first if so. Retries are limited in number, and stop early if the failed attempts took long. */
 bool sl_card_wait_to_retry(struct sl_card *card, struct sl_card_retry *retry);
 
 /* Remembers a readable location for sl_card_is_gone(). No other thread may use it during this

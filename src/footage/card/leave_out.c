@@ -11,8 +11,9 @@
 #include "base/message.h"
 #include "card/internal.h"
 
-/* As the walk has it: without "./", doubled and trailing slashes. False for what lies nowhere
- * beneath the card, and for the card itself. `to` has room for all of `path`. */
+/* Writes `path` in the form that the walk uses: without "./" and without doubled or trailing
+ * slashes. Returns false for an absolute path, one with "..", or the card's root. `to` must be as
+ * large as `path`. */
 static bool normalize_path(const char *path, char *to)
 {
     char *at = to;
@@ -51,7 +52,7 @@ sl_rc sl_card_exclude_paths(struct sl_card *card, const char *const *paths, size
             return sl_fail(err, SL_E_SYSTEM, _("out of memory for the card"));
         if (normalize_path(paths[i], path) &&
             (card->os->fstatat(card->os->self, card->root.fd, path, &st) == 0 ||
-             (errno != ENOENT && errno != ENOTDIR))) /* one that cannot be read is there */
+             (errno != ENOENT && errno != ENOTDIR))) /* A path that cannot be read still exists. */
             continue;
         return sl_fail(err, SL_E_MISSING,
                        _("cannot leave out '%s': it is not on the card\n"
@@ -68,7 +69,8 @@ void sl_card_free_exclusions(struct sl_card *card)
     free(card->exclusions);
 }
 
-/* What lies beneath one that is left out is never met, and left out with it. */
+/* The walk never enters an excluded folder, so any exclusions inside it are also marked as
+ * found. */
 bool sl_card_is_excluded(struct sl_card *card, const char *path)
 {
     size_t len = strlen(path);
@@ -84,8 +86,8 @@ bool sl_card_is_excluded(struct sl_card *card, const char *path)
     return excluded;
 }
 
-/* The path that is `path` but for the case of its letters (ASCII), or "". A walk of its own: only
- * who is told of an error waits for it. */
+/* Finds the item whose path equals `path` ignoring ASCII case, or sets ret->path to "". This costs
+ * an extra walk, but runs only for an error message. */
 static void find_path_ignoring_case(struct sl_card *card, const char *path,
                                     struct sl_card_item *ret)
 {
@@ -100,7 +102,8 @@ static void find_path_ignoring_case(struct sl_card *card, const char *path,
     ret->path[0] = '\0';
 }
 
-/* FAT and exFAT find a name in other letters too, and by its short form (MVI_00~1.MP4). */
+/* An excluded path may exist and yet never appear in the walk: FAT and exFAT also accept a name in
+ * different case, or in its short form (MVI_00~1.MP4). */
 sl_rc sl_card_check_exclusions_found(struct sl_card *card, struct sl_err *err)
 {
     char wrong[SL_CARD_SHOWN_BYTES], right[SL_CARD_SHOWN_BYTES];

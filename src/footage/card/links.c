@@ -53,9 +53,9 @@ static bool stat_link_target(const struct sl_card *card, const char *link, struc
 {
     const struct sl_os *os = card->os;
 
-    if (os->cannot_bypass_cache) /* Windows would log in to any server that a link names */
+    if (os->cannot_bypass_cache) /* Windows would log in to any server that a link names. */
         return false;
-    /* O_PATH opens no device, and waits for no pipe. */
+    /* O_PATH does not open a device or block on a pipe. */
     SL_AUTO_FD end = { os, os->open(os->self, card->root.fd, link, O_PATH, 0, 0) };
     return end.fd >= 0 && os->fstat(os->self, end.fd, ret) == 0;
 }

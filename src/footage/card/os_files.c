@@ -12,24 +12,24 @@
 #include "card/internal.h"
 
 #define NAMES_AT_ONCE 16u
-#define DEPTH_MAX     8u /* folders in each other, where there are more somebody else made them */
+#define DEPTH_MAX     8u /* More deeply nested folders are assumed to be a user's. */
 
 bool sl_card_is_os_file(const char *name, uint64_t size)
 {
     return size < SL_CARD_CLIP_BYTES_MIN && sl_system_files_match_name(name);
 }
 
-/* ---- what lies in such a folder ---- */
+/* ---- inspecting an operating system's folder ---- */
 
 struct folder_scan {
     struct sl_card *card;
     bool accepts_user_files;
-    char path[SL_PATH_MAX + 1u]; /* of the folder at hand */
+    char path[SL_PATH_MAX + 1u]; /* path of the current folder */
 };
 
 static bool folder_has_user_data(struct folder_scan *scan, unsigned depth);
 
-/* A file of a person's, or anything large enough to be a clip. */
+/* Returns whether the entry is or contains a user's file, or any file large enough to be a clip. */
 static bool entry_has_user_data(struct folder_scan *scan, int folder, const char *name,
                                 unsigned depth)
 {
@@ -51,7 +51,8 @@ static bool entry_has_user_data(struct folder_scan *scan, int folder, const char
     return ret;
 }
 
-/* What may not be read is the system's: no person put it there. */
+/* A folder that we have no permission to read is assumed to belong to the operating system, not to
+ * a user. */
 static bool folder_has_user_data(struct folder_scan *scan, unsigned depth)
 {
     const struct sl_os *os = scan->card->os;

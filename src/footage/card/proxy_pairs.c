@@ -14,12 +14,12 @@
 #include "card/camera_patterns.h"
 
 #define STARS_MAX        3u
-#define AVERAGE_PATH_MAX 128u /* bytes, at most */
+#define AVERAGE_PATH_MAX 128u /* bytes allowed for each path, on average */
 
 struct media_file {
     char *path;
     uint64_t bytes;
-    size_t stem_len; /* of the path, before its ending */
+    size_t stem_len; /* length of the path without its extension */
     bool is_clip, is_audio;
 };
 
@@ -32,14 +32,16 @@ struct sl_proxy_scan {
     struct sl_err cause; /* the first failure */
 };
 
-struct captures { /* by the stars of a pattern */
+/* the text that each '*' of a pattern matched */
+struct captures {
     struct sl_view at[STARS_MAX];
     size_t count;
 };
 
-/* ---- the walk ---- */
+/* ---- collecting media files during the walk ---- */
 
-/* What a camera may have a small copy of; some of them nobody but their maker can decode. */
+/* These clip formats may have a proxy clip from the camera. Only the manufacturer's software can
+ * decode some of them. */
 static const char *const CLIP_EXTENSIONS[] = { "MP4", "MOV", "MXF", "MTS",  "M2TS", "M2T", "AVI",
                                                "M4V", "MKV", "MPG", "INSV", "360",  "R3D", "BRAW",
                                                "CRM", "NEV", "3GP", "WEBM", "CINE" };
@@ -114,7 +116,7 @@ void sl_proxy_scan_free(struct sl_proxy_scan *scan)
     free(scan);
 }
 
-/* ---- patterns ---- */
+/* ---- pattern matching ---- */
 
 static bool match_proxy_pattern(const char *p, const char *at, struct captures c,
                                 struct captures *ret)
@@ -137,7 +139,8 @@ static bool match_proxy_pattern(const char *p, const char *at, struct captures c
     }
 }
 
-/* Where the last components of the path begin, as many as the pattern has; NULL: it has fewer. */
+/* Returns the suffix of `path` that has as many components as `pattern`, or NULL if the path has
+ * fewer. */
 static const char *path_suffix_for_pattern(const char *pattern, const char *path)
 {
     const char *at = path + strlen(path);
@@ -151,7 +154,8 @@ static const char *path_suffix_for_pattern(const char *pattern, const char *path
     return slashes == 0 ? path : NULL;
 }
 
-/* What stands before the copy's end, and the clip's with what was caught: its path. */
+/* Builds the original clip's path: `prefix`, followed by `pattern` with each '*' replaced by its
+ * capture. Returns false if the path is too long. */
 static bool expand_clip_pattern(const char *pattern, struct sl_view prefix,
                                 const struct captures *c, char ret[SL_PATH_MAX + 1])
 {
@@ -172,7 +176,7 @@ static bool expand_clip_pattern(const char *pattern, struct sl_view prefix,
     return true;
 }
 
-/* ---- pairs ---- */
+/* ---- pairing proxies with clips ---- */
 
 static int compare_by_stem(const void *a, const void *b)
 {
@@ -186,12 +190,13 @@ static int compare_by_stem(const void *a, const void *b)
 }
 
 struct pairing {
-    const struct media_file **sorted; /* by their paths without ending, in any case of letters */
+    const struct media_file **sorted; /* sorted by path without extension, ignoring case */
     size_t count;
-    const struct media_file **proxy; /* of each in that order; NULL: it has none */
+    const struct media_file **proxy; /* the proxy of each file in `sorted`, or NULL */
 };
 
-/* The clip of that path, `has_extension` or without its ending; `count`: there is none. */
+/* Returns the index of a clip with this path that has no proxy yet, or p->count if there is none.
+ * Without `has_extension`, any extension matches. */
 static size_t find_unpaired_clip(const struct pairing *p, const char *path, bool has_extension,
                                  const struct media_file *proxy)
 {
@@ -279,10 +284,11 @@ bool sl_proxy_pairs_is_audio(const char *path)
                            is_extension_in(dot + 1, others, sizeof others / sizeof *others));
 }
 
-/* ---- what they are called ---- */
+/* ---- paths in the proxy roll ---- */
 
-/* Kdenlive takes a file for another's small copy by its whole name, others by what stands before
- * its ending. Whatever the camera calls it, inside it is a MOV or MP4. */
+/* Prefers the clip's own extension, because Kdenlive finds a proxy by its full name; other editors
+ * ignore the extension. Unless it is MXF, a proxy is a MOV or MP4 file, whatever extension the
+ * camera gave it. */
 static const char *choose_proxy_extension(const struct media_file *clip,
                                           const struct media_file *proxy)
 {
@@ -309,7 +315,8 @@ static char *make_proxy_path(const struct media_file *clip, const struct media_f
     return ret;
 }
 
-/* Files of two endings and one name stand together here; the first keeps the name. */
+/* Clips that differ only in extension can get the same proxy path. They are adjacent in the list,
+ * and only the first keeps the path. */
 static void drop_duplicate_proxy_paths(struct sl_proxy_pairs *pairs)
 {
     for (size_t i = 1, last = 0; i < pairs->count; i++) {

@@ -13,7 +13,7 @@
 
 #define RETRY_TIMEOUT_NS UINT64_C(5000000000)
 #define RETRIES_MAX      3u
-#define FIRST_PAUSE_MS   20u /* the first; each is three times the one before */
+#define FIRST_PAUSE_MS   20u /* Each later pause is three times as long as the one before. */
 
 bool sl_card_is_media_errno(int errnum)
 {
@@ -51,9 +51,10 @@ static bool can_reread_good_location(struct sl_card *card)
     struct iovec to = { page, SL_PAGE_BYTES };
 
     if (page == NULL)
-        return true; /* that says nothing of the card */
+        return true; /* Running out of memory does not show that the card is gone. */
     ssize_t got = fd.fd >= 0 ? os->preadv(os->self, fd.fd, &to, 1, card->readable_offset) : -1;
-    if (got < 0 && errno == EINVAL) { /* not past the cache, which is emptied as far as we may */
+    /* O_DIRECT was refused, so try to evict the page from the cache, and read normally. */
+    if (got < 0 && errno == EINVAL) {
         sl_fd_clear(&fd);
         fd.fd = sl_card_open_path(card, path, O_NONBLOCK);
         if (fd.fd >= 0)

@@ -17,8 +17,8 @@
 #include "base/message.h"
 #include "card/internal.h"
 
-#define IOVECS_MAX       64 /* given to the kernel in one call */
-/* shorter files are better off with the kernel's reading ahead */
+#define IOVECS_MAX       64 /* maximum number of buffers in one preadv() call */
+/* Smaller files are read faster with the kernel's read-ahead. */
 #define DIRECT_BYTES_MIN (4u << 20)
 
 struct sl_first_read {
@@ -26,9 +26,10 @@ struct sl_first_read {
     struct sl_fd file;
     struct sl_card_stamp stamp;
     uint64_t offset;
-    uint8_t *window;        /* card->request_bytes bytes, aligned; NULL: read through the cache */
-    uint64_t window_offset; /* where in the file it starts */
-    size_t filled, dirty;   /* dirty: bytes of it that hold content of the card */
+    /* aligned buffer of card->request_bytes for O_DIRECT; NULL when reading through the cache */
+    uint8_t *window;
+    uint64_t window_offset; /* file offset of the window's first byte */
+    size_t filled, dirty;   /* `dirty` bytes of the window hold card content, and must be wiped */
     size_t path_bytes;
     uint8_t path[SL_PATH_MAX];
 };
@@ -46,7 +47,7 @@ static void free_window(struct sl_first_read *r)
     r->window = NULL;
 }
 
-/* Past the cache where that is worth it and can be had. */
+/* Bypasses the page cache if the file is large enough and the file system allows O_DIRECT. */
 static sl_rc open_file(struct sl_first_read *r, struct sl_view path, struct sl_err *err)
 {
     if (r->stamp.size >= DIRECT_BYTES_MIN && !r->card->in_memory)
@@ -75,7 +76,7 @@ sl_rc sl_first_read_open(struct sl_card *card, struct sl_view path,
     r->file = (struct sl_fd){ .os = card->os, .fd = -1 };
     r->stamp = *stamp;
     SL_TRY(open_file(r, path, err));
-    r->path_bytes = path.len; /* what could be opened is not longer than SL_PATH_MAX */
+    r->path_bytes = path.len; /* The path was opened, so it is not longer than SL_PATH_MAX. */
     memcpy(r->path, path.at, path.len);
     *ret = SL_TAKE(r);
     return SL_OK;
@@ -91,7 +92,8 @@ void sl_first_read_free(struct sl_first_read *r)
     free(r);
 }
 
-/* Of the caller's pieces, those that come after `skip` bytes and hold no more than `max_bytes`. */
+/* Sets `out` to the part of the buffers `to` that starts after `skip` bytes and is at most
+ * `max_bytes` long. Returns the number of buffers in `out`. */
 static int slice_iovecs(const struct iovec *to, int count, size_t skip, uint64_t max_bytes,
                         struct iovec out[IOVECS_MAX])
 {
@@ -111,7 +113,8 @@ static int slice_iovecs(const struct iovec *to, int count, size_t skip, uint64_t
     return used;
 }
 
-/* Read the window in which the next byte stands, so that it stands there. As preadv. */
+/* Refills the window so that it contains the byte at the current offset. Returns the result of the
+ * last preadv(). */
 static ssize_t fill_window(struct sl_first_read *r)
 {
     const struct sl_os *os = r->card->os;
@@ -130,7 +133,7 @@ static ssize_t fill_window(struct sl_first_read *r)
     return n;
 }
 
-/* As preadv from where it stands, out of the window. */
+/* Works like preadv() at the current offset, but copies the data from the window. */
 static ssize_t read_from_window(struct sl_first_read *r, const struct iovec *to, int count)
 {
     size_t done = 0;
@@ -158,7 +161,8 @@ static ssize_t read_at_offset(struct sl_first_read *r, const struct iovec *to, i
         ssize_t n = read_from_window(r, to, count);
         if (n >= 0 || errno != EINVAL)
             return n;
-        free_window(r); /* some file systems refuse only here */
+        /* Some file systems accept O_DIRECT when opening, and refuse it when reading. */
+        free_window(r);
         sl_fd_clear(&r->file);
         if (sl_card_open_file(r->card, file_path(r), &r->stamp, 0, &r->file.fd, NULL) != SL_OK)
             return -1;

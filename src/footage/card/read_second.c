@@ -14,20 +14,22 @@
 #include "base/message.h"
 #include "card/internal.h"
 
-#define FOLIO_BYTES          (2u << 20) /* the largest piece in which the kernel keeps pages */
+/* the largest block of pages (folio) that the kernel caches as a unit */
+#define FOLIO_BYTES          (2u << 20)
 #define OTHER_READER_WAIT_MS 20u
-#define OTHER_READER_TRIES   250u /* the slowest card has given what a guest asked for by then */
+/* This is long enough for another process to finish a read from the slowest card. */
+#define OTHER_READER_TRIES   250u
 
 struct sl_second_read {
     struct sl_card *card;
     struct sl_fd file;
-    bool direct; /* how it is open */
+    bool direct; /* the file is open with O_DIRECT */
     struct sl_card_stamp stamp;
     enum sl_cache_bypass weakest;
-    uint8_t *buffer;        /* card->request_bytes bytes, aligned */
+    uint8_t *buffer;        /* aligned buffer of card->request_bytes */
     uint64_t buffer_offset; /* where in the file the buffer starts */
     size_t filled;
-    size_t dirty; /* bytes of the buffer that hold content of the card, this or an earlier range */
+    size_t dirty; /* bytes of the buffer that hold card content from any read, and must be wiped */
     size_t path_bytes;
     uint8_t path[SL_PATH_MAX];
 };
@@ -99,7 +101,8 @@ static sl_rc open_file(struct sl_second_read *s, struct sl_view path,
     s->stamp = *stamp;
     s->path_bytes = path.len;
     memcpy(s->path, path.at, path.len);
-    if (s->card->in_memory || s->card->cached_below) /* nothing is got past by O_DIRECT alone */
+    /* On these file systems, O_DIRECT alone does not reach a medium. */
+    if (s->card->in_memory || s->card->cached_below)
         return open_cached(s, err);
     s->direct = true;
     sl_rc rc = sl_card_open_file(s->card, path, stamp, O_DIRECT, &s->file.fd, err);
@@ -114,8 +117,9 @@ static bool is_same_file_open(const struct sl_second_read *s, struct sl_view pat
            memcmp(s->path, path.at, path.len) == 0;
 }
 
-/* Drop a range from memory: 0 when all of it is gone, 1 when some stays, else -1. Pages that the
- * kernel keeps in one piece with neighbours outside the range go only together with them. */
+/* Evicts a range from the page cache. Returns 0 if all of it was evicted, 1 if some remains, and -1
+ * on error. The kernel evicts a folio only as a whole, so a second attempt widens the range to
+ * folio boundaries. */
 static int evict_from_cache(struct sl_second_read *s, uint64_t at, size_t count)
 {
     const struct sl_os *os = s->card->os;
@@ -129,8 +133,9 @@ static int evict_from_cache(struct sl_second_read *s, uint64_t at, size_t count)
     return os->drop_cache(os->self, s->file.fd, (off_t)at, count);
 }
 
-/* What somebody has only just copied onto the card stays until it is written, and what another
- * process has in hand for a moment longer. Where nothing ever goes, that is waited for once. */
+/* Returns whether the range was evicted. Data that was just copied to the card stays cached until
+ * it is written, and pages that another process uses stay briefly, so this syncs and waits. After
+ * one failure it no longer waits, because some file systems never evict anything. */
 static bool evict_with_retries(struct sl_second_read *s, uint64_t at, size_t count)
 {
     const struct sl_os *os = s->card->os;
@@ -151,7 +156,7 @@ static bool evict_with_retries(struct sl_second_read *s, uint64_t at, size_t cou
     return still_cached == 0;
 }
 
-/* Make sure that what is read next comes from the medium, as far as this file lets us. */
+/* Tries to make the next read come from the medium, and returns the method that applies. */
 static enum sl_cache_bypass try_to_bypass_cache(struct sl_second_read *s, size_t count)
 {
     if (s->card->in_memory)
@@ -160,7 +165,7 @@ static enum sl_cache_bypass try_to_bypass_cache(struct sl_second_read *s, size_t
     return s->direct ? SL_BYPASS_DIRECT : evicted ? SL_BYPASS_EVICTED : SL_BYPASS_NONE;
 }
 
-/* Read into the buffer until `count` bytes stand there or the file ends. -1 with errno. */
+/* Reads until the buffer holds `count` bytes or the file ends. Returns 0, or -1 with errno. */
 static int read_into_buffer(struct sl_second_read *s, size_t count)
 {
     const struct sl_os *os = s->card->os;
@@ -183,7 +188,8 @@ static int read_into_buffer(struct sl_second_read *s, size_t count)
     return 0;
 }
 
-/* Fill the buffer with a window that holds `at` and as much of the `len` bytes as fits. */
+/* Fills the buffer with a page-aligned range that includes offset `at` and as many of the `len`
+ * bytes as fit. */
 static sl_rc fill_buffer(struct sl_second_read *s, uint64_t at, uint64_t len, struct sl_err *err)
 {
     size_t before = (size_t)(at % SL_PAGE_BYTES);
@@ -196,7 +202,8 @@ static sl_rc fill_buffer(struct sl_second_read *s, uint64_t at, uint64_t len, st
         if (read_into_buffer(s, count) == 0)
             return SL_OK;
     while (sl_card_wait_to_retry(s->card, &retry));
-    if (s->direct && is_direct_io_refused(errno)) { /* some file systems refuse only here */
+    /* Some file systems accept O_DIRECT when opening, and refuse it when reading. */
+    if (s->direct && is_direct_io_refused(errno)) {
         s->filled = 0;
         SL_TRY(open_cached(s, err));
         if (read_into_buffer(s, count) == 0)

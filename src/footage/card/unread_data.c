@@ -19,9 +19,9 @@
 #define STAY_INSIDE   (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_XDEV)
 #define NAMES_AT_ONCE 32u
 
-/* What cameras make at the top of a card (docs/crew/cards.md), in the patterns of
- * camera_patterns.h. People name folders of their own VIDEO or PRIVATE: such a one counts only with
- * what cameras put into it. */
+/* A camera folder is one that cameras create in the root of a card (docs/crew/cards.md). The names
+ * are patterns of camera_patterns.h. People also call their own folders VIDEO or PRIVATE, so such a
+ * folder counts only if it contains one of `children`. */
 static const struct camera_folder {
     const char *name, *children[5];
 } CAMERA_FOLDERS[] = {
@@ -47,11 +47,12 @@ static bool name_matches(const char *pattern, const char *name)
     return sl_camera_match_pattern(pattern, sl_view_of(name), false, &found);
 }
 
-/* ---- the names of a folder ---- */
+/* ---- listing a folder ---- */
 
 typedef bool (*entry_callback)(void *ctx, const struct sl_os_entry *name);
 
-/* 1 as soon as `callback` has seen enough, 0 at the end, -1 with errno. */
+/* Calls `callback` for each entry of the folder. Returns 1 as soon as the callback returns true, 0
+ * at the end, or -1 with errno. */
 static int for_each_entry(const struct sl_os *os, int parent, const char *path,
                           entry_callback callback, void *ctx)
 {
@@ -60,7 +61,7 @@ static int for_each_entry(const struct sl_os *os, int parent, const char *path,
     SL_AUTO_FD dir = { os, os->open(os->self, parent, path, flags | O_NOATIME, 0, STAY_INSIDE) };
     ssize_t count = 0;
 
-    if (dir.fd < 0 && errno == EPERM) /* another person's */
+    if (dir.fd < 0 && errno == EPERM) /* O_NOATIME is refused for another user's folder. */
         dir.fd = os->open(os->self, parent, path, flags, 0, STAY_INSIDE);
     if (dir.fd < 0)
         return -1;
@@ -82,8 +83,9 @@ static bool is_expected_child(void *ctx, const struct sl_os_entry *entry)
     return false;
 }
 
-/* A folder of that name that cannot be read for a bad sector counts: the name speaks for it. What
- * is mounted, no folder, or closed to us (FAT and exFAT close nothing) is not the card's. */
+/* If a bad sector prevents listing the folder, its name alone decides. A mount point, a file, or a
+ * folder that we may not read (which FAT and exFAT cannot have) is not treated as part of the
+ * card. */
 static bool is_camera_folder(const struct sl_os *os, int parent, const char *name)
 {
     for (size_t i = 0; i < sizeof CAMERA_FOLDERS / sizeof *CAMERA_FOLDERS; i++) {
@@ -99,25 +101,29 @@ static bool is_camera_folder(const struct sl_os *os, int parent, const char *nam
     return false;
 }
 
-/* ---- one level: a folder, and what lies beside it in the one above ---- */
+/* ---- one level of the path: a folder and its siblings ---- */
 
 struct level {
     const struct sl_os *os;
     int parent;
     struct stat folder_stat;
-    char name[SL_NAME_READ_MAX + 1]; /* the folder's */
-    /* find_own_name(): hold every name against it; one is a mount */
+    char name[SL_NAME_READ_MAX + 1]; /* the folder's name in its parent */
+    /* for find_own_name(): ignore the listed inode numbers; a tried entry is a mount point */
     bool try_all_names, found_mount;
-    /* the folder is a card's top; the one above the file system's */
     bool is_camera_folder, parent_is_fs_root;
-    struct sl_card_unread sibling, camera_sibling; /* another name, and another top */
+    /* any sibling of the folder, and a sibling that is a camera folder */
+    struct sl_card_unread sibling, camera_sibling;
 };
 
-/* The number in a listing is the folder's own but for two cases. FUSE may give any (exfat-fuse:
- * 0xffffffff, or another's), so a number alone is not believed, and where none holds each name is
- * opened: beside a folder of FUSE they are of the same program, which answers or the card could not
- * be read either. Where a mount stands it is that of the folder beneath; `found_mount` tells. FAT
- * draws numbers anew, but not for a folder that is open. */
+/* Returns true, and saves the name, if this entry of the parent is the level's own folder. The
+ * inode number in a listing is reliable except in two cases.
+ *
+ * FUSE may list any number (exfat-fuse lists 0xffffffff, or that of another file). So a match is
+ * confirmed by opening the entry, and if nothing matches, every entry is opened. That cannot block,
+ * because the same FUSE program also serves the card.
+ *
+ * For a mount point, the listing has the number of the covered folder; `found_mount` records this
+ * case. FAT reassigns inode numbers, but not while a folder is open. */
 static bool find_own_name(void *ctx, const struct sl_os_entry *entry)
 {
     struct level *level = ctx;
@@ -141,8 +147,8 @@ static void set_unread_sibling(struct sl_card_unread *unread, const char *name)
     (void)snprintf(unread->name, sizeof unread->name, "%s", name);
 }
 
-/* Magazines of RED lie side by side on many a disk, as copies. Together they are one card only at
- * the top of a file system. */
+/* Many disks hold copies of several RED magazines (*.RDM) side by side. Such folders count as one
+ * card only in the root of a file system. */
 static bool record_sibling(void *ctx, const struct sl_os_entry *entry)
 {
     struct level *level = ctx;
@@ -167,7 +173,7 @@ static enum climb_result open_parent(const struct sl_os *os, int fd, struct sl_f
     SL_AUTO_FD up = { os, -1 };
     struct stat folder_stat, parent_stat;
 
-    if (fd < 0) /* the card's own folder could not be opened once more */
+    if (fd < 0) /* The card's own folder could not be reopened. */
         return CLIMB_FAILED;
     up.fd = os->open(os->self, fd, "..", O_PATH | O_DIRECTORY, 0, 0);
     if (up.fd < 0)
@@ -181,7 +187,8 @@ static enum climb_result open_parent(const struct sl_os *os, int fd, struct sl_f
     return CLIMB_OK;
 }
 
-/* Treats a parent that is closed to us as the top: shared disks have such folders, cards do not. */
+/* Treats a parent that we may not open as the top: shared disks have such folders, but cards do
+ * not. */
 static enum climb_result open_parent_if_permitted(const struct sl_os *os, int fd, struct sl_fd *ret)
 {
     enum climb_result result = open_parent(os, fd, ret);
@@ -189,8 +196,9 @@ static enum climb_result open_parent_if_permitted(const struct sl_os *os, int fd
     return result == CLIMB_DENIED ? CLIMB_AT_TOP : result;
 }
 
-/* Which of the names above is the folder's, and is it a card's top? A folder that we may not list
- * (/home on many a server) is taken for somebody's disk, unless one above it is a card's top. */
+/* Finds the folder's name in its parent, whether it is a camera folder, and its siblings. A parent
+ * that we may not list (such as /home on many servers) is assumed to be on an ordinary disk, unless
+ * a camera folder is found further up. */
 static enum climb_result scan_parent_folder(struct level *level)
 {
     SL_AUTO_FD grandparent = { level->os, -1 };
@@ -204,7 +212,7 @@ static enum climb_result scan_parent_folder(struct level *level)
         level->sibling.kind = SL_UNREAD_UNKNOWN;
         return CLIMB_OK;
     }
-    if (found <= 0) /* a part of this file system that is mounted a second time ends here */
+    if (found <= 0) /* If a mount covers the folder's entry, this is the top of a bind mount. */
         return found == 0 && level->found_mount ? CLIMB_AT_TOP : CLIMB_FAILED;
     level->is_camera_folder = is_camera_folder(level->os, level->parent, level->name);
     level->parent_is_fs_root =
@@ -214,9 +222,10 @@ static enum climb_result scan_parent_folder(struct level *level)
                                                                                     : CLIMB_OK;
 }
 
-/* From DCIM/100CANON up to DCIM something may lie beside it (`below`), and beside DCIM another top.
- * Where no level is a top the folder is no part of a card, but one on somebody's disk. What is
- * found highest is told: the folder that holds it holds the rest as well. */
+/* Examines one level on the way up from the walked folder. A sibling of DCIM/100CANON is saved in
+ * *below, and reported only when the camera folder DCIM is reached. A sibling of DCIM is reported
+ * if it is a camera folder too. If no level is a camera folder, the walked folder is on an ordinary
+ * disk. The highest sibling is reported, because its parent contains all the others. */
 static enum climb_result find_unread_siblings(const struct sl_os *os, int dir, int parent,
                                               struct sl_card_unread *below,
                                               struct sl_card_unread *ret)
@@ -235,7 +244,7 @@ static enum climb_result find_unread_siblings(const struct sl_os *os, int dir, i
     return result;
 }
 
-/* ---- the whole way up ---- */
+/* ---- climbing to the root of the file system ---- */
 
 static struct sl_fd reopen_root(const struct sl_card *card)
 {
@@ -244,7 +253,7 @@ static struct sl_fd reopen_root(const struct sl_card *card)
     return (struct sl_fd){ os, os->open(os->self, card->root.fd, ".", O_PATH | O_DIRECTORY, 0, 0) };
 }
 
-/* Of these two somebody may have one without anything of a camera's inside. */
+/* A card may have these two folders without any known camera folder inside them. */
 static bool is_private_or_clip_name(const char *name)
 {
     return strcmp(name, "PRIVATE") == 0 || strcmp(name, "CLIP") == 0;
@@ -254,7 +263,8 @@ bool sl_card_is_camera_folder_name(const struct sl_card *card, const char *name)
 {
     static const char *const deeper[] = { "*.RDC", "BDMV", "STREAM", "CLPR" };
 
-    if (strlen(name) == 8 && strspn(name, "0123456789") == 3 && name[0] != '0') /* 100CANON */
+    /* This matches names like 100CANON. */
+    if (strlen(name) == 8 && strspn(name, "0123456789") == 3 && name[0] != '0')
         return true;
     for (size_t i = 0; i < sizeof deeper / sizeof *deeper; i++)
         if (name_matches(deeper[i], name))
@@ -269,7 +279,8 @@ bool sl_card_is_camera_folder_name(const struct sl_card *card, const char *name)
     return name_matches("PRIVATE", name) || name_matches("CLIP", name);
 }
 
-/* For magazines of RED see record_sibling(). */
+/* A RED magazine (*.RDM) indicates a card only in the root of a file system, because disks often
+ * hold copies of several. */
 static bool parent_is_card_root(const struct level *level)
 {
     return is_private_or_clip_name(level->name) ||
@@ -321,7 +332,8 @@ static bool may_have_subfolder(const struct sl_os *os, int folder, const char *n
     return fd.fd >= 0 || (errno != ENOENT && errno != ENOTDIR && errno != EXDEV && errno != ELOOP);
 }
 
-/* A folder that we may enter but not list (/home on many servers) can still be asked by name. */
+/* If we may enter a folder but not list it (such as /home on many servers), each camera folder is
+ * looked up by name. */
 static bool may_be_card_root(const struct sl_os *os, int folder)
 {
     struct folder_ctx scan = { os, folder };
@@ -336,8 +348,8 @@ static bool may_be_card_root(const struct sl_os *os, int folder)
     return may_have_subfolder(os, folder, "PRIVATE") || may_have_subfolder(os, folder, "CLIP");
 }
 
-/* Only the top of the file system ends the search. The folder was opened by its full path, so a
- * parent that refuses us now is a fault, and may be the card's. */
+/* Only the root of the file system ends the search. The folder was opened by its full path, so a
+ * parent that cannot be opened now indicates a fault, and may belong to a card. */
 bool sl_card_may_contain_folder(const struct sl_os *os, int folder)
 {
     SL_AUTO_FD dir = { os, os->open(os->self, folder, ".", O_PATH | O_DIRECTORY, 0, 0) };
@@ -356,9 +368,9 @@ bool sl_card_may_contain_folder(const struct sl_os *os, int folder)
     return true;
 }
 
-/* What the file system says of itself against what was walked, `above` folders beneath its top. Its
- * count of files is exact or, on a card that was pulled out while it was written, wrong: then only
- * a mount that hides nothing tells. */
+/* Compares the file system's usage counters with the totals of the walk, which started `depth`
+ * folders below its root. Its file count is exact unless the card was removed during a write. In
+ * that case, only mounting it with hidden files visible shows whether any are missing. */
 static void compare_with_fs_usage(const struct sl_card *card, const struct sl_card_totals *walked,
                                   unsigned depth, struct sl_card_unread *ret)
 {
@@ -382,9 +394,10 @@ static void compare_with_fs_usage(const struct sl_card *card, const struct sl_ca
     }
 }
 
-/* Recorders have no top that could be known by its name: a folder a day, a reel. On FAT and exFAT
- * the bytes in use tell of what lies beside. That may be copies of other cards on somebody's disk:
- * formatting would lose them just the same, and "safe to format" would be as wrong. */
+/* Sound recorders name their folders after a day or a reel, so their cards cannot be recognised by
+ * name. On FAT and exFAT, the number of used bytes reveals data outside the walked folder. That
+ * data may be copies of other cards on an ordinary disk, but formatting would destroy those too, so
+ * "safe to format" would be just as wrong. */
 struct sl_card_unread sl_card_find_unread_data(const struct sl_card *card,
                                                const struct sl_card_totals *walked)
 {

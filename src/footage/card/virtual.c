@@ -22,25 +22,26 @@
 #define FILE_MODE   0644u
 
 struct node {          /* a folder, or a file */
-    char *path;        /* "" for the top */
-    size_t folder_len; /* bytes of the path that are its folder's */
+    char *path;        /* "" for the root */
+    size_t folder_len; /* length of the parent folder's part of `path` */
     const char *name;
-    const struct sl_virtual_file *file; /* NULL: a folder */
+    const struct sl_virtual_file *file; /* NULL for a folder */
 };
 
 struct sl_virtual_card {
     struct sl_os os;
     const struct sl_os *real;
     struct sl_fd root;
-    struct node *nodes; /* sorted by folder, then name: what is in one stands together */
+    struct node *nodes; /* sorted by folder, then by name, so a folder's children are adjacent */
     size_t count, capacity;
     int64_t mtime_s;
-    /* By descriptor, which belongs to one thread from open to close: its node + 1, and how many
-     * names of it were told. */
+    /* Both arrays are indexed by file descriptor, which one thread owns from open to close.
+     * `fd_node` is the result of find_node() plus 1, or 0 for a real file. `listed_count` is the
+     * number of entries already listed. */
     atomic_size_t fd_node[FDS_MAX], listed_count[FDS_MAX];
 };
 
-/* ---- the tree ---- */
+/* ---- the tree of virtual folders and files ---- */
 
 static int compare_nodes(const void *a, const void *b)
 {
@@ -76,8 +77,8 @@ static sl_rc add_node(struct sl_virtual_card *card, struct sl_view path,
     return SL_OK;
 }
 
-/* Of files in order only the folders that the one before did not have are new, or met again a
- * little later: twins go when all are sorted. */
+/* Adds the folders of `path` that it does not share with the previous file's path. This can add a
+ * folder twice; duplicates are removed after sorting. */
 static sl_rc add_parent_folders(struct sl_virtual_card *card, const char *path,
                                 const char *previous, struct sl_err *err)
 {
@@ -105,7 +106,7 @@ static void remove_duplicate_nodes(struct sl_virtual_card *card)
     card->count = kept;
 }
 
-/* The first node that stands there or behind. */
+/* Returns the index of the first node that does not sort before `n`. */
 static size_t node_lower_bound(const struct sl_virtual_card *card, const struct node *n)
 {
     size_t from = 0, to = card->count;
@@ -120,13 +121,14 @@ static size_t node_lower_bound(const struct sl_virtual_card *card, const struct 
     return from;
 }
 
-/* `name` in the folder `in` (0: the top, else a node + 1), which may be "." or have folders before
- * it. Returns a node + 1; 0 for the top; SIZE_MAX: there is none. */
+/* Looks up `name`, which is "." or a relative path, in the folder `parent`. `parent` and the result
+ * are a node's index plus 1, or 0 for the root. Returns SIZE_MAX if there is no such node. */
 static size_t find_node(const struct sl_virtual_card *card, size_t parent, const char *name)
 {
     char path[2 * SL_PATH_MAX + 2];
 
-    if (strcmp(name, ".") == 0 || strcmp(name, "..") == 0) /* nothing is above it */
+    /* ".." always gives the root, so a lookup cannot leave the virtual card. */
+    if (strcmp(name, ".") == 0 || strcmp(name, "..") == 0)
         return strcmp(name, ".") == 0 ? parent : 0;
     int len = snprintf(path, sizeof path, "%s%s%s", parent > 0 ? card->nodes[parent - 1].path : "",
                        parent > 0 ? "/" : "", name);
@@ -137,7 +139,7 @@ static size_t find_node(const struct sl_virtual_card *card, size_t parent, const
     return at < card->count && strcmp(card->nodes[at].path, path) == 0 ? at + 1 : SIZE_MAX;
 }
 
-/* ---- the seam ---- */
+/* ---- implementation of the OS abstraction ---- */
 
 static const struct node *node_for_fd(const struct sl_virtual_card *card, int fd, size_t *number)
 {
@@ -145,7 +147,8 @@ static const struct node *node_for_fd(const struct sl_virtual_card *card, int fd
     return *number > 1 ? &card->nodes[*number - 2] : NULL;
 }
 
-/* A descriptor that stands for a node: the folder's own, opened once more. */
+/* Reopens the real card's folder to get a new descriptor, and records which node the descriptor
+ * represents. */
 static int open_fd_for_node(struct sl_virtual_card *card, size_t found, int flags)
 {
     const struct sl_os *os = card->real;
@@ -245,7 +248,7 @@ static ssize_t virtual_list(void *self, int fd, struct sl_os_entry *ret, size_t 
     }
     const char *folder = n != NULL ? n->path : "";
     size_t folder_len = strlen(folder), listed_count = atomic_load(&card->listed_count[fd]);
-    /* No name is below "": so this is the first in that folder. */
+    /* The empty name sorts first, so this key finds the folder's first child. */
     const struct node first = { .path = (char *)(uintptr_t)folder,
                                 .folder_len = folder_len,
                                 .name = "" };
@@ -262,7 +265,7 @@ static ssize_t virtual_list(void *self, int fd, struct sl_os_entry *ret, size_t 
     return (ssize_t)count;
 }
 
-/* What was made; NULL: it is the card's. */
+/* Returns NULL for a folder, or for a file of the real card. */
 static const struct sl_virtual_file *generated_file_for_fd(const struct sl_virtual_card *card,
                                                            int fd)
 {
@@ -307,7 +310,7 @@ static int virtual_fsync(void *self, int fd)
     return generated_file_for_fd(card, fd) != NULL ? 0 : card->real->fsync(card->real->self, fd);
 }
 
-/* What is in use of the real card says nothing of this one. */
+/* Clears the usage counters, because those of the real card do not apply to the virtual one. */
 static int virtual_space(void *self, int fd, struct sl_os_space *ret)
 {
     struct sl_virtual_card *card = self;
@@ -341,7 +344,7 @@ static void virtual_sleep_ms(void *self, unsigned ms)
     card->real->sleep_ms(card->real->self, ms);
 }
 
-/* ---- from the outside ---- */
+/* ---- creating and freeing a virtual card ---- */
 
 sl_rc sl_virtual_card_new(const struct sl_os *os, const char *root,
                           const struct sl_virtual_file *files, size_t count, int64_t mtime_s,
@@ -350,7 +353,7 @@ sl_rc sl_virtual_card_new(const struct sl_os *os, const char *root,
     SL_AUTO_FREE(virtual_card) *card = calloc(1, sizeof *card);
 
     SL_TRY(sl_check_alloc(card, err));
-    /* All that reading a card takes; nothing else is there to be called. */
+    /* Only the functions needed to read a card are set. The others are NULL. */
     card->os = (struct sl_os){ .self = card,
                                .open = virtual_open,
                                .close = virtual_close,

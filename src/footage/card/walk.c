@@ -12,7 +12,7 @@
 #include "base/message.h"
 #include "card/internal.h"
 
-#define LISTING_TRIES 3u /* of a folder whose list breaks off */
+#define LISTING_TRIES 3u /* attempts to list a folder whose listing fails partway */
 
 bool sl_card_type_is_skipped(enum sl_card_type type)
 {
@@ -85,11 +85,11 @@ void sl_card_walk_free(struct sl_card_walk *w)
     free(w->folders);
     sl_fd_clear(&w->current_dir);
     sl_sha256_free(w->hash);
-    sl_wipe(w, sizeof *w); /* paths */
+    sl_wipe(w, sizeof *w); /* The struct contains paths from the card. */
     free(w);
 }
 
-/* The folder that w->path names, or -1 with errno. */
+/* Returns a descriptor for the folder w->path, or -1 with errno. */
 static int open_current_folder(struct sl_card_walk *w)
 {
     struct sl_card_retry retry = sl_card_retry_start(w->card);
@@ -100,7 +100,8 @@ static int open_current_folder(struct sl_card_walk *w)
     return fd;
 }
 
-/* Go into the folder that w->current_dir is open on and w->path names. */
+/* Pushes the folder w->path, which is open as w->current_dir, onto the walk's stack, and lists
+ * it. */
 static sl_rc enter_folder(struct sl_card_walk *w, struct sl_err *err)
 {
     void *at = w->folders;
@@ -108,10 +109,12 @@ static sl_rc enter_folder(struct sl_card_walk *w, struct sl_err *err)
 
     SL_TRY(sl_array_grow(&at, w->depth, &w->capacity, sizeof *w->folders, err));
     w->folders = at;
-    struct sl_card_folder *f = &w->folders[w->depth++]; /* freed with the walk from here on */
+    /* From here on, the folder is freed together with the walk. */
+    struct sl_card_folder *f = &w->folders[w->depth++];
     *f = (struct sl_card_folder){ .path_bytes = w->path_bytes, .names.spill = w->card->spill };
     SL_TRY(sl_card_listing_read(w, f, err));
-    while (f->listing_failed && ++tries < LISTING_TRIES) { /* from its beginning */
+    /* Each retry lists the folder from the beginning. */
+    while (f->listing_failed && ++tries < LISTING_TRIES) {
         int fd = open_current_folder(w);
         if (fd < 0)
             break;
@@ -124,7 +127,7 @@ static sl_rc enter_folder(struct sl_card_walk *w, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- one item ---- */
+/* ---- visiting one item ---- */
 
 static bool ends_with_ignoring_case(const char *name, const char *tail)
 {
@@ -152,7 +155,7 @@ static void init_item_from_stat(const struct sl_card_walk *w, const char *name,
 
     ret->type = item_type_from_mode(st->st_mode);
     ret->stamp = sl_card_stamp_of(w->card, st);
-    if (w->path_bytes == 0 && st->st_mtim.tv_sec == 0) /* FAT has no time for its top folder */
+    if (w->path_bytes == 0 && st->st_mtim.tv_sec == 0) /* FAT stores no time for its root folder. */
         ret->stamp.mtime_s = 0;
     ret->mode = st->st_mode & 07777u;
     ret->allocated_bytes = (uint64_t)st->st_blocks * 512u;
@@ -175,7 +178,8 @@ static void put_le(uint8_t *to, uint64_t value, size_t bytes)
 size_t sl_card_encode_item(const struct sl_card_item *item, int64_t time_shift_s,
                            struct sl_card_encoded_item *ret)
 {
-    static const char letters[] = "fdlpsbmcoyuz"; /* in the order of enum sl_card_type */
+    /* The letters are in the order of enum sl_card_type. */
+    static const char letters[] = "fdlpsbmcoyuz";
     bool ignore_time = strcmp(item->path, ".") == 0 || item->type == SL_CARD_MOUNT;
     uint8_t *tail = ret->bytes + 5 + item->path_bytes;
 
@@ -196,7 +200,8 @@ static void hash_item(struct sl_card_walk *w, const struct sl_card_item *item)
                      (struct sl_view){ encoded.bytes, sl_card_encode_item(item, 0, &encoded) });
 }
 
-/* Came with a system after the roll was begun: sl_card_adjust_listing(). */
+/* A resumed roll omits operating system files that appeared after it was started. See
+ * sl_card_adjust_listing(). */
 static bool is_omitted_os_file(const struct sl_card_walk *w, const struct sl_card_item *item)
 {
     return w->card->omits_os_files && item->is_os_file;
@@ -233,7 +238,8 @@ static sl_rc count_and_hash_item(struct sl_card_walk *w, const struct sl_card_it
     return SL_OK;
 }
 
-/* What we may not read: false where that ends the walk. errno tells whether it is so. */
+/* If errno says that permission was denied, and this walk may skip the item, marks it as skipped
+ * and returns true. */
 static bool skip_if_denied(const struct sl_card_walk *w, struct sl_card_item *ret)
 {
     bool is_os_file = (w->top_owner != SL_CARD_OWNER_USER || ret->is_os_file) && !w->skips_denied;
@@ -248,11 +254,12 @@ static bool skip_if_denied(const struct sl_card_walk *w, struct sl_card_item *re
     return true;
 }
 
-/* What the medium does not give, though it was asked more than once; errno tells. */
+/* Marks an item that failed despite retries as unreadable. Fails instead unless errno shows a bad
+ * area that the walk may skip. */
 static sl_rc skip_unreadable_item(struct sl_card_walk *w, struct sl_card_item *ret,
                                   struct sl_err *err)
 {
-    /* without its top folder it has nothing */
+    /* The root folder cannot be skipped, because nothing would be left. */
     if (w->path_bytes == 0 || !sl_card_can_skip_error(w->card))
         return sl_card_fail_read(sl_card_walk_path(w), err);
     ret->type = SL_CARD_UNREADABLE;
@@ -261,8 +268,8 @@ static sl_rc skip_unreadable_item(struct sl_card_walk *w, struct sl_card_item *r
     return count_and_hash_item(w, ret, err);
 }
 
-/* Files are opened when they are read. Only where it matters before, and the mode leaves a doubt,
- * is one opened to see whether it can be. */
+/* Normally a file is opened only when it is read. If the walk must report denied files, and the
+ * mode does not let everyone read this one, it is opened here as a test. */
 static bool skip_file_if_denied(struct sl_card_walk *w, struct sl_card_item *item)
 {
     if (item->type != SL_CARD_FILE || (item->mode & 0444u) == 0444u ||
@@ -273,7 +280,8 @@ static bool skip_file_if_denied(struct sl_card_walk *w, struct sl_card_item *ite
     return fd.fd < 0 && skip_if_denied(w, item);
 }
 
-/* A folder's item tells of the folder as opened, so that what was listed is what was told of. */
+/* The item is filled from the opened descriptor, so that it describes the same folder that is
+ * listed. */
 static sl_rc visit_folder(struct sl_card_walk *w, const char *name, struct sl_card_item *ret,
                           struct sl_err *err)
 {
@@ -312,7 +320,7 @@ static sl_rc fail_path_too_long(const char *name, size_t bytes, struct sl_err *e
                    sl_card_display_path(sl_view_of(name), shown), bytes, SL_PATH_MAX);
 }
 
-/* Put `name` behind the path of the deepest folder. */
+/* Appends `name` to the path of the current folder. */
 static sl_rc extend_path(struct sl_card_walk *w, const char *name, struct sl_err *err)
 {
     size_t at = w->folders[w->depth - 1].path_bytes, len = strlen(name);
@@ -327,8 +335,9 @@ static sl_rc extend_path(struct sl_card_walk *w, const char *name, struct sl_err
     return SL_OK;
 }
 
-/* The folder that has the next name, when one inside it is done with. Where the medium does not
- * give it any more, all names that are left in it are unread: *reopen_failed. */
+/* Reopens the current folder after the walk has left one of its subfolders. If the folder has
+ * become unreadable, sets *reopen_failed, and all its remaining entries are reported as
+ * unreadable. */
 static sl_rc reopen_current_folder(struct sl_card_walk *w, bool *reopen_failed, struct sl_err *err)
 {
     struct sl_card_folder *f = &w->folders[w->depth - 1];
@@ -355,7 +364,8 @@ static sl_rc visit_entry(struct sl_card_walk *w, const char *name, struct sl_car
     SL_TRY(extend_path(w, name, err));
     if (w->depth == 1)
         w->top_owner = SL_CARD_OWNER_USER;
-    if (sl_card_is_excluded(w->card, w->path)) { /* not even looked at: that may be what fails */
+    /* An excluded item is not accessed at all, because even stat() may fail on it. */
+    if (sl_card_is_excluded(w->card, w->path)) {
         init_item_from_stat(w, name, &st, ret);
         ret->type = SL_CARD_EXCLUDED;
         return count_and_hash_item(w, ret, err);
@@ -379,7 +389,7 @@ static sl_rc visit_entry(struct sl_card_walk *w, const char *name, struct sl_car
     (void)skip_file_if_denied(w, ret);
     if (sl_card_is_filler(w->card, ret)) {
         ret->type = SL_CARD_FILLER;
-        ret->is_os_file = true; /* it is no part of what tells the card */
+        ret->is_os_file = true; /* This keeps the filler out of the card's identity. */
         ret->stamp.size = 0;
     }
     return count_and_hash_item(w, ret, err);
@@ -391,7 +401,7 @@ static sl_rc next_item(struct sl_card_walk *w, struct sl_card_item *ret, bool *m
     *more = true;
     if (!w->started) {
         w->started = true;
-        /* it may be closed */
+        /* The item must be valid even if the root cannot be opened. */
         init_item_from_stat(w, ".", &(struct stat){ .st_mode = S_IFDIR }, ret);
         return visit_folder(w, ".", ret, err);
     }
@@ -402,7 +412,7 @@ static sl_rc next_item(struct sl_card_walk *w, struct sl_card_item *ret, bool *m
         return SL_OK;
     }
     struct sl_card_folder *folder = &w->folders[w->depth - 1];
-    char name[sizeof folder->name]; /* the folders may move */
+    char name[sizeof folder->name]; /* The name is copied because w->folders may be reallocated. */
     SL_TRY(sl_card_listing_next(w, folder, err));
     memcpy(name, folder->name, sizeof name);
     sl_rc rc = visit_entry(w, name, ret, err);
