@@ -29,7 +29,8 @@ struct element {
     struct sl_view body;
 };
 
-/* A variable-length integer. An id keeps the bit that marks its length; a size does not. */
+/* Reads a variable-length integer. An element id keeps the bit that marks its length; a size does
+ * not. */
 static uint64_t read_vint(struct sl_cur *c, bool is_id)
 {
     uint64_t value = sl_cur_u8(c), marker = 0x80;
@@ -50,7 +51,7 @@ static bool next_element(struct sl_cur *c, struct element *ret)
     return !c->failed;
 }
 
-/* The value of an unsigned child element. */
+/* Returns the value of an unsigned child element, or `fallback` if there is none. */
 static uint32_t read_child_uint(struct sl_view parent, uint64_t id, uint32_t fallback)
 {
     struct sl_cur c = sl_cur_over(parent);
@@ -104,7 +105,8 @@ void media_headers_parse_matroska(uint64_t id, struct sl_view body, struct media
 sl_rc media_headers_read_matroska(const struct sl_os *os, int file, struct media_headers *ret,
                                   struct sl_err *err)
 {
-    /* Chapters may follow the clusters, so the walk goes on to the end of the file. */
+    /* Chapters may follow the media data (the clusters), so the loop continues to the end of the
+     * file. */
     for (uint64_t at = 0;;) {
         SL_AUTO_CLEAR(buf) part = sl_buf_upto(ELEMENT_MAX);
         SL_TRY(media_read_range(os, file, at, 16, &part, err));

@@ -9,7 +9,7 @@
 #define MOOV_MAX           ((size_t)1 << 30)
 #define VISUAL_ENTRY_BYTES 78u /* fixed fields before the boxes of a sample entry */
 
-/* The body of the first such box; empty if there is none. */
+/* Returns the body of the first child box of this type, or an empty view if there is none. */
 static struct sl_view find_child_box(struct sl_view parent, uint32_t type)
 {
     struct sl_cur c = sl_cur_over(parent);
@@ -26,7 +26,7 @@ static uint16_t read_u16(struct sl_cur *c)
     return __builtin_bswap16(sl_cur_u16(c));
 }
 
-/* A time or duration, whose size depends on the version of its box. */
+/* Reads a time or a duration, whose size depends on the version of its box. */
 static uint64_t read_time(struct sl_cur *c, bool is_64_bit)
 {
     return is_64_bit ? __builtin_bswap64(sl_cur_u64(c)) : mp4_read_u32(c);
@@ -40,7 +40,7 @@ static double read_fraction(struct sl_cur *c)
     return denominator > 0 ? (double)numerator / denominator : 0;
 }
 
-/* Ticks a second, from `mvhd` or `mdhd`; never 0. */
+/* Returns the ticks per second from an `mvhd` or `mdhd` box. The result is never 0. */
 static uint32_t read_timescale(struct sl_view header)
 {
     struct sl_cur c = sl_cur_over(header);
@@ -72,7 +72,8 @@ static void read_edit_list(struct sl_view elst, uint32_t movie_scale, uint32_t t
     for (uint32_t left = mp4_read_u32(&c); left > 0 && !c.failed; left--) {
         uint64_t duration = read_time(&c, is_64_bit), start = read_time(&c, is_64_bit);
         (void)mp4_read_u32(&c);
-        if (start == (is_64_bit ? UINT64_MAX : UINT32_MAX)) /* a pause */
+        /* A start time of -1 marks an empty edit: a pause that shows nothing. */
+        if (start == (is_64_bit ? UINT64_MAX : UINT32_MAX))
             continue;
         t->edit_count++;
         t->edit_start_ms = start * 1000 / track_scale;
@@ -161,7 +162,8 @@ sl_rc media_headers_read_mp4(const struct sl_os *os, int file, struct media_head
         uint64_t size = mp4_read_u32(&c), header_bytes = size == 1 ? 16 : 8;
         uint32_t type = mp4_read_u32(&c);
         size = size == 1 ? read_time(&c, true) : size;
-        size = size == 0 ? INT64_MAX - at : size; /* to the end of the file */
+        /* A size of 0 means that the box extends to the end of the file. */
+        size = size == 0 ? INT64_MAX - at : size;
         if (c.failed || size < header_bytes || size > INT64_MAX - at)
             return SL_OK;
         if (type == BOX('m', 'o', 'o', 'v')) {

@@ -37,7 +37,7 @@ static uint32_t read_u32(struct sl_cur *c, bool big_endian)
 struct tiff_directory {
     unsigned orientation;
     bool preview, sensor_data;
-    uint32_t next; /* offset; 0: this is the last */
+    uint32_t next; /* offset of the next directory, or 0 for the last one */
 };
 
 static struct tiff_directory read_tiff_directory(struct sl_view tiff, uint32_t at, bool big_endian)
@@ -71,7 +71,8 @@ static struct media_picture_header parse_tiff_header(struct sl_view tiff)
     struct tiff_directory d = read_tiff_directory(tiff, read_u32(&c, big_endian), big_endian);
     struct media_picture_header h = {
         .orientation = d.orientation,
-        .raw = d.preview || d.sensor_data || has_bytes_at(tiff, 8, "CR\2", 3), /* Canon's CR2 */
+        /* "CR" at offset 8 marks Canon's raw format, CR2. */
+        .raw = d.preview || d.sensor_data || has_bytes_at(tiff, 8, "CR\2", 3),
     };
     for (unsigned i = 0; d.next != 0 && !h.has_several_pages; i++) {
         d = read_tiff_directory(tiff, d.next, big_endian);
@@ -80,7 +81,8 @@ static struct media_picture_header parse_tiff_header(struct sl_view tiff)
     return h;
 }
 
-/* Some programs keep the prefix that Exif data has in a JPEG. */
+/* Skips the "Exif" prefix if it is present. It belongs in JPEG files, but some programs write it in
+ * other formats too. */
 static unsigned read_exif_orientation(struct sl_view exif)
 {
     if (has_bytes_at(exif, 0, "Exif\0\0", 6))

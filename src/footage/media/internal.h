@@ -8,21 +8,21 @@
 #include "media/media.h"
 #include "media/sandbox.h"
 
-/* Run a program on a clip in the sandbox, and collect its output, up to the limit of `ret`.
- * SL_E_BROKEN: it cannot read the clip. Returns SL_E_CANCELLED as soon as `reporter` asks to
- * stop. */
+/* Runs a program on a clip in the sandbox, and collects its output, up to the limit of `ret`.
+ * Returns SL_E_BROKEN if the program cannot read the clip, and SL_E_CANCELLED as soon as `reporter`
+ * asks to stop. */
 sl_rc sl_media_run_sandboxed(const struct sl_os *os, const struct sl_reporter *reporter,
                              const char *program, int clip, const char *const *args,
                              struct sl_buf *ret, struct sl_err *err);
-/* The same, for a program that is already running. */
+/* Collects the output of a program that is already running, in the same way. */
 sl_rc sl_media_collect_output(const struct sl_os *os, const struct sl_reporter *reporter,
                               struct sl_child *child, struct sl_buf *ret, struct sl_err *err);
 
-/* sl_media_info() for the stream with this index, or for all streams if `stream` is NULL. */
+/* Like sl_media_probe(), for the stream with this index, or for all streams if `stream` is NULL. */
 sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                             const char *stream, struct sl_media_info *ret, struct sl_err *err);
 
-/* Reduce look->frames by the frames that an edit list hides. Reads the whole file, and may fail
+/* Reduces info->frames by the frames that an edit list hides. Reads the whole file, and may fail
  * unless it is a MOV or MP4. */
 sl_rc sl_media_count_shown_frames(const struct sl_os *os, const struct sl_reporter *reporter,
                                   int file, const char *stream, struct sl_media_info *info,
@@ -34,12 +34,12 @@ struct sl_media_convert_args {
     int clip;
     const char *const *args; /* ffmpeg's arguments, without the output; NULL-terminated */
     const struct sl_media_info *info;
-    bool may_be_trimmed; /* look->frames still includes frames that an edit list hides */
+    bool may_be_trimmed; /* info->frames still includes frames that an edit list hides */
     struct sl_view reel; /* name for the timecode track; may be empty */
     uint64_t max_bytes;  /* maximum size of the result in bytes */
     const struct sl_media_sink *sink;
     const struct sl_media_progress *progress; /* or NULL */
 };
-/* Convert a clip to an ordinary MP4 with the number of frames that `info` gives. After SL_E_BROKEN
+/* Converts a clip to an ordinary MP4 with the number of frames that `info` gives. After SL_E_BROKEN
  * or SL_E_CANCELLED, discard everything that was written to the sink. */
 sl_rc sl_media_convert_to_mp4(const struct sl_media_convert_args *job, struct sl_err *err);

@@ -17,10 +17,10 @@ struct sl_media_info {
     bool has_video;                  /* it has video that can be decoded here */
     char codec[SL_MEDIA_NAME_BYTES]; /* video codec: "h264" */
     uint32_t width, height;
-    uint64_t frames;                    /* 0: the file does not say */
-    bool interlaced;                    /* interlaced: `frames` may count fields, two to a frame */
-    uint64_t duration_ms;               /* 0: the file does not say */
-    unsigned audio_tracks;              /* number of sound tracks */
+    uint64_t frames;      /* 0: the file does not say */
+    bool interlaced;      /* if set, `frames` may count fields, two to a frame */
+    uint64_t duration_ms; /* 0: the file does not say */
+    unsigned audio_tracks;
     char timecode[SL_MEDIA_NAME_BYTES]; /* "01:02:03:04", with ';' for drop-frame timecode; or "" */
     bool has_unknown_video;             /* it has video in an unknown codec */
     char audio_codec[SL_MEDIA_NAME_BYTES]; /* of the first track */
@@ -32,8 +32,8 @@ struct sl_media_info {
     char reel[SL_MEDIA_REEL_BYTES];              /* not safe to print; or "" */
 };
 
-/* Get a clip's properties. `clip` is an open file; O_PATH is enough. SL_E_BROKEN: it cannot be
- * read. A file that does not state its number of frames is read in full, so this returns
+/* Gets a clip's properties. `clip` is an open file; O_PATH is enough. Returns SL_E_BROKEN if it
+ * cannot be read. A file that does not state its number of frames is read in full, so this returns
  * SL_E_CANCELLED as soon as `reporter` asks to stop. */
 sl_rc sl_media_probe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                      struct sl_media_info *ret, struct sl_err *err);
@@ -55,12 +55,13 @@ struct sl_media_progress { /* progress callback for a copy */
     void (*on_frames)(void *ctx, uint64_t frames);
 };
 
-/* Make a proxy of a video clip, as an MP4 that every editing program opens, with the same frames,
- * sound channels, timecode and reel name. SL_E_BROKEN: ffmpeg failed or a frame is missing;
- * discard everything that was written to the sink. Returns SL_E_CANCELLED as soon as `reporter`
- * asks to stop. */
+/* Makes a proxy of a video clip, as an MP4 that every editing program opens, with the same frames,
+ * sound channels, timecode and reel name. Returns SL_E_BROKEN if ffmpeg failed or a frame is
+ * missing; then discard everything that was written to the sink. Returns SL_E_CANCELLED as soon as
+ * `reporter` asks to stop. */
 sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                           const struct sl_media_info *info, const struct sl_media_sink *sink,
                           const struct sl_media_progress *progress, struct sl_err *err);
-/* Why the proxy of this clip lacks something, as a translated message; or NULL. */
+/* Returns a translated message that says why the proxy of this clip will lack something, or NULL if
+ * it will be complete. */
 const char *sl_media_proxy_omission_text(const struct sl_media_info *info);

@@ -14,19 +14,20 @@
 #define MOOV BOX('m', 'o', 'o', 'v')
 #define MOOF BOX('m', 'o', 'o', 'f')
 
-enum { /* what a `tfhd` or a `trun` has */
-       TFHD_BASE = 0x1,
-       TFHD_DESCRIPTION = 0x2,
-       TFHD_DURATION = 0x8,
-       TFHD_SIZE = 0x10,
-       TFHD_FLAGS = 0x20,
-       TRUN_OFFSET = 0x1,
-       TRUN_FIRST_FLAGS = 0x4,
-       TRUN_DURATION = 0x100,
-       TRUN_SIZE = 0x200,
-       TRUN_FLAGS = 0x400,
-       TRUN_TIME_OFFSET = 0x800,
-       NOT_KEY_FRAME = 0x10000,
+/* These flags say which optional fields a `tfhd` or `trun` box contains. */
+enum {
+    TFHD_BASE = 0x1,
+    TFHD_DESCRIPTION = 0x2,
+    TFHD_DURATION = 0x8,
+    TFHD_SIZE = 0x10,
+    TFHD_FLAGS = 0x20,
+    TRUN_OFFSET = 0x1,
+    TRUN_FIRST_FLAGS = 0x4,
+    TRUN_DURATION = 0x100,
+    TRUN_SIZE = 0x200,
+    TRUN_FLAGS = 0x400,
+    TRUN_TIME_OFFSET = 0x800,
+    NOT_KEY_FRAME = 0x10000,
 };
 
 sl_rc mp4_fail_invalid(struct sl_err *err)
@@ -35,7 +36,7 @@ sl_rc mp4_fail_invalid(struct sl_err *err)
                    _("converting the video failed: ffmpeg's output is not a valid MP4 file"));
 }
 
-/* ---- boxes ---- */
+/* ---- reading MP4 boxes ---- */
 
 uint32_t mp4_read_u32(struct sl_cur *c)
 {
@@ -75,7 +76,7 @@ uint32_t mp4_read_track_id(struct sl_view trak)
     return 0;
 }
 
-/* ---- the tracks ---- */
+/* ---- parsing the tracks ---- */
 
 static void read_media_box(struct sl_view mdia, struct mp4_track *t)
 {
@@ -110,7 +111,7 @@ static sl_rc read_track(struct sl_mp4 *m, struct sl_view trak, struct sl_err *er
     return SL_OK;
 }
 
-/* What samples are like that say nothing of their own. */
+/* Reads each track's default sample duration, size and flags from the `trex` boxes. */
 static void read_sample_defaults(struct sl_mp4 *m, struct sl_view mvex)
 {
     struct sl_cur c = sl_cur_over(mvex);
@@ -143,7 +144,7 @@ static sl_rc parse_moov_box(struct sl_mp4 *m, struct sl_err *err)
     return c.failed || m->track_count == 0 ? mp4_fail_invalid(err) : SL_OK;
 }
 
-/* ---- the samples ---- */
+/* ---- parsing the samples ---- */
 
 static sl_rc append_to_list(struct mp4_list *l, uint32_t value, struct sl_err *err)
 {
@@ -169,7 +170,7 @@ static sl_rc append_to_runs(struct mp4_runs *r, uint32_t value, struct sl_err *e
     return SL_OK;
 }
 
-struct track_fragment { /* of one track */
+struct track_fragment {
     struct mp4_track *track;
     uint64_t base;
     uint32_t duration, size, flags;
@@ -197,7 +198,8 @@ static sl_rc read_fragment_header(struct sl_mp4 *m, struct sl_view tfhd, struct 
     return c.failed ? mp4_fail_invalid(err) : SL_OK;
 }
 
-/* One after the other in a chunk of the file. */
+/* Parses a `trun` box. Its samples are contiguous in the file, so they become one chunk in the
+ * index. */
 static sl_rc read_sample_run(struct sl_mp4 *m, struct sl_view trun, const struct track_fragment *f,
                              struct sl_err *err)
 {
@@ -264,7 +266,7 @@ static sl_rc parse_moof_box(struct sl_mp4 *m, struct sl_err *err)
     return c.failed ? mp4_fail_invalid(err) : SL_OK;
 }
 
-/* ---- the file ---- */
+/* ---- parsing the top-level boxes ---- */
 
 sl_rc sl_mp4_new(struct sl_mp4 **ret, struct sl_err *err)
 {
@@ -300,7 +302,8 @@ static bool is_in_index_box(const struct sl_mp4 *m)
     return m->type == MOOV || m->type == MOOF;
 }
 
-/* Its eight bytes are there: only what is larger than any copy would have a longer length. */
+/* Parses the 8-byte header of a box. 64-bit sizes are not supported, because no converted clip is
+ * large enough to need them. */
 static sl_rc begin_box(struct sl_mp4 *m, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over((struct sl_view){ m->header, sizeof m->header });
@@ -308,7 +311,8 @@ static sl_rc begin_box(struct sl_mp4 *m, struct sl_err *err)
 
     m->type = mp4_read_u32(&c);
     m->header_len = 0;
-    bool seen_moov = m->patch_end > 0; /* of the tracks: once, and before there is a fragment */
+    /* The `moov` box describes the tracks. It must appear once, before any fragment. */
+    bool seen_moov = m->patch_end > 0;
     if (bytes < 8 || (is_in_index_box(m) && bytes > SL_MP4_INDEX_BOX_MAX) ||
         (m->type == MOOV && seen_moov) || (m->type == MOOF && !seen_moov))
         return mp4_fail_invalid(err);

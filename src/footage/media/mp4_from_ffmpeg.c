@@ -14,14 +14,16 @@
 
 #define PIECE_BYTES     (64u << 10)
 #define POLL_MS         200u
-/* without a byte: a group of pictures takes no laptop that long */
+/* The longest wait for output from ffmpeg. No laptop needs this long to encode one group of
+ * pictures. */
 #define IDLE_TIMEOUT_MS 600000u
 
 struct conversion {
     const struct sl_media_convert_args *job;
     struct sl_child ffmpeg;
     struct sl_mp4 *mp4;
-    struct sl_buf prefix; /* until all of it is there: it is written anew in the end */
+    /* The first bytes of the file, which are kept so that they can be patched at the end. */
+    struct sl_buf prefix;
     bool prefix_sent;
     uint64_t bytes;
 };
@@ -42,7 +44,8 @@ static sl_rc start_ffmpeg(struct conversion *c, struct sl_err *err)
     return sl_media_sandbox_start(c->job->os, "ffmpeg", args, c->job->clip, &c->ffmpeg, err);
 }
 
-/* Whoever takes it can change only what came first. */
+/* The sink can patch only its first piece, so output is buffered until it includes the bytes that
+ * will be patched. */
 static sl_rc write_to_sink(struct conversion *c, struct sl_view piece, struct sl_err *err)
 {
     if (c->prefix_sent)
@@ -54,7 +57,8 @@ static sl_rc write_to_sink(struct conversion *c, struct sl_view piece, struct sl
                           : SL_OK;
 }
 
-/* The next piece; *at_eof at its end. */
+/* Reads the next piece of ffmpeg's output, parses it and writes it to the sink. Sets *at_eof at the
+ * end of the output. */
 static sl_rc forward_next_piece(struct conversion *c, bool *at_eof, struct sl_err *err)
 {
     uint8_t piece[PIECE_BYTES];
@@ -102,7 +106,8 @@ static sl_rc finish_conversion(struct conversion *c, struct sl_err *err)
     if (sl_child_wait(&c->ffmpeg, IDLE_TIMEOUT_MS) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("ffmpeg could not convert this file, and may not support its format"));
-    /* Counting reads the clip again, so it is done only now. If it fails, the first count holds. */
+    /* An edit list may explain missing frames. Counting the visible frames reads the clip again, so
+     * it is done only after a mismatch. If counting fails, the earlier count is used. */
     if (job->may_be_trimmed && !has_all_frames(&info, sl_mp4_frame_count(c->mp4))) {
         (void)sl_media_count_shown_frames(job->os, job->reporter, job->clip, "v:0", &info, NULL);
         SL_TRY(sl_reporter_check_cancelled(job->reporter, err));

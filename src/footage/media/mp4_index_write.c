@@ -11,7 +11,8 @@
 #define DEPTH_MAX   8u
 #define TMCD_FIELDS 26u /* bytes of a timecode description before its `name` box */
 
-struct box_writer { /* after a failure it writes nothing more */
+/* After the first failure, further writes do nothing. */
+struct box_writer {
     struct sl_buf *buf;
     sl_rc rc;
     struct sl_err *err;
@@ -30,7 +31,8 @@ static void put_u32(struct box_writer *out, uint32_t value)
     put_bytes(out, (struct sl_view){ (const uint8_t *)&big_endian, sizeof big_endian });
 }
 
-/* Its length is known when it ends. */
+/* Writes a box header with a size of 0, and returns its offset so that end_box() can fill in the
+ * size. */
 static size_t begin_box(struct box_writer *out, uint32_t type)
 {
     size_t at = out->buf->len;
@@ -56,7 +58,7 @@ static void patch_u32(struct box_writer *out, size_t at, uint32_t value)
         memcpy(out->buf->at + at, &big_endian, sizeof big_endian);
 }
 
-/* ---- tables ---- */
+/* ---- sample tables ---- */
 
 static void put_run_length_box(struct box_writer *out, uint32_t type, uint32_t version,
                                const struct mp4_runs *r)
@@ -78,7 +80,7 @@ static void put_list_box(struct box_writer *out, uint32_t type, const struct mp4
     size_t box = begin_box(out, type);
 
     put_u32(out, 0);
-    if (is_size_table) /* no size that all have */
+    if (is_size_table) /* A common sample size of 0 means that each sample's size is listed. */
         put_u32(out, 0);
     put_u32(out, (uint32_t)l->count);
     for (size_t i = 0; i < l->count; i++)
@@ -86,7 +88,8 @@ static void put_list_box(struct box_writer *out, uint32_t type, const struct mp4
     end_box(out, box);
 }
 
-/* Which chunk is the first that has so many samples. */
+/* Writes the `stsc` box: for each run of chunks with the same number of samples, its first chunk
+ * and that number. */
 static void put_samples_per_chunk(struct box_writer *out, const struct mp4_runs *r)
 {
     size_t box = begin_box(out, BOX('s', 't', 's', 'c'));
@@ -103,7 +106,8 @@ static void put_samples_per_chunk(struct box_writer *out, const struct mp4_runs 
     end_box(out, box);
 }
 
-/* Copy the body of a `stsd` box. If it describes timecode, add the reel name as QuickTime does. */
+/* Copies the body of a `stsd` box. If it describes timecode, the reel name is added as QuickTime
+ * does. */
 static void put_sample_description(struct box_writer *out, struct sl_view stsd, struct sl_view reel)
 {
     struct sl_cur c = sl_cur_over(stsd);
@@ -119,7 +123,8 @@ static void put_sample_description(struct box_writer *out, struct sl_view stsd, 
     size_t entry = begin_box(out, b.type);
     put_bytes(out, (struct sl_view){ b.body.at, TMCD_FIELDS });
     size_t name = begin_box(out, BOX('n', 'a', 'm', 'e'));
-    put_u32(out, (uint32_t)reel.len << 16); /* 16 bits of length, then language 0 */
+    /* The name follows a 16-bit length and a 16-bit language code of 0. */
+    put_u32(out, (uint32_t)reel.len << 16);
     put_bytes(out, reel);
     end_box(out, name);
     end_box(out, entry);
@@ -150,16 +155,17 @@ static void put_sample_tables(struct box_writer *out, struct sl_view stbl,
     end_box(out, box);
 }
 
-/* ---- lengths ---- */
+/* ---- patching the durations ---- */
 
-/* In the film's ticks; UINT32_MAX where it is longer than such a file can say. */
+/* Returns the track's duration after time `from`, in the movie's timescale, or UINT32_MAX if it
+ * does not fit in 32 bits. */
 static uint32_t track_duration_from(const struct mp4_track *t, uint64_t from, uint32_t timescale)
 {
     uint64_t ticks = 0;
 
     if (__builtin_mul_overflow(t->ticks > from ? t->ticks - from : 0, (uint64_t)timescale, &ticks))
         return UINT32_MAX;
-    /* or an edit would cut the last sample */
+    /* The duration is rounded up, or the edit list would cut off the last sample. */
     ticks = ticks / t->timescale + (ticks % t->timescale != 0);
     return ticks < UINT32_MAX ? (uint32_t)ticks : UINT32_MAX;
 }
@@ -175,7 +181,8 @@ struct index_writer {
     uint32_t timescale, max_duration;
 };
 
-/* In fragments a length of 0 is "to the end". `at`: where the box's body was written. */
+/* In a fragmented MP4, an edit with a duration of 0 lasts to the end. This function writes the real
+ * duration instead. `at` is the output offset of the box's body. */
 static void patch_edit_durations(struct index_writer *w, size_t at, struct sl_view body,
                                  const struct mp4_track *t)
 {
@@ -191,7 +198,8 @@ static void patch_edit_durations(struct index_writer *w, size_t at, struct sl_vi
     }
 }
 
-/* A head of these kinds has its length there, where its version is 0. */
+/* Writes the duration into a movie, track or media header box. The field offsets are those of
+ * version 0, so other versions are refused. */
 static void patch_header_duration(struct index_writer *w, const struct mp4_box *b, size_t at,
                                   const struct mp4_track *t)
 {
@@ -226,7 +234,8 @@ static void write_boxes(struct index_writer *w, struct sl_view in, const struct 
     struct mp4_box b;
 
     while (mp4_next_box(&c, &b) && w->out.rc == SL_OK) {
-        if (b.type == BOX('m', 'v', 'e', 'x')) /* there are no fragments any more */
+        /* The `mvex` box announces fragments, which the result does not have. */
+        if (b.type == BOX('m', 'v', 'e', 'x'))
             continue;
         if (b.type == BOX('t', 'r', 'a', 'k'))
             t = mp4_find_track(w->mp4, mp4_read_track_id(b.body));
@@ -268,7 +277,8 @@ sl_rc sl_mp4_write_index(struct sl_mp4 *m, uint8_t patch[SL_MP4_PATCH_BYTES], st
     struct index_writer w = { .out = { ret, SL_OK, err },
                               .mp4 = m,
                               .timescale = read_movie_timescale(moov) };
-    const uint64_t mdat_bytes = m->position + 8 - m->patch_end; /* from the front's index on */
+    /* Everything from the initial `moov` box onwards becomes one `mdat` box. */
+    const uint64_t mdat_bytes = m->position + 8 - m->patch_end;
 
     if (m->patch_end == 0 || m->left > 0 || m->header_len > 0 || m->samples == 0 ||
         w.timescale == 0 || m->samples_end > m->position)

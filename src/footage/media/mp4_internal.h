@@ -25,15 +25,15 @@ struct mp4_list {
 };
 
 struct mp4_track {
-    uint32_t id, timescale;         /* scale: ticks per second */
+    uint32_t id, timescale;         /* timescale: ticks per second */
     uint32_t duration, size, flags; /* defaults for a sample */
     bool is_video;
-    uint64_t ticks;                          /* total duration of all samples */
-    struct mp4_runs durations, time_offsets; /* offsets: from decoding time to presentation time */
-    /* keys: sample numbers of the key frames, from 1 */
-    struct mp4_list sizes, key_frames, chunk_offsets;
-    struct mp4_runs samples_per_chunk; /* samples in each chunk */
-    bool has_time_offsets;             /* some offset is not zero */
+    uint64_t ticks; /* total duration of all samples */
+    /* time_offsets: from decoding time to presentation time */
+    struct mp4_runs durations, time_offsets;
+    struct mp4_list sizes, key_frames, chunk_offsets; /* key_frames: sample numbers, from 1 */
+    struct mp4_runs samples_per_chunk;
+    bool has_time_offsets; /* some offset is not zero */
 };
 
 struct sl_mp4 {
@@ -42,8 +42,9 @@ struct sl_mp4 {
     size_t header_len;
     uint64_t left; /* remaining bytes of the current box */
     uint32_t type;
-    struct sl_buf box, moov;         /* the current box, if it is needed; the initial `moov` */
-    uint64_t patch_end, samples_end; /* reach: offset at which the samples end */
+    struct sl_buf box, moov; /* the current box, if it is needed; the initial `moov` */
+    /* file offsets; for patch_end, see sl_mp4_patch_end_offset() */
+    uint64_t patch_end, samples_end;
     struct sl_view reel;
     size_t track_count, samples;
     struct mp4_track tracks[SL_MP4_TRACKS_MAX];

@@ -13,14 +13,15 @@
 #include "base/own.h"
 #include "media/internal.h"
 
-/* ---- by its first bytes ---- */
+/* ---- recognising a media file by its first bytes ---- */
 
 static bool has_bytes_at(struct sl_view header, size_t at, const char *magic, size_t len)
 {
     return header.len >= at + len && memcmp(header.at + at, magic, len) == 0;
 }
 
-/* Three packets of a transport stream, each with its mark. */
+/* Returns whether three consecutive packets begin with the sync byte of an MPEG transport
+ * stream. */
 static bool is_transport_stream(struct sl_view header, size_t first_offset, size_t packet_bytes)
 {
     return has_bytes_at(header, first_offset, "G", 1) &&
@@ -43,7 +44,7 @@ bool sl_preview_is_media_file(struct sl_view header)
         { 8, "AVI " },
         { 8, "WAVE" },
         { 0, "\x06\x0e\x2b\x34" }, /* MXF */
-        { 0, "\x00\x00\x01\xba" }, /* a program stream */
+        { 0, "\x00\x00\x01\xba" }, /* MPEG program stream */
         { 0, "\x1a\x45\xdf\xa3" }, /* Matroska */
     };
 
@@ -53,7 +54,7 @@ bool sl_preview_is_media_file(struct sl_view header)
     return is_transport_stream(header, 0, 188) || is_transport_stream(header, 4, 192);
 }
 
-/* ---- what comes out of the cage ---- */
+/* ---- validating the JPEG from the sandbox ---- */
 
 enum jpeg_marker {
     JPEG_FRAME = 0xffc0,
@@ -84,7 +85,8 @@ static bool is_thumbnail_sized(struct sl_cur frame)
            width <= SL_THUMBNAIL_WIDTH;
 }
 
-/* No marker stands in it but the last. */
+/* Returns whether the remaining JPEG data contains no marker except the final end-of-image
+ * marker. */
 static bool is_single_jpeg_scan(struct sl_cur c)
 {
     while (c.left > 2) {
@@ -130,18 +132,18 @@ sl_rc sl_preview_sanitize_jpeg(struct sl_view jpeg, struct sl_buf *ret, struct s
     return sl_buf_put(ret, sl_buf_view(&sanitized), err);
 }
 
-/* ---- asking ---- */
+/* ---- running ffmpeg ---- */
 
-/* The whole picture that stands at `at_ms` or last before it, so that no others are decoded. One
- * thread: each further one holds frames of its own, and the cores are the offload's. */
+/* Extracts the last key frame at or before `at_ms`, so that no other frame has to be decoded.
+ * ffmpeg gets one thread, because each extra thread buffers its own frames, and the offload needs
+ * the cores. */
 static sl_rc extract_thumbnail_at(const struct sl_os *os, const struct sl_reporter *reporter,
                                   int clip, uint64_t at_ms, struct sl_buf *ret, struct sl_err *err)
 {
     char seek_time[32], scale_filter[200];
     /* clang-format off */
     const char *const args[] = {
-        /* left out at the beginning: not every clip finds it */
-        "-ss", seek_time, "-noaccurate_seek",
+        "-ss", seek_time, "-noaccurate_seek", /* Skipped at time 0: seeking there can fail. */
         "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", SL_MEDIA_FORMAT_ARGS,
         "-filter_threads", "1", "-threads", "1", "-i", SL_MEDIA_SANDBOX_CLIP,
         "-map", "0:V:0", "-map_metadata", "-1", "-vf", scale_filter, "-fps_mode", "passthrough",
@@ -152,7 +154,7 @@ static sl_rc extract_thumbnail_at(const struct sl_os *os, const struct sl_report
     SL_AUTO_CLEAR(buf) output = sl_buf_upto(SL_THUMBNAIL_BYTES_MAX);
 
     (void)snprintf(seek_time, sizeof seek_time, "%" PRIu64 "ms", at_ms);
-    /* by its shape on a screen: pixels need not be square */
+    /* The filter uses the display aspect ratio, because pixels may not be square. */
     (void)snprintf(scale_filter, sizeof scale_filter,
                    "scale='clip(%u*dar,2,%u)':'clip(%u/dar,2,%u)':flags=area:"
                    "out_color_matrix=bt601,format=yuvj420p",

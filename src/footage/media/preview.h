@@ -13,7 +13,7 @@
 #define SL_PREVIEW_HEADER_BYTES 512u
 bool sl_preview_is_media_file(struct sl_view header);
 
-/* Like sl_media_info(), but also accepts a recorder's sound files, and does not count frames. */
+/* Like sl_media_probe(), but also accepts a recorder's sound files, and does not count frames. */
 sl_rc sl_preview_probe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                        struct sl_media_info *ret, struct sl_err *err);
 
@@ -21,8 +21,8 @@ sl_rc sl_preview_probe(const struct sl_os *os, const struct sl_reporter *reporte
 #define SL_THUMBNAIL_HEIGHT    180u
 #define SL_THUMBNAIL_BYTES_MAX (64u << 10)
 
-/* Append a JPEG thumbnail from the middle of a video clip, or from its start if that fails.
- * SL_E_BROKEN: no frame can be decoded. Returns SL_E_CANCELLED as soon as `reporter` asks to
+/* Appends a JPEG thumbnail from the middle of a video clip, or from its start if that fails.
+ * Returns SL_E_BROKEN if no frame can be decoded, and SL_E_CANCELLED as soon as `reporter` asks to
  * stop. */
 sl_rc sl_preview_make_thumbnail(const struct sl_os *os, const struct sl_reporter *reporter,
                                 int clip, const struct sl_media_info *info, struct sl_buf *ret,

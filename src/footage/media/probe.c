@@ -14,25 +14,28 @@
 #include "media/sandbox.h"
 
 #define POLL_MS           200u
-/* without a word: whoever counts pictures reads all of the file */
+/* The longest wait for output. ffprobe prints nothing while it reads a whole file to count
+ * frames. */
 #define OUTPUT_TIMEOUT_MS 3600000u
 #define EXIT_TIMEOUT_MS   10000u
 
-struct stream { /* the one whose lines are read */
+/* the stream whose ffprobe lines are being parsed */
+struct stream {
     bool is_video, is_audio, is_cover_art, interlaced;
-    bool is_duplicate; /* a transport stream tells of each in its programme, too */
+    bool is_duplicate; /* ffprobe lists the streams of a transport stream twice */
     struct sl_view codec, rate, time_base;
     uint64_t width, height, frames, ticks;
     uint64_t sample_rate, channels;
 };
 
-/* ---- what it wrote ---- */
+/* ---- parsing ffprobe's output ---- */
 
 static void copy_if_printable(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES])
 {
     size_t len = from.len < SL_MEDIA_NAME_BYTES ? from.len : 0;
 
-    for (size_t i = 0; i < len; i++) /* words of the clip's own are no commands to a terminal */
+    /* The text comes from the clip, and must not send control codes to a terminal. */
+    for (size_t i = 0; i < len; i++)
         if (from.at[i] < ' ' || from.at[i] > '~')
             len = 0;
     if (len > 0)
@@ -40,8 +43,9 @@ static void copy_if_printable(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES]
     ret[len] = '\0';
 }
 
-/* It is handed to ffmpeg again: "hh:mm:ss:ff", the last ':' may be a ';'. The frame number has one
- * digit up to 10 frames per second, and three above 100. */
+/* Copies a timecode only if it is valid, because it is passed back to ffmpeg. The format is
+ * "hh:mm:ss:ff", and the last ':' may be a ';'. The frame number has one digit up to 10 frames per
+ * second, and three above 100. */
 static void copy_timecode(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES])
 {
     static const char pattern[] = "00:00:00:0000";
@@ -54,7 +58,8 @@ static void copy_timecode(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES])
         copy_if_printable(from, ret);
 }
 
-/* The first name counts: a track's comes before the file's. */
+/* Keeps the first reel name. ffprobe prints a track's reel name before the file's, so the track's
+ * has priority. */
 static void copy_reel_name(struct sl_view from, char ret[SL_MEDIA_REEL_BYTES])
 {
     if (ret[0] != '\0' || from.len == 0 || from.len >= SL_MEDIA_REEL_BYTES)
@@ -70,7 +75,7 @@ static uint64_t parse_number_or_zero(struct sl_view in)
     return n == UINT64_MAX ? 0 : n;
 }
 
-/* "12.480000" */
+/* Converts seconds, such as "12.480000", to milliseconds. */
 static uint64_t parse_duration_ms(struct sl_view in)
 {
     struct sl_view seconds = sl_view_until(&in, '.');
@@ -84,7 +89,8 @@ static uint64_t parse_duration_ms(struct sl_view in)
     return ms;
 }
 
-/* "1001/30000" and "30000/1001": a tick is a picture. */
+/* Returns whether two fractions are reciprocal, such as "1001/30000" and "30000/1001". One tick of
+ * the time base is then one frame. */
 static bool is_reciprocal(struct sl_view time_base, struct sl_view rate)
 {
     struct sl_view base_top = sl_view_until(&time_base, '/'), rate_top = sl_view_until(&rate, '/');
@@ -94,7 +100,7 @@ static bool is_reciprocal(struct sl_view time_base, struct sl_view rate)
            parse_number_or_zero(time_base) == parse_number_or_zero(rate_top);
 }
 
-/* "30000/1001" gives 30. */
+/* Returns the frame rate, rounded: "30000/1001" gives 30. */
 static uint32_t parse_frame_rate(struct sl_view rate)
 {
     const uint64_t frames = parse_number_or_zero(sl_view_until(&rate, '/')),
@@ -103,7 +109,8 @@ static uint32_t parse_frame_rate(struct sl_view rate)
     return seconds > 0 && frames <= UINT32_MAX ? (uint32_t)((frames + seconds / 2) / seconds) : 0;
 }
 
-/* A recorder counts samples since midnight. How many frames a second has it does not say there. */
+/* A sound recorder stores its start time as samples since midnight. That field has no frame rate,
+ * so the result is "hh:mm:ss" without frames. */
 static void format_audio_start(uint64_t samples, uint64_t sample_rate,
                                char ret[SL_MEDIA_NAME_BYTES])
 {
@@ -113,7 +120,7 @@ static void format_audio_start(uint64_t samples, uint64_t sample_rate,
     (void)snprintf(ret, SL_MEDIA_NAME_BYTES, "%02u:%02u:%02u", s / 3600, s / 60 % 60, s % 60);
 }
 
-/* Its first film is the clip's. */
+/* Adds a parsed stream to the clip's properties. Only the first usable video stream is recorded. */
 static void add_stream_to_info(const struct stream *s, struct sl_media_info *ret)
 {
     if (s->is_duplicate)
@@ -170,7 +177,8 @@ static void parse_probe_field(struct sl_view name, struct sl_view value, struct 
         s->channels = parse_number_or_zero(value);
     else if (sl_view_is(name, "sample_rate"))
         s->sample_rate = parse_number_or_zero(value);
-    else if (sl_view_is(name, "TAG:time_reference")) /* of the file: behind its last stream */
+    else if (sl_view_is(name, "TAG:time_reference"))
+        /* This tag belongs to the file, and follows its last stream, whose sample rate is used. */
         format_audio_start(sl_view_number(value), s->sample_rate, ret->audio_start);
     else if (sl_view_is(name, "duration"))
         ret->duration_ms = parse_duration_ms(value);
@@ -194,7 +202,7 @@ void sl_media_parse_probe_output(struct sl_view output, struct sl_media_info *re
     add_stream_to_info(&s, ret);
 }
 
-/* ---- asking ---- */
+/* ---- running ffprobe ---- */
 
 sl_rc sl_media_collect_output(const struct sl_os *os, const struct sl_reporter *reporter,
                               struct sl_child *child, struct sl_buf *ret, struct sl_err *err)

@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "media/internal.h"
 
-#define TIMECODE_RATE_MAX 255u /* an MP4 timecode track stores its frame rate in one byte */
+#define TIMECODE_RATE_MAX 255u /* An MP4 timecode track stores its frame rate in one byte. */
 #define ARGS_PER_TRACK    6u
 
 static const char *const COMMON_ARGS[] = {
@@ -18,12 +18,14 @@ static const char *const COMMON_ARGS[] = {
     "scale=-2:'2*trunc(min(540,ih)/2)':flags=bilinear,format=yuv420p", "-fps_mode", "passthrough",
     "-c:v", "libx264", "-preset", "veryfast", "-crf", "28", "-maxrate", "1M", "-bufsize", "2M",
     "-g", "50", "-bf", "0", "-c:a", "aac", "-ar", "48000",
-    /* At these bit rates the default coder changes the level of a line-up tone by 0.7 dB. */
+    /* At these bit rates, the default AAC encoder changes the level of a reference tone by 0.7
+     * dB. */
     "-aac_coder", "fast",
     /* A pair of channels is often two microphones, and joint stereo leaks one into the other. */
     "-aac_is", "0", "-aac_ms", "0",
-    /* The index waits until it can say that the sound begins with what nobody is to hear. Else
-     * every picture is shown later by that much, and the frame rate is not the clip's. */
+    /* The flag delay_moov postpones the index until it can mark the audio encoder's start-up
+     * samples as hidden. Otherwise every frame is shown late by their duration, and the frame rate
+     * differs from the clip's. */
     "-movflags", "+frag_keyframe+delay_moov"
 };
 
@@ -58,8 +60,9 @@ static void add_audio_track_args(struct command *c, unsigned source, unsigned ch
     add_option(c, t->rate_option, stereo ? "96k" : "48k");
 }
 
-/* AAC takes more than two channels for surround sound: it reorders them, and keeps only the bass of
- * one. Such a track becomes one mono track for each channel. Returns false for too many. */
+/* AAC treats more than two channels as surround sound: it reorders them, and keeps only the bass of
+ * one. So such a track becomes one mono track for each channel. Returns false if there are too many
+ * tracks. */
 static bool add_all_audio_args(struct command *c, const struct sl_media_info *info)
 {
     if (info->audio_tracks > SL_MEDIA_AUDIO_TRACKS_MAX)
@@ -114,7 +117,7 @@ sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *repo
     if (needs_timecode(info) && can_store_timecode(info))
         add_option(&c, "-timecode", info->timecode[0] != '\0' ? info->timecode : "00:00:00:00");
 
-    /* Twice what the rates allow, and something for the shortest. */
+    /* The size limit is twice what the bit rates allow, plus 16 MiB for very short clips. */
     uint64_t max_bytes =
         info->duration_ms / 1000 * (250000u + c.track_count * 24000u) + (16u << 20);
     const struct sl_media_convert_args job = { .os = os,

@@ -10,11 +10,12 @@
 
 #include "base/message.h"
 
-#define MEMORY_LIMIT     "--as=6442450944" /* addresses, of which a copy of 8K film uses a half */
+/* The limit on address space. Converting 8K video uses half of it. */
+#define MEMORY_LIMIT     "--as=6442450944"
 #define OPEN_FILES_LIMIT "--nofile=64"
 
-/* `clip` stands behind these. A mount over "/" that takes nothing keeps even memory from filling
- * up. */
+/* The first arguments of bwrap; the clip's mount follows them. LIMIT_ARGS then makes "/" read-only,
+ * so that the program cannot fill memory by writing files there. */
 static const char *const BWRAP_ARGS[] = { "bwrap",
                                           "--unshare-all",
                                           "--die-with-parent",
@@ -63,7 +64,7 @@ static void append_args(struct arg_list *list, const char *const *more, size_t c
     list->count += count;
 }
 
-/* `script` is NULL, or `program` is the shell that runs it. */
+/* Starts `program` under bwrap. If `script` is not NULL, `program` is the shell that runs it. */
 static int start_in_sandbox(const struct sl_os *os, const char *program, const char *script,
                             const char *const *args, int clip, struct sl_child *ret)
 {

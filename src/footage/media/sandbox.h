@@ -30,8 +30,9 @@ enum sl_media_sandbox_status sl_media_sandbox_check(const struct sl_os *os);
 const char *sl_media_sandbox_status_text(enum sl_media_sandbox_status status);
 
 /* sl_media_sandbox_start() starts "ffmpeg" or "ffprobe" in the sandbox with these arguments
- * (NULL-terminated, at most SL_MEDIA_SANDBOX_ARGS_MAX). Its output is read from ret->is.out. `clip`
- * is the file's descriptor; O_PATH is enough. The process dies with the thread that started it. */
+ * (NULL-terminated, at most SL_MEDIA_SANDBOX_ARGS_MAX). Its output is read from the child's output
+ * pipe. `clip` is the file's descriptor; O_PATH is enough. The process dies with the thread that
+ * started it. */
 #define SL_MEDIA_SANDBOX_ARGS_MAX 448u
 sl_rc sl_media_sandbox_start(const struct sl_os *os, const char *program, const char *const *args,
                              int clip, struct sl_child *ret, struct sl_err *err);

@@ -14,11 +14,12 @@
 #include "media/internal.h"
 #include "media/scrub_internal.h"
 
-/* NOLINTBEGIN(bugprone-suspicious-missing-comma): ffmpeg's words are long */
+/* NOLINTBEGIN(bugprone-suspicious-missing-comma): long arguments span several literals. */
 
 #define CHANNELS_MAX   64u
-#define VIDEO_KBPS_MAX 20000u       /* kbit/s of a film: enough for 4K */
-#define FILE_BITS_MAX  28000000000u /* of a film, sound too: what its index can count */
+#define VIDEO_KBPS_MAX 20000u /* This bit rate is enough for 4K video. */
+/* The size limit for video and sound together, because the MP4 index has 32-bit offsets. */
+#define FILE_BITS_MAX  28000000000u
 
 const char *sl_media_scrub_extension(enum sl_media_kind kind)
 {
@@ -31,7 +32,8 @@ const char *sl_media_scrub_extension(enum sl_media_kind kind)
     return "m4a";
 }
 
-/* What comes with a picture goes, too: a profile may have a screen's serial number. */
+/* These filters delete the data attached to each frame. A colour profile, for example, may contain
+ * a monitor's serial number. */
 #define STRIP_FILTERS "sidedata=mode=delete,metadata=mode=delete"
 /* Transparent pixels keep their colour, so they are blended onto black. Nearly transparent ones
  * become black too: nobody sees them, but more contrast would bring them back. */
@@ -51,10 +53,11 @@ static const char *const UPRIGHT_FILTERS[] = { "",
 
 static const char *const COMMON_ARGS[] = {
     "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", SCRUB_FORMATS,
-    /* Else a codec's crop at the left edge is rounded down. */
+    /* Without this flag, ffmpeg rounds down a codec's crop at the
+                                      * left edge. */
     "-flags", "+unaligned"
 };
-/* Of a picture that was cut off ffmpeg would make one with a grey rest. */
+/* Without these arguments, ffmpeg accepts a truncated picture and fills the rest with grey. */
 static const char *const STRICT_ARGS[] = { "-err_detect", "explode" };
 static const char *const NO_METADATA_ARGS[] = {
     "-map_metadata", "-1",  "-map_metadata:s", "-1",        "-map_chapters", "-1",
@@ -87,8 +90,8 @@ static void append_args(struct arg_list *args, const char *const *more, size_t c
 #define APPEND_ARRAY(w, list) append_args(w, list, sizeof(list) / sizeof *(list))
 #define APPEND_ARGS(w, ...)   APPEND_ARRAY(w, ((const char *const[]){ __VA_ARGS__ }))
 
-/* More than two may be a microphone each, and ffmpeg would take one for a loudspeaker and leave it
- * out: all are heard as one. */
+/* Mixes more than two channels down to mono. Each channel may be a separate microphone, and ffmpeg
+ * would treat them as surround sound and drop one. */
 static void add_mono_mix_args(struct arg_list *args, unsigned channels)
 {
     const char *const mix[] = { "-af", args->mix };
@@ -101,13 +104,13 @@ static void add_mono_mix_args(struct arg_list *args, unsigned channels)
     APPEND_ARRAY(args, mix);
 }
 
-/* A long film gets what fits into such a file. */
+/* Lowers the bit rate of a long video, so that the copy stays within FILE_BITS_MAX. */
 static void add_bit_rate_args(struct arg_list *args, const struct sl_media_info *info)
 {
     const char *const rate[] = { "-maxrate", args->rate, "-bufsize", args->buffer };
     uint64_t kbps = FILE_BITS_MAX / (info->duration_ms + 1);
 
-    kbps = kbps > 400 ? kbps - 200 : 200; /* the sound has its part */
+    kbps = kbps > 400 ? kbps - 200 : 200; /* The sound needs up to 200 kbit/s. */
     kbps = kbps < VIDEO_KBPS_MAX ? kbps : VIDEO_KBPS_MAX;
     (void)snprintf(args->rate, sizeof args->rate, "%uk", (unsigned)kbps);
     (void)snprintf(args->buffer, sizeof args->buffer, "%uk", 2 * (unsigned)kbps);
@@ -127,9 +130,10 @@ static sl_rc reencode_picture(const struct sl_os *os, const struct sl_reporter *
                    UPRIGHT_FILTERS[plan->orientation],
                    photo ? "scale=out_range=full,format=yuvj444p" : "format=rgb24");
     APPEND_ARRAY(&args, COMMON_ARGS);
-    if (!plan->tiff) /* it would fail on every tag that it does not know */
+    if (!plan->tiff) /* In strict mode, ffmpeg fails on every TIFF tag that it does not know. */
         APPEND_ARRAY(&args, STRICT_ARGS);
-    if (!plan->jpeg) /* some versions of ffmpeg would turn it a second time */
+    /* Our filters rotate the picture, and some versions of ffmpeg would rotate it a second time. */
+    if (!plan->jpeg)
         APPEND_ARGS(&args, "-noautorotate");
     APPEND_ARGS(&args, "-i", heic ? plan->decoded_path : SL_MEDIA_SANDBOX_CLIP);
     APPEND_ARRAY(&args, NO_METADATA_ARGS);
@@ -193,7 +197,7 @@ sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_reporter *repo
         (void)snprintf(args.decoder, sizeof args.decoder, "-c:%u", plan->video_stream);
         APPEND_ARGS(&args, args.decoder, plan->decoder);
     }
-    /* A track of which nothing can be decoded must not become a silent copy. */
+    /* ffmpeg must fail if nothing of a track can be decoded, instead of making a silent copy. */
     APPEND_ARGS(&args, "-i", SL_MEDIA_SANDBOX_CLIP, "-abort_on", "empty_output_stream");
     APPEND_ARRAY(&args, NO_METADATA_ARGS);
     if (plan->kind == SL_MEDIA_VIDEO)

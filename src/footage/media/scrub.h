@@ -52,7 +52,7 @@ sl_rc sl_media_scrub_make_plan(const struct sl_os *os, const struct sl_reporter 
                                struct sl_media_track_choice choice, struct sl_media_scrub_plan *ret,
                                struct sl_err *err);
 
-/* Write the copy to `sink`, with its picture upright, one sound track, and no timestamps.
+/* Writes the copy to `sink`, with its picture upright, one sound track, and no timestamps.
  * `progress` may be NULL. Fails like sl_media_make_proxy(). */
 sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_reporter *reporter, int file,
                           const struct sl_media_scrub_plan *plan, const struct sl_media_sink *sink,

@@ -25,10 +25,10 @@ enum {
     JPEG_FRAME = 0xffc0,
     JPEG_RESTART_INTERVAL = 0xffdd,
     JPEG_JFIF = 0xffe0,
-    JFIF_BYTES = 14, /* without a small picture */
+    JFIF_BYTES = 14, /* size of a JFIF segment without a thumbnail */
 };
 
-/* The picture itself: up to the next marker that is not part of it. */
+/* Skips the compressed image data, up to the next marker that is not a restart marker. */
 static void skip_jpeg_scan_data(struct sl_cur *c)
 {
     while (!c->failed && c->left >= 2 &&
@@ -75,7 +75,8 @@ bool scrub_allowlist_accepts_png(struct sl_view in)
     while (!c.failed) {
         uint32_t bytes = mp4_read_u32(&c), type = mp4_read_u32(&c);
         bool allowed = false;
-        (void)sl_cur_take(&c, (size_t)bytes + 4); /* and its check */
+        /* The chunk's data is followed by a 4-byte CRC. */
+        (void)sl_cur_take(&c, (size_t)bytes + 4);
         if (type == BOX('I', 'E', 'N', 'D'))
             return bytes == 0 && sl_cur_done(&c);
         for (size_t i = 0; i < sizeof allowed_chunks / sizeof *allowed_chunks; i++)
@@ -90,8 +91,8 @@ bool scrub_allowlist_accepts_png(struct sl_view in)
 
 enum box_content {
     HOLDS_VALUES,
-    HOLDS_BOXES, /* behind so many bytes of its own */
-    HOLDS_TIMES, /* when it was made and changed */
+    HOLDS_BOXES, /* child boxes, after `fixed_bytes` of the box's own fields */
+    HOLDS_TIMES, /* creation and modification times */
     HOLDS_NOTHING,
 };
 
@@ -127,7 +128,7 @@ static const struct box_kind *find_allowed_box(uint32_t type)
     return NULL;
 }
 
-/* Version 0, and both times are zero. */
+/* Returns whether the box has version 0, and its creation and modification times are both zero. */
 static bool has_zero_timestamps(struct sl_view body)
 {
     struct sl_cur c = sl_cur_over(body);

@@ -45,7 +45,7 @@ sl_rc scrub_plan_heic(const struct sl_os *os, const struct sl_reporter *reporter
         return sl_fail(err, SL_E_USAGE,
                        _("a HEIC picture needs heif-convert, which is not installed: apt install "
                          "libheif-examples"));
-    while (left.len > 0) { /* "image: 4032x3024 (id=49), primary" */
+    while (left.len > 0) { /* heif-info prints lines such as "image: 4032x3024 (id=49), primary". */
         struct sl_view line = sl_view_until(&left, '\n');
         if (!sl_view_is(sl_view_until(&line, ':'), "image"))
             continue;

@@ -18,7 +18,7 @@ struct scrub_stream {
     unsigned index; /* ffmpeg's stream index */
     uint32_t id;
     bool is_video, is_audio, is_cover_art, is_default;
-    bool cropped_by_ffmpeg; /* from version 7.1 it applies the container's crop itself */
+    bool cropped_by_ffmpeg; /* from version 7.1, FFmpeg applies the container's crop itself */
     char codec[SL_MEDIA_NAME_BYTES], pixel_format[SL_MEDIA_NAME_BYTES],
         language[SL_MEDIA_NAME_BYTES];
     uint32_t width, height;
@@ -40,8 +40,9 @@ struct scrub_streams {
 sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_reporter *reporter, int file,
                          struct scrub_streams *ret, struct sl_err *err);
 
-/* The sound or picture track to copy, or NULL for none. `requested` is as in sl_media_track_choice.
- * Tracks that are left out get a note in `plan`. SL_E_USAGE: the user has to choose. */
+/* Chooses the sound or picture track to copy, or NULL for none. `requested` is as in
+ * sl_media_track_choice. Tracks that are left out get a note in `plan`. Returns SL_E_USAGE if the
+ * user has to choose. */
 sl_rc scrub_choose_track(const struct scrub_streams *streams, bool is_audio, unsigned requested,
                          const struct scrub_stream **ret, struct sl_media_scrub_plan *plan,
                          struct sl_err *err);

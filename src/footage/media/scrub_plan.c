@@ -12,8 +12,9 @@
 #include "media/internal.h"
 #include "media/scrub_internal.h"
 
-#define HEADER_BYTES   1024u /* in which a PDF says what it is */
-#define CODEC_DELAY_MS 500u  /* an edit list may skip this much only because a codec starts late */
+#define HEADER_BYTES   1024u /* A PDF's signature may be anywhere in this many bytes. */
+/* An edit list that skips no more than this only compensates for a codec's start-up delay. */
+#define CODEC_DELAY_MS 500u
 
 void scrub_add_note(struct sl_media_scrub_plan *plan, const char *format, ...)
 {
@@ -26,7 +27,7 @@ void scrub_add_note(struct sl_media_scrub_plan *plan, const char *format, ...)
     va_end(args);
 }
 
-/* ---- the type of file ---- */
+/* ---- detecting the file type ---- */
 
 static bool has_text_at(struct sl_view in, size_t at, const char *text)
 {
@@ -35,7 +36,8 @@ static bool has_text_at(struct sl_view in, size_t at, const char *text)
     return in.len >= at + len && memcmp(in.at + at, text, len) == 0;
 }
 
-/* `brands` has four letters for each. */
+/* Returns whether the file's `ftyp` box names one of `brands`, a concatenation of four-letter
+ * format codes. */
 static bool has_ftyp_brand(struct sl_view in, const char *brands)
 {
     if (!has_text_at(in, 4, "ftyp") || in.len < 12)
@@ -84,11 +86,11 @@ static sl_rc refuse_unsupported_type(struct sl_view header, struct sl_err *err)
             err, SL_E_USAGE,
             _("an office file or archive can contain hidden data. Extract the pictures, or save it "
               "as a PDF and convert its pages to pictures: pdftoppm -r 150 -png FILE page"));
-    /* ffmpeg would decode one tile of these, or the preview. */
+    /* ffmpeg would decode only one tile, or the preview, of AVIF and Canon CR3 files. */
     return has_ftyp_brand(header, "avifaviscrx ") ? refuse_raw_picture(err) : SL_OK;
 }
 
-/* ---- a still picture ---- */
+/* ---- planning the copy of a still picture ---- */
 
 static sl_rc read_picture_header(const struct sl_os *os, int file, struct sl_media_scrub_plan *plan,
                                  struct sl_err *err)
@@ -124,7 +126,7 @@ static bool detect_still_picture(const char *format, struct sl_media_scrub_plan 
     return true;
 }
 
-/* ---- film and sound ---- */
+/* ---- planning the copy of video and sound ---- */
 
 static sl_rc refuse_hidden_content(struct sl_err *err)
 {
@@ -134,7 +136,8 @@ static sl_rc refuse_hidden_content(struct sl_err *err)
                      "program, and use the exported file instead"));
 }
 
-/* FFmpeg applies the edit list of an ordinary MP4 only. */
+/* Returns whether an edit list hides content that FFmpeg would copy. FFmpeg ignores the edit list
+ * of a fragmented MP4. */
 static bool has_ignored_edit_list(const struct scrub_streams *streams, const struct scrub_stream *s)
 {
     if (s == NULL || !streams->fragmented)
@@ -162,7 +165,7 @@ static struct media_crop get_stored_crop(const struct scrub_stream *s)
                                 round_up_to_pixels(y - h->aperture.dy) };
 }
 
-/* FFmpeg turns the picture before any filter sees it, so the crop has to turn with it. */
+/* FFmpeg rotates the picture before any filter runs, so the crop must be rotated too. */
 static sl_rc plan_crop(const struct scrub_stream *s, struct media_crop *ret, struct sl_err *err)
 {
     const struct media_crop c = get_stored_crop(s);

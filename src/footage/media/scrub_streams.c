@@ -19,7 +19,7 @@ static void copy_if_plain_name(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES
         ret[0] = '\0';
 }
 
-/* The whole part of a decimal number; 0 for "N/A". */
+/* Returns the integer part of a decimal number, or 0 for ffprobe's "N/A". */
 static uint32_t parse_decimal(struct sl_view in)
 {
     uint64_t number = sl_view_number(sl_view_until(&in, '.'));
@@ -27,7 +27,7 @@ static uint32_t parse_decimal(struct sl_view in)
     return number <= UINT32_MAX ? (uint32_t)number : 0;
 }
 
-/* "0x1f"; 0 for "N/A". */
+/* Parses a number such as "0x1f". Returns 0 for ffprobe's "N/A". */
 static uint32_t parse_hex(struct sl_view in)
 {
     uint32_t number = 0;
@@ -38,7 +38,8 @@ static uint32_t parse_hex(struct sl_view in)
     return number;
 }
 
-/* The sign of the next number in a row of the display matrix. */
+/* Returns the sign of the next number in a row of the display matrix, which says how to rotate the
+ * video. */
 static int parse_next_sign(struct sl_view *row)
 {
     struct sl_view number = { row->at, 0 };
@@ -81,7 +82,8 @@ static void parse_stream_field(struct sl_view name, struct sl_view value, struct
     }
 }
 
-/* Streams come first, then the file's format. A transport stream lists each stream twice. */
+/* Parses ffprobe's output, which has the streams first and then the file's format. It lists each
+ * stream of a transport stream twice. */
 static bool parse_stream_list(struct sl_view in, struct scrub_streams *ret)
 {
     struct scrub_stream *s = NULL;
@@ -107,7 +109,8 @@ static bool parse_stream_list(struct sl_view in, struct scrub_streams *ret)
     return true;
 }
 
-/* ffprobe gives the id of an MP4 track. Matroska tracks keep their order. */
+/* Matches each stream with its track header: by id for MP4, where ffprobe reports the id, and by
+ * position for Matroska. */
 static bool attach_track_headers(const struct media_headers *h, bool by_id,
                                  struct scrub_streams *streams)
 {

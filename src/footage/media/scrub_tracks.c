@@ -10,15 +10,16 @@
 #include "base/message.h"
 #include "media/scrub_internal.h"
 
-#define LIST_BYTES 220u /* what a message has space for */
+#define LIST_BYTES 220u /* space for the list of tracks in an error message */
 
-struct tracks { /* of one kind, numbered from 1 in the order of the file */
+/* all video or all audio tracks, numbered from 1 in file order */
+struct tracks {
     const struct scrub_stream *at[MEDIA_TRACKS_MAX];
     unsigned count;
     const char *option;
 };
 
-/* "1 (aac, 2 ch, eng, switched off), 2 (aac, 2 ch)" */
+/* Formats the tracks for a message, such as "1 (aac, 2 ch, eng, switched off), 2 (aac, 2 ch)". */
 static void describe_tracks(const struct tracks *t, char ret[LIST_BYTES])
 {
     size_t len = 0;
@@ -42,8 +43,8 @@ static void describe_tracks(const struct tracks *t, char ret[LIST_BYTES])
     }
 }
 
-/* The number of the track that every player takes; 0 if there is no such track. Only Matroska has a
- * default among enabled tracks: an MP4 player may play them all at once. */
+/* Returns the number of the track that every player would play, or 0 if that is ambiguous. Only
+ * Matroska has a default among enabled tracks: an MP4 player may play them all at once. */
 static unsigned find_default_track(const struct tracks *t, bool has_defaults)
 {
     unsigned enabled = 0, defaults = 0, last_enabled = 0, last_default = 0;

@@ -13,7 +13,7 @@
 #include "media/scrub_allowlist.h"
 #include "media/scrub_internal.h"
 
-/* NOLINTBEGIN(bugprone-suspicious-missing-comma): ffmpeg's words are long */
+/* NOLINTBEGIN(bugprone-suspicious-missing-comma): long arguments span several literals. */
 
 #define INDEX_MAX ((size_t)1 << 30)
 
@@ -24,7 +24,7 @@ static sl_rc fail_unexpected_data(struct sl_err *err)
                      "picture and sound, which could be metadata"));
 }
 
-/* ---- its parts ---- */
+/* ---- verifying the file's structure ---- */
 
 static sl_rc read_exact_range(const struct sl_os *os, int copy, uint64_t at, uint64_t bytes,
                               struct sl_buf *ret, struct sl_err *err)
@@ -45,7 +45,8 @@ static sl_rc read_exact_range(const struct sl_os *os, int copy, uint64_t at, uin
     return SL_OK;
 }
 
-/* What it is, film and sound, index: nothing between them and nothing behind. */
+/* The file must consist of exactly three boxes: file type, media data and index. Nothing may be
+ * between or after them. */
 static sl_rc verify_mp4_structure(const struct sl_os *os, int copy, uint64_t bytes,
                                   struct sl_err *err)
 {
@@ -90,9 +91,9 @@ static sl_rc verify_structure(const struct sl_os *os, int copy, enum sl_media_ki
                : fail_unexpected_data(err);
 }
 
-/* ---- its tags ---- */
+/* ---- verifying the metadata tags ---- */
 
-/* What ffmpeg writes into every such file; NULL: any value of its own. */
+/* These are the tags that ffmpeg writes into every copy. A NULL value allows any value. */
 static const struct tag {
     const char *name, *value;
 } ALLOWED_TAGS[] = {
@@ -145,7 +146,8 @@ static sl_rc verify_tags(const struct sl_os *os, const struct sl_reporter *repor
     return output.len > 0 ? SL_OK : fail_unexpected_data(err);
 }
 
-/* Its messages alone, as a film of their own: there are none. */
+/* Has ffmpeg extract only the video's SEI messages (H.264 metadata), and requires that the output
+ * is empty. */
 static sl_rc verify_no_sei_messages(const struct sl_os *os, const struct sl_reporter *reporter,
                                     int copy, struct sl_err *err)
 {

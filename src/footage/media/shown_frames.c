@@ -5,7 +5,7 @@
 #include "base/own.h"
 #include "media/internal.h"
 
-#define FLAGS_MAX (256u << 20) /* a few bytes for each picture */
+#define FLAGS_MAX (256u << 20) /* ffprobe prints a few bytes of flags for each frame. */
 
 struct packet_counts {
     uint64_t total, hidden;
@@ -41,8 +41,9 @@ static sl_rc count_packets(const struct sl_os *os, const struct sl_reporter *rep
     return SL_OK;
 }
 
-/* A phone shortens a film by an edit list, and the frames that it cuts stay in the file. They are
- * not in the copy, and do not count as missing. Frames that a truncated file lacks do. */
+/* A phone trims a video with an edit list, and the trimmed frames stay in the file. They are not in
+ * the copy, and do not count as missing. Frames that a truncated file has lost still count as
+ * missing. */
 sl_rc sl_media_count_shown_frames(const struct sl_os *os, const struct sl_reporter *reporter,
                                   int file, const char *stream, struct sl_media_info *info,
                                   struct sl_err *err)
