@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Adds a generation to each ASC MHL history during a check. It keeps a stack of the histories being
- * written, from the card's root down to the current folder.
+ * Adds a generation (a new checksum manifest) to each ASC MHL history during a check. It keeps a
+ * stack of the histories being written, from the card's root down to the current folder.
  */
 #include "mhl/add_generation.h"
 
@@ -15,12 +15,13 @@
 #include "mhl/save_generation.h"
 #include "mhl/text.h"
 
-struct generation {                 /* what is written for one history */
-    struct sl_mhl_history *history; /* the check's, open as long as the walk is in it */
-    struct sl_mhl_writer *writer;   /* NULL: this one is not written */
+/* the new manifest that is being written for one history */
+struct generation {
+    struct sl_mhl_history *history; /* owned by the check; valid while the walk is in its folder */
+    struct sl_mhl_writer *writer;   /* NULL if this generation was cancelled */
     struct sl_mhl_saver *saver;
     struct sl_mhl_chain chain;
-    int64_t mtime_s; /* of its folder */
+    int64_t mtime_s; /* modification time of the history's folder */
 };
 
 struct sl_mhl_generation_adder {
@@ -65,7 +66,8 @@ static struct sl_view history_root_path(const struct generation *gen)
     return gen->history->root.len > 0 ? sl_buf_view(&gen->history->root) : SL_MHL_PATH_DOT;
 }
 
-/* The history number `index`, and all above it, which could not refer to it, stay as they were. */
+/* Cancels the new manifest at stack position `index`. Those of the parent folders are cancelled
+ * too, because they would have to refer to it. */
 static void cancel_generation(struct sl_mhl_generation_adder *adder, size_t index,
                               const char *reason)
 {
@@ -81,10 +83,11 @@ static void cancel_generation(struct sl_mhl_generation_adder *adder, size_t inde
     }
 }
 
-/* ---- a history begins ---- */
+/* ---- starting a new manifest ---- */
 
-/* The folder's name as the newest manifest has it between number and date: a disk may be mounted
- * under any name. */
+/* Returns the folder name that appears between the number and the date in the newest manifest's
+ * file name. The folder's current name is not used, because a disk may be mounted under any
+ * name. */
 static struct sl_view folder_name_from_chain(const struct sl_mhl_chain *c)
 {
     static const struct sl_view fallback = { (const uint8_t *)"footage", 7 };
@@ -128,7 +131,7 @@ static sl_rc begin_generation(struct sl_mhl_generation_adder *adder, struct gene
     return sl_mhl_writer_add_folder(gen->writer, SL_MHL_PATH_DOT, gen->mtime_s, err);
 }
 
-/* ---- a history ends ---- */
+/* ---- finishing a new manifest ---- */
 
 static sl_rc add_reference_to_parent(struct sl_mhl_generation_adder *adder,
                                      const struct generation *gen,
@@ -200,7 +203,7 @@ sl_rc sl_mhl_generation_finish_all(struct sl_mhl_generation_adder *adder, struct
     return SL_OK;
 }
 
-/* ---- the walk ---- */
+/* ---- adding folders and files ---- */
 
 sl_rc sl_mhl_generation_add_folder(struct sl_mhl_generation_adder *adder,
                                    const struct sl_card_item *item, struct sl_err *err)

@@ -9,8 +9,8 @@
  *
  *     sl_mhl_generation_advance_to()
  *     sl_mhl_check_folder(), sl_mhl_generation_add_folder()
- *     or sl_mhl_check_needed_hashes(), sl_mhl_generation_needed_hashes(), read the file with both
- *     sets of hashes,
+ *     or sl_mhl_check_needed_hashes(), sl_mhl_generation_needed_hashes(),
+ *        read the file with both sets of hashes,
  *        sl_mhl_check_file(), sl_mhl_generation_add_file()
  *
  * Call sl_mhl_generation_finish_all() before sl_mhl_check_end(). A write error (a full or read-only
@@ -22,7 +22,7 @@
 #include "mhl/write.h"
 
 struct sl_mhl_generation_adder_args {
-    struct sl_mhl_check *check; /* must outlive the extender */
+    struct sl_mhl_check *check; /* must outlive the adder */
     const struct sl_os *os;
     struct sl_card *card;
     struct sl_mhl_writer_args write; /* `transfer` and `ignore` are unused */

@@ -15,22 +15,25 @@
 #include "mhl/text.h"
 
 #define PIECE_BYTES    (16u << 10)
-#define SAMPLES_MAX    8u  /* paths that a folder is tried with */
-#define FOLDERS_MAX    64u /* with more beside the list only one that is called like it is tried */
+#define SAMPLES_MAX    8u /* listed paths to look for in each candidate folder */
+/* If the manifest has more sibling folders than this, only one that it is named after can be
+ * chosen. */
+#define FOLDERS_MAX    64u
 #define NAMES_PER_READ 16u
 
 struct folder_search {
     const struct sl_mhl_check_env *env;
-    struct sl_view name, root; /* of the list, and of its folder ("" for the card) */
-    struct sl_buf samples;     /* paths, each ended by NUL */
+    /* the manifest's file name, and its folder ("" for the card's root) */
+    struct sl_view name, root;
+    struct sl_buf samples; /* paths, each ended by NUL */
     size_t sample_count;
-    bool in_own_folder; /* something that it names lies in its own folder */
+    bool in_own_folder; /* a listed file exists in the manifest's own folder */
     size_t folders_seen, matches;
-    bool chosen_by_name; /* the folder that was chosen so far is */
+    bool chosen_by_name; /* the manifest is named after the folder chosen so far */
     struct sl_buf *chosen;
 };
 
-/* Whether there is a file at `path`, beneath `folder`, beneath the list's own. */
+/* Sets *ret if "folder/path" exists, relative to the manifest's own folder. */
 static sl_rc check_file_exists(const struct folder_search *s, struct sl_view folder,
                                struct sl_view path, bool *ret, struct sl_err *err)
 {
@@ -46,7 +49,7 @@ static sl_rc check_file_exists(const struct folder_search *s, struct sl_view fol
     return SL_OK;
 }
 
-/* ---- what the list names ---- */
+/* ---- sampling the manifest's paths ---- */
 
 static sl_rc on_sample_record(void *ctx, const struct sl_mhl_record *r, struct sl_err *err)
 {
@@ -64,7 +67,8 @@ static sl_rc on_sample_record(void *ctx, const struct sl_mhl_record *r, struct s
     if (s->in_own_folder)
         return sl_fail(err, SL_E_CANCELLED,
                        _("stopped reading the checksum manifest (MHL): enough records were read"));
-    /* Without a hash nothing tells a clip from a proxy of its name in another folder. */
+    /* A record without a hash is not used as a sample, because nothing would distinguish its clip
+     * from a proxy clip of the same name in another folder. */
     if (s->sample_count == SAMPLES_MAX || r->digests.present == 0)
         return SL_OK;
     s->sample_count++;
@@ -72,8 +76,8 @@ static sl_rc on_sample_record(void *ctx, const struct sl_mhl_record *r, struct s
     return sl_buf_put(&s->samples, nul, err);
 }
 
-/* Until something lies in the list's own folder. What is wrong with the list is told by who reads
- * it in earnest. */
+/* Collects sample paths from the manifest, and stops as soon as a listed file exists in the
+ * manifest's own folder. Parse errors are ignored here, because history.c reports them later. */
 static sl_rc sample_manifest_paths(struct folder_search *s, int fd, bool encoded,
                                    struct sl_err *err)
 {
@@ -96,9 +100,9 @@ static sl_rc sample_manifest_paths(struct folder_search *s, int fd, bool encoded
     return parse_err.rc == SL_E_SYSTEM ? sl_fail(err, parse_err.rc, "%s", parse_err.text) : SL_OK;
 }
 
-/* ---- folders beside it ---- */
+/* ---- trying the folders next to the manifest ---- */
 
-/* "A001_2026-11-28.mhl" is called like "A001". */
+/* For example, the manifest "A001_2026-11-28.mhl" is named after the folder "A001". */
 static bool is_named_after_folder(struct sl_view manifest, struct sl_view name)
 {
     return manifest.len > name.len && memcmp(manifest.at, name.at, name.len) == 0 &&
@@ -141,8 +145,8 @@ static sl_rc try_sibling_folders(struct folder_search *s, struct sl_err *err)
     return SL_OK;
 }
 
-/* The list may have been moved into the folder that it lay beside: its paths begin with the name
- * that this had, whatever it is called here. */
+/* The manifest may have been moved into the folder that it describes. Its paths then begin with
+ * that folder's original name, so this function tries them without their first component. */
 static sl_rc try_stripping_path_prefix(struct folder_search *s, struct sl_mhl_base_folder *ret,
                                        struct sl_err *err)
 {

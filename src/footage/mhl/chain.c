@@ -71,7 +71,8 @@ static bool is_safe_file_name(struct sl_view text)
            memchr(text.at, '/', text.len) == NULL;
 }
 
-/* Of several the C4 counts, and of others the one that stands first in enum sl_digest_kind. */
+/* If the chain gives several hashes for a manifest, the C4 is preferred, and otherwise the one that
+ * comes first in enum sl_digest_kind. */
 static void parse_link_hash(struct chain_reader *r, const char *name, struct sl_view text)
 {
     uint8_t digest[SL_HASH_BYTES_MAX] = { 0 };

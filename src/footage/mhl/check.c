@@ -67,22 +67,23 @@ void sl_mhl_check_free(struct sl_mhl_check *c)
     free(c);
 }
 
-/* ---- histories come and go ---- */
+/* ---- opening and closing MHL histories ---- */
 
-/* Whether a folder above `path`, or that itself, cannot be read. */
+/* Returns whether `path` or one of its parent folders could not be read. */
 static bool is_in_unreadable_folder(struct sl_mhl_check *c, struct sl_view path)
 {
     while (c->unreadable.count > 0 && path.len > 0) {
         if (sl_mhl_index_has_path(&c->unreadable, path))
             return true;
         path.len -= sl_mhl_path_basename(path).len;
-        path.len -= path.len > 0; /* the slash */
+        path.len -= path.len > 0; /* This removes the trailing slash. */
     }
     return false;
 }
 
-/* Whether a pattern names a path, and no list has a hash of it: what has one is compared, or a
- * pattern would hide an altered clip. Never what is left out always, which a Mac writes anew. */
+/* Returns whether a path is exempt from the check. A manifest's ignore patterns do not apply to a
+ * file for which a hash is recorded, because a pattern could then hide an altered clip. The default
+ * patterns always apply, because macOS rewrites ".DS_Store". */
 static bool is_entry_ignored(const struct sl_mhl_history *h, const struct sl_mhl_entry *entry,
                              struct sl_view relative, bool is_folder)
 {
@@ -93,9 +94,9 @@ static bool is_entry_ignored(const struct sl_mhl_history *h, const struct sl_mhl
     return sl_mhl_ignore_matches(has_hash ? &default_patterns : &h->ignore, relative, is_folder);
 }
 
-/* What a disk of another's has no place for a Mac keeps in a file beside each file or folder
- * ("._c.mov" beside "c.mov"), which it writes anew or takes away as it likes. It never puts more
- * there than this. */
+/* On other systems' disks, macOS stores extra attributes in a sidecar file ("._c.mov" next to
+ * "c.mov"), which it may rewrite or delete at any time. A sidecar file is never larger than
+ * this. */
 #define MAC_SIDECAR_BYTES_MAX (UINT64_C(17) << 20)
 
 static sl_rc is_mac_sidecar(struct sl_mhl_check *c, struct sl_mhl_history *h,
@@ -113,7 +114,8 @@ static sl_rc is_mac_sidecar(struct sl_mhl_check *c, struct sl_mhl_history *h,
         return SL_OK;
     SL_TRY(sl_buf_put(&main_path, (struct sl_view){ relative.at, relative.len - name.len }, err));
     SL_TRY(sl_buf_put(&main_path, (struct sl_view){ name.at + 2, name.len - 2 }, err));
-    /* What is hidden ("._.Trashes") is the system's own; what a list names is judged by itself. */
+    /* A "._" file counts as a sidecar if its main file is a hidden system file (".Trashes"), or is
+     * listed in a manifest and so is checked separately. */
     *ret = name.at[2] == '.' || sl_mhl_index_ever_had_path(&h->files, sl_buf_view(&main_path));
     if (*ret)
         return SL_OK;
@@ -126,8 +128,8 @@ static sl_rc is_mac_sidecar(struct sl_mhl_check *c, struct sl_mhl_history *h,
     return SL_OK;
 }
 
-/* Whether nobody misses `entry`, which was not met: a pattern leaves it out, or a Mac took it
- * away. */
+/* Sets *ret if the absence of a listed file is not an error: an ignore pattern covers it, or it is
+ * a sidecar file that macOS may have deleted. */
 static sl_rc may_be_absent(struct sl_mhl_check *c, struct sl_mhl_history *h,
                            struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
                            struct sl_view relative, bool *ret, struct sl_err *err)
@@ -139,7 +141,8 @@ static sl_rc may_be_absent(struct sl_mhl_check *c, struct sl_mhl_history *h,
     return *ret || idx != &h->files ? SL_OK : is_mac_sidecar(c, h, entry, relative, ret, err);
 }
 
-/* A file that is missing may lie elsewhere: that is known when the walk is over. */
+/* A missing file may have been moved. If its content can be identified, the report is deferred
+ * until the whole card has been read. */
 static sl_rc report_or_defer_missing(struct sl_mhl_check *c, const struct sl_mhl_index *idx,
                                      const struct sl_mhl_entry *entry, struct sl_view path,
                                      struct sl_err *err)
@@ -152,7 +155,7 @@ static sl_rc report_or_defer_missing(struct sl_mhl_check *c, const struct sl_mhl
     return deferred ? SL_OK : sl_mhl_report_finding(&c->findings, SL_MHL_MISSING, path, "", err);
 }
 
-/* What is in this book of `h` and was not met. */
+/* Reports the entries of one of the history's indexes that were not found on the card. */
 static sl_rc report_unseen_entries(struct sl_mhl_check *c, struct sl_mhl_history *h,
                                    struct sl_mhl_index *idx, enum sl_mhl_finding finding,
                                    struct sl_err *err)
@@ -191,7 +194,8 @@ static uint64_t count_hash_probes(const struct sl_mhl_history *h)
            h->contents.paths.probes + h->structures.paths.probes;
 }
 
-/* The walk is not in `h` any more, nor in those beneath it: what is missing is told, once. */
+/* Reports a history's missing files and altered folders, once. The walk must have left the
+ * history's folder and all its subfolders. */
 static sl_rc report_remaining_findings(struct sl_mhl_check *c, struct sl_mhl_history *h,
                                        struct sl_err *err)
 {
@@ -203,7 +207,8 @@ static sl_rc report_remaining_findings(struct sl_mhl_check *c, struct sl_mhl_his
     SL_TRY(report_unseen_entries(c, h, &h->files, SL_MHL_MISSING, err));
     SL_TRY(report_unseen_entries(c, h, &h->references, SL_MHL_MANIFEST_MISSING, err));
     const uint64_t before = found[SL_MHL_MISSING] + found[SL_MHL_FOLDER_ALTERED];
-    /* folders that were empty */
+    /* A missing folder is reported only if it was empty; otherwise its files were reported
+     * above. */
     SL_TRY(report_unseen_entries(c, h, &h->contents, SL_MHL_MISSING, err));
     SL_TRY(sl_mhl_folders_report_altered(c, h, err));
     h->folders_differ = found[SL_MHL_MISSING] + found[SL_MHL_FOLDER_ALTERED] > before;
@@ -229,7 +234,7 @@ sl_rc sl_mhl_check_finish_histories(struct sl_mhl_check *c, struct sl_view path,
     return sl_pager_status(c->env.pager, err);
 }
 
-/* Leave the histories that `path` is not beneath. */
+/* Closes the open folders and MHL histories that do not contain `path`. */
 static sl_rc close_histories_outside(struct sl_mhl_check *c, struct sl_view path,
                                      struct sl_err *err)
 {
@@ -241,7 +246,7 @@ static sl_rc close_histories_outside(struct sl_mhl_check *c, struct sl_view path
     return SL_OK;
 }
 
-/* The history that begins at this folder, if one does. */
+/* Loads the checksum manifests that belong to this folder, if it has any. */
 static sl_rc open_history_if_present(struct sl_mhl_check *c, struct sl_view path,
                                      struct sl_err *err)
 {
@@ -262,7 +267,8 @@ static sl_rc open_history_if_present(struct sl_mhl_check *c, struct sl_view path
     return SL_OK;
 }
 
-/* What lists say of `path` under other spellings is said of it, where no other file fits them. */
+/* Manifests may spell `path` differently (backslashes, decomposed accents). Their records are
+ * applied to `path`, unless another file on the card matches those spellings too. */
 static sl_rc merge_path_spellings(struct sl_mhl_check *c, struct sl_view path, bool is_folder,
                                   struct sl_err *err)
 {
@@ -302,7 +308,7 @@ sl_rc sl_mhl_check_unreadable_folder(struct sl_mhl_check *c, struct sl_view path
     return sl_pager_status(c->env.pager, err);
 }
 
-/* ---- files ---- */
+/* ---- checking files ---- */
 
 sl_rc sl_mhl_check_needed_hashes(struct sl_mhl_check *c, struct sl_view path, unsigned *ret,
                                  struct sl_err *err)
@@ -325,16 +331,17 @@ sl_rc sl_mhl_check_needed_hashes(struct sl_mhl_check *c, struct sl_view path, un
         listed |= entry != NULL;
         all_hashes |= c->histories[i]->files.hash_mask;
     }
-    /* Nobody names it: it may be one that is missing under its name. */
+    /* An unlisted file may be a listed one that was moved. If it is read anyway, it is hashed with
+     * every algorithm that the manifests use. */
     *ret = listed || !c->reads_all ? needed : all_hashes;
     return sl_pager_status(c->env.pager, err);
 }
 
-/* What one history says of a file that it names. */
+/* The outcome of comparing a file with one MHL history that lists it. */
 struct file_outcome {
     enum sl_mhl_file_result result;
     struct sl_mhl_comparison comparison;
-    const char *reason; /* of one that could not be compared */
+    const char *reason; /* why the file could not be compared */
 };
 
 static struct file_outcome compare_file_with_entry(const struct sl_mhl_index *idx,
@@ -360,7 +367,7 @@ static struct file_outcome compare_file_with_entry(const struct sl_mhl_index *id
     return outcome;
 }
 
-/* The gravest word of all histories that name the file. */
+/* Returns the result that takes priority when several MHL histories list the same file. */
 static enum sl_mhl_file_result more_significant_result(enum sl_mhl_file_result a,
                                                        enum sl_mhl_file_result b)
 {
@@ -407,7 +414,7 @@ static sl_rc report_file_outcome(struct sl_mhl_check *c, const struct file_outco
     return SL_OK;
 }
 
-/* Where there is any list, a file that none of them names is told, wherever it lies. */
+/* If the card has any manifest, an unlisted file is reported as new, in whichever folder it is. */
 static bool has_manifests(const struct sl_mhl_check *c)
 {
     return c->env.locations->count > 0 || c->env.head.generations > 0;
@@ -418,7 +425,8 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
                         struct sl_err *err)
 {
     struct file_outcome combined = { .result = SL_MHL_FILE_IGNORED };
-    uint32_t first_generation = UINT32_MAX; /* generation that names it, of any history */
+    /* This becomes the number of the oldest manifest, in any history, that lists the file. */
+    uint32_t first_generation = UINT32_MAX;
     static const struct sl_mhl_ignore default_patterns;
     bool any_match = false;
     bool ignored = !has_manifests(c) || sl_mhl_is_manifest_path(path) ||

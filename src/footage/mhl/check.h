@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Checks a tree against all checksum manifests in it (ASC MHL histories, including nested ones, and
- * standalone *.mhl files), while the caller reads each file once. The calls are, in order:
+ * Checks a tree against all checksum manifests in it, while the caller reads each file once. These
+ * are standalone *.mhl files and ASC MHL histories. A history is an "ascmhl" folder with numbered
+ * manifests (its generations) and a chain file that lists them; histories may be nested. The calls
+ * are, in order:
  *
- *     a walk whose items go to sl_mhl_locations_add_item()     finds the manifests; reads no
- *     content
+ *     a walk whose items go to sl_mhl_locations_add_item(): finds the manifests, reads no content
  *     sl_mhl_check_new()
  *     a walk in the order of card/card.h, for each item
  *         sl_mhl_check_folder(), or
@@ -67,7 +68,7 @@ bool sl_mhl_finding_is_about_file(enum sl_mhl_finding finding);
 struct sl_mhl_location { /* one manifest, or the "ascmhl" folder itself */
     size_t path, root;
     uint32_t path_bytes, root_bytes; /* an empty root means the card's root */
-    bool standalone;                 /* standalone: not in an ascmhl folder */
+    bool standalone;                 /* not in an ascmhl folder */
 };
 struct sl_mhl_locations {
     struct sl_buf bytes;
@@ -108,7 +109,7 @@ enum sl_mhl_file_result {
 enum sl_mhl_action sl_mhl_action_for_result(enum sl_mhl_file_result result);
 
 struct sl_mhl_counts {
-    /* numbers read; `standalone` counts standalone *.mhl files */
+    /* numbers read; `standalone` counts *.mhl files outside ascmhl folders */
     uint64_t histories, standalone, generations;
     uint64_t matched, existed;
     uint64_t added_later; /* matching files that were first listed after generation 1 */

@@ -11,7 +11,8 @@
 #include "mhl/internal.h"
 #include "mhl/paths.h"
 
-/* No key: who makes two names meet here is told more, never less. */
+/* The path hashes need no secret key: a deliberate collision can only cause extra findings, and
+ * cannot hide one. */
 static const uint8_t ZERO_KEY[SL_SIPHASH_KEY_BYTES];
 
 struct sl_mhl_locations sl_mhl_locations_empty(struct sl_pager *pager)
@@ -53,12 +54,16 @@ static bool is_ascmhl_folder(struct sl_view folder)
            (folder.len == name_len || folder.at[folder.len - name_len - 1] == '/');
 }
 
-struct path_hashes { /* hashes of a path: in its one spelling (paths.h), and as it is */
+/* hashes of a path's normalised form (paths.h), and of its exact bytes */
+struct path_hashes {
     uint64_t normalized, exact;
 };
 
-struct spelling_group { /* what is known by the hash of one spelling */
-    uint64_t exact;     /* of the first path that has it; the walk may have been there twice */
+/* the paths on the card that have the same normalised form */
+struct spelling_group {
+    /* The hash of the first such path, so that visiting it again does not count as a second
+     * path. */
+    uint64_t exact;
     bool has_others;
 };
 
@@ -79,7 +84,7 @@ static struct sl_view normalized_path_key(const struct path_hashes *hashes)
     return (struct sl_view){ (const uint8_t *)&hashes->normalized, sizeof hashes->normalized };
 }
 
-/* What is known of its one spelling, once this name is among them. */
+/* Returns the group of paths with the same normalised form, as it is once this path is included. */
 static struct spelling_group get_spelling_group(struct sl_mhl_locations *locations,
                                                 const struct path_hashes *hashes)
 {
@@ -118,7 +123,8 @@ sl_rc sl_mhl_locations_add_item(struct sl_mhl_locations *locations, const struct
     location.standalone = !is_folder && !is_ascmhl_folder(parent);
     if (!is_folder && !location.standalone)
         parent = parent_folder(parent);
-    location.root = locations->bytes.len; /* the root begins the path */
+    /* The root folder is a prefix of the path, so both have the same offset. */
+    location.root = locations->bytes.len;
     location.root_bytes = (uint32_t)parent.len;
     if (path.len > locations->bytes.limit - locations->bytes.len)
         return sl_fail(err, SL_E_USAGE,

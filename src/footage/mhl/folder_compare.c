@@ -9,7 +9,8 @@
 #include "mhl/internal.h"
 #include "mhl/paths.h"
 
-/* The nearest history with generations that `path` stands in; one that begins there is not. */
+/* Returns the nearest ASC MHL history that contains `path` and has a manifest. A history whose
+ * folder is `path` itself does not count. */
 static struct sl_mhl_history *find_enclosing_history(const struct sl_mhl_check *c,
                                                      struct sl_view path, struct sl_view *relative)
 {
@@ -22,12 +23,12 @@ static struct sl_mhl_history *find_enclosing_history(const struct sl_mhl_check *
     return NULL;
 }
 
-/* ---- what goes into a folder's hash ---- */
+/* ---- choosing the children that a folder's hash includes ---- */
 
 enum child_role {
     CHILD_INCLUDED,
     CHILD_SKIPPED,
-    CHILD_INVALIDATES /* the folder's hashes say nothing then */
+    CHILD_INVALIDATES /* the folder's hashes cannot be compared */
 };
 
 static enum child_role file_role_in_folder_hash(const struct sl_mhl_history *h,
@@ -37,17 +38,19 @@ static enum child_role file_role_in_folder_hash(const struct sl_mhl_history *h,
     if (result == SL_MHL_FILE_ALTERED || result == SL_MHL_FILE_REWRITTEN ||
         result == SL_MHL_FILE_UNCOMPARED)
         return CHILD_INVALIDATES;
-    if (entry == NULL) /* new, or left out; or only a history further up knows it */
+    if (entry == NULL) /* The file is new or ignored, or only a parent folder's history lists it. */
         return result == SL_MHL_FILE_NEW || result == SL_MHL_FILE_IGNORED ? CHILD_SKIPPED
                                                                           : CHILD_INVALIDATES;
-    if (result == SL_MHL_FILE_IGNORED && entry->hash_mask != 0) /* a Mac wrote it anew */
+    /* The file has a recorded hash but was not compared, because macOS may have rewritten it. */
+    if (result == SL_MHL_FILE_IGNORED && entry->hash_mask != 0)
         return CHILD_INVALIDATES;
-    if (entry->failed) /* it was another when a folder's hash was made, and is well again */
+    /* The file matches now, but it was damaged when a manifest's folder hash was computed. */
+    if (entry->failed)
         return CHILD_INVALIDATES;
     return entry->generation == h->generations ? CHILD_INCLUDED : CHILD_SKIPPED;
 }
 
-/* `name` as the list has it, since it is part of the folder's hash. */
+/* `name` must be spelled as in the manifest, because it is part of the folder's hash. */
 static sl_rc add_to_folder_hash(struct sl_mhl_check *c, struct sl_view name, enum child_role role,
                                 const struct sl_digests *content,
                                 const struct sl_digests *structure, struct sl_err *err)
@@ -91,13 +94,16 @@ static enum child_role folder_role_in_parent_hash(const struct sl_mhl_check *c, 
         return CHILD_INVALIDATES;
     if (children > 0 || sl_mhl_index_has_path(&h->contents, relative))
         return CHILD_INCLUDED;
-    /* Empty, or all in it is new: a list that names folders would name it. */
+    /* The folder is empty, or has only new files. If the manifest lists other folders, this one
+     * must be new too. */
     return h->contents.count > 1 ? CHILD_SKIPPED : CHILD_INVALIDATES;
 }
 
-/* ---- folders open and close ---- */
+/* ---- opening and closing folders ---- */
 
-/* Hold a closed folder against every history that names it, as far up as they grew together. */
+/* Compares a finished folder's hashes with every history that lists it, and records the results.
+ * The search upwards stops at a history that was extended without its parent, because the parent's
+ * hashes are then out of date. */
 static bool differs_from_any_history(struct sl_mhl_check *c, struct sl_view path,
                                      const struct sl_mhl_folder_hashes *actual)
 {
@@ -191,7 +197,7 @@ sl_rc sl_mhl_folders_enter(struct sl_mhl_check *c, struct sl_view path, struct s
     return sl_mhl_folders_push(&c->folders, path.len, 0, err);
 }
 
-/* ---- what is told in the end ---- */
+/* ---- reporting altered folders ---- */
 
 void sl_mhl_folders_mark_explained(struct sl_mhl_history *h, struct sl_view path)
 {
@@ -222,7 +228,7 @@ sl_rc sl_mhl_folders_report_altered(struct sl_mhl_check *c, struct sl_mhl_histor
     for (uint32_t number = 1; number <= h->contents.count; number++) {
         const struct sl_mhl_entry entry = sl_mhl_index_get_entry(&h->contents, number);
         SL_AUTO_CLEAR(buf) relative = { 0 };
-        if (entry.obsolete) /* its spelling */
+        if (entry.obsolete) /* The entry is only another spelling of a folder's path. */
             continue;
         if (!entry.failed || entry.explained) {
             counts->folders_matched += entry.matches;

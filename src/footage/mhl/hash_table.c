@@ -12,7 +12,7 @@
 
 struct slot {
     uint32_t hash;
-    uint32_t key_offset; /* of the key, which stands behind its length; 0: the slot is free */
+    uint32_t key_offset; /* 0 for a free slot; the key's length is stored just before the key */
 };
 
 struct sl_mhl_hash_table sl_mhl_hash_table_new(struct sl_pager *pager,
@@ -39,8 +39,9 @@ static bool key_equals_at(const struct sl_mhl_hash_table *table, uint32_t at, st
     return len == key.len && sl_paged_compare(&table->bytes, at, key) == 0;
 }
 
-/* Where the slot of `key` lies, or the free one that it would get; s->at tells which. Without `key`
- * it is the free one for s->hash. */
+/* Returns the offset of the slot that holds `key`, or of the free slot where it belongs;
+ * s->key_offset is 0 for a free slot. If `key` is NULL, it returns the first free slot for
+ * s->hash. */
 static size_t find_slot(struct sl_mhl_hash_table *table, const struct sl_view *key, struct slot *s)
 {
     const size_t mask = table->slots.len / sizeof *s - 1;
@@ -57,7 +58,8 @@ static size_t find_slot(struct sl_mhl_hash_table *table, const struct sl_view *k
     }
 }
 
-/* Old slots are taken in their order, which is nearly that of the new ones in each half. */
+/* Doubles the table. The old slots are copied in order, so the writes to each half of the new table
+ * are nearly sequential. */
 static sl_rc grow_if_half_full(struct sl_mhl_hash_table *table, struct sl_err *err)
 {
     struct sl_paged old = table->slots, larger = { .pager = old.pager };

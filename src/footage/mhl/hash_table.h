@@ -23,7 +23,7 @@ struct sl_mhl_hash_table sl_mhl_hash_table_new(struct sl_pager *pager,
 void sl_mhl_hash_table_clear(struct sl_mhl_hash_table *table); /* leaves it empty and usable */
 
 /* Looks up `key`, copies its value to `value` (may be NULL), and returns the key's offset in
- * m->bytes. Returns 0 and leaves `value` unchanged if the key is absent. */
+ * table->bytes. Returns 0 and leaves `value` unchanged if the key is absent. */
 uint32_t sl_mhl_hash_table_get(struct sl_mhl_hash_table *table, struct sl_view key, void *value,
                                size_t bytes);
 /* Sets a key's value, which must always have the same length for that key. *at receives the key's

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads one MHL history from a card: first the chain, then each manifest in chain order, checked
- * against the C4 that the chain and any parent history record for it. Defects are reported as
- * findings, and reading continues.
+ * Reads one MHL history (a folder's checksum manifests) from a card: first the chain file that
+ * lists them, then each manifest in that order, checked against the C4 hash that the chain and any
+ * parent history record for it. Defects are reported as findings, and reading continues.
  */
 #include <fcntl.h>
 #include <stdio.h>
@@ -23,10 +23,11 @@ struct history_loader {
     const struct sl_mhl_check_env *env;
     struct sl_mhl_history *history;
     struct sl_mhl_finding_sink *findings;
-    struct sl_view manifest;     /* the one being read, beneath the card */
-    bool standalone;             /* beside the footage */
-    struct sl_view manifest_dir; /* of such a list: its folder beneath the history's; else empty */
-    struct sl_buf tidy[2];       /* a path that a list writes untidily, and its previous one */
+    struct sl_view manifest; /* path of the current manifest, relative to the card */
+    bool standalone;         /* the manifest is not in an ascmhl folder */
+    /* The folder of a standalone manifest, relative to the history's folder; otherwise empty. */
+    struct sl_view manifest_dir;
+    struct sl_buf tidy[2]; /* buffers for a record's tidied path and previous path */
     struct sl_mhl_base_folder base;
     uint8_t *piece;
 };
@@ -41,7 +42,7 @@ sl_rc sl_mhl_report_finding(struct sl_mhl_finding_sink *findings, enum sl_mhl_fi
                : SL_OK;
 }
 
-/* A finding about the history's own files: it is not to be extended then. */
+/* Reports a defect in the history's own files. No new manifest may be added to such a history. */
 static sl_rc report_history_defect(struct history_loader *loader, enum sl_mhl_finding finding,
                                    struct sl_view path, const char *detail, struct sl_err *err)
 {
@@ -76,10 +77,10 @@ sl_rc sl_mhl_history_full_path(const struct sl_mhl_history *h, struct sl_view re
                                                            : sl_mhl_path_append(ret, relative, err);
 }
 
-/* ---- what a manifest tells ---- */
+/* ---- callbacks for a manifest's records ---- */
 
-/* Some tools write paths from "/" or "./" on and mean the list's folder. False where one leads out
- * of that all the same. */
+/* Some tools begin paths with "/" or "./" and mean the manifest's folder, so such paths are tidied.
+ * Returns false if the path still leads outside that folder. */
 static bool make_path_safe(struct sl_view *path, struct sl_buf *tidy)
 {
     if (sl_mhl_path_is_safe(*path))
@@ -149,7 +150,8 @@ static sl_rc on_folder_record(void *ctx, const struct sl_mhl_folder_record *r, s
     return sl_mhl_index_add_record(&loader->history->structures, &structure, err);
 }
 
-/* Folders are compared with the newest manifest alone: files may have come since an older one. */
+/* Folders are compared only with the newest manifest, because files may have been added since an
+ * older one. */
 static void clear_folder_hashes(struct history_loader *loader)
 {
     sl_mhl_index_clear(&loader->history->contents);
@@ -157,9 +159,9 @@ static void clear_folder_hashes(struct history_loader *loader)
     loader->history->folder_hashes = 0;
 }
 
-/* ---- reading files ---- */
+/* ---- reading manifest files ---- */
 
-/* Open a file beneath the card; -1 where there is none. */
+/* Opens a regular file on the card. Returns -1 if there is none at `path`. */
 static int open_regular_file(struct history_loader *loader, struct sl_view path)
 {
     const struct sl_os *os = loader->env->os;
@@ -172,7 +174,7 @@ static int open_regular_file(struct history_loader *loader, struct sl_view path)
     return -1;
 }
 
-/* How many bytes of a piece stand before its last character beyond ASCII, which may be cut. */
+/* Returns the length of `piece` without a final multi-byte character, which may be incomplete. */
 static size_t utf8_safe_prefix_length(struct sl_view piece)
 {
     size_t len = piece.len;
@@ -182,8 +184,8 @@ static size_t utf8_safe_prefix_length(struct sl_view piece)
     return piece.at[len - 1] >= 0xc0 ? len - 1 : piece.len;
 }
 
-/* Whether a list says that it is in another encoding than UTF-8, and is not UTF-8 all the same. All
- * of it is looked at where it says so, since a single name may tell. */
+/* Sets *ret if the manifest declares an encoding other than UTF-8, and really is not UTF-8. The
+ * whole file is scanned in that case, because a single file name may show the difference. */
 static sl_rc manifest_needs_decoding(struct history_loader *loader, int fd, bool *ret,
                                      struct sl_err *err)
 {
@@ -207,9 +209,9 @@ static sl_rc manifest_needs_decoding(struct history_loader *loader, int fd, bool
                    : SL_OK;
 }
 
-/* The whole file through the hashes and, while that likes it, the decoder. A decoder's failure is
- * *parse_err, the card's is returned. Where nobody names the file's hash (`named`) that failure is
- * all there is to learn: it may be gigabytes of something else. */
+/* Hashes the whole file, and parses it until the first error. A parse error goes to *parse_err; a
+ * read error is returned. Unless `needs_hash` is set, reading stops at a parse error, because the
+ * file may be gigabytes of unrelated data. */
 static sl_rc hash_and_parse_manifest(struct history_loader *loader, int fd, bool needs_hash,
                                      struct sl_mhl_manifest *m, struct sl_err *parse_err,
                                      struct sl_err *err)
@@ -231,12 +233,13 @@ static sl_rc hash_and_parse_manifest(struct history_loader *loader, int fd, bool
             (void)sl_mhl_manifest_parse(m, piece, parse_err);
         if (parse_err->rc != SL_OK && !needs_hash)
             return SL_OK;
-        if (at > SL_MHL_MANIFEST_BYTES_MAX) /* it grows while it is read */
+        /* The limit ends the loop if the file keeps growing while it is read. */
+        if (at > SL_MHL_MANIFEST_BYTES_MAX)
             return SL_OK;
     }
 }
 
-/* What the i-th history above says of this manifest; NULL: nothing. */
+/* Returns the reference that parent history `i` has to the current manifest, or NULL. */
 static struct sl_mhl_entry *find_parent_reference(const struct history_loader *loader, size_t i,
                                                   struct sl_mhl_entry *ret)
 {
@@ -248,7 +251,8 @@ static struct sl_mhl_entry *find_parent_reference(const struct history_loader *l
                : NULL;
 }
 
-/* The hashes (SL_HASH_BIT) that histories above name this manifest by; 0: none names it. */
+/* Gets the kinds of hash (SL_HASH_BIT mask) that parent histories record for the current manifest,
+ * or 0 if none refers to it. */
 static sl_rc get_parent_hash_kinds(const struct history_loader *loader, unsigned *ret,
                                    struct sl_err *err)
 {
@@ -267,7 +271,7 @@ static sl_rc get_parent_hash_kinds(const struct history_loader *loader, unsigned
     return SL_OK;
 }
 
-/* Whether a history above names this manifest by another hash. */
+/* Returns whether a parent folder's history records a different hash for the current manifest. */
 static bool differs_from_parent_hash(struct history_loader *loader, const struct sl_digests *actual)
 {
     bool differs = false;
@@ -284,7 +288,8 @@ static bool differs_from_parent_hash(struct history_loader *loader, const struct
     return differs;
 }
 
-/* Whether the manifest is the one that the chain names. Its C4 is known then in any case. */
+/* Returns whether the manifest has the hash that the chain file records. If so, `link` receives the
+ * manifest's C4 hash, whichever kind it had before. */
 static bool verify_chain_link(struct sl_mhl_chain_link *link, const struct sl_digests *actual)
 {
     const uint8_t *expected = link->hash_kind == SL_HASH_C4 ? link->c4 : link->other_digest;
@@ -306,7 +311,8 @@ static sl_rc begin_manifest_in_indexes(struct history_loader *loader, struct sl_
     return sl_mhl_index_begin_manifest(&loader->history->files, name, generation, err);
 }
 
-/* Where a list lies that belongs to a folder further up; empty for all others. */
+/* Returns the subfolder that contains the current manifest, if that is a standalone manifest that
+ * describes a parent folder. Otherwise the result is empty. */
 static struct sl_view manifest_subfolder(const struct history_loader *loader)
 {
     struct sl_view relative = { 0 };
@@ -319,7 +325,8 @@ static struct sl_view manifest_subfolder(const struct history_loader *loader)
     return (struct sl_view){ relative.at, relative.len - name_len - 1 };
 }
 
-/* Read one list. `link` is what the chain says of it, NULL where none does. */
+/* Reads one manifest into the history. `link` is its record in the chain file, or NULL if it has
+ * none. */
 static sl_rc read_manifest(struct history_loader *loader, int fd, struct sl_mhl_chain_link *link,
                            struct sl_err *err)
 {
@@ -379,9 +386,9 @@ static sl_rc open_and_read_manifest(struct history_loader *loader, struct sl_vie
     return read_manifest(loader, file.fd, link, err);
 }
 
-/* ---- the chain ---- */
+/* ---- the chain file, which lists the manifests ---- */
 
-/* What is wrong where number `now` comes after `last`. */
+/* Describes the defect in a chain file in which manifest number `current` follows number `last`. */
 static void describe_chain_gap(uint32_t last, uint32_t current, char *ret, size_t capacity)
 {
     if (current == last + 2)
@@ -458,7 +465,8 @@ static sl_rc read_chain_file(struct history_loader *loader, struct sl_view path,
     return check_chain_numbering(loader, path, err);
 }
 
-/* Manifests whose names have more than ASCII in them: a folder's name is part of its manifests'. */
+/* Collects the manifests' file names that are not plain ASCII, because the chain file may spell
+ * them differently. Such names occur because they include the folder's name. */
 static sl_rc index_non_ascii_names(struct history_loader *loader,
                                    const struct sl_mhl_location *locations, size_t count,
                                    struct sl_mhl_index *names_on_disk, struct sl_err *err)
@@ -493,7 +501,7 @@ static sl_rc read_manifests_in_chain(struct history_loader *loader,
     return SL_OK;
 }
 
-/* Whether the chain names the manifest that lies at `path`. */
+/* Sets *ret if the chain file lists the manifest at `path`. */
 static sl_rc is_manifest_in_chain(struct history_loader *loader, struct sl_view path, bool *ret,
                                   struct sl_err *err)
 {
@@ -507,15 +515,16 @@ static sl_rc is_manifest_in_chain(struct history_loader *loader, struct sl_view 
     return SL_OK;
 }
 
-/* Lists that lie there: those beside footage are read; of the others each is in the chain, or told.
- * Where no chain can be read they are all there is to compare with. */
+/* Reads the standalone manifests, and reports each manifest in the ascmhl folder that the chain
+ * file does not list. If the chain file is unreadable, those manifests are read too, because there
+ * is nothing else to compare with. */
 static sl_rc read_unchained_manifests(struct history_loader *loader,
                                       const struct sl_mhl_location *locations, size_t count,
                                       struct sl_err *err)
 {
     for (size_t i = 0; i < count; i++) {
         struct sl_view path = sl_mhl_location_path(loader->env->locations, &locations[i]);
-        if (!sl_mhl_is_manifest_path(path)) /* the folder "ascmhl" itself */
+        if (!sl_mhl_is_manifest_path(path)) /* This location is the "ascmhl" folder itself. */
             continue;
         loader->standalone = locations[i].standalone;
         bool accepted = loader->standalone || !loader->history->has_chain;
@@ -538,7 +547,8 @@ static bool has_ascmhl_folder(const struct sl_mhl_location *locations, size_t co
     return false;
 }
 
-/* Whether the nearest history above, if there is one, refers to the newest generation of this. */
+/* Sets `ahead_of_parent` if there is a parent history, and it does not refer to this history's
+ * newest manifest. */
 static sl_rc detect_ahead_of_parent(struct history_loader *loader, struct sl_err *err)
 {
     const struct sl_mhl_chain *chain = &loader->history->chain;
@@ -558,7 +568,7 @@ static sl_rc detect_ahead_of_parent(struct history_loader *loader, struct sl_err
     struct sl_mhl_history *parent = loader->env->parents[i - 1];
     if (!sl_mhl_history_contains(parent, sl_buf_view(&path), &relative))
         return SL_OK;
-    /* as the chain spells it */
+    /* The parent history may spell the path differently from the chain file. */
     SL_TRY(sl_mhl_index_merge_spellings(&parent->references, relative, err));
     loader->history->ahead_of_parent = !sl_mhl_index_has_path(&parent->references, relative);
     return SL_OK;

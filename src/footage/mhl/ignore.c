@@ -54,7 +54,8 @@ sl_rc sl_mhl_ignore_add_pattern(struct sl_mhl_ignore *ignore, struct sl_view pat
     return SL_OK;
 }
 
-struct ignore_rule { /* a pattern taken apart */
+/* a parsed ignore pattern */
+struct ignore_rule {
     struct sl_view glob;
     bool negated, folders_only, anchored;
 };
@@ -83,10 +84,10 @@ static bool parse_ignore_rule(const char *pattern, struct ignore_rule *ret)
     return g.len > 0;
 }
 
-/* One element of a pattern: how many bytes it has, and whether it stands for `c`. */
+/* One element of a glob pattern: its length in bytes, and whether it matches a given character. */
 struct glob_element {
     size_t len;
-    bool star, spans_folders; /* "*"; "**" that may stand for whole folders */
+    bool star, spans_folders; /* any wildcard "*"; a "**" that can match whole folders */
     bool matches;
 };
 
@@ -107,7 +108,7 @@ static struct glob_element match_character_class(const uint8_t *at, size_t len, 
         }
         in_class = in_class || (c >= low && c <= high);
     }
-    if (i >= len) /* it is never closed: a bracket like any other character */
+    if (i >= len) /* A bracket that is never closed is an ordinary character. */
         return (struct glob_element){ .len = 1, .matches = c == '[' };
     return (struct glob_element){ .len = i + 1, .matches = c != '/' && in_class != negated };
 }
@@ -135,9 +136,8 @@ static struct glob_element match_glob_element(struct sl_view glob, size_t at, ui
     return (struct glob_element){ .len = 1, .matches = c == g[0] };
 }
 
-/* From every place in the pattern that can be reached so far, go on over stars that stand for
- * nothing; where a name begins (`at_name_start`), two stars and their slash may ("**" + "/b" is "b"
- * too). */
+/* A "*" can match nothing, so this function activates the pattern position after each active "*".
+ * At the start of a name, "**" and its slash can match nothing too: "**" + "/b" matches "b". */
 static void skip_empty_wildcards(struct sl_view glob, bool *active, bool at_name_start)
 {
     for (size_t i = 0; i < glob.len; i++) {
@@ -152,7 +152,8 @@ static void skip_empty_wildcards(struct sl_view glob, bool *active, bool at_name
     }
 }
 
-/* All places of the pattern at once, one step for each byte of the text. */
+/* Tracks all possible positions in the pattern at once, with one step for each byte of the text, so
+ * that it never backtracks. */
 static bool glob_matches(struct sl_view glob, struct sl_view text)
 {
     bool active[2][SL_MHL_PATTERN_BYTES_MAX + 2] = { { true } };

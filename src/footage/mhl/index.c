@@ -10,7 +10,8 @@
 #include "mhl/paths.h"
 
 #define ENTRIES_MAX (1u << 20)
-/* Of paths and digests; a path has its length and its entry's number with it. */
+/* The limit on the bytes of paths and digests. Each path is stored with its length and its entry's
+ * number. */
 #define BYTES_MAX   (SL_MHL_INDEX_BYTES_MAX / 2 + 2 * sizeof(uint32_t) * ENTRIES_MAX)
 
 struct sl_mhl_index sl_mhl_index_new(struct sl_pager *pager,
@@ -29,7 +30,7 @@ void sl_mhl_index_clear(struct sl_mhl_index *idx)
     *idx = sl_mhl_index_new(idx->entries.pager, idx->paths.key);
 }
 
-/* ---- texts ---- */
+/* ---- storing paths and other bytes ---- */
 
 sl_rc sl_mhl_index_fail_too_large(struct sl_err *err)
 {
@@ -62,7 +63,7 @@ sl_rc sl_mhl_index_get_path(const struct sl_mhl_index *idx, const struct sl_mhl_
     return sl_mhl_index_read_bytes(idx, entry->path, entry->path_bytes, ret, err);
 }
 
-/* ---- entries ---- */
+/* ---- looking up and storing entries ---- */
 
 struct sl_mhl_entry sl_mhl_index_get_entry(const struct sl_mhl_index *idx, uint32_t number)
 {
@@ -121,10 +122,11 @@ static sl_rc find_or_append_entry(struct sl_mhl_index *idx, struct sl_view path,
     return SL_OK;
 }
 
-/* ---- spellings ---- */
+/* ---- grouping the spellings of a path ---- */
 
-/* Spellings of one path that are not the one spelling meet at an entry that is no file's: a NUL and
- * the one spelling are its path, and it is `obsolete` from the start. `key` gets that path. */
+/* All unnormalised spellings of one path are linked from a group entry. Its key is a NUL followed
+ * by the normalised path, and it is marked obsolete so that it is never taken for a file. This
+ * function builds that key. */
 static sl_rc make_spelling_group_key(struct sl_view path, struct sl_buf *key, struct sl_err *err)
 {
     static const struct sl_view nul = { (const uint8_t *)"", 1 };
@@ -139,7 +141,7 @@ static sl_rc make_spelling_group_key(struct sl_view path, struct sl_buf *key, st
     return sl_buf_put(key, path, err);
 }
 
-/* A new entry joins the others of its path, unless its spelling is the one. */
+/* Links a new entry to the other spellings of its path, unless the path is already normalised. */
 static sl_rc join_spelling_group(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
                                  struct sl_view path, struct sl_err *err)
 {
@@ -201,7 +203,7 @@ sl_rc sl_mhl_index_record_spelling(struct sl_mhl_index *idx, const struct sl_mhl
     return SL_OK;
 }
 
-/* ---- records ---- */
+/* ---- adding a manifest's records ---- */
 
 sl_rc sl_mhl_index_begin_manifest(struct sl_mhl_index *idx, struct sl_view name,
                                   uint32_t generation, struct sl_err *err)
@@ -209,13 +211,14 @@ sl_rc sl_mhl_index_begin_manifest(struct sl_mhl_index *idx, struct sl_view name,
     static const struct sl_view nul = { (const uint8_t *)"", 1 };
     uint32_t at = 0, ignored = 0;
 
-    /* no name stands at 0, which means none */
+    /* The leading NUL keeps the name away from offset 0, which means "no manifest". */
     SL_TRY(sl_mhl_index_append_bytes(idx, nul, &ignored, err));
     SL_TRY(sl_mhl_index_append_bytes(idx, name, &at, err));
     SL_TRY(sl_mhl_index_append_bytes(idx, nul, &ignored, err));
     idx->manifest = at;
     idx->generation = generation;
-    sl_paged_clear(&idx->renames); /* of a list that broke off */
+    /* A previous manifest that failed to parse may have left pending renames. */
+    sl_paged_clear(&idx->renames);
     return SL_OK;
 }
 
@@ -232,7 +235,7 @@ sl_rc sl_mhl_index_add_record(struct sl_mhl_index *idx, const struct sl_mhl_reco
     return rc == SL_OK ? sl_mhl_index_record_spelling(idx, &entry, err) : rc;
 }
 
-/* ---- one file, however it is spelled ---- */
+/* ---- merging the entries of one file ---- */
 
 static sl_rc merge_entry_from(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
                               const struct sl_mhl_entry *from, struct sl_err *err)
@@ -254,8 +257,9 @@ static sl_rc merge_entry_from(struct sl_mhl_index *idx, struct sl_mhl_entry *ent
     return SL_OK;
 }
 
-/* The new name is entered before the old one is left, so that a book which is full loses nothing;
- * and once more after that, since a folder may have got its own name back. */
+/* The new entry is created before the old one is marked obsolete, so that a full index loses
+ * nothing. If both are the same entry, it is created again afterwards: a folder may have been
+ * renamed back to its old name. */
 sl_rc sl_mhl_index_move_entry(struct sl_mhl_index *idx, uint32_t number, struct sl_view path,
                               struct sl_err *err)
 {

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * An index (the "book") of what all generations of an MHL history record for each path: its size
- * and digests, and which manifest recorded them. Records with a failed digest contribute no values.
- * If manifests disagree, the file can match only one of them, and a comparison names one that it
- * does not match. Lookups take constant time.
+ * An index of what all generations of an MHL history record for each path: its size and digests,
+ * and which manifest recorded them. Records with a failed digest contribute no values. If manifests
+ * disagree, the file can match only one of them, and a comparison names one that it does not match.
+ * Lookups take constant time.
  *
  * The index is in paged memory (base/paged.h), so callers get copies of entries. Call
  * sl_pager_status() before reporting anything read from it.
@@ -17,13 +17,12 @@
 #define SL_MHL_INDEX_BYTES_MAX ((size_t)192 << 20)
 
 struct sl_mhl_entry {
-    uint32_t number; /* starts at 1 */
-    /* offsets in the index; `newest_value` is the newest recorded value, 0 if none */
-    uint32_t path, newest_value;
+    uint32_t number;             /* starts at 1 */
+    uint32_t path, newest_value; /* offsets in the index; `newest_value` is 0 if there is none */
     uint16_t path_bytes;
-    bool seen, obsolete;    /* gone: it was renamed */
-    bool failed;            /* one of its digests was recorded as failed */
-    bool has_unparsed_hash; /* one of its digests could not be parsed */
+    bool seen, obsolete; /* obsolete: it was renamed */
+    bool failed;         /* one of its digests was recorded as failed */
+    bool has_unparsed_hash;
     bool exists;            /* a manifest requires only that it exists */
     bool matches;           /* for a folder: its hashes match */
     bool explained;         /* for a folder: the cause of a mismatch was already reported */
@@ -62,8 +61,9 @@ void sl_mhl_index_clear(struct sl_mhl_index *idx); /* leaves it empty and usable
  * sl_mhl_index_add_record(). */
 sl_rc sl_mhl_index_begin_manifest(struct sl_mhl_index *idx, struct sl_view name,
                                   uint32_t generation, struct sl_err *err);
-/* Adds one record. Renames take effect when the generation ends. Returns SL_E_USAGE beyond
- * SL_MHL_INDEX_BYTES_MAX, and SL_E_SYSTEM if memory runs out or the pager has failed. */
+/* Adds one record. Renames take effect in sl_mhl_index_apply_file_renames(), which is called at the
+ * end of each manifest. Returns SL_E_USAGE beyond SL_MHL_INDEX_BYTES_MAX, and SL_E_SYSTEM if memory
+ * runs out or the pager has failed. */
 sl_rc sl_mhl_index_add_record(struct sl_mhl_index *idx, const struct sl_mhl_record *r,
                               struct sl_err *err);
 sl_rc sl_mhl_index_apply_file_renames(struct sl_mhl_index *idx, struct sl_err *err);
@@ -72,8 +72,8 @@ sl_rc sl_mhl_index_apply_file_renames(struct sl_mhl_index *idx, struct sl_err *e
  * like sl_mhl_index_add_record(). */
 sl_rc sl_mhl_index_rename_folder(struct sl_mhl_index *idx, struct sl_view path,
                                  struct sl_view new_path, struct sl_err *err);
-/* Applies the folder renames in `folder_renames`, filled by the function above, to the entries that
- * no manifest has listed since the rename. Fails like sl_mhl_index_add_record(). */
+/* Applies `folder_renames`, filled by the function above, to the entries that no manifest has
+ * listed since the rename. Fails like sl_mhl_index_add_record(). */
 sl_rc sl_mhl_index_apply_folder_renames(struct sl_mhl_index *idx,
                                         struct sl_mhl_index *folder_renames, struct sl_err *err);
 
@@ -95,14 +95,14 @@ bool sl_mhl_index_ever_had_path(struct sl_mhl_index *idx, struct sl_view path);
 uint64_t sl_mhl_index_max_file_size(const struct sl_mhl_index *idx,
                                     const struct sl_mhl_entry *entry);
 
-/* A fingerprint that identifies a file's content under any name. */
+/* A size and a digest, which identify a file's content under any name. */
 struct sl_mhl_content_id {
     uint64_t size;
     enum sl_digest_kind kind;
     bool any_byte_order; /* the digest is an SL_MHL_XXH64_ANY_ORDER */
     uint8_t digest[SL_HASH_BYTES_MAX];
 };
-/* Gets the entry's fingerprint. Returns false if the manifests record no size, no sufficiently
+/* Gets the entry's content id. Returns false if the manifests record no size, no sufficiently
  * strong digest, or conflicting values. */
 bool sl_mhl_index_get_content_id(const struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
                                  struct sl_mhl_content_id *ret);

@@ -8,12 +8,13 @@
 #include "mhl/index_internal.h"
 #include "mhl/paths.h"
 
-/* ---- files ---- */
+/* ---- renamed files ---- */
 
-struct pending_rename {     /* put together beside the entries until the generation ends */
-    struct sl_mhl_entry to; /* as its record has it */
-    uint32_t previous, previous_bytes; /* the old name, in the book */
-    struct sl_mhl_entry from;          /* what was known under the old name */
+/* kept apart from the entries until the manifest ends */
+struct pending_rename {
+    struct sl_mhl_entry to;            /* the new path, with the values of the rename record */
+    uint32_t previous, previous_bytes; /* offset and length of the old path in the index */
+    struct sl_mhl_entry from;          /* the values that were recorded under the old path */
 };
 
 sl_rc sl_mhl_index_queue_rename(struct sl_mhl_index *idx, const struct sl_mhl_record *r,
@@ -70,7 +71,8 @@ static sl_rc attach_to_new_path(struct sl_mhl_index *idx, const struct pending_r
     return rc == SL_OK ? sl_mhl_index_record_spelling(idx, &entry, err) : rc;
 }
 
-/* Everybody leaves the old names first, then takes the new ones: a and b may change places. */
+/* All files are detached from their old paths before any gets its new path, because two files may
+ * swap names. */
 sl_rc sl_mhl_index_apply_file_renames(struct sl_mhl_index *idx, struct sl_err *err)
 {
     struct pending_rename r;
@@ -88,9 +90,9 @@ sl_rc sl_mhl_index_apply_file_renames(struct sl_mhl_index *idx, struct sl_err *e
     return SL_OK;
 }
 
-/* ---- folders ---- */
+/* ---- renamed folders ---- */
 
-/* Hops from name to name, of a path and its folders; who wrote more is not followed. */
+/* At most this many successive folder renames are applied to one path. Further ones are ignored. */
 #define RENAME_HOPS_MAX 64
 
 sl_rc sl_mhl_index_rename_folder(struct sl_mhl_index *idx, struct sl_view path,
@@ -110,7 +112,7 @@ sl_rc sl_mhl_index_rename_folder(struct sl_mhl_index *idx, struct sl_view path,
     return SL_OK;
 }
 
-/* The deepest folder of `path` that was renamed after `generation`. */
+/* Finds the deepest parent folder of `path` that was renamed after manifest number `generation`. */
 static bool find_parent_renamed_since(struct sl_mhl_index *folder_renames, struct sl_view path,
                                       uint32_t generation, struct sl_mhl_entry *ret)
 {
@@ -123,7 +125,8 @@ static bool find_parent_renamed_since(struct sl_mhl_index *folder_renames, struc
     return false;
 }
 
-/* Where `path`, in the one spelling and last named in `generation`, lies after all renames. */
+/* Rewrites a normalised path, which was last listed in manifest number `generation`, by all later
+ * folder renames. */
 static sl_rc apply_renames_to_path(struct sl_mhl_index *folder_renames, uint32_t generation,
                                    struct sl_buf *path, bool *moved, struct sl_err *err)
 {

@@ -9,20 +9,23 @@
 #include "mhl/index_internal.h"
 #include "mhl/text.h"
 
-/* Kinds of words beside those of hashes; the second is an XXH64, see SL_MHL_XXH64_ANY_ORDER. */
+/* A value's kind is an enum sl_digest_kind or one of these: a file size, or an XXH64 in unknown
+ * byte order (see SL_MHL_XXH64_ANY_ORDER). */
 #define KIND_SIZE            SL_HASH_COUNT
 #define KIND_XXH64_ANY_ORDER (SL_HASH_COUNT + 1)
 
-/* Of one kind: whatever a file is, it is not both. More would cost time and say no more. */
+/* Two different values of one kind already guarantee a mismatch, so storing more would only cost
+ * time. */
 #define VALUES_PER_KIND_MAX 2
 
-struct value_node { /* in the book its value is no longer than its kind needs */
+/* In the index, `value` is only as long as its kind needs. */
+struct value_node {
     uint32_t next, manifest, kind;
     uint8_t value[SL_HASH_BYTES_MAX];
 };
 #define NODE_HEADER_BYTES offsetof(struct value_node, value)
 
-/* The kind of hash that a word gives; SL_HASH_COUNT for a size. */
+/* Returns the hash algorithm for a kind of value, or SL_HASH_COUNT for a size. */
 static enum sl_digest_kind kind_to_hash(uint32_t kind)
 {
     return kind == KIND_XXH64_ANY_ORDER ? SL_HASH_XXH64 : (enum sl_digest_kind)kind;
@@ -56,7 +59,7 @@ static void read_value_node(const struct sl_mhl_index *idx, uint32_t at, struct 
     sl_paged_read(&idx->paths.bytes, at + NODE_HEADER_BYTES, ret->value, value_bytes(ret->kind));
 }
 
-/* ---- what is asked ---- */
+/* ---- reading and comparing values ---- */
 
 static void read_manifest_name(const struct sl_mhl_index *idx, uint32_t manifest,
                                char ret[SL_NAME_MAX + 1])
@@ -87,7 +90,8 @@ struct sl_mhl_comparison sl_mhl_index_compare_file(const struct sl_mhl_index *id
             ret.same |= node.kind != KIND_SIZE;
             continue;
         }
-        ret.differs = true; /* what is told in the end is what was said first */
+        /* The loop goes from newest to oldest, so the oldest mismatch is the one reported. */
+        ret.differs = true;
         ret.kind = kind_to_hash(node.kind);
         read_manifest_name(idx, node.manifest, ret.manifest);
     }
@@ -109,7 +113,8 @@ uint64_t sl_mhl_index_max_file_size(const struct sl_mhl_index *idx,
     return largest;
 }
 
-/* Those first that an offload has anyway. 0: 32 bits are too few to know a file by. */
+/* Ranks the hashes for identifying a file. Those that an offload computes anyway rank highest.
+ * XXH32 gets 0, because 32 bits are too few to identify a file. */
 static unsigned hash_preference(enum sl_digest_kind kind)
 {
     static const unsigned rank[SL_HASH_COUNT] = {
@@ -123,7 +128,8 @@ static unsigned hash_preference(enum sl_digest_kind kind)
 bool sl_mhl_index_get_content_id(const struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
                                  struct sl_mhl_content_id *ret)
 {
-    unsigned best_rank = 0, sizes = 0, same_kind = 0; /* words of a kind: lists may give two */
+    /* The values are counted, because manifests may give two conflicting ones of a kind. */
+    unsigned best_rank = 0, sizes = 0, same_kind = 0;
     struct value_node node;
 
     *ret = (struct sl_mhl_content_id){ 0 };
@@ -146,7 +152,7 @@ bool sl_mhl_index_get_content_id(const struct sl_mhl_index *idx, const struct sl
     return sizes == 1 && best_rank > 0 && same_kind == 1;
 }
 
-/* ---- what is said ---- */
+/* ---- adding values ---- */
 
 static sl_rc add_value(struct sl_mhl_index *idx, struct sl_mhl_entry *entry, uint32_t kind,
                        uint32_t manifest, const void *value, struct sl_err *err)
@@ -163,7 +169,7 @@ static sl_rc add_value(struct sl_mhl_index *idx, struct sl_mhl_entry *entry, uin
     }
     node = (struct value_node){ .next = entry->newest_value, .manifest = manifest, .kind = kind };
     memcpy(node.value, value, bytes);
-    /* A path stands before it, so it is never at 0. */
+    /* The entry's path was stored earlier, so the node's offset is never 0, which ends the list. */
     SL_TRY(sl_mhl_index_append_bytes(
         idx, (struct sl_view){ (const uint8_t *)&node, NODE_HEADER_BYTES + bytes },
         &entry->newest_value, err));
@@ -181,7 +187,8 @@ static bool has_failed_digest(const struct sl_mhl_record *r)
     return false;
 }
 
-/* Where one digest failed, all of the record is of bytes that were wrong. */
+/* If one digest is marked as failed, the whole record describes a damaged file, so none of its
+ * values is stored. */
 sl_rc sl_mhl_index_merge_record(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
                                 const struct sl_mhl_record *r, struct sl_err *err)
 {
@@ -224,8 +231,9 @@ sl_rc sl_mhl_index_copy_values(struct sl_mhl_index *idx, struct sl_mhl_entry *en
     return SL_OK;
 }
 
-/* This list says nothing new of a name that a file has left. With a digest the one that came there
- * is a copy. With a size alone, which two clips may share, nothing but that is known of it. */
+/* Handles a path whose file was renamed, and which the current manifest lists again with no new
+ * value. If it repeats a digest, the file there is a copy and keeps all values. If it gives only a
+ * size, which two clips may share, the digests are dropped. */
 static sl_rc keep_only_size_if_unhashed(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
                                         struct sl_err *err)
 {

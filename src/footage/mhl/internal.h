@@ -31,8 +31,8 @@ struct sl_mhl_history {
     uint32_t generations;   /* number of manifests read from the ascmhl folder */
     struct sl_mhl_ignore ignore;
     bool has_chain, intact;
-    /* all findings are reported; one of them concerns a folder, and a new generation would hide
-     * it */
+    /* reported: all findings have been reported. folders_differ: a finding concerns a folder, and a
+     * new generation would hide it. */
     bool reported, folders_differ;
     bool ahead_of_parent; /* it has a generation that the parent history does not refer to */
 };
@@ -80,8 +80,9 @@ SL_OWNED(mhl_history)
  * paths lead up to. */
 sl_rc sl_mhl_assign_to_parent_folders(const struct sl_mhl_check_env *env,
                                       struct sl_mhl_locations *locations, struct sl_err *err);
-/* Resolves a path from a manifest in the folder `manifest_dir`. Both `manifest_dir` and the result
- * are relative to the history's folder. A path that leaves that folder still begins with "..". */
+/* Resolves a path from a manifest that is in `manifest_dir`. That folder and the result are
+ * relative to the history's folder. A path that leaves the history's folder still begins with
+ * "..". */
 sl_rc sl_mhl_resolve_parent_path(struct sl_view manifest_dir, struct sl_view path,
                                  struct sl_buf *ret, struct sl_err *err);
 
@@ -92,7 +93,7 @@ struct sl_mhl_moved {
     size_t present_bytes;
     struct sl_paged missing; /* listed files that are missing, in the order of discovery */
     size_t missing_count, missing_bytes;
-    struct sl_mhl_hash_table lookup; /* their sizes and fingerprints */
+    struct sl_mhl_hash_table lookup; /* sizes and content ids of the missing files */
 };
 struct sl_mhl_moved sl_mhl_moved_new(const struct sl_mhl_check_env *env);
 void sl_mhl_moved_clear(struct sl_mhl_moved *m);
@@ -153,7 +154,7 @@ void sl_mhl_folders_mark_explained(struct sl_mhl_history *h, struct sl_view path
 sl_rc sl_mhl_folders_report_altered(struct sl_mhl_check *c, struct sl_mhl_history *h,
                                     struct sl_err *err);
 
-/* Converts `relative`, relative to the history's folder, to a path relative to the card. */
+/* Converts a path that is relative to the history's folder to one that is relative to the card. */
 sl_rc sl_mhl_history_full_path(const struct sl_mhl_history *h, struct sl_view relative,
                                struct sl_buf *ret, struct sl_err *err);
 

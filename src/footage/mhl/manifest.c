@@ -21,12 +21,13 @@ struct sl_mhl_manifest {
     bool is_classic, has_records;
     enum parse_state state;
     struct sl_buf path, previous;
-    struct sl_mhl_record record; /* being put together */
-    struct sl_mhl_record second; /* of the same file, where it has two digests of a kind */
+    struct sl_mhl_record record; /* the file record being parsed */
+    struct sl_mhl_record second; /* used if the file has two different digests of one kind */
     struct sl_mhl_folder_record folder;
-    struct sl_digests *folder_digests; /* of the folder: what is open of its two hashes, or NULL */
-    enum sl_mhl_action action;         /* of the digest whose element is open */
-    struct sl_digests reference_digests; /* of the manifest that is referred to */
+    /* Points to the folder's content or structure hashes, whichever element is open, or is NULL. */
+    struct sl_digests *folder_digests;
+    enum sl_mhl_action action;           /* attribute of the digest element being parsed */
+    struct sl_digests reference_digests; /* hashes of a referenced nested manifest */
 };
 
 static bool parse_file_size(struct sl_view text, uint64_t *ret)
@@ -40,10 +41,10 @@ static enum sl_mhl_action parse_action_attribute(const struct sl_xml_attributes 
 
     if (!sl_xml_get_attribute(attrs, "action", &v))
         return SL_MHL_NO_ACTION;
-    return sl_view_is(v, "original") ? SL_MHL_ORIGINAL
-           : sl_view_is(v, "verified")
-               ? SL_MHL_VERIFIED
-               : SL_MHL_FAILED; /* a word that nobody knows is no reference */
+    /* A digest with an unknown action is not trusted. */
+    return sl_view_is(v, "original")   ? SL_MHL_ORIGINAL
+           : sl_view_is(v, "verified") ? SL_MHL_VERIFIED
+                                       : SL_MHL_FAILED;
 }
 
 static sl_rc check_root_element(struct sl_mhl_manifest *m, const char *namespace_uri,
@@ -72,7 +73,8 @@ static void begin_file_record(struct sl_mhl_manifest *m)
     m->second.digests.present = 0;
 }
 
-/* <roothash>, or <directoryhash>, whose path is still to come. */
+/* Starts a <roothash> or <directoryhash> element. The path of the latter follows in a child
+ * element. */
 static sl_rc begin_folder_record(struct sl_mhl_manifest *m, const char *path, struct sl_err *err)
 {
     m->state = IN_FOLDER;
@@ -124,7 +126,7 @@ static sl_rc replace_buffer_text(struct sl_buf *b, struct sl_view text, struct s
     return sl_buf_put(b, text, err);
 }
 
-/* What may stand in <hash> and is no hash. */
+/* Returns whether `name` is a known child of <hash> that is not a digest. */
 static bool is_metadata_element(const char *name)
 {
     static const char *const others[] = { "metadata",     "lastmodificationdate",
@@ -163,7 +165,7 @@ static void parse_file_digest(struct sl_mhl_manifest *m, const char *name, struc
     r->action[kind] = m->is_classic ? SL_MHL_ORIGINAL : m->action;
 }
 
-/* An element directly in <hash>. */
+/* Handles the end of a direct child of <hash>, the element that describes one file. */
 static sl_rc parse_file_field(struct sl_mhl_manifest *m, const char *name, struct sl_view text,
                               struct sl_err *err)
 {
@@ -194,7 +196,8 @@ static sl_rc emit_file_record(struct sl_mhl_manifest *m, struct sl_err *err)
                : SL_OK;
 }
 
-/* Of a folder or a manifest: what is no digest is not there to compare with. */
+/* Parses a digest of a folder or of a referenced manifest. An invalid digest is skipped, so it is
+ * never compared. */
 static void add_digest_if_valid(struct sl_digests *d, const char *name, struct sl_view text)
 {
     uint8_t digest[SL_HASH_BYTES_MAX];
@@ -207,7 +210,7 @@ static void add_digest_if_valid(struct sl_digests *d, const char *name, struct s
     d->present |= SL_HASH_BIT(kind);
 }
 
-/* An element in <roothash> or <directoryhash>. */
+/* Handles the end of an element inside <roothash> or <directoryhash>. */
 static sl_rc parse_folder_field(struct sl_mhl_manifest *m, const char *name, unsigned depth,
                                 struct sl_view text, struct sl_err *err)
 {

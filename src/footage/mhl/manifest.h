@@ -25,7 +25,7 @@ struct sl_mhl_record { /* a file's record; its views are valid only during the c
     bool exists; /* the record requires only that the file exists */
     struct sl_digests digests;
     bool any_byte_order;                      /* the XXH64 is an SL_MHL_XXH64_ANY_ORDER */
-    enum sl_mhl_action action[SL_HASH_COUNT]; /* for each digest in digests.have */
+    enum sl_mhl_action action[SL_HASH_COUNT]; /* for each digest that is present */
     /* SL_HASH_BIT mask of malformed digests; bit SL_HASH_COUNT is set for an unknown hash type */
     unsigned unparsed_hashes;
 };
@@ -36,7 +36,8 @@ struct sl_mhl_folder_record {
     struct sl_digests content, structure;
 };
 
-struct sl_mhl_manifest_callbacks { /* callbacks; all except `on_record` may be NULL */
+/* all except `on_record` may be NULL */
+struct sl_mhl_manifest_callbacks {
     void *ctx;
     sl_rc (*on_record)(void *ctx, const struct sl_mhl_record *r, struct sl_err *err);
     sl_rc (*on_pattern)(void *ctx, struct sl_view on_pattern, struct sl_err *err);
@@ -71,8 +72,8 @@ struct sl_mhl_chain_link {
     uint32_t number;
     char path[SL_NAME_MAX + 1]; /* a file name in the chain's folder */
     uint8_t c4[64];
-    /* SL_HASH_C4, or the type of the digest in `other_digest` if the chain has no C4 for the
-     * manifest and it has not been read yet */
+    /* SL_HASH_C4, or the type of `other_digest` if the chain has no C4 for the manifest and it has
+     * not been read yet */
     enum sl_digest_kind hash_kind;
     uint8_t other_digest[64];
 };

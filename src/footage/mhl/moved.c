@@ -17,34 +17,39 @@
 #include "mhl/text.h"
 
 #define PIECE_BYTES (256u << 10)
-#define FILES_MAX   ((size_t)1 << 20) /* of each kind; what is beyond them is not looked for */
+/* The limit on present files, and on missing files. Further ones are left out of the search. */
+#define FILES_MAX   ((size_t)1 << 20)
 #define BYTES_MAX   ((size_t)128 << 20)
 
-struct present_file {                 /* a file on the card; kept as far as it is used */
-    uint8_t number[sizeof(uint32_t)]; /* by these bytes they stay in the order of the walk */
+/* a file on the card; only the used part of `data` is stored */
+struct present_file {
+    uint8_t number[sizeof(uint32_t)]; /* big-endian sort key that keeps the files in walk order */
     unsigned hash_mask;
     uint64_t size;
-    /* Its digests of the kinds in `have`, one behind the other; then its path. */
+    /* The file's digests of the kinds in `hash_mask`, concatenated, and then its path. */
     uint8_t data[sizeof((struct sl_digests){ 0 }).at + SL_PATH_MAX];
 };
 static_assert(sizeof(struct present_file) <= SL_EXTERNAL_SORT_ITEM_MAX, "it can be put aside");
 
-struct missing_file { /* a file of a list that is not there; its path stands behind it */
+/* a listed file that was not found; its path follows the struct */
+struct missing_file {
     struct sl_mhl_content_id content_id;
     size_t path_bytes;
 };
 
-/* Two kinds of keys are sought, which differ in their length. A size has the SL_HASH_BIT of what a
- * file of that size is to be hashed with; a content has this. */
-struct path_ref {           /* the first path of the walk with the same bytes, among the keys */
-    uint32_t offset, bytes; /* 0 bytes: nowhere */
+/* The lookup table has two kinds of key, with different lengths. A file size maps to the hashes
+ * (SL_HASH_BIT mask) to compute for files of that size. A content id maps to this struct. */
+/* where the table stores the path of the first file with that content */
+struct path_ref {
+    uint32_t offset, bytes; /* `bytes` is 0 if no such file was found */
 };
-#define CONTENT_KEY_BYTES (sizeof(uint64_t) + 2 + SL_HASH_BYTES_MAX) /* of its key, at most */
+#define CONTENT_KEY_BYTES (sizeof(uint64_t) + 2 + SL_HASH_BYTES_MAX) /* maximum length */
 
-struct candidate { /* the one at hand */
+/* the file on the card that is being compared with the missing files */
+struct candidate {
     uint64_t size;
     struct sl_view path;
-    struct path_ref stored_path; /* once something lost was found there */
+    struct path_ref stored_path; /* set at the first match with a missing file */
 };
 
 struct sl_mhl_moved sl_mhl_moved_new(const struct sl_mhl_check_env *env)
@@ -62,7 +67,7 @@ void sl_mhl_moved_clear(struct sl_mhl_moved *m)
     *m = (struct sl_mhl_moved){ 0 };
 }
 
-/* ---- what is sought ---- */
+/* ---- keys of the lookup table ---- */
 
 static struct sl_view make_size_key(const uint64_t *size)
 {
@@ -77,7 +82,8 @@ static unsigned hashes_needed_for_size(struct sl_mhl_moved *m, uint64_t size)
     return kinds;
 }
 
-/* It points into *buffer. A digest that may stand either way round is known by the smaller one. */
+/* Builds the lookup key in `buffer`. For a digest of unknown byte order, the smaller of its two
+ * forms is used, so that both give the same key. */
 static struct sl_view make_content_key(const struct sl_mhl_content_id *id,
                                        uint8_t buffer[CONTENT_KEY_BYTES])
 {
@@ -95,7 +101,7 @@ static struct sl_view make_content_key(const struct sl_mhl_content_id *id,
     return (struct sl_view){ buffer, (size_t)(digest - buffer) + sl_digest_kind_bytes(id->kind) };
 }
 
-/* ---- what is there, and what is not ---- */
+/* ---- recording present and missing files ---- */
 
 sl_rc sl_mhl_moved_add_present(struct sl_mhl_moved *m, struct sl_view path, uint64_t size,
                                const struct sl_digests *d, struct sl_err *err)
@@ -148,9 +154,10 @@ sl_rc sl_mhl_moved_add_missing(struct sl_mhl_moved *m, struct sl_view path,
                                  sizeof not_found, NULL, err);
 }
 
-/* ---- by hash ---- */
+/* ---- matching files by hash ---- */
 
-/* All that are lost with this content lie where `at` does. */
+/* Records `file` as the new location of all missing files with this content, unless they already
+ * have one. */
 static sl_rc match_missing_by_content(struct sl_mhl_moved *m,
                                       const struct sl_mhl_content_id *content_id,
                                       struct candidate *file, struct sl_err *err)
@@ -188,8 +195,8 @@ static sl_rc match_missing_by_digests(struct sl_mhl_moved *m, const struct sl_di
     return SL_OK;
 }
 
-/* Read a file for the hashes that its size asks for. One that cannot be read, or is another by now,
- * shows nothing. */
+/* Reads a file again to compute the hashes in `kinds`. A file that is unreadable, or whose size has
+ * changed, gets no digests. */
 static sl_rc reread_and_hash_file(const struct sl_mhl_check_env *env, struct sl_view path,
                                   uint64_t size, struct sl_digests *d, unsigned kinds,
                                   uint8_t *piece, struct sl_err *err)
@@ -217,7 +224,8 @@ static sl_rc reread_and_hash_file(const struct sl_mhl_check_env *env, struct sl_
     return SL_OK;
 }
 
-/* `met`: a struct present_file, as far as it is used. */
+/* Compares one file on the card with the missing files. `item` is the stored part of a struct
+ * present_file. */
 static sl_rc match_present_file(struct sl_mhl_moved *m, const struct sl_mhl_check_env *env,
                                 struct sl_view item, uint8_t *piece, struct sl_err *err)
 {
@@ -255,7 +263,7 @@ static sl_rc match_all_present_files(struct sl_mhl_moved *m, const struct sl_mhl
     return SL_OK;
 }
 
-/* ---- what is told ---- */
+/* ---- reporting moved and missing files ---- */
 
 static sl_rc report_moved_or_missing(struct sl_mhl_moved *m,
                                      const struct sl_mhl_content_id *content_id,
@@ -299,7 +307,7 @@ sl_rc sl_mhl_moved_search_and_report(struct sl_mhl_moved *m, const struct sl_mhl
     uint8_t *piece = malloc(PIECE_BYTES);
     SL_TRY(sl_check_alloc(piece, err));
     sl_rc rc = match_all_present_files(m, env, piece, err);
-    sl_wipe(piece, PIECE_BYTES); /* it holds content of the card */
+    sl_wipe(piece, PIECE_BYTES); /* The buffer holds plaintext from the card. */
     free(piece);
     return rc == SL_OK ? report_all_missing_files(m, findings, err) : rc;
 }

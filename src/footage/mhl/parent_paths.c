@@ -18,7 +18,8 @@ struct level_counter {
     unsigned levels, samples;
 };
 
-/* Take "../" from the front of a path, whichever way its slash leans. */
+/* Removes a leading "../" from a path, also if it is written with a backslash. Returns false if
+ * there is none. */
 static bool strip_parent_prefix(struct sl_view *path)
 {
     if (path->len < 4 || memcmp(path->at, "..", 2) != 0 ||
@@ -51,8 +52,8 @@ static sl_rc on_sample_record(void *ctx, const struct sl_mhl_record *r, struct s
                      _("stopped reading the checksum manifest (MHL): enough records were read"));
 }
 
-/* How many folders up the first paths of the list lead. What is wrong with it is told by who reads
- * it in earnest. */
+/* Finds how many "../" the manifest's first paths begin with. Parse errors are ignored here,
+ * because history.c reports them later. */
 static sl_rc count_parent_levels(const struct sl_mhl_check_env *env, struct sl_view manifest,
                                  unsigned *ret, struct sl_err *err)
 {

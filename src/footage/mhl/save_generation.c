@@ -24,7 +24,7 @@ struct sl_mhl_saver {
     const struct sl_os *os;
     struct sl_fd folder, file;
     uint64_t written;
-    bool has_manifest_temp, has_chain_temp; /* the temporary files are there */
+    bool has_manifest_temp, has_chain_temp;
     char name[SL_NAME_MAX + 1];
 };
 
@@ -54,7 +54,7 @@ static sl_rc open_ascmhl_folder(struct sl_mhl_saver *s, int root, struct sl_err 
     return s->folder.fd < 0 ? fail_cannot_write(s, err) : SL_OK;
 }
 
-/* A leftover of a run that was killed is in the way, and nobody's. */
+/* An existing file of this name was left by a killed run, so it is safe to delete. */
 static sl_rc create_temp_file(struct sl_mhl_saver *s, const char *name, struct sl_fd *ret,
                               struct sl_err *err)
 {
@@ -145,8 +145,9 @@ static sl_rc compute_manifest_c4(struct sl_mhl_saver *s, uint8_t ret[SL_DIGEST_B
     return SL_OK;
 }
 
-/* Give the part its name, if that is free. Not every file system of a card can be asked not to
- * replace, and none of those that cannot has links: there the name was looked for just before. */
+/* Gives the manifest its final name, unless that name exists. Some cards' file systems support
+ * neither a rename without replacing nor hard links; on those, the name is checked just before the
+ * rename. */
 static int rename_temp_manifest(struct sl_mhl_saver *s)
 {
     const struct sl_os *os = s->os;
@@ -194,8 +195,8 @@ sl_rc sl_mhl_saver_commit(struct sl_mhl_saver *s, struct sl_mhl_chain *chain, st
     SL_TRY(sl_mhl_chain_add(chain, &link, err));
     SL_TRY(write_temp_chain_file(s, chain, err));
 
-    /* Both parts are whole. A manifest whose chain cannot take its place goes away again: nobody
-     * would name it. */
+    /* Both temporary files are complete. If the chain file cannot be replaced, the new manifest is
+     * deleted again, because no chain would list it. */
     if (rename_temp_manifest(s) != 0)
         return fail_cannot_write(s, err);
     s->has_manifest_temp = false;

@@ -22,7 +22,7 @@ sl_rc sl_mhl_saver_new(const struct sl_os *os, int root, const char *name,
 void sl_mhl_saver_free(struct sl_mhl_saver *s);
 SL_OWNED(mhl_saver)
 
-/* Returns the sink for a manifest writer. It is valid as long as the store. */
+/* Returns the sink for a manifest writer. It is valid as long as the saver. */
 struct sl_mhl_sink sl_mhl_saver_get_sink(struct sl_mhl_saver *s);
 
 /* Call this when the manifest is complete. Reads it back to compute its C4, renames it, appends it

@@ -26,7 +26,8 @@ const char *sl_mhl_hash_name(enum sl_digest_kind kind)
     return names[kind];
 }
 
-/* The number, divided by 58 again and again, gives its digits from the last to the first. */
+/* Converts the digest to base 58 by repeated division, which yields the digits from last to
+ * first. */
 static void format_c4_id(const uint8_t digest[C4_BYTES], char ret[SL_MHL_C4_TEXT_BYTES + 1])
 {
     uint8_t quotient[C4_BYTES];
@@ -60,7 +61,7 @@ static bool parse_c4_id(struct sl_view text, uint8_t ret[C4_BYTES])
             ret[i] = (uint8_t)carry;
             carry >>= 8;
         }
-        if (carry != 0) /* 58^88 is more than 2^512 */
+        if (carry != 0) /* 88 digits of base 58 can overflow the digest's 512 bits. */
             return false;
     }
     return true;
@@ -98,8 +99,8 @@ static bool parse_decimal_digest(struct sl_view text, uint8_t ret[4])
     return true;
 }
 
-/* Some tools print a digest as a number, without the zeroes in front. More of them than these is
- * the digest of another kind, or half of one. */
+/* Some tools omit a digest's leading zeros. If more digits than this are missing, the text is
+ * truncated or is another kind of digest. */
 #define OMITTED_ZEROS_MAX 7u
 
 static bool parse_hex_digest(struct sl_view text, uint8_t *ret, size_t bytes)
@@ -195,7 +196,7 @@ sl_rc sl_mhl_put_text(struct sl_buf *out, const char *text, struct sl_err *err)
     return sl_buf_put(out, sl_view_of(text), err);
 }
 
-/* A line feed could stand as it is, but some readers fold white space. */
+/* A line feed is valid in XML, but is escaped because some parsers normalise white space. */
 static const char *xml_escape_for(uint8_t c)
 {
     switch (c) {

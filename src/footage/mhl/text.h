@@ -55,5 +55,5 @@ bool sl_mhl_is_valid_xml_text(struct sl_view text);
 /* Appends text, escaped so that every XML parser returns the same bytes. The text must be
  * representable in XML. */
 sl_rc sl_mhl_put_escaped(struct sl_buf *out, struct sl_view text, struct sl_err *err);
-/* appends without escaping */
+/* Appends text without escaping it. */
 sl_rc sl_mhl_put_text(struct sl_buf *out, const char *text, struct sl_err *err);

@@ -15,8 +15,9 @@
 #include "mhl/write_internal.h"
 
 #define PIECE_BYTES  (64u << 10)
-#define RECORD_BYTES (256u << 10) /* of one record; a path of 4096 escaped bytes is 25 KiB */
-#define HEADER_BYTES (4u << 20)   /* patterns and all */
+/* maximum size of a record; a path of 4096 bytes is at most 25 KiB when escaped */
+#define RECORD_BYTES (256u << 10)
+#define HEADER_BYTES (4u << 20) /* maximum size of the header, including the ignore patterns */
 
 struct sl_mhl_writer {
     struct sl_mhl_writer_args args;
@@ -24,8 +25,8 @@ struct sl_mhl_writer {
     struct sl_mhl_folders folders;
     char now[SL_MHL_DATE_TEXT_SIZE];
     struct sl_buf pending, references;
-    struct sl_buf path;           /* where the walk is */
-    struct sl_buf omitted_folder; /* a folder that is left out */
+    struct sl_buf path;           /* path of the deepest open folder */
+    struct sl_buf omitted_folder; /* a folder whose name XML cannot represent */
     size_t header_bytes;
     bool has_records; /* a record was written: the element <hashes> is open */
     uint64_t omitted_count;
@@ -45,7 +46,7 @@ static sl_rc flush_if_over(struct sl_mhl_writer *w, size_t threshold, struct sl_
     return SL_OK;
 }
 
-/* ---- pieces of records ---- */
+/* ---- writing the parts of a record ---- */
 
 static sl_rc put_digests(struct sl_mhl_writer *w, const struct sl_digests *d, const char *indent,
                          const char *action, struct sl_err *err)
@@ -110,7 +111,7 @@ static sl_rc put_folder_record(struct sl_mhl_writer *w, struct sl_view path, int
                                     &hashes->structure, err);
 }
 
-/* ---- the head ---- */
+/* ---- writing the manifest's header ---- */
 
 static sl_rc put_text_element(struct sl_mhl_writer *w, const char *element, const char *text,
                               struct sl_err *err)
@@ -169,7 +170,8 @@ static sl_rc put_ignore_patterns(struct sl_mhl_writer *w, struct sl_err *err)
     return put_markup(w, "    </ignore>\n", err);
 }
 
-/* Its length does not depend on the hashes' values. */
+/* The header's length does not depend on the hash values, so it can be overwritten once they are
+ * known. */
 static sl_rc put_header(struct sl_mhl_writer *w, const struct sl_mhl_folder_hashes *hashes,
                         struct sl_err *err)
 {
@@ -238,7 +240,7 @@ void sl_mhl_writer_free(struct sl_mhl_writer *w)
     free(w);
 }
 
-/* ---- the walk ---- */
+/* ---- adding folders and files ---- */
 
 static sl_rc close_deepest_folder(struct sl_mhl_writer *w, struct sl_err *err)
 {
@@ -251,7 +253,8 @@ static sl_rc close_deepest_folder(struct sl_mhl_writer *w, struct sl_err *err)
     return put_folder_record(w, path, mtime_s, &hashes, err);
 }
 
-/* Close the folders that `path` is not in; whether it is written at all. */
+/* Closes the open folders that do not contain `path`. Sets *included to false if the path is
+ * omitted because XML cannot represent it. */
 static sl_rc advance_to_path(struct sl_mhl_writer *w, struct sl_view path, bool is_folder,
                              bool *included, struct sl_err *err)
 {
