@@ -8,7 +8,7 @@
 
 #include "report/internal.h"
 
-#define VERDICT_BYTES (1u << 20) /* more than all its sentences, escaped */
+#define VERDICT_BYTES (1u << 20) /* enough for all the verdict's sentences after escaping */
 
 struct sl_report_copy sl_report_copy_init(enum sl_report_format format,
                                           const struct sl_report_verdict *verdict_info,
@@ -33,14 +33,14 @@ static sl_rc write_to_receiver(const struct sl_report_copy *c, const void *text,
                : SL_OK;
 }
 
-/* A picture may begin in one piece and end in a later one: what may be the beginning of one is
- * given only once it is seen not to be. */
+/* Passes text on, without <img> tags unless thumbnails were requested. A tag may span two pieces,
+ * so bytes that could start one are held back until that is decided. */
 static sl_rc write_filtering_thumbnails(struct sl_report_copy *c, struct sl_view text,
                                         struct sl_err *err)
 {
     static const char img_tag[] = REPORT_IMG_TAG;
     const size_t tag_len = sizeof img_tag - 1;
-    /* of that beginning, what stood in earlier pieces */
+    /* `held_back` counts the bytes of a possible "<img" that came in earlier pieces. */
     size_t from = 0, held_back = c->img_tag_matched;
 
     if (c->format != SL_REPORT_HTML || c->receiver->pictures)

@@ -19,10 +19,12 @@
 
 #define BOM              REPORT_CSV_BOM
 #define COLUMNS          "name,name64,type,bytes,mtime"
-#define CLIP_COLUMNS     ",duration_ms,timecode,codec,width,height,look" /* behind the hashes */
+/* These columns follow the hash columns. */
+#define CLIP_COLUMNS     ",duration_ms,timecode,codec,width,height,look"
 #define EMPTY_CLIP_CELLS ",,,,,,"
 #define CRLF             "\r\n"
-#define PATH_PREFIX      "./" /* before every path: no formula, no number, no date begins so */
+/* This prefix keeps a spreadsheet from reading a path as a formula, a number or a date. */
+#define PATH_PREFIX      "./"
 
 static void put_quoted_cell(struct report_writer *w, const char *prefix, struct sl_view text,
                             enum sl_csv_kind kind)
@@ -34,8 +36,8 @@ static void put_quoted_cell(struct report_writer *w, const char *prefix, struct 
     report_put_raw(w, "\"");
 }
 
-/* The table of a set has the roll in a last column. That text is not in the first column, so a ';'
- * in it is escaped. */
+/* A report on several rolls has the roll's name in the last column. A ';' in that name is escaped,
+ * because some spreadsheets would split the cell there. */
 static void end_row(struct report_writer *w, const char *roll)
 {
     if (roll != NULL) {
@@ -50,12 +52,12 @@ static void end_row(struct report_writer *w, const char *roll)
     report_put_raw(w, CRLF);
 }
 
-/* ---- rows that say something of the roll ---- */
+/* ---- rows with the roll's metadata ---- */
 
 struct table {
     struct report_writer *w;
-    size_t extra_columns; /* columns behind those that every table has */
-    const char *roll;     /* for end_row() */
+    size_t extra_columns; /* number of columns after the fixed COLUMNS */
+    const char *roll;     /* value of the last column, or NULL in the report of one roll */
 };
 
 static void put_metadata_row(const struct table *t, const char *type, const char *text,
@@ -86,7 +88,8 @@ static void put_count_row(const struct table *t, const char *type, uint64_t coun
     put_text_row(t, type, text);
 }
 
-/* ISO 8601, as precise as the card's file system was. */
+/* Formats a time in ISO 8601, with a fraction of a second if the card's file system recorded
+ * one. */
 static struct report_time_text format_iso_time(int64_t seconds, uint32_t ns)
 {
     struct report_time_text when = report_format_time(seconds);
@@ -143,9 +146,10 @@ static void put_header(struct report_writer *w, const struct sl_report_facts *f)
     put_fact_rows((struct table){ w, f->hash_count + sizeof EMPTY_CLIP_CELLS - 1, NULL }, f);
 }
 
-/* ---- the card ---- */
+/* ---- rows for the card's files and folders ---- */
 
-/* Two cells: `name`, and `name64` if the first does not have the exact bytes. */
+/* Writes two cells: `name`, and `name64` (base64) if the first cannot hold the path's exact
+ * bytes. */
 static void put_path_cells(struct report_writer *w, struct sl_view path)
 {
     static const size_t prefix_len = sizeof PATH_PREFIX - 1;
@@ -172,8 +176,9 @@ static void put_number_or_empty_cell(struct report_writer *w, uint64_t number)
         report_put_number(w, number);
 }
 
-/* The clip's own words stand in no first column: they are cut to what can begin no formula, and
- * end no cell. A ';' in a timecode has two digits behind it. */
+/* Text from a clip is untrusted, and is not in the first column, where quoting always works. It is
+ * therefore cut at the first character that could start a formula or end a cell. A ';' in a
+ * timecode is harmless, because only digits follow it. */
 static void put_restricted_cell(struct report_writer *w, const char *text,
                                 const char *allowed_chars)
 {
@@ -222,9 +227,9 @@ static void put_empty_footer(struct report_writer *w, struct report_state *state
     (void)state;
 }
 
-/* ---- the verdict ---- */
+/* ---- inserting the verdict ---- */
 
-/* Behind the names of the columns. */
+/* The verdict is inserted after the row of column names. */
 static size_t find_verdict_offset(struct sl_view header)
 {
     const uint8_t *end = memmem(header.at, header.len, CRLF, sizeof CRLF - 1);
@@ -274,7 +279,7 @@ const struct report_format_ops report_csv = {
     "csv", put_header, put_item_row, put_empty_footer, find_verdict_offset, put_verdict
 };
 
-/* ---- a set of rolls ---- */
+/* ---- the report on a set of rolls ---- */
 
 static struct table make_set_table(struct report_writer *w, const char *roll)
 {

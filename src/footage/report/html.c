@@ -20,7 +20,7 @@
 
 #define VERDICT_MARKER "<!--verdict-->\n"
 
-/* ---- the head ---- */
+/* ---- the page's header ---- */
 
 void report_html_put_style(struct report_writer *w, const char *extra_css)
 {
@@ -145,7 +145,7 @@ static void put_header(struct report_writer *w, const struct sl_report_facts *f)
     report_html_put_facts(w, f);
 }
 
-/* ---- the card ---- */
+/* ---- the table of the card's files ---- */
 
 struct sl_view report_parent_folder(struct sl_view path)
 {
@@ -170,7 +170,7 @@ void report_html_put_folder(struct report_writer *w, struct report_state *state,
     report_put_raw(w, "</bdi>");
 }
 
-/* A number with its unit, or a date: in one piece also where all around it runs the other way. */
+/* Writes a size or a date. The <bdi> element keeps its parts in order on a right-to-left page. */
 static void put_table_cell(struct report_writer *w, const char *text)
 {
     report_put_raw(w, "<td><bdi>");
@@ -178,7 +178,8 @@ static void put_table_cell(struct report_writer *w, const char *text)
     report_put_raw(w, "</bdi></td>");
 }
 
-/* A folder stands above its files; again, where the walk comes back to it out of another. */
+/* Writes a folder's heading above its files. The heading is repeated when the listing returns from
+ * a subfolder. */
 static void put_folder_heading(struct report_writer *w, struct report_state *state,
                                struct sl_view path, const char *time)
 {
@@ -238,7 +239,7 @@ static void put_file_or_folder(struct report_writer *w, struct report_state *sta
     if (!item->is_folder)
         put_file_rows(w, state, item);
     else if (item->path.len != 1 || item->path.at[0] != '.')
-        /* the card's own time is its mount's */
+        /* The card's root gets no row here, because its time is only the time of mounting. */
         put_folder_heading(w, state, item->path, report_format_time(item->mtime_s).text);
 }
 
@@ -265,7 +266,7 @@ static void put_footer(struct report_writer *w, struct report_state *state)
     report_put_raw(w, REPORT_HTML_END);
 }
 
-/* ---- the verdict ---- */
+/* ---- inserting the verdict ---- */
 
 static size_t find_verdict_offset(struct sl_view header)
 {
@@ -286,7 +287,8 @@ static void put_verdict(struct report_writer *w, struct sl_view header,
     (v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&line, verdict_info->roll,
                                                                       v->safe);
     sl_verdict_line_add_conditions(&line, v->said_disks, &verdict_info->unplugged);
-    /* A page from the vault may be in another language than who asks for a copy. */
+    /* The verdict declares its own language, because the stored page may be in another language
+     * than the user's. */
     report_put_raw(w, v->safe ? "<section class=\"said verdict safe\" lang=\""
                               : "<section class=\"said verdict\" lang=\"");
     report_html_put_between(w, "", _("en"), "\" dir=\"");

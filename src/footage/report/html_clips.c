@@ -13,7 +13,8 @@
 #include "crypto/secret.h"
 #include "report/internal.h"
 
-#define BASE64_STEP_BYTES 768u /* bytes of a picture: whole groups of three */
+/* The step is a multiple of 3, so that base64 adds no padding between pieces. */
+#define BASE64_STEP_BYTES 768u
 
 static void put_thumbnail(struct report_writer *w, struct sl_view jpeg)
 {

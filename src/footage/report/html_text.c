@@ -20,8 +20,8 @@ static const char *html_escape_for(uint8_t c)
     }
 }
 
-/* The length of a code that sl_message_escape() wrote, "\x0a" or "\u{202e}", at the start of
- * `text`; 0 where there is none. */
+/* Returns the length of the escape code from sl_message_escape(), such as "\x0a" or "\u{202e}", at
+ * the start of `text`, or 0 if there is none. */
 static size_t escape_code_length(struct sl_view text)
 {
     static const char digits[] = "0123456789abcdef";
@@ -38,7 +38,8 @@ static size_t escape_code_length(struct sl_view text)
     return len == 4 ? 4 : 0;
 }
 
-/* Text that is plain already. Returns whether there were codes in it. */
+/* Writes printable text as HTML, and highlights escape codes such as "\x0a". Returns whether there
+ * were any. */
 static bool put_html_escaped(struct report_writer *w, struct sl_view text)
 {
     bool has_codes = false;
@@ -71,7 +72,6 @@ void report_html_put_escaped(struct report_writer *w, const char *sentence)
     (void)put_html_escaped(w, report_validate_text(w, sentence));
 }
 
-/* One component of a path, of any bytes. */
 void report_html_put_name(struct report_writer *w, struct report_state *state, struct sl_view name)
 {
     char printable[SL_ESCAPED_BYTES(SL_PATH_MAX)];

@@ -38,7 +38,7 @@ struct report_state {
     uint64_t items;       /* items written so far */
     struct sl_buf folder; /* the folder whose files are being listed */
     uint64_t clips;       /* clips written so far */
-    bool has_thumbnails;  /* at least one clip has a thumbnail */
+    bool has_thumbnails;
     bool in_folder;
     bool has_escape_codes; /* a name contained invisible characters */
 };
@@ -49,8 +49,8 @@ struct report_format_ops {
     void (*put_item)(struct report_writer *w, struct report_state *state,
                      const struct sl_report_item *item);
     void (*put_footer)(struct report_writer *w, struct report_state *state);
-    /* Returns the offset in `put_header` at which the verdict is inserted, or 0 if this is not a
-     * report in this format. */
+    /* Returns the offset in `header` at which the verdict is inserted, or 0 if this is not a report
+     * in this format. */
     size_t (*find_verdict_offset)(struct sl_view put_header);
     void (*put_verdict)(struct report_writer *w, struct sl_view put_header,
                         const struct sl_report_verdict *verdict_info);
@@ -86,8 +86,8 @@ struct sl_view report_parent_folder(struct sl_view path);
 void report_html_put_folder(struct report_writer *w, struct report_state *state,
                             struct sl_view path);
 
-/* The parts of a roll's page that the page of a set has too. `extra_css` is added to the style
- * sheet. */
+/* These functions write the parts that a roll's page and a set's page share. `extra_css` is added
+ * to the style sheet. */
 #define REPORT_HTML_END "</main>\n</body>\n</html>\n"
 void report_html_put_style(struct report_writer *w, const char *extra_css);
 void report_html_put_count(struct report_writer *w, uint64_t count, const char *label);

@@ -9,7 +9,8 @@
 #include "report/internal.h"
 #include "json/json.h"
 
-/* The pen of json/ closes what it opened. Take that off again, for what comes later. */
+/* The JSON writer closes every object and array. This function removes that closing text, so that
+ * more can be appended. */
 static void remove_closing_text(struct report_writer *w, const char *closing)
 {
     if (w->rc == SL_OK)
@@ -30,7 +31,7 @@ static void put_text_array(struct sl_json_writer *j, const char *key, const char
     sl_json_end(j);
 }
 
-/* As keepers stand everywhere: objects with a name. */
+/* Each keeper is an object with a "name", as in all other JSON output. */
 static void put_keeper_array(struct sl_json_writer *j, const char *key, const char *const *names,
                              size_t count)
 {
@@ -123,9 +124,9 @@ static void put_footer(struct report_writer *w, struct report_state *state)
     report_put_raw(w, "\n]}\n");
 }
 
-/* ---- the verdict ---- */
+/* ---- inserting the verdict ---- */
 
-/* It is the first field. */
+/* The verdict is inserted as the first field, just after the opening brace. */
 static size_t find_verdict_offset(struct sl_view header)
 {
     static const char prefix[] = "{\"locker\":";
@@ -171,7 +172,7 @@ static void put_verdict(struct report_writer *w, struct sl_view header,
     w->rc = sl_json_finish(&j);
     if (w->rc != SL_OK)
         return;
-    /* The braces around it are the report's own. */
+    /* The outer braces are removed, because the field goes into the report's existing object. */
     memmove(w->out->at + start, w->out->at + start + 1, w->out->len - start - 1);
     w->out->len--;
     remove_closing_text(w, "}\n");
@@ -181,7 +182,7 @@ static void put_verdict(struct report_writer *w, struct sl_view header,
 const struct report_format_ops report_json = { "json",     put_header,          put_item_object,
                                                put_footer, find_verdict_offset, put_verdict };
 
-/* ---- a set of rolls ---- */
+/* ---- the report on a set of rolls ---- */
 
 static void put_set_header(struct report_writer *w, const struct sl_report_set_heading *h,
                            const struct sl_report_totals *t)
@@ -251,7 +252,9 @@ static void put_roll_facts(struct report_writer *w, const struct report_section 
     const size_t brace = w->out->len;
 
     put_header(w, s->facts);
-    if (w->rc == SL_OK) /* the fields continue the object that begin_roll_object() opened */
+    /* The fields continue the object that begin_roll_object() opened, so their opening brace
+     * becomes a comma. */
+    if (w->rc == SL_OK)
         w->out->at[brace] = ',';
 }
 

@@ -16,8 +16,9 @@
 #include "base/utf8.h"
 #include "report/internal.h"
 
-#define PIECE_BYTES       (64u << 10) /* what a sink gets at a time, about */
-#define PENDING_BYTES_MAX (4u << 20)  /* head and all; one item has 100 KiB at most */
+#define PIECE_BYTES       (64u << 10) /* Output is passed to a sink in pieces of about this size. */
+/* The buffer must hold the whole header. One file's text has at most 100 KiB. */
+#define PENDING_BYTES_MAX (4u << 20)
 
 struct sl_report {
     struct sl_report_sink sinks[SL_REPORT_FORMATS];
@@ -41,7 +42,7 @@ const char *sl_report_format_name(enum sl_report_format format)
     return get_format_ops(format)->name;
 }
 
-/* ---- the pen ---- */
+/* ---- output helpers ---- */
 
 struct sl_view report_validate_text(struct report_writer *w, const char *text)
 {
@@ -85,7 +86,7 @@ struct report_time_text report_format_time(int64_t seconds)
     return when;
 }
 
-/* ---- the report ---- */
+/* ---- writing a report ---- */
 
 static sl_rc flush_if_over(struct sl_report *r, unsigned format, size_t threshold,
                            struct sl_err *err)
@@ -175,7 +176,7 @@ sl_rc sl_report_end(struct sl_report *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the verdict ---- */
+/* ---- inserting the verdict ---- */
 
 bool report_already_has_remark(const struct sl_report_verdict *verdict_info, const char *remark)
 {

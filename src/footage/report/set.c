@@ -15,7 +15,8 @@
 #include "report/stored.h"
 
 #define PIECE_BYTES (64u << 10)
-#define TEXT_MAX    (4u << 20) /* the longest stored line and a verdict, escaped */
+/* enough for the longest stored line and a verdict, after escaping */
+#define TEXT_MAX    (4u << 20)
 
 static const struct report_set_format_ops *const FORMAT_OPS[SL_REPORT_FORMATS] = {
     [SL_REPORT_HTML] = &report_set_html,
@@ -24,14 +25,14 @@ static const struct report_set_format_ops *const FORMAT_OPS[SL_REPORT_FORMATS] =
 };
 
 struct listed_file {
-    uint8_t key[SL_SHA256_BYTES]; /* of its path, time and content */
+    uint8_t key[SL_SHA256_BYTES]; /* hash of the file's path, modification time and content hash */
     uint64_t bytes;
 };
 
 struct sl_report_set {
     bool enabled[SL_REPORT_FORMATS], pictures;
     struct sl_report_totals totals;
-    struct sl_table files;    /* of struct listed_file */
+    struct sl_table files;    /* rows of struct listed_file */
     struct sl_paged overview; /* the rows of the page's first table */
     struct sl_paged bodies[SL_REPORT_FORMATS];
     struct sl_buf text; /* the piece that is being written */
@@ -79,7 +80,7 @@ sl_rc sl_report_set_put_stored_text(struct sl_report_set *s, enum sl_report_form
     return SL_OK;
 }
 
-/* ---- one roll ---- */
+/* ---- adding one roll ---- */
 
 static sl_rc flush_to_paged(struct report_writer *w, struct sl_paged *to)
 {
@@ -90,7 +91,8 @@ static sl_rc flush_to_paged(struct report_writer *w, struct sl_paged *to)
     return SL_OK;
 }
 
-/* The stored page has its pictures in the order of the clips. */
+/* Gets the current item's thumbnail, if it has one. The stored HTML page has the thumbnails in the
+ * order of the clips, so one pass finds them all. */
 static sl_rc read_item_thumbnail(struct sl_report_set *s, struct sl_view *ret, struct sl_err *err)
 {
     const struct sl_report_clip *clip = s->stored.item.clip;
@@ -205,7 +207,8 @@ static sl_rc add_roll(struct sl_report_set *s, const struct sl_report_set_member
     if (m->roll.problem == NULL && !m->roll.proxies) {
         SL_TRY(validate_stored_report(s, &section.clips, err));
         section.facts = &s->stored.facts;
-        if (section.facts->clips > 0) /* 0 for an unrecognised type of card */
+        /* The stored number of clips is 0 if the type of card was not recognised. */
+        if (section.facts->clips > 0)
             section.clips = section.facts->clips;
         s->totals.clips += section.clips;
         s->totals.files += section.facts->files;
@@ -234,7 +237,7 @@ sl_rc sl_report_set_add_roll(struct sl_report_set *s, const struct sl_report_set
     return rc;
 }
 
-/* ---- the whole report ---- */
+/* ---- writing the whole report ---- */
 
 static int compare_file_keys(const void *a, const void *b, void *)
 {

@@ -23,7 +23,7 @@ static sl_rc fail_malformed(const char *format, struct sl_err *err)
     return sl_fail(err, SL_E_BROKEN, _("this is not an offload report in %s format"), format);
 }
 
-/* Leaves space for CLOSING after the line. */
+/* Reads the next line into s->line, and leaves space to append CLOSING to it. */
 static sl_rc read_line(struct report_stored *s, const struct sl_paged *text, size_t *at,
                        struct sl_view *ret, struct sl_err *err)
 {
@@ -42,7 +42,7 @@ static sl_rc read_line(struct report_stored *s, const struct sl_paged *text, siz
     return fail_malformed(text == &s->json ? "json" : "html", err);
 }
 
-/* ---- fields: an absent one leaves *ret unchanged ---- */
+/* ---- JSON fields: an absent one leaves *ret unchanged ---- */
 
 static sl_rc get_optional_text(const struct sl_json *object, const char *key, const char **ret,
                                struct sl_err *err)
@@ -56,7 +56,8 @@ static sl_rc get_optional_text(const struct sl_json *object, const char *key, co
     return SL_OK;
 }
 
-/* The writers do not escape hashes and result codes. */
+/* Accepts only letters, digits and '-', because the report writers output hashes and result codes
+ * without escaping. */
 static sl_rc get_optional_identifier(const struct sl_json *object, const char *key,
                                      const char **ret, struct sl_err *err)
 {
@@ -78,7 +79,7 @@ static sl_rc get_optional_count(const struct sl_json *object, const char *key, i
     return SL_OK;
 }
 
-/* ---- the first line ---- */
+/* ---- the first line: facts about the roll ---- */
 
 static sl_rc parse_keepers_and_remarks(struct report_stored *s, struct sl_err *err)
 {
@@ -133,7 +134,7 @@ sl_rc report_stored_rewind(struct report_stored *s, struct sl_err *err)
     return parse_keepers_and_remarks(s, err);
 }
 
-/* ---- the other lines ---- */
+/* ---- the other lines: one file or folder each ---- */
 
 static sl_rc parse_clip_metadata(struct report_stored *s, struct sl_err *err)
 {
@@ -212,7 +213,8 @@ sl_rc report_stored_read_thumbnail(struct report_stored *s, struct sl_view *ret,
     const struct sl_view path = s->item.path, folder = report_parent_folder(path);
     const size_t name_offset = folder.len > 0 ? folder.len + 1 : 0;
 
-    /* The page may also show a clip that could not be read to its end, and so is not listed. */
+    /* The thumbnail is found by its caption, because the page may also show a clip that could not
+     * be read completely, and so is not in the file list. */
     report_put_raw(&w, "<h3>");
     report_html_put_name(&w, &(struct report_state){ 0 },
                          (struct sl_view){ path.at + name_offset, path.len - name_offset });

@@ -36,5 +36,5 @@ sl_rc report_stored_next_item(struct report_stored *s, bool *end, struct sl_err 
 /* Returns the picture of `item`. */
 sl_rc report_stored_read_thumbnail(struct report_stored *s, struct sl_view *ret,
                                    struct sl_err *err);
-/* Leaves it ready for another report. */
+/* Frees the stored report, and leaves the struct ready for another one. */
 void report_stored_clear(struct report_stored *s);

@@ -14,11 +14,12 @@
 #include "report/internal.h"
 #include "report/zip.h"
 
-#define CELL_BYTES       8192u    /* twice the longest path; what is longer is cut */
-#define COLUMNS_MAX      26u      /* A to Z */
-#define ROWS_MAX         1048576u /* that a spreadsheet opens */
+#define CELL_BYTES       8192u    /* Longer cells are truncated. This is twice the longest path. */
+#define COLUMNS_MAX      26u      /* columns A to Z */
+#define ROWS_MAX         1048576u /* Spreadsheet programs open no more rows than this. */
 #define DAY_MS           UINT64_C(86400000)
-#define EXACT_NUMBER_MAX UINT64_C(999999999999999) /* a spreadsheet's numbers have 15 digits */
+/* A spreadsheet stores only 15 digits of a number exactly. */
+#define EXACT_NUMBER_MAX UINT64_C(999999999999999)
 
 #define XML_PROLOG  "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
 #define SCHEMAS     "http://schemas.openxmlformats.org/"
@@ -27,7 +28,8 @@
 #define RELS_START  XML_PROLOG "<Relationships xmlns=\"" SCHEMAS "package/2006/relationships\">"
 #define TYPE        "ContentType=\"application/vnd.openxmlformats-"
 
-enum style { PLAIN, TEXT, AMOUNT, DURATION, HEADING }; /* as "cellXfs" has them */
+/* The order must match <cellXfs> in styles.xml below. */
+enum style { PLAIN, TEXT, AMOUNT, DURATION, HEADING };
 
 static const struct {
     const char *name, *text;
@@ -76,7 +78,7 @@ static const struct {
 struct column {
     const char *name;
     enum style style;
-    unsigned width; /* in letters */
+    unsigned width; /* in characters */
 };
 
 static const struct column KNOWN_COLUMNS[] = {
@@ -89,9 +91,10 @@ static const struct column DEFAULT_COLUMN = { NULL, TEXT, 12 };
 
 struct sl_workbook {
     struct report_zip *zip;
-    const struct column *columns[COLUMNS_MAX]; /* by the first row; NULL: it has no such cell */
-    struct sl_buf row;                         /* its cells so far, as they are written */
-    uint64_t rows;                             /* that are whole */
+    /* set from the heading row; NULL for a column without a heading */
+    const struct column *columns[COLUMNS_MAX];
+    struct sl_buf row; /* XML of the current row's cells so far */
+    uint64_t rows;     /* number of completed rows */
     size_t column, cell_bytes;
     bool quoted, was_quote;
     uint8_t cell[CELL_BYTES];
@@ -118,10 +121,10 @@ void sl_workbook_free(struct sl_workbook *wb)
     free(wb);
 }
 
-/* ---- a cell ---- */
+/* ---- writing a cell ---- */
 
-/* What XML cannot hold, or would take for its own, stands as a workbook's code: "_x000A_". So does
- * the '_' of a name that looks like one. */
+/* Escapes text for a cell. Characters that XML cannot hold become workbook escapes such as
+ * "_x0001_". The '_' of any "_x" in the text is escaped too, so that it is not read as one. */
 static void put_escaped_text(struct report_writer *w, struct sl_view text)
 {
     while (text.len > 0) {
@@ -162,7 +165,7 @@ static void put_cell(const struct sl_workbook *wb, struct report_writer *w, enum
         report_put_raw(w, "</t></is></c>");
         return;
     }
-    if (style == DURATION) /* a spreadsheet counts time in days */
+    if (style == DURATION) /* A spreadsheet stores a duration as a number of days. */
         (void)snprintf(markup, sizeof markup, "><v>%" PRIu64 ".%011" PRIu64 "</v></c>",
                        number / DAY_MS, number % DAY_MS * UINT64_C(100000000000) / DAY_MS);
     else
@@ -197,9 +200,10 @@ static sl_rc end_cell(struct sl_workbook *wb, struct sl_err *err)
     return w.rc;
 }
 
-/* ---- a row ---- */
+/* ---- writing a row ---- */
 
-/* All that stands before the first row, which has told how wide the columns are. */
+/* Writes everything that precedes the first row. It runs after that row was parsed, because the
+ * headings determine the column widths. */
 static sl_rc write_workbook_preamble(struct sl_workbook *wb, struct sl_err *err)
 {
     char markup[96];

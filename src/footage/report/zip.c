@@ -14,10 +14,11 @@
 #include "base/message.h"
 #include "report/internal.h"
 
-#define ZIP_VERSION          20u     /* of the format: the first with deflate */
-#define FLAG_DATA_DESCRIPTOR 0x0008u /* behind the file's bytes */
-#define DOS_EPOCH_DATE       0x0021u /* 1980-01-01 */
-/* of a file; packed, with all else, it fits too */
+#define ZIP_VERSION          20u     /* Version 2.0 is the first with deflate. */
+#define FLAG_DATA_DESCRIPTOR 0x0008u /* The CRC and sizes follow the file's data. */
+#define DOS_EPOCH_DATE       0x0021u /* 1980-01-01, the earliest date in a ZIP file */
+/* The limit for one file. It leaves a margin, so that the whole archive fits ZIP's 32-bit
+ * offsets. */
 #define BYTES_MAX            (UINT32_MAX - (64u << 20))
 
 struct zip_entry {
@@ -59,7 +60,7 @@ void report_zip_free(struct report_zip *z)
     free(z);
 }
 
-/* ---- records ---- */
+/* ---- writing ZIP records ---- */
 
 static void put_little_endian(struct report_writer *w, uint32_t number, size_t bytes)
 {
@@ -76,17 +77,17 @@ static void put_crc_and_sizes(struct report_writer *w, const struct zip_entry *f
     put_little_endian(w, f->bytes, 4);
 }
 
-/* What a file's head and its line in the directory both say. */
+/* Writes the fields that a file's local header and its central directory entry share. */
 static void put_common_header_fields(struct report_writer *w, const struct zip_entry *f)
 {
     put_little_endian(w, ZIP_VERSION, 2);
     put_little_endian(w, FLAG_DATA_DESCRIPTOR, 2);
     put_little_endian(w, Z_DEFLATED, 2);
-    put_little_endian(w, 0, 2); /* midnight */
+    put_little_endian(w, 0, 2); /* The modification time is always midnight. */
     put_little_endian(w, DOS_EPOCH_DATE, 2);
     put_crc_and_sizes(w, f);
     put_little_endian(w, (uint32_t)strlen(f->name), 2);
-    put_little_endian(w, 0, 2); /* no further fields */
+    put_little_endian(w, 0, 2); /* The entry has no extra field. */
 }
 
 static sl_rc write_to_sink(struct report_zip *z, struct sl_view bytes, struct sl_err *err)
@@ -103,7 +104,7 @@ static sl_rc flush_record(struct report_zip *z, const struct report_writer *w)
     return SL_OK;
 }
 
-/* ---- files ---- */
+/* ---- compressing files ---- */
 
 static sl_rc compress_and_write(struct report_zip *z, struct sl_view text, int flush_mode,
                                 struct sl_err *err)
@@ -116,7 +117,8 @@ static sl_rc compress_and_write(struct report_zip *z, struct sl_view text, int f
     do {
         z->deflater.next_out = out;
         z->deflater.avail_out = sizeof out;
-        (void)deflate(&z->deflater, flush_mode); /* it fails only where it is called wrongly */
+        /* The result is ignored, because deflate() fails only if it is called incorrectly. */
+        (void)deflate(&z->deflater, flush_mode);
         const struct sl_view compressed = { out, sizeof out - z->deflater.avail_out };
         f->compressed += (uint32_t)compressed.len;
         SL_TRY(write_to_sink(z, compressed, err));
@@ -165,7 +167,8 @@ sl_rc report_zip_put(struct report_zip *z, struct sl_view text, struct sl_err *e
 
 sl_rc report_zip_end(struct report_zip *z, struct sl_err *err)
 {
-    static const uint8_t zeros[10]; /* no comment, the first disk, no attributes */
+    /* Each entry's comment length, disk number and attributes are zero. */
+    static const uint8_t zeros[10];
     struct report_writer w = { &z->record, err, SL_OK };
 
     SL_TRY(finish_current_file(z, err));
@@ -179,11 +182,12 @@ sl_rc report_zip_end(struct report_zip *z, struct sl_err *err)
     }
     const uint32_t directory_bytes = (uint32_t)z->record.len;
     report_put_raw(&w, "PK\x05\x06");
-    put_little_endian(&w, 0, 4);        /* all on the first disk */
-    put_little_endian(&w, z->count, 2); /* files on it, ... */
-    put_little_endian(&w, z->count, 2); /* ... and in all */
+    put_little_endian(&w, 0, 4); /* Both disk numbers are 0, because the archive is not split. */
+    /* ZIP stores the number of files twice: for this disk, and for the whole archive. */
+    put_little_endian(&w, z->count, 2);
+    put_little_endian(&w, z->count, 2);
     put_little_endian(&w, directory_bytes, 4);
     put_little_endian(&w, z->written, 4);
-    put_little_endian(&w, 0, 2); /* no comment */
+    put_little_endian(&w, 0, 2); /* The archive has no comment. */
     return flush_record(z, &w);
 }
