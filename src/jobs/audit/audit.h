@@ -65,15 +65,14 @@ struct sl_audit_roll_summary {
     unsigned declared_disks; /* see struct sl_verdict */
     struct sl_unplugged unplugged;
 };
-/* `incomplete_keepers`: keepers (bit i: keeper i) that do not list all of the roll. */
+/* `incomplete_keepers` has the keepers (bit i: keeper i) that do not list all of the roll. */
 sl_rc sl_audit_summarize_roll(struct sl_audit_overview *overview, const struct sl_roll *roll,
                               uint32_t incomplete_keepers, struct sl_audit_roll_summary *ret,
                               struct sl_err *err);
 
-/* Gives keeper `keeper_index` its shard of every pack that a trusted part names, and a freshly
- * encrypted copy of every entry by a known author. Objects that it already has are not sent again,
- * so a killed run resumes. Adds to *ret. With `dry_run` nothing is sent, and *ret says what would
- * be.
+/* Gives a keeper its shard of every pack that a trusted part names, and a freshly encrypted copy of
+ * every entry by a known author. Objects that it already has are not sent again, so a killed run
+ * resumes. Adds to *ret. With `dry_run` nothing is sent, and *ret says what would be.
  *   - SL_E_BROKEN: something could not be rebuilt or is disputed; the rest was sent.
  *   - SL_E_UNSAFE: everything was sent, but not all of it was verified.
  *   - Any other error comes from the new keeper. */

@@ -14,7 +14,7 @@
 #include "journal/roles.h"
 #include "transfer/ledger_verified.h"
 
-/* ---- packs ---- */
+/* ---- Counting the results for packs ---- */
 
 static void count_pack_results(struct audit *audit, const struct pack_check *check)
 {
@@ -23,8 +23,9 @@ static void count_pack_results(struct audit *audit, const struct pack_check *che
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &audit->checked->keepers[i];
         const struct sl_shard_result *result = &check->fetched.results[i];
+        /* This keeper has no result for the pack. The pack itself was counted above. */
         if (!result->finished)
-            continue; /* nobody can say; the pack counts */
+            continue;
         k->proved_shards += result->state == SL_COPY_VERIFIED ? 1 : 0;
         k->weak_shards += result->state == SL_COPY_CACHED ? 1 : 0;
         k->lied_shards += result->state == SL_COPY_ALTERED ? 1 : 0;
@@ -34,11 +35,11 @@ static void count_pack_results(struct audit *audit, const struct pack_check *che
     }
 }
 
-/* ---- entries ---- */
+/* ---- Verifying the roll's entries ---- */
 
-/* What the roll needs: all entries of the sessions that it lies in and of that of its verdict,
- * those with the earlier parts that it refers to, and those that name the authors of all these.
- * Tables of their indices. */
+/* The indices of the sessions and entries that a roll needs: all entries of the sessions with its
+ * parts and its verdict, the earlier parts that it refers to, and the entries that name the authors
+ * of all these. */
 struct needed_entries {
     struct sl_table sessions, entries;
 };
@@ -49,7 +50,7 @@ static sl_rc add_author_entry(const struct sl_journal *j, size_t session,
     const size_t naming_entry = sl_journal_authorising_entry(j, session);
     const size_t first = sl_journal_entry_index(j, session, 0);
 
-    /* its bundle names the author */
+    /* The session's first entry has a bundle, which names the author. */
     if (first < j->entry_count && sl_journal_entry_at(j, first).has_body)
         return sl_table_add_number(&needed->entries, first, err);
     return naming_entry < j->entry_count ? sl_table_add_number(&needed->entries, naming_entry, err)
@@ -93,7 +94,7 @@ static sl_rc list_needed_entries(const struct sl_journal *j, const struct sl_rol
     return sl_table_sort_unique_numbers(&needed->entries, err);
 }
 
-/* Whether it had a seat when the entry was written. */
+/* Returns whether the session that wrote the entry stored its data at this keeper. */
 static bool was_assigned_to_keeper(const struct audit *audit, const struct sl_journal_entry *e,
                                    size_t keeper_index)
 {
@@ -140,7 +141,7 @@ static sl_rc check_entries(struct audit *audit, const struct sl_table *entries, 
     return rc;
 }
 
-/* ---- the whole ---- */
+/* ---- Checking a whole roll ---- */
 
 static void describe_roll(const struct audit *audit, const struct sl_roll *roll,
                           struct sl_checked *ret)
@@ -166,7 +167,8 @@ static void describe_roll(const struct audit *audit, const struct sl_roll *roll,
     }
 }
 
-/* All that there is, and each: also where nothing of it could be rebuilt to ask for. */
+/* A keeper is verified only if every shard and every entry of the roll was verified there. That
+ * includes packs that could not be rebuilt, and so could not be compared. */
 static void summarize_keepers(struct audit *audit, const struct sl_roll *roll,
                               struct sl_checked *ret)
 {
@@ -178,7 +180,8 @@ static void summarize_keepers(struct audit *audit, const struct sl_roll *roll,
         k->proved = !k->on_card && k->proved_shards == sl_audit_pack_count(audit) &&
                     k->proved_slips == ret->entries;
         if (k->proved && ((audit->unlocated & ~roll->verified_keepers) >> i & 1) != 0) {
-            k->proved = false; /* it failed before we could rule out that it is on the card */
+            /* The keeper became unreachable before we could rule out that it is on the card. */
+            k->proved = false;
             k->away = true;
         }
         (void)snprintf(k->first_trouble, sizeof k->first_trouble, "%s", audit->first_error[i]);
@@ -188,7 +191,8 @@ static void summarize_keepers(struct audit *audit, const struct sl_roll *roll,
     }
 }
 
-/* For later questions: sl_audit_check_from_records(). */
+/* Saves which keepers have all of the roll's packs, so that sl_audit_check_from_records() can
+ * repeat the result later. */
 static void record_roll_results(const struct audit *audit, const struct sl_roll *roll)
 {
     struct sl_ledger_roll_record update = { 0 };
@@ -220,7 +224,7 @@ sl_rc sl_audit_evaluate_roll(struct audit *audit, const struct sl_roll *roll,
     ret->said = roll->has_verdict;
     ret->unbuilt = audit->packs.lost;
 
-    /* Its entries, at every keeper. */
+    /* Verify the roll's entries at every keeper. */
     sl_rc rc = list_needed_entries(audit->args->journal, roll, &needed, err);
     if (rc == SL_OK)
         rc = check_entries(audit, &needed.entries, err);
@@ -228,7 +232,7 @@ sl_rc sl_audit_evaluate_roll(struct audit *audit, const struct sl_roll *roll,
     sl_table_clear(&needed.entries);
     SL_TRY(rc);
 
-    /* Its packs, asked for now or remembered. */
+    /* Verify the roll's packs, or count the results of earlier verifications. */
     if (audit->uses_past_results) {
         sl_audit_count_past_results(audit, roll);
     } else {
@@ -238,7 +242,7 @@ sl_rc sl_audit_evaluate_roll(struct audit *audit, const struct sl_roll *roll,
     audit->on_card = sl_audit_keepers_on_card(audit, roll);
     summarize_keepers(audit, roll, ret);
 
-    /* The verdict. */
+    /* Decide the verdict. */
     sl_audit_scan_pending_work(audit);
     sl_audit_decide_verdict(audit, roll, ret);
     if (sl_journal_status(audit->args->journal, err) != SL_OK) {

@@ -67,7 +67,7 @@ enum sl_copy_state sl_audit_verify_entry_copy(struct audit *audit, const struct 
                                              copy->bytes, &cause);
         break;
     case SL_E_BROKEN: state = SL_COPY_ALTERED; break;
-    case SL_E_SYSTEM: /* a want of memory here: nothing was learnt of the keeper */
+    case SL_E_SYSTEM: /* This machine ran out of memory, which says nothing about the keeper. */
     case SL_E_RETRY: state = SL_COPY_UNREACHABLE; break;
     default: break;
     }

@@ -14,7 +14,8 @@
 #include "journal/remembered.h"
 #include "transfer/findings.h"
 
-/* The check of a roll reads every entry of these sessions. */
+/* Marks the sessions that hold parts of trusted rolls. They can be skipped, because checking a roll
+ * already reads every entry of its sessions. */
 static sl_rc mark_roll_sessions(const struct sl_journal *j, struct sl_table *ret,
                                 struct sl_err *err)
 {
@@ -35,7 +36,8 @@ static sl_rc count_entry_copies(struct audit *audit, void *ctx,
         (unsigned)__builtin_popcount(copies->good | copies->unreachable);
 
     (void)err;
-    if (!copies->trusted) /* a stolen key must not be able to make every check fail */
+    /* Untrusted entries are ignored, so that a stolen key cannot make every check fail. */
+    if (!copies->trusted)
         return SL_OK;
     ret->entries++;
     if (copies->disputed)

@@ -15,7 +15,7 @@
 #include "journal/decisions.h"
 #include "pipeline/threads.h"
 
-#define BATCH_ENTRIES 32u /* entries; a remote keeper reads them in about 15 seconds */
+#define BATCH_ENTRIES 32u /* A remote keeper reads this many entries in about 15 seconds. */
 
 struct round_item { /* one entry of the round */
     uint64_t position;
@@ -26,7 +26,8 @@ struct batch {
     struct audit *audit;
     size_t count;
     struct sl_entry_copies copies[BATCH_ENTRIES];
-    struct { /* each thread writes only to its own keeper's member */
+    /* Each thread writes only to its own keeper's element. */
+    struct {
         bool unreachable;
         enum sl_copy_state state[BATCH_ENTRIES];
         uint8_t body_hash[BATCH_ENTRIES][SL_SHA256_BYTES];
@@ -41,7 +42,8 @@ static int compare_positions(const void *a, const void *b, void *unused)
     return (x->position > y->position) - (x->position < y->position);
 }
 
-/* Without the locker's key, a withdrawal looks like any other entry about a testimony. */
+/* A withdrawal of consent must be kept even if an unknown key wrote it. Without the locker's key it
+ * looks like any other entry about a testimony, so all such entries are covered. */
 bool sl_audit_covers_entry(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
@@ -139,12 +141,13 @@ static void classify_entry_copies(struct batch *b, size_t i)
         copies->good = at_lost_keeper;
     copies->entry.held_by = copies->good;
     const struct sl_item_id item = sl_survey_entry_item_id(args->journal, &copies->entry);
-    if (copies->unreachable != 0) /* an earlier dispute does not end because one side is away */
+    /* An earlier dispute does not end while a keeper that may disagree is unreachable. */
+    if (copies->unreachable != 0)
         copies->disputed |= sl_findings_is_entry_disputed(args->journal->findings, item);
     sl_findings_set_entry_disputed(args->journal->findings, item, copies->disputed);
 }
 
-/* Takes the next entries from `items`, as many as the budget allows. */
+/* Fills the batch with the next entries of `items`, as many as the budget of bytes allows. */
 static void select_next_batch(struct batch *b, const struct sl_table *items, size_t first,
                               uint64_t budget)
 {

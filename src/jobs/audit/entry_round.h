@@ -12,8 +12,8 @@
 /* The copies of one entry. In each set, bit i is keeper i. Only `good` can have a keeper that is
  * marked lost, and only if no other keeper has a good copy. */
 struct sl_entry_copies {
-    /* Its `held` is `good`, so that sl_journal_reencrypt_entry() reads only a copy just
-     * verified. */
+    /* The entry's set of keepers with a copy is replaced by `good`, so that
+     * sl_journal_reencrypt_entry() reads only a copy that was just verified. */
     struct sl_journal_entry entry;
     uint64_t position; /* in the round: the first eight bytes of its hash */
     uint32_t good;     /* signed and complete */
@@ -37,7 +37,8 @@ struct sl_entry_round {
     uint64_t budget;
     /* One number for each session, not 0 if its entries are to be left out; or NULL. */
     const struct sl_table *skipped;
-    bool (*filter)(void *ctx, const struct sl_journal_entry *e); /* NULL: no further choice */
+    /* returns whether to visit the entry; NULL: visit all */
+    bool (*filter)(void *ctx, const struct sl_journal_entry *e);
     sl_entry_round_visit_fn *on_entry;
     void *ctx;
     /* Results, also after a failure. To continue, call again with the `from` that a run leaves. */

@@ -35,7 +35,7 @@ static void add_keeper_facts(const struct audit *audit, const struct sl_roll *ro
                                                 &audit->locations[i] },
                                       .card_relation = k->on_card ? SL_DOMAIN_ON_CARD : overlap,
                                       .state = keeper_copy_state(k),
-                                      /* `state` covers reused packs too */
+                                      /* `state` covers reused packs too. */
                                       .reused_state = SL_COPY_VERIFIED,
                                       .shards = lied ? k->lied_shards : k->lacks_shards,
                                       .entries = lied ? k->lied_slips : k->lacks_slips,
@@ -48,7 +48,8 @@ static unsigned max_shards_needed(const struct audit *audit)
     const struct sl_journal *j = audit->args->journal;
     unsigned need = audit->args->vault->need;
 
-    for (size_t i = 0; i < audit->packs.at.count; i++) { /* every session could have its own */
+    /* Each session can need a different number of shards. */
+    for (size_t i = 0; i < audit->packs.at.count; i++) {
         unsigned session_need =
             sl_journal_session_at(j, sl_pack_run_at(&audit->packs, i).session).brief.need;
         need = session_need > need ? session_need : need;
@@ -56,13 +57,14 @@ static unsigned max_shards_needed(const struct audit *audit)
     return need;
 }
 
-/* Who has the locker's key needs no trustee. */
+/* A home that has the locker's key does not depend on the trustees to unlock it. */
 static bool has_locker_key(const struct sl_vault *v, const struct sl_roll *roll)
 {
     return roll->locker >= 0 && v->locker_identities[roll->locker] != NULL;
 }
 
-/* BODY-27: earlier versions stored no qualification for proxy clips. */
+/* A roll can hold proxy clips although no journal entry (qualification) marks it so (BODY-27). The
+ * verdict of such a roll says that part of the card was left out. */
 static bool may_be_unmarked_proxies(const struct sl_roll *roll)
 {
     return roll->has_verdict && roll->qualified == 0 &&
@@ -77,7 +79,8 @@ static enum sl_verdict_source roll_source_kind(const struct sl_roll *roll)
     return (roll->qualified & SL_QUALIFIED_FOLDER) != 0 ? SL_SOURCE_FOLDER : SL_SOURCE_CARD;
 }
 
-/* Whoever offloaded them says that the card's clips are not among them. */
+/* A roll of proxy clips always leaves out the card's original clips. Report that in its own
+ * message, instead of the general one about missing files. */
 static void add_proxy_clip_facts(const struct sl_roll *roll, struct sl_verdict_facts *f)
 {
     sl_verdict_reasons_from_flags(f, roll->verdict_flags | SL_VERDICT_NOTHING_SKIPPED);

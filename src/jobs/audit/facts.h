@@ -13,7 +13,7 @@
 void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *roll,
                              struct sl_checked *ret);
 
-/* other_offloads.c: fills c->waits, on the first call only. */
+/* other_offloads.c: fills audit->pending, on the first call only. */
 void sl_audit_scan_pending_work(struct audit *audit);
 /* other_offloads.c: adds what is known about other offloads of this name. A later one that did not
  * arrive withholds "safe to format". */

@@ -21,9 +21,9 @@
 #include "transfer/ledger_verified.h"
 #include "transfer/put.h"
 
-/* ---- packs ---- */
+/* ---- Copying shards ---- */
 
-/* Whether it holds this shard already, right: one read, where making it again would take k. */
+/* Asking the new keeper first costs one read, while rebuilding the shard would cost k reads. */
 static bool keeper_has_valid_shard(struct audit *audit, struct audit_worker *worker,
                                    const struct pack_check *check, uint8_t number)
 {
@@ -43,7 +43,8 @@ static bool keeper_has_valid_shard(struct audit *audit, struct audit_worker *wor
     return false;
 }
 
-/* The object in h->shard_buffer, by the names of its session. */
+/* Stores the object in worker->shard_buffer at the new keeper, under a name derived from its
+ * session's name key. */
 static sl_rc store_and_verify(struct audit *audit, struct audit_worker *worker,
                               const struct sl_wrapped_key *name_key, enum sl_object_kind kind,
                               uint64_t number, uint8_t shard, enum sl_copy_state *ret,
@@ -67,11 +68,13 @@ static sl_rc store_and_verify(struct audit *audit, struct audit_worker *worker,
     sl_rc rc = sl_put_and_verify(worker->keepers[audit->fill_index], &p, ret, err);
     const enum sl_repair_obstacle obstacle =
         rc == SL_E_REFUSED ? SL_OBSTACLE_CREDENTIALS : SL_OBSTACLE_STORAGE;
-    if (rc == SL_E_REFUSED || (rc == SL_OK && *ret == SL_COPY_ACCEPTED)) { /* it may be read back */
+    /* Reading the object back may still verify it. */
+    if (rc == SL_E_REFUSED || (rc == SL_OK && *ret == SL_COPY_ACCEPTED)) {
         *ret = sl_audit_verify_object(audit, worker, audit->fill_index, &p.name, object, err);
         rc = sl_copy_matches(*ret) ? SL_OK : *ret == SL_COPY_UNREACHABLE ? SL_E_RETRY : SL_E_BROKEN;
     }
-    if (rc != SL_E_RETRY && rc != SL_E_CANCELLED) /* `status` must not advise what has failed */
+    /* Remember a failure, so that `status` does not advise the same step again. */
+    if (rc != SL_E_RETRY && rc != SL_E_CANCELLED)
         sl_findings_set_obstacle(audit->args->journal->findings, audit->fill_index,
                                  rc == SL_OK ? SL_OBSTACLE_NONE : obstacle);
     return sl_note(err, rc, _("storing and verifying data at keeper '%s'"), info->alias);
@@ -120,7 +123,8 @@ static void count_filled_pack(struct audit *audit, const struct pack_check *chec
 {
     const struct sl_pack_run pack = { check->session, check->pack.number, 1 };
 
-    if (check->too_few_shards && sl_survey_runs_overlap(&audit->given_up, pack)) { /* REPAIR-12 */
+    /* A roll that the user gave up as lost does not make the fill fail (REPAIR-12). */
+    if (check->too_few_shards && sl_survey_runs_overlap(&audit->given_up, pack)) {
         audit->left_out++;
         return;
     }
@@ -138,7 +142,7 @@ static void count_filled_pack(struct audit *audit, const struct pack_check *chec
     audit->filled->bytes += check->sent ? SL_SHARD_BYTES : 0;
 }
 
-/* ---- entries ---- */
+/* ---- Copying entries ---- */
 
 static sl_rc store_entry_copy(struct audit *audit, const struct sl_journal_entry *e,
                               struct sl_err *err)
@@ -166,7 +170,7 @@ static sl_rc mark_entry_if_missing(struct audit *audit, const struct sl_journal_
     SL_TRY(sl_reporter_check_cancelled(audit->args->reporter, err));
     sl_rc lookup_rc =
         sl_journal_fetch_from_keeper(j, audit->fill_index, e, &j->buffers, &name, &bytes, &cause);
-    /* sent now, it might be stored twice */
+    /* The keeper may already have the entry, so sending it now could store it twice. */
     if (lookup_rc == SL_E_RETRY || lookup_rc == SL_E_SYSTEM)
         return sl_fail(err, lookup_rc, _("cannot find out what keeper '%s' already has: %s"),
                        audit->args->vault->keepers[audit->fill_index].alias, cause.text);
@@ -190,13 +194,14 @@ static sl_rc copy_entry_to_keeper(struct audit *audit, void *ctx,
                                   const struct sl_entry_copies *copies, struct sl_err *err)
 {
     (void)ctx;
-    if (copies->disputed) { /* a stolen key must not be able to make every fill fail */
+    /* Only trusted entries count, so that a stolen key cannot make every fill fail. */
+    if (copies->disputed) {
         audit->filled->disputed_slips += copies->trusted ? 1 : 0;
         return SL_OK;
     }
     const sl_rc rc = sl_journal_reencrypt_entry(audit->args->journal, &copies->entry,
                                                 audit->workers[0].shard_buffer, err);
-    if (rc == SL_E_BROKEN) { /* no keeper returns it any more */
+    if (rc == SL_E_BROKEN) { /* No keeper returns the entry any more. */
         audit->filled->lost++;
         return SL_OK;
     }
@@ -227,7 +232,7 @@ static sl_rc copy_missing_entries(struct audit *audit, struct sl_err *err)
     return sl_journal_status(j, err);
 }
 
-/* ---- the whole ---- */
+/* ---- Filling the whole keeper ---- */
 
 static void warn_unconfirmed_shards(const struct audit *audit)
 {
@@ -298,7 +303,7 @@ static sl_rc fill_keeper(struct audit *audit, struct sl_err *err)
                          "  run the command again when more keepers are reachable\n"
                          "  if no keeper has the data, see the next step in: safelight status"),
                        sl_amount_format_packs(f->unbuilt, f->lost).text);
-    /* no other run here would do better */
+    /* On Windows no read bypasses the cache, so another run would not help. Only warn. */
     if (f->weak > 0 && audit->args->os->cannot_bypass_cache) {
         char text[600];
         (void)snprintf(

@@ -36,7 +36,8 @@ static bool shard_seems_intact(const struct audit *audit, const struct sl_pack_r
            sl_fill_plan_is_shard_listed(audit, pack, shard, 0, &name);
 }
 
-/* With two copies of the keeper connected, its list does not show which of them has a shard. */
+/* If two copies of the keeper's folder are connected, its list does not show which of them has a
+ * shard, so no shard may be skipped. */
 static bool can_skip_verified_shards(const struct audit *audit)
 {
     const uint32_t doubtful =
@@ -65,7 +66,8 @@ static sl_rc list_verified_packs(const struct audit *audit, struct sl_pack_runs 
     return sl_pack_runs_sort_and_merge(ret, err);
 }
 
-/* Call it for packs in ascending order, with the same *cursor. */
+/* The caller must ask for packs in ascending order, with the same *cursor, because the search never
+ * goes back. */
 static bool runs_contain_pack(const struct sl_pack_runs *sorted, size_t *cursor,
                               struct sl_pack_run pack)
 {

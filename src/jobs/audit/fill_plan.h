@@ -10,7 +10,7 @@
 bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct sl_pack_ref *pack,
                                   uint8_t shard, uint32_t attempt, struct sl_object *name);
 
-/* Reorders the settled c->packs: missing and damaged shards come first, because reading the others
- * can take hours. A quick fill drops the shards that were verified before (REPAIR-10), and counts
- * them in *skipped. */
+/* Reorders audit->packs, which must be sorted: missing and damaged shards come first, because
+ * reading the others can take hours. A quick fill drops the shards that were verified before
+ * (REPAIR-10), and counts them in *skipped. */
 sl_rc sl_fill_plan_order_packs(struct audit *audit, uint64_t *skipped, struct sl_err *err);

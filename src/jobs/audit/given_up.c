@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Rolls can share packs, so a pack is given up only if every roll that needs it is.
+ * Finds the packs of rolls that the user gave up as lost. Rolls can share packs, so a pack is given
+ * up only if every roll that needs it is.
  */
 #include "audit/given_up.h"
 

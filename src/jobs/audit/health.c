@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The rules of a production's health. Each pack and entry gets a grade from its copies, and the
- * worst grade decides. If all are good, it remains to ask what was verified, and when.
+ * worst grade decides. If all grades are good, the health depends on how recently the copies were
+ * verified.
  */
 #include "audit/health.h"
 
 #define CLOCK_SLACK_SECONDS (INT64_C(24) * 3600)
 
-/* ---- one pack or entry ---- */
+/* ---- Grading one pack or entry ---- */
 
 /* Two keepers with the same shard number hold the same shard, so only the first counts. */
 static uint32_t drop_duplicate_shards(const struct sl_health_copies *c, uint32_t keepers)
@@ -47,7 +48,8 @@ static int count_disks(const struct sl_health_keepers *k, const struct sl_health
     return count > 0 ? (int)sl_domain_count_independent(domain_keepers, count, &counts) : 0;
 }
 
-/* A dispute is over for the user once every known forger is marked lost (REPAIR-5). */
+/* A dispute stops affecting the health once every keeper that is known to hold a forged shard is
+ * marked lost (REPAIR-5). */
 static bool is_disputed(const struct sl_health_keepers *k, const struct sl_health_copies *c)
 {
     return c->disputed && (c->forged == 0 || (c->forged & ~k->lost) != 0);
@@ -56,7 +58,8 @@ static bool is_disputed(const struct sl_health_keepers *k, const struct sl_healt
 uint32_t sl_health_distrusted_keepers(const struct sl_health_keepers *k,
                                       const struct sl_health_copies *c)
 {
-    if (c->disputed && c->forged == 0) /* nobody knows which side is true */
+    /* Nobody knows which of the disputed copies are true, so none counts. */
+    if (c->disputed && c->forged == 0)
         return c->eligible;
     return c->eligible & (c->damaged | c->forged | k->overflowed);
 }
@@ -67,7 +70,8 @@ static void set_next_step(struct sl_health_grade *g, enum sl_health_step step, u
     g->keeper = keepers != 0 ? (unsigned)__builtin_ctz(keepers) : 0;
 }
 
-/* Returns those of `keepers` at which a new copy would be on one more disk than `good`. */
+/* Returns those of `keepers` that share no disk with the keepers in `good`, so that a new copy
+ * there would add a disk. */
 static uint32_t keepers_adding_a_disk(const struct sl_health_keepers *k,
                                       const struct sl_health_copies *c, uint32_t good,
                                       uint32_t keepers)
@@ -81,8 +85,8 @@ static uint32_t keepers_adding_a_disk(const struct sl_health_keepers *k,
     return found;
 }
 
-/* REPAIR-4: without a spare copy, repair waits until every keeper has answered. It reads no shard
- * at a keeper that is marked lost. */
+/* Without an extra copy that confirms the others, repair waits until every keeper has answered
+ * (REPAIR-4). It reads no shard at a keeper that is marked lost. */
 static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl_health_copies *c,
                               uint32_t readable)
 {
@@ -93,7 +97,9 @@ static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl
     return count_copies(c, sources) > (c->is_entry ? 1 : c->need);
 }
 
-/* REPAIR-11. `readable` and `absent` are the keepers that have, or may have, an undamaged copy. */
+/* Chooses the user's next step for a pack or entry with too few copies, but never a repair that
+ * would only wait or fail again (REPAIR-11). The keepers in `readable` have an undamaged copy;
+ * those in `absent` are unreachable and may have one. */
 static void choose_step_for_weak_grade(const struct sl_health_keepers *k,
                                        const struct sl_health_copies *c, uint32_t readable,
                                        uint32_t absent, struct sl_health_grade *g)
@@ -105,7 +111,8 @@ static void choose_step_for_weak_grade(const struct sl_health_keepers *k,
         g->restorable ? keepers_adding_a_disk(k, c, good, present) : present & c->spooled;
     const uint32_t writable = targets & ~k->blocked,
                    fixable = targets & k->blocked & ~k->out_of_names;
-    /* Where damage was found, the absent keepers should confirm the other copies first. */
+    /* While a keeper is unreachable, do not advise filling a keeper with a damaged copy: the
+     * unreachable one should confirm the other copies first. */
     const uint32_t fillable = unreachable != 0 ? writable & ~c->listed & ~c->damaged : writable;
 
     g->spooled = (targets & c->spooled) != 0;
@@ -129,7 +136,7 @@ struct sl_health_grade sl_health_grade_copies(const struct sl_health_keepers *k,
                                               const struct sl_health_copies *c)
 {
     const uint32_t undamaged = c->eligible & ~c->damaged & ~c->forged;
-    /* a lost keeper is still read */
+    /* A keeper that is marked lost is still read if it answers. */
     const uint32_t readable = undamaged & c->listed & ~k->unreachable;
     const uint32_t absent = undamaged & k->unreachable & ~k->lost;
     const uint32_t good = readable & ~k->lost & ~sl_health_distrusted_keepers(k, c);
@@ -157,7 +164,7 @@ struct sl_health_grade sl_health_grade_copies(const struct sl_health_keepers *k,
     return g;
 }
 
-/* ---- several of them ---- */
+/* ---- Combining grades ---- */
 
 static bool is_tally_empty(const struct sl_health_tally *t)
 {
@@ -198,9 +205,10 @@ bool sl_health_tally_is_worse(const struct sl_health_tally *a, const struct sl_h
     return !is_tally_empty(a) && (is_tally_empty(b) || is_grade_worse(a->worst, b->worst));
 }
 
-/* ---- the production ---- */
+/* ---- Health of the whole production ---- */
 
-/* A time in the future comes from a wrong clock, and would otherwise count for too long. */
+/* A verification time in the future comes from a wrong clock. It is rejected, because it would
+ * count as recent for too long. */
 static bool is_recent(int64_t time, int64_t now)
 {
     return time > 0 && time <= now + CLOCK_SLACK_SECONDS && time >= now - SL_HEALTH_ROUND_SECONDS;
@@ -213,7 +221,8 @@ static unsigned round_percent_left(const struct sl_verify_round *r, int64_t now)
     return r->done >= r->total ? 1 : 100 - (unsigned)(100.0 * (double)r->done / (double)r->total);
 }
 
-/* Returns the keepers without a recent complete round. */
+/* Returns the keepers without a recent complete round of verification, and fills in the figures
+ * about rounds in *ret. */
 static uint32_t find_overdue_keepers(const struct sl_health_keepers *k, struct sl_health *ret)
 {
     uint32_t stale = 0;
@@ -264,6 +273,7 @@ int sl_health_evaluate(const struct sl_health_keepers *k, const struct sl_health
     return ret->next == SL_STEP_RECONNECT ? __builtin_ctz(stale) : -1;
 }
 
+/* Converts the health into a result code, which is SL_OK only if the health is good. */
 sl_rc sl_health_rc(const struct sl_health *h)
 {
     return h->level == SL_HEALTH_GOOD      ? SL_OK

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Describes the copies of every pack and entry, and has audit/health.c grade them. A run of packs
- * with no finding and no missing shard is graded once, so a sound production costs little.
+ * Describes the copies of every pack and entry, and has audit/health.c grade them. A range of packs
+ * with no recorded damage and no missing shard is graded once, so a healthy production costs
+ * little.
  */
 #include "audit/health_survey.h"
 
@@ -14,17 +15,23 @@
 #include "transfer/fetch.h"
 #include "transfer/ledger_verified.h"
 
-struct grade_counter { /* of one roll, or of the entries that belong to none */
+/* The grades of one roll, or of the entries that belong to no roll. */
+struct grade_counter {
     const struct sl_survey *survey;
     struct sl_health_tally tally;
     struct sl_roll_health roll;
-    struct sl_table *counted;     /* for each session: whether a roll has counted it; may be NULL */
-    struct sl_health_copies last; /* neighbours are mostly alike, and comparing disks is slow */
+    struct sl_table *counted; /* for each session: whether a roll has counted it; may be NULL */
+    /* The last input and its grade are cached, because consecutive objects usually have the same
+     * copies, and comparing disks is slow. */
+    struct sl_health_copies last;
     struct sl_health_grade last_grade;
-    uint32_t verified;  /* keepers at which somebody has read the whole roll back */
-    uint32_t delivered; /* keepers for which no other machine can have any of it left to send */
-    uint64_t unreadable, lost; /* entries: see struct sl_survey */
-    uint64_t given_up;         /* how many more unreadable entries are left out */
+    uint32_t verified; /* keepers at which somebody has read the whole roll back */
+    /* keepers for which no part of the roll can still wait on another machine */
+    uint32_t delivered;
+    /* entries that no reachable keeper returns; those that no keeper can have */
+    uint64_t unreadable, lost;
+    /* how many more unreadable entries to ignore, because the user gave them up */
+    uint64_t given_up;
 };
 
 static uint32_t all_keepers_mask(const struct sl_survey *s)
@@ -46,7 +53,8 @@ static uint64_t add_saturating(uint64_t a, uint64_t b)
     return a > UINT64_MAX - b ? UINT64_MAX : a + b;
 }
 
-/* Returns how many of these entries still count after `repair --lost-entries`. */
+/* Counts unreadable entries. Returns how many of them affect the health, which excludes those that
+ * the user gave up with `repair --lost-entries`. */
 static uint64_t count_unreadable_entries(struct grade_counter *c, uint64_t count)
 {
     const uint64_t left_out = count < c->given_up ? count : c->given_up;
@@ -78,7 +86,7 @@ static void grade_and_count(struct grade_counter *c, const struct sl_health_copi
     }
 }
 
-/* ---- packs ---- */
+/* ---- Grading packs ---- */
 
 bool sl_survey_runs_overlap(const struct sl_pack_runs *sorted, struct sl_pack_run run)
 {
@@ -174,7 +182,7 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
     }
 }
 
-/* ---- entries ---- */
+/* ---- Grading entries ---- */
 
 static struct sl_health_copies entry_without_copies(const struct sl_survey *s)
 {
@@ -212,7 +220,7 @@ static void grade_session_entries(struct grade_counter *c, size_t index)
     }
 }
 
-/* ---- rolls ---- */
+/* ---- Grading rolls ---- */
 
 struct sl_item_id sl_survey_entry_item_id(const struct sl_journal *j,
                                           const struct sl_journal_entry *e)
@@ -295,13 +303,13 @@ sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll
     return SL_OK;
 }
 
-/* ---- the production ---- */
+/* ---- Grading the whole production ---- */
 
 struct summary {
     struct sl_health_tally worst;
-    size_t worst_roll; /* SIZE_MAX: the entries that belong to no roll */
+    size_t worst_roll; /* SIZE_MAX if the entries that belong to no roll have the worst grade */
     int min_margin;
-    size_t min_margin_roll; /* the roll that has this margin */
+    size_t min_margin_roll; /* the roll with the fewest spare copies */
     uint64_t packs, unverified_packs;
     uint64_t rolls[SL_HEALTH_DISPUTED + 1], given_up;
     uint32_t distrusted;
@@ -428,7 +436,8 @@ static void set_keeper_to_act_on(struct sl_survey *s, size_t keeper_index, struc
     ret->keeper_reached = verified > reached ? verified : reached;
 }
 
-/* Repair neither verifies nor writes a keeper with two connected copies: choosing comes first. */
+/* If two copies of a keeper's folder are connected, repair neither verifies nor writes that keeper.
+ * The user must first choose one copy. */
 static void advise_on_duplicate_keeper(struct sl_survey *s, struct sl_health *h)
 {
     if (h->next != SL_STEP_REPAIR && h->next != SL_STEP_ADD_KEEPER && h->next != SL_STEP_FIX_KEEPER)

@@ -17,7 +17,7 @@ struct sl_survey {
     const struct sl_journal *journal;
     uint32_t unreachable; /* bit i: keeper i did not answer */
     struct sl_keeper_location locations[SL_KEEPERS_MAX];
-    /* For each keeper, settled: the packs of trusted rolls whose shard it does not list. */
+    /* For each keeper, sorted: the packs of trusted rolls whose shard it does not list. */
     struct sl_pack_runs absent[SL_KEEPERS_MAX];
 
     struct sl_health_keepers keepers;

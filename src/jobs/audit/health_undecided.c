@@ -15,7 +15,8 @@ static sl_rc can_roll_be_trusted(const struct sl_journal *j,
                                  const struct sl_journal_entry *last_part, bool *ret,
                                  struct sl_err *err)
 {
-    struct sl_revocation_body *sessions = calloc(1, sizeof *sessions); /* some 56 KiB */
+    /* The struct has about 56 KiB, so it is on the heap. */
+    struct sl_revocation_body *sessions = calloc(1, sizeof *sessions);
 
     SL_TRY(sl_check_alloc(sessions, err));
     *ret = sl_journal_list_sessions_to_trust(j, last_part, sessions, NULL) == SL_OK;

@@ -12,10 +12,11 @@
 #include "transfer/ledger_verified.h"
 
 #define AUDIT_WORKERS_MAX 5u
-/* out of 128 MiB, for workers and journal; MEMORY_LOW_BYTES with --low-memory */
+/* The part of the 128 MiB memory limit that the workers and the journal may use. With --low-memory
+ * it is MEMORY_LOW_BYTES. */
 #define MEMORY_BYTES      (104u << 20)
 #define MEMORY_LOW_BYTES  (38u << 20)
-#define THREADS_BYTES     (256u << 10) /* per keeper */
+#define THREADS_BYTES     (256u << 10) /* for one keeper's threads */
 
 struct pack_check { /* one pack being processed */
     size_t session;
@@ -40,7 +41,7 @@ struct audit { /* one run */
     struct sl_handle_pool *pool;
     struct sl_fetcher *fetcher; /* created when packs are first processed */
 
-    /* shard buffers per worker; workers; shard buffers of the gatherer */
+    /* Shard buffers of each worker, the number of workers, and shard buffers of the fetcher. */
     size_t buffers_per_worker, worker_count, fetch_buffer_count;
     uint8_t *scratch[SL_KEEPERS_MAX]; /* for verifying stored entries */
 
@@ -71,16 +72,15 @@ struct audit { /* one run */
     bool uses_past_results;      /* packs are not read (past_results.c) */
     bool relies_on_offload; /* some verifications are only reported by the machine that offloaded */
     bool uses_listings;     /* entries are not read either (overview.c) */
-    size_t cached_roll;     /* index + 1 of the roll cached in `cached_record` */
+    size_t cached_roll;     /* index + 1 of the roll that `cached_record` describes */
     struct sl_ledger_roll_record cached_record;
     struct {
         bool scanned, has_objects, has_unsent_entries, has_unknown_offload;
-        /* other_offloads.c: what waits in this home: anything; an entry that no reachable keeper
-         * has; an offload
-     * unknown to the journal */
+        /* other_offloads.c: what waits in this home: any object; an entry that no reachable keeper
+         * has; an offload that the journal does not know. */
     } pending;
     struct sl_pack_runs given_up; /* fill.c: packs that need not be rebuilt */
-    uint64_t left_out;            /* fill.c: how many of these could not be */
+    uint64_t left_out;            /* fill.c: how many of these could not be rebuilt */
 
     struct sl_filled *filled; /* fill.c */
     size_t fill_index;
@@ -96,7 +96,7 @@ static inline uint64_t sl_audit_pack_count(const struct audit *audit)
     return audit->packs.packs + audit->packs.lost;
 }
 
-/* Counts earlier verifications of the roll's packs in c->checked. */
+/* Counts earlier verifications of the roll's packs in audit->checked. */
 void sl_audit_count_past_results(struct audit *audit, const struct sl_roll *roll);
 
 /* Returns the keepers that are lost with the roll's card: those that the offload recorded here, and
@@ -108,12 +108,12 @@ uint32_t sl_audit_keepers_on_card(struct audit *audit, const struct sl_roll *rol
  * error. */
 sl_rc sl_audit_begin(struct audit *audit, const struct sl_audit_args *args, struct sl_err *err);
 void sl_audit_end(struct audit *audit);
-/* check.c: fills *ret for one roll, like sl_audit_check_roll(). The caller clears c->packs. */
+/* check.c: fills *ret for one roll, like sl_audit_check_roll(). The caller clears audit->packs. */
 sl_rc sl_audit_evaluate_roll(struct audit *audit, const struct sl_roll *roll,
                              struct sl_checked *ret, struct sl_err *err);
-/* Fills c->packs with the packs of every trusted part, and those that it refers to. */
+/* Fills audit->packs with the packs of every trusted part, and those that it refers to. */
 sl_rc sl_audit_list_trusted_packs(struct audit *audit, struct sl_err *err);
-/* Runs c->process_pack on every pack of c->packs. */
+/* Runs audit->process_pack on every pack of audit->packs. */
 sl_rc sl_audit_process_packs(struct audit *audit, struct sl_err *err);
 
 /* Reads any k shards of a pack, or as many as are valid. */
@@ -121,8 +121,9 @@ sl_rc sl_audit_fetch_shards(struct audit *audit, struct pack_check *check, struc
 /* Computes the header and slice of shard `number` from the fetched shards. */
 sl_rc sl_audit_rebuild_shard(struct audit_worker *worker, const struct pack_check *check,
                              uint8_t number, uint8_t *to, struct sl_err *err);
-/* Fetches a pack and verifies the shard of every keeper that is not in l->pack.skip. If the pack is
- * disputed, a keeper with a valid shard has no result, because nobody knows which side is true. */
+/* Fetches a pack and verifies the shard of every keeper that is not in check->pack.skip. If the
+ * pack is disputed, a keeper with a valid shard has no result, because nobody knows which side is
+ * true. */
 sl_rc sl_audit_verify_pack(struct audit *audit, struct audit_worker *worker,
                            struct pack_check *check, struct sl_err *err);
 /* Returns whether every keeper that is neither marked lost nor skipped has a result for a pack. */
@@ -130,8 +131,8 @@ bool sl_audit_all_keepers_answered(const struct audit *audit, const struct pack_
 /* Returns how many different shards of a verified pack agree with each other. */
 unsigned sl_audit_count_agreeing_shards(const struct audit *audit, const struct pack_check *check);
 /* check_entries.c: reads these entries (a table of their indices) at every keeper, bypassing
- * caches. `tell` receives the state of `e`, entry number i of the table, at keeper `keeper_index`.
- * It is called from several threads, each with its own `keeper_index`. */
+ * caches. `on_result` receives the state of `e`, entry number i of the table, at one keeper. It is
+ * called from several threads, each with its own `keeper_index`. */
 typedef void entry_result_fn(struct audit *audit, size_t i, const struct sl_journal_entry *e,
                              size_t keeper_index, enum sl_copy_state state);
 sl_rc sl_audit_verify_entry_copies(struct audit *audit, const struct sl_table *entries,
@@ -140,8 +141,8 @@ sl_rc sl_audit_verify_entry_copies(struct audit *audit, const struct sl_table *e
  * thread. */
 void sl_audit_report_listed_copies(struct audit *audit, const struct sl_table *entries,
                                    entry_result_fn *on_result);
-/* Verifies that the keeper holds this stored entry under this name. Only one thread at a time may
- * call it for a keeper. */
+/* Verifies that the keeper holds these bytes under this name. Only one thread at a time may call it
+ * for a keeper. */
 enum sl_copy_state sl_audit_verify_object(struct audit *audit, struct audit_worker *worker,
                                           size_t keeper_index, const struct sl_object *name,
                                           struct sl_view bytes, struct sl_err *cause);

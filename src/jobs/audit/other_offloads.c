@@ -15,7 +15,7 @@
 #include "journal/unsent_entries.h"
 #include "transfer/spool.h"
 
-/* ---- what waits in this home ---- */
+/* ---- Data that waits in this home ---- */
 
 static sl_rc scan_spool(struct audit *audit, struct sl_err *err)
 {
@@ -37,8 +37,8 @@ static struct sl_id roll_id_at(const void *journal, size_t number)
     return sl_journal_roll_at(journal, number).id;
 }
 
-/* Offloads of that name (NULL: of any) that this home began and the journal does not know: killed
- * before their first part arrived. */
+/* Returns whether this home began an offload of that name (NULL: any name) that the journal does
+ * not know. That happens if the offload was killed before its first part reached a keeper. */
 static bool has_unrecorded_offloads(const struct audit *audit, const char *name)
 {
     const struct sl_journal *j = audit->args->journal;
@@ -79,9 +79,10 @@ static void add_spool_facts(const struct audit *audit, struct sl_verdict_facts *
               "offload of this card may be among them"));
 }
 
-/* ---- what was begun in this home ---- */
+/* ---- Unfinished offloads of this home ---- */
 
-/* `len`: of a's own name, without what tells it from others of that name. */
+/* `len` is the length of a's name without the "~" suffix that distinguishes rolls of the same
+ * name. */
 static bool has_same_base_name(const struct sl_roll *a, size_t len, const struct sl_roll *b)
 {
     return strncmp(a->name, b->name, len) == 0 && (b->name[len] == '\0' || b->name[len] == '~');
@@ -104,7 +105,7 @@ static void add_unfinished_offload_fact(const struct audit *audit, const struct 
         sl_verdict_set_reason(f, SL_UNSAFE_OTHER_OFFLOAD);
 }
 
-/* ---- what is in the journal ---- */
+/* ---- Later rolls in the journal ---- */
 
 static bool is_later_complete_roll(const struct sl_roll *r, const struct sl_roll *than, size_t len)
 {
@@ -113,7 +114,8 @@ static bool is_later_complete_roll(const struct sl_roll *r, const struct sl_roll
            has_same_base_name(than, len, r);
 }
 
-/* Nobody finishes an offload that was run again from its beginning. The last of them is named. */
+/* An offload that was restarted from the beginning leaves its first roll unfinished for ever. Point
+ * the user to the latest complete roll of the same name. */
 static void add_later_roll_remark(const struct audit *audit, const struct sl_roll *roll,
                                   struct sl_verdict_facts *f)
 {

@@ -8,8 +8,9 @@
 #include "transfer/findings.h"
 #include "transfer/spool.h"
 
-/* Of those that lacked only what waited here: who has proved it since, for nothing leaves the spool
- * otherwise. */
+/* The keepers in `pending` lacked only objects that waited in the spool. Returns those for which
+ * the spool is now empty: an object leaves it only after verification, unless the ledger records an
+ * exception. */
 static uint32_t keepers_verified_since(const struct audit *audit, uint32_t pending)
 {
     SL_AUTO_FREE(spool) *spool = NULL;

@@ -12,7 +12,7 @@
 #include "pipeline/threads.h"
 #include "transfer/findings.h"
 
-/* ---- keepers ---- */
+/* ---- Connections and memory ---- */
 
 sl_rc sl_audit_connect(struct audit *audit, struct audit_worker *worker, size_t keeper_index,
                        struct sl_err *err)
@@ -36,7 +36,7 @@ static sl_rc locate_keeper(void *ctx, size_t keeper_index, unsigned worker_index
     SL_TRY(sl_audit_connect(audit, &audit->workers[0], keeper_index, err));
     sl_keeper_get_location(audit->workers[0].keepers[keeper_index],
                            &audit->locations[keeper_index]);
-    /* the gathering needs no connection of its own then */
+    /* Return the handle to the pool, so that the fetcher can reuse its connection. */
     if (audit->locations[keeper_index].is_remote)
         sl_handle_pool_release(audit->pool, keeper_index,
                                SL_TAKE(audit->workers[0].keepers[keeper_index]));
@@ -62,8 +62,9 @@ static void locate_all_keepers(struct audit *audit)
     }
 }
 
-/* A pack at a time holds k shards that were read, and as many as are made of them to be proved side
- * by side; what the budget leaves is for shards that nobody waits for any more, and for proofs. */
+/* Each worker holds the k shards that it fetched, and the shards that it computes from them to
+ * verify other keepers in parallel. The rest of the budget is for abandoned fetches that are still
+ * running, and for verifications. */
 static void divide_memory_budget(struct audit *audit)
 {
     size_t budget = audit->args->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
@@ -80,7 +81,7 @@ static void divide_memory_budget(struct audit *audit)
     audit->buffers_per_worker = n <= k ? 1 : n - k;
     if (k + audit->buffers_per_worker >= buffers)
         audit->buffers_per_worker = buffers > k + 2 ? buffers - k - 1 : 1;
-    /* a proof by each */
+    /* One buffer is reserved for each keeper's verification. */
     audit->worker_count = buffers > n + k + audit->buffers_per_worker
                               ? (buffers - n) / (k + audit->buffers_per_worker)
                               : 1;
@@ -96,7 +97,7 @@ static void divide_memory_budget(struct audit *audit)
 
 static sl_rc init_worker(const struct audit *audit, struct audit_worker *worker, struct sl_err *err)
 {
-    /* for what is put */
+    /* The extra scratch space is for verifying an object after storing it. */
     worker->shard_buffer =
         sl_aligned_alloc(audit->buffers_per_worker * SL_SHARD_BYTES + SL_KEEPER_SCRATCH_BYTES);
     if (worker->shard_buffer == NULL)
@@ -143,7 +144,7 @@ void sl_audit_end(struct audit *audit)
     sl_handle_pool_free(audit->pool);
 }
 
-/* ---- proving ---- */
+/* ---- Verifying one pack ---- */
 
 sl_rc sl_audit_fetch_shards(struct audit *audit, struct pack_check *check, struct sl_err *err)
 {
@@ -166,7 +167,8 @@ sl_rc sl_audit_rebuild_shard(struct audit_worker *worker, const struct pack_chec
     return SL_OK;
 }
 
-/* A shard that arrived after k others has valid tags, but the pack was not computed from it. */
+/* A shard that arrived after k others has valid tags, but the pack was not computed from it, so it
+ * must still be compared with them. */
 static bool shard_needs_comparing(const struct pack_check *check, size_t keeper_index)
 {
     for (unsigned i = 0; i < check->fetched.count; i++)
@@ -175,8 +177,8 @@ static bool shard_needs_comparing(const struct pack_check *check, size_t keeper_
     return sl_shard_result_is_valid(&check->fetched.results[keeper_index]);
 }
 
-/* What was read of far keepers was read past every cache that we know; one at hand may have given
- * it from memory, and proves it like those that nobody had to ask. */
+/* A read from a remote keeper bypasses every known cache, so it verifies the shard. A local read
+ * may come from memory, so that shard is verified again, like the shards that were not fetched. */
 static sl_rc fetch_and_compare_shards(struct audit *audit, struct audit_worker *worker,
                                       struct pack_check *check, struct sl_err *err)
 {
@@ -201,7 +203,8 @@ static sl_rc fetch_and_compare_shards(struct audit *audit, struct audit_worker *
                                                    .unfilled = true };
             continue;
         }
-        if (check->too_few_shards) /* nobody can say */
+        /* Without k valid shards there is nothing to compare this keeper's shard with. */
+        if (check->too_few_shards)
             continue;
         if (rebuilt == audit->buffers_per_worker) {
             SL_TRY(sl_fetcher_verify_shards(audit->fetcher, &check->pack, bytes, results, err));
@@ -230,8 +233,9 @@ bool sl_audit_all_keepers_answered(const struct audit *audit, const struct pack_
     return true;
 }
 
-/* An earlier dispute does not end merely because one side is away or has rotted. If just k shards
- * agree, the forger must be out: known and not among them, or else marked lost. */
+/* An earlier dispute does not end merely because one side is unreachable or its shard is damaged.
+ * If just k shards agree, the forger must be excluded: it is known and not among them, or else a
+ * keeper is marked lost. */
 static bool is_dispute_settled(const struct audit *audit, const struct pack_check *check,
                                struct sl_item_id pack)
 {
@@ -256,12 +260,14 @@ sl_rc sl_audit_verify_pack(struct audit *audit, struct audit_worker *worker,
     const bool was_disputed = sl_findings_has_disputed_pack(findings, pack, 1);
     const uint32_t lost = audit->args->vault->lost;
 
-    /* A lost keeper's forgery outlives its dispute, and one day no spare shard contradicts it. */
+    /* Never use the forged shard of a keeper that is marked lost. It remains after the dispute has
+     * ended, and one day no spare shard may be left to expose it. */
     check->pack.skip |=
         was_disputed ? lost
                      : lost & sl_findings_affected_keepers(findings, SL_FOUND_FORGED_SHARD, pack);
     SL_TRY(fetch_and_compare_shards(audit, worker, check, err));
-    /* `keeper lost` ends a dispute (REPAIR-5) */
+    /* Compare again without the lost keepers, because `keeper lost` can end a dispute
+     * (REPAIR-5). */
     if (check->disputed && (lost & ~check->pack.skip) != 0) {
         check->pack.skip |= lost;
         sl_fetcher_release_shards(audit->fetcher, &check->fetched);
@@ -295,7 +301,7 @@ unsigned sl_audit_count_agreeing_shards(const struct audit *audit, const struct 
     return count;
 }
 
-/* ---- all of them ---- */
+/* ---- Processing all packs ---- */
 
 sl_rc sl_audit_list_trusted_packs(struct audit *audit, struct sl_err *err)
 {
@@ -328,7 +334,8 @@ static sl_rc claim_next_pack(struct audit *audit, struct pack_check *check, bool
     return sl_reporter_check_cancelled(audit->args->reporter, err);
 }
 
-/* A missing shard is not recorded: the keeper's list shows that. */
+/* A missing shard is not recorded as damage, because the keeper's list already shows that it is
+ * missing. */
 static void record_shard_damage(const struct audit *audit, const struct pack_check *check)
 {
     const struct sl_item_id pack = sl_item_id_make(check->pack.session.session, check->pack.number);
@@ -360,7 +367,8 @@ static void report_pack_done(struct audit *audit, const struct pack_check *check
         audit->on_pack_done(audit, check);
 }
 
-/* One worker: the next pack is taken, and what came of it told, by one at a time. */
+/* The main loop of a worker thread. It holds the mutex while it claims a pack and while it reports
+ * the result, but not while it processes the pack. */
 static void run_pack_worker(void *ctx, size_t worker_index)
 {
     struct audit *audit = ctx;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One run of repair (REPAIR-1). What is known to be missing comes first, because it needs no search
- * and its loss is nearest. The budget then goes into looking for new damage.
+ * One run of repair (REPAIR-1). Data that is known to be missing is rebuilt first, because it needs
+ * no search and is closest to being lost. The budget of bytes to read is then spent on looking for
+ * new damage.
  */
 #include "audit/repair.h"
 
@@ -38,7 +39,7 @@ static void classify_keepers(struct repair *r)
     }
 }
 
-/* A dry run reads nothing, so it estimates how far the budget would go. */
+/* A dry run reads nothing, so it estimates how many entries and packs the budget would verify. */
 static void estimate_verification(struct repair *r)
 {
     const uint64_t keepers = (uint64_t)__builtin_popcount(sl_repair_reachable_mask(r));
@@ -79,7 +80,8 @@ static sl_rc filter_verified_keepers(const struct repair *r, const struct sl_rol
     return rc == SL_OK ? sl_journal_status(j, err) : rc;
 }
 
-/* Without this, `status` would hold a failed check against a keeper after it was repaired. */
+/* Records the rolls that this run verified. Otherwise `status` would still report an earlier failed
+ * check of a keeper that has been repaired. */
 static sl_rc record_verified_rolls(const struct repair *r, struct sl_err *err)
 {
     const struct sl_audit_args *args = r->audit.args;
@@ -99,7 +101,8 @@ static sl_rc record_verified_rolls(const struct repair *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* For the date of each keeper's last verification in `status`. */
+/* Records the time for each fully verified keeper, which `status` shows as its last
+ * verification. */
 static void record_verified_keepers(const struct repair *r)
 {
     const struct sl_audit_args *args = r->audit.args;
@@ -163,7 +166,8 @@ static sl_rc repair_and_verify(struct repair *r, struct sl_err *err)
     } else {
         SL_TRY(sl_repair_verify_entries(r, err));
         const sl_rc rc = sl_repair_verify_packs(r, err);
-        SL_TRY(sl_repair_record_coverage(r, err)); /* also after a stop */
+        /* Record the verified rolls even if the run was interrupted. */
+        SL_TRY(sl_repair_record_coverage(r, err));
         SL_TRY(rc);
         SL_TRY(record_verified_rolls(r, err));
         r->ret->finished = (r->in_round & sl_repair_reachable_mask(r)) == 0;
@@ -187,7 +191,7 @@ sl_rc sl_audit_repair(const struct sl_audit_args *args, const struct sl_repair *
     sl_rc rc = sl_audit_begin(&r->audit, args, err);
     if (rc == SL_OK)
         rc = repair_and_verify(r, err);
-    sl_repair_save_progress(r); /* also after a stop */
+    sl_repair_save_progress(r); /* Save the progress even if the run was interrupted. */
     sl_audit_end(&r->audit);
     sl_table_clear(&r->map.spans);
     sl_table_clear(&r->map.rows);

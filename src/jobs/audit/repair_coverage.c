@@ -6,9 +6,10 @@
 #include "audit/repair_run.h"
 #include "audit/roll_coverage.h"
 
-struct roll_summary {  /* what the map says about one roll */
-    uint32_t complete; /* keepers that have all of its shards, or cannot be given the rest */
-    uint32_t answered; /* keepers that answered for each of its packs in this run */
+/* A summary of one roll's rows in the pack map. */
+struct roll_summary {
+    uint32_t complete; /* keepers that have all of the roll's shards, or cannot be given the rest */
+    uint32_t answered; /* keepers that answered for every pack of the roll in this run */
     uint64_t unread_bytes;
 };
 
@@ -66,7 +67,8 @@ sl_rc sl_repair_queue_unverified(struct repair *r, struct sl_err *err)
         r->budget -= summary.unread_bytes;
         SL_TRY(summarize_roll_packs(r, &roll, &summary, &r->audit.packs, err));
     }
-    return sl_pack_runs_sort_and_merge(&r->audit.packs, err); /* rolls can share packs */
+    /* Rolls can share packs, so remove the duplicates. */
+    return sl_pack_runs_sort_and_merge(&r->audit.packs, err);
 }
 
 sl_rc sl_repair_record_coverage(const struct repair *r, struct sl_err *err)

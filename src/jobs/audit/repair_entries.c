@@ -12,8 +12,8 @@
 struct entry_scan {
     struct repair *r;
     struct sl_entry_round round;
-    uint32_t writable; /* when the sweep began */
-    uint64_t done;     /* entries of the round */
+    uint32_t writable; /* keepers that could be written to when the scan began */
+    uint64_t done;     /* entries verified so far in the round */
 };
 
 static sl_rc replace_faulty_copies(struct repair *r, const struct sl_entry_copies *copies,
@@ -25,7 +25,8 @@ static sl_rc replace_faulty_copies(struct repair *r, const struct sl_entry_copie
     struct audit_worker *worker = &r->audit.workers[0];
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        /* The author's own copy may still be in a spool. It has other bytes, and only one name. */
+        /* Leave the entry's first name free if the author's own copy may still arrive from a spool.
+         * That copy has other bytes, and can use no other name. */
         const uint32_t attempt = sl_keeper_in_set(copies->unfilled, i) ? 0 : 1;
         const struct repair_object o = { &name_key, SL_OBJECT_ENTRY, .number = e->number,
                                          .first_attempt = attempt, .untrusted = !copies->trusted };
@@ -33,7 +34,7 @@ static sl_rc replace_faulty_copies(struct repair *r, const struct sl_entry_copie
         if (!sl_keeper_in_set(faulty & sl_repair_writable_mask(r), i))
             continue;
         const sl_rc rc = sl_journal_reencrypt_entry(j, e, worker->shard_buffer, err);
-        if (rc == SL_E_BROKEN) { /* the source has gone since it was verified */
+        if (rc == SL_E_BROKEN) { /* The good copy has disappeared since it was verified. */
             r->ret->waiting_entries += copies->trusted ? 1 : 0;
             return SL_OK;
         }
@@ -55,7 +56,8 @@ static sl_rc repair_entry(struct repair *r, const struct sl_entry_copies *copies
 {
     const uint32_t faulty = copies->damaged | copies->missing | copies->unfilled;
     const uint32_t counted = sl_table_get_number(&r->entry_needed, copies->entry.index);
-    const uint64_t trusted = copies->trusted ? 1 : 0; /* a stolen key must not spoil every run */
+    /* Only trusted entries count, so that a stolen key cannot make every repair fail. */
+    const uint64_t trusted = copies->trusted ? 1 : 0;
 
     sl_table_set_number(&r->entry_read, copies->entry.index, 1);
     r->unreachable |= copies->unreachable;
@@ -88,7 +90,7 @@ static bool is_entry_unread(void *ctx, const struct sl_journal_entry *e)
     return sl_table_get_number(&((struct entry_scan *)ctx)->r->entry_read, e->index) == 0;
 }
 
-/* ---- what is known to be missing ---- */
+/* ---- Copying entries that are known to be missing ---- */
 
 static bool needs_copying(void *ctx, const struct sl_journal_entry *e)
 {
@@ -108,7 +110,8 @@ static sl_rc on_entry_to_copy(struct audit *audit, void *ctx, const struct sl_en
 
     (void)audit;
     SL_TRY(repair_entry(s->r, copies, err));
-    /* choose the entries again, without that keeper */
+    /* A keeper can no longer be written to. End this scan, and choose the entries again without
+     * it. */
     if (sl_repair_writable_mask(s->r) != s->writable)
         s->round.budget = 0;
     sl_repair_save_progress_if_due(s->r);
@@ -158,7 +161,7 @@ sl_rc sl_repair_copy_entries(struct repair *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the rounds ---- */
+/* ---- Verifying entries in a round ---- */
 
 static sl_rc on_entry_in_round(struct audit *audit, void *ctx, const struct sl_entry_copies *copies,
                                struct sl_err *err)

@@ -19,7 +19,7 @@ struct listings {
     struct sl_inventory *inventories[SL_KEEPERS_MAX];
 };
 
-/* ---- the order ---- */
+/* ---- The fixed order of packs ---- */
 
 static int compare_u64(uint64_t a, uint64_t b)
 {
@@ -56,7 +56,8 @@ static struct pack_span span_of_row(const struct pack_map *m, size_t row)
     const struct pack_span key = { .row = row, .count = 1 };
     const size_t at = sl_table_lower_bound(&m->spans, &key, compare_by_last_row, NULL);
 
-    return at < m->spans.count ? span_at(m, at) : key; /* `key`: only if the pager has failed */
+    /* The span is missing only after a read error of the paged table. */
+    return at < m->spans.count ? span_at(m, at) : key;
 }
 
 size_t sl_repair_map_find_row(const struct pack_map *m, struct sl_item_id pack)
@@ -117,7 +118,7 @@ static sl_rc build_sorted_spans(struct repair *r, struct sl_err *err)
     return sl_table_sort(&m->spans, compare_by_last_pack, NULL, err);
 }
 
-/* ---- the listings ---- */
+/* ---- Listing the keepers' shards ---- */
 
 static sl_rc list_keeper_shards(void *ctx, size_t keeper_index, unsigned worker_index,
                                 struct sl_err *err)

@@ -11,7 +11,7 @@ static struct sl_item_id pack_item_id(const struct pack_check *check)
     return sl_item_id_make(check->pack.session.session, check->pack.number);
 }
 
-/* Fills row->answered, and returns the keepers that need a new shard. */
+/* Records in the row which keepers answered, and returns the keepers that need a new shard. */
 static uint32_t find_faulty_keepers(struct repair *r, const struct pack_check *check,
                                     struct pack_row *row)
 {
@@ -119,7 +119,7 @@ static sl_rc process_queued_packs(struct repair *r, struct sl_err *err)
     return rc;
 }
 
-/* ---- what is known to be missing ---- */
+/* ---- Rebuilding shards that are known to be missing ---- */
 
 /* A dispute is examined again in every run, because `keeper lost` may have ended it. Shards that
  * were found damaged are read again too, because the cause may have been a cable. */
@@ -132,7 +132,8 @@ static bool is_worth_repairing(const struct repair *r, const struct pack_row *ro
             __builtin_popcount(row->listed & sl_repair_reachable_mask(r)) >= enough);
 }
 
-/* A keeper that has become full or unreachable must not cost the reading of all its packs. */
+/* Checks again before reading the pack, because the keeper that needs the shard may have become
+ * full or unreachable. All its packs would then be read for nothing. */
 static sl_rc repair_pack_if_useful(struct audit *audit, struct audit_worker *worker,
                                    struct pack_check *check, struct sl_err *err)
 {
@@ -162,7 +163,7 @@ sl_rc sl_repair_rebuild_packs(struct repair *r, struct sl_err *err)
     }
     audit->process_pack = repair_pack_if_useful;
     audit->packs = sl_pack_runs_new(audit->args->journal);
-    /* least margin first */
+    /* The packs with the fewest spare shards come first. */
     for (size_t spare = 0; spare < audit->args->vault->keeper_count; spare++) {
         for (size_t at = 0; at < r->map.rows.count; at++) {
             const struct pack_row row = sl_repair_map_row(&r->map, at);
@@ -174,7 +175,7 @@ sl_rc sl_repair_rebuild_packs(struct repair *r, struct sl_err *err)
     return process_queued_packs(r, err);
 }
 
-/* ---- the rounds ---- */
+/* ---- Verifying packs in a round ---- */
 
 static sl_rc queue_round_packs(struct repair *r, const struct round_cursor *cursor,
                                struct sl_err *err)
@@ -193,8 +194,9 @@ static sl_rc queue_round_packs(struct repair *r, const struct round_cursor *curs
     return SL_OK;
 }
 
-/* The cursors differ only after a keeper was away. Each then leads once, and the other cursors move
- * along wherever the run passes them. */
+/* The keepers' positions in their rounds differ only after one was unreachable. The run then
+ * follows each keeper's position in turn, and the other positions advance whenever the run reads
+ * their next pack. */
 sl_rc sl_repair_verify_packs(struct repair *r, struct sl_err *err)
 {
     uint32_t followed = 0;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keeps each keeper's place in its round of verification (REPAIR-2). A round reads all entries in
- * the order of their hashes. It then goes once around the map of packs, from a random start, so
- * that homes with small budgets verify different packs. A cursor passes only what its own keeper
- * has answered for, so a keeper that was away misses nothing.
+ * Keeps each keeper's position (cursor) in its round of verification (REPAIR-2). A round reads all
+ * entries in the order of their hashes. It then reads every pack once, from a random start, so that
+ * homes with small budgets verify different packs. A cursor advances only past objects that its own
+ * keeper has answered for, so a keeper that was unreachable misses nothing.
  */
 #include <string.h>
 
@@ -17,7 +17,7 @@ static uint64_t now_ns(const struct repair *r)
     return r->audit.args->os->monotonic_ns(r->audit.args->os->self);
 }
 
-/* The cursors are stored as packs, not as rows, because new rolls move the rows. */
+/* A saved cursor names a pack, not a row of the pack map, because new rolls move the rows. */
 static void locate_cursor_in_map(const struct repair *r, struct round_cursor *c)
 {
     const size_t row_count = r->map.rows.count,

@@ -36,7 +36,8 @@ struct pack_map {
 
 enum round_phase { PHASE_ENTRIES, PHASE_PACKS }; /* stored: see docs/format/findings.md */
 
-struct round_cursor { /* one keeper's place in its round */
+/* one keeper's position in its round */
+struct round_cursor {
     struct sl_verify_round round;
     size_t next, left; /* in PHASE_PACKS: the next row of the map, and how many rows remain */
 };
@@ -95,7 +96,8 @@ sl_rc sl_repair_map_queue_pack(const struct pack_map *m, size_t row, struct sl_p
 
 /* ---- repair_store.c ---- */
 
-struct repair_object { /* its bytes are in the worker's buffer `other` */
+/* its bytes are in the worker's `shard_buffer` */
+struct repair_object {
     const struct sl_wrapped_key *name_key;
     enum sl_object_kind kind;
     uint64_t number;

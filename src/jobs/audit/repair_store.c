@@ -19,11 +19,13 @@ static sl_rc store_under_name(struct sl_keeper *k, const struct sl_object *name,
     sl_rc rc = sl_keeper_has_object(k, name, &occupied, err);
     if (sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE)
         return rc;
-    if (rc != SL_E_SYSTEM && !occupied) /* SL_E_SYSTEM: a bad sector has this name */
+    /* SL_E_SYSTEM means that an unreadable file (a bad sector) already has this name. */
+    if (rc != SL_E_SYSTEM && !occupied)
         put_rc = sl_keeper_put(k, name, &bytes, 1, err);
     if (put_rc != SL_OK && put_rc != SL_E_REFUSED)
         return put_rc;
-    /* Another home may have stored the same shard a moment ago. */
+    /* Verify even after a refusal, because another home may have stored the same shard a moment
+     * ago. */
     rc = sl_fetch_verify_object(k, name, bytes, scratch, ret, &cause);
     if (rc == SL_OK || (rc == SL_E_MISSING && put_rc == SL_E_REFUSED))
         return rc == SL_OK ? SL_OK : put_rc;
@@ -66,13 +68,15 @@ sl_rc sl_repair_store_object(struct repair *r, struct audit_worker *worker, size
     struct sl_err cause = { 0 };
 
     const sl_rc rc = store_under_free_name(&r->audit, worker, keeper_index, o, ret, &cause);
-    if (r->audit.args->vault->net.connections > 0) /* another keeper's turn to connect */
+    /* Connections are limited, so release this one for another keeper. */
+    if (r->audit.args->vault->net.connections > 0)
         sl_handle_pool_release(r->audit.pool, keeper_index, SL_TAKE(worker->keepers[keeper_index]));
     if (rc == SL_OK)
         return SL_OK;
     SL_TRY(sl_reporter_check_cancelled(r->audit.args->reporter, err));
     *ret = SL_COPY_MISSING;
-    if (rc == SL_E_BROKEN) { /* other objects still have free names */
+    /* All names of this object are used. Other objects can still be stored at the keeper. */
+    if (rc == SL_E_BROKEN) {
         __atomic_fetch_or(&r->out_of_names, o->untrusted ? 0 : bit, __ATOMIC_RELAXED);
     } else if ((__atomic_fetch_or(&r->blocked, bit, __ATOMIC_RELAXED) & bit) == 0) {
         sl_keep_first_error_line(k->trouble, sizeof k->trouble, cause.text);

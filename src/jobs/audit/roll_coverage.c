@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keeps the coverage of rolls in the ledger, under a name that is derived from the roll's. A read
- * from a cache counts here, so a verdict on a card must never find these rows.
+ * Records in the ledger at which keepers each roll was read back. A read from a cache counts here,
+ * so a verdict on a card must never find these rows. They therefore have their own name, derived
+ * from the roll's.
  */
 #include "audit/roll_coverage.h"
 

@@ -11,8 +11,8 @@
 
 struct sl_verifier {
     struct audit audit;
-    uint32_t verified_keepers;    /* who has proved the one at hand; atomic */
-    sl_verifier_pack_fn *on_pack; /* of the packs at hand */
+    uint32_t verified_keepers;    /* atomic: keepers whose copy of the current entry is verified */
+    sl_verifier_pack_fn *on_pack; /* called for each pack that was verified */
     void *ctx;
 };
 
@@ -41,7 +41,8 @@ void sl_verifier_free(struct sl_verifier *verifier)
 static void on_entry_result(struct audit *audit, size_t i, const struct sl_journal_entry *e,
                             size_t keeper_index, enum sl_copy_state state)
 {
-    struct sl_verifier *verifier = (struct sl_verifier *)audit; /* its first member */
+    /* The cast is valid because `audit` is the verifier's first member. */
+    struct sl_verifier *verifier = (struct sl_verifier *)audit;
 
     (void)i;
     (void)e;
@@ -64,7 +65,8 @@ uint32_t sl_verifier_check_entry(struct sl_verifier *verifier, const struct sl_j
 static sl_rc verify_and_report_pack(struct audit *audit, struct audit_worker *worker,
                                     struct pack_check *check, struct sl_err *err)
 {
-    struct sl_verifier *verifier = (struct sl_verifier *)audit; /* its first member */
+    /* The cast is valid because `audit` is the verifier's first member. */
+    struct sl_verifier *verifier = (struct sl_verifier *)audit;
     const uint8_t *slices[SL_NEED_MAX];
     struct sl_verified_pack pack = { .session = check->session,
                                      .pack = check->pack.number,

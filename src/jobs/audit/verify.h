@@ -24,8 +24,8 @@ struct sl_verified_pack {
  * It is not called for a pack that cannot be rebuilt. */
 typedef sl_rc sl_verifier_pack_fn(void *ctx, const struct sl_verified_pack *p, struct sl_err *err);
 
-/* Connects to every keeper once. `packs_total` is the total number of packs to verify, for the
- * progress display of `task`. The caller owns *ret; `args` must outlive it. */
+/* Connects to every keeper once. `packs_total` is the number of packs to verify, for the progress
+ * display of `task`. The caller owns *ret; `args` must outlive it. */
 sl_rc sl_verifier_new(const struct sl_audit_args *args, const char *task, uint64_t packs_total,
                       struct sl_verifier **ret, struct sl_err *err);
 void sl_verifier_free(struct sl_verifier *verifier);
