@@ -19,7 +19,7 @@
 #include "json/json.h"
 
 #define ID_DIGITS_MIN      6u
-#define EXPORT_BYTES_MAX   (512u << 10) /* bytes of a shown entry */
+#define EXPORT_BYTES_MAX   (512u << 10)
 #define EXPORT_VERSION_KEY "safelight_entry"
 #define EXPORT_VERSION     1
 
@@ -82,7 +82,8 @@ static void format_hex(const uint8_t *bytes, size_t len, char *ret)
 
 /* ---- entry list ---- */
 
-struct sort_key { /* of an entry in the listing: oldest first, a session's in their order */
+/* The listing has the oldest entry first. Ties are sorted by session, then by entry number. */
+struct sort_key {
     int64_t claimed_time;
     uint8_t session[SL_SESSION_BYTES];
     uint64_t number;
@@ -204,7 +205,7 @@ static void write_base64_field(struct sl_json_writer *json, const char *key, str
     sl_json_put_view(json, key, (struct sl_view){ (const uint8_t *)base64_buffer, len });
 }
 
-/* Salt and body as far as this home opens it; *body stays empty where it does not. */
+/* Decrypts an entry's salt and body. *body stays empty if this key folder has no key for them. */
 static sl_rc decrypt_body(const struct sl_vault *v, struct sl_view encrypted, struct sl_buf *body,
                           struct sl_err *err)
 {
@@ -214,10 +215,12 @@ static sl_rc decrypt_body(const struct sl_vault *v, struct sl_view encrypted, st
     if (encrypted.len == 0 || count == 0)
         return SL_OK;
     sl_rc rc = sl_age_decrypt(encrypted, identities, count, body, err);
-    return rc == SL_E_REFUSED ? SL_OK : rc; /* not for this person */
+    /* It is no error that the body is encrypted to somebody else. */
+    return rc == SL_E_REFUSED ? SL_OK : rc;
 }
 
-/* The certificate, and what it is over in the place of the session's keys. */
+/* Writes the signed record and the session's certificate. The session's keys stay secret: only
+ * their hash is written, which is what the certificate signs. */
 static void write_authorship_proof(struct sl_json_writer *json,
                                    const struct sl_stored_entry *stored,
                                    const struct sl_session *session, char *base64_buffer)
@@ -260,6 +263,7 @@ static sl_rc export_entry(struct sl *sl, const struct sl_vault *v, const struct 
     return sl_file_write(sl, job->out != NULL ? job->out : "-", sl_buf_view(&text), err);
 }
 
+/* Exports one journal entry as a JSON file that sl_entry_verify() can check without other data. */
 sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -297,7 +301,8 @@ struct sl_exported_entry {
     uint8_t record[SL_ENTRY_RECORD_BYTES], signature[SL_SIGNATURE_BYTES];
     uint8_t block_hash[SL_SHA256_BYTES], certificate[SL_SIGNATURE_BYTES];
     uint8_t author[SL_SIGN_PUBLIC_BYTES];
-    struct sl_buf body, journal_body; /* salted; empty where not disclosed */
+    /* with their salts; empty if the export does not disclose them */
+    struct sl_buf body, journal_body;
 };
 
 static void sl_exported_entry_clear(struct sl_exported_entry *exported)
@@ -361,7 +366,8 @@ static sl_rc parse_exported_entry(struct sl_view text, struct sl_exported_entry 
     return read_salted_body_field(o, "care_body", &exported->journal_body, err);
 }
 
-/* A body's hash stands in the record; a disclosed body has that hash. */
+/* Checks a disclosed body against the hash in the signed record. An undisclosed (empty) body
+ * passes. */
 static sl_rc check_body_hash(const struct sl_buf *salted, const uint8_t hash[SL_SHA256_BYTES],
                              const char *description, struct sl_err *err)
 {

@@ -21,14 +21,16 @@ struct listing_state {
     const struct sl_production *prod;
     const struct sl_roll *roll;
     struct sl_view path_in_roll;
-    struct sl_misread misread; /* of `roll` */
+    struct sl_misread misread; /* whether `roll` is misread */
     bool recursive;
-    bool proxies; /* the journal has only small copies, under the names of their originals */
+    /* The journal has been reduced to the rolls of proxy clips, which have their originals'
+     * names. */
+    bool proxies;
     sl_list_each *callback;
     void *ctx;
 };
 
-/* "camera/A001" */
+/* Writes a path such as "camera/A001", and returns its length. */
 static int format_roll_path(const struct listing_state *job, const struct sl_roll *roll, char *ret,
                             size_t capacity)
 {
@@ -44,7 +46,8 @@ static sl_rc list_manifest_line(void *ctx, const struct sl_manifest_line *l, str
     struct listing_state *job = ctx;
     char path[SL_PATH_MAX + 2 * SL_ALIAS_MAX + 32];
     struct sl_view relative = { l->path, l->path_bytes };
-    size_t prefix_len = job->path_in_roll.len; /* the folder that is shown, or this file itself */
+    /* The prefix is the folder that is being listed, or this file's own path. */
+    size_t prefix_len = job->path_in_roll.len;
     size_t skip = prefix_len == 0 ? 0 : relative.len > prefix_len ? prefix_len + 1 : relative.len;
 
     if ((relative.len == 1 && relative.at[0] == '.') ||
@@ -109,7 +112,8 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *job, struct sl_journ
     job->path_in_roll = (struct sl_view){ 0 };
     if (!roll->revoked)
         return list_roll_files(sl, job, j, err);
-    /* no thief's roll hides what stands behind it */
+    /* A broken roll from a revoked key only causes a warning. Otherwise a thief could write such a
+     * roll to hide all later rolls from the listing. */
     sl_rc rc = list_roll_files(sl, job, j, &cause);
     if (rc != SL_E_BROKEN && rc != SL_E_MISSING && rc != SL_OK)
         return sl_fail(err, rc, "%s", cause.text);
@@ -138,14 +142,14 @@ static sl_rc list_locker(struct sl *sl, struct listing_state *job, struct sl_jou
     return SL_OK;
 }
 
-/* ---- what was named otherwise ---- */
+/* ---- searching by name or pattern ---- */
 
 struct name_search {
     struct listing_state listing;
     struct sl *sl;
     struct sl_journal *journal;
     size_t assessed_roll; /* index of the roll that listing.misread describes, plus 1 */
-    bool wants_folders;   /* and no files */
+    bool wants_folders;   /* true: list only matching folders; false: only matching files */
     size_t count;
 };
 
@@ -164,7 +168,7 @@ static sl_rc on_name_match(void *ctx, const struct sl_find_match *match, struct 
     return list_manifest_line(&search->listing, match->line, err);
 }
 
-/* "camera/A00?" */
+/* Lists the rolls that match a pattern such as "camera/A00?", and adds their number to *count. */
 static sl_rc list_matching_rolls(struct sl *sl, struct listing_state *job, struct sl_journal *j,
                                  const char *query, bool without_locker, size_t *count,
                                  struct sl_err *err)
@@ -179,8 +183,8 @@ static sl_rc list_matching_rolls(struct sl *sl, struct listing_state *job, struc
     return SL_OK;
 }
 
-/* Nothing lies at that path: whoever knows only the name of a clip is shown where it is. What is
- * found is what `restore` brings. */
+/* Searches for `query` as a name when no such path exists, so that a user who knows only a clip's
+ * name learns where it is. It finds the same files that `safelight restore` would restore. */
 static sl_rc list_by_name(struct sl *sl, struct listing_state *job, struct sl_journal *j,
                           const struct sl_roll *roll, const char *query, const struct sl_err *cause,
                           struct sl_err *err)
@@ -207,7 +211,7 @@ static sl_rc list_by_name(struct sl *sl, struct listing_state *job, struct sl_jo
                : sl_find_fail_with_suggestions(sl, job->prod, j, roll, query, cause, err);
 }
 
-/* ---- one word after the other ---- */
+/* ---- listing each argument ---- */
 
 static sl_rc list_all_lockers(struct sl *sl, struct listing_state *job, struct sl_journal *j,
                               struct sl_err *err)
@@ -292,7 +296,9 @@ static sl_rc list_queries(struct sl *sl, const struct sl_home_at *at, const char
             return sl_fail(err, rc, "%s", cause.text);
         if (rc == SL_OK)
             continue;
-        if (missing.rc != SL_OK) /* the last one is the error */
+        /* If several arguments are not found, the last is returned as the error, and the earlier
+         * ones become warnings. */
+        if (missing.rc != SL_OK)
             sl_log(sl, SL_SAY_WARNING, "%s", missing.text);
         missing = cause;
     }

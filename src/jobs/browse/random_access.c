@@ -11,7 +11,7 @@
 #include "restore/reader.h"
 #include "select/misread.h"
 
-/* between two messages of what could not be read */
+/* minimum time between two warnings about failed reads */
 #define WARNING_INTERVAL_NS UINT64_C(10000000000)
 
 struct sl_look {
@@ -20,7 +20,7 @@ struct sl_look {
     struct sl_journal *journal;
     struct sl_scratch_spill scratch;
     struct sl_reader *reader;
-    uint64_t last_warning_ns; /* atomic */
+    uint64_t last_warning_ns; /* accessed atomically */
 };
 
 static sl_rc open_reader(struct sl *sl, const struct sl_look_job *job, struct sl_look *handle,
@@ -41,6 +41,7 @@ static sl_rc open_reader(struct sl *sl, const struct sl_look_job *job, struct sl
     return sl_reader_new(&args, &handle->reader, err);
 }
 
+/* Opens a production for random access. The caller frees *ret with sl_look_close(). */
 sl_rc sl_look_open(struct sl *sl, const struct sl_look_job *job, struct sl_look **ret,
                    struct sl_err *err)
 {
@@ -66,24 +67,27 @@ void sl_look_close(struct sl_look *handle)
     free(handle);
 }
 
+/* Returns the name, size and time of the file or folder `id`, like stat(). */
 sl_rc sl_look_at(struct sl_look *handle, uint64_t id, struct sl_look_thing *ret, struct sl_err *err)
 {
     return sl_reader_stat(handle->reader, id, ret, err);
 }
 
+/* Looks up `name` in a folder. */
 sl_rc sl_look_find(struct sl_look *handle, uint64_t folder, const char *name,
                    struct sl_look_thing *ret, struct sl_err *err)
 {
     return sl_reader_lookup_name(handle->reader, folder, sl_view_of(name), ret, err);
 }
 
+/* Lists the content of a folder from position `from` on, like readdir(). */
 sl_rc sl_look_names(struct sl_look *handle, uint64_t folder, uint64_t from, sl_look_each *callback,
                     void *ctx, struct sl_err *err)
 {
     return sl_reader_list_folder(handle->reader, folder, from, callback, ctx, err);
 }
 
-/* Whoever plays a clip hears "Input/output error" and no more. */
+/* A media player sees only "Input/output error", so this warning gives the user the reason. */
 static void warn_of_read_failure(struct sl_look *handle, uint64_t file, const struct sl_err *cause)
 {
     const struct sl_os *os = sl_context_os(handle->sl);
@@ -101,6 +105,7 @@ static void warn_of_read_failure(struct sl_look *handle, uint64_t file, const st
            sl_printable(info.name).text, cause->text);
 }
 
+/* Reads `count` bytes of a file at the offset `from`, like pread(). */
 sl_rc sl_look_read(struct sl_look *handle, uint64_t file, struct sl_look_pace *read_ahead,
                    uint64_t from, size_t count, void *to, size_t *got, struct sl_err *err)
 {

@@ -30,7 +30,7 @@ static void report_progress(struct sl *sl, uint64_t done, uint64_t total)
     sl_log_progress(sl, &p);
 }
 
-/* ---- one piece ---- */
+/* ---- restoring one piece ---- */
 
 static sl_rc find_clip_by_path(struct sl_look *reader, const char *path, struct sl_look_thing *ret,
                                struct sl_err *err)
@@ -111,7 +111,7 @@ sl_rc sl_split_piece(struct sl *sl, const struct sl_split *job, struct sl_split_
     return rc;
 }
 
-/* ---- all pieces ---- */
+/* ---- verifying the saved pieces ---- */
 
 struct expected_clip {
     const char *path;
