@@ -19,14 +19,15 @@
 #include "base/message.h"
 #include "clear/internal.h"
 
-#define LIST_BYTES_MAX ((size_t)1 << 30) /* of all names on a card */
+#define LIST_BYTES_MAX ((size_t)1 << 30) /* limit for the list of all paths on a card */
 
-/* ---- the list of what is to go ---- */
+/* ---- Listing the files to delete ---- */
 
-struct listed_file { /* in c->files, with its path and a NUL behind it */
+/* A record in c->files. The file's path and a NUL follow it. */
+struct listed_file {
     struct sl_card_stamp stamp;
     uint32_t path_bytes;
-    bool is_filler; /* zeros of an earlier run */
+    bool is_filler; /* a file of zeros that an interrupted run left */
 };
 
 static sl_rc add_to_delete_list(struct clear_state *c, const struct sl_card_item *item,
@@ -43,7 +44,8 @@ static sl_rc add_to_delete_list(struct clear_state *c, const struct sl_card_item
     return sl_buf_put(&c->files, path, err);
 }
 
-/* The file that stands at *at, and its path; *at goes on behind it. */
+/* Reads the record at offset *at of the list, and moves *at past it. Returns the file's path, or
+ * NULL at the end. */
 static const char *next_file(const struct clear_state *c, size_t *at, struct listed_file *ret)
 {
     if (*at == c->files.len)
@@ -54,7 +56,8 @@ static const char *next_file(const struct clear_state *c, size_t *at, struct lis
     return path;
 }
 
-/* CLEAR-8: exactly what was judged. */
+/* Fails unless the card holds exactly the files that it held when clearing was approved
+ * (CLEAR-8). */
 static sl_rc list_card_contents(struct clear_state *c, struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
@@ -75,9 +78,10 @@ static sl_rc list_card_contents(struct clear_state *c, struct sl_err *err)
                : sl_clear_fail_card_changed(err);
 }
 
-/* ---- clips ---- */
+/* ---- Deleting clips and folders ---- */
 
-/* CLEAR-12: what is not as it was read stays, and ends it. */
+/* A file whose size or time has changed since it was read is kept, and clearing stops
+ * (CLEAR-12). */
 static sl_rc remove_file_if_unchanged(struct clear_state *c, const char *path,
                                       const struct listed_file *f, struct sl_err *err)
 {
@@ -106,7 +110,7 @@ static sl_rc remove_files(struct clear_state *c, struct sl_err *err)
     return sl_clear_sync(c, err);
 }
 
-/* The last of the list comes first: a folder stands in it before what it holds. */
+/* The list has each folder before its subfolders, so the folders are removed in reverse order. */
 static sl_rc remove_folders(struct clear_state *c, struct sl_err *err)
 {
     const char *from = (const char *)c->folders.at;
@@ -119,7 +123,7 @@ static sl_rc remove_folders(struct clear_state *c, struct sl_err *err)
     return sl_clear_sync(c, err);
 }
 
-/* ---- the mark ---- */
+/* ---- The marker file ---- */
 
 static bool create_marker_file(struct clear_state *c)
 {
@@ -132,8 +136,9 @@ static bool create_marker_file(struct clear_state *c)
     return marker.fd >= 0;
 }
 
-/* CLEAR-11: before the last clip goes. A card that is full, and so is its top folder, has no place
- * for a name more: then the first one makes room, and the others still speak. */
+/* The marker file must exist before the last clip is deleted (CLEAR-11). If both the card and its
+ * root folder are full, one file is deleted first to make space. The other files keep the card from
+ * looking empty meanwhile. */
 static sl_rc mark_card_as_clearing(struct clear_state *c, struct sl_err *err)
 {
     struct listed_file f = { 0 };
@@ -153,10 +158,11 @@ static sl_rc mark_card_as_clearing(struct clear_state *c, struct sl_err *err)
     return sl_clear_sync(c, err);
 }
 
-/* ---- all of it ---- */
+/* ---- Clearing the whole card ---- */
 
-/* What is in use belongs to the mark and its folder. Film may lie in the rest, and be reached by
- * nobody who fills free space: so it is with a card that was pulled out while it was written to. */
+/* Only the marker file and the root folder may still use space. Any other used space may hold
+ * footage, and filling the free space would not overwrite it. This happens if a card was pulled out
+ * during a write. */
 static sl_rc check_card_is_empty(struct clear_state *c, struct sl_err *err)
 {
     struct sl_card_totals totals;
@@ -164,7 +170,8 @@ static sl_rc check_card_is_empty(struct clear_state *c, struct sl_err *err)
     uint8_t hash[SL_SHA256_BYTES];
 
     SL_TRY(sl_card_hash_listing(c->card, hash, &totals, err));
-    if (totals.fillers != 1 || totals.names != 2) /* and the folder */
+    /* The two names are the marker file and the root folder. */
+    if (totals.fillers != 1 || totals.names != 2)
         return sl_clear_fail_card_changed(err);
     if (c->os->space(c->os->self, c->root_fd, &space) != 0)
         return sl_clear_fail_io(err);
@@ -187,7 +194,9 @@ static sl_rc delete_and_overwrite(struct clear_state *c, struct sl_err *err)
     SL_TRY(mark_card_as_clearing(c, err));
     SL_TRY(remove_files(c, err));
     SL_TRY(remove_folders(c, err));
-    SL_TRY(sl_clear_remount(c, err)); /* CLEAR-13 */
+    /* A deleted clip that is still open would keep its data. In that case unmounting fails
+     * (CLEAR-13). */
+    SL_TRY(sl_clear_remount(c, err));
     SL_TRY(check_card_is_empty(c, err));
     return sl_clear_overwrite_free_space(c, err);
 }

@@ -54,7 +54,7 @@ sl_rc sl_clear_ask_user(const struct sl_clear_args *args, const struct sl_clear_
                         struct sl_err *err);
 
 /* sl_clear_record_refusal() records why clearing was refused. sl_clear_record_failure() records an
- * error; `modified` says whether the card had already been modified. */
+ * error; `modified` says whether the card had already been changed. */
 void sl_clear_record_refusal(struct sl_cleared *to, enum sl_clear_refusal refusal);
 void sl_clear_record_failure(struct sl_cleared *to, bool modified, const struct sl_err *cause);
 

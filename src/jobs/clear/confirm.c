@@ -8,7 +8,7 @@
 #include "base/message.h"
 #include "clear/clear.h"
 
-/* What readers and cards write in a minute: the best and the plain ones. */
+/* The write speeds of the fastest cards and readers, and of ordinary ones. */
 #define FAST_BYTES_PER_MINUTE UINT64_C(5400000000)
 #define SLOW_BYTES_PER_MINUTE UINT64_C(1800000000)
 

@@ -13,7 +13,7 @@
 #include "clear/internal.h"
 #include "format/object_name.h"
 
-#define KEY_FILE_BYTES_MAX (2u << 20) /* a home's own file has half of that */
+#define KEY_FILE_BYTES_MAX (2u << 20) /* twice the largest size of a key folder's own file */
 #define KEY_PREFIX_BYTES   1024u
 
 struct card_scan {
@@ -21,16 +21,16 @@ struct card_scan {
     struct sl_card *card;
     struct sl_camera_scan *vendor;
     struct sl_clear_facts *facts;
-    /* Of the folder or file at the card's top where the walk is: */
+    /* These members describe the file or folder in the card's root that is being scanned. */
     size_t top_name_len;
     char top_name[SL_NAME_READ_MAX + 1];
     uint64_t top_size;
-    bool has_camera_name; /* something in it has a camera's name */
+    bool has_camera_name; /* it contains a name that cameras use */
 };
 
-/* ---- its disk ---- */
+/* ---- Inspecting the device ---- */
 
-/* The folder above lies on another file system. */
+/* A folder is the root of a mount if its parent is on another file system. */
 static bool is_mount_root(const struct sl_os *os, int fd)
 {
     SL_AUTO_FD parent_fd = { os, os->open(os->self, fd, "..", O_PATH | O_DIRECTORY, 0, 0) };
@@ -46,7 +46,7 @@ static bool is_only_partition(const struct sl_os *os, int fd)
     ssize_t count = volumes != NULL ? os->volumes(os->self, fd, volumes, SL_OS_VOLUMES_MAX) : -1;
 
     free(volumes);
-    return count == 0 || count == 1; /* one is its own */
+    return count == 0 || count == 1; /* The list includes the card's own volume. */
 }
 
 static sl_rc inspect_device(const struct card_scan *scan, struct sl_clear_snapshot *ret,
@@ -75,9 +75,10 @@ static sl_rc inspect_device(const struct card_scan *scan, struct sl_clear_snapsh
     return SL_OK;
 }
 
-/* ---- what lies on it ---- */
+/* ---- Inspecting the files ---- */
 
-/* Beginnings of homes, shares, kits, invitations, and of anybody's keys. */
+/* Recognises the first bytes of a key folder's files, shares, kits and invitations, and of other
+ * programs' keys. */
 static bool looks_like_key(struct sl_view prefix)
 {
     static const char *const starts[] = { "age-encryption.org/", "safelight-", "-----BEGIN " },
@@ -89,7 +90,8 @@ static bool looks_like_key(struct sl_view prefix)
     return prefix.len > 0 && memmem(prefix.at, prefix.len, secret, sizeof secret - 1) != NULL;
 }
 
-/* A small one that no camera's name explains; one that cannot be read may be anything. */
+/* Only small files whose name is not a camera's are opened. A file that cannot be read counts as a
+ * key. */
 static bool file_may_hold_key(const struct card_scan *scan, const struct sl_card_item *item)
 {
     const struct sl_os *os = scan->args->os;
@@ -112,8 +114,9 @@ static bool is_keeper_folder(const struct sl_card_item *item)
     return sl_id_parse(sl_view_of(slash != NULL ? slash + 1 : item->path), &id, NULL) == SL_OK;
 }
 
-/* Cameras put small things beside their clips, and no list of these is whole. What is large, and
- * lies in no folder with a camera's names, is a person's. */
+/* Cameras put small files beside their clips, and no list of these is complete, so small unknown
+ * files are accepted. A large file or folder without any camera's names is taken for the user's own
+ * data. */
 static void finish_top_level_item(struct card_scan *scan)
 {
     if (!scan->has_camera_name && scan->top_size >= SL_CARD_CLIP_BYTES_MIN)
@@ -155,7 +158,8 @@ static void inspect_item(struct card_scan *scan, const struct sl_card_item *item
         track_top_level_item(scan, item);
 }
 
-/* Where somebody cleared half of it, its last clip may be gone: it was a camera's then. */
+/* An interrupted clearing may have deleted the last clip, so a card with the marker file counts as
+ * a camera's card. */
 static void check_camera_vendor(struct card_scan *scan, struct sl_clear_snapshot *ret)
 {
     sl_camera_make_report(scan->vendor, &ret->vendor);
@@ -163,10 +167,11 @@ static void check_camera_vendor(struct card_scan *scan, struct sl_clear_snapshot
     scan->facts->from_camera &= scan->facts->marked || strcmp(ret->vendor.id, "unknown") != 0;
 }
 
-/* While clips are there, a little more may be in use than their sizes say: a recorder that lost
- * its power leaves clips such clusters, and they go with the clip. */
+/* The used space may be a little larger than the files. A recorder that lost power leaves extra
+ * clusters attached to a clip, and they are freed when the clip is deleted. */
 #define UNACCOUNTED_SLACK (UINT64_C(2) << 20)
-#define SLACK_DIVISOR     524288u /* tables grow with the card */
+/* The file system's tables grow with the card, so this fraction of the capacity is allowed too. */
+#define SLACK_DIVISOR     524288u
 
 static bool files_explain_used_space(const struct sl_os_space *space,
                                      const struct sl_card_totals *totals)
@@ -201,14 +206,14 @@ static sl_rc inspect_files(struct card_scan *scan, struct sl_clear_snapshot *ret
     if (scan->args->os->space(scan->args->os->self, sl_card_fd(scan->card), &space) != 0)
         return sl_fail_errno(err,
                              _("cannot identify the card's device (is the card still inserted?)"));
-    /* What an interrupted run left is looked at when it is gone: a file of zeros that was cut off
-     * holds more than its size says. */
+    /* After an interrupted clearing, the used space is checked only once the files are deleted,
+     * because a half-written file of zeros uses more space than its size says. */
     scan->facts->accounted = scan->facts->marked || files_explain_used_space(&space, &totals);
     ret->bytes = space.used_bytes + space.free_bytes;
     return SL_OK;
 }
 
-/* exFAT's table of letters as its specification prints it, and written out. */
+/* The sizes of exFAT's up-case table: compressed as in the specification, and uncompressed. */
 static const uint32_t UPCASE_TABLE_BYTES[] = { 5836, 131072 };
 
 uint64_t sl_clear_unaccounted_bytes(const struct sl_os_space *space,

@@ -49,15 +49,16 @@ sl_rc sl_clear_remove(struct clear_state *c, const char *path, int flags, struct
 
 sl_rc sl_clear_sync(struct clear_state *c, struct sl_err *err)
 {
-    SL_TRY(sl_clear_check_same_card(c, err)); /* what waits in memory was meant for that one */
+    /* The buffered writes must not be flushed to a different card. */
+    SL_TRY(sl_clear_check_same_card(c, err));
     if (c->os->syncfs(c->os->self, c->root_fd) != 0)
         return sl_clear_fail_io(err);
     c->unsynced_bytes = 0;
     return SL_OK;
 }
 
-/* The desktop's service, which mounted the card: who sits at the machine may do this without a
- * password. What it says of a failure goes to the terminal as it is. */
+/* udisks is the desktop's service that mounted the card, so the local user needs no password. Its
+ * error messages go directly to the terminal. */
 static bool run_udisksctl(const struct clear_state *c, const char *command)
 {
     const char *const argv[] = {
@@ -67,7 +68,8 @@ static bool run_udisksctl(const struct clear_state *c, const char *command)
     return c->os->run(c->os->self, argv, NULL) == 0;
 }
 
-/* Where it is mounted now shows by what lies there: whoever calls this looks. */
+/* udisks chooses the mount point, so the caller must check that the path still holds the expected
+ * files. */
 sl_rc sl_clear_remount(struct clear_state *c, struct sl_err *err)
 {
     if (c->card != NULL)

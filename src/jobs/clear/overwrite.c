@@ -12,12 +12,14 @@
 #include "base/message.h"
 #include "clear/internal.h"
 
-#define SYNC_BYTES   (UINT64_C(64) << 20) /* so that a stop takes no minute */
+/* Sync this often, so that cancelling does not have to wait a minute for buffered writes. */
+#define SYNC_BYTES   (UINT64_C(64) << 20)
 #define SECTOR_BYTES 512u
-/* Of one file: below the 4 GiB of FAT, and whole clusters of any size. */
+/* The size of one file of zeros: below FAT's limit of 4 GiB, and a multiple of every cluster
+ * size. */
 #define FILLER_BYTES ((UINT64_C(4) << 30) - (UINT64_C(64) << 20))
 
-/* ---- free space ---- */
+/* ---- Overwriting free space ---- */
 
 static void report_progress(const struct clear_state *c)
 {
@@ -30,7 +32,8 @@ static void report_progress(const struct clear_state *c)
         c->args->reporter->progress(c->args->reporter->ctx, &p);
 }
 
-/* A new file of ours, or one that is there already. *full: there is no place for its name. */
+/* Creates a file to fill the card with, or opens an existing one. Sets *full if there is no space
+ * for its name. */
 static sl_rc open_filler_file(struct clear_state *c, const char *name, int *ret, bool *full,
                               struct sl_err *err)
 {
@@ -41,8 +44,8 @@ static sl_rc open_filler_file(struct clear_state *c, const char *name, int *ret,
     return *ret >= 0 || *full ? SL_OK : sl_clear_fail_io(err);
 }
 
-/* What has no room is tried in smaller pieces, down to a sector: then every cluster is written to
- * its end. */
+/* A write that does not fit is retried in smaller sizes, down to one sector, so that every cluster
+ * is written to its end. */
 static sl_rc write_zeros(struct clear_state *c, int fd, bool *full, struct sl_err *err)
 {
     const struct sl_os *os = c->os;
@@ -63,8 +66,8 @@ static sl_rc write_zeros(struct clear_state *c, int fd, bool *full, struct sl_er
         at += (uint64_t)written;
         c->written_bytes += (uint64_t)written;
         c->unsynced_bytes += (uint64_t)written;
-        /* The first piece at once: so the folder knows where the file lies, should the rest of it
-         * be cut off. */
+        /* The first write is synced at once, so that the directory entry points to the file's data
+         * even if the run is interrupted. */
         if (c->unsynced_bytes >= SYNC_BYTES || at == (uint64_t)written)
             SL_TRY(sl_clear_sync(c, err));
         report_progress(c);
@@ -98,11 +101,11 @@ static sl_rc fill_free_space(struct clear_state *c, uint32_t *count, struct sl_e
                                            sl_amount_format(space.free_bytes).text);
 }
 
-/* ---- names ---- */
+/* ---- Overwriting old file names ---- */
 
-/* The mark was put between the names of clips and folders, and may keep a gap beside it that is too
- * narrow for a name. So it moves to where the free places begin, and number 1 stands for it
- * meanwhile. */
+/* The marker file was created among the clips' directory slots, and may leave a gap beside it that
+ * is too small for a name. So it is created again in the first free slots. Meanwhile filler file
+ * number 1 marks the card. */
 static sl_rc move_marker_file(struct clear_state *c, struct sl_err *err)
 {
     static const uint32_t numbers[] = { SL_FILLER_MARKER + 1, SL_FILLER_MARKER };
@@ -124,8 +127,9 @@ static sl_rc move_marker_file(struct clear_state *c, struct sl_err *err)
     return SL_OK;
 }
 
-/* On exFAT a name takes three places or more, so one or two may stay at the end of the folder. The
- * first name is `extra_slots` places longer: in one of three rounds none stays. */
+/* On exFAT a name uses at least three directory slots, so one or two slots may be left at the end
+ * of the folder. The first name is `extra_slots` longer, so that one of three passes leaves
+ * none. */
 static sl_rc overwrite_directory_slots(struct clear_state *c, unsigned extra_slots,
                                        struct sl_err *err)
 {
@@ -155,7 +159,8 @@ sl_rc sl_clear_overwrite_free_space(struct clear_state *c, struct sl_err *err)
     for (unsigned extra_slots = 0; extra_slots <= SL_FILLER_EXTRA_SLOTS_MAX; extra_slots++)
         SL_TRY(overwrite_directory_slots(c, extra_slots, err));
     while (count-- > SL_FILLER_MARKER) {
-        if (count == SL_FILLER_MARKER) /* CLEAR-11: it outlives all others */
+        /* The marker file must be deleted last, so sync the other deletions first (CLEAR-11). */
+        if (count == SL_FILLER_MARKER)
             SL_TRY(sl_clear_sync(c, err));
         sl_card_filler_name(count, name);
         SL_TRY(sl_clear_remove(c, name, 0, err));
