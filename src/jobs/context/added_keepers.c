@@ -18,24 +18,27 @@
 #include "home/lost_keepers.h"
 #include "journal/mail.h"
 
-#define REPORTED_MAX 5u /* keepers without footage that are left out, and named one by one */
+/* Maximum number of omitted keepers without footage that get a warning of their own. */
+#define REPORTED_MAX 5u
 
-struct chosen_keepers { /* the keepers of the vault from the next command on */
+/* The keepers that the vault will have from the next command on. */
+struct chosen_keepers {
     struct sl_keeper_claim *at[SL_KEEPERS_MAX];
     size_t count;
     size_t omitted, reported;
     bool quiet;
 };
 
-/* ---- choosing ---- */
+/* ---- Choosing the keepers ---- */
 
 static bool keepers_conflict(const struct sl_keeper_info *a, const struct sl_keeper_info *b)
 {
     return sl_id_equal(&a->id, &b->id) || a->shard == b->shard || strcmp(a->alias, b->alias) == 0;
 }
 
-/* DEED-15: the entry of a keeper that this home has at another address, since it moved for example.
- * That is a conflict only if the home's address came from a rival entry. */
+/* Returns whether the entry adds a keeper that this home already has at another address, for
+ * example because it moved (DEED-15). The two addresses conflict only if the home's one came from a
+ * rival entry. */
 static bool is_known_at_other_address(struct sl_journal *j, const struct sl_keeper_claims *c,
                                       const struct sl_keeper_claim *k)
 {
@@ -49,7 +52,8 @@ static bool is_known_at_other_address(struct sl_journal *j, const struct sl_keep
     return false;
 }
 
-/* Such an entry still shows who added the keeper. */
+/* Removes the candidates that this home already has at another address. Their entries still count
+ * as evidence of who added the keeper. */
 static void remove_known_keepers(struct sl_journal *j, struct sl_keeper_claims *c)
 {
     size_t count = 0;
@@ -80,8 +84,9 @@ static bool has_conflict(const struct sl_keeper_claims *c)
     return ret;
 }
 
-/* DEED-24: a stolen key alone never makes a home drop a keeper. The trustees must have ended the
- * key that added it. Between two addresses of one keeper, the one that has its entries counts. */
+/* A stolen key alone must never make a home drop a keeper: the trustees must have replaced the
+ * administrator who added it (DEED-24). Of two addresses for one keeper, the address that stores
+ * its entries wins. */
 static bool can_be_replaced_by(const struct sl_keeper_claim *own,
                                const struct sl_keeper_claim *rival)
 {
@@ -96,7 +101,7 @@ static bool can_be_replaced_by(const struct sl_keeper_claim *own,
            (rival->backing == SL_BACKED_BY_CURRENT || rival->use.has_verified_footage);
 }
 
-/* The bit of the weakest keeper that gives way; 0: none does. */
+/* Returns the bit of the lowest-ranked keeper that `rival` may replace, or 0 if there is none. */
 static uint32_t find_weakest_replaceable(const struct chosen_keepers *c,
                                          const struct sl_keeper_claim *rival)
 {
@@ -133,7 +138,8 @@ void sl_added_keepers_name_from_id(struct sl_keeper_info *k)
     (void)snprintf(k->alias, sizeof k->alias, "keeper-%.12s", id);
 }
 
-/* A name is only this home's label: no footage is out of reach because of one. */
+/* An alias is only a local label, so a duplicate alias must not make footage unreachable. A keeper
+ * that holds data gets a new alias instead. */
 static void rename_if_alias_taken(const struct chosen_keepers *c, struct sl_keeper_claim *k)
 {
     for (size_t i = 0; i < c->count && (k->use.has_verified_footage || k->has_entries); i++)
@@ -164,7 +170,8 @@ static void try_choose_keeper(struct sl *sl, struct chosen_keepers *c, struct sl
     uint32_t dropped = 0;
     bool blocked = false;
 
-    for (size_t i = 0; i < c->count; i++) /* the same entry, written again */
+    /* Ignore an entry that only repeats a keeper that is already chosen. */
+    for (size_t i = 0; i < c->count; i++)
         if (c->at[i]->entry != NULL && sl_id_equal(&c->at[i]->info.id, &k->info.id) &&
             c->at[i]->info.shard == k->info.shard && strcmp(c->at[i]->info.url, k->info.url) == 0)
             return;
@@ -220,7 +227,7 @@ static struct chosen_keepers choose_keepers(struct sl *sl, struct sl_keeper_clai
     return c;
 }
 
-/* ---- saving ---- */
+/* ---- Saving the chosen keepers ---- */
 
 static sl_rc read_entry_credentials(struct sl *sl, struct sl_journal *j,
                                     const struct sl_keeper_claim *k, struct sl_secret **ret,
@@ -232,7 +239,8 @@ static sl_rc read_entry_credentials(struct sl *sl, struct sl_journal *j,
     SL_TRY(sl_keeper_claims_read_entry(j, k->entry, &buffer, &body, err));
     if (body.credentials.len > 0 && sl_credentials_are_reader_only(body.credentials))
         return sl_secret_copy(body.credentials, ret, err);
-    if (body.credentials.len > 0) /* DEED-14 */
+    /* Credentials that are malformed or allow writing must be ignored (DEED-14). */
+    if (body.credentials.len > 0)
         sl_log(sl, SL_SAY_WARNING,
                _("the credentials that came with keeper '%s' are damaged, so this key folder "
                  "cannot log in to the keeper with them"),
@@ -256,8 +264,8 @@ static void swap_keepers(struct sl_vault *a, struct sl_vault *b)
     }
 }
 
-/* *ret is a vault that has only the chosen keepers and their credentials. `j` gives those of added
- * ones. The caller frees it, after a failure too. */
+/* Creates a vault that has only the chosen keepers and their credentials. The credentials of added
+ * keepers come from the journal. The caller frees *ret, even after a failure. */
 static sl_rc make_vault_of_chosen(struct sl *sl, struct sl_journal *j,
                                   const struct sl_keeper_claims *claims,
                                   const struct chosen_keepers *c, struct sl_vault **ret,
@@ -290,7 +298,9 @@ static bool is_newly_added(const struct sl_production *prod, const struct sl_kee
     return k->entry != NULL && !sl_added_keepers_is_deferred(prod, &k->info.id);
 }
 
-/* DEED-26. A keeper that replaces another waits too, because the command may hold indices. */
+/* A new server is not used until the next command, so that the user sees its address first
+ * (DEED-26). A keeper that replaces another waits too, because the running command may still use
+ * the old keeper indices. */
 static bool is_usable_now(const struct sl_vault *v, const struct sl_keeper_info *k)
 {
     for (size_t i = 0; i < v->keeper_count; i++)
@@ -346,7 +356,7 @@ static sl_rc adopt_chosen_keepers(struct sl *sl, struct sl_production *prod, str
     return SL_OK;
 }
 
-/* ---- the whole ---- */
+/* ---- Entry points ---- */
 
 sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                              enum sl_timeout_policy policy, struct sl_err *err)
@@ -355,8 +365,10 @@ sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct s
 
     SL_TRY(sl_keeper_claims_read(sl, j, &claims, err));
     remove_known_keepers(j, claims);
+    /* Only the rolls show which of the conflicting keepers is in use, and a journal that came by
+     * mail has none. */
     if (has_conflict(claims) && sl_journal_is_from_mail(j))
-        return SL_OK; /* only the rolls show which of the keepers is in use */
+        return SL_OK;
     if (has_conflict(claims))
         SL_TRY(sl_keeper_claims_rank(sl, prod, j, policy, claims, err));
     struct chosen_keepers c = choose_keepers(sl, claims, true);

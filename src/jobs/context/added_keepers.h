@@ -15,7 +15,7 @@
 sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                              enum sl_timeout_policy policy, struct sl_err *err);
 
-/* Whether this command has deferred the keeper. */
+/* Returns whether this command has deferred the keeper to the next command. */
 bool sl_added_keepers_is_deferred(const struct sl_production *prod, const struct sl_id *id);
 
 /* Gives a keeper a name that is derived from its id. */

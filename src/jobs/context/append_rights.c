@@ -13,9 +13,10 @@
 #include "keeper/credentials.h"
 #include "transfer/handle_pool.h"
 
-#define RIGHT_BODY_MAX ((size_t)128) /* bytes of one right as it is said */
+#define RIGHT_BODY_MAX ((size_t)128) /* maximum size of a RIGHT entry's body, in bytes */
 
-/* Of a kind that has such a right, and not known here. */
+/* Returns whether this kind of keeper issues tokens for adding entries, and the vault has no such
+ * token yet. */
 static bool needs_append_token(const struct sl_vault *v, size_t keeper_index)
 {
     const struct sl_keeper_kind *kind = NULL;
@@ -37,7 +38,7 @@ static sl_rc add_append_token(struct sl_vault *v, size_t keeper_index, struct sl
     return SL_OK;
 }
 
-/* False: none is known. The caller wipes it. */
+/* Returns false if the vault has no token for this keeper. The caller wipes `ret`. */
 static bool get_append_token(const struct sl_vault *v, size_t keeper_index,
                              uint8_t ret[SL_KEEP_TOKEN_BYTES])
 {
@@ -57,7 +58,7 @@ bool sl_append_rights_request(struct sl_vault *v, size_t keeper_index, struct sl
            add_append_token(v, keeper_index, sl_secret_expose(token), NULL) == SL_OK;
 }
 
-/* ---- from the journal ---- */
+/* ---- Adopting tokens from the journal ---- */
 
 static sl_rc adopt_token_from_entry(struct sl_vault *v, struct sl_journal *j,
                                     const struct sl_journal_entry *e, bool *changed,
@@ -71,7 +72,8 @@ static sl_rc adopt_token_from_entry(struct sl_vault *v, struct sl_journal *j,
     SL_TRY(sl_journal_read_journal_body(j, e, &body, err));
     SL_TRY(sl_entry_token_body_read(sl_buf_view(&body), &right, err));
     for (size_t i = 0; i < v->keeper_count; i++) {
-        /* DEED-19 */
+        /* A token is used only for the keeper that the entry names, and only if that is a keep://
+         * keeper (DEED-19). */
         if (!sl_id_equal(&v->keepers[i].id, &right.keeper) || !needs_append_token(v, i))
             continue;
         SL_TRY(add_append_token(v, i, right.token, err));
@@ -89,7 +91,6 @@ static bool any_keeper_needs_token(const struct sl_vault *v)
     return any;
 }
 
-/* The words that `from` has and `to` lacks. */
 static sl_rc copy_missing_tokens(const struct sl_vault *from, struct sl_vault *to,
                                  struct sl_err *err)
 {
@@ -108,7 +109,8 @@ static sl_rc copy_missing_tokens(const struct sl_vault *from, struct sl_vault *t
     return SL_OK;
 }
 
-/* Other commands have changed the home since this one read it: only the words are added to it. */
+/* Other commands may have changed the saved vault since this command read it. So the vault is
+ * loaded again, and only the tokens are added. */
 static void save_tokens_in_home(struct sl *sl, struct sl_production *prod)
 {
     SL_AUTO_FREE(vault) *saved = NULL;
@@ -149,7 +151,7 @@ sl_rc sl_append_rights_adopt(struct sl *sl, struct sl_production *prod, struct s
     return SL_OK;
 }
 
-/* ---- the maker's ---- */
+/* ---- Publishing tokens (administrator only) ---- */
 
 static sl_rc publish_right_entries(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                    uint32_t keeper_mask, struct sl_err *err)
@@ -190,7 +192,8 @@ void sl_append_rights_publish(struct sl *sl, struct sl_production *prod, struct 
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
     if (keeper_mask == 0)
         return;
-    /* Said first: after a kill in between it is said once more. */
+    /* Publish the tokens before saving them. If the process is killed in between, the next command
+     * only publishes them again. */
     sl_rc rc = publish_right_entries(sl, prod, j, keeper_mask, &cause);
     if (rc == SL_OK || rc == SL_E_RETRY)
         save_tokens_in_home(sl, prod);

@@ -8,7 +8,7 @@
 
 #include "context/production.h"
 
-/* Asks keeper `keeper_index`, connected as `k`, to enable that right, and adds the token to the
+/* Asks the keeper, connected as `k`, to enable the right to add entries, and adds the token to the
  * vault. Returns true if the token was newly added. A keeper whose kind or version does not support
  * it gives none, and is asked again next time. */
 bool sl_append_rights_request(struct sl_vault *v, size_t keeper_index, struct sl_keeper *k);

@@ -15,10 +15,11 @@
 
 struct recorded_addresses {
     const struct sl_keeper_info *keeper;
-    struct sl_keeper_info first; /* where it was set up or added; an empty url: unknown */
+    /* the keeper's address when it was set up or added; the URL is empty if unknown */
+    struct sl_keeper_info first;
     bool from_setup;
-    bool ambiguous; /* several entries add this id (DEED-24) */
-    bool has_path;  /* some entry records this home's path */
+    bool ambiguous; /* several entries add this keeper id with different addresses (DEED-24) */
+    bool has_path;  /* some entry records the path that this home uses for the keeper */
 };
 
 static void add_recorded_address(struct recorded_addresses *r, const struct sl_journal_entry *e,
@@ -37,7 +38,8 @@ static void add_recorded_address(struct recorded_addresses *r, const struct sl_j
 static void read_setup_addresses(struct recorded_addresses *r, const struct sl_journal_entry *e,
                                  struct sl_view body)
 {
-    struct sl_setup_entry *setup = malloc(sizeof *setup); /* some 60 KiB */
+    /* About 60 KiB is too large for the stack. */
+    struct sl_setup_entry *setup = malloc(sizeof *setup);
 
     if (setup != NULL && sl_setup_entry_read(body, setup, NULL) == SL_OK)
         for (size_t i = 0; i < setup->keeper_count; i++)
@@ -64,7 +66,8 @@ static void read_entry_addresses(struct sl_journal *j, const struct sl_journal_e
         add_recorded_address(r, e, &keeper_body.keeper);
 }
 
-/* A chosen folder has no labels. */
+/* Returns whether the keeper is a folder at a path that no entry records. A folder that the user
+ * chose has no labels, so a keeper with labels needs no search. */
 static bool is_user_chosen_path(struct sl_journal *j, struct recorded_addresses *r)
 {
     if (j == NULL || sl_keeper_is_server_url(r->keeper->url) || r->keeper->labels[0] != '\0')
@@ -107,7 +110,8 @@ void sl_chosen_paths_replace(struct sl *sl, const struct sl_production *prod, st
     }
 }
 
-/* Devices are numbered from the original labels, so that keepers on one disk get one number. */
+/* A kit has numbers in place of the keepers' device labels. They are assigned from the original
+ * labels, so that keepers on one disk get the same number. */
 void sl_chosen_paths_replace_in_kit(struct sl *sl, const struct sl_production *prod,
                                     struct sl_journal *j, struct sl_vault *kit)
 {

@@ -14,6 +14,6 @@ bool sl_chosen_paths_is_unrecorded(struct sl_journal *j, const struct sl_keeper_
  * Pass a copy, not the keepers of the open vault. `j` may be NULL. */
 void sl_chosen_paths_replace(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
                              struct sl_keeper_info *keepers, size_t count);
-/* The same for a vault that sl_members_build_capture_vault() has made from the open one. */
+/* Does the same for a vault that sl_members_build_capture_vault() has made from the open one. */
 void sl_chosen_paths_replace_in_kit(struct sl *sl, const struct sl_production *prod,
                                     struct sl_journal *j, struct sl_vault *kit);

@@ -20,9 +20,10 @@
 #define KNOWN_HOSTS_MAX (1u << 20)
 #define LITERAL_PREFIX  "literal:"
 
-/* ---- from a person ---- */
+/* ---- Reading credentials from the user ---- */
 
-/* A password between "://" and '@' would be seen by whoever lists the machine's programs. */
+/* Returns whether the URL has a password between "://" and '@'. On a command line, anyone who lists
+ * the machine's processes could read it. */
 static bool has_password(const char *proxy)
 {
     const char *host = strstr(proxy, "://");
@@ -100,13 +101,15 @@ sl_rc sl_credentials_load_file(struct sl *sl, struct sl_vault *v, size_t keeper_
     if (rc == SL_OK)
         rc = sl_credentials_parse(literal ? NULL : sl_context_os(sl), sl_secret_expose(given),
                                   address, sizeof address, &credentials, err);
-    if (rc == SL_E_BROKEN) /* a person's file: to be written anew */
+    /* The user wrote this file and can correct it, so a syntax error is a usage error. */
+    if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
     if (rc == SL_OK && url != NULL && (address[0] == '\0' || strlen(address) >= capacity))
         rc = sl_fail(err, SL_E_USAGE,
                      _("the first line does not begin with a keeper's address\n"
                        "  write the address at the start of the credentials file"));
-    /* A keep:// invitation begins with its address, which is harmless if nothing changes. */
+    /* A keep:// invitation begins with the keeper's address. Accept an address here if it is the
+     * one that the keeper already has. */
     if (rc == SL_OK && url == NULL && address[0] != '\0' &&
         strcmp(address, v->keepers[keeper_index].url) != 0)
         rc = sl_fail(err, SL_E_USAGE,
@@ -164,13 +167,13 @@ void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info 
         return;
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, k->url, O_RDONLY | O_DIRECTORY, 0, 0) };
     if (dir.fd < 0 || os->space(os->self, dir.fd, &space) != 0)
-        return; /* the caller reports that when it opens the keeper */
+        return; /* The caller reports this failure when it opens the keeper. */
     const struct sl_disk_warning warning = sl_file_system_warning(os, &space);
     if (warning.kind[0] != '\0')
         sl_log(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias, warning.text);
 }
 
-/* ---- to others ---- */
+/* ---- Passing credentials on to kits and other homes ---- */
 
 sl_rc sl_credentials_copy_write_only(const struct sl_vault *from, struct sl_vault *to,
                                      struct sl_err *err)
@@ -209,7 +212,7 @@ void sl_credentials_warn_if_shared(struct sl *sl, const struct sl_vault *v)
     }
 }
 
-/* ---- from the journal ---- */
+/* ---- Validating credentials from the journal ---- */
 
 bool sl_credentials_are_reader_only(struct sl_view credentials)
 {

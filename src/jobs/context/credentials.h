@@ -18,16 +18,15 @@ sl_rc sl_credentials_set_proxy(struct sl *sl, const char *given, struct sl_vault
 sl_rc sl_credentials_load_invitation(struct sl *sl, const char *path, struct sl_secret **ret,
                                      struct sl_err *err);
 
-/* Reads the credentials of keeper `keeper_index` from a file ("-": standard input). If `url`
- * (`capacity` bytes) is not NULL, the file must begin with an address, which is stored there.
- * Otherwise the file must have no address. With "literal:" before its name, no value can name
- * another file. */
+/* Reads a keeper's credentials from a file ("-": standard input). If `url` (`capacity` bytes) is
+ * not NULL, the file must begin with an address, which is stored there. Otherwise the file must
+ * have no address. With "literal:" before its name, no value can name another file. */
 sl_rc sl_credentials_load_file(struct sl *sl, struct sl_vault *v, size_t keeper_index,
                                const char *file, char *url, size_t capacity, struct sl_err *err);
 
-/* Pins the host key of keeper `keeper_index` if it uses SSH and has no host-key label. The key is
- * taken from at->known_hosts once, and then applies on every machine. Returns SL_E_REFUSED if the
- * key is unknown. */
+/* Pins the keeper's host key if it uses SSH and has no host-key label. The key is taken from
+ * at->known_hosts once, and then applies on every machine. Returns SL_E_REFUSED if the key is
+ * unknown. */
 sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v,
                                   size_t keeper_index, struct sl_err *err);
 

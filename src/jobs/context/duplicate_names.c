@@ -13,9 +13,11 @@
 #include "base/hex.h"
 #include "base/message.h"
 
-#define KEY_BYTES_SHOWN 8u /* bytes: enough to tell a few apart, and to take one back */
+/* This many bytes of a key are enough to distinguish a few keys, and to name the one to revoke. */
+#define KEY_BYTES_SHOWN 8u
 #define LISTED_KEYS_MAX 4u
-#define LIST_SIZE       700u /* sl_log() has some 1000 bytes */
+/* The list must fit into one message of sl_log(), which holds about 1000 bytes. */
+#define LIST_SIZE       700u
 
 static void append_key_description(const struct sl_journal_author *author, char list[LIST_SIZE])
 {

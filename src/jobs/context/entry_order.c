@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads the heads of an entry, to learn what its author had seen.
+ * Reads an entry's heads, which list the latest entries that its author had seen.
  */
 #include "context/entry_order.h"
 
@@ -12,7 +12,8 @@
 sl_rc sl_entry_order_read(struct sl_journal *j, const struct sl_journal_entry *e,
                           struct sl_entry_order *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *buffer = NULL; /* the entry holds its session's keys */
+    /* Use guarded memory, because the decrypted entry contains its session's keys. */
+    SL_AUTO_FREE(secret) *buffer = NULL;
     struct sl_entry_record record;
     struct sl_session session;
     struct sl_stored_entry stored_entry;

@@ -8,7 +8,8 @@
 
 #include "journal/load.h"
 
-struct sl_entry_order { /* when an entry was written */
+/* the evidence for when an entry was written */
+struct sl_entry_order {
     int64_t claimed_time;
     struct sl_session_head heads[SL_HEADS_MAX];
     size_t head_count; /* 0: it has none, or cannot be fetched; only the time is known */

@@ -17,31 +17,36 @@
 #include "transfer/put.h"
 #include "transfer/timeouts.h"
 
-#define COMMIT_BATCH_MAX 256u /* slips in memory: 16 MiB; of more, only whole entries go together */
+/* Maximum number of stored entries in memory (16 MiB). A longer session is committed in several
+ * steps, each with all copies of its entries. */
+#define COMMIT_BATCH_MAX 256u
 
-struct queued_entry { /* one entry, as each keeper of the session gets it */
+/* One entry, with its object name and its copy for each keeper. */
+struct queued_entry {
     struct sl_object names[SL_KEEPERS_MAX];
     struct sl_id group;
-    uint8_t *stored_entries; /* until they are durable; then NULL */
-    uint32_t absent;         /* keepers for which a forwarded entry has no copy */
+    uint8_t *stored_entries; /* one copy per keeper; NULL once they are committed to the spool */
+    uint32_t absent;         /* bit mask of the keepers for which a forwarded entry has no copy */
 };
 
 struct sl_entry_writer {
     struct sl *sl;
-    struct sl_home *home;         /* borrowed */
-    const struct sl_vault *vault; /* borrowed */
+    struct sl_home *home;         /* borrowed from the caller */
+    const struct sl_vault *vault; /* borrowed from the caller */
     struct sl_connector connector;
     struct sl_spool *spool;
     struct sl_session_writer *session_writer;
     struct queued_entry *entries;
     size_t count, capacity;
-    size_t committed; /* entries that are durable */
-    uint32_t refused; /* seats where this person may not write: others carry it on */
+    size_t committed; /* number of entries that are already durable in the spool */
+    /* Bit mask of the keepers where this person may not write. Other people's commands copy the
+     * entries there. */
+    uint32_t refused;
     struct sl_err refusal;
     bool by_mail;                /* no keeper is reachable, and the entries go into a reply file */
-    struct sl_entry_set written; /* remembered once a keeper has them */
-    struct sl_buf bundle;        /* of a testimony or a recovery record */
-    struct sl_view bundle_rest;  /* of that bundle, still to be written */
+    struct sl_entry_set written; /* entries that the home will remember once a keeper has them */
+    struct sl_buf bundle; /* the author's bundle, stored with a testimony or a recovery record */
+    struct sl_view bundle_rest; /* the part of `bundle` that is not written yet */
 };
 
 void sl_entry_writer_free(struct sl_entry_writer *writer)
@@ -69,7 +74,7 @@ const struct sl_entry_set *sl_entry_writer_get_written(const struct sl_entry_wri
     return &writer->written;
 }
 
-/* For every member, and without a body besides. */
+/* Adds an entry that has only a journal body, which every member can read. */
 static sl_rc add_journal_body_entry(struct sl_entry_writer *writer, uint32_t kind,
                                     const struct sl_buf *body, struct sl_err *err)
 {
@@ -87,7 +92,8 @@ static sl_rc add_opened_entry(struct sl_entry_writer *writer, enum sl_role role,
     return add_journal_body_entry(writer, SL_ENTRY_OPENED, &body, err);
 }
 
-/* BUNDLE-4 */
+/* A session that writes a testimony or a recovery record must store its author's bundle. The first
+ * piece goes into the OPENED entry (BUNDLE-4). */
 static sl_rc add_opened_entry_with_bundle(struct sl_entry_writer *writer, struct sl_err *err)
 {
     const struct sl_vault *v = writer->vault;
@@ -167,7 +173,7 @@ sl_rc sl_entry_writer_open_date_only(struct sl *sl, struct sl_home *home, const 
     return SL_OK;
 }
 
-/* All that was said since the last time, in one step. */
+/* Stores all entries that were added since the last commit in the spool, in one atomic step. */
 static sl_rc commit_to_spool(struct sl_entry_writer *writer, struct sl_err *err)
 {
     size_t keepers = writer->vault->keeper_count, count = 0;
@@ -300,7 +306,8 @@ static sl_rc announce_uploads_to_keeper(const struct sl_entry_writer *writer, si
     return rc;
 }
 
-/* Seat i of a session is keeper i of the vault. Each has a spool's handle and memory of its own. */
+/* Slot i of a session is keeper i of the vault. Calls for different keepers may run in parallel, so
+ * each has its own spool handle and buffer. */
 static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, struct sl_err *err)
 {
     struct sl_entry_writer *writer = ctx;
@@ -336,8 +343,8 @@ void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault
            v->keepers[keeper_index].alias, cause->text);
 }
 
-/* All side by side; folders at hand in their order, for none of them keeps anybody waiting. Returns
- * whether one keeper took everything. */
+/* Sends to all keepers in parallel, or one after another if all are local folders, which never
+ * cause a long wait. Returns whether at least one keeper stored every entry. */
 static bool send_to_all_keepers(struct sl_entry_writer *writer)
 {
     bool any_spooled = false, stored = false;
@@ -385,7 +392,8 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
         sl_remembered_save_own_entries(writer->home, writer->vault, &writer->written, &reporter);
     sl_connector_clear(&writer->connector);
     struct sl_err cause = { 0 };
-    if (sl_spool_finish_batches(writer->spool, &cause) != SL_OK) /* it waits as it lies */
+    /* A warning is enough, because the entries stay in the spool in their current form. */
+    if (sl_spool_finish_batches(writer->spool, &cause) != SL_OK)
         sl_log(writer->sl, SL_SAY_WARNING, "%s", cause.text);
     SL_TRY(sl_check_cancelled(writer->sl, err));
     if (sl_spool_delete_unneeded(writer->spool, &cause) != SL_OK)
@@ -393,7 +401,8 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
     return SL_OK;
 }
 
-/* Whether one keeper has it; then it waits no longer for those that refuse it. */
+/* Returns whether at least one keeper has the entry. If so, the entry is removed from the spool for
+ * the keepers that refused it. */
 static bool settle_if_delivered(struct sl_entry_writer *writer, const struct queued_entry *queued)
 {
     const struct sl_keeper_info *keepers = writer->vault->keepers;
@@ -404,8 +413,9 @@ static bool settle_if_delivered(struct sl_entry_writer *writer, const struct que
         undelivered += sl_vault_keeper_is_lost(writer->vault, i) ||
                        (queued->absent >> i & 1) != 0 ||
                        sl_spool_has(writer->spool, &keepers[i].id, false, &queued->names[i]);
+    /* If the removal fails, the next command removes the entry. */
     for (size_t i = 0; i < count && undelivered < count; i++)
-        if ((writer->refused >> i & 1) != 0) /* else the next command does */
+        if ((writer->refused >> i & 1) != 0)
             (void)sl_spool_dequeue(writer->spool, SL_COPY_MISSING, &no_group, &keepers[i].id,
                                    &queued->names[i], NULL);
     return undelivered < count;

@@ -36,8 +36,8 @@ const struct sl_entry_set *sl_entry_writer_get_written(const struct sl_entry_wri
 void sl_entry_writer_free(struct sl_entry_writer *writer);
 SL_OWNED(entry_writer)
 
-/* The content of an entry: a body, which is encrypted here to `recipients`, and a journal body
- * (`journal_body`), which every member can read. */
+/* The content of an entry: a body, which is encrypted here to `recipients`, and a journal body,
+ * which every member can read. */
 struct sl_entry_content {
     uint32_t kind;
     struct sl_view body; /* empty: none */
@@ -60,9 +60,9 @@ sl_rc sl_entry_writer_add_author(struct sl_entry_writer *writer,
                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES], enum sl_role role,
                                  const char *alias, struct sl_err *err);
 
-/* Adds an entry that somebody else wrote, and takes entry->slips. `absent` marks the keepers for
- * which it has no copy. Open the writer as for a setup, so that it adds no entry of its own, and
- * end with sl_entry_writer_commit() instead of sl_entry_writer_close(). */
+/* Adds an entry that somebody else wrote, and takes ownership of its stored entries. `absent` marks
+ * the keepers for which it has no copy. Open the writer as for a setup, so that it adds no entry of
+ * its own, and end with sl_entry_writer_commit() instead of sl_entry_writer_close(). */
 sl_rc sl_entry_writer_forward(struct sl_entry_writer *writer, struct sl_encrypted_entry *entry,
                               uint32_t absent, struct sl_err *err);
 sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err);
@@ -78,7 +78,7 @@ void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault
 /* Returns SL_E_RETRY if some entry has reached no keeper; it then waits in the spool. Once one
  * keeper has a member's or trustee's entry, it is not kept for keepers that refuse it. */
 sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_err *err);
-/* Returns that SL_E_RETRY error, with the reason `reason`, which may be "". */
+/* Returns that SL_E_RETRY error. `reason` may be "". */
 sl_rc sl_entry_writer_fail_unsent(const char *reason, struct sl_err *err);
 
 /* Writes and sends a session that authorises a write-only machine. Call it before the machine gets

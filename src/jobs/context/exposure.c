@@ -17,9 +17,10 @@ static const struct sl_journal_entry *next_trusted_entry(const struct sl_journal
     return NULL;
 }
 
-/* ---- who can read a locker ---- */
+/* ---- Which keys can read a locker ---- */
 
-/* Whoever granted a locker had its key, although the journal may not show how they got it. */
+/* Returns whether the entry is a request or grant by this key, or a grant to it. The author of a
+ * grant had the locker's key, although the journal may not show how they got it. */
 static bool implies_locker_access(const struct sl_journal_entry *e,
                                   const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
@@ -85,7 +86,7 @@ const uint8_t *sl_exposure_find_revoked_reader(const struct sl_journal *j,
     return NULL;
 }
 
-/* ---- before or after a revocation ---- */
+/* ---- Whether a locker was created after a revocation ---- */
 
 static sl_rc knew_of_revocation(struct sl_journal *j, const struct sl_journal_entry *announcement,
                                 const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
@@ -103,14 +104,17 @@ static sl_rc knew_of_revocation(struct sl_journal *j, const struct sl_journal_en
         *ret = sl_entry_order_has_seen(j, &created, e->session, e->number);
         if (*ret)
             break;
-        /* Only the times say so, and the creator's clock may have been ahead. */
+        /* Only the claimed times put the locker after the revocation, and its creator's clock may
+         * have been ahead. So check that the revocation's author had not already seen the
+         * locker. */
         SL_TRY(sl_entry_order_read(j, e, &revoked, err));
         *ret = !sl_entry_order_has_seen(j, &revoked, announcement->session, announcement->number);
     }
     return sl_journal_status(j, err);
 }
 
-/* A locker can be announced several times, and exists from the first. */
+/* Several entries can announce one locker. The locker exists from the earliest, so all of them must
+ * come after the revocation. */
 sl_rc sl_exposure_is_after_revocation(struct sl_journal *j, const struct sl_id *locker,
                                       const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
                                       struct sl_err *err)
@@ -130,7 +134,7 @@ sl_rc sl_exposure_is_after_revocation(struct sl_journal *j, const struct sl_id *
     return SL_OK;
 }
 
-/* Sets *ret if `a` was created after some revocation, and `b` was not. */
+/* Sets *ret if locker `a` was created after some revocation, and locker `b` was not. */
 static sl_rc covers_more_revocations(struct sl_journal *j, const struct sl_id *a,
                                      const struct sl_id *b, bool *ret, struct sl_err *err)
 {

@@ -17,10 +17,10 @@ enum sl_exposure_evidence sl_exposure_find_access(const struct sl_journal *j,
                                                   const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
 /* Returns the next trusted revocation of a person after `e` (the first if `e` is NULL), or NULL.
- * The revoked key is in says->to. */
+ * The revoked key is among the entry's parsed fields. */
 const struct sl_journal_entry *sl_exposure_next_revoked_person(const struct sl_journal *j,
                                                                const struct sl_journal_entry *e);
-/* Returns a revoked key that has a trusted trace of access to the locker, or NULL. */
+/* Returns a revoked key whose access to the locker is shown by trusted entries, or NULL. */
 const uint8_t *sl_exposure_find_revoked_reader(const struct sl_journal *j,
                                                const struct sl_id *locker);
 

@@ -20,11 +20,11 @@
 #include "text/text.h"
 
 #define READ_CHUNK_BYTES 4096u
-/* header, nonce and tags of a sealed file, more than enough */
+/* generous bound on the size of an age file's header, nonce and tags */
 #define AGE_OVERHEAD_MAX ((size_t)4096)
 #define KEY_FILE_MAX     (2u << 20)
 
-/* ---- reading ---- */
+/* ---- Reading files ---- */
 
 sl_rc sl_file_read(struct sl *sl, const char *path, const char *what, struct sl_buf *ret,
                    struct sl_err *err)
@@ -61,9 +61,10 @@ sl_rc sl_file_read_secret(struct sl *sl, const char *path, size_t max, struct sl
     return sl_secret_copy(sl_buf_view(&content), ret, err);
 }
 
-/* ---- writing ---- */
+/* ---- Writing files ---- */
 
-/* Files of people are never written over: there is no --force for them to speak of. */
+/* Files that people exchange are never overwritten. Their commands have no --force option, so the
+ * message suggests only another name. */
 static sl_rc plan_new_file(struct sl *sl, const char *path, struct sl_stream_out *out,
                            struct sl_err *err)
 {
@@ -113,7 +114,7 @@ sl_rc sl_file_write_private(struct sl *sl, const char *path, struct sl_view byte
     return write_new_file(sl, path, true, bytes, err);
 }
 
-/* ---- texts ---- */
+/* ---- Armoured texts ---- */
 
 sl_rc sl_file_read_armored(struct sl *sl, const char *path, enum sl_armor_text_kind kind,
                            struct sl_buf *ret, struct sl_err *err)
@@ -132,7 +133,8 @@ sl_rc sl_file_decode_armored_at(const char *path, struct sl_view message,
 
     if (rc == SL_OK || (rc == SL_E_MISSING && index > 0))
         return rc;
-    /* A text that people copy about: to be had anew, and no sign of failing storage. */
+    /* People copy these texts by hand, so damage does not indicate failing storage. The user must
+     * obtain the text again. */
     if (rc == SL_E_BROKEN || rc == SL_E_MISSING)
         rc = SL_E_USAGE;
     return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
@@ -147,7 +149,7 @@ sl_rc sl_file_write_armored(struct sl *sl, const char *path, enum sl_armor_text_
     return sl_file_write(sl, path, sl_buf_view(&text), err);
 }
 
-/* ---- cards ---- */
+/* ---- Contact files ---- */
 
 /* Returns the file's name without its extension. The result is empty if that is not a valid alias,
  * or if a browser or a mail program chose it. */
@@ -238,7 +240,8 @@ sl_rc sl_file_path_from_contact(struct sl *sl, const struct sl_contact_file *c, 
     const char *base = slash != NULL ? slash + 1 : c->path;
     char alias[SL_NAME_MAX + 1];
 
-    (void)sl_windows_escape_name(sl->os, c->alias, alias); /* the caller shows the path */
+    /* A change to the name needs no message, because the caller shows the resulting path. */
+    (void)sl_windows_escape_name(sl->os, c->alias, alias);
     const char *name = c->ignore_file_name ? alias : base;
     size_t stem = strlen(name), suffix_len = strlen(".card");
     int len = 0;
@@ -255,7 +258,7 @@ sl_rc sl_file_path_from_contact(struct sl *sl, const struct sl_contact_file *c, 
     return SL_OK;
 }
 
-/* ---- sealed files ---- */
+/* ---- Encrypted files ---- */
 
 sl_rc sl_file_encrypt_armored(struct sl_view secret, const struct sl_age_recipient *to,
                               struct sl_buf *ret, struct sl_err *err)
@@ -269,7 +272,8 @@ sl_rc sl_file_encrypt_armored(struct sl_view secret, const struct sl_age_recipie
     return sl_armor_write_finish(&armor, ret, err);
 }
 
-/* Of several sealed files in one the first that opens. */
+/* A message may contain several age files. Decrypts the first one that is encrypted to this
+ * identity. */
 static sl_rc decrypt_first_matching(struct sl_view message, struct sl_age_identity *identity,
                                     struct sl_secret **ret, struct sl_err *err)
 {
@@ -290,7 +294,8 @@ static sl_rc decrypt_first_matching(struct sl_view message, struct sl_age_identi
 sl_rc sl_file_read_encrypted(struct sl *sl, const char *path, struct sl_age_identity *identity,
                              size_t max, struct sl_secret **ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX); /* it may be in a saved mail */
+    /* The limit is generous, because the age file may be inside a saved mail. */
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
 
     SL_TRY(sl_file_read(sl, path, _("file of this kind"), &file, err));
     if (file.len == 0)
@@ -332,7 +337,8 @@ bool sl_file_is_within_folder(const struct sl_os *os, const char *folder, const 
     while (at.fd >= 0 && os->fstat(os->self, at.fd, &current) == 0) {
         if (current.st_dev == outer_stat.st_dev && current.st_ino == outer_stat.st_ino)
             return true;
-        if (current.st_dev == child.st_dev && current.st_ino == child.st_ino) /* above "/" is "/" */
+        /* The root has been reached: the parent of "/" is "/". */
+        if (current.st_dev == child.st_dev && current.st_ino == child.st_ino)
             return false;
         child = current;
         int parent = os->open(os->self, at.fd, "..", flags, 0, 0);

@@ -62,8 +62,8 @@ sl_rc sl_file_path_from_contact(struct sl *sl, const struct sl_contact_file *c, 
  * the caller clears it. */
 sl_rc sl_file_encrypt_armored(struct sl_view secret, const struct sl_age_recipient *to,
                               struct sl_buf *ret, struct sl_err *err);
-/* Decrypts an age file, armoured or not, with `identity`. If the file contains several, it uses the
- * first that can be decrypted. */
+/* Decrypts an age file, armoured or not. If the file contains several, it uses the first that
+ * `identity` can decrypt. */
 sl_rc sl_file_read_encrypted(struct sl *sl, const char *path, struct sl_age_identity *identity,
                              size_t max, struct sl_secret **ret, struct sl_err *err);
 /* Returns whether a file begins with a passphrase-encrypted identity, as the key file of a web page

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Follows added keepers (added_keepers.c) and moved ones (moved_keepers.c).
+ * Updates a vault with the keepers that the journal records as added (added_keepers.c) or moved
+ * (moved_keepers.c).
  */
 #include "context/follow_keepers.h"
 
@@ -17,7 +18,9 @@ sl_rc sl_keepers_follow_changes(struct sl *sl, struct sl_production *prod, struc
 
     SL_TRY(sl_added_keepers_adopt(sl, prod, j, policy, err));
     *changed = prod->vault->keeper_count > old_count;
-    if (!*changed) /* otherwise the new keepers may know of a later move */
+    /* If keepers were added, moves wait until the journal is loaded again, because the new keepers
+     * may know of a later move. */
+    if (!*changed)
         sl_moved_keepers_try_addresses(sl, prod, j, policy != SL_TIMEOUT_SKIP_SLOW, changed);
     return SL_OK;
 }

@@ -36,6 +36,5 @@ sl_rc sl_keepers_check_none_deferred(const struct sl_production *prod, struct sl
 /* Returns the index of the keeper with this id, or v->keeper_count. */
 size_t sl_keepers_index_of(const struct sl_vault *v, const struct sl_id *id);
 
-/* Forgets that keeper `keeper_index` was unreachable in this command, after its address has
- * changed. */
+/* Forgets that the keeper was unreachable in this command, after its address has changed. */
 void sl_keepers_reset_unreachable(struct sl *sl, const struct sl_vault *v, size_t keeper_index);

@@ -15,7 +15,8 @@
 #include "transfer/put.h"
 
 #define NAMES_PER_BATCH        64u
-#define COPIES_PER_COMMAND_MAX 256u /* slips in one command: the next goes on */
+/* One command copies at most this many stored entries. The next command continues. */
+#define COPIES_PER_COMMAND_MAX 256u
 
 struct forwarder {
     const struct sl_vault *vault;
@@ -23,12 +24,14 @@ struct forwarder {
     struct sl_spool *spool;
     struct sl_put_buffer *buffer;
     size_t sent;
-    bool has_unfinished_rolls; /* some are unfinished here, and count on what waits */
+    /* Unfinished offloads in this home depend on what is in the spool. */
+    bool has_unfinished_rolls;
 };
 
-/* ---- what waits here ---- */
+/* ---- Sending this home's spooled entries ---- */
 
-/* Put, then proved, as when it was said. Somebody else may have carried it there meanwhile. */
+/* Uploads the entry and verifies the copy, as for a new entry. Somebody else may have copied the
+ * entry to this keeper in the meantime. */
 static sl_rc send_spooled_entry(struct forwarder *fwd, size_t keeper_index,
                                 const struct sl_object *name, struct sl_err *err)
 {
@@ -47,8 +50,8 @@ static sl_rc send_spooled_entry(struct forwarder *fwd, size_t keeper_index,
     return rc;
 }
 
-/* An entry of this home that another keeper holds: whoever may write carries it on. What does not
- * go now does with the next command. */
+/* Removes this home's entries from one keeper's spool if another keeper holds them: anybody with
+ * write access will copy them from there. If a removal fails, the next command tries again. */
 static void unspool_entries_held_elsewhere(struct forwarder *fwd, size_t keeper_index)
 {
     const struct sl_id *keeper = &fwd->vault->keepers[keeper_index].id;
@@ -69,7 +72,8 @@ static void unspool_entries_held_elsewhere(struct forwarder *fwd, size_t keeper_
     }
 }
 
-/* Where shards wait, entries of a roll do too: these go together, with `send`. */
+/* Sends nothing if shards are spooled for this keeper. The entries of their roll are then spooled
+ * too, and `safelight send` must send both together. */
 static sl_rc send_spooled_to_keeper(struct forwarder *fwd, size_t keeper_index, struct sl_err *err)
 {
     const struct sl_id *keeper = &fwd->vault->keepers[keeper_index].id;
@@ -89,7 +93,8 @@ static sl_rc send_spooled_to_keeper(struct forwarder *fwd, size_t keeper_index, 
     return SL_OK;
 }
 
-/* It answered a moment ago, and nothing gets through to it: said at once, as a silence is long. */
+/* Warns if an upload timed out although the keeper answered a moment ago. The warning appears at
+ * once, because each timeout makes the user wait a long time. */
 static void warn_if_stalled(struct sl *sl, const struct forwarder *fwd, size_t keeper_index,
                             uint64_t elapsed_ns, const struct sl_err *cause)
 {
@@ -110,7 +115,8 @@ static void send_spooled_to_all(struct sl *sl, struct forwarder *fwd)
         if (k == NULL)
             continue;
         k->may_use_entry_token = true;
-        /* what stays here is counted by status, and told by send */
+        /* A failure needs no message here: `safelight status` counts what stays in the spool, and
+         * `safelight send` reports why. */
         sl_rc rc = send_spooled_to_keeper(fwd, i, &cause);
         k->may_use_entry_token = false;
         if (rc == SL_E_RETRY)
@@ -162,7 +168,7 @@ bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struc
     return fwd.sent > 0;
 }
 
-/* ---- what others wait for ---- */
+/* ---- Copying entries to keepers that lack them ---- */
 
 static void copy_missing_entries(struct sl *sl, struct sl_journal *j)
 {
@@ -178,7 +184,7 @@ static void copy_missing_entries(struct sl *sl, struct sl_journal *j)
                 continue;
             if (copied++ == COPIES_PER_COMMAND_MAX || sl_check_cancelled(sl, NULL) != SL_OK)
                 return;
-            /* A keeper that takes nothing of us is asked once: another home may. */
+            /* Stop after a keeper's first failure. Another home may have write access there. */
             can_write = sl_journal_replicate_entry(j, keeper_index, &e, NULL) == SL_OK;
         }
     }
@@ -191,7 +197,7 @@ void sl_forward_to_lagging_keepers(struct sl *sl, struct sl_journal *j)
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
 }
 
-/* ---- what reached nobody ---- */
+/* ---- Advice for an entry that reached no keeper ---- */
 
 sl_rc sl_forward_add_offline_advice(sl_rc rc, const char *advice, struct sl_err *err)
 {

@@ -9,7 +9,7 @@
 #include "context/production.h"
 
 /* Sends the waiting entries to the reachable keepers. Returns true if any were sent (counted in
- * o->sent); the journal must then be loaded again. Nothing is requested twice. */
+ * prod->sent); the journal must then be loaded again. Nothing is requested twice. */
 bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struct sl_journal *j);
 
 /* Copies entries to keepers that are behind, where this home may write. */

@@ -20,7 +20,7 @@ void sl_keeper_claims_free(struct sl_keeper_claims *c)
     free(c);
 }
 
-/* ---- the entries ---- */
+/* ---- Reading the KEEPER entries ---- */
 
 sl_rc sl_keeper_claims_read_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                   struct sl_secret **buffer, struct sl_keeper_body *ret,
@@ -32,7 +32,8 @@ sl_rc sl_keeper_claims_read_entry(struct sl_journal *j, const struct sl_journal_
     return sl_keeper_body_read(sl_buf_view(&body), ret, err);
 }
 
-/* An entry backs the vault's keeper with the same id, shard number and address. */
+/* If the vault has a keeper with the entry's id, shard number and address, records who added that
+ * keeper and returns true. */
 static bool credit_matching_own_keeper(struct sl_keeper_claims *c,
                                        const struct sl_keeper_claim *claim)
 {
@@ -99,14 +100,16 @@ sl_rc sl_keeper_claims_read(struct sl *sl, struct sl_journal *j, struct sl_keepe
     return SL_OK;
 }
 
-/* ---- the evidence ---- */
+/* ---- Collecting evidence and ranking ---- */
 
-/* If no keeper gives the founding, any keeper of the vault may be one of its keepers. */
+/* Marks the keepers that the setup entry lists. If that entry cannot be fetched, all of the vault's
+ * keepers are marked, because any may be listed there. */
 static sl_rc mark_setup_keepers(struct sl_journal *j, struct sl_keeper_claims *c,
                                 struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
-    struct sl_setup_entry *setup = malloc(sizeof *setup); /* some 60 KiB */
+    /* About 60 KiB is too large for the stack. */
+    struct sl_setup_entry *setup = malloc(sizeof *setup);
     bool known = false;
 
     SL_TRY(sl_check_alloc(setup, err));
@@ -142,9 +145,9 @@ static sl_rc find_keeper_usage(const struct sl_journal *j, struct sl_keeper_clai
     return rc;
 }
 
-/* No entry records that a keeper was filled, and a forged entry can copy a true keeper's id. A look
- * at a folder settles both. Servers are not asked: a person must see an address before this home
- * connects to it. */
+/* No entry records that a keeper was filled, and a forged entry can copy a true keeper's id.
+ * Listing the folder answers both questions. Servers are not asked: a person must see an address
+ * before this home connects to it. */
 static sl_rc probe_folders_for_entries(struct sl *sl, struct sl_keeper_claims *c,
                                        struct sl_err *err)
 {
@@ -162,7 +165,8 @@ static sl_rc probe_folders_for_entries(struct sl *sl, struct sl_keeper_claims *c
     return SL_OK;
 }
 
-/* DEED-23 */
+/* Every home must rank conflicting keepers by the same criteria, in this order. Claimed times have
+ * no effect (DEED-23). */
 int sl_keeper_claims_compare(const struct sl_keeper_claim *a, const struct sl_keeper_claim *b)
 {
     const int criteria[] = {

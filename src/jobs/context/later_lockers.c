@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Adds later lockers to an open production when they are granted or named, and tells readers about
- * replacements.
+ * Adds lockers that were created after setup to an open production when they are granted or named,
+ * and reports to the user which lockers were replaced.
  */
 #include "context/later_lockers.h"
 
@@ -15,9 +15,9 @@
 #include "home/locker_keys.h"
 #include "journal/later_lockers.h"
 
-#define REPORTED_MAX 8u /* replacements that are named one by one */
+#define REPORTED_MAX 8u /* maximum number of a locker's replacements that get a warning */
 
-/* ---- from the journal to the vault ---- */
+/* ---- Adding a locker to the vault ---- */
 
 static void copy_replacement_chain(const struct sl_journal *j,
                                    const struct sl_journal_later_locker *l,
@@ -32,7 +32,8 @@ static void copy_replacement_chain(const struct sl_journal *j,
                    first != NULL ? first->announced.name : sl_journal_locker_name(j, &l->family));
 }
 
-/* Entries that were parsed before the vault had this locker. */
+/* Sets the locker index in the requests and grants that were parsed before the vault had this
+ * locker. */
 static void link_entries_to_locker(struct sl_journal *j, const struct sl_id *id, int locker)
 {
     for (size_t i = 0; j != NULL && i < j->control.count; i++) {
@@ -43,7 +44,7 @@ static void link_entries_to_locker(struct sl_journal *j, const struct sl_id *id,
     }
 }
 
-/* From the home's record if there is one, otherwise from the journal. */
+/* Uses the home's own record of the locker if there is one, and otherwise the journal's. */
 static sl_rc add_locker_to_vault(struct sl_production *prod, struct sl_journal *j,
                                  const struct sl_id *id, int *ret, struct sl_err *err)
 {
@@ -65,7 +66,7 @@ static sl_rc add_locker_to_vault(struct sl_production *prod, struct sl_journal *
     return SL_OK;
 }
 
-/* ---- grants ---- */
+/* ---- Accepting grants ---- */
 
 sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journal_entry *e,
                                      struct sl_age_identity **ret, struct sl_err *err)
@@ -85,7 +86,8 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
     return sl_age_identity_parse(grant.identity, ret, err);
 }
 
-/* The key is verified first, so that a false grant takes neither a place nor a name. */
+/* The granted key is verified first, so that a false grant occupies neither a locker slot nor a
+ * name in the vault. */
 static sl_rc accept_grant(struct sl_production *prod, struct sl_journal *j,
                           const struct sl_journal_entry *e, const struct sl_journal_later_locker *l,
                           struct sl_err *err)
@@ -145,7 +147,8 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
     return SL_OK;
 }
 
-/* A home that cannot be written learns the same again next time. */
+/* Failures to save are ignored: a read-only home derives the same state from the journal next
+ * time. */
 static void refresh_locker_state(struct sl_production *prod, struct sl_journal *j, int locker)
 {
     struct sl_later_locker *known = &prod->vault->later[locker];
@@ -153,7 +156,7 @@ static void refresh_locker_state(struct sl_production *prod, struct sl_journal *
         sl_journal_later_locker_by_id(j, &known->announced.id);
     struct sl_later_locker_copies copies;
 
-    /* a link was missing before */
+    /* A link in the locker's chain of replacements was missing when the locker was saved. */
     if (l != NULL && !known->created_here && l->depth > known->depth) {
         copy_replacement_chain(j, l, known);
         (void)sl_later_locker_save(prod->home, prod->vault, locker, NULL);
@@ -180,7 +183,7 @@ sl_rc sl_later_lockers_add_granted(struct sl *sl, struct sl_production *prod, st
     return SL_OK;
 }
 
-/* ---- by name ---- */
+/* ---- Finding a locker by name ---- */
 
 static const struct sl_id *find_locker_id_by_name(const struct sl_vault *v,
                                                   const struct sl_journal *j, const char *name)
@@ -259,7 +262,7 @@ sl_rc sl_later_lockers_add_by_name(struct sl_production *prod, struct sl_journal
                : SL_OK;
 }
 
-/* ---- for readers ---- */
+/* ---- Reporting replacements ---- */
 
 static void report_replacement(struct sl *sl, const struct sl_journal *j, const char *old,
                                const struct sl_journal_later_locker *l, bool readable_too)
@@ -315,7 +318,8 @@ void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, c
     const int old = sl_vault_find_locker(j->vault, name);
     if (old >= 0 && (is_whole_locker || is_pattern))
         report_replacements(sl, j, old, is_whole_locker && !included);
-    for (int i = 0; old < 0 && is_pattern && i < (int)j->vault->locker_count; i++) /* "*.MXF" */
+    /* A pattern without a locker, such as "*.MXF", applies to every unlocked locker. */
+    for (int i = 0; old < 0 && is_pattern && i < (int)j->vault->locker_count; i++)
         if (j->vault->locker_identities[i] != NULL)
             report_replacements(sl, j, i, false);
 }

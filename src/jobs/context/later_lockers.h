@@ -8,7 +8,7 @@
 
 #include "context/production.h"
 
-/* ---- reading (later_lockers.c) ---- */
+/* ---- Reading (later_lockers.c) ---- */
 
 /* Notes which of the later lockers that this home writes to have reached enough keepers. */
 void sl_later_lockers_refresh(struct sl_production *prod, struct sl_journal *j);
@@ -16,9 +16,9 @@ void sl_later_lockers_refresh(struct sl_production *prod, struct sl_journal *j);
  * more can be read: the journal must then be loaded again. */
 sl_rc sl_later_lockers_add_granted(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                    bool *changed, struct sl_err *err);
-/* Finds a locker by name like sl_production_find_locker(), and adds it to the vault if only the
- * home's records or the journal have it. `j` may be NULL. With `for_request`, the home keeps it in
- * its table from now on, with its encrypted key, so that answers can be used without a keeper. */
+/* Finds a locker by name like sl_vault_find_locker(), and adds it to the vault if only the home's
+ * records or the journal have it. `j` may be NULL. With `for_request`, the home keeps it in its
+ * table from now on, with its encrypted key, so that answers can be used without a keeper. */
 sl_rc sl_later_lockers_add_by_name(struct sl_production *prod, struct sl_journal *j,
                                    const char *name, bool for_request, int *ret,
                                    struct sl_err *err);
@@ -36,7 +36,7 @@ void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, c
 sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journal_entry *e,
                                      struct sl_age_identity **ret, struct sl_err *err);
 
-/* ---- writing (locker_target.c) ---- */
+/* ---- Writing (locker_target.c, locker_proof.c) ---- */
 
 /* Returns whether this home may ever encrypt footage to locker number `locker` (LOCKER-6). */
 bool sl_later_locker_is_writable(const struct sl_vault *v, int locker);
@@ -56,7 +56,8 @@ struct sl_later_locker_copies {
 sl_rc sl_later_locker_verify_copies(struct sl_production *prod, struct sl_journal *j, int locker,
                                     struct sl_later_locker_copies *ret, struct sl_err *err);
 /* For a command that does not send the spool first: copies the entries of this key folder's waiting
- * lockers to the reachable keepers, and proves them. After a failure, a locker goes on waiting. */
+ * lockers to the reachable keepers, and verifies them. After a failure, a locker goes on
+ * waiting. */
 void sl_later_lockers_replicate_own(struct sl_production *prod, struct sl_journal *j);
 /* Returns SL_E_RETRY, with the reason code "locker-unproved" and advice. `j` may be NULL.
  * `next_command` has the arguments of the command that finishes the work; NULL means `locker

@@ -39,11 +39,13 @@ sl_rc sl_library_start_with_os(const struct sl_os *os, const struct sl_talk *cal
     return SL_OK;
 }
 
+/* Creates a library context that uses the real operating system. */
 sl_rc sl_start(const struct sl_talk *callbacks, struct sl **ret, struct sl_err *err)
 {
     return sl_library_start_with_os(sl_os_real(), callbacks, ret, err);
 }
 
+/* Wipes the secrets that the library context holds, and frees it. */
 void sl_end(struct sl *sl)
 {
     if (sl == NULL)
@@ -74,11 +76,12 @@ void sl_library_cache_passphrase(struct sl *sl, const struct sl_secret *passphra
 
     if (!sl->caches_passphrase || passphrase == NULL ||
         sl_secret_copy(sl_secret_expose(passphrase), &copy, NULL) != SL_OK)
-        return; /* it is asked for again */
+        return; /* Without a cached passphrase, the user is simply asked again. */
     sl_secret_free(sl->passphrase);
     sl->passphrase = copy;
 }
 
+/* Asks the running operation to cancel itself. A signal handler may call this. */
 void sl_stop(struct sl *sl)
 {
     atomic_store_explicit(&sl->stop, true, memory_order_relaxed);
@@ -96,7 +99,8 @@ sl_rc sl_check_cancelled(const struct sl *sl, struct sl_err *err)
     return SL_OK;
 }
 
-/* Whoever started us hears one at a time. It is rare that somebody has to wait here. */
+/* The calling program receives one callback at a time. Contention is rare, so polling is good
+ * enough. */
 static void acquire_callback_lock(const struct sl *sl)
 {
     while (atomic_flag_test_and_set(sl->callback_lock))

@@ -28,10 +28,10 @@ struct sl {
     bool warned_of_swap;          /* warn only once per run */
     bool warned_of_memory_lock;
     bool warned_of_work_factor;
-    bool warned_of_share; /* sl_recovery_phrase_warn_trustee() */
+    bool warned_of_share; /* set by sl_recovery_phrase_warn_trustee() */
     /* held from an offload until sl_offload_done(); may be NULL */
     struct sl_offload_cleanup *offload_cleanup;
-    bool caches_passphrase;       /* sl_keep_passphrase() */
+    bool caches_passphrase;       /* set by sl_keep_passphrase() */
     struct sl_secret *passphrase; /* the last passphrase that unlocked a home, or NULL */
     struct sl_deferred_removal held_files;
     /* not in the vault, which is copied while threads write this */
@@ -44,7 +44,6 @@ struct sl {
 void sl_library_cache_passphrase(struct sl *sl, const struct sl_secret *passphrase);
 
 /* Works like sl_start() with a custom OS abstraction, for tests and the simulator. `os` must
- * outlive the process's last use of the crypto module. Both callbacks in `callbacks` may be
- * NULL. */
+ * outlive the process's last use of the crypto module. Both callbacks may be NULL. */
 sl_rc sl_library_start_with_os(const struct sl_os *os, const struct sl_talk *callbacks,
                                struct sl **ret, struct sl_err *err);

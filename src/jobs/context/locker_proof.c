@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decides when a later locker can be used: once k + 1 keepers have returned its entries (LATER-6).
- * They need not be connected together, so the key folder notes which of them have done so.
+ * Decides when a locker that was created after setup can be used: once k + 1 keepers have returned
+ * its entries (LATER-6). They need not be connected together, so the key folder records which of
+ * them have done so.
  */
 #include <stdio.h>
 #include <string.h>
@@ -13,7 +14,8 @@
 #include "home/secret_files.h"
 #include "journal/later_lockers.h"
 
-/* The note lists the keepers' ids. Without it, they are only asked again. */
+/* Returns the mask of the keepers that returned the locker's entries to earlier commands. If the
+ * saved list of their ids is lost, they are simply asked again. */
 static uint32_t load_verified_keepers(const struct sl_production *prod, const char *name)
 {
     SL_AUTO_FREE(secret) *record = NULL;
@@ -83,11 +85,14 @@ static sl_rc verify_locker_copies(struct sl_production *prod, struct sl_journal 
         return copies != saved ? save_verified_keepers(prod, name, copies, err) : SL_OK;
     l->ready = true;
     const sl_rc rc = sl_later_locker_save(prod->home, prod->vault, locker, err);
-    l->ready = rc == SL_OK; /* the next command must make the same choice */
+    /* The locker is ready only once that is saved, because the next command must choose the same
+     * locker. */
+    l->ready = rc == SL_OK;
     return rc;
 }
 
-/* The creator's spool has the entries for the other keepers. Any other key folder copies them. */
+/* The key folder that created the locker has its entries in the spool for the remaining keepers.
+ * Any other key folder copies the entries to those keepers here. */
 sl_rc sl_later_locker_verify_copies(struct sl_production *prod, struct sl_journal *j, int locker,
                                     struct sl_later_locker_copies *ret, struct sl_err *err)
 {

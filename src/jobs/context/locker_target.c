@@ -23,7 +23,8 @@ bool sl_later_locker_is_writable(const struct sl_vault *v, int locker)
            (sl_vault_holds_locker_keys(v) && v->locker_identities[locker] != NULL);
 }
 
-/* Two homes of an administrator without trustees must choose alike. */
+/* Ties are broken by time and id, because two homes of one administrator (in a production without
+ * trustees) must choose the same locker. */
 static bool is_newer_replacement(const struct sl_later_locker *a, const struct sl_later_locker *b)
 {
     if (a->depth != b->depth)
@@ -48,7 +49,7 @@ int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_i
     return newest;
 }
 
-/* ---- LOCKER-5 ---- */
+/* ---- Lockers that too few keepers have (LOCKER-5) ---- */
 
 sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journal *j, int locker,
                                      const char *next_command, struct sl_err *err)
@@ -86,7 +87,7 @@ sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journ
     return sl_fail_kind(err, SL_E_RETRY, "locker-unproved");
 }
 
-/* ---- choosing ---- */
+/* ---- Choosing the locker to write to ---- */
 
 static sl_rc fail_not_writable(const char *name, struct sl_err *err)
 {
@@ -98,8 +99,9 @@ static sl_rc fail_not_writable(const char *name, struct sl_err *err)
     return sl_fail_kind(err, SL_E_REFUSED, "not-writable");
 }
 
-/* Returns the first locker of its family that this home has and can write to, in place of which
- * sl_recipient_choose_locker() takes the newest. */
+/* A family is a locker with all its replacements. Returns whether this is the first locker of its
+ * family that this home has and can write to; sl_recipient_choose_locker() resolves it to the
+ * newest. */
 static bool is_first_writable_in_family(const struct sl_vault *v, int locker)
 {
     if (!v->later[locker].is_later)
@@ -142,7 +144,8 @@ sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool ready, int *lo
     return SL_OK;
 }
 
-/* *ret may be a locker that is not ready, unless `ready` is set and there is an alternative. */
+/* Finds the newest writable replacement of a locker. *ret may be a locker that too few keepers have
+ * yet, unless `ready` is set and there is an alternative. */
 static sl_rc follow_replacements(const struct sl_production_state *s, int locker, bool ready,
                                  int *ret, struct sl_err *err)
 {

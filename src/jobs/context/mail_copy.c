@@ -17,9 +17,10 @@
 #include "text/text.h"
 
 #define COPY_NAME "mail.age"
-#define FILE_MAX  (SL_MAIL_PACKED_MAX + (64u << 10)) /* with age's header and tags */
+/* maximum size of a mail file, including the header and tags of its age encryption */
+#define FILE_MAX  (SL_MAIL_PACKED_MAX + (64u << 10))
 
-/* ---- files ---- */
+/* ---- Journal files and reply files ---- */
 
 static sl_rc fail_damaged_file(const char *path, struct sl_err *err)
 {
@@ -64,7 +65,8 @@ static sl_rc save_if_age_attachment(void *ctx, struct sl_view part, struct sl_er
     return sl_buf_put(found, part, err);
 }
 
-/* Replaces a saved mail by its encrypted attachment, or by nothing. */
+/* If `file` is a saved mail, replaces its content by the encrypted attachment. It becomes empty if
+ * the mail has none. */
 static sl_rc extract_encrypted_attachment(struct sl_buf *file, struct sl_err *err)
 {
     if (sl_text_is_binary_age_file(sl_buf_view(file)))
@@ -84,13 +86,15 @@ sl_rc sl_mail_file_read(struct sl *sl, const char *path, const struct sl_vault *
     if (rc != SL_OK)
         return rc == SL_E_BROKEN ? fail_damaged_file(path, err) : rc;
     SL_TRY(extract_encrypted_attachment(&file, err));
-    rc = sl_age_decrypt(sl_buf_view(&file), &v->journal_identity, 1, &packed, err); /* MAIL-1 */
+    /* A mail file is a binary age file, encrypted to the journal key (MAIL-1). */
+    rc = sl_age_decrypt(sl_buf_view(&file), &v->journal_identity, 1, &packed, err);
     if (rc == SL_E_REFUSED)
         return fail_other_production(path, v, err);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? rc : fail_damaged_file(path, err);
     rc = sl_mail_verify_and_parse(sl_buf_view(&packed), &m, err);
-    if (rc != SL_OK) /* the decoder's own text may name a version that is too new */
+    /* Keep the decoder's own message, which may say that the file's version is too new. */
+    if (rc != SL_OK)
         return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
     if (memcmp(m.header.production, v->production, sizeof v->production) != 0)
         return fail_other_production(path, v, err);
@@ -114,7 +118,8 @@ sl_rc sl_mail_file_write(struct sl *sl, const char *path, const struct sl_vault 
     return SL_OK;
 }
 
-/* MAIL-4 */
+/* The sender must be the administrator, a member or a trustee, with a key that is not revoked
+ * (MAIL-4). */
 sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *file,
                            char alias[SL_ALIAS_MAX + 1], struct sl_err *err)
 {
@@ -136,7 +141,7 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
     return sl_fail_kind(err, SL_E_REFUSED, "mail-revoked");
 }
 
-/* ---- the home's copy ---- */
+/* ---- The home's copy of the journal ---- */
 
 static sl_rc read_saved_journal_copy(const struct sl_seen_folder *f, struct sl_mail *ret,
                                      struct sl_err *err)
@@ -174,14 +179,15 @@ sl_rc sl_mail_copy_read(const struct sl_production *prod, struct sl_mail *ret, s
     return read_saved_journal_copy(&f, ret, err);
 }
 
-/* MAIL-7: entries are only ever added, so an old or selective file takes nothing away. */
+/* Entries are only ever added to the copy, so an old or incomplete journal file cannot remove any
+ * (MAIL-7). */
 sl_rc sl_mail_copy_add(const struct sl_production *prod, const struct sl_mail *file,
                        uint64_t missing, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
     SL_AUTO_CLEAR(mail) old = { 0 }, merged = { 0 };
     SL_AUTO_CLEAR(buf) packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
-    struct sl_mail new = *file; /* borrows the entries */
+    struct sl_mail new = *file; /* This shallow copy borrows the entries of `file`. */
     uint8_t digest[SL_SHA256_BYTES];
 
     new.header.missing = missing;
@@ -203,7 +209,7 @@ sl_rc sl_mail_copy_delete(const struct sl_production *prod, struct sl_err *err)
     return sl_filestore_remove(f.store, COPY_NAME, err);
 }
 
-/* ---- the journal ---- */
+/* ---- Loading the journal from the copy ---- */
 
 sl_rc sl_mail_load_journal(const struct sl_production *prod, const struct sl_mail *entries,
                            struct sl_journal **ret, struct sl_err *err)
@@ -264,7 +270,8 @@ sl_rc sl_mail_fall_back_to_copy(struct sl *sl, const struct sl_production *prod,
         (void)sl_fail(err, rc, "%s", cause.text);
         return sl_fail_kind(err, rc, cause.kind);
     }
-    if (j->missing > copy.header.missing) { /* MAIL-8 */
+    /* The copy is out of date once more entries are missing than the user accepted (MAIL-8). */
+    if (j->missing > copy.header.missing) {
         (void)sl_fail(err, SL_E_RETRY,
                       _("no keeper is reachable, and the journal that came by mail is out of date: "
                         "this key folder has seen newer entries\n"

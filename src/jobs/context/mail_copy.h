@@ -54,7 +54,6 @@ sl_rc sl_mail_fall_back_to_copy(struct sl *sl, const struct sl_production *prod,
 /* ---- mail_outbox.c ---- */
 
 /* Collects this person's entries that wait in the spool, as a reply. Entries of rolls are not
- * included, because they must go with their shards; `has_rolls` (may be NULL) is set if any
- * wait. */
+ * included, because they must go with their shards; *has_rolls (may be NULL) is set if any wait. */
 sl_rc sl_mail_collect_outbox(const struct sl_production *prod, int64_t now, struct sl_mail *ret,
                              bool *has_rolls, struct sl_err *err);

@@ -14,7 +14,8 @@
 #define NAMES_PER_BATCH 64u
 
 struct outbox_entry {
-    struct sl_buf plain; /* `slip` points into it; empty for an entry of a roll */
+    /* the decrypted bytes that `stored_entry` points into; empty for an entry of a roll */
+    struct sl_buf plain;
     struct sl_stored_entry stored_entry;
     struct sl_entry_record record;
     uint8_t hash[SL_SHA256_BYTES];
@@ -25,7 +26,7 @@ struct outbox_entry {
 struct sl_outbox {
     const struct sl_vault *vault;
     struct sl_spool *spool;
-    uint8_t *object; /* SL_SPOOL_BUFFER_BYTES */
+    uint8_t *object; /* buffer of SL_SPOOL_BUFFER_BYTES bytes for one object from the spool */
     struct outbox_entry *at;
     size_t count, capacity;
 };
@@ -41,7 +42,8 @@ static void sl_outbox_clear(struct sl_outbox *outbox)
     sl_spool_free(outbox->spool);
 }
 
-/* Takes *plain, unless the entry is known or belongs to a roll. */
+/* Stores the entry's index in *ret. Takes ownership of *plain, unless the entry is already in the
+ * outbox or belongs to a roll. */
 static sl_rc find_or_add_entry(struct sl_outbox *outbox, struct sl_buf *plain,
                                const struct sl_stored_entry *stored_entry, size_t *ret,
                                struct sl_err *err)
@@ -82,8 +84,9 @@ static sl_rc add_spooled_entry(struct sl_outbox *outbox, const struct sl_id *kee
 
     sl_rc rc =
         sl_spool_get(outbox->spool, keeper, false, name, outbox->object, &bytes, &group, err);
+    /* If the entry is missing from the spool, another command has just sent it. */
     if (rc != SL_OK)
-        return rc == SL_E_MISSING ? SL_OK : rc; /* another command has just sent it */
+        return rc == SL_E_MISSING ? SL_OK : rc;
     SL_TRY(sl_stored_entry_decrypt(bytes, &outbox->vault->journal_identity, 1, &plain,
                                    &stored_entry, err));
     SL_TRY(find_or_add_entry(outbox, &plain, &stored_entry, &index, err));

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lends input files from memory to the commands of one library context.
+ * Registers buffers in memory that the commands of one library context then read as input files.
  */
 #include "context/memory_files.h"
 

@@ -18,9 +18,9 @@ struct sl_memory_file {
 struct sl_memory_files {
     struct sl *sl;
 };
-/* sl_stream_in_open() finds `files` until the result is cleared. Loans do not nest. */
+/* sl_stream_in_open() finds `files` until the result is cleared. Registrations do not nest. */
 struct sl_memory_files sl_memory_files_register(struct sl *sl, const struct sl_memory_file *files);
 void sl_memory_files_clear(struct sl_memory_files *registration);
 
-/* Returns the lent file with this path, or NULL. `path` may be NULL. */
+/* Returns the registered file with this path, or NULL. `path` may be NULL. */
 const struct sl_memory_file *sl_memory_files_find(const struct sl *sl, const char *path);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Names the files of folder keepers that are outside their proper place, and says what to do.
+ * Warns about files of folder keepers that were renamed, moved or replaced with placeholders, and
+ * says what to do.
  */
 #include "context/misplaced_files.h"
 

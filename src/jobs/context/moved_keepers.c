@@ -15,14 +15,15 @@
 #include "home/secret_files.h"
 #include "transfer/timeouts.h"
 
-#define MOVE_RECORD_NAME_SIZE (SL_ID_TEXT + 2u) /* "m-" and the keeper's id */
+/* The home records each reported move under the name "m-" followed by the keeper's id. */
+#define MOVE_RECORD_NAME_SIZE (SL_ID_TEXT + 2u)
 
 bool sl_moved_keeper_url_is_server(const char *url)
 {
     return sl_keeper_is_server_url(url) || url[1] == '/' || url[1] == '\\';
 }
 
-/* ---- what was said ---- */
+/* ---- Reading the MOVED entries ---- */
 
 static bool is_later_entry(const struct sl_journal_entry *a, const struct sl_journal_entry *b)
 {
@@ -42,7 +43,8 @@ const struct sl_journal_entry *sl_moved_keeper_latest_entry(struct sl_journal *j
         const struct sl_journal_entry *e = &j->control.at[i];
         struct sl_keeper_body move;
         if (e->kind != SL_ENTRY_MOVED || e->trust != SL_TRUST_YES ||
-            (last != NULL && !is_later_entry(e, last)) || /* DEED-21 */
+            /* Only the latest move counts (DEED-21). */
+            (last != NULL && !is_later_entry(e, last)) ||
             sl_journal_read_journal_body(j, e, &body, NULL) != SL_OK ||
             sl_keeper_moved_body_read(sl_buf_view(&body), &move, NULL) != SL_OK ||
             !sl_id_equal(&move.keeper.id, keeper))
@@ -53,9 +55,9 @@ const struct sl_journal_entry *sl_moved_keeper_latest_entry(struct sl_journal *j
     return last;
 }
 
-/* ---- whether it is there ---- */
+/* ---- Testing an address ---- */
 
-/* The first one ends the list: a keeper may hold a hundred thousand. */
+/* Cancels the listing at the first object, because a keeper may hold a hundred thousand. */
 static sl_rc stop_at_first_object(void *ctx, const struct sl_object *name, uint64_t bytes,
                                   struct sl_err *err)
 {
@@ -79,7 +81,8 @@ sl_rc sl_moved_keeper_probe_address(struct sl *sl, const struct sl_vault *v, siz
     sl_vault_keeper_open_args(sl_context_os(sl), v, keeper_index, &config);
     config.net = &connector.net;
     config.folder = folder_id;
-    config.keepers = NULL; /* there, and nowhere else */
+    /* Test only this exact address, without searching for the disk at other paths. */
+    config.keepers = NULL;
     config.keeper_count = 0;
     sl_rc rc = sl_keeper_open(&config, &k, err);
     if (rc == SL_OK)
@@ -90,9 +93,9 @@ sl_rc sl_moved_keeper_probe_address(struct sl *sl, const struct sl_vault *v, siz
         rc = sl_fail(err, SL_E_MISSING,
                      _("the keeper's folder exists but contains no journal entries, so the "
                        "keeper's data is not at this location"));
-    if (any) /* whatever was heard of it at the old address */
+    if (any) /* Mark the keeper as reachable, even if it failed at its old address. */
         sl_connector_record_result(&connector, keeper_index, SL_OK, NULL);
-    sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
+    sl_keeper_free(SL_TAKE(k)); /* Free the keeper first, because it borrows from the connector. */
     sl_connector_clear(&connector);
     return rc;
 }
@@ -121,7 +124,8 @@ sl_rc sl_moved_keeper_check_distinct(struct sl *sl, const struct sl_vault *v, si
 
     for (size_t i = 0; i < v->keeper_count; i++) {
         const struct sl_keeper_info *other = &v->keepers[i];
-        bool same_url = strcmp(k->url, other->url) == 0; /* a folder has more than one path */
+        /* Comparing the URLs is not enough, because one folder can have several paths. */
+        bool same_url = strcmp(k->url, other->url) == 0;
         bool may_coincide =
             same_url || !(sl_keeper_is_server_url(k->url) || sl_keeper_is_server_url(other->url));
         if (i != keeper_index && may_coincide &&
@@ -135,7 +139,7 @@ sl_rc sl_moved_keeper_check_distinct(struct sl *sl, const struct sl_vault *v, si
     return SL_OK;
 }
 
-/* ---- taking it up ---- */
+/* ---- Adopting a new address ---- */
 
 static void set_keeper_address(struct sl_keeper_info *k, const struct sl_keeper_info *to)
 {
@@ -189,8 +193,9 @@ bool sl_moved_keeper_usable_address(const struct sl_production *prod, struct sl_
            (!sl_moved_keeper_url_is_server(to->url) || was_move_reported(prod, name, move));
 }
 
-/* A server is not called by this command: whoever holds the maker's key could have every home call
- * an address of their choice, and who is called home must see it first. */
+/* Shows the new address and records that it was shown. Only a later command contacts a new server:
+ * a thief with the administrator's key could otherwise make every home connect to any address
+ * before its user has seen it. */
 static void report_and_record_move(struct sl *sl, struct sl_production *prod, const char *name,
                                    const struct sl_keeper_info *to,
                                    const struct sl_journal_entry *move, bool same_url)
@@ -225,7 +230,7 @@ static bool try_new_address(struct sl *sl, struct sl_production *prod, size_t ke
     struct sl_err cause = { 0 };
 
     set_keeper_address(k, to);
-    /* DEED-22 */
+    /* The new address is adopted only after the keeper has answered there (DEED-22). */
     if (sl_moved_keeper_probe_address(sl, prod->vault, keeper_index, &k->id, &cause) == SL_OK) {
         if (sl_moved_keeper_save_address(prod, keeper_index, &cause) != SL_OK)
             sl_log(sl, SL_SAY_WARNING,
@@ -266,7 +271,9 @@ void sl_moved_keepers_try_addresses(struct sl *sl, struct sl_production *prod, s
             is_server && !reported &&
             (j->keepers[i].unreachable || sl_chosen_paths_is_unrecorded(j, k)) &&
             was_move_reported(prod, name, move);
-        if (moved || is_server) /* a keeper that is found later may know a folder's newer address */
+        /* A folder that failed may be tried again, because a keeper that is found later may know a
+         * newer address for it. */
+        if (moved || is_server)
             prod->moves_tried |= 1u << i;
         *changed |= moved;
     }

@@ -20,22 +20,22 @@ const struct sl_journal_entry *sl_moved_keeper_latest_entry(struct sl_journal *j
 bool sl_moved_keeper_usable_address(const struct sl_production *prod, struct sl_journal *j,
                                     const struct sl_id *keeper, struct sl_keeper_info *to);
 
-/* Checks that the folder `folder_id` (a keeper's id) exists at the address of keeper `keeper_index`
- * and contains entries. A disk is not searched for at other paths. Returns SL_E_MISSING if the
- * folder is absent or empty. */
+/* Checks that the folder `folder_id` (a keeper's id) exists at the keeper's address and contains
+ * entries. A disk is not searched for at other paths. Returns SL_E_MISSING if the folder is absent
+ * or empty. */
 sl_rc sl_moved_keeper_probe_address(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
                                     const struct sl_id *folder_id, struct sl_err *err);
 
-/* Whether keeper `keeper_index` lists an entry, wherever its disk is mounted. */
+/* Returns whether the keeper lists an entry, wherever its disk is mounted. */
 bool sl_moved_keeper_is_reachable(struct sl *sl, const struct sl_vault *v, size_t keeper_index);
 
-/* Returns SL_E_USAGE if another keeper is also at the address of keeper `keeper_index`. They would
- * count as two, but be lost together. */
+/* Returns SL_E_USAGE if another keeper is also at this keeper's address. They would count as two,
+ * but be lost together. */
 sl_rc sl_moved_keeper_check_distinct(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
                                      struct sl_err *err);
 
-/* Saves only the address and labels of keeper `keeper_index` in the home, because other commands
- * may have changed the home since it was read. */
+/* Saves only the keeper's address and labels in the home, because other commands may have changed
+ * the home since it was read. */
 sl_rc sl_moved_keeper_save_address(struct sl_production *prod, size_t keeper_index,
                                    struct sl_err *err);
 

@@ -19,10 +19,11 @@
 #include "format/control_bodies.h"
 #include "transfer/findings.h"
 
-#define SAMPLE_MAX      256u /* entries that are tried before a folder counts as a stranger's */
+/* Number of entries that are tried before a folder counts as belonging to another production. */
+#define SAMPLE_MAX      256u
 #define NAMES_PER_BATCH 8u
 
-/* ---- recognising ---- */
+/* ---- Recognising the keepers in a folder ---- */
 
 struct entry_sample {
     struct sl_object at[SAMPLE_MAX];
@@ -38,7 +39,8 @@ static sl_rc add_to_sample(void *ctx, const struct sl_object *name, uint64_t byt
     return SL_OK;
 }
 
-/* An entry's name is derived from its keeper's id, so a renamed folder of another keeper fails. */
+/* An entry's object name is derived from its keeper's id, so this test rejects another keeper's
+ * folder that was renamed. */
 static bool is_entry_of_keeper(const struct sl_vault *v, const struct sl_id *keeper,
                                const struct sl_object *name, struct sl_journal_buffers *buffer)
 {
@@ -80,7 +82,7 @@ static sl_rc add_keeper_if_ours(struct sl *sl, const struct sl_vault *v, const s
     SL_TRY(sl_journal_buffers_init(&buffer, err));
     if (sl_keeper_open(&config, &k, &f->read_error) == SL_OK)
         (void)sl_keeper_list(k, SL_OBJECT_ENTRY, add_to_sample, &sample, NULL, &f->read_error);
-    /* a home on set can only compare the id */
+    /* An on-set key folder has no journal key, so it can only compare the keeper's id. */
     const bool can_decrypt = v->journal_identity != NULL;
     bool ours = !can_decrypt && sample.count > 0 && sl_keepers_index_of(v, id) < v->keeper_count;
     for (size_t i = 0; can_decrypt && !ours && i < sample.count; i++)
@@ -130,7 +132,7 @@ sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, cons
     return add_keeper_if_ours(sl, v, &id, ret, err);
 }
 
-/* ---- reading its journal ---- */
+/* ---- Reading the journal from the folder ---- */
 
 void sl_named_folder_borrow_slot(struct sl *sl, struct sl_vault *v, const char *root,
                                  const struct sl_id *id, struct sl_named_folder_slot *ret)
@@ -150,7 +152,8 @@ void sl_named_folder_borrow_slot(struct sl *sl, struct sl_vault *v, const char *
     sl_keepers_reset_unreachable(sl, v, keeper_index);
 }
 
-/* An appended slot keeps its content, so a journal can still fetch bodies from that keeper. */
+/* A slot that was appended to the vault is not erased, so that a loaded journal can still fetch
+ * entry bodies from that keeper. */
 void sl_named_folder_restore_slot(struct sl *sl, struct sl_vault *v,
                                   const struct sl_named_folder_slot *slot)
 {
@@ -171,7 +174,8 @@ static void copy_labels_if_same(const struct sl_keeper_info *recorded, struct sl
 static sl_rc find_recorded_labels(struct sl_journal *j, struct sl_keeper_info *k,
                                   struct sl_err *err)
 {
-    struct sl_setup_entry *setup = malloc(sizeof *setup); /* some 60 KiB */
+    /* About 60 KiB is too large for the stack. */
+    struct sl_setup_entry *setup = malloc(sizeof *setup);
     struct sl_keeper_body keeper_body;
 
     SL_TRY(sl_check_alloc(setup, err));
@@ -193,7 +197,8 @@ static sl_rc find_recorded_labels(struct sl_journal *j, struct sl_keeper_info *k
     return SL_OK;
 }
 
-/* Reads the folder together with the known keepers, which may show that its entry was cancelled. */
+/* Loads the journal from the folder together with the known keepers, because they may show that the
+ * entry which added this keeper was cancelled. */
 static sl_rc read_journal_from_folder(struct sl *sl, struct sl_production *prod,
                                       struct sl_keeper_info *named, struct sl_err *err)
 {
@@ -211,7 +216,7 @@ static sl_rc read_journal_from_folder(struct sl *sl, struct sl_production *prod,
     return sl_added_keepers_adopt(sl, prod, j, SL_TIMEOUT_INTERACTIVE, err);
 }
 
-/* ---- using it ---- */
+/* ---- Using the folder as a keeper ---- */
 
 sl_rc sl_named_folder_reset_repair_round(struct sl_production *prod, size_t keeper_index,
                                          struct sl_err *err)
@@ -303,7 +308,7 @@ sl_rc sl_named_folder_use_all(struct sl *sl, struct sl_production *prod,
     return SL_OK;
 }
 
-/* ---- without a name ---- */
+/* ---- Searching the connected disks for keepers ---- */
 
 struct keeper_search {
     struct sl *sl;

@@ -32,8 +32,8 @@ sl_rc sl_named_folder_use_all(struct sl *sl, struct sl_production *prod,
  * paths of its own and on the connected disks, and uses them. */
 sl_rc sl_named_folder_search_disks(struct sl *sl, struct sl_production *prod, struct sl_err *err);
 
-/* Lends a slot of the vault to keeper `id` in `root`, so that a journal can be loaded from there.
- * Do not save the vault, or write to its keepers, before the slot is returned. */
+/* Borrows a slot of the vault for keeper `id` in `root`, so that a journal can be loaded from
+ * there. Do not save the vault, or write to its keepers, before the slot is restored. */
 struct sl_named_folder_slot {
     size_t keeper_index, keeper_count;
     struct sl_keeper_info previous;
@@ -43,7 +43,7 @@ void sl_named_folder_borrow_slot(struct sl *sl, struct sl_vault *v, const char *
 void sl_named_folder_restore_slot(struct sl *sl, struct sl_vault *v,
                                   const struct sl_named_folder_slot *slot);
 
-/* Call it before another folder becomes keeper `keeper_index`. The health is then not good until
- * `repair` has read that folder. */
+/* Call it before another folder becomes this keeper. The health is then not good until `repair` has
+ * read that folder. */
 sl_rc sl_named_folder_reset_repair_round(struct sl_production *prod, size_t keeper_index,
                                          struct sl_err *err);

@@ -32,7 +32,7 @@
 
 #define PATH_SIZE 4096u
 
-/* ---- home and voice ---- */
+/* ---- Home path, reporter and network options ---- */
 
 sl_rc sl_production_home_path(const struct sl_home_at *at, char *ret, size_t capacity,
                               struct sl_err *err)
@@ -83,7 +83,7 @@ void sl_production_set_net_options(struct sl *sl, const struct sl_home_at *at, s
     v->net.stall_ctx = v;
 }
 
-/* ---- opening ---- */
+/* ---- Opening a production ---- */
 
 static sl_rc open_kit(struct sl *sl, const struct sl_home_at *at, struct sl_production *ret,
                       struct sl_err *err)
@@ -93,13 +93,15 @@ static sl_rc open_kit(struct sl *sl, const struct sl_home_at *at, struct sl_prod
     SL_TRY(sl_file_read_secret(sl, at->kit, SL_KIT_FILE_MAX, &file, err));
     sl_rc rc = sl_home_parse_kit(sl_context_os(sl), sl_secret_expose(file), &at->from,
                                  &ret->passphrase, &ret->vault, err);
-    if (rc == SL_E_BROKEN) /* a file that people copy about: to be had anew */
+    /* People copy kit files around, so a damaged one is a usage error: the user must obtain it
+     * again. */
+    if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
     return rc == SL_OK ? SL_OK : sl_note(err, rc, _("reading '%s'"), sl_printable(at->kit).text);
 }
 
-/* Take up the lockers that were opened or granted here. One that is damaged stays shut, and is
- * said; it can be asked for, or granted, again. */
+/* Loads the keys of the lockers that were unlocked or granted in this home. A locker with a damaged
+ * key stays locked, with a warning; it can be requested or granted again. */
 static void load_saved_locker_keys(struct sl *sl, struct sl_production *prod)
 {
     struct sl_vault *v = prod->vault;
@@ -115,7 +117,7 @@ static void load_saved_locker_keys(struct sl *sl, struct sl_production *prod)
                _("this key folder's record of a locker cannot be used, so new footage may go to "
                  "an older locker that it replaced: %s"),
                cause.text);
-    /* a home that cannot be written is read as it is */
+    /* This clean-up may fail: a read-only home is used as it is. */
     (void)sl_request_notes_migrate_legacy(prod->home, v, NULL);
     for (size_t i = 0; i < v->locker_count && v->person != NULL; i++) {
         if (v->locker_identities[i] != NULL)
@@ -148,7 +150,8 @@ static void warn_of_swap(struct sl *sl)
              "  turn off swap (swapoff -a), or encrypt it"));
 }
 
-/* With words that opened another production of this home, or those that are asked for. */
+/* First tries the passphrase that unlocked another production of this home, and otherwise asks for
+ * one. */
 static sl_rc load_vault_from_home(const struct sl_home_at *at, const struct sl_secret *passphrase,
                                   struct sl_production *ret, struct sl_err *err)
 {
@@ -263,9 +266,9 @@ void sl_production_clear(struct sl_production *prod)
     *prod = (struct sl_production){ 0 };
 }
 
-/* ---- the journal ---- */
+/* ---- Loading the journal ---- */
 
-/* A grant's key, as far as it is one for this person. */
+/* Decrypts the locker key in a grant to this person, and saves it in the home. */
 static sl_rc accept_grant(struct sl_production *prod, struct sl_journal *j,
                           const struct sl_journal_entry *e, struct sl_err *err)
 {
@@ -275,7 +278,7 @@ static sl_rc accept_grant(struct sl_production *prod, struct sl_journal *j,
     return sl_production_save_locker_key(prod, e->locker, identity, err);
 }
 
-/* *taken: lockers that this person could not read a moment ago. */
+/* Sets *changed if this person can now read a locker that was locked before. */
 static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                bool *changed, struct sl_err *err)
 {
@@ -316,7 +319,8 @@ static void warn_of_unstored_entries(struct sl *sl, const struct sl_journal *j)
               "  to store that copy at the keepers, run: safelight repair"));
 }
 
-/* Whatever a verb is about: what keepers hide, and who forges, is said to whoever looks. */
+/* Every command that loads the journal warns about entries that keepers hide or that somebody
+ * forged, whatever else the command does. */
 static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
 {
     if (j->untrusted > 0)
@@ -426,7 +430,8 @@ static sl_rc load_and_apply_journal(struct sl *sl, struct sl_production *prod,
     SL_TRY(sl_later_lockers_add_granted(sl, prod, j, &gained_access, err));
     SL_TRY(sl_append_rights_adopt(sl, prod, j, &gained_access, err));
     sl_role_changes_apply(sl, prod, j);
-    /* parts closed a moment ago can be read now; or keepers take what we say */
+    /* Load the journal again: new locker keys make more parts readable, and new tokens let this
+     * home write to more keepers. */
     if (gained_access) {
         sl_journal_free(SL_TAKE(j));
         SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));

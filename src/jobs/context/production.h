@@ -42,8 +42,8 @@ struct sl_production { /* an unlocked production in its home */
 sl_rc sl_production_open(struct sl *sl, const struct sl_home_at *at, struct sl_production *ret,
                          struct sl_err *err);
 void sl_production_clear(struct sl_production *prod);
-/* Does the same, but first tries `passphrase` (NULL: none), the passphrase of another production in
- * this home, so that the user is not asked again. */
+/* Does the same, but first tries the `passphrase` (NULL: none) of another production in this home,
+ * so that the user is not asked again. */
 sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at *at,
                                          const struct sl_secret *passphrase,
                                          struct sl_production *ret, struct sl_err *err);
@@ -87,11 +87,11 @@ sl_rc sl_production_home_path(const struct sl_home_at *at, char *ret, size_t cap
  * Ctrl-C. The vault's network proxy is unchanged. `sl` must outlive the vault. */
 void sl_production_set_net_options(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v);
 struct sl_reporter sl_production_reporter(struct sl *sl);
-/* Warns that a keeper has stalled. It is the `quiet` callback of sl_net_settings, and `ctx` is the
+/* Warns that a keeper has stalled. It is the stall callback of sl_net_settings, and `ctx` is the
  * vault. */
 void sl_production_warn_stalled(void *ctx, const char *host, unsigned seconds);
-/* Record that other code has reported keeper `keeper_index` as stalled, and return whether it was
- * reported recently. */
+/* Record that other code has reported the keeper as stalled, and return whether it was reported
+ * recently. */
 void sl_production_mark_stalled(struct sl *sl, size_t keeper_index);
 bool sl_production_stalled_recently(const struct sl *sl, size_t keeper_index);
 

@@ -46,7 +46,8 @@ sl_rc sl_production_require_unlocked(const struct sl_production *prod, int locke
                : sl_production_fail_locked(v, v->lockers[locker].alias, err);
 }
 
-/* LOCKER-10: "camera/A017" is the roll in the oldest replacement that has one of that name. */
+/* If locker "camera" has no roll A017, "camera/A017" means the roll in its oldest replacement that
+ * has one of that name (LOCKER-10). */
 static void find_roll_in_replacements(const struct sl_journal *j, struct sl_view name,
                                       struct sl_production_path *path)
 {
@@ -66,7 +67,8 @@ static void find_roll_in_replacements(const struct sl_journal *j, struct sl_view
     }
 }
 
-/* The roll may be in a replacement that this home cannot read. */
+/* A roll that was not found may be in a replacement locker that this home cannot read. The error
+ * then says so. */
 static sl_rc fail_if_replacement_locked(const struct sl_journal *j, int locker, struct sl_view name,
                                         struct sl_err *err)
 {
@@ -86,7 +88,8 @@ static sl_rc fail_if_replacement_locked(const struct sl_journal *j, int locker, 
                    v->lockers[locker].alias, printable, cause.text);
 }
 
-/* What "a001" most likely means. False: there is none; locker -1: in any. */
+/* Finds the roll that a mistyped name such as "a001" most likely means. A `locker` of -1 searches
+ * all lockers. Returns false if there is no such roll. */
 static bool find_roll_ignoring_case(const struct sl_journal *j, int locker, struct sl_view name,
                                     struct sl_roll *ret)
 {
@@ -99,7 +102,8 @@ static bool find_roll_ignoring_case(const struct sl_journal *j, int locker, stru
     return false;
 }
 
-/* "A001" without its locker, as check and status take it: a roll, if there is one of that name. */
+/* Resolves a roll name without its locker, such as "A001", as the `check` and `status` commands
+ * accept it. Exactly one locker must have that roll. */
 static sl_rc find_roll_in_any_locker(const struct sl_journal *j, struct sl_view name,
                                      struct sl_production_path *ret, struct sl_err *err)
 {
@@ -156,7 +160,9 @@ static sl_rc resolve_path(const struct sl_production *prod, const struct sl_jour
     ret->locker = sl_vault_find_locker(prod->vault, alias);
     if (ret->locker < 0) {
         const sl_rc rc = find_roll_in_any_locker(j, locker, ret, err);
-        if (rc == SL_E_MISSING) /* a locker that anybody named like a roll must not hide it */
+        /* Rolls are tried first, so that nobody can hide a roll by creating a locker with its
+         * name. */
+        if (rc == SL_E_MISSING)
             SL_TRY(sl_later_lockers_fail_if_locked(prod->vault, j, alias, err));
         SL_TRY(rc);
         set_subpath(after_first, ret);
@@ -168,7 +174,8 @@ static sl_rc resolve_path(const struct sl_production *prod, const struct sl_jour
         sl_journal_find_roll(j, ret->locker, roll, &ret->roll_storage) ? &ret->roll_storage : NULL;
     if (ret->roll == NULL)
         find_roll_in_replacements(j, roll, ret);
-    if (ret->roll == NULL) /* who lacks the key cannot see the rolls either */
+    /* Without the locker's key its rolls are invisible, so report that the locker is locked. */
+    if (ret->roll == NULL)
         SL_TRY(sl_production_require_unlocked(prod, ret->locker, err));
     if (ret->roll == NULL) {
         struct sl_roll suggestion;

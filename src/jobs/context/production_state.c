@@ -13,13 +13,14 @@
 #include "journal/later_lockers.h"
 #include "journal/remembered.h"
 
-/* ---- looking for changes ---- */
+/* ---- Checking the journal for changes ---- */
 
 static void discard_message(void *, enum sl_level, const char *)
 {
 }
 
-/* Marks the servers as unreachable in the vault's fleet, and returns whether there are any. */
+/* Marks the server keepers as unreachable so that they are not contacted, and returns whether there
+ * are any. */
 static bool mark_servers_unreachable(const struct sl_os *os, const struct sl_vault *v)
 {
     struct sl_connector connector;
@@ -63,7 +64,8 @@ static bool has_keeper_change(const struct sl_journal *j)
     return false;
 }
 
-/* Loads the control entries without a message. *ret stays NULL if they have a change to apply. */
+/* Loads the journal without its rolls, and prints nothing. *ret stays NULL if the journal has a new
+ * locker or a change of keepers that must be applied. */
 static sl_rc load_journal_if_no_changes(struct sl *sl, struct sl_production *prod, bool local_only,
                                         struct sl_journal **ret, struct sl_err *err)
 {
@@ -83,7 +85,8 @@ static sl_rc load_journal_if_no_changes(struct sl *sl, struct sl_production *pro
     prod->vault->timeouts = prod->reachability;
     if (rc == SL_OK && !has_new_locker(j) && (skipped || !has_keeper_change(j)))
         *ret = SL_TAKE(j);
-    /* If nobody answered, the keepers may have moved. No server is waited for twice. */
+    /* If no keeper answered, the keepers may have moved, so let the caller load the journal fully.
+     * That does not wait for any server a second time. */
     return rc == SL_E_RETRY && !skipped ? SL_OK : rc;
 }
 
@@ -103,7 +106,7 @@ static sl_rc load_and_apply_changes(struct sl *sl, struct sl_production *prod, b
     return rc;
 }
 
-/* ---- the state ---- */
+/* ---- Reading the state ---- */
 
 static sl_rc load_journal_in_mode(struct sl *sl, struct sl_production *prod,
                                   enum sl_production_read_mode mode, struct sl_journal **ret,
@@ -170,7 +173,7 @@ void sl_production_state_clear(struct sl_production_state *s)
     *s = (struct sl_production_state){ 0 };
 }
 
-/* ---- silent keepers ---- */
+/* ---- Reporting unreachable keepers ---- */
 
 struct sl_keeper_names sl_production_list_keeper_names(const struct sl_vault *v, uint32_t keepers)
 {
@@ -190,7 +193,8 @@ struct sl_keeper_names sl_production_list_keeper_names(const struct sl_vault *v,
     return names;
 }
 
-/* `seized` succeeds once k + 1 keepers have the new lockers. */
+/* `safelight seized` succeeds once k + 1 keepers have the new lockers. So this home can miss a
+ * seizure only if more than k keepers are unreachable. */
 void sl_production_warn_unreachable(struct sl *sl, const struct sl_production_state *s)
 {
     const struct sl_vault *v = s->prod->vault;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * What a key folder can know about its production right now: the journal at the reachable keepers,
- * the entries that it remembers, and which keepers were silent. A command needs this state to get a
- * recipient (recipients.h).
+ * the entries that it remembers, and which keepers were unreachable. A command needs this state to
+ * get a recipient (recipients.h).
  */
 #pragma once
 
@@ -15,7 +15,8 @@ enum sl_production_read_mode {
     SL_READ_IF_REACHABLE,
     SL_READ_OR_MAIL, /* first tries the journal that came by mail */
     SL_READ_QUICK,   /* does not wait for a slow keeper */
-    /* Like a glance, but reads no rolls, and prints nothing unless there is a change to apply. */
+    /* Like SL_READ_QUICK, but reads no rolls, and prints nothing unless there is a change to
+     * apply. */
     SL_READ_CHANGES,
     SL_READ_LOCAL_CHANGES, /* the same, but contacts no server unless a folder shows a change */
 };
@@ -27,7 +28,7 @@ struct sl_production_state {
     struct sl_journal *remembered; /* owned; only if `journal` could not be loaded */
     struct sl_journal *known;      /* whichever of the two exists, or NULL */
     uint32_t unreachable;          /* bit i: keeper i did not answer; it may be marked lost */
-    bool complete;                 /* no keeper is silent, and no entry is known to be missing */
+    bool complete;                 /* every keeper answered, and no entry is known to be missing */
     struct sl_err load_error;      /* why `journal` could not be loaded */
 };
 
@@ -41,7 +42,7 @@ void sl_production_state_clear(struct sl_production_state *s);
  * testimony. It borrows the journal, and needs no clearing. */
 struct sl_production_state sl_production_state_of(struct sl_production *prod, struct sl_journal *j);
 
-/* Warns if so many keepers are silent that a whole seizure could be recorded only there. */
+/* Warns if so many keepers are unreachable that a whole seizure could be recorded only there. */
 void sl_production_warn_unreachable(struct sl *sl, const struct sl_production_state *s);
 
 struct sl_keeper_names {

@@ -47,15 +47,16 @@ unsigned sl_quorum_own_trustee_number(const struct sl_vault *v)
     return sl_quorum_trustee_number(&q, own_key);
 }
 
-/* ---- sealed lockers ---- */
+/* ---- Encrypted locker keys ---- */
 
 static bool has_id_and_epoch(const struct sl_locker_key *l, const struct sl_id *id, uint32_t epoch)
 {
     return sl_id_equal(&l->locker, id) && l->epoch == epoch;
 }
 
-/* An administrator can write any id into a LOCKER entry. So a later locker or a statement, whose
- * id nobody can choose, comes first; then the founding's own entry; then the smaller hash. */
+/* An administrator can write any id into a LOCKER entry, so ids may collide. A locker created after
+ * setup or a statement wins, because nobody can choose its id. Next comes the entry of the setup
+ * session, and then the entry with the smaller hash. */
 static sl_rc find_locker_key_in_journal(struct sl_journal *j, const struct sl_id *locker,
                                         uint32_t epoch, struct sl_locker_key *ret,
                                         struct sl_err *err)
@@ -115,7 +116,7 @@ sl_rc sl_quorum_find_locker_key(const struct sl_vault *v, struct sl_journal *j,
     return sl_fail(err, SL_E_MISSING, _("this key folder does not know the requested locker"));
 }
 
-/* ---- acceptances ---- */
+/* ---- The trustees' acceptances ---- */
 
 struct acceptance_test { /* the test locker and the one request that every acceptance answers */
     struct sl_quorum quorum;
@@ -123,7 +124,8 @@ struct acceptance_test { /* the test locker and the one request that every accep
     struct sl_request request;
 };
 
-/* An id is a name; C is what is answered, and the recipient what is opened. */
+/* The id is only a name, so comparing it is not enough. Answers also unlock any locker with the
+ * same ephemeral point C, and the key decrypts any locker with the same recipient. */
 static bool is_same_locker(const struct sl_locker_key *a, const struct sl_locker_key *b)
 {
     return sl_id_equal(&a->locker, &b->locker) || strcmp(a->recipient, b->recipient) == 0 ||
@@ -142,7 +144,8 @@ sl_rc sl_quorum_load_test_locker(const struct sl_vault *v, struct sl_locker_key 
                        _("the trustees' shares cannot be tested: the request to unlock the "
                          "trustees' test locker is not from the administrator"));
     for (size_t i = 0; i < v->locker_count; i++) {
-        if (v->later[i].is_later) /* created after the test locker */
+        /* A locker that was created after setup cannot be the test locker. */
+        if (v->later[i].is_later)
             continue;
         SL_TRY(sl_locker_key_read(sl_buf_view(&v->encrypted_keys[i]), &real, err));
         if (is_same_locker(locker, &real))
@@ -186,12 +189,14 @@ static void count_acceptance(struct sl_combiner *combiner, const struct acceptan
     struct sl_acceptance_body acceptance;
     struct sl_answer a;
 
+    /* The result is not needed, because the combiner records which trustees lied. */
     if (sl_acceptance_body_read(body, &acceptance, NULL) == SL_OK &&
         sl_answer_read(acceptance.answer, &a, NULL) == SL_OK)
-        (void)sl_combiner_add_answer(combiner, &t->request, &a, NULL); /* it remembers who lied */
+        (void)sl_combiner_add_answer(combiner, &t->request, &a, NULL);
 }
 
-/* New trustees have no test locker: each yes to their block was made with its share. */
+/* Trustees who replaced earlier ones have no test locker. Their votes for the new quorum serve
+ * instead, because each vote was made with the new share. */
 static sl_rc count_successor_acceptances(const struct sl_vault *v, const struct sl_journal *j,
                                          struct sl_acceptances *ret, struct sl_err *err)
 {
@@ -212,7 +217,8 @@ sl_rc sl_quorum_collect_acceptances(const struct sl_vault *v, struct sl_journal 
     SL_AUTO_FREE(age_identity) *identity = NULL;
     struct sl_combiner combiner;
     struct acceptance_test t;
-    sl_rc fetch_rc = SL_OK; /* no reason to fail where the others suffice */
+    /* A failed fetch is an error only if the other acceptances are too few. */
+    sl_rc fetch_rc = SL_OK;
 
     *ret = (struct sl_acceptances){ 0 };
     if (v->successors.quorum_bytes > 0)

@@ -8,7 +8,7 @@
 
 #include "context/production_state.h"
 
-/* ---- lockers (locker_target.c) ---- */
+/* ---- Choosing lockers (locker_target.c) ---- */
 
 /* Returns the name of the only locker that this home writes to, not counting replacements, or NULL
  * if there are several. */
@@ -38,7 +38,7 @@ sl_rc sl_recipient_lockers_for_kit(struct sl *sl, const struct sl_production_sta
                                    const char *const *names, size_t count,
                                    struct sl_kit_lockers *ret, struct sl_err *err);
 
-/* ---- checks (recipient_checks.c) ---- */
+/* ---- Checks (recipient_checks.c) ---- */
 
 /* Returns SL_E_REFUSED, with advice, if the locker was replaced ("locker-replaced") or a seized key
  * can read it ("locker-exposed"). It only warns of any other revoked reader. */

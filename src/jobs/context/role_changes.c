@@ -36,7 +36,7 @@ static void become_admin(struct sl *sl, struct sl_production *prod)
            prod->vault->alias);
 }
 
-/* ---- other trustees ---- */
+/* ---- Replacement of the trustees ---- */
 
 static void save_new_trustees(struct sl *sl, struct sl_production *prod,
                               const struct sl_journal_quorum *q)
@@ -61,7 +61,8 @@ static void save_new_trustees(struct sl *sl, struct sl_production *prod,
                prod->vault->alias, q->block.need, q->block.count);
 }
 
-/* Keepers may hide what this home has seen: nothing leads back. */
+/* Adopts only a quorum with a higher epoch. Keepers could otherwise bring back former trustees by
+ * hiding entries that this home has seen. */
 static void adopt_newer_trustees(struct sl *sl, struct sl_production *prod,
                                  const struct sl_journal *j)
 {
@@ -73,7 +74,7 @@ static void adopt_newer_trustees(struct sl *sl, struct sl_production *prod,
         save_new_trustees(sl, prod, q);
 }
 
-/* Whether quorums of that epoch were in force, and none of them is any more. */
+/* Returns whether a quorum of this epoch was once in force, and none is any more. */
 static bool is_epoch_superseded(const struct sl_quorum_chain *motions, uint32_t epoch)
 {
     bool was_in_force = false;
@@ -88,7 +89,8 @@ static bool is_epoch_superseded(const struct sl_quorum_chain *motions, uint32_t 
     return was_in_force;
 }
 
-/* The place in the chain of the quorum that a share is of; quorum_count: it has none. */
+/* Returns the index of the quorum that the share belongs to, or the number of quorums if there is
+ * none. */
 static size_t find_quorum_of_share(const struct sl_quorum_chain *motions,
                                    const struct sl_share *share)
 {
@@ -100,8 +102,9 @@ static size_t find_quorum_of_share(const struct sl_quorum_chain *motions,
     return i;
 }
 
-/* DEAL-8: of an older quorum; or dealt for an order that others have overtaken, to whose block
- * nobody handed over. */
+/* A share is obsolete if its quorum is no longer in force (DEAL-8). It is also obsolete if it was
+ * made for a motion that other motions have overtaken, and no trustee began the handover to its
+ * quorum. */
 static bool is_share_obsolete(const struct sl_journal *j, const struct sl_share *share)
 {
     const struct sl_quorum_chain *motions = sl_journal_quorum_chain(j);
@@ -119,7 +122,7 @@ struct decision_copier {
     struct sl *sl;
     struct sl_production *prod;
     const struct sl_journal *journal;
-    struct sl_entry_writer *writer; /* once there is something to copy */
+    struct sl_entry_writer *writer; /* opened when the first entry is copied; NULL until then */
 };
 
 static sl_rc republish_entry(void *ctx, uint32_t kind, struct sl_view body, struct sl_err *err)
@@ -133,8 +136,9 @@ static sl_rc republish_entry(void *ctx, uint32_t kind, struct sl_view body, stru
         c->writer, &(struct sl_entry_content){ .kind = kind, .journal_body = body }, err);
 }
 
-/* AUTH-7: the author of an entry can store it where only some readers find it. Without the share
- * this trustee cannot make up for an approval that goes missing, so it stores them all again. */
+/* The author of an entry can store it where only some readers find it (AUTH-7). Once the share is
+ * wiped, this trustee cannot replace a vote that goes missing, so all the quorum's decisions are
+ * stored again first. */
 static sl_rc republish_quorum_decisions(struct sl *sl, struct sl_production *prod,
                                         const struct sl_journal *j, const struct sl_share *share,
                                         struct sl_err *err)
@@ -151,7 +155,8 @@ static sl_rc republish_quorum_decisions(struct sl *sl, struct sl_production *pro
     if (rc != SL_OK || writer == NULL)
         return rc;
     SL_TRY(sl_entry_writer_close(writer, err));
-    return sl_entry_writer_send(writer, err); /* what no keeper takes waits in the spool */
+    /* Entries that no keeper accepts wait in the spool. */
+    return sl_entry_writer_send(writer, err);
 }
 
 static bool is_keeper_majority_reachable(const struct sl_journal *j)
@@ -163,7 +168,7 @@ static bool is_keeper_majority_reachable(const struct sl_journal *j)
     return reachable * 2 > j->keeper_count;
 }
 
-/* Whether there is a share here no more, or never was one. */
+/* Returns true if the home has no share afterwards, including if it never had one. */
 static bool wipe_share_if_obsolete(struct sl *sl, struct sl_production *prod,
                                    const struct sl_journal *j)
 {
@@ -202,8 +207,9 @@ static sl_rc count_production(void *ctx, const char *alias, struct sl_err *err)
     return SL_OK;
 }
 
-/* DEAL-8: the key that signs texts stays, for it objects, and hands the makers' voice on. What else
- * this home notes is for a person who is drawn for it, and was dealt nothing. */
+/* Replaces the vault's personal identity with a random one, which was never sent a share and
+ * protects the home's records from now on (DEAL-8). The signing key is kept, because a former
+ * trustee needs it for objections and to sign the new trustees' signers file. */
 static sl_rc replace_personal_identity(struct sl_production *prod, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *new_identity = NULL;
@@ -221,14 +227,16 @@ static sl_rc replace_personal_identity(struct sl_production *prod, struct sl_err
     return sl_home_save_vault(prod->home, v, prod->passphrase, err);
 }
 
-/* What was dealt to a card lies at the keepers for ever: without its identity nobody opens it. The
- * identity of a founding's trustee got no such thing, and is that person everywhere. */
+/* The pieces of a reshared share stay at the keepers for ever, encrypted to the trustee's contact
+ * file. Wiping that private key makes them unreadable. A trustee from the setup received no such
+ * pieces, and keeps the key, which identifies that person everywhere. */
 static void wipe_contact_private_key(struct sl *sl, struct sl_production *prod)
 {
     struct sl_err cause = { 0 };
     unsigned production_count = 0;
 
-    /* The vault last: while it knows that person, a run that died here begins anew. */
+    /* Change the vault last. While it has the old identity, the next command repeats a wipe that
+     * was interrupted. */
     sl_rc rc = sl_home_list_productions(prod->home, count_production, &production_count, &cause);
     if (rc == SL_OK && production_count == 1)
         rc = sl_home_identity_delete(prod->home, &cause);
@@ -247,7 +255,8 @@ static void wipe_contact_private_key(struct sl *sl, struct sl_production *prod)
               "  create a new key folder for these productions, and delete this one"));
 }
 
-/* Whether an order that is past drew that key for a card. */
+/* Returns whether this key was named as a trustee by a motion to a quorum that is no longer in
+ * force. */
 static bool was_named_in_past_motion(const struct sl_journal *j,
                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
@@ -257,7 +266,7 @@ static bool was_named_in_past_motion(const struct sl_journal *j,
            is_epoch_superseded(sl_journal_quorum_chain(j), t.epoch - 1);
 }
 
-/* DEAL-8: never before most keepers have been heard. */
+/* Nothing is wiped unless more than half of the keepers have answered (DEAL-8). */
 static void wipe_former_trustee_secrets(struct sl *sl, struct sl_production *prod,
                                         const struct sl_journal *j)
 {

@@ -13,9 +13,10 @@
 #include "net/net.h"
 
 #define NS_PER_S            UINT64_C(1000000000)
-#define WARNING_INTERVAL_NS (60 * NS_PER_S) /* between two words on one keeper */
+#define WARNING_INTERVAL_NS (60 * NS_PER_S) /* minimum time between two warnings about one keeper */
 
-/* A bucket may stand before the host in its address. */
+/* The endpoint may be a subdomain of the keeper's host, because S3 can put the bucket's name before
+ * the host name. */
 static bool url_matches_endpoint(const char *url, const struct sl_net_url *endpoint)
 {
     struct sl_net_url u;
@@ -27,7 +28,7 @@ static bool url_matches_endpoint(const char *url, const struct sl_net_url *endpo
            (len == host_len || endpoint->host[len - host_len - 1] == '.');
 }
 
-/* Which keeper that is; keeper_count: none, or one of several. */
+/* Returns the keeper's index, or the number of keepers if none or several are at this host. */
 static size_t find_keeper_by_host(const struct sl_vault *v, const char *host)
 {
     char url[400];
@@ -47,8 +48,9 @@ static size_t find_keeper_by_host(const struct sl_vault *v, const char *host)
     return found;
 }
 
-/* Several threads may wait for one keeper: the first that comes speaks. Each try begins anew, and
- * the person has waited since the first: so many seconds; 0: it was said a moment ago. */
+/* Returns how many seconds the user has waited for this keeper, or 0 if a warning was given
+ * recently. `seconds` covers only the current attempt, so the total is counted from the first. If
+ * several threads wait for one keeper, only the first one warns. */
 static unsigned claim_stall_warning(struct sl *sl, size_t keeper_index, unsigned seconds)
 {
     uint64_t now = sl->os->monotonic_ns(sl->os->self);
@@ -57,7 +59,8 @@ static unsigned claim_stall_warning(struct sl *sl, size_t keeper_index, unsigned
     if ((last != 0 && now - last < WARNING_INTERVAL_NS) ||
         !atomic_compare_exchange_strong(&sl->stalls[keeper_index].warned_ns, &last, now))
         return 0;
-    if (last == 0 || now - last > 3 * WARNING_INTERVAL_NS) /* another time */
+    /* There was no recent warning, so this is a new stall. */
+    if (last == 0 || now - last > 3 * WARNING_INTERVAL_NS)
         atomic_store(&sl->stalls[keeper_index].since_ns, now - seconds * NS_PER_S);
     return (unsigned)((now - atomic_load(&sl->stalls[keeper_index].since_ns)) / NS_PER_S);
 }

@@ -14,8 +14,10 @@
 #include "base/message.h"
 #include "base/windows_paths.h"
 
-#define POLL_INTERVAL_MS 200u  /* how late an interruption is noticed at a silent pipe */
-#define PIPE_CHUNK_BYTES 4096u /* POSIX: a pipe that is ready takes so many bytes without waiting */
+/* maximum delay in noticing a cancellation while waiting for a pipe */
+#define POLL_INTERVAL_MS 200u
+/* A pipe that is ready for writing accepts this many bytes without blocking (POSIX). */
+#define PIPE_CHUNK_BYTES 4096u
 
 bool sl_stream_is_stdio_path(const char *path)
 {
@@ -32,7 +34,7 @@ int sl_stream_open_parent_dir(const struct sl_os *os, const char *path)
     return os->open(os->self, SL_OS_CWD, folder, O_RDONLY | O_DIRECTORY, 0, 0);
 }
 
-/* ---- in ---- */
+/* ---- Input ---- */
 
 sl_rc sl_stream_in_open(const struct sl *sl, const char *path, struct sl_stream_in *ret,
                         struct sl_err *err)
@@ -106,10 +108,10 @@ void sl_stream_in_clear(struct sl_stream_in *in)
     in->fd = -1;
 }
 
-/* ---- out ---- */
+/* ---- Output ---- */
 
-/* What stands at the path now: SL_OK with *found false where nothing does. Links are followed, so
- * that /dev/stdout and the like are what they lead to. */
+/* Returns SL_OK with *found false if nothing exists at the output path. Symbolic links are
+ * followed, so that a path such as /dev/stdout is treated like its target. */
 static sl_rc stat_output_path(const struct sl_os *os, const struct sl_stream_out *out, bool *found,
                               struct stat *st, struct sl_err *err)
 {
@@ -180,12 +182,14 @@ sl_rc sl_stream_out_prepare(const struct sl *sl, const char *path, bool force,
     }
     if (found && ret->uses_part_file)
         SL_TRY(check_may_overwrite(ret, &st, err));
-    if (found && S_ISBLK(st.st_mode)) /* said --force: onto the disk itself */
+    /* The user gave --force for a block device, so write directly to the device. */
+    if (found && S_ISBLK(st.st_mode))
         ret->uses_part_file = false;
     return SL_OK;
 }
 
-/* False where the run that held the lock before us has renamed what we opened. */
+/* Returns false if the process that held the lock before us has renamed the .part file that we
+ * opened. */
 static bool is_still_part_file(const struct sl_stream_out *out, const struct stat *st)
 {
     struct stat current;
@@ -194,8 +198,8 @@ static bool is_still_part_file(const struct sl_stream_out *out, const struct sta
            current.st_dev == st->st_dev && current.st_ino == st->st_ino;
 }
 
-/* Open the part. Not O_EXCL: a killed run leaves one behind, and the lock tells whether anyone
- * still writes it. */
+/* The .part file is opened without O_EXCL, because a killed process leaves one behind. The lock
+ * shows whether another process is still writing it. */
 static sl_rc open_and_lock_part_file(const struct sl *sl, struct sl_stream_out *out,
                                      struct sl_err *err)
 {
@@ -207,7 +211,8 @@ static sl_rc open_and_lock_part_file(const struct sl *sl, struct sl_stream_out *
     if (out->fd < 0)
         return sl_fail_errno(err, _("cannot write '%s.part'"), out->display_name.text);
     out->owns_fd = true;
-    out->keep_part_file = true; /* not ours to remove before it is locked */
+    /* Do not remove the .part file before we hold its lock, because another process may own it. */
+    out->keep_part_file = true;
     if (os->fstat(os->self, out->fd, &st) != 0 || !S_ISREG(st.st_mode))
         return sl_fail(err, SL_E_USAGE,
                        _("the temporary file '%s.part' already exists and is not a regular file\n"
@@ -250,7 +255,9 @@ sl_rc sl_stream_out_write(const struct sl *sl, struct sl_stream_out *out, struct
     while (in.len > 0) {
         size_t chunk = in.len;
         SL_TRY(sl_check_cancelled(sl, err));
-        if (!out->uses_part_file) { /* a pipe whose reader sleeps must not keep us from stopping */
+        /* Poll and write in small chunks, so that a stalled reader of the pipe cannot block
+         * cancellation. */
+        if (!out->uses_part_file) {
             if (os->wait_ready(os->self, out->fd, true, POLL_INTERVAL_MS) == 0)
                 continue;
             chunk = chunk < PIPE_CHUNK_BYTES ? chunk : PIPE_CHUNK_BYTES;
@@ -263,13 +270,14 @@ sl_rc sl_stream_out_write(const struct sl *sl, struct sl_stream_out *out, struct
     return SL_OK;
 }
 
-/* After this the name itself outlives a power cut. File systems that cannot sync a folder say
- * EINVAL, and there is nothing better to be had. */
+/* Makes the file's new name survive a power cut. A file system that cannot sync a folder returns
+ * EINVAL, which is ignored because there is no alternative. */
 static sl_rc sync_parent_folder(const struct sl_stream_out *out, struct sl_err *err)
 {
     SL_AUTO_FD fd = { out->os, sl_stream_open_parent_dir(out->os, out->path) };
 
-    if (fd.fd < 0 && errno == EACCES) /* a folder that may be written and not read */
+    /* A folder that is writable but not readable cannot be opened for syncing. */
+    if (fd.fd < 0 && errno == EACCES)
         return SL_OK;
     if (fd.fd < 0 || (out->os->fsync(out->os->self, fd.fd) != 0 && errno != EINVAL))
         return sl_fail_errno(err,
@@ -287,7 +295,8 @@ static int rename_to_final_path(const struct sl_stream_out *out)
     int rc = os->renameat(os->self, SL_OS_CWD, out->part_path, SL_OS_CWD, out->path, out->force);
     if (rc == 0 || out->force || errno != EINVAL)
         return rc;
-    /* A file system without RENAME_NOREPLACE (NFS and the like): look, then rename. */
+    /* This file system (NFS, for example) lacks RENAME_NOREPLACE. Check that the name is free, then
+     * rename. */
     if (os->fstatat(os->self, SL_OS_CWD, out->path, &st) == 0) {
         errno = EEXIST;
         return -1;
@@ -302,7 +311,8 @@ sl_rc sl_stream_out_finish(struct sl_stream_out *out, struct sl_err *err)
     if (out->os->fsync(out->os->self, out->fd) != 0)
         return sl_fail_errno(err, _("cannot write '%s'"), out->display_name.text);
     if (rename_to_final_path(out) != 0) {
-        out->keep_part_file = true; /* it is whole, whatever hinders its name */
+        /* Keep the .part file: its content is complete, and only the rename failed. */
+        out->keep_part_file = true;
         return sl_fail_errno(
             err, _("the complete output is in '%s.part', but that file cannot be renamed"),
             out->display_name.text);
@@ -315,7 +325,8 @@ void sl_stream_out_clear(struct sl_stream_out *out)
 {
     if (!out->owns_fd || out->fd < 0)
         return;
-    /* before the lock goes, so that nobody else's is removed */
+    /* Remove the .part file while we still hold its lock, so that we never remove another process's
+     * file. */
     if (out->uses_part_file && !out->keep_part_file)
         (void)out->os->unlinkat(out->os->self, SL_OS_CWD, out->part_path, 0);
     (void)out->os->close(out->os->self, out->fd);

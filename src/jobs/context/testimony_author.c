@@ -11,7 +11,7 @@
 #include "context/testimony_keys.h"
 #include "format/testimony.h"
 
-/* The entry as a keeper holds it: the home does not remember signatures. */
+/* Fetches the whole entry from a keeper, because the journal cache does not store signatures. */
 static sl_rc fetch_signed_statement(struct sl_journal *j, const struct sl_journal_entry *e,
                                     struct sl_locker_text *ret, struct sl_err *err)
 {
@@ -34,7 +34,8 @@ static sl_rc fetch_signed_statement(struct sl_journal *j, const struct sl_journa
         memcpy(ret->certificate, session.certificate, sizeof ret->certificate);
         sl_session_block_hash(&session, ret->block);
     }
-    sl_wipe(&session, sizeof session); /* both hold the session's keys */
+    /* Both `session` and the decrypted entry contain the session's keys. */
+    sl_wipe(&session, sizeof session);
     if (plain.at != NULL)
         sl_wipe(plain.at, plain.len);
     return rc;
@@ -45,13 +46,14 @@ bool sl_testimony_author_differs(struct sl_journal *j, const struct sl_journal_e
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
     struct sl_locker_text t;
 
-    /* Only a session that several keys claim is worth a request to a keeper. */
+    /* Fetching the entry from a keeper is needed only if several keys claim its session. */
     return (s.outranked || s.next_same_key > 0 || s.preferred > 0) &&
            fetch_signed_statement(j, e, &t, NULL) == SL_OK &&
            sl_locker_text_match_author(&t) == SL_AUTHOR_MATCH_OTHER_KEY;
 }
 
-/* An id belongs to one session (TELL-3); of several keys there, the first counts. */
+/* A statement's id is derived from its session (TELL-3). If the session has several statements,
+ * only the first counts. */
 static sl_rc find_statement_in_session(struct sl_journal *j, size_t session,
                                        struct sl_testimony_author_result *found, struct sl_err *err)
 {
@@ -75,7 +77,9 @@ static sl_rc find_statement_in_session(struct sl_journal *j, size_t session,
 sl_rc sl_testimony_author_find(struct sl_journal *j, const struct sl_id *id,
                                struct sl_testimony_author_result *ret, struct sl_err *err)
 {
-    sl_rc first_error = SL_OK; /* a copy that no keeper gives must not hide the statement */
+    /* Continue after a failed fetch: a forged copy that no keeper returns must not hide the true
+     * statement. */
+    sl_rc first_error = SL_OK;
 
     *ret = (struct sl_testimony_author_result){ 0 };
     for (size_t i = 0; i < j->session_count; i++) {

@@ -16,7 +16,8 @@
 #include "home/locker_keys.h"
 
 #define NAME_PREFIX         "text-"
-#define SHORT_NAME_ID_BYTES 4u /* of the id, in a short name */
+/* number of bytes of a statement's id that appear in its short name */
+#define SHORT_NAME_ID_BYTES 4u
 
 sl_rc sl_testimony_key_from_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                   struct sl_locker_key *ret, struct sl_err *err)
@@ -39,7 +40,8 @@ bool sl_testimony_key_read_if_trusted(struct sl_journal *j, size_t index, struct
            sl_testimony_key_from_entry(j, &e, key, NULL) == SL_OK;
 }
 
-/* An id belongs to one session (TELL-3); of several keys there, the first counts. */
+/* A statement's id is derived from its session (TELL-3). If the session has several statements,
+ * only the first counts. */
 bool sl_testimony_key_find(struct sl_journal *j, const struct sl_id *id, struct sl_locker_key *ret)
 {
     struct sl_locker_key key;
@@ -61,7 +63,7 @@ bool sl_testimony_key_find(struct sl_journal *j, const struct sl_id *id, struct 
     return false;
 }
 
-/* ---- names ---- */
+/* ---- Names of statements ---- */
 
 static int compare_ids(const void *a, const void *b)
 {
@@ -121,7 +123,8 @@ void sl_testimony_key_short_name(const struct sl_testimony_key_ids *ids, const s
     format_statement_name(id, same_prefix > 1 ? SL_ID_BYTES : SHORT_NAME_ID_BYTES, ret);
 }
 
-/* TELL-12: a writer can try session keys until eight digits are those of another's statement. */
+/* An ambiguous name is refused, because an attacker can try session keys until the eight digits of
+ * a short name match somebody else's statement (TELL-12). */
 static sl_rc find_id_by_name(const struct sl_testimony_key_ids *ids, const char *name,
                              struct sl_id *ret, struct sl_err *err)
 {
@@ -150,9 +153,10 @@ static sl_rc find_id_by_name(const struct sl_testimony_key_ids *ids, const char 
                    sl_printable(name).text);
 }
 
-/* ---- among the lockers ---- */
+/* ---- Adding statements to the vault's lockers ---- */
 
-/* What was asked for it before the vault knew it. */
+/* Sets the locker index in the requests for this statement, which were parsed before the vault had
+ * it. */
 static sl_rc link_requests_to_locker(struct sl_journal *j, const struct sl_locker_info *l,
                                      int locker, struct sl_err *err)
 {
@@ -190,8 +194,8 @@ static sl_rc add_statement_as_locker(struct sl_production *prod, const struct sl
     return SL_OK;
 }
 
-/* A statement that was not opened here takes no place, and its key is not even parsed: whatever
- * anybody writes, the record can still be read and sorted. */
+/* A statement that was not unlocked here gets no locker slot, and its key is not even parsed. So no
+ * entry that anybody writes can prevent reading and reviewing the testimony record. */
 static sl_rc add_unlocked_statements(struct sl_production *prod, struct sl_journal *j,
                                      const struct sl_testimony_key_ids *ids, struct sl_err *err)
 {
