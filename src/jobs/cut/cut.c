@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Converts a cut to UTF-8, refuses what is not text, and chooses the parser by the content.
+ * Converts a cut (the file of an edited timeline) to UTF-8, refuses binary files, and chooses the
+ * parser by the content.
  */
 #include <stdio.h>
 #include <string.h>
@@ -47,7 +48,7 @@ static size_t count_control_chars(struct sl_view text)
 
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.at[i];
-        /* A single NUL separates the names in a list. */
+        /* A single NUL does not count, because a text may be a list of names separated by NULs. */
         if (c == 0 ? i > 0 && text.at[i - 1] == 0 : c < ' ' && c != '\t' && c != '\n' && c != '\r')
             count++;
     }
@@ -92,7 +93,8 @@ static sl_rc detect_format_and_parse(struct cut_parser *p, struct sl_view text, 
     const bool utf8 = sl_utf8_is_valid(text);
     bool encoded = false;
 
-    /* An EDL in an old encoding does not need the XML parser. */
+    /* The XML parser is asked about the encoding only if the text starts like XML. An edit decision
+     * list (EDL) in an old encoding is thus read without that parser. */
     if (!utf8 && memchr(text.at, '<', text.len < 4 ? text.len : 4) != NULL)
         SL_TRY(sl_xml_parser_needs_decoding(p->xml, text, &encoded, err));
     if (encoded)

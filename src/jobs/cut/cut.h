@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lists the media that a cut uses. Parses the files that editing programs export, and knows nothing
- * of rolls. Generators, titles and black are left out, and so is media that is only in a bin,
- * unless the file has no timeline.
+ * Lists the media that a cut (an edited timeline) uses. Parses the files that editing programs
+ * export, and knows nothing of rolls. Generators, which are clips without a file such as titles and
+ * black, are left out. So is media that is only in a bin, unless the file has no timeline.
  */
 #pragma once
 

@@ -16,7 +16,7 @@
 #define FIELDS_MAX 64u
 
 struct event_line {
-    uint64_t number; /* UINT64_MAX if the line does not start with one */
+    uint64_t number; /* UINT64_MAX if the line does not start with an event number */
     struct sl_view reel;
     size_t timecodes;
     bool valid, complete, is_audio, transition;
@@ -31,7 +31,9 @@ struct event {
     struct sl_view previous_reel;
     struct cut_reference sides[2];
     enum side named_last;
-    struct sl_view files[2]; /* "SOURCE FILE" does not say which side it means */
+    /* The values of "SOURCE FILE" comments, which do not say whether they mean the FROM or the TO
+     * clip. */
+    struct sl_view files[2];
     size_t file_count;
 };
 
@@ -66,7 +68,7 @@ static bool is_edit_type(struct sl_view field)
             sl_cut_leading_digits(sl_cut_skip_bytes(field, 1)) == field.len - 1);
 }
 
-/* Reads from the right, because a long reel name may contain spaces. */
+/* Identifies the fields from right to left, because a long reel name may contain spaces. */
 static struct event_line parse_event_line(struct sl_view text)
 {
     struct sl_view fields[FIELDS_MAX] = { next_token(&text, ' ', '\t') };
@@ -86,7 +88,7 @@ static struct event_line parse_event_line(struct sl_view text)
     const bool video = sl_cut_is_one_of(track, "v|b") || sl_cut_contains(track, "V");
     line.is_audio = !video && (sl_cut_starts_with(track, "a") || sl_cut_is_one_of(track, "none"));
     line.transition = !sl_cut_is_one_of(fields[type], "c");
-    /* Some lists count frames instead of timecodes. */
+    /* Some EDLs have frame numbers instead of timecodes. */
     line.complete = line.timecodes == 4 ||
                     (count - type > 4 && sl_view_number(fields[count - 2]) != UINT64_MAX);
     line.reel = sl_xml_trim((struct sl_view){ fields[1].at, (size_t)(track.at - fields[1].at) });
@@ -123,13 +125,14 @@ static sl_rc report_and_reset_event(const struct cut_parser *p, struct event *e,
 {
     struct cut_reference *from = &e->sides[FROM], *to = &e->sides[TO];
 
-    /* In a fade from black, some programs give the only clip as FROM. */
+    /* In a fade from black, some programs name the only clip as FROM, although it is the incoming
+     * (TO) clip. */
     if (e->lines == 2 && sl_cut_is_generator_reel(from->reel) && to->name.len == 0) {
         to->name = from->name;
         to->path = sl_cut_first_nonempty(to->path, from->path);
         from->name.len = from->path.len = 0;
     }
-    /* A transition on one line has the reel of the incoming clip. */
+    /* If a transition has only one line, the reel on that line belongs to the incoming clip. */
     if (e->lines == 1 && e->transition && to->name.len > 0) {
         to->reel = from->reel;
         from->reel.len = 0;
@@ -139,7 +142,8 @@ static sl_rc report_and_reset_event(const struct cut_parser *p, struct event *e,
             &e->sides[e->file_count == 1 ? guess_side_of_source_file(e) : i];
         side->path = sl_cut_first_nonempty(side->path, e->files[i]);
     }
-    /* An outgoing clip without a name continues the previous event. */
+    /* An outgoing clip without a name is the clip of the previous event, which was already
+     * reported. */
     if (e->transition && e->lines == 2 && from->name.len + from->path.len == 0 &&
         views_equal(from->reel, e->previous_reel))
         from->reel.len = 0;
@@ -161,7 +165,7 @@ static sl_rc add_event_line(const struct cut_parser *p, struct event *e,
                            from->path.len == 0 && e->file_count == 0;
 
     if (continues && !line->transition && views_equal(from->reel, line->reel)) {
-        from->is_audio &= line->is_audio; /* another track of the same clip */
+        from->is_audio &= line->is_audio; /* This line is only another track of the same clip. */
         return SL_OK;
     }
     if (!continues)
@@ -175,7 +179,8 @@ static sl_rc add_event_line(const struct cut_parser *p, struct event *e,
     return SL_OK;
 }
 
-/* "FINAL CUT PRO REEL: A001_LONG_NAME REPLACED BY: A001LONG" */
+/* Undoes the shortening of a reel name, which an EDL records in a comment such as "FINAL CUT PRO
+ * REEL: A001_LONG_NAME REPLACED BY: A001LONG". */
 static void restore_full_reel_name(struct event *e, struct sl_view value)
 {
     static const char BETWEEN[] = " REPLACED BY:";
@@ -214,7 +219,9 @@ static sl_rc parse_event_comment(const struct cut_parser *p, struct event *e, st
         const bool second = sl_cut_starts_with(label, "to ") || (e->lines == 2 && from->len > 0) ||
                             sl_cut_is_one_of(label, "key clip name|otio reference to");
         struct sl_view *slot = second ? to : from;
-        if (slot->len > 0) /* more clips than lines: lose none */
+        /* The comments name more clips than the event has lines. Report the earlier clips now, so
+         * that none is overwritten. */
+        if (slot->len > 0)
             SL_TRY(report_and_reset_event(p, e, err));
         *slot = value;
         if (e->file_count == 0)

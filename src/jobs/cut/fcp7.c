@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Final Cut Pro 7 XML, which Premiere and Resolve export too. A <file> is described once, in a
- * sequence or a bin, and its other uses give only its id. Every sequence counts, so a nested one
- * needs no lookup.
+ * Finds the media in Final Cut Pro 7 XML, which Premiere and Resolve export too. A <file> is
+ * described once, in a sequence or a bin, and its other uses give only its id. Every sequence is
+ * examined, so a reference to a nested one need not be followed.
  */
 #include "cut/xml_tree.h"
 
@@ -42,14 +42,16 @@ static sl_rc report_file_element(const struct cut_parser *p, struct cut_tree *t,
         .is_audio = sl_cut_xml_child(t, media, "video") == 0 &&
                     (sl_cut_xml_child(t, media, "audio") != 0 || is_on_audio_track(t, item)),
     };
-    /* Premiere marks black video, graphics and adjustment layers in this way, in any language. */
+    /* Skip black video, graphics and adjustment layers. Their names depend on the language, but
+     * Premiere always gives them a <mediaSource> and no URL. */
     if (url.len == 0 && sl_cut_xml_child(t, file, "mediaSource") != 0 &&
         !sl_cut_has_media_extension(name))
         return SL_OK;
     return sl_cut_report_media(p, ref, err);
 }
 
-/* An item without a file inherits those of its master clip, or has only a name. */
+/* A clip item without a <file> uses the files of its master clip. If there are none, only its name
+ * is reported. */
 static sl_rc report_item_without_file(const struct cut_parser *p, struct cut_tree *t, uint32_t item,
                                       struct sl_err *err)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * FCPXML of Final Cut Pro X. Clips in a timeline refer to resources: an <asset> is a file, and a
- * <media> is a compound or multicam clip with more references. Every angle of a multicam clip
- * counts, because the editing program asks for all of them.
+ * Finds the media in FCPXML, the format of Final Cut Pro X. Clips in a timeline refer to resources:
+ * an <asset> is a file, and a <media> is a compound or multicam clip with more references. Every
+ * angle of a multicam clip counts as used, because the editing program asks for all of them.
  */
 #include <stdlib.h>
 
@@ -28,7 +28,8 @@ static sl_rc report_asset(const struct cut_parser *p, const struct cut_tree *t, 
     return sl_cut_report_media(p, ref, err);
 }
 
-/* `pending` holds `count` timelines, and has space for every element. */
+/* `pending` is a work queue. It starts with `count` timelines, and has space for every element of
+ * the tree. */
 static sl_rc report_referenced_assets(const struct cut_parser *p, struct cut_tree *t,
                                       uint32_t *pending, size_t count, struct sl_err *err)
 {

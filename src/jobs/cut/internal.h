@@ -16,7 +16,7 @@ struct cut_parser {
     const char *format; /* set by the parser that recognises the file */
 };
 
-/* Media as the file writes it. Any view may be empty. */
+/* A reference to media, exactly as the cut's file spells it. Any view may be empty. */
 struct cut_reference {
     struct sl_view path, name, reel;
     bool is_url;   /* the path has percent escapes even without "file:" */
@@ -34,7 +34,7 @@ struct sl_view sl_cut_skip_bytes(struct sl_view text, size_t count);
 bool sl_cut_starts_with(struct sl_view text, const char *prefix);
 /* `list` has '|' between its items. */
 bool sl_cut_is_one_of(struct sl_view text, const char *list);
-/* This one respects case. */
+/* Unlike the other comparisons, this one is case-sensitive. */
 bool sl_cut_contains(struct sl_view text, const char *part);
 size_t sl_cut_leading_digits(struct sl_view text);
 struct sl_view sl_cut_first_nonempty(struct sl_view preferred, struct sl_view other);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Turns a reference in any format into struct sl_cut_media: decodes its URL, decides its kind, and
- * leaves out generators.
+ * Turns a media reference in any format into struct sl_cut_media: decodes its URL, and decides
+ * whether it is video, sound or a still. Leaves out generators, which are clips without a file,
+ * such as titles.
  */
 #include <string.h>
 
@@ -15,8 +16,8 @@ static const char AUDIO_EXTENSIONS[] =
 static const char STILL_EXTENSIONS[] =
     "jpg|jpeg|png|tif|tiff|gif|bmp|tga|psd|psb|ai|eps|pdf|svg|webp|heic|"
     "heif|avif|jxl|pct|pict|cr2|cr3|nef|arw|raf|rw2|orf";
-/* A cut often names a sequence of raw frames by its first one. MXF is not here, because it may hold
- * only sound. */
+/* Extensions of raw frames count as video, because a cut often names a sequence of frames by its
+ * first file. MXF is not listed, because it may hold only sound. */
 static const char VIDEO_EXTENSIONS[] =
     "mov|mp4|m4v|mts|m2ts|m2t|avi|mkv|webm|mpg|mpeg|3gp|dv|wmv|r3d|braw|crm|"
     "nev|insv|lrv|lrf|ari|arx|dng|dpx|exr";
@@ -47,7 +48,8 @@ bool sl_cut_is_generator_reel(struct sl_view reel)
     return sl_cut_is_one_of(reel, "bl|blk|black|gen|bars|smptebars|slug|tone");
 }
 
-/* Editing programs number their generators: "Title 02". */
+/* Ignores a final number, because editing programs number the clips that they generate: "Title
+ * 02". */
 static bool is_generator_name(struct sl_view name)
 {
     struct sl_view number = text_after_last(name, ' ');
@@ -57,7 +59,8 @@ static bool is_generator_name(struct sl_view name)
     return sl_cut_is_one_of(name, GENERATOR_NAMES);
 }
 
-/* "a.[0001-0100].png", "a%04d.png", "a####.png", and MLT's ".all.png" */
+/* Recognises the patterns for numbered images: "a.[0001-0100].png", "a%04d.png", "a####.png", and
+ * MLT's ".all.png". */
 static bool is_image_sequence(struct sl_view name)
 {
     const struct sl_view range = text_after_last(name, '['), width = text_after_last(name, '%');
@@ -98,7 +101,8 @@ static struct sl_view decode_path(struct sl_view path, bool is_url, uint8_t out[
             path, strlen(sl_cut_starts_with(path, "file:///") ? "file://" : "file:"));
     for (size_t i = 0; i < path.len && len < CUT_VALUE_MAX; i++) {
         uint8_t c = path.at[i], escaped = 0;
-        /* "%04d" is a frame number, not a control character. */
+        /* Escapes of control characters are not decoded, because "%04d" is a placeholder for a
+         * frame number. */
         if (is_url && c == '%' && i + 2 < path.len &&
             sl_hex_decode_any_case((struct sl_view){ path.at + i + 1, 2 }, &escaped, 1) &&
             escaped >= ' ') {

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * MLT XML, the project format of Kdenlive and Shotcut. A <producer> or <chain> is a source, and the
- * entries of playlists refer to it. One playlist is the bin; the others are tracks.
+ * Finds the media in MLT XML, the project format of Kdenlive and Shotcut. A <producer> or <chain>
+ * is a source, and the entries of playlists refer to it. One playlist is the bin, which lists all
+ * imported media; the others are tracks.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,13 +10,13 @@
 
 #include "cut/xml_tree.h"
 
-/* Kdenlive copies a producer to change its speed. The copy may know only the proxy clip, and the
- * "kdenlive:id" of the bin clip that knows the original. */
+/* Maps a "kdenlive:id" to the path of the original file. Kdenlive copies a <producer> to change its
+ * speed, and the copy may have only the proxy clip's path and this id. */
 struct originals {
     struct original {
         const char *id;
         struct sl_view path;
-    } * at; /* sorted */
+    } * at; /* sorted by id */
     size_t count, capacity;
 };
 
@@ -72,7 +73,8 @@ static bool is_generator_service(struct sl_view service)
                             "blank|glaxnimate|qml|webvfx|tractor");
 }
 
-/* The file that the producer plays, without a speed ("2.0:a.mov") or options ("a.png?begin=1"). */
+/* Returns the file that a <producer> plays, without a speed ("2.0:a.mov") or options
+ * ("a.png?begin=1"). */
 static struct sl_view resource_file_path(struct sl_view resource, struct sl_view service)
 {
     struct sl_view rest = resource;
@@ -94,13 +96,15 @@ static sl_rc report_producer(const struct cut_parser *p, const struct cut_tree *
 {
     const struct sl_view service = get_property(t, e, "mlt_service"),
                          root = sl_cut_xml_attribute(t, CUT_ROOT, "root");
-    struct sl_view path = get_property(t, e, "shotcut:resource"); /* the original of a proxy clip */
+    /* When Shotcut uses a proxy clip, this property has the path of the original. */
+    struct sl_view path = get_property(t, e, "shotcut:resource");
     char joined[2 * CUT_VALUE_MAX + 2];
 
     path = sl_cut_first_nonempty(path, find_kdenlive_original(t, originals, e));
     path = sl_cut_first_nonempty(path, get_property(t, e, "warp_resource"));
     path = resource_file_path(sl_cut_first_nonempty(path, get_property(t, e, "resource")), service);
-    /* A generator with a media file is the placeholder for a clip that was offline. */
+    /* Skip generated clips such as titles, unless they name a media file: then they are
+     * placeholders for a clip that the editing program could not find. */
     if (path.len == 0 || (!sl_cut_has_media_extension(path) &&
                           (is_generator_service(service) || strchr("<#", path.at[0]) != NULL ||
                            sl_view_is(path, "black"))))
@@ -126,7 +130,8 @@ static bool is_project_bin(const struct cut_tree *t, uint32_t e)
     return sl_cut_is_one_of(sl_cut_xml_attribute(t, e, "id"), "main_bin|main bin");
 }
 
-/* An id may be defined more than once. All its definitions share the mark of this element. */
+/* An id may be defined more than once. The `visited` flag of the returned element applies to all
+ * its definitions. */
 static uint32_t find_producer(const struct cut_tree *t, struct sl_view id)
 {
     const uint32_t chain = sl_cut_xml_find_id(t, "chain", id);

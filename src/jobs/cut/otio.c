@@ -17,7 +17,7 @@
 static const char UNUSED_FIELDS[] = "\"source_range\"|\"start_time\"|\"effects\"|\"markers\"|"
                                     "\"available_image_bounds\"";
 
-/* A string, a number or keyword, or one character. */
+/* A token is a string, a number, a keyword or one punctuation character. */
 static struct sl_view next_json_token(struct sl_view *rest)
 {
     static const char SEPARATORS[] = "{}[]:,\" \t\r\n";
@@ -35,7 +35,8 @@ static struct sl_view next_json_token(struct sl_view *rest)
     return token;
 }
 
-/* With `out` NULL, only checks the depth and the end of a text that is not OpenTimelineIO. */
+/* Copies the JSON to `out` without unused fields, NaN and Infinity. If `out` is NULL, the text is
+ * not OpenTimelineIO, and is only checked for deep nesting and truncation. */
 static sl_rc preprocess_json(const struct cut_parser *p, struct sl_view text, struct sl_buf *out,
                              struct sl_err *err)
 {
@@ -77,7 +78,7 @@ static long long in_range_or_zero(double number, double max)
     return number > 0 && number <= max ? (long long)number : 0;
 }
 
-/* "folder/shot.[0001-0100].exr" */
+/* Builds a URL such as "folder/shot.[0001-0100].exr". */
 static struct sl_view format_image_sequence_url(const struct sl_json *media,
                                                 char out[CUT_VALUE_MAX])
 {
@@ -110,7 +111,8 @@ static const struct sl_json *active_media_reference(const struct sl_json *clip)
     return sl_json_lenient_field(all, key[0] != '\0' ? key : "DEFAULT_MEDIA");
 }
 
-/* Not inlined, so that its buffer is not part of every level of the recursion. */
+/* This function is not inlined, so that its buffer does not take stack space at every level of its
+ * recursive caller. */
 __attribute__((noinline)) static sl_rc report_clip(const struct cut_parser *p,
                                                    const struct sl_json *clip, bool is_audio,
                                                    struct sl_err *err)
@@ -134,7 +136,8 @@ __attribute__((noinline)) static sl_rc report_clip(const struct cut_parser *p,
     if (has_schema(media, "GeneratorReference.") ||
         (ref.path.len == 0 && sl_cut_is_generator_reel(ref.reel)))
         return SL_OK;
-    /* Resolve writes plain paths here, and others write relative URLs. */
+    /* DaVinci Resolve writes plain paths in "target_url", and other programs write relative URLs. A
+     * URL has no spaces or backslashes. */
     ref.is_url = !sl_cut_contains(ref.path, " ") && !sl_cut_contains(ref.path, "\\");
     return sl_cut_report_media(p, ref, err);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Compares and converts the strings of a cut.
+ * String helpers for the parsers of edited timelines: comparison, and conversion to UTF-8.
  */
 #include <string.h>
 
@@ -52,7 +52,8 @@ struct sl_view sl_cut_first_nonempty(struct sl_view preferred, struct sl_view ot
 
 static sl_rc append_cp1252_as_utf8(struct sl_buf *out, uint8_t byte, struct sl_err *err)
 {
-    /* From 0xa0 on, a byte is its own code point. */
+    /* Only the bytes 0x80 to 0x9f need a table. From 0xa0 on, a byte equals its Unicode code
+     * point. */
     static const char *const FROM_0X80[32] = { "€", "?", "‚", "ƒ", "„", "…", "†", "‡",
                                                "ˆ", "‰", "Š", "‹", "Œ", "?", "Ž", "?",
                                                "?", "‘", "’", "“", "”", "•", "–", "—",

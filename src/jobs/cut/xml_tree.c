@@ -18,7 +18,7 @@ struct cut_id {
 struct builder {
     struct cut_tree tree;
     const struct cut_xml_format *format;
-    char end_tag[64]; /* of the root */
+    char end_tag[64]; /* the start of the root element's end tag, such as "</mlt" */
     uint32_t current;
     unsigned ignored_depth;
     bool too_deep, closed;
@@ -81,7 +81,7 @@ bool sl_cut_xml_mark_visited(struct cut_tree *t, uint32_t e)
     return first;
 }
 
-/* ---- ids ---- */
+/* ---- finding elements by id ---- */
 
 static int compare_ids(const void *left, const void *right)
 {
@@ -123,9 +123,10 @@ static sl_rc build_id_index(struct cut_tree *t, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- building ---- */
+/* ---- building the tree ---- */
 
-/* libxml2 leaves "&#38;" for each '&' in an attribute, because it does not expand entities. */
+/* Also turns "&#38;" into '&'. libxml2 leaves that escape in attributes, because it does not expand
+ * entities. */
 static sl_rc store_string(struct cut_tree *t, struct sl_view text, struct sl_err *err)
 {
     text.len = text.len < CUT_VALUE_MAX ? text.len : CUT_VALUE_MAX;

@@ -21,7 +21,7 @@ struct cut_tree {
     struct cut_element *elements;
     size_t count, capacity;
     struct sl_buf strings;
-    struct cut_id *ids; /* sorted */
+    struct cut_id *ids; /* sorted by id, then by element name */
     size_t id_count, id_capacity;
 };
 
@@ -36,7 +36,7 @@ extern const struct cut_xml_format cut_fcp7, cut_fcpxml, cut_mlt;
 /* `names` has '|' between alternatives. */
 bool sl_cut_xml_has_name(const struct cut_tree *t, uint32_t e, const char *names);
 uint32_t sl_cut_xml_child(const struct cut_tree *t, uint32_t e, const char *names);
-/* The first child whose attribute has this value. */
+/* Returns the first child whose attribute has this value. */
 uint32_t sl_cut_xml_child_with(const struct cut_tree *t, uint32_t e, const char *attribute,
                                const char *value);
 struct sl_view sl_cut_xml_text(const struct cut_tree *t, uint32_t e);
