@@ -21,7 +21,8 @@
 
 #define DISKS_MAX             64u
 #define DIR_BATCH_SIZE        64u
-/* A card has its first clip long before; somebody's disk may have millions of names. */
+/* The scan stops if this many items include no clip. A card has its first clip much earlier, and an
+ * ordinary disk may have millions of files. */
 #define CLIP_SEARCH_ITEMS_MAX UINT64_C(20000)
 
 struct disk_list {
@@ -31,9 +32,9 @@ struct disk_list {
     struct {
         dev_t device;
         ino_t inode;
-    } seen[DISKS_MAX]; /* one disk may be mounted twice */
+    } seen[DISKS_MAX]; /* The disks listed so far; one disk may be mounted twice. */
     unsigned seen_count;
-    char proposed_rolls[DISKS_MAX][SL_PLUGGED_ROLL]; /* that were proposed */
+    char proposed_rolls[DISKS_MAX][SL_PLUGGED_ROLL];
     unsigned roll_count;
 };
 
@@ -54,9 +55,9 @@ static bool remember_disk_if_new(struct disk_list *list, int fd)
     return true;
 }
 
-/* ---- whose keepers ---- */
+/* ---- Finding keepers' folders ---- */
 
-/* Folders of keepers in this one, and, where `search_subfolders`, in the folders that lie there. */
+/* Counts the keepers' folders in `path`, and optionally one level below it. Their names are ids. */
 static unsigned count_keeper_folders(const struct sl_os *os, struct sl_card *card, const char *path,
                                      bool search_subfolders)
 {
@@ -79,13 +80,14 @@ static unsigned count_keeper_folders(const struct sl_os *os, struct sl_card *car
     return count;
 }
 
-/* ---- whose card ---- */
+/* ---- Identifying a camera card ---- */
 
 struct card_scan {
     struct sl_camera_scan *camera_scan;
     struct sl_camera_report report;
     struct sl_card_totals totals;
-    int64_t newest_s; /* of files, but a system's own */
+    /* latest modification time of any file, except system files and checksum manifests */
+    int64_t newest_s;
 };
 
 static sl_rc scan_file_names(struct sl *sl, struct sl_card *card, struct card_scan *scan,
@@ -118,7 +120,8 @@ static sl_rc scan_file_names(struct sl *sl, struct sl_card *card, struct card_sc
     return SL_OK;
 }
 
-/* The card's own time, so that the same card gets the same name tomorrow. */
+/* Uses the camera's reel name, or else the time of the newest clip or file. The current time is not
+ * used, so that the card gets the same name tomorrow. */
 static void propose_roll_name(const struct card_scan *scan, char ret[SL_PLUGGED_ROLL])
 {
     time_t t = (time_t)(scan->report.clips > 0 ? scan->report.newest_s : scan->newest_s);
@@ -139,7 +142,8 @@ static bool is_roll_name_proposed(const struct disk_list *list, const char *roll
     return i < list->roll_count;
 }
 
-/* Two cameras may have begun with one reel, or ended in one minute. */
+/* Appends a number if necessary: two cameras may use the same reel name, or stop recording in the
+ * same minute. */
 static void make_roll_name_unique(struct disk_list *list, char roll[SL_PLUGGED_ROLL])
 {
     char base_name[SL_PLUGGED_ROLL];
@@ -184,13 +188,14 @@ static sl_rc report_mounted_disk(void *ctx, const char *folder, struct sl_err *e
     struct sl_err cause = { 0 };
 
     sl_rc rc = sl_card_open(os, folder, &card, &cause);
-    if (rc == SL_E_MISSING) /* something else is mounted over it, or it was pulled out */
+    if (rc == SL_E_MISSING) /* The disk was unplugged, or another file system is mounted over it. */
         return SL_OK;
     if (rc == SL_OK) {
         int root_fd = sl_card_fd(card);
         if (!remember_disk_if_new(list, root_fd) || os->space(os->self, root_fd, &space) != 0)
             return SL_OK;
-        disk.free_bytes = space.total_bytes > 0 ? space.free_bytes : 0; /* both 0: unknown */
+        /* If the disk's size is unknown, both figures are 0. */
+        disk.free_bytes = space.total_bytes > 0 ? space.free_bytes : 0;
         disk.all_bytes = space.total_bytes;
         (void)os->disk_names(os->self, root_fd, disk.disk);
         disk.keepers = count_keeper_folders(os, card, ".", true);

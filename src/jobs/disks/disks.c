@@ -13,7 +13,7 @@
 #include "context/context.h"
 #include "keeper/keeper.h"
 
-/* ---- plugged in, but not mounted ---- */
+/* ---- Disks that are connected but not mounted ---- */
 
 static bool is_type_in_list(const char *type, const char *const *types)
 {
@@ -56,7 +56,7 @@ static bool is_mounted(const struct sl_mounts *mounts, const struct sl_os_remova
 sl_rc sl_plugged_unmounted(struct sl *sl, sl_unmounted_each *callback, void *ctx,
                            struct sl_err *err)
 {
-    /* These are in use without ever appearing in the mount table. */
+    /* Partitions of these types are in use without ever appearing in the mount table. */
     static const char *const never_mounted[] = { "swap", "zfs_member", "LVM2_member", NULL };
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
     struct sl_os_removable devices[SL_OS_VOLUMES_MAX];
@@ -82,7 +82,7 @@ sl_rc sl_plugged_unmounted(struct sl *sl, sl_unmounted_each *callback, void *ctx
     return SL_OK;
 }
 
-/* ---- the write test ---- */
+/* ---- The write test ---- */
 
 sl_rc sl_plugged_test(struct sl *sl, const char *folder, struct sl_err *err)
 {

@@ -16,13 +16,14 @@
 #include "members/home_copies.h"
 
 #define DIR_BATCH_SIZE 64u
-#define HOMES_MAX      16u /* that are told from their copies */
+/* This many key folders are remembered, so that their copies are not listed too. */
+#define HOMES_MAX      16u
 
 struct home_search {
     const struct sl_os *os;
     sl_plugged_home_each *callback;
     void *ctx;
-    const char *path; /* of the home that is being looked at */
+    const char *path; /* the key folder that is being inspected */
     struct {
         char path[SL_PATH_MAX + 1u], production[SL_ALIAS_MAX + 1u];
     } reported[HOMES_MAX];
@@ -55,7 +56,7 @@ static sl_rc report_production_once(void *ctx, const char *alias, struct sl_err 
     return search->callback(search->ctx, &(struct sl_plugged_home){ search->path, alias }, err);
 }
 
-/* One that cannot be looked into is none. */
+/* A folder that cannot be opened as a key folder is skipped without an error. */
 static sl_rc report_home_productions(struct home_search *search, const char *path,
                                      struct sl_err *err)
 {
@@ -67,7 +68,7 @@ static sl_rc report_home_productions(struct home_search *search, const char *pat
     return sl_home_list_productions(home, report_production_once, search, err);
 }
 
-/* The top of a disk, and each folder there. */
+/* Searches the disk's root folder and the folders directly below it. */
 static sl_rc search_disk_for_homes(void *ctx, const char *folder, struct sl_err *err)
 {
     struct home_search *search = ctx;

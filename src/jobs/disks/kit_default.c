@@ -54,6 +54,7 @@ static sl_rc search_folder_for_kits(void *ctx, const char *folder, struct sl_err
     return SL_OK;
 }
 
+/* Lists the kit files in the key folder and in the root of each connected disk, except `card`. */
 sl_rc sl_kit_list_near(struct sl *sl, const struct sl_home_at *at, const char *card,
                        sl_kit_each *callback, void *ctx, struct sl_err *err)
 {
@@ -69,7 +70,7 @@ sl_rc sl_kit_list_near(struct sl *sl, const struct sl_home_at *at, const char *c
     return sl_mounts_each_removable(&mounts, search_folder_for_kits, &search, err);
 }
 
-/* ---- the only one ---- */
+/* ---- Choosing the default kit ---- */
 
 struct found_kits {
     char first[SL_KIT_PATH_BYTES], list[KIT_LIST_BYTES];
