@@ -35,7 +35,7 @@ void sl_age_keys_identities_clear(struct sl_age_keys_identities *ids)
     *ids = (struct sl_age_keys_identities){ 0 };
 }
 
-/* ---- lines ---- */
+/* ---- Parsing lines ---- */
 
 static bool starts_with(struct sl_view text, const char *prefix)
 {
@@ -44,7 +44,8 @@ static bool starts_with(struct sl_view text, const char *prefix)
     return text.len >= len && memcmp(text.at, prefix, len) == 0;
 }
 
-/* Cut the next line off `rest`, without blanks before it. False at the end. */
+/* Removes the next line from `rest`, and returns it without leading white space. Returns false at
+ * the end of the text. */
 static bool next_line(struct sl_view *rest, struct sl_view *line)
 {
     if (rest->len == 0)
@@ -68,7 +69,8 @@ static bool is_ssh_key(struct sl_view text)
            starts_with(text, "sk-");
 }
 
-/* "age1NAME1...": a Bech32 text of a plugin. Native recipients have one '1' only. */
+/* A plugin's recipient has the Bech32 form "age1NAME1...", while a native recipient contains only
+ * one '1'. Returns the length of NAME, or 0. */
 static size_t parse_plugin_name(struct sl_view text, char ret[PLUGIN_NAME_BYTES])
 {
     if (!starts_with(text, "age1"))
@@ -80,7 +82,7 @@ static size_t parse_plugin_name(struct sl_view text, char ret[PLUGIN_NAME_BYTES]
     return len;
 }
 
-/* ---- recipients ---- */
+/* ---- Recipients ---- */
 
 static sl_rc add_recipient(struct sl_age_keys_recipients *recipients, struct sl_view text,
                            struct sl_err *err)
@@ -109,7 +111,7 @@ static sl_rc add_recipient(struct sl_age_keys_recipients *recipients, struct sl_
     return SL_OK;
 }
 
-/* A whole file of recipients; they are public. */
+/* Recipients are public keys, so the file is read into ordinary memory. */
 static sl_rc read_recipients_file(const struct sl *sl, struct sl_stream_in *in, struct sl_buf *text,
                                   struct sl_err *err)
 {
@@ -171,7 +173,7 @@ sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_seal *job
     return SL_OK;
 }
 
-/* ---- identities ---- */
+/* ---- Identities ---- */
 
 /* Read a whole file into guarded memory: *text of *len bytes, which the caller frees. */
 static sl_rc read_secret_file(const struct sl *sl, struct sl_stream_in *in, struct sl_secret **text,
@@ -232,7 +234,8 @@ static sl_rc add_identity(struct sl_age_keys_identities *ids, struct sl_view lin
     return SL_OK;
 }
 
-/* What a file of identities says, in guarded memory: *ret is a piece of *room. */
+/* Normalises the encoding of an identity file, such as UTF-16, in guarded memory. *ret points into
+ * *buffer. */
 static sl_rc normalize_secret_text(struct sl_view file, const char *file_name,
                                    struct sl_secret **buffer, struct sl_view *ret,
                                    struct sl_err *err)
@@ -261,7 +264,8 @@ static sl_rc add_identities_from_text(struct sl_age_keys_identities *ids, struct
     return SL_OK;
 }
 
-struct decrypt_context { /* an identity file, and where its text goes */
+/* an encrypted identity file, and the destination of its plaintext */
+struct decrypt_context {
     struct sl_view file;
     struct sl_secret **text;
 };

@@ -15,8 +15,9 @@
 #include "mhl/check.h"
 
 #define READ_BUFFER_BYTES  (1u << 20)
-/* Of 128 MiB: for what lists say; and for each of the lists that are sorted, of which a folder has
- * two for each kind of hash. */
+/* These limits fit into a total of 128 MiB. The first is for the contents of the checksum
+ * manifests. The second is for each list that is sorted; a folder has two such lists for each kind
+ * of hash. */
 #define PAGER_MEMORY_BYTES (40u << 20)
 #define SORT_RUN_BYTES     (3u << 20)
 
@@ -25,7 +26,8 @@ struct verifier {
     struct sl_scratch_spill scratch;
     struct sl_card *card;
     struct sl_mhl_check *check;
-    struct sl_mhl_generation_adder *adder; /* NULL: nothing is written */
+    /* NULL unless the result is added to the checksum manifests */
+    struct sl_mhl_generation_adder *adder;
     struct sl_digest_set *hashes;
     uint8_t *buffer;
     sl_mhl_each_line *callback;
@@ -34,7 +36,8 @@ struct verifier {
     struct sl_progress progress;
 };
 
-/* Of the last byte only the end of it all tells: behind it may stand any number of empty files. */
+/* Progress reaches 100 % only when all files are done, because any number of empty files may follow
+ * the last byte. */
 static void report_byte_progress(struct verifier *v, uint64_t done_bytes)
 {
     v->progress.done_bytes = done_bytes;
@@ -56,7 +59,8 @@ static sl_rc on_finding(void *ctx, enum sl_mhl_finding finding, struct sl_view p
     return v->callback != NULL ? v->callback(v->ctx, &line, err) : SL_OK;
 }
 
-/* What is missing under its name may be this file: it is read once more, or for the first time. */
+/* The checker calls this when it reads a file to find out whether it is a missing file under a new
+ * name. */
 static sl_rc on_moved_file_candidate(void *ctx, struct sl_view path, struct sl_err *err)
 {
     struct verifier *v = ctx;
@@ -87,8 +91,9 @@ static sl_rc hash_file(struct verifier *v, const struct sl_card_item *item, unsi
     return SL_OK;
 }
 
-/* One that cannot be read is told, and cannot be compared; the others can. Nothing is written down
- * of what was not read. */
+/* An unreadable file causes a warning and is not compared; the other files still are. If a new
+ * manifest is being written, the error is fatal, so that nothing is recorded about an unread
+ * file. */
 static sl_rc hash_file_or_warn(struct verifier *v, const struct sl_card_item *item,
                                unsigned hash_kinds, struct sl_digests *digests, struct sl_err *err)
 {
@@ -127,15 +132,17 @@ static sl_rc verify_file(struct verifier *v, const struct sl_card_item *item, st
     SL_TRY(sl_mhl_check_needed_hashes(v->check, path, &hash_kinds, err));
     if (v->adder != NULL)
         hash_kinds |= sl_mhl_generation_needed_hashes(v->adder, path);
-    if (hash_kinds != 0) /* else its name and size say all that can be said */
+    /* If no hash is needed, the file is not read: only its name and size can be compared. */
+    if (hash_kinds != 0)
         SL_TRY(hash_file_or_warn(v, item, hash_kinds, &digests, err));
-    /* not those of the histories */
+    /* Files that MHL always ignores, such as its own manifests, are not counted. */
     v->result->files += !sl_mhl_ignore_matches(&default_ignores, path, false);
     SL_TRY(sl_mhl_check_file(v->check, path, item->stamp.size, &digests, &outcome, err));
     if (v->adder != NULL)
         sl_mhl_generation_add_file(v->adder, item, &digests, outcome);
     v->progress.done_files++;
-    report_byte_progress(v, done + item->stamp.size); /* read or not */
+    /* The file's size counts as progress even if it was not read. */
+    report_byte_progress(v, done + item->stamp.size);
     return SL_OK;
 }
 
@@ -179,7 +186,8 @@ static sl_rc verify_all_items(struct verifier *v, struct sl_err *err)
     return sl_mhl_check_end(v->check, err);
 }
 
-/* `complete`: everything was looked at; before that nothing agrees. */
+/* `complete` means that every file was checked. An incomplete check is never reported as a
+ * match. */
 static void fill_result_counts(struct verifier *v, bool complete)
 {
     const struct sl_mhl_counts *counts = sl_mhl_check_get_counts(v->check);
@@ -298,7 +306,8 @@ static sl_rc start_mhl_generation(struct verifier *v, const struct sl_mhl_verify
     return sl_mhl_generation_adder_new(&args, &v->adder, err);
 }
 
-/* Who gives the folder ascmhl itself would be told that all the footage is missing. */
+/* Without this check, a user who names the "ascmhl" folder itself would be told that all the
+ * footage is missing. */
 static sl_rc reject_ascmhl_folder(struct verifier *v, const char *dir, struct sl_err *err)
 {
     static const struct sl_view chain = { (const uint8_t *)"ascmhl_chain.xml", 16 };
@@ -313,8 +322,9 @@ static sl_rc reject_ascmhl_folder(struct verifier *v, const char *dir, struct sl
                    sl_printable(dir).text);
 }
 
-/* Whoever verifies may want to leave nothing on this machine: so as late as memory allows. Files
- * tell nothing of how late that is: the lists of a copy that broke off name many more. */
+/* The user may want to leave no traces on this machine, so data goes to temporary files only when
+ * memory is full. The number of files does not predict that point: the manifests of an interrupted
+ * copy list many more. */
 static void configure_spill_files(struct verifier *v, bool low_memory, struct sl_pager *pager)
 {
     pager->spill = sl_scratch_spill_in_temp_dir(&v->scratch, sl_context_os(v->sl));
@@ -363,7 +373,7 @@ static sl_rc verify_against_manifests(struct verifier *v, const struct sl_mhl_ve
 sl_rc sl_mhl_verify_tree(struct sl *sl, const struct sl_mhl_verify *job, sl_mhl_each_line *callback,
                          void *ctx, struct sl_mhl_verified *ret, struct sl_err *err)
 {
-    /* outlives the rest */
+    /* The verifier is declared first, because it must outlive the objects below. */
     struct verifier v = { .sl = sl, .callback = callback, .ctx = ctx, .result = ret };
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(digest_set) *hashes = NULL;

@@ -15,7 +15,8 @@
 
 struct head_search {
     struct sl_mhl_chain_head *head;
-    bool saw_card_file; /* a line of the card itself was seen: what was made stands behind it */
+    /* Generated files come after the card's own files, so the backward search can stop here. */
+    bool saw_card_file;
 };
 
 static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
@@ -31,8 +32,8 @@ static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *line, st
     return SL_OK;
 }
 
-/* From the last part backwards: the chain is in the last or, where a part's end came between, few
- * before it. */
+/* Searches backwards from the roll's last part. The MHL chain is in that part, or shortly before it
+ * if the generated files span several parts. */
 static sl_rc find_mhl_chain_head(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                  const struct sl_roll *roll, struct sl_mhl_chain_head *ret,
                                  struct sl_err *err)
@@ -45,7 +46,8 @@ static sl_rc find_mhl_chain_head(struct sl *sl, struct sl_production *prod, stru
     for (size_t i = roll->part_count; i-- > 0 && !search.saw_card_file && ret->generations == 0;) {
         single_part.first_part = roll->first_part + i;
         sl_rc rc = sl_restore_list_files(&args, on_manifest_line, &search, err);
-        if (rc != SL_OK && rc != SL_E_MISSING) /* a part may hold no file's end */
+        /* SL_E_MISSING is normal for a part in which no file ends. */
+        if (rc != SL_OK && rc != SL_E_MISSING)
             return rc;
     }
     return SL_OK;

@@ -14,7 +14,7 @@
 #include "media/sandbox.h"
 #include "media/scrub.h"
 
-/* Every copy has it, and so has the folder: 2000-01-01, which FAT can write, too. */
+/* Every copy, and the output folder, gets the date 2000-01-01, which FAT can store too. */
 #define FIXED_DATE_S 946684800
 
 _Static_assert(sizeof((struct sl_scrubbed_file){ 0 }.notes) ==
@@ -27,14 +27,14 @@ struct scrubber {
     struct sl_scrubbed *result;
     struct sl_reporter reporter;
     struct sl_progress progress;
-    uint64_t done_bytes, file_bytes; /* of files before this one; of this one */
-    uint64_t frames;                 /* that it has */
-    struct sl_stream_out out;        /* its copy */
+    uint64_t done_bytes, file_bytes; /* total size of the earlier files; size of the current file */
+    uint64_t frames;                 /* number of frames in the current file */
+    struct sl_stream_out out;        /* the copy of the current file */
     uint64_t out_bytes;
     bool created_folder;
 };
 
-/* ---- how far it is ---- */
+/* ---- Progress ---- */
 
 static bool is_cancelled(void *ctx)
 {
@@ -57,7 +57,7 @@ static void on_frames_copied(void *ctx, uint64_t frames)
     report_progress(s, (uint64_t)((fraction < 1 ? fraction : 1) * (double)s->file_bytes));
 }
 
-/* ---- one copy ---- */
+/* ---- Copying one file ---- */
 
 static sl_rc write_output(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
@@ -67,9 +67,11 @@ static sl_rc write_output(void *ctx, struct sl_view bytes, struct sl_err *err)
     return sl_stream_out_write(s->sl, &s->out, bytes, err);
 }
 
-struct output_sink { /* the first bytes once more, whose failure is told when the copy ends */
+/* Rewriting the file's header cannot return an error, so a failure is saved here and reported when
+ * the copy ends. */
+struct output_sink {
     struct scrubber *scrubber;
-    int patch_errno; /* errno */
+    int patch_errno;
 };
 
 static sl_rc on_sink_write(void *ctx, struct sl_view bytes, struct sl_err *err)
@@ -86,7 +88,7 @@ static void rewrite_file_header(void *ctx, struct sl_view header)
         sink->patch_errno = errno;
 }
 
-/* It has no name yet: read again what was written, from the disk's side. */
+/* Reads the copy back from its file and checks it, before the file gets its final name. */
 static sl_rc verify_no_metadata(struct scrubber *s, const struct sl_media_scrub_plan *plan,
                                 struct sl_err *err)
 {
@@ -99,7 +101,8 @@ static sl_rc verify_no_metadata(struct scrubber *s, const struct sl_media_scrub_
     return sl_media_scrub_verify(os, &s->reporter, copy.fd, plan->kind, err);
 }
 
-/* Its name could not be given, or perhaps does not last: the next copy has the same number. */
+/* The rename failed or may not be durable. The copy is removed under either name, because the next
+ * copy will get the same number. */
 static sl_rc remove_failed_copy(struct scrubber *s, sl_rc rc, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(s->sl);
@@ -185,9 +188,10 @@ static sl_rc scrub_file(struct scrubber *s, struct sl_scrubbed_file *result, str
     return SL_OK;
 }
 
-/* ---- all of them ---- */
+/* ---- Copying all files ---- */
 
-/* Nobody then takes an old file for a copy, or sends one along. */
+/* The folder must be empty, so that nobody mistakes an old file for a scrubbed copy or sends it
+ * with the copies. */
 static sl_rc require_empty_output_folder(struct scrubber *s, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(s->sl);
@@ -234,7 +238,8 @@ static sl_rc prepare_scrub(struct scrubber *s, struct sl_err *err)
     return SL_OK;
 }
 
-/* The folder tells no time either; and there is none where there is no copy. */
+/* Resets the folder's date, which would reveal when the copies were made. A folder that this run
+ * created is removed if it has no copies. */
 static void finish_output_folder(const struct scrubber *s)
 {
     const struct sl_os *os = sl_context_os(s->sl);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight seal` and `safelight unseal`: encrypt and decrypt standard age files, like `age` and
- * `age -d`. Data is streamed in one pass through context/stream.h and crypto/age_stream.h, in
+ * `safelight encrypt` and `safelight decrypt`: encrypt and decrypt standard age files, like `age`
+ * and `age -d`. Data is streamed in one pass through context/stream.h and crypto/age_stream.h, in
  * constant memory.
  */
 #include <stdlib.h>
@@ -18,10 +18,10 @@
 
 #define INPUT_BYTES   ((size_t)2 * SL_AGE_CHUNK_BYTES)
 #define BUFFER_MAX    (2u * INPUT_BYTES + SL_AGE_STREAM_SLACK)
-#define PIPE_WAIT_MS  500u       /* for more of a file that has been refused */
-#define PROGRESS_STEP (4u << 20) /* bytes between two words on progress */
+#define PIPE_WAIT_MS  500u /* how long to wait for more of an invalid input, to explain the error */
+#define PROGRESS_STEP (4u << 20) /* bytes between two progress reports */
 
-/* Only these two commands have --force, so only they recommend it. */
+/* Only `encrypt` and `decrypt` have --force, so the advice to use it is added here. */
 static sl_rc check_output_path(const struct sl *sl, const char *path, bool force,
                                struct sl_stream_out *out, struct sl_err *err)
 {
@@ -35,7 +35,7 @@ static sl_rc check_output_path(const struct sl *sl, const char *path, bool force
                    out->display_name.text);
 }
 
-/* Standard input can be only one thing. */
+/* Standard input can supply only one of the data, a key list and the passphrase. */
 static sl_rc check_stdin_used_once(const char *in, const char *const *files, size_t count,
                                    const struct sl_passphrase_from *from, struct sl_err *err)
 {
@@ -52,7 +52,7 @@ static sl_rc check_stdin_used_once(const char *in, const char *const *files, siz
     return SL_OK;
 }
 
-/* One file on its way. */
+/* The state of one file that is being encrypted or decrypted. */
 struct file_stream {
     const struct sl *sl;
     const char *task;
@@ -91,7 +91,7 @@ static sl_rc read_next_chunk(struct file_stream *stream, uint8_t *chunk, size_t 
     return SL_OK;
 }
 
-/* ---- seal ---- */
+/* ---- Encrypting ---- */
 
 static sl_rc create_age_header(const struct sl *sl, const struct sl_seal *job,
                                const struct sl_stream_out *out, struct sl_buf *header,
@@ -127,8 +127,8 @@ static sl_rc encrypt_stream(struct file_stream *stream, struct sl_age_writer *wr
     return sl_stream_out_finish(stream->out, err);
 }
 
-/* Content is wiped from ordinary memory; its room is allocated whole at once, since growing would
- * leave copies behind. */
+/* The buffer holds plaintext and is wiped after use. It is allocated at full size, because growing
+ * it would leave copies in freed memory. */
 static struct sl_buf wiped_buffer_new(size_t bytes)
 {
     struct sl_buf b = { .at = malloc(bytes), .limit = bytes };
@@ -145,6 +145,7 @@ static void wiped_buffer_clear(struct sl_buf *b)
 }
 #define AUTO_WIPED_BUFFER __attribute__((cleanup(wiped_buffer_clear))) struct sl_buf
 
+/* Encrypts a file in the age format. */
 sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
@@ -182,16 +183,17 @@ sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
     return rc == SL_OK ? rc : sl_note(err, rc, _("encrypting '%s'"), in.display_name.text);
 }
 
-/* ---- unseal ---- */
+/* ---- Decrypting ---- */
 
 struct unlock_state {
     const struct sl *sl;
     const struct sl_unseal *job;
     const struct sl_stream_out *out;
-    bool unlocked; /* the header is good and ours: from now on there is something to write */
+    bool unlocked; /* The header is valid and was decrypted, so the output may be created. */
 };
 
-struct header_context { /* a file's header, and where its key goes */
+/* an age header, and the destination of its file key */
+struct header_context {
     struct sl_view header;
     struct sl_age_key *key;
 };
@@ -248,7 +250,8 @@ static sl_rc unlock_file_key(void *self, struct sl_view header, struct sl_age_ke
     return SL_OK;
 }
 
-/* Write what is good, also after damage; a failure to write then counts more. */
+/* Writes the plaintext that was authenticated, even if `rc` reports damage after it. A write error
+ * takes precedence over `rc`. */
 static sl_rc flush_verified_plaintext(struct file_stream *stream, const struct unlock_state *state,
                                       sl_rc rc, struct sl_err *err)
 {
@@ -284,8 +287,9 @@ static sl_rc explain_invalid_input(struct file_stream *stream, struct sl_buf *st
             os->wait_ready(os->self, stream->in->fd, false, PIPE_WAIT_MS) > 0) &&
            sl_stream_in_read(stream->sl, stream->in, chunk, INPUT_BYTES, &got, NULL) == SL_OK)
         SL_TRY(remember_input_start(start, chunk, got, err));
+    /* Drop the incomplete last line, because half a line of Base64 would look invalid. */
     while (got > 0 && start->len > INPUT_BYTES / 2 && start->at[start->len - 1] != '\n')
-        start->len--; /* half a line of Base64 would look invalid */
+        start->len--;
     const char *advice = sl_text_armor_advice(sl_buf_view(start));
     return advice != NULL ? sl_fail(err, SL_E_BROKEN, "%s", advice) : SL_E_BROKEN;
 }
@@ -311,7 +315,8 @@ static sl_rc decrypt_stream(struct file_stream *stream, const struct unlock_stat
     return sl_stream_out_finish(stream->out, err);
 }
 
-/* Say what became of the good part of a damaged file. */
+/* If the input is damaged, keeps the output that was decrypted before the damage, and adds its path
+ * to the error. */
 static sl_rc keep_partial_output(struct sl_stream_out *out, sl_rc rc, struct sl_err *err)
 {
     if (rc != SL_E_BROKEN || !out->uses_part_file || out->fd < 0)
@@ -323,6 +328,7 @@ static sl_rc keep_partial_output(struct sl_stream_out *out, sl_rc rc, struct sl_
                    out->display_name.text, out->display_name.text);
 }
 
+/* Decrypts an age file. */
 sl_rc sl_unseal_file(struct sl *sl, const struct sl_unseal *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
