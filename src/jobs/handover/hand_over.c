@@ -43,7 +43,7 @@ static sl_rc flush_ciphertext(struct sl_hand_over_output *output, struct sl_err 
     return SL_OK;
 }
 
-/* ---- one sealed file ---- */
+/* ---- one encrypted file ---- */
 
 sl_rc sl_hand_over_output_make_header(struct sl_hand_over_output *output, struct sl_err *err)
 {
@@ -106,7 +106,7 @@ sl_rc sl_hand_over_output_finish(struct sl_hand_over_output *output, struct sl_e
     return SL_OK;
 }
 
-/* ---- one clip: what the restore calls ---- */
+/* ---- restore callbacks for a single clip ---- */
 
 static sl_rc on_clip_begin(void *ctx, uint64_t bytes, struct sl_err *err)
 {
@@ -125,7 +125,7 @@ static sl_rc on_clip_data(void *ctx, struct sl_view bytes, struct sl_err *err)
     return sl_hand_over_output_write(ctx, bytes, err);
 }
 
-/* SL_E_USAGE: it is a folder, and nothing was begun. */
+/* Returns SL_E_USAGE, before any output is written, if the selected path is a folder. */
 static sl_rc encrypt_single_clip(struct sl_hand_over_output *output,
                                  const struct sl_restore_args *args, struct sl_err *err)
 {
@@ -140,9 +140,10 @@ static sl_rc encrypt_single_clip(struct sl_hand_over_output *output,
     return sl_stream_out_finish(output->file, err);
 }
 
-/* ---- to whom, and what ---- */
+/* ---- selecting the recipient and the files ---- */
 
-/* A whole locker is more likely a slip than something to give away. */
+/* An argument that names a whole locker is more likely a typing mistake than a wish to give away
+ * all its rolls. */
 static sl_rc refuse_locker_arguments(const struct sl_production *prod,
                                      const struct sl_restore *restore_job,
                                      const struct sl_journal *j, struct sl_err *err)
@@ -160,7 +161,7 @@ static sl_rc refuse_locker_arguments(const struct sl_production *prod,
     return SL_OK;
 }
 
-/* Fails with *cause, and adds how to list the roll that `arg` names, if any. */
+/* Fails with *cause. If `arg` names a roll, the message also says how to list that roll's files. */
 static sl_rc fail_with_ls_hint(const struct sl_production *prod, const struct sl_journal *j,
                                const char *arg, const struct sl_err *cause, struct sl_err *err)
 {
@@ -206,7 +207,8 @@ static sl_rc select_files(struct sl *sl, struct sl_production *prod, const struc
     return sl_selection_finish(sl, prod, selection, err);
 }
 
-/* One file goes as it is. The clips of a cut keep their names, so they are always an archive. */
+/* A single file is encrypted directly. The clips of a cut must keep their names, so they always go
+ * into a tar archive. */
 static sl_rc encrypt_selection(struct sl_hand_over_output *output, const struct sl_production *prod,
                                const struct sl_selection *selection, struct sl_err *err)
 {
@@ -258,18 +260,19 @@ static sl_rc run_hand_over(struct sl *sl, const struct sl_hand_over *job,
         return sl_fail(err, SL_E_USAGE, _("give a file name for the encrypted clip: --out FILE"));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
 
-    /* To whom. The header is sealed first: a card that nobody can seal to costs no restore. */
+    /* The age header is made before the restore, so that an unusable contact file is reported
+     * without fetching any footage. */
     struct sl_contact_info contact = { 0 };
     struct sl_contact_shown shown;
     sl_rc rc = sl_contact_read(sl, job->to, &contact, &shown, err);
     ret->to = shown.person;
-    if (rc != SL_OK) /* a damaged card is to be had anew */
+    /* A damaged contact file is a usage error, because the user can ask for a new copy. */
+    if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc,
                        _("reading the recipient's contact file"));
     SL_TRY(sl_hand_over_output_make_header(&output, err));
     SL_TRY(sl_stream_out_prepare(sl, job->out, false, &out, err));
 
-    /* What. */
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     struct sl_scratch_spill scratch;
     SL_AUTO_CLEAR(pager) pager = { .spill =
@@ -277,12 +280,13 @@ static sl_rc run_hand_over(struct sl *sl, const struct sl_hand_over *job,
                                    .max_cached = prod.low_memory ? SL_PAGER_LOW_MEMORY_PAGES : 0 };
     SL_AUTO_CLEAR(selection) selection = sl_selection_empty(&pager);
     SL_TRY(select_files(sl, &prod, job, &selection, report, err));
-    if (selection.rolls.count == 0) /* no clip of the cut is stored */
+    /* The selection is empty if the production stores none of the cut's clips. */
+    if (selection.rolls.count == 0)
         return SL_OK;
     const struct sl_production_state state = sl_production_state_of(&prod, selection.journal);
     SL_TRY(sl_recipient_check_not_revoked(sl, &state, contact.sign_key, err));
 
-    /* From the keepers, through memory, into the encrypted file. */
+    /* The footage passes from the keepers through memory into the encrypted file. */
     rc = encrypt_selection(&output, &prod, &selection, err);
     ret->written = rc == SL_OK;
     sl_restore_warn_of_all_faults(sl, &ret->restored);

@@ -17,33 +17,35 @@
 
 #define TAR_HEADER_BYTES_MAX 16384u
 
-struct tar_item { /* of the list; its path stands in the names */
+/* a file or folder to be archived; its path is stored in `paths` of struct archive */
+struct tar_item {
     size_t path_offset, path_bytes;
     bool is_folder;
     uint32_t mode, mtime_ns;
     int64_t mtime_s;
     uint64_t bytes;
-    size_t volume, roll; /* `roll` is its place in the selection */
+    size_t volume, roll; /* index of its tar file, and index of its roll in the selection */
 };
 
 struct archive {
     struct sl_hand_over_output *output;
     const struct sl_production *prod;
     const struct sl_selection *selection;
-    size_t roll; /* the current one, which the next members describe */
+    size_t roll; /* index of the current roll, which the next four members describe */
     struct sl_selection_item roll_restore;
     char roll_dir[SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT]; /* the roll's folder in the tar */
-    bool all_selected, is_proxy_roll;                    /* all of the roll; it has small copies */
-    struct sl_buf path, header;                          /* of the item at hand */
+    bool all_selected, is_proxy_roll; /* the entire roll is selected; the roll holds proxy clips */
+    struct sl_buf path, header;       /* path and tar header of the current item */
     struct sl_paged items, paths;
-    struct sl_name_index files; /* see path_group_number() */
+    struct sl_name_index files; /* paths of the files, grouped by path_group_number() */
     size_t item_count;
-    uint64_t tar_bytes_max;                     /* bytes that a tar may have */
-    uint64_t volume_bytes[SL_HANDED_FILES_MAX]; /* bytes of each */
+    uint64_t tar_bytes_max;
+    uint64_t volume_bytes[SL_HANDED_FILES_MAX]; /* size of each tar file (volume) */
     struct {
         size_t first, end;
-    } volume_rolls[SL_HANDED_FILES_MAX];      /* that have files in each */
-    size_t volume_count, first_folder_volume; /* no tar before this one has a folder */
+    } volume_rolls[SL_HANDED_FILES_MAX]; /* range of the rolls that have files in each volume */
+    /* No volume before `first_folder_volume` has an entry for a folder. */
+    size_t volume_count, first_folder_volume;
 };
 
 static void archive_clear(struct archive *archive)
@@ -56,7 +58,7 @@ static void archive_clear(struct archive *archive)
 }
 #define AUTO_ARCHIVE __attribute__((cleanup(archive_clear))) struct archive
 
-/* ---- what there is ---- */
+/* ---- listing the selected files ---- */
 
 static sl_rc set_current_roll(struct archive *archive, size_t roll, struct sl_err *err)
 {
@@ -68,7 +70,8 @@ static sl_rc set_current_roll(struct archive *archive, size_t roll, struct sl_er
     archive->roll = roll;
     archive->all_selected = sl_selection_roll_at(archive->selection, roll).all_files;
     archive->is_proxy_roll = sl_proxies_is_proxy_roll(archive->roll_restore.roll.name);
-    /* Two rolls never share a folder: unpacking would overwrite a file with its namesake. */
+    /* Each roll gets its own folder. Otherwise unpacking could overwrite a file with another roll's
+     * file of the same name. */
     if (archive->selection->rolls.count == 1)
         sl_proxies_original_roll_name(archive->roll_restore.roll.name, archive->roll_dir);
     else
@@ -88,7 +91,7 @@ static sl_rc add_manifest_item(void *ctx, const struct sl_manifest_line *line, s
                              .mtime_s = line->mtime_s,
                              .bytes = line->size };
 
-    /* as a restore */
+    /* Safelight's own generated files are skipped in the same cases as in a restore. */
     if (line->generated_kind[0] != '\0' &&
         (archive->is_proxy_roll ||
          (archive->all_selected && strcmp(line->generated_kind, SL_MANIFEST_REPORT) == 0)))
@@ -107,7 +110,8 @@ static sl_rc ignore_manifest_line(void *ctx, const struct sl_manifest_line *line
     return SL_OK;
 }
 
-/* An incomplete roll accepts any path, and a listing fails only if all are absent. */
+/* The selection accepts any path in an incomplete roll, and listing the roll fails only if all the
+ * paths are absent. So each path is checked separately here. */
 static sl_rc check_selected_paths_exist(const struct archive *archive, struct sl_err *err)
 {
     const struct sl_name_index *paths = &archive->selection->paths;
@@ -139,7 +143,7 @@ static sl_rc collect_tar_items(struct archive *archive, struct sl_err *err)
     return SL_OK;
 }
 
-/* Also enters the item's roll, and copies its path to f->path. */
+/* Reads an item, makes its roll the current one, and copies its path to archive->path. */
 static sl_rc load_item(struct archive *archive, size_t index, struct tar_item *ret,
                        struct sl_err *err)
 {
@@ -149,8 +153,8 @@ static sl_rc load_item(struct archive *archive, size_t index, struct tar_item *r
                                 err);
 }
 
-/* Its header, into f->header. A folder that its card made unwritable would take no file of the next
- * tar. */
+/* Builds the item's tar header in archive->header. Folders are made writable: once unpacked, a
+ * read-only folder could not receive the files of the next tar. */
 static sl_rc build_tar_header(struct archive *archive, struct sl_view item_path,
                               const struct tar_item *item, struct sl_err *err)
 {
@@ -169,7 +173,7 @@ static sl_rc build_tar_header(struct archive *archive, struct sl_view item_path,
     return sl_tar_write_headers(&e, &archive->header, err);
 }
 
-/* ---- which tar it goes into ---- */
+/* ---- assigning items to tar files ---- */
 
 static sl_rc fail_item_too_large(const struct archive *archive, const struct tar_item *item,
                                  struct sl_err *err)
@@ -184,7 +188,8 @@ static sl_rc fail_item_too_large(const struct archive *archive, const struct tar
                    sl_amount_format(archive->tar_bytes_max).text);
 }
 
-/* The files of one roll in one tar. Neither number ever decreases, so the sum is unique. */
+/* Returns a number that identifies the files of one roll in one tar. Neither index ever decreases
+ * from item to item, so their sum is unique. */
 static uint32_t path_group_number(size_t volume, size_t roll)
 {
     return (uint32_t)(volume + roll);
@@ -219,8 +224,8 @@ static sl_rc assign_item_to_volume(struct archive *archive, struct tar_item *ite
                              sl_buf_view(&archive->path), NULL, err);
 }
 
-/* Folders stand behind all files, the inner ones first: what is written into one would change its
- * date again. */
+/* Folders come after all files, the innermost first, because unpacking anything into a folder would
+ * change its modification time again. */
 static sl_rc split_into_volumes(struct archive *archive, struct sl_err *err)
 {
     struct tar_item item;
@@ -243,7 +248,7 @@ static sl_rc split_into_volumes(struct archive *archive, struct sl_err *err)
     return sl_name_index_build(&archive->files, err);
 }
 
-/* ---- one tar ---- */
+/* ---- writing one tar file ---- */
 
 static sl_rc write_tar_header(struct archive *archive, struct sl_view path,
                               const struct tar_item *item, struct sl_err *err)
@@ -254,7 +259,7 @@ static sl_rc write_tar_header(struct archive *archive, struct sl_view path,
 
 struct file_sink {
     struct archive *archive;
-    uint64_t bytes_left; /* of the file at hand */
+    uint64_t bytes_left; /* bytes of the current file that are still to be written */
     size_t padding;
 };
 
@@ -329,8 +334,9 @@ static sl_rc write_tar_volume(struct archive *archive, size_t volume, uint64_t n
     return sl_hand_over_output_finish(archive->output, err);
 }
 
-/* ---- all of them ---- */
+/* ---- writing all tar files ---- */
 
+/* Builds the name of output file `number`, counted from 0: "a.age", "a-2.age" and so on. */
 void sl_handed_name(const char *out, unsigned number, char *ret, size_t capacity)
 {
     const char *slash = strrchr(out, '/'), *name = slash != NULL ? slash + 1 : out;
@@ -347,7 +353,7 @@ static sl_rc write_all_volumes(struct archive *archive, struct sl_stream_out *ou
                                struct sl_err *err)
 {
     struct sl_hand_over_output *output = archive->output;
-    /* what was written by then is gone from the disk */
+    /* The free space is checked before each volume, and must hold only what is not yet written. */
     uint64_t bytes_left = output->ret->sealed_bytes;
 
     for (size_t i = 0; i < archive->volume_count; i++) {
@@ -361,7 +367,8 @@ static sl_rc write_all_volumes(struct archive *archive, struct sl_stream_out *ou
     return SL_OK;
 }
 
-/* The first of them is the caller's. */
+/* The caller has prepared the first output file. This function prepares the others, and gives all
+ * of them their final names once all are written. */
 static sl_rc create_volume_files(struct archive *archive, struct sl_err *err)
 {
     struct sl_hand_over_output *output = archive->output;
@@ -408,7 +415,7 @@ sl_rc sl_hand_over_write_archives(struct sl_hand_over_output *output,
     struct sl_handed_over *ret = output->ret;
 
     SL_TRY(collect_tar_items(&archive, err));
-    /* to a pipe all goes as one */
+    /* Standard output gets a single archive of any size. */
     archive.tar_bytes_max = sl_stream_is_stdio_path(output->job->out) ? UINT64_MAX : tar_bytes_max;
     SL_TRY(split_into_volumes(&archive, err));
     ret->tars = (unsigned)archive.volume_count;

@@ -26,9 +26,9 @@ void sl_hand_over_output_clear(struct sl_hand_over_output *output);
 
 /* Prepare the next output file's age header, encrypted to the recipient. */
 sl_rc sl_hand_over_output_make_header(struct sl_hand_over_output *output, struct sl_err *err);
-/* The size of the encrypted file for `plain_bytes` bytes of input. */
+/* Returns the size of the encrypted file for `plain_bytes` of input. */
 uint64_t sl_hand_over_output_size(const struct sl_hand_over_output *output, uint64_t plain_bytes);
-/* Open *output->file. SL_E_SYSTEM: its disk has less than `needed_bytes` free. */
+/* Opens output->file. Returns SL_E_SYSTEM if its disk has less than `needed_bytes` free. */
 sl_rc sl_hand_over_output_open(struct sl_hand_over_output *output, uint64_t needed_bytes,
                                struct sl_err *err);
 sl_rc sl_hand_over_output_write(struct sl_hand_over_output *output, struct sl_view bytes,
@@ -36,7 +36,8 @@ sl_rc sl_hand_over_output_write(struct sl_hand_over_output *output, struct sl_vi
 /* Finish the encryption. The file has no name until sl_stream_out_finish(). */
 sl_rc sl_hand_over_output_finish(struct sl_hand_over_output *output, struct sl_err *err);
 
-/* Encrypt a settled selection as tar archives, with a folder for each roll. */
+/* Encrypts a selection as tar archives, with a folder for each roll. Call sl_selection_finish()
+ * first. */
 sl_rc sl_hand_over_write_archives(struct sl_hand_over_output *output,
                                   const struct sl_production *prod,
                                   const struct sl_selection *selection, struct sl_err *err);
