@@ -39,15 +39,17 @@ struct acceptance {
     const struct sl_accept *job;
     struct sl_home *home;
     struct sl_identity me;
-    struct sl_buf encrypted_identity; /* an identity that this home is yet to keep, sealed */
-    struct sl_secret *plain;          /* the invitation; its views point here */
+    /* an identity from a key file, which is not yet saved in the home */
+    struct sl_buf encrypted_identity;
+    struct sl_secret *plain; /* the decrypted invitation, into which `invitation` points */
     struct sl_invitation invitation;
     struct sl_setup_entry setup;
     struct sl_vault *vault;
-    struct sl_keeper_tracker *reachability;  /* who of its keepers was away */
-    struct sl_share share;                   /* number 0: none came */
-    const struct sl_recovery_record *record; /* a way back at a keeper; NULL: it came in a file */
-    bool self_written;                       /* whoever accepts it has written it */
+    struct sl_keeper_tracker *reachability; /* which of the vault's keepers were unreachable */
+    struct sl_share share;                  /* its number is 0 if the invitation has no share */
+    /* a recovery record; NULL if the invitation is a file */
+    const struct sl_recovery_record *record;
+    bool self_written;     /* the person who accepts the invitation also wrote it */
     const char *mail_path; /* a journal file to use instead of the keepers, or NULL */
     struct sl_mail mail;
     bool mail_incomplete;
@@ -66,9 +68,10 @@ static void acceptance_free(struct acceptance *a)
     free(a);
 }
 
-/* ---- reading it ---- */
+/* ---- Reading the invitation ---- */
 
-/* Who made a card in safelight.html has no home: their key file holds identity and invitation. */
+/* A person who made their contact file in safelight.html has no home yet. Their key file holds both
+ * the identity and the invitation. */
 static sl_rc unlock_identity(struct acceptance *a, struct sl_err *err)
 {
     const struct sl_home_at *at = &a->job->at;
@@ -85,7 +88,7 @@ static sl_rc unlock_identity(struct acceptance *a, struct sl_err *err)
     return sl_home_identity_load(a->home, &at->from, &a->me.passphrase, &a->me.person, err);
 }
 
-/* Only now: what was refused leaves no home behind. */
+/* This runs after all checks, so that a refused invitation leaves no new home behind. */
 static sl_rc save_imported_identity(struct acceptance *a, struct sl_err *err)
 {
     if (a->encrypted_identity.len == 0)
@@ -119,7 +122,9 @@ static sl_rc decrypt_invitation_file(struct acceptance *a, struct sl_err *err)
             sl_printable(a->job->invitation).text);
     if (rc == SL_E_REFUSED)
         return sl_fail_kind(err, rc, "not-for-me");
-    if (rc != SL_OK) /* a file that people copy about: to be had anew, no sign of failing storage */
+    /* A damaged invitation is a usage error: people copy the file around and can get it again, so
+     * the damage is no sign of failing storage. */
+    if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the invitation '%s'"),
                        sl_printable(a->job->invitation).text);
     return SL_OK;
@@ -155,16 +160,18 @@ static sl_rc read_and_check_invitation(struct acceptance *a, struct sl_accepted 
     return sl_fail_kind(err, SL_E_USAGE, "other-role");
 }
 
-/* ---- the vault it becomes ---- */
+/* ---- Building the vault ---- */
 
-/* Words of somebody else's are for reading alone; one's own may be a maker's. */
+/* Another person's invitation may only have read credentials. An invitation to oneself may have an
+ * administrator's write credentials. */
 static bool are_credentials_allowed(const struct acceptance *a, struct sl_view credentials)
 {
+    /* PEOPLE-21 forbids write credentials. */
     return a->self_written ? sl_credentials_validate(credentials, NULL) == SL_OK
-                           : sl_credentials_are_reader_only(credentials); /* PEOPLE-21 */
+                           : sl_credentials_are_reader_only(credentials);
 }
 
-/* Who founded a production without trustees holds its lockers. */
+/* In a production without trustees, the administrator's vault itself holds the lockers' keys. */
 static sl_rc copy_locker_keys_to_vault(struct acceptance *a, struct sl_err *err)
 {
     struct sl_vault *v = a->vault;
@@ -185,7 +192,8 @@ static sl_rc build_vault(struct acceptance *a, struct sl_err *err)
     struct sl_vault *v = a->vault;
     v->timeouts = a->reachability;
     SL_TRY(sl_invitation_fill_vault(&a->invitation, &a->setup, a->me.person, v, err));
-    for (size_t i = 0; i < a->invitation.keeper_count; i++) { /* as the maker knows them now */
+    /* The invitation's keepers replace those of the setup entry, which may be out of date. */
+    for (size_t i = 0; i < a->invitation.keeper_count; i++) {
         const struct sl_invitation_keeper *k = &a->invitation.keepers[i];
         v->keepers[v->keeper_count++] = k->info;
         if (k->credentials.len == 0)
@@ -197,13 +205,14 @@ static sl_rc build_vault(struct acceptance *a, struct sl_err *err)
                 k->info.alias);
         SL_TRY(sl_secret_copy(k->credentials, &v->credentials[i], err));
     }
-    SL_TRY(sl_credentials_set_proxy(a->sl, a->job->proxy, v, err)); /* this person's own */
+    /* Each person chooses their own network proxy; an invitation has none. */
+    SL_TRY(sl_credentials_set_proxy(a->sl, a->job->proxy, v, err));
     sl_production_set_net_options(a->sl, &a->job->at, v);
     return copy_locker_keys_to_vault(a, err);
 }
 
-/* BACK-2, of an invitation by who founded the film. Whoever reaches no keeper accepts it all the
- * same, and who answers by hand asks none. */
+/* Checks an invitation from the first administrator against the journal (BACK-2). The check is
+ * skipped if no keeper can be read, or if the trustee answers offline with --out. */
 static sl_rc check_first_admin_invitation(struct acceptance *a, struct sl_err *err)
 {
     struct sl_invitation_evidence evidence;
@@ -219,7 +228,7 @@ static sl_rc check_first_admin_invitation(struct acceptance *a, struct sl_err *e
                        : SL_OK;
 }
 
-/* "ana, bo and cy" */
+/* Appends one name to a list of the form "ana, bo and cy". */
 static void append_to_name_list(char *ret, size_t capacity, size_t index, size_t count,
                                 const char *alias)
 {
@@ -240,7 +249,8 @@ static void list_original_trustees(const struct sl_vault *v, struct sl_accepted 
                             v->trustees[i].alias);
 }
 
-/* Those of today, where the journal has others. */
+/* If the journal shows that the trustees were replaced, lists the new ones instead of the original
+ * ones. */
 static void list_current_trustees(const struct sl_invitation_evidence *evidence,
                                   struct sl_accepted *ret)
 {
@@ -262,7 +272,8 @@ static sl_rc check_against_journal_file(struct acceptance *a, struct sl_invitati
     return SL_OK;
 }
 
-/* BACK-2: anybody can send an invitation to a card. What one wrote oneself wants no other word. */
+/* Anybody who has a contact file can send an invitation, so the journal must confirm it (BACK-2).
+ * An invitation to oneself needs no confirmation. */
 static sl_rc check_against_journal(struct acceptance *a, const struct sl_quorum *q,
                                    struct sl_accepted *ret, struct sl_err *err)
 {
@@ -287,7 +298,7 @@ static sl_rc check_against_journal(struct acceptance *a, const struct sl_quorum 
     return q->count > 0 ? sl_invitation_check_lockers(a->vault, q, err) : SL_OK;
 }
 
-/* ---- the acknowledgement ---- */
+/* ---- The trustee's acknowledgement ---- */
 
 static sl_rc publish_acceptance(struct sl *sl, struct sl_production *prod,
                                 const struct sl_share *share, struct sl_err *err)
@@ -302,7 +313,8 @@ static sl_rc publish_acceptance(struct sl *sl, struct sl_production *prod,
     SL_TRY(sl_invitation_make_ack(prod->vault, share, &answer, err));
     SL_TRY(sl_acceptance_body_write(&accepted, &body, err));
     content.journal_body = sl_buf_view(&body);
-    /* no keeper: said without heads */
+    /* If the journal cannot be loaded, the entry is still written, without references to earlier
+     * entries. */
     if (sl_production_load_journal_or_mail(sl, prod, &j, &cause) != SL_OK)
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     return sl_forward_add_offline_advice(
@@ -312,7 +324,7 @@ static sl_rc publish_acceptance(struct sl *sl, struct sl_production *prod,
         err);
 }
 
-/* To a file as text, or to the journal. */
+/* Writes the acknowledgement to the --out file as text, or else to the journal. */
 static sl_rc send_acknowledgement(struct acceptance *a, struct sl_production *prod,
                                   struct sl_err *err)
 {
@@ -324,7 +336,8 @@ static sl_rc send_acknowledgement(struct acceptance *a, struct sl_production *pr
     return sl_file_write(a->sl, a->job->out, sl_buf_view(&text), err);
 }
 
-/* Whom old trustees ordered as a new one has the share from them; others have none to claim. */
+/* A trustee who was appointed by a motion gets the share from the previous trustees, through the
+ * journal. Returns SL_E_MISSING for anybody else. */
 static sl_rc claim_new_share(struct sl *sl, struct sl_production *prod, struct sl_accepted *ret,
                              struct sl_err *err)
 {
@@ -356,9 +369,10 @@ static sl_rc claim_share_if_new_trustee(struct acceptance *a, struct sl_producti
     return sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
 }
 
-/* ---- storing it ---- */
+/* ---- Storing the production ---- */
 
-struct existing_production { /* for a production that is here already */
+/* The result of searching the home for the invitation's production. */
+struct existing_production {
     struct acceptance *acceptance;
     char alias[SL_ALIAS_MAX + 1];
     enum sl_role role;
@@ -376,7 +390,8 @@ static sl_rc match_existing_production(void *ctx, const char *alias, struct sl_e
         return SL_OK;
     (void)snprintf(existing->alias, sizeof existing->alias, "%s", alias);
     existing->role = v->role;
-    if (existing->acceptance->job->proxy == NULL) /* before any keeper is contacted */
+    /* The saved network proxy must be in effect before any keeper is contacted. */
+    if (existing->acceptance->job->proxy == NULL)
         memcpy(existing->acceptance->vault->net.proxy, v->net.proxy, sizeof v->net.proxy);
     return SL_OK;
 }
@@ -406,7 +421,8 @@ static sl_rc choose_production_alias(struct acceptance *a, struct sl_err *err)
 static sl_rc save_granted_lockers(struct acceptance *a, struct sl_production *prod,
                                   struct sl_accepted *ret, struct sl_err *err)
 {
-    if (sl_vault_holds_locker_keys(prod->vault)) { /* in its file */
+    /* The keys are already in the vault, and are saved with it. */
+    if (sl_vault_holds_locker_keys(prod->vault)) {
         ret->granted = (unsigned)a->invitation.grant_count;
         return SL_OK;
     }
@@ -433,7 +449,8 @@ static sl_rc save_share(struct acceptance *a, const struct sl_vault *v, struct s
     return sl_home_share_store(a->home, v, share, a->me.passphrase, a->job->at.low_memory, err);
 }
 
-/* Share and grants first; the vault makes it a production. */
+/* The share and the grants are stored first, because the production exists as soon as its vault is
+ * stored. */
 static sl_rc store_new_production(struct acceptance *a, struct sl_production *prod,
                                   struct sl_accepted *ret, struct sl_err *err)
 {
@@ -450,8 +467,8 @@ static sl_rc store_new_production(struct acceptance *a, struct sl_production *pr
     return SL_OK;
 }
 
-/* A production that is here already. Its proxy holds, or this person would be called home around
- * it; another one that is named takes its place. */
+/* Handles an invitation to a production that the home already has. The saved network proxy stays in
+ * use, because a direct connection would reveal this person. Only --proxy replaces it. */
 static sl_rc update_existing_production(struct acceptance *a, const char *alias, struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *existing = NULL;
@@ -459,13 +476,15 @@ static sl_rc update_existing_production(struct acceptance *a, const char *alias,
 
     (void)snprintf(a->vault->alias, sizeof a->vault->alias, "%s", alias);
     SL_TRY(sl_home_load_vault_with(a->home, alias, a->me.passphrase, &existing, err));
-    /* what is closed stays so */
+    /* Move locker keys out of a vault file in the older format, so that a locked locker stays
+     * locked. */
     SL_TRY(sl_locker_keys_migrate_legacy(a->home, existing, a->me.passphrase, err));
     if (a->share.number > 0 &&
         sl_home_share_load(a->home, existing, a->me.passphrase, &share, NULL) == SL_E_MISSING)
-        SL_TRY(save_share(a, existing, err)); /* a trustee who came back without it */
+        /* The trustee has restored this home earlier, without the share. */
+        SL_TRY(save_share(a, existing, err));
     a->vault->successors = existing->successors;
-    /* what this home remembers stays readable */
+    /* Reuse the existing state key, so that the home's local state stays readable. */
     sl_secret_free(SL_TAKE(a->vault->state_key.bytes));
     SL_TRY(sl_secret_copy(sl_secret_expose(existing->state_key.bytes), &a->vault->state_key.bytes,
                           err));
@@ -475,18 +494,21 @@ static sl_rc update_existing_production(struct acceptance *a, const char *alias,
     return sl_home_save_vault(a->home, existing, a->me.passphrase, err);
 }
 
-/* Quorum and share, as far as the invitation alone tells. */
+/* Checks the quorum and the share as far as is possible without the journal. */
 static sl_rc check_quorum_and_share(struct acceptance *a, struct sl_quorum *q,
                                     struct sl_accepted *ret, struct sl_err *err)
 {
     if (a->vault->quorum_bytes > 0) {
         SL_TRY(sl_quorum_load_current(a->vault, q, err));
-        if (!a->invitation.forwarded) /* else behind the journal, which may have what had no room */
+        /* A forwarded invitation may omit locker keys that did not fit, so its lockers are checked
+         * after the journal has supplied them. */
+        if (!a->invitation.forwarded)
             SL_TRY(sl_invitation_check_lockers(a->vault, q, err));
         ret->need = q->need;
         ret->trustees = q->count;
     }
-    /* a later one's */
+    /* A later trustee's own invitation has a share of a later quorum, which cannot be checked
+     * against the original one. */
     if (a->invitation.share.len > 0 &&
         !(a->self_written && sl_quorum_trustee_number(q, a->invitation.invitee) == 0))
         SL_TRY(sl_invitation_check_share(&a->invitation, &a->setup, q, &a->share, err));
@@ -501,7 +523,7 @@ static sl_rc find_existing_production(struct acceptance *a, struct existing_prod
 {
     if (a->home != NULL)
         SL_TRY(sl_home_list_productions(a->home, match_existing_production, existing, err));
-    /* A member whom the trustees appointed has invitations as either. */
+    /* A member whom the trustees appointed administrator may have invitations for both roles. */
     bool roles_compatible = existing->role != SL_ROLE_TRUSTEE &&
                             existing->role != SL_ROLE_CAPTURE &&
                             a->vault->role != SL_ROLE_TRUSTEE && a->vault->quorum_bytes > 0;
@@ -518,7 +540,8 @@ static sl_rc find_existing_production(struct acceptance *a, struct existing_prod
                    existing->alias);
 }
 
-/* MAIL-4: a home that has the production may know that the inviter's key is revoked. */
+/* A home that already has the production may know that the inviter's key is revoked, and must then
+ * refuse the journal file (MAIL-4). */
 static sl_rc recheck_journal_file(struct acceptance *a, const struct sl_production *prod,
                                   struct sl_err *err)
 {
@@ -532,7 +555,8 @@ static sl_rc recheck_journal_file(struct acceptance *a, const struct sl_producti
     return SL_OK;
 }
 
-/* MAIL-8: only `mail open` can ask whether missing entries are accepted. */
+/* An incomplete journal file is not saved, because only `mail open` can ask the user to accept
+ * missing entries (MAIL-8). */
 static sl_rc save_journal_file(struct acceptance *a, struct sl_production *prod, struct sl_err *err)
 {
     if (!a->mail_incomplete)
@@ -548,7 +572,8 @@ static sl_rc save_journal_file(struct acceptance *a, struct sl_production *prod,
     return sl_fail_kind(err, SL_E_RETRY, "mail-incomplete");
 }
 
-/* BACK-7. The rest of the command uses the home's keepers too, because it may save its vault. */
+/* Adds the invitation's keepers to those that the home already has (BACK-7). The merged list is
+ * copied back, because the rest of the command may save its own vault. */
 static sl_rc merge_keepers(struct acceptance *a, struct sl_production *prod, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) existing = { 0 };
@@ -582,7 +607,8 @@ static sl_rc accept_invitation(struct acceptance *a, struct sl_accepted *ret, st
     ret->again = existing.alias[0] != '\0';
     list_original_trustees(a->vault, ret);
     prod.vault = a->vault;
-    prod.passphrase = a->me.passphrase; /* borrowed, for what the journal adds to the vault */
+    /* The passphrase is borrowed: loading the journal may change the vault and save it. */
+    prod.passphrase = a->me.passphrase;
     prod.low_memory = a->job->at.low_memory;
     if (a->job->confirm != NULL)
         SL_TRY(a->job->confirm(a->job->who, ret, err));
@@ -645,7 +671,8 @@ sl_rc sl_accept_recovery_record(struct sl *sl, const struct sl_accept *job,
     return rc;
 }
 
-/* The invitation was accepted before; somebody had not dealt yet. */
+/* Finishes for a new trustee who accepted the invitation earlier, before all dealers had passed on
+ * their shares. */
 static sl_rc resume_trustee_acceptance(struct sl *sl, const struct sl_accept *job,
                                        struct sl_accepted *ret, struct sl_err *err)
 {
@@ -654,7 +681,8 @@ static sl_rc resume_trustee_acceptance(struct sl *sl, const struct sl_accept *jo
     if (!job->trustee || job->out != NULL)
         return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
     sl_rc rc = sl_production_open_as(sl, &job->at, SL_ROLE_TRUSTEE, &prod, err);
-    if (rc == SL_E_MISSING && job->at.production == NULL) /* nothing was accepted here before */
+    /* No invitation was accepted in this home before. */
+    if (rc == SL_E_MISSING && job->at.production == NULL)
         return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
     SL_TRY(rc);
     rc = claim_new_share(sl, &prod, ret, err);

@@ -14,14 +14,16 @@
 #include "join/accept.h"
 #include "members/recovery_phrase.h"
 
-#define RECORDS_MAX 64u /* productions of one person, in one place */
+/* Maximum number of productions that one person can recover from one folder. */
+#define RECORDS_MAX 64u
 
-struct recovery { /* somebody who has their words */
+/* The state of one `person restore` command. */
+struct recovery {
     struct sl *sl;
     const struct sl_back *job;
     struct sl_home *home;
     struct sl_identity me;
-    char name[SL_PERSON_NAME_MAX + 1]; /* on the card */
+    char name[SL_PERSON_NAME_MAX + 1]; /* for the contact file */
     struct sl_recovery_record *records;
     size_t record_count;
 };
@@ -36,9 +38,9 @@ static void recovery_clear(struct recovery *recovery)
 }
 #define AUTO_RECOVERY __attribute__((cleanup(recovery_clear))) struct recovery
 
-/* ---- the home ---- */
+/* ---- The home ---- */
 
-/* One home is one person: nobody's is written over. */
+/* A home belongs to one person, so another person's identity is never overwritten. */
 static sl_rc check_home_is_own(struct recovery *recovery, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *owner = NULL;
@@ -48,7 +50,8 @@ static sl_rc check_home_is_own(struct recovery *recovery, struct sl_err *err)
                                  &owner, err));
     SL_TRY(sl_contact_derive_sign_public(owner, owner_key, err));
     SL_TRY(sl_contact_derive_sign_public(recovery->me.person, own_key, err));
-    if (sl_constant_time_equal(owner_key, own_key, sizeof own_key)) /* WORDS-4 */
+    /* Compare signing keys, because the age recipient ignores some bits of the phrase (WORDS-4). */
+    if (sl_constant_time_equal(owner_key, own_key, sizeof own_key))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("this key folder belongs to another person: nothing was changed\n"
@@ -70,7 +73,7 @@ static sl_rc save_identity(struct recovery *recovery, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the card ---- */
+/* ---- The contact file ---- */
 
 static sl_rc choose_contact_name(struct recovery *recovery, struct sl_err *err)
 {
@@ -83,7 +86,7 @@ static sl_rc choose_contact_name(struct recovery *recovery, struct sl_err *err)
         name = contact.name;
     }
     if (name == NULL && recovery->job->out == NULL)
-        name = "me"; /* a comment in the home, and no more */
+        name = "me"; /* Without a contact file, the name is only stored as a comment in the home. */
     if (name == NULL) {
         const char *slash = strrchr(recovery->job->out, '/');
         (void)snprintf(file_stem, sizeof file_stem, "%s",
@@ -106,9 +109,10 @@ static sl_rc write_contact_file(struct recovery *recovery, struct sl_person_show
     return sl_identity_write_contact(recovery->sl, &job, recovery->me.person, ret, err);
 }
 
-/* ---- the films ---- */
+/* ---- The productions ---- */
 
-/* Several keepers in one place each have a record of the same production: the newest counts. */
+/* Several keepers in one folder may each have a record of the same production. Only the newest
+ * record is kept. */
 static sl_rc keep_newest_record(void *ctx, struct sl_recovery_record *record, struct sl_err *err)
 {
     struct recovery *recovery = ctx;
@@ -141,7 +145,7 @@ static sl_rc find_recovery_records(struct recovery *recovery, struct sl_err *err
                                    keep_newest_record, recovery, err);
 }
 
-/* A name that was said is the first one's. */
+/* A name given with --production applies only to the first production. */
 static sl_rc rejoin_productions(struct recovery *recovery, struct sl_back_come *ret,
                                 struct sl_err *err)
 {
@@ -159,6 +163,8 @@ static sl_rc rejoin_productions(struct recovery *recovery, struct sl_back_come *
     return SL_OK;
 }
 
+/* Runs `person restore`: recreates a person's identity from the recovery phrase, and rejoins the
+ * productions that have a recovery record. */
 sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_come *ret,
                      struct sl_err *err)
 {
@@ -174,7 +180,8 @@ sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_co
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(choose_contact_name(&recovery, err));
 
-    /* Nothing is kept before all of it was found right. */
+    /* Nothing is saved until the phrase has been checked and the recovery records have been
+     * found. */
     SL_TRY(sl_recovery_phrase_ask_identity(sl, &job->words, job->keeper, &recovery.me.person, err));
     SL_TRY(find_recovery_records(&recovery, err));
     SL_TRY(save_identity(&recovery, err));
