@@ -21,8 +21,8 @@
 #include "members/person_list.h"
 #include "members/resume.h"
 
-/* A random one of the numbers with the lowest `use`. Numbers that a setup can give out are taken
- * only if all others are used more. */
+/* Returns a random one of the shard numbers with the lowest `use`. The low numbers that setup
+ * assigns are chosen only if all others are used more. */
 static uint8_t pick_rarest_shard_number(const uint8_t use[SL_SHARDS_MAX])
 {
     uint8_t best[SL_SHARDS_MAX] = { SL_SHARDS_MAX - 1 };
@@ -38,10 +38,10 @@ static uint8_t pick_rarest_shard_number(const uint8_t use[SL_SHARDS_MAX])
     return best[random_value % count];
 }
 
-/* A shard number that no keeper has, in the vault or in any session. It is random, because another
- * copy of this home may be adding a keeper that we cannot see (DEED-25). Any key can name every
- * number in its sessions; then one that no trusted session has, or at last any that is free in the
- * vault, will do (DEED-18). */
+/* Picks a shard number that no keeper has, in the vault or in any session. It is random, because
+ * another copy of this home may be adding a keeper that we cannot see (DEED-25). A stolen key can
+ * claim every number in its sessions. The fallback is then a number that no trusted session uses,
+ * and finally any that is free in the vault (DEED-18). */
 static sl_rc pick_shard_number(const struct sl_vault *v, const struct sl_journal *j, uint8_t *ret,
                                struct sl_err *err)
 {
@@ -65,7 +65,7 @@ static sl_rc pick_shard_number(const struct sl_vault *v, const struct sl_journal
     return SL_OK;
 }
 
-/* No reason to stop: that is the normal state after a raid. */
+/* This is only a warning, because unreachable keepers are normal after a raid. */
 static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
 {
     unsigned unreachable_count = 0, total = 0;
@@ -84,7 +84,8 @@ static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
                unreachable_count, total);
 }
 
-/* "NAME=@FILE[,labels]": address and words stand in the file. */
+/* Reads the credentials from the --access file. With "NAME=@FILE[,labels]", FILE has both the
+ * address and the credentials. */
 static sl_rc read_credentials(struct sl *sl, const struct sl_keeper_add *job, struct sl_vault *v,
                               size_t keeper_index, struct sl_err *err)
 {
@@ -103,7 +104,7 @@ static sl_rc read_credentials(struct sl *sl, const struct sl_keeper_add *job, st
     return sl_credentials_load_file(sl, v, keeper_index, file, info->url, sizeof info->url, err);
 }
 
-/* Into the open vault: its last place, which the caller takes back where nothing comes of it. */
+/* Validates the new keeper and appends it to the vault in memory. Nothing is saved yet. */
 static sl_rc append_keeper_to_vault(struct sl *sl, const struct sl_keeper_add *job,
                                     struct sl_vault *v, const struct sl_keeper_info *spec,
                                     struct sl_err *err)
@@ -125,9 +126,9 @@ static sl_rc append_keeper_to_vault(struct sl *sl, const struct sl_keeper_add *j
     return SL_OK;
 }
 
-/* ---- what the journal says ---- */
+/* ---- The journal entry ---- */
 
-/* Founded with it, or said since. */
+/* Returns whether the setup entry or a trusted KEEPER entry names this keeper. */
 static bool is_keeper_in_journal(struct sl_journal *j, const struct sl_keeper_info *info)
 {
     for (size_t i = 0; i < j->control.count; i++) {
@@ -172,7 +173,7 @@ static sl_rc publish_keeper_entry(struct sl *sl, struct sl_production *prod,
     return rc;
 }
 
-/* ---- the whole ---- */
+/* ---- The command ---- */
 
 static sl_rc create_and_save_keeper(struct sl *sl, struct sl_production *prod, size_t keeper_index,
                                     struct sl_err *err)
@@ -204,7 +205,8 @@ static sl_rc estimate_fill_size(const struct sl_journal *j, struct sl_filled *re
     return sl_journal_status(j, err);
 }
 
-/* One that an earlier run began with must be meant by the same words. */
+/* An existing name resumes an earlier run of the command, so the address must be the same as it was
+ * then. */
 static sl_rc check_same_address(const struct sl_vault *v, size_t keeper_index,
                                 const struct sl_keeper_info *spec, struct sl_err *err)
 {
@@ -217,8 +219,8 @@ static sl_rc check_same_address(const struct sl_vault *v, size_t keeper_index,
                    spec->alias, sl_shell_quoted(spec->alias).text);
 }
 
-/* A blank disk must not pass for the keeper that it replaces: the journal says what that keeper
- * verified, and the old disk may turn up again. `typed` is "NAME=PLACE". */
+/* A blank disk must not get the name of the keeper that it replaces: the journal records what was
+ * verified at that keeper, and the old disk may be found again. `typed` is "NAME=PLACE". */
 static sl_rc check_not_replacement(struct sl *sl, const struct sl_journal *j, size_t keeper_index,
                                    const char *typed, struct sl_err *err)
 {
@@ -234,7 +236,7 @@ static sl_rc check_not_replacement(struct sl *sl, const struct sl_journal *j, si
         (void)snprintf(name, sizeof name, "%.*s-%u", (int)SL_ALIAS_MAX - 11, alias, number++);
     } while (sl_production_find_keeper(v, name, &other_index, NULL) == SL_OK);
     const char *address = typed + strcspn(typed, "=") + 1;
-    if (address[0] != '/') /* a server's address may contain a password */
+    if (address[0] != '/') /* Do not print a server's address, which may contain a password. */
         address = "PLACE";
     if (sl_vault_keeper_is_lost(v, keeper_index))
         return sl_fail(err, SL_E_REFUSED,
@@ -276,7 +278,8 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     SL_TRY(sl_keeper_parse_spec(job->keeper, &spec, err));
     SL_TRY(sl_production_open_as(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
-    SL_TRY(sl_keepers_check_none_deferred(&prod, err)); /* the new shard number must be unused */
+    /* All keepers must be known, so that the new shard number is really unused. */
+    SL_TRY(sl_keepers_check_none_deferred(&prod, err));
     bool known = sl_production_find_keeper(prod.vault, spec.alias, &keeper_index, NULL) == SL_OK;
     if (known) {
         SL_TRY(check_not_replacement(sl, j, keeper_index, job->keeper, err));
@@ -293,7 +296,8 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     if (job->dry_run)
         return known ? sl_keepers_fill(sl, &prod, j, keeper_index, true, ret, err)
                      : estimate_fill_size(j, ret, err);
-    sl_journal_free(SL_TAKE(j)); /* it knows nothing of the new one */
+    /* This journal was loaded without the new keeper, and must be loaded again. */
+    sl_journal_free(SL_TAKE(j));
     if (!known)
         SL_TRY(create_and_save_keeper(sl, &prod, keeper_index, err));
     return publish_and_fill_keeper(sl, job, &prod, keeper_index, ret, err);

@@ -90,14 +90,18 @@ static sl_rc copy_if_missing(void *ctx, const struct sl_object *name, uint64_t, 
     return sl_keeper_put(merge->chosen, name, &content, 1, err);
 }
 
-/* A renamed copy is no longer read, and it may be the only one that was on set on some days. */
+/* Copies to the chosen disk every object that only another copy of the keeper has. The other copies
+ * are about to be renamed and no longer read, but one of them may have been the only disk on set on
+ * some days. */
 static sl_rc merge_into_chosen_copy(struct sl *sl, const struct sl_keeper_config *keeper_args,
                                     const char *root, struct sl_err *err)
 {
     const struct sl_keeper_config chosen_args = {
         .os = keeper_args->os, .url = root, .labels = "", .folder = keeper_args->folder
     };
-    SL_AUTO_FREE(keeper) *listed = NULL; /* a read would change its list of misplaced files */
+    /* Listing needs its own handle, because a read would change the handle's list of misplaced
+     * files. */
+    SL_AUTO_FREE(keeper) *listed = NULL;
     SL_AUTO_FREE(keeper) *all = NULL;
     SL_AUTO_FREE(keeper) *chosen = NULL;
 
@@ -130,8 +134,8 @@ static sl_rc merge_and_rename_copies(struct sl *sl, struct sl_production *prod, 
     return SL_OK;
 }
 
-/* Other copies are renamed only if the usual search finds the chosen one. Otherwise every other
- * home and kit would lose the keeper. */
+/* The other copies of a keeper's folder are renamed only if the normal search for keepers finds the
+ * chosen copy. Otherwise every other home and kit would lose the keeper. */
 static sl_rc choose_keeper_folder(struct sl *sl, struct sl_production *prod, size_t keeper_index,
                                   const char *root, unsigned *other_copies, struct sl_err *err)
 {

@@ -13,9 +13,10 @@
 #include "members/stale_credentials.h"
 #include "transfer/timeouts.h"
 
-/* ---- taking them ---- */
+/* ---- Reading new credentials ---- */
 
-/* The right to add entries is given by the keeper, and not by whoever wrote the file. */
+/* The token for adding journal entries is issued by the keeper, so a credentials file does not
+ * usually have it. In that case the old token is kept. */
 static sl_rc preserve_entry_token(const struct sl_secret *old_credentials, struct sl_vault *v,
                                   size_t keeper_index, struct sl_err *err)
 {
@@ -48,7 +49,7 @@ sl_rc sl_keepers_credentials_read(struct sl *sl, struct sl_vault *v, size_t keep
                                            err);
 }
 
-/* ---- trying them ---- */
+/* ---- Testing them at the keeper ---- */
 
 static sl_rc stop_at_first_object(void *ctx, const struct sl_object *name, uint64_t bytes,
                                   struct sl_err *err)
@@ -61,7 +62,8 @@ static sl_rc stop_at_first_object(void *ctx, const struct sl_object *name, uint6
         _("stopped listing the keeper's journal: one entry is enough to test the access to it"));
 }
 
-/* A machine that only writes may not list, and whoever only reads may not write. */
+/* Tests only what this role needs: a capture machine may be unable to list, and a member or trustee
+ * may be unable to write. */
 static sl_rc test_access_for_role(const struct sl_vault *v, struct sl_keeper *k, struct sl_err *err)
 {
     bool any = false;
@@ -85,12 +87,13 @@ sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_
     struct sl_connector connector;
 
     sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
-    /* whatever was heard of it when it was shown the old ones */
+    /* Try the keeper even if it has already failed with the old credentials. */
     connector.retry_unreachable = true;
     sl_rc rc = sl_connector_open_keeper(&connector, keeper_index, &k, &cause);
     if (rc == SL_OK)
         rc = test_access_for_role(v, k, &cause);
-    if (rc == SL_E_SYSTEM && k != NULL) { /* it is full, or has a limit: that is about no word */
+    /* The keeper is full or has a size limit, which is no fault of the credentials. */
+    if (rc == SL_E_SYSTEM && k != NULL) {
         sl_log(sl, SL_SAY_WARNING,
                _("keeper '%s' accepts the credentials, but cannot store footage: %s"), alias,
                cause.text);
@@ -98,7 +101,8 @@ sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_
     }
     if (rc == SL_OK)
         sl_connector_record_result(&connector, keeper_index, SL_OK, NULL);
-    sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
+    /* Free the keeper handle first, because it points into the connector. */
+    sl_keeper_free(SL_TAKE(k));
     sl_connector_clear(&connector);
     return rc == SL_OK
                ? SL_OK
@@ -108,9 +112,10 @@ sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_
                          alias, cause.text);
 }
 
-/* ---- keeping them ---- */
+/* ---- Saving them ---- */
 
-/* Other commands have changed the home since this one read it: only the words are set there. */
+/* Other commands may have changed the vault since this one read it. So the vault is loaded again,
+ * and only the credentials are changed. */
 sl_rc sl_keepers_credentials_save(struct sl *sl, const struct sl_production *prod,
                                   size_t keeper_index, unsigned affected, struct sl_err *err)
 {
@@ -126,7 +131,8 @@ sl_rc sl_keepers_credentials_save(struct sl *sl, const struct sl_production *pro
         if (credentials != NULL)
             SL_TRY(sl_secret_copy(sl_secret_expose(credentials), &current->credentials[i], err));
     }
-    /* first: a kill may not forget who is due */
+    /* Record the change before saving, so that a crash cannot hide who needs the new
+     * credentials. */
     if (prod->vault->role == SL_ROLE_ADMIN && affected != 0)
         SL_TRY(sl_stale_credentials_note_change(sl, prod, keeper_index, affected, err));
     return sl_home_save_vault(prod->home, current, prod->passphrase, err);

@@ -6,11 +6,10 @@
 
 #include "context/production.h"
 
-/* Change the credentials of keeper `keeper_index` in three steps.
- *   - sl_keepers_credentials_read() reads them from `file` into the production's settings. If `url`
- *     (a
- *     buffer of `capacity` bytes) is not NULL, the file starts with the keeper's address, which is
- *     stored there. *affected says whom the change affects (members/stale_credentials.h).
+/* These change a keeper's credentials in three steps.
+ *   - sl_keepers_credentials_read() reads them from `file` into the production's settings. If
+ *     `url` (a buffer of `capacity` bytes) is not NULL, the file starts with the keeper's address,
+ *     which is stored there. *affected says whom the change affects (members/stale_credentials.h).
  *   - sl_keepers_credentials_test() checks that the keeper accepts them.
  *   - sl_keepers_credentials_save() saves them, in this home only. */
 sl_rc sl_keepers_credentials_read(struct sl *sl, struct sl_vault *v, size_t keeper_index,

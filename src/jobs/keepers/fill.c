@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight keeper fill`: fills a keeper from the others. A lost keeper then counts again.
+ * `safelight keeper fill`: copies to one keeper what it lacks. If the keeper was marked as lost,
+ * the mark is removed.
  */
 #include "keepers/fill.h"
 
@@ -38,7 +39,9 @@ static sl_rc fill_keeper(struct sl *sl, struct sl_production *prod, struct sl_jo
                _("a replacement for the lost keeper '%s' needs another name\n"
                  "  the administrator adds it with: safelight keeper add NAME=PLACE"),
                prod->vault->keepers[keeper_index].alias);
-    if (undecided > 0) /* whoever took a key could have any amount copied */
+    /* Untrusted rolls are not copied, because a thief with a stolen key could write any amount of
+     * them. */
+    if (undecided > 0)
         sl_log(sl, SL_SAY_WARNING,
                N_("%zu roll was written with a revoked key and is not copied\n"
                   "  to copy it, mark it as trusted (see: safelight status), then copy them with: "
@@ -54,7 +57,7 @@ static sl_rc fill_keeper(struct sl *sl, struct sl_production *prod, struct sl_jo
         return rc;
     sl_rc mark_rc = sl_lost_keepers_mark(prod->home, prod->vault, keeper_index, false,
                                          rc == SL_OK ? err : NULL);
-    return rc == SL_OK ? mark_rc : rc; /* it is counted again */
+    return rc == SL_OK ? mark_rc : rc;
 }
 
 sl_rc sl_keepers_fill(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -64,7 +67,8 @@ sl_rc sl_keepers_fill(struct sl *sl, struct sl_production *prod, struct sl_journ
                        err);
 }
 
-/* On its own, a keeper seems to lack nothing, however old it is. */
+/* Without another keeper to compare it with, a keeper seems complete even if it is far out of
+ * date. */
 static sl_rc check_other_keeper_answered(const struct sl_vault *v, const struct sl_journal *j,
                                          size_t keeper_index, struct sl_err *err)
 {

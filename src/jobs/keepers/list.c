@@ -29,7 +29,7 @@ void sl_keepers_copy_first_line(char *ret, size_t capacity, const char *text)
     (void)snprintf(ret, capacity, "%.*s", (int)strcspn(text, "\n"), text);
 }
 
-/* The word before "://"; a path is a folder. */
+/* Writes the URL's scheme (the part before "://"), or "folder" for a plain path. */
 static void keeper_kind_from_url(const char *url, char ret[16])
 {
     const char *end = strstr(url, "://");
@@ -62,7 +62,9 @@ static void count_shards_and_entries(const struct sl_os *os, struct sl_keeper *k
     line->listed = rc == SL_OK;
     if (line->listed && os->clock(os->self, &now) == 0)
         line->counted = now.tv_sec;
-    if (rc != SL_OK) /* a credential that only writes may not list: that is no trouble */
+    /* Write-only credentials cannot list, so an error here is only noted and does not fail the
+     * command. */
+    if (rc != SL_OK)
         sl_keepers_copy_first_line(line->trouble, sizeof line->trouble, cause.text);
     line->away = rc == SL_E_RETRY;
 }

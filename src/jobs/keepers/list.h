@@ -7,16 +7,16 @@
 #include "context/production.h"
 #include "keeper/keeper.h"
 
-/* sl_keepers_describe() fills in what this home knows about keeper `keeper_index`.
+/* sl_keepers_describe() fills in what this home knows about a keeper.
  * sl_keepers_describe_location() adds what an open handle to the keeper reports. */
 void sl_keepers_describe(const struct sl_production *prod, size_t keeper_index,
                          struct sl_keeper_line *ret);
 void sl_keepers_describe_location(struct sl_keeper *k, struct sl_keeper_line *line,
                                   struct sl_keeper_location *ret);
-/* Describe every keeper and its location and, with `with_counts`, count its contents. All keepers
+/* Describes every keeper and its location and, with `with_counts`, counts its objects. All keepers
  * are asked in parallel, and problems are recorded in their lines. */
 void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, bool with_counts,
                             struct sl_keeper_line ret[SL_KEEPERS_MAX],
                             struct sl_keeper_location locations[SL_KEEPERS_MAX]);
-/* Copy an error message without the advice on its later lines. */
+/* Copies an error message without the advice on its later lines. */
 void sl_keepers_copy_first_line(char *ret, size_t capacity, const char *text);

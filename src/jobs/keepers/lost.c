@@ -6,7 +6,8 @@
 #include "context/follow_keepers.h"
 #include "home/lost_keepers.h"
 
-/* Somebody may have typed the name of another; or it is in strange hands, and is meant. */
+/* The user may have typed the wrong name. This is only a warning, because a seized keeper may still
+ * answer. */
 static void warn_if_still_reachable(struct sl *sl, const struct sl_vault *v, size_t keeper_index)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
@@ -19,10 +20,12 @@ static void warn_if_still_reachable(struct sl *sl, const struct sl_vault *v, siz
                _("keeper '%s' is marked as lost, but it still answers: is it the right keeper?\n"
                  "  if not, undo this with: safelight keeper fill %s"),
                alias, sl_shell_quoted(alias).text);
-    sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
+    /* Free the keeper handle first, because it points into the connector. */
+    sl_keeper_free(SL_TAKE(k));
     sl_connector_clear(&connector);
 }
 
+/* Marks a keeper as lost in this home, unless it is the last keeper. */
 sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
                          struct sl_err *err)
 {

@@ -19,7 +19,7 @@
 #include "members/person_list.h"
 #include "members/stale_credentials.h"
 
-/* ---- where it is said to be ---- */
+/* ---- Parsing the new address ---- */
 
 static void remove_host_key_label(char *labels)
 {
@@ -38,8 +38,8 @@ static void remove_host_key_label(char *labels)
     memmove(start, end, strlen(end) + 1);
 }
 
-/* A server that only has another name kept its key. One that is new has a key of its own: the
- * person's ssh knows it, or the person says it. */
+/* A renamed SFTP server keeps its pinned host key. A different server has its own key, which comes
+ * from the user's known SSH hosts or from a label. */
 static sl_rc pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v,
                           size_t keeper_index, bool labels_given, struct sl_err *err)
 {
@@ -54,11 +54,14 @@ static sl_rc pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_
     sl_keeper_get_label(k->labels, "host-key", new_key, sizeof new_key);
     if (rc == SL_OK && strcmp(old_key, new_key) != 0)
         return SL_OK;
-    *k = original; /* with its labels in their order: nothing new is to be said */
+    /* Restore the original order of the labels, so that they do not look changed and cause a
+     * journal entry. */
+    *k = original;
     return rc != SL_OK && sl_keeper_needs_host_key(k) ? sl_fail(err, rc, "%s", cause.text) : SL_OK;
 }
 
-/* "@FILE[,labels]": address and words stand in the file. */
+/* Reads the credentials from the --access file. With "@FILE[,labels]", FILE has both the address
+ * and the credentials. */
 static sl_rc read_credentials(struct sl *sl, const struct sl_keeper_move *job, struct sl_vault *v,
                               size_t keeper_index, struct sl_keeper_info *to, unsigned *affected,
                               struct sl_err *err)
@@ -78,7 +81,8 @@ static sl_rc read_credentials(struct sl *sl, const struct sl_keeper_move *job, s
                                        err);
 }
 
-/* Labels that are not said again stay. */
+/* Sets the new address in the vault in memory. Labels that the user does not give again keep their
+ * values. */
 static sl_rc apply_new_address(struct sl *sl, const struct sl_keeper_move *job, struct sl_vault *v,
                                size_t keeper_index, unsigned *affected, struct sl_err *err)
 {
@@ -102,9 +106,10 @@ static sl_rc apply_new_address(struct sl *sl, const struct sl_keeper_move *job, 
     return pin_host_key(sl, &job->at, v, keeper_index, labels_given, err);
 }
 
-/* ---- whether it is there ---- */
+/* ---- Checking the new address ---- */
 
-/* A wrong disk, a neighbour's folder: what lies there instead? */
+/* The user may have named the wrong disk or folder, so the error says if another keeper is
+ * there. */
 static sl_rc fail_keeper_not_found(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
                                    struct sl_err *err)
 {
@@ -140,9 +145,10 @@ static sl_rc check_keeper_at_new_address(struct sl *sl, const struct sl_vault *v
                          v->keepers[keeper_index].alias);
 }
 
-/* ---- what the journal says ---- */
+/* ---- The journal entry ---- */
 
-/* Other homes take the word of the latest time (DEED-21). */
+/* Other homes use the MOVED entry with the latest time (DEED-21), so the new entry must be dated
+ * after the last one. */
 static sl_rc ensure_clock_after_entry(struct sl *sl, const struct sl_journal_entry *last,
                                       const char *alias, struct sl_err *err)
 {
@@ -182,7 +188,7 @@ static sl_rc publish_moved_entry(struct sl *sl, struct sl_production *prod, stru
     return sl_entries_publish(sl, prod, j, &content, 1, err);
 }
 
-/* ---- the whole ---- */
+/* ---- The command ---- */
 
 static sl_rc report_stale_credentials(struct sl *sl, const struct sl_keeper_move *job,
                                       struct sl_production *prod, size_t keeper_index,
@@ -196,7 +202,7 @@ static sl_rc report_stale_credentials(struct sl *sl, const struct sl_keeper_move
     return sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->who, err);
 }
 
-/* Nothing is said to anybody: words stand in no journal. */
+/* Changes the credentials in this home only. No journal entry is written for new credentials. */
 static sl_rc change_credentials(struct sl *sl, const struct sl_keeper_move *job,
                                 struct sl_production *prod, size_t keeper_index, struct sl_err *err)
 {
@@ -225,7 +231,9 @@ static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
     bool has_credentials = job->access != NULL || job->place[0] == '@';
     bool address_changes = strcmp(before.url, k->url) != 0;
     SL_TRY(check_keeper_at_new_address(sl, prod->vault, keeper_index, err));
-    if (address_changes) /* two that lay together always can have a new key */
+    /* Check only a changed address, so that two keepers that already share a location can still get
+     * a new key. */
+    if (address_changes)
         SL_TRY(sl_moved_keeper_check_distinct(sl, prod->vault, keeper_index, err));
     if (address_changes)
         sl_credentials_warn_file_system(sl, k);
@@ -235,10 +243,11 @@ static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
     }
     if (has_credentials && !address_changes && strcmp(before.labels, k->labels) == 0)
         return report_stale_credentials(sl, job, prod, keeper_index, err);
-    prod->moves_tried |= 1u << keeper_index; /* where the journal says that it was is no news */
+    /* Do not report or try the outdated address that the journal still has for this keeper. */
+    prod->moves_tried |= 1u << keeper_index;
     SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
     sl_rc publish_rc = publish_moved_entry(sl, prod, j, keeper_index, &cause);
-    /* then it waits here, and is said all the same */
+    /* After SL_E_RETRY the entry waits in the spool and is sent later, so the move continues. */
     if (publish_rc != SL_OK && publish_rc != SL_E_RETRY)
         return sl_fail(err, publish_rc, "%s", cause.text);
     SL_TRY(sl_moved_keeper_save_address(prod, keeper_index, err));

@@ -15,8 +15,8 @@ struct raid_list {
     unsigned *count;
 };
 
-/* `lost_together`: who is lost together with this keeper, whatever the name; 0: nobody is known to
- * be. */
+/* `lost_together` is a mask of the keepers that would be lost with this one even if their labels
+ * differ, or 0 if none are known. */
 static void add_keeper_to_raid(struct raid_list *r, const char *category, const char *name,
                                unsigned keeper_index, uint32_t lost_together)
 {
@@ -38,8 +38,8 @@ static void add_keeper_to_raid(struct raid_list *r, const char *category, const 
     (void)snprintf(raid->name, sizeof raid->name, "%s", name);
 }
 
-/* What this machine could empty, whoever holds it: what lies here, and accounts that it can log in
- * to with more than adding. */
+/* Returns whether a thief who has this machine could erase the keeper: a local disk, or an account
+ * whose saved credentials allow more than appending. */
 static bool can_machine_erase_keeper(const struct sl_vault *v, size_t keeper_index,
                                      const struct sl_keeper_line *line)
 {
@@ -47,7 +47,7 @@ static bool can_machine_erase_keeper(const struct sl_vault *v, size_t keeper_ind
            (line->account_empties && v->credentials[keeper_index] != NULL);
 }
 
-/* By the rule of the verdict (keeper/failure_domains.h). */
+/* Groups the keepers by the same rule as the verdict of an offload (keeper/failure_domains.h). */
 static void find_failure_domains(const struct sl_vault *v,
                                  const struct sl_keeper_location *locations,
                                  uint32_t ret[SL_KEEPERS_MAX])
@@ -85,8 +85,9 @@ void sl_keepers_list_raids(const struct sl_vault *v, const struct sl_keeper_line
         ret[i].taken = (unsigned)__builtin_popcount(ret[i].keepers);
 }
 
-/* Of the roll that has the fewest. One that has too few already would hide what a raid means for
- * the others: it counts only where all are like that. */
+/* Returns how many keepers would still hold the least protected roll. A roll that already has too
+ * few keepers would hide the raid's effect on the others, so it counts only if all rolls have too
+ * few. */
 static unsigned count_survivors(const struct sl_status *status, const struct sl_table *sets,
                                 uint32_t lost_mask)
 {

@@ -7,12 +7,12 @@
 #include "context/production.h"
 #include "keeper/keeper.h"
 
-/* Work out which keepers are lost in a raid on each device, operator and country, and on this
+/* Works out which keepers are lost in a raid on each device, operator and country, and on this
  * machine. `lines` and `locations` have one element for each of the production's keepers. */
 void sl_keepers_list_raids(const struct sl_vault *v, const struct sl_keeper_line *lines,
                            const struct sl_keeper_location *locations,
                            struct sl_status_raid ret[SL_RAIDS_MAX], unsigned *count);
-/* Count the keepers that remain now and after each raid, from the keepers' results in *status.
+/* Counts the keepers that remain now and after each raid, from the keepers' results in *status.
  * `sets` has a bit mask for each set of keepers that lists all of some roll. A keeper that is
  * unreachable, lies or lacks data does not count, whatever it once held. */
 void sl_keepers_count_survivors(struct sl_status *status, const struct sl_table *sets);

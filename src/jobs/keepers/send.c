@@ -13,7 +13,7 @@
 #include "home/lost_keepers.h"
 #include "transfer/upload.h"
 
-/* Who waits for how much: "'lab' 3, 'attic' 12". */
+/* Lists how many objects wait in the spool for each keeper, such as "'lab' 3, 'attic' 12". */
 static sl_rc format_spool_counts(const struct sl_production *prod, char *ret, size_t capacity,
                                  struct sl_err *err)
 {
@@ -30,7 +30,8 @@ static sl_rc format_spool_counts(const struct sl_production *prod, char *ret, si
         SL_TRY(sl_spool_count_waiting(spool, &k->id, &count, err));
         if (count == 0)
             continue;
-        if (used + strlen(k->alias) + 40 > capacity) { /* with its number, and these dots */
+        /* The 40 bytes leave space for the count and for a final ", ...". */
+        if (used + strlen(k->alias) + 40 > capacity) {
             (void)snprintf(ret + used, capacity - used, ", ...");
             break;
         }
@@ -60,7 +61,7 @@ static sl_rc warn_of_old_locker_key(struct sl *sl, const struct sl_production *p
     return SL_OK;
 }
 
-/* Place and words, by the other kit. */
+/* Copies the keepers' addresses and credentials from a newer kit into the open vault. */
 static sl_rc use_keepers_of_new_kit(struct sl *sl, const struct sl_home_at *at, const char *new_kit,
                                     const struct sl_production *prod, struct sl_err *err)
 {
@@ -77,7 +78,7 @@ static sl_rc use_keepers_of_new_kit(struct sl *sl, const struct sl_home_at *at, 
     kit_args.production = NULL;
     sl_log(sl, SL_SAY_INFO, _("reading the keepers' addresses from '%s'"),
            sl_printable(new_kit).text);
-    /* it may ask for a passphrase of its own */
+    /* The new kit may ask for a passphrase of its own. */
     SL_TRY(sl_production_open(sl, &kit_args, &other, err));
     memcpy(v->net.proxy, other.vault->net.proxy, sizeof v->net.proxy);
     for (size_t i = 0; i < v->keeper_count; i++) {
@@ -95,7 +96,8 @@ static sl_rc use_keepers_of_new_kit(struct sl *sl, const struct sl_home_at *at, 
                                  sl_printable(new_kit).text);
 }
 
-/* Who reads no journal never learns that a keeper has moved. */
+/* A kit cannot read the journal and never learns that a keeper has moved, so its message also
+ * suggests --new-kit. */
 static sl_rc fail_data_still_waiting(const struct sl_production *prod, struct sl_err *err)
 {
     char names[300];
@@ -121,6 +123,7 @@ sl_rc sl_send_spool(struct sl *sl, const struct sl_home_at *at, struct sl_sent *
     return sl_send_where(sl, at, NULL, ret, err);
 }
 
+/* Sends the spool, using the keepers' addresses from `new_kit` unless it is NULL. */
 sl_rc sl_send_where(struct sl *sl, const struct sl_home_at *at, const char *new_kit,
                     struct sl_sent *ret, struct sl_err *err)
 {
@@ -129,6 +132,7 @@ sl_rc sl_send_where(struct sl *sl, const struct sl_home_at *at, const char *new_
     return sl_send_as(sl, &job, ret, err);
 }
 
+/* Sends the spool to the keepers, with all options given in `job`. */
 sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -138,8 +142,9 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (job->newer != NULL)
         SL_TRY(use_keepers_of_new_kit(sl, &job->at, job->newer, &prod, err));
+    /* Loading the journal sends the waiting entries, so that they arrive before the footage. */
     if (prod.vault->person != NULL && prod.vault->journal_identity != NULL)
-        (void)sl_production_load_journal(sl, &prod, false, &j, NULL); /* what was said goes first */
+        (void)sl_production_load_journal(sl, &prod, false, &j, NULL);
     const struct sl_uploader_args args = { .os = sl_context_os(sl),
                                            .reporter = &prod.reporter,
                                            .home = prod.home,

@@ -12,12 +12,13 @@
 #include "home/lost_keepers.h"
 #include "keepers/list.h"
 
-#define LATENCY_SAMPLES 5u /* small requests, of which the median counts */
-#define TIMED_SHARDS    4u /* whole shards read for the rate */
-/* without a byte either way: who asks what is wrong is told by then */
+#define LATENCY_SAMPLES 5u /* small requests whose median is the latency */
+#define TIMED_SHARDS    4u /* complete shards that are read to measure the speed */
+/* A short idle timeout, because the user is waiting to learn what is wrong. */
 #define TEST_TIMEOUT_MS 10000u
 
-struct object_sample { /* objects that are there, to be read in a test */
+/* A few objects that the keeper already has, for the read tests. */
+struct object_sample {
     struct sl_object names[TIMED_SHARDS];
     size_t count;
 };
@@ -46,7 +47,7 @@ static uint64_t bytes_per_second(uint64_t bytes, uint64_t ns)
     return ns > 0 ? (uint64_t)((double)bytes * 1e9 / (double)ns) : 0;
 }
 
-/* The median of a few small requests. */
+/* The latency is the median time of a few small reads. */
 static void measure_latency(const struct sl_os *os, struct sl_keeper *k,
                             const struct object_sample *entries, uint8_t *buffer,
                             struct sl_keeper_tested *ret)
@@ -77,8 +78,8 @@ static void measure_read_speed(const struct sl_os *os, struct sl_keeper *k,
     ret->read_bytes_s = bytes_per_second(bytes, os->monotonic_ns(os->self) - start_ns);
 }
 
-/* Whoever may not write measures with what is there. False where no whole shard is taken: a few
- * bytes say nothing of that. */
+/* Without write access, the read speed is measured with existing shards. Returns false if the
+ * keeper cannot store a full-size shard, which a small test write would not reveal. */
 static bool measure_write_and_read_speed(const struct sl_os *os, struct sl_keeper *k,
                                          const struct object_sample *shards, uint8_t *buffer,
                                          struct sl_keeper_tested *ret)
@@ -94,11 +95,12 @@ static bool measure_write_and_read_speed(const struct sl_os *os, struct sl_keepe
     ret->left = speed.probe_remains;
     if (ret->read_bytes_s == 0)
         measure_read_speed(os, k, shards, buffer, ret);
-    return rc != SL_E_SYSTEM && rc != SL_E_RETRY; /* full, or swallowed on the way */
+    /* These errors mean that the keeper is full, or that the upload was dropped on the way. */
+    return rc != SL_E_SYSTEM && rc != SL_E_RETRY;
 }
 
-/* As the verdict of an offload has it, with an entry that lies there: a disk may read and write,
- * and never show that anything left memory. */
+/* Verifies an existing entry by the same rule as the verdict of an offload. A disk may read and
+ * write correctly, and still be unable to show that data has left the cache. */
 static bool can_verify_stored_entry(struct sl_keeper *k, const struct sl_object *entry,
                                     uint8_t *buffer)
 {
@@ -152,7 +154,8 @@ static sl_rc test_keeper(const struct sl_os *os, struct sl_keeper *k, struct sl_
     return SL_OK;
 }
 
-/* Its line shows what is wrong; what to do about that follows in the message. */
+/* The result table shows only the first line of an error. This prints the advice on its later
+ * lines. */
 static void warn_access_refused(struct sl *sl, const struct sl_keeper_info *k, const char *reason)
 {
     const char *advice = strchr(reason, '\n');

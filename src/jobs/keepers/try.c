@@ -104,7 +104,8 @@ static sl_rc configure_network(struct sl *sl, const struct sl_keeper_trial *job,
     SL_AUTO_CLEAR(production) prod = { 0 };
 
     sl_production_set_net_options(sl, &job->at, v);
-    v->net.on_stall = NULL; /* a stall ends the test, and is its result */
+    /* A stalled connection is not reported separately: it ends the test, and is the result. */
+    v->net.on_stall = NULL;
     if (job->at.production != NULL && job->access != NULL) {
         SL_TRY(sl_production_open(sl, &job->at, &prod, err));
         memcpy(v->net.proxy, prod.vault->net.proxy, sizeof v->net.proxy);
@@ -120,7 +121,8 @@ static sl_rc test_server(struct sl *sl, const struct sl_keeper_trial *job, struc
     struct sl_connector connector;
 
     sl_rc rc = sl_credentials_pin_host_key(sl, &job->at, v, 0, err);
-    if (rc != SL_E_REFUSED) /* for an unknown host key, the test only fetches the fingerprint */
+    /* For an unknown host key the test continues, but only fetches the fingerprint. */
+    if (rc != SL_E_REFUSED)
         SL_TRY(rc);
     memcpy(address->labels, v->keepers[0].labels, sizeof address->labels);
     sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
@@ -140,7 +142,8 @@ static sl_rc test_server(struct sl *sl, const struct sl_keeper_trial *job, struc
 sl_rc sl_keeper_try_address(struct sl *sl, const struct sl_keeper_trial *job,
                             struct sl_keeper_tried *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(vault) *v = NULL; /* never saved: it holds the one keeper and its credentials */
+    /* This vault is never saved. It only holds the one keeper and its credentials. */
+    SL_AUTO_FREE(vault) *v = NULL;
     struct sl_pasted_address address = { 0 };
 
     *ret = (struct sl_keeper_tried){ .kind = "" };
