@@ -14,16 +14,17 @@
 #include "crypto/verification_code.h"
 #include "journal/roles.h"
 
-#define NEW_ENTRIES_MAX 1024u /* each takes 64 KiB at every keeper */
+/* New entries are limited, because each takes 64 KiB at every keeper. */
+#define NEW_ENTRIES_MAX 1024u
 
 struct sl_mail_carrier {
     struct sl_production prod;
     struct sl_mail reply;
     struct sl_journal *journal;
     struct sl_entry_writer *writer;
-    struct sl_session session; /* of the entry that was verified last */
+    struct sl_session session; /* session of the entry that was verified last */
     struct sl_entry_record record;
-    bool *is_new; /* for each entry */
+    bool *is_new; /* for each entry of the reply: no keeper has it yet */
 };
 
 static void sl_mail_carrier_clear(struct sl_mail_carrier *carrier)
@@ -53,7 +54,8 @@ static sl_rc verify_reply_entry(struct sl_mail_carrier *carrier, size_t index, s
                                 &carrier->session, err);
 }
 
-/* Whether no keeper has the entry. Another one with its number would make the session untrusted. */
+/* Sets *ret if no keeper has the entry. Fails if the journal has a different entry with the same
+ * number, because storing both would make the session untrusted. */
 static sl_rc is_entry_new(const struct sl_mail_carrier *carrier, const struct sl_mail_entry *e,
                           bool *ret, struct sl_err *err)
 {
@@ -76,7 +78,7 @@ static sl_rc is_entry_new(const struct sl_mail_carrier *carrier, const struct sl
     return SL_OK;
 }
 
-/* MAIL-10. Everything is checked before anything is stored. */
+/* MAIL-10: every entry of the reply is checked before any is stored. */
 static sl_rc check_reply_entries(struct sl_mail_carrier *carrier, uint64_t *added,
                                  struct sl_err *err)
 {
@@ -115,7 +117,8 @@ static sl_rc rebuild_stored_entries(const struct sl_mail_carrier *carrier,
                               &out->names[i]);
         sl_rc rc = sl_mail_rebuild_stored_entry(e, keeper, v->journal_identity,
                                                 out->copies + i * SL_STORED_ENTRY_BYTES, err);
-        if (rc == SL_E_MISSING) /* a keeper that the author does not know yet */
+        /* The reply has no copy for a keeper that its author does not know yet. */
+        if (rc == SL_E_MISSING)
             *absent_keepers |= 1u << i;
         else
             SL_TRY(rc);

@@ -20,7 +20,8 @@
 #include "journal/rollback_check.h"
 #include "members/identity.h"
 
-#define ATTACHMENT_BYTES_MAX 5000000u /* what nearly every mail server accepts */
+/* Nearly every mail server accepts an attachment of this size. */
+#define ATTACHMENT_BYTES_MAX 5000000u
 
 static void set_verification_code(const uint8_t digest[SL_SHA256_BYTES], struct sl_mail_report *ret)
 {
@@ -41,7 +42,7 @@ static sl_rc write_mail_file(struct sl *sl, const struct sl_vault *v, const char
     return SL_OK;
 }
 
-/* ---- make ---- */
+/* ---- making a journal file ---- */
 
 static void count_reachable_keepers(struct sl *sl, const struct sl_journal *j,
                                     struct sl_mail_report *ret)
@@ -92,7 +93,7 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
     return SL_OK;
 }
 
-/* ---- open ---- */
+/* ---- importing a journal file ---- */
 
 static sl_rc load_journal_with_file(struct sl *sl, const struct sl_production *prod,
                                     const struct sl_mail *file, struct sl_journal **j,
@@ -108,7 +109,8 @@ static sl_rc load_journal_with_file(struct sl *sl, const struct sl_production *p
     ret->newest = sl_journal_newest_entry_time(*j, own_key, sl_members_unix_time(sl));
     ret->entries = file->count;
     ret->added = added;
-    /* The sender may have seen entries that nothing in the file refers to. */
+    /* The sender may know of missing entries that nothing in the file refers to, so the larger
+     * count is used. */
     ret->missing = file->header.missing > (*j)->missing ? file->header.missing : (*j)->missing;
     return sl_journal_status(*j, err);
 }
@@ -125,7 +127,8 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
     SL_TRY(sl_mail_file_read(sl, job->in, prod.vault, SL_MAIL_JOURNAL, &file, err));
     SL_TRY(load_journal_with_file(sl, &prod, &file, &j, &report, err));
     *ret = report;
-    if (report.missing > 0 && !job->incomplete) { /* MAIL-8 */
+    /* MAIL-8: a file is refused if known entries would be missing, unless the user accepts that. */
+    if (report.missing > 0 && !job->incomplete) {
         (void)sl_fail(err, SL_E_REFUSED,
                       _("this file lacks journal entries that are known to exist (%ju), and they "
                         "may revoke a key or pass a motion: nothing was saved\n"
@@ -140,11 +143,12 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
         SL_TRY(job->confirm(job->who, &report, err));
     SL_TRY(sl_mail_copy_add(&prod, &file, j->missing, err));
     sl_remembered_save_journal(j, prod.home, &prod.reporter);
-    /* A keeper comes before the copy, so one that lacks these entries must be noticed. */
+    /* A reachable keeper is preferred to the imported copy of the journal. Recording these entries
+     * as seen lets later commands notice a keeper that lacks them. */
     return sl_rollback_check_and_record(j, prod.home, &prod.reporter, err);
 }
 
-/* ---- reply ---- */
+/* ---- writing a reply file ---- */
 
 sl_rc sl_mail_reply(struct sl *sl, const struct sl_home_at *at, const char *out,
                     struct sl_mail_report *ret, struct sl_err *err)
@@ -173,7 +177,7 @@ sl_rc sl_mail_reply(struct sl *sl, const struct sl_home_at *at, const char *out,
     return SL_OK;
 }
 
-/* ---- the home's copy ---- */
+/* ---- the key folder's copy of the journal ---- */
 
 sl_rc sl_mail_forget(struct sl *sl, const struct sl_home_at *at, bool *had_copy, struct sl_err *err)
 {
@@ -258,7 +262,8 @@ sl_rc sl_mail_state(struct sl *sl, const struct sl_home_at *at, struct sl_mail_s
 
     SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
     SL_TRY(find_journal_source(sl, &prod, &state, err));
-    if (state.source != SL_MAIL_FROM_KEEPERS) /* otherwise loading has just sent them */
+    /* If the keepers answered, loading the journal has just sent the waiting entries to them. */
+    if (state.source != SL_MAIL_FROM_KEEPERS)
         SL_TRY(count_unsent_entries(&prod, &state.waiting, err));
     SL_TRY(describe_role_and_trustees(prod.vault, &state, err));
     *ret = state;
