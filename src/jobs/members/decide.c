@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `safelight kit believe`: the administrator accepts or rejects a roll, or a withdrawal of consent,
- * that was written with a revoked or unknown key. A roll is accepted in a BELIEVED entry, and all
- * else is decided in a DECISION entry.
+ * that was written with a revoked or unknown key. An accepted roll is recorded as SL_ENTRY_TRUSTED,
+ * and every other decision as SL_ENTRY_DECISION.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -79,7 +79,8 @@ static sl_rc check_withdrawal_decidable(const struct sl_journal *j,
 static sl_rc encode_trusted_roll(const struct sl_journal *j, const struct sl_journal_entry *last,
                                  struct sl_buf *body, uint64_t *sessions, struct sl_err *err)
 {
-    struct sl_revocation_body *trusted = calloc(1, sizeof *trusted); /* some 56 KiB */
+    /* The struct has about 56 KiB, too much for the stack. */
+    struct sl_revocation_body *trusted = calloc(1, sizeof *trusted);
 
     SL_TRY(sl_check_alloc(trusted, err));
     sl_rc rc = sl_journal_list_sessions_to_trust(j, last, trusted, err);
@@ -103,7 +104,8 @@ static sl_rc publish_decision(struct sl *sl, const struct sl_home_at *at, const 
     *ret = (struct sl_kit_decided){ 0 };
     SL_TRY(sl_production_open_as(sl, at, SL_ROLE_ADMIN, &prod, err));
     SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
-    SL_TRY(sl_production_require_admin(prod.vault, err)); /* the journal may have ended that role */
+    /* The journal may have just shown that this administrator was replaced. */
+    SL_TRY(sl_production_require_admin(prod.vault, err));
     if (decision != SL_DECISION_REJECT_UNKNOWN) {
         SL_TRY(find_entry_by_id(j, id, kinds, &e, d.entry, err));
         const struct sl_journal_session s = sl_journal_session_at(j, e.session);
@@ -130,6 +132,7 @@ sl_rc sl_kit_decide(struct sl *sl, const struct sl_home_at *at, const char *entr
     return publish_decision(sl, at, entry, SL_KIND(PART) | SL_KIND(TESTIMONY), decision, ret, err);
 }
 
+/* Marks a roll that was written with a revoked or unknown key as trusted. */
 sl_rc sl_kit_believe_roll(struct sl *sl, const struct sl_home_at *at, const char *entry,
                           struct sl_kit_believed *ret, struct sl_err *err)
 {

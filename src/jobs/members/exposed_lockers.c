@@ -10,7 +10,8 @@
 #include "journal/roles.h"
 #include "members/old_kits.h"
 
-/* With trustees, a key may have unlocked any older locker with a request in a file. */
+/* Finds a revoked key that was still valid when the locker was created. With trustees, that key may
+ * have unlocked it with an offline request, which the journal does not show. */
 static sl_rc find_possible_reader(struct sl_journal *j, const struct sl_id *locker,
                                   const uint8_t **ret, struct sl_err *err)
 {
@@ -24,7 +25,7 @@ static sl_rc find_possible_reader(struct sl_journal *j, const struct sl_id *lock
     return SL_OK;
 }
 
-/* A replacement that waits for keepers takes no footage yet. */
+/* A replacement locker cannot receive footage until enough keepers have its key. */
 static bool is_replacement_usable(const struct sl_vault *v,
                                   const struct sl_journal_later_locker *replacement)
 {

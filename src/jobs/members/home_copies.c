@@ -22,7 +22,7 @@
 
 #define FOLDER_TRIES_MAX 9u
 
-/* ---- the marks ---- */
+/* ---- Notes about copies ---- */
 
 static void select_copy_note(struct sl_resume *resume)
 {
@@ -31,7 +31,8 @@ static void select_copy_note(struct sl_resume *resume)
         resume, (struct sl_view){ resume->vault->production, sizeof resume->vault->production });
 }
 
-/* What is done once and for all: "way back", "paper". */
+/* Records a step that is needed only once. `step` is a stored name: "way back" for the recovery
+ * record, or "paper" for the written phrase. */
 static sl_rc mark_step_done(struct sl_home *h, const struct sl_vault *v, const char *step,
                             struct sl_err *err)
 {
@@ -55,7 +56,8 @@ sl_rc sl_copies_note_recovery_record(struct sl_home *h, const struct sl_vault *v
     return v->person == NULL ? SL_OK : mark_step_done(h, v, "way back", err);
 }
 
-struct phrase_owner { /* on paper, whose words these are */
+/* The person who has written down their recovery phrase. */
+struct phrase_owner {
     struct sl_home *home;
     struct sl_view key;
 };
@@ -81,8 +83,9 @@ sl_rc sl_copies_note_phrase_written(struct sl_home *h, const struct sl_age_ident
     return sl_home_list_productions(h, mark_phrase_written, &owner, err);
 }
 
-/* The restore has proved both, so no verdict waits for a copy. A home on a disk withholds none, and
- * still advises one. */
+/* A successful recovery shows that both the phrase and the record exist. They count as a copy of
+ * the key, so a restored home in RAM does not prevent "safe to format". A home on a disk never
+ * prevents it. */
 sl_rc sl_copies_note_restored(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
 {
     if (!sl_vault_holds_locker_keys(v))
@@ -95,7 +98,8 @@ sl_rc sl_copies_record(struct sl_home *h, const struct sl_vault *v, bool made, s
 {
     SL_AUTO_CLEAR(resume) resume = { .home = h, .vault = v };
 
-    if (v->person == NULL) /* a home of an older version has nobody to seal it to */
+    /* A home from an older version has no identity to encrypt the note to. */
+    if (v->person == NULL)
         return SL_OK;
     select_copy_note(&resume);
     SL_TRY(sl_resume_load_note(&resume, err));
@@ -131,11 +135,11 @@ enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_va
     if (sl_copies_can_recover_by_phrase(h, v))
         return SL_KEY_ELSEWHERE;
     select_copy_note(&resume);
-    (void)sl_resume_load_note(&resume, NULL); /* what cannot be read says nothing */
+    (void)sl_resume_load_note(&resume, NULL); /* An unreadable note is treated as no note. */
     return resume.finished ? SL_KEY_ELSEWHERE : resume.interrupted ? SL_KEY_PERHAPS : SL_KEY_HERE;
 }
 
-/* ---- in memory ---- */
+/* ---- Homes that exist only in RAM ---- */
 
 bool sl_copies_is_only_key_in_ram(struct sl_home *h, const struct sl_vault *v)
 {
@@ -163,7 +167,7 @@ bool sl_copies_check_on_disk(const struct sl *sl, struct sl_home *copy, const st
     return false;
 }
 
-/* ---- two that are one ---- */
+/* ---- Recognising two homes as copies ---- */
 
 struct other_home {
     const struct sl_os *os;
@@ -201,7 +205,7 @@ bool sl_copies_have_same_origin(const struct sl_os *os, const char *a, const cha
            other.has_common_note;
 }
 
-/* ---- a copy ---- */
+/* ---- Making a copy ---- */
 
 sl_rc sl_copies_clone_vault(const struct sl_vault *from, struct sl_vault **ret, struct sl_err *err)
 {
@@ -228,14 +232,14 @@ sl_rc sl_copies_write_initial_notes(struct sl_home *home, struct sl_vault *copy,
 
 struct sl_home_held {
     struct sl *sl;
-    struct sl_vault *original, *copy; /* two keys for their states, else the same */
+    struct sl_vault *original, *copy; /* identical except for their state keys */
     struct sl_secret *passphrase;
     enum sl_only_key key_status;
-    bool in_memory; /* the first is the only key, and is in memory */
+    bool in_memory; /* the original is the only key, and is in RAM */
     bool has_recovery_record;
     bool low_memory;
     unsigned work_factor;        /* scrypt work factor for the copy */
-    char path[SL_PATH_MAX + 1u]; /* of the first */
+    char path[SL_PATH_MAX + 1u]; /* of the original home */
 };
 
 void sl_home_held_free(struct sl_home_held *h)
@@ -248,11 +252,13 @@ void sl_home_held_free(struct sl_home_held *h)
     free(h);
 }
 
+/* Returns whether the loaded home is the only key to the footage. */
 enum sl_only_key sl_home_held_key(const struct sl_home_held *h)
 {
     return h->key_status;
 }
 
+/* Returns whether the loaded home has stored a recovery record. */
 bool sl_home_held_way_back(const struct sl_home_held *h)
 {
     return h->has_recovery_record;
@@ -278,10 +284,13 @@ static sl_rc load_home_for_copy(struct sl_home_held *h, const struct sl_home_at 
     if (h->key_status == SL_KEY_HERE)
         SL_TRY(sl_copies_record(prod.home, prod.vault, false, err));
     h->original = SL_TAKE(prod.vault);
-    h->original->timeouts = NULL; /* it ends with `prod` */
+    /* The keepers' reachability state is freed when this function closes the production. */
+    h->original->timeouts = NULL;
     return SL_OK;
 }
 
+/* Loads the administrator's home into memory, so that it can be copied after its disk is
+ * unplugged. */
 sl_rc sl_home_hold(struct sl *sl, const struct sl_home_at *at, struct sl_home_held **ret,
                    struct sl_err *err)
 {
@@ -297,7 +306,8 @@ sl_rc sl_home_hold(struct sl *sl, const struct sl_home_at *at, struct sl_home_he
     return rc;
 }
 
-/* A copy that an earlier run wrote is one; the home itself is not. */
+/* Sets *ret if an earlier run already wrote the copy to `home`. Fails if `home` is the original
+ * itself. */
 static sl_rc detect_existing_copy(const struct sl_home_held *h, struct sl_home *home, bool *ret,
                                   struct sl_err *err)
 {
@@ -313,7 +323,7 @@ static sl_rc detect_existing_copy(const struct sl_home_held *h, struct sl_home *
                             "copy"));
 }
 
-/* The copy, or a folder that is free for it. */
+/* Finds the existing copy on `disk`, or else an unused folder for it. */
 static sl_rc find_folder_for_copy(const struct sl_home_held *h, const char *disk,
                                   char ret[SL_KIT_PATH_BYTES], struct sl_home **home, bool *copied,
                                   struct sl_err *err)
@@ -334,6 +344,7 @@ static sl_rc find_folder_for_copy(const struct sl_home_held *h, const char *disk
     return err != NULL ? err->rc : SL_E_USAGE;
 }
 
+/* Writes a copy of the loaded home to `disk`, and returns its path in `ret`. */
 sl_rc sl_home_held_copy(struct sl_home_held *h, const char *disk, char ret[SL_KIT_PATH_BYTES],
                         struct sl_err *err)
 {
@@ -351,8 +362,9 @@ sl_rc sl_home_held_copy(struct sl_home_held *h, const char *disk, char ret[SL_KI
     }
     if (!sl_copies_check_on_disk(h->sl, home, h->copy))
         return SL_OK;
+    /* Record the copy in the original home too, unless its disk is unplugged. */
     if (sl_home_open(sl_context_os(h->sl), h->path, false, &original, NULL) == SL_OK &&
-        sl_home_has_production(original, h->original->alias)) /* else its disk is out */
+        sl_home_has_production(original, h->original->alias))
         (void)sl_copies_record(original, h->original, true, NULL);
     h->key_status = SL_KEY_ELSEWHERE;
     h->in_memory = false;

@@ -42,7 +42,8 @@ static sl_rc build_on_set_vault(struct sl *sl, const struct sl_home_make *job,
     return sl_sign_key_new(&to->sign_key, err);
 }
 
-/* Lockers that were opened, granted or closed here are so there, and can be closed there. */
+/* Gives each locker the same state in the copy as in this home: unlocked, granted or locked. The
+ * copy can lock them again by itself. */
 static sl_rc copy_locker_states(struct sl_production *from, struct sl_home *home,
                                 struct sl_err *err)
 {
@@ -51,7 +52,8 @@ static sl_rc copy_locker_states(struct sl_production *from, struct sl_home *home
     for (int i = 0; i < (int)v->locker_count; i++) {
         if (v->later[i].is_later)
             SL_TRY(sl_later_locker_save(home, v, i, err));
-        else if (sl_vault_holds_locker_keys(v)) /* its key is in the vault file */
+        else if (sl_vault_holds_locker_keys(v))
+            /* This locker's key is in the vault file, and is copied with it. */
             continue;
         if (v->locker_identities[i] != NULL)
             SL_TRY(sl_locker_keys_store(home, v, i, v->locker_identities[i], err));
@@ -76,7 +78,9 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     SL_TRY(sl_alias_check(sl_view_of(alias), _("key folder"), err));
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     SL_TRY(sl_setup_hold_get(prod.home, prod.vault->alias, &hold, err));
-    if (hold == SL_SETUP_HOLD_UNCONFIRMED) /* nothing would ever lift the copy's hold */
+    /* The checklist lifts the setup hold only in this home, so a copy would stay on hold for
+     * ever. */
+    if (hold == SL_SETUP_HOLD_UNCONFIRMED)
         return sl_setup_hold_check(prod.home, prod.vault, err);
     if (on_set)
         SL_TRY(sl_production_require_admin(prod.vault, err));
@@ -102,7 +106,9 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     SL_TRY(sl_identity_ask_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
                                           _("passphrase for the new key folder"), &passphrase,
                                           err));
-    if (on_set) /* first: a home that writes and was never named would be believed by nobody */
+    /* Record the new key in the journal before storing the home, because nobody would trust rolls
+     * from an unknown key. */
+    if (on_set)
         SL_TRY(sl_entry_writer_authorise_kit(sl, &prod, prod.journal, to, alias, err));
     else
         SL_TRY(copy_locker_states(&prod, home, err));
@@ -117,18 +123,18 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     SL_TRY(sl_setup_hold_set(home, to->alias, hold, err));
     SL_TRY(sl_home_store_new_vault(home, to, passphrase, job->at.low_memory, err));
     sl_identity_warn_weak_home_kdf(sl, passphrase, home);
-    /* else it goes on saying it is the only one */
+    /* Without this note, the original home would keep reporting that it is the only key. */
     if (!on_set && sl_copies_check_on_disk(sl, home, to))
         (void)sl_copies_record(prod.home, prod.vault, true, NULL);
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     return SL_OK;
 }
 
-/* ---- forgetting ---- */
+/* ---- Deleting the journal cache ---- */
 
 struct cache_deletion {
     struct sl_home *home;
-    const char *only_alias; /* NULL: all */
+    const char *only_alias; /* NULL: all productions */
     struct sl_home_forgotten *totals;
 };
 

@@ -19,8 +19,8 @@
 #include "home/work_factor.h"
 #include "members/contact.h"
 
-/* On the terminal alone: what is said otherwise may end up in a log. `weakness`: what was wrong
- * with the one before; NULL: none was typed. */
+/* The suggested passphrase is part of the terminal prompt, because an ordinary message may end up
+ * in a log. `weakness` says what was wrong with the previous attempt, or is NULL for the first. */
 static void format_passphrase_prompt(const char *weakness, const char *prompt,
                                      char ret[SL_PASSPHRASE_PROMPT_SIZE])
 {
@@ -37,7 +37,8 @@ static void format_passphrase_prompt(const char *weakness, const char *prompt,
     sl_wipe(suggestion, sizeof suggestion);
 }
 
-/* `hint`: what helps where nothing can be asked; NULL: the sentence of the home says it. */
+/* `hint` is added to the error if there is no terminal. It is NULL if the default message is
+ * enough. */
 static sl_rc prompt_for_strong_passphrase(const struct sl *sl, const char *prompt, const char *hint,
                                           struct sl_secret **ret, struct sl_err *err)
 {
@@ -125,7 +126,7 @@ int64_t sl_members_unix_time(const struct sl *sl)
     return os->clock(os->self, &now) == 0 ? now.tv_sec : 0;
 }
 
-/* ---- six words ---- */
+/* ---- Verification codes ---- */
 
 static unsigned find_in_word_list(const char *word, size_t len)
 {
@@ -137,6 +138,8 @@ static unsigned find_in_word_list(const char *word, size_t len)
     return index;
 }
 
+/* Converts a verification code from six words to six numbers. `ret` is empty if a word is
+ * unknown. */
 void sl_words_numbers(const char *code, char ret[SL_WORDS_TEXT])
 {
     size_t used = 0;
@@ -155,7 +158,7 @@ void sl_words_numbers(const char *code, char ret[SL_WORDS_TEXT])
     }
 }
 
-/* ---- who somebody is ---- */
+/* ---- Identities and contact files ---- */
 
 sl_rc sl_identity_open_home(const struct sl *sl, const struct sl_home_at *at, bool create,
                             struct sl_home **ret, struct sl_err *err)
@@ -290,6 +293,7 @@ sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_contact_info *c
     return SL_OK;
 }
 
+/* Reads a contact file, and returns its name, recipient and verification codes. */
 sl_rc sl_contact_look(struct sl *sl, const char *path, struct sl_contact_shown *ret,
                       struct sl_err *err)
 {
@@ -298,6 +302,7 @@ sl_rc sl_contact_look(struct sl *sl, const char *path, struct sl_contact_shown *
     return sl_contact_read(sl, path, &contact, ret, err);
 }
 
+/* Works like sl_contact_look(), without the verification code of the signing key. */
 sl_rc sl_card_look(struct sl *sl, const char *path, struct sl_person_shown *ret, struct sl_err *err)
 {
     struct sl_contact_shown result;

@@ -13,7 +13,7 @@
 #include "format/control_bodies.h"
 #include "members/signers_state.h"
 
-/* ---- the vault it becomes ---- */
+/* ---- Building the vault ---- */
 
 static sl_rc copy_to_new_buffer(struct sl_view from, size_t max_len, struct sl_buf *to,
                                 struct sl_err *err)
@@ -68,7 +68,7 @@ sl_rc sl_invitation_fill_vault(const struct sl_invitation *invitation,
     return copy_quorum_to_vault(invitation, setup, v, err);
 }
 
-/* ---- what it is held against ---- */
+/* ---- Checking the lockers and the share ---- */
 
 sl_rc sl_invitation_check_lockers(const struct sl_vault *v, const struct sl_quorum *q,
                                   struct sl_err *err)
@@ -126,7 +126,7 @@ sl_rc sl_invitation_check_share(const struct sl_invitation *invitation,
         cause.text, admin_code);
 }
 
-/* ---- the acknowledgement ---- */
+/* ---- The trustee's acknowledgement ---- */
 
 sl_rc sl_invitation_make_ack(const struct sl_vault *v, const struct sl_share *share,
                              struct sl_answer *ret, struct sl_err *err)

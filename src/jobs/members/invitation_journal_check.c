@@ -25,13 +25,14 @@ struct journal_check {
     const struct sl_setup_entry *setup;
     struct sl_vault *vault;
     struct sl_invitation_evidence *evidence;
-    uint32_t answered;    /* bit i: keeper i of the founding */
-    bool inviter_revoked; /* who wrote it */
+    uint32_t answered; /* bit i: keeper i of the setup entry answered */
+    bool inviter_revoked;
 };
 
-/* ---- what one journal says ---- */
+/* ---- Evidence from one journal ---- */
 
-/* DEED-11: no maker takes a trustee's key back, or another maker's, though one may say so. */
+/* An administrator cannot revoke a trustee or another administrator, so an entry that claims to do
+ * so does not count (DEED-11). */
 static bool is_key_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                            enum sl_role role)
 {
@@ -56,7 +57,7 @@ static void check_inviter_and_invitee(struct journal_check *check, const struct 
 
     check->evidence->in_journal |= invitee_role != 0 && invitee_role != SL_ROLE_CAPTURE &&
                                    sl_invite_kind_for_role(invitee_role) == check->invitation->role;
-    /* appointed since */
+    /* The member may have been appointed administrator since the invitation was written. */
     check->evidence->in_journal |=
         invitee_role == SL_ROLE_ADMIN && check->invitation->role == SL_INVITED_MEMBER;
     check->evidence->revoked |= is_key_revoked(j, check->invitation->invitee, invitee_role);
@@ -83,7 +84,8 @@ static void note_reachable_keepers(struct journal_check *check, const struct sl_
                 check->answered |= 1u << i;
 }
 
-/* BACK-5: a locker as it is sealed to the trustees, from the maker's own entry. */
+/* A recovery record omits the encrypted locker keys if they do not fit (BACK-5). This reads them
+ * from the entries that the administrator wrote at setup. */
 static sl_rc fetch_omitted_locker_keys(struct journal_check *check, struct sl_journal *j,
                                        struct sl_err *err)
 {
@@ -123,9 +125,10 @@ static sl_rc load_and_check_journal(struct journal_check *check, struct sl_err *
     return fetch_omitted_locker_keys(check, j, err);
 }
 
-/* ---- the founding's keepers, where it had them ---- */
+/* ---- The original keepers, at their original addresses ---- */
 
-struct saved_keepers { /* of a vault, put aside */
+/* A vault's keepers, saved while the vault temporarily lists others. */
+struct saved_keepers {
     struct sl_keeper_info keepers[SL_KEEPERS_MAX];
     struct sl_secret *credentials[SL_KEEPERS_MAX];
     size_t count;
@@ -140,7 +143,8 @@ static size_t find_keeper_index(const struct saved_keepers *saved, const struct 
     return i;
 }
 
-/* Only those that the invitation leaves out, or has elsewhere; each is shown what it would be. */
+/* Makes the vault list only the original keepers that the invitation omits or has at another
+ * address. Each gets the invitation's credentials for it, if there are any. */
 static void switch_to_original_keepers(struct sl_vault *v, const struct sl_setup_entry *setup,
                                        const struct saved_keepers *saved)
 {
@@ -168,7 +172,9 @@ static sl_rc query_original_keepers(struct journal_check *check, struct sl_err *
     memcpy(saved->keepers, v->keepers, sizeof saved->keepers);
     memcpy(saved->credentials, v->credentials, sizeof saved->credentials);
     saved->count = v->keeper_count;
-    v->timeouts = NULL; /* it knows keepers by their places */
+    /* The reachability state is stored by keeper index, so it does not apply to the temporary
+     * list. */
+    v->timeouts = NULL;
     switch_to_original_keepers(v, check->setup, saved);
     if (v->keeper_count > 0)
         rc = load_and_check_journal(check, err);
@@ -180,7 +186,7 @@ static sl_rc query_original_keepers(struct journal_check *check, struct sl_err *
     return rc;
 }
 
-/* ---- both ---- */
+/* ---- Collecting and evaluating the evidence ---- */
 
 sl_rc sl_invitation_query_keepers(struct sl *sl, const struct sl_invitation *invitation,
                                   const struct sl_setup_entry *setup, struct sl_vault *v,
@@ -214,7 +220,8 @@ sl_rc sl_invitation_query_mail(struct sl *sl, const struct sl_invitation *invita
     SL_AUTO_CLEAR(mail) entries = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
 
-    /* MAIL-11 */
+    /* One key must have signed both files, because the user has verified only the inviter's key
+     * (MAIL-11). */
     if (!sl_constant_time_equal(file->sender, invitation->signer, sizeof invitation->signer)) {
         (void)sl_fail(err, SL_E_REFUSED,
                       _("the invitation and the journal file were made by different people: "

@@ -35,7 +35,8 @@ sl_rc sl_invitation_keepers_copy(struct sl *sl, const struct sl_vault *from, str
     return SL_OK;
 }
 
-/* DEED-15. A keeper whose name is taken gets another. */
+/* No two keepers may have the same name or shard number (DEED-15). If the name is taken, `k` is
+ * renamed; any other conflict causes a warning. */
 static bool can_add_keeper(struct sl *sl, const struct sl_vault *v, struct sl_keeper_info *k)
 {
     bool ret = v->keeper_count < SL_KEEPERS_MAX;
@@ -62,8 +63,9 @@ static bool should_replace_address(struct sl *sl, const struct sl_vault *invited
 
     if (check == SL_INVITER_UNCHECKED || check == SL_INVITER_BY_MAIL)
         return false;
+    /* Keep the administrator's write credentials: other people's invitations do not have them. */
     if (v->role == SL_ROLE_ADMIN && ours != NULL && check != SL_INVITER_SELF)
-        return false; /* other people's invitations have no write credentials */
+        return false;
     if (strcmp(invited->keepers[i].url, v->keepers[keeper_index].url) == 0 &&
         strcmp(invited->keepers[i].labels, v->keepers[keeper_index].labels) == 0 &&
         (theirs == NULL || (ours != NULL && sl_secret_equal(theirs, ours))))
@@ -72,7 +74,8 @@ static bool should_replace_address(struct sl *sl, const struct sl_vault *invited
            !sl_moved_keeper_is_reachable(sl, v, keeper_index);
 }
 
-/* Changes only the open vault. Bit i of *changed: its keeper i is from the invitation. */
+/* Changes the vault only in memory. Bit i of *changed is set if keeper i now comes from the
+ * invitation. */
 static sl_rc merge_keepers(struct sl *sl, struct sl_vault *v, const struct sl_vault *invited,
                            enum sl_inviter_check check, uint32_t *changed, struct sl_err *err)
 {
@@ -101,7 +104,8 @@ static sl_rc merge_keepers(struct sl *sl, struct sl_vault *v, const struct sl_va
     return SL_OK;
 }
 
-/* The inviter chose the invitation's keepers, so the home's own keepers and records count too. */
+/* A revoked inviter could list only keepers that hide the revocation, so the home's own keepers and
+ * journal cache are read too. */
 static sl_rc check_inviter_not_revoked(struct sl_production *prod,
                                        const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err)
 {

@@ -28,9 +28,9 @@
 #include "members/trusted_entries.h"
 #include "quorum/quorum.h"
 
-/* ---- one invitation ---- */
+/* ---- Writing an invitation file ---- */
 
-/* texts of identities and words for keepers, as an invitation points to them */
+/* Owns the private keys and keeper credentials, as text, that an invitation points to. */
 struct secret_texts {
     struct sl_secret *journal_key, *lockers[SL_LOCKERS_MAX], *credentials[SL_KEEPERS_MAX];
 };
@@ -67,8 +67,9 @@ static sl_rc fill_invitation(const struct sl_invite_args *args, struct secret_te
         invitation->share = sl_secret_expose(args->share);
     invitation->test_locker = sl_buf_view(&v->test_locker);
     invitation->test_request = sl_buf_view(&v->test_request);
+    /* Lockers created after setup, and their grants, are only in the journal (LOCKER-8). */
     for (size_t n = 0; n < v->locker_count && v->quorum_bytes > 0 && !args->omit_locker_keys; n++)
-        if (!v->later[n].is_later) /* LOCKER-8: only the journal has these, and their grants */
+        if (!v->later[n].is_later)
             invitation->encrypted_keys[invitation->encrypted_key_count++] =
                 sl_buf_view(&v->encrypted_keys[n]);
     for (size_t n = 0; n < args->grant_count; n++) {
@@ -81,8 +82,8 @@ static sl_rc fill_invitation(const struct sl_invite_args *args, struct secret_te
         *g = (struct sl_invitation_grant){ l->id, l->epoch, identity_text_view(texts->lockers[n]) };
     }
 
-    /* Every keeper, those that were added since the founding too, with the words of a reader; one's
-     * own are those of this home. */
+    /* Include every keeper, also those added after setup. Other people get only the read
+     * credentials; an invitation to oneself has all of this home's. */
     for (size_t n = 0; n < v->keeper_count; n++) {
         struct sl_invitation_keeper *k = &invitation->keepers[invitation->keeper_count++];
         k->info = args->keepers != NULL ? args->keepers[n] : v->keepers[n];
@@ -136,7 +137,7 @@ sl_rc sl_invite_write_file(struct sl *sl, const struct sl_invite_args *args,
                        : sl_note(err, rc, _("writing the invitation for '%s'"), args->to->alias);
 }
 
-/* ---- entries ---- */
+/* ---- Journal entries ---- */
 
 sl_rc sl_invite_write_grant_entry(struct sl_entry_writer *writer, const struct sl_vault *v,
                                   int locker, const struct sl_contact_file *to, struct sl_err *err)
@@ -163,7 +164,7 @@ sl_rc sl_invite_write_grant_entry(struct sl_entry_writer *writer, const struct s
     return sl_entry_writer_add(writer, &content, err);
 }
 
-/* ---- invite ---- */
+/* ---- Inviting a member ---- */
 
 static bool is_own_key(const struct sl_vault *v, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
@@ -173,7 +174,8 @@ static bool is_own_key(const struct sl_vault *v, const uint8_t key[SL_SIGN_PUBLI
     return sl_constant_time_equal(key, own_key, sizeof own_key);
 }
 
-/* sl_journal_is_alias_taken() knows only those whom the founding or an administrator named. */
+/* Compares the alias with everybody's, because sl_journal_is_alias_taken() knows only the people
+ * that the setup entry or an administrator named. */
 static sl_rc is_alias_taken(const struct sl_journal *j, const char *alias, bool *ret,
                             struct sl_err *err)
 {
@@ -190,7 +192,7 @@ static sl_rc is_alias_taken(const struct sl_journal *j, const char *alias, bool 
     return SL_OK;
 }
 
-/* A key keeps the name that it was given first; a name stands for one key. */
+/* A key keeps its first alias for ever, and an alias belongs to only one key. */
 static sl_rc check_invitee_alias_and_key(const struct sl_journal *j, const struct sl_vault *v,
                                          const struct sl_contact_file *contact, bool *is_member,
                                          struct sl_err *err)
@@ -274,7 +276,7 @@ sl_rc sl_invite_read_setup_body(struct sl_journal *j, struct sl_buf *plain, stru
     return SL_OK;
 }
 
-/* Nothing is sent yet. */
+/* Writes the entries to the spool only. The caller sends them with the writer in *ret. */
 static sl_rc write_member_and_grants(struct sl *sl, struct sl_production *prod,
                                      struct sl_journal *j, const struct sl_contact_file *contact,
                                      bool is_member, const int *grants, size_t count,
@@ -293,7 +295,8 @@ static sl_rc write_member_and_grants(struct sl *sl, struct sl_production *prod,
     return SL_OK;
 }
 
-struct invite_run { /* one person, later than the founding */
+/* The state of one `invite_member` command. */
+struct invite_run {
     struct sl *sl;
     const struct sl_invite *job;
     struct sl_invited *ret;
@@ -302,8 +305,8 @@ struct invite_run { /* one person, later than the founding */
     struct sl_resume resume;
     struct sl_contact_file contact;
     int grants[SL_LOCKERS_MAX];
-    bool is_member; /* as a member */
-    /* they take part already, and get what all have: as what; or 0 */
+    bool is_member; /* the journal already lists the invited key as a member */
+    /* the role of a participant who is invited again; else 0 */
     enum sl_invitation_role rejoin_role;
 };
 
@@ -315,7 +318,7 @@ static void invite_run_clear(struct invite_run *run)
 }
 #define AUTO_INVITE_RUN __attribute__((cleanup(invite_run_clear))) struct invite_run
 
-/* Whether the journal has all that this command says. */
+/* Returns whether the journal already has the member and all the grants of this command. */
 static bool is_invitation_in_journal(const struct invite_run *run)
 {
     bool recorded = run->is_member;
@@ -326,7 +329,8 @@ static bool is_invitation_in_journal(const struct invite_run *run)
     return recorded;
 }
 
-/* An invitation has its name once its entries are said: they went out with the journal, above. */
+/* An earlier run wrote the invitation file, so it had already spooled the entries, and loading the
+ * journal has tried to send them. This checks that they arrived. */
 static sl_rc finish_interrupted_invite(struct invite_run *run, struct sl_err *err)
 {
     for (size_t n = 0; n < run->job->grant_count; n++)
@@ -336,7 +340,8 @@ static sl_rc finish_interrupted_invite(struct invite_run *run, struct sl_err *er
                                          : sl_entry_writer_fail_unsent("", err);
 }
 
-/* The keepers that a member offloads to may never have heard of that member. `b` may be NULL. */
+/* The invitation includes the entries that prove the membership, because the keepers that the
+ * member offloads to may not have them. `writer` may be NULL. */
 static sl_rc write_invitation_with_bundle(struct invite_run *run, struct sl_invite_args args,
                                           const struct sl_entry_writer *writer, struct sl_err *err)
 {
@@ -372,8 +377,8 @@ static sl_rc invite_member(struct invite_run *run, struct sl_err *err)
                                    .grant_count = run->job->grant_count,
                                    .out = run->ret->out };
 
-    /* PEOPLE-17: version 1 is signed by the founder. For an administrator whom the trustees
-     * appointed, only the journal can vouch. */
+    /* Only the first administrator can sign an invitation of version 1 (PEOPLE-17). An appointed
+     * administrator writes version 2, which is checked against the journal. */
     args.forwarded = !is_own_key(args.vault, args.vault->admin);
     SL_TRY(find_lockers_to_grant(run->journal, run->job, run->grants, err));
     SL_TRY(sl_invite_read_setup_body(run->journal, &plain, &args.setup_body, err));
@@ -390,10 +395,11 @@ static sl_rc invite_member(struct invite_run *run, struct sl_err *err)
     return sl_resume_mark_finished(&run->resume, err);
 }
 
-/* ---- back to a film that one is a person of ---- */
+/* ---- Inviting an existing participant again ---- */
 
-/* BACK-1: a key that the journal names as a person's, and nobody took back. The maker invites
- * members as ever, so that every version reads it. */
+/* Any participant may invite a person again whose key is in the journal and is not revoked
+ * (BACK-1). The administrator gives members an ordinary invitation instead, which every version can
+ * read. */
 static sl_rc find_rejoin_role(struct invite_run *run, struct sl_err *err)
 {
     const struct sl_vault *v = run->prod.vault;
@@ -405,7 +411,7 @@ static sl_rc find_rejoin_role(struct invite_run *run, struct sl_err *err)
 
     if (is_admin && !is_other_admin && (role != SL_ROLE_TRUSTEE || run->job->grant_count > 0))
         return SL_OK;
-    if (!is_participant) { /* nobody but the maker lets somebody in */
+    if (!is_participant) { /* Only the administrator can invite a new person. */
         sl_rc rc = sl_production_require_admin(v, err);
         return sl_note(err, rc, _("inviting somebody who is not yet part of this production"));
     }
@@ -430,7 +436,7 @@ static sl_rc find_rejoin_role(struct invite_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* What all have: the keepers, and the key that reads the journal. */
+/* Writes an invitation with only what every participant has: the keepers and the journal key. */
 static sl_rc reinvite_participant(struct invite_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
@@ -447,7 +453,8 @@ static sl_rc reinvite_participant(struct invite_run *run, struct sl_err *err)
     return sl_resume_mark_finished(&run->resume, err);
 }
 
-/* To oneself: all that this home has. */
+/* Writes an invitation to the home's owner, with everything that the home has, including a
+ * share. */
 static sl_rc invite_self(struct invite_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
@@ -509,8 +516,8 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     SL_TRY(sl_resume_check_output_path(resume, ret->out, err));
     SL_TRY(sl_production_open_as(sl, &job->at, 0, &run.prod, err));
 
-    /* Did this begin before? Every invitation to this person under this name with these lockers is
-     * one command. */
+    /* Look for an interrupted earlier run. Runs count as the same command if the key, the alias and
+     * the lockers are the same. */
     resume->home = run.prod.home;
     resume->vault = run.prod.vault;
     sl_resume_hash_text_arg(resume, "invite");
@@ -522,7 +529,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     SL_TRY(sl_resume_load_note(resume, err));
     SL_TRY(sl_resume_check_existing_output(resume, ret->out, &written, ret->words, err));
 
-    /* Who is invited, as both sides compare it. */
+    /* The journal shows whether the invited person is new, already a participant, or revoked. */
     SL_TRY(sl_production_state_read(sl, &run.prod, SL_READ_KEEPERS, &state, err));
     run.journal = SL_TAKE(state.journal);
     SL_TRY(sl_keepers_check_none_deferred(&run.prod, err));
@@ -542,7 +549,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     return written ? finish_interrupted_invite(&run, err) : invite_member(&run, err);
 }
 
-/* ---- grant ---- */
+/* ---- Granting a locker ---- */
 
 sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_granted *ret,
                       struct sl_err *err)

@@ -22,8 +22,8 @@ struct sl_invite_args {
     const char *out;
     enum sl_invitation_role role; /* 0: trustee if there is a share, else member */
     bool forwarded;        /* version 2: the journal, not the setup entry, vouches for the author */
-    bool to_self;          /* to oneself: the keepers' credentials are not reduced */
-    bool omit_locker_keys; /* omit the encrypted locker keys, which the journal also has */
+    bool to_self;          /* the keepers' credentials are not reduced to read access */
+    bool omit_locker_keys; /* saves space; the journal also has the encrypted keys */
     struct sl_view bundle; /* unencrypted (journal/bundle.h), or empty */
     const struct sl_keeper_info *keepers; /* the vault's, with other addresses; or NULL */
 };

@@ -28,12 +28,14 @@
 #include "members/resume.h"
 #include "members/revoke.h"
 
-#define KIT_ALIAS       "kit" /* inside a kit: it knows no name of a film */
-#define NAME_SUFFIX_MAX 1000u /* that have a kit of one name, with a number behind it */
+/* The production's alias inside a kit, which does not know the film's real name. */
+#define KIT_ALIAS       "kit"
+/* Limit of the number that is appended to make a kit's name unique. */
+#define NAME_SUFFIX_MAX 1000u
 #define KEYS_BYTES                                                                                 \
-    ((size_t)2 * SL_SESSION_KEY_BYTES) /* its state key and the seed of its signing key */
+    ((size_t)2 * SL_SESSION_KEY_BYTES) /* the kit's state key, and the seed of its signing key */
 
-/* ---- making one ---- */
+/* ---- Creating a kit ---- */
 
 static sl_rc choose_kit_alias(const struct sl_kit_make *job, char ret[SL_ALIAS_MAX + 1],
                               struct sl_err *err)
@@ -49,7 +51,8 @@ static sl_rc choose_kit_alias(const struct sl_kit_make *job, char ret[SL_ALIAS_M
     return SL_OK;
 }
 
-/* The kit's own: the two that an earlier run drew, where it came to nothing. */
+/* Gives the kit its state key and signing key. The keys of an interrupted earlier run are
+ * reused. */
 static sl_rc restore_or_generate_keys(const struct sl_secret *saved_keys, struct sl_vault *to,
                                       struct sl_err *err)
 {
@@ -87,7 +90,8 @@ sl_rc sl_members_build_capture_vault(const struct sl_vault *bundle_args, const c
         int index = -1;
         SL_TRY(sl_production_find_locker(bundle_args, lockers[i], &index, err));
         struct sl_locker_info l = bundle_args->lockers[index];
-        /* LOCKER-9: the crew goes on typing the first locker's name */
+        /* A replacement gets the name of the original locker, so that the crew can keep typing that
+         * name (LOCKER-9). */
         if (bundle_args->later[index].is_later)
             memcpy(l.alias, bundle_args->later[index].root_name, sizeof l.alias);
         if (sl_vault_find_locker(to, l.alias) >= 0)
@@ -97,7 +101,8 @@ sl_rc sl_members_build_capture_vault(const struct sl_vault *bundle_args, const c
     return sl_credentials_copy_write_only(bundle_args, to, err);
 }
 
-/* Footage must not be sealed to a key that nobody can ever put together. */
+/* Footage must not be encrypted to a locker until the trustees have shown that their shares can
+ * unlock it. */
 static sl_rc check_trustees_accepted(struct sl *sl, const struct sl_production *prod,
                                      struct sl_journal *j, const struct sl_kit_make *job,
                                      struct sl_kit_made *ret, struct sl_err *err)
@@ -112,7 +117,9 @@ static sl_rc check_trustees_accepted(struct sl *sl, const struct sl_production *
     ret->opened = acceptances.unlocked;
     if (acceptances.unlocked)
         return SL_OK;
-    if (prod->vault->successors.quorum_bytes > 0) /* all had accepted when the others handed over */
+    /* The new trustees had all accepted at the handover, so the missing acceptances must be at
+     * unreachable keepers. */
+    if (prod->vault->successors.quorum_bytes > 0)
         return job->before_acceptance
                    ? SL_OK
                    : sl_fail(err, SL_E_REFUSED,
@@ -120,7 +127,8 @@ static sl_rc check_trustees_accepted(struct sl *sl, const struct sl_production *
                                "are needed to unlock a locker: try again when more keepers answer\n"
                                "  to make the kit anyway, add --before-acceptance"),
                              acceptances.count, acceptances.quorum.need);
-    /* nothing to wait for: with or without the flag */
+    /* Enough trustees accepted and the test still fails, so neither waiting nor --before-acceptance
+     * can help. */
     if (acceptances.count >= acceptances.quorum.need)
         return sl_fail(
             err, SL_E_REFUSED,
@@ -163,7 +171,8 @@ static void kit_run_clear(struct kit_run *run)
 }
 #define AUTO_KIT_RUN __attribute__((cleanup(kit_run_clear))) struct kit_run
 
-/* Every kit of this name for these lockers is one command, wherever it is written. */
+/* Runs count as the same command if the kit's name and lockers are the same, whatever the output
+ * path. */
 static sl_rc load_resume_note(struct kit_run *run, struct sl_err *err)
 {
     struct sl_resume *resume = &run->resume;
@@ -177,8 +186,8 @@ static sl_rc load_resume_note(struct kit_run *run, struct sl_err *err)
     return sl_resume_load_note(resume, err);
 }
 
-/* Nobody chose the name of a kit for this machine: others may have one of the same production. One
- * that an earlier run named and did not write is this one. */
+/* The user did not choose this name, and another machine's kit may already have it, so a number is
+ * appended. A name that an interrupted run registered is reused. */
 static sl_rc pick_unused_kit_alias(struct kit_run *run, struct sl_err *err)
 {
     char base_name[SL_ALIAS_MAX + 1];
@@ -201,8 +210,9 @@ static sl_rc pick_unused_kit_alias(struct kit_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* First: a kit that writes and was never named would be believed by nobody. Its keys are kept here
- * until it is written, so that its name stands for a kit that somebody has. */
+/* Runs before the kit file is written, because nobody would trust rolls from an unknown key. The
+ * home keeps the kit's keys until the file exists, so that a crash leaves no registered name
+ * without a kit. */
 static sl_rc register_kit_in_journal(struct kit_run *run, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *keys = NULL;
@@ -226,7 +236,7 @@ static sl_rc register_kit_in_journal(struct kit_run *run, struct sl_err *err)
                                          run->ret->alias, err);
 }
 
-/* Whether the name is free, or this kit's own. */
+/* The name must be unused, unless an earlier run registered it for this same kit. */
 static sl_rc check_kit_alias_free(const struct kit_run *run, struct sl_err *err)
 {
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
@@ -291,11 +301,11 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
     if (use_defaults)
         SL_TRY(pick_unused_kit_alias(&run, err));
 
-    /* Did this begin before? */
+    /* Look for an interrupted earlier run of this command. */
     SL_TRY(load_resume_note(&run, err));
     SL_TRY(sl_resume_check_existing_output(resume, job->out, &written, unused_code, err));
 
-    /* What it holds: its lockers, and keys of its own. */
+    /* Build the kit's vault, with its lockers and its own keys. */
     SL_TRY(sl_keepers_check_none_deferred(&run.prod, err));
     sl_moved_keepers_assume_paths(run.prod.vault, run.journal);
     SL_TRY(sl_vault_new(&run.kit, err));
@@ -305,7 +315,7 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
     SL_TRY(restore_or_generate_keys(resume->keys, run.kit, err));
     sl_credentials_warn_if_shared(sl, run.kit);
 
-    /* Whether it may be made, and then its file. */
+    /* Check that the kit may be made, and then write its file. */
     SL_TRY(check_kit_alias_free(&run, err));
     SL_TRY(check_trustees_accepted(sl, &run.prod, run.journal, job, ret, err));
     if (!written)
@@ -319,12 +329,12 @@ sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_ki
     return sl_members_make_kit(sl, job, false, ret, err);
 }
 
-/* ---- taking one back ---- */
+/* ---- Revoking a key ---- */
 
 struct revocation {
     struct sl_revocation_body *body;
     struct sl_entry_writer *writer;
-    const struct sl_revoke_limits *limits; /* or NULL */
+    const struct sl_revoke_limits *limits; /* NULL: everything written so far remains trusted */
 };
 
 static int compare_session_keys(const void *a, const void *b)
@@ -334,7 +344,8 @@ static int compare_session_keys(const void *a, const void *b)
     return memcmp(x->session, y->session, sizeof x->session);
 }
 
-/* DEED-9. Two sessions of one author have the same key if a thief certified it anew (SESSION-8). */
+/* A revocation must list sessions in order and without duplicates (DEED-9). Two sessions of one
+ * author have the same key if a thief certified that key again (SESSION-8). */
 static void sort_and_dedupe_sessions(struct sl_revocation_body *body)
 {
     size_t kept = 0;
@@ -360,7 +371,8 @@ static sl_rc write_revoked_entry(struct revocation *r, struct sl_err *err)
     return sl_entry_writer_add(r->writer, &content, err);
 }
 
-/* What is known of the session: believed up to its newest entry without a gap before it. */
+/* Adds a session to those that remain trusted after the revocation, up to the first gap in its
+ * entries. */
 static sl_rc add_trusted_session(struct revocation *r, const struct sl_journal *j, size_t session,
                                  struct sl_kit_revoked *ret, struct sl_err *err)
 {
@@ -395,7 +407,9 @@ static sl_rc publish_revocation(struct sl *sl, struct sl_production *prod, struc
                                    SL_SIGN_PUBLIC_BYTES) &&
             sl_journal_session_at(j, i).trusted)
             SL_TRY(add_trusted_session(r, j, i, ret, err));
-    SL_TRY(sl_journal_status(j, err)); /* a session that is left out here is believed no more */
+    /* A read error must stop the revocation, because any session that was skipped would become
+     * untrusted. */
+    SL_TRY(sl_journal_status(j, err));
     if (r->body->count > 0 || ret->sessions == 0)
         SL_TRY(write_revoked_entry(r, err));
     SL_TRY(sl_entry_writer_close(r->writer, err));
@@ -403,7 +417,8 @@ static sl_rc publish_revocation(struct sl *sl, struct sl_production *prod, struc
     return sl_entry_writer_check_delivered(r->writer, err);
 }
 
-/* To believe everything afterwards would believe whoever took the key, too. */
+/* Entries that only an unreachable keeper has become untrusted. They cannot all be trusted later,
+ * because the thief's entries would be among them. */
 static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *j, const char *name)
 {
     for (size_t i = 0; i < j->keeper_count; i++)

@@ -12,7 +12,8 @@
 #include "members/revoke.h"
 #include "members/trusted_entries.h"
 
-/* Whose keys stand in the founding: DEED-11. */
+/* The keys in the setup entry (the administrator's and the trustees') cannot be revoked
+ * (DEED-11). */
 static sl_rc refuse_admin_or_first_trustee(const struct sl_vault *v, const char *name,
                                            struct sl_err *err)
 {
@@ -44,8 +45,8 @@ static sl_rc refuse_later_trustee(const struct sl_vault *v, const struct sl_jour
     return SL_OK;
 }
 
-/* What was granted to that key, and what it asked for: answers that went by hand stand nowhere, so
- * whatever was asked for may be open. */
+/* Lists the lockers that were granted to the key or that it requested. Offline approvals are not in
+ * the journal, so any requested locker may have been unlocked. */
 static sl_rc list_accessible_lockers(struct sl *sl, const struct sl_journal *j,
                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                                      struct sl_member_revoked *ret, struct sl_err *err)

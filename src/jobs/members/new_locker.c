@@ -26,9 +26,10 @@
 
 #define SUFFIX_BYTES 11u /* "-" and the digits of a replacement's number */
 
-/* ---- names and families ---- */
+/* ---- Names and chains of replacements ---- */
 
-/* Describes any locker as a later one is described. Returns false if it is unknown. */
+/* Looks up a locker's position in its chain of replacements. This also works for lockers from
+ * setup. Returns false if the locker is unknown. */
 static bool describe_locker(const struct sl_journal *j, const struct sl_id *id,
                             struct sl_later_locker *ret)
 {
@@ -84,7 +85,8 @@ static bool is_locker_name_taken(const struct sl_journal *j, const char *name)
     return sl_vault_find_locker(v, name) >= 0;
 }
 
-/* camera-2, camera-3 */
+/* Names a replacement after the first locker of its chain, with an unused number: "camera-2",
+ * "camera-3". */
 static void name_replacement(const struct sl_journal *j, struct sl_later_locker *l)
 {
     size_t len = strnlen(l->root_name, SL_ALIAS_MAX - SUFFIX_BYTES);
@@ -108,9 +110,10 @@ static sl_rc fail_name_taken(const char *name, struct sl_err *err)
     return sl_fail_kind(err, SL_E_REFUSED, "name-taken");
 }
 
-/* ---- the key ---- */
+/* ---- The locker's key ---- */
 
-/* LOCKER-2. The quorum comes from the journal, as those who open the locker will read it. */
+/* Generates the locker's key, encrypted to the trustees (LOCKER-2). The original quorum is read
+ * from the journal, where those who unlock the locker will also read it. */
 static sl_rc generate_key_for_trustees(const struct sl_vault *v, struct sl_journal *j,
                                        struct sl_locker_name *fields, struct sl_buf *encrypted_key,
                                        struct sl_err *err)
@@ -136,7 +139,8 @@ static sl_rc generate_key_for_trustees(const struct sl_vault *v, struct sl_journ
     return sl_locker_key_write(&key, encrypted_key, err);
 }
 
-/* LOCKER-4 */
+/* Without trustees, the locker's private key is generated for the administrator's home to keep
+ * (LOCKER-4). */
 static sl_rc generate_key_for_home(const struct sl_vault *v, struct sl_locker_name *fields,
                                    struct sl_age_identity **ret, struct sl_err *err)
 {
@@ -149,7 +153,8 @@ static sl_rc generate_key_for_home(const struct sl_vault *v, struct sl_locker_na
     return SL_OK;
 }
 
-/* `l` has its name and what it replaces. Saving the record is the step that creates the locker. */
+/* The caller has set the name in `l`, and the locker that it replaces. The locker exists once its
+ * record is saved in the home. */
 static sl_rc create_locker(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                            struct sl_later_locker l, int *ret, struct sl_err *err)
 {
@@ -176,7 +181,7 @@ static sl_rc create_locker(struct sl *sl, struct sl_production *prod, struct sl_
     return sl_later_locker_save(prod->home, v, *ret, err);
 }
 
-/* ---- the entries (LOCKER-3) ---- */
+/* ---- The locker's journal entries (LOCKER-3) ---- */
 
 static sl_rc write_locker_key_entry(struct sl_entry_writer *writer, const struct sl_vault *v,
                                     int locker, struct sl_err *err)
@@ -250,7 +255,7 @@ static sl_rc publish_and_verify_locker(struct sl *sl, struct sl_production *prod
     return l->ready ? SL_OK : sl_later_locker_fail_not_ready(prod, *j, locker, NULL, err);
 }
 
-/* ---- the two commands ---- */
+/* ---- Creating or replacing a locker ---- */
 
 sl_rc sl_new_locker_lock_home(struct sl *sl, const struct sl_home_at *at, struct sl_fd *ret,
                               struct sl_err *err)
@@ -287,8 +292,9 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
     struct sl_later_locker new_locker = { .announced.replaces = old_locker.announced.id,
                                           .chain_root = old_locker.chain_root,
                                           .depth = old_locker.depth + 1 };
-    /* If another home is further ahead, the new locker goes beside its newest. Behind it, the new
-     * one would count as replaced; ahead of it, two homes would replace each other's in turn. */
+    /* If another home has made later replacements, the new locker gets the same depth in the chain
+     * as the newest of them. With a lower depth it would count as already replaced. With a higher
+     * one, the two homes would keep replacing each other's lockers. */
     const struct sl_journal_later_locker *ahead =
         sl_journal_replacement_locker(*j, &old_locker.chain_root);
     if (ahead != NULL && ahead->depth > new_locker.depth) {
@@ -323,7 +329,8 @@ static sl_rc check_arguments(const struct sl_locker_new *job, struct sl_err *err
         return sl_fail(err, SL_E_USAGE,
                        _("a new locker's name cannot begin with 'text-': such names are reserved "
                          "for testimonies"));
-    return strchr(job->name, '~') != NULL ? SL_OK /* it can only be one that waits */
+    /* A name with '~' can only mean an existing, unfinished locker. */
+    return strchr(job->name, '~') != NULL ? SL_OK
                                           : sl_alias_check(sl_view_of(job->name), _("locker"), err);
 }
 

@@ -14,9 +14,10 @@
 #include "journal/roles.h"
 #include "members/trusted_entries.h"
 
-/* ---- before or after the replacement ---- */
+/* ---- Was a kit made before the replacement? ---- */
 
-/* In doubt, a kit is old. */
+/* Returns whether an unrevoked kit was made before the locker was replaced. If the order is
+ * unclear, the kit counts as old. */
 static bool is_old_kit(const struct sl_journal *j, const struct sl_journal_author *author,
                        const struct sl_entry_order *replaced_at)
 {
@@ -27,7 +28,8 @@ static bool is_old_kit(const struct sl_journal *j, const struct sl_journal_autho
            sl_entry_order_has_seen(j, replaced_at, author->session, 0);
 }
 
-/* A later kit is old too, if the key folder that made it had not seen the replacement. */
+/* A kit that was made after the replacement still has the old key, if the home that made it had not
+ * seen the replacement. */
 static sl_rc kit_missed_replacement(struct sl_journal *j, const struct sl_journal_author *author,
                                     const struct sl_journal_later_locker *replacement, bool *ret,
                                     struct sl_err *err)
@@ -52,7 +54,7 @@ static sl_rc kit_missed_replacement(struct sl_journal *j, const struct sl_journa
     return SL_OK;
 }
 
-/* ---- kits ---- */
+/* ---- Old kits ---- */
 
 static bool is_kit_listed(const struct sl_old_key_use *use, const char *alias)
 {
@@ -83,7 +85,7 @@ static void suggest_new_kit_name(const struct sl_journal *j, const struct sl_old
     if (dash != NULL && dash[1] != '\0' && dash[1 + strspn(dash + 1, "0123456789")] == '\0') {
         *dash = '\0';
         if (!sl_journal_is_alias_taken(j, stem, SL_ROLE_CAPTURE))
-            *dash = '-'; /* "cam-1" is a camera's number */
+            *dash = '-'; /* No kit is called "cam", so the number in "cam-1" is part of the name. */
     }
     unsigned number = 2;
     do
@@ -142,9 +144,9 @@ sl_rc sl_old_kits_add(struct sl_journal *j, const char *replaced,
     return collect_old_kits(j, replaced, replacement, &replaced_at, use, err);
 }
 
-/* ---- rolls ---- */
+/* ---- Rolls encrypted to a replaced locker ---- */
 
-/* Returns whether the roll's author is a kit that was made before that moment. */
+/* Returns whether the session's author is a kit that was made before the locker was replaced. */
 static bool is_by_old_kit(const struct sl_journal *j, size_t session,
                           const struct sl_entry_order *replaced_at)
 {
@@ -236,7 +238,8 @@ next_locker_by_name(const struct sl_journal *j, const struct sl_journal_later_lo
     return next;
 }
 
-/* A kit is listed with the first replacement that it lacks. The order of the ids is random. */
+/* A kit is listed with the first replacement that it lacks. Lockers are visited by name, because
+ * the order of their ids is random. */
 sl_rc sl_old_kits_find_with_rolls(struct sl_journal *j, struct sl_old_key_use *use,
                                   struct sl_err *err)
 {

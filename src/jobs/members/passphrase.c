@@ -10,7 +10,8 @@
 #include "home/work_factor.h"
 #include "members/identity.h"
 
-/* A kit is replaced in one step: the part gets its name when it is whole. */
+/* The temporary file replaces the kit only when it is complete, so a crash cannot destroy the
+ * kit. */
 static sl_rc replace_file_atomically(struct sl *sl, const char *path, struct sl_view bytes,
                                      struct sl_err *err)
 {

@@ -27,7 +27,8 @@ static enum sl_person_role to_public_role(enum sl_role role)
     }
 }
 
-/* A grant counts more than a request. */
+/* Lists the lockers that the key was granted or has requested. A locker that was both requested and
+ * granted appears as granted. */
 static sl_rc add_accessible_lockers(struct sl *sl, const struct sl_journal *j, const uint8_t *key,
                                     struct sl_person_line *line, struct sl_err *err)
 {
@@ -89,9 +90,9 @@ static void add_lockers_offloaded_to(const struct sl_journal *j, const uint8_t *
                            "%s", j->vault->lockers[i].alias);
 }
 
-/* ---- which keepers a kit knows ---- */
+/* ---- Which keepers a kit knows ---- */
 
-/* When the maker said that each was last moved (0: never). */
+/* The time of each keeper's latest MOVED entry, or 0 if it has never moved. */
 struct keeper_move_times {
     int64_t moved[SL_KEEPERS_MAX];
 };
@@ -111,7 +112,7 @@ static sl_rc read_keeper_move_times(struct sl_journal *j, struct keeper_move_tim
             if (sl_id_equal(&moved.keeper.id, &j->vault->keepers[k].id) &&
                 e->claimed_time > ret->moved[k])
                 ret->moved[k] = e->claimed_time;
-        sl_wipe(body.at, body.len); /* words that the keeper wants to be shown */
+        sl_wipe(body.at, body.len); /* The body may contain a keeper's credentials. */
     }
     return SL_OK;
 }
@@ -124,8 +125,9 @@ static bool session_writes_to_keeper(const struct sl_session_summary *s, const s
     return false;
 }
 
-/* A kit knows the keepers that its maker knew: whoever names it writes to all of these. What it
- * wrote itself says the same, where the naming is not to be had. */
+/* A kit knows the keepers that the administrator knew when making it, and the session that
+ * registered the kit lists those. If that session is unavailable, the kit's own sessions show the
+ * same. */
 static bool kit_knows_keeper(const struct sl_journal *j, const struct sl_journal_author *kit,
                              const struct sl_id *keeper)
 {
@@ -153,7 +155,7 @@ static void add_keepers_of_kit(const struct sl_journal *j, const struct sl_journ
     line->keeper_count = (unsigned)j->vault->keeper_count;
 }
 
-/* ---- all of it ---- */
+/* ---- Listing people and kits ---- */
 
 static void describe_person(const struct sl_journal *j, const struct sl_journal_author *author,
                             struct sl_person_line *line)
@@ -186,11 +188,14 @@ static sl_rc list_people(struct sl *sl, struct sl_home *home, const struct sl_va
         describe_person(j, &people[i], &line);
         SL_TRY(add_accessible_lockers(sl, j, people[i].key, &line, err));
         unsigned number = sl_quorum_trustee_number(&acceptances.quorum, people[i].key);
-        if (line.role == SL_PERSON_TRUSTEE) /* those before the ones in force had accepted */
+        /* A trustee outside the current quorum is a former trustee, who counts as having
+         * accepted. */
+        if (line.role == SL_PERSON_TRUSTEE)
             line.accepted = number == 0 || (acceptances.accepted >> number & 1) != 0;
         if (line.role == SL_PERSON_KIT)
             add_keepers_of_kit(j, &people[i], &move_times, &line);
-        /* A member acknowledges nothing, but has to have accepted to write. */
+        /* Show the invitation's code until the person has accepted. A member sends no
+         * acknowledgement, but any entry of theirs shows that they accepted. */
         if (!line.accepted && (line.role != SL_PERSON_MEMBER || line.wrote == 0))
             (void)snprintf(line.invitation_words, sizeof line.invitation_words, "%s",
                            sl_resume_code_for_invitee(&codes, people[i].key));

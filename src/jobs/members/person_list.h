@@ -7,7 +7,7 @@
 
 #include "journal/load.h"
 
-/* Calls `each` for every kit that does not know keeper `keeper_index`, or still has its address
- * from before it moved. Revoked kits are skipped. `each` may be NULL. */
+/* Calls `each` for every kit that does not know this keeper, or still has its address from before
+ * it moved. Revoked kits are skipped. `each` may be NULL. */
 sl_rc sl_person_list_outdated_kits(struct sl_journal *j, size_t keeper_index, sl_person_each *each,
                                    void *ctx, struct sl_err *err);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Leads a recovered home from the folder with its recovery record to the current keepers.
+ * Finds the current keepers for a recovered home, starting from the folder with its recovery
+ * record.
  */
 #include "members/recovered_keepers.h"
 
@@ -36,6 +37,6 @@ sl_rc sl_recovered_keepers_update(struct sl *sl, struct sl_production *prod,
     const sl_rc rc =
         sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_INTERACTIVE, &j, err);
     prod->control_only = false;
-    /* only new servers are left */
+    /* It is no failure if only newly learned servers remain: the next command contacts them. */
     return rc == SL_E_RETRY && prod->has_deferred_keepers ? SL_OK : rc;
 }

@@ -15,7 +15,7 @@ sl_rc sl_recovered_keepers_query(struct sl *sl, const struct sl_recovery_record 
                                  const struct sl_setup_entry *setup, struct sl_vault *v,
                                  struct sl_invitation_evidence *ret, struct sl_err *err);
 
-/* Makes the stored home use the keepers in that place, and loads the journal, so that the home
- * learns of all later keepers, lockers and revocations. */
+/* Makes the stored home use the keepers in the record's folder, and loads the journal, so that the
+ * home learns of all later keepers, lockers and revocations. */
 sl_rc sl_recovered_keepers_update(struct sl *sl, struct sl_production *prod,
                                   const struct sl_recovery_record *record, struct sl_err *err);

@@ -26,15 +26,16 @@
 
 static_assert(SL_KEY_WORDS == SL_RECOVERY_PHRASE_LENGTH, "one number of words");
 
-struct phrase_input { /* in guarded memory */
+/* The typed phrase and its key. This struct is always in guarded memory. */
+struct phrase_input {
     struct sl_phrase_sheet phrase;
     uint8_t key[SL_AGE_X25519_BYTES];
     char line[LINE_MAX];
 };
 
-/* ---- one line ---- */
+/* ---- Parsing one line ---- */
 
-/* "able, apple or maple" */
+/* Lists the words that are one typing error away, such as "able, apple or maple". */
 static void list_similar_words(const struct sl_phrase_word *word, char *ret, size_t capacity)
 {
     size_t used = 0;
@@ -48,7 +49,8 @@ static void list_similar_words(const struct sl_phrase_word *word, char *ret, siz
                                  sl_bip39_get_word(word->suggestions[i] - 1));
 }
 
-/* WORDS-2. What is no slip of the finger is not repeated: it may be a passphrase. */
+/* Reports a wrong word by its position (WORDS-2). The text is shown only if it resembles a listed
+ * word, because anything else may be a passphrase typed by mistake. */
 static void describe_wrong_word(const struct sl_phrase_word *word, unsigned position,
                                 char ret[SENTENCE_MAX])
 {
@@ -72,7 +74,8 @@ static void describe_wrong_word(const struct sl_phrase_word *word, unsigned posi
                        position);
 }
 
-/* Adds the words of a line, up to the first mistake: SL_E_USAGE, and `err` names it. */
+/* Adds the words of one line to the phrase. At the first mistake it stops and returns SL_E_USAGE,
+ * and `err` describes the mistake. */
 static sl_rc parse_phrase_line(struct phrase_input *input, size_t len, struct sl_err *err)
 {
     const struct sl_phrase_sheet *phrase = &input->phrase;
@@ -97,9 +100,10 @@ static sl_rc parse_phrase_line(struct phrase_input *input, size_t len, struct sl
     return sl_fail(err, SL_E_USAGE, "%s", sentence);
 }
 
-/* ---- where they come from ---- */
+/* ---- Reading from a file descriptor or the terminal ---- */
 
-/* Up to a line's end: what stands behind the words is left to others. */
+/* Reads one byte at a time, so that input after the phrase's last line remains for other
+ * readers. */
 static sl_rc read_phrase_from_fd(const struct sl_os *os, int fd, struct phrase_input *input,
                                  struct sl_err *err)
 {
@@ -131,7 +135,8 @@ static sl_rc read_phrase_from_fd(const struct sl_os *os, int fd, struct phrase_i
     return SL_OK;
 }
 
-/* As many a line as people like. A wrong one is asked for again, and what stood before it holds. */
+/* A line may have any number of words. A wrong word is asked for again, and the words before it are
+ * kept. */
 static sl_rc prompt_for_phrase(const struct sl_os *os, struct phrase_input *input,
                                struct sl_err *err)
 {
@@ -179,9 +184,10 @@ static sl_rc phrase_input_new(struct sl_secret **buffer, struct phrase_input **r
     return SL_OK;
 }
 
-/* ---- corrections ---- */
+/* ---- Correcting mistakes ---- */
 
-struct phrase_check { /* that a phrase is the right one */
+/* What a candidate phrase is tested against: a contact file, or a keeper's recovery records. */
+struct phrase_check {
     struct sl *sl;
     struct phrase_input *input;
     const struct sl_contact_info *contact;
@@ -203,9 +209,10 @@ static bool matches_contact(void *ctx, const unsigned numbers[SL_RECOVERY_PHRASE
     SL_AUTO_FREE(age_identity) *person = NULL;
     uint8_t sign[SL_SIGN_PUBLIC_BYTES];
 
+    /* The recipient would not be enough (WORDS-4). */
     return derive_identity(check->input, numbers, &person) &&
            sl_contact_derive_sign_public(person, sign, NULL) == SL_OK &&
-           sl_constant_time_equal(sign, check->contact->sign_key, sizeof sign); /* WORDS-4 */
+           sl_constant_time_equal(sign, check->contact->sign_key, sizeof sign);
 }
 
 static bool input_matches_contact(struct phrase_input *input, const struct sl_contact_info *contact)
@@ -241,7 +248,8 @@ static const char *describe_word_order(enum sl_phrase_order order)
                                           "of from the left, or the other way round");
 }
 
-/* WORDS-6: also for a phrase that passes the checksum, as one wrong order in 256 does. */
+/* Tries the other reading orders even if the checksum is valid, because one wrong order in 256
+ * passes the checksum (WORDS-6). */
 static bool correct_word_order(struct phrase_check *check, sl_phrase_confirm_fn *is_correct)
 {
     enum sl_phrase_order order =
@@ -261,7 +269,8 @@ static void swap_words(struct phrase_input *input, unsigned a, unsigned b)
     input->phrase.numbers[b] = original;
 }
 
-/* WORDS-3: 276 pairs, then 24 times 2047 words. The check passes over all but one in 256. */
+/* Tries all 276 swaps of two words, then all 24 * 2047 replacements of one word (WORDS-3). This is
+ * fast, because the checksum rejects 255 of 256 candidates. */
 static bool correct_single_mistake(const struct sl *sl, struct phrase_input *input,
                                    const struct sl_contact_info *contact)
 {
@@ -295,7 +304,8 @@ static bool correct_single_mistake(const struct sl *sl, struct phrase_input *inp
     return false;
 }
 
-/* The checksum alone proves no order, so another one is only suggested. */
+/* A valid checksum does not prove that another word order is right, so that order is only
+ * suggested. */
 static sl_rc fail_invalid_phrase(struct phrase_input *input, struct sl_err *err)
 {
     enum sl_phrase_order order = sl_phrase_find_reading_order(input->phrase.numbers, NULL, NULL);
@@ -339,7 +349,7 @@ sl_rc sl_recovery_phrase_ask_identity(struct sl *sl, const struct sl_words_from 
     return sl_age_identity_from_bytes((struct sl_view){ input->key, sizeof input->key }, ret, err);
 }
 
-/* ---- person words ---- */
+/* ---- Showing and testing the phrase ---- */
 
 static sl_rc unlock_identity(struct sl *sl, const struct sl_home_at *at, struct sl_home **home,
                              struct sl_identity *me, struct sl_err *err)
@@ -372,7 +382,8 @@ void sl_recovery_phrase_warn_trustee(struct sl *sl)
              "  guard the phrase like the share itself, and destroy it when you are replaced"));
 }
 
-struct role_scan { /* of one person, in the productions of their home */
+/* The roles that a home's owner has in its productions. */
+struct role_scan {
     struct sl_home *home;
     const struct sl_secret *passphrase;
     bool has_production, is_trustee;
@@ -385,7 +396,7 @@ static sl_rc note_if_trustee(void *ctx, const char *alias, struct sl_err *err)
 
     (void)err;
     scan->has_production = true;
-    /* A production that does not open may be a trustee's. */
+    /* If a production cannot be decrypted, assume that the person may be a trustee in it. */
     scan->is_trustee =
         scan->is_trustee ||
         sl_home_load_vault_with(scan->home, alias, scan->passphrase, &v, NULL) != SL_OK ||
@@ -393,6 +404,7 @@ static sl_rc note_if_trustee(void *ctx, const char *alias, struct sl_err *err)
     return SL_OK;
 }
 
+/* Returns the recovery phrase of the home's owner, as words and as numbers. */
 sl_rc sl_words_show(struct sl *sl, const struct sl_home_at *at, struct sl_key_words *ret,
                     struct sl_err *err)
 {
@@ -404,7 +416,7 @@ sl_rc sl_words_show(struct sl *sl, const struct sl_home_at *at, struct sl_key_wo
                                .passphrase =
                                    me.passphrase != NULL ? me.passphrase : sl->passphrase };
     SL_TRY(sl_home_list_productions(home, note_if_trustee, &roles, err));
-    /* a new trustee may write the phrase down before accepting */
+    /* Warn also without a production: a new trustee may write the phrase down before accepting. */
     if (roles.is_trustee || !roles.has_production)
         sl_recovery_phrase_warn_trustee(sl);
     SL_TRY(identity_to_word_numbers(&me, ret->number, err));
@@ -414,7 +426,7 @@ sl_rc sl_words_show(struct sl *sl, const struct sl_home_at *at, struct sl_key_wo
     return SL_OK;
 }
 
-/* Which places differ, as somebody looks for them on paper. */
+/* The error gives the positions of the wrong words, so that the user can find them on paper. */
 static sl_rc fail_if_words_differ(const unsigned *expected, const struct phrase_input *input,
                                   struct sl_err *err)
 {
@@ -461,6 +473,7 @@ static sl_rc check_typed_phrase(unsigned *expected, struct phrase_input *input, 
     return sl_fail_kind(err, rc, sl_phrase_order_reason_code(order));
 }
 
+/* Asks for the recovery phrase, and checks that it matches the home's owner. */
 sl_rc sl_words_test(struct sl *sl, const struct sl_home_at *at, const struct sl_words_from *from,
                     struct sl_err *err)
 {
@@ -477,7 +490,9 @@ sl_rc sl_words_test(struct sl *sl, const struct sl_home_at *at, const struct sl_
     if (rc == SL_OK)
         rc = check_typed_phrase(expected, input, err);
     sl_wipe(expected, sizeof expected);
-    if (rc == SL_OK) /* a home on a disk that takes nothing is right, too */
+    /* Ignore a failure to record the test: the phrase is correct even if the home's disk is not
+     * writable. */
+    if (rc == SL_OK)
         (void)sl_copies_note_phrase_written(home, me.person, NULL);
     return rc;
 }

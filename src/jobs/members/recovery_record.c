@@ -17,10 +17,11 @@
 #include "members/home_copies.h"
 #include "members/recovery_phrase.h"
 
-/* Heads, session and seals around the body take the rest of a slip. */
+/* The rest of a stored entry is reserved for the journal's own fields, the session and the
+ * encryption overhead. */
 #define BODY_MAX (SL_STORED_ENTRY_BYTES - (8u << 10))
 
-/* ---- what it says ---- */
+/* ---- The record's content ---- */
 
 static sl_rc make_own_contact(const struct sl_vault *v, struct sl_contact_file *ret,
                               struct sl_err *err)
@@ -39,7 +40,9 @@ sl_rc sl_recovery_invitation_init(const struct sl_production *prod, struct sl_vi
     const struct sl_vault *v = prod->vault;
 
     *ret = (struct sl_recovery_invitation){ 0 };
-    SL_TRY(sl_setup_hold_check(prod->home, v, err)); /* a restored home would not have the hold */
+    /* Refuse while setup has the production on hold, because a restored home would not be on
+     * hold. */
+    SL_TRY(sl_setup_hold_check(prod->home, v, err));
     SL_TRY(make_own_contact(v, &ret->me, err));
     ret->args = (struct sl_invite_args){ .vault = v,
                                          .setup_body = setup_body,
@@ -54,7 +57,8 @@ sl_rc sl_recovery_invitation_init(const struct sl_production *prod, struct sl_vi
     return SL_OK;
 }
 
-/* BACK-5: what does not fit is left out, sealed lockers first: the journal has them. */
+/* If the record is too large, the encrypted locker keys are omitted, because the journal also has
+ * them (BACK-5). */
 static sl_rc encode_record_body(struct sl_recovery_invitation *invitation, struct sl_buf *plain,
                                 struct sl_err *err)
 {
@@ -72,7 +76,7 @@ static sl_rc encode_record_body(struct sl_recovery_invitation *invitation, struc
                      "  keep a copy of this key folder instead"));
 }
 
-/* ---- which of the person's it is ---- */
+/* ---- Numbering a person's records ---- */
 
 static sl_rc is_name_key_used(const struct sl_journal *j, const struct sl_name_key *name_key,
                               bool *ret, struct sl_err *err)
@@ -87,7 +91,8 @@ static sl_rc is_name_key_used(const struct sl_journal *j, const struct sl_name_k
     return sl_journal_status(j, err);
 }
 
-/* The next number that no session of the journal was named by. */
+/* Finds the highest record number whose name key a session in the journal uses, and derives the
+ * keys for the next number. */
 static sl_rc derive_next_record_keys(const struct sl_journal *j, const struct sl_vault *v,
                                      struct sl_recovery_keys *ret, unsigned *number,
                                      struct sl_err *err)
@@ -111,7 +116,7 @@ static sl_rc derive_next_record_keys(const struct sl_journal *j, const struct sl
     return sl_recovery_keys_derive(v->person, 0, ret, err);
 }
 
-/* ---- leaving it ---- */
+/* ---- Storing the record ---- */
 
 static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
                                      const struct sl_journal *j,
@@ -129,12 +134,15 @@ static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
     sl_age_identity_to_recipient(prod->vault->person, &me);
     SL_TRY(sl_entry_writer_open_name_key(sl, prod->home, prod->vault, j, &keys->name_key, &writer,
                                          err));
-    SL_TRY(sl_entry_writer_add(writer, &content, err)); /* entry 1, behind OPENED */
+    /* Recovery expects the record to be entry 1 of its session, after the entry that opens the
+     * session. */
+    SL_TRY(sl_entry_writer_add(writer, &content, err));
     SL_TRY(sl_entry_writer_close(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_entry_writer_check_delivered(writer, err);
 }
 
+/* Stores a recovery record for the home's owner at the keepers. */
 sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_way_back_left *ret,
                         struct sl_err *err)
 {

@@ -18,12 +18,12 @@
 struct record_search {
     struct sl *sl;
     struct sl_age_identity *me;
-    uint8_t own_key[SL_SIGN_PUBLIC_BYTES]; /* by which this person signs */
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES]; /* this person's public signing key */
     struct sl_recovery_record record;
     struct sl_recovery_keys keys[SL_RECOVERY_RECORDS_MAX];
     uint8_t *ciphertext;
     struct sl_secret *plaintext;
-    struct sl_err last_error; /* with the last that lay there, and was none */
+    struct sl_err last_error; /* why the last folder or record was unusable */
     unsigned folder_count, record_count;
     sl_recovery_record_callback *each;
     void *ctx;
@@ -38,9 +38,10 @@ static void record_search_clear(struct record_search *search)
     free(search->ciphertext);
 }
 
-/* ---- one slip ---- */
+/* ---- Verifying one record ---- */
 
-/* BACK-6: everybody who reads the journal learns the file key, and could put another one there. */
+/* Checks that this person signed the record. Every reader of the journal learns the record's file
+ * key, and could store a forged record under its name (BACK-6). */
 static sl_rc verify_record(struct record_search *search, const struct sl_recovery_keys *keys,
                            const struct sl_stored_entry *stored, struct sl_buf *body,
                            struct sl_err *err)
@@ -65,7 +66,7 @@ static sl_rc verify_record(struct record_search *search, const struct sl_recover
                        _("the record for recovering keys at this keeper was made by somebody else, "
                          "so it cannot restore your key folder"));
     SL_TRY(sl_stored_entry_decrypt_body(stored, &record, me, 1, body, err));
-    setup = malloc(sizeof *setup); /* some 60 KiB */
+    setup = malloc(sizeof *setup); /* The struct has about 60 KiB, too much for the stack. */
     SL_TRY(sl_check_alloc(setup, err));
     rc = sl_invitation_read(sl_buf_view(body), &invitation, setup, err);
     free(setup);
@@ -99,9 +100,10 @@ static sl_rc decrypt_and_verify_record(struct record_search *search,
     return sl_secret_copy(sl_buf_view(&body), &search->record.plain, err);
 }
 
-/* ---- one folder ---- */
+/* ---- Searching one keeper ---- */
 
-/* The newest first. What is none of this person's is passed over, and remembered for the end. */
+/* Tries the highest record number first. An invalid record is skipped, and its error is kept in
+ * case no valid one is found. */
 static sl_rc find_newest_record(struct record_search *search, struct sl_keeper *k,
                                 struct sl_err *err)
 {
@@ -138,13 +140,13 @@ static sl_rc search_keeper_folder(struct record_search *search, const char *root
     search->record.keeper = *id;
     (void)snprintf(search->record.root, sizeof search->record.root, "%s", root);
     if (sl_keeper_open(&keeper_args, &k, &search->last_error) != SL_OK)
-        return SL_OK; /* told where nothing else is found */
+        return SL_OK; /* The error is reported only if no record is found anywhere. */
     sl_rc rc = find_newest_record(search, k, err);
     sl_secret_free(SL_TAKE(search->record.plain));
     return rc;
 }
 
-/* ---- the place ---- */
+/* ---- Searching the path that the user gave ---- */
 
 static bool parse_keeper_folder_name(const char *name, struct sl_id *ret)
 {
@@ -162,7 +164,7 @@ static sl_rc search_dir_entries(struct record_search *search, const char *root,
     return SL_OK;
 }
 
-/* Every keeper's folder in `root`: two productions may have one disk. */
+/* Searches every keeper's folder in `root`, because two productions may share one disk. */
 static sl_rc search_subfolders(struct record_search *search, const char *root, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(search->sl);
@@ -183,7 +185,7 @@ static sl_rc search_subfolders(struct record_search *search, const char *root, s
                      : SL_OK;
 }
 
-/* The folder of one keeper, or what such folders lie in. */
+/* `path` is either one keeper's folder, or a folder that contains keepers' folders. */
 static sl_rc search_path(struct record_search *search, const char *path, struct sl_err *err)
 {
     char root[SL_KEEPER_URL_MAX + 1];

@@ -29,7 +29,7 @@ static sl_rc make_note_name(const struct sl_resume *resume, const char *prefix,
     return sl_secret_file_derive_name(resume->vault, prefix, "safelight/1 begun", hash, ret, err);
 }
 
-/* ---- a command ---- */
+/* ---- Notes about commands ---- */
 
 void sl_resume_clear(struct sl_resume *resume)
 {
@@ -59,7 +59,8 @@ sl_rc sl_resume_load_note(struct sl_resume *resume, struct sl_err *err)
     SL_TRY(make_note_name(resume, COMMAND_PREFIX, resume->args_hash, name, err));
     sl_rc rc =
         sl_secret_file_load(resume->home, resume->vault, SL_SECRET_DIR_PROGRESS, name, &note, err);
-    if (rc != SL_OK) /* one that is damaged tells nothing */
+    /* A missing or damaged note means that nothing is known about an earlier run. */
+    if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? rc : SL_OK;
     struct sl_view v = sl_secret_expose(note);
     resume->interrupted = v.at[0] == STATE_STARTED;
@@ -94,17 +95,19 @@ sl_rc sl_resume_mark_finished(struct sl_resume *resume, struct sl_err *err)
     return write_command_note(resume, STATE_FINISHED, (struct sl_view){ 0 }, err);
 }
 
-/* ---- papers ---- */
+/* ---- Notes about output files ---- */
 
-struct output_note {                    /* what a note says of a file */
-    uint8_t args_hash[SL_SHA256_BYTES]; /* of its command */
+/* What the home records about an invitation or a kit that it wrote. */
+struct output_note {
+    uint8_t args_hash[SL_SHA256_BYTES]; /* identifies the command that wrote the file */
     char code[SL_WORDS_TEXT];
-    bool has_invitee; /* somebody, by a note that tells whom */
+    bool has_invitee; /* the file is an invitation, and the next two fields are set */
     uint8_t invitee[SL_SIGN_PUBLIC_BYTES];
     uint64_t written_ns;
 };
 
-/* A note without the end of its words is of a kit, or of an earlier version. */
+/* A note that ends directly after the verification code is for a kit, or was written by an earlier
+ * version. */
 static bool parse_output_note(struct sl_view note, struct output_note *ret)
 {
     struct sl_cur c = sl_cur_over(note);
@@ -117,7 +120,7 @@ static bool parse_output_note(struct sl_view note, struct output_note *ret)
     sl_cur_copy(&c, (uint8_t *)output.code, len);
     output.has_invitee = c.left > 0;
     if (output.has_invitee) {
-        (void)sl_cur_u8(&c); /* the end of the words */
+        (void)sl_cur_u8(&c); /* Skip the NUL byte that ends the code. */
         sl_cur_copy(&c, output.invitee, sizeof output.invitee);
         output.written_ns = sl_cur_u64(&c);
     }
@@ -127,11 +130,13 @@ static bool parse_output_note(struct sl_view note, struct output_note *ret)
     return true;
 }
 
-/* The note of the file that stands there now, and its name. */
+/* Loads the note about the file at `path`, which is found by the hash of the file's content. Also
+ * returns the note's name. */
 static sl_rc load_note_for_file(const struct sl_resume *resume, const char *path,
                                 char name[NOTE_NAME_BYTES], struct sl_secret **ret)
 {
-    SL_AUTO_FREE(secret) *file = NULL; /* a kit may have no passphrase */
+    /* The file goes into guarded memory, because it may be a kit without a passphrase. */
+    SL_AUTO_FREE(secret) *file = NULL;
     uint8_t hash[SL_SHA256_BYTES];
 
     SL_TRY(sl_file_read_secret(resume->sl, path, SL_KIT_FILE_MAX, &file, NULL));
@@ -145,7 +150,9 @@ sl_rc sl_resume_note_output(const struct sl_resume *resume, struct sl_view file,
                             const uint8_t *invitee, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(resume->sl);
-    struct timespec now = { 0 }; /* without a clock any of somebody's invitations is the last */
+    /* If the clock fails, the time stays 0, and any of a person's invitations may count as the
+     * newest. */
+    struct timespec now = { 0 };
     uint8_t hash[SL_SHA256_BYTES], buffer[sizeof(struct output_note)];
     struct sl_buf text = sl_buf_fixed(buffer, sizeof buffer);
     struct sl_writer writer = sl_writer_to(&text, err);
@@ -244,7 +251,7 @@ sl_rc sl_resume_remove_leftover(const struct sl_resume *resume, const char *path
     return sl_secret_file_delete(resume->home, resume->vault, SL_SECRET_DIR_PROGRESS, name, err);
 }
 
-/* ---- the words of invitations, by person ---- */
+/* ---- Verification codes of invitations, by person ---- */
 
 struct code_scan {
     struct sl_home *home;
@@ -284,7 +291,7 @@ static sl_rc collect_invitation_code(void *ctx, const char *name, struct sl_err 
         return SL_OK;
     sl_rc rc =
         sl_secret_file_load(scan->home, scan->vault, SL_SECRET_DIR_PROGRESS, name, &text, err);
-    if (rc != SL_OK) /* one that is damaged tells nothing */
+    if (rc != SL_OK) /* A damaged note is skipped. */
         return rc == SL_E_SYSTEM ? rc : SL_OK;
     return parse_output_note(sl_secret_expose(text), &output) && output.has_invitee
                ? keep_newest_code(scan->codes, &output, err)
@@ -316,7 +323,7 @@ const char *sl_resume_code_for_invitee(const struct sl_resume_codes *codes,
     return "";
 }
 
-/* ---- folders at keepers ---- */
+/* ---- Notes about keepers' folders ---- */
 
 static void hash_keeper_args(struct sl_resume *resume, size_t keeper_index)
 {
@@ -336,7 +343,8 @@ static bool is_keeper_id_used(const struct sl_vault *v, const struct sl_id *fold
     return false;
 }
 
-/* Another disk may hang there by now: the first one's folder would count as a copy of this. */
+/* A local keeper's id is reused only if its folder is still there. Another disk may be mounted at
+ * that path by now, and two disks with the same id would count as copies of one keeper. */
 static bool keeper_folder_may_exist(struct sl_home *home, const struct sl_keeper_info *k,
                                     const struct sl_id *folder)
 {
@@ -383,7 +391,7 @@ sl_rc sl_resume_note_keeper_ids(struct sl_home *home, const struct sl_vault *v, 
     return SL_OK;
 }
 
-/* ---- any of it ---- */
+/* ---- Checking for any note ---- */
 
 static sl_rc detect_command_note(void *ctx, const char *name, struct sl_err *err)
 {

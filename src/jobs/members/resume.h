@@ -20,7 +20,8 @@
 #include "crypto/secret.h"
 #include "home/home.h"
 
-struct sl_resume { /* one command */
+/* The saved progress of one command. */
+struct sl_resume {
     struct sl *sl;
     /* borrowed, like `vault`, which gives the alias and the person to encrypt to */
     struct sl_home *home;

@@ -15,7 +15,8 @@ sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_jou
                         enum sl_role role, const char *name, bool again,
                         uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_kit_revoked *ret,
                         struct sl_err *err);
-struct sl_revoke_limits { /* the most entries that remain trusted, by session index */
+/* The maximum number of entries that remain trusted, by session index. */
+struct sl_revoke_limits {
     struct sl_revoke_limit {
         size_t session;
         uint64_t entries;

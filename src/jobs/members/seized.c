@@ -24,7 +24,7 @@ struct seizure {
     struct sl_seized_done *result;
     struct sl_production prod;
     struct sl_journal *journal;
-    struct sl_exposed_lockers exposed; /* in the order of done->lockers */
+    struct sl_exposed_lockers exposed; /* in the order of result->lockers */
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
 };
 
@@ -106,11 +106,13 @@ static sl_rc revoke_key(struct seizure *s, struct sl_err *err)
     result->revoked = true;
     if (s->exposed.count == 0)
         return SL_OK;
-    sl_journal_free(SL_TAKE(s->journal)); /* the next steps must see the revocation */
+    /* Reload the journal, because the next steps must see the revocation. */
+    sl_journal_free(SL_TAKE(s->journal));
     return sl_production_load_journal(s->sl, &s->prod, false, &s->journal, err);
 }
 
-/* One replacement serves every exposed locker of a chain. */
+/* Records the replacement for every exposed locker in the same chain of replacements, since one new
+ * locker replaces them all. */
 static void note_replacement(struct seizure *s, const struct sl_id *chain,
                              const struct sl_locker_made *made)
 {
@@ -125,7 +127,8 @@ static void note_replacement(struct seizure *s, const struct sl_id *chain,
     }
 }
 
-/* Describes the replacement that a real run would keep, if there is one. */
+/* For a dry run: describes the existing replacement that a real run would reuse, if there is
+ * one. */
 static sl_rc find_existing_replacement(const struct seizure *s, const struct sl_id *old,
                                        struct sl_locker_made *ret, struct sl_err *err)
 {
@@ -162,7 +165,8 @@ static sl_rc replace_locker(struct seizure *s, size_t index, struct sl_err *err)
     return SL_OK;
 }
 
-/* The newest locker of a chain stands for it, because the replacement must be newer still. */
+/* Only the newest exposed locker in a chain of replacements is replaced, because the new locker
+ * must come after all of them. */
 static bool is_newest_planned_in_chain(const struct seizure *s, size_t index)
 {
     for (size_t i = index + 1; i < s->exposed.count; i++)
@@ -194,11 +198,13 @@ static bool format_retry_command(const struct sl_seized *job, char *ret, size_t 
     return used < size;
 }
 
-/* A replacement that waits for keepers does not delay the others, so it is reported last. */
+/* A replacement that too few keepers have stored must not delay the other replacements, so this
+ * error comes last. */
 static sl_rc fail_if_replacement_pending(struct seizure *s, struct sl_err *err)
 {
     const struct sl_vault *v = s->prod.vault;
-    char retry_command[120]; /* it must fit into the message */
+    /* The buffer is small, because the command must fit into an error message. */
+    char retry_command[120];
     const bool fits = format_retry_command(s->job, retry_command, sizeof retry_command);
 
     for (size_t i = 0; i < s->result->locker_count && !s->job->dry_run; i++) {
@@ -223,7 +229,8 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
         return sl_fail(err, SL_E_USAGE, _("name the person or kit whose key was seized"));
     if (!job->dry_run)
         SL_TRY(sl_new_locker_lock_home(sl, &job->at, &lock, err));
-    /* Any member is told what to do about a trustee or the administrator. */
+    /* Open the production in any role, so that a member also gets the advice about a seized trustee
+     * or administrator. */
     SL_TRY(sl_production_open_as(sl, &job->at, 0, &s.prod, err));
     SL_TRY(sl_production_state_read(sl, &s.prod, SL_READ_THOROUGH, &state, err));
     s.journal = SL_TAKE(state.journal);

@@ -39,7 +39,8 @@ static size_t filter_people_by_name(const struct sl_journal *j, const char *name
         has_current_trustee |= to_seized_role(j, &people[i]) == SL_SEIZED_TRUSTEE;
         people[matches++] = people[i];
     }
-    /* A trustee who stayed in office has a new key under the same name. */
+    /* A reappointed trustee has a new key under the same name, so the former key is dropped from
+     * the matches. */
     for (size_t i = 0; i < matches; i++)
         if (!has_current_trustee || to_seized_role(j, &people[i]) != SL_SEIZED_FORMER_TRUSTEE)
             people[kept++] = people[i];

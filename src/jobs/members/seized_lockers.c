@@ -73,7 +73,8 @@ static sl_rc add_locker_if_exposed(const struct sl_production_state *state, cons
                                    struct sl_exposed_lockers *list, struct sl_err *err)
 {
     const enum sl_exposure_evidence evidence = sl_exposure_find_access(state->known, id, key);
-    /* A request that is sent to the trustees as a file leaves no trace. */
+    /* With trustees, the journal does not show all access: a request can be sent to them as a
+     * file. */
     const bool journal_shows_all = state->complete && state->prod->vault->quorum_bytes == 0;
     struct sl_exposed_locker l = describe_locker(state->known, id);
     bool possible = false;
@@ -91,7 +92,8 @@ static sl_rc add_locker_if_exposed(const struct sl_production_state *state, cons
     return insert_or_update_locker(l, list, err);
 }
 
-/* If --only has left out other lockers of its chain, they are replaced with it. */
+/* Adds a locker that the user named. Other lockers in its chain of replacements are replaced with
+ * it, even if --only excluded them. */
 static sl_rc add_locker_by_name(const struct sl_journal *j, const char *name,
                                 struct sl_exposed_lockers *list, struct sl_err *err)
 {

@@ -23,7 +23,7 @@
 #include "signing/signers.h"
 #include "signing/withdrawal.h"
 
-/* ---- what a founding draws ---- */
+/* ---- Generating the vault ---- */
 
 static sl_rc generate_locker(struct sl_vault *v, const char *alias, struct sl_err *err)
 {
@@ -40,7 +40,8 @@ static sl_rc generate_locker(struct sl_vault *v, const char *alias, struct sl_er
     return SL_OK;
 }
 
-/* "NAME=@FILE[,labels]": place and words stand in a keeper's invitation. */
+/* With "NAME=@FILE[,labels]", the address and the credentials are read from FILE, a keeper's
+ * invitation. */
 static sl_rc read_keeper_invitation(struct sl *sl, struct sl_vault *v, struct sl_err *err)
 {
     struct sl_keeper_info *k = &v->keepers[v->keeper_count];
@@ -51,7 +52,8 @@ static sl_rc read_keeper_invitation(struct sl *sl, struct sl_vault *v, struct sl
     SL_TRY(sl_credentials_load_file(sl, v, v->keeper_count, k->url + 1, url, sizeof url, err));
     (void)snprintf(spec, sizeof spec, "%s=%s%s%s", k->alias, url, k->labels[0] != '\0' ? "," : "",
                    k->labels);
-    return sl_keeper_parse_spec(spec, k, err); /* labels may stand behind the address, too */
+    /* Parse again, because the address in the file may also be followed by labels. */
+    return sl_keeper_parse_spec(spec, k, err);
 }
 
 static sl_rc add_keeper(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v,
@@ -89,7 +91,7 @@ static bool refers_to_stdin(const char *spec, const char *separator)
     return file[0] == '-' && (file[1] == '\0' || file[1] == ',');
 }
 
-/* Standard input can be read once. */
+/* Standard input can be read only once, so at most one argument may name it. */
 static sl_rc check_stdin_used_once(const struct sl_init *job, struct sl_err *err)
 {
     unsigned count = job->proxy != NULL && strcmp(job->proxy, "@-") == 0;
@@ -106,7 +108,7 @@ static sl_rc check_stdin_used_once(const struct sl_init *job, struct sl_err *err
     return SL_OK;
 }
 
-/* "NAME=FILE" */
+/* `spec` is an argument of --access, in the form "NAME=FILE". */
 static sl_rc add_keeper_credentials(struct sl *sl, struct sl_vault *v, const char *spec,
                                     struct sl_err *err)
 {
@@ -116,7 +118,8 @@ static sl_rc add_keeper_credentials(struct sl *sl, struct sl_vault *v, const cha
     for (size_t i = 0; i < v->keeper_count && file != NULL; i++)
         if (strlen(v->keepers[i].alias) == len && memcmp(v->keepers[i].alias, spec, len) == 0)
             return sl_credentials_load_file(sl, v, i, file + 1, NULL, 0, err);
-    /* Not repeated: a mistake here may have put a password there. */
+    /* The message does not quote the argument, because the user may have typed a password there by
+     * mistake. */
     return sl_fail(err, SL_E_USAGE,
                    _("--access needs NAME=FILE, where NAME is one of the keepers in this command"));
 }
@@ -145,7 +148,7 @@ static sl_rc generate_vault(struct sl *sl, const struct sl_init *job,
     return SL_OK;
 }
 
-/* The founding's care body, salted; it gives the production its name. */
+/* Encodes and salts the body of the setup entry. The production's id is derived from the result. */
 static sl_rc encode_setup_body(struct setup_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
@@ -174,25 +177,28 @@ static sl_rc encode_setup_body(struct setup_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* Every keeper must be reachable at a founding; its folder is made. */
+/* Every keeper must be reachable during setup. With `create`, its folder is created too. */
 static sl_rc connect_to_keepers(struct sl *sl, struct sl_vault *v, bool create, struct sl_err *err)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
         sl_rc rc = sl_vault_open_keeper(sl_context_os(sl), v, i, create, &k, err);
+        /* The keeper is reachable, and its folder will be created in the second pass. */
         if (rc == SL_E_MISSING && !create)
-            continue; /* its place is there; the folder is made when it is meant */
+            continue;
         if (rc != SL_OK)
             return sl_note(err, rc, _("connecting to keeper '%s'"), v->keepers[i].alias);
         if (!create)
             continue;
-        (void)sl_append_rights_request(v, i, k); /* for those who are about to be invited */
+        /* Get the keeper's token for adding entries now, so that the invitations can include it. */
+        (void)sl_append_rights_request(v, i, k);
     }
     return SL_OK;
 }
 
-/* A limit on the way to a keeper, or a disk that is full, can be mended before anything is shot.
- * The home knows its keepers by then: the next writer removes the leftovers of a kill. */
+/* Finds an upload size limit or a full disk early, so that it can be fixed before filming. This
+ * runs after the home has saved its keepers, so the next writer removes a test file that a crash
+ * leaves behind. */
 void sl_setup_test_keepers(struct sl *sl, struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {
@@ -205,7 +211,7 @@ void sl_setup_test_keepers(struct sl *sl, struct sl_vault *v)
     }
 }
 
-/* ---- entries ---- */
+/* ---- Journal entries ---- */
 
 static sl_rc write_locker_entry(struct sl_entry_writer *writer, const struct sl_locker_body *fields,
                                 struct sl_err *err)
@@ -259,9 +265,9 @@ static sl_rc write_initial_entries(struct sl_entry_writer *writer, const struct 
     return sl_entry_writer_close(writer, err);
 }
 
-/* ---- init ---- */
+/* ---- The `init` command ---- */
 
-/* From here on only the trustees together, and those granted, open the lockers. */
+/* After this, only a quorum of trustees and the people with a grant can unlock the lockers. */
 static void wipe_locker_keys(struct sl_vault *v)
 {
     for (size_t i = 0; v->quorum_bytes > 0 && i < v->locker_count; i++) {
@@ -284,7 +290,8 @@ static sl_rc store_production(struct setup_run *run, struct sl_home *home,
     if (os->lock(os->self, lock.fd) != 0 && errno == EWOULDBLOCK)
         return sl_fail(err, SL_E_RETRY, _("another command is creating '%s' at this moment"),
                        run->job->at.production);
-    if (sl_home_has_production(home, run->vault->alias)) /* founded while this one waited */
+    /* Another command may have created the production before this one got the lock. */
+    if (sl_home_has_production(home, run->vault->alias))
         return sl_setup_fail_name_taken(run, err);
     SL_TRY(sl_setup_discard_old_spool(run, home, err));
     SL_TRY(sl_resume_note_keeper_ids(home, run->vault, 0, err));
@@ -302,7 +309,8 @@ static sl_rc store_production(struct setup_run *run, struct sl_home *home,
     return sl_resume_mark_finished(&run->resume, err);
 }
 
-/* The home's person; of a dry run somebody who never was. */
+/* Loads or creates the identity of the home's owner. A dry run uses a temporary identity
+ * instead. */
 static sl_rc get_admin_identity(struct sl *sl, const struct sl_init *job, struct sl_home **home,
                                 struct sl_identity *me, struct sl_err *err)
 {
@@ -313,8 +321,8 @@ static sl_rc get_admin_identity(struct sl *sl, const struct sl_init *job, struct
                                       me, err);
 }
 
-/* First of all: a second run must not tell its maker to remove the invitations of the first. They
- * hold the only copies of the shares. */
+/* This check must come first. Otherwise a second run would tell the user to remove the first run's
+ * invitations, which hold the only copies of the shares. */
 static sl_rc detect_earlier_setup(struct setup_run *run, bool *exists, struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
@@ -400,7 +408,7 @@ sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_ini
     result->quorum = job->quorum;
     result->trustees = (unsigned)job->trustee_count;
 
-    /* What is at risk in a production like this. */
+    /* Warn about the risks of the chosen settings. */
     if (job->trustee_count == 0)
         sl_log(sl, SL_SAY_WARNING,
                _("no trustees: this key folder holds every key of the production, and anyone who "

@@ -26,7 +26,7 @@ void sl_setup_run_clear(struct setup_run *run)
     free(run->grantees);
 }
 
-/* ---- who is named ---- */
+/* ---- Reading the trustees and grants ---- */
 
 static sl_rc check_quorum_options(const struct sl_init *job, struct sl_err *err)
 {
@@ -105,7 +105,8 @@ static sl_rc find_locker_index(const struct sl_init *job, const char *name, size
                      "  check the spelling, or add that locker with --locker NAME"));
 }
 
-/* Whoever is named a second time, with the same card and another locker, is one person. */
+/* Several --grant options with the same contact file mean one person. Returns NULL for a new
+ * person. */
 static struct grantee *find_grantee(struct setup_run *run, const struct sl_contact_file *contact)
 {
     for (size_t i = 0; i < run->grantee_count; i++)
@@ -144,8 +145,9 @@ static sl_rc parse_grant_option(struct setup_run *run, const char *spec,
     return SL_OK;
 }
 
-/* Before anything is drawn: an invitation that cannot be written must not be found out late. One
- * that an earlier attempt left can be told from others once the home is open. */
+/* Runs before any key is generated, so that an unusable path is found early. After an earlier
+ * attempt an existing file is tolerated for now: only the unlocked home can tell whether that
+ * attempt wrote it. */
 static sl_rc check_invitation_path(const struct setup_run *run,
                                    const struct sl_contact_file *contact, struct sl_err *err)
 {
@@ -187,7 +189,7 @@ sl_rc sl_setup_read_contacts(struct setup_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- dealing ---- */
+/* ---- Generating the shares ---- */
 
 static sl_rc check_not_admin_key(const struct setup_run *run, const struct sl_contact_file *contact,
                                  struct sl_err *err)
@@ -230,7 +232,7 @@ sl_rc sl_setup_generate_shares(struct setup_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- sealing ---- */
+/* ---- Encrypting the locker keys ---- */
 
 static sl_rc encrypt_locker_key(const struct sl_quorum *q, const struct sl_id *id, uint32_t epoch,
                                 const struct sl_age_identity *identity,
@@ -242,7 +244,8 @@ static sl_rc encrypt_locker_key(const struct sl_quorum *q, const struct sl_id *i
     return sl_locker_key_write(encrypted, ret, err);
 }
 
-/* A locker that holds nothing, and the request that every acceptance answers. */
+/* Creates the empty test locker, and the request for it that each trustee answers when
+ * accepting. */
 static sl_rc create_test_locker(struct setup_run *run, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
@@ -279,7 +282,7 @@ sl_rc sl_setup_encrypt_locker_keys(struct setup_run *run, struct sl_err *err)
     return create_test_locker(run, err);
 }
 
-/* ---- invitations ---- */
+/* ---- Invitations ---- */
 
 static sl_rc write_invitation(struct setup_run *run, const struct sl_contact_file *to,
                               struct sl_invite_args *args, struct sl_init_done *result,
@@ -327,7 +330,8 @@ sl_rc sl_setup_write_invitations(struct setup_run *run, struct sl_init_done *res
         SL_TRY(sl_quorum_share_write(&run->shares[i], &share, err));
         args.share = share;
         SL_TRY(write_invitation(run, &run->trustees[i], &args, result, err));
-        sl_share_clear(&run->shares[i]); /* it is the trustee's now */
+        /* From now on, only the trustee's invitation has this share. */
+        sl_share_clear(&run->shares[i]);
     }
     for (size_t i = 0; i < run->grantee_count; i++) {
         struct sl_invite_args args = { .grants = run->grantees[i].lockers,

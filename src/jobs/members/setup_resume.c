@@ -19,7 +19,8 @@ static void hash_person_arg(struct sl_resume *resume, const struct sl_contact_fi
 
 static void hash_number_arg(struct sl_resume *resume, unsigned number)
 {
-    const uint8_t byte = (uint8_t)number; /* all of them are small */
+    /* Every count and index that is hashed fits in one byte. */
+    const uint8_t byte = (uint8_t)number;
 
     sl_resume_hash_arg(resume, (struct sl_view){ &byte, 1 });
 }
@@ -55,7 +56,8 @@ sl_rc sl_setup_fail_name_taken(const struct setup_run *run, struct sl_err *err)
                    run->job->at.production);
 }
 
-/* An invitation that still lies where it was written; one that was handed on is not shown. */
+/* Adds an invitation to the result if its file is still where the first run wrote it. One that was
+ * moved away is skipped. */
 static sl_rc report_existing_invitation(struct setup_run *run,
                                         const struct sl_contact_file *contact, bool trustee,
                                         struct sl_init_done *result, struct sl_err *err)
@@ -100,7 +102,8 @@ static sl_rc finish_interrupted_setup(struct setup_run *run, struct sl_productio
     if (run->resume.finished)
         return sl_setup_fail_name_taken(run, err);
     sl_setup_test_keepers(run->sl, prod->vault);
-    SL_TRY(sl_production_load_journal(run->sl, prod, false, &j, err)); /* what waits goes first */
+    /* Loading the journal sends the entries that the first run left in the spool. */
+    SL_TRY(sl_production_load_journal(run->sl, prod, false, &j, err));
     return sl_resume_mark_finished(&run->resume, err);
 }
 
@@ -111,7 +114,8 @@ sl_rc sl_setup_resume(struct setup_run *run, struct sl_init_done *result, struct
     if (run->job->dry_run)
         return sl_setup_fail_name_taken(run, err);
     sl_rc rc = sl_production_open_as(run->sl, &run->job->at, SL_ROLE_ADMIN, &prod, err);
-    if (rc == SL_E_USAGE) /* nobody is there to type a passphrase */
+    /* There is no terminal to ask for the passphrase, so only report that the name is taken. */
+    if (rc == SL_E_USAGE)
         return sl_setup_fail_name_taken(run, err);
     SL_TRY(rc);
     return finish_interrupted_setup(run, &prod, result, err);

@@ -17,7 +17,7 @@
 
 #define ANY_EPOCH UINT64_MAX /* above the epoch of every quorum */
 
-/* ---- whose ---- */
+/* ---- Finding the quorum ---- */
 
 static const struct sl_journal_quorum *find_past_quorum(const struct sl_journal *j,
                                                         uint64_t below_epoch)
@@ -34,8 +34,8 @@ static const struct sl_journal_quorum *find_past_quorum(const struct sl_journal 
     return found;
 }
 
-/* The newest trustees below that epoch who are or were in force, as far as home and journal know.
- */
+/* Finds the newest quorum before `below_epoch` that is or was in force, as far as the home and the
+ * journal know. */
 static sl_rc find_newest_quorum(const struct sl_vault *v, const struct sl_journal *j,
                                 uint64_t below_epoch, struct sl_signers_state *ret,
                                 struct sl_err *err)
@@ -62,7 +62,7 @@ static sl_rc find_newest_quorum(const struct sl_vault *v, const struct sl_journa
     return SL_OK;
 }
 
-/* ---- a voice in the journal ---- */
+/* ---- Signers files in the journal ---- */
 
 static sl_rc read_signers_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                 struct sl_buf *body, struct sl_text_journal_body *text,
@@ -73,7 +73,8 @@ static sl_rc read_signers_entry(struct sl_journal *j, const struct sl_journal_en
     return sl_signers_file_read(text->signers_file, ret, err);
 }
 
-/* Whether it is a voice of others than these: each quorum has its own, and none is strange. */
+/* Returns whether the signers file is valid for an earlier or later quorum. Each quorum has its own
+ * file, so such a file needs no warning. */
 static bool belongs_to_other_quorum(const struct sl_vault *v, struct sl_journal *j,
                                     const struct sl_signers_state *state,
                                     const struct sl_signers_file *signers_file)
@@ -92,8 +93,9 @@ static bool belongs_to_other_quorum(const struct sl_vault *v, struct sl_journal 
     return found;
 }
 
-/* VOICE-12: the maker's word, or that of enough of its own keys: a maker may be arrested before
- * there is a voice. VOICE-14: no maker speaks for trustees who came later. */
+/* A signers file is trusted if the administrator published it or, since the administrator may be
+ * arrested first, if enough of its own keys signed it (VOICE-12). For later trustees only their
+ * signatures count (VOICE-14). */
 static bool is_signers_file_authorised(struct sl_journal *j, const struct sl_journal_entry *e,
                                        const struct sl_signers_state *state,
                                        const struct sl_signers_file *signers_file,
@@ -108,7 +110,8 @@ static bool is_signers_file_authorised(struct sl_journal *j, const struct sl_jou
            (unsigned)__builtin_popcount(signatures.signed_mask) >= signers_file->need;
 }
 
-/* A voice that the journal shows, where it holds; else *ret stays empty. */
+/* Copies the entry's signers file to *ret if it is valid and authorised. Otherwise *ret stays
+ * empty. */
 static sl_rc read_trusted_signers_file(struct sl *sl, struct sl_production *prod,
                                        struct sl_journal *j, const struct sl_journal_entry *e,
                                        struct sl_signers_state *state, struct sl_buf *ret,
@@ -143,8 +146,9 @@ static sl_rc read_trusted_signers_file(struct sl *sl, struct sl_production *prod
     return SL_OK;
 }
 
-/* VOICE-4: the only one is kept. Of several nobody can tell here which was first: they have the
- * dates that their authors gave them, and a maker's home may be in strange hands. */
+/* Saves the journal's signers file only if there is exactly one (VOICE-4). With several, the first
+ * cannot be determined: authors choose their entries' dates, and the administrator's home may have
+ * been seized. */
 static sl_rc adopt_signers_from_journal(struct sl *sl, struct sl_production *prod,
                                         struct sl_journal *j, struct sl_signers_state *state,
                                         struct sl_err *err)
@@ -173,7 +177,8 @@ static sl_rc adopt_signers_from_journal(struct sl *sl, struct sl_production *pro
     return SL_OK;
 }
 
-/* VOICE-4: the first stays. */
+/* A home keeps the first signers file that it saw, so a different one only causes a warning
+ * (VOICE-4). */
 static void warn_of_other_signers_files(struct sl *sl, const struct sl_vault *v,
                                         struct sl_journal *j, const struct sl_signers_state *state)
 {
@@ -201,7 +206,7 @@ static void warn_of_other_signers_files(struct sl *sl, const struct sl_vault *v,
     }
 }
 
-/* ---- of one quorum ---- */
+/* ---- Loading the state of one quorum ---- */
 
 static sl_rc load_saved_signers_file(struct sl *sl, const struct sl_production *prod,
                                      struct sl_signers_state *state, struct sl_err *err)
@@ -247,7 +252,7 @@ static bool has_any_signers_file(const struct sl_signers_state *state)
     return state->parsed.count > 0 || state->ambiguous.count > 0;
 }
 
-/* ---- the one that is meant ---- */
+/* ---- Choosing the quorum to load ---- */
 
 sl_rc sl_signers_load_current(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                               struct sl_signers_state *ret, struct sl_err *err)

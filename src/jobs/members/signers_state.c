@@ -20,10 +20,10 @@ void sl_signers_state_clear(struct sl_signers_state *state)
     *state = (struct sl_signers_state){ 0 };
 }
 
-/* ---- announced keys ---- */
+/* ---- Announced keys ---- */
 
-/* Whether that entry names the key of a trustee of this quorum. Two orders may have had one epoch:
- * later trustees speak for themselves. */
+/* Returns whether the entry announces the key of trustee `number` of this quorum. Two rival motions
+ * may have the same epoch, so a later trustee must have written the entry personally. */
 static bool announces_trustee_key(const struct sl_journal_entry *e, const struct sl_quorum *q,
                                   unsigned number)
 {
@@ -69,11 +69,12 @@ sl_rc sl_signers_get_own_key(const struct sl_vault *v, struct sl_sign_key *ret, 
         return sl_fail(err, SL_E_REFUSED,
                        _("this key folder cannot sign, because it has no personal key: use a "
                          "person's own key folder"));
+    /* The key is derived as VOICE-1 specifies. */
     return sl_signers_derive_signing_key(
-        v->person, (struct sl_view){ v->production, sizeof v->production }, ret, err); /* VOICE-1 */
+        v->person, (struct sl_view){ v->production, sizeof v->production }, ret, err);
 }
 
-/* False where it cannot be made. */
+/* Returns false if this home cannot derive a signing key. */
 static bool get_own_public_key(const struct sl_vault *v, uint8_t ret[SL_SIGN_PUBLIC_BYTES])
 {
     struct sl_sign_key key = { 0 };
@@ -123,7 +124,7 @@ uint32_t sl_signers_find_key_conflicts(const struct sl_signers_state *state,
     return conflicts;
 }
 
-/* ---- a voice ---- */
+/* ---- Checking and saving a signers file ---- */
 
 bool sl_signers_omits_own_key(const struct sl_signers_state *state, const struct sl_vault *v,
                               const struct sl_signers_file *signers_file)
@@ -142,7 +143,7 @@ sl_rc sl_signers_validate_file(const struct sl_signers_state *state, const struc
     if (signers_file->is_personal)
         return sl_fail(err, SL_E_REFUSED,
                        _("this signers file belongs to one person, not to the film-makers"));
-    /* VOICE-2 */
+    /* The number of signatures needed follows from the quorum (VOICE-2). */
     if (signers_file->count != state->quorum.count ||
         signers_file->need != sl_signers_threshold(state->quorum.need, state->quorum.count))
         return sl_fail(
@@ -150,7 +151,7 @@ sl_rc sl_signers_validate_file(const struct sl_signers_state *state, const struc
             _("this signers file is rejected: it requires signatures from %u of %u keys, but this "
               "production has a different number of trustees or of required signatures"),
             signers_file->need, signers_file->count);
-    /* VOICE-4 */
+    /* Every key in the file must have been announced by its trustee (VOICE-4). */
     for (unsigned i = 1; j != NULL && i <= signers_file->count; i++)
         if ((signers_file->present >> i & 1) != 0 &&
             !sl_signers_has_announced(j, &state->quorum, i, signers_file->keys[i - 1]))
@@ -191,7 +192,8 @@ sl_rc sl_signers_get_own_listed_key(const struct sl_signers_state *state, const 
         return SL_OK;
     }
     sl_secret_free(key.bytes);
-    return sl_fail(err, SL_E_REFUSED, /* VOICE-4 */
+    /* A trustee signs only if the signers file has their own key (VOICE-4). */
+    return sl_fail(err, SL_E_REFUSED,
                    is_listed ? _("line %u of the signers file should have your key, but has a "
                                  "different one: nothing was signed\n"
                                  "  tell the other trustees")
@@ -200,9 +202,10 @@ sl_rc sl_signers_get_own_listed_key(const struct sl_signers_state *state, const 
                    state->own_number);
 }
 
-/* ---- who has signed ---- */
+/* ---- Collecting signatures ---- */
 
-/* *counted becomes `e` if it holds a valid signature. */
+/* Adds one trustee's answer to the tally. Sets *counted to `e` if the entry has a valid
+ * signature. */
 static sl_rc count_signature(struct sl_journal *j, const struct sl_journal_entry *e,
                              const struct sl_signers_file *signers_file, struct sl_view text,
                              struct sl_signers_tally *tally,
@@ -240,7 +243,8 @@ sl_rc sl_signers_collect_signatures(struct sl_journal *j, const struct sl_quorum
     while ((e = sl_trusted_next_entry_about(j, SL_ENTRY_SIGNATURE, hash, e)) != NULL) {
         struct sl_err cause = { 0 };
         const unsigned number = e->fields->trustee;
-        /* VOICE-17: no limit, or a stolen key could bury its owner's signature under junk. */
+        /* Any number of entries from one trustee are examined. With a limit, a thief with the key
+         * could hide the owner's signature behind invalid entries (VOICE-17). */
         if (number > q->count || !sl_trusted_is_written_by(e, q->keys[number - 1]) ||
             !sl_entry_wins_tie(e, counted[number]))
             continue;

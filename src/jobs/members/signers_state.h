@@ -51,12 +51,12 @@ bool sl_signers_has_announced(const struct sl_journal *j, const struct sl_quorum
 /* Returns true if this home's trustee has announced their signing key. */
 bool sl_signers_is_own_key_announced(const struct sl_signers_state *state, const struct sl_vault *v,
                                      const struct sl_journal *j);
-/* Fills *ret with the keys that the trustees announced (`keys` and `has`), the number of trustees
- * and the number of signatures needed. */
+/* Fills *ret with the keys that the trustees announced, the number of trustees and the number of
+ * signatures needed. */
 void sl_signers_get_announced_keys(const struct sl_signers_state *state, const struct sl_journal *j,
                                    struct sl_signers_file *ret);
-/* VOICE-18: returns the trustees in `signers_file` who announced several keys, or the same key as
- * another trustee. Bit i is trustee i. A trustee's home knows its own key, and puts it into
+/* Returns the trustees in the signers file who announced several keys, or the same key as another
+ * trustee (VOICE-18). Bit i is trustee i. A trustee's home knows its own key, and puts it into
  * `signers_file`. */
 uint32_t sl_signers_find_key_conflicts(const struct sl_signers_state *state,
                                        const struct sl_vault *v, const struct sl_journal *j,
@@ -90,7 +90,7 @@ sl_rc sl_signers_collect_signatures(struct sl_journal *j, const struct sl_quorum
                                     const struct sl_signers_file *signers_file, struct sl_view text,
                                     struct sl_signers_tally *ret, struct sl_err *err);
 
-/* ---- announcing signing keys (trustee_signing_key.c) ---- */
+/* ---- Announcing signing keys (trustee_signing_key.c) ---- */
 
 #define SL_ANNOUNCEMENT_BYTES 256u
 

@@ -21,11 +21,12 @@
 #define NOTE_NAME  (SL_ID_TEXT + 2u) /* "w-" and the keeper's id */
 #define NOTE_BYTES 16u
 
-struct change_times { /* seconds since 1970; 0: never */
+/* When a keeper's credentials last changed, in seconds since 1970, or 0 if never. */
+struct change_times {
     int64_t for_writers, for_readers;
 };
 
-/* ---- whom it concerns ---- */
+/* ---- Which roles a change affects ---- */
 
 static bool are_secrets_equal(const struct sl_secret *a, const struct sl_secret *b)
 {
@@ -59,7 +60,7 @@ sl_rc sl_stale_credentials_find_roles(const struct sl_secret *before, const stru
     return SL_OK;
 }
 
-/* ---- the note ---- */
+/* ---- Recording the time of a change ---- */
 
 static void make_note_name(const struct sl_vault *v, size_t keeper_index, char ret[NOTE_NAME])
 {
@@ -110,7 +111,7 @@ sl_rc sl_stale_credentials_note_change(struct sl *sl, const struct sl_production
                                 sl_buf_view(&note), err);
 }
 
-/* ---- who is left ---- */
+/* ---- Listing who has old credentials ---- */
 
 static bool has_stale_credentials(const struct sl_journal_author *author,
                                   const struct change_times *changed)

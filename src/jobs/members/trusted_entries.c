@@ -53,7 +53,9 @@ bool sl_trusted_has_grant(const struct sl_journal *j, int locker,
     return e != NULL;
 }
 
-/* `rows` has the vault's lockers, then the journal's later ones. Returns NULL for a statement. */
+/* Fills and returns the row of the entry's locker. `rows` has the vault's lockers first, then those
+ * created after setup. Returns NULL if the entry is about a witness's statement instead of a
+ * locker. */
 static struct sl_locker_access *fill_row_for_locker(const struct sl_journal *j,
                                                     const struct sl_journal_entry *e,
                                                     struct sl_locker_access *rows)

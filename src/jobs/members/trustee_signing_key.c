@@ -12,7 +12,8 @@
 #include "members/signers_state.h"
 #include "members/trusted_entries.h"
 
-/* Number and epoch stand there. */
+/* Adds this trustee's public signing key and signs the result. The caller has set the number and
+ * the epoch. */
 static sl_rc sign_announcement(const struct sl_vault *v, struct sl_signing_key_body *ret,
                                struct sl_err *err)
 {
@@ -25,7 +26,8 @@ static sl_rc sign_announcement(const struct sl_vault *v, struct sl_signing_key_b
     return SL_OK;
 }
 
-/* Of a trustee whom the film began with: SL_E_REFUSED for others. */
+/* Builds the key announcement of one of the original trustees. Returns SL_E_REFUSED for anybody
+ * else. */
 static sl_rc make_original_announcement(const struct sl_vault *v, struct sl_signing_key_body *ret,
                                         struct sl_err *err)
 {
@@ -43,7 +45,8 @@ static sl_rc make_original_announcement(const struct sl_vault *v, struct sl_sign
     return sign_announcement(v, ret, err);
 }
 
-/* Of one whom an order names; SL_E_REFUSED while none does that holds. */
+/* Builds the key announcement of a trustee who was appointed by a motion. Returns SL_E_REFUSED if
+ * no valid motion names this person. */
 static sl_rc make_successor_announcement(const struct sl_vault *v, const struct sl_journal *j,
                                          struct sl_signing_key_body *ret, struct sl_err *err)
 {
@@ -71,7 +74,9 @@ static bool is_own_key_announced(const struct sl_vault *v, const struct sl_journ
     const struct sl_journal_entry *e = NULL;
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    if (announcement->epoch == 0) /* a maker may have passed it on */
+    /* The administrator may have published an original trustee's announcement, so the entry's
+     * author does not matter. */
+    if (announcement->epoch == 0)
         return is_original_key_announced(v, j, announcement);
     sl_sign_get_public_key(&v->sign_key, own_key);
     while ((e = sl_trusted_next_entry(j, SL_ENTRY_SIGNING_KEY, e)) != NULL)
@@ -144,9 +149,11 @@ sl_rc sl_signers_verify_announcement(const struct sl_vault *v, const struct sl_j
     if (sl_signing_key_body_read(body, &announcement, NULL) != SL_OK)
         return sl_fail(err, SL_E_MISSING,
                        _("this file does not contain a trustee's public signing key"));
+    /* The trustee must have signed the announcement together with this production's id
+     * (VOICE-9). */
     if (sl_setup_entry_trustee_key(v->quorum, v->quorum_bytes, announcement.number, key, NULL) !=
             SL_OK ||
-        !sl_signing_key_body_verify(&announcement, v->production, key)) /* VOICE-9 */
+        !sl_signing_key_body_verify(&announcement, v->production, key))
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee's public signing key is rejected: that trustee did not sign "
                          "it, or it is for another production"));
