@@ -20,7 +20,8 @@
 struct comparison {
     struct pack_buffer *buffer;
     struct sl_shard_slices slices;
-    const uint8_t *expected; /* bytes that the content must equal, from `from` on */
+    /* the bytes that the pack's content must have from `expected_offset` on */
+    const uint8_t *expected;
     uint64_t expected_offset;
     bool differs;
     uint64_t differs_at;
@@ -50,9 +51,10 @@ static sl_rc compare_plaintext(void *ctx, uint64_t offset, struct sl_view plain,
     return SL_OK;
 }
 
-/* Which k seats: a window that moves on by one with every pack, so that over any n packs each
- * shard was decoded from, and each was left out. Where further slices are not kept, sealing has
- * decoded them so, and found the payload: that is what is opened here. */
+/* Chooses k consecutive keepers' shards, starting one further for each pack. Over any n packs,
+ * every keeper's shard is thus both used and left out. With lazy parity, the encrypt stage has
+ * already decoded these shards and compared the result with the payload, so the payload is used
+ * here. */
 static sl_rc choose_shards_to_decode(const struct offload *o, const struct pack_buffer *buffer,
                                      struct sl_shard_slices *ret, struct sl_err *err)
 {
@@ -85,8 +87,8 @@ static sl_rc fail_reads_differ(const struct pack_range *range, const struct pack
     return sl_fail_kind(err, SL_E_BROKEN, "card-read");
 }
 
-/* Of a file that cannot be read (again) what the first reading gave is kept, and the verdict says
- * so. */
+/* If the second read hits a bad area, the data of the first read is kept, and the verdict reports
+ * that it is unconfirmed. */
 static sl_rc compare_range_with_card(struct offload *o, struct sl_second_read *second,
                                      struct sl_pack_decryptor *decryptor, struct comparison *c,
                                      const struct pack_range *range, struct sl_err *err)
@@ -110,7 +112,7 @@ static sl_rc compare_range_with_card(struct offload *o, struct sl_second_read *s
     return SL_OK;
 }
 
-/* The second reading of a text of ours. */
+/* Compares the pack with a second read of a generated file, such as the report. */
 static sl_rc compare_generated_range(struct sl_pack_decryptor *decryptor, struct comparison *c,
                                      const struct pack_range *range, struct sl_err *err)
 {
@@ -162,7 +164,7 @@ static sl_rc verify_pack(struct offload *o, struct pack_buffer *buffer,
     for (size_t i = 0; i < buffer->ranges.count; i++) {
         const struct pack_range *range = &buffer->ranges.at[i];
         if (range->generated != NULL && range->generated->rescue != NULL)
-            continue; /* a dying card is not asked a third time */
+            continue; /* Recovered data is not compared, to spare a failing card a third read. */
         if (range->generated != NULL)
             SL_TRY(compare_generated_range(decryptor, &c, range, err));
         else if (range->path_bytes > 0)
@@ -190,7 +192,8 @@ sl_rc sl_offload_check_stage(void *ctx, void *item, struct sl_pipeline *pipeline
                            buffer->pack->header.number);
         sl_pack_wipe_key(buffer->pack);
         sl_second_read_wipe(*second);
-        sl_wipe_stack_deep(); /* this thread waits for the next pack now */
+        /* Leave no footage on the stack while this thread waits for the next pack. */
+        sl_wipe_stack_deep();
     }
     return sl_pipeline_push(pipeline, buffer, err);
 }

@@ -17,8 +17,8 @@ static struct sl_clear_args make_clear_args(const struct offload *o)
     };
 }
 
-/* By the number of the medium and by the walk: label and serial number do not tell two cards of one
- * maker apart. */
+/* The card is identified by the medium's number and the walk hash, because two cards from one
+ * manufacturer can have the same label and serial number. */
 void sl_offload_prepare_clearing(struct offload *o)
 {
     struct sl_os_medium medium = { 0 };
@@ -31,8 +31,8 @@ void sl_offload_prepare_clearing(struct offload *o)
            sizeof o->initial_card.listing_hash);
 }
 
-/* CLEAR-3: what keepers proved, some of it hours ago, they are to have still. All of the roll now
- * counts as given by an earlier run. What they say is the verdict from then on. */
+/* CLEAR-3: the keepers must still have the data that was verified, perhaps hours ago. They are
+ * asked as if an earlier run had sent the whole roll, and their answers give the new verdict. */
 static sl_rc recheck_keepers_and_verdict(struct offload *o, struct sl_verdict *v,
                                          struct sl_err *err)
 {
@@ -47,7 +47,8 @@ static sl_rc recheck_keepers_and_verdict(struct offload *o, struct sl_verdict *v
     return SL_OK;
 }
 
-/* What is known of the film, and whether it is the card that was read. */
+/* Combines the verdicts with the card's present state, including whether it is still the card that
+ * was read. */
 static struct sl_clear_facts collect_clearing_facts(const struct offload *o,
                                                     const struct sl_clear_snapshot *card_now,
                                                     const struct sl_verdict *first_verdict,
@@ -66,13 +67,14 @@ static struct sl_clear_facts collect_clearing_facts(const struct offload *o,
 }
 
 struct clear_attempt {
-    struct sl_verdict first_verdict; /* at first; some 25 KiB */
+    /* the verdict before the keepers were asked again; about 25 KiB */
+    struct sl_verdict first_verdict;
     struct sl_clear_snapshot card_now;
     bool started;
 };
 
-/* Nobody said a word of it before: whoever can have it is asked. An answer that does not come is no
- * yes, and takes nothing from the verdict. */
+/* If the user did not request clearing, but the card qualifies, asks whether to clear it. No answer
+ * counts as "no", and does not affect the verdict. */
 static enum sl_clear_refusal offer_to_clear_card(const struct offload *o,
                                                  const struct sl_verdict *v,
                                                  struct clear_attempt *attempt)
@@ -94,7 +96,7 @@ static enum sl_clear_refusal offer_to_clear_card(const struct offload *o,
                : SL_CLEAR_UNCONFIRMED;
 }
 
-/* The last look comes after the keepers, for they may take hours to answer. */
+/* The card is inspected after the keepers are asked, because they may take hours to answer. */
 static sl_rc recheck_and_clear_card(struct offload *o, struct sl_verdict *v,
                                     struct clear_attempt *attempt, enum sl_clear_refusal *refusal,
                                     struct sl_err *err)
@@ -113,13 +115,15 @@ static sl_rc recheck_and_clear_card(struct offload *o, struct sl_verdict *v,
         o->args->reporter->ctx, SL_SAY_INFO,
         _("the footage is safe, and the card is being overwritten with zeros: leave "
           "it in the reader"));
-    /* A cleared card cannot open its state, and a kill must not leave the roll "unfinished". */
+    /* The resume state cannot be decrypted once the card is cleared. Retire it first, so that a
+     * crash does not leave the roll listed as unfinished. */
     (void)sl_state_retire(o->state_file, NULL);
     sl_offload_close_card(o);
     return sl_clear_erase_card(&args, &attempt->card_now, &attempt->started, err);
 }
 
-/* What was seen on the way counts for "safe to format" as well. */
+/* A card that has changed, or is only partly overwritten, is no longer reported as safe to
+ * format. */
 static void withdraw_verdict_if_needed(bool half_cleared, bool changed, struct sl_verdict *v)
 {
     if (half_cleared)
@@ -131,7 +135,7 @@ static void withdraw_verdict_if_needed(bool half_cleared, bool changed, struct s
                             sl_clear_refusal_message(SL_CLEAR_CHANGED));
 }
 
-/* As long as nothing was written a refusal is no failure of the offload. */
+/* A refusal or error fails the offload only if overwriting had already begun. */
 sl_rc sl_offload_clear_card_if_wanted(struct offload *o, struct sl_verdict *v, struct sl_err *err)
 {
     const struct sl_clear_consent *request = o->args->clear_request;

@@ -11,8 +11,9 @@
 
 /* ---- sending entries ---- */
 
-/* Neither the keeper nor the spool takes what the keeper should hold: this run stops. What was
- * written stays, and the same offload goes on once there is room. With the gate held. */
+/* Stops the run because neither the keeper nor the spool accepts the keeper's data. Everything
+ * already written remains, and the offload can resume once there is space. The mutex must be
+ * held. */
 static sl_rc fail_cannot_store(const struct offload *o, unsigned slot, struct sl_err *err)
 {
     const char *alias = o->slots[slot].info->alias;
@@ -28,8 +29,8 @@ static sl_rc fail_cannot_store(const struct offload *o, unsigned slot, struct sl
         sl_uploader_queue_status(o->uploader, slot)->first_error);
 }
 
-/* Its slips go through the lanes like shards. They are in the state until the next one is saved,
- * and that waits until each is at its keeper or in the spool. */
+/* An entry's copies go through the upload queues like shards. They also stay in the saved resume
+ * state, which is not replaced until each copy is at its keeper or in the spool. */
 sl_rc sl_offload_send_entry(struct offload *o, struct sl_encrypted_entry *entry, struct sl_err *err)
 {
     struct sl_upload_request upload = { .kind = SL_OBJECT_ENTRY,
@@ -57,7 +58,7 @@ sl_rc sl_offload_flush_entries(struct offload *o, struct sl_err *err)
     return rc;
 }
 
-/* ---- receipts ---- */
+/* ---- parts that wait for their shards to be delivered ---- */
 
 static void free_pending_part(struct pending_part *p)
 {
@@ -76,7 +77,8 @@ static sl_rc check_part_is_stored(const struct offload *o, const struct pending_
     return SL_OK;
 }
 
-/* Plans come here with their first pack; packs of different parts may overtake each other. */
+/* A part is added when the first of its packs arrives. The list is kept sorted, because packs of
+ * different parts may overtake each other. */
 void sl_offload_add_pending_part(struct offload *o, struct pending_part *p)
 {
     struct pending_part **at = &o->pending_parts;
@@ -89,7 +91,7 @@ void sl_offload_add_pending_part(struct offload *o, struct pending_part *p)
     *at = p;
 }
 
-/* ---- what the lanes tell ---- */
+/* ---- callbacks of the upload queues ---- */
 
 void sl_offload_on_upload_result(void *ctx, const struct sl_upload_request *upload, size_t slot,
                                  const struct sl_object *name, enum sl_copy_state state)
@@ -101,11 +103,12 @@ void sl_offload_on_upload_result(void *ctx, const struct sl_upload_request *uplo
     if (state == SL_COPY_SPOOLED &&
         sl_offload_record_spooled(o, &o->slots[slot].info->id, name, &cause) != SL_OK)
         sl_uploader_set_error(o->uploader, &cause);
-    /* Entries pass through the spool for a moment whenever a run is resumed. */
+    /* An entry counts only if its keeper is unreachable, because entries pass briefly through the
+     * spool whenever a run is resumed. */
     o->spool_grows |=
         state == SL_COPY_SPOOLED &&
         (p != NULL || sl_uploader_queue_status(o->uploader, slot)->state == SL_UPLOAD_UNREACHABLE);
-    if (p == NULL) /* a slip */
+    if (p == NULL) /* This upload is a journal entry, not a shard of a part. */
         return;
     p->stored_slots &= state == SL_COPY_MISSING ? ~(1u << slot) : UINT32_MAX;
     p->verified_slots &= state != SL_COPY_VERIFIED ? ~(1u << slot) : UINT32_MAX;
@@ -130,7 +133,7 @@ void sl_offload_on_upload_released(void *ctx, const struct sl_upload_request *up
         sl_offload_release_buffer(ctx, upload->memory);
 }
 
-/* ---- the clerk ---- */
+/* ---- the thread that writes parts as entries ---- */
 
 static bool part_is_ready(const struct offload *o)
 {
@@ -146,7 +149,8 @@ static bool part_writer_has_work(const struct offload *o)
            sl_offload_is_progress_due(o);
 }
 
-/* One part, if one is ready; what there is to say in any case. */
+/* Reports pending messages and progress, then writes the next part's entry if all its shards are
+ * delivered. */
 static sl_rc report_and_write_ready_part(struct offload *o, struct sl_err *err)
 {
     struct pending_part *p = NULL;
@@ -187,7 +191,8 @@ static void part_writer_thread(void *ctx, size_t number)
         }
         sl_mutex_unlock(o->mutex);
         rc = report_and_write_ready_part(o, &err);
-        sl_wipe_stack_deep(); /* of names that were shown: this thread mostly waits */
+        /* Leave no file names from progress reports on the stack while this thread waits. */
+        sl_wipe_stack_deep();
         sl_mutex_lock(o->mutex);
     }
     if (rc != SL_OK)

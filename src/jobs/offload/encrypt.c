@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Second pipeline stage: encrypts the pack to its locker, computes the parity slices, and writes a
- * header of authentication tags for every shard. After this stage the flight holds no plaintext
- * content.
+ * header of authentication tags for every shard. After this stage the pack buffer holds no
+ * plaintext content.
  *
  * Parity and tags share one pass over the data, which saves a thirtieth of an offload's user CPU
- * time on a Xeon with AVX-512. Encryption has its own pass: combining all three saves under 1%
- * on an AMD EPYC, and an older Xeon is limited by its core, not by memory.
+ * time on a Xeon with AVX-512. Encryption has its own pass: combining all three saves under 1% on
+ * an AMD EPYC, and an older Xeon is limited by its core, not by memory.
  */
 #include "offload/internal.h"
 
@@ -65,7 +65,9 @@ sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeli
     sl_offload_count_pack_read(o, buffer);
     for (size_t i = 0; i < o->slot_count; i++)
         shards[i] = describe_shard(o, buffer, i);
-    if (o->lazy_parity) /* the same window of seats as in check.c */
+    /* With lazy parity, this call also test-decodes the k shards that check.c would otherwise
+     * choose. */
+    if (o->lazy_parity)
         SL_TRY(sl_shard_make_headers_only(*cipher, buffer->pack->need, buffer->pack->payload,
                                           shards, o->slot_count, buffer->pack->header.number, err));
     else

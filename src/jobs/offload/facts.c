@@ -12,9 +12,11 @@
 #include "home/lost_keepers.h"
 #include "offload/internal.h"
 
-#define CLOCK_EARLIEST_S 1704067200 /* 2024: this program is younger, or a battery is empty */
+/* This is the start of 2024, before this program existed. An earlier time means that the clock is
+ * wrong, perhaps because its battery is empty. */
+#define CLOCK_EARLIEST_S 1704067200
 
-/* ---- keepers ---- */
+/* ---- facts about the keepers ---- */
 
 static struct sl_keeper_facts get_keeper_facts(const struct offload *o, const struct keeper_slot *k)
 {
@@ -44,7 +46,7 @@ static struct sl_keeper_facts get_keeper_facts(const struct offload *o, const st
     return ret;
 }
 
-/* In the order of the seats; whoever was left out comes after them. */
+/* The keepers of this run are added in slot order, followed by those that the user left out. */
 static void add_keeper_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
     const struct sl_vault *v = o->args->vault;
@@ -64,11 +66,12 @@ static void add_keeper_facts(const struct offload *o, struct sl_verdict_facts *f
         sl_verdict_set_reason(f, SL_UNSAFE_HOME_UNAVAILABLE);
 }
 
-/* ---- the card ---- */
+/* ---- facts about the card ---- */
 
-/* A program's cache of a disk is emptied by root alone; the kernel's own drivers let anybody read
- * past theirs. The same offload then reads the card anew and sends nothing twice. What is no disk
- * (a phone in the file manager) nobody gets past. */
+/* Only root can empty the disk cache behind a FUSE driver, but kernel drivers let anyone bypass
+ * theirs. So the advice is to remount the card; the repeated offload reads it again and sends
+ * nothing twice. If the source is not a disk (a phone in the file manager), the cache cannot be
+ * bypassed at all. */
 static void add_cached_read_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
     bool is_local_disk =
@@ -107,7 +110,8 @@ static void add_hidden_files_fact(const struct sl_card_unread *unread, struct sl
         unread->unhide_option, unread->device[0] != '\0' ? unread->device : "DEVICE");
 }
 
-/* The advice has to hold for a card as for a disk with copies of several. */
+/* Each message must be correct both for a card and for a disk that holds copies of several
+ * cards. */
 static void add_unread_data_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
     const struct sl_card_unread unread = sl_card_find_unread_data(o->card, &o->identity.totals);
@@ -162,8 +166,8 @@ static const struct sl_offload_partition *find_offloaded_partition(const struct 
     return NULL;
 }
 
-/* Who formats a card formats all its partitions. Of those that other cards of this run lie on,
- * `mates` says whether they are safe. */
+/* Formatting a card erases all its partitions, so each must be offloaded in this run. With
+ * `check_partitions`, the other partitions must also be safe already. */
 static void add_partition_facts(const struct offload *o, bool check_partitions,
                                 struct sl_verdict_facts *f)
 {
@@ -172,7 +176,8 @@ static void add_partition_facts(const struct offload *o, bool check_partitions,
                                                      SL_OS_VOLUMES_MAX)
                                     : -1;
 
-    if (count < 0 && !sl_unplug_applies(o)) /* PAGE-8: otherwise the user is asked */
+    /* In a guided offload, the user is asked about partitions instead (PAGE-8). */
+    if (count < 0 && !sl_unplug_applies(o))
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_OTHER_PARTITIONS,
             _("cannot check whether the card has more partitions: is it still inserted?"));
@@ -181,7 +186,8 @@ static void add_partition_facts(const struct offload *o, bool check_partitions,
         const struct sl_offload_partition *partition = find_offloaded_partition(o, v->name);
         if (v->holds_file || v->reserved || v->bytes < SL_CARD_CLIP_BYTES_MIN)
             continue;
-        if (o->os->cannot_bypass_cache) /* SAFE-27 */
+        /* On Windows, any other partition prevents "safe to format" (SAFE-27). */
+        if (o->os->cannot_bypass_cache)
             sl_verdict_set_reason_text(
                 f, SL_UNSAFE_OTHER_PARTITIONS,
                 _("the card has another partition (%s), which formatting would erase: "
@@ -206,12 +212,14 @@ static void add_partition_facts(const struct offload *o, bool check_partitions,
 
 static void add_card_read_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
-    /* whoever asks keepers about this roll must not format for it */
+    /* A later check of a roll of proxy clips must never call the card safe to format. */
     if (o->args->proxy_run != NULL)
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_PARTIAL_CARD,
             _("this roll holds only proxy clips: the card's original clips are in another roll"));
-    if (!sl_unplug_applies(o)) /* PAGE-7: otherwise it is read again after it was pulled */
+    /* A guided offload need not bypass the cache, because it reads the card again after it was
+     * unplugged (PAGE-7). */
+    if (!sl_unplug_applies(o))
         add_cached_read_facts(o, f);
     sl_offload_mhl_add_facts(o, f);
     sl_unreadable_add_facts(o, f);
@@ -243,9 +251,10 @@ static void add_source_facts(const struct offload *o, bool check_partitions,
     add_partition_facts(o, check_partitions, f);
 }
 
-/* ---- what is true, and no hindrance ---- */
+/* ---- remarks that do not affect the verdict ---- */
 
-/* The wrong card in the reader, or another's tape: two cards go by one name, or one by two. */
+/* If two cards have the same roll name, or one card has two, then the wrong card may be in the
+ * reader, or its label may be wrong. */
 static void remark_on_roll_name_mixups(const struct offload *o, struct sl_verdict_facts *f)
 {
     unsigned others = 0;
@@ -317,7 +326,8 @@ static void add_other_remarks(const struct offload *o, struct sl_verdict_facts *
             o->os_files_denied, o->os_files_shown);
 }
 
-/* The user's own files: no camera wrote them, and nobody formats their disk. */
+/* Returns whether the source is the user's own files, which no camera wrote and whose disk will not
+ * be formatted. */
 static bool is_source_plain_folder(const struct offload *o)
 {
     return o->args->listed_files != NULL || (o->unplug != NULL && o->unplug->is_folder) ||
@@ -331,26 +341,29 @@ static struct sl_unplugged make_verdict_from_facts(const struct offload *o,
         sl_verdict_set_reason_text(f, SL_REMARK_ON_CARD, "%s", o->camera.remarks[i]);
     f->source = is_source_plain_folder(o) ? SL_SOURCE_FOLDER : SL_SOURCE_CARD;
     const struct sl_unplugged unplugged = sl_verdict_decide(f, v);
-    v->kept = is_source_plain_folder(o); /* an offload tells this also while something is missing */
+    /* An offload marks a plain folder as such even if its roll is not safe yet. */
+    v->kept = is_source_plain_folder(o);
     return unplugged;
 }
 
-/* ---- who asks ---- */
+/* ---- results for the rest of the offload ---- */
 
-/* The flags that hold if all that the user declared is true. */
+/* Returns the verdict's flags, assuming that the user's answers in a guided offload are true. */
 static uint32_t verdict_flags_as_declared(const struct offload *o)
 {
     struct sl_verdict_facts f = { .guided = o->unplug != NULL,
                                   .cannot_bypass_cache = o->os->cannot_bypass_cache };
 
     add_source_facts(o, true, &f);
-    /* only this run knows both, and can say the order for the card */
+    /* Only this run knows all of the card's partitions, so a later check of one roll must not call
+     * the card safe. */
     if (o->args->partition_count > 0)
         sl_verdict_set_reason(&f, SL_UNSAFE_OTHER_PARTITIONS);
     return sl_verdict_flags_from_facts(&f);
 }
 
-/* PAGE-10 */
+/* PAGE-10: the verdict's entry claims nothing that depends on the user's answers in a guided
+ * offload. */
 uint32_t sl_offload_verdict_flags(const struct offload *o)
 {
     return verdict_flags_as_declared(o) & ~(o->unplug != NULL ? SL_VERDICT_DECLARABLE : 0u);
@@ -369,8 +382,9 @@ static void add_unplug_qualification(const struct offload *o, struct sl_qualific
         ret->on_card |= f.keepers[i].card_relation == SL_DOMAIN_ON_CARD ? 1u << i : 0;
 }
 
-/* A check cannot see the card, and counts the keepers on its disk as one disk more. That hides the
- * condition only where the others are enough to restore from; with fewer, a check finds it too. */
+/* Returns the keepers on the card's disk that count only because of a device= label. A later
+ * `check` cannot see the card, and counts them as one more disk. It would miss the condition only
+ * if the other keepers are enough to restore from, so with fewer this returns 0. */
 static uint32_t slots_declared_off_card(const struct offload *o)
 {
     uint32_t slots = 0;
@@ -433,7 +447,9 @@ struct sl_ledger_roll_record sl_offload_verified_keepers(const struct offload *o
         const uint32_t bit = 1u << o->slots[i].queue.keeper_index;
         if (k->card_relation == SL_DOMAIN_ON_CARD)
             ret.on_card |= bit;
-        else if (o->unplug != NULL) /* the ledger cannot record an "if" */
+        else if (o->unplug != NULL)
+            /* The result of a guided offload depends on the user's answers, and the ledger cannot
+             * record such a condition. */
             continue;
         else if ((verified >> i & 1) != 0)
             ret.verified |= bit;
@@ -485,7 +501,7 @@ void sl_offload_make_dry_run_verdict(const struct offload *o, uint64_t bytes_eac
     f.bytes_per_keeper = bytes_each;
     f.is_upper_bound = sl_offload_can_reuse(o);
     for (size_t i = 0; i < f.keeper_count; i++)
-        f.keepers[i].state = SL_COPY_UNREACHABLE; /* nothing was */
+        f.keepers[i].state = SL_COPY_UNREACHABLE; /* A dry run has sent nothing. */
     if (f.is_upper_bound)
         sl_verdict_set_reason_text(
             &f, SL_REMARK,

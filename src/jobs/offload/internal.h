@@ -2,12 +2,13 @@
  *
  * State and functions shared by the stages of an offload:
  *
- *   read -> encrypt (seal) -> check -> send -> upload queues (lanes) -> account
+ *   read -> encrypt -> check -> send -> upload queues -> part writer
  *
- * A flight is the buffer for one pack and all its shards on their way through the pipeline. Flights
- * are reused, so their number bounds the memory. A seat is a keeper's position in this run. Packs
- * belong to a part; the last pack of a part closes it, and the account stage writes the parts as
- * journal entries, in order. The upload queues are in transfer/upload.h.
+ * A pack buffer holds one pack and all its shards on their way through the pipeline. Pack buffers
+ * are reused, so their number bounds the memory. A slot is a keeper's position in this run; a
+ * keeper index is its position in the production. Packs belong to a part; the last pack of a part
+ * closes it, and the part writer thread writes the parts as journal entries, in order. The upload
+ * queues are in transfer/upload.h.
  */
 #pragma once
 
@@ -51,7 +52,7 @@
 
 /* A contiguous range of a file, or of the manifest (empty path), inside a pack. */
 struct pack_range {
-    size_t path_at, path_bytes; /* position in the flight's `paths` */
+    size_t path_at, path_bytes; /* position in the `paths` of struct pack_ranges */
     struct sl_card_stamp stamp;
     const struct generated_file *generated; /* a generated file; NULL for a file of the card */
     uint64_t file_offset, offset, bytes;    /* `offset` is within the pack's content */
@@ -66,7 +67,7 @@ struct pack_ranges {
 struct pending_part { /* one part of the roll, from its first pack until its entry is written */
     struct pending_part *next;
     uint64_t number;
-    bool closed; /* the closing flight was posted, so pack_count is final */
+    bool closed; /* the closing pack buffer was queued, so pack_count is final */
     bool last;
     size_t pack_count, packs_queued;
     unsigned shards_pending; /* queued shards whose result is not known yet */
@@ -86,19 +87,19 @@ struct pending_part { /* one part of the roll, from its first pack until its ent
     /* the reused packs; other fields are filled at the end */
     struct sl_part_journal_body journal_body;
     size_t entry_hash_bytes; /* manifest bytes taken by the hashes of their parts */
-    uint32_t stored_slots;   /* seats for which the whole part is stored or spooled */
-    uint32_t verified_slots; /* seats at which the whole part is verified */
+    uint32_t stored_slots;   /* slots for which the whole part is stored or spooled */
+    uint32_t verified_slots; /* slots at which the whole part is verified */
 };
 
 struct pack_buffer {
     struct sl_pack *pack;
     uint8_t *parity;        /* parity slices, SL_SLICE_BYTES each */
-    uint8_t *shard_headers; /* one shard header per seat */
-    /* The slice for seat i, pointing into the payload or `more`. NULL if it is computed on demand
+    uint8_t *shard_headers; /* one for each slot */
+    /* The slice for slot i, pointing into the payload or `parity`. NULL if it is computed on demand
      * (see `lazy_parity`). */
     const uint8_t *slices[SL_KEEPERS_MAX];
     bool is_empty;    /* carries no pack, and only closes its part */
-    bool closes_part; /* the last flight of its part */
+    bool closes_part; /* the last pack buffer of its part */
     struct pending_part *part;
     size_t index_in_part;   /* index among the part's packs */
     uint64_t content_bytes; /* bytes of content in use */
@@ -128,7 +129,7 @@ struct reader { /* state of the first stage: its position on the card */
     struct pending_part *part;
     struct pack_buffer *buffer;
     uint64_t part_start_ns, next_pack, next_part;
-    /* card_done: the card is done; walked: the generated files too */
+    /* card_done: the card has been read; all_done: the generated files too */
     bool in_file, card_done, all_done;
     bool compare_only; /* the roll is already complete: only compare the card with it */
     /* digest of everything read, set after the card's last item */
@@ -175,16 +176,16 @@ struct offload {
     struct sl_session_writer *session;
     struct sl_state_slot *state_file;
     struct sl_roll_state state;
-    /* seats that answered about the data of earlier runs (resume_keepers.c) */
+    /* slots that answered about the data of earlier runs (resume_keepers.c) */
     uint32_t answered_slots;
     struct sl_buf checksums; /* for read_back.c, not yet in the ledger; guarded by `mutex` */
     /* objects that this roll spooled (SL_LEGACY_SPOOL_ITEM_BYTES each); guarded by `mutex` */
     struct sl_buf spooled;
-    size_t spooled_saved; /* bytes of `owed` that are recorded in the ledger */
+    size_t spooled_saved; /* bytes of `spooled` that are recorded in the ledger */
     struct sl_ledger *ledger;
     struct sl_shard_coder *erasure_code;
     size_t parity_count;
-    /* flights hold no parity slices; each is recomputed when it is sent (memory.c) */
+    /* pack buffers hold no parity slices; each is recomputed when it is sent (memory.c) */
     bool lazy_parity;
     size_t slot_count;
     struct keeper_slot slots[SL_KEEPERS_MAX];
@@ -213,13 +214,13 @@ struct offload {
     uint64_t start_ns, resumed_bytes, packs, parts;
     uint64_t saved_bytes;  /* bytes of the card in parts that are written as entries */
     uint64_t parts_before; /* parts written by the earlier runs that this run continues */
-    /* keepers (by place) that accepted spooled data without verification */
+    /* bit per keeper index: it accepted spooled data without verification */
     uint32_t spooled_unverified;
-    /* keepers (by place) not verified again for the packs that earlier runs reused */
+    /* bit per keeper index: its copy of the packs that earlier runs reused is not verified again */
     uint32_t not_reverified;
     /* Progress counters (progress.c), guarded by `mutex`: */
     uint64_t read_bytes, checked_bytes, done_bytes, done_files, shown_bytes, shown_ns;
-    /* the last encrypted flight, while it is in the pipeline; or NULL */
+    /* the last encrypted pack buffer, while it is in the pipeline; or NULL */
     const struct pack_buffer *newest_buffer;
     uint64_t skipped;
     char skipped_shown[SKIPPED_SHOWN][200];
@@ -272,8 +273,8 @@ sl_rc sl_offload_next_item(struct offload *o, bool *more, struct sl_err *err);
 /* Counts the finished item. Generated files are counted only in `items`. */
 void sl_offload_count_item(struct reader *r);
 /* sl_offload_digest_current_item() adds the reader's finished item to the digest of everything
- * read. sl_offload_get_resume_digest() returns that digest for a part that ends at offset
- * `split_offset` of a file. */
+ * read. sl_offload_get_resume_digest() returns that digest for a part that ends at `split_offset`
+ * in a file. */
 void sl_offload_digest_current_item(const struct offload *o, const uint8_t sha256[SL_SHA256_BYTES]);
 void sl_offload_digest_card_item(struct sl_sha256 *digest, const struct sl_card_item *item,
                                  bool stable_digest, const uint8_t sha256[SL_SHA256_BYTES]);
@@ -318,14 +319,14 @@ sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool 
                           struct sl_err *err);
 sl_rc sl_offload_begin_pack(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err);
 sl_rc sl_offload_submit_pack(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err);
-/* Records a range of the flight's pack. `range` gives its position; `path` is empty for the
+/* Records a range of the buffer's pack. `range` gives its position; `path` is empty for the
  * manifest. */
 sl_rc sl_offload_add_pack_range(struct pack_buffer *buffer, struct sl_view path,
                                 const struct pack_range *range, struct sl_err *err);
-/* Wipes the card's file names from a finished flight. */
+/* Wipes the card's file names from a finished pack buffer. */
 void sl_offload_wipe_pack_ranges(struct pack_buffer *buffer);
 
-/* Waits for a free flight. Returns SL_E_CANCELLED if the pipeline or the upload queues fail
+/* Waits for a free pack buffer. Returns SL_E_CANCELLED if the pipeline or the upload queues fail
  * meanwhile. */
 sl_rc sl_offload_acquire_buffer(struct offload *o, struct sl_pipeline *pipeline,
                                 struct pack_buffer **ret, struct sl_err *err);
@@ -333,7 +334,7 @@ sl_rc sl_offload_acquire_buffer(struct offload *o, struct sl_pipeline *pipeline,
 /* encrypt.c, check.c, send.c */
 sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
                                struct sl_err *err);
-/* Recomputes one shard for an upload queue in `lazy_parity` mode (transfer/upload.h). */
+/* Recomputes one shard for an upload queue if `lazy_parity` is set (transfer/upload.h). */
 sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *upload, size_t slot,
                                  uint8_t *to, struct sl_err *err);
 sl_rc sl_offload_check_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
@@ -346,7 +347,6 @@ sl_rc sl_offload_send_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
 void sl_offload_on_upload_result(void *ctx, const struct sl_upload_request *upload, size_t slot,
                                  const struct sl_object *name, enum sl_copy_state state);
 void sl_offload_on_upload_released(void *ctx, const struct sl_upload_request *upload);
-/* makes the flight free again */
 void sl_offload_release_buffer(struct offload *o, struct pack_buffer *buffer);
 /* Starts the thread that writes parts as entries while the pipeline runs. With one_thread,
  * sl_offload_flush_parts() writes them instead. */
@@ -389,7 +389,7 @@ bool sl_offload_is_progress_due(const struct offload *o);
 void sl_offload_count_pack_read(struct offload *o, struct pack_buffer *buffer);
 void sl_offload_count_pack_sent(struct offload *o, const struct pack_buffer *buffer);
 void sl_offload_count_resumed_bytes(struct offload *o);
-/* Counts bytes read from a reused file. `file_done` is true at the end of the file. */
+/* Counts bytes read from a reused file. */
 void sl_offload_count_reused_bytes(struct offload *o, uint64_t bytes, bool file_done);
 /* Reports that the user stopped the offload: what is saved, what must be read again, and how to
  * continue. Returns SL_E_CANCELLED. */
@@ -408,8 +408,8 @@ sl_rc sl_offload_open_session(struct offload *o, bool resuming, struct sl_err *e
 void sl_offload_close_session(struct offload *o);
 
 /* resume_keepers.c: checks whether the keepers still hold what earlier runs sent. Asks every
- * reachable keeper that has not answered yet. A keeper that lacks anything is removed from
- * state.kept. */
+ * reachable keeper that has not answered yet. If a keeper lacks anything, the roll's state records
+ * that. */
 sl_rc sl_offload_recheck_keepers(struct offload *o, struct sl_err *err);
 /* Returns whether it is still unknown if this keeper has the data of earlier runs. */
 bool sl_offload_is_recheck_pending(const struct offload *o, size_t slot);
@@ -424,7 +424,7 @@ struct saved_run {
     struct sl_card_legacy_id legacy_id; /* used with a state saved by release 0.1 */
 };
 sl_rc sl_offload_find_saved_run(struct offload *o, struct saved_run *ret, struct sl_err *err);
-/* Presents the card as it was when the roll was started. Sets *can_resume if the roll can be
+/* Presents the card as it was when the roll was started, and reports whether the roll can be
  * resumed. */
 sl_rc sl_offload_adjust_card_listing(struct offload *o, const struct saved_run *saved,
                                      bool *can_resume, struct sl_err *err);
@@ -458,7 +458,7 @@ uint32_t sl_offload_verdict_flags(const struct offload *o);
 /* Fills in the qualifications of the verdict that a later check must know. Returns false if there
  * are none, so that no entry is needed (BODY-28). */
 bool sl_offload_get_qualification(const struct offload *o, struct sl_qualification *ret);
-/* Returns the seats whose copies are fully verified so far, and which other machines may count as
+/* Returns the slots whose copies are fully verified so far, and which other machines may count as
  * safe copies once the card is formatted. */
 uint32_t sl_offload_verified_slots(const struct offload *o);
 /* Returns whether too few keepers have verified copies at present for "safe to format". */
@@ -471,7 +471,7 @@ void sl_offload_detect_disk_full(const struct offload *o, struct sl_err *err);
 
 /* memory.c: sl_offload_estimate_item_memory() accounts for one item of the first walk. After
  * earlier rolls have been searched, the other functions give the number of shard buffers for the
- * upload queues and the number of flights. */
+ * upload queues and the number of pack buffers. */
 void sl_offload_estimate_item_memory(struct offload *o, const struct sl_card_item *item);
 bool sl_offload_uses_lazy_parity(const struct offload *o); /* depends only on the keepers */
 size_t sl_offload_shard_buffer_count(const struct offload *o);

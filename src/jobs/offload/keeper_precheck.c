@@ -11,12 +11,12 @@
 #include "keeper/failure_domains.h"
 #include "offload/internal.h"
 
-#define RECORD_BYTES 1536u /* of a file in the roll's MHL and its reports, about */
+#define RECORD_BYTES 1536u /* approximate space that one file takes in the roll's MHL and reports */
 
 struct precheck {
     struct offload *o;
     struct sl_connector connector;
-    uint64_t free_bytes[SL_KEEPERS_MAX]; /* by seat */
+    uint64_t free_bytes[SL_KEEPERS_MAX]; /* indexed by keeper slot */
 };
 
 static sl_rc probe_keeper(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
@@ -31,7 +31,8 @@ static sl_rc probe_keeper(void *ctx, size_t keeper_index, unsigned worker, struc
         slot++;
     SL_TRY(sl_connector_open_keeper(&precheck->connector, keeper_index, &k, err));
     sl_keeper_get_location(k, &o->slots[slot].queue.location);
-    if (o->slots[slot].queue.location.no_response) /* S3 is opened without a word to it */
+    /* Opening an S3 keeper sends no request, so it succeeds even if the server is down. */
+    if (o->slots[slot].queue.location.no_response)
         return sl_fail(err, SL_E_RETRY, _("the server does not respond"));
     if (sl_keeper_get_free_space(k, &precheck->free_bytes[slot], NULL) != SL_OK)
         precheck->free_bytes[slot] = UINT64_MAX;
@@ -44,7 +45,7 @@ static void record_probe_result(struct offload *o, struct keeper_slot *k, sl_rc 
     struct sl_upload_status *queue = &k->queue;
     char text[300];
 
-    /* its lane looks again, in a while */
+    /* The upload queue tries an unreachable keeper again later. */
     queue->state = rc != SL_OK ? SL_UPLOAD_UNREACHABLE : SL_UPLOAD_DIRECT;
     queue->refuses = sl_upload_error_is_refusal(rc);
     if (rc == SL_OK)
@@ -56,7 +57,8 @@ static void record_probe_result(struct offload *o, struct keeper_slot *k, sl_rc 
     queue->error_reported = true;
 }
 
-/* Side by side: whoever does not answer delays nobody's card. */
+/* The keepers are probed in parallel, so that one that does not answer does not delay the
+ * others. */
 static void probe_all_keepers(struct precheck *precheck)
 {
     struct offload *o = precheck->o;
@@ -79,7 +81,7 @@ static void probe_all_keepers(struct precheck *precheck)
                             &results.cause[o->slots[i].queue.keeper_index]);
 }
 
-/* One full object a pack, and some slips. */
+/* Each keeper receives one shard for each pack, and a few journal entries. */
 uint64_t sl_offload_bytes_per_keeper(const struct offload *o)
 {
     uint64_t content = sl_pack_content_bytes(o->args->vault->need);
@@ -91,7 +93,8 @@ uint64_t sl_offload_bytes_per_keeper(const struct offload *o)
     return packs * SL_SHARD_BYTES + (packs / SL_PART_PACKS_MAX + 8) * SL_STORED_ENTRY_BYTES;
 }
 
-/* Bit j of ret[i]: seat j takes its room from where seat i does, by the rule of the verdict. */
+/* Sets bit j of ret[i] if the keepers in slots i and j share a disk, by the same rule that the
+ * verdict uses. */
 static void find_keepers_sharing_disks(const struct offload *o, uint32_t ret[SL_KEEPERS_MAX])
 {
     struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX];
@@ -107,7 +110,8 @@ static bool is_keeper_unreachable(const struct offload *o, size_t slot)
     return o->slots[slot].queue.state == SL_UPLOAD_UNREACHABLE;
 }
 
-/* What would be needed where seat i lies: keepers that share a disk share its room. */
+/* Returns the space needed on the disk of slot i, which is the sum for all keepers that share its
+ * free space. */
 static uint64_t bytes_needed_on_disk(const struct offload *o, const struct precheck *precheck,
                                      size_t i, uint32_t same_disk, uint64_t bytes_each)
 {
@@ -122,7 +126,8 @@ static uint64_t bytes_needed_on_disk(const struct offload *o, const struct prech
     return needed;
 }
 
-/* Enough others have room, and so has this machine for what the full ones should hold. */
+/* Returns whether enough other keepers have space, and the spool can hold the data for the full
+ * ones. */
 static bool can_spool_for_full_keepers(const struct offload *o, uint32_t full, uint64_t bytes_each)
 {
     struct sl_os_space spool_space = { 0 };

@@ -10,42 +10,50 @@
 #include "offload/internal.h"
 #include "transfer/handle_pool.h"
 
-/* Of 128 MiB, and of 64. The rest is there for any card: libraries, and buffers for the second
- * reading and for proofs. */
+/* These budgets are part of the limits of 128 MiB, and 64 MiB with --low-memory. The rest is a
+ * fixed cost: libraries, and buffers for the second read and for verifying keepers. */
 #define MEMORY_BYTES          (88u << 20)
 #define MEMORY_LOW_BYTES      (34u << 20)
-/* With --low-memory, of what keepers take at least: above the first it is tight, the second is all
- * that leaves the card its share. */
+/* With --low-memory, min_upload_memory() is compared with these. Above the first, manifests are
+ * kept smaller. Above the second, too little is left for the card's metadata, and the user is
+ * warned. */
 #define UPLOAD_BYTES_TIGHT    (30u << 20)
 #define UPLOAD_BYTES_MAX      (39u << 20)
-/* Up to so much of that, a flight has all its shards; with --low-memory: */
+/* A pack buffer holds all its parity shards unless uploading would then need more memory than this.
+ * The second limit applies with --low-memory. */
 #define LAZY_PARITY_ABOVE     (64u << 20)
 #define LAZY_PARITY_ABOVE_LOW (36u << 20)
-#define UPLOAD_QUEUE_BYTES    (512u << 10) /* its thread, and what it reads back */
+/* memory for one upload queue's thread and read-back buffer */
+#define UPLOAD_QUEUE_BYTES    (512u << 10)
 
-#define NAME_BYTES         128u /* of any file, with its hashes, while its folder is under way */
-/* at most: the rest is put aside */
+/* memory for one file's name and hashes while its folder is being read */
+#define NAME_BYTES         128u
+/* This limits the memory for names; any more are spilled to a temporary file. */
 #define FOLDER_BYTES       (UINT64_C(7) * SL_EXTERNAL_SORT_BUFFER_BYTES)
-#define SMALL_FILE_BYTES   (1u << 20) /* of longer files a part has too few to count */
-#define LINE_BYTES         256u       /* of a manifest, without its path */
-#define LINE_MEMORY_FACTOR 4u /* as much goes to packing the lines, and to the flights' notes */
+/* A part holds so few larger files that their manifest lines are negligible. */
+#define SMALL_FILE_BYTES   (1u << 20)
+#define LINE_BYTES         256u /* size of a manifest line without its path */
+/* This allows for compressing the manifest, and for the pack buffers' lists of ranges. */
+#define LINE_MEMORY_FACTOR 4u
 
 static size_t min_size(uint64_t a, uint64_t b)
 {
     return (size_t)(a < b ? a : b);
 }
 
-/* ---- the keepers ---- */
+/* ---- memory for uploading ---- */
 
-/* One flight, and what it takes for its shards to leave. */
+/* Returns the memory for one pack buffer of `shards` shards, plus the queues and connections that
+ * upload them. */
 static size_t upload_memory_for_shards(const struct offload *o, size_t shards)
 {
     return (shards + 1) * SL_SHARD_BYTES + o->slot_count * UPLOAD_QUEUE_BYTES +
            sl_handle_pool_estimate_memory(o->args->vault, 1);
 }
 
-/* To make a shard twice is more work, and lanes wait for rooms: so only where it has to
- * be. The spool gets a room of its own then. */
+/* With lazy parity, a parity shard is computed again when it is sent. That is more work, and the
+ * upload queues must wait for shard buffers, so it is used only if memory is short. The spool then
+ * gets its own shard buffer. */
 bool sl_offload_uses_lazy_parity(const struct offload *o)
 {
     return o->args->vault->need + 1u < o->slot_count &&
@@ -73,9 +81,9 @@ void sl_offload_warn_of_memory_use(const struct offload *o)
         sl_handle_pool_warn_low_memory(o->args->vault, o->args->reporter);
 }
 
-/* ---- the card ---- */
+/* ---- memory that depends on the card ---- */
 
-/* 4 MiB are some 16,000 files. */
+/* A manifest of 4 MiB lists about 16,000 files. */
 size_t sl_offload_max_manifest_bytes(const struct offload *o)
 {
     if (!o->args->low_memory)
@@ -101,26 +109,28 @@ static size_t card_metadata_memory(const struct offload *o)
            (o->second_reads[CHECK_WORKERS] != NULL ? request_bytes : 0);
 }
 
-/* ---- what is left ---- */
+/* ---- dividing the rest among the buffers ---- */
 
 static size_t buffer_memory_budget(const struct offload *o)
 {
     size_t total = o->args->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
     size_t others = card_metadata_memory(o) + sl_handle_pool_estimate_memory(o->args->vault, 1);
 
-    /* the spool's room; and more lanes than these figures are of */
+    /* Allow for the spool's shard buffer, and for more upload queues than the budgets were measured
+     * with. */
     if (sl_offload_uses_lazy_parity(o))
         others += SL_SHARD_BYTES + o->slot_count * UPLOAD_QUEUE_BYTES;
 
     return total > others ? total - others : 0;
 }
 
-/* Room for a shard of its own for every lane, where that leaves a flight; one in any case. */
+/* Gives each upload queue its own shard buffer, as far as memory for one pack buffer remains.
+ * Returns at least 1. */
 size_t sl_offload_shard_buffer_count(const struct offload *o)
 {
     size_t budget = buffer_memory_budget(o), pack_bytes = pack_buffer_bytes(o);
 
-    /* its lanes are too many for a room each: flights come first */
+    /* There are too many upload queues for a shard buffer each, so pack buffers have priority. */
     if (sl_offload_uses_lazy_parity(o) &&
         budget >= PACK_BUFFERS_MAX * (pack_bytes + SL_SPOOL_BUFFER_BYTES))
         pack_bytes *= PACK_BUFFERS_MAX;
@@ -132,8 +142,8 @@ size_t sl_offload_shard_buffer_count(const struct offload *o)
     return count < o->slot_count ? count : o->slot_count;
 }
 
-/* What is left beside the rooms; but one flight there is. One thread never has more than one in
- * hand. */
+/* Pack buffers get the memory that the shard buffers leave, but there is at least one. A
+ * single-threaded run cannot use more than one. */
 size_t sl_offload_pack_buffer_count(const struct offload *o)
 {
     size_t budget = buffer_memory_budget(o), pack_bytes = pack_buffer_bytes(o);

@@ -16,7 +16,8 @@ static sl_rc normalize_mhl_path(const char *path, struct sl_buf *ret, struct sl_
     return sl_mhl_path_normalize(sl_view_of(path), ret, err);
 }
 
-/* Whoever names what lies there means something else, and is asked before anything is read. */
+/* If a path declared as deleted still exists, the user has made a mistake, which is reported before
+ * anything is read. */
 sl_rc sl_offload_mhl_validate_deleted(const struct offload *o, struct sl_err *err)
 {
     char shown[SL_ESCAPED_BYTES(90)];
@@ -42,7 +43,8 @@ sl_rc sl_offload_mhl_validate_deleted(const struct offload *o, struct sl_err *er
     return SL_OK;
 }
 
-/* Clips and parts of histories: they went when keepers had them. What is left is still compared. */
+/* An interrupted clearing may have deleted clips and MHL files, but only after the keepers had
+ * them. The remaining files are still compared. */
 bool sl_offload_mhl_is_due_to_clearing(const struct offload *o, enum sl_mhl_finding finding)
 {
     return o->identity.totals.fillers > 0 &&
@@ -59,15 +61,16 @@ bool sl_offload_mhl_is_declared_deleted(const struct offload *o, struct sl_view 
         SL_AUTO_CLEAR(buf) normalized = sl_buf_upto(path.len * SL_MHL_PATH_GROWTH_MAX + 1);
         if (normalize_mhl_path(o->args->deleted[i], &declared, NULL) != SL_OK ||
             sl_mhl_path_normalize(path, &normalized, NULL) != SL_OK)
-            return false; /* without memory nothing is excused */
+            return false; /* If memory runs out, the missing file is not excused. */
         const struct sl_view folder = sl_buf_view(&declared), file = sl_buf_view(&normalized);
         ret = sl_mhl_path_equals(file, folder) || sl_mhl_path_is_inside(file, folder);
     }
     return ret;
 }
 
-/* Damage leaves a file's time as it was. But a camera's clock is often behind the computer's, so
- * new or deleted clips also show that the card was in the camera again. */
+/* An index that is newer than the manifest was rewritten, because damage does not change a file's
+ * time. But a camera's clock is often behind the computer's, so new or deleted clips also count as
+ * evidence that the card was in the camera again. */
 bool sl_offload_mhl_indexes_rewritten(const struct offload *o)
 {
     const struct offload_mhl *mhl = &o->mhl;

@@ -19,10 +19,10 @@
 
 #define MESSAGE_LEN_MAX (sizeof((struct offload_mhl){ 0 }).shown[0] - 1)
 
-/* ---- before the reading ---- */
+/* ---- finding the manifests before the card is read ---- */
 
-/* Where a disk does not tell letters from their other case it may be spelled in any; where it does,
- * only the right spelling is meant. */
+/* On a case-insensitive file system, the name may have any case. If the card has chain files in
+ * several spellings, the caller prefers the standard one. */
 static bool path_equals_ignoring_case(const struct sl_card_item *item, const char *name)
 {
     return item->path_bytes == strlen(name) && strcasecmp(item->path, name) == 0;
@@ -33,7 +33,7 @@ void sl_offload_mhl_scan_item(struct offload *o, const struct sl_card_item *item
     struct offload_mhl *mhl = &o->mhl;
     bool is_file = item->type == SL_CARD_FILE;
 
-    /* sl_offload_mhl_begin() looks */
+    /* sl_offload_mhl_begin() reports any error. */
     if (mhl->scan_error.rc == SL_OK)
         (void)sl_mhl_locations_add_item(&mhl->locations, item, &mhl->scan_error);
     mhl->bytes += is_file && item->is_mhl ? item->stamp.size : 0;
@@ -45,9 +45,10 @@ void sl_offload_mhl_scan_item(struct offload *o, const struct sl_card_item *item
         memcpy(mhl->chain_path, item->path, sizeof CHAIN);
 }
 
-/* ---- what the check finds ---- */
+/* ---- findings of the MHL check ---- */
 
-/* Cut where it is too long, but never within a character. */
+/* Counts a mismatch and saves its message. A long message is truncated, but never inside a UTF-8
+ * character. */
 static void record_mismatch(struct offload_mhl *mhl, const char *text)
 {
     size_t len = strnlen(text, MESSAGE_LEN_MAX);
@@ -63,14 +64,17 @@ static sl_rc on_mhl_finding(void *ctx, enum sl_mhl_finding finding, struct sl_vi
                             const char *detail, struct sl_err *err)
 {
     struct offload_mhl *mhl = ctx;
-    const struct sl_card_item *item = mhl->offload->reader.item; /* if the file is new or altered */
+    /* The reader's current item is the subject of the finding only if the file is new or
+     * altered. */
+    const struct sl_card_item *item = mhl->offload->reader.item;
     const bool is_index = finding == SL_MHL_ALTERED && sl_camera_is_index(path, item->stamp.size);
     char name[90], text[sizeof mhl->older_shown[0]];
 
     (void)err;
     mhl->has_new_clips |=
         finding == SL_MHL_NEW && !item->is_os_file && sl_camera_is_known_name(item);
-    /* No list says what it should be; or its bytes are there. */
+    /* These findings are harmless: either no manifest has a hash for the file, or its content was
+     * found under another path. */
     if (finding == SL_MHL_NEW || finding == SL_MHL_UNHASHED || finding == SL_MHL_MOVED)
         return SL_OK;
     if (sl_offload_mhl_is_due_to_clearing(mhl->offload, finding))
@@ -85,7 +89,8 @@ static sl_rc on_mhl_finding(void *ctx, enum sl_mhl_finding finding, struct sl_vi
     }
     if (finding == SL_MHL_MISSING)
         detail = _("if you deleted it, use --deleted PATH");
-    /* It stands in a list of what is missing: the file is not, its good word is. */
+    /* The verdict shows this text in its list of what is missing. The prefix makes clear that a
+     * check failed, not that the file is absent. */
     (void)snprintf(text, sizeof text, _("the card's MHL check failed: '%s': %s%s%s%s"),
                    sl_message_escape(path, name, sizeof name), sl_mhl_finding_text(finding),
                    detail[0] != '\0' ? " (" : "", detail, detail[0] != '\0' ? ")" : "");
@@ -126,7 +131,8 @@ static sl_rc handle_check_failure(struct offload_mhl *mhl, const struct sl_err *
     if (!sl_xml_is_helper_failure(cause))
         return SL_FAIL_AS(cause->kind, err, cause->rc, "%s", cause->text);
     mhl->parser_failure = *cause;
-    mhl->writes = mhl->writer != NULL; /* only a generation that is begun is completed */
+    /* A generation is still completed if it was begun, but no new one is started. */
+    mhl->writes = mhl->writer != NULL;
     mhl->offload->args->reporter->report(mhl->offload->args->reporter->ctx, SL_SAY_WARNING,
                                          cause->text);
     return SL_OK;
@@ -144,7 +150,8 @@ sl_rc sl_offload_mhl_begin(struct offload *o, bool writes, struct sl_err *err)
                                       .reads_all = true };
     struct sl_err cause = { 0 };
 
-    /* more than can be compared with: no reason not to offload */
+    /* The card has too many manifests to check. That prevents "safe to format", but the footage is
+     * still saved. */
     if (mhl->scan_error.rc == SL_E_USAGE) {
         record_mismatch(mhl, mhl->scan_error.text);
         return SL_OK;
@@ -158,7 +165,7 @@ sl_rc sl_offload_mhl_begin(struct offload *o, bool writes, struct sl_err *err)
     return sl_digest_set_new(&mhl->hashes, err);
 }
 
-/* ---- our generation ---- */
+/* ---- starting a new ASC MHL generation ---- */
 
 static sl_rc append_to_scratch(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
@@ -177,7 +184,7 @@ static unsigned hash_kinds_to_write(const struct offload *o)
     return SL_HASH_BIT(SL_HASH_XXH128) | (o->args->mhl.c4 ? SL_HASH_BIT(SL_HASH_C4) : 0);
 }
 
-/* The files that it will have, in the folder that the card has or in one of our own. */
+/* Registers the new manifest and chain file, in the card's ascmhl folder or in a generated one. */
 static sl_rc register_generation_files(struct offload *o, uint32_t number, struct sl_err *err)
 {
     struct offload_mhl *mhl = &o->mhl;
@@ -194,8 +201,8 @@ static sl_rc register_generation_files(struct offload *o, uint32_t number, struc
     return sl_generated_files_add(o, "mhl", chain, false, &mhl->chain, err);
 }
 
-/* The card's own folder is open: a history that is whole is made longer; one that is not has been
- * told, and stays as it is. */
+/* This runs when the walk enters the card's root. An intact MHL history is extended. A damaged one
+ * has already been reported, and is left unchanged. */
 static sl_rc begin_mhl_generation(struct offload *o, struct sl_err *err)
 {
     static const struct sl_view root = { (const uint8_t *)".", 1 };
@@ -228,7 +235,7 @@ static sl_rc begin_mhl_generation(struct offload *o, struct sl_err *err)
     return sl_mhl_writer_new(&args, &sink, &mhl->writer, err);
 }
 
-/* ---- the walk ---- */
+/* ---- checking and recording each item ---- */
 
 sl_rc sl_offload_mhl_add_folder(struct offload *o, struct sl_err *err)
 {
@@ -258,7 +265,7 @@ sl_rc sl_offload_mhl_skip_item(struct offload *o, struct sl_err *err)
                : SL_OK;
 }
 
-/* SHA-256 and XXH128 run in any case. */
+/* Starts only the extra hashes, because the offload always computes SHA-256 and XXH128. */
 sl_rc sl_offload_mhl_begin_file(struct offload *o, struct sl_err *err)
 {
     struct offload_mhl *mhl = &o->mhl;
@@ -330,14 +337,15 @@ sl_rc sl_offload_mhl_end_file(struct offload *o, const struct sl_content_digest 
                                  &result, err));
     else if (mhl->parser_failure.rc != SL_OK)
         result = SL_MHL_FILE_UNCOMPARED;
-    /* A "failed" hash is never compared, so no copy of this index could be verified. */
+    /* Record the index's new hash as valid. MHL tools never compare a hash that is marked "failed",
+     * so no copy of the index could be verified. */
     if (result == SL_MHL_FILE_ALTERED &&
         sl_camera_is_index(sl_card_item_path(item), item->stamp.size))
         result = SL_MHL_FILE_REWRITTEN;
     return mhl->writer != NULL ? add_file_to_generation(mhl, item, &digests, result, err) : SL_OK;
 }
 
-/* ---- the end ---- */
+/* ---- finishing the generation and the check ---- */
 
 static sl_rc compute_manifest_c4_hash(struct offload_mhl *mhl, uint8_t ret[SL_HASH_BYTES_MAX],
                                       struct sl_err *err)
@@ -360,7 +368,7 @@ static sl_rc compute_manifest_c4_hash(struct offload_mhl *mhl, uint8_t ret[SL_HA
     return SL_OK;
 }
 
-/* The card's links as they stand, and ours behind them. */
+/* Copies the links of the card's MHL chain unchanged, and appends one for the new manifest. */
 static sl_rc build_extended_chain(struct offload *o, struct sl_mhl_chain *chain, struct sl_err *err)
 {
     static const struct sl_view root = { (const uint8_t *)".", 1 };
@@ -428,7 +436,7 @@ void sl_offload_mhl_reset(struct offload *o)
     mhl->counts = (struct sl_mhl_counts){ 0 };
 }
 
-/* ---- the verdict ---- */
+/* ---- results for the verdict ---- */
 
 struct sl_verdict_mhl sl_offload_mhl_get_counts(const struct offload *o)
 {

@@ -35,8 +35,8 @@ static bool had_unreadable_areas(const struct offload *o)
            state == SL_COPY_ACCEPTED;
 }
 
-/* The digest also changes if only one of the runs could read a file, or if it covers generated
- * files, which depend on the options. */
+/* A different digest does not always mean a misread. It also changes if only one of the runs could
+ * read a file, or if it covers generated files, which depend on the options. */
 void sl_offload_maybe_mark_misread(struct offload *o)
 {
     const bool generated =

@@ -2,13 +2,13 @@
  *
  * Runs an offload from the card to the keepers, as a pipeline of stages:
  *
- *   read    reads each file once, directly into a pack                        read.c part.c
- *           while a worker thread hashes it                                   hashing.c
- *   seal    encrypts the pack to its locker; computes parity slices and tags  encrypt.c
- *   check   decodes k shards, decrypts, compares with a second read           check.c
- *   send    queues each shard: uploaded and verified, or kept in the spool    send.c
- *           waits until all shards of a part are delivered                    delivery.c
- *           writes parts as entries, saved locally before they are sent       write_entries.c
+ *   read     reads each file once, directly into a pack                        read.c part.c
+ *            while a worker thread hashes it                                   hashing.c
+ *   encrypt  encrypts the pack to its locker; computes parity slices and tags  encrypt.c
+ *   check    decodes k shards, decrypts, compares with a second read           check.c
+ *   send     queues each shard: uploaded and verified, or kept in the spool    send.c
+ *            waits until all shards of a part are delivered                    delivery.c
+ *            writes parts as entries, saved locally before they are sent       write_entries.c
  *
  * Before the pipeline, it resumes an interrupted run (resume.c) and finds files that earlier rolls
  * already hold (reuse.c). Afterwards, it gives the verdict (facts.c) and clears the card if
@@ -29,14 +29,15 @@
 #include "offload/internal.h"
 
 static const struct sl_pipeline_stage STAGES[] = {
-    /* work              workers        waiting */
+    /* Each row has the stage's function, its number of threads, and the length of its input
+     * queue. */
     { sl_offload_read_stage, 1, 0 },
     { sl_offload_encrypt_stage, ENCRYPT_WORKERS, PACK_BUFFERS_MAX },
     { sl_offload_check_stage, CHECK_WORKERS, PACK_BUFFERS_MAX },
     { sl_offload_send_stage, 1, PACK_BUFFERS_MAX },
 };
 
-/* ---- what a run needs ---- */
+/* ---- setting up a run ---- */
 
 static sl_rc assign_keeper_slots(struct offload *o, struct sl_err *err)
 {
@@ -48,7 +49,7 @@ static sl_rc assign_keeper_slots(struct offload *o, struct sl_err *err)
         o->slots[o->slot_count++] =
             (struct keeper_slot){ .info = &args->vault->keepers[i],
                                   .queue.keeper_index = i,
-                                  .reused_state = SL_COPY_VERIFIED /* nothing is reused yet */ };
+                                  .reused_state = SL_COPY_VERIFIED /* Nothing is reused yet. */ };
     }
     if (o->slot_count <= args->vault->need)
         return sl_fail(err, SL_E_USAGE,
@@ -58,13 +59,14 @@ static sl_rc assign_keeper_slots(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-/* A session whose seats are the keepers of this run. */
+/* The session covers only the keepers of this run. */
 static sl_rc create_session(struct offload *o, struct sl_err *err)
 {
     struct sl_vault *subset = calloc(1, sizeof *subset);
 
     SL_TRY(sl_check_alloc(subset, err));
-    *subset = *o->args->vault; /* borrowed keys and all; only the list of keepers differs */
+    /* This shallow copy borrows the keys. Only its list of keepers differs. */
+    *subset = *o->args->vault;
     subset->keeper_count = o->slot_count;
     for (size_t i = 0; i < o->slot_count; i++)
         subset->keepers[i] = *o->slots[i].info;
@@ -91,7 +93,7 @@ static sl_rc alloc_pack_buffer(struct offload *o, struct pack_buffer *buffer, st
 {
     SL_TRY(sl_pack_new(o->args->vault->need, &buffer->pack, err));
     buffer->shard_headers = sl_aligned_alloc(o->slot_count * SL_SHARD_HEADER_BYTES);
-    /* more than k seats: some */
+    /* A run has more than k keepers, so some of them get parity shards. */
     buffer->parity = sl_aligned_alloc(o->parity_count * (size_t)SL_SLICE_BYTES);
     buffer->ranges.paths = sl_buf_upto(SIZE_MAX / 2);
     if (buffer->shard_headers == NULL || buffer->parity == NULL)
@@ -109,7 +111,8 @@ static sl_rc alloc_pack_buffers(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-/* How much of a slip a part's manifest may take, with the largest number of packs. */
+/* Computes how many bytes of a stored entry remain for the manifest if the part has the maximum
+ * number of packs. */
 static sl_rc compute_manifest_capacity(struct offload *o, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
@@ -124,9 +127,9 @@ static sl_rc compute_manifest_capacity(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the run ---- */
+/* ---- the steps of a run ---- */
 
-/* The worst of what this run gave it, and of what is known of earlier ones. */
+/* Returns the worst state of any data that this run or an earlier one sent to the keeper. */
 static enum sl_copy_state keeper_copy_state(const struct offload *o, size_t slot)
 {
     const struct sl_upload_status *queue = &o->slots[slot].queue;
@@ -146,7 +149,8 @@ static enum sl_copy_state keeper_copy_state(const struct offload *o, size_t slot
                : state;
 }
 
-/* A spool that is gone looks like an empty one: so the state is looked for after it. */
+/* A spool on an unplugged disk looks empty. So after counting the spool, this checks that the
+ * resume state, which is in the same key folder, still exists. */
 void sl_offload_update_keeper_states(struct offload *o)
 {
     sl_uploader_count_spooled(o->uploader);
@@ -211,18 +215,20 @@ static sl_rc run_pipeline(struct offload *o, bool resuming, struct sl_err *err)
     if (o->reader.in_file)
         sl_offload_continue_split_file(o);
     SL_TRY(sl_offload_start_part_writer(o, err));
-    sl_wipe_stack_deep(); /* of the walk through the card */
+    sl_wipe_stack_deep(); /* The walk has left file names on the stack. */
     sl_rc rc = sl_pipeline_run(STAGES, sizeof STAGES / sizeof *STAGES, o->args->one_thread, o, err);
     if (rc == SL_OK)
         rc = sl_offload_flush_parts(o, err);
+    /* The part writer thread may be waiting for an upload, so stop the uploads before joining
+     * it. */
     if (rc != SL_OK)
-        sl_uploader_stop(o->uploader); /* a part may be becoming an entry at this moment */
+        sl_uploader_stop(o->uploader);
     sl_offload_stop_part_writer(o);
     return rc;
 }
 
-/* The card is read. Keepers that still move are given what waits for them. Those that do not are
- * tried again only if the verdict needs them. The user can stop this at any time. */
+/* After the card is read, sends the spooled data to the keepers that still make progress. The
+ * others are retried only if the verdict needs them. The user can stop this at any time. */
 static sl_rc finish_uploads(struct offload *o, bool should_warn, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
@@ -241,7 +247,8 @@ static sl_rc finish_uploads(struct offload *o, bool should_warn, struct sl_err *
     return SL_OK;
 }
 
-/* SAFE-29 */
+/* SAFE-29: Windows may add System Volume Information during the offload, which does not count as a
+ * change of the card. */
 static bool only_windows_files_changed(struct offload *o)
 {
     struct sl_card_identity now;
@@ -258,7 +265,9 @@ static sl_rc check_card_unchanged(struct offload *o, struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
 
-    if (sl_unreadable_has_any(o)) /* it need not give the same twice, and is not called safe */
+    /* A card with unreadable areas may give a different listing each time, and is never called safe
+     * anyway. */
+    if (sl_unreadable_has_any(o))
         return SL_OK;
     SL_TRY(sl_card_hash_listing(o->card, hash, NULL, err));
     if (memcmp(hash, o->identity.walk_hash, sizeof hash) == 0 || only_windows_files_changed(o))
@@ -282,8 +291,8 @@ static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
     return sl_offload_write_misread_entry(o, err);
 }
 
-/* What this machine can say of the roll, once keepers were given all that they took; then the
- * session's end goes to them as well. */
+/* Finishes the uploads, checks that the card is unchanged, and sends the entries for the verdict
+ * and for the end of the session. */
 static sl_rc end_session(struct offload *o, struct sl_err *err)
 {
     sl_rc unchanged_rc = check_card_unchanged(o, err);
@@ -292,7 +301,8 @@ static sl_rc end_session(struct offload *o, struct sl_err *err)
         SL_TRY(finish_uploads(o, true, err));
         SL_TRY(sl_offload_recheck_keepers(o, err));
         SL_TRY(sl_offload_reverify_reused(o, err));
-        unchanged_rc = check_card_unchanged(o, err); /* that may have taken hours */
+        /* Check again, because the uploads may have taken hours. */
+        unchanged_rc = check_card_unchanged(o, err);
     }
     sl_offload_update_keeper_states(o);
     if (unchanged_rc == SL_OK && o->unplug != NULL)
@@ -300,16 +310,18 @@ static sl_rc end_session(struct offload *o, struct sl_err *err)
     if (unchanged_rc == SL_OK)
         sl_offload_write_verdict_entry(o);
     sl_offload_close_session(o);
-    /* every keeper gets its end */
+    /* Every keeper gets the session's closing entry, even if the card changed. */
     sl_rc flush_rc = sl_offload_flush_entries(o, unchanged_rc == SL_OK ? err : NULL);
     SL_TRY(unchanged_rc);
     SL_TRY(flush_rc);
     if (o->args->proxy_run == NULL)
         SL_TRY(finish_uploads(o, false, err));
     sl_uploader_stop(o->uploader);
-    (void)sl_spool_delete_unneeded(o->spool, NULL); /* what stays is only clutter */
+    /* A failure here leaves only harmless leftovers in the spool. */
+    (void)sl_spool_delete_unneeded(o->spool, NULL);
     sl_offload_update_keeper_states(o);
-    sl_offload_report_progress(o); /* how it ended, for whoever reads only the last line */
+    /* The last progress report shows the final state, for readers that look at no other. */
+    sl_offload_report_progress(o);
     if (o->unplug != NULL) {
         sl_uploader_free(SL_TAKE(o->uploader));
         sl_unplug_prompt_to_eject(o);
@@ -337,8 +349,8 @@ static void fill_verdict_totals(const struct offload *o, struct sl_verdict *v)
     v->elapsed_ms = (o->os->monotonic_ns(o->os->self) - o->start_ns) / 1000000u;
 }
 
-/* For status: who proved all that this run asked of it, as the verdict counts. A machine that may
- * only write keeps no trace of when it sent what. */
+/* Records for `status` which keepers the verdict counted as fully verified. A write-only machine
+ * records nothing, so that it does not reveal what it sent and when. */
 static void record_verified_keepers(const struct offload *o)
 {
     const struct sl_vault *v = o->args->vault;
@@ -352,7 +364,7 @@ static void record_verified_keepers(const struct offload *o)
     sl_ledger_update_roll(o->args->home, v, o->state.last_part, &roll, false);
 }
 
-/* A state that stays only makes the next run look at this card again. */
+/* A failure is only a warning: a leftover state just makes the next run check this card again. */
 static void delete_resume_state(struct offload *o)
 {
     struct sl_err cause = { 0 };
@@ -367,7 +379,8 @@ static void delete_resume_state(struct offload *o)
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-struct card_scan { /* whoever looks on while the card is walked */
+/* context for on_card_item() */
+struct card_scan {
     struct offload *o;
     struct sl_camera_scan *camera_scan;
 };
@@ -398,7 +411,7 @@ static sl_rc locate_card(const struct sl_os *os, const struct sl_card *card,
 {
     struct sl_os_space space = { 0 };
     int fd = sl_card_fd(card);
-    struct stat top; /* of all of it, where a folder of the card was named */
+    struct stat top; /* This is the root of the whole card, even if the user named a subfolder. */
 
     if (os->disk_names(os->self, fd, ret->disk) != 0 || os->space(os->self, fd, &space) != 0 ||
         sl_card_stat_top_folder(card, &top) != 0)
@@ -418,7 +431,8 @@ bool sl_offload_locate_card(const struct sl_os *os, const char *path, struct sl_
            locate_card(os, card, ret, NULL) == SL_OK;
 }
 
-/* Identity, whose card it is and where lists of hashes lie, from one walk; said once. */
+/* Walks the card once to compute its identity, detect the camera and find its checksum manifests.
+ * Then reports a summary to the user. */
 static sl_rc scan_and_identify_card(struct offload *o, struct sl_err *err)
 {
     SL_AUTO_FREE(camera_scan) *camera_scan = NULL;
@@ -436,9 +450,8 @@ static sl_rc scan_and_identify_card(struct offload *o, struct sl_err *err)
                        _("the card has no clips left, but footage can still be recovered from it, "
                          "because overwriting it was interrupted\n"
                          "  to finish, run: safelight offload CARD --clear"));
-    if (t->files == 0 &&
-        o->args->proxy_run ==
-            NULL) /* a reader that sleeps, a card pulled out: an empty folder stands there */
+    /* If the reader is asleep or the card was removed, the mount point is an empty folder. */
+    if (t->files == 0 && o->args->proxy_run == NULL)
         return sl_fail(err, SL_E_MISSING,
                        _("the folder has no files: is the card in the reader, and mounted there?"));
     sl_camera_make_report(camera_scan, &o->camera);
@@ -476,7 +489,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
         SL_TRY(compute_manifest_capacity(o, err));
         o->reader.next_part = o->state.next_part;
         SL_TRY(run_pipeline(o, resuming, err));
-    } else { /* only what this machine knows of it is still to be said */
+    } else { /* The roll is already complete, so this session only records the verdict. */
         o->verdict_only = true;
         SL_TRY(sl_offload_open_session(o, true, err));
     }
@@ -535,7 +548,8 @@ static void free_offload(struct offload *o)
     sl_reuse_free(o->reuse);
     sl_card_free(o->card);
     sl_unplug_free(o->unplug);
-    sl_wipe(o, sizeof *o); /* the card's identity, names that were left out */
+    /* The struct contains the card's identity and the names of skipped files. */
+    sl_wipe(o, sizeof *o);
     free(o);
 }
 
@@ -602,9 +616,13 @@ sl_rc sl_offload_run(const struct sl_offload_args *args, struct sl_verdict *verd
     if ((args->unplug == NULL && !args->os->cannot_bypass_cache) || args->dry_run)
         return set_up_and_run_offload(args, verdict, err);
     struct sl_offload_args guided = *args;
-    guided.send_all = true; /* PAGE-6: the packs of earlier rolls have no recorded checksums */
+    /* PAGE-6: nothing is reused, because the packs of earlier rolls have no recorded checksums to
+     * compare the disks with. */
+    guided.send_all = true;
     guided.clear_ask = NULL;
-    if (args->unplug != NULL) /* otherwise a later run is guided (SAFE-26) */
+    /* Without this callback, the run only copies, and a later guided offload verifies the copy
+     * (SAFE-26). */
+    if (args->unplug != NULL)
         SL_TRY(sl_unplug_wait_for_keepers(&guided, err));
     return set_up_and_run_offload(&guided, verdict, err);
 }

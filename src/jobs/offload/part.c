@@ -28,7 +28,7 @@ sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-/* A flight for the part at hand: an empty pack with the next number. */
+/* Acquires a pack buffer, and starts the current part's next pack in it. */
 sl_rc sl_offload_begin_pack(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err)
 {
     struct reader *r = &o->reader;
@@ -98,8 +98,8 @@ size_t sl_offload_manifest_capacity(const struct reader *r)
     return r->manifest_capacity > reference_bytes ? r->manifest_capacity - reference_bytes : 0;
 }
 
-/* The manifest, where it does not fit the slip: at the end of the part's last pack, or in one pack
- * more. */
+/* A manifest that does not fit in the part's stored entry goes at the end of the part's last pack,
+ * or into an extra pack. */
 static sl_rc put_large_manifest_in_pack(struct offload *o, struct sl_pipeline *pipeline,
                                         struct sl_err *err)
 {
@@ -152,7 +152,9 @@ sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool 
     struct sl_content_digest partial = { 0 };
     if (r->in_file)
         sl_content_hash_digest(r->hash, &partial);
-    if (last) { /* who goes on with a whole roll makes nothing anew */
+    /* The last digest covers only the card, because a run that resumes a complete roll does not
+     * regenerate the MHL and reports to compare them. */
+    if (last) {
         memcpy(p->digest, r->card_digest, sizeof p->digest);
     } else {
         sl_offload_get_resume_digest(r->digest, p->offset, partial.sha256, p->digest);

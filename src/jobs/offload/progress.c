@@ -15,16 +15,17 @@ static uint64_t min_u64(uint64_t a, uint64_t b)
     return a < b ? a : b;
 }
 
-/* ---- the card ---- */
+/* ---- progress counters ---- */
 
-/* So much of the card are the packs whose shards take so many bytes at one keeper. */
+/* Returns how many bytes of the card are in the packs whose shards take `shard_bytes` at one
+ * keeper. */
 static uint64_t shard_bytes_to_card_bytes(const struct offload *o, uint64_t shard_bytes)
 {
     return (shard_bytes + SL_SHARD_BYTES - 1) / SL_SHARD_BYTES *
            sl_pack_content_bytes(o->args->vault->need);
 }
 
-/* What as many have proved as must: the keeper that is that far down the list has so much. */
+/* Returns the largest number of bytes that is verified at `min_keepers` keepers or more. */
 static uint64_t bytes_verified_at_enough(const struct sl_progress_keeper *keepers, size_t count,
                                          unsigned min_keepers)
 {
@@ -42,13 +43,13 @@ static uint64_t bytes_verified_at_enough(const struct sl_progress_keeper *keeper
     return bytes;
 }
 
-/* The file that was read last, as long as its pack is under way. */
+/* Gets the name of the last file in the newest pack, as long as that pack is in the pipeline. */
 static void get_current_file_name(const struct offload *o, char ret[SL_PATH_MAX + 1])
 {
     const struct pack_ranges *ranges = o->newest_buffer != NULL ? &o->newest_buffer->ranges : NULL;
     size_t i = ranges != NULL ? ranges->count : 0;
 
-    while (i > 0 && ranges->at[i - 1].path_bytes == 0) /* the manifest */
+    while (i > 0 && ranges->at[i - 1].path_bytes == 0) /* A range without a path is the manifest. */
         i--;
     if (i == 0 || ranges->at[i - 1].path_bytes > SL_PATH_MAX)
         return;
@@ -101,8 +102,8 @@ bool sl_offload_is_progress_due(const struct offload *o)
             now - o->shown_ns >= SL_PROGRESS_INTERVAL_MS * UINT64_C(1000000));
 }
 
-/* Manifests are content too, so that packs hold more than the card; and files without content are
- * done with the last byte. */
+/* The byte counts are capped at the card's size, because packs also hold manifests. Empty files are
+ * counted when the last byte is done. */
 static void fill_progress(const struct offload *o, struct sl_progress *p,
                           struct sl_progress_keeper keepers[SL_KEEPERS_MAX])
 {
@@ -111,7 +112,7 @@ static void fill_progress(const struct offload *o, struct sl_progress *p,
     p->all_bytes = total;
     p->all_files = o->identity.totals.files;
     p->done_bytes = min_u64(o->done_bytes, total);
-    /* what we make is counted too */
+    /* The counter includes generated files, so keep it below the total until all bytes are done. */
     uint64_t all_but_one = p->all_files > 0 ? p->all_files - 1 : 0;
     p->done_files = p->done_bytes == total ? p->all_files : min_u64(o->done_files, all_but_one);
     p->read_bytes = min_u64(o->read_bytes, total);
@@ -145,10 +146,11 @@ void sl_offload_report_progress(struct offload *o)
     p.name = name[0] != '\0' ? name : NULL;
     if (o->args->reporter->progress != NULL)
         o->args->reporter->progress(o->args->reporter->ctx, &p);
-    sl_wipe(name, sizeof name); /* no name of the card outlives its pack */
+    /* No file name from the card may stay in memory longer than its pack. */
+    sl_wipe(name, sizeof name);
 }
 
-/* ---- stopped ---- */
+/* ---- the message for a cancelled offload ---- */
 
 sl_rc sl_offload_fail_cancelled(const struct offload *o, struct sl_err *err)
 {

@@ -17,11 +17,12 @@
 #include "offload/proxies_internal.h"
 #include "transfer/spool.h"
 
-/* ---- what is remembered ---- */
+/* ---- saving and loading the progress ---- */
 
 #define PROGRESS_VERSION 1u
 
-/* on this machine only; a hash of each finished clip's path and length follows */
+/* The header of the progress file, which never leaves this machine. It is followed by a hash of
+ * each finished clip's path and size. */
 struct saved_progress {
     uint32_t version, ended;
     struct sl_offload_roll_chain chain;
@@ -44,7 +45,8 @@ static sl_rc write_progress_file(struct sl_proxy_roll *proxies, struct sl_err *e
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_PROXY_STATE_BYTES_MAX);
     struct saved_progress progress;
 
-    memset(&progress, 0, sizeof progress); /* what stands between its fields, too */
+    /* memset() also clears the padding, which is written to the file. */
+    memset(&progress, 0, sizeof progress);
     progress.version = PROGRESS_VERSION;
     progress.ended = proxies->ended;
     progress.chain = proxies->chain;
@@ -63,11 +65,13 @@ static void tidy_spool(const struct sl_proxy_roll *proxies)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
 
+    /* A failure here leaves only harmless leftovers in the spool. */
     if (sl_spool_open(proxies->args.home, proxies->args.vault, &spool, NULL) == SL_OK)
-        (void)sl_spool_delete_unneeded(spool, NULL); /* what stays is only clutter */
+        (void)sl_spool_delete_unneeded(spool, NULL);
 }
 
-/* In this order, a run that is killed finds the note or the state, and sends nothing twice. */
+/* The progress file is saved before the resume state is deleted. After a crash, one of them
+ * therefore exists, and nothing is sent twice. */
 sl_rc sl_proxy_roll_save_progress(struct sl_proxy_roll *proxies, struct sl_err *err)
 {
     SL_AUTO_FREE(state_slot) *state = SL_TAKE(proxies->state);
@@ -94,7 +98,7 @@ static void load_progress_file(struct sl_proxy_roll *proxies)
         return;
     proxies->chain = progress.chain;
     proxies->ended = progress.ended != 0;
-    /* they stand in this order */
+    /* The saved hashes are in the same order as the clips. */
     for (size_t i = 0, at = sizeof progress; i < proxies->clips.count; i++) {
         const uint64_t hash = hash_clip_path_and_size(&proxies->clips.at[i]);
         proxies->is_stored[i] =
@@ -105,9 +109,9 @@ static void load_progress_file(struct sl_proxy_roll *proxies)
     }
 }
 
-/* ---- the card ---- */
+/* ---- finding the proxies on the card ---- */
 
-/* Out of this machine's reach, by its address: nobody is called for it. */
+/* Decides from the keeper's URL alone, without connecting to it. */
 static bool is_remote_keeper(const struct sl_vault *v, const struct sl_keeper_info *k)
 {
     const struct sl_keeper_kind *kind = NULL;
@@ -181,7 +185,7 @@ static void report_proxy_counts(const struct sl_proxy_roll *proxies)
     }
 }
 
-/* ---- the voice of its runs ---- */
+/* ---- the quiet reporter for offloads of proxies ---- */
 
 static bool is_stop_requested(void *ctx)
 {
@@ -206,7 +210,7 @@ static void forward_progress(void *ctx, const struct sl_progress *p)
         proxies->reporter->progress(proxies->reporter->ctx, p);
 }
 
-/* ---- from the outside ---- */
+/* ---- the life cycle of a proxy roll ---- */
 
 static sl_rc make_proxy_roll_name(struct sl_proxy_roll *proxies, const struct sl_offload_args *args,
                                   struct sl_err *err)
@@ -221,7 +225,7 @@ static sl_rc make_proxy_roll_name(struct sl_proxy_roll *proxies, const struct sl
                          args->roll, SL_PROXIES_SUFFIX, SL_ALIAS_MAX);
 }
 
-/* All but what a roll of small copies has no part in. */
+/* Copies the card's offload settings, except those that do not apply to a roll of proxy clips. */
 static void derive_proxy_offload_args(struct sl_proxy_roll *proxies,
                                       const struct sl_offload_args *args)
 {
@@ -237,7 +241,8 @@ static void derive_proxy_offload_args(struct sl_proxy_roll *proxies,
     proxies->args.report = (struct sl_report_wish){ 0 };
     proxies->args.report_output = NULL;
     proxies->args.locker_problem = NULL;
-    proxies->args.send_all = true; /* to look for what earlier rolls have of them takes longer */
+    /* Searching earlier rolls for the proxies would take longer than sending them. */
+    proxies->args.send_all = true;
     proxies->args.leave_out = proxies->args.deleted = NULL;
     proxies->args.leave_out_count = proxies->args.deleted_count = 0;
     proxies->args.partitions = NULL;
@@ -255,7 +260,8 @@ sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
     struct sl_err cause = { 0 };
 
     *ret = NULL;
-    /* a person's own folder has their own order */
+    /* Users arrange their own folders as they like, so those are not searched for a camera's
+     * proxies. */
     if (!generate && (args->in_user_dir || !has_remote_keeper(args)))
         return SL_OK;
     proxies = calloc(1, sizeof *proxies);
@@ -265,13 +271,13 @@ sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
     if (name_rc != SL_OK && generate)
         return sl_fail(err, name_rc, "%s", cause.text);
     derive_proxy_offload_args(proxies, args);
-    /* its offload says why, or that it can be read now */
+    /* The card's own offload reports the error if it persists. */
     if (scan_card_for_clips(proxies, args, NULL) != SL_OK)
         return SL_OK;
     if (name_rc == SL_OK && !args->dry_run)
         load_progress_file(proxies);
     count_proxies(proxies);
-    /* since a run that was killed */
+    /* An interrupted run may have left the proxy roll unfinished. */
     bool unfinished = proxies->chain.next_part > 0 && !proxies->ended;
     if (proxies->camera_proxies == 0 && !unfinished && (!generate || proxies->clips.count == 0))
         return SL_OK;
@@ -280,7 +286,8 @@ sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
         return SL_OK;
     }
     report_proxy_counts(proxies);
-    sl_card_free(SL_TAKE(proxies->card)); /* whoever clears the card unmounts it */
+    /* Close the card, because clearing it needs to unmount it. */
+    sl_card_free(SL_TAKE(proxies->card));
     if (!args->dry_run)
         *ret = SL_TAKE(proxies);
     return SL_OK;
@@ -305,13 +312,15 @@ sl_rc sl_proxy_roll_write_files(struct sl_proxy_roll *proxies, const struct sl_v
     SL_AUTO_FREE(virtual_card) *card = NULL;
     struct timespec now = { 0 };
 
-    if (proxies->ended) { /* after a run that somebody stopped: the rest is another roll */
+    /* The user stopped an earlier run, which ended its roll. The remaining proxies go into a new
+     * roll. */
+    if (proxies->ended) {
         proxies->chain = (struct sl_offload_roll_chain){ 0 };
         proxies->ended = false;
         proxies->stored_count = 0;
     }
     (void)proxies->args.os->clock(proxies->args.os->self, &now);
-    /* The card may have been taken out: what was made needs it no more. */
+    /* Generated proxies can be stored even if the card has been removed. */
     bool needs_card = count > 0 && files[0].real_path != NULL;
     SL_TRY(sl_virtual_card_new(proxies->args.os, needs_card ? proxies->args.card : "/", files,
                                count, now.tv_sec, &card, err));
@@ -350,7 +359,8 @@ static sl_rc store_camera_proxies(struct sl_proxy_roll *proxies, struct sl_err *
     SL_TRY(rc);
     for (size_t i = 0; i < proxies->clips.count; i++)
         proxies->is_stored[i] |= proxies->clips.at[i].proxy != NULL;
-    /* the next one knows of them, and so will the card */
+    /* Discard the loaded journal. The card's offload then loads a new one that includes the
+     * proxies. */
     sl_journal_free(SL_TAKE(*proxies->args.journal));
     return sl_proxy_roll_save_progress(proxies, err);
 }
@@ -360,7 +370,8 @@ void sl_proxy_roll_send_existing(struct sl_proxy_roll *proxies)
     struct sl_err cause = { 0 };
     char text[600];
 
-    /* An earlier run may have written them, and was killed, or its card is not safe yet. */
+    /* An earlier run may already have stored the proxies, before it was interrupted or ended
+     * without a safe card. */
     if (proxies->camera_proxies == 0 || proxies->chain.next_part > 0)
         return;
     sl_rc rc = store_camera_proxies(proxies, &cause);
@@ -381,7 +392,9 @@ void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe)
     if (card_is_safe && proxies->chain.next_part > 0 && !proxies->ended &&
         sl_proxy_roll_write_files(proxies, NULL, 0, false, NULL) == SL_OK)
         (void)sl_proxy_roll_save_progress(proxies, NULL);
-    if (card_is_safe) /* of a run that was killed while it wrote copies: nobody can go on with it */
+    /* Delete any resume state left by a run that was killed while storing proxies, because it can
+     * no longer be resumed. */
+    if (card_is_safe)
         (void)sl_state_delete_by_roll_name(proxies->args.home, proxies->args.vault, proxies->roll,
                                            false, &dropped, NULL);
     proxies->complete = card_is_safe && all_stored;

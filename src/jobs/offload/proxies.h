@@ -11,7 +11,7 @@
 
 struct sl_proxy_roll;
 
-/* Finds the proxy clips on in->card. Sets *ret to NULL if there is nothing to do: none are to be
+/* Finds the proxy clips on args->card. Sets *ret to NULL if there is nothing to do: none are to be
  * generated, and the card has none or no keeper is remote. Problems with the card are left to its
  * offload to report. Returns SL_E_USAGE if proxies are to be generated and the roll's name is too
  * long for the suffix. `args` and everything that it points to must outlive *ret, which the caller
@@ -29,8 +29,8 @@ void sl_proxy_roll_send_existing(struct sl_proxy_roll *proxies);
  * user stops it, stores those that are finished, and names the clips that are left without one. */
 void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies);
 
-/* Call this when the card's offload is over. If `card_is_safe` (the card's roll is safe), it also
- * ends the roll of proxy clips. */
+/* Call this when the card's offload is over. If `card_is_safe`, it also ends the roll of proxy
+ * clips. */
 void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe);
 
 /* Call this after the verdict was delivered. If the card's roll is safe and every clip has its

@@ -8,8 +8,8 @@
 
 #include "offload/internal.h"
 
-/* In the spool they have waited since 1980, and so they go first; among themselves in their order,
- * for every minute since 2024 is a second there. */
+/* The spool sends its oldest objects first, so proxies are backdated to 1980. Each minute since
+ * 2024 adds one second to that date, which keeps the proxies in order among themselves. */
 #define YEAR_1980_S INT64_C(315532800)
 #define YEAR_2024_S INT64_C(1704067200)
 
@@ -88,7 +88,7 @@ void sl_offload_finish_proxy_run(struct offload *o)
     for (size_t i = 0; i < o->spooled.len / sizeof *spooled; i++) {
         struct sl_object name = { .kind = (enum sl_object_kind)spooled[i].kind };
         memcpy(name.name, spooled[i].name, sizeof name.name);
-        /* Without its date it comes later, and that is all. */
+        /* If backdating fails, the object is merely sent later. */
         (void)sl_spool_set_queue_time(o->spool, &spooled[i].keeper, &name, YEAR_1980_S + minutes,
                                       NULL);
     }

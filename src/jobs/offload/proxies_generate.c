@@ -17,25 +17,28 @@
 #include "media/sandbox.h"
 #include "offload/proxies_internal.h"
 
-#define BATCH_FILES_MAX 32u          /* copies that go into the vault at once, ... */
-#define BATCH_BYTES_MAX (256u << 20) /* ... and so much of them in the home */
+#define BATCH_FILES_MAX 32u /* maximum number of proxies that are stored in one run */
+/* A batch is also stored once it takes this much scratch space in the key folder. */
+#define BATCH_BYTES_MAX (256u << 20)
 #define FAILURES_SHOWN  5u
 
 struct generator {
     struct sl_proxy_roll *proxies;
-    struct { /* finished, and not in the vault yet */
+    /* proxies that are generated but not yet stored */
+    struct {
         struct sl_scratch *text;
         size_t clip;
     } batch[BATCH_FILES_MAX];
     size_t batch_count;
-    uint64_t batch_bytes, batch_start_ns; /* since when something is */
-    uint64_t done_bytes, all_bytes;       /* of the clips */
+    /* the batch's size, and when its first proxy was finished */
+    uint64_t batch_bytes, batch_start_ns;
+    uint64_t done_bytes, all_bytes; /* progress, in bytes of the original clips */
     size_t generated, failed;
     const struct sl_proxy_pair *current;
-    uint64_t frames; /* of the clip at hand */
+    uint64_t frames; /* number of frames in the current clip */
 };
 
-/* ---- what there is to say ---- */
+/* ---- progress and warnings ---- */
 
 static void report_progress(const struct generator *gen, uint64_t clip_done_bytes)
 {
@@ -74,7 +77,7 @@ static void warn_card_removed(const struct generator *gen)
           "kept"));
 }
 
-/* Of many the first; how many it is in all comes at the end. */
+/* Only the first few failures are reported by name. The summary at the end gives the total. */
 static void report_failed_clip(struct generator *gen, const struct sl_proxy_pair *c,
                                const char *reason)
 {
@@ -99,7 +102,7 @@ static void warn_if_incomplete(const struct generator *gen, const struct sl_medi
     report_message(gen, SL_SAY_WARNING, text);
 }
 
-/* ---- into the vault ---- */
+/* ---- storing a batch of proxies ---- */
 
 static int read_scratch_file(const void *ctx, uint64_t at, void *to, size_t count)
 {
@@ -117,7 +120,8 @@ static void discard_batch(struct generator *gen)
     gen->batch_bytes = 0;
 }
 
-/* What was finished is worth more than the seconds that it takes to keep it: nobody stops this. */
+/* Stop requests are ignored here: storing takes seconds, while generating the proxies again would
+ * take much longer. */
 static sl_rc store_batch(struct generator *gen, bool more_follow, struct sl_err *err)
 {
     struct sl_proxy_roll *proxies = gen->proxies;
@@ -151,7 +155,7 @@ static bool is_batch_due(const struct generator *gen)
             os->monotonic_ns(os->self) - gen->batch_start_ns >= SL_PART_MS_MAX * UINT64_C(1000000));
 }
 
-/* ---- one clip ---- */
+/* ---- generating one proxy ---- */
 
 static sl_rc append_to_scratch(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
@@ -193,9 +197,9 @@ static sl_rc generate_proxy(struct generator *gen, size_t clip_index, struct sl_
     return SL_OK;
 }
 
-/* ---- all of them ---- */
+/* ---- generating all missing proxies ---- */
 
-/* Ends early where somebody says stop, or the card is pulled out. */
+/* Returns early, with SL_OK, if the user stops the run or the card is removed. */
 static sl_rc generate_all_proxies(struct generator *gen, struct sl_err *err)
 {
     struct sl_proxy_roll *proxies = gen->proxies;

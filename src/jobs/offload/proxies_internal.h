@@ -21,9 +21,8 @@ struct sl_proxy_roll {
     const char **stored_paths; /* paths of the stored proxies that are in the chain's roll */
     size_t stored_count;
     size_t camera_proxies, missing;
-    /* finishes: ignore stop requests while finished proxies are stored */
-    bool generate, ignore_stop;
-    const char *card_roll; /* name of the card's own roll */
+    bool generate, ignore_stop; /* `ignore_stop` is set while finished proxies are stored */
+    const char *card_roll;      /* name of the card's own roll */
     char roll[SL_ALIAS_MAX + 1];
     struct sl_offload_roll_chain chain;
     bool ended;                  /* the chain's roll has its last part */
@@ -31,7 +30,7 @@ struct sl_proxy_roll {
     struct sl_state_slot *state; /* state of the last run, until sl_proxy_roll_save_progress() */
 };
 
-/* Writes these files to the roll. Set `more_follow` if more will follow. */
+/* Writes these files to the roll. Without `more_follow`, this ends the roll. */
 sl_rc sl_proxy_roll_write_files(struct sl_proxy_roll *proxies, const struct sl_virtual_file *files,
                                 size_t count, bool more_follow, struct sl_err *err);
 /* Saves the progress needed to resume. Call this after each sl_proxy_roll_write_files(). */

@@ -11,9 +11,10 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-#define MANIFEST_LINE_MAX 49152u /* raw bytes that one manifest line may need, generously */
+/* a generous upper bound on the uncompressed size of one manifest line */
+#define MANIFEST_LINE_MAX 49152u
 
-/* ---- the digest of what was read, for going on after a kill ---- */
+/* ---- the digest of everything read, which a resumed run must reproduce ---- */
 
 static void hash_u64(struct sl_sha256 *h, uint64_t n)
 {
@@ -24,7 +25,8 @@ static void hash_u64(struct sl_sha256 *h, uint64_t n)
     sl_sha256_update(h, (struct sl_view){ le, sizeof le });
 }
 
-/* What may change between two runs of one card is not in it: home/state.h, `stable_digest`. */
+/* With `stable_digest`, the digest omits what may change between two runs on the same card:
+ * operating system files, folder times and fractions of a second. See home/state.h. */
 void sl_offload_digest_card_item(struct sl_sha256 *digest, const struct sl_card_item *item,
                                  bool stable_digest, const uint8_t sha256[SL_SHA256_BYTES])
 {
@@ -68,7 +70,8 @@ void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split
     sl_sha256_of_pieces(pieces, 3, ret);
 }
 
-/* No footage is lost with these; whole names, as many as there is room for. */
+/* These files hold no footage. All are counted, and as many complete names as fit are saved for a
+ * remark. */
 static void record_denied_os_file(struct offload *o, const char *name)
 {
     size_t used = strlen(o->os_files_shown), capacity = sizeof o->os_files_shown - used;
@@ -91,12 +94,14 @@ sl_rc sl_offload_skip_item(struct offload *o, struct sl_err *err)
         record_denied_os_file(o, sl_message_escape(sl_card_item_path(item), shown, sizeof shown));
         return SL_OK;
     }
-    if (item->type == SL_CARD_FILLER) /* no footage is in it */
+    if (item->type == SL_CARD_FILLER) /* A filler holds only zeros, so no footage is lost. */
         return SL_OK;
     if (item->type == SL_CARD_LINK)
         SL_TRY(sl_card_link_is_internal(o->card, item, &o->mhl.pager, &o->link_targets, &internal,
                                         err));
-    if (internal) { /* SAFE-32; a target that proves unreadable withholds the verdict itself */
+    /* SAFE-32: a link is harmless if its target is in the roll. If the target turns out to be
+     * unreadable, that alone prevents "safe to format". */
+    if (internal) {
         if (o->links++ == 0)
             (void)sl_message_escape(sl_card_item_path(item), o->first_link, sizeof o->first_link);
         return SL_OK;
@@ -122,7 +127,7 @@ void sl_offload_count_item(struct reader *r)
     r->bytes += r->item->stamp.size;
 }
 
-/* ---- one item ---- */
+/* ---- reading one item ---- */
 
 static void start_manifest_line(struct offload *o)
 {
@@ -147,7 +152,8 @@ static void start_manifest_line(struct offload *o)
         sl_generated_fill_manifest_line(r->generated_item, l);
 }
 
-/* Note in the manifest's line that `bytes` of the file lie at `offset` of the pack at hand. */
+/* Records in the manifest line that `bytes` bytes of the file are at `offset` in the current
+ * pack. */
 static void add_extent_to_line(struct reader *r, uint64_t offset, uint64_t bytes)
 {
     struct sl_manifest_line *l = r->line;
@@ -161,7 +167,8 @@ static void add_extent_to_line(struct reader *r, uint64_t offset, uint64_t bytes
             (struct sl_extent){ .pack = pack, .offset = offset, .bytes = bytes };
 }
 
-/* The file's line, as far as this part holds it. */
+/* Adds the file's line to the manifest. The line covers only the range of the file that this part
+ * holds. */
 static sl_rc finish_manifest_line(struct offload *o, struct sl_content_digest *d,
                                   struct sl_err *err)
 {
@@ -219,21 +226,25 @@ sl_rc sl_offload_next_item(struct offload *o, bool *more, struct sl_err *err)
 
     if (!r->card_done) {
         sl_rc rc = sl_card_walk_next(r->walk, r->item, more, err);
-        if (rc != SL_OK) /* that is no fault of the file before */
+        /* Change the type, so that the caller does not blame the previous file for this failure of
+         * the walk. */
+        if (rc != SL_OK)
             r->item->type = SL_CARD_UNREADABLE;
         SL_TRY(rc);
         if (*more)
             return SL_OK;
         r->card_done = true;
         sl_offload_get_resume_digest(r->digest, 0, none, r->card_digest);
-        SL_TRY(sl_reports_finish(o, err)); /* every text that we made is finished */
+        /* These two calls complete the generated files, which are read next. */
+        SL_TRY(sl_reports_finish(o, err));
         SL_TRY(sl_offload_mhl_finish(o, err));
     }
     *more = sl_generated_files_next(o);
     return *more || r->compare_only ? SL_OK : sl_unreadable_rescue_next(o, more, err);
 }
 
-/* Take the next item: folders and left-out things are done with at once. */
+/* Advances to the next item. A file is opened for reading; a folder or skipped item is handled
+ * completely. */
 static sl_rc process_next_item(struct offload *o, struct sl_err *err)
 {
     static const uint8_t none[SL_SHA256_BYTES];
@@ -260,8 +271,8 @@ static sl_rc process_next_item(struct offload *o, struct sl_err *err)
     return sl_manifest_add_line(r->manifest, r->line, err);
 }
 
-/* Read a piece of the file at hand into the pack at hand; the file's end is seen by the same call
- * that checks that it did not change. */
+/* Reads the next piece of the current file into the current pack. The read that reaches the end
+ * also checks that the file has not changed. */
 static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
 {
     struct reader *r = &o->reader;
@@ -290,7 +301,8 @@ static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-/* A file without content (left) is only looked at: it must open, and be what the walk saw. */
+/* A read at the end of the file returns no data, but checks that the file is still as the walk saw
+ * it. This also covers empty files. */
 static sl_rc check_file_unchanged(struct offload *o, struct sl_err *err)
 {
     uint8_t none[1];
@@ -302,7 +314,7 @@ static sl_rc check_file_unchanged(struct offload *o, struct sl_err *err)
                : sl_first_read_next(o->reader.first_read, &slot, 1, &got, err);
 }
 
-/* ---- when a part ends ---- */
+/* ---- deciding when a part ends ---- */
 
 static bool part_reached_limit(const struct offload *o)
 {
@@ -317,8 +329,9 @@ static bool is_manifest_full(const struct reader *r)
     return sl_manifest_uncompressed_bytes(r->manifest) + MANIFEST_LINE_MAX > r->manifest_raw_max;
 }
 
-/* Compressed, a line takes at least its two hashes: about half of its raw bytes. The hashes of
- * earlier parts' entries stand there again and again, and take next to nothing. */
+/* Estimates the compressed manifest at half its raw size, because each line's two hashes do not
+ * compress. The entry hashes of reused parts are not counted: they repeat, and compress to almost
+ * nothing. */
 static bool manifest_exceeds_entry(const struct reader *r)
 {
     return (sl_manifest_uncompressed_bytes(r->manifest) - r->part->entry_hash_bytes) / 2 >
@@ -334,7 +347,8 @@ bool sl_offload_should_end_part(const struct offload *o)
            (reuses && r->buffer == NULL && manifest_exceeds_entry(r));
 }
 
-/* End the part with the file at hand cut where it stands; it goes on in the next part. */
+/* Ends the current part and begins the next. A file that is being read is split at its current
+ * offset. */
 static sl_rc start_next_part(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err)
 {
     struct reader *r = &o->reader;
@@ -355,9 +369,10 @@ void sl_offload_continue_split_file(struct offload *o)
     o->reader.line->from = o->reader.file_offset;
 }
 
-/* ---- the stage ---- */
+/* ---- the pipeline stage ---- */
 
-/* Go on until the pack at hand is full, the part over, or the card at its end. */
+/* Does one step of reading. Sets *submitted if a pack went to the next stage, because it was full
+ * or its part ended. */
 static sl_rc advance_reader(struct offload *o, struct sl_pipeline *pipeline, bool *submitted,
                             struct sl_err *err)
 {
@@ -403,7 +418,9 @@ sl_rc sl_offload_read_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
         if (advance_reader(o, pipeline, &submitted, &cause) != SL_OK)
             SL_TRY(sl_unreadable_skip_file_or_fail(o, &cause, err));
     }
-    sl_wipe_stack_deep(); /* of names and pieces: this thread may wait for a keeper now */
+    /* Leave no file names or footage on the stack, because this thread may now wait for a
+     * keeper. */
+    sl_wipe_stack_deep();
     if (!o->reader.all_done)
         return SL_OK;
     sl_pipeline_end_input(pipeline);

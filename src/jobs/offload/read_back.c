@@ -13,7 +13,7 @@
 #include "card/digests.h"
 #include "offload/internal.h"
 
-#define READERS     4u /* each has a buffer for one shard */
+#define READERS     4u /* number of reader threads, each with a buffer for one shard */
 #define READERS_LOW 2u
 
 struct checksum {
@@ -37,7 +37,8 @@ static struct sl_object derive_object_name(const struct object_ref *object, uint
     return name;
 }
 
-/* The id covers the first attempt's name, because the object may be stored under any of them. */
+/* An object has several possible names, one for each upload attempt. The checksum always covers the
+ * first, so it does not depend on which was used. */
 static sl_rc compute_object_checksum(const struct object_ref *object, const struct sl_view *pieces,
                                      size_t count, struct checksum *ret, struct sl_err *err)
 {
@@ -59,7 +60,8 @@ static sl_rc compute_object_checksum(const struct object_ref *object, const stru
     return SL_OK;
 }
 
-/* Marks a session whose objects all have checksums. It belongs to no keeper. */
+/* Returns a special checksum, for no keeper, which records that all of a session's objects have
+ * checksums. */
 static struct checksum make_session_marker(const struct sl_name_key *names)
 {
     struct checksum mark = { 0 };
@@ -70,7 +72,7 @@ static struct checksum make_session_marker(const struct sl_name_key *names)
     return mark;
 }
 
-/* ---- recording ---- */
+/* ---- recording checksums ---- */
 
 static sl_rc queue_checksum(struct offload *o, const struct checksum *c, struct sl_err *err)
 {
@@ -158,7 +160,8 @@ void sl_unplug_report_progress(struct offload *o, uint64_t bytes)
 {
     struct unplug *u = o->unplug;
 
-    sl_mutex_lock(o->mutex); /* also because only one thread at a time may report */
+    /* The mutex guards the counter, and also ensures that only one thread reports at a time. */
+    sl_mutex_lock(o->mutex);
     u->done_bytes += bytes;
     const struct sl_progress p = { .task = "read-back",
                                    .roll = o->args->roll,
@@ -208,7 +211,8 @@ static enum sl_copy_state verify_object_once(const struct keeper_reader *r,
     return state;
 }
 
-/* An object is not called missing merely because its disk was unplugged. */
+/* If the object is not found, the keeper is reopened and asked again, so that an unplugged disk is
+ * not mistaken for missing data. */
 static enum sl_copy_state verify_object(struct keeper_reader *r, const struct object_ref *object)
 {
     if (sl_reporter_check_cancelled(r->o->args->reporter, NULL) != SL_OK)
@@ -220,7 +224,8 @@ static enum sl_copy_state verify_object(struct keeper_reader *r, const struct ob
     return state;
 }
 
-/* The packs of the session's finished parts, and its entries up to the last of these parts. */
+/* Verifies the shards of the session's finished parts, and its entries up to the last of these
+ * parts. */
 static enum sl_copy_state verify_session_objects(struct keeper_reader *r, size_t session)
 {
     struct sl_name_key names = { NULL };

@@ -14,9 +14,10 @@
 #include "base/mounts.h"
 #include "offload/internal.h"
 
-/* ---- out and in ---- */
+/* ---- detecting the card's removal and return ---- */
 
-/* Only a file with content shows that the card is in: a browser keeps the listing in memory. */
+/* Only reading a file's content shows that the card is present, because a browser keeps the listing
+ * in memory. */
 static void choose_presence_test_file(struct offload *o, struct sl_card_item *item)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
@@ -49,7 +50,8 @@ static bool is_card_missing_at(const struct offload *o, const char *path)
         file.fd = os->open(os->self, root.fd, u->card_file, O_RDONLY | O_NONBLOCK, 0, 0);
     if (file.fd >= 0 && sl_os_pread_all(os, file.fd, &byte, 1, 0) >= 0)
         return false;
-    return errno == ENOENT || errno == ENODEV; /* a card that merely fails is still in */
+    /* Any other error means that the card is faulty but still present. */
+    return errno == ENOENT || errno == ENODEV;
 }
 
 bool sl_unplug_card_is_gone(const struct offload *o)
@@ -57,7 +59,8 @@ bool sl_unplug_card_is_gone(const struct offload *o)
     return is_card_missing_at(o, o->unplug->card_path);
 }
 
-/* Opens the card as the offload did. SL_E_BROKEN: its listing or its samples are different. */
+/* Opens the card with the offload's settings. Returns SL_E_BROKEN if its identity (listing and
+ * samples) is different. */
 static sl_rc open_card_if_same(const struct offload *o, const char *path, struct sl_card **ret,
                                struct sl_err *err)
 {
@@ -121,7 +124,7 @@ bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1])
     return true;
 }
 
-/* ---- reading it again ---- */
+/* ---- reading the card again ---- */
 
 static sl_rc hash_file(struct offload *o, struct sl_second_read *second,
                        const struct sl_card_item *item, uint8_t ret[SL_SHA256_BYTES],

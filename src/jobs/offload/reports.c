@@ -13,11 +13,12 @@
 #include "mhl/text.h"
 #include "offload/internal.h"
 
-#define FOLDER           "safelight-report" /* with as many '~' behind it as it takes to be new */
+/* If the card already uses this name, '~' is appended until the name is free. */
+#define FOLDER           "safelight-report"
 #define FOLDER_NAMES_MAX 64u
 #define PIECE_BYTES      (64u << 10)
 
-/* ---- before the reading ---- */
+/* ---- before the card is read ---- */
 
 sl_rc sl_reports_prepare(struct offload *o, struct sl_err *err)
 {
@@ -49,7 +50,7 @@ void sl_reports_set_camera(struct offload *o, const struct sl_camera_scan *camer
     sl_message_resume_translation(old_locale);
 }
 
-/* ---- the reading ---- */
+/* ---- writing the report while the card is read ---- */
 
 static const char *const HASHES[] = { "sha256", "xxh128", "c4" };
 
@@ -58,7 +59,8 @@ static unsigned count_hash_kinds(const struct offload *o)
     return o->args->mhl.c4 ? 3 : 2;
 }
 
-/* The folder and a file for each kind; false: the card has every name that the folder could get. */
+/* Registers the report's folder, and one file for each format. Sets *named to false if the card
+ * already uses every candidate folder name. */
 static sl_rc register_report_files(struct offload *o, bool *named, struct sl_err *err)
 {
     char folder[sizeof FOLDER + FOLDER_NAMES_MAX], path[sizeof folder + SL_ALIAS_MAX + 8];
@@ -147,7 +149,8 @@ sl_rc sl_reports_begin(struct offload *o, struct sl_err *err)
     return rc;
 }
 
-/* What the reading has found of an item. Where it waits, its path stands behind it. */
+/* The report's data about one file or folder. In `deferred_items`, each record is followed by its
+ * path. */
 struct item_record {
     struct sl_card_stamp stamp;
     size_t path_bytes;
@@ -213,7 +216,7 @@ sl_rc sl_reports_add_item(struct offload *o, const struct sl_content_digest *d, 
     return rc;
 }
 
-/* Items that have waited, as many as are whole in these bytes; *used: how many bytes they were. */
+/* Adds every complete record in `bytes` to the report, and sets *used to their total length. */
 static sl_rc add_deferred_records(struct offload *o, struct sl_view bytes, size_t *used,
                                   struct sl_err *err)
 {
@@ -232,7 +235,8 @@ static sl_rc add_deferred_records(struct offload *o, struct sl_view bytes, size_
     return SL_OK;
 }
 
-/* Clips stand above files, and each file says what its clip is: all of that is known only now. */
+/* A report with clips is written only at the end, when their metadata is known: the clips come
+ * before the file list, and each file's row describes its clip. */
 static sl_rc write_deferred_report(struct offload *o, struct sl_err *err)
 {
     const uint64_t size = sl_scratch_bytes(o->reports.deferred_items);
@@ -261,7 +265,8 @@ sl_rc sl_reports_finish(struct offload *o, struct sl_err *err)
         if (sl_unreadable_has_any(o))
             sl_thumbnails_stop_reading_card(r->thumbnails);
         sl_thumbnails_finish(r->thumbnails);
-        /* the next run looks at the rest */
+        /* If the user stopped the run, write no incomplete report. The next run makes the missing
+         * thumbnails. */
         SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
     }
     locale_t old_locale = sl_message_pause_translation();
@@ -279,7 +284,7 @@ void sl_reports_reset(struct offload *o)
     memset(o->reports.files, 0, sizeof o->reports.files);
 }
 
-/* ---- the copy ---- */
+/* ---- the user's local copy ---- */
 
 static sl_rc copy_report_with_verdict(const struct offload *o, unsigned kind,
                                       const struct sl_report_verdict *verdict, struct sl_err *err)
@@ -321,7 +326,8 @@ void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdic
         sl_reports_warn_no_thumbnails(o);
     if (o->args->report_output == NULL || o->reports.report == NULL)
         return;
-    for (unsigned i = 0; i < o->camera.remark_count; i++) /* as the verdict has them */
+    /* These are the translated remarks, as in the verdict. */
+    for (unsigned i = 0; i < o->camera.remark_count; i++)
         remarks[i] = o->camera.remarks[i];
     for (size_t i = 0; i < o->slot_count; i++)
         if ((verified_slots >> i & 1) != 0)

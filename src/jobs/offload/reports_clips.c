@@ -12,7 +12,7 @@
 
 #define CLIPS_SHOWN 5u
 
-/* For programs: docs/crew/report.md. */
+/* Other programs read these codes. They are documented in docs/crew/report.md. */
 static const char *const RESULT_CODES[SL_THUMBNAIL_RESULT_COUNT] = {
     [SL_THUMBNAIL_LATE] = "late",         [SL_THUMBNAIL_OK] = "picture",
     [SL_THUMBNAIL_AUDIO_ONLY] = "sound",  [SL_THUMBNAIL_NO_PICTURE] = "no-picture",
@@ -21,7 +21,7 @@ static const char *const RESULT_CODES[SL_THUMBNAIL_RESULT_COUNT] = {
     [SL_THUMBNAIL_UNREADABLE] = "unread", [SL_THUMBNAIL_NO_SANDBOX] = "no-cage",
 };
 
-/* Why it has no picture; NULL: it has one. */
+/* Returns NULL if the clip has a thumbnail. */
 static const char *missing_thumbnail_reason(enum sl_thumbnail_result result,
                                             enum sl_media_sandbox_status sandbox)
 {
@@ -97,8 +97,8 @@ static void report_message(const struct offload *o, enum sl_level level, const c
     o->args->reporter->report(o->args->reporter->ctx, level, text);
 }
 
-/* What may be wrong with a clip is said by its name, while the scene can be shot again; all else
- * once. Of sound nobody expects a picture. */
+/* Clips that may be damaged are named individually, while the scene can still be shot again. Every
+ * other reason is reported once, with a count. Audio clips are not reported. */
 void sl_reports_warn_no_thumbnails(const struct offload *o)
 {
     const struct sl_thumbnail_list list = sl_thumbnails_get_list(o->reports.thumbnails);

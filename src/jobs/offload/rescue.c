@@ -22,12 +22,13 @@
 #define MINUTE_NS           (UINT64_C(60) * 1000000000u)
 #define STOP_HALVING_NS     (5 * MINUTE_NS)
 #define GIVE_UP_NS          (15 * MINUTE_NS)
-#define WINDOW_FAILURES_MAX 40u /* in vain */
-#define SKIP_SHIFT_MAX      20u /* windows are passed over by powers of two */
+#define WINDOW_FAILURES_MAX 40u /* maximum number of failed reads in one window */
+/* The distance skipped after an unreadable window doubles at most this many times. */
+#define SKIP_SHIFT_MAX      20u
 #define GAPS_LISTED         10000u
 #define PARTLY              SL_MANIFEST_PARTLY_READ
 
-/* ---- the list ---- */
+/* ---- the list of missing ranges (gaps) ---- */
 
 static sl_rc append_to_gap_list(struct rescue *r, const char *text, struct sl_err *err)
 {
@@ -42,7 +43,8 @@ static sl_rc append_path_to_gap_list(struct rescue *r, const char *prefix, struc
     return append_to_gap_list(r, "\n", err);
 }
 
-/* A gap is over when a byte behind it was there, or the file is at its end. */
+/* Writes the current gap to the list. A gap is complete when a later byte was readable, or the file
+ * has ended. */
 static sl_rc flush_gap_to_list(struct rescue *r, struct sl_err *err)
 {
     char row[80];
@@ -65,9 +67,9 @@ static sl_rc record_gap(struct rescue *r, uint64_t from, uint64_t bytes, struct 
     return SL_OK;
 }
 
-/* ---- one window ---- */
+/* ---- reading one window of a file ---- */
 
-/* *there: all of these bytes are. */
+/* Sets *readable if the whole range was read. Otherwise the range is zeroed in the window. */
 static sl_rc try_read_range(struct rescue *r, uint64_t at, size_t bytes, bool *readable,
                             struct sl_err *err)
 {
@@ -169,9 +171,10 @@ sl_rc sl_unreadable_rescue_read(struct rescue *r, uint64_t at, const struct iove
     return SL_OK;
 }
 
-/* ---- one file after the other ---- */
+/* ---- recovering each file in turn ---- */
 
-/* "MVI_0001.partly.MP4"; "MVI_0001.partly2.MP4" where the card has one of that name. */
+/* MVI_0001.MP4 becomes "MVI_0001.partly.MP4", or "MVI_0001.partly2.MP4" if the card already has
+ * that name. */
 static bool make_recovered_file_name(struct offload *o, const char *path, char ret[SL_PATH_MAX + 1])
 {
     const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
@@ -207,8 +210,8 @@ static void set_reader_item(struct offload *o, const struct generated_file *file
     memcpy(item->path, path, item->path_bytes + 1);
 }
 
-/* Is anything of it there? Its beginning, middle and end are tried; else the roll would get nothing
- * but zeros. */
+/* Tries a few pages at the file's beginning, middle and end, to avoid storing a file of nothing but
+ * zeros. */
 static sl_rc probe_for_readable_data(struct rescue *r, bool *ret, struct sl_err *err)
 {
     uint64_t size = r->item.stamp.size, last = size > 0 ? (size - 1) / SL_RESCUE_WINDOW_BYTES : 0;
@@ -287,7 +290,8 @@ static sl_rc finish_recovered_file(struct offload *o, struct sl_err *err)
     return append_to_gap_list(r, "\n", err);
 }
 
-/* *recoverable: there is something of it, and it is the reader's item now. */
+/* Sets *recoverable if some of the next bad file is readable. The file is then the reader's current
+ * item. */
 static sl_rc begin_next_recovery(struct offload *o, bool *recoverable, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;

@@ -22,7 +22,8 @@ static void report_reread_progress(struct offload *o, uint64_t bytes)
         o->args->reporter->progress(o->args->reporter->ctx, &p);
 }
 
-/* A text that was made anew: the same, or the digest tells. */
+/* Hashes a file that this run has generated again. If it differs from the earlier run's version,
+ * the resume digest does not match. */
 static sl_rc rehash_generated_file(struct reader *r, uint64_t bytes, struct sl_err *err)
 {
     uint8_t piece[64u << 10];
@@ -38,7 +39,7 @@ static sl_rc rehash_generated_file(struct reader *r, uint64_t bytes, struct sl_e
     return SL_OK;
 }
 
-/* Hash `bytes` of the item at hand from its start, past the cache. */
+/* Hashes the first `bytes` bytes of the current item, bypassing the page cache. */
 static sl_rc rehash_current_file(struct offload *o, uint64_t bytes, struct sl_err *err)
 {
     struct reader *r = &o->reader;
@@ -90,7 +91,8 @@ static sl_rc replay_current_item(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-/* The file that a part cut: everything before the cut is hashed again, and the reading skips it. */
+/* The last finished part ended inside this file. Hashes the data before that point again, and
+ * positions the reader after it. */
 static sl_rc resume_split_file(struct offload *o, struct sl_content_digest *partial,
                                struct sl_err *err)
 {
@@ -108,7 +110,8 @@ static sl_rc resume_split_file(struct offload *o, struct sl_content_digest *part
     return SL_OK;
 }
 
-/* A roll that is whole: the card alone, to its end. */
+/* For a complete roll, reads the whole card again. Only the card's own files are compared, not the
+ * generated ones. */
 static sl_rc compare_with_complete_roll(struct offload *o, bool *matches, struct sl_err *err)
 {
     bool more = true;
@@ -150,7 +153,8 @@ static sl_rc replay_finished_parts(struct offload *o, bool *matches, bool *parse
             (r->generated_item != NULL && r->generated_item->varies))
             return SL_OK;
         struct sl_err cause = { 0 };
-        /* what was sent of it cannot be compared */
+        /* The part of this file that was already sent cannot be compared, so *matches stays
+         * false. */
         if (resume_split_file(o, &partial, &cause) != SL_OK)
             return sl_unreadable_skip_file_or_fail(o, &cause, err);
     }
@@ -162,7 +166,8 @@ static sl_rc replay_finished_parts(struct offload *o, bool *matches, bool *parse
     return SL_OK;
 }
 
-/* Slips of the killed run's newest entry that may not have been sent. Their names are fixed. */
+/* The interrupted run may not have sent the copies of its newest entry. They are spooled under
+ * their original names. */
 static sl_rc spool_unsent_entries(struct offload *o, const struct sl_state_pending_entry *entries,
                                   size_t count, struct sl_err *err)
 {
@@ -175,7 +180,7 @@ static sl_rc spool_unsent_entries(struct offload *o, const struct sl_state_pendi
     return SL_OK;
 }
 
-/* A roll that is not begun: what was read of it is the digest of nothing. */
+/* Initialises the state of a new roll. Its resume digest is that of an empty input. */
 static sl_rc begin_new_roll(struct offload *o, struct sl_err *err)
 {
     static const uint8_t none[SL_SHA256_BYTES];
@@ -195,8 +200,9 @@ static sl_rc begin_new_roll(struct offload *o, struct sl_err *err)
     (void)snprintf(o->state.name, sizeof o->state.name, "%s", o->args->roll);
     o->spooled.len = o->spooled_saved = 0;
     sl_id_generate(&o->state.roll);
-    /* Another run that ends before our first state is saved clears the ledger, but for files that
-     * somebody writes: we hold one, and numbers go on from it. */
+    /* If another run ends before our first state is saved, it deletes the ledger's files, except
+     * those that are open for writing. Writing one row now keeps a file open, so that the row
+     * numbers do not restart. */
     const struct sl_ledger_fact first_row = { SL_COPY_SPOOLED, &o->slots[0].info->id,
                                               SL_SUBJECT_GROUP, o->state.roll.bytes };
     sl_rc rc = sl_ledger_record(o->ledger, &first_row, 1, err);
@@ -221,9 +227,9 @@ static sl_rc warn_and_restart(struct offload *o, const char *reason, struct sl_e
     return sl_offload_reader_init(o, err);
 }
 
-/* A keeper of this run was left out of the earlier one: no going on makes that good, because the
- * keys are gone. Where the keeper can be reached, sending the card afresh does; where it cannot,
- * the verdict says what is missing. */
+/* Resuming cannot give a keeper the data that it missed in an earlier run, because that run's keys
+ * are gone. If such a keeper is reachable, it is worth sending the whole card again. If not, the
+ * verdict reports what is missing. */
 static bool reachable_keeper_lacks_data(const struct offload *o)
 {
     struct sl_connector connector;
@@ -237,7 +243,8 @@ static bool reachable_keeper_lacks_data(const struct offload *o)
             sl_connector_open_keeper(&connector, o->slots[i].queue.keeper_index, &k, NULL) != SL_OK)
             continue;
         sl_keeper_get_location(k, &location);
-        found = !location.no_response; /* S3 is opened without a word to it */
+        /* Opening an S3 keeper sends no request, so it succeeds even if the server is down. */
+        found = !location.no_response;
     }
     sl_connector_clear(&connector);
     return found;
@@ -289,10 +296,13 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
                                   "offload starts again from the beginning"),
                                 err);
     }
-    if (o->state.next_part == 0) /* an older home put back may have gone on elsewhere already */
+    /* Use a new roll id: if this key folder was restored from a backup, another copy of it may
+     * already have continued the old roll. */
+    if (o->state.next_part == 0)
         sl_id_generate(&o->state.roll);
     SL_TRY(sl_offload_save_spooled_list(o, err));
-    if (o->state.complete) /* its slips are in the spool: from now on without them */
+    /* The unsent entries are now in the spool, so save the state without them. */
+    if (o->state.complete)
         SL_TRY(sl_state_save(o->state_file, &o->state, NULL, 0, err));
     return SL_OK;
 }

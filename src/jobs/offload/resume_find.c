@@ -22,7 +22,8 @@ static sl_rc open_resume_state(struct offload *o, const uint8_t card[SL_SHA256_B
                               ret->entries, &ret->entry_count, err);
 }
 
-/* Is one of these the card of a state? Then that state's place takes the free one's. */
+/* If a resume state exists for one of these card identities, opens it instead of the empty state
+ * that is open now. */
 static sl_rc try_legacy_ids(struct offload *o, const struct sl_card_legacy_id *ids, size_t count,
                             struct saved_run *ret, struct sl_err *err)
 {
@@ -40,7 +41,8 @@ static sl_rc try_legacy_ids(struct offload *o, const struct sl_card_legacy_id *i
     return open_resume_state(o, ids[i].card, ret, err);
 }
 
-/* The walk for it is made only where this roll's name has a state that the card does not open. */
+/* Computing the identities of release 0.1 costs another walk. It is done only if this roll name has
+ * a state that the card's current identity does not decrypt. */
 static sl_rc find_legacy_state(struct offload *o, struct saved_run *ret, struct sl_err *err)
 {
     unsigned others = 0;
@@ -60,7 +62,8 @@ static sl_rc find_legacy_state(struct offload *o, struct saved_run *ret, struct 
     return rc;
 }
 
-/* Two names for one card: one of them is another's, or the card is sent twice. */
+/* If this card was started under another roll name, then either one name belongs to another card,
+ * or the card would be sent twice. */
 static sl_rc warn_of_other_roll_name(struct offload *o, struct sl_err *err)
 {
     char text[300];
@@ -123,9 +126,10 @@ sl_rc sl_offload_adjust_card_listing(struct offload *o, const struct saved_run *
         time_shift_s = (int64_t)((uint64_t)s->clock_s - (uint64_t)o->identity.first_mtime_s);
         o->os_files_changed = memcmp(s->system_files_hash, o->identity.os_files_hash,
                                      sizeof s->system_files_hash) != 0;
-        /* of a whole roll nothing is read to be kept */
+        /* A complete roll stores nothing more, so new operating system files need not be hidden. */
         omit_os_files = o->os_files_changed && !s->complete;
-        /* else parts may hold some of them as they were */
+        /* If the card had operating system files before, finished parts may hold their old
+         * versions, so the roll cannot be resumed. */
         *can_resume = !omit_os_files || had_none;
     }
     o->os_files_changed |= omit_os_files;

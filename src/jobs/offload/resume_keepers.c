@@ -14,28 +14,35 @@
 #include "offload/internal.h"
 #include "transfer/inventory.h"
 
-#define KEEPERS_AT_ONCE 3u /* keepers: each list takes memory, or room in the home */
-/* for one that does not list: a far one takes a while for each answer */
+/* Few keepers are listed in parallel, because each listing takes memory or space in the key
+ * folder. */
+#define KEEPERS_AT_ONCE 3u
+/* A keeper that cannot list is queried by this many threads, because each remote request is
+ * slow. */
 #define QUERY_WORKERS   8u
-#define TRIES           2u /* of each question: thousands of them meet a bad moment */
+/* Each request gets a second try, because some among thousands fail by chance. */
+#define TRIES           2u
 #define SILENCE_MS      10000u
 
-struct recheck { /* one keeper, by a thread of its own */
+/* shared by the threads that each check one keeper */
+struct recheck {
     struct offload *o;
-    struct sl_vault *vault;   /* asked once, without patience */
-    sl_rc rc[SL_KEEPERS_MAX]; /* SL_E_MISSING: it lacks something */
+    struct sl_vault *vault;   /* a copy whose network settings allow no retries */
+    sl_rc rc[SL_KEEPERS_MAX]; /* SL_E_MISSING if the keeper lacks an object */
     struct sl_err cause[SL_KEEPERS_MAX];
 };
 
-struct holdings { /* what is known of one keeper */
+/* one keeper's connection and listings */
+struct holdings {
     struct sl_keeper *keeper;
     const struct sl_keeper_info *info;
-    bool can_list, optional; /* the latter as in struct sl_net_settings */
+    bool can_list, optional; /* `optional` has the same meaning as in struct sl_net_settings */
     struct sl_inventory *shards, *entries;
     struct sl_spool *spool;
 };
 
-struct sent_objects { /* what one run gave it of one kind: numbers 0 to count - 1 */
+/* the shards or entries that one run sent to a keeper, numbered 0 to count - 1 */
+struct sent_objects {
     struct sl_name_key names;
     enum sl_object_kind kind;
     uint64_t count;
@@ -73,8 +80,9 @@ static bool is_object_spooled(const struct holdings *h,
     return false;
 }
 
-/* SL_E_MISSING where it stores nothing whole under any of these names; also where its disk does not
- * give it, or where it lists what it has and does not let us ask for the rest. */
+/* Returns SL_E_MISSING if the keeper has no complete object under any of these names. An object
+ * also counts as missing if the keeper's disk cannot read it, or if a keeper that can list refuses
+ * the query. */
 static sl_rc query_object_exists(const struct holdings *h,
                                  const struct sl_object names[SL_ATTEMPTS_MAX], struct sl_err *err)
 {
@@ -89,7 +97,7 @@ static sl_rc query_object_exists(const struct holdings *h,
     return SL_E_MISSING;
 }
 
-/* A list never proves absence: what it does not name is asked for by itself. */
+/* A listing may be incomplete, so each object that it omits is queried individually. */
 static sl_rc check_objects_by_listing(const struct holdings *h, const struct sent_objects *sent,
                                       struct sl_err *err)
 {
@@ -103,26 +111,27 @@ static sl_rc check_objects_by_listing(const struct holdings *h, const struct sen
     return SL_OK;
 }
 
-/* One question at a time: that was asked for, or memory is short. */
+/* Only one request runs at a time if the user limited the threads, memory or connections. */
 static bool must_query_serially(const struct offload *o)
 {
     return o->args->one_thread || o->args->low_memory || o->args->vault->net.connections != 0;
 }
 
-/* of one keeper that does not list: each of its hands asks on a line of its own */
+/* The queries to one keeper that cannot list. Each worker thread has its own connection. */
 struct query_job {
     const struct offload *o;
     const struct holdings *h;
     const struct sent_objects *sent;
-    struct sl_vault vault; /* borrowed keys and all */
+    struct sl_vault vault; /* a shallow copy that borrows the keys */
     size_t keeper_index, workers;
-    atomic_bool done; /* one hand has an answer for all */
+    atomic_bool done; /* one worker has failed or found an object missing, so the others can stop */
     sl_rc rc[QUERY_WORKERS];
     struct sl_err cause[QUERY_WORKERS];
 };
 
-/* Every so-manieth, the newest first: a copy that was put back lacks those. Who may tell of one and
- * not of another lacks it: so S3 answers a key that may get and not list. */
+/* Each of n workers queries every n-th object, newest first, because a keeper restored from a
+ * backup lacks the newest. A refusal after a successful query means that the object is missing: S3
+ * answers that way to credentials that may read but not list. */
 static sl_rc query_assigned_objects(struct query_job *job, size_t worker, struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
@@ -133,7 +142,7 @@ static sl_rc query_assigned_objects(struct query_job *job, size_t worker, struct
 
     if (sl_vault_open_keeper(job->o->os, &job->vault, job->keeper_index, false, &k, err) != SL_OK ||
         sl_spool_open(job->o->args->home, job->o->args->vault, &spool, err) != SL_OK)
-        return SL_E_RETRY; /* that says nothing of what it holds */
+        return SL_E_RETRY; /* A failure to connect says nothing about what the keeper holds. */
     h.keeper = k;
     h.spool = spool;
     for (uint64_t i = worker; i < job->sent->count && !atomic_load(&job->done); i += job->workers) {
@@ -157,7 +166,8 @@ static void query_worker_thread(void *ctx, size_t worker)
         atomic_store(&job->done, true);
 }
 
-/* Asked for every one. That it lacks something counts more than that it stopped answering. */
+/* Queries every object individually. If the workers' results differ, a missing object takes
+ * precedence over other errors. */
 static sl_rc check_objects_by_query(const struct offload *o, size_t slot, const struct holdings *h,
                                     const struct sent_objects *sent, struct sl_err *err)
 {
@@ -213,7 +223,8 @@ static sl_rc check_all_sessions(const struct offload *o, size_t slot, const stru
     return SL_OK;
 }
 
-/* Whose list breaks off is asked for one object after the other. */
+/* If a listing ends early with a permanent error, the unlisted objects are later queried one by
+ * one. */
 static sl_rc read_keeper_listings(struct holdings *h, struct sl_err *err)
 {
     sl_rc rc = sl_inventory_list_keeper(h->shards, h->keeper, SL_OBJECT_SHARD, err);
@@ -232,9 +243,11 @@ static sl_rc recheck_keeper(const struct recheck *recheck, size_t slot, struct s
     SL_AUTO_FREE(inventory) *shards = NULL, *entries = NULL;
     const struct sl_inventory_args storage = { .home = o->args->home, .vault = o->args->vault };
 
+    /* The keeper is unreachable: for example, its disk is absent, or another disk is mounted
+     * there. */
     if (sl_vault_open_keeper(o->os, recheck->vault, o->slots[slot].queue.keeper_index, false, &k,
                              err) != SL_OK)
-        return SL_E_RETRY; /* no disk there, or another */
+        return SL_E_RETRY;
     SL_TRY(sl_spool_open(o->args->home, o->args->vault, &spool, err));
     SL_TRY(sl_inventory_new(&storage, &shards, err));
     SL_TRY(sl_inventory_new(&storage, &entries, err));
@@ -245,15 +258,15 @@ static sl_rc recheck_keeper(const struct recheck *recheck, size_t slot, struct s
                           .spool = spool,
                           .optional = recheck->vault->net.optional };
     sl_rc rc = read_keeper_listings(&h, err);
-    if (!h.can_list) { /* its hands have lines of their own */
+    if (!h.can_list) { /* The query workers open their own connections. */
         sl_keeper_free(k);
         h.keeper = k = NULL;
     }
     return rc == SL_OK ? check_all_sessions(o, slot, &h, err) : rc;
 }
 
-/* Who lacks something already, or proves nothing to this machine, does not count, whatever
- * it says. */
+/* A keeper that already lacks data, or whose copies this machine cannot verify, does not count for
+ * the verdict, so it is not asked. */
 static bool keeper_needs_recheck(const struct offload *o, size_t slot)
 {
     uint32_t keeper_bit = 1u << o->slots[slot].queue.keeper_index;
@@ -281,7 +294,8 @@ static void record_recheck_result(struct offload *o, size_t slot, sl_rc rc,
         o->answered_slots |= 1u << slot;
     else if (rc == SL_E_CANCELLED)
         o->stopped = true;
-    else if (rc != SL_E_RETRY) { /* else it is away, which others say */
+    else if (rc != SL_E_RETRY) {
+        /* SL_E_RETRY means that the keeper is unreachable, which is reported elsewhere. */
         (void)snprintf(
             text, sizeof text,
             _("cannot check whether keeper '%s' still has the data that was sent to it: %s"),
@@ -318,9 +332,10 @@ sl_rc sl_offload_recheck_keepers(struct offload *o, struct sl_err *err)
         free(vault);
         return sl_fail_memory(err);
     }
-    *vault = *o->args->vault; /* borrowed keys and all */
+    *vault = *o->args->vault; /* This shallow copy borrows the keys. */
     vault->net.tries = 1;
-    /* A keeper that does not answer before the lanes start is asked again at the end. */
+    /* Do not wait long for a keeper unless the verdict needs it. One that does not answer before
+     * the uploads start is asked again at the end. */
     vault->net.optional = o->uploader == NULL || !needs_more_copies(o);
     *recheck = (struct recheck){ .o = o, .vault = vault };
     sl_threads_parallel_for(o->slot_count, must_query_serially(o) ? 1 : KEEPERS_AT_ONCE,

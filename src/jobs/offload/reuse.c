@@ -14,7 +14,8 @@
 
 /* ---- before the card is read ---- */
 
-/* Only who can read the locker may look into its packs, and only care can have them proved. */
+/* Comparing old packs requires the locker's private key, and verifying them at the keepers requires
+ * the journal key. */
 bool sl_offload_can_reuse(const struct offload *o)
 {
     const struct sl_vault *v = o->args->vault;
@@ -23,7 +24,7 @@ bool sl_offload_can_reuse(const struct offload *o)
            v->locker_identities[o->args->locker] != NULL;
 }
 
-/* A line that is dead holds up no card: reuse/ has little patience. */
+/* The search has short timeouts, so a dead connection does not delay the card. */
 static struct sl_reuse_args make_reuse_args(const struct offload *o)
 {
     return (struct sl_reuse_args){ .os = o->os,
@@ -42,7 +43,7 @@ static struct sl_reuse_args make_reuse_args(const struct offload *o)
                                    .low_memory = o->args->low_memory };
 }
 
-/* Who does not prove now what this roll refers to does not count. */
+/* A keeper counts for the verdict only if its copies of the reused packs are verified now. */
 static sl_rc reverify_reused_packs(struct offload *o, struct sl_err *err)
 {
     const struct sl_reuse_args args = make_reuse_args(o);
@@ -53,7 +54,8 @@ static sl_rc reverify_reused_packs(struct offload *o, struct sl_err *err)
     sl_rc rc =
         sl_reuse_reverify_roll(&args, &o->state.roll, o->state.total_parts, &verified, &cause);
     o->not_reverified = ~verified;
-    o->state.reused_unverified &= ~verified; /* who was away when it was referred to may be back */
+    /* A keeper that was unreachable when the packs were first reused may be back now. */
+    o->state.reused_unverified &= ~verified;
     if (rc == SL_E_CANCELLED)
         return sl_fail(err, rc, "%s", cause.text);
     (void)snprintf(text, sizeof text,
@@ -79,7 +81,7 @@ static sl_rc reverify_and_search_rolls(struct offload *o, struct sl_err *err)
 {
     o->reader.reused_files = o->state.reused_files;
     o->reader.reused_bytes = o->state.reused_bytes;
-    o->not_reverified = UINT32_MAX; /* nobody was asked yet */
+    o->not_reverified = UINT32_MAX; /* No keeper has been asked yet. */
     SL_TRY(sl_offload_reverify_reused(o, err));
     if (o->parts_before == 0 || o->state.reused_bytes == 0)
         o->not_reverified = 0;
@@ -98,7 +100,7 @@ sl_rc sl_offload_find_reusable_files(struct offload *o, struct sl_err *err)
 {
     sl_rc rc = reverify_and_search_rolls(o, err);
 
-    if (o->args->journal != NULL) /* packs need the memory */
+    if (o->args->journal != NULL) /* Free the journal, because the pack buffers need its memory. */
         sl_journal_free(SL_TAKE(*o->args->journal));
     return rc;
 }
@@ -115,7 +117,7 @@ size_t sl_offload_reuse_memory_bytes(const struct offload *o)
                : reuse->file_count * sizeof *reuse->files + extents * sizeof *reuse->extents;
 }
 
-/* ---- one file ---- */
+/* ---- reading one reused file ---- */
 
 void sl_offload_look_up_reused_file(struct offload *o)
 {
@@ -139,7 +141,8 @@ void sl_offload_look_up_reused_file(struct offload *o)
     r->extent_from = 0;
 }
 
-/* The extent in which the file goes on, which begins at r->extent_from. */
+/* Returns the extent that contains the reader's offset in the file. r->extent_from becomes the file
+ * offset at which that extent begins. */
 static const struct sl_reuse_extent *seek_current_extent(struct offload *o)
 {
     struct reader *r = &o->reader;
@@ -150,7 +153,7 @@ static const struct sl_reuse_extent *seek_current_extent(struct offload *o)
     return &x[r->extent];
 }
 
-/* It goes on where the line's last extent ends. */
+/* Returns whether `x` begins exactly where the manifest line's last extent ends. */
 static bool continues_last_extent(const struct sl_manifest_line *l, const struct sl_extent *x)
 {
     const struct sl_extent *last = l->extent_count > 0 ? &l->extents[l->extent_count - 1] : NULL;
@@ -159,8 +162,8 @@ static bool continues_last_extent(const struct sl_manifest_line *l, const struct
            memcmp(last->entry, x->entry, sizeof x->entry) == 0;
 }
 
-/* Note where the next bytes lie; false where line or part have no room for it, or the part has
- * lasted long enough. */
+/* Records where in an old pack the next bytes are. Returns false if the manifest line or the part
+ * cannot take another reference, or if the part should end. */
 static bool try_add_reused_extent(struct offload *o, const struct sl_extent *x)
 {
     struct reader *r = &o->reader;

@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Fourth pipeline stage: passes a checked pack to the keepers' upload queues, one shard each. The
- * flight becomes free again when no queue needs its memory.
+ * pack buffer becomes free again when no queue needs its memory.
  */
 #include <string.h>
 
 #include "base/message.h"
 #include "offload/internal.h"
 
-/* Everything that the entry says of a pack is fixed when it leaves. */
+/* The part's entry needs each pack's header and nonce, so they are copied before the buffer is
+ * reused. */
 static sl_rc save_pack_header_in_part(struct pending_part *p, const struct pack_buffer *buffer,
                                       struct sl_err *err)
 {
@@ -18,7 +19,7 @@ static sl_rc save_pack_header_in_part(struct pending_part *p, const struct pack_
     return SL_OK;
 }
 
-/* Its part waits for as many receipts as there are keepers. */
+/* For each of its packs, the part waits for one upload result from every keeper. */
 static void register_pack_with_part(struct offload *o, struct pack_buffer *buffer,
                                     struct pending_part *p)
 {

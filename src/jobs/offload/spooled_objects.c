@@ -34,7 +34,7 @@ static sl_rc write_spooled_to_ledger(struct offload *o, struct sl_view list, str
     return rc;
 }
 
-/* Lanes go on meanwhile: what is written down is a copy. */
+/* The list is copied before it is written, because the upload queues keep adding to it. */
 sl_rc sl_offload_save_spooled_list(struct offload *o, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) copy = sl_buf_upto(SIZE_MAX / 2);
@@ -54,7 +54,7 @@ sl_rc sl_offload_save_spooled_list(struct offload *o, struct sl_err *err)
     return sl_ledger_refresh(o->ledger, &o->state.ledger_to, err);
 }
 
-/* Of what one run gave its keepers, all that went into the spool first. */
+/* Finds in the ledger which of one session's shards or entries went into the spool. */
 static sl_rc load_spooled_of_kind(struct offload *o, const struct sl_name_key *names,
                                   enum sl_object_kind kind, uint64_t count, struct sl_err *err)
 {
@@ -75,7 +75,8 @@ static sl_rc load_spooled_of_kind(struct offload *o, const struct sl_name_key *n
     return SL_OK;
 }
 
-/* Names are made again from the sessions' keys: no list of them lies in this home. */
+/* The key folder stores no list of object names, so they are derived again from the sessions'
+ * keys. */
 static sl_rc load_spooled_of_all_sessions(struct offload *o, struct sl_err *err)
 {
     size_t sessions = sl_state_session_count(&o->state);
@@ -98,7 +99,9 @@ sl_rc sl_offload_load_spooled_list(struct offload *o, struct sl_err *err)
 {
     const struct sl_ledger_range range = { o->state.ledger_from, o->state.ledger_to };
 
-    if (o->state.legacy_spool_count > 0) { /* of release 0.1: it becomes rows with the next state */
+    /* A state saved by release 0.1 has its own list, which moves to the ledger when the next state
+     * is saved. */
+    if (o->state.legacy_spool_count > 0) {
         SL_TRY(sl_ledger_refresh(o->ledger, &o->state.ledger_from, err));
         o->state.ledger_to = o->state.ledger_from;
         return sl_state_load_legacy_spool_list(o->state_file, o->state.legacy_spool_count,

@@ -16,23 +16,29 @@
 #include "pipeline/threads.h"
 
 #define CLIPS_MAX       10000u
-#define PICTURES_BYTES  (32u << 20) /* some 4,000: a page that a browser still opens */
+/* This allows about 4,000 thumbnails, so that a browser can still open the report. */
+#define PICTURES_BYTES  (32u << 20)
 #define SECOND_NS       UINT64_C(1000000000)
-#define CLIP_TIMEOUT_NS (60 * SECOND_NS) /* for one clip, on a machine that is busy */
-#define WAIT_NS         (4 * SECOND_NS)  /* once the card is read; or, if that is more, ... */
-#define WAIT_DIVISOR    50u              /* ... this part of the time that its reading took */
+/* This is enough for one clip even on a busy machine. */
+#define CLIP_TIMEOUT_NS (60 * SECOND_NS)
+/* After the card is read, unfinished thumbnails get at least this much time. */
+#define WAIT_NS         (4 * SECOND_NS)
+/* The wait is the card's reading time divided by this, if that is longer than WAIT_NS. */
+#define WAIT_DIVISOR    50u
 
 struct sl_thumbnails {
     const struct sl_offload_args *args;
     struct sl_card *card;
-    struct sl_proxy_scan *scan; /* until it begins */
+    /* collects the clips during the walk; NULL once the work has started */
+    struct sl_proxy_scan *scan;
     struct sl_proxy_pairs clips;
-    struct sl_thumbnail *results;         /* each belongs to the hand that took it */
-    uint64_t start_ns, max_picture_bytes; /* of all pictures */
-    bool card_failing;                    /* the card */
+    /* one for each clip; only the thread that claimed the clip writes it */
+    struct sl_thumbnail *results;
+    uint64_t start_ns, max_picture_bytes;
+    bool card_failing; /* the card has unreadable areas, so no more clips are read */
     struct sl_threads *worker;
     struct sl_mutex *mutex;
-    /* The gate's: */
+    /* The mutex guards the following members. */
     size_t next;
     uint64_t deadline_ns;
     enum sl_media_sandbox_status sandbox;
@@ -41,7 +47,8 @@ struct sl_thumbnails {
     bool full;
 };
 
-struct clip_timer { /* of one clip */
+/* the time limit for one clip */
+struct clip_timer {
     struct sl_thumbnails *thumbs;
     uint64_t deadline_ns;
 };
@@ -74,10 +81,10 @@ static bool should_stop_clip(void *ctx)
     return should_stop(t->thumbs) || now_ns(t->thumbs) >= t->deadline_ns;
 }
 
-/* ---- one clip ---- */
+/* ---- processing one clip ---- */
 
-/* The cage is tried only once a clip has failed: where all is well that would be two programs for
- * nothing. */
+/* The sandbox is tested only after a clip has failed, because the test starts two extra
+ * processes. */
 static bool is_sandbox_unavailable(struct sl_thumbnails *thumbs, bool may_test)
 {
     sl_mutex_lock(thumbs->mutex);
@@ -94,7 +101,8 @@ static bool is_sandbox_unavailable(struct sl_thumbnails *thumbs, bool may_test)
     return sandbox != SL_MEDIA_SANDBOX_WORKS;
 }
 
-/* Scratch that failed once may lack a piece: it takes no more, and what it has stays right. */
+/* A failed write may leave the scratch file incomplete. Nothing more is added after that, so that
+ * the earlier thumbnails stay valid. */
 static enum sl_thumbnail_result save_thumbnail(struct sl_thumbnails *thumbs,
                                                struct sl_thumbnail *thumb, struct sl_view jpeg)
 {
@@ -152,7 +160,7 @@ static enum sl_thumbnail_result open_and_process_clip(struct sl_thumbnails *thum
     return result;
 }
 
-/* ---- all of them ---- */
+/* ---- processing all clips ---- */
 
 static void process_clips(void *ctx, size_t)
 {
@@ -167,7 +175,7 @@ static void process_clips(void *ctx, size_t)
             break;
         thumb->result = open_and_process_clip(thumbs, thumb);
     }
-    sl_wipe_stack_deep(); /* of names and pictures */
+    sl_wipe_stack_deep(); /* The stack may hold file names and pictures. */
 }
 
 sl_rc sl_thumbnails_new(const struct sl_offload_args *args, struct sl_card *card,
@@ -206,8 +214,8 @@ void sl_thumbnails_scan_item(struct sl_thumbnails *thumbs, const struct sl_card_
     sl_proxy_scan_item(thumbs->scan, item);
 }
 
-/* A home that is nearly full has room for no more than stays in memory, here and in the report:
- * what it has left is the roll's. */
+/* If the key folder's disk is nearly full, the roll needs the remaining space. Thumbnails are then
+ * limited to what the scratch files, here and for the report, can keep in memory. */
 static uint64_t thumbnail_space_limit(const struct sl_thumbnails *thumbs)
 {
     const struct sl_os *os = thumbs->args->os;
@@ -239,7 +247,7 @@ sl_rc sl_thumbnails_start(struct sl_thumbnails *thumbs, bool *has_clips, struct 
     if (thumbs->scan != NULL) {
         SL_TRY(list_clips(thumbs, err));
         thumbs->start_ns = now_ns(thumbs);
-        /* without a hand all is done at the end */
+        /* If there is no worker thread, sl_thumbnails_finish() processes the clips. */
         if (thumbs->clips.count > 0 && !thumbs->args->one_thread)
             (void)sl_threads_start(1, process_clips, NULL, thumbs, &thumbs->worker, NULL);
     }

@@ -17,7 +17,7 @@
 enum sl_thumbnail_result {
     SL_THUMBNAIL_LATE, /* the card was fully read before this clip was processed */
     SL_THUMBNAIL_OK,
-    SL_THUMBNAIL_AUDIO_ONLY,     /* audio only */
+    SL_THUMBNAIL_AUDIO_ONLY,
     SL_THUMBNAIL_NO_PICTURE,     /* metadata was read, but no picture could be decoded */
     SL_THUMBNAIL_NO_SPACE,       /* no space for another thumbnail */
     SL_THUMBNAIL_UNKNOWN_FORMAT, /* unknown format, by its first bytes; no program was started */
@@ -53,10 +53,10 @@ SL_OWNED(thumbnails)
 
 /* Call this for each item of the walk that precedes the read. */
 void sl_thumbnails_scan_item(struct sl_thumbnails *thumbs, const struct sl_card_item *item);
-/* Call this after the walk. Starts the work unless it has already started. Sets *has_clips if the
+/* Call this after the walk. Starts the work unless it has already started, and reports whether the
  * card has clips. */
 sl_rc sl_thumbnails_start(struct sl_thumbnails *thumbs, bool *has_clips, struct sl_err *err);
-/* Returns the approximate memory use, in bytes, once the work has started. `thumbs` may be NULL. */
+/* Returns the approximate memory use once the work has started. `thumbs` may be NULL. */
 size_t sl_thumbnails_memory_bytes(const struct sl_thumbnails *thumbs);
 /* Stops all further reads from the card. Call this when the card has unreadable areas. */
 void sl_thumbnails_stop_reading_card(struct sl_thumbnails *thumbs);

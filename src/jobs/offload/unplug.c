@@ -17,7 +17,7 @@ bool sl_unplug_applies(const struct offload *o)
     return o->unplug != NULL || o->os->cannot_bypass_cache;
 }
 
-/* `keepers`: bit i is keeper i of the vault. */
+/* Bit i of `keepers` selects keeper i of the production. */
 static struct sl_unplug_answer prompt_user(const struct sl_offload_args *args,
                                            struct sl_unplug_request request, uint32_t keepers)
 {
@@ -63,7 +63,7 @@ static sl_rc fail_not_started(struct sl_err *err)
 
 /* ---- before copying ---- */
 
-/* A server cannot be unplugged, so it is always among them. */
+/* A server cannot be unplugged, so it always counts as missing. */
 static uint32_t find_missing_keepers(const struct sl_offload_args *args)
 {
     uint32_t missing = 0;
@@ -117,7 +117,7 @@ void sl_unplug_free(struct unplug *u)
 {
     if (u == NULL)
         return;
-    sl_wipe(u, sizeof *u); /* it has names from the card */
+    sl_wipe(u, sizeof *u); /* The struct contains file names from the card. */
     free(u);
 }
 
@@ -205,7 +205,7 @@ sl_rc sl_unplug_require_keepers(struct offload *o, struct sl_err *err)
     return rc == SL_OK ? SL_OK : sl_fail_kind(err, rc, "keepers-away");
 }
 
-/* ---- the facts ---- */
+/* ---- facts for the verdict ---- */
 
 void sl_unplug_add_card_facts(const struct unplug *u, struct sl_verdict_facts *f)
 {
@@ -242,5 +242,7 @@ void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_k
     if (s->pull != SL_PULL_RETURNED)
         return;
     ret->state = s->read_back;
-    ret->spooled = 0; /* PAGE-10: only entries that were written after the read-back can wait */
+    /* PAGE-10: the spool can hold only entries written after the read-back, and the verdict does
+     * not depend on those. */
+    ret->spooled = 0;
 }

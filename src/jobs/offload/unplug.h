@@ -24,7 +24,7 @@ struct unplug_slot {
     struct sl_keeper_location location;
     enum sl_domain_overlap overlap;
     enum sl_pull_state pull;
-    uint32_t went_with; /* the seats that disappeared together with it */
+    uint32_t went_with; /* the slots that disappeared together with it */
     /* result of the read-back; SL_COPY_UNREACHABLE until there is one */
     enum sl_copy_state read_back;
 };
@@ -49,8 +49,8 @@ struct unplug {
 
 /* Returns true in a guided offload, and in one that only a guided offload can finish (SAFE-26). */
 bool sl_unplug_applies(const struct offload *o);
-/* Waits until every keeper is connected, or adds the missing ones to in->without. A missing keeper
- * would fill the spool with its share of the card. */
+/* Waits until every keeper is connected, or adds the missing ones to args->without. A missing
+ * keeper would fill the spool with its share of the card. */
 sl_rc sl_unplug_wait_for_keepers(struct sl_offload_args *args, struct sl_err *err);
 sl_rc sl_unplug_new(struct offload *o, struct sl_err *err);
 void sl_unplug_free(struct unplug *u);
@@ -77,7 +77,7 @@ void sl_unplug_prompt_to_eject(struct offload *o);
 
 /* ---- read_back.c. The first four do nothing unless sl_unplug_applies(). ---- */
 
-/* Records the checksum of an object for a seat. Thread-safe; the mutex must not be held. */
+/* Records the checksum of an object for a keeper slot. Thread-safe; the mutex must not be held. */
 sl_rc sl_unplug_record_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
                                 uint64_t number, const struct sl_view *pieces, size_t count,
                                 struct sl_err *err);

@@ -11,10 +11,11 @@
 #include "offload/internal.h"
 
 #define POLL_MS   250u
-#define GONE_MS   3000u /* PAGE-4 */
-#define RETURN_MS 5000u /* a desktop has mounted a disk by then */
+/* PAGE-4: a disk counts as unplugged only if it stays absent for this long. */
+#define GONE_MS   3000u
+#define RETURN_MS 5000u /* This is long enough for a desktop to mount a disk that was plugged in. */
 
-/* ---- looking ---- */
+/* ---- detecting which disks are connected ---- */
 
 static sl_rc open_keeper(const struct offload *o, size_t slot, struct sl_keeper **ret)
 {
@@ -22,7 +23,8 @@ static sl_rc open_keeper(const struct offload *o, size_t slot, struct sl_keeper 
                                 ret, NULL);
 }
 
-/* With two copies of a keeper's folder connected, nobody knows which one was unplugged. */
+/* A keeper does not count as connected while two copies of its folder are present, because we could
+ * not tell which one was unplugged. */
 static uint32_t connected_slots(const struct offload *o, uint32_t among)
 {
     uint32_t slots = 0;
@@ -35,7 +37,8 @@ static uint32_t connected_slots(const struct offload *o, uint32_t among)
     return slots;
 }
 
-/* A keeper that gives any other error is neither connected nor gone. */
+/* Only "unreachable" and "not found" count. A keeper that gives any other error is neither
+ * connected nor absent. */
 static uint32_t absent_slots(const struct offload *o, uint32_t among)
 {
     uint32_t slots = 0;
@@ -65,7 +68,7 @@ static struct device_set confirm_devices_absent(const struct offload *o, struct 
     }
 }
 
-/* ---- recording ---- */
+/* ---- tracking the state of each disk ---- */
 
 static void set_pull_state(struct unplug *u, uint32_t slots, enum sl_pull_state pull)
 {
@@ -74,7 +77,7 @@ static void set_pull_state(struct unplug *u, uint32_t slots, enum sl_pull_state 
             u->slots[i].pull = pull;
 }
 
-/* The seats in this state that can still come to count. */
+/* Returns the keepers in the state `pull` that could still count for the verdict. */
 static uint32_t usable_slots_in_state(const struct offload *o, enum sl_pull_state pull)
 {
     uint32_t slots = 0;
@@ -106,7 +109,7 @@ static void test_keepers_writable(struct offload *o, uint32_t slots)
     }
 }
 
-/* ---- the steps ---- */
+/* ---- the steps for the user ---- */
 
 /* Returns true if the user says that the step is done. */
 static bool ask_user_to_do_step(struct offload *o, enum sl_unplug_step step, uint32_t slots,
@@ -123,7 +126,7 @@ static bool ask_user_to_do_step(struct offload *o, enum sl_unplug_step step, uin
     return answer.reply == SL_UNPLUG_YES;
 }
 
-/* Those that the user does not bring back are marked as gone. */
+/* Keepers that the user does not reconnect are marked as gone. */
 static void ask_to_reconnect_disks(struct offload *o, uint32_t slots)
 {
     for (bool again = false;
@@ -134,7 +137,8 @@ static void ask_to_reconnect_disks(struct offload *o, uint32_t slots)
     set_pull_state(o->unplug, slots, SL_PULL_GONE);
 }
 
-/* A keeper that is missing before a step would seem to go with whatever is pulled in it. */
+/* A keeper that is already missing before a step would seem to be on the disk that is unplugged in
+ * that step. */
 static void ask_to_connect_missing(struct offload *o)
 {
     const uint32_t slots = slots_expected_connected(o);
@@ -156,7 +160,9 @@ static void guide_card_removal(struct offload *o)
         if (!gone.card)
             continue;
         u->card = CARD_PULLED;
-        char copy[SL_PATH_MAX + 1]; /* a copy of the card must not be read in its place */
+        /* If another drive holds a copy of the card, do not search the drives later: the copy could
+         * be read instead of the card. */
+        char copy[SL_PATH_MAX + 1];
         u->seeks_card = o->os->cannot_bypass_cache && !sl_unplug_find_card(o, copy);
         for (size_t i = 0; i < o->slot_count; i++)
             if ((gone.slots >> i & 1) != 0)
@@ -209,7 +215,7 @@ static uint32_t slots_not_read_back(const struct offload *o)
     return slots;
 }
 
-/* A cable that slips during the reading costs only that disk's reading. */
+/* If a disk is disconnected during the read-back, only that disk is read again. */
 static void read_back_card_and_disks(struct offload *o)
 {
     struct unplug *u = o->unplug;
@@ -221,7 +227,8 @@ static void read_back_card_and_disks(struct offload *o)
                                       ~connected_slots(o, slots_not_read_back(o)));
         if (!u->gave_up)
             sl_unplug_read_back(o, slots_not_read_back(o));
-        /* SAFE-4: the disks may have taken hours longer than the card. */
+        /* SAFE-4: check that the card is still present and unchanged, because reading the disks may
+         * have taken hours longer. */
         if (u->card == CARD_SAME && !sl_unplug_card_is_back(o))
             u->card = CARD_PULLED;
         more =
@@ -254,7 +261,8 @@ sl_rc sl_unplug_run_steps(struct offload *o, struct sl_err *err)
         guide_disk_removals(o);
         read_back_card_and_disks(o);
     }
-    for (size_t i = 0; i < o->slot_count; i++) /* the next run then sends the card again */
+    /* Record which keepers lost data, so that the next run sends the card again. */
+    for (size_t i = 0; i < o->slot_count; i++)
         if (sl_copy_is_lost(u->slots[i].read_back))
             o->state.held_or_spooled &= ~(1u << o->slots[i].queue.keeper_index);
     u->finished = true;
@@ -265,7 +273,8 @@ void sl_unplug_prompt_to_eject(struct offload *o)
 {
     uint32_t slots = 0;
 
-    for (size_t i = 0; i < o->slot_count; i++) /* the others may be built in */
+    /* Ask only about disks that were unplugged before. The others may be internal disks. */
+    for (size_t i = 0; i < o->slot_count; i++)
         slots |= o->unplug->slots[i].went_with != 0 ? 1u << i : 0;
     for (bool again = false; (slots = connected_slots(o, slots)) != 0; again = true)
         if (sl_unplug_prompt_step(o, SL_UNPLUG_EJECT, slots, again).reply != SL_UNPLUG_YES)

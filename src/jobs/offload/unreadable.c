@@ -39,7 +39,7 @@ static struct unreadable_item *find_item_by_path(const struct unreadable_list *l
     return NULL;
 }
 
-/* With the gate held. *is_new: it was not known. */
+/* The offload's mutex must be held. Sets *is_new if the path was not in the list. */
 static sl_rc add_or_update_item(struct unreadable_list *list, struct sl_view path,
                                 const struct unreadable_item *record, bool *is_new,
                                 struct sl_err *err)
@@ -142,8 +142,8 @@ static bool is_skippable_error(struct offload *o, const struct sl_err *cause)
     return sl_card_is_bad_area(cause) && !sl_card_is_gone(o->card);
 }
 
-/* Nothing of it gets a line in this part's manifest: what packs hold of it already belongs to no
- * file, and check.c compares it with nothing. */
+/* The skipped file gets no line in this part's manifest. Any of its data that is already in packs
+ * belongs to no file, and check.c does not compare it. */
 sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *cause,
                                       struct sl_err *err)
 {

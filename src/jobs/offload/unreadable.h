@@ -39,7 +39,7 @@ struct unreadable_list { /* guarded by the offload's mutex: the check stage also
 struct rescue { /* used by the reader only: recovers files one at a time, front to back */
     struct offload *offload;
     size_t next;                    /* index of the next bad item */
-    struct generated_file clip;     /* the recovered data of the current file; has no `text` */
+    struct generated_file clip;     /* the recovered data of the current file; has no `content` */
     struct generated_file gap_list; /* the list of missing ranges; stored last */
     bool started, ended;            /* whether the list was started and finished */
     struct unreadable_item item;

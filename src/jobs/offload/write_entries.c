@@ -9,11 +9,12 @@
 #include "journal/bundle.h"
 #include "offload/internal.h"
 
-/* A weak proof, or none, counts against its keeper as long as this roll is not done; not one of a
- * session that holds nothing of it. */
+/* If a keeper's copy was verified only from memory, or not at all, the state remembers that until
+ * the roll is done. A session that only records a verdict is ignored, because it holds none of the
+ * roll. */
 static void record_unverified_keepers(struct offload *o)
 {
-    sl_mutex_lock(o->mutex); /* lanes are at the next part */
+    sl_mutex_lock(o->mutex); /* The upload queues are already working on the next part. */
     for (size_t i = 0; i < o->slot_count && !o->verdict_only; i++) {
         const struct sl_upload_status *queue = sl_uploader_queue_status(o->uploader, i);
         o->state.read_from_cache |=
@@ -40,7 +41,9 @@ static sl_rc save_resume_state(struct offload *o, const struct sl_encrypted_entr
         SL_TRY(sl_unplug_record_checksum(o, i, SL_OBJECT_ENTRY, entry->number, &bytes, 1, err));
     }
     SL_TRY(sl_unplug_save_checksums(o, err));
-    if (o->misread_pending) /* after a kill, the old state reveals the difference again */
+    /* Keep the old state until the misread entry is written. After a crash, the next run then
+     * detects the misread again. */
+    if (o->misread_pending)
         return SL_OK;
     return sl_state_save(o->state_file, &o->state, copies, entry->count, err);
 }
@@ -62,14 +65,15 @@ static sl_rc write_entry(struct offload *o, struct sl_entry_args args, const str
     return sl_offload_send_entry(o, &entry, err);
 }
 
-/* An entry that has nothing but a body for care. */
+/* Writes an entry that has only a journal body, which is the part that the journal key decrypts. */
 static sl_rc write_simple_entry(struct offload *o, uint32_t kind, const struct sl_buf *body,
                                 struct sl_err *err)
 {
     return write_entry(o, (struct sl_entry_args){ .kind = kind }, body, err);
 }
 
-/* BUNDLE-4. The bundle precedes the parts, so a keeper that lacks it does not count. */
+/* BUNDLE-4: a session that writes a roll stores its author's bundle. The bundle precedes the parts,
+ * so a keeper that lacks it does not count. */
 static sl_rc write_opening_and_bundle(struct offload *o, const struct sl_buf *opened,
                                       struct sl_err *err)
 {
@@ -120,7 +124,8 @@ sl_rc sl_offload_write_misread_entry(struct offload *o, struct sl_err *err)
     return write_simple_entry(o, SL_ENTRY_MISREAD, &body, err);
 }
 
-/* BODY-23: it is the entry before the verdict, and durable before that is written. */
+/* BODY-23: a qualification (a condition on the verdict) is the entry just before the verdict, and
+ * must be durable before the verdict is written. */
 static sl_rc write_qualification_entry(struct offload *o, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
@@ -132,18 +137,21 @@ static sl_rc write_qualification_entry(struct offload *o, struct sl_err *err)
     return write_simple_entry(o, SL_ENTRY_QUALIFICATION, &body, err);
 }
 
-/* For whoever can ask keepers that prove nothing to this machine. If it does not come about, the
- * same offload run again says it; the verdict spoken here does not depend on it. */
+/* This entry lets another machine give a verdict later, by verifying keepers that this one cannot.
+ * A failure is only a warning: repeating the offload writes the entry, and this run's verdict does
+ * not depend on it. */
 void sl_offload_write_verdict_entry(struct offload *o)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
+    /* A guided offload claims no verified keepers here, because they depend on the user's answers
+     * (PAGE-10). */
     struct sl_verdict_body fields = { .flags = sl_offload_verdict_flags(o),
                                       .roll = o->state.roll,
                                       .parts = o->state.total_parts,
                                       .packs = o->state.total_packs,
                                       .need = o->args->vault->need,
-                                      .verified = o->unplug == NULL ? sl_offload_verified_slots(o)
-                                                                    : 0 }; /* PAGE-10 */
+                                      .verified =
+                                          o->unplug == NULL ? sl_offload_verified_slots(o) : 0 };
     struct sl_err cause = { 0 };
 
     memcpy(fields.last_part, o->state.last_part, sizeof fields.last_part);
@@ -156,8 +164,8 @@ void sl_offload_write_verdict_entry(struct offload *o)
         o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, cause.text);
 }
 
-/* The last entry of a session. If it does not come about the session is a chain that stops, which
- * is no loss: nothing depends on it. */
+/* Writes the last entry of the session. A failure is ignored, because nothing depends on this
+ * entry. */
 void sl_offload_close_session(struct offload *o)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
@@ -167,7 +175,7 @@ void sl_offload_close_session(struct offload *o)
         (void)write_simple_entry(o, SL_ENTRY_CLOSED, &body, NULL);
 }
 
-/* ---- a part becomes an entry ---- */
+/* ---- writing a part as an entry ---- */
 
 static void fill_part_fields(const struct offload *o, const struct pending_part *p,
                              struct sl_part *part)
@@ -245,7 +253,8 @@ sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, str
     uint32_t stored = 0;
     for (unsigned i = 0; i < o->slot_count; i++)
         stored |= (p->stored_slots >> i & 1) << o->slots[i].queue.keeper_index;
-    o->state.held_or_spooled &= stored; /* a keeper left out of this run lacks this part */
+    /* A keeper that was left out of this run lacks this part. */
+    o->state.held_or_spooled &= stored;
     if (p->journal_body.earlier_count > 0)
         o->state.reused_unverified |= ~o->reuse->verified;
     o->state.reused_files = p->reused_files;
