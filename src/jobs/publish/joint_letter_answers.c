@@ -15,7 +15,8 @@
 
 #define ID_INFO           "safelight/1 joint name"
 #define ANSWERS_INFO      "safelight/1 joint answers"
-/* files, by the first digit of an id: one would be too long for a drawer */
+/* The answers are split into files by the first hex digit of the signer's id, because a single file
+ * could exceed SL_SECRET_FILE_BYTES_MAX. */
 #define ANSWER_FILE_COUNT 16u
 #define ROW_BYTES         (SL_SIGNER_ID_BYTES + 1u)
 
@@ -40,7 +41,7 @@ static struct sl_joint_signer *find_signer_by_id(const struct sl_joint_signers *
     return NULL;
 }
 
-/* ---- answers in the home: rows of an id and one byte ---- */
+/* ---- saved answers: each row is a signer's id and one byte for the answer ---- */
 
 static sl_rc read_answer_file(const struct sl_joint_signers *signers, unsigned id_digit,
                               char name[SL_SECRET_FILE_NAME_MAX + 1], struct sl_buf *rows,
@@ -127,7 +128,7 @@ sl_rc sl_joint_answers_save(const struct sl_joint_signers *signers, struct sl_er
     return SL_OK;
 }
 
-/* ---- opening ---- */
+/* ---- decrypting the names ---- */
 
 struct decryptor {
     struct sl *sl;
@@ -156,7 +157,8 @@ static sl_rc add_signer(struct sl_joint_signers *signers, const struct sl_joint_
     return SL_OK;
 }
 
-/* Why it is no name under this letter; NULL: it is one. */
+/* Parses a decrypted name into *ret. Returns NULL if it is a valid name for this letter, and
+ * otherwise the reason why it is not. */
 static const char *parse_name_or_explain(const struct decryptor *decryptor, sl_rc decrypt_rc,
                                          struct sl_view plain, struct sl_joint_name *ret)
 {
@@ -168,7 +170,7 @@ static const char *parse_name_or_explain(const struct decryptor *decryptor, sl_r
     if (!sl_joint_name_read(plain, ret))
         return _("the decrypted text is not a valid name for the joint letter, so it does not "
                  "count as a signer");
-    /* LETTER-5 */
+    /* LETTER-5: a name counts only for the letter whose hash it contains. */
     if (!sl_constant_time_equal(ret->letter_hash, decryptor->signers->letter_hash,
                                 sizeof ret->letter_hash))
         return _("the person signed another text, or agreed to another minimum number of signers, "
@@ -196,7 +198,9 @@ static sl_rc decrypt_name(const struct decryptor *decryptor,
         decryptor->result->strange++;
         return SL_OK;
     }
-    /* LETTER-8: ids are typed, and a shell keeps them. Without the key no name can be tried. */
+    /* LETTER-8: identical names get the same id, and count once. Typed ids stay in the shell's
+     * history, so the id depends on the locker's key: without it, nobody can test a guessed
+     * name. */
     sl_hkdf_sha256(sl_secret_expose(decryptor->key), sl_buf_view(&plain), sl_view_of(ID_INFO), id,
                    sizeof id);
     if (find_signer_by_id(decryptor->signers, id) == NULL)

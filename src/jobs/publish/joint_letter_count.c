@@ -18,8 +18,8 @@
 #include "publish/release_folder.h"
 #include "text/text.h"
 
-#define HEADER_BYTES         168u /* of an age file for one recipient */
-#define EPHEMERAL_KEY_OFFSET 32u  /* where it has the key that was drawn for it */
+#define HEADER_BYTES         168u /* size of an age header with one recipient */
+#define EPHEMERAL_KEY_OFFSET 32u  /* offset of the random ephemeral public key in that header */
 #define EPHEMERAL_KEY_BYTES  43u
 
 _Static_assert(SL_JOINT_ENCRYPTED_BYTES ==
@@ -30,7 +30,7 @@ struct name_scan {
     struct sl_release_folder folder;
     struct sl_joint_collection *collected;
     struct sl_joint_counted *counted;
-    char path[SL_PATH_MAX + 1]; /* of the file at hand, and what was found in it: */
+    char path[SL_PATH_MAX + 1]; /* the current file; the next two members count the names in it */
     unsigned found, damaged;
 };
 
@@ -42,9 +42,10 @@ void sl_joint_collection_clear(struct sl_joint_collection *collected)
     *collected = (struct sl_joint_collection){ 0 };
 }
 
-/* ---- one name ---- */
+/* ---- one encrypted name ---- */
 
-static bool is_encrypted_name(struct sl_view file) /* LETTER-2 */
+/* LETTER-2: an encrypted name is an age file of a fixed size, with one recipient. */
+static bool is_encrypted_name(struct sl_view file)
 {
     size_t header_len = 0;
 
@@ -52,8 +53,9 @@ static bool is_encrypted_name(struct sl_view file) /* LETTER-2 */
            sl_age_header_length(file, &header_len, NULL) == SL_OK && header_len == HEADER_BYTES;
 }
 
-/* LETTER-6: a copy in which a letter was changed still begins or ends as the first does. It counts
- * once, and is kept: either may be the one that opens. */
+/* LETTER-6: a copy in which one character was damaged still has the same ephemeral key or the same
+ * final tag as the original. The two count once, but both are kept, because either may be the one
+ * that decrypts. */
 static bool are_copies_of_one_name(const uint8_t *a, const uint8_t *b)
 {
     const size_t tag_offset = SL_JOINT_ENCRYPTED_BYTES - SL_AGE_TAG_BYTES;
@@ -104,9 +106,9 @@ static sl_rc count_encrypted_name(void *ctx, struct sl_view ciphertext, struct s
                         : append_encrypted_name(scan, ciphertext, err);
 }
 
-/* ---- one file ---- */
+/* ---- scanning one file ---- */
 
-/* What `letter make` and `letter names` write may lie among the names. */
+/* The files that `letter make` and `letter names` write may be in the same folder as the names. */
 static bool is_safelight_text_file(const char *path)
 {
     const char *slash = strrchr(path, '/'), *dot = strrchr(path, '.');
@@ -116,7 +118,8 @@ static bool is_safelight_text_file(const char *path)
            strcmp(name, "NAMES.txt") == 0 || (dot != NULL && strcmp(dot, ".sig") == 0);
 }
 
-/* By whatever name: the code in a page has the words that begin an age file. */
+/* Recognises one of our HTML pages by its content, under any file name. It must be skipped, because
+ * its code contains the line with which an age file begins. */
 static bool is_safelight_page(struct sl_view file)
 {
     static const char marker[] = "<script type=\"text/plain\" id=\"wasm\">";
@@ -146,7 +149,8 @@ static sl_rc scan_file_for_names(void *ctx, const char *path, const struct stat 
     struct sl_err cause = { 0 };
 
     SL_TRY(sl_release_folder_path(&scan->folder, path, scan->path, err));
-    if (read_scanned_file(scan, st, &file, &cause) != SL_OK) { /* it holds up no other */
+    /* An unreadable file causes only a warning, so that the other files are still counted. */
+    if (read_scanned_file(scan, st, &file, &cause) != SL_OK) {
         SL_TRY(sl_check_cancelled(sl, err));
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
         scan->counted->others++;
@@ -177,7 +181,7 @@ static sl_rc scan_file_for_names(void *ctx, const char *path, const struct stat 
     return SL_OK;
 }
 
-/* ---- the folder ---- */
+/* ---- scanning the folder ---- */
 
 sl_rc sl_joint_collection_read(struct sl *sl, const char *folder,
                                struct sl_joint_collection *collected, struct sl_joint_counted *ret,
@@ -246,9 +250,10 @@ sl_rc sl_joint_count_for_letter(struct sl *sl, const char *folder,
     return sl_joint_check_name_count(ret->sealed, ret->promised, SL_E_RETRY, err);
 }
 
-/* ---- letter names, of who only counts ---- */
+/* ---- `letter names` for a person who only counts the names ---- */
 
-/* Whoever wants it opened early would write a smaller number into it. */
+/* Somebody who wants the names decrypted early could lower the minimum number in the letter, so its
+ * signatures are verified if a signers file is available. */
 static sl_rc verify_letter_signatures(struct sl *sl, const char *path, const char *signers_path,
                                       char fingerprint[SL_DIGITS_TEXT], struct sl_err *err)
 {

@@ -21,7 +21,7 @@ struct sl_joint_collection {
     size_t count, capacity;
 };
 /* Finds every encrypted name, and sets the four counts in *ret. Warns about anything that is not a
- * name. The caller clears the pile, also after a failure. */
+ * name. The caller clears *collected, also after a failure. */
 sl_rc sl_joint_collection_read(struct sl *sl, const char *folder,
                                struct sl_joint_collection *collected, struct sl_joint_counted *ret,
                                struct sl_err *err);
@@ -32,8 +32,8 @@ struct sl_joint_letter_file {
     struct sl_joint_promise promise;
     uint8_t hash[SL_SHA256_BYTES];
 };
-/* Reads the letter `letter_path` or, if that is NULL, the one in the folder. Its signatures are not
- * checked. */
+/* Reads the letter at `letter_path` or, if that is NULL, the one in the folder. Its signatures are
+ * not checked. */
 sl_rc sl_joint_letter_file_read(struct sl *sl, const char *folder, const char *letter_path,
                                 struct sl_joint_letter_file *ret, struct sl_err *err);
 /* Reads the encrypted names for that letter, and fills in *ret. Returns SL_E_RETRY if there are too

@@ -48,7 +48,7 @@ static sl_rc join_path(const char *folder, const char *name, char ret[SL_PATH_MA
                : sl_fail(err, SL_E_USAGE, _("the path of the folder is too long"));
 }
 
-/* ---- the letter ---- */
+/* ---- composing the letter ---- */
 
 static sl_rc read_letter_text(struct sl *sl, struct sl_letter_builder *builder, struct sl_err *err)
 {
@@ -58,7 +58,9 @@ static sl_rc read_letter_text(struct sl *sl, struct sl_letter_builder *builder, 
     SL_TRY(sl_letter_read_normalized(sl, path, &builder->letter, &normalized, err));
     sl_rc rc = sl_letter_check_signable(sl_buf_view(&builder->letter), err);
     unsigned line = sl_joint_promise_find_line(sl_buf_view(&builder->letter));
-    if (line > 0) /* LETTER-1: whose key it would name, nobody can see */
+    /* LETTER-1: the text must not already have the line with the minimum number of signers and the
+     * key, because a reader cannot see whose key that line names. */
+    if (line > 0)
         rc = sl_fail(err, SL_E_USAGE,
                      _("line %u of the joint letter already states a minimum number of signers and "
                        "a key for encrypting their names\n"
@@ -94,7 +96,8 @@ static sl_rc refuse_different_letter(struct sl *sl, const char *path, struct sl_
                    sl_printable(path).text);
 }
 
-/* All that can be wrong with it is known before a voice is made, or anybody asked. */
+/* Every error in the letter is detected here, before a signers file is created or any trustee is
+ * asked to sign. */
 static sl_rc compose_letter(struct sl *sl, struct sl_letter_builder *builder,
                             struct sl_joint_made *ret, struct sl_err *err)
 {
@@ -114,7 +117,7 @@ static sl_rc compose_letter(struct sl *sl, struct sl_letter_builder *builder,
     return refuse_different_letter(sl, ret->letter.text, sl_buf_view(&builder->letter), err);
 }
 
-/* ---- the folder ---- */
+/* ---- writing the output folder ---- */
 
 static sl_rc write_file_in_folder(struct sl *sl, const char *folder, const char *name,
                                   const struct sl_buf *file, struct sl_err *err)
@@ -140,9 +143,9 @@ static sl_rc write_letter_files(struct sl *sl, const struct sl_letter_builder *b
     return write_file_in_folder(sl, out, SL_JOINT_LETTER_FILE, &builder->letter, err);
 }
 
-/* ---- the page ---- */
+/* ---- the page on which people sign ---- */
 
-/* In base 64: a letter may say "</script>". */
+/* Files are embedded in the HTML page as base64, because a letter may contain "</script>". */
 static sl_rc append_base64_line(struct sl_buf *out, struct sl_view file, struct sl_err *err)
 {
     char *text = malloc(SL_BASE64_PADDED_LEN(file.len) + 1);
@@ -155,7 +158,7 @@ static sl_rc append_base64_line(struct sl_buf *out, struct sl_view file, struct 
     return rc;
 }
 
-/* LETTER-10: the voice, the letter, and a line for each signature. */
+/* LETTER-10: the page embeds the signers file, the letter and each signature, each on one line. */
 static sl_rc build_letter_page(struct sl *sl, const struct sl_letter_builder *builder,
                                const char *path, struct sl_buf *page, struct sl_err *err)
 {
@@ -172,7 +175,8 @@ static sl_rc build_letter_page(struct sl *sl, const struct sl_letter_builder *bu
     return sl_browser_page_write_joint_letter(sl_buf_view(&lines), page, err);
 }
 
-/* People compare its digits: the page that went out stays, whoever signs later. */
+/* People compare the page's fingerprint, so a page that was already distributed is reused even if
+ * more trustees have signed since. */
 static sl_rc write_letter_page(struct sl *sl, const struct sl_letter_builder *builder,
                                struct sl_joint_made *ret, struct sl_err *err)
 {
@@ -192,9 +196,10 @@ static sl_rc write_letter_page(struct sl *sl, const struct sl_letter_builder *bu
     return join_path(builder->job->out, PAGE_FILE, ret->page, err);
 }
 
-/* ---- the journey ---- */
+/* ---- the command ---- */
 
-/* The names can go only to the production's first locker. */
+/* The names can be encrypted only to the production's first locker, so the command fails if that
+ * locker's key may be stolen. */
 static sl_rc refuse_exposed_locker(struct sl_sign_collector *collector, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production_state) state =
@@ -214,7 +219,7 @@ static sl_rc refuse_exposed_locker(struct sl_sign_collector *collector, struct s
     return sl_fail_kind(err, SL_E_REFUSED, "locker-exposed");
 }
 
-/* Nobody is to seal a name to a key that cannot be put together. */
+/* Nobody should encrypt their name to a locker that the trustees may be unable to unlock. */
 static void warn_if_unlock_may_fail(struct sl *sl, const struct sl_sign_collector *collector)
 {
     char reason[SL_LOCKER_WARNING_SIZE] = "";
@@ -250,7 +255,8 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
             _("specify where to write the letter and the page on which people sign it: --out DIR"));
     SL_TRY(compose_letter(sl, &builder, ret, err));
 
-    /* A production that was founded for this letter has no voice yet. */
+    /* A production that was set up for this letter has no signers file yet, so it is created
+     * here. */
     SL_TRY(sl_sign_get_signers_file(&builder.collector, &signers_job, &builder.signers_file,
                                     &builder.verify_page, &signers_result, err));
     sl_signers_fingerprint(sl_buf_view(&builder.signers_file), ret->voice_digits);

@@ -14,14 +14,15 @@
 
 #define ID_PREFIX_MIN 4u
 
-/* ---- who is like whom ---- */
+/* ---- names that may be the same person ---- */
 
 static unsigned answer_priority(enum sl_joint_answer answer)
 {
     return answer == SL_JOINT_KEPT ? 3 : answer == SL_JOINT_STRUCK ? 1 : 2;
 }
 
-/* LETTER-8: one who is kept is named before any other, for then two may be one too many. */
+/* LETTER-8: among similar names, one that is kept on the letter is preferred, because keeping both
+ * could list one person twice. */
 static void find_similar_signer(const struct sl_joint_signers *signers,
                                 struct sl_joint_signer *signer)
 {
@@ -60,14 +61,14 @@ static void count_answers(const struct sl_joint_signers *signers, struct sl_join
     ret->opened = true;
 }
 
-/* ---- answers that were named ---- */
+/* ---- answers given on the command line ---- */
 
 static sl_rc find_signer_by_id_prefix(const struct sl_joint_signers *signers, const char *id,
                                       size_t *ret, struct sl_err *err)
 {
     size_t len = strlen(id), count = 0;
 
-    /* What was typed is not repeated: it may be a name. */
+    /* The message does not repeat the argument, because the user may have typed a signer's name. */
     if (len < ID_PREFIX_MIN || strspn(id, "0123456789abcdef") != len)
         return sl_fail(err, SL_E_USAGE,
                        _("select a signer's name by the first %u or more characters of its id, as "
@@ -121,10 +122,11 @@ static sl_rc apply_answer_options(const struct sl_joint_signers *signers,
     return sl_joint_answers_save(signers, err);
 }
 
-/* ---- answers that are asked for ---- */
+/* ---- answers given at a prompt ---- */
 
-/* First those who wait, then those who are kept twice by then. Nobody is troubled for a letter that
- * cannot be printed any more. */
+/* The first pass asks about undecided names, and the second about kept names that may be
+ * duplicates. It stops once too few names remain for the letter to be published, so that nobody is
+ * contacted in vain. */
 static sl_rc prompt_for_answers(const struct sl_joint_signers *signers,
                                 const struct sl_joint_names *job, unsigned promised,
                                 struct sl_err *err)
@@ -148,11 +150,12 @@ static sl_rc prompt_for_answers(const struct sl_joint_signers *signers,
     return SL_OK;
 }
 
-/* ---- the list ---- */
+/* ---- writing the list of names ---- */
 
 static sl_rc require_all_decided(const struct sl_joint_named *counts, struct sl_err *err)
 {
-    if (counts->waiting > 0) /* LETTER-3 */
+    /* LETTER-3: the list is written only when every name is confirmed or removed. */
+    if (counts->waiting > 0)
         return sl_fail(err, SL_E_RETRY,
                        N_("the joint letter's list of signers is not written yet: %u person must "
                           "still be asked to confirm\n"
@@ -164,7 +167,7 @@ static sl_rc require_all_decided(const struct sl_joint_named *counts, struct sl_
                           "with --strike ID or --strike-rest",
                           counts->waiting),
                        counts->waiting);
-    if (counts->twice > 0) /* LETTER-8 */
+    if (counts->twice > 0) /* LETTER-8: two names that may be one person must not both be listed. */
         return sl_fail(err, SL_E_RETRY,
                        _("the joint letter's list of signers is not written yet: %u of the kept "
                          "names may be duplicates\n"
@@ -205,7 +208,7 @@ static sl_rc write_name_list(struct sl *sl, const struct sl_joint_signers *signe
     return SL_OK;
 }
 
-/* ---- the journey ---- */
+/* ---- the command ---- */
 
 static sl_rc find_letter_locker(const struct sl_production *prod,
                                 const struct sl_joint_letter_file *letter, int *ret,
@@ -221,6 +224,7 @@ static sl_rc find_letter_locker(const struct sl_production *prod,
     return sl_production_require_unlocked(prod, *ret, err);
 }
 
+/* Decrypts the names of a joint letter, records who has confirmed, and writes the list. */
 sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
                           struct sl_joint_named *ret, struct sl_err *err)
 {
@@ -230,8 +234,8 @@ sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
     struct sl_joint_letter_file letter;
     int locker = -1;
 
-    /* No signature is looked at: each name says under which letter it may stand, and with that
-     * under which number. */
+    /* The letter's signatures need no check here. Each encrypted name contains the hash of its
+     * letter, which also fixes the minimum number of signers. */
     *ret = (struct sl_joint_named){ 0 };
     SL_TRY(sl_joint_letter_file_read(sl, job->folder, job->letter, &letter, err));
     SL_TRY(sl_joint_count_for_letter(sl, job->folder, &letter, &collected, &ret->counted, err));
@@ -240,7 +244,7 @@ sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
     SL_TRY(find_letter_locker(&prod, &letter, &locker, err));
     SL_TRY(sl_joint_signers_decrypt(sl, &prod, locker, &letter, &collected, &signers, ret, err));
 
-    /* Each is asked once more, by people. */
+    /* People ask each signer to confirm. The program only records the answers. */
     SL_TRY(apply_answer_options(&signers, job, err));
     if (job->ask != NULL)
         SL_TRY(prompt_for_answers(&signers, job, promised, err));
@@ -248,7 +252,7 @@ sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
     for (size_t i = 0; job->each != NULL && i < signers.count; i++)
         SL_TRY(job->each(job->who, &signers.at[i].line, err));
 
-    /* All, or nobody. */
+    /* No name is published unless at least the promised number remain. */
     SL_TRY(sl_joint_check_enough_names(count_remaining_signers(&signers), promised, err));
     if (job->out == NULL)
         return SL_OK;

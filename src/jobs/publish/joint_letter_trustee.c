@@ -16,7 +16,7 @@
 #define PROMISE_FILE      "p-promise"
 #define PROMISE_BYTES_MAX 160u
 
-/* ---- signing ---- */
+/* ---- checks before signing ---- */
 
 int sl_joint_find_locker(const struct sl_vault *v, const struct sl_age_recipient *recipient)
 {
@@ -27,7 +27,8 @@ int sl_joint_find_locker(const struct sl_vault *v, const struct sl_age_recipient
     return -1;
 }
 
-/* Where a letter fails its trustees delete their homes: no film may hang on these. */
+/* If too few people sign a joint letter, its trustees delete their key folders. So no film may
+ * depend on the same production. */
 sl_rc sl_joint_check_production(const struct sl_vault *v, struct sl_err *err)
 {
     if (v->locker_count == 1 && v->quorum_bytes > 0)
@@ -40,7 +41,8 @@ sl_rc sl_joint_check_production(const struct sl_vault *v, struct sl_err *err)
 sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_joint_promise *promise,
                             struct sl_err *err)
 {
-    if (sl_joint_find_locker(v, &promise->recipient) < 0) /* LETTER-4 */
+    /* LETTER-4: the key in the letter must be that of this production's locker. */
+    if (sl_joint_find_locker(v, &promise->recipient) < 0)
         return sl_fail(
             err, SL_E_REFUSED,
             _("the signers' names will be encrypted with the key in the letter's last line, which "
@@ -54,7 +56,8 @@ sl_rc sl_joint_list_check(const struct sl_vault *v, const struct sl_joint_list *
 {
     SL_TRY(sl_joint_letter_check(v, promise, err));
     SL_TRY(sl_joint_check_enough_names(list->name_count, promise->min_names, err));
-    if (list->promised == promise->min_names) /* LETTER-11 */
+    /* LETTER-11: the list must state the same minimum number of signers as its letter. */
+    if (list->promised == promise->min_names)
         return SL_OK;
     return sl_fail(
         err, SL_E_REFUSED,
@@ -62,7 +65,7 @@ sl_rc sl_joint_list_check(const struct sl_vault *v, const struct sl_joint_list *
         list->promised, promise->min_names);
 }
 
-/* ---- what was promised: of several letters for one locker the highest number counts ---- */
+/* ---- the promised minimum of signers: the highest in any letter for the locker ---- */
 
 static void raise_minimum_from_text(const struct sl_vault *v, struct sl_view text, int locker,
                                     unsigned *min_names)
@@ -118,7 +121,8 @@ sl_rc sl_joint_save_promise(const struct sl_production *prod,
     return write_promise_file(prod, name, promise, err);
 }
 
-/* Only what enough have signed: else whoever can ask for a text could shut any locker. */
+/* A letter in the journal counts only if enough trustees have signed it. Otherwise anybody who can
+ * request a signature could keep any locker locked. */
 static sl_rc raise_minimum_from_entry(struct sl *sl, struct sl_production *prod,
                                       struct sl_journal *j, const struct sl_journal_entry *e,
                                       int locker, unsigned *min_names, struct sl_err *err)
@@ -145,9 +149,9 @@ static sl_rc raise_minimum_from_entry(struct sl *sl, struct sl_production *prod,
     return SL_OK;
 }
 
-/* ---- the letter that a list names ---- */
+/* ---- finding the letter to which a list of names refers ---- */
 
-/* SL_E_MISSING: this trustee has not signed it in this home. */
+/* Returns SL_E_MISSING if this trustee has not signed the letter with this key folder. */
 static sl_rc find_promise_in_home(const struct sl_production *prod,
                                   const uint8_t letter_hash[SL_SHA256_BYTES],
                                   struct sl_joint_promise *ret, struct sl_err *err)
@@ -161,7 +165,8 @@ static sl_rc find_promise_in_home(const struct sl_production *prod,
     return sl_joint_promise_read(sl_secret_expose(stored), ret) ? SL_OK : SL_E_MISSING;
 }
 
-/* SL_E_MISSING: the journal lacks it, or neither this trustee nor enough others have signed it. */
+/* Returns SL_E_MISSING if the letter is not in the journal, or if neither this trustee nor enough
+ * others have signed it. */
 static sl_rc find_promise_in_journal(struct sl_journal *j,
                                      const struct sl_signers_state *signers_state,
                                      const uint8_t letter_hash[SL_SHA256_BYTES],
@@ -179,7 +184,7 @@ static sl_rc find_promise_in_journal(struct sl_journal *j,
             sl_text_body_read(sl_buf_view(&body), &text, NULL) != SL_OK)
             continue;
         sl_sha256_of(text.text, hash);
-        /* VOICE-10: an entry may hold another text */
+        /* VOICE-10: an entry may claim this hash but contain another text. */
         if (!sl_constant_time_equal(hash, letter_hash, sizeof hash))
             continue;
         SL_TRY(sl_signers_collect_signatures(j, &signers_state->quorum, &signers_state->parsed,
@@ -203,7 +208,8 @@ sl_rc sl_joint_list_check_in_home(const struct sl_production *prod, struct sl_jo
     sl_rc rc = find_promise_in_home(prod, list->letter_hash, &promise, &cause);
     if (rc == SL_E_MISSING)
         rc = find_promise_in_journal(j, signers_state, list->letter_hash, &promise, &cause);
-    if (rc == SL_E_MISSING) /* LETTER-11 */
+    /* LETTER-11: a list is signed only if this trustee, or enough others, signed its letter. */
+    if (rc == SL_E_MISSING)
         return sl_fail(
             err, SL_E_REFUSED,
             _("you cannot sign this list of signers yet: neither you nor enough other trustees are "
@@ -215,15 +221,18 @@ sl_rc sl_joint_list_check_in_home(const struct sl_production *prod, struct sl_jo
         return sl_fail(err, rc, "%s", cause.text);
     SL_TRY(sl_joint_list_check(prod->vault, list, &promise, err));
     SL_TRY(raise_minimum_from_home(prod, 0, &highest, err));
-    return sl_joint_check_enough_names(list->name_count, highest, err); /* LETTER-9 */
+    /* LETTER-9: the list must also reach the highest minimum in any letter that this trustee
+     * signed. */
+    return sl_joint_check_enough_names(list->name_count, highest, err);
 }
 
-/* ---- opening ---- */
+/* ---- checks before the names are decrypted ---- */
 
 sl_rc sl_joint_check_name_count(unsigned collected, unsigned promised, sl_rc too_few_rc,
                                 struct sl_err *err)
 {
-    if (collected >= promised) /* LETTER-3 */
+    /* LETTER-3: no name is decrypted before the promised number has been collected. */
+    if (collected >= promised)
         return SL_OK;
     return sl_fail(err, too_few_rc,
                    _("too few people have signed the joint letter for their names to be decrypted: "
@@ -242,7 +251,8 @@ sl_rc sl_joint_check_before_unlock(struct sl *sl, struct sl_production *prod, st
     struct sl_joint_letter_file letter;
     unsigned promised = 0;
 
-    /* LETTER-7: the number is the one that was signed, whatever lies in the folder. */
+    /* LETTER-7: the minimum number of names comes from the letters that were signed, whatever the
+     * letter in the folder says. */
     if (locker >= 0)
         SL_TRY(raise_minimum_from_home(prod, locker, &promised, err));
     while (locker >= 0 && prod->vault->locker_count == 1 &&
@@ -257,7 +267,9 @@ sl_rc sl_joint_check_before_unlock(struct sl *sl, struct sl_production *prod, st
               "unlocked only when there are %u signers\n"
               "  get a copy of the folder with the encrypted names, and add: --names DIR"),
             promised);
-    if (promised == 0) { /* others signed it by hand */
+    /* No signed letter is known here, because other trustees signed it offline. The letter in the
+     * folder is used instead. */
+    if (promised == 0) {
         SL_TRY(sl_joint_letter_file_read(sl, folder, NULL, &letter, err));
         if (locker < 0 || sl_joint_find_locker(prod->vault, &letter.promise.recipient) != locker)
             return sl_fail(err, SL_E_REFUSED, _("'%s' is not a joint letter for this locker"),

@@ -24,7 +24,7 @@ sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_joint_prom
 sl_rc sl_joint_list_check(const struct sl_vault *v, const struct sl_joint_list *list,
                           const struct sl_joint_promise *promise, struct sl_err *err);
 /* Does the same in a home, and looks up the letter itself: this trustee must have signed it, or the
- * journal must have enough signatures by `signers_state`. `j` may be NULL. */
+ * journal must have enough signatures by the trustees in `signers_state`. `j` may be NULL. */
 sl_rc sl_joint_list_check_in_home(const struct sl_production *prod, struct sl_journal *j,
                                   const struct sl_signers_state *signers_state,
                                   const struct sl_joint_list *list, struct sl_err *err);

@@ -72,7 +72,8 @@ static void fill_check_result(const struct sl_verify_result *result, struct sl_v
     for (size_t i = 0; i < SL_TRUSTEES_MAX; i++)
         ret->signatures[i].is = status_names[result->status[i]];
     sl_verify_describe_result(result, ret->sentence);
-    /* TEXT-4 */
+    /* TEXT-4: nothing from the text, not even the hash of its original, is shown without enough
+     * valid signatures. */
     if (sl_verify_result_to_rc(result) != SL_OK ||
         !sl_letter_parse_original_hash(letter, original_hash))
         return;

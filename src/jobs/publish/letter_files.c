@@ -14,7 +14,8 @@
 #include "signing/signers.h"
 #include "text/text.h"
 
-/* A file that people copy about: one that is too long is no sign of failing storage. */
+/* These files are supplied by the user, so one that is too long is a usage error and not a sign of
+ * damaged storage. */
 static sl_rc read_user_file(struct sl *sl, const char *path, const char *description,
                             struct sl_buf *ret, struct sl_err *err)
 {
@@ -23,7 +24,7 @@ static sl_rc read_user_file(struct sl *sl, const char *path, const char *descrip
     return rc == SL_E_BROKEN ? SL_E_USAGE : rc;
 }
 
-/* What Word, LibreOffice and their kin save (.docx, .odt, .doc, .rtf). */
+/* Recognises the formats of word processors (.docx, .odt, .doc, .rtf) by their first bytes. */
 static bool is_office_document(struct sl_view file)
 {
     static const char *const magics[] = { "PK\x03\x04", "\xd0\xcf\x11\xe0", "{\\rtf", NULL };
@@ -64,7 +65,8 @@ sl_rc sl_letter_normalize_signers(struct sl_view file, struct sl_buf *ret, struc
     SL_TRY(sl_text_normalise_file(file, &plain, err));
     for (struct sl_view rest = sl_buf_view(&plain); rest.len > 0;) {
         struct sl_view line = sl_view_until(&rest, '\n');
-        if (line.len == 0) /* a voice has none that is empty */
+        /* A signers file has no empty lines, so any that were added are dropped. */
+        if (line.len == 0)
             continue;
         SL_TRY(sl_buf_put(ret, line, err));
         SL_TRY(sl_buf_put(ret, (struct sl_view){ (const uint8_t *)"\n", 1 }, err));
@@ -88,9 +90,11 @@ sl_rc sl_letter_classify_for_signing(struct sl_view text, struct sl_text_class *
 
     SL_TRY(sl_classify_text(text, class, err));
     sl_rc rc = sl_armor_text_read(SL_ARMOR_TEXT_REQUEST, text, 0, &request, NULL);
-    if (rc == SL_E_MISSING || rc == SL_E_USAGE) /* of another kind */
+    /* The text contains no request to unlock a locker, though it may contain a block of another
+     * kind. */
+    if (rc == SL_E_MISSING || rc == SL_E_USAGE)
         return SL_OK;
-    return sl_fail(err, rc == SL_E_SYSTEM ? rc : SL_E_USAGE, /* TEXT-2 */
+    return sl_fail(err, rc == SL_E_SYSTEM ? rc : SL_E_USAGE, /* TEXT-2 forbids such a letter. */
                    _("this text cannot be signed: it contains a request to unlock a locker, and "
                      "your signature could be taken as approval of it"));
 }
@@ -103,7 +107,7 @@ sl_rc sl_letter_check_signable(struct sl_view letter, struct sl_err *err)
     return sl_letter_classify_for_signing(letter, &class, err);
 }
 
-/* ---- a translation ---- */
+/* ---- translations ---- */
 
 static sl_rc hash_original_letter(struct sl *sl, const char *path, uint8_t ret[SL_SHA256_BYTES],
                                   struct sl_err *err)
@@ -119,7 +123,8 @@ static sl_rc hash_original_letter(struct sl *sl, const char *path, uint8_t ret[S
     return SL_OK;
 }
 
-/* TEXT-6: the line stands in the translation itself, so that its signature covers it. */
+/* TEXT-6: the line with the original's hash is part of the translation, so that the translation's
+ * signatures cover it. */
 static sl_rc ensure_original_hash_line(struct sl *sl, const struct sl_say *job,
                                        struct sl_buf *letter, struct sl_err *err)
 {
@@ -146,7 +151,7 @@ static sl_rc ensure_original_hash_line(struct sl *sl, const struct sl_say *job,
                    sl_printable(job->text).text);
 }
 
-/* ---- a letter to be signed ---- */
+/* ---- reading a letter for signing ---- */
 
 bool sl_letter_file_equals(struct sl *sl, const char *path, struct sl_view bytes)
 {
@@ -191,21 +196,23 @@ sl_rc sl_letter_read_for_signing(struct sl *sl, const struct sl_say *job, struct
                          "newline: other programs could not verify its signatures\n"
                          "  add --out FILE to save the text in the form that is signed"),
                        sl_printable(job->text).text);
-    /* Another encoding: the signature would be of other bytes than those that lie there. */
+    /* If the file is in another encoding, the signature would cover other bytes than those in the
+     * file. */
     if (job->out == NULL && !sl_letter_file_equals(sl, final_path, sl_buf_view(letter)))
         return sl_fail(
             err, SL_E_USAGE,
             _("'%s' is not in UTF-8: other programs could not verify its signatures\n"
               "  save it as UTF-8, or add --out FILE to save the text in the form that is signed"),
             sl_printable(job->text).text);
-    /* The same command is run again when more have signed. */
+    /* An identical output file may exist, because the user runs the same command again when more
+     * trustees have signed. */
     if (job->out != NULL && !sl_letter_file_equals(sl, job->out, sl_buf_view(letter)))
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     (void)snprintf(path, SL_PATH_MAX + 1, "%s", final_path);
     return SL_OK;
 }
 
-/* ---- what lies beside it ---- */
+/* ---- signature files and other output ---- */
 
 sl_rc sl_letter_signature_path(const char *text_path, unsigned number, char ret[SL_PATH_MAX + 1],
                                struct sl_err *err)
@@ -215,7 +222,7 @@ sl_rc sl_letter_signature_path(const char *text_path, unsigned number, char ret[
     if (stem_len > suffix_len && strcmp(text_path + stem_len - suffix_len, ".txt") == 0 &&
         text_path[stem_len - suffix_len - 1] != '/')
         stem_len -= suffix_len;
-    /* TEXT-3 */
+    /* TEXT-3: signature i of NAME.txt is stored in NAME.i.sig. */
     int len = snprintf(ret, SL_PATH_MAX + 1, "%.*s.%u.sig", (int)stem_len, text_path, number);
     if (len < 0 || (size_t)len > SL_PATH_MAX)
         return sl_fail(err, SL_E_USAGE, _("the path of the text file is too long"));

@@ -31,11 +31,12 @@ struct release_verifier {
     struct sl_signers_file signers;
     struct sl_release *list;
     struct sl_release_facts facts;
-    struct sl_printable_name first_altered, first_unlisted; /* the first of each */
+    /* paths of the first altered file and the first unlisted file */
+    struct sl_printable_name first_altered, first_unlisted;
     struct sl_release_renamed renamed;
 };
 
-/* ---- which folder ---- */
+/* ---- finding the release folder ---- */
 
 static bool is_release_list_path(const char *path)
 {
@@ -50,7 +51,8 @@ bool sl_is_release(const struct sl *sl, const char *path)
     const struct sl_os *os = sl_context_os(sl);
     SL_AUTO_FD folder = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
 
-    return is_release_list_path(path) || folder.fd >= 0; /* a link to a folder is one, too */
+    /* A symbolic link to a folder also counts as a folder. */
+    return is_release_list_path(path) || folder.fd >= 0;
 }
 
 static sl_rc open_release_folder(struct sl *sl, const char *path, struct sl_release_folder *ret,
@@ -66,9 +68,10 @@ static sl_rc open_release_folder(struct sl *sl, const char *path, struct sl_rele
     return sl_release_folder_open(sl, folder, "release check", ret, err);
 }
 
-/* ---- who signed the list ---- */
+/* ---- verifying the signatures of RELEASE.txt ---- */
 
-struct inode_search { /* of a voice that was named */
+/* a search of the release folder for the signers file that the user named */
+struct inode_search {
     struct stat target;
     bool found;
 };
@@ -83,8 +86,8 @@ static sl_rc match_inode(void *ctx, const char *path, const struct stat *st, str
     return SL_OK;
 }
 
-/* A voice that lies in the film's folder came with the film: who forges one brings both, and a
- * sheet has people name it. */
+/* A signers file in the film's folder arrived with the film, so it is not trusted even if the user
+ * named it. A forger would supply both, with instructions to name that file. */
 static sl_rc detect_bundled_signers_file(struct release_verifier *verifier, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(verifier->folder.sl);
@@ -134,7 +137,7 @@ static sl_rc verify_list_signatures(struct release_verifier *verifier,
                : SL_OK;
 }
 
-/* ---- its files ---- */
+/* ---- verifying the film's files ---- */
 
 static void report_file_status(const struct release_verifier *verifier, const char *path,
                                const char *status)
@@ -143,7 +146,8 @@ static void report_file_status(const struct release_verifier *verifier, const ch
         verifier->job->file(verifier->job->who, path, status);
 }
 
-/* Nobody has to fetch again what is there. */
+/* A listed file that is present under another name is accepted, so that the user need not download
+ * it again. */
 static sl_rc find_renamed_file(struct release_verifier *verifier, const struct sl_release_file *f,
                                bool *ret, struct sl_err *err)
 {
@@ -167,7 +171,9 @@ static sl_rc verify_listed_file(struct release_verifier *verifier, const struct 
     sl_rc rc = sl_release_folder_hash_file(&verifier->folder, f->path, NULL, actual, &cause);
     if (rc == SL_OK && sl_constant_time_equal(actual, f->sha256, sizeof actual))
         return SL_OK;
-    if (rc != SL_OK && rc != SL_E_MISSING) /* no word on the film: it was not read */
+    /* A read error says nothing about whether the film is genuine, so the check fails without a
+     * result. */
+    if (rc != SL_OK && rc != SL_E_MISSING)
         return sl_fail(err, rc, "%s", cause.text);
     if (rc == SL_E_MISSING)
         SL_TRY(find_renamed_file(verifier, f, &renamed, err));
@@ -191,10 +197,11 @@ static sl_rc report_if_unlisted(void *ctx, const char *path, const struct stat *
         return SL_OK;
     if (sl_release_renamed_has_path(&verifier->renamed, path))
         return SL_OK;
+    /* A signature by one of the signers is not reported as an unlisted file, whatever its name. */
     if (S_ISREG(st->st_mode) &&
         sl_release_folder_path(&verifier->folder, path, full_path, NULL) == SL_OK &&
         sl_signature_file_is_by_signer(verifier->folder.sl, full_path, &verifier->signers))
-        return SL_OK; /* by whatever name it arrived */
+        return SL_OK;
     if (verifier->facts.unlisted++ == 0)
         verifier->first_unlisted = sl_printable(path);
     report_file_status(verifier, path, "other");
@@ -214,7 +221,7 @@ static sl_rc verify_release_files(struct release_verifier *verifier, struct sl_e
     return sl_release_folder_walk(&verifier->folder, report_if_unlisted, verifier, err);
 }
 
-/* ---- who wants it back ---- */
+/* ---- withdrawals ---- */
 
 static sl_rc check_for_withdrawal(struct release_verifier *verifier, struct sl_view list,
                                   struct sl_err *err)
@@ -231,9 +238,10 @@ static sl_rc check_for_withdrawal(struct release_verifier *verifier, struct sl_v
     return SL_OK;
 }
 
-/* ---- the verdict ---- */
+/* ---- the result ---- */
 
-/* TEXT-4: of a voice that came along nobody knows whose it is. */
+/* TEXT-4: the title and other details are not shown if the signers file arrived with the film,
+ * because anybody could have made that file. */
 static void copy_film_details(const struct release_verifier *verifier)
 {
     struct sl_release_checked *ret = verifier->ret;

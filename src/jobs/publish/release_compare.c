@@ -16,7 +16,9 @@ struct comparison {
     struct sl_release_folder folder;
     const struct sl_release *list;
     struct sl_view signers_text;
-    bool has_unchecked_page; /* reported last, so that it hides no difference in the film */
+    /* This build cannot check voice.html. That is reported last, so that it hides no difference in
+     * the film. */
+    bool has_unchecked_page;
 };
 
 static sl_rc compare_listed_file(struct comparison *cmp, const struct sl_release_file *f,
@@ -25,8 +27,10 @@ static sl_rc compare_listed_file(struct comparison *cmp, const struct sl_release
     uint8_t actual[SL_SHA256_BYTES];
 
     sl_rc rc = sl_release_folder_hash_file(&cmp->folder, f->path, NULL, actual, err);
+    /* The files that `release make` adds are not part of the film, and a copy that was watched
+     * earlier does not have them. */
     if (rc == SL_E_MISSING && sl_release_is_extra_file(f, cmp->signers_text))
-        return SL_OK; /* who watched the film before has none of these, and it is no part of it */
+        return SL_OK;
     if (rc == SL_E_MISSING && sl_release_is_uncheckable_page(f, cmp->signers_text)) {
         cmp->has_unchecked_page = true;
         return SL_OK;
@@ -45,7 +49,8 @@ static sl_rc compare_listed_file(struct comparison *cmp, const struct sl_release
         sl_printable(cmp->folder.path).text, sl_printable(f->path).text);
 }
 
-/* Nobody has watched a file that systems and programs hide. */
+/* Systems and programs hide files whose names begin with a dot, so the trustee has not watched
+ * those. */
 static bool is_hidden_file(const char *path)
 {
     const char *slash = strrchr(path, '/');
@@ -53,7 +58,8 @@ static bool is_hidden_file(const char *path)
     return (slash != NULL ? slash + 1 : path)[0] == '.';
 }
 
-/* Somebody may have watched that file, and it would not go out. */
+/* An unlisted file is an error, because the trustee may have watched it, and it would not be
+ * released. */
 static sl_rc refuse_unlisted_file(void *ctx, const char *path, const struct stat *st,
                                   struct sl_err *err)
 {

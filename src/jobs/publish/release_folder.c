@@ -16,14 +16,14 @@
 
 #define RESOLVE_INSIDE  (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
 #define CHUNK_BYTES     ((size_t)1 << 20)
-/* of the piece before: a word may lie across two */
+/* This many bytes of the previous chunk are searched again, because a name may span two chunks. */
 #define OVERLAP_BYTES   ((size_t)SL_NAME_SEARCH_LEN_MAX)
 #define DEPTH_MAX       64u
 #define SECONDS_PER_DAY 86400
 #define PROBE_BYTES     ((size_t)4096)
 #define DIR_BATCH_SIZE  64u
 
-/* ---- the folder ---- */
+/* ---- opening the folder ---- */
 
 sl_rc sl_release_folder_open(struct sl *sl, const char *path, const char *task,
                              struct sl_release_folder *ret, struct sl_err *err)
@@ -66,11 +66,11 @@ sl_rc sl_release_folder_path(const struct sl_release_folder *folder, const char 
                : sl_fail(err, SL_E_USAGE, _("the path of this folder is too long"));
 }
 
-/* ---- a disk that goes away ---- */
+/* ---- detecting a disconnected disk ---- */
 
-/* Whether the disk still answers: of one that was pulled, some systems find no file instead of an
- * error (FAT passes over what it cannot read). Memory would answer for it, hence O_DIRECT; where
- * the file system has none, it counts as there. */
+/* Tests the disk by reading RELEASE.txt. After a disk is unplugged, some systems report missing
+ * files instead of an error (FAT skips what it cannot read). O_DIRECT bypasses the cache. If the
+ * file system does not support it, the disk is assumed to be connected. */
 static bool is_disk_connected(const struct sl_release_folder *folder)
 {
     const struct sl_os *os = sl_context_os(folder->sl);
@@ -85,7 +85,8 @@ static bool is_disk_connected(const struct sl_release_folder *folder)
     return got >= 0 || errno == EINVAL;
 }
 
-/* What was listed, and does not open: it is gone, or the whole disk is. */
+/* Reports a listed file or folder that cannot be opened. Returns SL_E_RETRY if the whole disk is
+ * gone. */
 static sl_rc fail_unreadable(const struct sl_release_folder *folder, const char *path,
                              struct sl_err *err)
 {
@@ -99,7 +100,7 @@ static sl_rc fail_unreadable(const struct sl_release_folder *folder, const char 
     return sl_fail_errno(err, _("cannot read '%s'"), sl_printable(path).text);
 }
 
-/* ---- what lies in it ---- */
+/* ---- listing the contents ---- */
 
 static bool stat_regular_file(const struct sl_release_folder *folder, const char *path,
                               struct stat *ret)
@@ -172,7 +173,8 @@ static sl_rc visit_dir_entries(struct folder_walk *w, int dir, struct sl_err *er
     return rc;
 }
 
-/* One that we may not read, such as lost+found, is shown as one thing. `st`: NULL at the top. */
+/* A subfolder that we have no permission to read, such as lost+found, is passed to the callback as
+ * a single item. `st` is NULL for the top folder. */
 static sl_rc walk_folder(struct folder_walk *w, const struct stat *st, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(w->folder->sl);
@@ -201,7 +203,7 @@ sl_rc sl_release_folder_walk(struct sl_release_folder *folder, sl_release_folder
     return walk_folder(&w, NULL, err);
 }
 
-/* ---- one file ---- */
+/* ---- hashing one file ---- */
 
 static sl_rc fail_open_error(const struct sl_release_folder *folder, const char *path,
                              struct sl_err *err)
@@ -214,7 +216,7 @@ static sl_rc fail_open_error(const struct sl_release_folder *folder, const char 
                : rc;
 }
 
-/* O_NONBLOCK: a pipe of that name would wait for ever. */
+/* Without O_NONBLOCK, opening a named pipe would block for ever. */
 static sl_rc open_regular_file(const struct sl_release_folder *folder, const char *path, int *fd,
                                struct stat *st, struct sl_err *err)
 {
@@ -308,7 +310,7 @@ sl_rc sl_release_folder_hash_file(struct sl_release_folder *folder, const char *
     return SL_OK;
 }
 
-/* ---- its time ---- */
+/* ---- modification times ---- */
 
 static bool is_midnight(const struct timespec *t)
 {

@@ -15,11 +15,11 @@
 struct sl_release_folder {
     struct sl *sl;
     int fd;
-    bool list_was_read; /* the list was read, so if it vanishes the disk is gone */
+    bool list_was_read; /* If RELEASE.txt vanishes after it was read, the disk is gone. */
     char path[SL_PATH_MAX + 1];
     struct sl_progress progress;
     struct sl_sha256 *hash;
-    uint8_t *buffer; /* read buffer */
+    uint8_t *buffer;
 };
 /* Opens the folder. Returns SL_E_USAGE if it is not a folder. The caller clears *ret, also after a
  * failure. */

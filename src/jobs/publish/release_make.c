@@ -20,11 +20,11 @@
 #include "publish/sign_text.h"
 #include "signing/release.h"
 
-/* ---- names that nobody abroad should find in a film ---- */
+/* ---- private names that must not appear in a released film ---- */
 #define HOSTNAME_FILE      "/proc/sys/kernel/hostname"
 #define HOSTNAME_BYTES_MAX 256u
 
-/* Where that cannot be read there is no such name to be found either. */
+/* If the host name cannot be read, it is left out of the search without an error. */
 static sl_rc add_hostname_to_search(struct sl *sl, struct sl_name_search *search,
                                     struct sl_err *err)
 {
@@ -55,7 +55,8 @@ static sl_rc add_aliases_to_search(struct sl_journal *j, struct sl_name_search *
     return rc;
 }
 
-/* RELEASE-2: lockers are left out, which are called "camera". */
+/* RELEASE-2: the names of lockers are not searched for, because they are common words such as
+ * "camera". */
 static sl_rc collect_private_names(const struct sl_sign_collector *collector,
                                    const struct sl_release_make *job, struct sl_name_search *ret,
                                    struct sl_err *err)
@@ -85,19 +86,19 @@ struct release_builder {
     struct sl_release *list;
     struct sl_name_search private_names;
     struct sl_buf text;
-    /* names of files that are the same for everybody who releases a film */
+    /* names of the standard files that this command adds to every release */
     const char *extra_files[3];
     unsigned extra_count;
-    /* it is signed by those who spoke for the makers before today's trustees */
-    bool by_former_trustees;
-    bool warned_about_mtime; /* said once */
+    bool by_former_trustees; /* the release is signed by trustees who have since been replaced */
+    bool warned_about_mtime;
 };
 
 #define RESTART_HINT _("To start the release again, remove RELEASE.txt.")
 
-/* ---- what lies there ---- */
+/* ---- listing the film's files ---- */
 
-/* What a killed run left of a text about the release: whoever writes that text takes it up. */
+/* Recognises the ".part" file that an interrupted run left while writing RELEASE.txt or a related
+ * text. The next run that writes that text replaces it. */
 static bool is_leftover_part_file(const char *path)
 {
     char final_name[SL_RELEASE_PATH_MAX + 1];
@@ -111,7 +112,7 @@ static bool is_leftover_part_file(const char *path)
     return sl_release_is_metadata_path(final_name);
 }
 
-/* RELEASE-1 */
+/* RELEASE-1: the list names every file except the texts about the release and their signatures. */
 static sl_rc add_file_to_list(void *ctx, const char *path, const struct stat *st,
                               struct sl_err *err)
 {
@@ -144,7 +145,7 @@ static int compare_files_by_path(const void *a, const void *b)
                   ((const struct sl_release_file *)b)->path);
 }
 
-/* ---- what is said of it ---- */
+/* ---- the film's details and the extra files ---- */
 
 static sl_rc set_film_details(struct sl_release *r, const struct sl_release_make *job,
                               struct sl_err *err)
@@ -158,7 +159,8 @@ static sl_rc set_film_details(struct sl_release *r, const struct sl_release_make
     if (job->contact_count > SL_RELEASE_CONTACTS_MAX)
         return sl_fail(err, SL_E_USAGE, _("a release can name at most %u contacts"),
                        SL_RELEASE_CONTACTS_MAX);
-    /* One byte too many stays too many: whoever writes the text says so. */
+    /* The lengths are checked first, so that a value that is too long is refused and not silently
+     * truncated. */
     const char *const values[] = { job->film, job->cut, job->not_before };
     for (size_t i = 0; i < sizeof values / sizeof *values; i++)
         if (values[i] != NULL)
@@ -179,7 +181,7 @@ static sl_rc set_film_details(struct sl_release *r, const struct sl_release_make
     return SL_OK;
 }
 
-/* SL_E_USAGE: something else has that name. */
+/* Returns SL_E_USAGE if a different file already has that name. */
 static sl_rc write_extra_file(struct release_builder *builder, const char *name,
                               struct sl_view text, struct sl_err *err)
 {
@@ -193,7 +195,8 @@ static sl_rc write_extra_file(struct release_builder *builder, const char *name,
     return SL_OK;
 }
 
-/* The one that festivals have, where this home gave it to them. */
+/* If this key folder has distributed a voice.html before, for example to festivals, the release
+ * gets the same page. */
 static sl_rc write_verification_page(struct release_builder *builder, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
@@ -229,7 +232,8 @@ static sl_rc matches_folder_signers_file(void *ctx, const struct sl_signers_stat
     return SL_OK;
 }
 
-/* VOICE-15: who has the voice of trustees before these follows it by their signatures. */
+/* VOICE-15: the previous trustees' signatures let a recipient who has their signers file verify the
+ * new one. */
 static sl_rc write_handover_signatures(struct release_builder *builder, struct sl_err *err)
 {
     struct sl_sign_handover_count handover;
@@ -246,7 +250,8 @@ static sl_rc write_handover_signatures(struct release_builder *builder, struct s
     return SL_OK;
 }
 
-/* A list that was begun before others spoke for the makers is that of those who spoke then. */
+/* A release that was started before the trustees were replaced still belongs to the trustees of
+ * that time. */
 static sl_rc select_signing_trustees(struct release_builder *builder, struct sl_err *err)
 {
     uint32_t current_epoch = builder->collector.signers_state.quorum.epoch;
@@ -260,7 +265,8 @@ static sl_rc select_signing_trustees(struct release_builder *builder, struct sl_
     return builder->by_former_trustees ? SL_OK : write_handover_signatures(builder, err);
 }
 
-/* For strangers: who was given a voice before uses that one. */
+/* These files are for recipients who have no signers file. Anybody who was given one earlier uses
+ * that one. */
 static sl_rc write_extra_files(struct release_builder *builder, struct sl_err *err)
 {
     sl_rc rc = write_extra_file(builder, "VOICE.txt",
@@ -270,12 +276,13 @@ static sl_rc write_extra_files(struct release_builder *builder, struct sl_err *e
     SL_TRY(rc);
     SL_TRY(write_verification_page(builder, err));
     rc = write_extra_file(builder, "READ-ME.txt", sl_release_read_me_text(), err);
-    return rc == SL_E_USAGE ? SL_OK : rc; /* the makers' own */
+    /* A different READ-ME.txt is the film-makers' own, and is kept. */
+    return rc == SL_E_USAGE ? SL_OK : rc;
 }
 
-/* ---- reading it, once ---- */
+/* ---- hashing and searching the files in one pass ---- */
 
-/* RELEASE-2 */
+/* RELEASE-2: a private name in a file is an error, or only a warning with --although. */
 static sl_rc report_private_name_match(const struct release_builder *builder, const char *path,
                                        const struct sl_release_folder_search *search,
                                        struct sl_err *err)
@@ -296,7 +303,7 @@ static sl_rc report_private_name_match(const struct release_builder *builder, co
     return SL_OK;
 }
 
-/* RELEASE-2: what a file is called goes out with it. */
+/* RELEASE-2: file names are published too, so they are also searched for private names. */
 static sl_rc check_path_for_private_names(const struct release_builder *builder, const char *path,
                                           struct sl_err *err)
 {
@@ -318,7 +325,8 @@ static sl_rc check_path_for_private_names(const struct release_builder *builder,
     return SL_OK;
 }
 
-/* RELEASE-2. A disk may keep no such time, or leave it to its owner to set. */
+/* RELEASE-2: a file's time must reveal only the day. A failure is only a warning, because a file
+ * system may not store that time, or may let only the owner set it. */
 static void round_mtime_or_warn(struct release_builder *builder, const char *path)
 {
     struct sl_err cause = { 0 };
@@ -361,7 +369,7 @@ static sl_rc hash_and_search_files(struct release_builder *builder, struct sl_er
     return SL_OK;
 }
 
-/* ---- the first run ---- */
+/* ---- starting a release ---- */
 
 static sl_rc write_release_list(struct release_builder *builder, struct sl_err *err)
 {
@@ -382,7 +390,8 @@ static sl_rc start_new_release(struct release_builder *builder, struct sl_err *e
     SL_TRY(sl_release_folder_walk(&builder->folder, add_file_to_list, builder, err));
     qsort(builder->list->files, builder->list->file_count, sizeof *builder->list->files,
           compare_files_by_path);
-    SL_TRY(sl_release_write(builder->list, &trial_text, err)); /* before hours of reading */
+    /* Encoding the list now finds errors in it before hours are spent reading the files. */
+    SL_TRY(sl_release_write(builder->list, &trial_text, err));
     SL_TRY(collect_private_names(&builder->collector, builder->job, &builder->private_names, err));
     SL_TRY(hash_and_search_files(builder, err));
     SL_TRY(sl_release_write(builder->list, &builder->text, err));
@@ -390,7 +399,7 @@ static sl_rc start_new_release(struct release_builder *builder, struct sl_err *e
                                                                 : write_release_list(builder, err);
 }
 
-/* ---- the same command again ---- */
+/* ---- resuming a release ---- */
 
 static bool option_differs(const char *given, const char *stored)
 {
@@ -437,7 +446,8 @@ static sl_rc refuse_unlisted_file(void *ctx, const char *path, const struct stat
         sl_printable(path).text, RESTART_HINT);
 }
 
-/* Before enough have signed only what was written to since: its time says so. */
+/* Until enough trustees have signed, `hash_all` is false. Then only the files that were written
+ * since the list was made are hashed: their times are no longer midnight. */
 static sl_rc verify_files_unchanged(struct release_builder *builder, bool hash_all,
                                     struct sl_err *err)
 {
@@ -466,10 +476,10 @@ static sl_rc verify_files_unchanged(struct release_builder *builder, bool hash_a
     return SL_OK;
 }
 
-/* ---- signatures ---- */
+/* ---- requesting the signatures ---- */
 
-/* Who was asked once is not asked otherwise, whoever asks: entries stay. The same files and words
- * make the same list, so another one needs other words. */
+/* Journal entries are permanent, so nobody can change the waiting period of a request. The same
+ * files and details give the same list, so a new request needs different details. */
 static sl_rc check_waiting_period_allowed(const struct release_builder *builder, struct sl_err *err)
 {
     const struct sl_sign_collector *collector = &builder->collector;
@@ -507,22 +517,26 @@ static sl_rc request_release_signatures(struct release_builder *builder, struct 
     SL_TRY(sl_release_folder_path(&builder->folder, SL_RELEASE_LIST_FILE, result->text, err));
     sl_letter_sha256_hex(args.body.text, result->sha256);
     SL_TRY(check_waiting_period_allowed(builder, err));
-    /* 0 is for what can go out */
+    /* Exit code 0 must mean that the film can be published, so too few signatures are an error
+     * here. */
     sl_rc rc = sl_sign_require_signatures(&builder->collector, &args, result, err);
-    if (rc == SL_E_RETRY && builder->by_former_trustees) /* VOICE-14 */
+    /* VOICE-14: replaced trustees sign no more releases, so waiting for them is useless. */
+    if (rc == SL_E_RETRY && builder->by_former_trustees)
         return sl_fail(err, SL_E_REFUSED,
                        _("new trustees sign for the film-makers now, and only %u of the %u "
                          "previous trustees needed had signed this release\n"
                          "  to ask the new ones, remove RELEASE.txt, the signers file (VOICE.txt), "
                          "their .sig files and voice.html"),
                        result->signers, result->need);
-    /* Whoever finds a list asks for it at once: one that waits lies there once keepers know. */
+    /* Anybody who finds RELEASE.txt can request its signatures without a waiting period. So with
+     * --if-silent it is written only after the keepers have the request. */
     if (builder->job->if_silent > 0 && !builder->job->dry_run && (result->asked || rc == SL_OK))
         SL_TRY(write_release_list(builder, err));
     return rc;
 }
 
-/* RELEASE-2: when the list was written, and each signature collected, is nobody's business. */
+/* RELEASE-2: the files must not reveal at what time the list was written or each signature was
+ * collected. */
 static void round_signature_mtimes(struct release_builder *builder)
 {
     static const char *const stems[] = { "RELEASE", "VOICE" };

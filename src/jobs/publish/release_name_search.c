@@ -32,7 +32,7 @@ static size_t byte_pair_index(const uint8_t *at)
     return (size_t)at[0] << 8 | at[1];
 }
 
-/* The way that `data` begins with; NULL: none. */
+/* Returns the pattern with which `data` begins, or NULL. */
 static const struct sl_name_search_pattern *
 match_pattern_at_start(const struct sl_name_search *search, struct sl_view data)
 {
@@ -47,7 +47,7 @@ match_pattern_at_start(const struct sl_name_search *search, struct sl_view data)
     return NULL;
 }
 
-/* The newest word is written like this, too. */
+/* Adds one encoding of the name that was added last. */
 static sl_rc add_pattern(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
     struct sl_name_search *search = ctx;

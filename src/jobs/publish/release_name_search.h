@@ -12,7 +12,7 @@
 #define SL_NAME_SEARCH_LEN_MAX 255u /* longer names are truncated */
 
 struct sl_name_search_term {
-    const char *description; /* description of the name, such as "a person" */
+    const char *description; /* such as "the name of a person" */
     char name[SL_NAME_SEARCH_LEN_MAX + 1];
 };
 struct sl_name_search_pattern { /* one encoding of a name */
@@ -34,7 +34,7 @@ void sl_name_search_clear(struct sl_name_search *search);
  * is not copied. */
 sl_rc sl_name_search_add(struct sl_name_search *search, const char *description, const char *name,
                          struct sl_err *err);
-/* Returns the first name that occurs in `data` and sets *offset to its offset, or returns NULL if
+/* Returns the first name that occurs in `data` and sets *offset to its position, or returns NULL if
  * none occurs. */
 const struct sl_name_search_term *sl_name_search_find(const struct sl_name_search *search,
                                                       struct sl_view data, size_t *offset);

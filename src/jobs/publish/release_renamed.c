@@ -7,7 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct sl_unlisted_file { /* a file that the list does not name */
+/* a file that RELEASE.txt does not name */
+struct sl_unlisted_file {
     uint8_t sha256[SL_SHA256_BYTES];
     char *path;
     bool matches_listed;
@@ -39,8 +40,8 @@ static sl_rc hash_unlisted_file(void *ctx, const char *path, const struct stat *
         return SL_OK;
     scan->folder->progress.all_bytes += (uint64_t)st->st_size;
     sl_rc rc = sl_release_folder_hash_file(scan->folder, path, NULL, file.sha256, err);
-    if (rc == SL_E_MISSING ||
-        rc == SL_E_REFUSED) /* gone, or being written: it stands for nothing */
+    /* A file that has vanished, or is still being written, cannot replace a listed file. */
+    if (rc == SL_E_MISSING || rc == SL_E_REFUSED)
         return SL_OK;
     SL_TRY(rc);
     SL_TRY(sl_array_grow(&array, scan->renamed->count, &scan->renamed->capacity, sizeof file, err));

@@ -20,9 +20,10 @@
 #define WITHDRAWAL_FILE "WITHDRAWAL.txt"
 #define OBJECTION_FILE  "OBJECTION.txt"
 
-/* ---- what a folder holds ---- */
+/* ---- finding a withdrawal and objections in a folder ---- */
 
-struct withdrawal_search { /* for a withdrawal that arrived under another name */
+/* a search for a withdrawal that arrived under another file name */
+struct withdrawal_search {
     struct sl_release_folder *folder;
     const uint8_t *release_hash;
     char found_path[SL_PATH_MAX + 1];
@@ -49,7 +50,8 @@ static sl_rc match_withdrawal_file(void *ctx, const char *path, const struct sta
     return SL_OK;
 }
 
-/* Browsers call it "WITHDRAWAL (1).txt": then it is known by what it says. "": there is none. */
+/* A browser may have saved the withdrawal as "WITHDRAWAL (1).txt", so it is also recognised by its
+ * content. `ret` is empty if there is none. */
 static sl_rc find_withdrawal_file(struct sl_release_folder *folder,
                                   const uint8_t release_hash[SL_SHA256_BYTES],
                                   char ret[SL_PATH_MAX + 1], struct sl_err *err)
@@ -64,8 +66,8 @@ static sl_rc find_withdrawal_file(struct sl_release_folder *folder,
     return SL_OK;
 }
 
-/* What is too long for a text, or no UTF-8, was signed by nobody. An objection is the same text
- * whoever makes it: a file of its name that says something else takes none away. */
+/* A file that is too long, or is not UTF-8, counts as unsigned. An objection has the same text
+ * whoever signs it, so it is rebuilt here: an altered OBJECTION.txt cannot cancel it. */
 static sl_rc find_text_signers(const struct sl_release_folder *folder, const char *name,
                                const struct sl_signers_file *signers_file,
                                const struct sl_withdrawal *expected, uint32_t *ret,
@@ -110,9 +112,10 @@ sl_rc sl_release_withdrawal_find_votes(struct sl_release_folder *folder,
     return find_text_signers(folder, OBJECTION_FILE, signers_file, &expected, &ret->objection, err);
 }
 
-/* ---- a member's home at work ---- */
+/* ---- loading the release ---- */
 
-struct withdrawal_run { /* a release that is to be taken back */
+/* state of a command that withdraws a release, or objects to a withdrawal */
+struct withdrawal_run {
     const struct sl_release_against *job;
     struct sl_release_folder folder;
     struct sl_sign_collector collector;
@@ -141,7 +144,8 @@ static sl_rc read_release_list(struct withdrawal_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* WITHDRAW-2: whether enough keys of that voice signed the list. */
+/* WITHDRAW-2: a withdrawal needs the signers file that released the film. Sets *ret if enough keys
+ * of this signers file signed RELEASE.txt. */
 static sl_rc have_signed_release(void *ctx, const struct sl_signers_state *signers_state, bool *ret,
                                  struct sl_err *err)
 {
@@ -164,9 +168,9 @@ static sl_rc have_signed_release(void *ctx, const struct sl_signers_state *signe
     return rc;
 }
 
-/* ---- withdraw ---- */
+/* ---- withdrawing a release ---- */
 
-/* The text that lies there is gone on with. */
+/* Continues with the existing WITHDRAWAL.txt, if it matches the release and the given reason. */
 static sl_rc load_existing_withdrawal(struct withdrawal_run *run, const char *path,
                                       struct sl_err *err)
 {
@@ -227,7 +231,7 @@ static sl_rc request_withdrawal(struct withdrawal_run *run, struct sl_said_lette
     return sl_sign_require_signatures(&run->collector, &args, ret, err);
 }
 
-/* ---- object ---- */
+/* ---- objecting to a withdrawal ---- */
 
 bool sl_release_has_own_objection(const struct sl_production *prod,
                                   const struct sl_withdrawal *withdrawal)
@@ -262,7 +266,8 @@ static sl_rc sign_objection(struct withdrawal_run *run, struct sl_said_letter *r
     SL_TRY(sl_letter_signature_path(ret->text, signers_state->own_number, ret->signature, err));
     if (run->job->dry_run)
         return SL_OK;
-    /* By this the home knows later that its signature under a withdrawal would not count. */
+    /* The key folder records the objection, so that it knows later that its signature on a
+     * withdrawal would not count. */
     sl_history_key_for_text(sl_buf_view(&run->text), &history_key);
     SL_TRY(sl_history_record_answer(&run->collector.prod, &history_key, SL_HISTORY_APPROVED, err));
     SL_TRY(sl_letter_write_if_missing(run->folder.sl, ret->text, sl_buf_view(&run->text),
@@ -275,7 +280,7 @@ static sl_rc sign_objection(struct withdrawal_run *run, struct sl_said_letter *r
     return sl_letter_write_signature(run->folder.sl, ret->signature, &signature, &ret->known, err);
 }
 
-/* ---- either ---- */
+/* ---- the two commands ---- */
 
 static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_against *job,
                                    sl_rc (*action)(struct withdrawal_run *run,

@@ -21,7 +21,7 @@ void sl_sign_collector_clear(struct sl_sign_collector *collector)
     sl_production_clear(&collector->prod);
 }
 
-/* ---- asking ---- */
+/* ---- requesting signatures ---- */
 
 bool sl_sign_text_is_requested(const struct sl_vault *v, const struct sl_journal *j,
                                struct sl_view text, bool *by_me)
@@ -63,9 +63,10 @@ sl_rc sl_sign_text_send_request(struct sl *sl, struct sl_production *prod,
     return sl_signers_publish_and_announce(sl, prod, j, &content, err);
 }
 
-/* ---- collecting ---- */
+/* ---- collecting signatures ---- */
 
-/* A file beside the text that came by hand counts as one from the journal does. */
+/* A signature file that was delivered offline, and put next to the text, counts like a signature
+ * from the journal. */
 static sl_rc check_signature_file(struct sl_sign_collector *collector, struct sl_view text,
                                   unsigned number, const char *path,
                                   struct sl_signers_tally *signatures, bool *exists,
@@ -151,7 +152,8 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
     sl_rc rc = sl_production_load_journal(sl, &ret->prod, false, &ret->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
         return sl_fail(err, rc, "%s", cause.text);
-    if (rc != SL_OK) /* signatures may have come by hand */
+    /* The command continues without the journal, because signatures may have arrived as files. */
+    if (rc != SL_OK)
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     SL_TRY(sl_signers_load(sl, &ret->prod, ret->journal, &ret->signers_state, err));
     if (ret->signers_state.parsed.count > 0)
@@ -216,7 +218,7 @@ sl_rc sl_sign_require_signatures(struct sl_sign_collector *collector,
                    ret->need, ret->trustees);
 }
 
-/* ---- the voice before ---- */
+/* ---- signers files of previous trustees ---- */
 
 sl_rc sl_sign_select_signers_file(struct sl_sign_collector *collector,
                                   sl_sign_signers_filter *filter, void *ctx, struct sl_err *err)
@@ -262,11 +264,12 @@ sl_rc sl_sign_collect_handover(struct sl_sign_collector *collector, const char *
         ret->need = previous.signers_state.parsed.need;
         ret->signers = (unsigned)__builtin_popcount(signatures.signed_mask);
     }
-    sl_signers_state_clear(&previous.signers_state); /* the rest is borrowed */
+    /* The other members of `previous` are borrowed, and must not be cleared. */
+    sl_signers_state_clear(&previous.signers_state);
     return rc;
 }
 
-/* ---- say ---- */
+/* ---- the `sign` command ---- */
 
 sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_say *job,
                                    struct sl_said_letter *ret, struct sl_err *err)

@@ -19,8 +19,9 @@
 #include "signing/browser_pages.h"
 #include "signing/signers.h"
 
-/* ---- one person's own word, who speaks for no film ---- */
-/* Who this home's person is, and their key: VOICE-7. The caller owns all three. */
+/* ---- the personal signing key, which does not speak for a film ---- */
+/* Opens the key folder, loads its person, and derives their personal signing key (VOICE-7). The
+ * caller owns all three. */
 static sl_rc load_personal_signing_key(struct sl *sl, const struct sl_home_at *at,
                                        struct sl_home **home, struct sl_identity *me,
                                        struct sl_sign_key *ret, struct sl_err *err)
@@ -30,9 +31,9 @@ static sl_rc load_personal_signing_key(struct sl *sl, const struct sl_home_at *a
     return sl_signers_derive_signing_key(me->person, (struct sl_view){ 0 }, ret, err);
 }
 
-/* ---- say --mine ---- */
+/* ---- `sign --mine` ---- */
 
-/* Sign a letter at once. */
+/* Signs a letter immediately, because a personal signature needs no trustees. */
 static sl_rc sign_with_personal_key(struct sl *sl, const struct sl_say *job,
                                     struct sl_said_letter *ret, struct sl_err *err)
 {
@@ -55,9 +56,10 @@ static sl_rc sign_with_personal_key(struct sl *sl, const struct sl_say *job,
     return sl_letter_write_signature(sl, ret->signature, &signature, &ret->known, err);
 }
 
-/* ---- voice --mine ---- */
+/* ---- `signers --mine` ---- */
 
-/* Append this person's VOICE.txt, and the page for it as sl_sign_get_verification_page() does. */
+/* Appends this person's signers file to *ret, and its verification page to *page as
+ * sl_sign_get_verification_page() does. */
 static sl_rc build_personal_signers_file(struct sl *sl, const struct sl_voice_get *job,
                                          struct sl_buf *ret, struct sl_buf *page,
                                          struct sl_err *err)
@@ -76,6 +78,7 @@ static sl_rc build_personal_signers_file(struct sl *sl, const struct sl_voice_ge
     return sl_sign_get_verification_page(sl, job, home, me.person, sl_buf_view(ret), page, err);
 }
 
+/* Implements `sign`: signs a letter with the personal key, or asks the trustees to sign it. */
 sl_rc sl_say_letter(struct sl *sl, const struct sl_say *job, struct sl_said_letter *ret,
                     struct sl_err *err)
 {
@@ -104,7 +107,8 @@ static sl_rc check_signers_args(const struct sl_voice_get *job, struct sl_voice_
 static void compute_fingerprint_and_hash(struct sl_view file, char fingerprint[SL_DIGITS_TEXT],
                                          char sha256[65])
 {
-    sl_signers_fingerprint(file, fingerprint); /* VOICE-6 */
+    /* VOICE-6: the fingerprint of every exported file is shown to the user. */
+    sl_signers_fingerprint(file, fingerprint);
     sl_letter_sha256_hex(file, sha256);
 }
 
@@ -129,7 +133,8 @@ sl_rc sl_sign_get_verification_page(struct sl *sl, const struct sl_voice_get *jo
                  "verify your signatures: %s"),
                cause.text);
     rc = sl_browser_page_write_verifier(signers_text, page, &cause);
-    if (rc == SL_E_MISSING) /* the command says so */
+    /* This program was built without the page. The calling command reports that. */
+    if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", cause.text);
@@ -137,7 +142,8 @@ sl_rc sl_sign_get_verification_page(struct sl *sl, const struct sl_voice_get *jo
                         : sl_issued_page_store(home, person, signers_text, sl_buf_view(page), err);
 }
 
-/* VOICE-15: whoever has the voice before finds out by these signatures that it is theirs. */
+/* VOICE-15: the previous trustees' signatures prove the new signers file to people who have the old
+ * one. */
 static sl_rc require_handover_signatures(struct sl_sign_collector *collector,
                                          struct sl_voice_got *ret, struct sl_err *err)
 {
@@ -156,6 +162,7 @@ static sl_rc require_handover_signatures(struct sl_sign_collector *collector,
                    handover.signers, handover.need, SL_REQUEST_ID_SHOW, ret->sha256);
 }
 
+/* Implements `signers`: exports the signers file and its verification page, or imports the file. */
 sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_voice_got *ret,
                      struct sl_err *err)
 {

@@ -36,8 +36,8 @@ void sl_sign_collector_clear(struct sl_sign_collector *collector);
 
 /* Appends the film-makers' VOICE.txt, and its page as sl_sign_get_verification_page() does. Creates
  * the file if the current trustees have none. With SL_E_RETRY, *file is the text that awaits
- * signatures. On entry, *collector has `sl` set and may have an open home. The caller clears
- * *collector, also after a failure. */
+ * signatures. On entry, *collector has `sl` set and may have an open home. The caller clears it,
+ * also after a failure. */
 sl_rc sl_sign_get_signers_file(struct sl_sign_collector *collector, const struct sl_voice_get *job,
                                struct sl_buf *file, struct sl_buf *page, struct sl_voice_got *ret,
                                struct sl_err *err);
@@ -80,8 +80,7 @@ sl_rc sl_sign_require_signatures(struct sl_sign_collector *collector,
  * because only that entry is certain to contain the text that it names. */
 bool sl_sign_text_is_requested(const struct sl_vault *v, const struct sl_journal *j,
                                struct sl_view text, bool *by_me);
-/* Asks the trustees in `signers_state` to sign a text, or the current trustees if `signers_state`
- * is NULL. */
+/* Asks the trustees in `signers_state` to sign a text, or the current trustees if that is NULL. */
 sl_rc sl_sign_text_send_request(struct sl *sl, struct sl_production *prod,
                                 const struct sl_journal *j, const struct sl_text_body *request,
                                 const struct sl_signers_state *signers_state, struct sl_err *err);

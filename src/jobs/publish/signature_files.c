@@ -18,10 +18,11 @@
 #include "text/text.h"
 
 #define SIGNATURE_FILE_MAX 4096u
-#define MAIL_FILE_MAX      65536u /* that may have one in it */
+/* size limit for a file, such as a saved mail, that is searched for signatures */
+#define MAIL_FILE_MAX      65536u
 #define DIR_BATCH_SIZE     32u
 
-/* ---- the voice ---- */
+/* ---- the signers file ---- */
 
 sl_rc sl_signature_files_load_signers(struct sl *sl, const char *text_path,
                                       const char *signers_path, struct sl_buf *file,
@@ -43,13 +44,14 @@ sl_rc sl_signature_files_load_signers(struct sl *sl, const char *text_path,
         rc = sl_signers_file_read(sl_buf_view(file), ret, &cause);
     if (rc == SL_OK)
         return SL_OK;
-    if (rc == SL_E_BROKEN) /* a file that people copy about: to be had anew */
+    /* A damaged signers file is a usage error, because the user can get a new copy. */
+    if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
     (void)sl_fail(err, rc, "%s", cause.text);
     return sl_note(err, rc, _("reading the signers file '%s'"), sl_printable(path).text);
 }
 
-/* ---- one signature ---- */
+/* ---- reading one signature ---- */
 
 void sl_signature_files_clear(struct sl_signature_files *signatures)
 {
@@ -57,7 +59,8 @@ void sl_signature_files_clear(struct sl_signature_files *signatures)
         sl_buf_clear(&signatures->file[i]);
 }
 
-/* As it was meant, whatever saved it: what is no text stays as it came, and is no signature. */
+/* Undoes any change of encoding by the program that saved the file. A file that is not text is
+ * returned unchanged, and will not parse as a signature. */
 static sl_rc read_signature_file(struct sl *sl, const char *path, struct sl_buf *ret,
                                  struct sl_err *err)
 {
@@ -70,14 +73,16 @@ static sl_rc read_signature_file(struct sl *sl, const char *path, struct sl_buf 
     return sl_buf_put(ret, sl_buf_view(&file), err);
 }
 
-/* ---- by name ---- */
+/* ---- finding signatures by file name ---- */
 
 static sl_rc find_signatures_by_name(struct sl *sl, const char *text_path,
                                      struct sl_signature_files *ret, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
     char path[SL_PATH_MAX + 1];
-    static const uint8_t placeholder[] = { '?' }; /* an empty file is a damaged signature */
+    /* This byte replaces the content of an empty file, so that it counts as a damaged signature and
+     * not as an absent one. */
+    static const uint8_t placeholder[] = { '?' };
     struct stat st;
 
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++) {
@@ -85,14 +90,16 @@ static sl_rc find_signatures_by_name(struct sl *sl, const char *text_path,
         struct sl_err cause = { 0 };
         *file = sl_buf_upto(SL_TEXT_OUTPUT_MAX(SIGNATURE_FILE_MAX));
         SL_TRY(sl_letter_signature_path(text_path, i, path, err));
-        /* So is a folder, a link, and a pipe, which would wait for ever. */
+        /* A folder, a link or a pipe counts as a damaged signature. It is not opened, because a
+         * pipe would block for ever. */
         bool not_regular = os->fstatat(os->self, SL_OS_CWD, path, &st) == 0 && !S_ISREG(st.st_mode);
         sl_rc rc = not_regular ? SL_E_BROKEN : read_signature_file(sl, path, file, &cause);
         if (rc == SL_E_MISSING)
             continue;
         if (rc != SL_OK && rc != SL_E_BROKEN)
             return sl_fail(err, rc, "%s", cause.text);
-        file->len = rc == SL_OK ? file->len : 0; /* a beginning is no signature */
+        /* The part that was read of an oversized file is not accepted as a signature. */
+        file->len = rc == SL_OK ? file->len : 0;
         ret->count++;
         ret->view[i - 1] =
             file->len > 0 ? sl_buf_view(file) : (struct sl_view){ placeholder, sizeof placeholder };
@@ -100,7 +107,7 @@ static sl_rc find_signatures_by_name(struct sl *sl, const char *text_path,
     return SL_OK;
 }
 
-/* ---- by content ---- */
+/* ---- finding signatures by content ---- */
 
 struct signature_search {
     struct sl *sl;
@@ -114,7 +121,8 @@ static sl_rc scan_file_for_signatures(void *ctx, const char *path, struct sl_err
     struct sl_ssh_signature signatures[SL_TRUSTEES_MAX];
     size_t count = 0;
 
-    if (sl_file_read(s->sl, path, _("signature"), &file, NULL) != SL_OK) /* not ours, or gone */
+    /* A file that cannot be read is skipped: it belongs to somebody else, or has vanished. */
+    if (sl_file_read(s->sl, path, _("signature"), &file, NULL) != SL_OK)
         return SL_OK;
     SL_TRY(sl_text_find_signatures(sl_buf_view(&file), signatures, SL_TRUSTEES_MAX, &count, err));
     for (size_t i = 0; i < count; i++)
@@ -122,7 +130,7 @@ static sl_rc scan_file_for_signatures(void *ctx, const char *path, struct sl_err
     return SL_OK;
 }
 
-/* ---- the folder ---- */
+/* ---- scanning the folder ---- */
 
 static bool is_small_regular_file(const struct sl_os *os, int dir, const char *name,
                                   size_t bytes_max)
@@ -133,7 +141,8 @@ static bool is_small_regular_file(const struct sl_os *os, int dir, const char *n
            st.st_size <= (off_t)bytes_max;
 }
 
-/* A folder that cannot be listed holds what its names say, and nothing more. */
+/* A folder that cannot be listed is not an error. Only the signatures with the expected file names
+ * are found in it. */
 sl_rc sl_signature_files_scan_folder(struct sl *sl, const char *text_path, size_t bytes_max,
                                      sl_signature_files_visitor *each, void *ctx,
                                      struct sl_err *err)
@@ -160,7 +169,7 @@ sl_rc sl_signature_files_scan_folder(struct sl *sl, const char *text_path, size_
     return SL_OK;
 }
 
-/* What was found goes to its number, and whoever asked keeps it. */
+/* Copies each signature that was found by its content into *ret, at its trustee's number. */
 static sl_rc copy_found_signatures(const struct sl_signature_search *f,
                                    struct sl_signature_files *ret, struct sl_err *err)
 {
@@ -176,7 +185,7 @@ static sl_rc copy_found_signatures(const struct sl_signature_search *f,
     return SL_OK;
 }
 
-/* ---- both ---- */
+/* ---- searching by name, then by content ---- */
 
 sl_rc sl_signature_files_find(struct sl *sl, const char *path, struct sl_view text,
                               const struct sl_signers_file *signers, struct sl_signature_files *ret,

@@ -19,8 +19,8 @@ struct sl_signature_files { /* signature i at index i - 1; an empty view if abse
 sl_rc sl_signature_files_find(struct sl *sl, const char *path, struct sl_view text,
                               const struct sl_signers_file *signers, struct sl_signature_files *ret,
                               struct sl_err *err);
-/* Calls `each` for every file in the folder of `text` that is not empty and has at most `bytes_max`
- * bytes. */
+/* Calls `each` for every file in the folder of `text_path` that is not empty and has at most
+ * `bytes_max` bytes. */
 typedef sl_rc sl_signature_files_visitor(void *ctx, const char *path, struct sl_err *err);
 sl_rc sl_signature_files_scan_folder(struct sl *sl, const char *text_path, size_t bytes_max,
                                      sl_signature_files_visitor *each, void *ctx,
@@ -29,8 +29,8 @@ sl_rc sl_signature_files_scan_folder(struct sl *sl, const char *text_path, size_
 bool sl_signature_file_is_by_signer(struct sl *sl, const char *path,
                                     const struct sl_signers_file *signers);
 void sl_signature_files_clear(struct sl_signature_files *signatures);
-/* Reads the signers file `signers_path` or, if that is NULL, the one in the text's folder. `file`
- * receives its bytes. */
+/* Reads the signers file at `signers_path` or, if that is NULL, the one in the text's folder.
+ * `file` receives its bytes. */
 sl_rc sl_signature_files_load_signers(struct sl *sl, const char *text_path,
                                       const char *signers_path, struct sl_buf *file,
                                       struct sl_signers_file *ret, struct sl_err *err);

@@ -15,7 +15,7 @@
 #include "publish/letter_files.h"
 #include "publish/sign_text.h"
 
-/* ---- making it ---- */
+/* ---- creating the signers file ---- */
 
 static sl_rc find_trustee_number(const struct sl_signers_state *signers_state, const char *name,
                                  unsigned *ret, struct sl_err *err)
@@ -40,7 +40,8 @@ static void format_trustee_names(const struct sl_signers_state *signers_state, u
     }
 }
 
-/* VOICE-3, VOICE-18: who is left out is left out for good, so the maker says whom. */
+/* VOICE-3, VOICE-18: a trustee who is left out of the signers file is left out permanently, so the
+ * user must name each one with --without. */
 static sl_rc choose_signing_keys(const struct sl_signers_state *signers_state,
                                  const struct sl_vault *v, const struct sl_journal *j,
                                  const struct sl_voice_get *job, struct sl_signers_file *signers,
@@ -98,7 +99,8 @@ static sl_rc create_signers_file(struct sl *sl, struct sl_production *prod, stru
     SL_TRY(choose_signing_keys(signers_state, prod->vault, j, job, &signers, err));
     SL_TRY(sl_signers_file_write(&signers, &file, err));
     bool is_first_quorum = signers_state->quorum.epoch == 0, requested_by_me = false;
-    /* VOICE-12, VOICE-14 */
+    /* VOICE-12, VOICE-14: only the first trustees' signers file is valid without their signatures,
+     * and only if the administrator creates it. */
     bool valid_at_once = is_first_quorum && prod->vault->role == SL_ROLE_ADMIN;
     ret->made = !sl_sign_text_is_requested(prod->vault, j, sl_buf_view(&file), &requested_by_me);
     sl_rc rc = SL_OK;
@@ -107,7 +109,8 @@ static sl_rc create_signers_file(struct sl *sl, struct sl_production *prod, stru
             sl, prod, j,
             &(struct sl_text_body){ .purpose = SL_TEXT_SIGNERS, .text = sl_buf_view(&file) }, NULL,
             err);
-    if (rc != SL_OK && rc != SL_E_RETRY) /* what waits here was asked */
+    /* With SL_E_RETRY, the request waits in the spool, so it counts as made. */
+    if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
     if (valid_at_once && !job->dry_run) {
         SL_TRY(sl_signers_save_file(signers_state, prod, sl_buf_view(&file), err));
@@ -128,7 +131,7 @@ static sl_rc create_signers_file(struct sl *sl, struct sl_production *prod, stru
         signers.need);
 }
 
-/* ---- taking it by hand ---- */
+/* ---- importing a signers file ---- */
 
 static sl_rc import_signers_file(struct sl *sl, struct sl_production *prod,
                                  const struct sl_journal *j, const struct sl_voice_get *job,
@@ -152,7 +155,7 @@ static sl_rc import_signers_file(struct sl *sl, struct sl_production *prod,
     ret->known = sl_field_equal(sl_buf_view(&signers_state->file), sl_buf_view(&file));
     if (ret->known)
         return SL_OK;
-    /* VOICE-4 */
+    /* VOICE-4: a key folder keeps its first signers file, unless that file omits this trustee. */
     if (signers_state->parsed.count > 0 &&
         !sl_signers_omits_own_key(signers_state, prod->vault, &signers_state->parsed))
         return sl_fail(err, SL_E_REFUSED,
@@ -220,8 +223,9 @@ sl_rc sl_sign_get_signers_file(struct sl_sign_collector *collector, const struct
     return rc == SL_OK ? put_rc : rc;
 }
 
-/* ---- trustee voice ---- */
+/* ---- the `trustee voice` command ---- */
 
+/* Writes this trustee's public signing key to a file, which the administrator imports. */
 sl_rc sl_voice_announce(struct sl *sl, const struct sl_home_at *at, const char *out,
                         struct sl_err *err)
 {

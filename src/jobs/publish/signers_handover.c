@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "home/signers_files.h"
 
-/* ---- which there are ---- */
+/* ---- loading the old and the new signers file ---- */
 
 static sl_rc load_current_signers_file(struct sl *sl, struct sl_production *prod,
                                        struct sl_journal *j, struct sl_signers_handover *handover,
@@ -45,9 +45,10 @@ void sl_signers_handover_clear(struct sl_signers_handover *handover)
     sl_signers_state_clear(&handover->current);
 }
 
-/* ---- one after the other ---- */
+/* ---- signing only one successor ---- */
 
-/* What was signed here; NULL: nothing was. */
+/* Loads the successor signers file that this trustee has already signed. *ret stays NULL if there
+ * is none. */
 static sl_rc load_signed_successor(const struct sl_production *prod, struct sl_secret **ret,
                                    struct sl_err *err)
 {

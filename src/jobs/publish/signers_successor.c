@@ -14,7 +14,8 @@ struct successor_search {
     struct sl_verify_result *result;
 };
 
-/* What is no voice, or cannot be read, says nothing of whose the text is. */
+/* A file that cannot be read, or is not a signers file, is skipped, because it says nothing about
+ * who signed the text. */
 static sl_rc check_successor_candidate(void *ctx, const char *path, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_BUFFER_SIZE),
@@ -47,7 +48,7 @@ sl_rc sl_signers_successor_find(struct sl *sl, const char *text_path,
 
     if (result->outcome != SL_VERIFY_UNKNOWN_SIGNERS && result->outcome != SL_VERIFY_SUCCESSOR)
         return SL_OK;
-    /* UTF-16 */
+    /* The size limit is doubled, because the file may have been saved as UTF-16. */
     return sl_signature_files_scan_folder(sl, text_path, (size_t)2 * SL_SIGNERS_FILE_MAX,
                                           check_successor_candidate, &search, err);
 }

@@ -10,8 +10,8 @@
 #include "signing/verify.h"
 
 /* Searches the folder of `text_path` for a successor to the signers file `trusted`, and updates
- * *result, the result of verifying the text against `trusted`. A result that needs no other signers
- * file is left unchanged. */
+ * *result, which comes from verifying the text against `trusted`. A result that needs no other
+ * signers file is left unchanged. */
 sl_rc sl_signers_successor_find(struct sl *sl, const char *text_path,
                                 const struct sl_signers_file *trusted,
                                 struct sl_verify_result *result, struct sl_err *err);

@@ -17,7 +17,8 @@ void sl_text_request_clear(struct sl_text_request *request)
     sl_check_in_wait_clear(&request->wait);
 }
 
-/* What the text itself says: an entry's word on it could make one release seem a letter. */
+/* The purpose comes from the text itself, because an entry could falsely describe a release as a
+ * letter. */
 uint16_t sl_text_request_purpose(const struct sl_text_class *class)
 {
     switch (class->kind) {
@@ -28,7 +29,7 @@ uint16_t sl_text_request_purpose(const struct sl_text_class *class)
     }
 }
 
-/* Ended by NUL, for who shows it. */
+/* A NUL is appended to the body, so that the text can be displayed as a C string. */
 static sl_rc parse_request_body(struct sl_text_request *request, struct sl_err *err)
 {
     size_t len = request->body.len;
@@ -41,8 +42,8 @@ static sl_rc parse_request_body(struct sl_text_request *request, struct sl_err *
     return SL_OK;
 }
 
-/* Whether keepers give the entry as its author signed it: that nobody can read it is their doing.
- * */
+/* Returns true if a keeper returns the entry as its author signed it. If its body is still
+ * unreadable, the author is at fault and not the keepers. */
 static bool can_fetch_entry(struct sl_journal *j, const struct sl_journal_entry *e)
 {
     SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
@@ -54,7 +55,8 @@ static bool can_fetch_entry(struct sl_journal *j, const struct sl_journal_entry 
                                        NULL) == SL_OK;
 }
 
-/* A voice is asked of those whose it is. Others who have to sign it read it where all can. */
+/* A request to sign a signers file is encrypted to the trustees in that file. The previous trustees
+ * must sign it too, and read it from the part of the entry that the journal key decrypts. */
 static sl_rc read_signers_file_from_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                           struct sl_buf *body, struct sl_err *err)
 {
@@ -78,7 +80,7 @@ static sl_rc read_request_from_entry(struct sl_journal *j, const struct sl_journ
     request->has_unread_entry |= rc == SL_E_BROKEN && !can_fetch_entry(j, e);
     SL_TRY(rc);
     SL_TRY(parse_request_body(request, err));
-    /* VOICE-10 */
+    /* VOICE-10: the text must match the hash that its entry states. */
     if (!sl_constant_time_equal(request->history_key.hash, e->fields->subject_hash,
                                 sizeof e->fields->subject_hash))
         return sl_fail(err, SL_E_REFUSED,
@@ -92,10 +94,11 @@ static sl_rc read_request_from_entry(struct sl_journal *j, const struct sl_journ
     return SL_OK;
 }
 
-struct waiting_periods { /* what those who ask for one text want it to wait for: VOICE-13 */
+/* VOICE-13: the waiting periods set by all the people who request one text */
+struct waiting_periods {
     struct sl_check_in_wait binding, non_binding;
-    const uint8_t *requester; /* who asked */
-    bool several_requesters;  /* besides that one */
+    const uint8_t *requester; /* key of the requester who was seen last */
+    bool several_requesters;  /* more than one key requests the text */
 };
 
 static void waiting_periods_clear(struct waiting_periods *periods)
@@ -104,7 +107,8 @@ static void waiting_periods_clear(struct waiting_periods *periods)
     sl_check_in_wait_clear(&periods->non_binding);
 }
 
-/* A trustee, and a key that was taken back, hold up nothing that somebody else asks for. */
+/* A waiting period that is set by a trustee or a revoked key does not delay a text that somebody
+ * else also requests. */
 static bool is_by_trustee_or_revoked(const struct sl_journal_entry *e)
 {
     return e->fields->author.role == SL_ROLE_TRUSTEE || e->fields->author.revoked;
@@ -123,8 +127,8 @@ static sl_rc add_waiting_period(struct waiting_periods *periods, const struct sl
         is_by_trustee_or_revoked(e) ? &periods->non_binding : &periods->binding, author, days, err);
 }
 
-/* One that keepers damaged may hold a wait, and is feared as if it did: not that of the weak, where
- * somebody else asks, too. */
+/* An entry that no keeper returns intact may set a waiting period, so it is assumed to set one. The
+ * exception is an entry by a trustee or a revoked key, if somebody else also requests the text. */
 static bool unread_entry_may_delay(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
                                    const struct waiting_periods *periods)
 {
@@ -150,9 +154,9 @@ static bool is_preferred_entry(const struct sl_journal_entry *e, unsigned days,
     return days != best_days ? days > best_days : sl_entry_wins_tie(e, best);
 }
 
-/* Any entry that asks for it will do: one that names this text and holds another hides nothing. Of
- * several the one is shown whose wait counts, and the longest of these: asking once more shortens
- * nobody's silence. */
+/* Every entry that requests the text is tried, so that one with this hash but another text cannot
+ * hide it. The entry with the longest binding waiting period is shown, so that a second request
+ * cannot shorten the wait. */
 sl_rc sl_text_request_from_journal(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
                                    struct sl_text_request *request, struct sl_err *err)
 {
@@ -202,11 +206,13 @@ static sl_rc read_request_from_file(struct sl *sl, const char *path,
     body.text = sl_buf_view(&letter);
     SL_TRY(sl_text_body_write(&body, &request->body, err));
     SL_TRY(parse_request_body(request, err));
-    request->text.purpose = sl_text_request_purpose(&request->class); /* a file states none */
+    /* A file states no purpose, so the purpose is derived from the text. */
+    request->text.purpose = sl_text_request_purpose(&request->class);
     return SL_OK;
 }
 
-/* One that came by hand waits as the journal says, where it was asked for there, too. */
+/* If a text that came as a file was also requested in the journal, the journal's waiting period
+ * applies to it. */
 sl_rc sl_text_request_from_file(struct sl *sl, struct sl_journal *j, const char *path,
                                 struct sl_text_request *request, struct sl_err *err)
 {

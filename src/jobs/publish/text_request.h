@@ -11,20 +11,25 @@
 #include "signing/classify.h"
 #include "signing/signers.h"
 
-struct sl_text_request { /* a text at hand */
+struct sl_text_request {
     const struct sl_signers_handover *handover;
-    struct sl_signers_file signers; /* in which it is signed */
-    bool is_successor_file;         /* it is the voice of trustees who came later */
-    struct sl_buf body;             /* as it came, and a NUL */
+    /* the signers file against which the signature will be verified */
+    struct sl_signers_file signers;
+    bool is_successor_file; /* the text is the signers file of later trustees */
+    struct sl_buf body;     /* the request's body as received, followed by NUL */
     struct sl_text_body text;
     struct sl_text_class class;
-    struct sl_err refusal;                /* why nobody may sign it; SL_OK: they may */
-    const struct sl_journal_entry *entry; /* that asks for it; NULL: it came by hand */
-    struct sl_check_in_wait wait;         /* for whose silence, as the journal shows it */
-    unsigned ignored_wait_days;           /* days that do not count, by somebody else's word */
-    /* an entry that asks for it is known, and no keeper gives it: it may wait */
+    struct sl_err refusal; /* why nobody may sign the text; SL_OK if it may be signed */
+    /* the requesting entry; NULL if the text came as a file */
+    const struct sl_journal_entry *entry;
+    /* whose check-ins must stop before signing, according to the journal */
+    struct sl_check_in_wait wait;
+    /* a waiting period that does not count, because somebody else also requests the text */
+    unsigned ignored_wait_days;
+    /* No keeper returns a known entry that requests the text, and it may set a waiting period. */
     bool has_unread_entry;
-    struct sl_request history_key; /* by which the home remembers what was shown: hash and ID */
+    /* hash and ID under which the key folder records that the text was shown */
+    struct sl_request history_key;
 };
 void sl_text_request_clear(struct sl_text_request *request);
 

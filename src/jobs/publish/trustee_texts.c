@@ -24,9 +24,10 @@
 #include "trustees/trustee_check_in.h"
 #include "trustees/trustee_history.h"
 
-/* ---- judging ---- */
+/* ---- checking a text ---- */
 
-/* Whether the text is what its purpose says: nobody signs another. */
+/* Checks that the text is of the kind that its request states, and follows the rules for that
+ * kind. */
 static sl_rc check_text_content(const struct sl_production *prod, struct sl_journal *j,
                                 const struct sl_text_request *request, struct sl_err *err)
 {
@@ -46,14 +47,16 @@ static sl_rc check_text_content(const struct sl_production *prod, struct sl_jour
     case SL_KIND_WITHDRAWAL:
         if (withdrawal->is_objection || !sl_release_has_own_objection(prod, withdrawal))
             return SL_OK;
-        return sl_fail(err, SL_E_REFUSED, /* WITHDRAW-1 */
+        /* WITHDRAW-1: a trustee who has objected must not sign a withdrawal. */
+        return sl_fail(err, SL_E_REFUSED,
                        _("you once signed an objection to withdrawing this film; it applies to "
                          "every withdrawal, so your signature on this one would not count"));
     default: return SL_OK;
     }
 }
 
-/* Which voice it is signed in. */
+/* Sets request->signers_file to the signers file against which this trustee's signature will be
+ * verified. */
 static sl_rc select_signers_file(const struct sl_production *prod, struct sl_text_request *request,
                                  struct sl_err *err)
 {
@@ -65,7 +68,9 @@ static sl_rc select_signers_file(const struct sl_production *prod, struct sl_tex
     request->is_successor_file = is_signers_file && was_replaced;
     if (request->is_successor_file)
         SL_TRY(sl_signers_handover_check(prod, request->handover, request->text.text, err));
-    if (was_replaced && current->parsed.count > 0 && /* VOICE-14; WITHDRAW-2 */
+    /* Replaced trustees sign no letters or releases (VOICE-14), but may still withdraw a film that
+     * they released (WITHDRAW-2). */
+    if (was_replaced && current->parsed.count > 0 &&
         (request->text.purpose == SL_TEXT_LETTER || request->text.purpose == SL_TEXT_RELEASE))
         return sl_fail(
             err, SL_E_REFUSED,
@@ -90,7 +95,8 @@ static sl_rc select_signers_file(const struct sl_production *prod, struct sl_tex
           "  import it: safelight signers --in VOICE.txt"));
 }
 
-/* Whether this home can sign it, and in which voice. SL_E_REFUSED or SL_E_USAGE say why not. */
+/* Checks whether this key folder can sign the text, and selects the signers file. With SL_E_REFUSED
+ * or SL_E_USAGE, `err` says why it cannot. */
 static sl_rc check_can_sign(const struct sl_production *prod, struct sl_journal *j,
                             struct sl_text_request *request, struct sl_err *err)
 {
@@ -99,13 +105,14 @@ static sl_rc check_can_sign(const struct sl_production *prod, struct sl_journal 
 
     SL_TRY(check_text_content(prod, j, request, err));
     SL_TRY(select_signers_file(prod, request, err));
-    SL_TRY(sl_signers_validate_file(signers_state, j, &request->signers, err)); /* VOICE-4 */
+    /* VOICE-4: a trustee signs nothing while the signers file has a wrong key. */
+    SL_TRY(sl_signers_validate_file(signers_state, j, &request->signers, err));
     SL_TRY(sl_signers_get_own_listed_key(signers_state, prod->vault, &request->signers, &key, err));
     sl_secret_free(key.bytes);
     return SL_OK;
 }
 
-/* ---- showing ---- */
+/* ---- listing texts ---- */
 
 static void record_text_shown(struct sl *sl, const struct sl_production *prod,
                               const struct sl_text_request *request, struct sl_text_line *line)
@@ -167,7 +174,8 @@ static sl_rc describe_text_request(struct sl *sl, const struct sl_production *pr
                ? sl_trustee_check_in_update_days(sl, prod, j, request->history_key.hash,
                                                  &request->wait, line, err)
                : sl_trustee_check_in_saved_days(sl, prod, request->history_key.hash, line, err));
-    /* known here from before others asked */
+    /* The key folder saved this waiting period before somebody else requested the text. It no
+     * longer applies. */
     if (request->wait.days == 0 && line->wait_days <= request->ignored_wait_days) {
         line->wait_days = 0;
         line->early = false;
@@ -186,7 +194,8 @@ static sl_rc describe_text_request(struct sl *sl, const struct sl_production *pr
     return SL_OK;
 }
 
-/* Nobody has to sign a voice that holds, but those before, whose word it follows. */
+/* A signers file that is already valid needs no more signatures, except from the previous trustees,
+ * who confirm it as the successor of theirs. */
 static bool needs_signature(const struct sl_production *prod, const struct sl_journal *j,
                             const struct sl_signers_handover *handover,
                             const struct sl_journal_entry *e)
@@ -207,8 +216,9 @@ static bool needs_signature(const struct sl_production *prod, const struct sl_jo
            !sl_trusted_has_own_entry(j, prod->vault, SL_ENTRY_SIGNATURE, hash);
 }
 
-/* What others are asked, before this home's trustee or after, is sealed to them; and where trustees
- * follow each other, a voice is that of some of them. */
+/* Once trustees have been replaced, the journal also has requests for earlier or later trustees.
+ * Such a text is encrypted only to them, and such a signers file does not match the current
+ * trustees. */
 static bool is_for_other_trustees(const struct sl_vault *v, struct sl_journal *j,
                                   const struct sl_journal_entry *e,
                                   const struct sl_text_request *request)
@@ -243,7 +253,9 @@ static sl_rc list_text_request(struct sl *sl, struct sl_production *prod,
     if ((rc != SL_OK || row->entry->fields->is_signers_file) &&
         is_for_other_trustees(prod->vault, requesters->journal, row->entry, request))
         return SL_OK;
-    if (rc != SL_OK) { /* somebody's doing: said, and passed over */
+    /* An invalid request may be deliberate. It is reported and skipped, so that it hides no
+     * other. */
+    if (rc != SL_OK) {
         sl_log(sl, SL_SAY_WARNING, _("a text that you are asked to sign cannot be shown: %s"),
                cause.text);
         return SL_OK;
@@ -277,7 +289,7 @@ sl_rc sl_trustee_texts_list(struct sl *sl, struct sl_production *prod,
     return rc;
 }
 
-/* ---- answering ---- */
+/* ---- signing or refusing ---- */
 
 bool sl_trustee_texts_is_offline_job(const struct sl_answer_job *job)
 {
@@ -286,7 +298,8 @@ bool sl_trustee_texts_is_offline_job(const struct sl_answer_job *job)
     return job->in != NULL && len > 4 && strcmp(job->out + len - 4, ".sig") == 0;
 }
 
-/* `release check` and ssh-keygen know a signature by its number. */
+/* `release check` and users of ssh-keygen identify the signer by the number in the signature's file
+ * name. */
 static sl_rc check_signature_file_name(const char *out, unsigned number, struct sl_err *err)
 {
     char suffix[16];
@@ -301,8 +314,8 @@ static sl_rc check_signature_file_name(const char *out, unsigned number, struct 
                    number, suffix);
 }
 
-/* A no is a signature, too, by a key that is forgotten at once: drawn bytes would be none, and tell
- * a no from a yes to who lacks the text. */
+/* A refusal is also a real signature, made with a throwaway key. Random bytes would not look like a
+ * signature, so even somebody without the text could distinguish a refusal from an approval. */
 static sl_rc make_answer_signature(const struct sl_vault *v, const struct sl_text_request *request,
                                    bool approve, struct sl_ssh_signature *ret, struct sl_err *err)
 {
@@ -367,7 +380,8 @@ static sl_rc sign_or_refuse_text(struct sl *sl, struct sl_production *prod, stru
                                 : publish_signature(sl, prod, j, request, &signature, err);
     if (job->yes && job->out == NULL)
         rc = add_offline_hint(rc, request, err);
-    if (rc != SL_OK && rc != SL_E_RETRY) /* what waits here was said */
+    /* With SL_E_RETRY, the answer waits in the spool, so it is recorded as given. */
+    if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
     ret->line.answered = true;
     ret->line.said_yes = job->yes;
@@ -377,8 +391,8 @@ static sl_rc sign_or_refuse_text(struct sl *sl, struct sl_production *prod, stru
     return rc;
 }
 
-/* One from before the maker took that key back may be the waiting letter of somebody who was
- * arrested, or the first word of whoever has that home now. */
+/* A request made before its key was revoked may be a letter that an arrested person prepared, or
+ * may come from whoever seized their key folder. So signing it needs --vouch. */
 static sl_rc check_requester_not_revoked(const struct sl_text_line *line, bool vouch,
                                          struct sl_err *err)
 {
