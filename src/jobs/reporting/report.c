@@ -25,7 +25,8 @@
 #include "status/roll_lookup.h"
 #include "status/same_card.h"
 
-#define KIND_WORKBOOK SL_REPORT_FORMATS /* a copy has one kind more, which is made of the CSV */
+/* A local copy has one more format than the stored report: a workbook, converted from the CSV. */
+#define KIND_WORKBOOK SL_REPORT_FORMATS
 #define OUTPUT_KINDS  (SL_REPORT_FORMATS + 1u)
 
 struct report_files {
@@ -91,7 +92,7 @@ static sl_rc on_report_end(void *ctx, enum sl_report_format format, struct sl_er
     return finish_file(files, KIND_WORKBOOK, err);
 }
 
-/* ---- where ---- */
+/* ---- Choosing the output files ---- */
 
 static sl_rc check_output_folder(const struct sl_os *os, const char *dir, struct sl_err *err)
 {
@@ -125,7 +126,8 @@ sl_rc sl_report_check_destination(struct sl *sl, const struct sl_offload_args *a
     return SL_OK;
 }
 
-/* "A001.html", "A001 (2).html": no name of a roll has a blank. */
+/* Builds "A001.html" or "A001 (2).html". Roll names contain no spaces, so the second form cannot
+ * belong to another roll. */
 static sl_rc format_report_path(const char *dir, const char *roll, unsigned number, unsigned kind,
                                 char ret[SL_PATH_MAX + 1], struct sl_err *err)
 {
@@ -139,8 +141,8 @@ static sl_rc format_report_path(const char *dir, const char *roll, unsigned numb
                : sl_fail(err, SL_E_USAGE, _("the path of the report is too long"));
 }
 
-/* Who offloads again, as one does until the card is safe, gets a report more: none is written over.
- * All kinds of one report have one number. */
+/* A card may be offloaded repeatedly until it is safe. Each run gets a new report number, so that
+ * no report is overwritten. All formats of one report share the number. */
 static sl_rc create_numbered_files(struct report_files *files, const char *dir, const char *roll,
                                    struct sl_err *err)
 {
@@ -170,9 +172,10 @@ static sl_rc create_numbered_files(struct report_files *files, const char *dir, 
     return SL_OK;
 }
 
-/* ---- beside an offload ---- */
+/* ---- A report written during an offload ---- */
 
-/* The files are begun first: that they cannot be written is known before hours of reading. */
+/* The report files are created first, so that a write error appears before hours are spent reading
+ * the card. */
 sl_rc sl_report_run_offload(struct sl *sl, struct sl_offload_args *args, struct sl_verdict *verdict,
                             struct sl_err *err)
 {
@@ -184,7 +187,8 @@ sl_rc sl_report_run_offload(struct sl *sl, struct sl_offload_args *args, struct 
     SL_TRY(sl_report_check_destination(sl, args, args->card, err));
     if (args->report.dir == NULL || args->dry_run)
         return sl_offload_run(args, verdict, err);
-    files = calloc(1, sizeof *files); /* some 35 KiB */
+    /* The struct takes about 35 KiB, so it is not on the stack. */
+    files = calloc(1, sizeof *files);
     SL_TRY(sl_check_alloc(files, err));
     *files = (struct report_files){ .sl = sl, .wanted = { true, true, true, true } };
     sink.ctx = files;
@@ -201,7 +205,7 @@ sl_rc sl_report_run_offload(struct sl *sl, struct sl_offload_args *args, struct 
     return rc;
 }
 
-/* ---- out of the vault ---- */
+/* ---- A report fetched from the keepers ---- */
 
 struct report_fetch {
     struct sl_restore_args args;
@@ -240,7 +244,7 @@ static sl_rc on_stored_report_end(void *ctx, struct sl_view path, struct sl_err 
     return kind < SL_REPORT_FORMATS ? sl_report_copy_end(&fetch->copies[kind], err) : SL_OK;
 }
 
-/* SL_OK: it has a verdict, whichever. */
+/* Returns SL_OK whenever the roll has a verdict, even if it is unsafe or damaged. */
 static sl_rc get_known_verdict(const struct sl_audit_args *args, const struct sl_roll *roll,
                                struct sl_checked *ret, struct sl_err *err)
 {
@@ -252,8 +256,8 @@ static sl_rc get_known_verdict(const struct sl_audit_args *args, const struct sl
                : sl_fail(err, rc, "%s", cause.text);
 }
 
-/* A card that was offered again has another roll, and perhaps more on it: it may be formatted when
- * all of them are safe. The caller frees *ret, after a failure too. */
+/* A card that was offloaded again has another roll, perhaps with more files. The card is safe to
+ * format only when all its rolls are. The caller frees *ret, even after a failure. */
 static sl_rc find_unsafe_rolls_of_card(const struct sl_audit_args *args, const struct sl_roll *roll,
                                        struct sl_checked *checked, char (**ret)[SL_ROLL_NAME_TEXT],
                                        size_t *count, struct sl_err *err)

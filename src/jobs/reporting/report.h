@@ -16,7 +16,7 @@ sl_rc sl_report_check_destination(struct sl *sl, const struct sl_offload_args *a
 sl_rc sl_report_run_offload(struct sl *sl, struct sl_offload_args *args, struct sl_verdict *verdict,
                             struct sl_err *err);
 
-/* ---- shared by the report of one roll and the report of a set ---- */
+/* ---- Shared by the report of one roll and the report of a set ---- */
 
 /* Checks the folder and the format, and sets which stored formats the output is made from. */
 sl_rc sl_report_check_options(struct sl *sl, const struct sl_report_get *job,
@@ -24,7 +24,8 @@ sl_rc sl_report_check_options(struct sl *sl, const struct sl_report_get *job,
 /* Returns a stored file's format, or SL_REPORT_FORMATS for one that only a later version knows. */
 unsigned sl_report_kind_from_path(struct sl_view path);
 
-struct sl_report_roll_status { /* must not be moved, because `verdict` points into it */
+/* This struct must not be moved, because `verdict` points into it. */
+struct sl_report_roll_status {
     struct sl_report_verdict verdict;
     struct sl_checked checked;
     const char *verified_keepers[SL_KEEPERS_MAX];

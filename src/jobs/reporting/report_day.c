@@ -32,7 +32,7 @@ struct sl_report_day_time sl_report_day_format_time(int64_t seconds)
     return local;
 }
 
-/* Accepts Arabic and Persian digits too. Returns 0 unless it is one to four digits. */
+/* Accepts Arabic and Persian digits too. Returns 0 unless the text has one to four digits. */
 static unsigned parse_date_number(struct sl_view text)
 {
     unsigned number = 0;

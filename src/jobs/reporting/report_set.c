@@ -27,9 +27,10 @@ struct set_report {
     struct sl_report_rolls_got *result;
     struct sl_production prod;
     struct sl_journal *journal;
-    struct sl_table rolls; /* indices in the journal */
-    struct sl_err *locked; /* for each name: set if it refers to a locked locker */
-    bool may_miss_rolls;   /* a roll that the journal lacks might belong to the selection */
+    struct sl_table rolls; /* the selected rolls, as indices in the journal */
+    /* one error for each requested name, set if the name refers to a locked locker */
+    struct sl_err *locked;
+    bool may_miss_rolls; /* The selection could include a roll that is missing from the journal. */
     struct sl_report_set *set;
     struct sl_report_set_heading heading;
     struct sl_audit_args audit_args;
@@ -37,7 +38,7 @@ struct set_report {
     char doubt[SL_LOCKER_WARNING_SIZE], selection[1024], warning[512];
 };
 
-/* ---- which rolls ---- */
+/* ---- Selecting the rolls ---- */
 
 static sl_rc select_roll_if_day_matches(struct set_report *r, const struct sl_roll *roll,
                                         struct sl_err *err)
@@ -73,7 +74,9 @@ static sl_rc select_rolls_by_name(struct set_report *r, const char *name, struct
         return sl_fail(err, SL_E_USAGE,
                        _("a report needs a locker and a roll, such as camera/A001"));
     const size_t exact = rc == SL_OK && path.roll != NULL ? path.roll->index : SIZE_MAX;
-    if (rc == SL_OK && path.roll == NULL) { /* LOCKER-10: the pattern covers its replacements */
+    /* Turn a locker's name into a pattern, which also matches the lockers that replace it
+     * (LOCKER-10). */
+    if (rc == SL_OK && path.roll == NULL) {
         locker = path.locker;
         (void)snprintf(locker_pattern, sizeof locker_pattern, "%s/*",
                        r->prod.vault->lockers[locker].alias);
@@ -109,7 +112,8 @@ static int compare_rolls_by_time(const void *a, const void *b, void *journal)
 static void free_journal_and_selection(struct set_report *r)
 {
     sl_table_clear(&r->rolls);
-    r->rolls = (struct sl_table){ 0 }; /* its pager is the journal's */
+    /* Reset the table, because it points to the journal's pager, which is freed next. */
+    r->rolls = (struct sl_table){ 0 };
     sl_journal_free(SL_TAKE(r->journal));
 }
 
@@ -144,7 +148,7 @@ static sl_rc fail_empty_selection(const struct set_report *r, struct sl_err *err
                       r->result->day, r->result->zone);
 }
 
-/* ---- the heading ---- */
+/* ---- The report's heading ---- */
 
 /* A roll can be absent from the journal, and the report then cannot even name it. */
 static void warn_of_absent_rolls(struct set_report *r)
@@ -195,7 +199,7 @@ static void make_heading(struct set_report *r)
     warn_of_absent_rolls(r);
 }
 
-/* ---- one roll ---- */
+/* ---- Adding one roll ---- */
 
 static sl_rc on_stored_report_bytes(void *ctx, struct sl_view path, struct sl_view bytes,
                                     struct sl_err *err)
@@ -240,7 +244,7 @@ static sl_rc add_roll_with_files(struct set_report *r, const struct sl_roll *rol
 
     args.one_thread = r->job->get.one_thread;
     const sl_rc rc = sl_restore_stream_generated(&args, SL_MANIFEST_REPORT, &reader, err);
-    /* they have no report */
+    /* A roll of proxy clips has no stored report. */
     member.roll.proxies = rc == SL_E_MISSING && sl_proxies_is_proxy_roll(roll->name);
     return rc == SL_OK || member.roll.proxies ? append_to_report_set(r, &member, err) : rc;
 }
@@ -281,13 +285,14 @@ static sl_rc add_roll_to_report(struct set_report *r, const struct sl_roll *roll
         return SL_OK;
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM || rc == SL_E_USAGE)
         return sl_fail(err, rc, "%s", cause.text);
-    /* P4: the verdict rests on earlier checks, and reading has just failed. */
+    /* Omit a safe verdict: it is based on earlier checks, and reading the roll has just failed
+     * (P4). */
     if (member.verdict_info != NULL && member.roll.verdict->safe)
         member = without_verdict;
     return add_unreadable_roll(r, member, "unreadable", cause.text, err);
 }
 
-/* ---- the whole report ---- */
+/* ---- Writing the whole report ---- */
 
 static sl_rc write_set_report(void *ctx, const struct sl_report_receiver *sink, struct sl_err *err)
 {
@@ -349,7 +354,8 @@ static sl_rc report_rolls(struct set_report *r, struct sl_err *err)
     }
     SL_TRY(select_rolls(r, false, err));
     SL_TRY(sl_journal_reverify_rolls(r->journal, &r->rolls, &r->prod.reporter, &unchanged, err));
-    if (!unchanged) { /* a keeper returned an altered entry */
+    /* A keeper returned an altered entry, so load the journal again and compare all copies. */
+    if (!unchanged) {
         free_journal_and_selection(r);
         SL_TRY(select_rolls(r, true, err));
     }
