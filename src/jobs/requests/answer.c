@@ -26,17 +26,19 @@
 #include "trustees/requesters.h"
 #include "trustees/trustee_history.h"
 
-/* ---- finding the one that is meant ---- */
+/* ---- finding the request that the user selected ---- */
 
-struct prefix_matches { /* requests that a typed beginning may mean, in one way of reading it */
+/* the requests that match a typed prefix, either by hash or by ID */
+struct prefix_matches {
     unsigned count;
-    char hash[SL_REQUEST_ID_TEXT];        /* of the last one */
-    const struct sl_journal_entry *entry; /* of that one, where it can be answered */
+    char hash[SL_REQUEST_ID_TEXT];        /* hash of the last match */
+    const struct sl_journal_entry *entry; /* entry of the last match, if it can be answered */
 };
 
 struct request_search {
     const char *prefix;
-    /* by_id: what its author called it, as older versions showed */
+    /* `by_id` matches the ID that the request's author chose, which is accepted for
+     * compatibility. */
     struct prefix_matches by_hash, by_id;
 };
 
@@ -57,8 +59,8 @@ static bool starts_with(const char *text, const char *prefix)
     return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
-/* One that was shown here counts, even if it is gone: its author may have put another in its place,
- * and a short beginning is soon made to fit. */
+/* A request that this trustee was shown counts as a match even if it has left the journal. Its
+ * author may have replaced it with another, and can easily make a short prefix match. */
 static void match_shown_request(void *ctx, const char *hash, const char *id)
 {
     struct request_search *search = ctx;
@@ -80,7 +82,8 @@ static void match_text_entry(const struct sl_journal_entry *e, struct request_se
         add_match(&search->by_hash, hash, e);
 }
 
-/* An ID is its author's choice: what nobody believes any more speaks against it, too. */
+/* An author can choose any ID, so an untrusted request with a matching ID also makes the prefix
+ * ambiguous. */
 static void match_request_entry(struct trustee_context *trustee, const struct sl_journal_entry *e,
                                 struct request_search *search)
 {
@@ -151,9 +154,10 @@ static sl_rc read_request_file(struct trustee_context *trustee, const struct sl_
         return sl_note(err, rc, _("reading '%s'"), sl_printable(job->in).text);
     if (job->yes)
         SL_TRY(sl_requester_check_allowed(&trustee->state, &loaded->request, job->vouch, err));
+    /* A refusal reveals nothing, so it is allowed even if the requester is unknown. */
     if (sl_requester_is_member(trustee->journal, trustee->prod.vault, &loaded->request, alias) ||
         job->vouch || !job->yes)
-        return SL_OK; /* a no reveals nothing, whoever asked */
+        return SL_OK;
     sl_verification_code_compute("request", sl_buf_view(&loaded->bytes), code);
     return sl_fail(err, SL_E_REFUSED,
                    _("this request is signed with a key that this key folder does not know\n"
@@ -162,7 +166,7 @@ static sl_rc read_request_file(struct trustee_context *trustee, const struct sl_
                    code);
 }
 
-/* ---- answering ---- */
+/* ---- approving or refusing ---- */
 
 static sl_rc compute_answer(struct trustee_context *trustee, const struct loaded_request *loaded,
                             bool approve, struct sl_answer *ret, struct sl_err *err)
@@ -224,7 +228,8 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
     SL_AUTO_FREE(journal_motion) *motion = NULL;
     struct sl_answer answer;
 
-    if (job->out == NULL) /* it goes into the journal, which is there then */
+    /* Without --out the answer is written to the journal, which is always loaded in that case. */
+    if (job->out == NULL)
         SL_TRY(sl_journal_fetch_newest_entries(trustee->journal, &trustee->prod.reporter, err));
     if (job->in == NULL && strlen(job->id) >= SL_REQUEST_ID_MIN)
         SL_TRY(sl_motions_find_by_prefix(trustee->journal, job->id, &motion, err));
@@ -269,7 +274,8 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
                _("you have already given your approval, and an approval cannot be revoked"));
     SL_TRY(compute_answer(trustee, loaded, job->yes, &answer, err));
     sl_rc rc = send_answer(trustee, loaded, &answer, job->out, err);
-    if (rc != SL_OK && rc != SL_E_RETRY) /* what waits here was said */
+    /* With SL_E_RETRY, the answer waits in the spool, so it is recorded as given. */
+    if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
     SL_TRY(sl_history_record_answer(&trustee->prod, &loaded->request,
                                     job->yes ? SL_HISTORY_APPROVED : SL_HISTORY_REFUSED, err));
@@ -299,7 +305,8 @@ sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct s
     sl_rc rc = sl_requests_open_context(sl, &job->at, job->in != NULL, &trustee, err);
     if (rc == SL_OK)
         rc = find_and_answer_request(&trustee, job, &loaded, ret, err);
-    if (rc != SL_OK) /* a lost page would pass for a missing request */
+    /* A local error in reading the journal's tables must not be reported as a missing request. */
+    if (rc != SL_OK)
         rc = sl_journal_error_or(trustee.journal, rc, err);
     sl_buf_clear(&loaded.bytes);
     sl_requests_clear_context(&trustee);

@@ -16,20 +16,24 @@
 #include "trustees/motions.h"
 #include "trustees/requesters.h"
 
-struct request_lister { /* through the productions of a home */
+/* state of a listing that may cover several productions */
+struct request_lister {
     struct sl *sl;
     const struct sl_home_at *at;
-    bool all; /* not only each person's newest */
-    /* All requests come first, then all texts, then all orders: NULL for what was shown. */
+    bool all; /* list every request, not only each person's newest */
+    /* All requests are listed first, then all texts, then all motions. Each callback is set to NULL
+     * when its pass is finished. */
     sl_request_each *on_request;
-    sl_request_subject_each *on_subject; /* instead of `each` */
+    sl_request_subject_each *on_subject; /* if set, called instead of `on_request` */
     sl_text_each *on_text;
     sl_order_each *on_motion;
     void *ctx;
-    struct sl_secret *passphrase; /* that opened the first one */
-    unsigned trustee_of_count;    /* productions of which this person is a trustee */
-    struct sl_err first_error;    /* the first production whose requests are not known */
-    bool has_new_keepers;         /* keepers were added: nobody calls them before they were seen */
+    /* the passphrase that unlocked the first production, reused for the others */
+    struct sl_secret *passphrase;
+    unsigned trustee_of_count; /* productions of which this person is a trustee */
+    struct sl_err first_error; /* error of the first production whose requests could not be read */
+    /* Keepers were added. They are not contacted before the user could check them. */
+    bool has_new_keepers;
 };
 
 static bool is_listing_requests(const struct request_lister *lister)
@@ -37,7 +41,6 @@ static bool is_listing_requests(const struct request_lister *lister)
     return lister->on_request != NULL || lister->on_subject != NULL;
 }
 
-/* Whether this person can read a request at all. */
 static bool can_decrypt_request(struct trustee_context *trustee, const struct sl_journal_entry *e)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
@@ -82,8 +85,10 @@ static sl_rc list_unlock_request(struct trustee_context *trustee,
                  ? lister->on_subject(lister->ctx, &line, &loaded.subject.shown, err)
                  : lister->on_request(lister->ctx, &line, err);
     } else if (trustee->quorum.epoch > 0 && !can_decrypt_request(trustee, row->entry)) {
-        rc = SL_OK;                 /* those before were asked */
-    } else if (rc != SL_E_SYSTEM) { /* somebody's doing: said, and passed over */
+        rc = SL_OK; /* The request was addressed to the previous trustees. */
+    } else if (rc != SL_E_SYSTEM) {
+        /* An invalid request may be deliberate. It is reported and skipped, so that it hides no
+         * other. */
         sl_log(trustee->sl, SL_SAY_WARNING, _("a request to the trustees cannot be answered: %s"),
                cause.text);
         rc = SL_OK;
@@ -100,7 +105,7 @@ static sl_rc list_unlock_requests(struct trustee_context *trustee,
     struct sl_requester_entry *rows = NULL;
     size_t count = 0;
 
-    /* they were asked before, or will be */
+    /* A former or future trustee has no unlock requests to answer. */
     if (sl_quorum_own_trustee_number(trustee->prod.vault) == 0)
         return SL_OK;
     sl_rc rc = sl_requesters_list_entries(trustee->journal, SL_ENTRY_REQUEST, lister->all, &rows,
@@ -118,7 +123,8 @@ static sl_rc list_texts_to_sign(struct trustee_context *trustee,
                                  lister->on_text, lister->ctx, err);
 }
 
-/* Those that a trustee of today can still say yes to, or has to do something for. */
+/* Lists a motion if the current trustees can still vote for it, or if it waits for a step by this
+ * trustee. */
 static sl_rc list_motion_if_pending(void *ctx, const struct sl_order_shown *line,
                                     struct sl_err *err)
 {
@@ -152,7 +158,8 @@ static sl_rc open_and_list_production(struct request_lister *lister, const char 
     if (trustee->prod.vault->role != SL_ROLE_TRUSTEE)
         return SL_OK;
     lister->trustee_of_count++;
-    /* where keepers moved was shown a moment ago: the next command tries it */
+    /* The first pass has only just reported any new addresses of keepers. They are not tried until
+     * the next command. */
     if (!is_listing_requests(lister))
         trustee->prod.moves_tried = UINT32_MAX;
     sl_rc rc = sl_requests_load_journal(trustee, false, err);
@@ -163,7 +170,8 @@ static sl_rc open_and_list_production(struct request_lister *lister, const char 
                                         : list_pending_motions)(trustee, lister, err);
 }
 
-/* Keepers that are away, or a damaged file, hide no other production's requests. */
+/* Unreachable keepers or a damaged file in one production must not hide the requests of the
+ * others. */
 static sl_rc try_list_production(void *ctx, const char *alias, struct sl_err *err)
 {
     struct request_lister *lister = ctx;
@@ -179,7 +187,8 @@ static sl_rc try_list_production(void *ctx, const char *alias, struct sl_err *er
         return sl_fail(err, rc, "%s", cause.text);
     if (lister->first_error.rc == SL_OK)
         lister->first_error = cause;
-    else if (is_listing_requests(lister)) /* said once, not again for its texts */
+    else if (is_listing_requests(lister))
+        /* The error is printed in the first pass only, and not again for texts and motions. */
         sl_log(lister->sl, SL_SAY_WARNING, "%s", cause.text);
     return SL_OK;
 }
@@ -245,6 +254,7 @@ static sl_rc list_pending_items(struct request_lister *lister, struct sl_err *er
     return rc;
 }
 
+/* Lists the unlock requests, texts and motions that wait for this trustee. */
 sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err)
 {
     struct request_lister lister = { .sl = sl,
@@ -259,6 +269,7 @@ sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err
     return list_pending_items(&lister, err);
 }
 
+/* Lists all the unlock requests and texts that wait for this trustee. */
 sl_rc sl_asked_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each,
                     sl_text_each *text, void *ctx, struct sl_err *err)
 {
@@ -269,6 +280,7 @@ sl_rc sl_asked_list(struct sl *sl, const struct sl_home_at *at, sl_request_each 
     return list_pending_items(&lister, err);
 }
 
+/* Lists only each person's newest unlock requests and texts. */
 sl_rc sl_asked_newest(struct sl *sl, const struct sl_home_at *at, sl_request_each *each,
                       sl_text_each *text, void *ctx, struct sl_err *err)
 {

@@ -22,7 +22,6 @@ void sl_requests_clear_context(struct trustee_context *trustee)
     sl_production_clear(&trustee->prod);
 }
 
-/* The vault is open: what its production says. */
 sl_rc sl_requests_load_journal(struct trustee_context *trustee, bool offline, struct sl_err *err)
 {
     const struct sl_err *cause = &trustee->state.load_error;
@@ -38,7 +37,8 @@ sl_rc sl_requests_load_journal(struct trustee_context *trustee, bool offline, st
         return sl_fail_kind(err, sl_fail(err, cause->rc, "%s", cause->text), cause->kind);
     if (trustee->journal == NULL)
         sl_log(trustee->sl, SL_SAY_WARNING, "%s", cause->text);
-    /* others may be in force since */
+    /* The quorum is read after the journal, which may have shown that the trustees were
+     * replaced. */
     SL_TRY(sl_quorum_load_current(trustee->prod.vault, &trustee->quorum, err));
     trustee->sources = (struct sl_subject_sources){ .vault = trustee->prod.vault,
                                                     .quorum = &trustee->quorum,
@@ -54,10 +54,10 @@ sl_rc sl_requests_open_context(struct sl *sl, const struct sl_home_at *at, bool 
     return sl_requests_load_journal(trustee, offline, err);
 }
 
-/* ---- one request ---- */
+/* ---- verifying one request ---- */
 
-/* Everything that a trustee's program checks before it computes anything with C: signature, locker,
- * production, epochs, and the locker's proof. */
+/* These checks must pass before the trustee's share is applied to the encrypted locker key: the
+ * signature, the locker, the production, the epochs, and the locker's proof. */
 sl_rc sl_requests_verify(struct trustee_context *trustee, struct loaded_request *loaded,
                          struct sl_view file_text, struct sl_err *err)
 {
@@ -92,9 +92,10 @@ sl_rc sl_requests_read_entry(struct trustee_context *trustee, const struct sl_jo
     return SL_OK;
 }
 
-/* ---- what was answered before ---- */
+/* ---- earlier answers ---- */
 
-/* Answers are sealed to who asked: only the home's note tells the trustee what was said. */
+/* Answers are encrypted to the requester, so only the record in the key folder shows how this
+ * trustee answered. */
 static void describe_earlier_answer(struct trustee_context *trustee,
                                     const struct loaded_request *loaded,
                                     struct sl_request_line *line)
@@ -113,7 +114,7 @@ static void describe_earlier_answer(struct trustee_context *trustee,
                                               SL_ENTRY_ANSWER, loaded->request.hash);
 }
 
-/* ---- showing one ---- */
+/* ---- describing one request ---- */
 
 static unsigned count_other_locker_requests(const struct trustee_context *trustee,
                                             const struct loaded_request *loaded)
@@ -151,7 +152,8 @@ void sl_requests_describe(struct trustee_context *trustee, const struct loaded_r
     if (loaded->entry != NULL)
         line->claimed = loaded->entry->claimed_time;
     line->expires = loaded->request.expires;
-    /* Advice that depends on a clock: without one there is none. */
+    /* Expiry is only advice, because it depends on this machine's clock. Without a clock, no
+     * request expires. */
     line->expired = sl_request_check_not_expired(&loaded->request,
                                                  sl_members_unix_time(trustee->sl), NULL) != SL_OK;
     line->others = count_other_locker_requests(trustee, loaded);
