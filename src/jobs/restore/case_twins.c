@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds names that differ only in case ("twins"), which Windows cannot store in one folder. The
- * first in byte order keeps its name, and other_names.c changes the others. The whole roll is
- * examined, so a file gets the same name whichever part of the roll is restored.
- * `r->case_collisions` holds the sorted hashes of the paths to change.
+ * Finds names that differ only in case, which Windows cannot store in one folder. The first in byte
+ * order keeps its name, and other_names.c changes the others. The whole roll is examined, so a file
+ * gets the same name whichever part of the roll is restored. `r->case_collisions` holds the sorted
+ * hashes of the paths to change.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,7 +16,7 @@
 #define PATH_TEXT (SL_PATH_MAX + SL_ALIAS_MAX + 32)
 
 struct path_row {
-    uint8_t key[SL_SHA256_BYTES]; /* twins have the same */
+    uint8_t key[SL_SHA256_BYTES]; /* equal for names in one folder that differ only in case */
     char path[PATH_TEXT];
 };
 
@@ -44,7 +44,8 @@ static sl_rc add_collision(struct restore *r, struct sl_view path, struct sl_err
     return sl_buf_put(&r->case_collisions, (struct sl_view){ hash, sizeof hash }, err);
 }
 
-/* Only the last name is folded, because twin folders become separate folders. */
+/* Only the last component of the path is converted to upper case. Folders that collide get
+ * different names, so their contents cannot collide. */
 static void compute_caseless_key(struct path_row *row)
 {
     const char *slash = strrchr(row->path, '/'), *name = slash != NULL ? slash + 1 : row->path;
@@ -70,7 +71,8 @@ static sl_rc collect_roll_paths(struct restore *r, struct sl_external_sort *rows
 
     for (size_t part = 0; part < r->args->roll->part_count; part++) {
         SL_TRY(sl_reporter_check_cancelled(r->args->reporter, err));
-        if (sl_restore_plan_load_part(r, part, NULL) != SL_OK) /* reported when its turn comes */
+        /* An unreadable part is reported later, when it is restored. */
+        if (sl_restore_plan_load_part(r, part, NULL) != SL_OK)
             continue;
         for (size_t i = 0; i < r->plan->count; i++) {
             if (!sl_restore_unrenamed_path(r, sl_restore_line_path(r->plan, &r->plan->lines[i]),
@@ -102,8 +104,9 @@ static sl_rc find_collisions_in_roll(struct restore *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* The rolls "A001" and "a001" are restored one after the other, so only the disk shows the twin.
- * `len` bytes of in->subfolder name the folder of a locker or of the roll. */
+/* The rolls "A001" and "a001" are restored one after the other, so their collision can only be seen
+ * on the disk. The first `len` bytes of args->subfolder name the folder of a locker or of the
+ * roll. */
 static sl_rc find_collision_on_disk(struct restore *r, size_t len, struct sl_err *err)
 {
     char path[PATH_TEXT];

@@ -16,7 +16,7 @@
 #define HASH_BLOCK_BYTES  (1u << 20)
 #define TEMP_DIR_ATTEMPTS 8u
 
-/* ---- leftovers of killed runs ---- */
+/* ---- the temporary folder, and those that killed runs left behind ---- */
 
 static void remove_files_in_dir(const struct sl_os *os, int dir)
 {
@@ -40,14 +40,14 @@ static void remove_stale_temp_dirs(struct restore *r)
         SL_AUTO_FD dir = { os,
                            sl_restore_open_beneath(r, r->dest.fd, e.name, O_RDONLY | O_DIRECTORY) };
         if (dir.fd < 0 || os->lock(os->self, dir.fd) != 0)
-            continue; /* another run is at work there */
+            continue; /* The folder may belong to another restore that is still running. */
         remove_files_in_dir(os, dir.fd);
         (void)os->unlinkat(os->self, r->dest.fd, e.name, AT_REMOVEDIR);
     }
 }
 
-/* A folder of our own, locked. Another run may take it for a leftover before the lock is ours: then
- * it is gone, or will be, and another is made. */
+/* Creates and locks this run's temporary folder. Before it is locked, another run may mistake it
+ * for a stale one and remove it. The function then returns false, and the caller tries again. */
 static bool try_create_temp_dir(struct restore *r)
 {
     const struct sl_os *os = r->os;
@@ -87,8 +87,9 @@ sl_rc sl_restore_dest_open(struct restore *r, struct sl_err *err)
     if (r->dest.fd < 0)
         return sl_fail_errno(err, _("cannot open the folder '%s'"),
                              sl_restore_display_path(r->args->dest, name));
-    /* it gets its mode again at the end */
-    /* not ours to change: it may do as it is */
+    /* The destination is the roll's top folder, which an earlier run may have made read-only. Its
+     * mode is restored at the end. */
+    /* A failure is ignored: the folder may belong to another user and still be writable. */
     if (sl_restore_wants_whole_roll(r) && r->args->subfolder == NULL)
         (void)sl_restore_give_owner_access(r, r->dest.fd);
     remove_stale_temp_dirs(r);
@@ -113,7 +114,9 @@ void sl_restore_remove_temp_dir(struct restore *r)
     sl_fd_clear(&r->temp_dir);
     if (r->os->unlinkat(r->os->self, r->dest.fd, r->temp_dir_name, AT_REMOVEDIR) == 0)
         return;
-    struct sl_err cause; /* no failure: every file is there, and the next run clears it */
+    /* A temporary folder that remains is only worth a warning: no restored file is affected, and
+     * the next run removes it. */
+    struct sl_err cause;
     (void)sl_fail_errno(&cause, _("cannot remove the temporary folder '%s'"), r->temp_dir_name);
     r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, cause.text);
 }
@@ -130,10 +133,11 @@ void sl_restore_dest_close(struct restore *r)
     sl_fd_clear(&r->dest);
 }
 
-/* ---- files ---- */
+/* ---- creating and renaming files ---- */
 
-/* Chromium reads a whole file again when a rename changes its extension, so there a temporary file
- * has the final one. Elsewhere it has none, so that no program takes it for a clip. */
+/* Chromium reads a whole file again when a rename changes its extension, so in a browser a
+ * temporary file has the final extension. Elsewhere it has none, so that no program mistakes it for
+ * a clip. */
 sl_rc sl_restore_create_temp_file(struct restore *r, const struct plan_line *l,
                                   char name[TEMP_NAME_TEXT], int *fd, struct sl_err *err)
 {
@@ -155,8 +159,9 @@ void sl_restore_remove_temp_file(struct restore *r, const char *temp)
     (void)r->os->unlinkat(r->os->self, r->temp_dir.fd, temp, 0);
 }
 
-/* exFAT by FUSE has neither a rename that spares nor links. To take the name with an empty file
- * first would leave that under a right name after a power cut. */
+/* Checks and renames in two steps, because exFAT through FUSE has neither RENAME_NOREPLACE nor hard
+ * links. Reserving the name with an empty file would be worse: a power cut could leave that file
+ * under the clip's name. */
 static int rename_if_target_absent(struct restore *r, const char *temp, int parent_fd,
                                    const char *name)
 {
@@ -187,7 +192,8 @@ static int rename_with_fallbacks(struct restore *r, const char *temp, int parent
                : -1;
 }
 
-/* Mix the first `bytes` of a file into `hash`, or all of it; false where that cannot be done. */
+/* Adds the first `bytes` of a file to `hash`, or the whole file if it is shorter. Returns false if
+ * the file cannot be read. */
 static bool hash_file_prefix(struct restore *r, int parent_fd, const char *name, uint64_t bytes,
                              struct sl_sha256 *hash)
 {
@@ -205,8 +211,8 @@ static bool hash_file_prefix(struct restore *r, int parent_fd, const char *name,
     return got >= 0;
 }
 
-/* Whether the card's own file stands there, which this one replaces: an earlier run brought it when
- * the roll was not whole yet. */
+/* Returns whether the existing file is the card's original, which the generated file of line `l`
+ * replaces. An earlier run restores the original if the roll is still incomplete. */
 static bool is_replaceable_original(struct restore *r, const struct plan_line *l, int parent_fd,
                                     const char *name)
 {
@@ -221,12 +227,13 @@ static bool is_replaceable_original(struct restore *r, const struct plan_line *l
     return memcmp(actual, extra->replaced_hash, sizeof actual) == 0;
 }
 
-/* Whether the roll's own MHL chain stands there, made longer since by `mhl verify --write`: all of
- * ours but its last line, then more links. */
+/* Returns whether the existing file is this roll's chain of checksum manifests, extended since by
+ * `mhl verify --write`. Such a file starts with the whole stored chain except its last line. */
 static bool is_extended_mhl_chain(struct restore *r, const struct plan_line *l, int parent_fd,
                                   const char *name, uint64_t bytes)
 {
-    static const char end[] = "</ascmhldirectory>\n"; /* as mhl/chain.c writes it */
+    /* This must match the last line that mhl/chain.c writes. */
+    static const char end[] = "</ascmhldirectory>\n";
     const size_t len = sizeof end - 1;
     SL_AUTO_FREE(sha256) *hash = NULL;
     uint8_t actual[SL_SHA256_BYTES];
@@ -257,7 +264,7 @@ sl_rc sl_restore_rename_temp_file(struct restore *r, const struct plan_line *l, 
     return SL_OK;
 }
 
-/* ---- what is there already ---- */
+/* ---- files that already exist at the destination ---- */
 
 sl_rc sl_restore_fail_path_occupied(const char *path, struct sl_err *err)
 {

@@ -12,8 +12,8 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-/* The folder of temporary files, asked for in capitals: its name is drawn, so that no other can
- * answer. */
+/* Finds out whether the destination ignores case, by looking up the temporary folder's name in
+ * capitals. That name is random, so no other file can match. */
 void sl_restore_probe_case_folding(struct restore *r)
 {
     char upper[sizeof r->temp_dir_name];
@@ -26,7 +26,7 @@ void sl_restore_probe_case_folding(struct restore *r)
     r->ignores_case = r->os->fstatat(r->os->self, r->dest.fd, upper, &st) == 0;
 }
 
-/* ---- how names are spelled there ---- */
+/* ---- the exact case of existing names ---- */
 
 struct folder_listing { /* the names of one folder */
     char folder[SL_PATH_MAX + SL_ALIAS_MAX + 32];
@@ -39,7 +39,7 @@ static bool listing_has_name(const struct folder_listing *listing, const char *n
     return sl_name_index_has(&listing->names, 0, sl_view_of(name));
 }
 
-/* False: nobody can tell. */
+/* Returns false if the listing could not be read completely. */
 static bool read_folder_listing(const struct restore *r, int parent_fd,
                                 struct folder_listing *listing)
 {
@@ -51,7 +51,7 @@ static bool read_folder_listing(const struct restore *r, int parent_fd,
     SL_AUTO_FD list = { os, sl_restore_open_beneath(r, parent_fd, ".", O_RDONLY | O_DIRECTORY) };
 
     sl_name_index_clear(&listing->names);
-    sl_pager_clear(&listing->pager); /* also of a failure */
+    sl_pager_clear(&listing->pager); /* Clearing the pager also resets any earlier I/O error. */
     (void)snprintf(listing->folder, sizeof listing->folder, "%s", r->parent_path);
     while (list.fd >= 0 && ok && (count = os->list(os->self, list.fd, e, 32)) > 0)
         for (ssize_t i = 0; i < count && ok; i++)
@@ -70,8 +70,8 @@ void sl_restore_free_folder_listing(struct restore *r)
     free(SL_TAKE(r->listing));
 }
 
-/* Nothing but the list of its folder tells how a name is spelled. The list is read again only for a
- * name that it did not have: it may have come since. */
+/* Only the folder's listing shows the exact case of a name. The listing is cached, and is read
+ * again if it lacks the name, because the file may have been created since. */
 bool sl_restore_exists_in_other_case(struct restore *r, int parent_fd, const char *name)
 {
     struct stat st;
@@ -95,7 +95,9 @@ sl_rc sl_restore_fail_case_collision(const struct restore *r, const char *path, 
 {
     char text[DISPLAY_PATH_TEXT];
 
-    if (r->windows) /* the other name is not from this roll, and ext4 is no choice */
+    /* On Windows, names that collide within the roll were already changed, so the existing file is
+     * from elsewhere. The advice to use ext4 would not help either. */
+    if (r->windows)
         return sl_restore_fail_path_occupied(path, err);
     return sl_fail(err, SL_E_SYSTEM,
                    _("'%s': a name that differs only in upper or lower case already exists, and "

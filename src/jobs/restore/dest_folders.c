@@ -16,8 +16,10 @@
 
 #define OWNER_BITS 0700u
 
-struct folder_metadata {                /* in r->folders, as far as the NUL of its path */
-    uint8_t sort_key[sizeof(uint64_t)]; /* by its bytes the one that was made last comes first */
+/* An item of r->folders. It is stored only up to the NUL of its path. */
+struct folder_metadata {
+    /* an inverted big-endian counter, so that the folder created last sorts first */
+    uint8_t sort_key[sizeof(uint64_t)];
     uint32_t mode, mtime_ns;
     int64_t mtime_s;
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
@@ -34,7 +36,8 @@ static sl_rc fail_create_folder(const char *path, struct sl_err *err)
                          sl_restore_display_path(path, text));
 }
 
-/* One that an earlier run finished may be closed to its owner; it gets its mode at the end. */
+/* A folder that an earlier run finished may deny access to its owner. Its stored mode is set again
+ * at the end of the restore. */
 int sl_restore_give_owner_access(const struct restore *r, int fd)
 {
     struct stat st;

@@ -16,9 +16,9 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-/* ---- which disk it is ---- */
+/* ---- detecting the destination's file system ---- */
 
-/* FAT keeps dates to two seconds. */
+/* FAT can be recognised because it rounds modification times to two seconds. */
 static bool has_two_second_mtimes(const struct restore *r, int fd)
 {
     const struct timespec odd[2] = { { 1000000001, 0 }, { 1000000001, 0 } };
@@ -28,7 +28,8 @@ static bool has_two_second_mtimes(const struct restore *r, int fd)
            st.st_mtim.tv_sec == 1000000000;
 }
 
-/* By trying: a program may serve the disk, and no call tells. */
+/* Finds the limits by creating test files, because no system call reports them for a FUSE file
+ * system. */
 static void probe_with_test_files(struct restore *r)
 {
     static const char name_with_colon[] = "a:b", plain[] = "a";
@@ -64,7 +65,7 @@ sl_rc sl_restore_probe_dest_limits(struct restore *r, struct sl_err *err)
     return sl_check_alloc(r->allowed_names, err);
 }
 
-/* ---- one file ---- */
+/* ---- checking one file's size ---- */
 
 sl_rc sl_restore_check_size_limit(const struct restore *r, const struct plan_line *l,
                                   struct sl_err *err)
@@ -75,17 +76,19 @@ sl_rc sl_restore_check_size_limit(const struct restore *r, const struct plan_lin
     return SL_OK;
 }
 
-/* ---- all of a roll ---- */
+/* ---- checking a whole roll in advance ---- */
 
-struct path_row {                           /* so those stand together that differ by case only */
-    uint8_t caseless_hash[SL_SHA256_BYTES]; /* hash of the path in small ones */
+/* When these rows are sorted, paths that differ only in case become neighbours. */
+struct path_row {
+    uint8_t caseless_hash[SL_SHA256_BYTES]; /* hash of the path in lower case */
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
 };
 
 struct unstorable_files {
     uint64_t count;
     char first_path[DISPLAY_PATH_TEXT];
-    /* where the disk does not tell case: of each as much as is used */
+    /* Filled only if the disk ignores case. Each item is a struct path_row, up to the end of its
+     * path. */
     struct sl_external_sort names;
 };
 
@@ -171,7 +174,7 @@ sl_rc sl_restore_warn_of_unstorable(struct restore *r, struct sl_err *err)
         return SL_OK;
     for (size_t i = 0; rc == SL_OK && i < roll->part_count; i++) {
         rc = sl_reporter_check_cancelled(r->args->reporter, err);
-        if (rc == SL_OK && /* one that cannot be read is told when its turn comes */
+        if (rc == SL_OK && /* An unreadable part is reported later. */
             sl_restore_plan_load_part(r, i, NULL) == SL_OK)
             rc = find_unstorable_in_plan(r, &f, err);
     }

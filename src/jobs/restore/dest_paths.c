@@ -14,7 +14,8 @@
 #include "restore/internal.h"
 
 #define CONFINED_RESOLVE (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
-#define SEGMENT_BYTES    3000u /* of a path in one call; the kernel takes 4095 */
+/* longest path passed to one system call; the kernel accepts 4095 bytes */
+#define SEGMENT_BYTES    3000u
 
 bool sl_restore_unrenamed_path(const struct restore *r, struct sl_view path, char *ret,
                                size_t capacity)
@@ -49,7 +50,8 @@ const char *sl_restore_display_path(const char *path, char to[DISPLAY_PATH_TEXT]
     return sl_message_escape(sl_view_of(path), to, DISPLAY_PATH_TEXT);
 }
 
-/* The last '/' that lets a hop end, or NULL where the rest fits one call. */
+/* Returns the last '/' within the first SEGMENT_BYTES of the path, or NULL if one call can open the
+ * whole path. */
 static const char *find_path_segment_end(const char *path)
 {
     if (strlen(path) <= SEGMENT_BYTES)
@@ -76,7 +78,8 @@ int sl_restore_open_beneath(const struct restore *r, int dir, const char *path, 
                     (flags & O_CREAT) != 0 ? 0600 : 0, CONFINED_RESOLVE);
 }
 
-/* Make every folder of `path` that is missing, one by one; the last of them, open. */
+/* Creates each missing folder of `path`, like `mkdir -p`. Returns a descriptor of the last one, or
+ * -1 with errno. */
 static int create_and_open_folders(const struct restore *r, const char *path)
 {
     const struct sl_os *os = r->os;

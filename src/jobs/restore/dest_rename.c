@@ -13,9 +13,11 @@
 #include "restore/internal.h"
 
 #define QUEUED_FILES_MAX  4096u
-#define FLUSH_INTERVAL_NS UINT64_C(5000000000) /* a kill loses what came in so much time */
+/* If the process is killed, the files completed during about this time must be fetched again. */
+#define FLUSH_INTERVAL_NS UINT64_C(5000000000)
 
-struct queued_file { /* whole, with its mode and time */
+/* a complete temporary file whose mode and time are set */
+struct queued_file {
     struct plan_line *line;
     char temp[TEMP_NAME_TEXT];
 };
@@ -24,10 +26,11 @@ struct rename_queue {
     struct queued_file files[QUEUED_FILES_MAX];
     size_t count;
     uint64_t bytes, since_ns;
-    bool fsync_each_file; /* a program or another machine serves the destination */
+    bool fsync_each_file; /* the destination may be a FUSE or network file system */
 };
 
-/* A sync of the whole file system need not reach what a program or another machine serves. */
+/* syncfs() may have no effect on FUSE and network file systems, so each file there needs its own
+ * fsync(). */
 static bool may_be_fuse_or_network(const struct restore *r)
 {
     struct sl_os_space space = { 0 };
@@ -46,7 +49,8 @@ sl_rc sl_restore_init_rename_queue(struct restore *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* Folders that cannot be synced say EINVAL, and there is nothing better to be had. */
+/* EINVAL is ignored: it means that this file system cannot sync folders, and there is no
+ * alternative. */
 sl_rc sl_restore_dest_sync(struct restore *r, struct sl_err *err)
 {
     const struct sl_os *os = r->os;

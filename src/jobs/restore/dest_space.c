@@ -9,8 +9,8 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-/* Bytes that are wanted and not there yet, by name and length. Parts that cannot be read are told
- * when their turn comes. */
+/* Adds up the requested files that are not at the destination yet, judging by name and length.
+ * Unreadable parts are skipped here, and reported when they are restored. */
 static sl_rc count_bytes_to_write(struct restore *r, uint64_t *bytes, struct sl_err *err)
 {
     const struct sl_roll *roll = r->args->roll;
@@ -45,8 +45,8 @@ sl_rc sl_restore_count_bytes_needed(const struct sl_restore_args *args, uint64_t
     return sl_journal_error_or(args->journal, count_bytes_to_write(r, ret, err), err);
 }
 
-/* Room for the whole roll suffices. Without it, or where the roll is not whole, the wanted files
- * are counted. */
+/* If the whole roll fits, no manifest needs to be read. If it does not, or the roll is incomplete,
+ * the sizes of the requested files are added up. */
 sl_rc sl_restore_dest_check_space(struct restore *r, struct sl_err *err)
 {
     struct sl_os_space space;

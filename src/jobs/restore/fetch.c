@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Second stage of a restore: rebuilds a pack from any k of its shards (transfer/fetch.h), and
- * decrypts the range that this run needs into a `struct pack_job`.
+ * decrypts the range that this run needs into the buffer of a `struct pack_job`.
  */
 #include <inttypes.h>
 #include <stdio.h>
@@ -20,17 +20,19 @@ struct pack_fetch {
     const struct plan *plan;
     struct pack_job *pack_job;
     size_t pack_index;
-    struct sl_pipeline *pipeline; /* or NULL */
+    struct sl_pipeline *pipeline; /* NULL if the pack is fetched outside the pipeline */
     struct span wanted;
-    bool consumes_shards; /* shards are used up by opening them */
-    bool leaves_only;     /* only these were gathered */
-    /* they had right tags, and did not open: somebody's shard is no part of it */
+    bool consumes_shards; /* the shards' memory is released while they are decrypted */
+    bool leaves_only;     /* only some leaves were fetched, not whole shards */
+    /* Decryption failed despite valid tags, or the pack is disputed, so a shard may be forged. */
     bool suspects_forgery;
     struct sl_pack_ref pack;
-    const uint8_t *payload; /* salvaged; used instead of the shards unless NULL */
+    /* The encrypted pack, pieced together from damaged shards. If not NULL, it is used instead of
+     * the shards. */
+    const uint8_t *payload;
 };
 
-/* ---- opening ---- */
+/* ---- decoding and decrypting ---- */
 
 static sl_rc read_payload_from_slices(void *ctx, uint64_t at, size_t len, uint8_t *scratch,
                                       struct sl_view *ret, struct sl_err *err)
@@ -68,8 +70,9 @@ sl_rc sl_restore_decryptor_for_shards(const struct sl_restore_pack *p, const uin
     return sl_restore_new_decryptor(p, read_payload_from_slices, slices, ret, err);
 }
 
-/* The first k gathered, or those that `chosen` names; of leaves the slices themselves, and for one
- * of which nothing is wanted any memory. */
+/* Selects the k shards to decode: those that `chosen` indexes, or the first k fetched if it is
+ * NULL. Partly fetched shards are always data shards, and keep their own positions. A data shard
+ * that was not fetched is never read, so any valid pointer will do for it. */
 static void select_decoder_inputs(const struct pack_fetch *fetch, const unsigned *chosen,
                                   uint8_t shard_numbers[SL_NEED_MAX],
                                   const uint8_t *from[SL_NEED_MAX])
@@ -92,7 +95,8 @@ static void select_decoder_inputs(const struct pack_fetch *fetch, const unsigned
         from[fetched->number[i]] = fetched->object[i] + SL_SHARD_HEADER_BYTES;
 }
 
-/* Were it given to whoever comes first, the pack that all others wait for might get none. */
+/* Buffers are assigned in pack order. If any pack could take a free one, the pack that all later
+ * ones wait for might get none, and the pipeline would deadlock. */
 static sl_rc acquire_pack_buffer(struct restore *r, struct pack_job *pack_job,
                                  struct sl_pipeline *pipeline, struct sl_err *err)
 {
@@ -134,7 +138,7 @@ static sl_rc decode_and_decrypt(struct pack_fetch *fetch, const unsigned *chosen
                                 fetch->pack_job->content + fetch->wanted.from, err);
 }
 
-/* ---- every tag is right, and the pack does not open ---- */
+/* ---- packs that do not decrypt although every tag is valid ---- */
 
 static bool try_decrypt_with_shards(void *ctx, const struct sl_fetched_shards *fetched,
                                     const unsigned *chosen)
@@ -143,7 +147,8 @@ static bool try_decrypt_with_shards(void *ctx, const struct sl_fetched_shards *f
     return decode_and_decrypt(ctx, chosen, NULL) == SL_OK;
 }
 
-/* Who does not fit what the right ones give? */
+/* Recomputes each fetched shard from the data that decrypted, and blames every keeper whose shard
+ * differs. */
 static void identify_forged_shards(struct pack_fetch *fetch, const unsigned *chosen)
 {
     struct sl_fetched_shards *fetched = &fetch->pack_job->fetched;
@@ -167,7 +172,7 @@ static void identify_forged_shards(struct pack_fetch *fetch, const unsigned *cho
     free(slice);
 }
 
-/* Gather every other shard there is and look for a choice that opens. */
+/* Fetches all remaining shards of the pack, and searches for k that decrypt. */
 static sl_rc try_shard_combinations(struct pack_fetch *fetch, struct sl_err *err)
 {
     unsigned chosen[SL_NEED_MAX];
@@ -183,7 +188,7 @@ static sl_rc try_shard_combinations(struct pack_fetch *fetch, struct sl_err *err
     return SL_OK;
 }
 
-/* ---- too few whole shards (SHARD-12) ---- */
+/* ---- rebuilding a pack from valid leaves when too few shards are intact (SHARD-12) ---- */
 
 /* A forged leaf has a valid tag. So if the payload does not decrypt, each keeper is left out in
  * turn. */
@@ -207,7 +212,8 @@ static sl_rc decrypt_from_valid_leaves(struct pack_fetch *fetch, uint8_t *payloa
     return SL_OK;
 }
 
-/* The last resort for a pack that is broken. If it fails too, `err` keeps its text. */
+/* As a last resort, pieces the pack together from the valid leaves of damaged shards. If that fails
+ * too, `err` keeps the text of the earlier failure. */
 static sl_rc salvage_damaged_pack(struct pack_fetch *fetch, struct sl_err *err)
 {
     struct pack_job *pack_job = fetch->pack_job;
@@ -217,7 +223,8 @@ static sl_rc salvage_damaged_pack(struct pack_fetch *fetch, struct sl_err *err)
     if (fetch->r->args->whole_shards_only || damaged == 0 ||
         pack_job->fetched.count + (unsigned)__builtin_popcount(damaged) < fetch->plan->need)
         return SL_E_BROKEN;
-    if (fetch->pipeline != NULL) /* one pack at a time, because its payload takes extra memory */
+    /* Only one pack is salvaged at a time, because that takes extra memory. */
+    if (fetch->pipeline != NULL)
         SL_TRY(sl_restore_wait_for_turn(fetch->r, pack_job->step, 1, fetch->pipeline, err));
     uint8_t *payload = malloc((size_t)fetch->plan->need * SL_SLICE_BYTES);
     SL_TRY(sl_check_alloc(payload, err));
@@ -252,9 +259,10 @@ void sl_restore_warn_if_salvaged(const struct restore *r)
     r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-/* ---- only what is wanted ---- */
+/* ---- fetching only the needed leaves ---- */
 
-/* The leaves that have these bytes of the payload. */
+/* Sets the bits of the leaves that hold this byte range of the encrypted pack. `ret` has one bit
+ * mask for each data shard. */
 static void mark_leaves_in_range(uint64_t at, uint64_t until, uint64_t ret[SL_NEED_MAX])
 {
     while (at < until) {
@@ -264,8 +272,9 @@ static void mark_leaves_in_range(uint64_t at, uint64_t until, uint64_t ret[SL_NE
     }
 }
 
-/* Chunk 0 says which pack it is. False: it takes most of the pack, which is had sooner from whoever
- * answers; or leaves and their content would take more memory than a lean restore has. */
+/* Always includes the first encrypted chunk, whose header identifies the pack. Returns false if
+ * whole shards are the better choice: most of the pack is needed, which the k fastest keepers
+ * deliver sooner, or the leaves and their plaintext would not fit in memory. */
 static bool select_needed_leaves(const struct pack_fetch *fetch, uint64_t ret[SL_NEED_MAX])
 {
     uint64_t first = (fetch->wanted.from + SL_PACK_HEADER_BYTES) / SL_AGE_CHUNK_BYTES;
@@ -282,7 +291,8 @@ static bool select_needed_leaves(const struct pack_fetch *fetch, uint64_t ret[SL
     return count < fetch->plan->need * SL_LEAVES * (fetch->r->tight_memory ? 4 : 7) / 8;
 }
 
-/* What was wrong with a keeper stays said where it is not asked again. */
+/* Keeps a keeper's failure from the previous attempt, if the new attempt has no result from that
+ * keeper. */
 static void keep_earlier_failures(struct sl_fetched_shards *now,
                                   const struct sl_shard_result before[SL_KEEPERS_MAX])
 {
@@ -292,7 +302,8 @@ static void keep_earlier_failures(struct sl_fetched_shards *now,
             now->results[i] = before[i];
 }
 
-/* *ret: it is there. Else the pack is wanted whole: a slice is not to be had, or does not fit. */
+/* Fetches only the leaves of the wanted range, and sets *ret if they decrypt. Otherwise, as when a
+ * data shard is unavailable or forged, the caller must fetch whole shards. */
 static sl_rc try_partial_fetch(struct pack_fetch *fetch, bool *ret, struct sl_err *err)
 {
     struct sl_fetched_shards *fetched = &fetch->pack_job->fetched;
@@ -317,7 +328,7 @@ static sl_rc try_partial_fetch(struct pack_fetch *fetch, bool *ret, struct sl_er
     return rc;
 }
 
-/* ---- one pack ---- */
+/* ---- fetching a whole pack ---- */
 
 static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err)
 {
@@ -333,12 +344,15 @@ static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err
                count),
             fetch->pack.number, count, fetch->plan->need);
     sl_rc rc = decode_and_decrypt(fetch, NULL, err);
-    /* no other choice can be tried with what is left */
+    /* The shards were released during decryption, so they must be fetched again before another
+     * combination is tried. */
     if (rc == SL_E_BROKEN && fetch->consumes_shards)
         fetch->suspects_forgery = true;
     else if (rc == SL_E_BROKEN)
         return try_shard_combinations(fetch, err);
-    if (rc == SL_OK && fetch->suspects_forgery) { /* it was perhaps not asked again */
+    /* The keeper with the forged shard may not have been asked this time, so fetch and compare all
+     * shards. */
+    if (rc == SL_OK && fetch->suspects_forgery) {
         sl_fetcher_get_remaining_shards(fetch->r->fetcher, &fetch->pack, &fetch->pack_job->fetched);
         identify_forged_shards(fetch, NULL);
     }
@@ -355,7 +369,7 @@ static sl_rc add_shards_from_spool(struct pack_fetch *fetch, struct sl_err *err)
         return SL_OK;
     SL_TRY(sl_fetch_spool_shards(args->home, args->vault, &fetch->pack, &pack_job->fetched, err));
     pack_job->used_spool = pack_job->fetched.extra_count > 0;
-    /* only the gatherer's own pages can be dropped */
+    /* Shards from the spool cannot be released page by page; only the fetcher's own buffers can. */
     fetch->consumes_shards &= !pack_job->used_spool;
     return SL_OK;
 }
@@ -366,8 +380,8 @@ static sl_rc fetch_and_decrypt_whole(struct pack_fetch *fetch, struct sl_err *er
     struct sl_shard_result before[SL_KEEPERS_MAX];
 
     memcpy(before, pack_job->fetched.results, sizeof before);
-    fetch->wanted =
-        (struct span){ 0, sl_pack_content_bytes(fetch->plan->need) }; /* who does not fit is seen */
+    /* Decrypt the whole pack, so that a forgery anywhere in these shards is noticed. */
+    fetch->wanted = (struct span){ 0, sl_pack_content_bytes(fetch->plan->need) };
     fetch->consumes_shards = fetch->r->tight_memory && !fetch->suspects_forgery;
     sl_rc rc = sl_fetcher_get_shards(fetch->r->fetcher, &fetch->pack, &pack_job->fetched, err);
     keep_earlier_failures(&pack_job->fetched, before);
@@ -377,7 +391,7 @@ static sl_rc fetch_and_decrypt_whole(struct pack_fetch *fetch, struct sl_err *er
         rc = add_shards_from_spool(fetch, err);
     if (rc == SL_OK)
         rc = decrypt_fetched_shards(fetch, err);
-    /* Shards that were used up are fetched again first, by the caller. */
+    /* Do not salvage yet if decryption released the shards: the caller first fetches them again. */
     if (rc == SL_E_BROKEN &&
         !(fetch->consumes_shards && pack_job->fetched.count >= fetch->plan->need))
         rc = salvage_damaged_pack(fetch, err);
@@ -407,7 +421,8 @@ sl_rc sl_restore_fetch_pack(struct restore *r, const struct plan_step *step,
     pack_job->fetched = (struct sl_fetched_shards){ 0 };
     if (r->tight_memory)
         sl_restore_wipe_pack_buffers(r);
-    /* Only decryption shows who lies about a disputed pack, so all shards are compared with it. */
+    /* Only decryption shows which keeper lies about a disputed pack, so all shards are compared
+     * with the data that decrypts. */
     fetch.suspects_forgery = sl_restore_is_disputed(r->args->journal, &fetch.pack);
     sl_rc rc = fetch.suspects_forgery ? SL_OK : try_partial_fetch(&fetch, &done, err);
     if (rc == SL_OK && !done) {
@@ -433,14 +448,15 @@ void sl_restore_add_keeper_results(struct restore *r, const struct pack_job *pac
         k->lied_shards +=
             result->state == SL_COPY_ALTERED || (pack_job->forged_mask >> i & 1) != 0 ? 1 : 0;
         k->away |= result->state == SL_COPY_UNREACHABLE;
-        k->lacks_shards += result->unreadable ? 1 : 0; /* a bad sector is no lie */
+        /* A read error, such as a bad sector, counts as a missing shard and not as a lie. */
+        k->lacks_shards += result->unreadable ? 1 : 0;
         r->missing[i] +=
             result->state == SL_COPY_MISSING && !result->unfilled && !result->unreadable ? 1 : 0;
         sl_keep_first_error_line(k->first_trouble, sizeof k->first_trouble, result->first_error);
     }
 }
 
-/* ---- the stage ---- */
+/* ---- the pipeline's fetch stage ---- */
 
 sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
                              struct sl_err *err)
@@ -453,8 +469,10 @@ sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline
     if (rc != SL_OK)
         return rc;
     rc = sl_restore_fetch_pack(r, &r->plan->steps[pack_job->step], pack_job, pipeline, &cause);
+    /* A local error or a cancellation stops the restore. A keeper's failure affects only this
+     * pack. */
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", cause.text); /* our own trouble, not a keeper's */
+        return sl_fail(err, rc, "%s", cause.text);
     pack_job->failed = rc != SL_OK;
     if (pack_job->failed)
         (void)snprintf(pack_job->reason, sizeof pack_job->reason, "%.*s",

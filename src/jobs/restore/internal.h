@@ -2,9 +2,10 @@
  *
  * Internal declarations of the restore pipeline, whose stages are:
  *
- *   want -> fetch -> write -> finish
+ *   schedule -> fetch -> write -> finish
  *
- * A "cargo" is one pack being restored. Several workers fetch packs in any order; write and finish
+ * A plan holds the manifest lines of one or more parts, and has one step for each pack to fetch. A
+ * pack job is one pack being restored. Several workers fetch packs in any order; write and finish
  * process them in order. With remote keepers many packs are in transit but few are decrypted, so
  * plaintext buffers are assigned in pack order.
  */
@@ -27,10 +28,10 @@
 #define PACK_BUFFERS_BUSY     3u /* one each for decrypting, writing and hashing */
 #define PACK_BUFFERS_MAX      4u /* one more than the stages, so that a core is seldom idle */
 #define LOCAL_PREFETCH_PACKS  3u /* packs whose shards are requested from disks at a time */
-/* out of 128 MiB: for packs, shards, journal and connections */
+/* The share of the 128 MiB limit that packs, shards, the journal and connections may use. */
 #define MEMORY_BYTES          (112u << 20)
 #define THREADS_BYTES         (1u << 20) /* per keeper */
-/* each waits for one pack; the keepers' queues do the fetching */
+/* Each worker only waits for one pack; the keepers' queues do the fetching. */
 #define FETCH_WORKERS         PACK_JOBS_MAX
 #define FAILURE_POLL_MS       50u /* between checks for a pipeline failure */
 #define REPORTED_FAILURES_MAX 20u
@@ -57,12 +58,12 @@ struct plan_line {                  /* one line of a manifest, in compact form *
     uint64_t size, from, until;
     uint8_t sha256[SL_SHA256_BYTES];
     size_t first_extent, extent_count;
-    size_t extra;        /* 1-based index in the plan's marks; 0: none */
+    size_t extra;        /* 1-based index in the plan's extras; 0: none */
     bool wanted;         /* to be written by this run */
     bool already_exists; /* the correct file already exists */
     bool failed;         /* its data is unavailable, or it cannot be written */
     bool hash_mismatch;  /* its hash was wrong at a boundary between parts */
-    /* if it does not fit in one pack; owned by the write stage until the file ends */
+    /* Set only for a file that spans several packs. The write stage owns it until the file ends. */
     struct open_file *file;
 };
 
@@ -76,8 +77,8 @@ struct plan_extra { /* extra fields of the few lines for generated or replaced f
 
 struct plan_extent { /* like struct sl_extent */
     uint64_t pack, offset, bytes;
-    size_t other_part;     /* 1-based index in the plan's earlier parts; 0: the part's own pack */
-    uint32_t step;         /* index in the plan's stops, once it has a route */
+    size_t other_part;     /* 1-based index in the plan's other parts; 0: the part's own pack */
+    uint32_t step;         /* index in the plan's steps; set by sl_restore_plan_pack_order() */
     uint32_t continues_in; /* the joined part in which its file continues, or 0 */
 };
 
@@ -87,7 +88,7 @@ struct plan_other_part {
     /* hash of the file that continues in this part, up to the boundary */
     uint8_t boundary_hash[SL_SHA256_BYTES];
     bool load_attempted;
-    struct plan *plan;   /* for its packs */
+    struct plan *plan;   /* has the headers of that part's packs */
     struct sl_err cause; /* why it is unavailable */
 };
 
@@ -96,7 +97,7 @@ struct span { /* a range of a pack's content */
 };
 
 struct plan_step {      /* one pack in the sequence needed for a part's files */
-    struct plan *owner; /* the part that names it */
+    struct plan *owner; /* the plan of the part that lists this pack */
     size_t pack_index;
     struct span wanted; /* covers everything that these files need from the pack */
 };
@@ -113,7 +114,7 @@ struct plan { /* the content of a part's manifest, and of those joined to it */
     struct plan_extra *extras;
     size_t extra_count, extra_capacity;
     struct sl_buf paths;
-    struct sl_buf body; /* of the entry; the part's views point into it */
+    struct sl_buf body; /* the entry's body; the views in `part` point into it */
     struct sl_part part;
     struct sl_journal_session session;
     unsigned need; /* shards needed to rebuild each of its packs */
@@ -125,7 +126,7 @@ struct plan_cursor { /* a stage's position; each ordered stage has its own */
 };
 
 struct pack_job {
-    size_t step;      /* index in the plan's stops */
+    size_t step;      /* index in the plan's steps */
     uint8_t *content; /* plaintext, at the same offsets as in the pack's content */
     bool failed;
     char reason[200];
@@ -142,7 +143,7 @@ struct unlisted_shards { /* shards missing from a keeper's list */
     char error_text[256];
 };
 
-/* a file that does not fit in one pack: one stage writes it, the next names it */
+/* A file that spans several packs. The write stage writes it, and the finish stage renames it. */
 struct open_file {
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     struct sl_fd fd;
@@ -158,30 +159,32 @@ struct restore {
     bool manifests_only;  /* only manifests are read, and nothing else of their packs */
     bool fetches_content; /* the content of files is fetched */
 
-    unsigned need_max; /* the largest k of any part, which sizes the cargoes */
+    unsigned need_max; /* the largest k of any part, which sizes the pack buffers */
     struct sl_restored *result;
     struct plan *plan;
     uint8_t *pack_buffers; /* buffers for decrypted packs */
     size_t pack_buffer_count;
-    /* a pack and its shards do not fit in memory together, so shards are freed during decryption */
+    /* A pack and its shards do not fit in memory together, so shards are freed during
+     * decryption. */
     bool tight_memory;
-    bool buffer_used[PACK_BUFFERS_MAX];       /* the buffer was used and must be wiped */
-    struct sl_mutex *mutex;                   /* protects `finished_steps` */
-    size_t finished_steps;                    /* stops that are completely processed */
+    bool buffer_used[PACK_BUFFERS_MAX]; /* the buffer was used and must be wiped */
+    struct sl_mutex *mutex;             /* protects `finished_steps` */
+    size_t finished_steps;
     struct pack_job pack_jobs[PACK_JOBS_MAX]; /* used in rotation */
     size_t pack_job_count;
     struct sl_fetcher *fetcher;
 
     uint64_t missing[SL_KEEPERS_MAX]; /* shards that each keeper did not return */
-    uint32_t salvaged_mask;           /* as in a cargo, for all packs so far */
-    bool used_spool;                  /* likewise */
+    uint32_t salvaged_mask;           /* as in struct pack_job, for all packs so far */
+    bool used_spool;                  /* a shard of any pack came from the spool */
     struct unlisted_shards unlisted[SL_KEEPERS_MAX];
-    struct sl_threads *count_threads; /* threads that fill `lacking` while packs are fetched */
+    struct sl_threads *count_threads; /* threads that fill `unlisted` while packs are fetched */
     bool count_started;
     size_t next_step;
     /* write stage */
     struct plan_cursor write_cursor;
-    /* indexed by stop; packs in progress never share a slot */
+    /* Packs that arrived before their turn, indexed by step. Packs in progress never share a
+     * slot. */
     struct pack_job *reorder_slots[PACK_JOBS_MAX];
     size_t next_write;
     struct open_file *continued_file; /* the file that continues in the next part */
@@ -200,7 +203,7 @@ struct restore {
     bool restricts_names;           /* it forbids some characters in names */
     bool is_fat;                    /* it forbids files over 4 GiB */
     bool windows;                   /* it follows the rules of Windows for names */
-    struct sl_buf case_collisions;  /* see case_twins.c */
+    struct sl_buf case_collisions;  /* see case_collisions.c */
     bool in_browser;
     uint64_t *allowed_names; /* only in a browser: ALLOWED_NAME_SLOTS hashes; see other_names.c */
     struct sl_fd parent;
@@ -228,14 +231,14 @@ struct restore {
 sl_rc sl_restore_check_mhl_conflict(struct restore *r, struct sl_err *err);
 
 /* plan.c */
-/* `part` is a 0-based index in the roll */
+/* Replaces r->plan by the plan of one part. `part` is a 0-based index in the roll. */
 sl_rc sl_restore_plan_load_part(struct restore *r, size_t part, struct sl_err *err);
 /* Parses a part's entry, without its manifest. The caller owns *ret. */
 sl_rc sl_restore_plan_from_entry(struct restore *r, const struct sl_journal_entry *e,
                                  struct plan **ret, struct sl_err *err);
 /* Reads the manifest of a plan from sl_restore_plan_from_entry(). */
 sl_rc sl_restore_plan_read_manifest(struct restore *r, struct plan *p, struct sl_err *err);
-/* *ret is a 1-based index in the plan's marks, or in its other parts, each of which is listed
+/* *ret is a 1-based index in the plan's extras, or in its other parts, each of which is listed
  * once. */
 sl_rc sl_restore_plan_add_extra(struct plan *p, const struct plan_extra *extra, size_t *ret,
                                 struct sl_err *err);
@@ -251,7 +254,7 @@ static inline void sl_restore_plan_autofree(struct plan **p)
     sl_restore_plan_free(*p);
 }
 struct sl_view sl_restore_line_path(const struct plan *p, const struct plan_line *l);
-/* Whether a path was requested, and (sl_restore_wants_whole_roll) whether the whole roll was. */
+/* Returns whether the path, or a folder above it, was requested. */
 bool sl_restore_wants_path(const struct restore *r, struct sl_view path);
 /* SL_E_SYSTEM: the list of paths could not be read back, so some matches were missed. */
 sl_rc sl_restore_path_index_status(const struct restore *r, struct sl_err *err);
@@ -277,8 +280,8 @@ sl_rc sl_restore_plan_pack_order(struct restore *r, struct sl_err *err);
 sl_rc sl_restore_find_extent_pack(struct restore *r, const struct plan_extent *x,
                                   struct plan_step *ret, struct sl_err *err);
 
-/* setup.c: setup for every kind of restore. *out is an AUTO_RESTORE, and must be cleared even
- * after a failure. `fetches_content`: shards will be fetched. */
+/* setup.c: setup for every kind of restore. *out is an AUTO_RESTORE, and must be freed even after a
+ * failure. Without `fetches_content`, only manifests will be read. */
 sl_rc sl_restore_new_state(const struct sl_restore_args *args, bool fetches_content,
                            struct sl_restored *ret, struct restore **out, struct sl_err *err);
 void sl_restore_free_state(struct restore **owner);
@@ -287,14 +290,14 @@ void sl_restore_free_state(struct restore **owner);
 void sl_restore_free_open_files(struct restore *r);
 
 /* pipeline.c */
-/* Waits until fewer than `count` packs before this stop are in progress. SL_E_CANCELLED: the
+/* Waits until fewer than `count` packs before this step are in progress. SL_E_CANCELLED: the
  * pipeline failed meanwhile. */
 sl_rc sl_restore_wait_for_turn(struct restore *r, size_t step, size_t count,
                                struct sl_pipeline *pipeline, struct sl_err *err);
-/* The first stage: emits packs in the order of the plan's stops. */
+/* The first stage: emits packs in the order of the plan's steps. */
 sl_rc sl_restore_schedule_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
                                 struct sl_err *err);
-/* Runs the pipeline over all the plan's stops. */
+/* Runs the pipeline over all the plan's steps. */
 sl_rc sl_restore_run_pipeline(struct restore *r, const struct sl_pipeline_stage *stages,
                               size_t count, struct sl_err *err);
 /* Records that the last stage has finished the next pack. */
@@ -310,12 +313,11 @@ void sl_restore_report_bad_entries(struct restore *r);
 /* Adds the missing and withheld shards to the report. Call it once, after the count has ended. */
 void sl_restore_report_missing_shards(struct restore *r);
 
-/* same_name_rolls.c: `files_missing` means that files are missing here, which makes the message a
- * warning. */
+/* same_name_rolls.c: reports other rolls of this name, as a warning if `files_missing`. */
 void sl_restore_report_same_name(const struct restore *r, bool files_missing);
 
-/* memory.c: decides how many packs are in progress at once, for a roll of `packs` packs.
- * *shard_buffers is the number of shard buffers. */
+/* memory.c: decides how many packs are in progress at once, for a roll of `packs` packs, and
+ * returns the number of shard buffers. */
 void sl_restore_budget_memory(struct restore *r, uint64_t packs, size_t *shard_buffers);
 /* Allocates the pack buffers if they do not exist yet. Most manifests can be read without them. */
 sl_rc sl_restore_alloc_pack_buffers(struct restore *r, struct sl_err *err);
@@ -324,9 +326,9 @@ void sl_restore_wipe_pack_buffers(struct restore *r);
 /* fetch.c */
 sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
                              struct sl_err *err);
-/* Fetches and decrypts the wanted range of one pack into the cargo. When a path was requested, only
- * the necessary leaves are fetched if possible. In a pipeline (`pipeline` is not NULL) it waits for
- * its turn before decrypting. */
+/* Fetches and decrypts the wanted range of one pack into the pack job. When a path was requested,
+ * only the necessary leaves are fetched if possible. If `pipeline` is not NULL, it waits for its
+ * turn before decrypting. */
 sl_rc sl_restore_fetch_pack(struct restore *r, const struct plan_step *step,
                             struct pack_job *pack_job, struct sl_pipeline *pipeline,
                             struct sl_err *err);
@@ -383,7 +385,7 @@ sl_rc sl_restore_dest_path(const struct restore *r, struct sl_view path, char *r
 bool sl_restore_unrenamed_path(const struct restore *r, struct sl_view path, char *ret,
                                size_t capacity);
 
-/* case_twins.c */
+/* case_collisions.c */
 
 /* On Windows, finds the paths that differ from another only in case. Call it before any writing. */
 sl_rc sl_restore_find_case_collisions(struct restore *r, struct sl_err *err);
@@ -412,7 +414,7 @@ const char *sl_restore_display_path(const char *path, char to[DISPLAY_PATH_TEXT]
  * failure. */
 int sl_restore_open_beneath(const struct restore *r, int dir, const char *path, int flags);
 /* Returns the open parent folder of `path`, valid until another is requested, or -1 with errno.
- * `create` creates missing folders. *name points to the last component of `path`. */
+ * With `create`, missing folders are created. *name points to the last component of `path`. */
 int sl_restore_open_parent(struct restore *r, const char *path, bool create, const char **name);
 
 /* dest_space.c: returns SL_E_SYSTEM if the requested files do not fit at the destination. */

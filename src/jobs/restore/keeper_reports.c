@@ -8,7 +8,8 @@
 #include "home/lost_keepers.h"
 #include "restore/internal.h"
 
-/* Through the journal's own handles, which nobody else uses meanwhile. */
+/* Counts the roll's shards that one keeper does not list. It uses the journal's connection to the
+ * keeper, which no other thread may use meanwhile. */
 static void count_unlisted_shards(void *ctx, size_t keeper_index)
 {
     struct restore *r = ctx;
@@ -30,7 +31,8 @@ static void count_unlisted_shards(void *ctx, size_t keeper_index)
     sl_keep_first_error_line(unlisted->error_text, sizeof unlisted->error_text, cause.text);
 }
 
-/* While packs come: their lists are long, and no pack needs to know. */
+/* The count runs in the background if possible, because the keepers' listings are long and fetching
+ * does not depend on them. */
 sl_rc sl_restore_start_shard_count(struct restore *r, struct sl_err *err)
 {
     size_t count = r->args->vault->keeper_count, max_connections = r->args->vault->net.connections;
@@ -67,7 +69,7 @@ void sl_restore_report_bad_entries(struct restore *r)
     }
 }
 
-/* A shard that was listed and then not given is a lie as well. */
+/* A keeper that lists a shard but does not return it has lied. */
 static void count_withheld_as_lies(struct restore *r)
 {
     for (size_t i = 0; i < r->args->vault->keeper_count; i++) {

@@ -12,7 +12,7 @@ struct file_walk {
     sl_restore_line_fn *callback;
     void *ctx;
     bool with_extents;
-    uint8_t part_hash[SL_SHA256_BYTES]; /* hash of the entry at hand */
+    uint8_t part_hash[SL_SHA256_BYTES]; /* hash of the current part's journal entry */
     struct sl_manifest_line *line;
 };
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Divides a restore's memory among decrypted packs, shards in transit and the journal. With
- * --low-memory there is space for one pack. If even that does not fit beside its shards, the
- * restore is "lean": it fetches, decrypts and writes one pack before starting the next.
+ * --low-memory there is space for one pack. If even that does not fit beside its shards
+ * (`tight_memory`), the restore fetches, decrypts and writes one pack before starting the next.
  *
- * With any 3 of 5 folders, a restore holds four decrypted packs and has space for 10 shards. One
- * pack is being decrypted, one written and one hashed, and the fourth fills gaps. A fifth pack,
- * or a lower priority for the stages that do not hash, gains 1% at most.
+ * With 3 of 5 local keepers, a restore holds four decrypted packs and has space for 10 shards. One
+ * pack is being decrypted, one written and one hashed, and the fourth fills gaps. A fifth pack, or
+ * a lower priority for the stages that do not hash, gains 1% at most.
  */
 #include <stdlib.h>
 
@@ -14,12 +14,15 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-#define MEMORY_LOW_BYTES    (50u << 20) /* of 64 MiB */
-/* of each in a plan: its line, packed and read, and its way */
+/* the budget with --low-memory, out of 64 MiB for the whole process */
+#define MEMORY_LOW_BYTES    (50u << 20)
+/* memory for one file's manifest line, compressed and parsed, and for locating its data */
 #define PLAN_BYTES_PER_FILE 1200u
-#define PLAN_FILES_MAX      10000u /* about so many are in one plan at most */
+/* an estimate of the largest number of files in one restore plan */
+#define PLAN_FILES_MAX      10000u
 
-/* Only the last part of a roll says how many files it has. */
+/* Assumes the maximum for an incomplete roll, because only a roll's last part has its number of
+ * files. */
 static size_t estimate_plan_memory(const struct sl_roll *roll)
 {
     return (roll->complete && roll->files < PLAN_FILES_MAX ? (size_t)roll->files : PLAN_FILES_MAX) *
@@ -37,8 +40,9 @@ static size_t available_buffer_memory(const struct restore *r)
     return sl_journal_remaining_memory(r->args->journal, total > reserved ? total - reserved : 0);
 }
 
-/* As many open packs as leave room for the shards of one more; far lines are slower than any stage,
- * and need the memory for shards on their way. */
+/* Returns as many buffers for decrypted packs as still leave memory for the next pack's shards. It
+ * returns fewer with remote keepers: the network is slower than any stage, so shards in transit
+ * need the memory more. */
 static size_t choose_pack_buffer_count(const struct restore *r, size_t budget, bool is_remote,
                                        uint64_t packs)
 {
@@ -53,9 +57,9 @@ static size_t choose_pack_buffer_count(const struct restore *r, size_t budget, b
     return count;
 }
 
-/* Content that is open, and rooms for shards in what that leaves; at least for one pack, and for no
- * more than there are. Packs under way have no rooms of their own: each keeps what it got until its
- * turn comes. */
+/* The buffers for decrypted packs are sized first. Shard buffers get the rest: at least enough for
+ * one pack, and no more than the roll's packs can use. All packs in progress share the shard
+ * buffers, and each keeps its shards until it is decrypted. */
 void sl_restore_budget_memory(struct restore *r, uint64_t packs, size_t *shard_buffers)
 {
     size_t budget = available_buffer_memory(r), need = r->need_max;
@@ -92,7 +96,8 @@ sl_rc sl_restore_alloc_pack_buffers(struct restore *r, struct sl_err *err)
 void sl_restore_wipe_pack_buffers(struct restore *r)
 {
     for (size_t i = 0; i < PACK_BUFFERS_MAX; i++) {
-        if (!r->buffer_used[i]) /* memory that was never touched is not there yet */
+        /* An unused buffer needs no wiping, and has no physical pages yet. */
+        if (!r->buffer_used[i])
             continue;
         const size_t buffer_bytes = sl_pack_content_bytes(r->need_max);
         sl_aligned_wipe_and_release(r->pack_buffers + i * buffer_bytes, buffer_bytes);

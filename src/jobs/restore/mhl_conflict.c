@@ -12,7 +12,7 @@
 
 #define LIST_BATCH 32u
 
-/* In whatever letters a card spelled it. */
+/* The comparison ignores case, because a card may spell "ascmhl" in capitals. */
 static bool dest_has_ascmhl_folder(const struct restore *r)
 {
     const struct sl_os *os = r->os;
@@ -29,9 +29,11 @@ static bool dest_has_ascmhl_folder(const struct restore *r)
     return false;
 }
 
-struct existing_mhl {      /* of what was made of the card, at the destination */
-    bool has_own_manifest; /* the roll's list: it came here before, whatever became of it */
-    bool has_other_chain;  /* in place of its chain: something else */
+/* What the destination has at the paths of the roll's generated MHL files. */
+struct existing_mhl {
+    /* The roll's checksum manifest exists, so this roll was restored here before. */
+    bool has_own_manifest;
+    bool has_other_chain; /* A different file has the name of the roll's MHL chain file. */
 };
 
 static void inspect_existing_mhl_file(struct restore *r, const struct plan_line *l,
@@ -67,8 +69,8 @@ static sl_rc fail_mhl_conflict(const struct restore *r, struct sl_err *err)
                    sl_restore_display_path(r->args->dest, shown), r->args->roll->name);
 }
 
-/* What was made of the card stands behind it: in the last part or, where a part's end came between,
- * in few before it. A part that cannot be read is told when its turn comes. */
+/* Generated files follow the card's own files, so the parts are read from the last one backwards
+ * until a file of the card appears. An unreadable part is reported later, when it is restored. */
 sl_rc sl_restore_check_mhl_conflict(struct restore *r, struct sl_err *err)
 {
     const struct sl_roll *roll = r->args->roll;

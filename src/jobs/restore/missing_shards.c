@@ -9,18 +9,21 @@
 #include "restore/restore.h"
 #include "transfer/fetch.h"
 
-/* What one question costs, in names of a list. */
+/* A query for one shard takes about as long as reading this many names of a keeper's listing. */
 #define QUERY_COST_LOCAL  4u
-#define QUERY_COST_REMOTE 4096u /* a line of 20 Mbit/s, 150 ms each way */
+/* assumes a connection of 20 Mbit/s, with a delay of 150 ms in each direction */
+#define QUERY_COST_REMOTE 4096u
 
-/* of a keeper: asked for one by one, until its list would have been cheaper */
+/* Finds out which shards a keeper has. It queries them one by one until that has cost as much as
+ * the full listing, and then reads the listing. */
 struct shard_lookup {
     struct sl_keeper *keeper;
-    uint64_t queries_left; /* that are left */
+    uint64_t queries_left;
     const struct sl_inventory_args *storage;
     struct sl_inventory *listing;
-    struct sl_mac *name_mac;     /* of the session at hand */
-    struct sl_pack_runs *absent; /* receives the packs whose shard is not whole; may be NULL */
+    struct sl_mac *name_mac; /* derives object names with the current session's key */
+    /* receives the packs whose shard is missing or has the wrong length; may be NULL */
+    struct sl_pack_runs *absent;
 };
 
 static void shard_lookup_clear(struct shard_lookup *lookup)
@@ -31,7 +34,8 @@ static void shard_lookup_clear(struct shard_lookup *lookup)
 
 #define AUTO_SHARD_LOOKUP __attribute__((cleanup(shard_lookup_clear))) struct shard_lookup
 
-/* A keeper has one of each pack. */
+/* A keeper has one shard of each pack, so the number of packs estimates the length of its
+ * listing. */
 static uint64_t max_queries_before_listing(const struct sl_journal *j, size_t keeper_index)
 {
     return j->packs / (sl_keeper_is_server_url(j->vault->keepers[keeper_index].url)
@@ -54,7 +58,7 @@ static sl_rc query_object_presence(struct shard_lookup *lookup, const struct sl_
     sl_rc rc = sl_keeper_get(lookup->keeper, o, 0, 1, &byte, &cause);
     if (rc != SL_OK && rc != SL_E_BROKEN && rc != SL_E_MISSING && rc != SL_E_REFUSED)
         return sl_fail(err, rc, "%s", cause.text);
-    /* or it may not look */
+    /* The object also counts as absent if the keeper refuses to read it. */
     *ret = rc == SL_OK || rc == SL_E_BROKEN ? SL_INVENTORY_WRONG_SIZE : SL_INVENTORY_ABSENT;
     return SL_OK;
 }
@@ -75,7 +79,8 @@ static sl_rc get_object_presence(struct shard_lookup *lookup, const struct sl_ob
     return sl_inventory_find(lookup->listing, o, ret, err);
 }
 
-/* The best of all attempts at one. */
+/* A shard has a different object name for each upload attempt. Returns the best state found under
+ * any of those names. */
 static sl_rc get_shard_presence(struct shard_lookup *lookup, const struct sl_id *keeper,
                                 uint8_t shard, uint64_t pack, enum sl_inventory_presence *ret,
                                 struct sl_err *err)
@@ -107,7 +112,8 @@ static sl_rc record_absent_pack(struct sl_table *runs, size_t session, uint64_t 
     return SL_OK;
 }
 
-/* A keeper that was added later lacks nothing: it was never given what it has not. */
+/* Shards that were never assigned to the keeper, because it was added after the offload, are
+ * counted as `unfilled` and not as missing. */
 static sl_rc count_missing_in_roll(const struct sl_journal *j, struct shard_lookup *lookup,
                                    const struct sl_keeper_info *keeper, const struct sl_roll *roll,
                                    struct sl_restore_missing *ret, struct sl_err *err)
@@ -143,7 +149,8 @@ static sl_rc shard_lookup_init(const struct sl_journal *j, size_t keeper_index,
                                struct shard_lookup *lookup, struct sl_err *err)
 {
     lookup->keeper = j->keepers[keeper_index].handle;
-    if (lookup->keeper == NULL) /* who was away is not waited for once more */
+    /* The keeper was unreachable when the journal was loaded, so do not wait for it again. */
+    if (lookup->keeper == NULL)
         return sl_fail(err, SL_E_RETRY, "%s", j->keepers[keeper_index].first_error);
     return sl_mac_new(&lookup->name_mac, err);
 }

@@ -20,7 +20,8 @@
 #include "base/windows_paths.h"
 #include "restore/internal.h"
 
-#define PORTABLE_NAME_BYTES 140u /* bytes that all disks allow: eCryptfs takes 143 */
+/* Every file system allows names of this length; eCryptfs has the lowest limit, 143 bytes. */
+#define PORTABLE_NAME_BYTES 140u
 #define HASH_DIGITS         16u
 #define REPORTED_MAX        20u
 #define FORBIDDEN           "\"*:<>?\\|"
@@ -35,7 +36,7 @@ const char *sl_restore_name_extension(const char *name)
     return dot != NULL && strlen(dot) <= EXTENSION_MAX && strchr(dot, '/') == NULL ? dot : "";
 }
 
-/* Writes `shown`, cut to `max_len` bytes, with a hash of `name` before its extension. */
+/* Writes `base` with a hash of `name` before its extension, shortened to `max_len` bytes in all. */
 static void build_name_with_hash(const char *base, const char *name, size_t max_len, char *ret)
 {
     uint8_t hash[SL_SHA256_BYTES];
@@ -47,7 +48,8 @@ static void build_name_with_hash(const char *base, const char *name, size_t max_
     sl_sha256_of(sl_view_of(name), hash);
     sl_hex_encode((struct sl_view){ hash, sizeof hash }, hex);
     kept_bytes = kept_bytes < stem ? kept_bytes : stem;
-    while (kept_bytes > 0 && (base[kept_bytes] & 0xc0) == 0x80) /* never within a letter */
+    /* Do not cut inside a UTF-8 character. */
+    while (kept_bytes > 0 && (base[kept_bytes] & 0xc0) == 0x80)
         kept_bytes--;
     (void)snprintf(ret, max_len + 1, "%.*s~%.*s%.*s", (int)kept_bytes, base, (int)HASH_DIGITS, hex,
                    (int)EXTENSION_MAX, extension);
@@ -58,7 +60,7 @@ void sl_restore_shorten_name(const char *name, size_t max_len, char *ret)
     build_name_with_hash(name, name, max_len, ret);
 }
 
-/* ---- what the destination takes ---- */
+/* ---- which names the destination accepts ---- */
 
 static bool fits_name_length_limit(const struct restore *r, const char *name)
 {
@@ -66,13 +68,14 @@ static bool fits_name_length_limit(const struct restore *r, const char *name)
 
     if (strlen(name) <= PORTABLE_NAME_BYTES)
         return true;
-    if (r->in_browser) /* its errors do not say why */
+    /* A browser's errors do not say whether a name is too long, so assume the usual limit. */
+    if (r->in_browser)
         return strlen(name) <= SL_NAME_MAX;
     return r->os->fstatat(r->os->self, r->dest.fd, name, &st) == 0 || errno != ENAMETOOLONG;
 }
 
-/* The rules differ between browsers and systems, so the browser is asked. That is slow, and the
- * same folders come again and again, so names that it took are remembered. */
+/* The rules for file names differ between browsers and systems, so the browser is asked. That is
+ * slow, and the same folder names recur often, so accepted names are cached. */
 static bool browser_allows_name(const struct restore *r, const char *name)
 {
     uint8_t hash[SL_SHA256_BYTES];
@@ -106,7 +109,7 @@ static bool dest_allows_name(const struct restore *r, const char *name)
     return !r->restricts_names || (name[len - 1] != '.' && name[len - 1] != ' ');
 }
 
-/* ---- the new name ---- */
+/* ---- choosing a substitute name ---- */
 
 static bool is_unsafe_character(struct sl_view character, uint32_t point, bool at_an_end)
 {
@@ -118,7 +121,8 @@ static bool is_unsafe_character(struct sl_view character, uint32_t point, bool a
            (at_an_end && (point == ' ' || point == '.' || point == '~'));
 }
 
-/* With `ascii_only`, dots go too: a browser refuses some extensions, and names such as "aux". */
+/* With `ascii_only`, dots are replaced too, because a browser refuses some extensions, and names
+ * such as "aux". */
 static void replace_unsafe_characters(const char *name, bool ascii_only, char ret[NAME_TEXT])
 {
     size_t len = 0;
@@ -165,7 +169,7 @@ bool sl_restore_make_path_storable(const struct restore *r, char *path, size_t c
 {
     char name[NAME_TEXT], substitute[SL_NAME_MAX + 1], original[SL_PATH_MAX + SL_ALIAS_MAX + 32];
 
-    if (r->dest.fd < 0) /* a dry run */
+    if (r->dest.fd < 0) /* A dry run has no open destination on which to test names. */
         return true;
     (void)snprintf(original, sizeof original, "%s", path);
     for (char *at = path; *at != '\0'; at += *at == '/' ? 1 : 0) {
@@ -189,7 +193,7 @@ bool sl_restore_make_path_storable(const struct restore *r, char *path, size_t c
     return true;
 }
 
-/* ---- reporting ---- */
+/* ---- reporting changed names ---- */
 
 static const char *last_component(const char *path)
 {
@@ -209,7 +213,8 @@ void sl_restore_warn_if_renamed(struct restore *r, const struct plan_line *l, co
                                    sizeof original) ||
         strcmp(original, path) == 0)
         return;
-    /* The files of a renamed folder are not listed, unless nothing has reported the folder. */
+    /* A file whose path changed only because its folder was renamed gets no warning, unless no
+     * change has been reported yet. */
     const bool name_changed = strcmp(last_component(original), last_component(path)) != 0;
     if ((!name_changed && r->renamed > 0) || r->renamed++ >= REPORTED_MAX)
         return;

@@ -64,5 +64,6 @@ void sl_restore_mark_pack_done(struct restore *r)
     sl_mutex_lock(r->mutex);
     r->finished_steps++;
     sl_mutex_unlock(r->mutex);
-    sl_fetcher_set_priority_pack(r->fetcher, r->finished_steps); /* the last stage alone moves it */
+    /* Only the last stage changes `finished_steps`, so that stage may read it without the mutex. */
+    sl_fetcher_set_priority_pack(r->fetcher, r->finished_steps);
 }

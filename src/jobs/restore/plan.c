@@ -14,7 +14,7 @@ struct sl_view sl_restore_line_path(const struct plan *p, const struct plan_line
     return (struct sl_view){ p->paths.at + l->path_offset, l->path_bytes };
 }
 
-/* The path, or a folder that leads to it. */
+/* Returns whether args->paths contains the path or one of its parent folders. */
 static bool is_under_requested_path(const struct sl_restore_args *args, struct sl_view path)
 {
     for (size_t len = 1; len <= path.len; len++) {
@@ -31,7 +31,7 @@ bool sl_restore_wants_whole_roll(const struct restore *r)
     return r->args->path.len == 0 && r->args->paths == NULL;
 }
 
-/* Everything, the path itself, or what lies beneath it. */
+/* A path is wanted if the whole roll, the path itself, or a folder above it was requested. */
 bool sl_restore_wants_path(const struct restore *r, struct sl_view path)
 {
     struct sl_view requested = r->args->path;
@@ -96,7 +96,8 @@ bool sl_restore_skips_generated(const struct restore *r, const struct plan_line 
            (sl_restore_wants_whole_roll(r) && strcmp(generated_kind, SL_MANIFEST_REPORT) == 0);
 }
 
-/* MANIFEST-23 bounds them. */
+/* A linear search is enough, because MANIFEST-23 limits the number of parts that a manifest refers
+ * to. */
 sl_rc sl_restore_plan_add_part(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
                                struct sl_err *err)
 {
@@ -169,11 +170,13 @@ static sl_rc add_manifest_line(void *plan, const struct sl_manifest_line *source
     return SL_OK;
 }
 
-/* The manifest at the end of the part's last pack, where it lies until the next one is fetched. */
+/* Fetches a manifest that is stored at the end of the part's last pack. *ret is valid until the
+ * next pack is fetched. */
 static sl_rc fetch_manifest_from_pack(struct restore *r, struct plan *p, struct sl_view *ret,
                                       struct sl_err *err)
 {
-    struct pack_job *pack_job = &r->pack_jobs[0]; /* the line does not run yet */
+    /* The pipeline is not running yet, so its first pack job is free. */
+    struct pack_job *pack_job = &r->pack_jobs[0];
     uint64_t at = p->part.manifest_offset;
     const struct plan_step last = { p,
                                     p->part.pack_count - 1,

@@ -13,10 +13,14 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-#define JOINED_RAW_MAX  (1u << 20) /* bytes of all their manifests, unpacked */
-#define OTHER_PARTS_MAX 64u        /* parts that are joined or referred to: each has a body open */
+/* limit on the total uncompressed size of the joined manifests */
+#define JOINED_RAW_MAX  (1u << 20)
+/* limit on the parts that are joined or referred to, because each keeps its entry's body in
+ * memory */
+#define OTHER_PARTS_MAX 64u
 
-/* MANIFEST-17: only these can be cut. NULL: it has no file. */
+/* Only a part's first and last files can be split between parts (MANIFEST-17). These two functions
+ * return NULL if the plan has no file. */
 static struct plan_line *first_file_line(const struct plan *p)
 {
     for (size_t i = 0; i < p->count; i++)
@@ -38,7 +42,8 @@ static bool continues_in_next_part(const struct plan_line *l)
     return l != NULL && l->until < l->size;
 }
 
-/* Whether `next` begins with the rest of the file that `p` ends with, or neither is cut. */
+/* Returns true if `next` begins with the rest of the file that `p` ends with, or if no file is
+ * split between them. */
 static bool can_join_plans(const struct plan *p, const struct plan *next)
 {
     const struct plan_line *last = last_file_line(p), *continuation = first_file_line(next);
@@ -55,7 +60,7 @@ static bool can_join_plans(const struct plan *p, const struct plan *next)
            continuation->extra == 0 && last->extra == 0;
 }
 
-/* `next_index`: where `next` stands among the other parts of `p`. */
+/* `next_index` is the 1-based index of `next` in p->other_parts. */
 static sl_rc append_plan_extents(struct plan *p, const struct plan *next, size_t next_index,
                                  struct sl_err *err)
 {
@@ -71,8 +76,8 @@ static sl_rc append_plan_extents(struct plan *p, const struct plan *next, size_t
     return SL_OK;
 }
 
-/* What the file's last line says counts. The hash at the cut is still compared, by
- * verify_files.c. */
+/* The merged line gets the hash and metadata of the continuation. The hash at the boundary between
+ * the parts is saved, so that verify_files.c can still check it. */
 static void merge_split_file_lines(struct plan *p, struct plan_line *last,
                                    const struct plan_line *continuation, size_t next_index)
 {
@@ -108,7 +113,8 @@ static sl_rc append_plan_lines(struct plan *p, const struct plan *next, size_t n
     return append_plan_extents(p, next, next_index, err);
 }
 
-/* *manifest_bytes: bytes of the manifests so far. */
+/* Appends the part of entry `e` to the plan if possible, and sets *ret if it did. *manifest_bytes
+ * is the running total of the uncompressed manifests. */
 static sl_rc try_join_part(struct restore *r, const struct sl_journal_entry *e,
                            uint64_t *manifest_bytes, bool *ret, struct sl_err *err)
 {

@@ -11,9 +11,10 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-/* ---- earlier parts ---- */
+/* ---- earlier parts that a manifest refers to ---- */
 
-/* Its entry is fetched when something of it is wanted first, and judged once. */
+/* Fetches and validates the part's entry on first use. A failure is kept in other->cause, and is
+ * not retried. */
 static void load_referenced_part(struct restore *r, struct plan_other_part *other)
 {
     struct sl_journal_entry entry;
@@ -33,16 +34,20 @@ static void load_referenced_part(struct restore *r, struct plan_other_part *othe
     }
     if (sl_restore_plan_from_entry(r, &entry, &other->plan, &other->cause) != SL_OK)
         return;
-    if (!sl_id_equal(&other->plan->part.locker, &r->plan->part.locker)) /* MANIFEST-21 */
+    /* A manifest may refer only to parts in its own locker (MANIFEST-21). */
+    if (!sl_id_equal(&other->plan->part.locker, &r->plan->part.locker))
         (void)sl_fail(&other->cause, SL_E_BROKEN,
                       _("the roll's file list is invalid: it refers to data in another locker"));
-    else if (other->plan->need > r->need_max) /* PART-15: care knows of all that there are */
+    else if (other->plan->need > r->need_max)
+        /* The entry's journal body lists every pack that the part refers to (PART-15), and
+         * `need_max` was computed from that list. A larger k therefore means an unlisted pack. */
         (void)sl_fail(&other->cause, SL_E_BROKEN,
                       _("the roll's file list is invalid: it refers to earlier data that its "
                         "journal entry does not list"));
 }
 
-/* Where the manifest of that part lies in the same pack, it is no file's. */
+/* Returns how many bytes of a pack may hold files. If the pack ends with the part's manifest, those
+ * bytes are excluded. */
 static uint64_t file_bytes_in_pack(const struct plan *p, size_t pack_index)
 {
     bool holds_manifest = p->part.inline_manifest.len == 0 && pack_index + 1 == p->part.pack_count;
@@ -68,7 +73,8 @@ sl_rc sl_restore_find_extent_pack(struct restore *r, const struct plan_extent *x
         step.pack_index++;
     uint64_t usable_bytes =
         step.pack_index < part->pack_count ? file_bytes_in_pack(step.owner, step.pack_index) : 0;
-    /* MANIFEST-15, MANIFEST-21 */
+    /* An extent must be within the file data of a pack that the part lists (MANIFEST-15,
+     * MANIFEST-21). */
     if (x->offset > usable_bytes || x->bytes > usable_bytes - x->offset)
         return sl_fail(err, SL_E_BROKEN,
                        _("the roll's file list is invalid: it refers to a pack that does not match "
@@ -78,11 +84,11 @@ sl_rc sl_restore_find_extent_pack(struct restore *r, const struct plan_extent *x
     return SL_OK;
 }
 
-/* ---- the order of lines ---- */
+/* ---- sorting the manifest lines ---- */
 
-/* The hash of a cut file runs on over parts: what comes from the part before stands first, what
- * goes on in the next one last. Between them what lies in the part's own packs comes first, as it
- * stands; then the others by their packs. */
+/* A split file is hashed continuously across parts. So a file that began in the previous part comes
+ * first (0), and one that continues in the next comes last (3). Between them are the files in the
+ * part's own packs, in manifest order (1), then those in other parts' packs, sorted by pack (2). */
 static unsigned line_sort_group(const struct plan *p, const struct plan_line *l)
 {
     if (l->from > 0)
@@ -114,7 +120,7 @@ static int compare_lines_by_pack(const void *a, const void *b, void *ctx)
     return cmp != 0 ? cmp : compare_u64(x->path_offset, y->path_offset);
 }
 
-/* ---- stops ---- */
+/* ---- the sequence of packs to fetch ---- */
 
 static sl_rc add_or_extend_step(struct plan *p, const struct plan_step *step, struct sl_err *err)
 {
@@ -133,7 +139,7 @@ static sl_rc add_or_extend_step(struct plan *p, const struct plan_step *step, st
     return SL_OK;
 }
 
-/* What cannot be found costs this file, not the others. */
+/* If one of the file's packs cannot be located, only this file fails, and the restore continues. */
 static sl_rc add_fetch_steps_for_file(struct restore *r, struct plan_line *l, struct sl_err *err)
 {
     struct plan *p = r->plan;
@@ -153,7 +159,8 @@ static sl_rc add_fetch_steps_for_file(struct restore *r, struct plan_line *l, st
             return SL_OK;
         }
         SL_TRY(add_or_extend_step(p, &step, err));
-        x->step = (uint32_t)(p->step_count - 1); /* no more than a manifest has bytes */
+        /* The index fits in 32 bits, because a plan has fewer steps than its manifest has bytes. */
+        x->step = (uint32_t)(p->step_count - 1);
     }
     return SL_OK;
 }

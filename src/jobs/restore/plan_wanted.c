@@ -43,7 +43,8 @@ static void restore_folder(struct restore *r, struct plan_line *l)
     r->result->folders += sl_restore_line_extra(r->plan, l)->generated_kind[0] == '\0' ? 1 : 0;
 }
 
-/* Not only a folder above it. */
+/* Returns true if the file was requested by its own path, and not only through a folder above
+ * it. */
 static bool is_explicitly_requested(const struct restore *r, const struct plan_line *l)
 {
     const struct sl_restore_args *args = r->args;

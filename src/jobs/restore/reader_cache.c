@@ -12,7 +12,7 @@
 
 #define CACHE_BYTES     (UINT64_C(64) << 20)
 #define CACHE_BYTES_LOW (UINT64_C(16) << 20)
-#define CACHE_BYTES_MIN (UINT64_C(4) << 20) /* what is read ahead has room twice */
+#define CACHE_BYTES_MIN (UINT64_C(4) << 20) /* twice the largest read-ahead */
 #define CACHE_BYTES_MAX (UINT64_C(1) << 36)
 
 static struct cache_slot *cache_set_for_leaf(const struct sl_reader *reader,
@@ -47,7 +47,7 @@ static uint8_t *slot_data(const struct sl_reader *reader, const struct cache_slo
     return reader->leaf_data + (size_t)(slot - reader->leaves) * SL_LEAF_BYTES;
 }
 
-/* ---- what is wanted ---- */
+/* ---- loading leaves into the cache ---- */
 
 static bool has_failed_recently(const struct sl_reader *reader, const struct cache_slot *slot)
 {
@@ -55,7 +55,7 @@ static bool has_failed_recently(const struct sl_reader *reader, const struct cac
            sl_reader_now_ns(reader) - slot->last_used < LEAF_RETRY_MS * UINT64_C(1000000);
 }
 
-/* NULL: all that could make room is on its way. */
+/* Returns NULL if every slot that this leaf could use is still being loaded. */
 static struct cache_slot *choose_slot_to_evict(const struct sl_reader *reader,
                                                const struct reader_pack *p, unsigned slice,
                                                unsigned leaf)
@@ -72,7 +72,7 @@ static struct cache_slot *choose_slot_to_evict(const struct sl_reader *reader,
     return oldest;
 }
 
-/* Whether it has to be brought, and has a place now. */
+/* Returns true if the leaf must be fetched, and a cache slot is now reserved for it. */
 static bool reserve_leaf_slot(struct sl_reader *reader, struct reader_pack *p, unsigned slice,
                               unsigned leaf, struct leaf_load *load)
 {
@@ -100,7 +100,9 @@ void sl_reader_prefetch_leaves(struct sl_reader *reader, struct reader_pack *p, 
 {
     while (first <= last) {
         struct leaf_load *load = calloc(1, sizeof *load);
-        if (load == NULL) /* whoever waits for it asks again */
+        /* Running out of memory needs no error here: a thread that waits for these leaves requests
+         * them again. */
+        if (load == NULL)
             return;
         while (first <= last && !reserve_leaf_slot(reader, p, slice, first, load))
             first++;
@@ -137,9 +139,10 @@ void sl_reader_complete_load(struct sl_reader *reader, struct leaf_load *load, c
     sl_mutex_wake_all(reader->mutex);
 }
 
-/* ---- what is read ---- */
+/* ---- reading from the cache ---- */
 
-/* Copy what this leaf has, or wait a little. */
+/* Copies up to *len bytes from the leaf that holds the offset `at`, and updates *len. If the leaf
+ * is not cached, requests it, waits briefly, and sets *len to 0. */
 static sl_rc copy_from_leaf_or_wait(struct sl_reader *reader, struct reader_pack *p, uint64_t at,
                                     size_t *len, uint8_t *to, struct sl_err *err)
 {
@@ -205,7 +208,7 @@ void sl_reader_evict_pack_leaves(struct sl_reader *reader, const struct reader_p
     sl_mutex_unlock(reader->mutex);
 }
 
-/* ---- beginning and end ---- */
+/* ---- setup and cleanup ---- */
 
 sl_rc sl_reader_init_cache(struct sl_reader *reader, struct sl_err *err)
 {

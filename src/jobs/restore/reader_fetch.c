@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Fetches leaves for the random-access reader. The keeper that holds the slice returns them
- * directly. If it is unreachable, has lied, or is much slower than usual while a reader waits, the
- * same leaves are fetched from any k others and decoded. The first valid result is used. Each
- * keeper has a queue with a few workers, each with its own handle. Reading threads never contact a
- * keeper, so one dead disk or connection blocks nobody.
+ * Fetches leaves for the random-access reader. They are first requested from the keeper whose shard
+ * contains them. If that keeper is unreachable, has lied, or is much slower than usual while a
+ * reader waits, the leaves at the same position are fetched from any k others and decoded. The
+ * first valid result is used. Each keeper has a queue with a few workers, each with its own
+ * connection. Reading threads never contact a keeper, so one dead disk or connection blocks none of
+ * them.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,8 +20,8 @@
 struct worker {
     struct sl_keeper *keeper;
     struct sl_aead *tags;
-    struct sl_tag_key key;  /* of the pack at hand */
-    bool is_new_connection; /* nothing was asked through this handle yet */
+    struct sl_tag_key key;  /* verifies the authentication tags of the current pack */
+    bool is_new_connection; /* no request has used this connection yet */
 };
 
 static size_t load_size_bytes(const struct leaf_load *load)
@@ -30,9 +31,10 @@ static size_t load_size_bytes(const struct leaf_load *load)
     return (load->count - 1) * (size_t)SL_LEAF_BYTES + sl_shard_leaf_bytes(last);
 }
 
-/* ---- memory for what comes, with the gate held ---- */
+/* ---- response buffers; the caller holds the reader's mutex ---- */
 
-/* Given back to the system and asked for again it would cost more than what is done with it. */
+/* Buffers are reused, because getting fresh memory from the system would take longer than
+ * processing the data in it. */
 static uint8_t *acquire_buffer(struct sl_reader *reader)
 {
     return reader->spare_count > 0
@@ -48,7 +50,7 @@ static void release_buffer(struct sl_reader *reader, uint8_t *bytes)
         free(bytes);
 }
 
-/* ---- whom to ask, with the gate held ---- */
+/* ---- choosing keepers; the caller holds the reader's mutex ---- */
 
 static bool is_keeper_in_backoff(const struct sl_reader *reader, unsigned keeper_index,
                                  uint64_t now)
@@ -56,7 +58,8 @@ static bool is_keeper_in_backoff(const struct sl_reader *reader, unsigned keeper
     return reader->queues[keeper_index].backoff_until_ns > now;
 }
 
-/* Two that were given one number are one shard. */
+/* Two keepers with the same shard number hold the same shard, so asking both would not help
+ * decoding. */
 static bool is_shard_requested(const struct leaf_load *load, uint8_t number)
 {
     for (unsigned i = 0; i < SL_KEEPERS_MAX; i++)
@@ -66,9 +69,9 @@ static bool is_shard_requested(const struct leaf_load *load, uint8_t number)
     return false;
 }
 
-/* The keeper to ask next; with `direct_only` only that of the slice, unless it is away. False:
- * nobody is left. Who has a seat comes before who was added, and who answers soonest before
- * others. */
+/* Returns false if no keeper is left to ask. With `direct_only`, considers only a keeper whose
+ * shard contains the leaves and that has not failed recently. Prefers keepers that got their shard
+ * at the offload to those added later, and then the fastest. */
 static bool choose_next_keeper(const struct sl_reader *reader, struct leaf_load *load,
                                bool direct_only, unsigned *ret)
 {
@@ -134,7 +137,7 @@ static void enqueue_request(struct sl_reader *reader, struct leaf_load *load, un
     sl_mutex_unlock(queue->mutex);
 }
 
-/* As many others as it takes, and that are there. */
+/* Asks further keepers until k shards have arrived or are pending, or no keeper is left. */
 static void request_other_shards(struct sl_reader *reader, struct leaf_load *load)
 {
     unsigned keeper_index = 0;
@@ -152,7 +155,8 @@ static void free_request(struct sl_reader *reader, struct leaf_request *request)
     free(request);
 }
 
-/* It is over once nobody is asked any more. */
+/* Frees a load once it has no pending request. If its leaves have not arrived by then, they are
+ * marked as failed. */
 static void free_load_if_done(struct sl_reader *reader, struct leaf_load *load)
 {
     if (load->pending > 0)
@@ -188,7 +192,7 @@ void sl_reader_ask_others_if_late(struct sl_reader *reader, struct leaf_load *lo
         enqueue_request(reader, load, keeper_index);
 }
 
-/* ---- liars ---- */
+/* ---- keepers that return altered data ---- */
 
 static void report_lying_keeper(struct sl_reader *reader, unsigned keeper_index, const char *reason)
 {
@@ -218,9 +222,10 @@ void sl_reader_report_forged_shard(struct sl_reader *reader, unsigned keeper_ind
           "shards of its pack"));
 }
 
-/* ---- what came of it, with the gate held ---- */
+/* ---- handling responses; the caller holds the reader's mutex ---- */
 
-/* Out of the same leaves of k others. The gate is given up meanwhile. */
+/* Rebuilds the wanted leaves from the leaves at the same position in k other shards. The mutex is
+ * released during the computation. */
 static void decode_leaves(struct sl_reader *reader, struct leaf_load *load)
 {
     SL_AUTO_FREE(shard_coder) *coder = NULL;
@@ -247,7 +252,8 @@ static void decode_leaves(struct sl_reader *reader, struct leaf_load *load)
     release_buffer(reader, to);
 }
 
-/* Others were sooner than who has the slice itself: for a while they are asked at once. */
+/* Called when k other keepers answered before the one whose shard contains the leaves. For a while,
+ * requests then go straight to the others. */
 static void back_off_slow_keeper(struct sl_reader *reader, const struct leaf_load *load)
 {
     for (unsigned i = 0; i < reader->args.vault->keeper_count; i++)
@@ -294,14 +300,15 @@ static void on_request_failed(struct sl_reader *reader, struct leaf_request *req
         report_lying_keeper(reader, request->keeper_index, cause->text);
     if (copy_state == SL_COPY_MISSING)
         load->pack->missing_mask |= 1u << request->keeper_index;
-    if (load->error != SL_E_RETRY) /* that may pass */
+    /* SL_E_RETRY is never replaced by another error, because an unreachable keeper may return. */
+    if (load->error != SL_E_RETRY)
         load->error = copy_state == SL_COPY_UNREACHABLE ? SL_E_RETRY : SL_E_BROKEN;
     free_request(reader, request);
     if (!load->finished)
         request_other_shards(reader, load);
 }
 
-/* ---- one hand ---- */
+/* ---- the worker threads ---- */
 
 static sl_rc read_and_verify_leaves(struct worker *worker, const struct leaf_request *request,
                                     const struct sl_object *name,
@@ -357,7 +364,8 @@ static sl_rc read_leaves_from_any_copy(struct sl_reader *reader, struct worker *
     return rc;
 }
 
-/* Under whichever attempt's name. The first that is right counts, else the worst. */
+/* A shard has a different object name for each upload attempt. Tries each name until one gives
+ * valid leaves, and otherwise returns the most serious error. */
 static sl_rc read_leaves_from_any_attempt(struct sl_reader *reader, struct worker *worker,
                                           const struct leaf_request *request,
                                           const struct reader_shard_header *cached_header,
@@ -367,7 +375,9 @@ static sl_rc read_leaves_from_any_attempt(struct sl_reader *reader, struct worke
 
     if (cached_header != NULL) {
         worst = read_leaves_from_any_copy(reader, worker, request, cached_header, ret, err);
-        if (worst != SL_E_BROKEN) /* otherwise a later attempt may hold the rebuilt shard */
+        /* If the known copy is damaged, continue: a repair may have stored the shard under a later
+         * attempt's name. */
+        if (worst != SL_E_BROKEN)
             return worst;
     }
     for (ret->attempt = 0; ret->attempt < SL_ATTEMPTS_MAX; ret->attempt++) {
@@ -403,7 +413,8 @@ static sl_rc ensure_connected(struct sl_reader *reader, struct worker *worker,
                                     err);
 }
 
-/* A line that was idle for an hour is dead, and its keeper is not. */
+/* Retries once on a new connection, because an idle connection may have timed out although the
+ * keeper is still up. */
 static sl_rc fetch_with_reconnect(struct sl_reader *reader, struct worker *worker,
                                   const struct leaf_request *request,
                                   const struct reader_shard_header *cached_header,
@@ -427,7 +438,8 @@ static void cache_shard_header(struct reader_pack *p, unsigned keeper_index,
 {
     if (p->shard_headers[keeper_index] != NULL)
         return;
-    p->shard_headers[keeper_index] = malloc(sizeof *header); /* else it is asked for again */
+    /* If this allocation fails, the next request fetches the header again. */
+    p->shard_headers[keeper_index] = malloc(sizeof *header);
     if (p->shard_headers[keeper_index] != NULL)
         *p->shard_headers[keeper_index] = *header;
 }
@@ -453,8 +465,9 @@ static void process_request(struct sl_reader *reader, struct worker *worker,
         rc = fetch_with_reconnect(reader, worker, request, cached_header, &header, &cause);
     if (rc != SL_OK && sl_copy_state_from_error(rc) == SL_COPY_ALTERED)
         sl_restore_record_damaged(reader->args.journal, &load->pack->location, keeper_index);
+    /* The number of connections is limited, so free this one for another worker. */
     if (max_connections > 0)
-        sl_keeper_disconnect(worker->keeper); /* another's turn to connect */
+        sl_keeper_disconnect(worker->keeper);
     sl_mutex_lock(reader->mutex);
     reader->active_workers--;
     load->pending--;
@@ -494,7 +507,7 @@ static void run_fetch_worker(void *ctx, size_t number)
     struct leaf_request *request = NULL;
     struct worker worker = { 0 };
 
-    /* a far one takes a second to be reached */
+    /* Connect in advance, because connecting to a remote keeper can take a second. */
     if (reader->args.vault->net.connections == 0 && reader->queues[keeper_index].was_reachable)
         (void)!ensure_connected(reader, &worker, keeper_index, NULL);
     while ((request = wait_for_request(&reader->queues[keeper_index], &reader->quit)) != NULL)
@@ -504,13 +517,13 @@ static void run_fetch_worker(void *ctx, size_t number)
     sl_secret_free(worker.key.bytes);
 }
 
-/* ---- beginning and end ---- */
+/* ---- starting and stopping the workers ---- */
 
 static void signal_workers_to_quit(void *ctx)
 {
     struct sl_reader *reader = ctx;
 
-    /* nobody waits for what is under way */
+    /* Abandon the requests in progress, because no thread needs their results. */
     sl_connector_set_cancelled(&reader->handle_pool->connector, true);
     sl_mutex_lock(reader->mutex);
     __atomic_store_n(&reader->quit, true, __ATOMIC_RELAXED);
@@ -529,7 +542,7 @@ sl_rc sl_reader_start_workers(struct sl_reader *reader, struct sl_err *err)
 
     SL_TRY(
         sl_handle_pool_new(reader->args.os, v, SL_TIMEOUT_INTERACTIVE, &reader->handle_pool, err));
-    /* whoever was away may come back while this lasts */
+    /* Keep trying unreachable keepers, because they may return while the reader is open. */
     reader->handle_pool->connector.retry_unreachable = true;
     for (size_t i = 0; i < v->keeper_count; i++) {
         struct request_queue *queue = &reader->queues[i];

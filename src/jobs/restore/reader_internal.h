@@ -16,10 +16,10 @@
 
 #define READER_PACKS            64u /* packs open at a time; READER_PACKS_LOW with low memory */
 #define READER_PACKS_LOW        16u
-#define READER_PARTS            16u        /* parts open at a time */
-#define READER_TREES            1024u      /* rolls whose names are cached; others are read again */
-#define REQUEST_LEAVES_MAX      8u         /* most leaves per request */
-#define READ_AHEAD_MAX          (2u << 20) /* most bytes of read-ahead */
+#define READER_PARTS            16u   /* parts open at a time */
+#define READER_TREES            1024u /* rolls whose names are cached; others are read again */
+#define REQUEST_LEAVES_MAX      8u
+#define READ_AHEAD_MAX          (2u << 20) /* in bytes */
 /* a read this close to the previous one counts as sequential */
 #define SEQUENTIAL_GAP_MAX      (512u << 10)
 #define SPARE_BUFFERS_MAX       16u
@@ -40,7 +40,7 @@ struct reader_extent {    /* a contiguous range of a file within one pack */
 };
 
 struct reader_node {
-    uint32_t number; /* for a folder, the roster group of its children; 0 for the roll itself */
+    uint32_t number; /* for a folder, its children's group in `nodes`; 0 for the roll itself */
     uint32_t mode, mtime_ns;
     bool is_folder;
     int64_t mtime_s;
@@ -48,7 +48,8 @@ struct reader_node {
     size_t first_extent, extent_count;
 };
 
-struct reader_files { /* a roll's files; hold the mutex `tree_mutex` to access paged members */
+/* a roll's files; hold `tree_mutex` to access paged members */
+struct reader_files {
     struct reader_node root;    /* node 0 */
     struct sl_name_index nodes; /* row i is node i + 1; sorted by folder and name */
     struct sl_paged extents;
@@ -59,7 +60,7 @@ struct reader_files { /* a roll's files; hold the mutex `tree_mutex` to access p
 struct reader_tree { /* a roll whose content has been accessed */
     struct sl_roll roll;
     struct reader_files *files;
-    unsigned users;            /* atomic; incremented only with the mutex `tree_mutex` held */
+    unsigned users;            /* atomic; incremented only with `tree_mutex` held */
     struct reader_tree *older; /* next in least-recently-used order; protected by the same mutex */
 };
 
@@ -106,8 +107,8 @@ struct reader_pack {
 
 sl_rc sl_reader_init_packs(struct sl_reader *reader, struct sl_err *err);
 void sl_reader_clear_packs(struct sl_reader *reader);
-/* Returns the pack that holds a piece, reserved for the caller until sl_reader_release_pack(). Uses
- * the journal if the pack's part is not cached. */
+/* Returns the pack that holds an extent, reserved for the caller until sl_reader_release_pack().
+ * Uses the journal if the pack's part is not cached. */
 sl_rc sl_reader_acquire_pack(struct sl_reader *reader, const struct reader_tree *t,
                              const struct reader_extent *extent, struct reader_pack **ret,
                              struct sl_err *err);
@@ -190,9 +191,9 @@ sl_rc sl_reader_start_workers(struct sl_reader *reader, struct sl_err *err);
 void sl_reader_stop_workers(struct sl_reader *reader);
 /* Call these with the mutex held: */
 void sl_reader_start_load(struct sl_reader *reader, struct leaf_load *load);
-/* a reader is waiting for it */
+/* Call this while a thread is waiting for the load. */
 void sl_reader_ask_others_if_late(struct sl_reader *reader, struct leaf_load *load);
-/* reports a shard that does not belong to its pack */
+/* Reports a shard that has valid tags but does not belong to its pack. */
 void sl_reader_report_forged_shard(struct sl_reader *reader, unsigned keeper_index);
 
 /* ---- the reader ---- */
@@ -200,7 +201,7 @@ void sl_reader_report_forged_shard(struct sl_reader *reader, unsigned keeper_ind
 struct sl_reader {
     struct sl_reader_args args;
     int64_t locker_mtimes[SL_LOCKERS_MAX]; /* when the last roll of each locker was begun */
-    struct sl_mutex *journal_mutex;        /* protects the journal; locked before `mutex` */
+    struct sl_mutex *journal_mutex;        /* locked before `mutex` */
     struct sl_mutex *tree_mutex; /* protects the pager; no other mutex is locked while it is held */
     struct sl_pager pager;
     struct reader_tree *trees; /* most recently used first; protected by `tree_mutex` */

@@ -31,7 +31,7 @@ static sl_rc fail_not_found(struct sl_err *err)
     return sl_fail(err, SL_E_MISSING, _("there is no such file or folder"));
 }
 
-/* ---- what stands at a number ---- */
+/* ---- attributes of lockers, rolls and files ---- */
 
 static void stat_locker(const struct sl_reader *reader, size_t locker, struct sl_look_thing *ret)
 {
@@ -54,7 +54,8 @@ static sl_rc stat_roll(const struct sl_reader *reader, size_t index, struct sl_l
     return SL_OK;
 }
 
-/* `shown` may be NULL. */
+/* Reads the record of a file or folder into *ret, and its name and attributes into *info, which may
+ * be NULL. */
 static sl_rc read_node(struct sl_reader *reader, const struct reader_tree *t, size_t node,
                        struct reader_node *ret, struct sl_look_thing *info, struct sl_err *err)
 {
@@ -89,7 +90,7 @@ static sl_rc stat_node(struct sl_reader *reader, const struct reader_tree *t, si
     return read_node(reader, t, node, &n, ret, err);
 }
 
-/* ---- a roll ---- */
+/* ---- the cache of the rolls' folder trees ---- */
 
 static void free_tree(struct sl_reader *reader, struct reader_tree *t)
 {
@@ -106,7 +107,8 @@ static void release_tree(struct reader_tree **t)
 
 #define AUTO_TREE __attribute__((cleanup(release_tree))) struct reader_tree
 
-/* That roll's, where it was read; it stays until it is left. */
+/* Returns the roll's folder tree, or NULL if it is not cached. The tree stays valid until
+ * release_tree(). */
 static struct reader_tree *acquire_cached_tree(struct sl_reader *reader, size_t roll)
 {
     struct reader_tree **at = &reader->trees;
@@ -125,7 +127,7 @@ static struct reader_tree *acquire_cached_tree(struct sl_reader *reader, size_t 
     return t;
 }
 
-/* One more. Where there are too many, the oldest goes that nobody holds. */
+/* If the cache is full, the least recently used tree that has no users is evicted. */
 static void add_tree_to_cache(struct sl_reader *reader, struct reader_tree *tree)
 {
     struct reader_tree **oldest = NULL, *evicted = NULL;
@@ -145,7 +147,7 @@ static void add_tree_to_cache(struct sl_reader *reader, struct reader_tree *tree
     free_tree(reader, evicted);
 }
 
-/* With the journal's gate held. */
+/* The caller must hold `journal_mutex`. */
 static sl_rc load_roll_tree(struct sl_reader *reader, size_t roll, struct reader_tree **ret,
                             struct sl_err *err)
 {
@@ -163,13 +165,13 @@ static sl_rc load_roll_tree(struct sl_reader *reader, size_t roll, struct reader
     return SL_OK;
 }
 
-/* Whether a number is of some roll: that whose index is 1 less than its upper half. */
+/* The upper 32 bits of an id within a roll are the roll's index plus 1. */
 static bool is_id_within_roll(const struct sl_reader *reader, uint64_t id)
 {
     return id >> 32 > 0 && id >> 32 <= reader->args.journal->roll_count;
 }
 
-/* The caller leaves *tree, after a failure too. */
+/* The caller must release *tree, even after a failure. */
 static sl_rc find_node_by_id(struct sl_reader *reader, uint64_t id, struct reader_tree **tree,
                              size_t *node, struct sl_err *err)
 {
@@ -181,7 +183,8 @@ static sl_rc find_node_by_id(struct sl_reader *reader, uint64_t id, struct reade
     *tree = acquire_cached_tree(reader, roll);
     if (*tree == NULL) {
         sl_mutex_lock(reader->journal_mutex);
-        *tree = acquire_cached_tree(reader, roll); /* another may have read it meanwhile */
+        /* Another thread may have loaded the tree while this one waited for the mutex. */
+        *tree = acquire_cached_tree(reader, roll);
         sl_rc rc = *tree == NULL ? load_roll_tree(reader, roll, tree, err) : SL_OK;
         sl_mutex_unlock(reader->journal_mutex);
         SL_TRY(rc);
@@ -204,15 +207,16 @@ sl_rc sl_reader_stat(struct sl_reader *reader, uint64_t id, struct sl_look_thing
         stat_locker(reader, id - FIRST_LOCKER_ID, ret);
         return SL_OK;
     }
-    if (is_id_within_roll(reader, id) && (id & UINT32_MAX) == 0) /* without reading it */
+    /* The roll's own folder can be described without reading its manifests. */
+    if (is_id_within_roll(reader, id) && (id & UINT32_MAX) == 0)
         return stat_roll(reader, (size_t)(id >> 32) - 1, ret, err);
     SL_TRY(find_node_by_id(reader, id, &t, &node, err));
     return stat_node(reader, t, node, ret, err);
 }
 
-/* ---- what lies in a folder ---- */
+/* ---- searching and listing folders ---- */
 
-/* Number `at` of the lockers. False: there are no more. */
+/* Describes the unlocked locker at position `at`. Returns false if there are not that many. */
 static bool stat_nth_locker(const struct sl_reader *reader, uint64_t at, struct sl_look_thing *ret)
 {
     for (size_t i = 0; i < reader->args.vault->locker_count; i++) {
@@ -265,7 +269,7 @@ static sl_rc list_locker_rolls(const struct sl_reader *reader, int locker, uint6
 
     SL_TRY(sl_journal_status(j, err));
     for (; from < end - first; from++) {
-        /* an editing program must not relink to it */
+        /* Hide a misread roll, so that an editing program does not link to its clips. */
         if (sl_journal_roll_at(j, first + from).withheld)
             continue;
         SL_TRY(stat_roll(reader, first + from, &info, err));
@@ -275,11 +279,12 @@ static sl_rc list_locker_rolls(const struct sl_reader *reader, int locker, uint6
     return SL_OK;
 }
 
-/* rows of a folder: the first that is not before a name; of "" also their end */
+/* A range of a folder's sorted children. `first` is the first row that does not sort before the
+ * searched name. For the name "", the range covers all children. */
 struct child_range {
     struct reader_tree *tree;
     size_t first, end;
-    bool name_matches; /* the first has that name */
+    bool name_matches; /* the row `first` has exactly the searched name */
 };
 
 static void child_range_clear(struct child_range *children)
@@ -343,7 +348,7 @@ sl_rc sl_reader_list_folder(struct sl_reader *reader, uint64_t folder, uint64_t 
     return SL_OK;
 }
 
-/* ---- a file ---- */
+/* ---- reading a file ---- */
 
 static sl_rc get_extent(struct sl_reader *reader, const struct reader_tree *t, size_t number,
                         struct reader_extent *ret, struct sl_err *err)
@@ -355,7 +360,7 @@ static sl_rc get_extent(struct sl_reader *reader, const struct reader_tree *t, s
     return rc;
 }
 
-/* The last piece that begins at `from` or before; they are sorted. */
+/* Finds, by binary search, the file's last extent that begins at or before the offset `from`. */
 static sl_rc find_extent_at_offset(struct sl_reader *reader, const struct reader_tree *t,
                                    const struct reader_node *n, uint64_t from, size_t *ret,
                                    struct sl_err *err)
@@ -388,8 +393,8 @@ static sl_rc fail_incomplete_file(struct sl_reader *reader, const struct reader_
                    t->roll.name, shown);
 }
 
-/* Have what comes next brought, from piece `i` on, as far as somebody who reads in order wants it.
- * What cannot be is said when its turn comes. */
+/* Starts to fetch the file's bytes from `from` to `until`, beginning with extent `i`. Errors are
+ * ignored here, and reported when those bytes are read. */
 static void read_ahead(struct sl_reader *reader, const struct reader_tree *t,
                        const struct reader_node *n, size_t i, uint64_t from, uint64_t until)
 {
@@ -411,9 +416,10 @@ static void read_ahead(struct sl_reader *reader, const struct reader_tree *t,
     }
 }
 
-/* How far to fetch. Who goes on near where the last call ended reads in order, for the system asks
- * for several stretches side by side: then more is fetched each time, until it is READ_AHEAD_MAX.
- * From there on half of that is asked for at once, so that keepers give much at a time. */
+/* Returns the offset up to which to fetch. A read counts as sequential if it starts near the end of
+ * the previous one, because the kernel issues several reads in parallel. Sequential reads double
+ * the read-ahead, up to READ_AHEAD_MAX. It is then refilled only when half is used, so that keepers
+ * get few, large requests. */
 static uint64_t compute_read_ahead_end(struct sl_reader *reader, struct sl_look_pace *read_state,
                                        uint64_t from, uint64_t until)
 {
@@ -469,7 +475,7 @@ sl_rc sl_reader_read_file(struct sl_reader *reader, uint64_t file, struct sl_loo
     return SL_OK;
 }
 
-/* ---- beginning and end ---- */
+/* ---- setup and cleanup ---- */
 
 static sl_rc compute_locker_mtimes(struct sl_reader *reader, struct sl_err *err)
 {

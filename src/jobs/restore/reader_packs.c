@@ -13,9 +13,9 @@
 #include "restore/reader_internal.h"
 #include "restore/record_damage.h"
 
-/* ---- parts ---- */
+/* ---- the cache of part entries ---- */
 
-/* With the gate held. */
+/* The caller must hold the reader's mutex. */
 static struct reader_part *find_cached_part(struct sl_reader *reader,
                                             const uint8_t entry[SL_SHA256_BYTES])
 {
@@ -47,7 +47,7 @@ static void add_part_to_cache(struct sl_reader *reader, const struct reader_part
     oldest->last_used = ++reader->use_counter;
 }
 
-/* With the journal's gate held. */
+/* The caller must hold `journal_mutex`. */
 static sl_rc fetch_part_entry(struct sl_reader *reader, struct reader_part *p, struct sl_err *err)
 {
     struct sl_journal_entry e;
@@ -64,7 +64,6 @@ static sl_rc fetch_part_entry(struct sl_reader *reader, struct reader_part *p, s
     return sl_part_read(sl_buf_view(&p->body), p->session.brief.need, &p->part, err);
 }
 
-/* Into l->parts, unless it is there. */
 static sl_rc load_part_into_cache(struct sl_reader *reader, const uint8_t entry[SL_SHA256_BYTES],
                                   struct sl_err *err)
 {
@@ -86,7 +85,7 @@ static sl_rc load_part_into_cache(struct sl_reader *reader, const uint8_t entry[
     return rc;
 }
 
-/* ---- packs ---- */
+/* ---- the table of open packs ---- */
 
 static void reset_pack_slot(struct reader_pack *p)
 {
@@ -108,7 +107,7 @@ static struct reader_pack *find_cached_pack(struct sl_reader *reader, size_t ses
     return NULL;
 }
 
-/* Where nobody reads; the oldest. NULL: everywhere. */
+/* Returns the least recently used slot that has no users, or NULL if all are in use. */
 static struct reader_pack *find_unused_pack_slot(struct sl_reader *reader)
 {
     struct reader_pack *oldest = NULL;
@@ -146,7 +145,7 @@ static sl_rc init_pack_slot(struct reader_pack *p, const struct reader_part *fro
     return SL_OK;
 }
 
-/* With the gate held. *ret stays NULL where the part is not open. */
+/* The caller must hold the reader's mutex. *ret stays NULL if the pack's part is not cached. */
 static sl_rc try_acquire_pack(struct sl_reader *reader, const struct reader_tree *t,
                               const struct reader_extent *extent, struct reader_pack **ret,
                               struct sl_err *err)
@@ -177,7 +176,7 @@ static sl_rc try_acquire_pack(struct sl_reader *reader, const struct reader_tree
             return rc;
         }
     }
-    /* MANIFEST-15, MANIFEST-21 */
+    /* An extent must be within the pack's file data (MANIFEST-15, MANIFEST-21). */
     if (extent->offset > pack->usable_bytes || extent->bytes > pack->usable_bytes - extent->offset)
         return sl_fail(err, SL_E_BROKEN,
                        _("the roll's file list is invalid: it refers to a pack that does not match "
@@ -210,7 +209,7 @@ void sl_reader_release_pack(struct sl_reader *reader, struct reader_pack *p)
     sl_mutex_unlock(reader->mutex);
 }
 
-/* ---- the payload ---- */
+/* ---- fetching and decrypting a range of a pack ---- */
 
 static void prefetch_payload_range(struct sl_reader *reader, struct reader_pack *p, uint64_t at,
                                    uint64_t until)
@@ -233,7 +232,8 @@ void sl_reader_prefetch_range(struct sl_reader *reader, struct reader_pack *p, u
     uint64_t payload_bytes = p->location.session.need * (uint64_t)SL_SLICE_BYTES;
 
     sl_mutex_lock(reader->mutex);
-    if (!__atomic_load_n(&p->header_verified, __ATOMIC_RELAXED)) /* chunk 0 says which pack it is */
+    /* The first encrypted chunk is needed once, because its header identifies the pack. */
+    if (!__atomic_load_n(&p->header_verified, __ATOMIC_RELAXED))
         prefetch_payload_range(reader, p, 0, SL_AGE_ENCRYPTED_CHUNK_BYTES);
     end *= SL_AGE_ENCRYPTED_CHUNK_BYTES;
     prefetch_payload_range(reader, p, first * SL_AGE_ENCRYPTED_CHUNK_BYTES,
@@ -266,7 +266,7 @@ static sl_rc decrypt_pack_range(struct sl_reader *reader, struct reader_pack *p,
     return sl_pack_decrypt_into(p->decryptor, offset, bytes, to, err);
 }
 
-/* ---- every tag is right, and it does not open ---- */
+/* ---- packs that do not decrypt although every tag is valid ---- */
 
 static void exclude_keepers(struct sl_reader *reader, struct reader_pack *p, uint32_t keeper_mask)
 {
@@ -281,7 +281,8 @@ static sl_rc retry_excluding_keepers(struct sl_reader *reader, struct reader_pac
 {
     size_t count = reader->args.vault->keeper_count;
 
-    for (size_t distance = 0; distance < count; distance++) { /* 0: one alone */
+    /* Distance 0 excludes single keepers, and the other distances exclude pairs. */
+    for (size_t distance = 0; distance < count; distance++) {
         for (size_t i = 0; i + distance < count; i++) {
             SL_TRY(sl_reporter_check_cancelled(reader->args.reporter, err));
             exclude_keepers(reader, p, 1u << i | 1u << (i + distance));
@@ -292,7 +293,8 @@ static sl_rc retry_excluding_keepers(struct sl_reader *reader, struct reader_pac
             if (distance > 0)
                 sl_reader_report_forged_shard(reader, (unsigned)(i + distance));
             sl_mutex_unlock(reader->mutex);
-            /* Leaving a keeper out does not prove that it lies, so nobody is recorded for it. */
+            /* Success without a keeper does not prove that it lied. So the pack is recorded as
+             * disputed, and no keeper is recorded as a forger. */
             sl_restore_record_disputed(reader->args.journal, &p->location);
             return SL_OK;
         }
@@ -316,7 +318,7 @@ sl_rc sl_reader_read_pack(struct sl_reader *reader, struct reader_pack *p, uint6
     return rc;
 }
 
-/* ---- beginning and end ---- */
+/* ---- setup and cleanup ---- */
 
 sl_rc sl_reader_init_packs(struct sl_reader *reader, struct sl_err *err)
 {

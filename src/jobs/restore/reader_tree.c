@@ -13,8 +13,9 @@
 
 #define NODES_MAX (UINT32_MAX - 1u)
 
-struct tree_line {           /* of a manifest */
-    struct reader_node node; /* without its place */
+/* the fields of a manifest line that the tree needs */
+struct tree_line {
+    struct reader_node node; /* its `number` is not assigned yet */
     uint64_t from, until;
 };
 
@@ -22,24 +23,26 @@ struct tree_builder {
     struct sl_reader *reader;
     const struct sl_roll *roll;
     struct reader_files *files;
-    struct sl_pager pager; /* its own: others go on looking meanwhile */
+    /* separate from the reader's pager, so that other threads can use that one meanwhile */
+    struct sl_pager pager;
     struct sl_name_index lines;
-    struct sl_paged extents; /* of the lines, in their order */
-    uint32_t node_count;     /* of nodes */
-    /* The line at hand, and the one before it. */
+    struct sl_paged extents; /* the extents of all lines, in manifest order */
+    uint32_t node_count;
+    /* The paths of the current manifest line and of the previous one. */
     char path[SL_NAME_INDEX_NAME_MAX + 1], last_path[SL_NAME_INDEX_NAME_MAX + 1];
-    struct ancestor { /* the folders that lead to the last line, the roll first */
+    /* a stack of the folders above the previous line's path, starting with the roll itself */
+    struct ancestor {
         uint32_t node;
-        size_t path_len; /* of its path */
+        size_t path_len;
     } ancestors[SL_PATH_MAX / 2 + 2];
     size_t depth;
-    struct reader_node file; /* the last line's, which may get more pieces */
+    struct reader_node file; /* the previous line's file, to which later lines may add extents */
     bool has_file;
 };
 
-/* ---- lines as they come ---- */
+/* ---- collecting the manifest lines ---- */
 
-/* Most pieces lie in the part that was named last. */
+/* Searches backwards, because most extents are in the part that was added last. */
 static sl_rc find_or_add_part(struct reader_files *files, const uint8_t entry[SL_SHA256_BYTES],
                               uint32_t *ret, struct sl_err *err)
 {
@@ -76,8 +79,9 @@ static sl_rc collect_line_extents(struct tree_builder *builder,
     return SL_OK;
 }
 
-/* What lies in a folder is to stand right behind it: so a slash is sorted before any other letter.
- * No path has a NUL, which leaves room for that. */
+/* Makes '/' sort before every other character, so that a folder's content directly follows the
+ * folder. The characters below '/' move up by one, which frees the value 1 because no path contains
+ * a NUL. */
 static char encode_char_for_sorting(uint8_t c)
 {
     return (char)(c == '/' ? 1 : c < '/' ? c + 1 : c);
@@ -103,7 +107,8 @@ static sl_rc collect_manifest_line(void *ctx, const struct sl_manifest_line *sou
                                                builder->extents.len / sizeof(struct reader_extent),
                                            .extent_count = source->extent_count } };
 
-    if (source->replaced && builder->roll->complete) /* a made one stands in its place */
+    /* Skip a file of the card that a generated file replaces. */
+    if (source->replaced && builder->roll->complete)
         return SL_OK;
     SL_TRY(sl_reporter_check_cancelled(builder->reader->args.reporter, err));
     for (size_t i = 0; i < source->path_bytes; i++)
@@ -114,9 +119,10 @@ static sl_rc collect_manifest_line(void *ctx, const struct sl_manifest_line *sou
     return l.node.is_folder ? SL_OK : collect_line_extents(builder, source, err);
 }
 
-/* ---- as folders are walked ---- */
+/* ---- building the tree, depth first ---- */
 
-/* It lies in the deepest folder, and is called by what follows that in `path`. */
+/* Adds a node to the innermost folder in `ancestors`. The node's name is the rest of `path` after
+ * that folder. */
 static sl_rc add_node(struct tree_builder *builder, struct reader_node node, struct sl_view path,
                       struct sl_err *err)
 {
@@ -146,7 +152,8 @@ static sl_rc flush_pending_file(struct tree_builder *builder, struct sl_err *err
     return had_file ? add_node(builder, builder->file, sl_view_of(builder->last_path), err) : SL_OK;
 }
 
-/* Every folder above it: a roll that is not whole may lack their lines. */
+/* Makes `ancestors` hold the parent folders of `path`. Creates those that are missing, because an
+ * incomplete roll may have no manifest lines for them. */
 static sl_rc enter_parent_folders(struct tree_builder *builder, struct sl_view path,
                                   struct sl_err *err)
 {
@@ -187,8 +194,8 @@ static sl_rc append_file_extents(struct tree_builder *builder, const struct tree
     return rc;
 }
 
-/* The next stretch of a file that was cut goes on behind the one before, which ends at *until, or
- * is left out. */
+/* A file that is split between parts has several lines. *until is the file offset at which the
+ * previous line ended, and a line that overlaps it is ignored. */
 static sl_rc add_line_to_tree(struct tree_builder *builder, const struct tree_line *l,
                               uint64_t *until, struct sl_err *err)
 {
@@ -234,7 +241,7 @@ static sl_rc add_sorted_lines_to_tree(struct tree_builder *builder, struct sl_er
     return flush_pending_file(builder, err);
 }
 
-/* ---- a roll ---- */
+/* ---- loading and freeing a roll's tree ---- */
 
 void sl_reader_free_file_tree(struct sl_reader *reader, struct reader_files *files)
 {
@@ -265,7 +272,7 @@ static sl_rc build_file_tree(struct tree_builder *builder, struct sl_err *err)
     builder->files->nodes = sl_name_index_new(&builder->reader->pager, sizeof(struct reader_node));
     builder->files->extents.pager = &builder->reader->pager;
     sl_rc rc = sl_restore_list_extents(&args, collect_manifest_line, builder, err);
-    if (rc != SL_OK && rc != SL_E_MISSING) /* a roll without files is a folder without any */
+    if (rc != SL_OK && rc != SL_E_MISSING) /* A roll without files appears as an empty folder. */
         return rc;
     SL_TRY(add_sorted_lines_to_tree(builder, err));
     sl_mutex_lock(builder->reader->tree_mutex);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Turns the results of a restore or mount into findings. A successful read never clears damage,
- * because it may cover only part of a shard, or come from a cache.
+ * Records the damage that a restore or mount finds, for `status` and `repair`. A successful read
+ * never clears recorded damage, because it may cover only part of a shard, or come from a cache.
  */
 #include "restore/record_damage.h"
 

@@ -10,7 +10,7 @@
 /* Returns whether the pack is recorded as disputed. A restore then reads all its shards. */
 bool sl_restore_is_disputed(const struct sl_journal *j, const struct sl_pack_ref *pack);
 
-/* `forged_mask`: the keepers whose shard decryption showed to be false. `compared`: the pack was
+/* `forged_mask`: the keepers whose shard decryption showed to be forged. `compared`: the pack was
  * decrypted, and every shard in `fetched` was compared with it. */
 void sl_restore_record_findings(const struct sl_journal *j, const struct sl_pack_ref *pack,
                                 const struct sl_fetched_shards *fetched, uint32_t forged_mask,

@@ -3,10 +3,10 @@
  * Restores a roll, a few parts at a time. Their manifests determine what is wanted and what already
  * exists (plan.c, plan_join.c, plan_wanted.c). Their packs then pass through a pipeline:
  *
- *   want     selects the next pack that holds wanted data (pipeline.c, plan_pack_order.c)
- *   fetch    decodes and decrypts any k valid shards (fetch.c, shard_search.c)
- *   write    writes large files to temporary files, in order (write.c)
- *   finish   checks the hash, sets mode and time, syncs, renames (verify_files.c, dest_rename.c)
+ *   schedule  selects the next pack that holds wanted data (pipeline.c, plan_pack_order.c)
+ *   fetch     decodes and decrypts any k valid shards (fetch.c, shard_search.c)
+ *   write     writes large files to temporary files, in order (write.c)
+ *   finish    checks the hash, sets mode and time, syncs, renames (verify_files.c, dest_rename.c)
  */
 #include "restore/restore.h"
 
@@ -17,17 +17,20 @@
 #include "restore/internal.h"
 
 static const struct sl_pipeline_stage STAGES[] = {
-    /* work               workers        waiting */
+    /* Each row has the stage's function, its number of workers, and the length of its queue. */
     { sl_restore_schedule_stage, 1, 0 },
     { sl_restore_fetch_stage, FETCH_WORKERS, PACK_JOBS_MAX },
     { sl_restore_write_stage, 1, PACK_JOBS_MAX },
     { sl_restore_finish_stage, 1, PACK_JOBS_MAX },
 };
 
-/* From *part on, which becomes the last that is done with. */
+/* Restores the part *part and those that can be joined to it, and sets *part to the last of
+ * them. */
 static sl_rc restore_next_parts(struct restore *r, size_t *part, struct sl_err *err)
 {
-    sl_restore_await_shard_count(r); /* the plan asks the journal */
+    /* Loading a plan needs the journal's connections, which the background count of shards also
+     * uses. */
+    sl_restore_await_shard_count(r);
     SL_TRY(sl_restore_plan_load_part(r, *part, err));
     SL_TRY(sl_restore_plan_join_parts(r, part, err));
     SL_TRY(sl_restore_plan_mark_wanted(r, err));
@@ -40,11 +43,12 @@ static sl_rc restore_next_parts(struct restore *r, size_t *part, struct sl_err *
     sl_rc rc = sl_restore_run_pipeline(r, STAGES, sizeof STAGES / sizeof *STAGES, err);
     if (rc == SL_OK)
         sl_restore_finish_remaining(r);
-    sl_restore_flush_renames(r); /* whole files stay, whatever ended the line */
+    /* Complete files get their final names even if the pipeline failed. */
+    sl_restore_flush_renames(r);
     return rc;
 }
 
-/* A part that cannot be read costs its files, not the others. */
+/* If a part cannot be read, only its own files fail. The other parts are still restored. */
 static void report_failed_part(struct restore *r, const struct sl_err *cause)
 {
     char text[700];
@@ -73,7 +77,8 @@ static sl_rc restore_all_parts(struct restore *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* A file that was cut at a part's end, and never goes on. */
+/* Reports and removes a file that was split at the end of a part, and that no later part
+ * continued. */
 static void discard_unfinished_file(struct restore *r)
 {
     struct sl_err cause = { 0 };
@@ -139,12 +144,16 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
         sl_restore_report_rename_total(r);
         SL_TRY(sl_restore_dest_sync(r, err));
     }
-    SL_TRY(sl_restore_start_shard_count(r, err)); /* of a roll without parts */
+    /* The count of missing shards has not started yet if the roll has no readable part. */
+    SL_TRY(sl_restore_start_shard_count(r, err));
 
-    /* What each keeper lacks by its own list, and what it listed and did not give. */
+    /* The report needs the count, to distinguish shards that a keeper does not list from those that
+     * it listed but did not return. */
     sl_restore_await_shard_count(r);
-    SL_TRY(sl_journal_status(args->journal, err)); /* or a keeper would seem to be away */
-    /* parts were read meanwhile: who gave wrong ones is known by now */
+    /* A local error in reading the journal's tables must not be reported as an unreachable
+     * keeper. */
+    SL_TRY(sl_journal_status(args->journal, err));
+    /* Update the report, because fetching the parts may have shown that keepers altered entries. */
     sl_restore_report_bad_entries(r);
     sl_restore_report_missing_shards(r);
     return sl_journal_error_or(args->journal, decide_restore_result(r, err), err);

@@ -32,7 +32,7 @@ struct sl_restore_args {
     const struct sl_roll *roll;
     /* restore only this file or folder; empty: the whole roll, unless `paths` is set */
     struct sl_view path;
-    /* Restore only the `path_count` distinct files and folders in this group of the roster, with
+    /* Restore only the `path_count` distinct files and folders in this group of the index, with
      * their contents. NULL: use `path`. */
     const struct sl_name_index *paths;
     uint32_t path_group;
@@ -52,7 +52,7 @@ struct sl_restore_args {
 };
 
 /* Adds to *ret the requested bytes that are not yet at the destination, judging by name and length.
- * Writes nothing; in->dest need not exist. */
+ * Writes nothing; args->dest need not exist. */
 sl_rc sl_restore_count_bytes_needed(const struct sl_restore_args *args, uint64_t *ret,
                                     struct sl_err *err);
 
@@ -84,7 +84,7 @@ struct sl_restore_generated_sink {
     sl_rc (*put)(void *ctx, struct sl_view path, struct sl_view bytes, struct sl_err *err);
     sl_rc (*end)(void *ctx, struct sl_view path, struct sl_err *err);
 };
-/* Streams the roll's generated files of kind `kind` (such as "report"), one after another. Nothing
+/* Streams the roll's generated files of one `kind` (such as "report"), one after another. Nothing
  * is written. SL_E_MISSING: the roll has none. SL_E_BROKEN: something could not be rebuilt. */
 sl_rc sl_restore_stream_generated(const struct sl_restore_args *args, const char *kind,
                                   const struct sl_restore_generated_sink *sink, struct sl_err *err);
@@ -105,8 +105,8 @@ struct sl_restore_sink {
     sl_rc (*file)(void *ctx, const struct sl_restore_file *f, struct sl_err *err);
     sl_rc (*put)(void *ctx, struct sl_view bytes, struct sl_err *err);
 };
-/* Streams the file at in->path, and writes nothing. Adds to *ret like sl_restore_roll().
- *   - SL_OK: all of it was delivered (unless in->dry_run) and matches the manifest's hash.
+/* Streams the file at args->path, and writes nothing. Adds to *ret like sl_restore_roll().
+ *   - SL_OK: all of it was delivered (unless args->dry_run) and matches the manifest's hash.
  *   - SL_E_MISSING: the roll has no such path.
  *   - SL_E_USAGE: the path is a folder.
  *   - SL_E_BROKEN: the file cannot be rebuilt.
@@ -114,7 +114,7 @@ struct sl_restore_sink {
 sl_rc sl_restore_stream_file(const struct sl_restore_args *args, const struct sl_restore_sink *sink,
                              struct sl_restored *ret, struct sl_err *err);
 
-/* Streams the files in->paths, which must all be files of the roll, in the order of their packs.
+/* Streams the files args->paths, which must all be files of the roll, in the order of their packs.
  * Writes nothing. Adds to *ret and fails like sl_restore_stream_file(), stopping at the first file
  * that cannot be rebuilt. */
 sl_rc sl_restore_stream_files(const struct sl_restore_args *args,
@@ -131,7 +131,8 @@ struct sl_restore_pack {
 struct sl_shard_slices;
 struct sl_pack_decryptor;
 /* Opens the pack for decryption with the vault's key for its locker, from the slices from[0..k) of
- * the shards have[0..k). Both arrays and *slices must outlive *ret, which the caller owns. */
+ * the shards shard_numbers[0..k). Both arrays and *slices must outlive *ret, which the caller
+ * owns. */
 sl_rc sl_restore_decryptor_for_shards(const struct sl_restore_pack *p, const uint8_t *shard_numbers,
                                       const uint8_t *const *from, struct sl_shard_slices *slices,
                                       struct sl_pack_decryptor **ret, struct sl_err *err);
@@ -141,10 +142,10 @@ struct sl_restore_missing { /* shards that a keeper does not report as complete 
     uint64_t unfilled;      /* missing because it was added later */
     uint64_t wrong_length;  /* present with the wrong length, so altered */
 };
-/* Counts the shards of one roll that keeper `keeper_index` lacks. If the keeper's list is long, a
- * few shards are queried individually instead; `storage` is the storage for that list. Uses the
- * journal's handle, so only one thread at a time may call it for a keeper. Fails if the keeper does
- * not respond, and *ret is then undefined. */
+/* Counts the shards of one roll that are missing at a keeper. If the keeper's listing is long, a
+ * few shards are queried individually instead; `storage` is for that listing. Uses the journal's
+ * handle, so only one thread at a time may call it for a keeper. Fails if the keeper does not
+ * respond, and *ret is then undefined. */
 sl_rc sl_restore_count_missing_shards(const struct sl_journal *j, size_t keeper_index,
                                       const struct sl_inventory_args *storage,
                                       const struct sl_roll *roll, struct sl_restore_missing *ret,
@@ -153,7 +154,7 @@ sl_rc sl_restore_count_missing_shards(const struct sl_journal *j, size_t keeper_
 struct sl_restore_missing_all {
     struct sl_restore_missing sum;
     struct sl_table rolls;     /* ascending indices of trusted rolls with missing shards */
-    struct sl_pack_runs packs; /* the packs of those shards, settled */
+    struct sl_pack_runs packs; /* the packs of those shards, after sl_pack_runs_sort_and_merge() */
     uint64_t listed;           /* shards that the keeper lists, of any roll */
 };
 void sl_restore_missing_all_clear(struct sl_restore_missing_all *missing);

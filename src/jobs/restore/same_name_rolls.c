@@ -39,7 +39,9 @@ static void report_same_name_in_locker(const struct restore *r, int locker, bool
     const size_t end = sl_journal_seek_roll(j, locker, name, true);
     for (size_t i = sl_journal_seek_roll(j, locker, name, false);
          i < sl_journal_total_roll_count(j); i++) {
-        if (i >= end && i < sl_journal_trusted_roll_count(j)) { /* on to the revoked ones */
+        /* No more trusted rolls have this name. Skip to the rolls from revoked keys, which come
+         * last. */
+        if (i >= end && i < sl_journal_trusted_roll_count(j)) {
             i = sl_journal_trusted_roll_count(j) - 1;
             continue;
         }

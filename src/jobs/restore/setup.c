@@ -66,7 +66,8 @@ void sl_restore_free_state(struct restore **owner)
     free(r);
 }
 
-/* A session says itself how many shards its packs need; a roll may refer to earlier ones. */
+/* Returns the largest k of the roll's packs, and their number. Each session has its own k, and a
+ * roll may refer to packs of earlier sessions. */
 static sl_rc find_max_shards_needed(const struct sl_restore_args *args, unsigned *ret,
                                     uint64_t *pack_count, struct sl_err *err)
 {

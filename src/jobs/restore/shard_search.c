@@ -8,7 +8,7 @@
 
 #include "restore/internal.h"
 
-/* Put shard `in` (an index beyond the first `need`) in the place of `out` and try. */
+/* Replaces each of the first `need` shards by each spare shard in turn, until the pack decrypts. */
 static bool try_swapping_one_shard(const struct sl_fetched_shards *fetched, unsigned need,
                                    sl_restore_try_shards_fn *try_decrypt, void *ctx,
                                    unsigned *chosen)

@@ -4,7 +4,7 @@
  * so no plaintext need reach a disk. stream_one.c streams one file, and stream_several.c streams
  * many. The stages are:
  *
- *   want -> fetch -> hand
+ *   schedule -> fetch -> stream
  */
 #include <string.h>
 
@@ -25,7 +25,8 @@ sl_rc sl_restore_fail_missing_data(const struct restore *r, const char *reason, 
                : sl_fail(err, SL_E_BROKEN, "%s", reason);
 }
 
-/* at->offset: of a file that a part's end cut, what was handed over of it. */
+/* For a file that is split between parts, cursor->offset is the number of bytes already streamed.
+ * The line must continue exactly there. */
 static sl_rc begin_streamed_file(struct restore *r, const struct plan_line *l, struct sl_err *err)
 {
     struct plan_cursor *cursor = &r->write_cursor;
@@ -60,7 +61,8 @@ static sl_rc finish_streamed_file(struct restore *r, const struct plan_line *l, 
     return SL_OK;
 }
 
-/* All that lies in packs up to this one; NULL: the rest, which lies in none. */
+/* Streams all wanted data up to the end of this pack. If `pack_job` is NULL, streams the remaining
+ * empty files, which need no pack. */
 static sl_rc stream_pack(struct restore *r, const struct pack_job *pack_job, struct sl_err *err)
 {
     struct plan_cursor *cursor = &r->write_cursor;
@@ -108,7 +110,7 @@ static sl_rc stream_stage(void *ctx, void *item, struct sl_pipeline *pipeline, s
 }
 
 static const struct sl_pipeline_stage STAGES[] = {
-    /* work              workers        waiting */
+    /* Each row has the stage's function, its number of workers, and the length of its queue. */
     { sl_restore_schedule_stage, 1, 0 },
     { sl_restore_fetch_stage, FETCH_WORKERS, PACK_JOBS_MAX },
     { stream_stage, 1, PACK_JOBS_MAX },
@@ -128,10 +130,14 @@ sl_rc sl_restore_stream_part(struct restore *r, struct sl_err *err)
     size_t wanted = count_wanted_lines(r->plan);
 
     SL_TRY(sl_restore_plan_pack_order(r, err));
-    if (count_wanted_lines(r->plan) < wanted) /* it was said why */
+    /* sl_restore_plan_pack_order() could not locate a file's packs, and has already reported the
+     * reason. */
+    if (count_wanted_lines(r->plan) < wanted)
         return sl_restore_fail_missing_data(
             r, _("this file cannot be rebuilt from the data at the keepers"), err);
-    r->write_cursor.line = r->write_cursor.extent = 0; /* lines may have changed places */
+    /* Start at the first line, because sl_restore_plan_pack_order() may have reordered the
+     * lines. */
+    r->write_cursor.line = r->write_cursor.extent = 0;
     SL_TRY(sl_restore_run_pipeline(r, STAGES, sizeof STAGES / sizeof *STAGES, err));
     return stream_pack(r, NULL, err);
 }

@@ -12,11 +12,12 @@ struct generated_stream {
     struct restore *r;
     const char *kind;
     const struct sl_restore_generated_sink *sink;
-    struct plan_step current; /* the pack that is opened in the cargo */
+    struct plan_step current; /* the pack that is currently decrypted in r->pack_jobs[0] */
     bool has_pack, found;
 };
 
-/* Lines of the card stand before those of what was made: the first part that has to be read. */
+/* Generated files follow the card's own files. So the first part that may have any is the last part
+ * with a file of the card. */
 static sl_rc find_first_generated_part(struct restore *r, size_t *ret, struct sl_err *err)
 {
     const struct sl_roll *roll = r->args->roll;
@@ -44,7 +45,7 @@ static sl_rc fetch_pack_of_extent(struct generated_stream *stream, const struct 
         stream->current.pack_index == step.pack_index)
         return SL_OK;
     stream->has_pack = false;
-    /* more of it comes next */
+    /* Decrypt the whole pack, because the next files are probably in it too. */
     step.wanted = (struct span){ 0, sl_pack_content_bytes(step.owner->need) };
     sl_rc rc = sl_restore_fetch_pack(r, &step, &r->pack_jobs[0], NULL, err);
     sl_restore_add_keeper_results(r, &r->pack_jobs[0]);
@@ -79,7 +80,8 @@ static bool is_file_of_wanted_kind(const struct generated_stream *stream, const 
            strcmp(sl_restore_line_extra(stream->r->plan, l)->generated_kind, stream->kind) == 0;
 }
 
-/* Other parts in which they lie are opened while the journal can be asked. */
+/* Loads the entries of the other parts that hold the files' packs. This uses the journal, so it is
+ * done before streaming begins. */
 static sl_rc locate_needed_packs(struct generated_stream *stream, struct sl_err *err)
 {
     const struct plan *p = stream->r->plan;

@@ -5,9 +5,7 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-/* ---- what a part has of it ---- */
-
-/* Its line, or NULL. */
+/* Sets *ret to the file's line in the current part, or to NULL if the part has none. */
 static sl_rc find_requested_file(const struct restore *r, struct plan_line **ret,
                                  struct sl_err *err)
 {
@@ -28,7 +26,7 @@ static sl_rc find_requested_file(const struct restore *r, struct plan_line **ret
     return SL_OK;
 }
 
-/* *finished: nothing more of it comes. */
+/* Sets *finished if no later part needs to be read for this file. */
 static sl_rc stream_file_from_part(struct restore *r, bool *finished, struct sl_err *err)
 {
     struct plan_line *l = NULL;
@@ -53,7 +51,8 @@ static sl_rc stream_file_from_part(struct restore *r, bool *finished, struct sl_
 static sl_rc stream_from_all_parts(struct restore *r, struct sl_err *err)
 {
     const struct sl_roll *roll = r->args->roll;
-    struct sl_err part_error = { 0 }; /* a part that may have it */
+    /* This keeps the error of an unreadable part, which may have held the file. */
+    struct sl_err part_error = { 0 };
     bool finished = false;
 
     for (size_t i = 0; i < roll->part_count && !finished; i++) {

@@ -16,7 +16,8 @@ void sl_restore_report_failure(struct restore *r, const struct sl_err *cause)
         r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, cause->text);
 }
 
-/* A file that was cut between parts has a line in each: what its first one lost is lost once. */
+/* Returns true if this file already failed in the previous part, and remembers its path for the
+ * next. A split file has a line in each part, but counts as one failure. */
 static bool track_repeated_failure(struct restore *r, const struct plan_line *l,
                                    struct sl_view path)
 {
@@ -24,7 +25,8 @@ static bool track_repeated_failure(struct restore *r, const struct plan_line *l,
                      memcmp(path.at, r->failed_split_path.at, path.len) == 0;
 
     r->failed_split_path.len = 0;
-    if (l->until < l->size) /* without memory it is counted twice, and no worse */
+    /* If memory runs out here, the only harm is that the failure is counted twice. */
+    if (l->until < l->size)
         (void)sl_buf_put(&r->failed_split_path, path, NULL);
     return is_repeat;
 }
@@ -51,7 +53,7 @@ void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
 void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bool already_existed)
 {
     if (l->until < l->size)
-        return; /* its last part counts it */
+        return; /* A split file is counted with its last part. */
     const struct plan_extra *extra = sl_restore_line_extra(r->plan, l);
     if (extra->generated_kind[0] != '\0' && !extra->replaces) {
         r->result->made_files++;
@@ -60,7 +62,8 @@ void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bo
     if (r->args->file_done != NULL)
         r->args->file_done(r->args->ctx, r->args->path_group, sl_restore_line_path(r->plan, l));
     r->result->files++;
-    /* the card's was counted where it was left out */
+    /* A generated file that replaces one of the card adds no bytes: the original's size was counted
+     * when it was skipped. */
     r->result->bytes += extra->replaces ? 0 : l->size;
     r->result->kept_files += already_existed ? 1 : 0;
 }
@@ -98,7 +101,8 @@ static sl_rc write_single_pack_file(struct restore *r, const struct plan_line *l
     return SL_OK;
 }
 
-/* A file that lies whole in one pack, or has no content: hashed, then written. */
+/* Handles a file that is empty or entirely in one pack: checks its hash, then writes it and queues
+ * it for renaming. */
 static sl_rc commit_single_pack_file(struct restore *r, struct plan_line *l,
                                      const struct pack_job *pack_job, struct sl_err *err)
 {
@@ -117,7 +121,8 @@ static sl_rc commit_single_pack_file(struct restore *r, struct plan_line *l,
 
 static sl_rc commit_multi_pack_file(struct restore *r, struct plan_line *l, struct sl_err *err)
 {
-    if (l->file == NULL) /* a cut file that has no bytes in this part */
+    /* The write stage does not open a split file that has no bytes in this part. */
+    if (l->file == NULL)
         l->file = sl_restore_open_output_file(r, l);
     struct open_file *f = l->file;
     SL_TRY(sl_check_alloc(f, err));
@@ -126,7 +131,8 @@ static sl_rc commit_multi_pack_file(struct restore *r, struct plan_line *l, stru
         *err = f->cause;
     if (rc == SL_OK)
         rc = sl_restore_check_file_hash(r, l, err);
-    if (rc == SL_OK && l->until < l->size) { /* goes on in the next part */
+    /* The file continues in the next part, so keep it open. */
+    if (rc == SL_OK && l->until < l->size) {
         f->until = l->until;
         sl_restore_free_open_file(r, r->continued_file);
         r->continued_file = SL_TAKE(l->file);
@@ -145,7 +151,8 @@ static void finish_file(struct restore *r, struct plan_line *l, const struct pac
 {
     struct sl_err cause = { 0 };
 
-    bool starts_in_next_part = l->until == 0 && l->size > 0; /* its part ended right before it */
+    /* The part ended just before the file's first byte. */
+    bool starts_in_next_part = l->until == 0 && l->size > 0;
     if (!l->wanted || l->type != SL_MANIFEST_FILE || starts_in_next_part)
         return;
     sl_rc rc = sl_restore_is_in_one_pack(r->plan, l)
@@ -161,7 +168,8 @@ static void reset_hash_at_file_start(struct restore *r, const struct plan_line *
         sl_sha256_restart(r->hash);
 }
 
-/* One extent of a wanted line: a failed pack fails a small file here, a big one in its file. */
+/* If the pack could not be fetched, a file within that one pack fails here. For a larger file, the
+ * write stage has already recorded the error. */
 static void hash_extent(struct restore *r, struct plan_line *l, const struct pack_job *pack_job,
                         const struct plan_extent *e)
 {
@@ -210,8 +218,9 @@ void sl_restore_finish_remaining(struct restore *r)
 
     for (; cursor->line < p->count; cursor->line++) {
         struct plan_line *l = &p->lines[cursor->line];
+        /* This cannot happen, because every pack with wanted data has been processed. */
         if (l->extent_count > 0 && l->wanted)
-            continue; /* cannot be: every pack it needs has passed */
+            continue;
         if (l->wanted)
             reset_hash_at_file_start(r, l);
         finish_file(r, l, NULL);
@@ -239,7 +248,9 @@ sl_rc sl_restore_finish_stage(void *ctx, void *item, struct sl_pipeline *pipelin
     (void)pipeline;
     (void)err;
     finish_files_in_pack(r, pack_job);
-    if (pack_job->step + 1 == r->plan->step_count) /* a stuck keeper may hold up the line's end */
+    /* Rename at once after the last pack, because a keeper that hangs may delay the end of the
+     * pipeline. */
+    if (pack_job->step + 1 == r->plan->step_count)
         sl_restore_flush_renames(r);
     else
         sl_restore_flush_renames_if_due(r);

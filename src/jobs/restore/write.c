@@ -11,8 +11,8 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-/* However many extents it has: only one file can lie in two packs at each pack's end, so few are
- * ever open, whatever a manifest says. */
+/* The number of extents does not matter. Only one file can cross the end of each pack, so even a
+ * hostile manifest cannot keep many files open. */
 bool sl_restore_is_in_one_pack(const struct plan *p, const struct plan_line *l)
 {
     const struct plan_extent *first = &p->extents[l->first_extent];
@@ -25,8 +25,9 @@ void sl_restore_free_open_file(struct restore *r, struct open_file *f)
 {
     if (f == NULL)
         return;
+    /* A file that was queued for renaming has an empty `temp`, so it is not removed here. */
     if (f->temp[0] != '\0')
-        sl_restore_remove_temp_file(r, f->temp); /* not there any more if it was named */
+        sl_restore_remove_temp_file(r, f->temp);
     sl_fd_clear(&f->fd);
     free(f);
 }
@@ -47,7 +48,7 @@ struct open_file *sl_restore_open_output_file(struct restore *r, struct plan_lin
     }
     if (rc == SL_OK && l->from > 0)
         rc = sl_fail(&f->cause, SL_E_BROKEN, _("the beginning of this file could not be restored"));
-    /* f->why says what came of it */
+    /* A failure is kept in f->cause, which the finish stage checks. */
     if (rc == SL_OK)
         (void)sl_restore_create_temp_file(r, l, f->temp, &f->fd.fd, &f->cause);
     return f;
@@ -69,7 +70,7 @@ static void write_extent(struct restore *r, struct plan_line *l, const struct pa
         r->os->write_back(r->os->self, f->fd.fd, (off_t)file_offset, e->bytes);
 }
 
-/* All extents of the lines that lie in this pack. */
+/* Writes this pack's share of the files that span several packs. */
 static sl_rc write_pack_extents(struct restore *r, const struct pack_job *pack_job,
                                 struct sl_err *err)
 {
