@@ -11,7 +11,7 @@
 #include "restore/restore.h"
 #include "reuse/internal.h"
 
-/* ---- what the card has ---- */
+/* ---- file sizes on the card ---- */
 
 static int compare_by_size(const void *a, const void *b)
 {
@@ -35,7 +35,8 @@ static void merge_equal_sizes(struct reuse_search *search)
     search->size_count = kept;
 }
 
-/* Frames of one length are many: the list is merged when it is full. */
+/* A card can have very many frames of the same size, so equal sizes are merged when the list is
+ * full. */
 static sl_rc record_file_size(struct reuse_search *search, void *ctx, uint64_t number,
                               const struct sl_card_item *item, struct sl_err *err)
 {
@@ -84,12 +85,13 @@ sl_rc sl_reuse_collect_file_sizes(struct reuse_search *search, struct sl_err *er
     return rc;
 }
 
-/* ---- what rolls have ---- */
+/* ---- files in earlier rolls ---- */
 
-struct candidate_builder { /* a file whose pieces come part by part */
+/* collects the extents of a file that may be split across several parts */
+struct candidate_builder {
     struct reuse_search *search;
     struct candidate file;
-    uint64_t until; /* so far */
+    uint64_t until; /* bytes of the file that are covered so far */
     bool open;
 };
 
@@ -103,7 +105,7 @@ uint64_t sl_reuse_hash_path(struct sl_view path)
     return path_hash;
 }
 
-/* Mostly the one that was named last. */
+/* Searches backwards, because the part is usually the one that was added last. */
 static sl_rc find_or_add_part(struct reuse_search *search, const uint8_t entry[SL_SHA256_BYTES],
                               uint32_t *ret, struct sl_err *err)
 {
@@ -125,9 +127,10 @@ static sl_rc find_or_add_part(struct reuse_search *search, const uint8_t entry[S
 
 static sl_rc add_extent(struct reuse_search *search, const struct sl_extent *x, struct sl_err *err)
 {
+    /* An extent ends within its pack (MANIFEST-15), so both values fit in 32 bits. */
     struct sl_reuse_extent extent = { .pack = x->pack,
                                       .offset = (uint32_t)x->offset,
-                                      .bytes = (uint32_t)x->bytes }; /* MANIFEST-15 */
+                                      .bytes = (uint32_t)x->bytes };
     void *at = search->extents;
 
     SL_TRY(find_or_add_part(search, x->entry, &extent.part, err));
@@ -142,7 +145,7 @@ static void begin_candidate(struct candidate_builder *b, const struct sl_manifes
     struct reuse_search *search = b->search;
     struct card_size key = { .size = line->size };
 
-    if (b->open) /* the file before it never came to its end */
+    if (b->open) /* The previous file was incomplete, so discard its extents. */
         search->extent_count = b->file.first;
     b->open = line->from == 0 && search->candidate_count < search->files_max &&
               search->size_count > 0 &&
@@ -194,7 +197,7 @@ static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *line, st
     return b->until == line->size ? finish_candidate(b, line, err) : SL_OK;
 }
 
-struct roll_sort_key { /* a roll */
+struct roll_sort_key {
     int64_t claimed_time;
     struct sl_id id;
     size_t index;
@@ -221,7 +224,7 @@ static int compare_candidates(const void *a, const void *b)
     return x->age < y->age ? -1 : x->age > y->age ? 1 : 0;
 }
 
-/* One that cannot be read costs what is in it, which is then sent. */
+/* A roll that cannot be read is skipped. Its files are then sent again instead of being reused. */
 static sl_rc index_roll_files(struct reuse_search *search, const struct sl_roll *roll,
                               struct sl_err *err)
 {
@@ -242,7 +245,7 @@ static sl_rc index_roll_files(struct reuse_search *search, const struct sl_roll 
     return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", cause.text) : SL_OK;
 }
 
-/* All of the roll is shorter than any file of the card that is looked for. */
+/* Returns whether the whole roll is smaller than the smallest file that is searched for. */
 static bool is_roll_too_small(const struct reuse_search *search, const struct sl_roll *r)
 {
     return r->complete && r->bytes < search->sizes[0].size;
@@ -259,7 +262,8 @@ sl_rc sl_reuse_index_candidates(struct reuse_search *search, struct sl_err *err)
             SL_TRY(sl_table_add(&rolls, &(struct roll_sort_key){ r.claimed_time, r.id, i }, err));
     }
     SL_TRY(sl_table_sort(&rolls, compare_newest_first, NULL, err));
-    if (rolls.count > 0) /* what they hold needs the memory */
+    /* Shrink the journal's cache, because the index of the rolls' files needs the memory. */
+    if (rolls.count > 0)
         sl_journal_shrink_memory(j);
     for (size_t i = 0; i < rolls.count && search->candidate_count < search->files_max; i++) {
         struct roll_sort_key next;

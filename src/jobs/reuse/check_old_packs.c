@@ -13,15 +13,19 @@
 #include "restore/restore.h"
 #include "reuse/internal.h"
 
-#define OFFLOAD_BYTES (12u << 20) /* at most, of who asks: clips, names and lists of the card */
+/* upper bound on the memory that the calling offload holds for the card's clips, names and checksum
+ * manifests */
+#define OFFLOAD_BYTES (12u << 20)
 
-/* ---- one pack ---- */
+/* ---- checking one pack ---- */
 
-struct part_check { /* one earlier part */
+/* the check of one part of an earlier roll */
+struct part_check {
     struct reuse_search *search;
-    const uint32_t *indexes; /* of what is wanted: that part's, sorted by pack and offset */
+    /* indexes of this part's elements in search->ranges, sorted by pack and offset */
+    const uint32_t *indexes;
     size_t count;
-    uint32_t entry_verified; /* who has proved its entry */
+    uint32_t entry_verified; /* keepers whose copy of the part's entry is verified */
     struct sl_journal_session session;
     struct sl_part part;
 };
@@ -45,14 +49,16 @@ static sl_rc open_pack(const struct part_check *check, const struct sl_verified_
     for (size_t i = 0; i < check->part.pack_count; i++)
         if (check->part.packs[i].number == p->pack)
             pack.pack = &check->part.packs[i];
-    if (pack.pack == NULL) /* MANIFEST-21 */
+    /* MANIFEST-21: the part that an extent refers to must list the pack as its own. */
+    if (pack.pack == NULL)
         return sl_fail(err, SL_E_BROKEN,
                        _("the roll's file list is invalid: it refers to a pack that does not match "
                          "its description"));
     return sl_restore_decryptor_for_shards(&pack, p->shard_numbers, p->slices, slices, ret, err);
 }
 
-/* Where what is wanted of that pack begins; o->count: nowhere. */
+/* Returns the position in check->indexes of the first range in this pack or a later one, or
+ * check->count if there is none. */
 static size_t first_range_in_pack(const struct part_check *check, uint64_t pack)
 {
     size_t from = 0, to = check->count;
@@ -67,7 +73,8 @@ static size_t first_range_in_pack(const struct part_check *check, uint64_t pack)
     return from;
 }
 
-/* A pack that does not open, or holds something else, proves nothing: its files are sent. */
+/* If a pack cannot be decrypted or holds other data, its ranges stay unverified, and their files
+ * are sent again. */
 static sl_rc compare_pack_ranges(void *ctx, const struct sl_verified_pack *p, struct sl_err *err)
 {
     const struct part_check *check = ctx;
@@ -94,7 +101,7 @@ static sl_rc compare_pack_ranges(void *ctx, const struct sl_verified_pack *p, st
     return SL_OK;
 }
 
-/* ---- one part ---- */
+/* ---- checking one part ---- */
 
 static sl_rc verify_part_packs(struct part_check *check, struct sl_verifier *verifier,
                                struct sl_err *err)
@@ -106,7 +113,8 @@ static sl_rc verify_part_packs(struct part_check *check, struct sl_verifier *ver
         uint64_t pack = check->search->ranges[check->indexes[i]].extent.pack;
         if (count > 0 && packs[count - 1] == pack)
             continue;
-        if (count == sizeof packs / sizeof *packs) /* PART-5: no part has so many */
+        /* No valid part has this many packs (PART-5), so nothing in it is reused. */
+        if (count == sizeof packs / sizeof *packs)
             return SL_OK;
         packs[count++] = pack;
     }
@@ -134,18 +142,20 @@ static sl_rc verify_part(struct part_check *check, struct sl_verifier *verifier,
     check->session = sl_journal_session_at(search->journal, e.session);
     SL_TRY(sl_journal_status(search->journal, err));
     unsigned need = check->session.brief.need;
+    /* The verdict assumes that the production's k keepers are enough to restore, so packs that need
+     * more cannot be reused. */
     if (rc != SL_OK || sl_part_read(sl_buf_view(&body), need, &check->part, NULL) != SL_OK ||
         !part_belongs_to_locker(&check->part,
                                 &search->args->vault->lockers[search->args->locker]) ||
-        need > search->args->vault->need) /* the verdict's margin is for packs of that need */
+        need > search->args->vault->need)
         return SL_OK;
     check->entry_verified = sl_verifier_check_entry(verifier, &e);
     return verify_part_packs(check, verifier, err);
 }
 
-/* ---- which files ---- */
+/* ---- selecting the files to reuse ---- */
 
-/* Who has all of the file. */
+/* Returns the keepers at which every range of the file is verified. */
 static uint32_t keepers_holding_file(const struct reuse_search *search,
                                      const struct sl_reuse_file *file)
 {
@@ -156,8 +166,8 @@ static uint32_t keepers_holding_file(const struct reuse_search *search,
     return keepers;
 }
 
-/* A roll is as safe as what all its keepers have: so one set has to have all that is referred to,
- * and whatever would leave too few of them is sent. */
+/* A keeper counts for a roll only if it has all of it, so one common set of keepers must hold every
+ * reused file. A file that would make this set too small is sent again instead. Returns the set. */
 static uint32_t select_reusable_files(struct reuse_search *search,
                                       const struct sl_verifier *verifier)
 {
@@ -178,7 +188,7 @@ static uint32_t select_reusable_files(struct reuse_search *search,
     return common;
 }
 
-/* ---- all ---- */
+/* ---- checking all parts ---- */
 
 static int compare_range_positions(const void *a, const void *b, void *ctx)
 {
@@ -238,7 +248,8 @@ sl_rc sl_reuse_verify_old_packs(struct reuse_search *search, uint32_t *verified,
         .reserved_bytes = OFFLOAD_BYTES + search->file_count * sizeof *search->files +
                           search->range_count * (sizeof *search->ranges + sizeof *indexes)
     };
-    SL_AUTO_FREE(verifier) *verifier = NULL; /* goes before what it borrows */
+    /* This is declared after `args`, which it borrows, so that it is freed first. */
+    SL_AUTO_FREE(verifier) *verifier = NULL;
 
     SL_TRY(sl_check_alloc(indexes, err));
     for (size_t i = 0; i < search->range_count; i++)

@@ -37,11 +37,11 @@ struct reuse_search {
     size_t size_count, size_capacity;
     struct candidate *candidates; /* sorted by size and name, newest first */
     size_t candidate_count, candidate_capacity;
-    struct sl_reuse_extent *extents; /* extents of the known files */
+    struct sl_reuse_extent *extents; /* extents of the candidates */
     size_t extent_count, extent_capacity;
     uint8_t (*parts)[SL_SHA256_BYTES]; /* hashes of the parts' entries */
     size_t part_count, part_capacity;
-    struct sl_reuse_file *files; /* matched files of the card; their extents are in `wanted` */
+    struct sl_reuse_file *files; /* matched files of the card; their extents are in `ranges` */
     size_t file_count, file_capacity;
     struct expected_range *ranges;
     size_t range_count, range_capacity;
@@ -58,7 +58,6 @@ typedef sl_rc sl_reuse_file_callback(struct reuse_search *search, void *ctx, uin
                                      const struct sl_card_item *item, struct sl_err *err);
 sl_rc sl_reuse_for_each_card_file(struct reuse_search *search, sl_reuse_file_callback *callback,
                                   void *ctx, struct sl_err *err);
-/* collects the card's file sizes */
 sl_rc sl_reuse_collect_file_sizes(struct reuse_search *search, struct sl_err *err);
 sl_rc sl_reuse_index_candidates(struct reuse_search *search, struct sl_err *err);
 uint64_t sl_reuse_hash_path(struct sl_view path);
@@ -66,7 +65,7 @@ uint64_t sl_reuse_hash_path(struct sl_view path);
 /* match.c */
 sl_rc sl_reuse_match_card_files(struct reuse_search *search, struct sl_err *err);
 
-/* check_old_packs.c: fills `verified` in each element of `wanted`, removes from `files` those that
+/* check_old_packs.c: fills `verified` in each element of `ranges`, removes from `files` those that
  * too few keepers hold, and sets *verified to the keepers that hold all remaining files. */
 sl_rc sl_reuse_verify_old_packs(struct reuse_search *search, uint32_t *verified,
                                 struct sl_err *err);

@@ -17,7 +17,7 @@
 struct matcher {
     struct reuse_search *search;
     const struct sl_card_item *item;
-    uint64_t number; /* of the item */
+    uint64_t number; /* the item's index in the walk */
     uint8_t *piece;
     struct sl_sha256 *file_hash, *range_hash;
 };
@@ -32,7 +32,8 @@ static void report_progress(struct reuse_search *search, uint64_t bytes)
         search->args->reporter->progress(search->args->reporter->ctx, &p);
 }
 
-/* The next `bytes` of the file, into both hashes. */
+/* Reads the next `bytes` bytes of the file, and adds them to both the file's hash and a new range
+ * hash. */
 static sl_rc hash_next_range(struct matcher *m, struct sl_first_read *first_read, uint64_t bytes,
                              struct sl_err *err)
 {
@@ -42,7 +43,7 @@ static sl_rc hash_next_range(struct matcher *m, struct sl_first_read *first_read
         size_t got = 0;
         SL_TRY(sl_reporter_check_cancelled(m->search->args->reporter, err));
         SL_TRY(sl_first_read_next(first_read, &to, 1, &got, err));
-        if (got == 0) /* cannot be: the extents have as many bytes as the file */
+        if (got == 0) /* This should not happen, because the extents add up to the file's size. */
             return sl_fail(err, SL_E_BROKEN, _("a file on the card is shorter than expected"));
         sl_sha256_update(m->file_hash, (struct sl_view){ m->piece, got });
         sl_sha256_update(m->range_hash, (struct sl_view){ m->piece, got });
@@ -52,7 +53,8 @@ static sl_rc hash_next_range(struct matcher *m, struct sl_first_read *first_read
     return SL_OK;
 }
 
-/* Hash the file as it would lie there; the stretches are appended to what is wanted. */
+/* Hashes the card's file as a whole, and in ranges that match the candidate's extents. The ranges
+ * are appended to search->ranges. */
 static sl_rc hash_file_by_extents(struct matcher *m, const struct candidate *candidate,
                                   uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
 {
@@ -76,9 +78,10 @@ static sl_rc hash_file_by_extents(struct matcher *m, const struct candidate *can
     return SL_OK;
 }
 
-/* ---- which of the known ---- */
+/* ---- choosing a candidate from earlier rolls ---- */
 
-/* The first of that length, and not of a lesser name; candidate_count: nothing is so long. */
+/* Returns the index of the first candidate that does not sort before (size, path_hash), or the
+ * number of candidates if there is none. */
 static size_t candidate_lower_bound(const struct reuse_search *search, uint64_t size,
                                     uint64_t path_hash)
 {
@@ -100,7 +103,8 @@ static bool candidate_has_size(const struct reuse_search *search, size_t at, uin
     return at < search->candidate_count && search->candidates[at].size == size;
 }
 
-/* Whom to try: the newest of that length and name, else any of that length. */
+/* Returns the newest candidate with the same size and path, or else any with the same size, or
+ * NULL. */
 static const struct candidate *guess_candidate(const struct reuse_search *search,
                                                const struct sl_card_item *item)
 {
@@ -113,7 +117,7 @@ static const struct candidate *guess_candidate(const struct reuse_search *search
     return candidate_has_size(search, first, size) ? &search->candidates[first] : NULL;
 }
 
-/* The newest that has these bytes, by what was recorded. */
+/* Returns the newest candidate whose manifest records this size and hash, or NULL. */
 static const struct candidate *find_candidate_by_hash(const struct reuse_search *search,
                                                       uint64_t size,
                                                       const uint8_t sha256[SL_SHA256_BYTES])
@@ -130,7 +134,7 @@ static const struct candidate *find_candidate_by_hash(const struct reuse_search 
     return newest;
 }
 
-/* ---- the card ---- */
+/* ---- matching the card's files ---- */
 
 static sl_rc add_matched_file(struct matcher *m, size_t first,
                               const uint8_t sha256[SL_SHA256_BYTES], struct sl_err *err)
@@ -150,7 +154,8 @@ static sl_rc add_matched_file(struct matcher *m, size_t first,
     return SL_OK;
 }
 
-/* Read as the one that was guessed would lie; where another has these bytes, once more as that. */
+/* Hashes the file along the extents of the likeliest candidate. If the hash matches another
+ * candidate instead, hashes it again along that one's extents. */
 static sl_rc match_file(struct reuse_search *search, void *ctx, uint64_t number,
                         const struct sl_card_item *item, struct sl_err *err)
 {
@@ -171,7 +176,8 @@ static sl_rc match_file(struct reuse_search *search, void *ctx, uint64_t number,
                 *err = cause;
             search->range_count = first;
             bool can_skip = sl_card_is_bad_area(&cause) && !sl_card_is_gone(search->args->card);
-            return can_skip ? SL_OK : cause.rc; /* the reader meets the bad place again */
+            /* An unreadable area is ignored here. The offload handles it when it reads the file. */
+            return can_skip ? SL_OK : cause.rc;
         }
         if (memcmp(candidate->sha256, sha256, sizeof sha256) == 0)
             return add_matched_file(m, first, sha256, err);
@@ -208,7 +214,7 @@ sl_rc sl_reuse_match_card_files(struct reuse_search *search, struct sl_err *err)
     if (rc == SL_OK)
         rc = sl_reuse_for_each_card_file(search, match_file, &m, err);
     if (m.piece != NULL)
-        sl_wipe(m.piece, PIECE_BYTES); /* the footage */
+        sl_wipe(m.piece, PIECE_BYTES); /* The buffer contains footage. */
     free(m.piece);
     sl_sha256_free(m.file_hash);
     sl_sha256_free(m.range_hash);

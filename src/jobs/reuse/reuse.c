@@ -23,7 +23,8 @@ void sl_reuse_free(struct sl_reuse *reuse)
     free(reuse);
 }
 
-/* Once the card was held against them; packs need their memory. */
+/* The candidates are freed as soon as the card has been matched, because checking the packs needs
+ * their memory. */
 static void free_candidates(struct reuse_search *search)
 {
     free(SL_TAKE(search->sizes));
@@ -41,7 +42,7 @@ static void search_clear(struct reuse_search *search)
     free(search->ranges);
 }
 
-/* Only what the files that were chosen need. */
+/* Moves the selected files to the result, with only the extents that they use. */
 static sl_rc build_result(struct reuse_search *search, uint32_t verified, struct sl_reuse *ret,
                           struct sl_err *err)
 {
@@ -69,7 +70,7 @@ static sl_rc build_result(struct reuse_search *search, uint32_t verified, struct
     return SL_OK;
 }
 
-/* ---- for how long keepers are asked ---- */
+/* ---- the time limit for the search ---- */
 
 static bool is_cancelled_or_timed_out(void *ctx)
 {
@@ -100,9 +101,9 @@ static void set_search_deadline(struct reuse_search *search)
                                              .report = sl_reuse_discard_message };
 }
 
-/* ---- the steps ---- */
+/* ---- the steps of the search ---- */
 
-/* Keepers and journal: after a failure here the whole card is sent, and nothing is lost. */
+/* A failure here is harmless: the whole card is then sent. */
 static sl_rc load_journal_and_candidates(struct reuse_search *search, struct sl_err *err)
 {
     set_search_deadline(search);
@@ -134,7 +135,7 @@ static sl_rc report_search_failure(const struct reuse_search *search, struct sl_
     return SL_OK;
 }
 
-/* The name of the roll that has this file of the card; "": that cannot be told. */
+/* Gets the name of the earlier roll that holds this file, or "" if it is unknown. */
 static sl_rc find_roll_name_of_file(const struct reuse_search *search,
                                     const struct sl_reuse_file *file, char ret[SL_ALIAS_MAX + 1],
                                     struct sl_err *err)

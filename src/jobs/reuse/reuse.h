@@ -5,11 +5,11 @@
  * now, equal those decoded from the old packs now, and if each of these packs and its part's entry
  * is verified now at enough keepers. All other files are sent.
  *
- *   known     index the complete files of the locker's rolls by size              candidates.c
- *   match     read and hash the card's files of those sizes                       match.c
- *   packs     verify and decrypt each old pack, and compare                       check_old_packs.c
- *   choose    keep the files that one set of k+1 disks holds                      check_old_packs.c
- *   again     verify once more when an unfinished roll resumes                    reverify.c
+ *   index     index the complete files of the locker's rolls by size       candidates.c
+ *   match     read and hash the card's files of those sizes                match.c
+ *   verify    verify and decrypt each old pack, and compare                check_old_packs.c
+ *   select    keep the files that one set of k+1 disks holds               check_old_packs.c
+ *   reverify  verify once more when an unfinished roll resumes             reverify.c
  *
  * This requires a home that can read the locker and has the journal key. It runs before the offload
  * allocates its pack buffers.
@@ -48,7 +48,7 @@ struct sl_reuse_args {
     const char *name;    /* the roll's name */
     struct sl_id roll;   /* the roll's id; the parts that earlier runs sent are searched too */
     uint64_t first_item; /* walk index; earlier items are already in the roll */
-    uint32_t unverified; /* keepers (bit i: by place) that do not count for reused data */
+    uint32_t unverified; /* keepers (bit i: keeper i) that do not count for reused data */
     size_t extents_max;  /* 0: use the limit above */
     bool one_thread, low_memory;
 };
@@ -89,7 +89,7 @@ void sl_reuse_free(struct sl_reuse *reuse);
 SL_OWNED(reuse)
 
 /* Verifies everything that a roll's first `parts` parts, and any further parts present, reuse. Sets
- * *verified to the keepers (bit i: by place) that hold all of it, or to none if the roll is not
+ * *verified to the keepers (bit i: keeper i) that hold all of it, or to none if the roll is not
  * found. Fails if the journal cannot be read or the user asks to stop. */
 sl_rc sl_reuse_reverify_roll(const struct sl_reuse_args *args, const struct sl_id *roll,
                              uint64_t parts, uint32_t *verified, struct sl_err *err);

@@ -11,11 +11,11 @@
 struct reverify_state {
     const struct sl_journal *journal;
     struct sl_verifier *verifier;
-    uint32_t verified; /* keepers that have proved all so far */
-    uint64_t packs;    /* that could be rebuilt */
+    uint32_t verified; /* keepers at which everything so far is verified */
+    uint64_t packs;    /* number of packs that could be rebuilt */
 };
 
-/* From several threads. */
+/* Several threads call this concurrently, so it uses atomic operations. */
 static sl_rc on_pack_verified(void *ctx, const struct sl_verified_pack *p, struct sl_err *err)
 {
     struct reverify_state *state = ctx;
@@ -26,7 +26,7 @@ static sl_rc on_pack_verified(void *ctx, const struct sl_verified_pack *p, struc
     return SL_OK;
 }
 
-/* Packs of one part that follow one another. */
+/* Verifies consecutive packs of one earlier part, and that part's entry. */
 static sl_rc verify_pack_sequence(struct reverify_state *state, struct sl_part_pack_range run,
                                   struct sl_err *err)
 {
@@ -73,7 +73,8 @@ static sl_rc verify_reused_packs(const struct sl_reuse_args *args, struct sl_jou
                                               .journal = j,
                                               .one_thread = args->one_thread,
                                               .low_memory = args->low_memory };
-    SL_AUTO_FREE(verifier) *verifier = NULL; /* goes before what it borrows */
+    /* This is declared after `audit_args`, which it borrows, so that it is freed first. */
+    SL_AUTO_FREE(verifier) *verifier = NULL;
     struct reverify_state state = { .journal = j, .verified = UINT32_MAX };
     uint64_t packs = 0;
 
