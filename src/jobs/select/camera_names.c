@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Rules that lead from one file of a clip to the clip's key. card/camera_patterns.c has the pattern
- * matcher and the source of each manufacturer's names. Its own table needs a whole card; these
- * rules also work on a name that an editor has moved to another folder or converted.
+ * Rules that turn a file's name into its clip's key: the name that all files of one clip share.
+ * card/camera_patterns.c has the pattern matcher and the source of each manufacturer's names. Its
+ * own table needs a whole card; these rules also work on a file that an editor has moved to another
+ * folder or converted.
  */
 #include "select/camera_names.h"
 
@@ -13,12 +14,12 @@
 struct naming_rule {
     const char *name;       /* pattern of the name without its extension */
     const char *folder;     /* pattern of the folder; NULL: any */
-    const char *extension;  /* NULL: any */
+    const char *extension;  /* NULL matches any extension */
     const char *overlay;    /* replaces the start of the name, except where it has '?' */
     size_t drop, keep;      /* bytes to remove from the end, or to keep at the start */
-    enum sl_clip_role role; /* SL_CLIP_OTHER: unchanged */
+    enum sl_clip_role role; /* the role that the file gets; SL_CLIP_OTHER leaves it unchanged */
     char codec;
-    bool from_zero; /* the first part has the number 0, or none */
+    bool from_zero; /* the camera numbers the first file of a long clip 0, or gives it no number */
     bool continues; /* later rules apply to the result */
 };
 
@@ -32,14 +33,14 @@ static const struct naming_rule VIDEO_RULES[] = {
     { .name = "?*S!!", .folder = "SUB/", .drop = 3, .role = SL_CLIP_PROXY },
     { .name = "?*_%%", .folder = "CLPR/*/", .drop = 3 },
     { .name = "&&_####_!!!!-!!-!!_!!!!!!", .keep = 7 },
-    /* Panasonic P2: two digits for the channel */
+    /* Panasonic P2: a sound file's name ends with two digits for its channel. */
     { .name = "?*!!", .folder = "CONTENTS/AUDIO/", .drop = 2, .role = SL_CLIP_SOUND },
     { .name = "!!!!??##",
       .folder = "AUDIO/",
       .extension = "mxf",
       .drop = 2,
       .role = SL_CLIP_SOUND },
-    /* RED */
+    /* RED cameras: the numbered files of a long clip, and QuickTime proxy clips */
     { .name = "?*_%%%", .extension = "r3d", .drop = 4 },
     { .name = RED "_%%%", .drop = 4 },
     { .name = RED "_^", .extension = "mov", .drop = 2, .role = SL_CLIP_PROXY },
@@ -71,7 +72,7 @@ static const struct naming_rule VIDEO_RULES[] = {
     { .name = NULL },
 };
 
-/* The tracks of a take: Zoom, Sound Devices, Tascam. */
+/* Sound recorders by Zoom, Sound Devices and Tascam write one file for each track of a take. */
 static const struct naming_rule SOUND_RULES[] = {
     { .name = "ZOOM####_*", .keep = 8 },     { .name = "&&&&&&_###_TR*", .keep = 10 },
     { .name = "*!!!_TR?", .drop = 4 },       { .name = "*!!!_TR??", .drop = 5 },
@@ -86,7 +87,8 @@ static const struct naming_rule OTHER_RULES[] = {
     { .name = NULL },
 };
 
-/* Narrower than the rules with a folder, so that "Scene101" is not taken for "Scene1". */
+/* Rules for names outside the camera's folders. They are stricter than the rules that check a
+ * folder, so that "Scene101" is not mistaken for a file of the clip "Scene1". */
 static const struct naming_rule GUESS_RULES[] = {
     { .name = "*!!S0!", .drop = 3, .role = SL_CLIP_PROXY },
     { .name = "*_!!!!!!??S0!", .drop = 3, .role = SL_CLIP_PROXY },
@@ -130,7 +132,8 @@ static bool apply_naming_rule(const struct naming_rule *rule, const char *folder
 static bool apply_naming_rules(const struct naming_rule *rules, const char *folder, char *key,
                                struct sl_clip_traits *traits)
 {
-    /* Cameras number their clips. This spares the work for most words of a scanned text. */
+    /* Cameras number their clips, so a name without digits needs no rule. This test saves time on
+     * most words of a scanned text. */
     if (strpbrk(key, "0123456789") == NULL)
         return false;
     for (const struct naming_rule *rule = rules; rule->name != NULL; rule++)
@@ -161,7 +164,8 @@ bool sl_camera_name_guess_clip_key(char *key, struct sl_clip_traits *traits)
 
 bool sl_camera_name_is_photo(const char *folder, const char *stem)
 {
-    /* The DCF standard's eight characters, and the date and time that phones and drones write. */
+    /* Photos have names of eight characters (the DCF standard), or the date and time that phones
+     * and drones write. */
     static const char *const names[] = { "????####", "^^^_20!!!!!!*", "20!!!!!!_!!!!!!" };
     struct sl_camera_match found;
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Compares a cut's folders and reel with the names and folders of rolls.
+ * Works out which card a clip in an edited timeline came from, by comparing its folders and reel
+ * name with the names and folders of rolls.
  */
 #include "select/card_hints.h"
 
@@ -28,7 +29,8 @@ const char *sl_card_hints_basename(const char *path)
     return slash != NULL ? slash + 1 : path;
 }
 
-/* If `text` ends with `end`, keeps only the first `kept` bytes of that. */
+/* If `text` ends with `suffix`, keeps only the first `kept` bytes of the suffix and returns
+ * true. */
 static bool truncate_suffix(char *text, const char *suffix, size_t kept)
 {
     const size_t len = strlen(text), suffix_len = strlen(suffix);
@@ -64,7 +66,8 @@ static bool is_char_in_set(char c, const char *set)
     return c != '\0' && strchr(set, c) != NULL;
 }
 
-/* `name` has a slash on each side. DCIM's folders have three digits and five more characters. */
+/* Returns true for a folder name that any card may have, including DCIM's subfolders such as
+ * "100canon". `name` must have a slash on each side. */
 static bool is_generic_folder(const char *name, size_t len)
 {
     const size_t digits = strspn(name, DIGITS);
@@ -73,7 +76,8 @@ static bool is_generic_folder(const char *name, size_t len)
            memmem(GENERIC_FOLDERS, sizeof GENERIC_FOLDERS, name - 1, len + 2) != NULL;
 }
 
-/* "a001" or "day2", which a folder is unlikely to contain by chance. */
+/* A label mixes letters and digits, like "a001" or "day2", so a folder's name is unlikely to
+ * contain it by chance. */
 static bool resembles_card_label(const char *name, size_t len)
 {
     return len >= 3 && strcspn(name, DIGITS) < len && strspn(name, DIGITS) < len;
@@ -107,7 +111,8 @@ unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders,
     return shared;
 }
 
-/* Whether only digits and single letters differ: "b002" and "a001", but not "cam2" and "day1". */
+/* Returns true if the two names differ only in digits and single letters: "b002" and "a001", but
+ * not "cam2" and "day1". */
 static bool is_same_label_series(const char *name, size_t len, const char *roll)
 {
     if (strlen(roll) != len || !resembles_card_label(roll, len))
@@ -130,9 +135,12 @@ enum sl_other_card sl_card_hints_suggest_other_card(const char *hints, const cha
 
     for (const char *at = hints + 1; *at != '\0'; at++) {
         const size_t len = strcspn(at, "/"), word_len = strcspn(at, "/ _-.~");
+        /* The stored clip is in a folder of this name too, so the name does not mean another card.
+         * One roll may hold several cards, each in a folder. */
         if (memmem(folders, strlen(folders), at - 1, len + 2) != NULL)
-            continue; /* a roll may hold several cards, each in a folder */
-        /* A clip that has the card in its own name is from that card, whatever the roll's name. */
+            continue;
+        /* A clip whose own name starts with a card's label is from that card, whatever the roll is
+         * called. */
         if (is_char_in_set(at[-1], "/ _-.") && is_same_label_series(at, word_len, roll) &&
             strncmp(key, at, word_len) != 0)
             found = SL_OTHER_CARD_MAYBE;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads from a cut's folders and reel which card a clip comes from. `hints` and `folders` are
- * folded names between slashes: "/volumes/cut/a001/clip/".
+ * Deduces from a cut's folders and reel which card a clip comes from. `hints` and `folders` are
+ * normalised names between slashes: "/volumes/cut/a001/clip/".
  */
 #pragma once
 
@@ -10,21 +10,21 @@
 
 /* Returns the last component of a path. */
 const char *sl_card_hints_basename(const char *path);
-/* Folds the folders of a file's path. A proxy clip gets the folders of its original. */
+/* Writes the normalised folders of a file's path. A proxy clip gets the folders of its original. */
 sl_rc sl_card_hints_folders_of_path(const char *path, char ret[SL_PATH_MAX + 1],
                                     struct sl_err *err);
-/* Removes the last folder if it is one of those that P2 spreads a clip over. */
+/* Removes the last folder if it is one of those that Panasonic P2 spreads a clip over. */
 bool sl_card_hints_strip_p2_folder(char *folders);
 
-/* Whether the hints have this roll's name, alone or as in "day1_a001". */
+/* Returns whether the hints have this roll's name, alone or as in "day1_a001". */
 bool sl_card_hints_mention_roll(const char *hints, const char *roll);
 /* Counts the folders that the hints have too. Those that any card may have, such as DCIM, count
  * only with `generic`. */
 unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders, bool generic);
 
 enum sl_other_card { SL_OTHER_CARD_NO, SL_OTHER_CARD_MAYBE, SL_OTHER_CARD_YES };
-/* Whether hints that do not name `roll` name another card for the clip with these folders and
- * key. `cards` has the names of all rolls. */
+/* Returns whether hints that do not name `roll` name another card for the clip with these folders
+ * and key. `cards` has the names of all rolls. */
 enum sl_other_card sl_card_hints_suggest_other_card(const char *hints, const char *roll,
                                                     const char *folders, const char *key,
                                                     const struct sl_name_index *cards);

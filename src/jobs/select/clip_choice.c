@@ -1,22 +1,26 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Chooses among the stored files that fit a reference: first the card, then the folder on it, then
- * all files of that clip. Where the cut does not decide, every candidate is chosen.
+ * Chooses among the stored files that match a clip in an edited timeline (a cut): first the card,
+ * then the folder on it, then all files of that clip. Where the cut does not decide, every
+ * candidate is chosen.
  */
 #include <string.h>
 
 #include "select/card_hints.h"
 #include "select/clip_match.h"
 
-#define ROLL_SCORE    4096u /* more than any number of folders */
-#define UNIQUE_DIGITS 10u   /* a name with so many has a date, and two cards rarely share it */
+/* the score for a matching roll name, which beats any number of matching folders */
+#define ROLL_SCORE    4096u
+/* A name with this many digits probably contains a date, so two cards rarely share it. */
+#define UNIQUE_DIGITS 10u
 
 static unsigned max_unsigned(unsigned a, unsigned b)
 {
     return a > b ? a : b;
 }
 
-/* Returns the best card score. A proxy clip counts too: it shows where the original belongs. */
+/* Scores how well each candidate's roll and folders match the path in the cut, and returns the best
+ * card score. A proxy clip counts too, because it shows which card has the original. */
 static unsigned score_candidates(struct sl_clip_match *m)
 {
     char text[SL_PATH_MAX + 1];
@@ -50,7 +54,8 @@ static bool is_name_probably_unique(const char *key)
     return digits >= UNIQUE_DIGITS;
 }
 
-/* Removes the candidates on cards that the cut does not mean. */
+/* Sets `rank` to 0 in the candidates on cards that the cut does not mean. Returns how strongly the
+ * cut's path points to a card other than a candidate's. */
 static enum sl_other_card reject_candidates_on_other_cards(struct sl_clip_match *m,
                                                            enum sl_used_kind kind, unsigned best)
 {
@@ -67,7 +72,8 @@ static enum sl_other_card reject_candidates_on_other_cards(struct sl_clip_match 
         const enum sl_other_card other = sl_card_hints_suggest_other_card(
             m->hints, sl_clip_index_copy_text(m->index, c->file.card, card),
             sl_clip_index_copy_text(m->index, c->file.folder, folder), key, &m->index->cards);
-        /* Editors file sound and stills with the picture, under the picture's card. */
+        /* Only video is rejected, because editors often keep sound and stills in a folder named
+         * after the video's card. */
         if (other == SL_OTHER_CARD_YES && kind == SL_USED_VIDEO && !is_name_probably_unique(key))
             c->rank = 0;
         if (other > doubt)
@@ -89,7 +95,8 @@ static bool belongs_to_same_clip(const struct sl_clip_candidate *primary,
 {
     const enum sl_clip_role role = c->file.traits.role;
 
-    /* a camera may start a new folder within a clip */
+    /* Folders are not compared here, because a camera may start a new folder in the middle of a
+     * clip. */
     if (is_other_span_of_clip(&primary->file, &c->file))
         return true;
     if (c->file.folder_id != primary->file.folder_id)
@@ -104,7 +111,7 @@ static bool belongs_to_same_clip(const struct sl_clip_candidate *primary,
            primary->file.traits.role != SL_CLIP_STILL;
 }
 
-/* The candidates from `first` to before `end` have one key and one roll. */
+/* The candidates in [first, end) all have the same clip key, and are in the same roll. */
 static void choose_clips_in_roll(struct sl_clip_match *m, size_t first, size_t end)
 {
     struct sl_clip_candidate *candidates = m->candidates;
@@ -119,7 +126,9 @@ static void choose_clips_in_roll(struct sl_clip_match *m, size_t first, size_t e
         if (candidates[i].primary > 0 || candidates[i].rank < rank ||
             candidates[i].folder_score < folder_score)
             continue;
-        bool has_better = false; /* by a neighbour, or a sequence, with the cut's extension */
+        /* A candidate is passed over if a file in its folder, or a frame sequence, has exactly the
+         * extension that the cut gives. */
+        bool has_better = false;
         for (size_t k = first; k < end && !candidates[i].same_extension; k++)
             has_better |= candidates[k].same_extension && candidates[k].rank == rank &&
                           (candidates[k].file.folder_id == candidates[i].file.folder_id ||
@@ -152,7 +161,8 @@ static void drop_duplicate_offloads(struct sl_clip_match *m)
     }
 }
 
-/* A long take continues on the next card. Only a unique name proves that it is the same take. */
+/* A long take may continue on the next card. Only a name that is unlikely to recur shows that it is
+ * the same take. */
 static void add_spans_on_other_cards(struct sl_clip_match *m, size_t primary)
 {
     struct sl_clip_candidate *candidates = m->candidates;
@@ -168,7 +178,7 @@ static void add_spans_on_other_cards(struct sl_clip_match *m, size_t primary)
             candidates[k].primary = primary + 1;
 }
 
-/* Whether the cut may mean a proxy clip whose card has no original in storage. */
+/* Returns true if one of the best candidates is a proxy clip whose original is not stored. */
 static bool has_proxy_without_original(const struct sl_clip_match *m, unsigned best)
 {
     const struct sl_clip_candidate *candidates = m->candidates;

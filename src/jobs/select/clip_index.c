@@ -10,14 +10,17 @@
 #include "select/card_hints.h"
 #include "select/proxies.h"
 
-struct file_record { /* followed by the path */
+/* In the index's `data`, each record is followed by the file's path. */
+struct file_record {
     uint64_t size, path_bytes;
 };
 
 struct builder {
     struct sl_clip_index *index;
-    struct sl_clip_index_entry row_template; /* the current roll and folder */
-    struct sl_clip_index_entry pending;      /* the row that may get more frames */
+    /* has the fields that describe the current roll and folder */
+    struct sl_clip_index_entry row_template;
+    /* the row being built, to which more frames of a sequence may be added */
+    struct sl_clip_index_entry pending;
     char key[SL_CLIP_KEY_BYTES], folder[SL_PATH_MAX + 1];
 };
 
@@ -181,7 +184,9 @@ sl_rc sl_clip_index_build(struct sl *sl, const struct sl_production *prod,
         sl_rc rc = sl_restore_list_files(&item.args, index_manifest_line, &b, &cause);
         if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", cause.text);
-        if (rc != SL_OK) /* the readable part may have all that the cut uses */
+        /* An unreadable roll only causes a warning, because the readable files may include every
+         * clip that is needed. */
+        if (rc != SL_OK)
             sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
         ret->may_be_incomplete |=
             rc != SL_OK && (unsigned)__builtin_popcount(item.roll.verified_keepers |

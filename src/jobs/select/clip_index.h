@@ -15,13 +15,15 @@ struct sl_clip_index_span { /* bytes in the index's `data` */
 /* One row: a file, or consecutive frames, so a lookup costs the same for any number of them. */
 struct sl_clip_index_entry {
     struct sl_clip_traits traits;
-    struct sl_clip_index_span roll_name; /* folded; for a proxy roll, that of its originals */
-    struct sl_clip_index_span card;      /* the same without "~2" */
-    struct sl_clip_index_span folder;    /* folded: "/private/m4root/clip/" */
+    /* normalised; for a proxy roll, the name of its originals' roll */
+    struct sl_clip_index_span roll_name;
+    struct sl_clip_index_span card;   /* `roll_name` without a suffix such as "~2" */
+    struct sl_clip_index_span folder; /* normalised: "/private/m4root/clip/" */
     struct sl_clip_index_span files;
-    uint64_t card_id, folder_id; /* sl_clip_index_hash_name() of those; P2's folders count as one */
-    uint64_t hash_sum;           /* of the files' checksums */
-    size_t roll;                 /* its position in the selection */
+    /* hashes of `card` and `folder`; Panasonic P2's folders count as one */
+    uint64_t card_id, folder_id;
+    uint64_t hash_sum; /* sum of the first 8 bytes of each file's SHA-256 */
+    size_t roll;       /* its position in the selection */
     bool in_proxy_roll, is_p2;
     uint32_t clip;           /* once selected: its clip's index in the report, plus 1 */
     uint64_t referring_cuts; /* a bit for each cut that has referred to it */
@@ -29,9 +31,9 @@ struct sl_clip_index_entry {
 
 struct sl_clip_index {
     struct sl_name_index rows;  /* of sl_clip_index_entry: by key, then by roll */
-    struct sl_name_index cards; /* folded names of all rolls, selected or not */
+    struct sl_name_index cards; /* normalised names of all rolls, selected or not */
     struct sl_paged data;
-    size_t max_words; /* in a file's name */
+    size_t max_words; /* the largest number of words in a file's name */
     /* a roll that was uploaded is unreadable, or may be at unreachable keepers */
     bool may_be_incomplete;
 };
@@ -49,5 +51,5 @@ const char *sl_clip_index_copy_text(const struct sl_clip_index *index,
 /* Takes the first file off a copy of a row's `files`. Returns false at the end. */
 bool sl_clip_index_next_file(const struct sl_clip_index *index, struct sl_clip_index_span *files,
                              char path[SL_PATH_MAX + 1], uint64_t *size);
-/* A short stand-in for a text, to test for equality. Never 0. */
+/* Returns a short hash of a text, to test for equality. It is never 0. */
 uint64_t sl_clip_index_hash_name(const char *text);

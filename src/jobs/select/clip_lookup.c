@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds the stored files that a reference may mean: by its file name, else by its clip name, else
- * by its reel, which may be a clip's name, the start of one, or a roll.
+ * Finds the stored files that a reference in an edited timeline may mean: by its file name, else by
+ * its clip name, else by its reel name, which may be a clip's name, the start of one, or a roll.
  */
 #include <stdio.h>
 #include <string.h>
@@ -9,7 +9,7 @@
 #include "select/card_hints.h"
 #include "select/clip_match.h"
 
-#define EDL_REEL_CHARS 8u /* CMX 3600 shortens a reel to this */
+#define EDL_REEL_CHARS 8u /* an edit decision list (CMX 3600) shortens reel names to this length */
 #define DIGITS         "0123456789"
 
 static const struct sl_clip_key ANY_FILE = { .scope = SL_CLIP_ANY };
@@ -64,7 +64,8 @@ static bool has_usable_candidate(const struct sl_clip_match *m)
     return false;
 }
 
-/* Candidates that cannot serve stay until a later key has others: they explain what is missing. */
+/* Tries each form of the name until a usable file is found. Unusable matches, such as thumbnails,
+ * are kept unless a later form matches, because they help to explain why the clip is missing. */
 static sl_rc find_candidates_by_name(struct sl_clip_match *m, enum sl_used_kind kind,
                                      const char *name, struct sl_err *err)
 {
@@ -82,7 +83,8 @@ static sl_rc find_candidates_by_name(struct sl_clip_match *m, enum sl_used_kind 
     return SL_OK;
 }
 
-/* "a001c003" starts A001C003_230101_R1AB. With `mid_word`, "a001_c00" starts C001 to C009. */
+/* The prefix must end at a separator: "a001c003" matches A001C003_230101_R1AB. With `mid_word` it
+ * may end anywhere: "a001_c00" matches A001_C001 to A001_C009. */
 static sl_rc find_candidates_by_prefix(struct sl_clip_match *m, enum sl_used_kind kind,
                                        const char *prefix, bool mid_word, struct sl_err *err)
 {
@@ -128,7 +130,7 @@ static sl_rc find_candidates_by_roll(struct sl_clip_match *m, enum sl_used_kind 
     return SL_OK;
 }
 
-/* `name` is the folded name that was not found, or "". */
+/* `name` is the normalised file or clip name that was already searched for in vain, or "". */
 static sl_rc find_candidates_by_reel(struct sl_clip_match *m, const struct sl_cut_reference *ref,
                                      const char *reel, const char *name, struct sl_err *err)
 {
@@ -137,7 +139,8 @@ static sl_rc find_candidates_by_reel(struct sl_clip_match *m, const struct sl_cu
     const bool starts_with_card = strspn(reel + 1, DIGITS) == 3;
     char red_name[EDL_REEL_CHARS + 2];
 
-    /* The reel is only the start of a name that is missing, so any match is another clip. */
+    /* If the reel name is only the start of the name that was not found, anything that matches it
+     * is a different clip. */
     if (!only_reel && strncmp(name, reel, len) == 0 && name[len] != ' ')
         return SL_OK;
     SL_TRY(find_candidates_by_name(m, ref->kind, reel, err));
@@ -151,16 +154,18 @@ static sl_rc find_candidates_by_reel(struct sl_clip_match *m, const struct sl_cu
     if (len < EDL_REEL_CHARS)
         return SL_OK;
     SL_TRY(find_candidates_by_prefix(m, ref->kind, reel, false, err));
-    if (starts_with_card && len == EDL_REEL_CHARS) { /* RED's A001_C003 has the reel A001C003 */
+    /* For RED cameras, the reel name A001C003 means the clip A001_C003. */
+    if (starts_with_card && len == EDL_REEL_CHARS) {
         (void)snprintf(red_name, sizeof red_name, "%.4s_%.4s", reel, reel + 4);
         SL_TRY(find_candidates_by_prefix(m, ref->kind, red_name, false, err));
     }
-    /* Other dialects shorten a reel to 16 or 32 letters. */
+    /* Some variants of the EDL format shorten reel names to 16 or 32 characters instead of 8. */
     return len % EDL_REEL_CHARS == 0 ? find_candidates_by_prefix(m, ref->kind, reel, true, err)
                                      : SL_OK;
 }
 
-/* Editing programs invent the file names of the copies that they make. */
+/* Editing programs invent the file names of the copies that they make, so such a name does not
+ * identify the original. */
 static sl_rc is_editor_generated_copy(const char *path, bool *ret, struct sl_err *err)
 {
     char normalised[SL_PATH_MAX + 1];
@@ -182,7 +187,8 @@ static sl_rc find_candidates(struct sl_clip_match *m, const struct sl_cut_refere
     if (has_usable_candidate(m))
         return SL_OK;
     SL_TRY(is_editor_generated_copy(ref->path, &generated, err));
-    /* An editor can call a clip anything, so its name cannot stand in for a missing file. */
+    /* If the reference names a file that is missing, its clip name is not tried instead, because an
+     * editor can give a clip any name. */
     const bool names_file = m->keys.at[0].traits.role != SL_CLIP_OTHER && !generated;
     if (!names_file)
         SL_TRY(find_candidates_by_name(m, ref->kind, ref->name, err));

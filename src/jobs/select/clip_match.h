@@ -14,7 +14,7 @@ struct sl_clip_candidate {
     unsigned card_score, folder_score;
     bool same_extension; /* it has the extension that the cut gives */
     size_t primary;      /* the position of its clip's main candidate, plus 1; 0: not chosen */
-    uint64_t hash_sum;   /* of a main candidate: that of all files of the clip */
+    uint64_t hash_sum;   /* in a clip's main candidate: the `hash_sum` of all the clip's files */
 };
 
 struct sl_clip_match { /* to start, set the first two fields and zero the rest; reusable */
@@ -32,5 +32,5 @@ struct sl_clip_match { /* to start, set the first two fields and zero the rest; 
 
 sl_rc sl_clip_match_resolve_reference(struct sl_clip_match *m, const struct sl_cut_reference *ref,
                                       struct sl_err *err);
-/* Sets `primary` in the candidates that are to be restored, and `card_known`. */
+/* Sets `card_known`, and sets `primary` in the candidates that are to be restored. */
 enum sl_used_reason sl_clip_match_choose_files(struct sl_clip_match *m, enum sl_used_kind kind);

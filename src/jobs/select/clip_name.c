@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Computes the keys of stored files and of written names: folds the text, and removes extensions,
- * frame numbers and the suffixes that editing programs add. camera_names.c has the cameras' rules.
+ * Computes clip keys, by which stored files are matched with names that users type or edited
+ * timelines contain. It normalises the text, and removes extensions, frame numbers and the suffixes
+ * that editing programs add. camera_names.c has the cameras' rules.
  */
 #include "select/clip_name.h"
 
@@ -10,7 +11,7 @@
 #include "select/camera_names.h"
 #include "text/text.h"
 
-#define NUMBER_DIGITS_MAX 18u /* fits in 64 bits */
+#define NUMBER_DIGITS_MAX 18u /* a number with this many digits fits in 64 bits */
 
 static const char *const FOOTAGE_EXTS[] = {
     "360", "3gp", "aif", "aiff", "ari",  "arx",  "avi", "braw", "braw2", "bwf",  "cine",
@@ -93,7 +94,7 @@ sl_rc sl_clip_name_normalise(const char *text, char *ret, size_t capacity, struc
     return sl_text_for_each_word_in_name(sl_view_of(text), append_word, &f, err);
 }
 
-/* Leaves a byte free for the '#' of a series. */
+/* Leaves one byte free, because truncate_to_series_key() may append a '#'. */
 static void copy_key(char to[SL_CLIP_KEY_BYTES], const char *from)
 {
     const size_t len = strnlen(from, SL_CLIP_KEY_BYTES - 2);
@@ -102,7 +103,7 @@ static void copy_key(char to[SL_CLIP_KEY_BYTES], const char *from)
     to[len] = '\0';
 }
 
-/* Where the run of characters from `set` begins that ends at `end`. */
+/* Moves back from `end` over the characters that are in `set`, and returns the resulting index. */
 static size_t skip_back_over(const char *text, size_t end, const char *set)
 {
     while (end > 0 && strchr(set, text[end - 1]) != NULL)
@@ -113,7 +114,7 @@ static size_t skip_back_over(const char *text, size_t end, const char *set)
 #define DIGITS     "0123456789"
 #define SEPARATORS " ._-"
 
-/* `folder` begins and ends with a slash. */
+/* The resulting `folder` begins and ends with a slash. */
 static sl_rc split_path(const char *path, char folder[SL_SCANNED_NAME_BYTES],
                         char name[SL_CLIP_KEY_BYTES], struct sl_err *err)
 {
@@ -122,7 +123,8 @@ static sl_rc split_path(const char *path, char folder[SL_SCANNED_NAME_BYTES],
     char *last = strrchr(folder, '/') + 1;
     copy_key(name, last);
     *last = '\0';
-    name[skip_back_over(name, strlen(name), ". ")] = '\0'; /* the full stop of a sentence */
+    /* Remove a final dot, because the name may have been the last word of a sentence. */
+    name[skip_back_over(name, strlen(name), ". ")] = '\0';
     return SL_OK;
 }
 
@@ -142,10 +144,12 @@ static struct sl_clip_traits split_off_extension(char *name)
     return traits;
 }
 
-/* Removes one suffix that an editing program added, with its counter. */
+/* Removes one suffix that an editing program added, such as "_proxy" or ".new.01". Returns false if
+ * there is none. */
 static bool strip_editor_suffix(char *name)
 {
-    /* Avid's are ordinary words, so they count only after a dot: "car_new" is not "car". */
+    /* The suffixes that Avid adds are ordinary words, so they count only after a dot: "car_new" is
+     * not "car". */
     static const char *const after_dot[] = { "new", "old",      "sub",        "sync",
                                              "grp", "exported", "transcoded", "consolidated" };
     static const char *const anywhere[] = { "proxy",  "proxies", "prox",    "prx",    "pxy",
@@ -176,7 +180,8 @@ static uint64_t parse_leading_number(const char *text)
     return number;
 }
 
-/* Cuts a name whose number begins at `at` to its sequence's key. Bare numbers share the key "#". */
+/* Removes the frame number, which begins at `at`, so that all frames of a sequence get the same
+ * key. A name that is only a number becomes "#". */
 static void truncate_to_sequence_key(char *key, size_t at)
 {
     key[skip_back_over(key, at, SEPARATORS)] = '\0';
@@ -196,7 +201,8 @@ static bool is_last_folder_named(const char *folder, const char *name, size_t le
     return end > len && folder[end - len - 1] == '/' && memcmp(folder + end - len, name, len) == 0;
 }
 
-/* Cameras number photos as they number frames, so a format that serves both needs more evidence. */
+/* Photos are numbered just like the frames of a sequence. For a format that is used for both, such
+ * as DNG, the name or the folder must therefore decide. */
 static bool is_sequence_frame(const char *folder, const char *stem, size_t at,
                               const char *extension)
 {
@@ -215,7 +221,7 @@ static bool is_sequence_frame(const char *folder, const char *stem, size_t at,
            ((at > 0 && stem[at - 1] == '.') || is_last_folder_named(folder, stem, prefix));
 }
 
-/* ---- a stored file ---- */
+/* ---- the key of a stored file ---- */
 
 static void classify_frame_or_still(const char *folder, struct sl_clip_file *file)
 {
@@ -261,7 +267,7 @@ sl_rc sl_clip_name_describe_file(const char *path, struct sl_clip_file *ret, str
     return SL_OK;
 }
 
-/* ---- a written name ---- */
+/* ---- the keys to try for a name that was typed or found in a timeline ---- */
 
 static void add_key(struct sl_clip_keys *keys, const struct sl_clip_key *key)
 {
@@ -272,12 +278,13 @@ static void add_key(struct sl_clip_keys *keys, const struct sl_clip_key *key)
 }
 
 struct frame_pattern {
-    size_t at;    /* where it begins in the name */
-    size_t width; /* in digits; 0 if unknown */
+    size_t at;    /* the offset of the pattern in the name */
+    size_t width; /* the number of digits in a frame number; 0 if unknown */
     uint64_t first, last;
 };
 
-/* "####", "@@@@", "%04d", "$F4", or "[0001-0240]", whose brackets were folded to spaces. */
+/* Finds a placeholder for frame numbers at the end of a name: "####", "@@@@", "%04d", "$F4", or
+ * "[0001-0240]", whose brackets became spaces when the name was normalised. */
 static bool find_frame_pattern(const char *name, struct frame_pattern *ret)
 {
     const size_t end = strlen(name), digits = skip_back_over(name, end, DIGITS);
@@ -358,7 +365,8 @@ static void add_frame_keys(struct sl_clip_keys *keys, const struct sl_clip_key *
     }
 }
 
-/* The name itself, then the clip of which it may be one file. */
+/* Adds the name itself as a key, then the keys of the clips to which a file of that name may
+ * belong. */
 static void add_keys_for_name(struct sl_clip_keys *keys, const char *folder,
                               const struct sl_clip_key *exact)
 {
@@ -376,7 +384,8 @@ static void add_keys_for_name(struct sl_clip_keys *keys, const char *folder,
     add_frame_keys(keys, exact);
 }
 
-/* "C0001.MP4" is left of "C0001.MP4.new.01" and of "C0001.MP4.mov". */
+/* A media extension may remain after a suffix or another extension was removed, as in
+ * "C0001.MP4.new.01" and "C0001.MP4.mov". */
 static bool strip_media_extension(struct sl_clip_key *key)
 {
     const char *dot = strrchr(key->key, '.');
@@ -399,7 +408,8 @@ sl_rc sl_clip_name_lookup_keys(const char *written, struct sl_clip_keys *ret, st
     ret->count = 0;
     add_keys_for_name(ret, folder, &key);
     if (key.traits.role == SL_CLIP_OTHER && key.traits.extension[0] != '\0') {
-        key = full_name; /* the dot may be part of the name: "Scene 1.2" */
+        /* Also try the full name, because the dot may not start an extension: "Scene 1.2". */
+        key = full_name;
         add_keys_for_name(ret, folder, &key);
     }
     key.derived = true;
@@ -418,9 +428,9 @@ bool sl_clip_name_key_matches(const struct sl_clip_key *key, const struct sl_cli
     if (key->scope == SL_CLIP_SERIES)
         return same_extension && file->role == SL_CLIP_STILL && file->number >= key->first &&
                file->number <= key->last;
+    /* A CinemaDNG clip includes the WAV file next to its frames. */
     if (key->scope == SL_CLIP_FRAMES && file->role == SL_CLIP_SOUND)
-        return strcmp(written->extension, "dng") ==
-               0; /* CinemaDNG has a WAV file next to its frames */
+        return strcmp(written->extension, "dng") == 0;
     if (key->scope == SL_CLIP_FRAMES)
         return file->role == SL_CLIP_FRAME &&
                (same_extension || !IS_IN(written->extension, PHOTO_EXTS));
@@ -430,7 +440,8 @@ bool sl_clip_name_key_matches(const struct sl_clip_key *key, const struct sl_cli
         return false;
     if (file->role == SL_CLIP_OTHER || file->role == SL_CLIP_STILL)
         return same_extension && (written->codec == 0 || written->codec == 'p');
-    /* Footage is converted for editing, so its extension proves nothing. */
+    /* Footage is often converted for editing, so a different extension does not rule out a
+     * match. */
     return same_extension || IS_IN(written->extension, FRAME_EXTS) ||
            (written->role != SL_CLIP_OTHER && written->role != SL_CLIP_STILL);
 }

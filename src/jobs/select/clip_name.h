@@ -60,15 +60,16 @@ struct sl_clip_keys { /* about 17 KiB */
 /* Lists the keys to try for a name or path as a person, a cut or sl_name_scanner_scan_text() gives
  * it. The name as written is first, so there is at least one. Fails only if out of memory. */
 sl_rc sl_clip_name_lookup_keys(const char *written, struct sl_clip_keys *ret, struct sl_err *err);
-/* Whether `key` can mean a stored file that has its text as `key` or `series`. */
+/* Returns whether `key` can mean a stored file that has the same text as its `key` or `series`. */
 bool sl_clip_name_key_matches(const struct sl_clip_key *key, const struct sl_clip_traits *file);
 
-/* Whether files with this extension can hold video. */
+/* Returns whether files with this extension can hold video. */
 bool sl_clip_name_is_video_ext(const char *extension);
 
-/* Folds a name or path as keys are folded, with '/' between folders. Words that do not fit are
- * left out. Fails only if out of memory. */
+/* Normalises a name or path like a key (lower case, NFC, single spaces), with '/' between folders.
+ * Words that do not fit are left out. Fails only if out of memory. */
 sl_rc sl_clip_name_normalise(const char *text, char *ret, size_t capacity, struct sl_err *err);
 
-/* Whether this is the extension of a file from a camera or recorder, or of a converted copy. */
+/* Returns whether this is the extension of a file from a camera or recorder, or of a converted
+ * copy. */
 bool sl_clip_name_is_footage_ext(const char *extension);

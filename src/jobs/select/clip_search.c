@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Ranks stored files for a typed name: by the order of its keys, then by extension. Proxy clips
- * rank last, so that their names lead to the originals.
+ * Ranks stored files for a typed clip name: first by which form of the name matches (clip_name.h),
+ * then by extension. Proxy clips rank last, so that typing a proxy clip's name finds the original.
  */
 #include "select/clip_search.h"
 
@@ -20,7 +20,8 @@ sl_rc sl_clip_search_init(const char *name, struct sl_clip_search *ret, struct s
     return SL_OK;
 }
 
-/* A file that comes with the picture, whatever its extension. */
+/* A companion file is restored with the video, whatever extension was typed: Panasonic P2's XML
+ * file, or the sound of a frame sequence. */
 static bool is_companion_file(const struct sl_clip_key *key, const struct sl_clip_file *file)
 {
     return (file->traits.role == SL_CLIP_INDEX && key->traits.role != SL_CLIP_OTHER) ||
@@ -40,7 +41,9 @@ static bool extension_matches(const struct sl_clip_key *key, const struct sl_cli
 
 static unsigned rank_file(const struct sl_clip_keys *keys, const struct sl_clip_file *file)
 {
-    if (file->traits.role == SL_CLIP_PROXY) /* never in place of an original with another name */
+    /* A proxy clip matches only by its own name, so that it never replaces a missing original with
+     * another name. */
+    if (file->traits.role == SL_CLIP_PROXY)
         return strcmp(keys->at[0].key, file->stem) == 0 && extension_matches(&keys->at[0], file)
                    ? RANK_PROXY
                    : RANK_NONE;
@@ -59,7 +62,8 @@ static unsigned rank_file(const struct sl_clip_keys *keys, const struct sl_clip_
     return RANK_NONE;
 }
 
-/* The other parts or frames of a clip must not hide that the named one is missing. */
+/* If the user names one file of a clip that has several, the clip's other files do not count as
+ * finding it. Otherwise they would hide that the named file is missing. */
 static bool confirms_named_file_exists(const struct sl_clip_search *search,
                                        const struct sl_clip_key *key,
                                        const struct sl_clip_file *file)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Decides which stored files belong to the clip that one typed name means. That depends on what
- * else is stored, so every file is weighed before any is chosen.
+ * else is stored, so every file is ranked before any is chosen.
  */
 #pragma once
 

@@ -15,10 +15,10 @@
 
 #define FILES_MAX (1u << 20)
 
-struct roll_content { /* what a roll has of its card */
-    uint64_t *files;  /* name and content of each, hashed */
+struct roll_content {
+    uint64_t *files; /* for each file, a hash of its path and content */
     size_t count, capacity;
-    bool incomplete; /* something that the card did not give; or there are too many to remember */
+    bool incomplete; /* Some data could not be read, or the roll has more than FILES_MAX files. */
 };
 
 static sl_rc add_file_hash(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
@@ -48,7 +48,7 @@ static int compare_u64(const void *a, const void *b)
     return *x < *y ? -1 : *x > *y;
 }
 
-/* A roll that cannot be read to its end lacks something. */
+/* A roll whose manifests cannot all be read is marked as incomplete. */
 static sl_rc collect_file_hashes(struct sl *sl, const struct sl_production *prod,
                                  struct sl_journal *j, const struct sl_roll *roll,
                                  struct roll_content *ret, struct sl_err *err)

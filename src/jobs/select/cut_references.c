@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Collects the references of cuts. A parser (cut/cut.h) lists the media whether it is stored or
- * not. The scanner (name_scanner.h) works on any text, but has to guess which words are clips.
+ * Collects the media that cuts (edited timelines) refer to. A parser (cut/cut.h) lists the media
+ * whether it is stored or not. The scanner (name_scanner.h) works on any text, but has to guess
+ * which words are clips.
  */
 #include "select/cut_references.h"
 
@@ -16,11 +17,12 @@
 #include "cut/cut.h"
 
 #define CUT_BYTES_MAX  (256u << 20)
-#define PATH_BYTES_MAX 4096u /* these three fit in SL_NAME_INDEX_NAME_MAX */
+#define PATH_BYTES_MAX 4096u /* path, reel and name together must fit in SL_NAME_INDEX_NAME_MAX */
 #define REEL_BYTES_MAX 255u
 #define NAME_BYTES_MAX 765u
 
-struct reference_row { /* of a row, whose name is "PATH\nREEL\nNAME" */
+/* The value of one row in the list of references. The row's key is "PATH\nREEL\nNAME". */
+struct reference_row {
     uint64_t cuts;
     uint16_t path_bytes, reel_bytes, source, kind;
 };
@@ -32,7 +34,8 @@ struct cut_reader {
     struct sl_used_file *file;
     uint64_t cut_bit;
     struct sl_clip_keys keys;
-    /* A file name that no roll has. It waits, because its last words may yet match a clip. */
+    /* A file name that no roll has. It is not added as missing yet, because a shorter name made of
+     * its last words may still match a clip. */
     char unmatched[SL_SCANNED_NAME_BYTES];
     enum sl_used_kind unmatched_kind;
 };
@@ -64,7 +67,7 @@ static sl_rc on_parsed_media(void *ctx, const struct sl_cut_media *m, struct sl_
     return add_reference(ctx, SL_FROM_PARSER, kind, m->path, m->reel, m->name, err);
 }
 
-/* ---- scanning ---- */
+/* ---- scanning a text for clip names ---- */
 
 static enum sl_used_kind media_kind_of_role(enum sl_clip_role role)
 {
@@ -75,7 +78,8 @@ static enum sl_used_kind media_kind_of_role(enum sl_clip_role role)
                                    : SL_USED_OTHER;
 }
 
-/* A word without an extension counts only if it looks like nothing but a clip's name. */
+/* A word without an extension or a label counts only if it is unlikely to be anything but a clip's
+ * name. */
 static bool is_plausible_clip_name(const struct sl_scanned_name *m)
 {
     size_t len = strlen(m->name), digits = 0;
@@ -89,7 +93,8 @@ static bool is_plausible_clip_name(const struct sl_scanned_name *m)
     return !m->is_markup && len >= 4 && digits < len && (digits > 0 || m->is_whole_value);
 }
 
-/* Whether a stored file fits r->keys. *kind is the most important kind among those that do. */
+/* Returns whether a stored file matches r->keys. *kind is the most important kind of media among
+ * the matches, with video first. */
 static bool matches_stored_file(const struct cut_reader *r, enum sl_used_kind *kind)
 {
     const struct sl_name_index *rows = &r->index->rows;
@@ -167,9 +172,10 @@ static sl_rc on_scanned_name(void *ctx, const struct sl_scanned_name *m, bool *m
     return SL_OK;
 }
 
-/* ---- files ---- */
+/* ---- reading the files given to --used-in ---- */
 
-/* Final Cut saves a folder, NAME.fcpxmld, with the cut inside. `inner` may hold the result. */
+/* Final Cut saves a folder, NAME.fcpxmld, with the timeline in Info.fcpxml. Returns that file's
+ * path, written to `inner`, or otherwise `path` itself. */
 static const char *resolve_fcpxml_bundle(const struct sl_os *os, const char *path,
                                          char inner[SL_PATH_MAX + 1])
 {
@@ -195,7 +201,8 @@ sl_rc sl_cut_references_check_files(struct sl *sl, const struct sl_restore *job,
                 _("'%s' is a folder without a file Info.fcpxml\n"
                   "  save the video edit as XML or EDL, and give that file to --used-in"),
                 sl_printable(path).text);
-        if (exists && S_ISFIFO(st.st_mode)) /* it can be opened only once */
+        /* A named pipe is not checked in advance, because it can be opened only once. */
+        if (exists && S_ISFIFO(st.st_mode))
             continue;
         SL_TRY(sl_stream_in_open(sl, path, &in, err));
         if (in.bytes > CUT_BYTES_MAX)
@@ -272,12 +279,15 @@ bool sl_cut_references_next(const struct sl_name_index *list, size_t *row,
     const struct sl_view text = { (const uint8_t *)ret->text,
                                   sl_name_index_get_name(list, *row, ret->text) };
     (void)sl_name_index_get_value(list, *row, &first);
-    if (text.len < first.path_bytes + first.reel_bytes + 2u) /* the pager has failed */
+    /* The lengths disagree only after an I/O error in the paged table, for which the caller
+     * checks. */
+    if (text.len < first.path_bytes + first.reel_bytes + 2u)
         return false;
     while (sl_name_index_row_matches(list, ++*row, first.source, text)) {
         (void)sl_name_index_get_value(list, *row, &repeat);
         first.cuts |= repeat.cuts;
-        if (repeat.kind < first.kind) /* a clip that is on sound tracks too is video */
+        /* A clip that is used on both video and sound tracks counts as video. */
+        if (repeat.kind < first.kind)
             first.kind = repeat.kind;
     }
     ret->source = first.source;

@@ -8,7 +8,8 @@
 
 #include "select/clip_index.h"
 
-/* In the order in which references are resolved: a later one may only repeat an earlier one. */
+/* How a reference was found. References are resolved in this order, because those from a later
+ * source may merely repeat earlier ones. */
 enum sl_cut_reference_source {
     SL_FROM_PARSER,
     SL_FROM_SCAN_WITH_HINTS, /* of a file that has no parser; with folders or a reel */

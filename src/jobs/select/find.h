@@ -11,9 +11,9 @@
  * Every part may contain the wildcards * and ?. */
 struct sl_find_term {
     const char *text;
-    /* search only this roll, and `word` names no locker or roll; NULL: search all */
+    /* search only this roll, and `text` names no locker or roll; NULL: search all */
     const struct sl_roll *roll;
-    bool is_path; /* `word` is a path from the top of that roll, unless it has wildcards */
+    bool is_path; /* `text` is a path from the top of that roll, unless it has wildcards */
 };
 /* How a search term matched, from worst to best. */
 enum sl_find_kind {
@@ -31,19 +31,18 @@ struct sl_find_match {
     bool indirect; /* found by the rules of clip_name.h, not by its own name */
 };
 typedef sl_rc sl_find_match_fn(void *ctx, const struct sl_find_match *found, struct sl_err *err);
-/* Call `callback` for every match of every search term, roll by roll, and then for the indirect
+/* Calls `callback` for every match of every search term, roll by roll, and then for the indirect
  * ones. Unreadable rolls are skipped, with a warning if a match elsewhere could hide that. */
 sl_rc sl_find_files_by_name(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
                             const struct sl_find_term *terms, size_t count,
                             sl_find_match_fn *callback, void *ctx, struct sl_err *err);
-/* Whether a pattern such as "camera/A00?" matches this roll. With `without_locker`, "A00?" alone
- * also counts. */
+/* Returns whether a pattern such as "camera/A00?" matches this roll. With `without_locker`, "A00?"
+ * alone also counts. */
 bool sl_find_pattern_matches_roll(const struct sl_vault *v, const struct sl_roll *roll,
                                   const char *query, bool without_locker);
-/* Whether it contains wildcards. */
 bool sl_find_has_wildcards(const char *query);
-/* Fail with *cause, which says that the given path does not exist, and suggest files with the same
- * name elsewhere or with a similar name. */
+/* Fails with *cause, which says that the given path does not exist, and suggests files with the
+ * same name elsewhere or with a similar name. */
 sl_rc sl_find_fail_with_suggestions(struct sl *sl, const struct sl_production *prod,
                                     struct sl_journal *j, const struct sl_roll *roll,
                                     const char *query, const struct sl_err *cause,

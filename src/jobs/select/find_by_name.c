@@ -18,7 +18,7 @@
 #include "select/clip_search.h"
 #include "select/restore_setup.h"
 
-#define SUGGESTIONS_MAX   3u /* in an error */
+#define SUGGESTIONS_MAX   3u /* similar names listed in one error message */
 #define TERM_VARIANTS_MAX 4u
 
 bool sl_find_has_wildcards(const char *query)
@@ -26,9 +26,10 @@ bool sl_find_has_wildcards(const char *query)
     return strpbrk(query, "*?[") != NULL;
 }
 
-/* ---- which roll a word begins with ---- */
+/* ---- matching the locker and roll at the start of a search term ---- */
 
-/* What stands in `word` behind a first name that fits this one; NULL: it does not. */
+/* If the first path component of `query` matches `name`, returns the rest of `query`. Otherwise
+ * returns NULL. */
 static const char *skip_matching_component(const char *query, const char *name)
 {
     char first[SL_ALIAS_MAX + 16];
@@ -42,7 +43,8 @@ static const char *skip_matching_component(const char *query, const char *name)
     return query + len + strspn(query + len, "/");
 }
 
-/* LOCKER-10: in a pattern, "camera" also stands for its replacements. */
+/* In a wildcard pattern, a locker's name such as "camera" also matches the lockers that replace it
+ * (LOCKER-10). */
 static const char *skip_locker_component(const char *query, const struct sl_vault *v, int locker)
 {
     const char *rest = skip_matching_component(query, v->lockers[locker].alias);
@@ -56,7 +58,8 @@ static const char *skip_locker_component(const char *query, const struct sl_vaul
     return rest;
 }
 
-/* "camera*": a locker's whole name and a star. Any other lone pattern means files. */
+/* Returns true for a locker's full name followed by a star, such as "camera*". Any other pattern
+ * without a slash is matched against file names. */
 static bool is_locker_pattern(const struct sl_vault *v, const char *query)
 {
     for (size_t i = 0; i < v->locker_count; i++) {
@@ -80,29 +83,34 @@ bool sl_find_pattern_matches_roll(const struct sl_vault *v, const struct sl_roll
     return sl_find_has_wildcards(query) && rest != NULL && *rest == '\0';
 }
 
-/* ---- a file ---- */
+/* ---- matching one file ---- */
 
-struct term_variants { /* what a word may say of a file in the roll at hand; NULL: no more */
+/* The forms of a search term that may match a file in the current roll: with and without a leading
+ * locker and roll. Unused elements are NULL. */
+struct term_variants {
     const char *at[TERM_VARIANTS_MAX];
     bool has_wildcards;
 };
 
 struct term_state {
-    enum sl_find_kind best;      /* of its direct matches */
-    struct sl_clip_search *clip; /* NULL if its last name has * or ?, or it is a plain path */
+    enum sl_find_kind best; /* the best kind of match so far by a file's own name or path */
+    /* NULL if the term's last component has * or ?, or the term is a plain path */
+    struct sl_clip_search *clip;
 };
 
 struct name_search {
     const struct sl_find_term *terms;
     size_t count;
-    struct term_variants *variants; /* of each word */
-    const struct sl_roll *roll;     /* this one: */
+    struct term_variants *variants; /* one for each search term */
+    const struct sl_roll *roll;     /* points to `current_roll` */
     struct sl_roll current_roll;
     struct term_state *states;
     bool seeks_clips, second_pass;
-    bool *revisit;                  /* by roll: it may have indirect matches */
-    bool found_anywhere;            /* a term that searches all rolls has a match */
-    struct sl_roll unreadable_roll; /* a roll that could not be listed, if it has a name */
+    /* for each roll: whether the second pass must search it for further files of a matching clip */
+    bool *revisit;
+    bool found_anywhere; /* a term that searches all rolls has a match */
+    /* a roll that could not be listed; its name is "" if there is none */
+    struct sl_roll unreadable_roll;
     struct sl_clip_file file;
     sl_find_match_fn *callback;
     void *ctx;
@@ -114,7 +122,8 @@ static bool term_applies_to_roll(const struct sl_find_term *term, const struct s
                               : !roll->revoked && roll->locker >= 0;
 }
 
-/* "camera/A00?/C0001.MP4" is "C0001.MP4" in these rolls. */
+/* For example, in a roll that matches "camera/A00?", the term "camera/A00?/C0001.MP4" also has the
+ * variant "C0001.MP4". */
 static struct term_variants term_variants_for_roll(const struct sl_find_term *term,
                                                    const struct sl_vault *v,
                                                    const struct sl_roll *roll)
@@ -131,7 +140,8 @@ static struct term_variants term_variants_for_roll(const struct sl_find_term *te
     return variants;
 }
 
-/* "100CANON/MVI_0002.MP4" has two names, and so has what it is compared with. */
+/* Returns as many of the last components of `path` as `query` has: two for
+ * "100CANON/MVI_0002.MP4". */
 static const char *last_components_like(const char *path, const char *query)
 {
     const char *tail = path + strlen(path);
@@ -144,7 +154,7 @@ static const char *last_components_like(const char *path, const char *query)
     return tail + (*tail == '/' ? 1 : 0);
 }
 
-/* Log sheets leave endings out. */
+/* The query may omit the extension, as a crew's log sheets do. */
 static bool name_matches(const char *query, const char *tail)
 {
     size_t len = strlen(query);
@@ -169,7 +179,7 @@ static bool term_matches_path(const struct sl_find_term *term, const struct term
     return found;
 }
 
-/* Whether the folders that a term gives, if any, are the last folders of `path`. */
+/* Returns whether the folders that a search term gives, if any, are the last folders of `path`. */
 static bool is_in_named_folder(const struct term_variants *variants, const char *path)
 {
     for (size_t i = 0; i < TERM_VARIANTS_MAX && variants->at[i] != NULL; i++) {
@@ -200,7 +210,8 @@ static sl_rc report_match(struct name_search *search, const struct sl_find_match
     return search->callback(search->ctx, found, err);
 }
 
-/* An indirect match never widens a path or wildcards, and never displaces a folder. */
+/* Reports a file that matches only because it belongs to the named clip. Such files are not added
+ * to a term that matched an exact path or wildcards, and never outrank a matching folder. */
 static sl_rc report_indirect_match(struct name_search *search, const char *path,
                                    struct sl_find_match *found, struct sl_err *err)
 {
@@ -259,7 +270,7 @@ static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *l, struc
     return SL_OK;
 }
 
-/* ---- roll after roll ---- */
+/* ---- searching all rolls ---- */
 
 static bool any_term_applies_to_roll(const struct name_search *search, const struct sl_roll *roll)
 {
@@ -269,7 +280,8 @@ static bool any_term_applies_to_roll(const struct name_search *search, const str
     return false;
 }
 
-/* A path may lie in what is missing of its roll. */
+/* The roll is incomplete or unreadable, so each requested path may be in the part that is
+ * missing. */
 static sl_rc report_uncertain_matches(struct name_search *search, struct sl_err *err)
 {
     for (size_t i = 0; i < search->count; i++) {
@@ -318,7 +330,8 @@ static sl_rc init_term_state(const struct sl_find_term *term, struct term_state 
     ret->clip = malloc(sizeof *ret->clip);
     SL_TRY(sl_check_alloc(ret->clip, err));
     SL_TRY(sl_clip_search_init(name, ret->clip, err));
-    /* After a roll, "C0001" is a clip, but a folder or an extension makes it a path. */
+    /* After a roll's name, "C0001" means all files of that clip. With a folder or an extension, it
+     * means only that exact path. */
     if (term->is_path && strpbrk(term->text, "/.") != NULL && !ret->clip->is_sequence)
         free(SL_TAKE(ret->clip));
     return SL_OK;
@@ -367,17 +380,19 @@ sl_rc sl_find_files_by_name(struct sl *sl, const struct sl_production *prod, str
     return rc;
 }
 
-/* ---- what to say instead ---- */
+/* ---- suggesting similar names ---- */
 
-struct suggestions { /* what is shown in an error, the nearest first */
+/* The paths to suggest in an error message, sorted by edit distance. */
+struct suggestions {
     const struct sl_vault *vault;
-    const char *name; /* that nobody has; NULL: all that is found has it */
+    /* the name that was not found; NULL: suggest every match without comparing names */
+    const char *name;
     unsigned distances[SUGGESTIONS_MAX];
     struct sl_printable_name path[SUGGESTIONS_MAX];
-    size_t count; /* that were found, as near as the last that is shown */
+    size_t count; /* all that were found, which may be more than SUGGESTIONS_MAX */
 };
 
-/* Of two names alike the first that was found. */
+/* Of two names with the same edit distance, the one found first is listed first. */
 static void insert_suggestion(struct suggestions *suggestions, const struct sl_find_match *found,
                               unsigned distance)
 {
@@ -402,7 +417,8 @@ static void insert_suggestion(struct suggestions *suggestions, const struct sl_f
     suggestions->path[at] = sl_printable(path);
 }
 
-/* In small letters, as far as it may be compared; without its ending where `typed` has none. */
+/* Writes the file name in lower case, cut to the length that sl_edit_distance() can compare. The
+ * extension is removed if `typed` has none. */
 static void comparable_file_name(struct sl_view path, const char *typed,
                                  char ret[SL_EDIT_DISTANCE_WORD_MAX + 2])
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Compares a marked or unproved roll with the other rolls of its name (MISREAD-5).
+ * Compares a roll that is marked as misread, or is not verified, with the other rolls of the same
+ * name (MISREAD-5).
  */
 #include "select/misread.h"
 
@@ -12,10 +13,13 @@
 #include "home/later_lockers.h"
 #include "select/restore_setup.h"
 
-#define QUARTER_HOUR_S 900 /* the times on a FAT card shift with the reader's time zone */
+/* File times are compared modulo this, because those on a FAT card shift with the time zone of the
+ * computer that reads it. */
+#define QUARTER_HOUR_S 900
 #define SUCCESSORS_MAX 16u
 
-enum verification_level { UNVERIFIED, READ_TWICE, SAFE }; /* according to the roll's own offload */
+/* How well a roll was verified, according to its own offload. */
+enum verification_level { UNVERIFIED, READ_TWICE, SAFE };
 
 static enum verification_level verification_level_of(const struct sl_journal *j,
                                                      const struct sl_roll *roll)
@@ -41,7 +45,8 @@ static int compare_path_hashes(const void *a, const void *b, void *)
     return (x->path > y->path) - (x->path < y->path);
 }
 
-/* A computer may add or change such files each time that the card is put in. */
+/* An operating system may add or change small hidden files whenever the card is inserted, so they
+ * are not compared. */
 static bool is_os_metadata_file(const struct sl_manifest_line *l)
 {
     struct sl_view path = { l->path, l->path_bytes };
@@ -82,7 +87,8 @@ static sl_rc list_file_summaries(struct sl_restore_args args, const struct sl_ro
     return sl_table_sort(ret, compare_path_hashes, NULL, err);
 }
 
-/* How well a namesake matches all files of a roll. Each level includes the one before it. */
+/* How well another roll's files match all files of this roll. Each level includes the one before
+ * it. */
 enum match_level { NO_MATCH, SAME_SIZES, SAME_SECONDS, SAME_TIMES };
 
 static enum match_level compare_file_lists(const struct sl_table *own, const struct sl_table *other,
@@ -110,7 +116,7 @@ static enum match_level compare_file_lists(const struct sl_table *own, const str
 /* ---- finding the good roll ---- */
 
 struct good_roll_search {
-    struct sl_restore_args args; /* of the roll in question */
+    struct sl_restore_args args; /* for reading the roll that may be misread */
     struct sl_table files;
     enum match_level required, best;
     size_t good_index;
@@ -179,7 +185,9 @@ static sl_rc find_good_copy_by_name(struct sl_restore_args args, struct sl_misre
     return rc;
 }
 
-/* Follows the offloads that recognised the card and started again. This needs no locker key. */
+/* An offload that finds a roll misread starts a new roll of the card, and records it as the
+ * successor. Follows that chain, which needs no locker key. Returns the index of a complete,
+ * verified roll, or SIZE_MAX. */
 static size_t find_verified_successor(const struct sl_journal *j, struct sl_roll roll)
 {
     for (unsigned i = 0; i < SUCCESSORS_MAX && roll.misread; i++) {

@@ -10,13 +10,14 @@
 #define SL_ROLL_PATH_TEXT (SL_ALIAS_MAX + SL_ROLL_NAME_TEXT + 4)
 
 struct sl_misread {
-    bool is_misread;   /* the roll is marked, or a better verified namesake contradicts it */
+    /* the roll is marked, or a better verified roll of the same name contradicts it */
+    bool is_misread;
     bool same_card;    /* a good roll was found, and is known to be of the same card */
     size_t good_index; /* index of the good roll; SIZE_MAX: there is none */
     char good_path[SL_ROLL_PATH_TEXT]; /* "camera/A001~2", a locked roll's number, or "" */
 };
 
-/* Reads manifests only if the roll has a better verified namesake. */
+/* Reads manifests only if a better verified roll has the same name. */
 sl_rc sl_misread_assess(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
                         const struct sl_roll *roll, struct sl_misread *ret, struct sl_err *err);
 /* For a misread roll: fails with SL_E_BROKEN, and says which roll to use. */

@@ -14,22 +14,26 @@
 
 #include "text/text.h"
 
-#define EVENT_LINE_WORDS 5u /* of an event, until it is known for one */
-#define ADDED_WORDS      2u /* that a frame range or a suffix adds to a stored name */
+/* the words at the start of a line that suffice to recognise an event of an edit list */
+#define EVENT_LINE_WORDS 5u
+/* the number of words that a frame range or a suffix can add to a stored name */
+#define ADDED_WORDS      2u
 
 struct name_scanner {
     sl_scanned_name_fn *callback;
     void *ctx;
     size_t max_words;
-    /* The last words, by their number; and where the name began that they may be of. */
+    /* A ring buffer of the latest words. `count` words have been read, and the current name began
+     * at word `name_start`. */
     struct word {
         char text[SL_WORD_MAX + 1], written[SL_WORD_MAX + 1];
-        unsigned gap; /* before it */
+        unsigned gap; /* SL_GAP_* flags for the separators before this word */
     } words[SL_SCANNED_NAME_WORDS + 1];
     size_t count, name_start;
     char folders[SL_SCANNED_NAME_BYTES], name[SL_SCANNED_NAME_BYTES],
         written[SL_SCANNED_NAME_BYTES];
-    /* The event at hand. */
+    /* The first words of the current line, and the number and reels of the edit list's current
+     * event. */
     char line[EVENT_LINE_WORDS][SL_WORD_MAX + 1], event[SL_WORD_MAX + 1];
     char reels[2 * SL_WORD_MAX + 8];
     size_t line_word_count;
@@ -40,7 +44,7 @@ static const struct word *word_at(const struct name_scanner *scanner, size_t num
     return &scanner->words[number % (SL_SCANNED_NAME_WORDS + 1)];
 }
 
-/* One word more; there is room for all. */
+/* No length check is needed, because the buffers can hold the largest number of words. */
 static char *append_word(char *end, bool first, const char *word)
 {
     size_t len = strlen(word);
@@ -51,7 +55,7 @@ static char *append_word(char *end, bool first, const char *word)
     return end + len;
 }
 
-/* Words `first` and on, as one name. */
+/* Joins the words from number `first` to the latest one into the scanner's `name` and `written`. */
 static void join_words_from(struct name_scanner *scanner, size_t first)
 {
     char *name = scanner->name, *written = scanner->written;
@@ -62,7 +66,7 @@ static void join_words_from(struct name_scanner *scanner, size_t first)
     }
 }
 
-/* "CLIP NAME: ", "SOURCE FILE: " */
+/* Returns whether the word `first` follows a label such as "CLIP NAME: " or "SOURCE FILE: ". */
 static bool follows_name_label(const struct name_scanner *scanner, size_t first)
 {
     return (word_at(scanner, first)->gap & SL_GAP_COLON) != 0 && first > 0 &&
@@ -70,7 +74,8 @@ static bool follows_name_label(const struct name_scanner *scanner, size_t first)
             strcmp(word_at(scanner, first - 1)->text, "file") == 0);
 }
 
-/* The last word has ended: which names may end with it? The longest is asked first. */
+/* Offers the callback each run of words that ends with the latest word, longest first, until one
+ * matches a clip. */
 static sl_rc report_names_ending_here(struct name_scanner *scanner, unsigned gap,
                                       struct sl_err *err)
 {
@@ -101,7 +106,8 @@ static void append_current_folder(struct name_scanner *scanner)
 
     join_words_from(scanner, scanner->name_start);
     len = strlen(scanner->name);
-    if (used + len + 2 > sizeof scanner->folders) /* what is far above tells least */
+    /* If the path is too long, drop the outer folders, which say least about the clip's card. */
+    if (used + len + 2 > sizeof scanner->folders)
         used = 1;
     if (used + len + 2 > sizeof scanner->folders)
         return;
@@ -109,7 +115,8 @@ static void append_current_folder(struct name_scanner *scanner)
     memcpy(scanner->folders + used + len, "/", 2);
 }
 
-/* A folder's name ends at a slash, a path with its value. */
+/* A slash ends a folder's name. The end of a value, such as a closing quote, ends the whole
+ * path. */
 static void track_path_components(struct name_scanner *scanner, unsigned gap)
 {
     if ((gap & SL_GAP_END) != 0)
@@ -121,7 +128,7 @@ static void track_path_components(struct name_scanner *scanner, unsigned gap)
         scanner->name_start = scanner->count;
 }
 
-/* ---- the line of an event ---- */
+/* ---- event lines of an edit decision list (EDL) ---- */
 
 static bool is_number(const char *word)
 {
@@ -130,14 +137,15 @@ static bool is_number(const char *word)
     return digits > 0 && word[digits] == '\0';
 }
 
-/* Cut, dissolve, wipe, key. */
+/* The codes are C (cut), D (dissolve), W (wipe) and K (key). */
 static bool is_edl_transition_code(const char *word)
 {
     return strcmp(word, "c") == 0 || strcmp(word, "d") == 0 ||
            ((word[0] == 'w' || word[0] == 'k') && (word[1] == '\0' || is_number(word + 1)));
 }
 
-/* A dissolve has two lines, of one number: what is named behind them is of either reel. */
+/* A dissolve has two lines with the same event number. Both reels are kept, because a clip name
+ * after them may belong to either. */
 static sl_rc report_event_reel(struct name_scanner *scanner, struct sl_err *err)
 {
     const char *reel = scanner->line[1];
@@ -195,7 +203,8 @@ static sl_rc on_word(void *ctx, const char *word, const char *written, unsigned 
 sl_rc sl_name_scanner_scan_text(struct sl_view file, size_t max_words, sl_scanned_name_fn *callback,
                                 void *ctx, struct sl_err *err)
 {
-    struct name_scanner *scanner = calloc(1, sizeof *scanner); /* some 20 KiB */
+    /* The scanner takes about 20 KiB, so it is not put on the stack. */
+    struct name_scanner *scanner = calloc(1, sizeof *scanner);
 
     SL_TRY(sl_check_alloc(scanner, err));
     scanner->callback = callback;

@@ -22,11 +22,11 @@ struct sl_scanned_name {
     bool starts_event;
     bool is_markup; /* a keyword of the format, unless it is a file name */
 };
-/* Set *matched if the name matches a clip. Shorter candidates that end at the same place are then
- * skipped. */
+/* The callback sets *matched if the name matches a clip. Shorter candidates that end at the same
+ * word are then skipped. */
 typedef sl_rc sl_scanned_name_fn(void *ctx, const struct sl_scanned_name *m, bool *matched,
                                  struct sl_err *err);
-/* Call `callback` for every candidate of up to `max_words` words. Fails if `callback` fails or
- * memory runs out. */
+/* Calls `callback` for every candidate of up to `max_words` words. Fails if it fails or memory runs
+ * out. */
 sl_rc sl_name_scanner_scan_text(struct sl_view file, size_t max_words, sl_scanned_name_fn *callback,
                                 void *ctx, struct sl_err *err);

@@ -12,7 +12,8 @@
 
 #define SUFFIX_BYTES (sizeof SL_PROXIES_SUFFIX - 1)
 
-/* Where the end of such a name begins in the first `len` bytes; NULL: it is none. */
+/* Returns the position of the suffix "-proxies" in a roll name of `len` bytes, or NULL if it has
+ * none. */
 static const char *find_proxies_suffix(const char *name, size_t len)
 {
     const char *tilde = memchr(name, '~', len);
@@ -56,9 +57,10 @@ bool sl_proxies_belong_to_roll(const struct sl_roll *proxy_roll, const struct sl
            memcmp(proxy_roll->name, original->name, len) == 0;
 }
 
-/* ---- a journal of them alone ---- */
+/* ---- giving proxy rolls their originals' names in the loaded journal ---- */
 
-/* Rolls stand by their names: between copies and their original are only those that begin alike. */
+/* Rolls are sorted by name, so the search goes backwards from the proxy roll, and stops at the
+ * first name with another prefix. */
 static bool has_original_roll(const struct sl_journal *j, const struct sl_roll *proxy_roll,
                               const char *name)
 {
@@ -73,6 +75,7 @@ static bool has_original_roll(const struct sl_journal *j, const struct sl_roll *
     return false;
 }
 
+/* Returns false, and changes nothing, if the roll is not a proxy roll. */
 static bool rename_proxy_roll_to_original(const struct sl_journal *j, struct sl_roll *roll,
                                           void *keeps_originals)
 {
@@ -118,13 +121,14 @@ sl_rc sl_proxies_merge_with_originals(struct sl_journal *j, struct sl_name_index
     return sl_journal_filter_rolls(j, rename_proxy_roll_keep_all, &keeps_originals, err);
 }
 
-/* ---- what people type ---- */
+/* ---- converting the user's arguments ---- */
 
 char *sl_proxies_strip_roll_suffix(const char *arg)
 {
     char *copy = strdup(arg), *at = copy;
 
-    for (int i = 0; at != NULL && i < 2; i++) { /* a roll is the first name, or the second */
+    /* The roll is the first component of the path, or the second if a locker precedes it. */
+    for (int i = 0; at != NULL && i < 2; i++) {
         size_t len = strcspn(at, "/");
         const char *suffix = find_proxies_suffix(at, len);
         if (suffix != NULL) {

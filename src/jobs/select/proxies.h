@@ -8,14 +8,14 @@
 #include "base/name_index.h"
 #include "journal/load.h"
 
-/* Whether this is the name of a proxy roll. Names here include any suffix for duplicates:
+/* Returns whether this is the name of a proxy roll. Names here include any suffix for duplicates:
  * "A001-proxies~2". */
 bool sl_proxies_is_proxy_roll(const char *roll);
 /* Convert "A001-proxies~2" to "A001~2". Any other name is copied unchanged. */
 void sl_proxies_original_roll_name(const char *roll, char ret[SL_ROLL_NAME_TEXT]);
 /* The inverse of sl_proxies_original_roll_name(). */
 void sl_proxies_roll_name_for(const char *original, char ret[SL_ALIAS_MAX + 32]);
-/* Whether a proxy roll belongs to `original`, or to another offload of the same card. */
+/* Returns whether a proxy roll belongs to `original`, or to another offload of the same card. */
 bool sl_proxies_belong_to_roll(const struct sl_roll *proxy_roll, const struct sl_roll *original);
 
 /* Reduce the loaded journal to its proxy rolls, renamed to their originals. The user can then type

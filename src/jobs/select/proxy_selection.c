@@ -21,7 +21,8 @@ struct stored_file {
     size_t roll; /* index in the journal */
 };
 
-struct proxy_search { /* in one original roll */
+/* The state of the search for the proxy clips of one original roll. */
+struct proxy_search {
     struct sl *sl;
     const struct sl_production *prod;
     const struct sl_selection *from;
@@ -30,9 +31,9 @@ struct proxy_search { /* in one original roll */
     struct sl_selection_roll selected;
     struct sl_roll roll;
     size_t listed_roll;         /* the roll whose files are being listed */
-    struct sl_name_index files; /* of stored_file, by enum file_group */
+    struct sl_name_index files; /* struct stored_file by path, grouped by enum file_group */
     struct sl_proxy_scan *seen;
-    struct sl_card_item item;           /* the last file or frame folder */
+    struct sl_card_item item;           /* the file, or folder of frames, that was listed last */
     struct sl_name_index without_proxy; /* paths of clips without a proxy */
     bool found;
 };
@@ -43,7 +44,7 @@ void sl_proxy_selection_clear(struct sl_proxy_selection *s)
     sl_paged_clear(&s->renames.paths);
 }
 
-/* ---- listing ---- */
+/* ---- listing a card's original and proxy rolls ---- */
 
 /* Visits the proxy rolls of every offload of this roll's card. *position starts at 0. */
 static bool next_proxy_roll(const struct sl_selection *selection, const struct sl_roll *roll,
@@ -73,7 +74,8 @@ static sl_rc collect_file(void *search, const struct sl_manifest_line *line, str
     struct sl_view path = { line->path, line->path_bytes };
     const uint8_t *slash = memrchr(path.at, '/', path.len);
 
-    /* Hidden files are a system's own ("._C0001.MP4"), or in its trash. */
+    /* Skip hidden files: they belong to an operating system ("._C0001.MP4"), or are in its
+     * trash. */
     if (line->type != SL_MANIFEST_FILE || line->generated_kind[0] != '\0' || path.at[0] == '.' ||
         memmem(path.at, path.len, "/.", 2) != NULL)
         return SL_OK;
@@ -94,7 +96,8 @@ static sl_rc collect_file(void *search, const struct sl_manifest_line *line, str
     return sl_name_index_add(&s->files, frame ? FRAME_FOLDERS : ORIGINAL_FILES, path, &file, err);
 }
 
-/* If the roll is damaged or not uploaded yet, lists what there is and sets *list_error. */
+/* If the roll is damaged or not uploaded yet, collects the files that can be listed and sets
+ * *list_error. */
 static sl_rc collect_roll_files(struct proxy_search *s, const struct sl_roll *roll,
                                 struct sl_err *list_error, struct sl_err *err)
 {
@@ -114,7 +117,9 @@ static sl_rc collect_originals_and_proxies(struct proxy_search *s, struct sl_err
 
     for (size_t position = 0, index = 0; next_proxy_roll(s->from, &s->roll, &position, &index);) {
         const struct sl_roll proxies = sl_journal_roll_at(s->from->journal, index);
-        struct sl_err ignored = { 0 }; /* a clip whose proxy is not listed gets a warning */
+        /* An unreadable proxy roll needs no message here, because each clip without a proxy gets a
+         * warning later. */
+        struct sl_err ignored = { 0 };
         if (proxies.revoked != s->roll.revoked)
             continue;
         has_proxy_roll |= strcmp(proxies.name, s->roll.name) == 0;
@@ -122,7 +127,8 @@ static sl_rc collect_originals_and_proxies(struct proxy_search *s, struct sl_err
     }
     SL_TRY(collect_roll_files(s, &s->roll, &list_error, err));
     s->found = has_proxy_roll || list_error.rc != SL_OK;
-    /* It is normal for originals to arrive long after their proxy roll. */
+    /* An unreadable original is not reported if it has a proxy roll, because originals are often
+     * uploaded much later. */
     if (list_error.rc != SL_OK && !has_proxy_roll) {
         (void)sl_fail(&s->result->list_error, list_error.rc, _("cannot list roll '%s': %s"),
                       s->roll.name, list_error.text);
@@ -131,7 +137,7 @@ static sl_rc collect_originals_and_proxies(struct proxy_search *s, struct sl_err
     return sl_name_index_build(&s->files, err);
 }
 
-/* ---- choosing ---- */
+/* ---- choosing each clip's proxy ---- */
 
 static bool is_path_selected(const struct proxy_search *s, const char *path)
 {
@@ -183,7 +189,8 @@ static sl_rc select_camera_proxy(struct proxy_search *s, const struct sl_proxy_p
     char path[SL_NAME_INDEX_NAME_MAX + 1];
     struct stored_file other;
 
-    /* It keeps its path if that is the usual one already, or if another file has the usual one. */
+    /* The camera's proxy clip keeps its own path if that is already the path it would have in a
+     * proxy roll, or if another file has that path. */
     if (clip->roll_path == NULL || strcasecmp(clip->roll_path, clip->proxy) == 0 ||
         sl_name_index_has(&s->files, ORIGINAL_FILES, sl_view_of(clip->roll_path)) ||
         find_in_proxy_rolls(s, clip->roll_path, NULL, path, &other))
@@ -221,7 +228,7 @@ static sl_rc select_proxy_for_clip(struct proxy_search *s, const struct sl_proxy
                : sl_name_index_add(&s->without_proxy, 0, sl_view_of(clip->path), NULL, err);
 }
 
-/* Sound files, and proxy clips whose originals are on the camera's other card. */
+/* Selects sound files, and proxy clips whose originals are on the camera's other card. */
 static sl_rc select_unpaired_files(struct proxy_search *s, struct sl_err *err)
 {
     const size_t frames = sl_name_index_lower_bound(&s->files, FRAME_FOLDERS, sl_view_of(""));

@@ -12,8 +12,8 @@ struct sl_proxy_selection {
 };
 void sl_proxy_selection_clear(struct sl_proxy_selection *s);
 
-/* Reduce the settled selection to proxy clips and sound files, and warn about clips that have no
- * proxy. *ret must outlive `selection`'s use, and must not be moved. SL_E_MISSING: nothing is
+/* Reduces the finished selection to proxy clips and sound files, and warns about clips that have no
+ * proxy. *ret must outlive the use of `selection`, and must not be moved. SL_E_MISSING: nothing is
  * left. */
 sl_rc sl_proxy_selection_apply(struct sl *sl, const struct sl_production *prod,
                                struct sl_selection *selection, struct sl_proxy_selection *ret,

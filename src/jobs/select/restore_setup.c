@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Fills in what every reader of a roll needs from the unlocked production.
+ * Builds the arguments that every command needs to read a roll of the open production.
  */
 #include "select/restore_setup.h"
 

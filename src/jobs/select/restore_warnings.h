@@ -8,7 +8,7 @@
 
 /* Warn about keepers that were unreachable, lied or lacked data. */
 void sl_restore_warn_of_all_faults(struct sl *sl, const struct sl_restored *r);
-/* The same, but `unrepairable` counts each keeper's missing shards that no repair can rebuild
+/* Does the same, but `unrepairable` counts each keeper's missing shards that no repair can rebuild
  * (REPAIR-12). */
 void sl_restore_warn_of_keepers(struct sl *sl, const struct sl_restored *r,
                                 const uint64_t unrepairable[SL_KEEPERS_MAX]);

@@ -17,12 +17,13 @@
 #include "select/proxies.h"
 #include "select/whole_roll.h"
 
-struct search_hit { /* its path stands behind it */
+/* One match of a search term. In the resolver's `hits`, each is followed by its path. */
+struct search_hit {
     size_t path_bytes;
     size_t term_index;
     enum sl_find_kind match_kind;
     bool indirect;
-    size_t roll; /* its index, and 1 */
+    size_t roll; /* the roll's index in the journal, plus 1 */
     struct sl_selection_path info;
 };
 
@@ -32,17 +33,18 @@ struct resolver {
     const struct sl_restore *job;
     struct sl_selection *selection;
     const struct sl_journal *journal;
-    /* Words that take a look into rolls. */
-    struct sl_find_term *terms; /* with words of their own */
-    struct sl_roll *term_rolls; /* where each is sought, if in one */
-    struct sl_err *path_errors; /* what is wrong with each as a path */
-    enum sl_find_kind *best;    /* of what was found of it */
+    /* The arguments that must be searched for in the rolls' manifests. Each array has `count`
+     * elements. */
+    struct sl_find_term *terms; /* each owns its text */
+    struct sl_roll *term_rolls; /* the roll to which each term is limited, if any */
+    struct sl_err *path_errors; /* the error to report if the term matches nothing */
+    enum sl_find_kind *best;    /* the best kind of match for each term so far */
     bool *found;
     size_t count;
     struct sl_paged hits;
 };
 
-/* ---- the list ---- */
+/* ---- the selected rolls and paths ---- */
 
 struct sl_selection sl_selection_empty(struct sl_pager *pager)
 {
@@ -87,7 +89,7 @@ sl_rc sl_selection_io_status(const struct sl_selection *selection, struct sl_err
     return sl_journal_error_or(selection->journal, sl_pager_status(selection->pager, err), err);
 }
 
-/* *ret: where it stands among those that are wanted, from now on. */
+/* Sets *ret to the roll's position in the selection. */
 static sl_rc find_or_add_roll(struct sl_selection *selection, const struct sl_roll *roll,
                               size_t *ret, struct sl_err *err)
 {
@@ -137,9 +139,9 @@ sl_rc sl_selection_add_path(struct sl_selection *selection, const struct sl_roll
     return sl_name_index_add(&selection->paths, r.group, path, info, err);
 }
 
-/* ---- one word ---- */
+/* ---- resolving one argument ---- */
 
-/* LOCKER-10: an edit that uses `camera` also uses its replacements. */
+/* With --used-in, a locker such as `camera` includes the lockers that replace it (LOCKER-10). */
 static bool is_roll_in_locker(const struct resolver *resolver, const struct sl_roll *roll,
                               int locker)
 {
@@ -172,7 +174,8 @@ static sl_rc select_locker(struct resolver *resolver, int locker, struct sl_err 
                              : _("this locker has no roll that this key folder can read"));
 }
 
-/* "camera/A00?"; `without_locker`: or "A00?" */
+/* Selects the rolls that match a pattern such as "camera/A00?". With `without_locker`, "A00?" alone
+ * also matches. */
 static sl_rc select_matching_rolls(struct resolver *resolver, const char *arg, bool without_locker,
                                    bool *any, struct sl_err *err)
 {
@@ -201,12 +204,15 @@ static sl_rc add_search_term(struct resolver *resolver, struct sl_view arg,
                                .is_path = roll != NULL };
     resolver->path_errors[resolver->count++] = *cause;
     char *proxy = resolver->selection->proxies ? sl_proxies_path_for_clip(copy) : NULL;
-    if (proxy != NULL) /* the original may not be uploaded yet; see is_proxy_fallback_term() */
+    /* Search for the proxy clip's own path too, because the original may not be uploaded yet. See
+     * is_proxy_fallback_term(). */
+    if (proxy != NULL)
         resolver->terms[resolver->count++] = (struct sl_find_term){ .text = proxy };
     return SL_OK;
 }
 
-/* They may lie in more than one roll of the original's name. */
+/* With --proxies, the proxy rolls have been given their original's name, so every roll of that name
+ * is selected or searched. */
 static sl_rc select_roll_with_proxies(struct resolver *resolver, const char *arg,
                                       const struct sl_production_path *path, struct sl_err *err)
 {
@@ -216,7 +222,8 @@ static sl_rc select_roll_with_proxies(struct resolver *resolver, const char *arg
                   path->roll->name);
     if (path->subpath.len > 0 &&
         (resolver->prod->vault->later[path->locker].depth > 0 || strstr(arg, "~1/") != NULL)) {
-        /* `word` may name the replaced locker */
+        /* Rebuild the path from the roll's real locker and name, because `arg` may name a locker
+         * that was replaced. */
         char full_path[SL_PATH_MAX + 2 * SL_ALIAS_MAX + 32];
         (void)snprintf(full_path, sizeof full_path, "%s/%s/%.*s",
                        resolver->prod->vault->lockers[path->locker].alias, path->roll->name,
@@ -234,7 +241,7 @@ static sl_rc select_roll_with_proxies(struct resolver *resolver, const char *arg
     return SL_OK;
 }
 
-/* Whether the roll's name, which ends before `rest`, was typed as NAME~N. */
+/* Returns whether the roll's name, which ends before `rest`, was typed as NAME~N. */
 static bool has_tilde_suffix(const char *arg, struct sl_view rest)
 {
     const char *at = (const char *)rest.at;
@@ -246,7 +253,7 @@ static bool has_tilde_suffix(const char *arg, struct sl_view rest)
     return at > arg && at[-1] == '~';
 }
 
-/* MISREAD-6 */
+/* A misread roll is restored only if the user names it explicitly as NAME~N (MISREAD-6). */
 static sl_rc refuse_misread_unless_explicit(struct resolver *resolver, const char *arg,
                                             const struct sl_production_path *path,
                                             struct sl_err *err)
@@ -313,14 +320,15 @@ static sl_rc resolve_argument(struct resolver *resolver, const char *arg, struct
     return rc;
 }
 
-/* ---- what rolls have of them ---- */
+/* ---- searching the rolls' manifests ---- */
 
 static sl_rc record_search_hit(void *ctx, const struct sl_find_match *found, struct sl_err *err)
 {
     struct resolver *resolver = ctx;
     const struct sl_manifest_line *l = found->line;
     const char *arg = resolver->terms[found->term_index].text;
-    /* A word that is longer than any path stays so. */
+    /* An overlong argument is cut to one byte more than the longest path, so that it still matches
+     * no file. */
     const struct sl_view path =
         l != NULL ? (struct sl_view){ l->path, l->path_bytes }
                   : (struct sl_view){ (const uint8_t *)arg, strnlen(arg, SL_PATH_MAX + 1) };
@@ -342,7 +350,8 @@ static sl_rc record_search_hit(void *ctx, const struct sl_find_match *found, str
     return sl_paged_append(&resolver->hits, path.at, path.len, err);
 }
 
-/* The hit that stands at *at, which goes on behind it. False: there is no more, or it is lost. */
+/* Reads the hit at offset *at, and advances *at past its path. Returns false at the end, or after
+ * an I/O error. */
 static bool next_hit(const struct resolver *resolver, size_t *at, struct search_hit *ret)
 {
     if (*at == resolver->hits.len)
@@ -357,7 +366,8 @@ static struct sl_roll roll_of_hit(const struct resolver *resolver, const struct 
     return sl_journal_roll_at(resolver->journal, h->roll - 1);
 }
 
-/* Two clips of one name, and not one clip of a card that was offloaded twice. */
+/* Returns true for two different clips with the same name, and false for one clip of a card that
+ * was offloaded twice. */
 static bool are_different_clips(const struct resolver *resolver, const struct search_hit *a,
                                 const struct search_hit *b)
 {
@@ -365,11 +375,12 @@ static bool are_different_clips(const struct resolver *resolver, const struct se
         return false;
     const struct sl_roll one = roll_of_hit(resolver, a), other = roll_of_hit(resolver, b);
     if (one.locker == other.locker && strcmp(one.name, other.name) == 0)
-        return false; /* a roll and its proxy roll */
+        return false; /* Only a roll and its renamed proxy roll have exactly the same name. */
     return a->info.hash_prefix != b->info.hash_prefix || !sl_journal_same_roll_name(&one, &other);
 }
 
-/* A small copy of what comes itself. */
+/* Returns true for a proxy clip if the same search term also matched in the roll of its
+ * original. */
 static bool is_proxy_of_another_hit(const struct resolver *resolver, const struct search_hit *h)
 {
     const struct sl_roll proxy_roll = roll_of_hit(resolver, h);
@@ -388,8 +399,10 @@ static bool is_proxy_of_another_hit(const struct resolver *resolver, const struc
     return false;
 }
 
-struct same_name_state { /* of one search term */
-    /* in the latest roll: the first direct and the first indirect match */
+/* Detects that one search term matches different clips in several rolls. */
+struct same_name_state {
+    /* in the latest roll: the first match by the file's own name [0], and the first by its clip's
+     * name [1] */
     struct search_hit first[2];
     bool reported;
 };
@@ -401,7 +414,9 @@ static void report_same_name_clips(const struct resolver *resolver, const struct
 
     if (h->match_kind != SL_FIND_NAME || seen->reported || previous->roll == h->roll)
         return;
-    if (other.roll == 0) { /* another file of the clip, so only the rolls can be compared */
+    /* The only earlier match is another file of the clip, so compare the rolls and ignore the
+     * hashes. */
+    if (other.roll == 0) {
         other = seen->first[0];
         other.info.hash_prefix = h->info.hash_prefix;
     }
@@ -437,13 +452,15 @@ static sl_rc select_best_hits(struct resolver *resolver, struct same_name_state 
     return sl_pager_status(resolver->hits.pager, err);
 }
 
-/* Whether this term is the proxy's path for the term before it. It has no error of its own. */
+/* Returns true for a term that add_search_term() added with the proxy clip's path for the previous
+ * term. Such a term has no error of its own. */
 static bool is_proxy_fallback_term(const struct resolver *resolver, size_t term)
 {
     return term < resolver->count && resolver->path_errors[term].rc == SL_OK;
 }
 
-/* What fits nothing is the error; of several words each is said. */
+/* Fails if a term matches nothing. If several do not match, the last is the error, and the others
+ * become warnings. */
 static sl_rc check_all_terms_found(struct resolver *resolver, struct sl_err *err)
 {
     struct sl_err missing = { 0 };
@@ -462,7 +479,7 @@ static sl_rc check_all_terms_found(struct resolver *resolver, struct sl_err *err
                                                  resolver->selection->journal, term->roll,
                                                  term->text, &resolver->path_errors[i], &missing);
         if (rc != SL_E_MISSING)
-            break; /* somebody asks to stop */
+            break; /* The search for similar names was cancelled, or failed. */
     }
     return missing.rc == SL_OK ? SL_OK : sl_fail(err, missing.rc, "%s", missing.text);
 }
@@ -480,7 +497,7 @@ static sl_rc search_and_select_terms(struct resolver *resolver, struct sl_err *e
     return rc;
 }
 
-/* ---- all of them ---- */
+/* ---- resolving all arguments ---- */
 
 static void resolver_clear(struct resolver *resolver)
 {
@@ -494,7 +511,8 @@ static void resolver_clear(struct resolver *resolver)
     sl_paged_clear(&resolver->hits);
 }
 
-/* Without words: all that this home can read, for what a cut names of it. */
+/* Without arguments, selects every roll that this key folder can read. --used-in then reduces that
+ * to the clips of the edit. */
 static sl_rc select_all_rolls(struct resolver *resolver, struct sl_err *err)
 {
     for (size_t i = 0; i < resolver->journal->roll_count; i++) {
@@ -542,7 +560,8 @@ static sl_rc resolve_all_arguments(struct sl *sl, struct sl_production *prod,
     return rc;
 }
 
-/* What a home remembers found them, and proves nothing. *unchanged: it was right. */
+/* The rolls were found through the journal cache, which does not show what the keepers hold now.
+ * Fetches their entries again, and sets *unchanged if the cache was right. */
 static sl_rc refetch_selected_entries(const struct sl_production *prod,
                                       struct sl_selection *selection, bool *unchanged,
                                       struct sl_err *err)
@@ -555,7 +574,8 @@ static sl_rc refetch_selected_entries(const struct sl_production *prod,
     return sl_selection_io_status(selection, err);
 }
 
-/* "A001" is a card to people. Scripts get the roll of that very name. */
+/* To a person, "A001" means the card, so a more complete roll of that card is offered. A script,
+ * which cannot be asked, gets exactly the named roll and a warning. */
 static sl_rc offer_complete_roll(struct sl *sl, const struct sl_production *prod,
                                  const struct sl_restore *job, struct sl_journal *j, size_t *index,
                                  struct sl_err *err)
@@ -609,7 +629,9 @@ sl_rc sl_selection_resolve_args(struct sl *sl, struct sl_production *prod,
     SL_TRY(load_journal(sl, prod, job, false, ret, err));
     SL_TRY(resolve_all_arguments(sl, prod, job, ret, err));
     SL_TRY(refetch_selected_entries(prod, ret, &unchanged, err));
-    if (!unchanged) { /* a keeper lies: all is read, and what was found is looked for again */
+    /* A keeper's copy disagrees with the cache, so read the whole journal from the keepers and
+     * resolve the arguments again. */
+    if (!unchanged) {
         clear_rolls_and_paths(ret);
         sl_journal_free(SL_TAKE(ret->journal));
         SL_TRY(load_journal(sl, prod, job, true, ret, err));

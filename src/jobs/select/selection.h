@@ -11,8 +11,8 @@
 struct sl_selection_path { /* details of one selected path */
     bool is_file;          /* a file of `bytes` bytes; false: a folder, or unknown */
     uint32_t clip;         /* with --used-in: its clip's index in the report, plus 1 */
-    /* sum: prefix of the hash, if the file may also be in a second offload of its card; otherwise
-     * 0 */
+    /* `hash_prefix` is set only if the file may also be in a second offload of its card; otherwise
+     * it is 0. */
     uint64_t bytes, hash_prefix;
 };
 struct sl_selection_roll {
@@ -32,7 +32,7 @@ struct sl_selection {
     struct sl_pager *pager;
     /* for all rolls; paged, because a pattern may match every frame of a card */
     struct sl_name_index paths;
-    /* of sl_selection_journal_roll; paged, because an argument may match every roll */
+    /* of struct sl_selection_roll; paged, because an argument may match every roll */
     struct sl_table rolls;
     /* by journal index: the roll's position in `rolls`, plus 1; valid until
      * sl_selection_finish() */
@@ -69,12 +69,12 @@ sl_rc sl_selection_finish(struct sl *sl, const struct sl_production *prod,
 /* Return the selection's roll number `index`, as its selection record or as the journal has it. */
 struct sl_selection_roll sl_selection_roll_at(const struct sl_selection *selection, size_t index);
 struct sl_roll sl_selection_journal_roll(const struct sl_selection *selection, size_t index);
-/* checks its pager and the journal's for errors */
+/* Checks the selection's pager and the journal's for I/O errors. */
 sl_rc sl_selection_io_status(const struct sl_selection *selection, struct sl_err *err);
 
 /* the selected part of one roll, as input for restore/; must not be moved */
 struct sl_selection_item {
-    /* `subfolder`: its folder inside the destination; NULL: the destination itself */
+    /* `subfolder` is the roll's folder inside the destination; NULL: the destination itself. */
     struct sl_restore_args args;
     struct sl_roll roll;
     char path[SL_NAME_INDEX_NAME_MAX + 1], subfolder[SL_ALIAS_MAX + 3 + SL_ROLL_NAME_TEXT];

@@ -6,7 +6,8 @@
 #include "select/misread.h"
 #include "select/selection.h"
 
-/* Whether all that is selected of `bad` is also selected of the roll with the index `good`. */
+/* Returns whether every path that is selected in `bad` is also selected in the roll with the index
+ * `good`. */
 static bool is_covered_by_good_roll(const struct sl_selection *selection,
                                     const struct sl_selection_roll *bad, size_t good)
 {
@@ -46,7 +47,9 @@ sl_rc sl_selection_drop_misread(struct sl *sl, const struct sl_production *prod,
         if (m.good_index == SIZE_MAX || !(m.same_card || for_cut))
             continue;
         const struct sl_roll good = sl_journal_roll_at(selection->journal, m.good_index);
-        if (r.all_files) /* 'A00?' does not match A001~2 */
+        /* Add the good roll, because a pattern such as 'A00?' matches the misread A001 but not
+         * A001~2. */
+        if (r.all_files)
             SL_TRY(sl_selection_add_roll(selection, &good, err));
         if (!is_covered_by_good_roll(selection, &r, m.good_index))
             continue;

@@ -9,9 +9,9 @@
 
 #include "select/selection.h"
 
-/* ---- the paths of a roll ---- */
+/* ---- the selected paths of one roll ---- */
 
-struct path_iterator { /* of the roster, for who goes through the paths of a roll */
+struct path_iterator {
     size_t row, end;
     char name[SL_NAME_INDEX_NAME_MAX + 1];
     struct sl_view path;
@@ -27,7 +27,7 @@ static void path_iterator_init(const struct sl_selection *selection,
     ret->end = sl_name_index_lower_bound(&selection->paths, r->group + 1, none);
 }
 
-/* The next that is not struck out. */
+/* Skips the paths that were removed from the selection. Returns false at the end. */
 static bool path_iterator_next(const struct sl_selection *selection, struct path_iterator *p)
 {
     while (++p->row < p->end)
@@ -53,8 +53,8 @@ static bool roll_has_identical_file(const struct sl_selection *selection,
     return false;
 }
 
-/* A card that was offloaded twice, as A001 and A001~2, has the same clip in both: whoever named it
- * without a roll gets it once. */
+/* A card that was offloaded twice, as A001 and A001~2, has the same clip in both rolls. A user who
+ * named the clip without a roll gets only the later copy. */
 static void drop_files_also_in_roll(struct sl_selection *selection, struct sl_selection_roll *r,
                                     const struct sl_selection_roll *later)
 {
@@ -67,7 +67,8 @@ static void drop_files_also_in_roll(struct sl_selection *selection, struct sl_se
         }
 }
 
-/* Each path once. *only_files: all of them are files. */
+/* Sets *only_files if every path is a file, in which case the totals are complete without reading a
+ * manifest. */
 static sl_rc count_distinct_paths(const struct sl_selection *selection, struct sl_selection_roll *r,
                                   bool *only_files, struct sl_err *err)
 {
@@ -100,7 +101,7 @@ static sl_rc add_file_to_totals(void *ctx, const struct sl_manifest_line *l, str
     return SL_OK;
 }
 
-/* What cannot be read is told when its turn comes. */
+/* An unreadable manifest is ignored here, and reported when the roll is restored. */
 static sl_rc compute_roll_totals(struct sl *sl, const struct sl_production *prod,
                                  struct sl_selection *selection, size_t index, struct sl_err *err)
 {
@@ -124,12 +125,12 @@ static sl_rc compute_roll_totals(struct sl *sl, const struct sl_production *prod
     return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", cause.text) : SL_OK;
 }
 
-/* ---- rolls that are called alike ---- */
+/* ---- rolls with the same name ---- */
 
-struct roll_name_row { /* a roll that is wanted */
+struct roll_name_row {
     char name[SL_ROLL_NAME_TEXT];
     int locker;
-    size_t index; /* among these */
+    size_t index; /* the roll's position in the selection */
 };
 
 static struct roll_name_row roll_name_row_at(const struct sl_table *rows, size_t row)
@@ -151,7 +152,8 @@ static int compare_roll_names(const void *a, const void *b, void *unused)
     return (x->index > y->index) - (x->index < y->index);
 }
 
-/* All by their names; `by_card`: those with paths, and without what tells two of one name apart. */
+/* With `by_card`, only rolls with individually selected paths are listed, and suffixes such as "~2"
+ * are removed from their names. */
 static sl_rc sort_rolls_by_name(const struct sl_selection *selection, bool by_card,
                                 struct sl_table *ret, struct sl_err *err)
 {
@@ -187,7 +189,8 @@ static sl_rc drop_files_offloaded_twice(struct sl_selection *selection, struct s
     return SL_OK;
 }
 
-/* Two lockers may have a roll of one name. */
+/* Rolls in different lockers may have the same name. Their destination folders must then include
+ * the locker. */
 static sl_rc mark_shared_roll_names(struct sl_selection *selection, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) rows = { 0 };
@@ -213,7 +216,9 @@ sl_rc sl_selection_finish(struct sl *sl, const struct sl_production *prod,
     size_t count = 0;
 
     sl_table_clear(&selection->positions);
-    if (selection->paths.count == 0) /* otherwise sl_selection_drop_misread() has sorted them */
+    /* `count` is 0 until the paths are sorted, which sl_selection_drop_misread() may have done
+     * already. */
+    if (selection->paths.count == 0)
         SL_TRY(sl_name_index_build(&selection->paths, err));
     for (size_t i = 0; i < selection->rolls.count; i++) {
         struct sl_selection_roll r = sl_selection_roll_at(selection, i);

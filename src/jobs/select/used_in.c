@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Selects the clips that cuts use. select_used_clips() has the steps: index the rolls, read the
- * cuts, resolve each reference, and then look for different references that led to the same clip.
+ * Selects the clips that cuts (edited timelines) use. select_used_clips() has the steps: index the
+ * rolls, read the cuts, resolve each reference, and then look for different references that led to
+ * the same clip.
  */
 #include "select/used_in.h"
 
@@ -12,10 +13,12 @@
 #include "select/card_hints.h"
 #include "select/clip_match.h"
 
-struct clip_use { /* the arrays are indexed by whether a reference says which card it means */
+/* Records from which folder or reel the references to one stored clip came. The arrays are indexed
+ * by whether a reference identifies the card. */
+struct clip_use {
     uint64_t origin[2];
     bool several_origins[2];
-    size_t last_media; /* index plus 1 */
+    size_t last_media; /* index of the last media in the report that used this clip, plus 1 */
 };
 struct media_origin {
     bool known, card_known;
@@ -27,7 +30,8 @@ struct selector {
     struct sl_selection *to;
     struct sl_cut_report *report;
     size_t media_capacity, clip_capacity;
-    struct sl_table uses, origins; /* one row for each clip, and for each piece of media */
+    /* `uses` has a row for each clip of the report, and `origins` one for each piece of media. */
+    struct sl_table uses, origins;
     struct sl_clip_match match;
     struct sl_cut_reference reference;
 };
@@ -70,7 +74,7 @@ static sl_rc select_candidate_files(struct selector *s, struct sl_clip_candidate
     return SL_OK;
 }
 
-/* Adds a clip to the newest media, once. */
+/* Adds a clip to the media that was added to the report last, unless it is already listed there. */
 static void link_clip_to_media(struct selector *s, struct sl_used_media *media, size_t clip)
 {
     const struct sl_clip_match *m = &s->match;
@@ -145,7 +149,8 @@ static sl_rc add_media_to_report(struct selector *s, struct sl_err *err)
     return select_chosen_candidates(s, media, err);
 }
 
-/* A cut mentions a clip in many places, and most of them lack the folder that tells its card. */
+/* A timeline mentions a clip many times, mostly without the folder that identifies its card. Such
+ * repeats must not select clips of the same name on other cards. */
 static bool is_redundant_reference(struct selector *s)
 {
     const struct sl_cut_reference *ref = &s->reference;
@@ -161,7 +166,7 @@ static bool is_redundant_reference(struct selector *s)
         return m->repeated;
     if (new_files || s->report->media_count == 0 || strchr(ref->path, '.') == NULL)
         return false;
-    /* One file under several clip names is one piece of media. */
+    /* A file that the timeline uses under several clip names is reported only once. */
     struct sl_used_media *last = &s->report->media[s->report->media_count - 1];
     if (strcmp(last->path, ref->path) != 0 || strcmp(last->reel, ref->reel) != 0 ||
         last->reason != m->reason)
@@ -171,7 +176,8 @@ static bool is_redundant_reference(struct selector *s)
     return true;
 }
 
-/* monday/C0001 and tuesday/C0001 may be two clips, of which only one is stored. */
+/* If monday/C0001 and tuesday/C0001 lead to the same stored clip, they may be two clips of which
+ * only one is stored. */
 static void mark_shared_clips_ambiguous(struct selector *s)
 {
     for (size_t i = 0; i < s->report->media_count; i++) {

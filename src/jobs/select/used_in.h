@@ -10,8 +10,8 @@
 
 #include "select/selection.h"
 
-/* Reads the job's cuts, and reduces the settled selection *selection, possibly to no roll at all.
- * Missing clips are not a failure here. *report starts zeroed, and the caller clears it. */
+/* Reads the job's cuts, and reduces the finished selection, possibly to no roll at all. Missing
+ * clips are not a failure here. *report starts zeroed, and the caller clears it. */
 sl_rc sl_used_in_filter_selection(struct sl *sl, const struct sl_production *prod,
                                   const struct sl_restore *job, struct sl_selection *selection,
                                   struct sl_cut_report *report, struct sl_err *err);

@@ -55,7 +55,7 @@ struct tally {
     const char *first;
 };
 
-/* An error has room for one name. The report has them all. */
+/* The error message names only the first clip. The report lists all of them. */
 static const char *format_first_and_count(struct tally t, char *text, size_t size)
 {
     if (t.count > 1)
