@@ -24,7 +24,8 @@
 #include "transfer/spool.h"
 #include "verdict/verdict.h"
 
-/* "camera/A001", and A001~2 with it; of one that cannot be read here its own word. */
+/* A roll's path for messages, such as "camera/A001", without a suffix such as "~2". A roll in a
+ * locked locker has only its placeholder name. */
 struct roll_path {
     char text[2 * SL_ALIAS_MAX + 32];
 };
@@ -48,8 +49,9 @@ static bool has_roll_named(const struct sl_journal *j, const char *query)
     return false;
 }
 
-/* The rolls of the card whose number somebody said on the telephone; none: `query` is a name. Who
- * may write could name a roll by another's number: then nobody is told "safe" of the wrong one. */
+/* Finds the rolls of the card that has the roll number `query`. The result is empty if the query is
+ * not a roll number. Any writer could name a roll after another roll's number, so an ambiguous
+ * query fails instead of reporting the wrong roll as safe. */
 static sl_rc find_rolls_by_number(const struct sl_audit_args *args, const char *query,
                                   struct sl_same_card *ret, struct sl_err *err)
 {
@@ -77,23 +79,23 @@ static sl_rc find_rolls_by_number(const struct sl_audit_args *args, const char *
 struct check_run {
     struct sl *sl;
     const struct sl_production *prod;
-    struct sl_err journal_err; /* what is wrong with the entries that belong to no roll */
+    struct sl_err journal_err; /* any error in the entries that belong to no roll */
     const struct sl_audit_args *args;
     bool use_known_results;
     const char *query;
-    struct sl_same_card card; /* of the roll whose number the word is; else empty */
+    struct sl_same_card card; /* the card's rolls if the query is a roll number; otherwise empty */
     sl_check_each *callback;
     void *ctx;
     struct sl_checked *result;
     size_t found_count;
-    size_t unsafe_count;     /* of those found */
-    uint32_t faulty_keepers; /* bit i: keeper i has not, or alters, what it should have */
+    size_t unsafe_count;
+    uint32_t faulty_keepers; /* Bit i is set if keeper i lacks or has altered a shard. */
     sl_rc worst;
-    struct sl_err worst_err; /* of the worst */
-    char worst_path[160];    /* locker/roll of it */
+    struct sl_err worst_err;
+    char worst_path[160]; /* "locker/roll" of the roll with the worst result */
 };
 
-/* Damage is worse than doubt. */
+/* A damaged roll (SL_E_BROKEN) is worse than one that is only not yet safe (SL_E_UNSAFE). */
 static bool is_worse_result(sl_rc a, sl_rc b)
 {
     return b == SL_OK || (a == SL_E_BROKEN && b == SL_E_UNSAFE);
@@ -139,7 +141,8 @@ static void withdraw_verdict(struct sl_checked *result, const char *kind, const 
     result->unplugged = (struct sl_unplugged){ 0 };
 }
 
-/* Fills k->result. Fails only if there is no verdict. */
+/* Fills run->result. An unsafe or damaged roll is not a failure; being unable to reach a verdict
+ * is. */
 static sl_rc check_roll(struct check_run *run, const struct sl_roll *roll, struct sl_err *err)
 {
     struct sl_misread misread = { 0 };
@@ -157,12 +160,12 @@ static sl_rc check_roll(struct check_run *run, const struct sl_roll *roll, struc
         withdraw_verdict(run->result, "journal",
                          _("other journal entries are damaged, and restoring this roll may need "
                            "them; run: safelight repair"));
-    /* its offload need not be resumed */
+    /* The roll is safe, so its offload no longer needs to be resumed. */
     if (!run->use_known_results && is_safe_or_kept(run->result))
         (void)sl_state_delete_by_roll_id(run->args->home, run->args->vault, &roll->id, NULL);
     if (roll->misread || !run->use_known_results)
         SL_TRY(sl_misread_assess(run->sl, run->prod, run->args->journal, roll, &misread, err));
-    /* it may be of another card, so it keeps its own verdict */
+    /* The roll only looks misread and may come from another card, so it keeps its verdict. */
     if (misread.is_misread && !roll->misread)
         sl_misread_warn(run->sl, roll, &misread);
     if (roll->misread && misread.same_card) {
@@ -191,7 +194,8 @@ static sl_rc report_roll_result(struct check_run *run, struct sl_err *err)
     return run->callback(run->ctx, run->result, err);
 }
 
-/* `results` has the verdicts of the rolls from `first` to the one before `later`. */
+/* Marks the earlier rolls of the same card as unsafe, because the roll `later` is. `results` holds
+ * the verdicts from roll `first` up to the one before `later`. */
 static sl_rc withdraw_earlier_verdicts(struct check_run *run, struct sl_paged *results,
                                        size_t first, const struct sl_roll *later,
                                        struct sl_err *err)
@@ -214,7 +218,8 @@ static sl_rc withdraw_earlier_verdicts(struct check_run *run, struct sl_paged *r
     return SL_OK;
 }
 
-/* A card is not safe while a later offload of it is not, so these are reported together. */
+/* A card is not safe while a later offload of it is unsafe, so all rolls with one name are checked
+ * before any is reported. */
 static sl_rc check_same_name_rolls(struct check_run *run, size_t first, size_t end,
                                    struct sl_err *err)
 {
@@ -274,7 +279,8 @@ static sl_rc check_journal_and_rolls(struct check_run *run,
         if (run->journal_err.rc != SL_OK && !journal_result->checked)
             return sl_fail(err, run->journal_err.rc, "%s", run->journal_err.text);
     }
-    /* Whoever took a kit must not make every check end badly. */
+    /* Untrusted rolls are checked only if the user names them. Otherwise the thief of a kit could
+     * make every check fail. */
     SL_TRY(check_requested_rolls(
         run, run->query != NULL ? sl_journal_total_roll_count(j) : sl_journal_trusted_roll_count(j),
         err));
@@ -290,9 +296,11 @@ static sl_rc check_journal_and_rolls(struct check_run *run,
                                       "  to list the rolls: safelight status"),
                                     sl_printable(run->query).text),
                             "no-roll");
-    if (run->found_count == 0) /* "safe to format" is what a good end of a check means */
+    /* A check of no rolls must fail, because success means "safe to format". */
+    if (run->found_count == 0)
         return sl_fail(err, SL_E_MISSING, _("there are no rolls to check yet"));
-    if (run->worst != SL_OK && run->found_count > 1) /* "this card" is one of several */
+    /* The verdict says "this card", so add which of the cards is meant. */
+    if (run->worst != SL_OK && run->found_count > 1)
         return sl_fail(err, run->worst,
                        _("%s\n"
                          "  this is about the card of roll '%s'; rolls that are not safe to "
@@ -304,9 +312,9 @@ static sl_rc check_journal_and_rolls(struct check_run *run,
     return SL_OK;
 }
 
-/* ---- by a machine that may only write ---- */
+/* ---- Status on a capture machine, which cannot read the journal ---- */
 
-/* What waits in the spool, of whatever roll: nobody can tell them apart there. */
+/* Counts all objects in the spool, because the spool does not show which roll they belong to. */
 static sl_rc collect_spool_facts(const struct sl_production *prod, struct sl_verdict_facts *facts,
                                  struct sl_err *err)
 {
@@ -323,7 +331,8 @@ static sl_rc collect_spool_facts(const struct sl_production *prod, struct sl_ver
     return SL_OK;
 }
 
-/* It forgets a roll that is safe, and an unfinished one opens only with its card. */
+/* The verdict here is never "safe": a capture machine forgets a roll once it is safe, and needs the
+ * card to decrypt the state of an unfinished one. */
 static sl_rc report_from_local_state(const struct sl_production *prod, const char *query,
                                      sl_check_each *callback, void *ctx, struct sl_err *err)
 {
@@ -391,7 +400,8 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
     run.args = &args;
     run.sl = sl;
     run.prod = &prod;
-    run.result = calloc(1, sizeof *run.result); /* some 20 KiB */
+    /* The struct takes about 20 KiB, so it is not on the stack. */
+    run.result = calloc(1, sizeof *run.result);
     SL_TRY(sl_check_alloc(run.result, err));
     sl_rc rc = run.query != NULL ? find_rolls_by_number(&args, run.query, &run.card, err) : SL_OK;
     if (rc == SL_OK)

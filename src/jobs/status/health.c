@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Determines the health of a production from the same lists that `status` uses.
+ * Determines the health of a production from the same keeper listings that `status` uses.
  */
 #include "status/health.h"
 

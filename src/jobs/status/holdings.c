@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Finds out which shards each keeper has, without listing them all every time. A keeper that once
- * listed every shard has those of all rolls started until then; the ledger records this as one hash
- * over those rolls. A later roll counts if the keeper's copy was verified, by this home or by the
- * machine that offloaded it.
+ * listed every shard has those of all rolls started until then. The ledger, which is the key
+ * folder's record of verifications, stores this as one hash over those rolls. A later roll counts
+ * if the keeper's copy was verified, by this key folder or by the machine that offloaded it.
  */
 #include "status/holdings.h"
 
@@ -18,27 +18,30 @@
 #include "transfer/ledger.h"
 #include "transfer/ledger_verified.h"
 
-/* of 128 MiB: journal, lists and connections; the first: */
+/* The journal, the listings and the connections share this much of the 128 MiB budget. The next two
+ * limits are the journal's portion. */
 #define MEMORY_BYTES            (96u << 20)
 #define JOURNAL_BYTES           (32u << 20)
 #define JOURNAL_LOW_BYTES       (12u << 20)
-#define ROLLS_SINCE_LISTING_MAX 64u /* rolls since a list: with more it is read again */
+/* After more new rolls than this, a keeper is listed again. */
+#define ROLLS_SINCE_LISTING_MAX 64u
 #define LISTING_STATES          (SL_STATE_BIT(SL_COPY_ACCEPTED) | SL_STATE_BIT(SL_COPY_MISSING))
 
-/* ---- what the ledger knows ---- */
+/* ---- Earlier listings, as recorded in the key folder ---- */
 
-struct roll_summary { /* a roll */
+struct roll_summary {
     int64_t claimed_time;
     uint8_t last_part_hash[SL_SHA256_BYTES];
     uint32_t verified_keepers;
 };
 
 struct checkpoint {
-    struct roll_summary roll;            /* zero: before all of them */
-    uint8_t chain_hash[SL_SHA256_BYTES]; /* over the last parts of all rolls until this one */
+    struct roll_summary roll;            /* the newest roll included; all zeros if there is none */
+    uint8_t chain_hash[SL_SHA256_BYTES]; /* hash over the last parts of all rolls up to this one */
 };
 
-struct recent_checkpoints { /* as many as the ledger is asked about, the last one first */
+/* the checkpoints to look up in the record of earlier listings, newest first */
+struct recent_checkpoints {
     struct checkpoint items[ROLLS_SINCE_LISTING_MAX + 1];
     size_t count;
 };
@@ -83,7 +86,8 @@ static sl_rc compute_recent_checkpoints(const struct sl_journal *j, struct recen
     return sl_journal_status(j, err);
 }
 
-/* Who has proved all of it, by all that is known. */
+/* Returns a bit mask of the keepers whose copy of the whole roll is verified, according to the
+ * journal and this key folder. */
 static uint32_t get_verified_keepers(const struct sl_production *prod,
                                      const struct roll_summary *roll)
 {
@@ -93,8 +97,8 @@ static uint32_t get_verified_keepers(const struct sl_production *prod,
     return local.verified | (roll->verified_keepers & ~local.failed);
 }
 
-/* When each keeper had listed all that it should have; 0: it did not, or has lacked something
- * since. */
+/* Returns the time at which each keeper last listed all its shards. The time is 0 if it never did,
+ * or if it has lacked data since. */
 static void load_listing_times(const struct sl_production *prod,
                                const struct recent_checkpoints *recent, int64_t ret[SL_KEEPERS_MAX])
 {
@@ -120,7 +124,7 @@ static void load_listing_times(const struct sl_production *prod,
     }
 }
 
-/* No journey fails for it: what is not written down is listed again. */
+/* Errors are ignored: if a result is not saved, the keeper is simply listed again next time. */
 static void record_listing_results(const struct sl_production *prod,
                                    const struct checkpoint *newest, uint32_t complete,
                                    uint32_t incomplete)
@@ -149,7 +153,7 @@ void sl_holdings_invalidate(const struct sl_production *prod, const struct sl_jo
         record_listing_results(prod, &recent.items[0], 0, keepers);
 }
 
-/* ---- what keepers say ---- */
+/* ---- Querying the keepers ---- */
 
 struct holdings_query {
     struct sl_journal *j;
@@ -158,10 +162,11 @@ struct holdings_query {
     struct sl_keeper_location *locations;
     struct sl_table *complete_masks;
     struct sl_pack_runs packs;
-    struct sl_inventory_args inventory_args; /* for each keeper's list */
+    struct sl_inventory_args inventory_args; /* memory limit for each keeper's listing */
     int64_t listed_at[SL_KEEPERS_MAX];
-    struct sl_restore_missing_all gaps[SL_KEEPERS_MAX]; /* by its list, where: */
-    bool listed_now[SL_KEEPERS_MAX];                    /* it gave its list */
+    /* the shards missing from each keeper's listing; valid if `listed_now` is set */
+    struct sl_restore_missing_all gaps[SL_KEEPERS_MAX];
+    bool listed_now[SL_KEEPERS_MAX]; /* The keeper returned a full listing in this run. */
 };
 
 static sl_rc query_keeper(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
@@ -172,7 +177,8 @@ static sl_rc query_keeper(void *ctx, size_t keeper_index, unsigned worker, struc
     bool has_sample = false;
 
     (void)worker;
-    if (keeper == NULL) /* who was away is not waited for once more */
+    /* The keeper was unreachable when the journal was loaded, so do not wait for it again. */
+    if (keeper == NULL)
         return sl_fail(err, SL_E_RETRY, "%s", query->j->keepers[keeper_index].first_error);
     sl_keepers_describe_location(keeper, line, &query->locations[keeper_index]);
     if (!query->list_all && query->listed_at[keeper_index] != 0 &&
@@ -263,7 +269,7 @@ static sl_rc query_all_keepers(const struct sl_production *prod, struct holdings
 
     SL_TRY(compute_recent_checkpoints(query->j, &recent, err));
     load_listing_times(prod, &recent, query->listed_at);
-    /* somebody waits for these lists */
+    /* Use the interactive timeout, because the user is waiting for these listings. */
     sl_connector_set_timeout(connector, SL_TIMEOUT_INTERACTIVE);
     sl_connector_query_keepers(connector, &request, &results);
     (void)query->j->os->clock(query->j->os->self, &now);
@@ -273,8 +279,9 @@ static sl_rc query_all_keepers(const struct sl_production *prod, struct holdings
     return SL_OK;
 }
 
-/* Each name of a list is looked for: that is quicker in memory. A long journal gives its own back
- * first, for the holes that reading it left in the heap are of no use to keepers' threads. */
+/* Every name in a listing is looked up, which is faster in memory. A long journal first releases
+ * some of its memory, because the keepers' threads cannot use the gaps that loading it left in the
+ * heap. */
 static struct sl_inventory_args plan_listing_memory(const struct sl_production *prod,
                                                     const struct sl_journal *j)
 {

@@ -11,8 +11,8 @@
 #include "context/production.h"
 #include "keeper/keeper.h"
 
-/* Fill s->lines and s->keepers, which already have their names, with each keeper's details and
- * contents, and *survey with what it needs to know. With `list_all`, every keeper is listed,
+/* Fill status->lines and status->keepers, which already have their names, with each keeper's
+ * details and contents, and *survey with its inputs. With `list_all`, every keeper is listed,
  * whatever is already known. *complete_masks gets a bit mask for each trusted roll, with bit i set
  * if keeper i lists all of it. The caller clears *survey and *complete_masks, even after a
  * failure. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Matches rolls by name and recalls their verification results, for `check`, `status`, `report` and
- * `repair`.
+ * Matches rolls by name and looks up their earlier verification results, for `check`, `status`,
+ * `report` and `repair`.
  */
 #include "status/roll_lookup.h"
 
@@ -14,21 +14,23 @@
 #include "keeper/keeper.h"
 #include "restore/restore.h"
 
-/* "A001" means every roll of that name, "A001~2" too: whoever asks whether a card may be formatted
- * cannot know that it was offloaded twice, the first time perhaps before the last clip. */
+/* "A001" matches every roll of that name, including "A001~2". A user who asks whether a card is
+ * safe may not know that it was offloaded twice, the first time perhaps without its last clip. */
 static bool roll_name_matches(const char *name, const char *query)
 {
     size_t len = strlen(query);
 
-    if (len > 2 && strcmp(query + len - 2, "~1") == 0) /* the first alone */
+    /* The suffix "~1" selects only the first roll of that name. */
+    if (len > 2 && strcmp(query + len - 2, "~1") == 0)
         return strlen(name) == len - 2 && strncmp(name, query, len - 2) == 0;
     return strncmp(name, query, len) == 0 &&
            (name[len] == '\0' || (name[len] == '~' && name[len + 1] != '\0' &&
                                   strspn(name + len + 1, "0123456789") == strlen(name + len + 1)));
 }
 
-/* "camera/A001", "A001", or the number of one that cannot be read here. "camera/A001" also means
- * "camera-2/A001": the card may have been offloaded again after the locker was replaced. */
+/* The query is "camera/A001", "A001", or the number of a roll in a locked locker. "camera/A001"
+ * also matches "camera-2/A001", because the card may have been offloaded again after the locker was
+ * replaced. */
 bool sl_roll_lookup_matches(const struct sl_journal *j, const struct sl_roll *roll,
                             const char *query)
 {
@@ -66,8 +68,9 @@ uint32_t sl_roll_lookup_keepers_on_cards(const struct sl_os *os, const struct sl
     return ret;
 }
 
-/* Who does not even list what it has proved has lost it since, or was never given it: a spool from
- * which something was lost looks like one that was sent. Whose list cannot be read says nothing. */
+/* A keeper that does not list a verified shard has lost it, or never received it: a spool that lost
+ * data looks like one that was sent. Such a keeper does not count, and neither does one whose
+ * listing fails. */
 sl_rc sl_roll_lookup_known_verdict(const struct sl_audit_args *args, const struct sl_roll *roll,
                                    struct sl_checked *ret, struct sl_err *err)
 {

@@ -15,23 +15,25 @@
 #include "restore/restore.h"
 #include "status/same_card.h"
 
-#define FILES_MAX (1u << 18) /* of all rolls of the name together */
+#define FILES_MAX (1u << 18) /* limit on the files of all rolls with one name together */
 
-/* Cameras write small files alike on every card. On one card they also have one time, and that may
- * be some quarters of an hour off, as a disk without time zones is read here or there. */
+/* Cameras write identical small files on every card, so a small file's time is compared too. Times
+ * are compared modulo 15 minutes, because a file system without time zones gives different times in
+ * different zones. */
 #define SMALL_FILE_BYTES (1u << 20)
 #define QUARTER_HOUR_S   900
 
-struct card_file { /* a file of a card */
+struct card_file {
     uint64_t name_hash, size;
-    uint64_t content_hash; /* 0: not known to its end */
+    uint64_t content_hash; /* 0 if the manifest line does not reach the end of the file */
     size_t roll;
 };
 
 struct roll_groups {
-    struct grouped_roll { /* of the rolls by one name */
-        size_t roll;      /* its index */
-        size_t group;     /* the first of them that is of its card */
+    /* one of the rolls that share a name */
+    struct grouped_roll {
+        size_t roll;  /* the roll's index in the journal */
+        size_t group; /* Rolls from the same card have the same group number. */
     } * rolls;
     size_t count, roll_capacity, current_roll;
     struct card_file *files;
@@ -92,7 +94,8 @@ static int compare_card_files(const void *a, const void *b)
     return x->content_hash < y->content_hash ? -1 : x->content_hash > y->content_hash;
 }
 
-/* Of files with one name and one length those of unknown content stand first. */
+/* Among files with the same name and size, those with unknown content are sorted first, and match
+ * all the others. */
 static void merge_groups_sharing_files(struct roll_groups *groups)
 {
     size_t first = 0;
@@ -110,7 +113,8 @@ static void merge_groups_sharing_files(struct roll_groups *groups)
     }
 }
 
-/* Read what the roll at hand had of its card. SL_E_MISSING: nothing that could tell. */
+/* Collects the card's files from the current roll's manifest. Returns SL_E_MISSING if they cannot
+ * identify the card: the locker is locked, or there are no files or too many. */
 static sl_rc read_roll_manifest(struct roll_groups *groups, const struct sl_audit_args *args,
                                 const struct sl_roll *roll, struct sl_err *err)
 {
@@ -147,7 +151,8 @@ static sl_rc group_rolls_by_card(struct roll_groups *groups, const struct sl_aud
     return SL_OK;
 }
 
-/* Those that people call as they call `roll`, which is number *target_index of them. */
+/* Collects the rolls with the same name as `roll`. *target_index receives the position of `roll`
+ * among them. */
 static sl_rc find_same_name_rolls(struct roll_groups *groups, const struct sl_journal *j,
                                   const struct sl_roll *roll, size_t *target_index,
                                   struct sl_err *err)

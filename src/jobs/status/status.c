@@ -28,17 +28,18 @@
 #include "status/roll_lookup.h"
 #include "transfer/spool.h"
 
-/* ---- every roll: how much it is, and whether it is safe; no locker is opened for it ---- */
+/* ---- Each roll's size and verdict, found without unlocking a locker ---- */
 
-struct roll_assessment { /* of a roll */
+struct roll_assessment {
     uint64_t max_bytes;
     struct sl_audit_roll_summary verdict;
 };
 
 struct sl_status_rolls {
     const struct sl_status *status;
-    struct sl_journal *journal;     /* NULL: this home only writes */
-    struct sl_table complete_masks; /* see sl_holdings_query_keepers() */
+    struct sl_journal *journal; /* NULL if this key folder can only write */
+    /* for each trusted roll, a bit mask of the keepers that list all of it */
+    struct sl_table complete_masks;
     struct sl_table assessments;
     struct sl_survey survey;
     struct sl_health health;
@@ -59,8 +60,8 @@ static uint32_t get_intact_keepers(const struct sl_status_rolls *rolls, size_t r
            ~sl_table_get_number(&rolls->survey.distrusted, roll_index);
 }
 
-/* A home that cannot read the roll knows only its packs, and those of earlier rolls that it refers
- * to. */
+/* A key folder that cannot read the roll knows only its packs, and the packs of earlier rolls that
+ * it refers to. Their total size is an upper bound. */
 static sl_rc estimate_max_roll_size(const struct sl_journal *j, const struct sl_roll *roll,
                                     uint64_t *max_bytes, struct sl_err *err)
 {
@@ -209,7 +210,7 @@ sl_rc sl_status_exposure(const struct sl_status_rolls *rolls, struct sl_exposure
                                   : SL_OK;
 }
 
-/* ---- all else ---- */
+/* ---- The status of the spool, the trustees and the journal ---- */
 
 static sl_rc count_spooled_and_unfinished(const struct sl_production *prod,
                                           struct sl_status *status, struct sl_err *err)
@@ -228,7 +229,8 @@ static sl_rc count_spooled_and_unfinished(const struct sl_production *prod,
     return sl_state_count(prod->home, prod->vault, &status->unfinished, err);
 }
 
-/* A home that only writes can tell who answers, and no more. */
+/* A key folder that can only write learns which keepers are reachable, and nothing about their
+ * contents. */
 static void fill_keeper_reachability(struct sl_status *status)
 {
     for (unsigned i = 0; i < status->keeper_count; i++) {
@@ -246,7 +248,8 @@ static bool can_decrypt_entry(struct sl_journal *j, const struct sl_journal_entr
     return sl_journal_decrypt_body(j, e, &body, NULL) != SL_E_REFUSED;
 }
 
-/* Requests that wait: for this trustee's answer, or for answers to this person. */
+/* For a trustee, counts the requests that they have not answered. For anybody else, counts their
+ * own requests for lockers that are still locked. */
 static unsigned count_pending_requests(const struct sl_vault *v, struct sl_journal *j)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
@@ -265,8 +268,9 @@ static unsigned count_pending_requests(const struct sl_vault *v, struct sl_journ
                                        e->fields->subject_hash, sizeof e->fields->subject_hash) &&
                 sl_constant_time_equal(j->control.at[k].fields->author.key, own_key,
                                        sizeof own_key);
+        /* Skip a request that is encrypted to an earlier or later group of trustees. */
         if (v->role == SL_ROLE_TRUSTEE && !answered && v->successors.quorum_bytes > 0)
-            answered = !can_decrypt_entry(j, e); /* the trustees before, or after, were asked */
+            answered = !can_decrypt_entry(j, e);
         bool is_own_request =
             sl_constant_time_equal(e->fields->author.key, own_key, sizeof own_key) &&
             e->locker >= 0 && v->locker_identities[e->locker] == NULL;
@@ -275,6 +279,7 @@ static unsigned count_pending_requests(const struct sl_vault *v, struct sl_journ
     return count;
 }
 
+/* Lists the trustees who handed their share over to more than one group of successors (DEAL-7). */
 static void list_conflicting_dealers(const struct sl_journal *j, struct sl_status *status)
 {
     const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
@@ -359,8 +364,9 @@ static void fill_journal_counts(const struct sl_journal *j, struct sl_status *st
         status->foreign_slips += j->keepers[i].unrecognised;
 }
 
-/* What a raid would leave is the same for all rolls that the same keepers have. No command
- * can complete a roll that was given up, so its gaps must not lead to advice (REPAIR-12). */
+/* A raid has the same effect on all rolls that the same keepers hold, so each set of keepers is
+ * evaluated once. No command can complete a roll that was given up as lost, so its missing shards
+ * must not lead to advice (REPAIR-12). */
 static sl_rc compute_raid_outcomes(struct sl_status *status, const struct sl_status_rolls *rolls,
                                    struct sl_err *err)
 {
@@ -389,7 +395,8 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
                                  struct sl_err *err)
 {
     SL_TRY(sl_production_load_journal(sl, prod, list_all, &rolls->journal, err));
-    fill_production_settings(prod, status); /* the journal may have added or moved keepers */
+    /* Read the settings again, because the journal may have added or moved keepers. */
+    fill_production_settings(prod, status);
     fill_journal_counts(rolls->journal, status);
     SL_TRY(sl_duplicate_names_count(rolls->journal, &status->namesakes, err));
     SL_TRY(fill_trustee_status(prod, rolls->journal, status, err));
@@ -446,7 +453,7 @@ sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool list_all,
     return collect_and_show_status(sl, at, list_all, &status, show, ctx, err);
 }
 
-/* ---- with all rolls at once ---- */
+/* ---- The status with all rolls in one array ---- */
 
 static sl_rc copy_rolls_into_status(void *ctx, const struct sl_status *status,
                                     const struct sl_status_rolls *rolls, struct sl_err *err)
@@ -477,12 +484,14 @@ static sl_rc collect_status_with_rolls(struct sl *sl, const struct sl_home_at *a
     return rc;
 }
 
+/* Returns the status from a new, full listing of every keeper. */
 sl_rc sl_status_of(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                    struct sl_err *err)
 {
     return collect_status_with_rolls(sl, at, true, ret, err);
 }
 
+/* Returns the status, relying on the keepers' earlier listings where possible. */
 sl_rc sl_status_known(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                       struct sl_err *err)
 {
