@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 
+/* Returns row `index` of the table of kinds of abuse, or false after the last row. */
 bool sl_record_act_at(size_t index, struct sl_record_act *ret)
 {
     const struct sl_record_act acts[] = {

@@ -12,7 +12,7 @@
 #include "context/stream.h"
 #include "testimony/internal.h"
 
-#define DEFAULT_LOCKER "notes" /* the locker that most have for this */
+#define DEFAULT_LOCKER "notes" /* the locker that most productions use for testimony */
 
 sl_rc sl_testimony_default_locker(const struct sl_vault *v, const char **name, struct sl_err *err)
 {
@@ -36,7 +36,7 @@ struct add_run {
     struct sl_production_state state;
     char about[SL_RECORD_ID_TEXT], home_path[SL_PATH_MAX + 1];
     int locker;
-    bool locker_checked; /* `locker` is known not to be exposed */
+    bool locker_checked; /* It has been checked that the key of `locker` is not marked as stolen. */
     enum sl_testimony_audience audience;
     struct sl_age_recipient recipient;
     sl_record_each_added *callback;
@@ -57,7 +57,8 @@ static bool is_full_id(const char *text)
            strspn(text, "0123456789abcdef") == SL_RECORD_ID_TEXT - 1;
 }
 
-/* Whoever cannot read what was told has to say the whole id. */
+/* Expands the id given with --about. A user who cannot read the testimonies must give all of its
+ * digits. */
 static sl_rc resolve_about_option(struct add_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_entries) entries = { 0 };
@@ -83,7 +84,7 @@ static sl_rc resolve_about_option(struct add_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* A kit knows neither quorum nor persons: it tells a locker. */
+/* A kit knows neither the trustees nor the members, so it can submit only to a locker. */
 static sl_rc choose_audience(struct add_run *run, struct sl_err *err)
 {
     const char *reader = run->job->reader;
@@ -155,7 +156,8 @@ static sl_rc submit_draft(struct add_run *run, struct sl_testimony_draft *draft,
     return rc;
 }
 
-/* In one chat may stand the letters of several people: each is a text, with its own consent. */
+/* One saved chat may contain the encrypted testimonies of several people. Each is submitted
+ * separately, because each needs its own consent. */
 static sl_rc submit_all_in_message(struct add_run *run, struct sl_testimony_draft *draft,
                                    struct sl_err *err)
 {
@@ -186,7 +188,8 @@ static sl_rc submit_encrypted_file(struct add_run *run, const char *path, struct
     return submit_all_in_message(run, &draft, err);
 }
 
-/* Everything is read before anything is told: what is wrong with one file, nobody told. */
+/* All unencrypted inputs are read before any is submitted, so an error in one of them leaves no
+ * partial testimony. */
 static sl_rc submit_plain_inputs(struct add_run *run, const bool *encrypted, struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_draft) draft = { 0 };
@@ -204,12 +207,14 @@ static sl_rc submit_plain_inputs(struct add_run *run, const bool *encrypted, str
     return has_input ? submit_all_in_message(run, &draft, err) : SL_OK;
 }
 
+/* Submits the inputs as one or more testimonies. */
 sl_rc sl_record_tell(struct sl *sl, const struct sl_record_add *job, sl_record_each_added *callback,
                      void *ctx, struct sl_err *err)
 {
     AUTO_ADD_RUN run = { .sl = sl, .job = job, .callback = callback, .ctx = ctx };
     bool encrypted[SL_ATTACHMENTS_MAX] = { 0 };
-    bool any_plain = job->file_count == 0 && job->typed; /* a pipe may bring encrypted text */
+    /* Input from a pipe may turn out to be encrypted, so only a terminal counts as plain. */
+    bool any_plain = job->file_count == 0 && job->typed;
 
     if (job->file_count > SL_ATTACHMENTS_MAX)
         return sl_fail(err, SL_E_USAGE,

@@ -26,6 +26,8 @@ static bool has_kind(const struct sl_testimony_entry *item, const char *kind)
     return sl_view_is(item->kind, kind);
 }
 
+/* Collects the testimony's attachments, and notes whether another trusted testimony has the same
+ * id. */
 static void link_related_entries(const struct sl_testimony_entries *entries,
                                  struct sl_testimony_item *testimony)
 {
@@ -47,7 +49,7 @@ sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
     *ret = (struct sl_testimony_list){ .at = calloc(entries->count + 1, sizeof *ret->at) };
     SL_TRY(sl_check_alloc(ret->at, err));
     for (size_t i = 0; i < entries->count; i++) {
-        /* TELL-6: others are shown */
+        /* Every other kind of entry is listed as a testimony, even an unknown kind (TELL-6). */
         if (has_kind(&entries->at[i], "file") || has_kind(&entries->at[i], "sorted"))
             continue;
         struct sl_testimony_item *testimony = &ret->at[ret->count++];
@@ -58,13 +60,14 @@ sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
     return SL_OK;
 }
 
-/* Of several by one name ("told-...~2") it is one whose file has the right hash: who fetches it
- * looks. */
+/* Several rolls may have the same name ("told-...~2"). The caller finds the right one by fetching
+ * the attachment and comparing its hash. */
 bool sl_testimony_attachment_roll(const struct sl_journal *j, const struct sl_testimony_entry *file,
                                   size_t nth, struct sl_roll *ret)
 {
     struct sl_view name = sl_testimony_get_field(&file->content, "roll");
-    /* Its text was told to others than read the locker in which it lies. */
+    /* An attachment with its own encryption belongs to a testimony for a person or the trustees,
+     * and may be stored in any locker. */
     const bool encrypted = sl_testimony_get_field(&file->content, "sealed").len > 0;
 
     for (int locker = 0; name.len > 0 && locker < (int)j->vault->locker_count; locker++) {

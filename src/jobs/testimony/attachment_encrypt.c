@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encrypts the attachments of a testimony that is addressed to particular readers instead of a
- * locker. The encrypted files wait in the home, and the upload then encrypts them again to the
- * locker, like all files.
+ * locker. The encrypted files wait in the key folder, and the upload then encrypts them again to
+ * the locker, like all files.
  */
 #include <fcntl.h>
 #include <stdio.h>

@@ -15,15 +15,16 @@
 #include "testimony/export_output.h"
 #include "testimony/internal.h"
 
-#define PLAIN_MAX (SL_AGE_STREAM_SLACK + ((size_t)8 << 20)) /* more than keepers give at once */
+/* This is more than a restore delivers in one call. */
+#define PLAIN_MAX (SL_AGE_STREAM_SLACK + ((size_t)8 << 20))
 
-struct attachment_fetch {            /* on its way out */
-    struct sl_export_output *output; /* NULL: it is only hashed */
+struct attachment_fetch {
+    struct sl_export_output *output; /* NULL if the attachment is only hashed */
     const char *name;
     const struct sl_testimony_entry *file;
-    struct sl_age_identity *identity; /* of who opens its text */
+    struct sl_age_identity *identity; /* the private key that decrypts the testimony */
     struct sl_sha256 *hash;
-    struct sl_age_reader *reader; /* NULL: it is not sealed besides */
+    struct sl_age_reader *reader; /* NULL if the attachment has no extra layer of encryption */
     struct sl_buf plain;
 };
 
@@ -135,7 +136,8 @@ static sl_rc fetch_from_roll(struct sl_testimony_record *record,
                                           .roll = roll,
                                           .path = sl_view_of(path),
                                           .low_memory = record->prod.low_memory };
-    struct sl_restored *result = calloc(1, sizeof *result); /* some 15 KiB */
+    /* The struct takes about 15 KiB, so it is not on the stack. */
+    struct sl_restored *result = calloc(1, sizeof *result);
     SL_TRY(sl_check_alloc(result, err));
     sl_rc rc = sl_restore_stream_file(&args, &sink, result, err);
     free(result);
@@ -144,8 +146,8 @@ static sl_rc fetch_from_roll(struct sl_testimony_record *record,
     return rc == SL_OK ? rc : sl_note(err, rc, _("fetching '%s'"), name);
 }
 
-/* Any key that writes can give a roll the same name. Of several, the one with the right file is
- * found first, because nothing can be taken back from a bundle. */
+/* Any writer can create another roll with the same name. If there are several, the right one is
+ * found by its hash before anything is written, because written output cannot be undone. */
 sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
                                     const struct sl_testimony_entry *file,
                                     struct sl_export_output *output, const char *name,
@@ -167,7 +169,8 @@ sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
     return fetch_from_roll(record, file, &roll, output, name, err);
 }
 
-/* Whoever could write the entry chose the name: it must stay one. */
+/* The entry's writer chose the name and may be hostile. Only NUMBER.EXTENSION is accepted, so that
+ * the name cannot be a path. */
 bool sl_testimony_attachment_name(const struct sl_testimony_entry *file,
                                   char ret[SL_ATTACHMENT_NAME_TEXT])
 {

@@ -13,20 +13,20 @@
 #include "base/message.h"
 #include "context/library_state.h"
 
-/* days from the beginning of the count in solar_hijri_to_day_number() to 1970-01-01 */
+/* days from the origin of the Solar Hijri formula below to 1970-01-01 */
 #define SOLAR_EPOCH      719528
-#define DATE_FIELDS      3u /* year, month, day */
+#define DATE_FIELDS      3u /* A date has a year, a month and a day. */
 #define DAY_S            86400L
-#define UTC_OFFSET_MAX_S (14 * 3600L) /* no time zone is further ahead of UTC */
+#define UTC_OFFSET_MAX_S (14 * 3600L) /* No time zone is further ahead of UTC. */
 
-/* ---- to the number of a day ---- */
+/* ---- Converting a date to a day number ---- */
 
 static long gregorian_to_day_number(int year, int month, int day)
 {
     static const int days_before_month[] = {
         0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334
     };
-    const long past_years = year - 1; /* whole years */
+    const long past_years = year - 1;
     const bool leap = (year % 4 == 0 && year % 100 != 0) || year % 400 == 0;
 
     return 365 * past_years + past_years / 4 - past_years / 100 + past_years / 400 +
@@ -48,7 +48,7 @@ static long first_day_of_next_month(day_number_fn *to_days, int year, int month)
     return month == 12 ? to_days(year + 1, 1, 1) : to_days(year, month + 1, 1);
 }
 
-/* ---- and back ---- */
+/* ---- Converting a day number to a date ---- */
 
 static void format_day_number(day_number_fn *to_days, int year, long day_number,
                               char ret[SL_RECORD_DAY])
@@ -65,9 +65,10 @@ static void format_day_number(day_number_fn *to_days, int year, long day_number,
                    (unsigned)(day_number - to_days(year, month, 1) + 1) % 100u);
 }
 
-/* ---- what was typed ---- */
+/* ---- Parsing dates ---- */
 
-/* Up to three numbers, parted by one sign each; a month and a day have two digits at most. */
+/* Parses up to three numbers with one separator between each two. The month and the day have at
+ * most two digits. */
 static bool parse_date_fields(const char *text, int ret[DATE_FIELDS], size_t *count)
 {
     struct sl_view rest = sl_view_of(text);
@@ -105,6 +106,8 @@ static sl_rc fail_invalid_date(const char *text, struct sl_err *err)
                    text);
 }
 
+/* Parses a day, a month or a year in either calendar, and returns its first and last day as
+ * Gregorian dates. */
 sl_rc sl_record_days(const char *text, char first[SL_RECORD_DAY], char last[SL_RECORD_DAY],
                      struct sl_err *err)
 {
@@ -131,7 +134,7 @@ sl_rc sl_record_days(const char *text, char first[SL_RECORD_DAY], char last[SL_R
     return SL_OK;
 }
 
-/* The number of a day that is written as 2026-05-14. */
+/* Converts a date such as 2026-05-14 to the number of days since 1970-01-01. */
 static bool parse_gregorian_date(const char *day, int *year, long *ret)
 {
     int fields[DATE_FIELDS] = { 0 };
@@ -160,6 +163,7 @@ sl_rc sl_record_days_ahead(struct sl *sl, const char *day, long *ret, struct sl_
     return SL_OK;
 }
 
+/* Converts a Gregorian date to the Solar Hijri calendar. */
 void sl_record_solar(const char *day, char ret[SL_RECORD_DAY])
 {
     long day_number = 0;

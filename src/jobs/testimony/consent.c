@@ -9,7 +9,7 @@
 
 #include "base/message.h"
 
-#define SEQUENCE_MAX (UINT64_MAX - 1) /* the largest that sl_view_number() reads */
+#define SEQUENCE_MAX (UINT64_MAX - 1) /* the largest number that sl_view_number() can parse */
 
 void sl_consent_reviews_clear(struct sl_consent_reviews *reviews)
 {
@@ -22,7 +22,7 @@ uint64_t sl_consent_next_sequence(uint64_t sequence)
     return sequence < SEQUENCE_MAX ? sequence + 1 : SEQUENCE_MAX;
 }
 
-/* ---- one sorting ---- */
+/* ---- Reading one review ---- */
 
 static bool list_contains(struct sl_view list, const char *value)
 {
@@ -50,20 +50,22 @@ unsigned sl_consent_parse(const char *list)
     return parse_consent_list(sl_view_of(list));
 }
 
-/* TELL-15: its writer could not look up the text. */
+/* A reviewer who could not look up the testimony names it by a prefix of its id. Such a review can
+ * only reduce consent (TELL-15). */
 static bool is_withdrawal_by_prefix(const struct sl_testimony_entry *review)
 {
     return sl_testimony_get_field(&review->content, "prefix").len > 0;
 }
 
-/* DEED-32: an accepted review by an untrusted key replaces nothing, and allows nothing new. */
+/* A review by an untrusted key that the administrator has accepted replaces nothing, and allows
+ * nothing new (DEED-32). */
 static bool can_only_restrict_consent(const struct sl_testimony_entry *review)
 {
     return is_withdrawal_by_prefix(review) || review->decision == SL_ACCEPTED;
 }
 
-/* Whoever has seized a kit can write texts: nothing is allowed of one that nobody has spoken about
- * with its author. */
+/* Anyone who seizes a kit can submit a false testimony. A review therefore allows nothing unless
+ * the reviewer spoke with the author or a colleague, or the facts are public. */
 static unsigned get_allowed_consent(const struct sl_testimony_entry *review)
 {
     if (!is_withdrawal_by_prefix(review) && !field_contains(review, "heard", "self") &&
@@ -72,7 +74,7 @@ static unsigned get_allowed_consent(const struct sl_testimony_entry *review)
     return parse_consent_list(sl_testimony_get_field(&review->content, "may"));
 }
 
-/* Whether or not its author is trusted. */
+/* This test ignores whether the review's author is trusted. */
 static bool is_review_of(const struct sl_testimony_entry *item,
                          const struct sl_testimony_entry *text)
 {
@@ -87,13 +89,14 @@ static bool is_review_of(const struct sl_testimony_entry *item,
            memcmp(prefix.at, text->id.at, prefix.len) == 0;
 }
 
-/* It names neither its text nor the sortings that it replaces. */
+/* Such a review has neither the fingerprint of its testimony nor a list of the reviews that it
+ * replaces. */
 static bool has_only_sequence_number(const struct sl_consent_review *review)
 {
     return sl_testimony_get_field(&review->item->content, "text").len == 0;
 }
 
-/* ---- which are current ---- */
+/* ---- Finding the current reviews ---- */
 
 static int compare_by_sequence(const void *a, const void *b)
 {
@@ -132,7 +135,8 @@ static bool id_list_contains_review(struct sl_view after, const struct sl_consen
            memmem(after.at, after.len, review->item->id.at, review->item->id.len) != NULL;
 }
 
-/* TELL-8 */
+/* A review replaces exactly the reviews that its field "after" lists, and only if its sequence
+ * number follows theirs (TELL-8). */
 static void replace_listed_reviews(struct sl_consent_reviews *reviews,
                                    struct sl_consent_review *review)
 {
@@ -156,7 +160,8 @@ static void replace_listed_reviews(struct sl_consent_reviews *reviews,
         old->replaced |= old != review && id_list_contains_review(after, old);
 }
 
-/* TELL-9. Nothing shows what its writer saw, so it does not undo a withdrawal that lists its own
+/* A review with only a sequence number replaces those with lower numbers (TELL-9). Nothing shows
+ * which of them its writer saw, so it never replaces a withdrawal that lists its own
  * predecessors. */
 static void replace_earlier_reviews(struct sl_consent_reviews *reviews,
                                     struct sl_consent_review *review)
@@ -190,10 +195,10 @@ sl_rc sl_consent_get_current_reviews(const struct sl_testimony_entries *entries,
     return SL_OK;
 }
 
-/* ---- what they allow ---- */
+/* ---- The consent that the current reviews give ---- */
 
-/* TELL-7: the writers of current sortings knew nothing of each other, and one may have heard the
- * author say no. */
+/* The consent is only what all current reviews allow. Their writers did not know of each other, and
+ * one may have heard the author refuse (TELL-7). */
 sl_rc sl_consent_apply_reviews(const struct sl_testimony_entries *entries,
                                struct sl_testimony_item *testimony, struct sl_err *err)
 {
@@ -211,7 +216,8 @@ sl_rc sl_consent_apply_reviews(const struct sl_testimony_entries *entries,
         const bool applies = has_fingerprint || has_only_sequence_number(review) ||
                              field_contains(review->item, "text", SL_CONSENT_EVERY_TEXT);
         all_have_fingerprint &= has_fingerprint;
-        consent &= applies ? get_allowed_consent(review->item) : 0; /* TELL-10 */
+        /* A review with another testimony's fingerprint allows nothing (TELL-10). */
+        consent &= applies ? get_allowed_consent(review->item) : 0;
         testimony->withdrawn |= review->withdraws;
         if (applies && !can_only_restrict_consent(review->item) &&
             (displayed == NULL || review->in_sequence || !displayed->in_sequence))
@@ -226,14 +232,15 @@ sl_rc sl_consent_apply_reviews(const struct sl_testimony_entries *entries,
     return SL_OK;
 }
 
-/* A repeated withdrawal is one, too: the first may not have reached enough keepers. */
+/* Repeating a withdrawal also counts as a withdrawal, because the first may not have reached enough
+ * keepers. */
 bool sl_consent_is_withdrawal(const struct sl_testimony_item *testimony, unsigned consent)
 {
     return consent == 0 || (testimony->consent & ~consent) != 0 ||
            (testimony->withdrawn && consent == testimony->consent);
 }
 
-/* ---- withdrawals by revoked and unknown keys (DEED-32) ---- */
+/* ---- Withdrawals of consent by revoked and unknown keys (DEED-32) ---- */
 
 /* A colleague may have reviewed the testimony again while this review was still trusted. */
 static bool is_superseded(const struct sl_testimony_entries *entries,

@@ -1,25 +1,27 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decides which reviews (`sorted` entries) of a testimony are current, and what they allow together
- * (TELL-7 to TELL-9). A review replaces only those that its writer saw, so no number chosen in
- * advance can outrank a later withdrawal of consent.
+ * Decides which reviews of a testimony are current, and what they allow together (TELL-7 to
+ * TELL-9). A review replaces only those that its writer saw, so no sequence number (the field
+ * "turn") chosen in advance can outrank a later withdrawal of consent.
  */
 #pragma once
 
 #include "testimony/internal.h"
 
-/* as the value of the field `text`: every testimony with this id */
+/* A review with this value in its field "text" applies to every testimony with that id. */
 #define SL_CONSENT_EVERY_TEXT "all"
 
 struct sl_consent_review {
     const struct sl_testimony_entry *item;
     uint64_t sequence;
-    bool in_sequence; /* its turn follows from the earlier reviews; otherwise it replaces nothing */
-    bool withdraws;   /* it refuses consent, or withdraws part of it */
+    /* Its sequence number follows from the earlier reviews; otherwise it replaces nothing. */
+    bool in_sequence;
+    bool withdraws; /* it refuses consent, or withdraws part of it */
     bool replaced;
 };
 
-struct sl_consent_reviews { /* in ascending order of turn */
+/* in ascending order of sequence number */
+struct sl_consent_reviews {
     struct sl_consent_review *at;
     size_t count, capacity;
 };
@@ -31,21 +33,21 @@ sl_rc sl_consent_get_current_reviews(const struct sl_testimony_entries *entries,
                                      struct sl_consent_reviews *ret, struct sl_err *err);
 void sl_consent_reviews_clear(struct sl_consent_reviews *reviews);
 
-/* The turn (sequence number) for a review that replaces one with this turn. */
+/* Returns the sequence number for a review that replaces one with this number. */
 uint64_t sl_consent_next_sequence(uint64_t sequence);
 
-/* Fill in the members of `testimony` that come from its reviews. Clear `twice` if the reviews
- * identify this particular testimony. */
+/* Fill in the members of `testimony` that come from its reviews. Clear `duplicate_id` if the
+ * reviews identify this particular testimony. */
 sl_rc sl_consent_apply_reviews(const struct sl_testimony_entries *entries,
                                struct sl_testimony_item *testimony, struct sl_err *err);
 
-/* Convert a list such as "court,fund" to SL_MAY_ bits. */
+/* Convert a list such as "court,fund" to bits such as SL_CONSENT_COURT. */
 unsigned sl_consent_parse(const char *list);
-/* Whether setting the testimony's consent to `consent` is a withdrawal. */
+/* Whether changing the testimony's consent to `consent` is a withdrawal. */
 bool sl_consent_is_withdrawal(const struct sl_testimony_item *testimony, unsigned consent);
 
-/* SL_E_REFUSED, with advice: a revoked or unknown key withdrew some of the consent `consent`, and
- * the administrator has not decided whether that counts. */
+/* SL_E_REFUSED, with advice: a revoked or unknown key withdrew some of `consent`, and the
+ * administrator has not decided whether that counts. */
 sl_rc sl_consent_check_undecided(const struct sl_testimony_entries *entries,
                                  const struct sl_testimony_item *testimony, unsigned consent,
                                  struct sl_err *err);

@@ -18,10 +18,10 @@
 #include "testimony/internal.h"
 #include "text/text.h"
 
-#define TEXT_READ_MAX     (1u << 20) /* of a file that may be a text; larger ones are none */
+#define TEXT_READ_MAX     (1u << 20) /* A larger file is never treated as text. */
 #define EXTENSION_MAX     8u
 #define CHUNK_BYTES       (1u << 20)
-#define TERMINAL_LINE_MAX 4095u /* bytes, without its end */
+#define TERMINAL_LINE_MAX 4095u /* bytes in a terminal's line, without the newline */
 
 sl_rc sl_testimony_draft_new(struct sl *sl, const struct sl_vault *v, int locker, const char *about,
                              const char *ram_dir, struct sl_testimony_draft *ret,
@@ -54,9 +54,10 @@ void sl_testimony_draft_clear(struct sl_testimony_draft *draft)
     *draft = (struct sl_testimony_draft){ 0 };
 }
 
-/* ---- files ---- */
+/* ---- Attachments ---- */
 
-/* "jpg" of "Summons.JPG": the name itself would say whose it is. */
+/* Returns "jpg" for "Summons.JPG". The rest of the name is dropped, because it could identify the
+ * witness. */
 static void get_safe_extension(const char *path, char ret[EXTENSION_MAX + 1])
 {
     const char *slash = strrchr(path, '/'), *dot = strrchr(path, '.');
@@ -100,8 +101,9 @@ static sl_rc append_attachment(struct sl_testimony_draft *draft, const char *pat
     return SL_OK;
 }
 
-/* The files of a statement lie in the home once more, sealed (attachment_encrypt.c): better said
- * now than after an hour of reading. Where the disk does not tell, writing will. */
+/* A statement's attachments need space for encrypted copies in the key folder
+ * (attachment_encrypt.c). Checking now avoids a failure after an hour of reading. If the free space
+ * is unknown, the write will report a full disk. */
 static sl_rc check_space_for_encryption(const struct sl_testimony_draft *draft,
                                         const struct sl_stream_in *in, struct sl_err *err)
 {
@@ -111,7 +113,8 @@ static sl_rc check_space_for_encryption(const struct sl_testimony_draft *draft,
 
     if (draft->audience == SL_AUDIENCE_LOCKER)
         return SL_OK;
-    for (size_t i = 0; i < draft->file_count; i++) /* this one counts as empty yet */
+    /* The current file still has size 0 in this list, so it is not counted twice. */
+    for (size_t i = 0; i < draft->file_count; i++)
         bytes += draft->files[i].bytes;
     SL_AUTO_FD home = { os, os->open(os->self, SL_OS_CWD, draft->source_dir, O_RDONLY | O_DIRECTORY,
                                      0, 0) };
@@ -125,7 +128,8 @@ static sl_rc check_space_for_encryption(const struct sl_testimony_draft *draft,
                    sl_amount_format(space.free_bytes).text);
 }
 
-/* Its hash stands in what is told; a film is read once more when it is sealed. */
+/* The hash is submitted with the testimony, before the upload. Even a long video is therefore read
+ * twice: here, and when it is encrypted. */
 sl_rc sl_testimony_hash_attachment(struct sl_testimony_draft *draft,
                                    struct sl_testimony_attachment *file, struct sl_err *err)
 {
@@ -195,7 +199,7 @@ sl_rc sl_testimony_create_ram_file(struct sl_testimony_draft *draft, const char 
     return *fd >= 0 ? SL_OK : sl_fail_errno(err, _("cannot store the testimony in memory"));
 }
 
-/* ---- texts ---- */
+/* ---- Texts ---- */
 
 static bool has_text_extension(const char *path)
 {
@@ -219,7 +223,7 @@ static void report_removed_characters(struct sl_testimony_draft *draft,
                removed->count, (unsigned)removed->first, removed->line);
 }
 
-/* SL_E_USAGE: it cannot stand in a text. */
+/* Returns SL_E_USAGE if the text is too long or contains invalid characters. */
 static sl_rc append_text(struct sl_testimony_draft *draft, struct sl_view text, const char *name,
                          struct sl_err *err)
 {
@@ -265,6 +269,7 @@ sl_rc sl_testimony_draft_add_text(struct sl_testimony_draft *draft, struct sl_vi
     return sl_testimony_hash_attachment(draft, &draft->files[draft->file_count - 1], err);
 }
 
+/* Reads a text file, and cleans and validates it like the text of a testimony. */
 sl_rc sl_record_text(struct sl *sl, const char *path, char ret[SL_RECORD_TEXT], struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_draft) draft = { .sl = sl };
@@ -279,7 +284,7 @@ sl_rc sl_record_text(struct sl *sl, const char *path, char ret[SL_RECORD_TEXT], 
     return SL_OK;
 }
 
-/* A terminal passes on so much of a line, and drops the rest without a word. */
+/* A terminal silently drops the end of a line that is longer than its buffer. */
 static void warn_of_truncated_lines(struct sl_testimony_draft *draft, struct sl_view input)
 {
     for (unsigned long line = 1; input.len > 0; line++)
@@ -290,7 +295,7 @@ static void warn_of_truncated_lines(struct sl_testimony_draft *draft, struct sl_
                    line, draft->id);
 }
 
-/* What is typed ends with Ctrl-D. */
+/* Reads to the end of the input, which is Ctrl-D on a terminal. */
 static sl_rc add_standard_input(struct sl_testimony_draft *draft, struct sl_err *err)
 {
     SL_AUTO_WIPED input = { 0 };

@@ -18,11 +18,14 @@
 
 #define VIEW_BYTES_MAX ((size_t)256 << 20)
 
-struct export_item { /* one text that leaves */
+/* one testimony that is exported */
+struct export_item {
     const struct sl_testimony_item *testimony;
-    struct sl_testimony_view view; /* for a fund its files are the copies that were made */
+    /* In an export for a funder, its files are the copies without metadata. */
+    struct sl_testimony_view view;
     struct sl_testimony_scrubbed_file *copies;
-    int64_t verified_time; /* what is shown of it exists, by two authorities; 0: nobody says so */
+    /* time by which two timestamp authorities had signed the exported text; 0 if none */
+    int64_t verified_time;
     struct sl_timestamps_day verified_day, unverified_day;
 };
 
@@ -31,7 +34,7 @@ struct exporter {
     const struct sl_record_export *job;
     struct sl_testimony_record record;
     struct export_item *selected;
-    struct sl_export_view_item *view_items; /* of the same */
+    struct sl_export_view_item *view_items; /* one for each element of `selected` */
     size_t count;
     struct sl_export_proofs proofs;
     struct sl_majority_coverage coverage;
@@ -51,9 +54,9 @@ static void exporter_clear(struct exporter *e)
 }
 #define AUTO_EXPORTER __attribute__((cleanup(exporter_clear))) struct exporter
 
-/* ---- which ---- */
+/* ---- Selecting the testimonies ---- */
 
-/* By its author's word alone. */
+/* Only the author's consent, recorded in a review, can allow an export. */
 static bool has_export_consent(const struct exporter *e, const struct sl_testimony_item *testimony)
 {
     return testimony->review != NULL && !testimony->duplicate_id &&
@@ -104,7 +107,8 @@ static sl_rc select_by_ids(struct exporter *e, struct sl_err *err)
     return SL_OK;
 }
 
-/* Each undecided withdrawal causes a warning. If nothing is left, the first one is the error. */
+/* Warns of each testimony that is held back by a withdrawal on which the administrator has not
+ * decided. If nothing is left to export, the first of these becomes the error. */
 static sl_rc select_all_with_consent(struct exporter *e, struct sl_err *err)
 {
     const struct sl_testimony_list *list = &e->record.testimonies;
@@ -155,8 +159,9 @@ static sl_rc select_testimonies(struct exporter *e, struct sl_err *err)
                    list->count);
 }
 
-/* Whether the text has an addition that nobody has sorted: it may correct the text. Of one that is
- * sorted and left out only the exporter is told, because its author may have refused consent. */
+/* Returns true if an unreviewed testimony adds to this one, and so may correct it. A reviewed
+ * addition that is left out only causes a warning and is not mentioned in the export, because its
+ * author may have refused consent. */
 static bool has_unreviewed_addition(const struct exporter *e, const struct sl_testimony_item *text)
 {
     const struct sl_testimony_list *list = &e->record.testimonies;
@@ -183,8 +188,9 @@ static bool has_unreviewed_addition(const struct exporter *e, const struct sl_te
     return found;
 }
 
-/* By what is proved: the statement of March before the denial of June. Then by when it happened,
- * and as it was told; what has no such day comes last. */
+/* Sorts by verified timestamp, so that a statement from March comes before its denial from June.
+ * Ties are sorted by the date of the event, and then by submission. Items without a date come
+ * last. */
 static int compare_by_date(const void *a, const void *b)
 {
     const struct export_item *x = a, *y = b;
@@ -201,7 +207,8 @@ static int compare_by_date(const void *a, const void *b)
     return x->testimony->submission < y->testimony->submission ? -1 : 1;
 }
 
-/* A fund is shown the summary, with a date of its own: that of the text would lead to the text. */
+/* A funder gets only the summary, with the summary's own timestamp. The original text's timestamp
+ * could be used to identify that text. */
 static sl_rc find_item_timestamp(const struct exporter *e, struct export_item *item,
                                  struct sl_err *err)
 {
@@ -247,7 +254,7 @@ static sl_rc sort_and_describe_items(struct exporter *e, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- written ---- */
+/* ---- Writing the export ---- */
 
 static sl_rc write_attachments(struct exporter *e, struct sl_export_output *output, size_t i,
                                struct sl_err *err)
@@ -267,7 +274,7 @@ static sl_rc write_attachments(struct exporter *e, struct sl_export_output *outp
     return SL_OK;
 }
 
-/* Faces and voices stay in a copy: its author has to have allowed that besides. */
+/* A copy without metadata still has faces and voices, so it needs the author's separate consent. */
 static sl_rc write_scrubbed_attachments(struct exporter *e, struct sl_export_output *output,
                                         size_t i, struct sl_err *err)
 {
@@ -338,7 +345,7 @@ static sl_rc write_view_file(struct exporter *e, struct sl_export_output *output
     return sl_export_output_add_file(output, name, sl_buf_view(&out), err);
 }
 
-/* The page comes last: a folder without it is not whole. */
+/* index.html is written last, so its absence shows that an export is incomplete. */
 static sl_rc write_export(struct exporter *e, struct sl_export_output *output, struct sl_err *err)
 {
     for (size_t i = 0; i < e->count; i++) {
@@ -354,13 +361,14 @@ static sl_rc write_export(struct exporter *e, struct sl_export_output *output, s
     return sl_export_output_finish(output, err);
 }
 
-/* Before a passphrase is asked for, and anything is written. */
+/* These checks run before a passphrase is asked for and before anything is written. */
 static sl_rc check_export_options(struct sl *sl, const struct sl_record_export *job,
                                   struct sl_err *err)
 {
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("give a destination for the export with --out"));
-    if (job->card != NULL) /* a folder is judged when it is made, before anything is in it */
+    /* Only an output file is checked here. An output folder is checked when it is created. */
+    if (job->card != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     const char *problem =
         job->files && !job->court
@@ -371,6 +379,7 @@ static sl_rc check_export_options(struct sl *sl, const struct sl_record_export *
                : sl_fail(err, SL_E_SYSTEM, _("cannot make copies on this machine: %s"), problem);
 }
 
+/* Exports the testimonies whose authors have given their consent. */
 sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
                          struct sl_record_exported *ret, struct sl_err *err)
 {

@@ -21,7 +21,8 @@ static void put_raw(struct sl_writer *writer, const char *text)
     sl_writer_view(writer, sl_view_of(text));
 }
 
-/* In ASCII and in the wide letters that spreadsheets take for the same. */
+/* Spreadsheets treat the full-width forms of "=", "+", "-" and "@" like the ASCII ones, so both are
+ * checked. */
 static bool starts_like_formula(const char *text)
 {
     static const char *const prefixes[] = {
@@ -83,7 +84,8 @@ static void put_attachment_cells(struct sl_writer *writer, const struct sl_expor
     put_raw(writer, "\"");
 }
 
-/* Uwazi refuses a row without a title, so a text that has neither act nor date gets one, too. */
+/* Uwazi, a database for human rights records, rejects a row without a title. A testimony without a
+ * kind of abuse or a date therefore gets a default title. */
 static void put_title_cell(struct sl_writer *writer, unsigned number, const char *act,
                            const char *date)
 {

@@ -113,8 +113,8 @@ static void put_attachment_links(struct sl_writer *writer, const struct sl_expor
     }
 }
 
-/* A lawyer may not read the author's language. The labels keep the summary from being taken for
- * testimony. */
+/* A court gets the summary too, because a lawyer may not know the author's language. The labels
+ * prevent it from being mistaken for the testimony. */
 static void put_summary(struct sl_writer *writer, const struct sl_record_line *line)
 {
     if (line->as.summary[0] == '\0')

@@ -75,7 +75,7 @@ struct sl_export_output sl_export_output_from_fd(struct sl *sl, int fd)
     return (struct sl_export_output){ .sl = sl, .out.fd = -1, .uses_fd = true, .fd = fd };
 }
 
-/* ---- the ways ---- */
+/* ---- Writing to each kind of output ---- */
 
 static sl_rc write_to_fd(struct sl_export_output *output, struct sl_view in, struct sl_err *err)
 {

@@ -25,7 +25,7 @@ struct sl_export_output {
  * *ret, even after a failure; that discards any incomplete file. */
 sl_rc sl_export_output_open_folder(struct sl *sl, const char *dir, bool must_be_new,
                                    struct sl_export_output *ret, struct sl_err *err);
-/* Write to one new file, encrypted to the person in the contact file `contact_path`. */
+/* Write to one new file, encrypted to the person in the contact file. */
 sl_rc sl_export_output_open_archive(struct sl *sl, const struct sl_production_state *state,
                                     const char *contact_path, const char *path,
                                     struct sl_export_output *ret, struct sl_err *err);
@@ -34,13 +34,13 @@ struct sl_export_output sl_export_output_from_fd(struct sl *sl, int fd);
 void sl_export_output_clear(struct sl_export_output *output);
 
 /* Start one file. For a name such as "1/text.txt", its folder is created. Exactly `bytes` bytes
- * must be put. */
+ * must be written. */
 sl_rc sl_export_output_begin_file(struct sl_export_output *output, const char *name, uint64_t bytes,
                                   struct sl_err *err);
 sl_rc sl_export_output_write(struct sl_export_output *output, struct sl_view bytes,
                              struct sl_err *err);
 sl_rc sl_export_output_end_file(struct sl_export_output *output, struct sl_err *err);
-/* Write a whole file from memory: begin, put and end. */
+/* Write a whole file from memory. */
 sl_rc sl_export_output_add_file(struct sl_export_output *output, const char *name,
                                 struct sl_view bytes, struct sl_err *err);
 /* Finish the output after the last file. */

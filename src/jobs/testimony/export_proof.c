@@ -47,7 +47,9 @@ static sl_rc write_body_proof(struct sl_export_proofs *proofs,
     return sl_export_output_add_file(proofs->output, path, sl_buf_view(&bytes), err);
 }
 
-struct decrypted_entry { /* an entry again, which explains its session: all of it is wiped */
+/* A journal entry that was fetched again. It includes its session's details, so all of it is wiped
+ * after use. */
+struct decrypted_entry {
     struct sl_buf plain, salted;
     struct sl_stored_entry stored;
     struct sl_entry_record record;
@@ -113,8 +115,9 @@ sl_rc sl_export_proofs_write_item(struct sl_export_proofs *proofs,
     return write_body_proof(proofs, item, &proof.hashes, name, err);
 }
 
-/* A page has only the entry's line where the home that dated it could not read the text. A verifier
- * then looks for that line alone, so the checked page must have it. */
+/* If the person who requested a timestamp could not read the text, the page of hashes has only the
+ * journal entry's hash. A verifier that is given the entry looks for that hash alone, so the
+ * verified page must contain it. */
 static bool needs_entry_proof(const struct sl_export_proof_item *proof)
 {
     const struct sl_timestamps_entry *verified = proof->date.verified,
@@ -127,7 +130,8 @@ static bool needs_entry_proof(const struct sl_export_proof_item *proof)
            (verified == NULL || sl_timestamp_page_has_line(&verified->data, proof->hashes.entry));
 }
 
-/* A verifier looks for one line of a text, and fails an export with a page that has none. */
+/* A verifier looks for one hash of each text, and rejects an export with a timestamped page that
+ * covers nothing. An unverified page without that hash is therefore left out. */
 static void drop_unusable_timestamp(struct sl *sl, struct sl_export_proof_item *proof)
 {
     const struct sl_timestamps_entry *page = proof->date.unverified;
@@ -203,7 +207,8 @@ static sl_rc write_timestamp_page(struct sl_export_output *output,
     (void)snprintf(path, sizeof path, "dates/%zu/page.txt", number);
     SL_TRY(sl_export_output_add_file(output, path, sl_buf_view(&text), err));
     for (size_t i = 0, written = 0; i < page->data.proof_count; i++) {
-        if (page->replies[i].state == SL_REPLY_NONE) /* it would fail the whole export */
+        /* Skip an invalid reply, because the whole export would fail verification. */
+        if (page->replies[i].state == SL_REPLY_NONE)
             continue;
         (void)snprintf(path, sizeof path, "dates/%zu/%zu.tsr", number, ++written);
         SL_TRY(sl_export_output_add_file(output, path, page->data.proofs[i].bytes, err));

@@ -38,7 +38,7 @@ sl_rc sl_export_proofs_write_item(struct sl_export_proofs *proofs,
 /* Write the pages, the entries that they need, and the script. Warns about unverified replies. */
 sl_rc sl_export_proofs_finish(struct sl *sl, struct sl_export_proofs *proofs, struct sl_err *err);
 
-/* Fill p->pages so that they reveal as little as possible about other texts, and warn of what they
- * still reveal. May move a proof to another page of the same day. In export_proof_pages.c. */
+/* Fill proofs->pages so that they reveal as little as possible about other texts, and warn of what
+ * they still reveal. May move a proof to another page of the same day. In export_proof_pages.c. */
 sl_rc sl_export_proofs_choose_pages(struct sl *sl, struct sl_export_proofs *proofs,
                                     struct sl_err *err);

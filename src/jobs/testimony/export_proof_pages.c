@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Chooses the timestamped pages for an export (DATED-9). Padding is random, so a line that appears
- * on two pages belongs to a real testimony, and a reader can count such lines.
+ * Chooses the timestamped pages for an export (DATED-9). A page is a list of hashes, one on each
+ * line, padded with random ones. A hash that appears on two pages must belong to a real testimony,
+ * so the recipient could count testimonies that were not exported.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -11,8 +12,8 @@
 
 #define DAY_S 86400
 
-/* Checked pages come first: a verifier takes the first page that has a line, and a forged date must
- * not hide a valid one. */
+/* Verified pages come first. A verifier uses the first page that contains a text's hash, and a
+ * forged date must not hide a valid one. */
 static int compare_pages_by_time(const void *a, const void *b)
 {
     const struct sl_timestamps_entry *x = *(const struct sl_timestamps_entry *const *)a,
@@ -45,7 +46,7 @@ static void collect_used_pages(struct sl_export_proofs *proofs)
     qsort(proofs->pages, proofs->page_count, sizeof(void *), compare_pages_by_time);
 }
 
-/* ---- two pages of one day ---- */
+/* ---- Merging two timestamped pages of the same day ---- */
 
 static const struct sl_timestamps_entry **get_page_slot(struct sl_export_proof_item *proof,
                                                         const struct sl_timestamps_entry *page)
@@ -53,7 +54,8 @@ static const struct sl_timestamps_entry **get_page_slot(struct sl_export_proof_i
     return page->verified_time > 0 ? &proof->date.verified : &proof->date.unverified;
 }
 
-/* Whether `to` can replace `from` without changing a day or revealing another entry. */
+/* Returns true if the page `to` can replace `from` without changing any text's date or revealing
+ * another journal entry. */
 static bool can_replace_page(struct sl_export_proofs *proofs,
                              const struct sl_timestamps_entry *from,
                              const struct sl_timestamps_entry *to)
@@ -72,7 +74,8 @@ static bool can_replace_page(struct sl_export_proofs *proofs,
     return true;
 }
 
-/* Two homes that date at about the same time put the same lines on two pages. */
+/* Two people who request timestamps at about the same time put the same hashes on two pages. The
+ * export needs only the later page. */
 static bool replace_with_same_day_page(struct sl_export_proofs *proofs, size_t page_index)
 {
     const struct sl_timestamps_entry *from = proofs->pages[page_index];
@@ -88,11 +91,11 @@ static bool replace_with_same_day_page(struct sl_export_proofs *proofs, size_t p
     return false;
 }
 
-/* ---- what remains shared ---- */
+/* ---- Counting the hashes that the exported pages still share ---- */
 
 struct page_line {
     uint8_t bytes[SL_SHA256_BYTES];
-    const uint8_t *page_hash; /* its hash; NULL: the line belongs to something in the export */
+    const uint8_t *page_hash; /* NULL if this line is the hash of an exported text or file */
 };
 
 static int compare_line_hashes(const void *a, const void *b)
@@ -109,7 +112,7 @@ static void append_page_line(struct page_line *lines, size_t *count, const uint8
     lines[(*count)++].page_hash = page_hash;
 }
 
-/* How many lines appear on two different pages and belong to nothing in the export. */
+/* Counts the hashes that appear on two different pages and belong to nothing in the export. */
 static sl_rc count_shared_lines(const struct sl_export_proofs *proofs, size_t *ret,
                                 struct sl_err *err)
 {

@@ -16,10 +16,11 @@
 
 struct scrubber {
     struct sl *sl;
-    struct sl_testimony_draft ram_files; /* has the two files in memory, and removes them */
+    /* This draft only owns the original and the copy on the RAM disk, and deletes them. */
+    struct sl_testimony_draft ram_files;
     struct sl_fd original, copy;
-    uint64_t copy_bytes; /* of the copy */
-    int patch_errno;     /* errno, of writing its first bytes anew */
+    uint64_t copy_bytes;
+    int patch_errno; /* set if rewriting the copy's header failed */
 };
 
 static void scrubber_clear(struct scrubber *s)
@@ -30,7 +31,6 @@ static void scrubber_clear(struct scrubber *s)
 }
 #define AUTO_SCRUBBER __attribute__((cleanup(scrubber_clear))) struct scrubber
 
-/* For reading, from here on. */
 static sl_rc reopen_for_reading(struct scrubber *s, size_t index, struct sl_fd *file,
                                 struct sl_err *err)
 {

@@ -10,7 +10,8 @@
 
 #define HEX_DIGITS "0123456789abcdef"
 
-struct id_query { /* "ID" or "ID~FINGERPRINT"; each may be cut short */
+/* "ID" or "ID~FINGERPRINT"; a prefix of either part is enough */
+struct id_query {
     const char *text, *fingerprint;
     size_t id_digits;
 };

@@ -16,7 +16,8 @@
 #include "testimony/tar_reader.h"
 #include "text/text.h"
 
-#define MESSAGE_BYTES_MAX (1u << 20) /* of a text that has the letters in it */
+/* size limit of a message that contains armored testimonies */
+#define MESSAGE_BYTES_MAX (1u << 20)
 #define CHUNK_BYTES       ((size_t)2 * SL_AGE_CHUNK_BYTES)
 #define PLAINTEXT_BYTES   (2 * CHUNK_BYTES + SL_AGE_STREAM_SLACK)
 #define TEXT_NAME         "text.txt"
@@ -49,12 +50,12 @@ bool sl_testimony_is_encrypted_file(struct sl *sl, const char *path)
            sl_testimony_has_armored_block(sl_buf_view(&text));
 }
 
-/* ---- what is in it ---- */
+/* ---- Extracting the tar archive ---- */
 
 struct extractor {
     struct sl_testimony_draft *draft;
     struct sl_tar_reader tar;
-    struct sl_buf text; /* of text.txt, as far as it has come */
+    struct sl_buf text; /* the part of text.txt that has been read so far */
     bool in_text, has_files;
     struct sl_fd file;
     off_t offset;
@@ -103,7 +104,7 @@ static sl_rc on_tar_file_end(void *ctx, struct sl_err *err)
     return sl_testimony_hash_attachment(draft, &draft->files[draft->file_count - 1], err);
 }
 
-/* ---- whose it is ---- */
+/* ---- Decrypting ---- */
 
 static sl_rc unlock_with_any_locker(void *self, struct sl_view header, struct sl_age_key *key,
                                     struct sl_err *err)
@@ -234,7 +235,7 @@ sl_rc sl_testimony_import_file(struct sl_testimony_draft *draft, const char *pat
     sl_rc rc = SL_OK;
     if (in.bytes <= MESSAGE_BYTES_MAX) {
         SL_TRY(sl_file_read(draft->sl, path, "", &text, err));
-        /* one that is no letter stays as it is */
+        /* This also accepts a binary age file, which passes through the armor decoder unchanged. */
         rc = sl_testimony_import_message(draft, sl_buf_view(&text), err);
     } else {
         rc = import_from_stream(draft, &in, err);

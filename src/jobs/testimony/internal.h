@@ -18,7 +18,7 @@
 #define SL_ATTACHMENT_NAME_TEXT 24u  /* "123.jpeg" with NUL */
 #define SL_ATTACHMENTS_MAX      256u /* maximum attachments of one testimony */
 
-/* ---- buffers that are wiped ---- */
+/* ---- Buffers that are wiped ---- */
 
 /* Allocate all `bytes` at once, because growing would leave copies behind. SL_E_SYSTEM: out of
  * memory. */
@@ -29,13 +29,13 @@ void sl_testimony_wiped_buf_clear(struct sl_buf *b);
 /* If *name is NULL, set it to the name of the only locker, or else to "notes". */
 sl_rc sl_testimony_default_locker(const struct sl_vault *v, const char **name, struct sl_err *err);
 
-/* ---- a testimony being prepared ---- */
+/* ---- A draft: a testimony that is being prepared ---- */
 
 struct sl_testimony_attachment {
     char name[SL_ATTACHMENT_NAME_TEXT];            /* its number and extension */
     char stored_name[SL_ATTACHMENT_NAME_TEXT + 4]; /* the same, plus ".age" if it is encrypted */
     char path[SL_PATH_MAX + 1];
-    bool is_temporary; /* a temporary file, deleted with the sl_testimony_draft */
+    bool is_temporary; /* a temporary file, deleted with the draft */
     /* encrypted to the testimony's reader, who need not have access to the locker */
     bool encrypted;
     uint64_t bytes;
@@ -96,29 +96,32 @@ sl_rc sl_testimony_import_nth_block(struct sl_testimony_draft *draft, struct sl_
                                     size_t index, struct sl_err *err);
 
 /* Encrypt each attachment to one recipient, so that nobody on this machine can read the copies in
- * the home. */
+ * the key folder. */
 sl_rc sl_testimony_encrypt_attachments(struct sl_testimony_draft *draft,
                                        const struct sl_age_recipient *recipient,
                                        struct sl_err *err);
 
-/* Submit the testimony: first the text, then the attachments. `j` may be NULL. *ret is filled as
- * far as the work got. */
+/* Submit the testimony: first the text, then the attachments. The journal may be NULL. After a
+ * failure, *ret describes the steps that succeeded. */
 sl_rc sl_testimony_draft_submit(struct sl_testimony_draft *draft, struct sl_production *prod,
                                 struct sl_journal *j, struct sl_record_added *ret,
                                 struct sl_err *err);
 
-/* ---- reading testimonies ---- */
+/* ---- Reading testimonies ---- */
 
-struct sl_testimony_entry { /* one TELLING entry that this home can decrypt */
+/* A decrypted testimony entry: a submitted text, an attachment's description, or a review. */
+struct sl_testimony_entry {
     const struct sl_journal_entry *entry;
     int locker;
     /* it belongs to a statement, whose "locker" is a key that the trustees unlock */
     bool has_own_key;
-    enum sl_decision_outcome decision; /* if its author is revoked or unknown */
+    /* the administrator's decision, if the entry's author is revoked or unknown */
+    enum sl_decision_outcome decision;
     struct sl_buf body;
     struct sl_testimony content;
-    struct sl_view id, about, kind;      /* values of its header fields */
-    char fingerprint[SL_RECORD_ID_TEXT]; /* unlike its id, nobody can copy it: TELL-10 */
+    struct sl_view id, about, kind; /* values of its header fields */
+    /* Unlike the id, the fingerprint cannot be copied to another text (TELL-10). */
+    char fingerprint[SL_RECORD_ID_TEXT];
 };
 /* Whether `item` is trusted, and refers to the id of `text` from the same locker. */
 bool sl_testimony_entry_is_about(const struct sl_testimony_entry *item,
@@ -133,7 +136,7 @@ struct sl_testimony_entries {
     const struct sl_journal_entry **locked;
     size_t locked_capacity;
 };
-/* Read all TELLING entries. The caller clears *ret, even after a failure. */
+/* Read all testimony entries. The caller clears *ret, even after a failure. */
 sl_rc sl_testimony_entries_read(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                 struct sl_testimony_entries *ret, struct sl_err *err);
 void sl_testimony_entries_clear(struct sl_testimony_entries *all);
@@ -142,17 +145,17 @@ void sl_testimony_entries_clear(struct sl_testimony_entries *all);
  * reviews. */
 enum { SL_CONSENT_COURT = 1, SL_CONSENT_FUND = 2, SL_CONSENT_FILES = 4, SL_CONSENT_ALL = 7 };
 struct sl_testimony_item {
-    const struct sl_testimony_entry *submission, *review; /* sorted: its review, or NULL */
+    const struct sl_testimony_entry *submission, *review; /* `review` is NULL if there is none */
     const struct sl_testimony_entry *files[SL_ATTACHMENTS_MAX];
     size_t file_count;
     bool duplicate_id;
-    unsigned consent; /* SL_MAY_ bits: what its author has allowed */
-    /* it has concurrent reviews, and `consent` is less than `review` allows */
+    unsigned consent; /* bits such as SL_CONSENT_COURT: what its author has allowed */
+    /* It has concurrent reviews, and `consent` is less than `review` allows. */
     bool reviews_conflict;
     size_t review_count; /* number of current reviews */
     bool withdrawn;      /* a current review is a withdrawal */
 };
-/* The testimonies (entries of kind `submission`), oldest first. */
+/* The testimonies (entries with the field "what=told"), oldest first. */
 struct sl_testimony_list {
     struct sl_testimony_item *at;
     size_t count;
@@ -173,7 +176,7 @@ sl_rc sl_testimony_find_by_id(struct sl *sl, const struct sl_testimony_list *lis
                               struct sl_err *err);
 /* Return the id digits of such a name. SL_E_USAGE: the name is invalid. */
 sl_rc sl_testimony_parse_id_prefix(const char *name, struct sl_view *ret, struct sl_err *err);
-/* SL_E_USAGE */
+/* Returns SL_E_USAGE. */
 sl_rc sl_testimony_fail_ambiguous_id(const char *name, size_t count, struct sl_err *err);
 /* Get number `nth` (from 0) of the complete rolls with the name that an attachment's entry gives.
  * Returns false if there is none. */
@@ -206,16 +209,16 @@ sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_home_at *at,
                                struct sl_testimony_record *ret, struct sl_err *err);
 void sl_testimony_record_clear(struct sl_testimony_record *record);
 
-/* sl_testimony_fetch_attachment() fetches an attachment into `to`, under `name`. SL_E_REFUSED: it
- * is not the file that was submitted. */
+/* sl_testimony_fetch_attachment() fetches an attachment into `output`, under `name`. SL_E_REFUSED:
+ * it is not the file that was submitted. */
 struct sl_export_output;
 sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
                                     const struct sl_testimony_entry *file,
                                     struct sl_export_output *output, const char *name,
                                     struct sl_err *err);
 /* sl_testimony_scrub_attachment() writes a copy of an attachment without metadata into a folder of
- * `to`. *ret has the copy's name, which is `number` plus an extension. If no such copy can be made,
- * *ret is empty and a warning is given. The original is held in the folder `ram_dir` meanwhile. */
+ * `output`. *ret has the copy's name, which is `number` plus an extension. If no such copy can be
+ * made, *ret is empty and a warning is given. The original is held in `ram_dir` meanwhile. */
 struct sl_testimony_scrubbed_file {
     char name[SL_ATTACHMENT_NAME_TEXT];
     uint64_t bytes;
@@ -233,8 +236,8 @@ sl_rc sl_testimony_scrub_attachment(struct sl_testimony_record *record,
 bool sl_testimony_attachment_name(const struct sl_testimony_entry *file,
                                   char ret[SL_ATTACHMENT_NAME_TEXT]);
 
-/* Write one TELLING entry in a session of its own (TELL-5). Locker -1 encrypts it to this home's
- * owner. `text` may be empty. */
+/* Write one testimony entry in a session of its own (TELL-5). Locker -1 encrypts it to this key
+ * folder's owner. `text` may be empty. */
 sl_rc sl_testimony_publish_entry(struct sl *sl, struct sl_production *prod,
                                  const struct sl_journal *j, int locker,
                                  const struct sl_testimony_field *fields, size_t count,

@@ -57,7 +57,8 @@ static sl_rc report_testimony(struct sl *sl, const struct sl_testimony_record *r
     return callback(ctx, &view.line, err);
 }
 
-/* Statements that wait for their trustees: by whom, from when, and how to ask. */
+/* Prints each statement that the trustees have not unlocked, with its author and the command that
+ * requests it. */
 static sl_rc list_locked_statements(struct sl *sl, const struct sl_testimony_record *record,
                                     struct sl_err *err)
 {
@@ -94,7 +95,7 @@ sl_rc sl_record_list(struct sl *sl, const struct sl_home_at *at, sl_record_each 
     return list_locked_statements(sl, &record, err);
 }
 
-/* ---- files ---- */
+/* ---- Showing one testimony with its attachments ---- */
 
 static sl_rc fetch_all_attachments(struct sl *sl, struct sl_testimony_record *record,
                                    const struct sl_testimony_item *testimony, const char *folder,

@@ -10,7 +10,8 @@
 #include "journal/later_lockers.h"
 #include "testimony/internal.h"
 
-#define STRINGS_MAX 24u /* texts made of one account, besides those of its files */
+/* limit on the strings of one testimony, apart from those of its attachments */
+#define STRINGS_MAX 24u
 
 void sl_testimony_view_clear(struct sl_testimony_view *view)
 {
@@ -19,7 +20,7 @@ void sl_testimony_view_clear(struct sl_testimony_view *view)
     *view = (struct sl_testimony_view){ 0 };
 }
 
-/* Room was taken for all of it. */
+/* The buffer was allocated for all strings at once, so the returned pointer stays valid. */
 static const char *copy_string(struct sl_testimony_view *view, struct sl_view text)
 {
     const char *copy = (const char *)view->strings.at + view->strings.len;

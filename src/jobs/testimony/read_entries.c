@@ -20,7 +20,7 @@ void sl_testimony_entries_clear(struct sl_testimony_entries *all)
     *all = (struct sl_testimony_entries){ 0 };
 }
 
-/* Which locker it was told to; -1: to this home's person. */
+/* Returns the index of the locker with this private key, or -1 if it is the user's personal key. */
 static int find_locker_by_identity(const struct sl_vault *v, const struct sl_age_identity *identity)
 {
     for (size_t i = 0; i < v->locker_count; i++)
@@ -29,7 +29,7 @@ static int find_locker_by_identity(const struct sl_vault *v, const struct sl_age
     return -1;
 }
 
-/* TELL-3 */
+/* A statement has its own key, whose id is derived from the session that wrote it (TELL-3). */
 static bool has_own_key(const struct sl_journal *j, const struct sl_journal_entry *e, int locker)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
@@ -47,7 +47,8 @@ bool sl_testimony_entry_is_about(const struct sl_testimony_entry *item,
            memcmp(item->about.at, text->id.at, text->id.len) == 0;
 }
 
-/* TELL-10. It is keyed because sortings are published: it must lead to no entry (TELL-4). */
+/* The fingerprint distinguishes testimonies with the same id (TELL-10). It is a keyed hash, because
+ * reviews are exported and must not identify a journal entry (TELL-4). */
 static sl_rc compute_fingerprint(const struct sl_age_identity *identity,
                                  const struct sl_journal_entry *e, char ret[SL_RECORD_ID_TEXT],
                                  struct sl_err *err)
@@ -74,7 +75,7 @@ static sl_rc decrypt_testimony_entry(struct sl_production *prod, struct sl_journ
 
     SL_TRY(sl_testimony_wiped_buf_new(SL_STORED_ENTRY_BYTES, &scratch, err));
     SL_TRY(sl_journal_decrypt_body_get_key(j, e, &scratch, &identity, err));
-    /* most texts are short, and there may be many */
+    /* Keep only a copy of the exact size: most texts are short, and there may be many. */
     SL_TRY(sl_testimony_wiped_buf_new(scratch.len + 1, &body, err));
     SL_TRY(sl_buf_put(&body, sl_buf_view(&scratch), err));
     SL_TRY(sl_testimony_read(sl_buf_view(&body), &ret->content, err));

@@ -13,7 +13,8 @@
 #include "testimony/review_write.h"
 #include "testimony/withdrawal_majority.h"
 
-/* of an earlier sorting, in bytes: more may leave a withdrawal no room */
+/* A longer field of an earlier review is not copied, because a withdrawal might then not fit into
+ * its entry. */
 #define FIELD_BYTES_MAX 256u
 
 static sl_rc validate_choice(const char *text, const char *const *choices, const char *question,
@@ -74,9 +75,9 @@ static sl_rc validate_consent(const char *consent, struct sl_err *err)
     return validate_choice(consent, choices, _("who may see the testimony"), err);
 }
 
-/* Only what has changed is judged: a forged or newer word must not prevent a withdrawal. Nobody may
- * see what nobody has spoken about with its author: else police could plant a text, and have it
- * published. */
+/* Only changed fields are validated, so that a forged value or one from a newer version cannot
+ * prevent a withdrawal. Consent requires that somebody has spoken with the witness; otherwise the
+ * police could plant a testimony and have it published. */
 static sl_rc validate_review(const struct sl_record_sorted *previous,
                              const struct sl_record_sorted *review, struct sl_err *err)
 {
@@ -97,15 +98,15 @@ static sl_rc validate_review(const struct sl_record_sorted *previous,
     return SL_OK;
 }
 
-/* ---- a withdrawal ---- */
+/* ---- Withdrawing consent ---- */
 
 static bool has_same_id(const struct sl_testimony_entry *a, const struct sl_testimony_entry *b)
 {
     return memcmp(a->id.at, b->id.at, b->id.len) == 0;
 }
 
-/* Whether `as` can be written without knowing which text is the true one. New names or a new
- * summary must not reach the locker of a forged text. */
+/* Returns true if the review can be written without knowing which of several testimonies with one
+ * id is genuine. New names or a new summary must not reach the locker of a forged testimony. */
 static bool can_apply_to_all_duplicates(const struct sl_testimony_list *list,
                                         const struct sl_testimony_entry *target,
                                         const struct sl_record_sorted *previous,
@@ -121,7 +122,8 @@ static bool can_apply_to_all_duplicates(const struct sl_testimony_list *list,
     return review->may[0] == '\0';
 }
 
-/* Whoever sorted before may have filled the entry, so that its successor would not fit. */
+/* An earlier reviewer may have filled the entry completely, so that a withdrawal with the same
+ * fields would not fit. */
 static void drop_long_fields(struct sl *sl, const struct sl_record_sorted *previous,
                              struct sl_record_sorted *review)
 {
@@ -141,13 +143,15 @@ static void drop_long_fields(struct sl *sl, const struct sl_record_sorted *previ
     }
 }
 
-/* TELL-11: where several texts have this id, in each locker that has one. TELL-13. */
+/* If several testimonies have this id, the withdrawal is written to each locker that has one
+ * (TELL-11). It succeeds only when more than half of the keepers list it (TELL-13). */
 static sl_rc withdraw_consent(struct sl *sl, struct sl_testimony_record *record,
                               const struct sl_testimony_entry *target, bool has_duplicates,
                               const struct sl_record_sorted *review, struct sl_err *err)
 {
     const struct sl_record_sorted empty_review = { "", "", "", "", "", "", "" };
-    bool done[SL_LOCKERS_MAX + 1] = { false }; /* the first: this home's person */
+    /* The index is the locker's plus 1; index 0 is the user's personal key. */
+    bool done[SL_LOCKERS_MAX + 1] = { false };
     struct sl_majority_withdrawal written = { 0 };
 
     for (size_t i = 0; i < record->testimonies.count; i++) {
@@ -167,8 +171,9 @@ static sl_rc withdraw_consent(struct sl *sl, struct sl_testimony_record *record,
     return sl_majority_confirm_withdrawal(sl, &record->prod, &written, err);
 }
 
-/* Whether the same withdrawal is the only current sorting. Then it is not written again: a home
- * that writes to few keepers waits for others to copy it to the rest. */
+/* Returns true if the same withdrawal is the only current review. It is then not written again,
+ * because a user who can write to only a few keepers is waiting for others to copy that entry to
+ * the rest. */
 static bool is_withdrawal_already_written(const struct sl_testimony_item *testimony,
                                           const struct sl_record_sorted *previous,
                                           const struct sl_record_sorted *review)
@@ -200,7 +205,8 @@ static bool may_have_missed_entries(const struct sl_testimony_record *record)
     return record->journal->missing > 0;
 }
 
-/* TELL-15: the text cannot be looked up. */
+/* Withdraws consent when the testimony cannot be looked up, for every id with the given prefix
+ * (TELL-15). */
 static sl_rc withdraw_by_id_prefix(struct sl *sl, struct sl_production *prod,
                                    const struct sl_record_sorting *job, const struct sl_err *cause,
                                    struct sl_err *err)
@@ -218,9 +224,10 @@ static sl_rc withdraw_by_id_prefix(struct sl *sl, struct sl_production *prod,
                    (int)strcspn(cause->text, "\n"), cause->text);
 }
 
-/* ---- the command ---- */
+/* ---- The command ---- */
 
-/* DEED-11: an administrator's word revokes neither a trustee nor an administrator. */
+/* An administrator can revoke members, but neither a trustee nor an administrator (DEED-11), so
+ * those two roles need a different test. */
 static bool is_own_key_revoked(const struct sl_vault *v, const struct sl_journal *j)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
@@ -232,7 +239,7 @@ static bool is_own_key_revoked(const struct sl_vault *v, const struct sl_journal
                : sl_journal_is_former_admin(j, own_key);
 }
 
-/* SL_E_RETRY: keepers that do not answer may have the text. */
+/* Returns SL_E_RETRY if the testimony may be at a keeper that is unreachable. */
 static sl_rc load_and_find_testimony(struct sl *sl, const struct sl_record_sorting *job,
                                      struct sl_testimony_record *record,
                                      const struct sl_testimony_item **ret, size_t *count,
@@ -250,6 +257,7 @@ static sl_rc load_and_find_testimony(struct sl *sl, const struct sl_record_sorti
     return rc;
 }
 
+/* Records a review of a testimony, which may give or withdraw consent. */
 sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_record) record = { 0 };
@@ -279,7 +287,8 @@ sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, stru
         !can_apply_to_all_duplicates(&record.testimonies, testimony->submission, previous, &review))
         return sl_testimony_fail_ambiguous_id(job->id, count, err);
 
-    /* A "no" counts also where no consent is seen: a silent keeper may have some. */
+    /* A refusal counts as a withdrawal even if no consent is known here, because an unreachable
+     * keeper may hold a review that gives consent. */
     const bool consent_answered = review.may != previous->may;
     if (count == 1 &&
         (!consent_answered || !sl_consent_is_withdrawal(testimony, sl_consent_parse(review.may))))
@@ -291,6 +300,7 @@ sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, stru
     return withdraw_consent(sl, &record, testimony->submission, count > 1, &review, err);
 }
 
+/* Records a review whose fields all come from the callback `ask`. */
 sl_rc sl_record_sort(struct sl *sl, const struct sl_home_at *at, const char *id, sl_record_ask *ask,
                      void *ctx, struct sl_err *err)
 {

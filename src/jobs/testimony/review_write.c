@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writes reviews of testimonies, and limits on their consent, to the journal as `sorted` entries.
+ * Writes reviews of testimonies, and limits on their consent, to the journal.
  */
 #include "testimony/review_write.h"
 
@@ -13,9 +13,11 @@
 #include "context/recipients.h"
 #include "testimony/consent.h"
 
-#define REPLACED_IDS_MAX 32u /* sortings that one entry lists, besides the entry before it */
+/* One entry lists this many replaced reviews, plus the entry written just before it. */
+#define REPLACED_IDS_MAX 32u
 
-struct review_header { /* one `sorted` entry */
+/* the fields that identify one review entry and link it to the reviews that it replaces */
+struct review_header {
     char id[SL_RECORD_ID_TEXT], replaced_ids[(REPLACED_IDS_MAX + 1) * SL_RECORD_ID_TEXT];
     uint64_t sequence;
 };
@@ -74,7 +76,8 @@ static sl_rc warn_if_locker_key_stolen(struct sl *sl, struct sl_testimony_record
     return SL_OK;
 }
 
-/* More sortings than one entry can list take several entries. */
+/* If there are more current reviews than one entry can list, several entries are written, each
+ * replacing the one before. */
 sl_rc sl_review_write(struct sl *sl, struct sl_testimony_record *record,
                       const struct sl_testimony_entry *submission, const char *fingerprint,
                       const struct sl_record_sorted *review, char id[SL_RECORD_ID_TEXT],
@@ -121,8 +124,8 @@ static sl_rc write_limit_to_locker(struct sl *sl, struct sl_production *prod, in
     return rc == SL_OK || rc == SL_E_RETRY ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }
 
-/* The text may be in any locker that this home reads, encrypted to its person, or a statement that
- * the trustees opened for them. */
+/* The limit is written for every key of this key folder. The testimony may be in any unlocked
+ * locker, be encrypted to the user, or be a statement that the trustees unlocked for them. */
 sl_rc sl_review_write_consent_limit(struct sl *sl, struct sl_production *prod,
                                     struct sl_view prefix, const char *consent, struct sl_err *err)
 {

@@ -20,7 +20,8 @@
 #include "quorum/locker_text.h"
 #include "testimony/internal.h"
 
-#define ROLL_ID_DIGITS 16 /* of the id: nobody meets two */
+/* The roll's name has this many digits of the testimony's id, enough to avoid collisions. */
+#define ROLL_ID_DIGITS 16
 
 static sl_rc encode_testimony_body(const struct sl_testimony_field *fields, size_t count,
                                    struct sl_view text, struct sl_buf *ret, struct sl_err *err)
@@ -34,10 +35,14 @@ static sl_rc encode_testimony_body(const struct sl_testimony_field *fields, size
     return sl_testimony_write(&content, ret, err);
 }
 
-struct entry_keys { /* it is sealed to this one recipient (TELL-3) */
+/* A testimony entry is encrypted to exactly one recipient (TELL-3). */
+struct entry_keys {
     struct sl_age_recipient recipient;
-    struct sl_buf wrapped_key;   /* for care: what opens it, sealed to the trustees; or empty */
-    uint8_t salt[SL_SALT_BYTES]; /* of that key; it names the author (TELL-16) */
+    /* A statement's private key, encrypted to the trustees; otherwise empty. It is stored in the
+     * entry's journal body. */
+    struct sl_buf wrapped_key;
+    /* The journal body's salt, which also identifies the author (TELL-16). */
+    uint8_t salt[SL_SALT_BYTES];
 };
 
 static sl_rc write_testimony_entry(struct sl_entry_writer *writer, const struct entry_keys *keys,
@@ -75,7 +80,7 @@ sl_rc sl_testimony_publish_entry(struct sl *sl, struct sl_production *prod,
     return sl_entry_writer_check_delivered(writer, err);
 }
 
-/* ---- text and files as entries ---- */
+/* ---- Journal entries for the text and the attachments ---- */
 
 static void format_attachment_roll_name(const struct sl_testimony_draft *draft,
                                         char ret[SL_ALIAS_MAX + 1])
@@ -102,7 +107,7 @@ static sl_rc write_attachment_entry(struct sl_testimony_draft *draft,
         { "name", sl_view_of(file->name) }, { "roll", sl_view_of(roll) },
         { "sha256", sl_view_of(sha256) },   { "sealed", sl_view_of(file->encrypted ? "age" : "") },
     };
-    /* the text's key opens it, too */
+    /* The testimony's key decrypts this entry too, so the key is not stored again. */
     const struct entry_keys file_keys = { .recipient = keys->recipient };
     return write_testimony_entry(writer, &file_keys, fields, sizeof fields / sizeof *fields,
                                  (struct sl_view){ 0 }, err);
@@ -122,9 +127,11 @@ static sl_rc write_draft_entries(struct sl_testimony_draft *draft, struct sl_ent
     return sl_entry_writer_close(writer, err);
 }
 
-/* ---- the files themselves ---- */
+/* ---- Uploading the attachments ---- */
 
-struct report_filter { /* of a journey that speaks of cards: only its warnings are of use here */
+/* Attachments are uploaded by an offload. Its informational messages are about cards, so this
+ * filter drops them. */
+struct report_filter {
     const struct sl_reporter *target;
 };
 
@@ -152,8 +159,9 @@ static void forward_progress(void *ctx, const struct sl_progress *progress)
         filter->target->progress(filter->target->ctx, progress);
 }
 
-/* All of it is with keepers, or waits here sealed, once the journey has come to its end. A verdict
- * that a card is not safe to format speaks of more than that; these of its reasons count. */
+/* After a finished offload, every file is at the keepers or encrypted in the spool. That is enough
+ * here, although "safe to format" demands more. Only the reasons below mean that data is
+ * missing. */
 static bool are_all_files_stored(const struct sl_verdict *verdict, size_t file_count)
 {
     static const char *const fatal_reasons[] = { "left-out", "reading", "unfinished", "home-away",
@@ -174,7 +182,8 @@ static sl_rc upload_attachments(struct sl_testimony_draft *draft, struct sl_prod
     struct report_filter report_filter = { &prod->reporter };
     const struct sl_reporter reporter = { &report_filter, is_cancelled, forward_unless_info,
                                           forward_progress };
-    struct sl_verdict *verdict = calloc(1, sizeof *verdict); /* some 30 KiB */
+    /* The struct takes about 30 KiB, so it is not on the stack. */
+    struct sl_verdict *verdict = calloc(1, sizeof *verdict);
     unsigned dropped = 0;
 
     SL_TRY(sl_check_alloc(verdict, err));
@@ -208,7 +217,7 @@ static sl_rc upload_attachments(struct sl_testimony_draft *draft, struct sl_prod
     return rc;
 }
 
-/* ---- for whom ---- */
+/* ---- Choosing the encryption key ---- */
 
 static void entry_keys_clear(struct entry_keys *keys)
 {
@@ -216,7 +225,8 @@ static void entry_keys_clear(struct entry_keys *keys)
 }
 #define AUTO_ENTRY_KEYS __attribute__((cleanup(entry_keys_clear))) struct entry_keys
 
-/* A key of its own, which t trustees put together for this text and no other. It is wiped here. */
+/* Generates a key for this statement alone, and encrypts it so that a quorum of trustees can unlock
+ * it. The private key is wiped before the function returns. */
 static sl_rc generate_statement_key(const struct sl_vault *v, const struct sl_journal *j,
                                     const struct sl_entry_writer *writer, struct entry_keys *ret,
                                     struct sl_err *err)
@@ -235,7 +245,8 @@ static sl_rc generate_statement_key(const struct sl_vault *v, const struct sl_jo
     SL_TRY(sl_locker_key_encrypt(&quorum, &id, 0, identity, &encrypted_key, err));
     sl_age_identity_to_recipient(identity, &ret->recipient);
     sl_sign_get_public_key(&v->sign_key, author);
-    /* Only the journal has names, and the founder's depends on the reader's language. */
+    /* The author's name stays empty without a journal to look it up in, and for the first
+     * administrator, whose name depends on the reader's language. */
     if (j != NULL && !sl_constant_time_equal(author, v->admin, sizeof author))
         (void)sl_journal_role_of(j, author, name);
     sl_locker_text_make_author_salt(&encrypted_key, author, name, ret->salt);
@@ -255,7 +266,7 @@ static sl_rc choose_entry_keys(const struct sl_testimony_draft *draft, const str
     return SL_OK;
 }
 
-/* ---- all of it ---- */
+/* ---- Submitting ---- */
 
 static sl_rc check_can_submit(const struct sl_testimony_draft *draft, const struct sl_vault *v,
                               struct sl_err *err)
@@ -290,7 +301,7 @@ sl_rc sl_testimony_draft_submit(struct sl_testimony_draft *draft, struct sl_prod
     ret->waits = sl_entry_writer_check_delivered(writer, NULL) != SL_OK;
     if (draft->file_count == 0)
         return SL_OK;
-    /* now: who is cut off in the next hours is told nothing */
+    /* Print this now, because the upload may take hours and be cut off without any message. */
     if (draft->text.len > 0 && !ret->waits)
         sl_log(draft->sl, SL_SAY_INFO,
                _("the text is safe; if the upload of the testimony's files fails, add them again "

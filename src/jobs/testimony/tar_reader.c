@@ -11,7 +11,7 @@
 
 #define CHECKSUM_OFFSET  148u
 #define CHECKSUM_BYTES   8u
-#define MODE_OWNER_BYTES 24u /* bytes between name and size */
+#define MODE_OWNER_BYTES 24u /* The mode, user id and group id are between the name and the size. */
 
 struct tar_header {
     char name[SL_TAR_NAME_TEXT];
@@ -19,7 +19,8 @@ struct tar_header {
     bool is_file;
 };
 
-/* Octal digits behind blanks, up to a blank or a zero byte. */
+/* The field has optional leading spaces and octal digits, and may end with a space or a zero
+ * byte. */
 static bool parse_octal_field(struct sl_view in, uint64_t *ret)
 {
     size_t i = 0, digits = 0;
@@ -32,7 +33,7 @@ static bool parse_octal_field(struct sl_view in, uint64_t *ret)
     return digits > 0 && (i == in.len || in.at[i] == ' ' || in.at[i] == '\0');
 }
 
-/* The sum of all bytes, its own field taken for blanks. */
+/* The checksum is the sum of all header bytes, with the checksum field itself counted as spaces. */
 static uint64_t compute_header_checksum(struct sl_view block)
 {
     uint64_t sum = (uint64_t)CHECKSUM_BYTES * ' ';
@@ -52,7 +53,7 @@ static sl_rc parse_tar_header(struct sl_view block, struct tar_header *ret, stru
     sl_cur_copy(&c, (uint8_t *)header.name, SL_TAR_NAME_TEXT - 1);
     (void)sl_cur_take(&c, MODE_OWNER_BYTES);
     bool valid = parse_octal_field(sl_cur_take(&c, 12), &header.bytes);
-    (void)sl_cur_take(&c, 12); /* its time */
+    (void)sl_cur_take(&c, 12); /* Skip the modification time. */
     valid &= parse_octal_field(sl_cur_take(&c, CHECKSUM_BYTES), &sum) &&
              sum == compute_header_checksum(block);
     uint8_t type = sl_cur_u8(&c);

@@ -15,7 +15,8 @@ struct sl_tar_reader_sink {
     sl_rc (*put)(void *ctx, struct sl_view bytes, struct sl_err *err);
     sl_rc (*end)(void *ctx, struct sl_err *err);
 };
-struct sl_tar_reader { /* initialise with {.to = ...} */
+/* initialise with {.sink = ...} */
+struct sl_tar_reader {
     struct sl_tar_reader_sink sink;
     uint8_t header[SL_TAR_BLOCK];
     size_t header_len; /* bytes of the next header read so far */

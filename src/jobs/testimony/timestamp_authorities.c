@@ -15,8 +15,8 @@
 #define FILE_MAX  8192u
 #define ROOTS_MAX 65536u
 
-/* Four operators, of which any two suffice. safelight-testimony(1) names the root of each, and
- * Debian's ca-certificates has all of them. */
+/* These are four independent operators, of which any two are enough. safelight-testimony(1) names
+ * the root certificate of each, and Debian's ca-certificates has all of them. */
 static const char DEFAULT_AUTHORITIES[] =
     "digicert http://timestamp.digicert.com\n"
     "sectigo http://timestamp.sectigo.com\n"
@@ -29,7 +29,7 @@ void sl_timestamps_authorities_clear(struct sl_timestamps_authorities *list)
     *list = (struct sl_timestamps_authorities){ 0 };
 }
 
-/* The next word, and blanks behind it. */
+/* Removes the first token and the spaces after it from `line`, and returns the token. */
 static struct sl_view next_token(struct sl_view *line)
 {
     struct sl_view token = sl_view_until(line, ' ');
@@ -48,7 +48,8 @@ static bool is_valid_authority_name(struct sl_view name)
     return name.len > 0 && name.len < SL_AUTHORITY_NAME_TEXT;
 }
 
-/* A system update may remove the file. That must not block the other authorities, or hide texts. */
+/* An unreadable certificate file only causes a warning. A system update may remove it, and that
+ * must not block the other authorities or hide testimonies. */
 static sl_rc load_root_certificate(struct sl *sl, const char *name, const char *path,
                                    struct sl_buf *roots, struct sl_err *err)
 {
@@ -106,7 +107,7 @@ sl_rc sl_timestamps_read_authorities(struct sl *sl, const char *home,
         SL_TRY(sl_file_read(sl, path, _("list of timestamp authorities"), &file, err));
     else
         SL_TRY(sl_buf_put(&file, sl_view_of(DEFAULT_AUTHORITIES), err));
-    /* as any editor saves it */
+    /* Normalise the text, because editors differ in encoding and line endings. */
     sl_rc rc = sl_text_normalise_prose(sl_buf_view(&file), &text, &removed, err);
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading the file '%s' in this key folder"), FILE_NAME);

@@ -13,8 +13,9 @@
 #include "keeper/remote_requests.h"
 #include "testimony/internal.h"
 
-#define REPLY_TIMEOUT_MS  30000u /* an authority that says nothing for so long is away */
-/* clocks that differ by less agree: one may be set to the wrong zone */
+/* An authority that sends nothing for this long is treated as unreachable. */
+#define REPLY_TIMEOUT_MS  30000u
+/* Clocks may differ by up to a day, because one may be set to the wrong time zone. */
 #define CLOCK_TOLERANCE_S 86400
 
 struct timestamp_run {
@@ -22,9 +23,11 @@ struct timestamp_run {
     struct sl_testimony_record record;
     struct sl_timestamps_entry page;
     struct sl_buf replies[SL_AUTHORITIES_MAX], roots[SL_AUTHORITIES_MAX];
-    int64_t times[SL_AUTHORITIES_MAX]; /* that stand in them; 0: it has not signed */
-    unsigned unverified_count;         /* texts on the page that have an unchecked date */
-    int64_t earliest_unverified;       /* of those dates */
+    /* the time in each authority's reply; 0 if it did not sign */
+    int64_t times[SL_AUTHORITIES_MAX];
+    /* number of texts on the page that already have an unverified timestamp */
+    unsigned unverified_count;
+    int64_t earliest_unverified;
     struct sl_record_dated *result;
 };
 
@@ -44,14 +47,15 @@ static void timestamp_run_free(struct timestamp_run **ptr)
 }
 #define AUTO_TIMESTAMP_RUN __attribute__((cleanup(timestamp_run_free))) struct timestamp_run
 
-/* ---- what has no date ---- */
+/* ---- Collecting the testimonies without a timestamp ---- */
 
 struct hash_list {
     uint8_t (*at)[SL_SHA256_BYTES];
     size_t count;
 };
 
-/* `hash_count` lines together, or none of them. */
+/* All hashes of one text go on the same page. If they do not fit, the text is counted as left for
+ * the next run. */
 static bool count_text_if_it_fits(struct timestamp_run *run, const struct hash_list *list,
                                   size_t hash_count)
 {
@@ -75,8 +79,9 @@ static void count_unverified_timestamp(struct timestamp_run *run,
         run->earliest_unverified = page->unverified_time;
 }
 
-/* Whoever wrote the text: a date says nothing but that it exists. No line that has a checked date
- * is repeated (DATED-8). An unchecked date does not prevent a new one, since it may be forged. */
+/* Untrusted texts are included too, because a timestamp proves only that a text exists. A hash with
+ * a verified timestamp is never repeated (DATED-8). An unverified timestamp may be forged, so it
+ * does not prevent a new one. */
 static sl_rc add_readable_entry_hashes(struct timestamp_run *run, struct hash_list *list,
                                        struct sl_err *err)
 {
@@ -101,7 +106,8 @@ static sl_rc add_readable_entry_hashes(struct timestamp_run *run, struct hash_li
     return SL_OK;
 }
 
-/* What nobody here can read yet is dated by its entry: a statement is older than its opening. */
+/* A testimony that cannot be decrypted here is timestamped by the hash of its journal entry. This
+ * proves that a statement existed before it was unlocked. */
 static sl_rc add_locked_entry_hashes(struct timestamp_run *run, struct hash_list *list,
                                      struct sl_err *err)
 {
@@ -135,7 +141,7 @@ static sl_rc build_page_of_hashes(struct timestamp_run *run, struct sl_err *err)
     return rc;
 }
 
-/* ---- asking ---- */
+/* ---- Requesting timestamps ---- */
 
 static sl_rc request_timestamp(struct timestamp_run *run,
                                const struct sl_timestamps_authority *authority,
@@ -184,7 +190,7 @@ static sl_rc request_from_all_authorities(struct timestamp_run *run, struct sl_e
     return SL_OK;
 }
 
-/* ---- proofs on a page ---- */
+/* ---- Storing replies and root certificates with the page of hashes ---- */
 
 static bool proofs_fit_on_page(const struct sl_timestamp_page *page, size_t proofs, size_t bytes)
 {
@@ -194,7 +200,7 @@ static bool proofs_fit_on_page(const struct sl_timestamp_page *page, size_t proo
            bytes <= SL_TIMESTAMP_PROOFS_BYTES;
 }
 
-/* False: the page has it already, or has no space. */
+/* Returns false if the page already has this certificate, or has no space for it. */
 static bool add_root_certificate(struct sl_timestamp_page *page, struct sl_view root)
 {
     if (sl_timestamps_page_has_root(page, root) || !proofs_fit_on_page(page, 1, root.len))
@@ -203,8 +209,8 @@ static bool add_root_certificate(struct sl_timestamp_page *page, struct sl_view 
     return true;
 }
 
-/* Replies come first, because earlier releases number their files in an export by position. Space
- * is reserved for the root of each. */
+/* Replies come before certificates, because earlier releases number an export's reply files by
+ * position. Space is reserved for each reply's root certificate. */
 static void add_replies_and_roots(struct timestamp_run *run, const bool valid[SL_AUTHORITIES_MAX])
 {
     struct sl_timestamp_page *page = &run->page.data;
@@ -233,14 +239,15 @@ static void add_replies_and_roots(struct timestamp_run *run, const bool valid[SL
         (void)add_root_certificate(page, roots[i]);
 }
 
-/* ---- whose clock is right ---- */
+/* ---- Rejecting authorities with a wrong clock ---- */
 
 static bool clocks_agree(int64_t time_a, int64_t time_b)
 {
     return time_a > time_b - CLOCK_TOLERANCE_S && time_a < time_b + CLOCK_TOLERANCE_S;
 }
 
-/* DATED-6. This machine's clock dates nothing, and is one witness among others. */
+/* An authority's time must agree with another authority or with this machine (DATED-6). The local
+ * clock only confirms a time, and is never used as the timestamp. */
 static bool is_time_confirmed(const struct timestamp_run *run, size_t authority_index, int64_t now)
 {
     bool confirmed = clocks_agree(run->times[authority_index], now);
@@ -251,8 +258,8 @@ static bool is_time_confirmed(const struct timestamp_run *run, size_t authority_
     return confirmed;
 }
 
-/* What is dated once is not dated again: a time that lies a year ahead would stay, and make a
- * statement younger than its denial. */
+/* A text is timestamped only once, so a wrong time would be permanent. A time that is a year ahead
+ * could make a statement look newer than its denial. */
 static void accept_plausible_replies(struct timestamp_run *run)
 {
     const struct sl_os *os = sl_context_os(run->sl);
@@ -282,7 +289,7 @@ static void accept_plausible_replies(struct timestamp_run *run)
                sl_timestamps_format_day(now.tv_sec).text);
 }
 
-/* ---- all of it ---- */
+/* ---- Writing the timestamps to the journal ---- */
 
 static sl_rc publish_timestamp_page(struct timestamp_run *run, const struct sl_timestamp_page *page,
                                     struct sl_err *err)
@@ -310,7 +317,8 @@ static bool is_stored_with_roots(const struct sl_timestamps *all,
     return false;
 }
 
-/* A page that was stored without its roots is stored again with them, for the other homes. */
+/* A timestamped page that was stored without its root certificates is stored again with them, so
+ * that other key folders have them too. */
 static sl_rc republish_pages_with_roots(struct timestamp_run *run, struct sl_err *err)
 {
     const struct sl_timestamps *all = &run->record.timestamps;
@@ -330,7 +338,8 @@ static sl_rc republish_pages_with_roots(struct timestamp_run *run, struct sl_err
     return SL_OK;
 }
 
-/* Whether two who have signed are two: one firm may answer at two addresses. */
+/* Verifying the page also checks that the signers are two different authorities: one company may
+ * answer at two addresses. */
 static sl_rc verify_and_publish_page(struct timestamp_run *run, struct sl_err *err)
 {
     if (run->page.data.proof_count == 0)
@@ -351,6 +360,7 @@ static sl_rc verify_and_publish_page(struct timestamp_run *run, struct sl_err *e
                    run->result->by);
 }
 
+/* Requests timestamps for the testimonies that have no verified one. */
 sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_record_dated *ret,
                      struct sl_err *err)
 {

@@ -37,7 +37,8 @@ static sl_rc open_roots_folder(struct sl_timestamp_roots *store, bool create, st
     return rc;
 }
 
-/* The name is keyed, so that the replies in an export do not identify a locked home. */
+/* The file name is a keyed hash. Otherwise the replies in an export could be matched to a key
+ * folder without its passphrase. */
 static sl_rc derive_file_name(const struct sl_vault *v, struct sl_view reply, char ret[NAME_TEXT],
                               struct sl_err *err)
 {

@@ -24,14 +24,15 @@ struct sl_timestamps_day sl_timestamps_format_day(int64_t seconds)
     return day;
 }
 
-/* ---- one page ---- */
+/* ---- Verifying one page of hashes ---- */
 
-struct signer_set { /* who has signed it when, each once */
+/* the authorities that have signed a page, each listed once with its time */
+struct signer_set {
     struct sl_timestamp stamps[SL_TIMESTAMP_PROOFS_MAX];
     size_t count;
 };
 
-/* Of one authority the earliest counts. */
+/* If one authority signed several times, its earliest time is kept. */
 static void add_signer(struct signer_set *signers, const struct sl_timestamp *stamp)
 {
     for (size_t i = 0; i < signers->count; i++) {
@@ -44,7 +45,7 @@ static void add_signer(struct signer_set *signers, const struct sl_timestamp *st
     signers->stamps[signers->count++] = *stamp;
 }
 
-/* The second of them in time: then two had signed. */
+/* Returns the time by which two authorities had signed, or 0 if fewer than two did. */
 static int64_t second_earliest_time(const struct signer_set *signers)
 {
     int64_t first = INT64_MAX, second = INT64_MAX;
@@ -86,7 +87,8 @@ void sl_timestamps_entry_clear(struct sl_timestamps_entry *page)
     sl_buf_clear(&page->bytes);
 }
 
-/* DATED-7. A root in the entry is only passed on to exports: any member can write one. */
+/* A root certificate in the journal entry is never trusted, because any member can write one. It is
+ * only passed on to exports (DATED-7). */
 static sl_rc verify_reply(struct sl_timestamps_entry *page, size_t reply_index,
                           struct sl_view roots, struct sl_timestamp_roots *saved_roots,
                           struct sl_err *err)
@@ -136,7 +138,7 @@ sl_rc sl_timestamps_verify_page(struct sl_timestamps_entry *page, struct sl_view
     return SL_OK;
 }
 
-/* ---- all of them ---- */
+/* ---- Reading all timestamps from the journal ---- */
 
 void sl_timestamps_clear(struct sl_timestamps *timestamps)
 {
@@ -146,7 +148,8 @@ void sl_timestamps_clear(struct sl_timestamps *timestamps)
     *timestamps = (struct sl_timestamps){ 0 };
 }
 
-/* Whoever wrote the entry, a date is that of its proofs (DATED-5). */
+/* Untrusted entries are read too: a timestamp depends on the authorities' signatures, whoever wrote
+ * the entry (DATED-5). */
 sl_rc sl_timestamps_read(struct sl_journal *j, struct sl_view roots,
                          struct sl_timestamp_roots *saved_roots, struct sl_timestamps *ret,
                          struct sl_err *err)
@@ -171,9 +174,9 @@ sl_rc sl_timestamps_read(struct sl_journal *j, struct sl_view roots,
     return sl_journal_status(j, err);
 }
 
-/* ---- lines ---- */
+/* ---- A testimony's salted hashes ---- */
 
-/* DATED-2 */
+/* The salt for an entry's hash is derived from the journal key (DATED-2). */
 sl_rc sl_timestamps_hash_entry(const struct sl_vault *v, const struct sl_journal_entry *e,
                                struct sl_timestamps_hashes *ret, struct sl_err *err)
 {
@@ -186,7 +189,8 @@ sl_rc sl_timestamps_hash_entry(const struct sl_vault *v, const struct sl_journal
     return SL_OK;
 }
 
-/* DATED-3 */
+/* The salt for the text is derived from the key that decrypts it. A text can thus be disclosed with
+ * its timestamp without identifying its journal entry (DATED-3). */
 sl_rc sl_timestamps_hash_testimony(const struct sl_vault *v, const struct sl_testimony_entry *item,
                                    struct sl_timestamps_hashes *ret, struct sl_err *err)
 {
@@ -201,7 +205,8 @@ sl_rc sl_timestamps_hash_testimony(const struct sl_vault *v, const struct sl_tes
     return SL_OK;
 }
 
-/* Several entries may hold one page. A revoked key must not replace it with a damaged copy. */
+/* Several entries may hold the same page. A trusted entry ranks highest, so that a revoked key
+ * cannot replace the page with a damaged copy. */
 static unsigned rank_page_copy(const struct sl_timestamps_entry *page)
 {
     unsigned roots = 0;
@@ -217,7 +222,8 @@ static bool is_better_page(const struct sl_timestamps_entry *page,
 {
     if (other == NULL || sl_timestamps_page_time(page) != sl_timestamps_page_time(other))
         return other == NULL || sl_timestamps_page_time(page) < sl_timestamps_page_time(other);
-    /* The text's own line does not lead to its author. */
+    /* Prefer a page with the text's own hash, which, unlike the entry's hash, does not identify the
+     * author. */
     const bool has_text_hash = sl_timestamp_page_has_line(&page->data, hashes->text);
     return has_text_hash != sl_timestamp_page_has_line(&other->data, hashes->text)
                ? has_text_hash

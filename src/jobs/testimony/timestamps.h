@@ -35,21 +35,24 @@ struct sl_timestamps_day {
 struct sl_timestamps_day sl_timestamps_format_day(int64_t seconds);
 
 struct sl_timestamps_reply { /* this home's result for one proof of a page */
-    enum { SL_REPLY_NONE, SL_REPLY_UNVERIFIED, SL_REPLY_VERIFIED } state; /* DATED-7 */
+    /* A reply is verified if its certificate chain ends in a trusted root (DATED-7). */
+    enum { SL_REPLY_NONE, SL_REPLY_UNVERIFIED, SL_REPLY_VERIFIED } state;
     struct sl_timestamp stamp; /* set unless the state is NONE */
-    struct sl_buf root;        /* PEM, or empty; for an unchecked reply it comes from the entry */
+    struct sl_buf root;        /* PEM, or empty; for an unverified reply it comes from the entry */
 };
 struct sl_timestamps_entry {
     struct sl_timestamp_page data;
-    struct sl_buf bytes; /* the storage that `d` points into */
+    struct sl_buf bytes; /* the storage that `data` points into */
     uint8_t hash[SL_SHA256_BYTES];
-    struct sl_timestamps_reply replies[SL_TIMESTAMP_PROOFS_MAX]; /* one for each of d.proofs */
+    struct sl_timestamps_reply replies[SL_TIMESTAMP_PROOFS_MAX]; /* one for each of data.proofs */
     int64_t verified_time; /* time of the second verified authority (DATED-5); 0: fewer than two */
-    int64_t unverified_time; /* if `verified_time` is 0: the same, counting unchecked replies too */
-    bool trusted;            /* its journal entry is trusted */
+    /* if `verified_time` is 0: the same, counting unverified replies too */
+    int64_t unverified_time;
+    bool trusted; /* its journal entry is trusted */
 };
 void sl_timestamps_entry_clear(struct sl_timestamps_entry *page);
-/* Verify the replies in page->d and fill in the rest. The home keeps the root of each valid one. */
+/* Verify the replies in page->data and fill in the rest. The key folder saves the root of each
+ * valid one. */
 sl_rc sl_timestamps_verify_page(struct sl_timestamps_entry *page, struct sl_view roots,
                                 struct sl_timestamp_roots *saved_roots, struct sl_err *err);
 void sl_timestamps_hash_page(const struct sl_timestamp_page *page, uint8_t ret[SL_SHA256_BYTES]);
@@ -85,7 +88,7 @@ struct sl_timestamps_match {
     const struct sl_timestamps_entry *unverified; /* the earliest, unless `verified` is earlier */
 };
 enum { SL_BY_TEXT_HASH = 1, SL_BY_ENTRY_HASH = 2 };
-/* Find the pages that timestamp a testimony, using the lines that `hash_kinds` selects. */
+/* Find the pages that timestamp a testimony, using the hashes that `hash_kinds` selects. */
 struct sl_timestamps_match sl_timestamps_find_earliest(const struct sl_timestamps *timestamps,
                                                        const struct sl_timestamps_hashes *hashes,
                                                        unsigned hash_kinds);

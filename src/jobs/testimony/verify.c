@@ -15,16 +15,19 @@
 #include "base/message.h"
 #include "context/files.h"
 
-#define ROOTS_MAX   ((size_t)4 << 20) /* a whole system's bundle fits */
+/* This is large enough for all root certificates of a system. */
+#define ROOTS_MAX   ((size_t)4 << 20)
 #define CHUNK_BYTES 65536u
 
 struct statement {
-    char id[SL_RECORD_ID_TEXT]; /* "" until one of its items is found on a page */
+    /* "" until one of its texts or files is found on a timestamped page */
+    char id[SL_RECORD_ID_TEXT];
     bool has_text;
     uint8_t text_hash[SL_SHA256_BYTES];
 };
 
-struct statements { /* those checked so far; the last is the current one */
+/* the statements checked so far; the last is the current one */
+struct statements {
     struct statement *at;
     size_t count, capacity;
     bool kind_known, are_summaries;
@@ -36,9 +39,10 @@ static void statements_clear(struct statements *s)
 }
 #define AUTO_STATEMENTS __attribute__((cleanup(statements_clear))) struct statements
 
-struct export_item { /* one text or file */
+/* one exported text or attachment */
+struct export_item {
     const struct sl_verify_name *name;
-    char path[SL_VERIFY_NAME_TEXT - 8]; /* leaves space for ".entry" */
+    char path[SL_VERIFY_NAME_TEXT - 8]; /* The size leaves space for the suffix ".entry". */
     struct sl_fd content;
     struct sl_buf bin, entry;
     struct sl_verify_proof proof;
@@ -52,7 +56,7 @@ static void export_item_clear(struct export_item *item)
 }
 #define AUTO_EXPORT_ITEM __attribute__((cleanup(export_item_clear))) struct export_item
 
-/* ---- one text or file ---- */
+/* ---- Verifying one text or attachment ---- */
 
 static sl_rc hash_item_content(struct sl_verify_state *v, const struct export_item *item,
                                uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
@@ -73,7 +77,7 @@ static sl_rc hash_item_content(struct sl_verify_state *v, const struct export_it
     return SL_OK;
 }
 
-/* Whether the proof is that of this text, or of this file under this name. */
+/* Returns true if the proof describes this text, or this attachment under this name. */
 static bool content_matches_proof(const struct export_item *item,
                                   const uint8_t hash[SL_SHA256_BYTES])
 {
@@ -94,7 +98,8 @@ static bool content_matches_proof(const struct export_item *item,
     return memcmp(hash, expected, sizeof expected) == 0;
 }
 
-/* Fill it->proof. *fault says why the content is not what its proof has, or stays NULL. */
+/* Fills item->proof. If the content does not match its proof, *fault receives the reason; otherwise
+ * it stays NULL. */
 static sl_rc read_item_and_proof(struct sl_verify_state *v, struct export_item *item,
                                  const char **fault, struct sl_err *err)
 {
@@ -128,8 +133,9 @@ static sl_rc read_item_and_proof(struct sl_verify_state *v, struct export_item *
     return SL_OK;
 }
 
-/* The first page with its line and two authorities, or else the one with most; NULL if none has
- * the line. Marks all pages that have one of its lines. */
+/* Returns the first page that has the proof's hash and was signed by two authorities, or else the
+ * one with the most signers, or NULL. Every page with one of the proof's hashes is marked as
+ * used. */
 static const struct sl_verify_page *find_timestamp_page(struct sl_verify_state *v,
                                                         const struct sl_verify_proof *proof)
 {
@@ -146,7 +152,8 @@ static const struct sl_verify_page *find_timestamp_page(struct sl_verify_state *
     return best;
 }
 
-/* Why the item is not in its place, or NULL. The first one decides what the others must be. */
+/* Returns why the item does not belong in its folder, or NULL. The first item of a folder sets the
+ * statement's id, and the first of the export decides between summaries and originals. */
 static const char *check_item_belongs_here(struct statements *all, const struct export_item *item)
 {
     struct statement *s = &all->at[all->count - 1];
@@ -186,7 +193,8 @@ static sl_rc verify_export_item(struct sl_verify_state *v, struct statements *al
     if (page == NULL)
         return sl_verify_report_wrong(v, item.path, _("it is not what was dated"), err);
     fault = check_item_belongs_here(all, &item);
-    if (fault == NULL && page->count < 2) /* DATED-5 */
+    /* A timestamp counts only if two authorities have signed it (DATED-5). */
+    if (fault == NULL && page->count < 2)
         fault = page->count == 0 ? _("nobody whom this machine knows has dated it")
                                  : _("one authority alone has dated it, and two are required");
     if (fault != NULL)
@@ -203,7 +211,7 @@ static sl_rc verify_export_item(struct sl_verify_state *v, struct statements *al
     return v->callback(v->ctx, &finding, err);
 }
 
-/* ---- statements ---- */
+/* ---- Verifying the statements' folders ---- */
 
 /* Two folders may have one id only if they hold two different texts (TELL-10). */
 static bool is_duplicate_statement(const struct statements *all, const struct statement *s)
@@ -216,7 +224,8 @@ static bool is_duplicate_statement(const struct statements *all, const struct st
     return false;
 }
 
-/* `first` is the statement's folder in v->names; its items follow it, once for each file. */
+/* `folder_index` is the statement's folder in v->names. Its items follow, each repeated for every
+ * file that belongs to it. */
 static sl_rc verify_statement_folder(struct sl_verify_state *v, struct statements *all,
                                      size_t folder_index, const char *path, struct sl_err *err)
 {
@@ -267,7 +276,7 @@ static sl_rc verify_all_statements(struct sl_verify_state *v, struct sl_err *err
     return SL_OK;
 }
 
-/* ---- the whole operation ---- */
+/* ---- The command ---- */
 
 static void verify_state_clear(struct sl_verify_state *v)
 {
@@ -280,7 +289,8 @@ static void verify_state_clear(struct sl_verify_state *v)
 }
 #define AUTO_VERIFY_STATE __attribute__((cleanup(verify_state_clear))) struct sl_verify_state
 
-/* Also notes which file it is, so that step 1 finds it in the export under any name. */
+/* Also records the file's device and inode, so that it is rejected if it is part of the export
+ * under any name. */
 static sl_rc read_root_certificates(struct sl_verify_state *v, const char *path, struct sl_err *err)
 {
     const struct sl_os *os = v->export_dir.os;

@@ -46,7 +46,7 @@ struct sl_verify_proof {
     struct sl_testimony content;
     bool is_file, is_summary;
     char statement[SL_RECORD_ID_TEXT];
-    uint8_t hash[SL_SHA256_BYTES]; /* DATED-3 */
+    uint8_t hash[SL_SHA256_BYTES]; /* the salted hash of the body (DATED-3) */
     /* the line that is timestamped: `hash`, or the entry's line (DATED-2) */
     uint8_t line[SL_SHA256_BYTES];
 };
@@ -55,7 +55,7 @@ struct sl_verify_proof {
 bool sl_verify_parse_proof(struct sl_view bin, const struct sl_view *entry,
                            struct sl_verify_proof *ret);
 
-/* ---- one run ---- */
+/* ---- The state of one run ---- */
 
 struct sl_verify_page {
     unsigned number;

@@ -16,14 +16,15 @@
 #define CHUNK_BYTES     4096u
 #define SAFE_NAME_CHARS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._/-"
 
-/* ---- findings ---- */
+/* ---- Reporting findings ---- */
 
 static sl_rc report_finding(struct sl_verify_state *v, const char *path,
                             enum sl_record_result result, const char *reason, struct sl_err *err)
 {
     char safe_path[PATH_TEXT];
 
-    /* Escaping control characters is not enough: a name could still imitate a result. */
+    /* Replace every unusual character. Escaping only control characters would let a file name
+     * imitate a line of the results. */
     (void)snprintf(safe_path, sizeof safe_path, "%s", path);
     for (char *at = safe_path; *at != '\0'; at++)
         if (strchr(SAFE_NAME_CHARS, *at) == NULL)
@@ -57,7 +58,7 @@ sl_rc sl_verify_check_numbering(struct sl_verify_state *v, unsigned *last, unsig
     return gap ? sl_verify_report_wrong(v, path, _("the number before it is missing"), err) : SL_OK;
 }
 
-/* ---- files ---- */
+/* ---- Reading the export's files ---- */
 
 int sl_verify_open_file(const struct sl_verify_state *v, const char *path)
 {
@@ -89,7 +90,7 @@ sl_rc sl_verify_read_file(const struct sl_verify_state *v, const char *path, str
     }
 }
 
-/* ---- names ---- */
+/* ---- Checking the export's file names ---- */
 
 static bool exists_in_folder(const struct sl_fd *folder, const char *name)
 {
@@ -143,7 +144,7 @@ static sl_rc check_file_name(struct sl_verify_state *v, const struct sl_fd *fold
     return sl_verify_report_wrong(v, path, _("no export has a file of this name"), err);
 }
 
-/* The pattern of names bounds the depth at three. */
+/* The recursion is at most three levels deep, because only folders with valid names are entered. */
 /* NOLINTNEXTLINE(misc-no-recursion) */
 static sl_rc scan_export_folder(struct sl_verify_state *v, const struct sl_fd *folder,
                                 const char *folder_path, struct sl_err *err)
@@ -199,7 +200,8 @@ static int compare_export_names(const void *a, const void *b)
         return x->number < y->number ? -1 : 1;
     if (x->index != y->index)
         return x->index < y->index ? -1 : 1;
-    return strcmp(x->item, y->item); /* a folder has none, and so comes first */
+    /* A folder's `item` is empty, so it sorts before its contents. */
+    return strcmp(x->item, y->item);
 }
 
 sl_rc sl_verify_file_names(struct sl_verify_state *v, struct sl_err *err)

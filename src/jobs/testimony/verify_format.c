@@ -13,12 +13,12 @@
 #define NUMBER_DIGITS    6u
 #define EXTENSION_MAX    16u
 #define LINE_DIGITS      SL_HEX_LEN(SL_SHA256_BYTES)
-#define BODY_HASH_OFFSET 160u /* in an entry's record */
+#define BODY_HASH_OFFSET 160u /* position of the body's hash in a journal entry's record */
 
-/* ---- names ---- */
+/* ---- File names ---- */
 
-/* Whether `path` has this form. In a pattern, '#' is a number, which goes to numbers[], and '*' is
- * a file's extension. */
+/* In a pattern, '#' matches a number, which is stored in numbers[], and '*' matches a file's
+ * extension. */
 static bool path_matches_pattern(const char *path, const char *pattern, unsigned numbers[2])
 {
     size_t count = 0;
@@ -90,7 +90,7 @@ struct sl_verify_name sl_verify_classify_path(const char *path, bool is_folder)
     return (struct sl_verify_name){ .kind = SL_VERIFY_PATH_UNKNOWN };
 }
 
-/* ---- pages ---- */
+/* ---- Pages of hashes ---- */
 
 bool sl_verify_is_valid_page(struct sl_view page)
 {
@@ -114,9 +114,10 @@ bool sl_verify_page_has_hash(struct sl_view page, const uint8_t line[SL_SHA256_B
     return false;
 }
 
-/* ---- proofs ---- */
+/* ---- Proof files ---- */
 
-/* DATED-2 */
+/* Checks that the journal entry belongs to `body`, and computes the entry's salted hash, which is
+ * what was timestamped (DATED-2). */
 static bool hash_entry_proof(struct sl_view entry, struct sl_view body,
                              uint8_t line[SL_SHA256_BYTES])
 {

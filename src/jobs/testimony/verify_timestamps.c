@@ -11,12 +11,14 @@
 #include "crypto/timestamp_root.h"
 #include "testimony/verify.h"
 
-struct signers { /* of one page: all that are trusted, counted or not */
+/* all trusted signers of one page, including repeated authorities */
+struct signers {
     struct sl_timestamp_signer items[SL_TIMESTAMP_PROOFS_MAX];
     size_t count;
 };
 
-/* OpenSSL also takes BER, whose end a script cannot find as easily. */
+/* OpenSSL would also accept BER. Only DER is allowed, because the script check.sh cannot easily
+ * find the end of BER data. */
 static bool is_one_der_sequence(struct sl_view reply)
 {
     return reply.len > 4 && reply.at[0] == 0x30 && reply.at[1] == 0x82 &&
@@ -62,7 +64,7 @@ static sl_rc verify_timestamp_reply(struct sl_verify_state *v, struct sl_verify_
     return SL_OK;
 }
 
-/* `folder_index` is the page's folder in v->names; its replies follow it. */
+/* `folder_index` is the page's folder in v->names. The page's replies follow it. */
 static sl_rc verify_timestamp_page(struct sl_verify_state *v, size_t folder_index,
                                    struct sl_verify_page *page, struct sl_err *err)
 {
@@ -85,7 +87,8 @@ static sl_rc verify_timestamp_page(struct sl_verify_state *v, size_t folder_inde
         SL_TRY(sl_check_cancelled(v->sl, err));
         (void)snprintf(path, sizeof path, "dates/%u/%u.tsr", page->number, index);
         SL_TRY(sl_verify_check_numbering(v, &last, index, path, err));
-        SL_TRY(index > SL_TIMESTAMP_PROOFS_MAX /* DATED-1; it also bounds `seen` and page->by */
+        /* The limit of DATED-1 also prevents an overflow of `seen` and page->timestamps. */
+        SL_TRY(index > SL_TIMESTAMP_PROOFS_MAX
                    ? sl_verify_report_wrong(v, path, _("no page has so many timestamps"), err)
                    : verify_timestamp_reply(v, page, &seen, path, err));
     }

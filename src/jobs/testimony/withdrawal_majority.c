@@ -37,7 +37,7 @@ static unsigned count_keepers(uint32_t mask)
     return (unsigned)__builtin_popcount(mask);
 }
 
-/* ---- an export ---- */
+/* ---- Checking that an export has read enough keepers ---- */
 
 static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *j)
 {
@@ -49,7 +49,8 @@ static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *
                    j->keepers[i].info->alias, j->keepers[i].first_error);
 }
 
-/* Untrusted entries are never counted as missing, but the decision proves that this one exists. */
+/* The journal never counts untrusted entries as missing. But the administrator's decision to accept
+ * a withdrawal proves that its entry exists. */
 static bool is_accepted_withdrawal_missing(const struct sl_testimony_record *record)
 {
     const struct sl_journal_entries *present = &record->entries.journal_entries;
@@ -67,7 +68,8 @@ static bool is_accepted_withdrawal_missing(const struct sl_testimony_record *rec
     return false;
 }
 
-/* Why a withdrawal may be unseen, with the remedy; empty if none can be. */
+/* Writes to `ret` why a withdrawal of consent may have been missed, and what to do about it. The
+ * text is empty if none can have been missed. */
 static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
                                         const struct sl_majority_coverage *coverage,
                                         char ret[REASON_TEXT], struct sl_err *err)
@@ -128,7 +130,7 @@ sl_rc sl_majority_check_for_export(struct sl *sl, struct sl_testimony_record *re
     return SL_OK;
 }
 
-/* ---- a withdrawal ---- */
+/* ---- Confirming that enough keepers hold a withdrawal ---- */
 
 static uint32_t get_keepers_with_entry(const struct sl_testimony_entries *entries, const char *id)
 {

@@ -19,7 +19,8 @@
 
 #define PAGE_BYTES_MAX (16u << 20)
 
-/* What people tell must not be sealed to a key that nobody can put together. */
+/* Testimony must not be encrypted to a locker that too few trustees can unlock. If that may be so,
+ * `ret` receives a warning. */
 static void describe_unlock_risk(const struct sl_production_state *state, int locker,
                                  char ret[SL_LOCKER_WARNING_SIZE])
 {
@@ -49,6 +50,7 @@ static sl_rc write_witness_page(struct sl *sl, const struct sl_age_recipient *to
     return SL_OK;
 }
 
+/* Writes tell.html, the page for submitting testimony to one locker. */
 sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
                         struct sl_tell_page_made *ret, struct sl_err *err)
 {
