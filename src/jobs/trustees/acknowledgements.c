@@ -16,9 +16,9 @@ struct ack_import {
     struct sl *sl;
     struct sl_production prod;
     struct sl_journal *journal;
-    struct sl_entry_writer *writer; /* NULL while there is nothing new */
+    struct sl_entry_writer *writer; /* NULL until there is a new entry to write */
     struct sl_acceptances acceptances;
-    uint32_t announced; /* in this run; trustee i is bit i */
+    uint32_t announced; /* bit i: trustee i's signing key was imported in this run */
 };
 
 static sl_rc write_journal_entry(struct ack_import *import, uint32_t kind,
@@ -81,7 +81,9 @@ static sl_rc import_encrypted_ack(struct ack_import *import, struct sl_view encr
                                                    import->prod.vault->journal_identity };
 
     sl_rc rc = sl_age_decrypt(encrypted, identities, 2, &body, err);
-    if (rc == SL_E_REFUSED) /* the founder's copy, or an answer to somebody's request */
+    /* A text for another key is skipped. It is the copy for the first administrator, or an answer
+     * to somebody's request. */
+    if (rc == SL_E_REFUSED)
         return SL_OK;
     SL_TRY(rc);
     rc = import_signing_key(import, sl_buf_view(&body), ret, err);
@@ -131,6 +133,7 @@ static sl_rc import_ack_files(struct ack_import *import, const struct sl_home_at
     return sl_entry_writer_check_delivered(import->writer, err);
 }
 
+/* Implements `acks`: imports the trustees' acknowledgements from files. */
 sl_rc sl_acks_take(struct sl *sl, const struct sl_home_at *at, const char *const *files,
                    size_t count, struct sl_ack_taken *ret, struct sl_err *err)
 {

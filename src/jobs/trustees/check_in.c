@@ -7,6 +7,7 @@
 #include "format/signing_bodies.h"
 #include "members/signers_state.h"
 
+/* Writes this person's check-in to the journal. */
 sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);

@@ -15,7 +15,6 @@
 #include "members/trusted_entries.h"
 #include "trustees/unlock_answers.h"
 
-/* Whether the journal grants it to this person. */
 static bool is_locker_granted_to_me(const struct sl_vault *v, const struct sl_journal *j,
                                     int locker)
 {
@@ -97,7 +96,8 @@ sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each 
     struct sl_err cause = { 0 };
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
-    /* Without keepers this home still knows what it reads; only not who granted it. */
+    /* Without a keeper, the key folder still knows which lockers it can read, but not which of them
+     * were granted. */
     if (prod.vault->journal_identity != NULL &&
         sl_production_load_journal_or_mail(sl, &prod, &j, &cause) != SL_OK)
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
@@ -109,7 +109,8 @@ sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each 
     return SL_OK;
 }
 
-/* What the journal still holds for whoever takes this home, as the keepers tell it. */
+/* Finds the grants, approvals and pending requests at the keepers with which a thief of this key
+ * folder could unlock the locker again. */
 static void find_remaining_access(struct sl *sl, struct sl_production *prod, int locker,
                                   struct sl_closed_locker *ret)
 {
@@ -129,6 +130,7 @@ static void find_remaining_access(struct sl *sl, struct sl_production *prod, int
                        sl_unlock_find_pending_request(&unlock, sl_members_unix_time(sl)) != NULL;
 }
 
+/* Locks a locker again: deletes its key, and the keys of its requests, from this key folder. */
 sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *locker,
                       struct sl_closed_locker *ret, struct sl_err *err)
 {
@@ -138,7 +140,8 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
     *ret = (struct sl_closed_locker){ 0 };
     SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
     if (sl_later_lockers_add_by_name(&prod, NULL, locker, false, &index, NULL) != SL_OK) {
-        SL_AUTO_FREE(journal) *j = NULL; /* it may grant a locker that this home has not seen */
+        /* The journal may grant a locker that this key folder has not seen yet. */
+        SL_AUTO_FREE(journal) *j = NULL;
         (void)sl_production_load_journal(sl, &prod, false, &j, NULL);
         SL_TRY(sl_later_lockers_add_by_name(&prod, j, locker, false, &index, err));
     }

@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "journal/roles.h"
 
-/* ---- the makers that it names ---- */
+/* ---- the administrators that a motion names ---- */
 
 size_t sl_motion_get_current_admins(const struct sl_journal *j,
                                     struct sl_motion_admin ret[SL_ADMINS_MAX])
@@ -45,10 +45,10 @@ bool sl_motion_matches_admins(const struct sl_journal *j, const struct sl_motion
                (size_t)__builtin_popcount(sl_journal_quorum_chain(j)->current.admins);
 }
 
-/* ---- the keys that it appoints ---- */
+/* ---- the keys that a motion appoints ---- */
 
-/* Whether a quorum has given the key its role. Any other role takes only the administrator's key,
- * or copies of replaced shares. */
+/* Returns true if a quorum gave the key its role. Any other role could have been given by a thief
+ * with the administrator's key, or with copies of replaced shares. */
 static bool has_role_from_quorum(const struct sl_journal *j,
                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES], enum sl_role role)
 {
@@ -86,7 +86,7 @@ static sl_rc check_new_admin_key(const struct sl_journal *j, const struct sl_mot
     return SL_OK;
 }
 
-/* ORDER-1, ORDER-6: a card is for one quorum alone, and for no other office. */
+/* ORDER-1, ORDER-6: a new trustee's key must not be used in another quorum or for another role. */
 static sl_rc check_new_trustee_keys(const struct sl_journal *j, const struct sl_motion_text *motion,
                                     bool backed, struct sl_err *err)
 {
@@ -148,12 +148,13 @@ void sl_motion_warn_before_vote(struct sl *sl, const struct sl_journal *j,
                (int)strcspn(cause.text, "\n"), cause.text);
 }
 
-/* ---- the tables of every reader ---- */
+/* ---- limits of the journal's fixed-size tables ---- */
 
 struct pending_votes {
     size_t quorum_index;
     unsigned trustee_number;
-    size_t admin_motions; /* motions for them that this trustee approved, and that may still pass */
+    /* motions for a new administrator that this trustee voted for, and that may still pass */
+    size_t admin_motions;
 };
 
 static sl_rc count_pending_admin_vote(void *ctx, const struct sl_journal_motion *motion,

@@ -24,7 +24,7 @@ void sl_motion_handover_clear(struct sl_motion_handover *handover)
     *handover = (struct sl_motion_handover){ 0 };
 }
 
-/* ---- how far it is ---- */
+/* ---- progress of the handover ---- */
 
 static unsigned count_trustees(uint32_t trustees)
 {
@@ -36,7 +36,7 @@ static uint32_t all_trustees_mask(unsigned count)
     return ((1u << count) - 1) << 1;
 }
 
-/* Those who ordered it. */
+/* Returns the quorum whose votes passed the motion, or NULL. */
 static const struct sl_journal_quorum *find_passing_quorum(const struct sl_quorum_chain *chain,
                                                            const struct sl_journal_motion *motion)
 {
@@ -63,7 +63,8 @@ static enum sl_motion_handover_step find_next_step(const struct sl_quorum_chain 
                : SL_HANDOVER_STEP_ACCEPT;
 }
 
-/* One dealing more. What is false is remembered with the name of who dealt it. */
+/* Adds one old trustee's re-shared pieces (a dealing). The first invalid dealing is recorded with
+ * the name of its dealer. */
 static sl_rc add_dealing_from_entry(struct sl_motion_handover *handover, struct sl_journal *j,
                                     const struct sl_journal_entry *e, struct sl_err *err)
 {
@@ -110,7 +111,7 @@ sl_rc sl_motion_handover_load(struct sl_journal *j, const struct sl_journal_moti
     return SL_OK;
 }
 
-/* ---- showing ---- */
+/* ---- describing the handover ---- */
 
 static unsigned own_trustee_number(const struct sl_journal_quorum *q, const struct sl_vault *v)
 {
@@ -120,7 +121,8 @@ static unsigned own_trustee_number(const struct sl_journal_quorum *q, const stru
     return q != NULL ? sl_quorum_trustee_number(&q->block, own_key) : 0;
 }
 
-/* The number that an order gives this home's person; 0: none. */
+/* Returns the number that the motion gives this person as a new trustee, or 0 if it does not name
+ * them. */
 static unsigned own_new_trustee_number(const struct sl_motion_text *proposal,
                                        const struct sl_vault *v)
 {
@@ -141,7 +143,8 @@ static uint32_t handed_over_mask(const struct sl_quorum_chain *chain,
                : 0;
 }
 
-/* Of whom something is awaited: new trustees where they are to accept, else old ones. */
+/* Returns the trustees who must act next, one bit each. They are new trustees in the acceptance
+ * step, and old trustees otherwise. */
 static uint32_t awaited_trustees_mask(const struct sl_quorum_chain *chain,
                                       const struct sl_motion_handover *handover)
 {
@@ -217,7 +220,7 @@ sl_rc sl_motion_handover_describe(const struct sl_vault *v, struct sl_journal *j
     return SL_OK;
 }
 
-/* ---- dealing ---- */
+/* ---- re-sharing ---- */
 
 static sl_rc reshare_own_share(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                const struct sl_motion_handover *handover, struct sl_err *err)
@@ -236,10 +239,10 @@ static sl_rc reshare_own_share(struct sl *sl, struct sl_production *prod, struct
     return sl_signers_publish_and_announce(sl, prod, j, &content, err);
 }
 
-/* ---- handing over ---- */
+/* ---- handing over to the new trustees ---- */
 
-/* What this home handed over to is noted before it is said: keepers may hide it later, and a second
- * block would make two quorums. */
+/* The key folder records the new quorum before the handover is published. Keepers could hide the
+ * entry later, and a second handover to other trustees would create two quorums. */
 static sl_rc record_handover_target(const struct sl_production *prod,
                                     const struct sl_quorum *new_quorum, struct sl_err *err)
 {
@@ -310,8 +313,10 @@ static sl_rc warn_if_admin_omitted(void *ctx, const struct sl_journal_motion *ot
     return SL_OK;
 }
 
-/* The others can still make a maker of whom this trustee wanted, and the new trustees would have
- * none. Nobody takes a yes back, so this cannot be refused for ever: they speak about it. */
+/* Other trustees could still appoint an administrator whom this trustee voted for, but whom the
+ * motion omits. The new trustees could then be left without an administrator. A vote cannot be
+ * revoked, so an error would block the motion for ever. The warning asks the trustees to discuss
+ * it. */
 sl_rc sl_motion_warn_omitted_admins(struct sl *sl, const struct sl_vault *v,
                                     const struct sl_journal *j,
                                     const struct sl_motion_text *proposal, struct sl_err *err)
@@ -324,7 +329,8 @@ sl_rc sl_motion_warn_omitted_admins(struct sl *sl, const struct sl_vault *v,
     return check.own_number > 0 ? sl_motions_each(j, warn_if_admin_omitted, &check, err) : SL_OK;
 }
 
-/* DEAL-7 */
+/* DEAL-7: a trustee hands over only once, and only if the motion names every current
+ * administrator. */
 static sl_rc check_can_hand_over(struct sl *sl, const struct sl_vault *v, struct sl_journal *j,
                                  const struct sl_motion_handover *handover, struct sl_err *err)
 {
@@ -366,7 +372,7 @@ static sl_rc publish_handover_vote(struct sl *sl, struct sl_production *prod, st
     return sl_signers_publish_and_announce(sl, prod, j, &content, err);
 }
 
-/* ---- approve ---- */
+/* ---- `approve` for a motion that has passed ---- */
 
 static sl_rc fail_nothing_to_do(const struct sl_motion_handover *handover,
                                 const struct sl_order_shown *line, struct sl_err *err)

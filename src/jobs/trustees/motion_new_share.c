@@ -14,7 +14,8 @@
 #include "members/signers_state.h"
 #include "trustees/motion_handover.h"
 
-/* The order that holds and names this home's card; a card is of one quorum. */
+/* Finds the passed motion that names this person as a new trustee. A key belongs to only one
+ * quorum. */
 static sl_rc find_appointing_motion(const struct sl_journal *j, const struct sl_vault *v,
                                     struct sl_journal_motion **ret, struct sl_err *err)
 {
@@ -24,7 +25,7 @@ static sl_rc find_appointing_motion(const struct sl_journal *j, const struct sl_
 
     sl_sign_get_public_key(&v->sign_key, own_key);
     const bool named = sl_journal_find_elected_trustee(j, own_key, &t);
-    /* DEAL-8 */
+    /* DEAL-8: once other trustees are in force, the shares for this motion are obsolete. */
     if (named && current->block.epoch >= t.epoch && !sl_journal_is_current_trustee(j, own_key))
         return sl_fail(err, SL_E_MISSING,
                        _("other people are the trustees now: there is no longer a share for this "
@@ -39,8 +40,8 @@ static sl_rc find_appointing_motion(const struct sl_journal *j, const struct sl_
     return SL_OK;
 }
 
-/* Once somebody has handed over, a share that is here needs no dealings: a dealer may have spoilt
- * them since. */
+/* Once an old trustee has handed over, an already stored share is used. It is not combined again,
+ * because a dealer may have published invalid pieces since. */
 static sl_rc load_or_combine_share(const struct sl_production *prod,
                                    const struct sl_motion_handover *handover,
                                    struct sl_quorum *new_quorum, struct sl_share *ret,
@@ -55,7 +56,8 @@ static sl_rc load_or_combine_share(const struct sl_production *prod,
     return sl_quorum_share_read(sl_secret_expose(bytes), ret, err);
 }
 
-/* DEAL-6: a share that is here already is of this block, or nothing is accepted. */
+/* DEAL-6: if a share is already stored, it must belong to this new quorum. Otherwise nothing is
+ * accepted. */
 static sl_rc store_share(struct sl_production *prod, const struct sl_quorum *new_quorum,
                          const struct sl_share *share, struct sl_err *err)
 {
@@ -103,7 +105,8 @@ sl_rc sl_motion_accept_new_share(struct sl *sl, struct sl_production *prod, stru
 
     SL_TRY(find_appointing_motion(j, prod->vault, &motion, err));
     ret->ordered = true;
-    sl_recovery_phrase_warn_trustee(sl); /* before they are asked about a recovery record */
+    /* This warning must appear before the user is asked whether to store a recovery record. */
+    sl_recovery_phrase_warn_trustee(sl);
     SL_TRY(sl_motion_handover_load(j, motion, prod->vault->person, &handover, err));
     if (handover.dealing_error[0] != '\0')
         return sl_fail(err, SL_E_REFUSED,

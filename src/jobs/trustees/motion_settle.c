@@ -18,9 +18,10 @@
 #include "members/identity.h"
 #include "members/revoke.h"
 
-struct admin_session { /* of an old maker's home: a session that says who belongs to the film */
-    const struct sl_journal_entry *first; /* its first such entry */
-    int64_t seen_since;                   /* others have seen it; INT64_MAX: nobody has */
+/* a session in which a previous administrator changed people, kits, keepers or lockers */
+struct admin_session {
+    const struct sl_journal_entry *first; /* the first such change in the session */
+    int64_t seen_since; /* when somebody else first saw the session; INT64_MAX if nobody has */
 };
 
 struct takeover {
@@ -30,7 +31,7 @@ struct takeover {
     struct sl_journal *journal;
     uint8_t old_admins[SL_ADMINS_MAX][SL_SIGN_PUBLIC_BYTES];
     size_t old_count;
-    bool is_appointed; /* this person was, instead of anybody */
+    bool is_appointed; /* a passed motion appoints this person as administrator */
     struct admin_session *sessions;
     size_t session_count, session_capacity;
 };
@@ -43,7 +44,7 @@ static void takeover_clear(struct takeover *takeover)
 }
 #define AUTO_TAKEOVER __attribute__((cleanup(takeover_clear))) struct takeover
 
-/* ---- who is to end ---- */
+/* ---- the administrators to be revoked ---- */
 
 static bool is_replaced_admin(const struct takeover *takeover,
                               const uint8_t key[SL_SIGN_PUBLIC_BYTES])
@@ -79,7 +80,8 @@ static sl_rc collect_replaced_admins(void *ctx, const struct sl_journal_motion *
     return SL_OK;
 }
 
-/* Those instead of whom this person was ordered, and whose key has not ended yet. */
+/* Finds the administrators whom this person was appointed to replace, and whose keys are not
+ * revoked yet. */
 static sl_rc find_replaced_admins(struct takeover *takeover, struct sl_err *err)
 {
     SL_TRY(sl_motions_each(takeover->journal, collect_replaced_admins, takeover, err));
@@ -90,9 +92,10 @@ static sl_rc find_replaced_admins(struct takeover *takeover, struct sl_err *err)
                            "  see: safelight motion"));
 }
 
-/* ---- what they said ---- */
+/* ---- the previous administrators' changes ---- */
 
-/* That a maker took back the one before cannot be undone. */
+/* An administrator's revocation of their own predecessor is permanent, so it is not offered for
+ * cancelling. */
 static bool is_cancellable_change(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
     char alias[SL_ALIAS_MAX + 1];
@@ -106,7 +109,8 @@ static bool is_cancellable_change(const struct sl_journal *j, const struct sl_jo
            e->kind == SL_ENTRY_MOVED || e->kind == SL_ENTRY_LOCKER;
 }
 
-/* The run of a word's session begins with it, unless an earlier one is known. */
+/* Adds the entry's session to the list, or updates it, so that each session records its earliest
+ * change. */
 static sl_rc add_change_to_session(struct takeover *takeover, const struct sl_journal_entry *e,
                                    int64_t seen_since, struct sl_err *err)
 {
@@ -127,7 +131,7 @@ static sl_rc add_change_to_session(struct takeover *takeover, const struct sl_jo
     return SL_OK;
 }
 
-/* The founding itself stands, and whom it began with. */
+/* The production's setup, with its first people, cannot be cancelled. */
 static bool is_setup_session(const struct sl_journal *j, size_t session)
 {
     struct sl_journal_entry e;
@@ -139,6 +143,8 @@ static bool is_setup_session(const struct sl_journal *j, size_t session)
     return false;
 }
 
+/* Sessions that others saw last, or never, come first, because they are the likeliest to be a
+ * thief's. */
 static int compare_suspicious_first(const void *a, const void *b)
 {
     const struct admin_session *x = a, *y = b;
@@ -169,7 +175,7 @@ static sl_rc find_admin_sessions(struct takeover *takeover, struct sl_err *err)
     return sl_journal_status(j, err);
 }
 
-/* ---- shown ---- */
+/* ---- describing the changes ---- */
 
 SL_PRINTF(2, 3) static void append_description(struct sl_order_run *shown, const char *fmt, ...)
 {
@@ -184,7 +190,8 @@ SL_PRINTF(2, 3) static void append_description(struct sl_order_run *shown, const
 static void describe_trust_change(const struct takeover *takeover, struct sl_view journal_body,
                                   struct sl_order_run *shown, uint32_t kind)
 {
-    struct sl_revocation_body *body = calloc(1, sizeof *body); /* some 56 KiB */
+    /* The body has about 56 KiB, which is too large for the stack. */
+    struct sl_revocation_body *body = calloc(1, sizeof *body);
     char alias[SL_ALIAS_MAX + 1] = "?";
     bool is_revocation = kind == SL_ENTRY_REVOKED;
 
@@ -233,7 +240,7 @@ static void describe_change(const struct takeover *takeover, const struct sl_jou
         append_description(shown, "%s", _("creates a locker\n"));
 }
 
-/* The word of its session that comes next behind `e`; NULL: none does. */
+/* Returns the next cancellable change after `e` in the same session, or NULL. */
 static const struct sl_journal_entry *next_change_in_session(const struct sl_journal *j,
                                                              const struct sl_journal_entry *e)
 {
@@ -262,9 +269,10 @@ static sl_rc list_admin_sessions(const struct takeover *takeover, struct sl_err 
     return SL_OK;
 }
 
-/* ---- ended ---- */
+/* ---- revoking the keys ---- */
 
-/* What does not stand ends a run before its first word, and all that follows there with it. */
+/* The first `cancel_count` sessions are cancelled: in each, the first change and all later entries
+ * become untrusted. */
 static sl_rc revoke_replaced_admins(struct takeover *takeover, unsigned cancel_count,
                                     struct sl_err *err)
 {
@@ -285,6 +293,8 @@ static sl_rc revoke_replaced_admins(struct takeover *takeover, unsigned cancel_c
     return rc;
 }
 
+/* Implements `motion settle`: revokes the previous administrators, and cancels the chosen
+ * changes. */
 sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
                       struct sl_order_settled *ret, struct sl_err *err)
 {

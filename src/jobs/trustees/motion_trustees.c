@@ -18,7 +18,7 @@ struct trustee_proposal {
     struct sl_production prod;
     struct sl_journal *journal;
     struct sl_motion_text motion;
-    struct sl_journal_motion existing; /* the same, if it was asked for before */
+    struct sl_journal_motion existing; /* an equivalent motion that was proposed earlier, if any */
     bool has_existing;
 };
 
@@ -28,7 +28,7 @@ static void trustee_proposal_clear(struct trustee_proposal *proposal)
     sl_production_clear(&proposal->prod);
 }
 
-/* ---- who deals ---- */
+/* ---- choosing the dealers ---- */
 
 static int64_t last_activity_time(const struct sl_journal *j,
                                   const uint8_t key[SL_SIGN_PUBLIC_BYTES])
@@ -44,7 +44,8 @@ static int64_t last_activity_time(const struct sl_journal *j,
     return last;
 }
 
-/* Those who spoke last are there, as far as anybody knows. */
+/* Chooses the trustees who wrote to the journal most recently, because they are the likeliest to be
+ * available. */
 static uint32_t choose_default_dealers(const struct sl_journal *j, const struct sl_quorum *q)
 {
     uint32_t dealers = 0;
@@ -88,7 +89,7 @@ static sl_rc parse_dealers_option(const char *option, const struct sl_journal_qu
     return SL_OK;
 }
 
-/* ---- the order ---- */
+/* ---- building and proposing the motion ---- */
 
 static sl_rc read_new_trustee_contacts(struct sl *sl, const struct sl_order_trustees *job,
                                        struct sl_motion_text *motion, struct sl_err *err)
@@ -114,7 +115,8 @@ static sl_rc read_new_trustee_contacts(struct sl *sl, const struct sl_order_trus
     return SL_OK;
 }
 
-/* The founding's maker has no name in the journal, and every order wants the same one. */
+/* The first administrator has no name in the journal. Every motion must use the same name for that
+ * key, so it is always "maker". */
 static void set_motion_admins(const struct sl_journal *j, struct sl_motion_text *motion)
 {
     const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
@@ -144,7 +146,8 @@ static unsigned motion_progress_rank(const struct sl_journal_motion *motion)
     return motion->passed ? 3 : motion->has_trustee_support ? 2 : motion->proposer_revoked ? 0 : 1;
 }
 
-/* The same words again go on with what was asked for, whoever was heard of meanwhile. */
+/* Running the same command again continues the existing motion, even if the default choice of
+ * dealers has changed since. */
 static sl_rc match_existing_motion(void *ctx, const struct sl_journal_motion *motion,
                                    struct sl_err *err)
 {
@@ -158,7 +161,8 @@ static sl_rc match_existing_motion(void *ctx, const struct sl_journal_motion *mo
     if (!have_same_new_trustees(&proposal->motion, &motion->parsed) ||
         !(motion->passed || (same_dealers && is_current)))
         return SL_OK;
-    /* Anybody can copy the cards into another motion: the one that came furthest is meant. */
+    /* Anybody can copy the contact files into another motion, so the motion that has progressed
+     * furthest is chosen. */
     if (!proposal->has_existing ||
         motion_progress_rank(motion) >= motion_progress_rank(&proposal->existing))
         proposal->existing = *motion;
@@ -209,6 +213,7 @@ static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *propos
     return proposal->job->dry_run ? SL_OK : fail_if_motion_pending(ret, err);
 }
 
+/* Proposes a motion to replace the trustees, or reports the progress of the existing one. */
 sl_rc sl_order_trustees(struct sl *sl, const struct sl_order_trustees *job,
                         struct sl_order_shown *ret, struct sl_err *err)
 {

@@ -25,11 +25,12 @@
 #include "trustees/motion_checks.h"
 #include "trustees/motion_handover.h"
 
-#define ID_PREFIX_MIN 6u /* digits that people type */
+#define ID_PREFIX_MIN 6u /* fewest hex digits of a motion's id that the user must type */
 
-/* ---- showing ---- */
+/* ---- describing motions ---- */
 
-/* Of the quorum that can still decide it, or of the one that did. */
+/* Returns the number of votes in the quorum that decided the motion, or can still decide it, and
+ * sets *quorum to that quorum. */
 static unsigned count_motion_votes(const struct sl_quorum_chain *chain,
                                    const struct sl_journal_motion *motion,
                                    const struct sl_journal_quorum **quorum)
@@ -111,6 +112,7 @@ sl_rc sl_motion_describe_each(const struct sl_production *prod, struct sl_journa
     return sl_motions_each(j, list_motion, &(struct lister){ prod, j, each, ctx }, err);
 }
 
+/* Calls `each` for every listed motion of the production. */
 sl_rc sl_order_list(struct sl *sl, const struct sl_home_at *at, sl_order_each *each, void *ctx,
                     struct sl_err *err)
 {
@@ -123,12 +125,13 @@ sl_rc sl_order_list(struct sl *sl, const struct sl_home_at *at, sl_order_each *e
     return sl_motion_describe_each(&prod, j, each, ctx, err);
 }
 
-/* ORDER-1: its values make the text that was ordered, byte for byte. */
+/* ORDER-1: encoding a motion's values reproduces the proposed text byte for byte. */
 static sl_rc write_motion_file(struct sl *sl, const struct sl_journal_motion *motion,
                                const char *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MOTION_TEXT_MAX);
-    struct sl_motion_text *proposal = malloc(sizeof *proposal); /* some 10 KiB */
+    /* A motion has about 10 KiB, so it is kept off the stack. */
+    struct sl_motion_text *proposal = malloc(sizeof *proposal);
 
     SL_TRY(sl_check_alloc(proposal, err));
     *proposal = motion->parsed;
@@ -137,6 +140,8 @@ static sl_rc write_motion_file(struct sl *sl, const struct sl_journal_motion *mo
     return rc == SL_OK ? sl_file_write(sl, out, sl_buf_view(&text), err) : rc;
 }
 
+/* Describes the motion whose id begins with `id`, and writes its text to `out` unless that is
+ * NULL. */
 sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id, const char *out,
                      struct sl_order_shown *ret, struct sl_err *err)
 {
@@ -161,7 +166,7 @@ sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id,
     return out != NULL ? write_motion_file(sl, motion, out, err) : SL_OK;
 }
 
-/* ---- asking ---- */
+/* ---- proposing a motion ---- */
 
 static sl_rc publish_motion(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                             struct sl_view text, struct sl_err *err)
@@ -170,7 +175,8 @@ static sl_rc publish_motion(struct sl *sl, struct sl_production *prod, struct sl
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
-    if (sl_journal_is_former_trustee(j, own_key)) /* AUTH-6 */
+    /* AUTH-6: a proposal by a replaced trustee is not trusted. */
+    if (sl_journal_is_former_trustee(j, own_key))
         return sl_fail(err, SL_E_REFUSED,
                        _("other trustees have replaced you, and they would not see a motion from "
                          "this key folder\n"
@@ -183,12 +189,13 @@ static sl_rc publish_motion(struct sl *sl, struct sl_production *prod, struct sl
     return sl_signers_publish_and_announce(sl, prod, j, &content, err);
 }
 
-/* As if somebody had asked for it. */
+/* Describes a motion that is not in the journal yet, as if it had been proposed. */
 static sl_rc describe_unpublished_motion(const struct sl_production *prod, struct sl_journal *j,
                                          const struct sl_motion_text *proposal,
                                          struct sl_order_shown *ret, struct sl_err *err)
 {
-    struct sl_journal_motion *motion = calloc(1, sizeof *motion); /* some 10 KiB */
+    /* A motion has about 10 KiB, so it is kept off the stack. */
+    struct sl_journal_motion *motion = calloc(1, sizeof *motion);
 
     SL_TRY(sl_check_alloc(motion, err));
     motion->parsed = *proposal;
@@ -247,7 +254,8 @@ static sl_rc match_admin_appointment(void *ctx, const struct sl_journal_motion *
     return SL_OK;
 }
 
-/* Whom trustees ordered already is not asked for again. *ret stays NULL for anybody else. */
+/* Finds the passed motion that appointed this key as administrator, so that it is not proposed
+ * again. *ret stays NULL if there is none. */
 static sl_rc find_admin_appointment(const struct sl_journal *j,
                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                                     struct sl_journal_motion **ret, struct sl_err *err)
@@ -258,6 +266,7 @@ static sl_rc find_admin_appointment(const struct sl_journal *j,
     return search.found ? sl_motions_find_by_hash(j, search.hash, ret, err) : SL_OK;
 }
 
+/* Implements `motion maker`: proposes a new administrator. */
 sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_order_shown *ret,
                      struct sl_err *err)
 {
@@ -272,7 +281,8 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
     SL_TRY(sl_production_open_as(sl, &job->at, 0, &prod, err));
     SL_TRY(sl_production_load_journal_or_mail(sl, &prod, &j, err));
 
-    /* The order follows from the card and the makers of today: asked twice, it is the same. */
+    /* The motion is derived from the contact file and the current administrators, so proposing it
+     * twice gives the same motion. */
     const struct sl_journal_quorum *q = sl_journal_current_quorum(j);
     memcpy(proposal.production, prod.vault->production, sizeof proposal.production);
     proposal.epoch = q != NULL ? q->block.epoch : 0;
@@ -292,7 +302,7 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
                    ret->yes, ret->trustees, ret->need, SL_REQUEST_ID_SHOW, ret->id);
 }
 
-/* ---- a trustee's yes ---- */
+/* ---- voting ---- */
 
 static sl_rc publish_vote(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                           const struct sl_motion_text *proposal, struct sl_err *err)
@@ -312,7 +322,7 @@ static sl_rc publish_vote(struct sl *sl, struct sl_production *prod, struct sl_j
     return sl_signers_publish_and_announce(sl, prod, j, &content, err);
 }
 
-/* DEAL-7: who has handed over to new trustees orders no maker any more. */
+/* DEAL-7: a trustee who has handed over to new trustees may no longer vote for an administrator. */
 static sl_rc check_can_vote(struct sl *sl, const struct sl_vault *v, const struct sl_journal *j,
                             const struct sl_journal_motion *motion, struct sl_err *err)
 {

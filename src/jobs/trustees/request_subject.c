@@ -14,8 +14,9 @@
 #include "crypto/verification_code.h"
 #include "journal/later_lockers.h"
 
-/* LTEXT-5. `claim_count`: how many keys claim the statement in the journal; 0: it came as a
- * text. */
+/* LTEXT-5: the trustee is shown a statement's author only as far as that can be verified.
+ * `claim_count` is the number of keys that claim the statement in the journal, or 0 if it was
+ * attached to the request. */
 static void describe_statement_author(const struct sl_subject_sources *sources,
                                       const struct sl_locker_text *text, unsigned claim_count,
                                       struct sl_request_subject *ret)
@@ -67,7 +68,8 @@ static void set_subject_from_attachment(const struct sl_subject_sources *sources
     ret->key = text->key;
     ret->shown.from_request = true;
     if (text->is_statement) {
-        /* a short one may be another's, too */
+        /* The statement's full name is shown, because a shortened one could also match another
+         * statement. */
         sl_testimony_key_full_name(&text->key.locker, ret->name);
         describe_statement_author(sources, text, 0, &ret->shown);
     } else {

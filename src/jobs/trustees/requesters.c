@@ -15,7 +15,7 @@
 #include "journal/roles.h"
 #include "members/trusted_entries.h"
 
-/* ---- a person ---- */
+/* ---- identifying a requester ---- */
 
 sl_rc sl_requesters_load(struct sl_journal *j, struct sl_requesters *ret, struct sl_err *err)
 {
@@ -67,8 +67,8 @@ bool sl_requester_is_member(const struct sl_journal *j, const struct sl_vault *v
            !sl_journal_is_key_revoked(j, r->requester);
 }
 
-/* Without a keeper, the founder is the only requester who needs no --vouch. After a motion, even
- * that key may have been voted out. */
+/* Without a keeper, the first administrator is the only requester who needs no --vouch. After a
+ * motion, even that key may have been voted out. */
 static sl_rc check_first_admin_offline(const struct sl_production_state *state,
                                        const struct sl_request *r, struct sl_err *err)
 {
@@ -88,9 +88,9 @@ static sl_rc check_first_admin_offline(const struct sl_production_state *state,
                    code);
 }
 
-/* A key that this home knows, and not as that of a member: a kit's that was found, say. For these
- * nobody can vouch. Whose key the maker took back may be free, and the maker's home in strange
- * hands: the trustee who knows their voice decides. */
+/* A known key that is not a member's, such as that of a seized kit, is refused even with --vouch. A
+ * revoked member is accepted with --vouch, because a thief with the administrator's key may have
+ * revoked them. The trustee calls that member, and decides. */
 sl_rc sl_requester_check_allowed(const struct sl_production_state *state,
                                  const struct sl_request *r, bool vouch, struct sl_err *err)
 {
@@ -123,7 +123,7 @@ sl_rc sl_requester_check_allowed(const struct sl_production_state *state,
 struct votes_against {
     const struct sl_journal *journal;
     const uint8_t *key;
-    unsigned own_number; /* this key folder's number */
+    unsigned own_number; /* this key folder's trustee number */
     bool passed, has_own_vote;
 };
 
@@ -147,8 +147,9 @@ static sl_rc count_votes_against_admin(void *ctx, const struct sl_journal_motion
     return SL_OK;
 }
 
-/* The key is revoked only by `motion settle`, which a trustee may never see. Another trustee's
- * single vote has no effect here, because one stolen key must not block requests. */
+/* A voted-out administrator's key is revoked only by `motion settle`, which a trustee may never
+ * see. Another trustee's single vote has no effect here, because one stolen key must not block
+ * requests. */
 sl_rc sl_requester_check_not_voted_out(struct sl *sl, const struct sl_production_state *state,
                                        const struct sl_request *r, bool vouch, struct sl_err *err)
 {
@@ -182,7 +183,7 @@ sl_rc sl_requester_check_not_voted_out(struct sl *sl, const struct sl_production
     return SL_OK;
 }
 
-/* ---- what is shown, and in which order ---- */
+/* ---- selecting and sorting the listed requests ---- */
 
 static int compare_newest_first(const struct sl_requester_entry *x,
                                 const struct sl_requester_entry *y)
@@ -224,7 +225,8 @@ static int compare_by_author_and_hash(const void *a, const void *b)
     return cmp != 0 ? cmp : compare_by_request_hash(a, b);
 }
 
-/* Of rows that follow each other, the first of each thing; of one author, or (`all`) of anybody. */
+/* Keeps the first of adjacent rows that have the same request hash and, unless `across_authors` is
+ * set, the same author. Returns the new count. */
 static size_t remove_duplicate_rows(struct sl_requester_entry *rows, size_t count,
                                     bool across_authors)
 {
@@ -267,7 +269,8 @@ sl_rc sl_requesters_list_entries(const struct sl_journal *j, uint32_t kind, bool
     for (size_t i = 0; (e = sl_trusted_next_entry(j, kind, e)) != NULL; i++)
         rows[i] = (struct sl_requester_entry){ e, e->fields->author.key, 0, 0 };
 
-    /* What one person asked for again counts once. Then: everybody's own, the newest first. */
+    /* A request that one person repeated counts once. Each person's requests are then ranked, the
+     * newest first. */
     qsort(rows, found, sizeof *rows, compare_by_author_and_hash);
     found = remove_duplicate_rows(rows, found, false);
     qsort(rows, found, sizeof *rows, compare_by_author);

@@ -25,7 +25,7 @@ struct sl_requester {
     char alias[SL_ALIAS_MAX + 1]; /* "" if the key has no name */
     bool revoked;                 /* the administrator revoked the key */
     unsigned lookalike_count;     /* other keys with this name or a similar one */
-    int64_t named_at;             /* if there are namesakes: when this key was named */
+    int64_t named_at;             /* if there are lookalikes: when this key was named */
 };
 void sl_requester_look_up(const struct sl_requesters *requesters,
                           const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_requester *ret);

@@ -12,8 +12,9 @@
 
 _Static_assert(SL_CHECK_IN_BYTES_MAX <= SL_REQUEST_NOTE_BYTES_MAX, "a silence fits a note");
 
-/* One that is damaged is begun anew, which makes it late and never early: that the text waits is
- * sure, and the journal says how long. */
+/* A damaged record restarts the count of days, which can delay the signature but never allows it
+ * early. The record still proves that the text has a waiting period, and the journal gives its
+ * length. */
 static sl_rc read_check_in_timer(struct sl *sl, const struct sl_production *prod,
                                  const uint8_t hash[SL_SHA256_BYTES], struct sl_check_in_timer *ret,
                                  struct sl_err *err)
@@ -68,7 +69,7 @@ static void describe_check_in_timer(const struct sl_check_in_timer *timer,
     line->early = line->silent_days < timer->wait_days;
 }
 
-/* A silence is too large for a stack: some 12 KiB. */
+/* The timer has about 12 KiB, which is too large for the stack. The caller frees *ret. */
 static sl_rc alloc_and_read_timer(struct sl *sl, const struct sl_production *prod,
                                   const uint8_t hash[SL_SHA256_BYTES],
                                   struct sl_check_in_timer **ret, struct sl_err *err)
@@ -95,9 +96,10 @@ sl_rc sl_trustee_check_in_update_days(struct sl *sl, const struct sl_production 
     struct timespec now = { 0 };
 
     SL_TRY(alloc_and_read_timer(sl, prod, hash, &timer, err));
-    /* a keeper may hide the longest */
+    /* The longest waiting period ever seen is kept, because a keeper may hide the entry that set
+     * it. */
     timer->wait_days = wait->days > timer->wait_days ? wait->days : timer->wait_days;
-    if (os->clock(os->self, &now) == 0) { /* without a clock no time passes */
+    if (os->clock(os->self, &now) == 0) { /* If the clock cannot be read, no time is counted. */
         sl_check_in_timer_update(timer, j, wait, now.tv_sec);
         if (sl_journal_status(j, NULL) == SL_OK)
             save_check_in_timer(sl, prod, hash, timer);

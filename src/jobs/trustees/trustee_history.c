@@ -12,7 +12,8 @@
 #include "home/request_notes.h"
 #include "home/secret_files.h"
 
-/* The oldest homes named a note by the ID: one is taken for the first request that has it. */
+/* A record with this prefix is named by a request's ID and not by its hash. It is converted for the
+ * first request that is shown with that ID. */
 #define LEGACY_PREFIX "s-"
 
 static const char *const ANSWER_NAMES[] = {
@@ -32,7 +33,7 @@ void sl_history_key_for_text(struct sl_view text, struct sl_request *ret)
     memcpy(ret->id.bytes, ret->hash, sizeof ret->id.bytes);
 }
 
-/* "yes", "no" or "shown", a blank, the ID. */
+/* The record consists of "yes", "no" or "shown", a space, and the request's ID. */
 sl_rc sl_history_record_answer(const struct sl_production *prod, const struct sl_request *r,
                                enum sl_history_answer answer, struct sl_err *err)
 {

@@ -22,7 +22,8 @@
 
 #define SECONDS_PER_DAY  86400
 #define STATEMENT_PREFIX "text-"
-#define REASON_FILE_MAX  16384u /* bytes that are read; how many are too many is judged later */
+/* This limits only how much of the file is read. The reason's length is checked later. */
+#define REASON_FILE_MAX  16384u
 
 static void describe_trustee_answers(const struct sl_unlock_state *unlock, struct sl_opening *ret)
 {
@@ -52,7 +53,8 @@ static void describe_request(const struct sl_unlock_request *r, struct sl_openin
     sl_verification_code_compute("request", sl_buf_view(&r->bytes), ret->words);
 }
 
-/* t true answers: the locker's identity, held against its recipient, and kept for this person. */
+/* Combines a quorum of valid approvals into the locker's private key, checks it against the public
+ * key, and stores it in the key folder. */
 static sl_rc combine_and_store_key(struct sl_unlock_state *unlock, struct sl_opening *ret,
                                    struct sl_err *err)
 {
@@ -129,7 +131,8 @@ static sl_rc send_or_report_request(struct sl_unlock_state *unlock, const struct
         int64_t expires =
             job->expires_days == 0 ? 0 : now + (int64_t)job->expires_days * SECONDS_PER_DAY;
         sl_rc rc = sl_unlock_send_new_request(unlock, job->reason, expires, job->out, err);
-        if (rc != SL_OK && rc != SL_E_RETRY) /* what waits here was asked */
+        /* With SL_E_RETRY, the request waits in the spool, so it counts as made. */
+        if (rc != SL_OK && rc != SL_E_RETRY)
             return rc;
         describe_request(&unlock->requests[unlock->count - 1], ret);
         ret->asked = true;
@@ -144,7 +147,8 @@ static sl_rc send_or_report_request(struct sl_unlock_state *unlock, const struct
 static sl_rc unlock_or_request(struct sl_unlock_state *unlock, const struct sl_open *job,
                                struct sl_opening *ret, struct sl_err *err)
 {
-    sl_rc first_rc = SL_OK; /* what was wrong with a letter; the others count all the same */
+    /* The first error in an answer file is kept for later, so that the other files still count. */
+    sl_rc first_rc = SL_OK;
 
     SL_TRY(sl_unlock_load_answers(unlock, err));
     for (size_t i = 0; i < job->in_count; i++) {
@@ -168,7 +172,7 @@ static sl_rc unlock_or_request(struct sl_unlock_state *unlock, const struct sl_o
     return combine_and_store_key(unlock, ret, err);
 }
 
-/* Append what the file says, and a NUL. */
+/* Appends the file's text to *ret, without trailing newlines and followed by NUL. */
 static sl_rc read_reason_file(struct sl *sl, const char *path, struct sl_buf *ret,
                               struct sl_err *err)
 {
@@ -194,7 +198,8 @@ static sl_rc read_reason_file(struct sl *sl, const char *path, struct sl_buf *re
     return sl_buf_put(ret, (struct sl_view){ (const uint8_t *)"", 1 }, err);
 }
 
-/* Only the journal has statements, and later lockers that this home has not used yet. */
+/* The journal is loaded if needed. Only the journal knows statements, and lockers created after
+ * setup that this key folder has not used yet. */
 static sl_rc find_locker_by_name(struct sl_unlock_state *unlock, const char *name,
                                  struct sl_journal **j, struct sl_err *err)
 {
@@ -213,10 +218,14 @@ static sl_rc find_locker_by_name(struct sl_unlock_state *unlock, const char *nam
     if (*j == NULL && sl_production_load_journal_or_mail(unlock->sl, prod, j, &cause) != SL_OK)
         sl_log(unlock->sl, SL_SAY_WARNING, "%s", cause.text);
     SL_TRY(sl_later_lockers_add_by_name(prod, *j, name, may_request, &unlock->locker, err));
-    sl_journal_free(SL_TAKE(*j)); /* the next load takes a grant of that locker */
+    /* The caller must load the journal again, so that any grant of the newly found locker is
+     * imported. */
+    sl_journal_free(SL_TAKE(*j));
     return SL_OK;
 }
 
+/* Implements `unlock`: sends a request, or unlocks the locker once enough trustees have
+ * approved. */
 sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening *ret,
                      struct sl_err *err)
 {
@@ -236,7 +245,7 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
         with_reason.reason = (const char *)reason.at;
         job = &with_reason;
     }
-    /* before anybody is asked for a passphrase */
+    /* The reason is checked before the user is asked for a passphrase. */
     SL_TRY(sl_unlock_check_reason_length(job->reason, err));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
@@ -248,16 +257,20 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
     if (prod.vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee cannot unlock lockers, only approve or refuse requests"));
-    if (job->in_count == 0) /* answers for another locker must not reopen a closed one */
+    /* With answer files, the locked mark is not removed yet, because answers for another locker
+     * must not unlock one that the user has locked. */
+    if (job->in_count == 0)
         SL_TRY(sl_locker_keys_remove_lock_mark(prod.home, prod.vault, unlock.locker, err));
-    /* What goes by hand needs no keeper; without one, what only the journal knows is not seen. */
+    /* Exchanging files needs no keeper. Without one, the requests and answers that are only in the
+     * journal are not seen. */
     bool offline = job->in_count > 0 || job->out != NULL;
     sl_rc rc = j != NULL ? SL_OK : sl_production_load_journal_or_mail(sl, &prod, &j, &cause);
     if (rc != SL_OK && !offline)
         return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK)
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
-    if (prod.vault->locker_identities[unlock.locker] != NULL) { /* granted meanwhile */
+    /* Loading the journal may have imported a grant of this locker. */
+    if (prod.vault->locker_identities[unlock.locker] != NULL) {
         ret->open = ret->was_open = true;
         return SL_OK;
     }

@@ -34,7 +34,7 @@ void sl_unlock_state_clear(struct sl_unlock_state *unlock)
     unlock->count = unlock->capacity = 0;
 }
 
-/* ---- requests ---- */
+/* ---- loading this person's requests ---- */
 
 static bool is_own_request_for_locker(const struct sl_unlock_state *unlock,
                                       const struct sl_request *r)
@@ -56,7 +56,7 @@ static const struct sl_unlock_request *find_request_by_hash(const struct sl_unlo
     return NULL;
 }
 
-/* One that is not this person's, or about another locker, is passed over. */
+/* A request by another person, or for another locker, is skipped. */
 static sl_rc add_own_request(struct sl_unlock_state *unlock, struct sl_view bytes,
                              struct sl_err *err)
 {
@@ -122,9 +122,10 @@ bool sl_unlock_is_answer_key_lost(const struct sl_unlock_state *unlock, int64_t 
     return newest_unexpired_request(unlock, true, now) != NULL;
 }
 
-/* ---- answers ---- */
+/* ---- loading the trustees' answers ---- */
 
-/* *counted: it adds up (now, or did before). SL_E_REFUSED says why not. */
+/* Returns SL_OK if the answer is counted now, or was counted before. With SL_E_REFUSED, `err` says
+ * why it does not count. */
 static sl_rc verify_and_count_answer(struct sl_unlock_state *unlock, struct sl_view bytes,
                                      struct sl_answer *answer, struct sl_err *err)
 {
@@ -144,7 +145,7 @@ static sl_rc verify_and_count_answer(struct sl_unlock_state *unlock, struct sl_v
                  "not counted as an approval"),
                sl_vault_trustees(unlock->prod->vault, &count)[answer->number - 1].alias);
     else if (rc == SL_E_REFUSED && (unlock->answers.approved & bit) != 0)
-        return SL_OK; /* counted already */
+        return SL_OK; /* This trustee's approval is already counted. */
     return rc;
 }
 
@@ -199,9 +200,10 @@ sl_rc sl_unlock_load_answers(struct sl_unlock_state *unlock, struct sl_err *err)
     return load_journal_answers(unlock, err);
 }
 
-/* ---- by hand ---- */
+/* ---- answers that arrive as files ---- */
 
-/* Outside it does not say which request it answers. */
+/* An encrypted answer does not show which request it belongs to, so the key of each request is
+ * tried. */
 static sl_rc decrypt_answer(const struct sl_unlock_state *unlock, struct sl_view encrypted,
                             struct sl_buf *ret, struct sl_err *err)
 {
@@ -213,7 +215,8 @@ static sl_rc decrypt_answer(const struct sl_unlock_state *unlock, struct sl_view
     return rc;
 }
 
-/* The administrator's key also decrypts the texts of an acknowledgement. */
+/* Returns true for an answer to an unknown request, or a trustee's signing key. Both occur in
+ * acknowledgements, which the administrator's key also decrypts. */
 static bool is_unrelated_text(struct sl_unlock_state *unlock, struct sl_view bytes)
 {
     struct sl_signing_key_body signing_key;
@@ -250,7 +253,7 @@ static sl_rc import_encrypted_answer(struct sl_unlock_state *unlock, struct sl_v
                                 name, sl_buf_view(&bytes), err);
 }
 
-/* Text number `index` of a letter; SL_E_MISSING after the last. */
+/* Imports answer number `index` of a file. Returns SL_E_MISSING after the last one. */
 static sl_rc import_answer_at(struct sl_unlock_state *unlock, const char *path,
                               struct sl_view file_text, size_t index, bool *unrelated,
                               struct sl_err *err)
@@ -266,7 +269,7 @@ static sl_rc import_answer_at(struct sl_unlock_state *unlock, const char *path,
                    sl_printable(path).text);
 }
 
-/* What is wrong with one text is told at the end: those behind it count all the same. Texts
+/* An error in one answer is returned at the end, so that the answers after it still count. Texts
  * for others are an error only if the file has nothing else. */
 sl_rc sl_unlock_import_answers(struct sl_unlock_state *unlock, const char *path, struct sl_err *err)
 {
@@ -289,14 +292,15 @@ sl_rc sl_unlock_import_answers(struct sl_unlock_state *unlock, const char *path,
         if (rc == SL_E_SYSTEM)
             break;
     }
-    if (all_unrelated) /* report why the first text cannot be used */
+    if (all_unrelated) /* The first text is read again, to report why it cannot be used. */
         return import_answer_at(unlock, path, sl_buf_view(&file_text), 0, &all_unrelated, err);
     return first_rc;
 }
 
-/* ---- asking ---- */
+/* ---- sending a request ---- */
 
-/* Append the LOCKER text, unless the key is in every trustee's invitation. */
+/* Appends the encrypted locker key as a LOCKER text, unless every trustee already has that key from
+ * their invitation. */
 static sl_rc attach_encrypted_locker_key(struct sl_unlock_state *unlock, struct sl_buf *file_text,
                                          struct sl_err *err)
 {
@@ -306,7 +310,9 @@ static sl_rc attach_encrypted_locker_key(struct sl_unlock_state *unlock, struct 
     const char *alias = unlock->prod->vault->lockers[unlock->locker].alias;
     const struct sl_later_locker *later = &unlock->prod->vault->later[unlock->locker];
 
-    if (later->is_later) { /* its id binds the name that its creator chose, not NAME~DIGITS */
+    /* The locker's id is bound to the name that its creator chose, not to the local alias
+     * NAME~DIGITS. */
+    if (later->is_later) {
         t->key = unlock->encrypted_key;
         (void)snprintf(t->name, sizeof t->name, "%s", later->announced.name);
     } else {
@@ -320,7 +326,8 @@ static sl_rc attach_encrypted_locker_key(struct sl_unlock_state *unlock, struct 
                            _("testimony '%s' is untrusted: the journal has only a copy of it, "
                              "written by somebody other than its author"),
                            alias);
-        if (sl_locker_text_match_author(t) != SL_AUTHOR_MATCH_NAME) /* LTEXT-4 */
+        /* LTEXT-4: the author's name is sent only if the statement itself commits to it. */
+        if (sl_locker_text_match_author(t) != SL_AUTHOR_MATCH_NAME)
             t->name[0] = '\0';
     }
     SL_TRY(sl_locker_text_write(t, &bytes, err));
@@ -343,7 +350,8 @@ sl_rc sl_unlock_write_request_file(struct sl_unlock_state *unlock,
     return sl_file_write(unlock->sl, out, sl_buf_view(&file_text), err);
 }
 
-/* Body: the request, for the trustees and for who asks; care: which locker, and its hash. */
+/* The request is encrypted to the trustees and the requester. Other readers of the journal see only
+ * the locker and the request's hash. */
 static sl_rc publish_request(struct sl_unlock_state *unlock, const struct sl_unlock_request *r,
                              struct sl_err *err)
 {
@@ -387,7 +395,7 @@ sl_rc sl_unlock_send_new_request(struct sl_unlock_state *unlock, const char *rea
     sl_request_init(&unlock->quorum, &unlock->encrypted_key, &r);
     (void)snprintf(r.reason, sizeof r.reason, "%s", reason);
     r.expires = expires;
-    /* first: a request that went needs its key */
+    /* The key is stored before the request is sent, because the answers are useless without it. */
     SL_TRY(sl_unlock_generate_answer_key(unlock->prod, &r, err));
     SL_TRY(sl_request_write(&r, &unlock->prod->vault->sign_key, &bytes, err));
     SL_TRY(add_own_request(unlock, sl_buf_view(&bytes), err));

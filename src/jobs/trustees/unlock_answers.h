@@ -16,7 +16,8 @@ struct sl_unlock_request {
     struct sl_request request;
     struct sl_buf bytes;                /* as it was signed */
     struct sl_age_identity *answer_key; /* decrypts its answers; NULL if the key is not here */
-    /* `answer_key` is this request's own key, and is owned; else it is the vault's person */
+    /* `answer_key` was generated for this request; otherwise it is the person's key, borrowed from
+     * the vault */
     bool owns_answer_key;
 };
 
@@ -31,14 +32,14 @@ struct sl_unlock_state { /* all of this person's requests for one locker */
     struct sl_unlock_request *requests;
     size_t count, capacity;
 };
-/* Finds the locker and the quorum, checks the locker's proof, and gathers the requests and answers.
- * The caller clears *unlock, also after a failure. */
+/* Finds the locker and the quorum, checks the locker's proof, and collects the requests and
+ * answers. The caller clears *unlock, also after a failure. */
 sl_rc sl_unlock_load_answers(struct sl_unlock_state *unlock, struct sl_err *err);
 void sl_unlock_state_clear(struct sl_unlock_state *unlock);
 
 /* Reads the answers in a file, and stores the valid ones. Returns SL_E_REFUSED if an answer is
  * encrypted to somebody else or belongs to none of these requests. A false answer is recorded in
- * the gathering and reported. */
+ * unlock->answers and reported. */
 sl_rc sl_unlock_import_answers(struct sl_unlock_state *unlock, const char *path,
                                struct sl_err *err);
 

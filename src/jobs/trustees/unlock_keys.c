@@ -11,7 +11,8 @@
 
 #define FILE_NAME_BYTES (SL_SECRET_FILE_NAME_MAX + 1)
 
-/* "k-LOCKER-EPOCH-": what the keys of one locker's requests have in common. */
+/* Writes "k-LOCKER-EPOCH-", with which the names of all key files for one locker's requests begin.
+ * Returns its length. */
 static size_t key_file_prefix(const struct sl_id *locker, uint32_t epoch, char ret[FILE_NAME_BYTES])
 {
     char id[SL_ID_TEXT];
@@ -29,7 +30,7 @@ static void key_file_name(const struct sl_request *r, char ret[FILE_NAME_BYTES])
     (void)snprintf(ret + used, FILE_NAME_BYTES - used, "%s", id);
 }
 
-/* ---- keys ---- */
+/* ---- keys that decrypt answers ---- */
 
 static void format_public_key(const struct sl_age_identity *identity,
                               char ret[SL_AGE_RECIPIENT_TEXT])
@@ -82,7 +83,7 @@ sl_rc sl_unlock_find_answer_key(struct sl_production *prod, struct sl_unlock_req
     return SL_OK;
 }
 
-/* ---- forgetting ---- */
+/* ---- deleting a locker's requests ---- */
 
 struct request_cleanup {
     struct sl_production *prod;
@@ -92,8 +93,8 @@ struct request_cleanup {
     unsigned deleted, key_count;
 };
 
-/* Whether this is a request, or an answer, that was kept as it went or came. One that is damaged
- * is about nothing: nobody reads it. */
+/* Sets *ret if the file is a saved request or answer for this locker. A damaged file does not
+ * match, and can stay because nothing can read it. */
 static sl_rc is_file_about_locker(const struct request_cleanup *cleanup, const char *name,
                                   bool *ret, struct sl_err *err)
 {
@@ -140,7 +141,9 @@ sl_rc sl_unlock_delete_requests(struct sl_production *prod, int locker, unsigned
 
     cleanup.key_prefix_len =
         key_file_prefix(&cleanup.locker->id, cleanup.locker->epoch, cleanup.key_prefix);
-    do { /* a folder that is changed while it is listed may pass over a name */
+    /* Deleting files while their folder is being listed may skip a name, so the listing repeats
+     * until nothing is deleted. */
+    do {
         cleanup.deleted = 0;
         SL_TRY(sl_secret_files_list(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS,
                                     delete_if_about_locker, &cleanup, err));
