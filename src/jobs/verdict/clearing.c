@@ -7,7 +7,8 @@
 
 #include "base/message.h"
 
-/* CLEAR-4 to CLEAR-7, CLEAR-9. */
+/* The card must be a whole, removable FAT or exFAT card from a camera, with no keys or keepers on
+ * it (CLEAR-4 to CLEAR-7). It must not be empty (CLEAR-9). */
 enum sl_clear_refusal sl_clear_check_card_conditions(const struct sl_clear_facts *f)
 {
     return !f->removable                     ? SL_CLEAR_NOT_REMOVABLE
@@ -21,7 +22,8 @@ enum sl_clear_refusal sl_clear_check_card_conditions(const struct sl_clear_facts
                                              : SL_CLEAR_ALLOWED;
 }
 
-/* CLEAR-1 to CLEAR-3: a verdict of this run, that rests on nobody's word, and holds right now. */
+/* This run must have found the card safe without relying on any claim by the user, and asking the
+ * keepers again must confirm that (CLEAR-1 to CLEAR-3). */
 static enum sl_clear_refusal check_footage_is_safe(const struct sl_clear_facts *f)
 {
     return f->verdict == NULL || !f->verdict->safe || f->verdict->left_out ? SL_CLEAR_UNSAFE

@@ -21,8 +21,10 @@ unsigned sl_verdict_evaluate_keepers(const struct sl_verdict_facts *f, struct sl
 void sl_verdict_explain_unplug_state(const struct sl_verdict_facts *f,
                                      const struct sl_keeper_facts *k, bool enough,
                                      struct sl_verdict *v);
-/* Adds the reason of SAFE-25, if it applies. */
+/* On a system whose reads may all come from a cache, adds the reason that only a guided offload can
+ * be safe (SAFE-25). */
 void sl_verdict_require_uncached_read(const struct sl_verdict_facts *f, struct sl_verdict *v);
-/* Call this once `safe` is decided. Returns what it takes from the user of a guided offload. */
+/* Call this once `safe` is decided. Returns the user's claims about unplugging on which the verdict
+ * depends. */
 struct sl_unplugged sl_verdict_add_unplug_condition(const struct sl_verdict_facts *f,
                                                     unsigned disks, struct sl_verdict *v);

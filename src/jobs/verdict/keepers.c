@@ -9,9 +9,10 @@
 #include "base/message.h"
 #include "verdict/internal.h"
 
-static const struct sl_keeper_info unlabelled_keeper; /* a keeper without labels */
+/* Used instead of a keeper's settings when its device= label must be ignored. */
+static const struct sl_keeper_info unlabelled_keeper;
 
-/* ---- who counts ---- */
+/* ---- Counting verified keepers and their disks ---- */
 
 static bool counts_as_verified(const struct sl_verdict_facts *f, const struct sl_keeper_facts *k)
 {
@@ -30,7 +31,8 @@ uint32_t sl_verdict_verified_keepers(const struct sl_verdict_facts *f)
     return verified;
 }
 
-/* What the count rests on: what this machine sees of disks, or a person's word. */
+/* Adds remarks that say how the disks were counted: as this machine detected them, or as the user
+ * declared them. */
 static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict *v)
 {
     if (c->declared > 0)
@@ -70,8 +72,8 @@ static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict
             c->unknown);
 }
 
-/* On how many disks it rests that are what they are by the person's word alone; 0: without that
- * word there are enough of them, too. */
+/* Returns the number of disks that count only because the user declared them. Returns 0 if there
+ * are enough disks without any declaration. */
 static unsigned count_declared_disks(const struct sl_verdict_facts *f)
 {
     struct sl_domain_keeper detected[SL_KEEPERS_MAX], declared[SL_KEEPERS_MAX];
@@ -104,7 +106,7 @@ static void add_shared_disk_remark(unsigned disks, struct sl_verdict *v)
               "as one: unplug only one disk at a time"));
 }
 
-/* PAGE-5 */
+/* In a guided offload, keepers that were unplugged together count as one disk (PAGE-5). */
 static unsigned count_unplugged_disks(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     const unsigned disks = sl_verdict_count_unplugged_disks(f, sl_verdict_verified_keepers(f));
@@ -171,7 +173,8 @@ static unsigned count_verified_disks(const struct sl_verdict_facts *f, struct sl
     return disks;
 }
 
-/* SAFE-9: one different disk more than suffices, so that any may be lost. */
+/* The copies must be on one more disk than restoring needs, so that any one disk may be lost
+ * (SAFE-9). */
 static void require_enough_disks(unsigned disks, struct sl_verdict *v)
 {
     if (disks == 0)
@@ -191,7 +194,7 @@ static void require_enough_disks(unsigned disks, struct sl_verdict *v)
             disks, v->need + 1);
 }
 
-/* ---- what is in the way of the others ---- */
+/* ---- Explaining why a keeper does not count ---- */
 
 static const char *reason_code_for_state(enum sl_copy_state state, bool unreachable)
 {
@@ -205,8 +208,9 @@ static const char *reason_code_for_state(enum sl_copy_state state, bool unreacha
     }
 }
 
-/* SAFE-13: who did not prove is in nobody's way where enough others did. That something is lost is,
- * for a machine that can send it again (SAFE-14). NULL: a remark. */
+/* Returns the reason code if this keeper prevents "safe to format", or NULL if it gets only a
+ * remark. An unverified keeper does not prevent it if enough others are verified (SAFE-13). Lost
+ * data does, on a machine that can send it again from the card (SAFE-14). */
 static const char *blocking_reason_code(const struct sl_verdict_facts *f,
                                         const struct sl_keeper_facts *k, enum sl_copy_state state,
                                         bool enough)
@@ -228,7 +232,8 @@ static void explain_unverified_copy(const struct sl_verdict_facts *f,
                          : _("keeper '%s' did not confirm that it still has the data from an "
                              "earlier run: run the same offload again"),
             k->slot.info->alias);
-    else if (f->collector != SL_BASIS_WRITE_ONLY) /* who asks nobody */
+    else if (f->collector != SL_BASIS_WRITE_ONLY)
+        /* A write-only machine asks no keeper, so it has nothing to report. */
         sl_verdict_add_message(
             v, code,
             k->unreachable
@@ -248,7 +253,8 @@ static void explain_missing_data(const struct sl_verdict_facts *f, const struct 
             _("keeper '%s' is missing part of this roll: it lost data, an earlier run left it out, "
               "both it and the spool were full, or data that waited in the spool is gone"),
             alias);
-    else if (f->lost_packs > 0) /* a fill would fail */
+    else if (f->lost_packs > 0)
+        /* Do not suggest `keeper fill`, which would fail for packs that cannot be rebuilt. */
         sl_verdict_add_message(v, code, _("keeper '%s' is missing part of this roll"), alias);
     else if (k->shards + k->entries > 0)
         sl_verdict_add_message(
@@ -270,8 +276,11 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
 
     switch (k->state) {
     case SL_COPY_VERIFIED:
-    case SL_COPY_SPOOLED: break; /* said by how much waits */
-    case SL_COPY_CACHED:         /* of a container file only who may read it can empty the cache */
+    /* explain_spooled_objects() reports the objects that wait in the spool. */
+    case SL_COPY_SPOOLED: break;
+    case SL_COPY_CACHED:
+        /* Only a user who may read a container file can empty its cache, so the message suggests a
+         * command for root. */
         sl_verdict_add_message(
             v, code,
             k->from_earlier_run
@@ -356,7 +365,8 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
             alias);
 }
 
-/* SAFE-25 already withholds the verdict, and more keepers would not help. */
+/* Returns whether enough copies match on a system whose reads may come from a cache. The card is
+ * not safe there anyway (SAFE-25), so asking for more keepers would not help. */
 static bool has_enough_cached_copies(const struct sl_verdict_facts *f)
 {
     unsigned copies = 0;

@@ -1,15 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The conditions of a guided offload: how many different disks the user unplugged, which step is
- * missing for each keeper, and what a "safe" verdict takes from the user (PAGE-5, PAGE-9).
+ * missing for each keeper, and which of the user's claims a "safe" verdict depends on (PAGE-5,
+ * PAGE-9).
  */
 #include <string.h>
 
 #include "base/message.h"
 #include "verdict/internal.h"
 
-/* Keepers are one loss if they disappeared together, or if the usual rule says so (SAFE-11). So a
- * device= label can join keepers, but cannot separate those that went together. */
+/* Keepers count as one disk if they disappeared together, or if they share a disk or server
+ * (SAFE-11). So a device= label can join keepers, but cannot separate those that disappeared
+ * together. */
 unsigned sl_verdict_count_unplugged_disks(const struct sl_verdict_facts *f, uint32_t counted)
 {
     struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX] = { 0 };
@@ -36,7 +38,9 @@ unsigned sl_verdict_count_unplugged_disks(const struct sl_verdict_facts *f, uint
 static void explain_read_back_result(const struct sl_keeper_facts *k, bool enough,
                                      struct sl_verdict *v)
 {
-    if (sl_copy_is_lost(k->state)) /* SAFE-14 */
+    /* Lost or altered data always prevents "safe to format", because this machine can send it again
+     * (SAFE-14). */
+    if (sl_copy_is_lost(k->state))
         sl_verdict_add_message(
             v, k->state == SL_COPY_ALTERED ? "keeper-lies" : "keeper-lacks",
             _("the disk of keeper '%s' lost or altered data while it was unplugged: run "
@@ -55,7 +59,8 @@ void sl_verdict_explain_unplug_state(const struct sl_verdict_facts *f,
 {
     const char *alias = k->slot.info->alias;
 
-    if ((f->reasons >> SL_UNSAFE_CARD_NOT_PULLED & 1) != 0) /* the disks' turn never came */
+    /* The card was never pulled out, so the user was not asked to unplug the disks. */
+    if ((f->reasons >> SL_UNSAFE_CARD_NOT_PULLED & 1) != 0)
         return;
     switch (k->pull) {
     case SL_PULL_NONE:
@@ -91,7 +96,9 @@ void sl_verdict_require_uncached_read(const struct sl_verdict_facts *f, struct s
             v, "no-proof",
             _("on Windows, a copy is proved only after the card and the disks were "
               "unplugged: run the same offload again with --unplug, or on Linux"));
-    else if (cached || !f->was_guided) /* a list of rolls may repeat a condition */
+    else if (cached || !f->was_guided)
+        /* A list of rolls reads no copy, and may still repeat the conditional verdict of a guided
+         * offload. */
         sl_verdict_add_message(
             v, "no-proof",
             _("on Windows, this command cannot prove that the copies are on the disks: "
@@ -128,7 +135,8 @@ struct sl_unplugged sl_verdict_add_unplug_condition(const struct sl_verdict_fact
     const struct sl_unplugged ret = { .card = true,
                                       .disks = f->guided ? disks : f->pulled_disks,
                                       .labelled_disks = v->said_disks };
-    /* A program that knows only `said_disks` must see that this verdict has a condition too. */
+    /* Some programs read only `said_disks` to learn whether a verdict depends on the user's claims,
+     * so it must not be 0 here. */
     if (v->said_disks < ret.disks)
         v->said_disks = ret.disks;
     if (v->said_disks == 0)

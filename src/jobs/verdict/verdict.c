@@ -15,12 +15,12 @@
 #include "format/setup.h"
 #include "verdict/internal.h"
 
-/* ---- what is known of the card, and of its roll ---- */
+/* ---- Reasons that concern the card and its roll ---- */
 
 struct reason_info {
     const char *code;
-    uint32_t flag;       /* of the word of the machine that had the card, which this breaks */
-    const char *message; /* NULL: told by who knows it */
+    uint32_t flag; /* the SL_VERDICT_ flag that this reason clears in the offload's journal entry */
+    const char *message; /* default message; NULL if the caller must supply one */
 };
 
 static struct reason_info lookup_guided_reason(enum sl_verdict_reason reason)
@@ -134,7 +134,9 @@ uint32_t sl_verdict_flags_from_facts(const struct sl_verdict_facts *f)
 {
     uint32_t flags = SL_VERDICT_ALL;
 
-    if (f->cannot_bypass_cache && !f->guided) /* SAFE-25 holds for a later check on Linux too */
+    /* This read of the card may have come from a cache, so a later check on Linux must not call the
+     * roll safe either (SAFE-25). */
+    if (f->cannot_bypass_cache && !f->guided)
         flags &= ~SL_VERDICT_READS_AGREE;
     for (unsigned why = 0; why < SL_UNSAFE_COUNT; why++)
         flags &= (f->reasons >> why & 1) != 0 ? ~lookup_reason(why).flag : SL_VERDICT_ALL;
@@ -152,7 +154,7 @@ void sl_verdict_reasons_from_flags(struct sl_verdict_facts *f, uint32_t flags)
             sl_verdict_set_reason(f, reasons[i]);
 }
 
-/* ---- sentences ---- */
+/* ---- Composing the messages ---- */
 
 SL_PRINTF(4, 0)
 static void append_message(char texts[SL_REASON_MAX][SL_REASON_TEXT], unsigned *count,
@@ -162,7 +164,8 @@ static void append_message(char texts[SL_REASON_MAX][SL_REASON_TEXT], unsigned *
         (void)vsnprintf(texts[(*count)++], sizeof texts[0], fmt, ap);
         return;
     }
-    ++*omitted; /* and the one whose place this takes */
+    /* The list is full. "And N more" replaces the last message, so N counts that one too. */
+    ++*omitted;
     (void)snprintf(texts[SL_REASON_MAX - 1], sizeof texts[0], _("and %u more"), *omitted + 1);
 }
 
@@ -181,7 +184,7 @@ void sl_verdict_add_message(struct sl_verdict *v, const char *code, const char *
     va_end(ap);
 }
 
-/* What was told of it, or else the sentence that there is for it. */
+/* Adds the messages that the caller supplied for this reason, or else its default message. */
 static void add_reason_messages(const struct sl_verdict_facts *f, enum sl_verdict_reason reason,
                                 struct sl_verdict *v)
 {
@@ -197,7 +200,8 @@ static void add_reason_messages(const struct sl_verdict_facts *f, enum sl_verdic
         sl_verdict_add_message(v, info.code, "%s", info.message != NULL ? info.message : info.code);
 }
 
-/* Keepers on other machines may stand on the same table: only the person knows that. */
+/* The text never claims that remote keepers are safe from a raid. They may be in the same room, and
+ * only the user knows that. */
 static void write_location_text(struct sl_verdict *v)
 {
     if (v->far == 0)
@@ -219,8 +223,9 @@ static void write_location_text(struct sl_verdict *v)
                        v->far);
 }
 
-/* Is the whole roll on this machine's own disk, sealed: with the keepers for whom it waits, or who
- * cannot prove, as many as suffice? */
+/* Returns whether this machine's own disk has enough encrypted shards to restore the whole roll.
+ * These are the shards that wait for a keeper, or that are kept because the keeper's copy cannot be
+ * verified. */
 static bool has_complete_local_copy(const struct sl_verdict_facts *f)
 {
     const uint32_t incomplete = 1u << SL_UNSAFE_UNFINISHED | 1u << SL_UNSAFE_HOME_UNAVAILABLE;
@@ -286,7 +291,7 @@ void sl_verdict_withdraw(struct sl_verdict *v, const char *code, const char *sum
     write_verdict_sentence(v, false);
 }
 
-/* ---- the judge ---- */
+/* ---- Deciding the verdict ---- */
 
 static void add_card_and_roll_reasons(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
@@ -301,7 +306,8 @@ static void add_card_and_roll_reasons(const struct sl_verdict_facts *f, struct s
                                sl_amount_format_packs(0, f->lost_entries).text);
 }
 
-/* Proxy clips are not the whole card, and that is no fault of theirs. */
+/* A roll of proxy clips is never the whole card, so that reason alone does not prevent the verdict
+ * "kept". */
 static bool only_originals_are_missing(const struct sl_verdict *v)
 {
     for (unsigned i = 0; i < v->reason_count; i++)

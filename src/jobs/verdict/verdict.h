@@ -13,9 +13,9 @@
 #include "transfer/copy_state.h"
 
 enum sl_verdict_basis {
-    SL_BASIS_OFFLOAD,      /* has just read the card, and can read it again */
-    SL_BASIS_CHECK,        /* has just verified the keepers' copies, without the card */
-    SL_BASIS_PAST_RESULTS, /* repeats the results of earlier verification */
+    SL_BASIS_OFFLOAD,      /* this machine has just read the card, and can read it again */
+    SL_BASIS_CHECK,        /* it has just verified the keepers' copies, without the card */
+    SL_BASIS_PAST_RESULTS, /* it repeats the results of earlier verification */
     SL_BASIS_WRITE_ONLY,   /* write-only machine without the card: never "safe" */
     SL_BASIS_DRY_RUN,      /* dry run, nothing was sent: never "safe" */
 };
@@ -79,9 +79,9 @@ struct sl_keeper_facts {                  /* one keeper's status for this roll *
     enum sl_copy_state reused_state; /* worst status of the objects reused from earlier rolls */
     uint64_t spooled;                /* objects in the spool until its copies are verified */
     uint64_t shards, entries;        /* missing or altered objects; 0 if not counted */
-    bool has_local_copy;   /* all of its unverified data is also on this machine, encrypted */
-    bool unreachable;      /* unreachable, or accepted nothing */
-    bool from_earlier_run; /* the status in `state` was found by an earlier run, not by this one */
+    bool has_local_copy;     /* all of its unverified data is also on this machine, encrypted */
+    bool unreachable;        /* unreachable, or accepted nothing */
+    bool from_earlier_run;   /* `state` was found by an earlier run, not by this one */
     enum sl_pull_state pull; /* this and the next: only in a guided offload */
     uint32_t unplugged_with; /* bit i: keeper i of these facts disappeared together with it */
 };
@@ -97,7 +97,7 @@ struct sl_verdict_facts {
     bool guided, was_guided;
     bool cannot_bypass_cache; /* as in struct sl_os (SAFE-25) */
     unsigned pulled_disks;
-    /* that offload saw keepers go together, so device= labels are ignored */
+    /* that offload saw keepers disappear together, so device= labels are ignored */
     bool unplugged_together;
     unsigned need; /* shards needed to rebuild a pack */
     size_t keeper_count;
@@ -125,8 +125,8 @@ void sl_verdict_set_reason_text(struct sl_verdict_facts *f, enum sl_verdict_reas
 struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct sl_verdict *ret);
 
 /* Withdraws a "safe" verdict because of something that happened to the card afterwards. Adds the
- * reason `message` with the reason code `code`, and replaces the summary with the short text
- * `summary`. */
+ * reason `message` with the reason code `code`, and replaces the verdict's summary with the short
+ * text `summary`. */
 void sl_verdict_withdraw(struct sl_verdict *v, const char *code, const char *summary,
                          const char *message);
 
