@@ -84,8 +84,9 @@ sl_rc sl_checklist_note_code_mismatch(struct sl_checklist_cmd *cmd, struct sl_er
     return SL_OK;
 }
 
-/* A friend's invitation serves only one production. Other credentials were in every invitation,
- * so they are kept only if no stranger may have had one. */
+/* An invitation to a keep:// server is valid for only one production, so a new one is needed. Other
+ * credentials were in every person's invitation, so they are kept only if no stranger may have
+ * received one. */
 static void reset_keeper_for_restart(struct sl_checklist_keeper *k, struct sl_secret **credentials,
                                      bool compromised)
 {
@@ -99,7 +100,8 @@ static void reset_keeper_for_restart(struct sl_checklist_keeper *k, struct sl_se
     }
 }
 
-/* A production that was ever free of its hold may have footage, so its keys must stay. */
+/* Once kits were allowed, the old production may have footage. So its keys are kept, and the new
+ * production gets another name. */
 static void keep_previous_production(struct sl_checklist_cmd *cmd)
 {
     struct sl_checklist *list = cmd->list;

@@ -23,9 +23,10 @@ sl_rc sl_checklist_encode_contact(const struct sl_checklist_person *person, stru
     return sl_armor_text_write(SL_ARMOR_TEXT_CONTACT, sl_buf_view(&bytes), ret, err);
 }
 
-/* ---- opening ---- */
+/* ---- Opening the production ---- */
 
-/* `init` noted each invitation's code before it wrote the file. */
+/* `init` saved each invitation's verification code in the home before it wrote the file, so the
+ * codes survive an interruption. */
 static sl_rc load_invitation_codes(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     const struct sl_resume notes = { .sl = cmd->sl, .home = cmd->home, .vault = cmd->prod.vault };
@@ -39,7 +40,8 @@ static sl_rc load_invitation_codes(struct sl_checklist_cmd *cmd, struct sl_err *
     return SL_OK;
 }
 
-/* From now on `keeper add` and `keeper move` change the keepers, and the list follows. */
+/* Once the production exists, `keeper add` and `keeper move` change its keepers, and the checklist
+ * only mirrors the vault. */
 static void copy_keepers_from_vault(struct sl_checklist *list, const struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {
@@ -71,7 +73,7 @@ sl_rc sl_checklist_open_production(struct sl_checklist_cmd *cmd, struct sl_err *
     return SL_OK;
 }
 
-/* ---- creating ---- */
+/* ---- Creating the production ---- */
 
 struct init_args {
     struct sl_init job;
@@ -178,7 +180,9 @@ sl_rc sl_checklist_create_production(struct sl_checklist_cmd *cmd, struct sl_err
         return SL_OK;
     SL_TRY(check_ready_to_create(cmd, err));
     cmd->list->creating = true;
-    SL_TRY(sl_checklist_save(cmd, err)); /* places the hold */
+    /* Saving puts the production on hold before it exists, so that nothing is encrypted to
+     * unconfirmed trustees. */
+    SL_TRY(sl_checklist_save(cmd, err));
 
     struct init_args *args = calloc(1, sizeof *args);
     SL_TRY(sl_check_alloc(args, err));
@@ -187,7 +191,8 @@ sl_rc sl_checklist_create_production(struct sl_checklist_cmd *cmd, struct sl_err
         sl_buf_clear(&args->contacts[i]);
     free(args);
     if (rc != SL_OK) {
-        if (sl_checklist_open_production(cmd, NULL) == SL_OK) /* it may exist all the same */
+        /* `init` may have created the production although it failed. */
+        if (sl_checklist_open_production(cmd, NULL) == SL_OK)
             (void)sl_checklist_save(cmd, NULL);
         return rc;
     }

@@ -102,7 +102,7 @@ sl_rc sl_checklist_fail_unknown_sender(struct sl_checklist_cmd *cmd, const char 
                                        struct sl_err *err);
 sl_rc sl_checklist_fail_damaged_file(struct sl_err *err);
 sl_rc sl_checklist_fail_foreign_file(struct sl_err *err);
-/* `is_only`: the file has no other contact file. */
+/* `is_only` is true if the imported file has no other contact file. */
 sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view bytes, bool is_only,
                                   struct sl_err *err);
 sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view bytes,
@@ -114,12 +114,14 @@ void sl_checklist_ask_trustees_again(struct sl_checklist *list);
 
 /* ---- next_step.c ---- */
 
-struct sl_checklist_tally { /* of the trustees */
+/* Counts of the trustees. */
+struct sl_checklist_tally {
     unsigned total, quorum, confirmed, accepted, answered;
     unsigned verified; /* confirmed and accepted */
 };
 struct sl_checklist_tally sl_checklist_count_trustees(const struct sl_checklist *list);
-/* Returns whether enough calls were made to encrypt to this production. */
+/* Returns whether enough trustees have confirmed their codes on a call to make it safe to encrypt
+ * to this production. */
 bool sl_checklist_enough_confirmed(const struct sl_checklist *list);
 /* Returns whether this is an editor whose request goes to the trustees. */
 bool sl_checklist_request_is_ready(const struct sl_checklist_cmd *cmd,

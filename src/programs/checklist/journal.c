@@ -13,9 +13,9 @@
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
 
-/* ---- reading ---- */
+/* ---- Reading the journal ---- */
 
-/* "sara", or "sara-2" after the first kit was revoked. */
+/* A person's kit has their name, such as "sara", or "sara-2" after the first kit was revoked. */
 static bool is_kit_of_person(struct sl_checklist *list, const struct sl_journal_author *kit,
                              const char *name)
 {
@@ -75,13 +75,13 @@ sl_rc sl_checklist_read_journal(struct sl_checklist_cmd *cmd, struct sl_err *err
         person->progress.accepted |= number > 0 && (acceptances.accepted >> number & 1) != 0;
         person->progress.revoked |=
             person->role == SL_CHECKLIST_TRUSTEE
-                ? number == 0 /* replaced by a motion */
+                ? number == 0 /* A motion has replaced this trustee. */
                 : sl_journal_is_key_revoked(cmd->journal, person->contact.sign_key);
     }
     return update_kit_progress(cmd, err);
 }
 
-/* ---- editors ---- */
+/* ---- Editors ---- */
 
 static sl_rc require_journal(const struct sl_checklist_cmd *cmd,
                              const struct sl_checklist_person *person, struct sl_err *err)
@@ -94,7 +94,8 @@ static sl_rc require_journal(const struct sl_checklist_cmd *cmd,
                       person->name);
 }
 
-/* A name stays with its first key, so an editor's second key becomes "ed-2". */
+/* An alias belongs to its first key for ever, so the second key of the editor "ed" is called
+ * "ed-2". */
 static void choose_journal_alias(const struct sl_journal *j,
                                  const struct sl_checklist_person *person,
                                  char ret[SL_ALIAS_MAX + 1])
@@ -118,7 +119,8 @@ static sl_rc invite_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_per
     return SL_OK;
 }
 
-/* Other lockers may hold interviews or testimony, so each needs a decision of its own. */
+/* Grants only "camera" and "sound". Other lockers may hold interviews or testimony, so each needs a
+ * decision of its own. */
 static sl_rc grant_footage_lockers(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
                                    const char *contact, struct sl_err *err)
 {

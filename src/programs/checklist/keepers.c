@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The checklist's keepers: their addresses and credentials, what a raid would take of them, and how
- * many are to restore the film.
+ * The checklist's keepers: their addresses and credentials, which of them a raid would take, and
+ * how many are needed to restore the film.
  */
 #include "keepers/raids.h"
 
@@ -14,7 +14,7 @@
 #include "context/credentials.h"
 #include "keeper/keeper.h"
 
-/* ---- rows ---- */
+/* ---- Adding and changing keepers ---- */
 
 static sl_rc find_or_add_keeper(struct sl_checklist *list, const char *name,
                                 struct sl_checklist_keeper **ret, struct sl_err *err)
@@ -53,7 +53,8 @@ static sl_rc parse_keeper_address(const char *name, const char *address, const c
     return sl_keeper_parse_spec(spec, ret, err);
 }
 
-/* Checks all that `init` checks without a connection, days before `init` runs. */
+/* Makes all of the checks of `init` that need no connection, because `init` may run only days
+ * later. */
 static sl_rc set_keeper_address(struct sl_checklist_cmd *cmd, struct sl_checklist_keeper *row,
                                 const char *address, struct sl_err *err)
 {
@@ -80,7 +81,8 @@ static sl_rc set_keeper_address(struct sl_checklist_cmd *cmd, struct sl_checklis
                           _("keepers '%s' and '%s' have the same location: choose another "
                             "location for one of them"),
                           other->info.alias, k->alias);
-    if (other == NULL || v->credentials[0] != NULL) { /* a new label alone keeps the credentials */
+    /* The credentials are kept if only the labels change. */
+    if (other == NULL || v->credentials[0] != NULL) {
         sl_secret_free(row->credentials);
         row->credentials = SL_TAKE(v->credentials[0]);
         row->exposed = false;
@@ -112,9 +114,10 @@ sl_rc sl_checklist_add_keeper(struct sl_checklist_cmd *cmd, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- a friend's invitation ---- */
+/* ---- Invitations from a friend's keeper server ---- */
 
-/* *ret is NULL if only the user can say. */
+/* Finds the keeper that --for names, or else the only one without an address. *ret is NULL if the
+ * user must choose. */
 static sl_rc find_row_for_invitation(struct sl_checklist_cmd *cmd, struct sl_checklist_keeper **ret,
                                      struct sl_err *err)
 {
@@ -143,7 +146,8 @@ sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view in
     char address[SL_KEEPER_URL_MAX + 1];
     struct sl_keeper_info k = { 0 };
 
-    /* Without the OS, no value can name one of this computer's files. */
+    /* No OS handle is passed, so that a value in this untrusted text cannot make us read a local
+     * file. */
     if (sl_credentials_parse(NULL, invitation, address, sizeof address, &credentials, NULL) !=
             SL_OK ||
         credentials == NULL || parse_keeper_address("friend", address, NULL, &k, NULL) != SL_OK)
@@ -169,9 +173,10 @@ sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view in
     return SL_OK;
 }
 
-/* ---- raids ---- */
+/* ---- Raids ---- */
 
-struct planned_keepers { /* the keepers as `status` would see them if all answered */
+/* The keepers as `status` would see them if all were reachable. */
+struct planned_keepers {
     struct sl_keeper_line lines[SL_KEEPERS_MAX];
     struct sl_keeper_location locations[SL_KEEPERS_MAX];
 };
@@ -193,7 +198,8 @@ static void describe_planned_keeper(const struct sl_keeper_info *k, struct sl_ke
     (void)snprintf(line->disk, sizeof line->disk, "%.*s", (int)strcspn(host, "/"), host);
 }
 
-/* Whether only disks that were carried away would survive the seizure of this machine. */
+/* Returns whether a seizure of this machine would leave no keeper, unless disks were carried away
+ * first. */
 static bool relies_on_disks(const struct sl_checklist_report *report)
 {
     for (unsigned i = 0; i < report->raid_count; i++)
@@ -202,7 +208,8 @@ static bool relies_on_disks(const struct sl_checklist_report *report)
     return false;
 }
 
-/* About half of the keepers, or fewer if that lets the film survive a raid. */
+/* Proposes k, the number of keepers needed to restore: about half of them, or fewer if that lets
+ * the film survive a raid. */
 static unsigned default_keepers_needed(const struct sl_checklist_report *report, unsigned keepers)
 {
     unsigned need =

@@ -23,7 +23,7 @@ void sl_checklist_free(struct sl_checklist *list)
     free(list);
 }
 
-/* ---- writing ---- */
+/* ---- Encoding ---- */
 
 static void write_text(struct sl_writer *writer, const char *text)
 {
@@ -97,7 +97,7 @@ sl_rc sl_checklist_encode(const struct sl_checklist *list, struct sl_buf *out, s
     return sl_writer_finish(&writer);
 }
 
-/* ---- reading: a value out of range spoils the cursor, and reads as zero ---- */
+/* ---- Decoding: a value out of range marks the cursor as failed, and reads as zero ---- */
 
 static uint8_t read_bounded_u8(struct sl_cur *c, unsigned max)
 {

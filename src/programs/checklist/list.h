@@ -71,7 +71,7 @@ struct sl_checklist {
     uint32_t restarts;
     bool creating; /* `init` has begun, so a production of this name is ours */
     bool created;
-    bool hold_lifted; /* the hold was lifted once, so the production may have footage */
+    bool hold_lifted; /* set for good, because the production may have footage from then on */
     bool compromised;
     bool discarding;  /* a restart has yet to delete the abandoned production */
     bool unreachable; /* no keeper answered when they were last asked */

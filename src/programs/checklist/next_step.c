@@ -25,8 +25,9 @@ struct sl_checklist_tally sl_checklist_count_trustees(const struct sl_checklist 
     return tally;
 }
 
-/* Every unconfirmed trustee may be a stranger. Strangers must not have a quorum, and their
- * acceptances must not count. If all are confirmed, `kit` counts the acceptances by itself. */
+/* A trustee whose code was not confirmed on a call may be an impostor. So the unconfirmed trustees
+ * must be fewer than a quorum, and their acceptances do not count. If all are confirmed, `kit`
+ * counts the acceptances by itself. */
 bool sl_checklist_enough_confirmed(const struct sl_checklist *list)
 {
     const struct sl_checklist_tally tally = sl_checklist_count_trustees(list);
@@ -50,8 +51,8 @@ bool sl_checklist_request_is_ready(const struct sl_checklist_cmd *cmd,
 
 struct editor_summary {
     bool ready;    /* a request can go to the trustees */
-    bool waiting;  /* and its editor has not been sent the answers */
-    bool expected; /* an editor has yet to ask */
+    bool waiting;  /* the editor of such a request has not been sent the answers */
+    bool expected; /* an editor has not made a request yet */
 };
 
 static struct editor_summary summarise_editors(const struct sl_checklist_cmd *cmd)

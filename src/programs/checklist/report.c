@@ -36,7 +36,7 @@ static void describe_request(const struct sl_checklist_cmd *cmd,
     const int locker = sl_vault_find_locker_by_id(cmd->prod.vault, &r.locker, r.locker_epoch);
     if (locker >= 0)
         memcpy(row->request_locker, cmd->prod.vault->lockers[locker].alias, SL_ALIAS_MAX + 1);
-    /* otherwise nobody must read this code to a trustee */
+    /* Hide the code of an unconfirmed or expired request, so that nobody reads it to a trustee. */
     if (sl_checklist_request_is_ready(cmd, person))
         sl_verification_code_compute("request", bytes, row->request_code);
     row->answers = sl_checklist_count_trustees(cmd->list).answered;
@@ -98,8 +98,10 @@ static void list_missing_for_create(const struct sl_checklist *list,
         *next++ = "keepers";
     if (!all_have_address)
         *next++ = "keeper-address";
+    /* There must be one more trustee than the quorum, or one arrest would lock the film for
+     * ever. */
     if (report->trustees < report->quorum + (list->situation == SL_SITUATION_TRUSTEES ? 1 : 0))
-        *next++ = "trustees"; /* one more than the quorum, or one arrest would lock the film */
+        *next++ = "trustees";
     if (!all_have_contact)
         *next++ = "contacts";
     *next = NULL;

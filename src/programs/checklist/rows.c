@@ -9,7 +9,7 @@
 #include "base/confusables.h"
 #include "checklist/internal.h"
 
-/* ---- finding rows ---- */
+/* ---- Finding rows ---- */
 
 struct sl_checklist_person *sl_checklist_find_person(struct sl_checklist *list, const char *name)
 {
@@ -45,7 +45,8 @@ sl_rc sl_checklist_fail_no_row(const char *name, struct sl_err *err)
                       sl_printable(name).text);
 }
 
-/* A row has a hyphen where a contact file has a space. */
+/* Hyphens count as spaces, because a name in the checklist has a hyphen where the name in a contact
+ * file has a space. */
 static void normalise_name(const char *name, char ret[SL_ALIAS_MAX + 1])
 {
     char spaced[SL_ALIAS_MAX + 1];
@@ -69,13 +70,13 @@ void sl_checklist_numbered_name(const char *name, unsigned number, char ret[SL_A
 {
     size_t len = strnlen(name, SL_ALIAS_MAX - sizeof "4294967295");
 
-    while (len > 0 && (name[len] & 0xc0) == 0x80) /* not inside a UTF-8 character */
+    while (len > 0 && (name[len] & 0xc0) == 0x80) /* Do not cut inside a UTF-8 character. */
         len--;
     memcpy(ret, name, len);
     (void)snprintf(ret + len, SL_ALIAS_MAX + 1 - len, "-%u", number);
 }
 
-/* ---- checks ---- */
+/* ---- Checks ---- */
 
 sl_rc sl_checklist_check_new_name(struct sl_checklist *list, const char *name, struct sl_err *err)
 {
@@ -129,7 +130,7 @@ sl_rc sl_checklist_parse_language(const char *given, enum sl_checklist_language 
     return SL_OK;
 }
 
-/* ---- settings ---- */
+/* ---- Settings ---- */
 
 sl_rc sl_checklist_start(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
@@ -187,7 +188,7 @@ sl_rc sl_checklist_change_settings(struct sl_checklist_cmd *cmd, struct sl_err *
     return job->lockers != NULL ? set_lockers(list, job->lockers, err) : SL_OK;
 }
 
-/* ---- people ---- */
+/* ---- People ---- */
 
 static sl_rc check_can_add_trustee(const struct sl_checklist *list, struct sl_err *err)
 {

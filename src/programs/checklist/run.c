@@ -63,8 +63,9 @@ static sl_rc open_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
     return sl_checklist_open_production(cmd, err);
 }
 
-/* Most steps need not wait for a bad connection. A message must not forward a revoked editor's
- * request, and only the journal knows the kits. */
+/* Most actions skip the journal, so that a bad connection does not delay them. A message needs it
+ * if it might forward a revoked editor's request, or if it is about a kit, which only the journal
+ * records. */
 static bool action_needs_journal(const struct sl_checklist_cmd *cmd)
 {
     const enum sl_checklist_action a = cmd->job->action;
@@ -76,7 +77,8 @@ static bool action_needs_journal(const struct sl_checklist_cmd *cmd)
     return to != NULL && (to->role == SL_CHECKLIST_THREADS || cmd->job->out != NULL);
 }
 
-/* Only `create` fails for an editor who cannot be invited yet: the list must stay usable. */
+/* If an editor cannot be invited yet, only `setup create` fails. Other actions just warn, so that
+ * the checklist stays usable. */
 static sl_rc admit_editors_or_warn(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
@@ -95,7 +97,8 @@ static sl_rc run_action(struct sl_checklist_cmd *cmd, struct sl_err *err)
     SL_TRY(action == SL_CHECKLIST_START ? create_checklist(cmd, err) : open_checklist(cmd, err));
     if (action_needs_journal(cmd))
         SL_TRY(sl_checklist_read_journal(cmd, err));
-    SL_TRY(sl_checklist_save(cmd, err)); /* also finishes what an interrupted command left */
+    /* Saving also finishes the work of an interrupted command. */
+    SL_TRY(sl_checklist_save(cmd, err));
     if (STEPS[action] != NULL)
         SL_TRY(STEPS[action](cmd, err));
     SL_TRY(sl_checklist_save(cmd, err));
@@ -116,7 +119,8 @@ sl_rc sl_checklist_run(struct sl *sl, const struct sl_checklist_job *job,
 
     *ret = cmd.report = calloc(1, sizeof *cmd.report);
     SL_TRY(sl_check_alloc(cmd.report, err));
-    sl_keep_passphrase(sl); /* for the commands that the steps run */
+    /* Remember the passphrase, so that the commands that the steps run do not ask for it again. */
+    sl_keep_passphrase(sl);
     const sl_rc rc = run_action(&cmd, err);
     sl_journal_free(cmd.journal);
     sl_production_clear(&cmd.prod);

@@ -15,7 +15,7 @@
 #define FILE_MAX (2 * (size_t)SL_INVITATION_MAX)
 
 struct recipient {
-    struct sl_checklist_person *person; /* or NULL, and then: */
+    struct sl_checklist_person *person; /* NULL if the recipient is a keeper */
     struct sl_checklist_keeper *keeper;
     enum sl_outgoing_file outgoing;
 };
@@ -39,7 +39,7 @@ static sl_rc find_recipient(struct sl_checklist_cmd *cmd, struct recipient *ret,
                       name);
 }
 
-/* ---- the message ---- */
+/* ---- The message ---- */
 
 static void add_paragraph(struct sl_checklist_report *report, enum sl_checklist_language language,
                           enum sl_message which)
@@ -78,7 +78,7 @@ static void compose_person_message(struct sl_checklist_cmd *cmd,
         add_paragraph(cmd->report, person->language, SL_MESSAGE_WITH_REQUEST);
 }
 
-/* ---- the file ---- */
+/* ---- The attached file ---- */
 
 static sl_rc append_requests(const struct sl_checklist_cmd *cmd, struct sl_buf *file,
                              struct sl_err *err)

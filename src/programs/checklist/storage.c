@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keeps the checklist in the home, encrypted to its owner. The list is the one commit point: the
- * hold and the other files follow it, so a command may be interrupted anywhere.
+ * Keeps the checklist in the home, encrypted to its owner. Writing the checklist is the only commit
+ * point. The production's hold (which blocks its use) and the other files are then made to match
+ * it, so a command may be interrupted anywhere.
  */
 #include <stdio.h>
 #include <string.h>
@@ -13,7 +14,8 @@
 
 #define FILE_MAX (SL_CHECKLIST_BYTES_MAX + 8192u)
 
-/* Anyone can encrypt to the owner. Without a tag, a forged list could call a stranger confirmed. */
+/* Anyone can encrypt to the owner. Without an authentication tag, a forged checklist could mark an
+ * impostor as confirmed. */
 static sl_rc compute_auth_tag(const struct sl_checklist_cmd *cmd, struct sl_view list,
                               uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
 {
@@ -101,7 +103,8 @@ static bool is_file_still_needed(const void *ctx, const char *name)
     return strcmp(name, SL_SETUP_CHECKLIST_FILE) == 0;
 }
 
-/* A production that `init` has made under this name meanwhile has no hold, and is left alone. */
+/* Deletes the production that a restart abandoned. A production that is not on hold was made
+ * separately by `init` under the same name, and is left alone. */
 static sl_rc delete_abandoned_production(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     enum sl_setup_hold hold = SL_SETUP_HOLD_NONE;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Takes whatever came back, as a file or a saved mail, and recognises each item by its content. One
- * bad item does not cost the others: they are saved, and then its error is returned.
+ * `safelight setup take`: imports a file or a saved mail that somebody sent back, and recognises
+ * each item by its content. If one item is bad, the others are still saved before its error is
+ * returned.
  */
 #include <safelight/mail.h>
 #include <stdio.h>
@@ -19,7 +20,8 @@ void sl_checklist_note_imported(struct sl_checklist_cmd *cmd, const char *kind, 
     while (i < report->imported_count && (strcmp(report->imported[i].kind, kind) != 0 ||
                                           strcmp(report->imported[i].name, name) != 0))
         i++;
-    if (i < report->imported_count) { /* a mail may have it twice, as text and as HTML */
+    /* A mail may contain the same item twice, as text and as HTML. */
+    if (i < report->imported_count) {
         report->imported[i].already_known &= already_known;
     } else if (i < SL_CHECKLIST_IMPORTED_MAX) {
         report->imported[report->imported_count++].kind = kind;
@@ -56,7 +58,7 @@ sl_rc sl_checklist_fail_foreign_file(struct sl_err *err)
 struct file_import {
     struct sl_checklist_cmd *cmd;
     struct sl_view file;
-    struct sl_err first_error; /* rc 0: nothing failed */
+    struct sl_err first_error; /* its rc is SL_OK if nothing has failed */
 };
 
 static void record_item_error(struct file_import *import, sl_rc rc, const struct sl_err *cause)
@@ -86,7 +88,7 @@ static size_t extract_texts_of_kind(struct file_import *import, enum sl_armor_te
             continue;
         }
         sl_buf_clear(&ret[count]);
-        if (rc == SL_E_MISSING || rc == SL_E_USAGE) /* no more of this kind */
+        if (rc == SL_E_MISSING || rc == SL_E_USAGE) /* The file has no more texts of this kind. */
             break;
         record_item_error(import, rc == SL_E_BROKEN ? sl_checklist_fail_damaged_file(&cause) : rc,
                           &cause);
@@ -168,7 +170,7 @@ sl_rc sl_checklist_import_file(struct sl_checklist_cmd *cmd, struct sl_err *err)
 
     SL_TRY(sl_checklist_check_not_compromised(cmd->list, err));
     sl_rc rc = sl_file_read(cmd->sl, cmd->job->subject, _("file of this kind"), &file, err);
-    if (rc == SL_E_BROKEN) /* too large */
+    if (rc == SL_E_BROKEN) /* The file is too large to be anything that setup expects. */
         rc = sl_fail_kind(err, SL_E_USAGE, "unknown-file");
     if (rc == SL_OK && file.len > 0)
         rc = import_all_items(cmd, sl_buf_view(&file), err);

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Takes the editors' requests and the trustees' replies. Acceptances go into the journal. Requests
- * and answers only pass through: an answer is encrypted to the editor, so the administrator sees
- * neither who wrote it nor whether it is a yes.
+ * Imports the editors' requests and the trustees' replies. Acceptances go into the journal.
+ * Requests and answers only pass through: an answer is encrypted to the editor, so the
+ * administrator sees neither who wrote it nor whether it is an approval.
  */
 #include <stdio.h>
 #include <string.h>
 
 #include "checklist/internal.h"
 
-/* ---- requests ---- */
+/* ---- Requests ---- */
 
 void sl_checklist_ask_trustees_again(struct sl_checklist *list)
 {
@@ -53,8 +53,8 @@ sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view b
     }
     if (sl_request_check_not_expired(&r, sl_members_unix_time(cmd->sl), err) != SL_OK)
         return sl_fail_kind(err, SL_E_REFUSED, "expired");
-    /* The call confirmed the editor on that day only. Whoever has the key later must not get the
-     * administrator to vouch for more. */
+    /* Only one locker's request is forwarded. The call confirmed the editor on that day only, and
+     * somebody who steals the key later must not get the administrator to vouch for more. */
     const int locker = sl_vault_find_locker_by_id(v, &r.locker, r.locker_epoch);
     if (locker < 0 || v->later[locker].is_later || progress->forwarded ||
         (has_earlier && !sl_id_equal(&earlier.locker, &r.locker)))
@@ -68,7 +68,7 @@ sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view b
     return SL_OK;
 }
 
-/* ---- acceptances ---- */
+/* ---- Acceptances ---- */
 
 static bool is_for_administrator(const struct sl_vault *v, struct sl_view text)
 {
@@ -78,14 +78,15 @@ static bool is_for_administrator(const struct sl_vault *v, struct sl_view text)
     return sl_age_decrypt(text, keys, 2, &plain, NULL) == SL_OK;
 }
 
-struct replies { /* every text that the administrator can read is one file for `acks` */
+/* The arguments for `acks`: one in-memory file for each text that the administrator can decrypt. */
+struct replies {
     size_t count;
     char paths[SL_ARMOR_TEXTS_MAX][16];
     const char *path_list[SL_ARMOR_TEXTS_MAX];
     struct sl_buf texts[SL_ARMOR_TEXTS_MAX];
     struct sl_memory_file files[SL_ARMOR_TEXTS_MAX + 1];
     struct sl_ack_taken results[SL_ARMOR_TEXTS_MAX];
-    bool for_admin[SL_ARMOR_TEXTS_MAX]; /* by the text's place in the file */
+    bool for_admin[SL_ARMOR_TEXTS_MAX]; /* indexed by the text's position in the imported file */
 };
 
 static void replies_clear(struct replies *r)
@@ -115,9 +116,10 @@ static sl_rc record_acceptances(struct sl_checklist_cmd *cmd, struct replies *r,
     return rc == SL_E_REFUSED && cmd->journal != NULL ? sl_checklist_fail_foreign_file(err) : rc;
 }
 
-/* ---- answers ---- */
+/* ---- Answers ---- */
 
-/* `from`: the trustee whose acceptance came before it in the file, or NULL. */
+/* `from` is the trustee whose acceptance precedes this answer in the file, or NULL if there is
+ * none. */
 static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view text,
                                   struct sl_checklist_person *from, struct sl_err *err)
 {
@@ -164,7 +166,8 @@ sl_rc sl_checklist_import_answers(struct sl_checklist_cmd *cmd, const struct sl_
         if (r.for_admin[i])
             SL_TRY(add_acceptance(&r, sl_buf_view(&texts[i]), err));
         else if (texts[i].len != SL_CHECKLIST_ANSWER_BYTES)
-            /* part of an acceptance for somebody else */
+            /* A text of another size is no answer, but part of an acceptance for another
+             * administrator. */
             return sl_checklist_fail_foreign_file(err);
     }
     if (r.count > 0)

@@ -8,7 +8,8 @@
 #include "checklist/internal.h"
 #include "journal/roles.h"
 
-/* Returns the one row that has this name, or an earlier contact file with it; otherwise NULL. */
+/* Returns the person whose name, or whose earlier contact file's name, resembles `name`. Returns
+ * NULL unless there is exactly one. */
 static struct sl_checklist_person *find_person_by_similar_name(struct sl_checklist *list,
                                                                const char *name)
 {
@@ -112,7 +113,7 @@ sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view b
                            : find_person_by_similar_name(cmd->list, contact.name);
     if (owner != NULL && (person == NULL || person->role == SL_CHECKLIST_THREADS))
         return sl_checklist_fail_no_row(owner, err);
-    /* In a mail with several new contact files, --for means the first. */
+    /* If a mail has several new contact files, --for applies only to the first. */
     if (person == NULL || was_just_imported(cmd->report, person->name))
         return sl_checklist_fail_unknown_sender(cmd, "contact", err);
     if (person->has_contact)
