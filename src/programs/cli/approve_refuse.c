@@ -10,7 +10,7 @@
 
 struct answer_args {
     const char *command;
-    bool skip_confirmation; /* nothing is asked: --yes, or a refusal */
+    bool skip_confirmation; /* set by --yes, and for every refusal */
     bool dry_run;
 };
 
@@ -20,7 +20,8 @@ static sl_rc parse_answer_args(struct sl_cli *c, struct answer_args *args,
     const struct sl_cli_option options[] = {
         { "in", .text = &job->in },
         { "out", .text = &job->out },
-        { job->yes ? "vouch" : NULL, .flag = &job->vouch }, /* a refusal has no more */
+        /* For `refuse`, the NULL name ends the table at this row. */
+        { job->yes ? "vouch" : NULL, .flag = &job->vouch },
         { "yes", .flag = &args->skip_confirmation },
         { "dry-run", .flag = &args->dry_run },
         { "now", .flag = &job->now },
@@ -43,7 +44,7 @@ static sl_rc parse_answer_args(struct sl_cli *c, struct answer_args *args,
     return sl_cli_reserve_stdout(&c->out, job->out, err);
 }
 
-/* Show what would be answered, and ask. */
+/* Shows the unlock request, and asks the trustee to confirm the approval. */
 static sl_rc confirm_unlock_request(void *ctx, const struct sl_request_line *request,
                                     const struct sl_request_subject *subject, struct sl_err *err)
 {
@@ -100,6 +101,7 @@ static struct sl_json_writer *begin_preview(struct preview *preview, const char 
     return writer;
 }
 
+/* Closes the JSON object, and returns SL_E_CANCELLED so that no answer is sent. */
 static sl_rc end_preview(struct sl_json_writer *writer, struct sl_err *err)
 {
     sl_json_end(writer);
@@ -153,7 +155,7 @@ static sl_rc run_dry_run(struct sl_cli *c, struct sl_answer_job job, struct sl_e
     sl_rc rc = sl_answer_request(c->sl, &job, &result, err);
     if (rc != SL_OK && !preview.shown)
         return rc;
-    if (!preview.shown) /* this trustee has answered already */
+    if (!preview.shown) /* No preview callback ran, because this trustee has already answered. */
         (void)sl_cli_json_begin(&c->out, "approve");
     sl_cli_print(&c->out, "%s\n", _("no answer was given"));
     return SL_OK;

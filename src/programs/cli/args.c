@@ -24,7 +24,7 @@ enum {
     OPT_LIMIT_UP,
     OPT_LIMIT_DOWN,
     OPT_CONNECTIONS,
-    OPT_COMMAND_FIRST = 2000, /* the first of the verb's own */
+    OPT_COMMAND_FIRST = 2000, /* A command's own options are numbered from this value. */
 };
 
 static const struct option COMMON_OPTIONS[] = {
@@ -148,7 +148,7 @@ sl_rc sl_cli_parse_size(const char *text, const char *option_name, uint64_t *ret
     return SL_OK;
 }
 
-/* "500K": bytes a second, K, M and G a thousand each time. */
+/* Parses a rate in bytes per second, such as "500K". K, M and G are powers of 1000. */
 static sl_rc parse_rate(const char *text, const char *option_name, uint64_t *ret,
                         struct sl_err *err)
 {
@@ -193,7 +193,7 @@ static sl_rc set_home_path(struct sl_cli *c, const char *path, struct sl_err *er
     return SL_OK;
 }
 
-/* SL_E_MISSING where the key is not one that every verb takes. */
+/* Returns SL_E_MISSING if `key` is not one of the options that every command accepts. */
 static sl_rc apply_common_option(struct sl_cli *c, int key, struct sl_err *err)
 {
     unsigned fd = 0;
@@ -229,7 +229,8 @@ static sl_rc apply_common_option(struct sl_cli *c, int key, struct sl_err *err)
     }
 }
 
-/* `key` is what getopt_long gave: '?' unknown or ambiguous, ':' without its argument. */
+/* `key` is the result of getopt_long(): '?' for an unknown or ambiguous option, ':' for a missing
+ * argument. */
 static sl_rc fail_bad_option(const struct sl_cli *c, int key, struct sl_err *err)
 {
     const char *arg = optind > 0 && optind <= c->argc ? c->argv[optind - 1] : "";
@@ -242,7 +243,8 @@ static sl_rc fail_bad_option(const struct sl_cli *c, int key, struct sl_err *err
     return sl_fail(err, SL_E_USAGE, _("unknown option '%s'"), shown.text);
 }
 
-/* Every word is read: where none named a passphrase, the environment may. */
+/* Uses the passphrase source from the environment if no option named one. Call it after all options
+ * are parsed. */
 static void default_to_env_passphrase(struct sl_cli *c)
 {
     if (c->at.from.file == NULL && c->at.from.fd < 0 && c->at.from.command == NULL)
@@ -287,7 +289,8 @@ static sl_rc apply_command_option(struct sl_cli *c, const struct sl_cli_option *
     return SL_OK;
 }
 
-struct getopt_table { /* as getopt_long(3) wants it */
+/* The option tables in the form that getopt_long(3) needs. */
+struct getopt_table {
     struct option long_options[SL_CLI_OPTIONS_MAX + COMMON_COUNT + 1];
     char short_options[2 * SL_CLI_OPTIONS_MAX + 8];
 };
@@ -311,7 +314,8 @@ static void build_getopt_table(struct getopt_table *table, const struct sl_cli_o
     memcpy(table->long_options + i, COMMON_OPTIONS, sizeof COMMON_OPTIONS);
 }
 
-/* One piece of memory for all lists of a verb: none is longer than its words. */
+/* Allocates one block for the values of all repeatable options. No option can have more than argc
+ * values. */
 static sl_rc allocate_option_lists(struct sl_cli *c, const struct sl_cli_option *options,
                                    struct sl_err *err)
 {
@@ -342,7 +346,7 @@ static sl_rc parse_options(struct sl_cli *c, const struct sl_cli_option *options
     if (options != NULL)
         SL_TRY(allocate_option_lists(c, options, err));
     opterr = 0;
-    optind = 0; /* glibc: begin anew, also with its own state */
+    optind = 0; /* Zero makes glibc restart the scan and reset its internal state. */
     while ((key = getopt_long(c->argc, c->argv, table.short_options, table.long_options, NULL)) >=
            0) {
         if (key == '?' || key == ':')

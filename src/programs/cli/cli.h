@@ -18,7 +18,7 @@ struct sl_cli {
     const char *command; /* the name by which the command was called */
     int argc;            /* the command's arguments; its name is the first */
     char **argv;
-    int args_before_command;    /* arguments before the command, from argv[-before] */
+    int args_before_command;    /* They are at negative indexes of argv. */
     const char **option_values; /* storage for the values of repeatable options */
     struct sl_cli_out out;
     struct sl_home_at at;                     /* --home and related options */
@@ -64,7 +64,7 @@ const char *sl_cli_suggest_name(const char *typed, const char *const *names);
 /* ---- parsing arguments ---- */
 
 #define SL_CLI_OPTIONS_MAX     24u
-#define SL_CLI_CONNECTIONS_MAX 256u     /* simultaneous, to keepers */
+#define SL_CLI_CONNECTIONS_MAX 256u     /* simultaneous connections to keepers */
 #define SL_CLI_FD_MAX          1048576u /* highest descriptor that an option may name */
 
 /* One option of a command, and the variable that receives its value. */
@@ -94,8 +94,8 @@ sl_rc sl_cli_parse_leading_options(struct sl_cli *c, const struct sl_cli_option 
 void sl_cli_append_option_value(struct sl_cli *c, const struct sl_cli_option *option,
                                 const char *value);
 
-/* Stores the positional arguments, at least `min` and at most `max`, in ret[]; the rest of ret
- * is unchanged. `usage` describes them for the error message ("CARD"). */
+/* Stores the positional arguments, at least `min` and at most `max`, in ret[]; the rest of ret is
+ * unchanged. `usage` describes them for the error message ("CARD"). */
 sl_rc sl_cli_get_args(const struct sl_cli *c, unsigned min, unsigned max, const char *usage,
                       const char **ret, struct sl_err *err);
 
@@ -112,7 +112,7 @@ sl_rc sl_cli_parse_subcommand(const struct sl_cli *c, const char *const *names, 
 sl_rc sl_cli_check_option_allowed(bool given, bool allowed, const char *option,
                                   const char *subcommand, struct sl_err *err);
 
-/* Parses a decimal number in [0, most], of digits only. `option_name` is the option's name. */
+/* Parses a decimal number in [0, max], of digits only. `option_name` is for the error message. */
 sl_rc sl_cli_parse_number(const char *text, unsigned max, const char *option_name, unsigned *ret,
                           struct sl_err *err);
 

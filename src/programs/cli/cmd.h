@@ -7,7 +7,8 @@
 
 #include "cli/cli.h"
 
-#define gettext_noop(text) text /* xgettext collects it; it is translated where it is used */
+/* Marks a text for xgettext; the text is translated where it is used. */
+#define gettext_noop(text) text
 
 #define SL_CLI_DECLARE_COMMAND(name)                                                               \
     const char *sl_cmd_##name##_help(void);                                                        \
@@ -113,13 +114,13 @@ sl_rc sl_cli_report_old_key_use(struct sl_cli *c, const struct sl_status_rolls *
 
 /* Formats a command with the options that select this home, so that the user can run it as printed.
  * `arg` must already be quoted for the shell. */
-#define SL_CLI_COMMAND_BYTES 50000u /* a quote in a path becomes four characters */
+#define SL_CLI_COMMAND_BYTES 50000u /* A quote in a path becomes four characters. */
 void sl_cli_format_command(const struct sl_cli *c, const char *command_name, const char *arg,
                            char *ret);
 
 /* Asks at the terminal, and returns SL_OK if the user types yes. Without a terminal it also returns
- * SL_OK: the command names its subject, and counts as the confirmation. `cancel_message` is the
- * message that says what was not done. */
+ * SL_OK: the command names its subject, and counts as the confirmation. `cancel_message` says what
+ * was not done. */
 sl_rc sl_cli_require_yes(struct sl_cli *c, const char *question, const char *cancel_message,
                          struct sl_err *err);
 
@@ -137,7 +138,7 @@ struct sl_cli_invitation {
     const char *alias, *out, *contact_code, *invitation_code, *inviter_code;
     bool trustee;
 };
-/* Prints a labelled verification code, "  WHAT WORDS", and the same code as numbers below it. */
+/* Prints a verification code after its label, and the same code as numbers below it. */
 void sl_cli_print_verification_code(struct sl_cli_out *o, const char *label, const char *code);
 /* Writes a verification code as two JSON fields: `key`, and `key` with the suffix "_numbers". */
 void sl_cli_json_verification_code(struct sl_json_writer *writer, const char *key,
@@ -193,8 +194,7 @@ sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job, struct 
 sl_rc sl_cli_release_withdraw_or_object(struct sl_cli *c, const struct sl_release_against *job,
                                         bool object, struct sl_err *err);
 
-/* Reports the result of `entry verify`. `contact_file` is the argument that named a contact file,
- * or NULL. */
+/* Reports the result of `entry verify`. `contact_file` is the argument that named one, or NULL. */
 void sl_cli_print_verified_entry(struct sl_cli_out *o, const struct sl_entry_verified *entry,
                                  const char *contact_file);
 void sl_cli_verified_entry_json(struct sl_json_writer *writer,

@@ -33,7 +33,9 @@ struct check_output {
     struct sl_cli_out *out;
     struct sl_json_writer *writer;
     struct sl_verdict_line cards;
-    bool all_rolls; /* every roll: the last line may have no room for all names */
+    /* Every roll is checked. Each then gets its own verdict line, because the last line may be too
+     * short for all the names. */
+    bool all_rolls;
 };
 
 static const char *keeper_state_text(const struct sl_checked *r, const struct sl_check_keeper *k)
@@ -52,8 +54,8 @@ static const char *keeper_state_text(const struct sl_checked *r, const struct sl
                : _("not verified: there is no other copy to compare with");
 }
 
-/* Which offload that is: a card may have been shot on since. A machine that may only write does not
- * know when it was. */
+/* Prints which offload made this roll, because the camera may have recorded more on the card since
+ * then. A write-only machine does not know the date of the offload. */
 static void print_roll_origin(struct sl_cli_out *o, const struct sl_checked *r)
 {
     if (r->verdict.number[0] != '\0')
@@ -70,7 +72,8 @@ static void print_roll_origin(struct sl_cli_out *o, const struct sl_checked *r)
                              sl_cli_format_date(r->offloaded).text);
 }
 
-/* Nothing is missing of them: they are no card, and that is all there is to say. */
+/* Proxy clips do not come from a card, so they are never "safe to format" although nothing is
+ * missing. The verdict's reasons are therefore printed only as notes. */
 static void print_proxy_roll_verdict(struct sl_cli_out *o, const struct sl_verdict *v)
 {
     for (unsigned i = 0; i < v->remark_count; i++)
@@ -88,7 +91,7 @@ static void print_checked_roll(struct sl_cli_out *o, const struct sl_checked *r,
     for (unsigned i = 0; i < r->keeper_count; i++)
         sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(r->keepers[i].alias).text,
                      keeper_state_text(r, &r->keepers[i]));
-    if (r->verdict.kept && !r->verdict.safe) /* proxy clips */
+    if (r->verdict.kept && !r->verdict.safe)
         print_proxy_roll_verdict(o, &r->verdict);
     else
         sl_cli_print_verdict_details(o, &r->verdict);
@@ -104,7 +107,8 @@ static bool is_roll_given_up(const struct sl_verdict *v)
 
 static void warn_about_keepers(struct sl_cli_out *o, const struct sl_checked *r)
 {
-    if (is_roll_given_up(&r->verdict)) /* the warnings advise a repair */
+    /* The warnings advise a repair, which cannot help a roll that was given up as beyond repair. */
+    if (is_roll_given_up(&r->verdict))
         return;
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_check_keeper *k = &r->keepers[i];
@@ -188,7 +192,9 @@ static sl_rc show_checked_roll(void *ctx, const struct sl_checked *roll, struct 
         (void)snprintf(name, sizeof name, "%s/%s (%s)", roll->locker, roll->roll, number_or_name);
     else if (roll->readable)
         (void)snprintf(name, sizeof name, "%s/%s", roll->locker, roll->roll);
-    else /* as whoever had the card knows it, too */
+    else
+        /* The roll's name cannot be decrypted here. Show its number, which the person with the card
+         * also knows. */
         (void)snprintf(name, sizeof name, "%s", number_or_name);
     if (roll->good_roll[0] != '\0') {
         sl_cli_erase_progress(output->out);
@@ -199,7 +205,8 @@ static sl_rc show_checked_roll(void *ctx, const struct sl_checked *roll, struct 
         write_roll_json(output->writer, roll);
         return sl_cli_flush_if_full(output->out, err);
     }
-    const bool kept = roll->verdict.kept; /* no card: nobody formats anything for it */
+    /* A "kept" roll does not come from a card, so there is nothing to format. */
+    const bool kept = roll->verdict.kept;
     (kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&this_card, name,
                                                                    kept || roll->verdict.safe);
     (kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&output->cards, name,
@@ -224,7 +231,7 @@ static void show_journal_check(struct check_output *output,
     sl_cli_erase_progress(output->out);
     for (unsigned i = 0; i < journal->keeper_count; i++) {
         struct sl_keeper_report k = journal->keepers[i];
-        k.away = false; /* already reported, when the journal was loaded */
+        k.away = false; /* Unreachable keepers were already reported when the journal was loaded. */
         sl_cli_warn_about_keeper(output->out, &k);
         bad_copies += k.lied_slips + k.lacks_slips;
     }
@@ -239,7 +246,8 @@ static void show_journal_check(struct check_output *output,
     sl_json_end(output->writer);
 }
 
-/* A wrong passphrase or a mistyped home says nothing about the card. An unknown roll does. */
+/* A wrong passphrase or a mistyped key folder says nothing about the card, so it gets no verdict.
+ * An unknown roll does get one: its card must not be formatted. */
 static bool is_error_unrelated_to_roll(sl_rc rc, const struct sl_err *err)
 {
     return rc == SL_E_USAGE || rc == SL_E_REFUSED ||
@@ -269,7 +277,8 @@ sl_rc sl_cli_report_roll_verdicts(struct sl_cli *c, struct sl_check *job, const 
     if (output.all_rolls && rc != SL_OK && output.cards.all.count > 0 &&
         output.cards.unsafe.count == 0) {
         sl_verdict_line_add_card(&unchecked, _("the cards that were not checked"), false);
-        /* the run ended early; the verdicts above remain valid */
+        /* The check ended early, so the last line must not say "safe". The verdicts that were
+         * already printed remain valid. */
         sl_cli_set_verdict_line(&c->out, &unchecked);
     }
     if (output.cards.all.count == 0 && is_error_unrelated_to_roll(rc, err))

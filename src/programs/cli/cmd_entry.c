@@ -108,7 +108,8 @@ static sl_rc run_entry_show(struct sl_cli *c, const struct sl_entry_show *job, s
     return SL_OK;
 }
 
-struct entry_args { /* of all three; verify's own two stand here */
+/* The options of all subcommands. `contact` and `body` are only for `entry verify`. */
+struct entry_args {
     struct sl_entry_show show;
     const char *contact, *body;
 };

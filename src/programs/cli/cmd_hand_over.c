@@ -40,7 +40,8 @@ const char *sl_cmd_hand_over_help(void)
              "      --revoked     include data written with a key after it was revoked\n");
 }
 
-/* The cuts, or else the arguments, as one text. */
+/* Returns the names of the --used-in files, separated by commas. Without such files, it returns the
+ * WHAT arguments. */
 static struct sl_cli_safe_text format_selection(const struct sl_hand_over *job)
 {
     const char *const *names = job->used_in_count > 0 ? job->used_in : job->words;

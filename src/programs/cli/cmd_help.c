@@ -44,7 +44,7 @@ static const char *common_options_help(void)
              "      --version                  show the version, formats and build\n");
 }
 
-/* The first line of a verb's page. */
+/* Returns the first line of the command's help page. */
 static struct sl_view command_summary(const struct sl_cli_command *command)
 {
     const char *page = command->help();
@@ -77,7 +77,8 @@ static void print_command_group(struct sl_cli *c, enum sl_cli_group group)
     }
 }
 
-/* The pages are the same on every system. */
+/* The help pages are the same on every system, so on Windows a note follows any page that mentions
+ * a Linux feature. */
 static void print_windows_note(struct sl_cli *c, const char *page)
 {
     if (sl_on_windows && (strstr(page, "/var/tmp") != NULL || strstr(page, "/media") != NULL ||
@@ -89,7 +90,8 @@ static void print_windows_note(struct sl_cli *c, const char *page)
               "Remarks on /var/tmp, /media, XDG, SIGUSR1 and man apply only to Linux.\n"));
 }
 
-/* Completion reads the names from "commands:" on, up to the first empty line. */
+/* Shell completion parses this output: it reads the command names from "commands:" up to the first
+ * empty line. */
 static void print_command_list(struct sl_cli *c)
 {
     sl_cli_print(&c->out, "%s",

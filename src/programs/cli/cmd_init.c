@@ -159,7 +159,8 @@ static void write_init_json(struct sl_json_writer *writer, const struct sl_init 
     sl_json_end(writer);
 }
 
-/* `will_be_copied`: the home is about to be copied, and need not be told to people. */
+/* `will_be_copied` means that the caller copies the key folder next, so the user needs no advice to
+ * copy it. */
 static sl_rc create_production(struct sl_cli *c, const struct sl_init *job, bool will_be_copied,
                                struct sl_err *err)
 {
@@ -175,9 +176,10 @@ static sl_rc create_production(struct sl_cli *c, const struct sl_init *job, bool
     return SL_OK;
 }
 
-/* ---- without words ---- */
+/* ---- interactive setup, when no arguments are given ---- */
 
-/* Two passphrases are drawn, one after the other, and people write down what they see. */
+/* Two passphrases are generated, one after the other. Say what the first one is for, so that the
+ * user writes it down with the right label. */
 static void explain_stick_passphrase(struct sl_cli *c, const struct sl_cli_init_plan *plan)
 {
     const struct sl_os *os = c->out.os;
@@ -245,7 +247,8 @@ sl_rc sl_cmd_init(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_get_args(c, 1, 1, "ALIAS", &job.at.production, err));
     if (job.keeper_count == 0 || job.need == 0 || job.locker_count == 0)
         return sl_fail(err, SL_E_USAGE, _("init needs --keeper, --need and --locker"));
-    sl_keep_passphrase(c->sl); /* the way back comes behind it */
+    /* Remember the passphrase, because storing the recovery record needs it again. */
+    sl_keep_passphrase(c->sl);
     SL_TRY(create_production(c, &job, false, err));
     c->at.production = job.at.production;
     return sl_cli_recovery_offer_record(c, store_recovery && !job.dry_run, false,

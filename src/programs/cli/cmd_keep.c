@@ -111,7 +111,8 @@ static void print_raw_bytes(void *ctx, const void *bytes, size_t count)
     sl_cli_write_stdout(ctx, (struct sl_view){ bytes, count });
 }
 
-/* The line goes to standard output alone, so that it can go straight into a file. */
+/* Only the line of credentials goes to standard output, so that the user can redirect it into a
+ * file. */
 static sl_rc run_keep_invite(struct sl_cli *c, const struct keep_args *args, struct sl_err *err)
 {
     struct sl_keep_invite job = { args->root, args->address, args->name, args->quota };

@@ -73,9 +73,10 @@ const char *sl_cmd_keeper_help(void)
              "  -n, --dry-run      only show how much would be copied\n");
 }
 
-/* ---- add, move, fill ---- */
+/* ---- output of `keeper add`, `keeper move` and `keeper fill` ---- */
 
-/* Before a keeper is filled: that may take a night. */
+/* Lists a kit that must be replaced. Kits are listed before the new keeper is filled, because
+ * filling it can take all night. */
 static sl_rc show_outdated_kit(void *ctx, const struct sl_person_line *kit, struct sl_err *err)
 {
     struct sl_cli_rows *rows = ctx;
@@ -121,7 +122,7 @@ static sl_rc show_fill_result(struct sl_cli *c, struct sl_json_writer *writer, b
     return rc;
 }
 
-/* ---- list ---- */
+/* ---- output of `keeper list` ---- */
 
 void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
 {
@@ -182,7 +183,7 @@ static sl_rc show_listed_keeper(void *ctx, const struct sl_keeper_line *l, struc
     return sl_cli_flush_if_full(rows->out, err);
 }
 
-/* ---- test ---- */
+/* ---- output of `keeper test` ---- */
 
 static const char *permission_text(enum sl_power permission)
 {
@@ -257,7 +258,7 @@ static sl_rc show_keeper_test(void *ctx, const struct sl_keeper_tested *t, struc
     return sl_cli_flush_if_full(rows->out, err);
 }
 
-/* ---- the verb ---- */
+/* ---- the subcommands ---- */
 
 enum { SUB_ADD, SUB_FILL, SUB_LIST, SUB_TEST, SUB_CHOOSE, SUB_MOVE, SUB_LOST, SUB_TRY };
 static const char *const SUBCOMMANDS[] = { "add",  "fill", "list", "test", "choose",
@@ -297,7 +298,9 @@ static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args
 
 struct move_output {
     struct sl_cli_rows kits;
-    struct sl_person_line *outdated; /* told after the kits: each is a list of its own */
+    /* The kits and key folders that still have the old credentials. They are collected here because
+     * their list is printed after the list of kits. */
+    struct sl_person_line *outdated;
     size_t count;
 };
 

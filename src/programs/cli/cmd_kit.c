@@ -192,7 +192,8 @@ static sl_rc parse_options(struct sl_cli *c, struct kit_args *args, struct sl_er
     return SL_OK;
 }
 
-/* What is no locker's name, perhaps. */
+/* The first argument may be a mistyped subcommand and not a locker's name, so the error suggests a
+ * similar subcommand. */
 static sl_rc fail_missing_out_option(const char *first_operand, struct sl_err *err)
 {
     static const char *const subcommands[] = { "revoke", "believe", "list", NULL };
@@ -214,7 +215,8 @@ sl_rc sl_cmd_kit(struct sl_cli *c, struct sl_err *err)
     SL_TRY(parse_options(c, &args, err));
     SL_TRY(sl_cli_get_all_args(c, "LOCKER...", &job->lockers, &job->locker_count, err));
     const char *first = job->lockers[0], *second = job->lockers[1];
-    /* A locker may be called "revoke", "believe" or "list", too: these have no --out. */
+    /* A locker may also be named "revoke", "believe" or "list". The argument is a subcommand only
+     * if --out is absent. */
     const bool is_trust_decision = strcmp(first, "believe") == 0 && job->out == NULL;
     if (!is_trust_decision && (args.reject || args.reject_all || args.reject_unknown))
         return sl_fail(

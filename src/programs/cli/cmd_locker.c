@@ -173,7 +173,8 @@ static sl_rc grant_locker(struct sl_cli *c, struct sl_json_writer *writer, const
     return SL_OK;
 }
 
-/* Who closes a locker does it because somebody may take this home: what would be left to them? */
+/* People lock a locker because this key folder may be seized. Print each way in which a thief could
+ * still unlock it. */
 static void print_remaining_access(struct sl_cli_out *o, const struct sl_closed_locker *result)
 {
     if (result->requests > 0)

@@ -85,8 +85,8 @@ static void write_item_json(struct sl_json_writer *writer, const struct sl_list_
     sl_json_put_string(writer, "type", type_names[item->what]);
     sl_json_put_name(writer, "path", "path64",
                      (struct sl_view){ (const uint8_t *)item->path, item->path_bytes });
-    /* Whoever takes all that are readable asks `restore` for them: it refuses one that is not
-     * trusted, or is misread. */
+    /* A script may pass every readable item to `restore`, which refuses untrusted and misread
+     * rolls. So those do not count as readable. */
     sl_json_put_bool(writer, "readable", item->readable && !item->revoked && !item->misread);
     if (item->misread)
         sl_json_put_bool(writer, "misread", true);

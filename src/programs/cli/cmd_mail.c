@@ -215,7 +215,8 @@ static sl_rc show_mail_state(struct sl_cli *c, struct sl_err *err)
     return SL_OK;
 }
 
-/* `subcommand` names the subcommand; the two flags say whether it writes or opens a file. */
+/* Refuses the options that this subcommand does not take, and requires --out if it writes a
+ * file. */
 static sl_rc check_options(const struct mail_args *args, const char *subcommand, bool writes_file,
                            bool is_open_command, struct sl_err *err)
 {

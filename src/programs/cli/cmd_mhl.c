@@ -101,7 +101,9 @@ static void print_totals(struct sl_cli_out *o, const struct sl_mhl_verified *r)
     const uint64_t matching = r->agreed + r->existed;
 
     sl_cli_print_wrapped(
-        o, /* what is missing is none of the files that are there */
+        /* Missing files are listed separately, because the total counts only the files that
+         * exist. */
+        o,
         _("files %llu: matching %llu, altered %llu, new %llu, not compared %llu; missing %llu\n"),
         (unsigned long long)r->files, (unsigned long long)matching, (unsigned long long)r->altered,
         (unsigned long long)r->fresh, (unsigned long long)r->uncompared,

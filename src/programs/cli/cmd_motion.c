@@ -61,7 +61,7 @@ const char *sl_cmd_motion_help(void)
              "      --dry-run    show what would be proposed or revoked; change nothing\n");
 }
 
-/* ---- shown ---- */
+/* ---- printing motions ---- */
 
 static void print_proposed_trustees(const struct sl_order_shown *motion, struct sl_cli_out *out,
                                     void (*print)(struct sl_cli_out *, const char *, ...))
@@ -95,7 +95,7 @@ static void print_proposed_trustees(const struct sl_order_shown *motion, struct 
               motion->newcomer_count - motion->quorum + 1);
 }
 
-/* What is to be done once the order holds. */
+/* Prints who must do what next, after a motion to replace the trustees has passed. */
 static void print_next_handover_step(const struct sl_order_shown *motion, struct sl_cli_out *out,
                                      void (*print)(struct sl_cli_out *, const char *, ...))
 {
@@ -257,7 +257,7 @@ static sl_rc run_motion_show(struct sl_cli *c, const char *id, const char *out, 
     return SL_OK;
 }
 
-/* ---- maker ---- */
+/* ---- proposing a new administrator ---- */
 
 static sl_rc propose_new_admin(struct sl_cli *c, const char *contact, bool dry_run,
                                struct sl_err *err)
@@ -273,7 +273,7 @@ static sl_rc propose_new_admin(struct sl_cli *c, const char *contact, bool dry_r
     return rc;
 }
 
-/* ---- trustees ---- */
+/* ---- proposing new trustees ---- */
 
 static sl_rc propose_new_trustees(struct sl_cli *c, const struct sl_order_trustees *job,
                                   struct sl_err *err)
@@ -288,7 +288,7 @@ static sl_rc propose_new_trustees(struct sl_cli *c, const struct sl_order_truste
     return rc;
 }
 
-/* ---- settle ---- */
+/* ---- `motion settle`: revoking the previous administrator ---- */
 
 struct settle_output {
     struct sl_cli *c;

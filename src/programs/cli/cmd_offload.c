@@ -120,7 +120,7 @@ static void print_offload_result(struct sl_cli_out *o, const struct sl_verdict *
     sl_cli_print_verdict_details(o, v);
 }
 
-/* All words of --forget; what else an offload takes does not go with it. */
+/* Implements --forget, which cannot be combined with the options of a real offload. */
 static sl_rc forget_unfinished_roll(struct sl_cli *c, const struct sl_offload *job,
                                     const char *roll, struct sl_err *err)
 {
@@ -139,7 +139,8 @@ static sl_rc forget_unfinished_roll(struct sl_cli *c, const struct sl_offload *j
     SL_TRY(sl_cli_check_option_allowed(job->proxies, false, "--proxies", "--forget", err));
     SL_TRY(sl_cli_check_option_allowed(job->unplug != NULL, false, "--unplug", "--forget", err));
     SL_TRY(sl_offload_forget(c->sl, &c->at, roll, job->dry_run, &dropped, err));
-    sl_verdict_line_add_card(&verdict_line, roll, false); /* nobody will say that it is safe */
+    /* The roll will never be finished, so the verdict on its card is "do not format". */
+    sl_verdict_line_add_card(&verdict_line, roll, false);
     sl_cli_set_verdict_line(&c->out, &verdict_line);
     sl_cli_print(&c->out,
                  job->dry_run ? _("the unfinished roll '%s' would be discarded on this machine "
@@ -154,25 +155,27 @@ static sl_rc forget_unfinished_roll(struct sl_cli *c, const struct sl_offload *j
     return SL_OK;
 }
 
-/* ---- the cards ---- */
+/* ---- offloading a queue of cards ---- */
 
-struct card_result { /* of one card */
+struct card_result {
     bool safe, kept;
-    bool clear_refused; /* though that was wanted */
+    bool clear_refused; /* The user asked to overwrite the card, but it was not overwritten. */
     unsigned labelled_disks;
     struct sl_unplugged unplugged;
 };
 
 struct card_queue {
     struct sl_cli *cli;
-    struct sl_queued *cards; /* in the order they are offloaded */
+    struct sl_queued *cards; /* The cards, in the order in which they are offloaded. */
     struct card_result *results;
-    struct sl_cli_found_cards *detected; /* where nobody named them; or NULL */
+    /* The cards that were found plugged in, or NULL if the command line names the cards. */
+    struct sl_cli_found_cards *detected;
     size_t count, reported;
-    struct sl_unplugged unplugged; /* belongs to the newest verdict */
+    /* What the user unplugged during the most recent card's offload. */
+    struct sl_unplugged unplugged;
 };
 
-/* Of a long path its end tells most. */
+/* A long path is shortened to its last component, which best identifies the card. */
 static void add_card_to_verdict_line(struct sl_verdict_line *line, const struct card_queue *q,
                                      size_t i, bool with_path)
 {
@@ -190,8 +193,9 @@ static void add_card_to_verdict_line(struct sl_verdict_line *line, const struct 
         sl_verdict_line_add_uncleared(line, card->roll);
 }
 
-/* Whoever was not told of yet is not safe. Beside a card that is none of these a name alone does
- * not say which one to take. */
+/* Sets the last line of output. A card that is not finished yet counts as unsafe. If other cards
+ * are plugged in too, the line includes paths, because a roll's name does not show which card to
+ * take out. */
 static void update_verdict_line(const struct card_queue *q)
 {
     bool with_path = q->detected != NULL && sl_cli_other_cards_connected(q->cli, q->detected);
@@ -202,7 +206,8 @@ static void update_verdict_line(const struct card_queue *q)
     sl_cli_set_verdict_line(&q->cli->out, &line);
 }
 
-/* Several cards: each gets its order as soon as it is there, and once more at the end. */
+/* With several cards, each card's verdict is printed as soon as it is known, and again at the
+ * end. */
 static void print_card_verdict(const struct card_queue *q, size_t i)
 {
     struct sl_verdict_line line = { 0 };
@@ -211,16 +216,19 @@ static void print_card_verdict(const struct card_queue *q, size_t i)
     sl_cli_print(&q->cli->out, "%s\n", sl_verdict_line_build_text(&line, true).text);
 }
 
-/* What there is to say of one card. Of a single one, main says what went wrong. */
+/* Records and prints the result of one card. If the queue has only one card, main() prints its
+ * error. */
 static sl_rc on_card_finished(void *ctx, const struct sl_queued *card, const struct sl_verdict *v,
                               const struct sl_err *outcome, struct sl_err *err)
 {
     struct card_queue *q = ctx;
     struct sl_cli_out *o = &q->cli->out;
     struct sl_json_writer *writer = sl_cli_json_begin(o, "offload");
-    bool has_verdict = v->sentence[0] != '\0'; /* also where somebody stopped it then */
+    /* A verdict can exist even if the user interrupted the command afterwards. */
+    bool has_verdict = v->sentence[0] != '\0';
 
-    (void)err; /* a reader who left is no reason to leave a card behind */
+    /* Output errors are ignored: a closed pipe must not stop the backup of the remaining cards. */
+    (void)err;
     sl_cli_erase_progress(o);
     q->results[q->reported++] =
         (struct card_result){ v->safe && outcome->rc == SL_OK, v->kept,
@@ -237,12 +245,14 @@ static sl_rc on_card_finished(void *ctx, const struct sl_queued *card, const str
         sl_cli_offload_json_result(writer, v, &q->unplugged, outcome);
     if (q->count > 1 && !has_verdict)
         sl_cli_report_error(o, outcome);
-    (void)sl_cli_flush(o, NULL); /* whoever waits for this card need not wait for the next */
+    /* Flush now, so that the user sees this card's verdict without waiting for the next card. */
+    (void)sl_cli_flush(o, NULL);
     return SL_OK;
 }
 
-/* Which to format, and which not: no line says both. What is safe is forgotten here, and a machine
- * that may only write would send all of it again. */
+/* Prints one line for each card, so that no line mixes safe and unsafe cards. It advises against
+ * offloading a safe card again: this machine keeps no record of a safe roll, so a write-only
+ * machine would send all of it again. */
 static void print_all_card_verdicts(const struct card_queue *q)
 {
     size_t safe_count = 0;
@@ -256,11 +266,13 @@ static void print_all_card_verdicts(const struct card_queue *q)
         sl_cli_print_wrapped(
             &q->cli->out, "%s",
             _("offload only the unsafe cards again: a safe card might be sent a second time\n"));
-    sl_cli_print(&q->cli->out, "\n"); /* the last line stands alone */
+    /* An empty line separates this list from the final verdict. */
+    sl_cli_print(&q->cli->out, "\n");
 }
 
-/* Enter was pressed at the name of a card that has another one here already: that is meant. Of a
- * typed name the offload itself asks whether it is right. */
+/* Called when this machine already has an unfinished roll of the card under another name. If the
+ * user only pressed Enter at the suggested name, that roll is resumed. If the user typed a name,
+ * the offload itself asks whether it is right. */
 static sl_rc adopt_resumed_roll_name(void *ctx, size_t card_index, const char *roll,
                                      struct sl_err *err)
 {
@@ -276,7 +288,8 @@ static sl_rc adopt_resumed_roll_name(void *ctx, size_t card_index, const char *r
                              "  unplug one of them, and offload them one at a time"),
                            sl_cli_escape(q->cards[i].card).text, sl_cli_escape(card->folder).text,
                            roll);
-    (void)snprintf(card->roll, sizeof card->roll, "%s", roll); /* the queue has it from there */
+    /* The queue points to this buffer, so it gets the new name too. */
+    (void)snprintf(card->roll, sizeof card->roll, "%s", roll);
     sl_cli_explain(
         &q->cli->out,
         _("card '%s' was started here as roll '%s', which is not safe yet: resuming that roll\n"),
@@ -285,8 +298,9 @@ static sl_rc adopt_resumed_roll_name(void *ctx, size_t card_index, const char *r
     return SL_OK;
 }
 
-/* Whoever sits there hears once a run how the film is seen again. A kit cannot read; a home that is
- * plugged in is found. */
+/* Shows a user at a terminal, once in each run, the command that restores the first safe roll. A
+ * kit cannot read, so with a kit the command names no key folder: `restore` finds one on a USB
+ * stick. */
 static void print_restore_hint(const struct card_queue *q, const struct sl_offload *job)
 {
     struct sl_cli *c = q->cli;
@@ -310,8 +324,8 @@ static void print_restore_hint(const struct card_queue *q, const struct sl_offlo
         command);
 }
 
-/* All cards are safe, and one that was to be cleared as well was not: whoever carries it away must
- * not take this for a good end. */
+/* Fails if a card should have been overwritten but was not, even though all cards are safe. The
+ * person who carries that card must know that its footage can still be recovered. */
 static sl_rc require_cards_cleared(const struct card_queue *q, struct sl_err *err)
 {
     for (size_t i = 0; i < q->reported; i++)
@@ -346,7 +360,8 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
     return rc == SL_OK ? require_cards_cleared(q, err) : rc;
 }
 
-struct offload_args { /* besides the job */
+/* The arguments that are not part of struct sl_offload. */
+struct offload_args {
     const char *const *cards, *const *rolls;
     size_t card_count, roll_count;
     const char *roll_to_forget;
@@ -359,8 +374,10 @@ static sl_rc offload_cards(struct sl_cli *c, const struct sl_offload *job,
     struct card_queue q = { .cli = c, .count = args->card_count, .detected = args->detected };
     struct sl_offload full_job = *job;
 
+    /* On Windows no read counts as proof, so an offload at a terminal is guided, and takes only one
+     * card (SAFE-26). */
     if (c->out.os->cannot_bypass_cache && sl_cli_can_ask(&c->out) && !job->dry_run && !job->clear &&
-        !job->proxies) { /* SAFE-26 */
+        !job->proxies) {
         if (q.count > 1)
             return sl_fail(
                 err, SL_E_USAGE,
@@ -456,7 +473,8 @@ static sl_rc parse_options(struct sl_cli *c, struct sl_offload *job, struct offl
     return SL_OK;
 }
 
-/* Nobody named a card, and somebody sits there: all that are plugged in are proposed. */
+/* Offers to offload every card that is plugged in. This is for a user at a terminal who named no
+ * card. */
 static sl_rc offload_detected_cards(struct sl_cli *c, const struct sl_offload *base_job,
                                     const struct offload_args *given, struct sl_err *err)
 {
@@ -481,7 +499,7 @@ static sl_rc offload_detected_cards(struct sl_cli *c, const struct sl_offload *b
     return offload_cards(c, &job, &args, err);
 }
 
-/* No clip is left on it, and so there is nothing to offload. */
+/* Finishes overwriting a card that has no clips left, and therefore nothing to offload. */
 static sl_rc resume_clearing_card(struct sl_cli *c, const char *card, struct sl_err *err)
 {
     struct sl_verdict_line unsafe_line = { 0 }, safe_line = { 0 };
@@ -514,7 +532,8 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
     }
     SL_TRY(sl_cli_check_option_allowed(job.clear, !job.proxies, "--clear", "--proxies", err));
     SL_TRY(sl_cli_check_option_allowed(job.clear, job.unplug == NULL, "--clear", "--unplug", err));
-    if (job.clear || (sl_cli_can_ask(&c->out) && !job.proxies)) /* they are made from the card */
+    /* Proxy clips are made from the card, so with --proxies there is no offer to overwrite it. */
+    if (job.clear || (sl_cli_can_ask(&c->out) && !job.proxies))
         job.clear_ask = sl_cli_clear_confirm;
     if (optind == c->argc && args.roll_count < 2 && sl_cli_can_ask(&c->out))
         return offload_detected_cards(c, &job, &args, err);

@@ -76,7 +76,8 @@ static void print_story_row(void *ctx, const char *label, const char *text)
     sl_cli_write_stderr(out, (const char *)lines.at, lines.len);
 }
 
-/* The story is for people. A script that reads JSON lines receives every message instead. */
+/* The short summary (the story) is for people. A script that reads JSON lines receives every
+ * message instead. */
 static sl_rc run_rehearsal(struct sl_cli *c, const struct sl_rehearse *job, struct sl_err *err)
 {
     struct story_output story = { .out = &c->out };
@@ -111,7 +112,9 @@ sl_rc sl_cmd_rehearse(struct sl_cli *c, struct sl_err *err)
     if (dry_run)
         return sl_fail(err, SL_E_USAGE, _("--dry-run needs --disks"));
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
-    if (job.card != NULL) { /* a real one, of which nothing was kept */
+    /* The rehearsal keeps no backup of the user's real card, so the last line says "do not
+     * format". */
+    if (job.card != NULL) {
         sl_verdict_line_add_card(&verdict_line, job.card, false);
         sl_cli_set_verdict_line(&c->out, &verdict_line);
     }

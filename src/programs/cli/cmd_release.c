@@ -8,7 +8,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-#define SILENT_DAYS_MAX 3650u /* days */
+#define SILENT_DAYS_MAX 3650u
 
 const char *sl_cmd_release_help(void)
 {
@@ -139,7 +139,7 @@ static sl_rc verify_film_or_text(struct sl_cli *c, const char *path, const char 
 
 enum { SUB_MAKE, SUB_CHECK, SUB_WITHDRAW, SUB_OBJECT };
 
-struct release_args { /* of the command line */
+struct release_args {
     struct sl_release_make make;
     const char *signers_file, *reason, *if_silent;
 };

@@ -80,7 +80,9 @@ static void warn_keeper_not_repairable(struct sl_cli_out *o, const struct sl_rep
                     name.text, sl_shell_quoted(k->alias).text);
 }
 
-/* For the health, a lost keeper that still answers is a source, because `keeper fill` reads it. */
+/* Returns true if some packs can be rebuilt only from a keeper that is marked as lost but still
+ * answers. Repair does not read such a keeper. The health counts its data, because `keeper fill`
+ * can read it. */
 static bool needs_lost_keeper(const struct sl_repaired *r)
 {
     bool any_lost = false;
@@ -119,7 +121,8 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
               "  if the keepers must stay apart, copy without that check: safelight keeper fill "
               "NAME"),
             sl_amount_format_packs(r->waiting_packs, r->waiting_entries).text);
-    /* If the health is good nevertheless, they belong to rolls that were given up. */
+    /* If the health is good, any data that cannot be rebuilt belongs to rolls that the user gave
+     * up, and needs no warning. */
     if (r->unbuilt_packs + r->lost_entries > 0 && r->health.level != SL_HEALTH_GOOD)
         sl_cli_warn(o, _("%s cannot be rebuilt from the reachable keepers"),
                     sl_amount_format_packs(r->unbuilt_packs, r->lost_entries).text);
@@ -228,7 +231,8 @@ static void write_repair_json(struct sl_json_writer *writer, const struct sl_rep
 static sl_rc run_repair(struct sl_cli *c, const struct sl_repair *job, struct sl_err *err)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "repair");
-    const bool should_print = !c->out.quiet || job->dry_run; /* cron mails any output */
+    /* With --quiet the summary is omitted, because cron mails any output to the user. */
+    const bool should_print = !c->out.quiet || job->dry_run;
     char line[SL_CLI_HEALTH_BYTES];
     struct sl_repaired r;
 
@@ -246,7 +250,9 @@ static sl_rc run_repair(struct sl_cli *c, const struct sl_repair *job, struct sl
     if (r.health.level == SL_HEALTH_GOOD)
         return rc;
     sl_cli_health_format(c, &r.health, &r.detail, line, sizeof line);
-    if (strlen(line) >= sizeof err->text) { /* keep the command; warnings have named the keepers */
+    /* The text is too long for an error message. Drop the names of the unreachable keepers, which
+     * the warnings have shown, so that the advised command is not cut off. */
+    if (strlen(line) >= sizeof err->text) {
         r.detail.unreachable_count = 0;
         sl_cli_health_format(c, &r.health, &r.detail, line, sizeof line);
     }

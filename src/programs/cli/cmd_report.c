@@ -61,7 +61,9 @@ static void show_single_roll_result(struct sl_cli *c, const struct sl_report_rol
     sl_verdict_line_add_conditions(&verdict_line, v->said_disks, &result->unplugged);
     sl_cli_set_verdict_line(&c->out, &verdict_line);
     if (job->get.out == NULL) {
-        if (c->out.progress != SL_CLI_PROGRESS_JSON) /* standard error is nothing but JSON then */
+        /* The report occupies standard output, so this text goes to standard error. With --progress
+         * json, only JSON may appear there. */
+        if (c->out.progress != SL_CLI_PROGRESS_JSON)
             sl_cli_print_safety_margin(&c->out, v);
         return;
     }
@@ -74,7 +76,8 @@ static void show_single_roll_result(struct sl_cli *c, const struct sl_report_rol
 
 struct report_output {
     struct sl_cli *c;
-    struct sl_json_writer *writer; /* NULL until the first roll has opened the array */
+    /* NULL until the first roll has opened the JSON array "rolls". */
+    struct sl_json_writer *writer;
     struct sl_verdict_line cards;
 };
 
@@ -94,7 +97,7 @@ static void add_roll_to_output(void *ctx, const struct sl_report_roll *roll)
         sl_json_put_string(output->writer, "problem", roll->problem);
         sl_cli_json_message(output->writer, "why", roll->why);
     }
-    if (v != NULL) { /* without one the command fails, and prints no verdict */
+    if (v != NULL) { /* If a roll has no verdict, the command fails and prints no verdict line. */
         (v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&output->cards,
                                                                           roll->path, v->safe);
         sl_verdict_line_add_conditions(&output->cards, v->said_disks, &roll->unplugged);

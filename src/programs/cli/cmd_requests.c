@@ -38,11 +38,12 @@ struct listing {
     struct sl_cli_out *out;
     struct sl_json_writer *writer;
     unsigned count;
-    unsigned array_index; /* which of the arrays is open */
-    char production[65];  /* of the last one */
+    /* The JSON array that is open: 0 for requests, 1 for texts, 2 for motions. */
+    unsigned array_index;
+    char production[65]; /* The production of the request that was printed last. */
 };
 
-/* Once above those of a production. */
+/* Prints a production's name once, above the first of its requests. */
 static void print_production_heading(struct listing *listing, const char *production)
 {
     if (strcmp(listing->production, production) == 0)
@@ -68,7 +69,8 @@ static sl_rc show_unlock_request(void *ctx, const struct sl_request_line *reques
     return sl_cli_flush_if_full(listing->out, err);
 }
 
-/* Requests, texts and orders: each is over once the first of the next comes, or at the end. */
+/* The JSON output has three arrays in a fixed order: requests, texts and motions. This closes the
+ * open array and opens the next one until it reaches `array_index`, so empty arrays appear too. */
 static void advance_to_json_array(struct listing *listing, unsigned array_index)
 {
     static const char *const names[] = { "requests", "texts", "orders" };

@@ -82,7 +82,8 @@ static sl_rc show_scrubbed_file(void *ctx, const struct sl_scrubbed_file *f, str
     return sl_cli_flush_if_full(output->rows.out, err);
 }
 
-/* Each time: whoever reads "without metadata" may take it for "tells nothing". */
+/* This warning appears in every run, because users may think that a file without metadata reveals
+ * nothing. */
 static void show_remaining_risks(struct sl_cli_out *o, struct sl_json_writer *writer)
 {
     static const char *const risks[] = { "faces", "voices", "papers", "hum", "sensor" };

@@ -28,7 +28,7 @@ const char *sl_cmd_seal_help(void)
              "      --force                 replace OUT if it exists\n");
 }
 
-/* As age: an explicit `-o -` is believed. */
+/* As in age, an explicit `-o -` allows binary output to a terminal. */
 static sl_rc refuse_binary_on_terminal(const struct sl_seal *job, struct sl_err *err)
 {
     if (job->out == NULL && !job->armor && isatty(1) == 1)

@@ -60,7 +60,7 @@ static const char *locker_state_json_name(enum sl_seized_state state)
     return names[state];
 }
 
-/* ---- what was done ---- */
+/* ---- printing what was revoked and replaced ---- */
 
 static void print_revocation(struct sl_cli_out *o, const struct sl_seized_done *result)
 {
@@ -140,12 +140,12 @@ static void print_exposed_lockers(struct sl_cli_out *o, const struct sl_seized_d
               "could read another locker, run this again with: --locker NAME\n"));
 }
 
-/* ---- what is left to do ---- */
+/* ---- printing the steps that the user must take next ---- */
 
 struct step_list {
     struct sl_cli *c;
     struct sl_json_writer *writer;
-    const char *code; /* of the current step */
+    const char *code; /* The name of the current step in the JSON output. */
     unsigned count;
 };
 
@@ -157,7 +157,8 @@ static void print_step_heading(struct step_list *steps, const char *code, const 
     steps->code = code;
 }
 
-/* `in_this_home`: it is typed in this key folder, and not by somebody else. */
+/* `in_this_home` is true if this user runs the command, which then includes the options that select
+ * this key folder. It is false if another person runs it. */
 static void show_step_command(const struct step_list *steps, bool in_this_home,
                               const char *arguments)
 {
@@ -176,7 +177,8 @@ static void show_step_command(const struct step_list *steps, bool in_this_home,
 
 #define ARGUMENTS_BYTES (SL_CLI_COMMAND_BYTES / 2)
 
-/* A kit holds the credentials of the day on which it was made, so this step comes first. */
+/* A kit contains the keepers' credentials as they were when it was made, so the user must change
+ * them before making new kits. */
 static void advise_new_credentials(struct step_list *steps, const struct sl_seized_done *result)
 {
     char arguments[ARGUMENTS_BYTES];
@@ -195,7 +197,8 @@ static void advise_new_credentials(struct step_list *steps, const struct sl_seiz
     }
 }
 
-/* Several exposed lockers can have one replacement. */
+/* Several exposed lockers can share one replacement. This returns true only for the first of them,
+ * so that the replacement is listed once. */
 static bool is_first_with_replacement(const struct sl_seized_done *result, size_t index)
 {
     for (size_t i = 0; i < index; i++)
@@ -259,7 +262,8 @@ static void advise_revoking_old_kits(struct step_list *steps, const struct sl_se
     }
 }
 
-/* A key folder that reaches only the silent keepers would go on trusting the seized key. */
+/* The unreachable keepers may lack the revocation. A key folder that reaches only those keepers
+ * would continue to trust the seized key. */
 static void advise_on_unreachable_keepers(struct step_list *steps,
                                           const struct sl_seized_done *result)
 {
@@ -305,7 +309,7 @@ static void show_next_steps(struct step_list *steps, const struct sl_seized_done
         advise_revoking_old_kits(steps, result);
 }
 
-/* ---- JSON ---- */
+/* ---- JSON output ---- */
 
 void sl_cli_old_kits_json(struct sl_json_writer *writer, const struct sl_old_key_use *use)
 {
@@ -346,7 +350,7 @@ static void write_seized_json(struct sl_json_writer *writer, const struct sl_sei
     sl_cli_old_kits_json(writer, &result->old);
 }
 
-/* After a failure, the error says what to do next. */
+/* After a failure no steps are listed, because the error message says what to do next. */
 static void show_seized_result(struct sl_cli *c, const struct sl_seized_done *result, bool dry_run,
                                sl_rc rc)
 {

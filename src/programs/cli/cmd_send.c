@@ -35,11 +35,14 @@ const char *sl_cmd_send_help(void)
              "                      stays encrypted to the old kit's lockers\n");
 }
 
-/* The owner types one line, and needs no password. */
+/* Prints the one command with which the keeper's owner copies the files from the disk. The owner
+ * needs no password. */
 static void print_disk_instructions(struct sl_cli *c, const struct sl_disk_loaded *result,
                                     const char *keeper)
 {
-    bool is_absolute = result->keepers[0] == '/'; /* else the shell is to read it */
+    /* Only an absolute path is quoted. Any other destination is left for the owner's shell to
+     * expand. */
+    bool is_absolute = result->keepers[0] == '/';
 
     sl_cli_print(
         &c->out,
@@ -115,7 +118,7 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
     sl_cli_print(&c->out, N_("sent: %llu object, %s", "sent: %llu objects, %s", sent.objects),
                  (unsigned long long)sent.objects, sl_amount_format(sent.bytes).text);
     sl_cli_print(
-        &c->out, /* for whom, the error says */
+        &c->out, /* The error message names the keepers for which objects are still waiting. */
         N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent.waiting),
         (unsigned long long)sent.waiting);
     sl_cli_print_wrapped(

@@ -50,7 +50,7 @@ const char *sl_cmd_setup_help(void)
              "      --code CODE    the six numbers that you heard, to be checked\n");
 }
 
-/* In the order of enum sl_checklist_action. */
+/* The names of the subcommands, in the order of enum sl_checklist_action. */
 static const char *const ACTIONS[] = { "show",    "start",  "set",     "person",  "keeper",
                                        "remove",  "take",   "create",  "message", "sent",
                                        "confirm", "differ", "restart", "close",   NULL };

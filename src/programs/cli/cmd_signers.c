@@ -145,7 +145,7 @@ sl_rc sl_cmd_signers(struct sl_cli *c, struct sl_err *err)
     job.at = c->at;
     job.confirm = already_compared ? NULL : confirm_fingerprint;
     sl_rc rc = sl_voice_fetch(c->sl, &job, &result, err);
-    /* VOICE.txt is written then */
+    /* VOICE.txt is also written while it still waits for the previous trustees' signatures. */
     if (rc == SL_OK || rc == SL_E_RETRY)
         show_signers_result(c, &job, &result, rc == SL_OK || result.before_need > 0);
     return rc;

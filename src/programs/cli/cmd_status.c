@@ -131,7 +131,7 @@ static void print_trustees(struct sl_cli_out *o, const struct sl_status *s)
         sl_cli_print(o, _("pending requests: %u\n"), s->requests);
 }
 
-/* What is wrong in the journal, one line each. */
+/* Prints one line for each kind of problem that was found in the journal. */
 static void print_journal_problems(struct sl_cli_out *o, const struct sl_status *s)
 {
     if (s->missing_entries > 0)
@@ -178,12 +178,14 @@ static void print_journal_problems(struct sl_cli_out *o, const struct sl_status 
                      (unsigned long long)s->foreign_slips);
 }
 
-/* How many of the keepers that list all of a roll may still be lost. */
+/* Returns a sentence that says how many of the keepers with the complete roll may be lost without
+ * losing the roll. */
 static struct sl_cli_safe_text describe_spare_keepers(const struct sl_status_roll *r, unsigned need)
 {
     struct sl_cli_safe_text shown;
 
-    if ((unsigned)__builtin_popcount(r->full) < need) /* each may lack something else */
+    /* The roll may still be restorable, because each keeper may lack different shards. */
+    if ((unsigned)__builtin_popcount(r->full) < need)
         (void)snprintf(shown.text, sizeof shown.text, "%s",
                        _("too few keepers have this roll; to see what is left: safelight check"));
     else if (r->may_be_lost == 0)
@@ -196,7 +198,8 @@ static struct sl_cli_safe_text describe_spare_keepers(const struct sl_status_rol
     return shown;
 }
 
-struct status_view { /* a status, for as long as it is */
+/* A status and its rolls. Both pointers are valid only during show_status(). */
+struct status_view {
     const struct sl_status *status;
     const struct sl_status_rolls *rolls;
 };
@@ -206,10 +209,11 @@ struct roll_details {
     struct sl_unplugged unplugged;
     struct sl_roll_health health;
     bool misread;
-    bool has_proxies; /* the roll of these can be restored from what keepers list */
+    bool has_proxies; /* The keepers list enough shards to restore this roll's proxy clips. */
 };
 
-/* Rolls stand by their names, so its small copies are among the next that begin alike. */
+/* Rolls are sorted by name, so the roll NAME-proxies is among the following rolls whose names begin
+ * with NAME. */
 static sl_rc load_roll_details(struct status_view view, size_t index, struct roll_details *ret,
                                struct sl_err *err)
 {
@@ -234,7 +238,8 @@ static sl_rc load_roll_details(struct status_view view, size_t index, struct rol
     return SL_OK;
 }
 
-/* What set, director and whoever is abroad can all speak of; then what only keepers tell. */
+/* The first line has the facts that everybody can see without the locker's key: number, date, size
+ * and author. The later lines show what the keepers list. */
 static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
                        const struct roll_details *roll)
 {
@@ -308,14 +313,17 @@ static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct s
     return SL_OK;
 }
 
-/* Each with the one command that believes it and no other. */
+/* Lists the rolls that were written with a revoked key, each with the command that marks only that
+ * roll as trusted. */
 static sl_rc print_revoked_rolls(struct sl_cli *c, struct status_view view, struct sl_err *err)
 {
     const struct sl_status *s = view.status;
     char command[SL_CLI_COMMAND_BYTES] = "safelight kit believe ";
     struct sl_cli_out *o = &c->out;
 
-    if (s->maker) /* others tell it to the maker, whose home is elsewhere */
+    /* Only the administrator gets the options that select this key folder. Other members pass the
+     * command on to the administrator, whose key folder is elsewhere. */
+    if (s->maker)
         sl_cli_format_command(c, "kit believe ", "", command);
     if (s->revoked_count > 0)
         sl_cli_print_wrapped(

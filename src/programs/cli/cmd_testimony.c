@@ -237,8 +237,8 @@ static const char *repeated_option_advice(const char *option)
                                       : "";
 }
 
-/* Like sl_cli_parse_options(), which keeps only the last value of a repeated option. Here that
- * would drop an act, a consent or a recipient, so two different values are refused. */
+/* Parses options like sl_cli_parse_options(), but refuses two different values for one option.
+ * Keeping only the last value would silently drop a reported act, a consent or a recipient. */
 static sl_rc parse_single_value_options(struct sl_cli *c, const struct sl_cli_option *options,
                                         struct sl_err *err)
 {
@@ -289,7 +289,7 @@ static sl_rc parse_options(struct sl_cli *c, struct sl_cli_testimony_args *args,
     SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, subcommand, err));
     const struct {
         const char *value, *option;
-        unsigned subcommand, other_subcommand; /* ways that take it */
+        unsigned subcommand, other_subcommand; /* The subcommands that accept the option. */
     } rules[] = {
         { args->to, "--to", SUB_ADD, SUB_EXPORT },
         { args->about, "--about", SUB_ADD, SUB_ADD },

@@ -35,7 +35,7 @@ const char *sl_cmd_unlock_help(void)
 }
 
 #define EXPIRES_DAYS_MAX 36500u
-#define REASON_BYTES_MAX 600u /* bytes; see sl_open */
+#define REASON_BYTES_MAX 600u /* The limit for the reason in struct sl_open. */
 
 static sl_rc parse_options(struct sl_cli *c, struct sl_open *job, struct sl_err *err)
 {
@@ -131,7 +131,8 @@ static void write_unlock_json(struct sl_json_writer *writer, const struct sl_ope
     sl_json_end(writer);
 }
 
-/* Whether anything was asked already is known once the home is open. */
+/* Only a new request needs a reason, and only the unlocked key folder shows whether a request is
+ * pending. So try without a reason first, and ask the user for one if it is needed. */
 static sl_rc request_or_collect_approvals(struct sl_cli *c, const struct sl_open *job,
                                           struct sl_opening *ret, struct sl_err *err)
 {

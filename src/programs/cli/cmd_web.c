@@ -52,7 +52,8 @@ static sl_rc print_address(void *ctx, const char *address, struct sl_err *err)
     return sl_cli_flush(o, err);
 }
 
-/* Who clicked on an icon has no terminal to read it in. */
+/* A user who started the program from its icon has no terminal, so the error appears as a desktop
+ * notification. */
 static void notify_desktop_of_error(const struct sl_os *os, const struct sl_err *err)
 {
     const char *const argv[] = { "notify-send", "--urgency=critical", "--icon=safelight",

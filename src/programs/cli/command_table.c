@@ -9,13 +9,13 @@
 
 #define HANDLERS(name) sl_cmd_##name##_help, sl_cmd_##name
 
-#ifdef SL_SERVERS_ONLY /* safelight-serve has no command that opens a key */
+#ifdef SL_SERVERS_ONLY /* safelight-serve has no command that unlocks a key. */
 static const struct sl_cli_command COMMANDS[] = {
     { "web", SL_CLI_ON_SET, HANDLERS(web) },
     { "keep", SL_CLI_KEEPERS, HANDLERS(keep) },
 };
 #else
-/* In the order of `safelight help --json`. */
+/* `safelight help --json` lists the commands in this order. */
 static const struct sl_cli_command COMMANDS[] = {
     { "rehearse", SL_CLI_TOOLS, HANDLERS(rehearse) },
     { "trustee", SL_CLI_PEOPLE, HANDLERS(trustee) },

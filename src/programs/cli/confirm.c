@@ -13,7 +13,8 @@
 
 #define ANSWER_BYTES 64u
 
-/* Blanks around it do not matter, nor capitals. */
+/* Compares the answer with the first `len` bytes of `expected`, ignoring case and surrounding
+ * spaces. */
 static bool answer_matches(const char *typed, const char *expected, size_t len)
 {
     size_t from = strspn(typed, " \t"), to = strlen(typed);
@@ -57,7 +58,8 @@ sl_rc sl_cli_require_yes(struct sl_cli *c, const char *question, const char *can
         if (len < 0 && errno != EMSGSIZE)
             return SL_OK;
         answer = len < 0 ? SL_CLI_ANSWER_OTHER : sl_cli_parse_yes(typed);
-        if (answer == SL_CLI_ANSWER_SHORT_YES) /* a habit of the fingers decides nothing here */
+        /* People type "y" out of habit, so it must not confirm an irreversible action. */
+        if (answer == SL_CLI_ANSWER_SHORT_YES)
             sl_cli_explain(&c->out, _("Type the full word to confirm: %s\n"), _("yes"));
     }
     if (answer != SL_CLI_ANSWER_YES)

@@ -12,9 +12,9 @@
 #include "cli/find_keys.h"
 
 #define FOLDER_LIST_MAX (1u << 20)
-#define SKIP_CARD       "-" /* no name begins so */
+#define SKIP_CARD       "-" /* No valid roll name begins with a dash. */
 
-/* ---- what is in ---- */
+/* ---- finding the connected cards ---- */
 
 static sl_rc remember_mounted_folder(void *ctx, const char *folder, struct sl_err *err)
 {
@@ -27,7 +27,7 @@ static sl_rc remember_mounted_folder(void *ctx, const char *folder, struct sl_er
 struct card_scan {
     struct sl_cli_out *out;
     struct sl_cli_found_cards *found;
-    /* cards without clips, as they may stand in a message */
+    /* paths of cards without clips, escaped for messages */
     char empty_cards[SL_CLI_CARDS_MAX][300];
     unsigned empty_count;
 };
@@ -91,7 +91,7 @@ static sl_rc scan_for_cards(struct sl_cli *c, struct sl_cli_found_cards *ret, st
     return SL_OK;
 }
 
-/* ---- names ---- */
+/* ---- asking for roll names ---- */
 
 static void print_card_summary(struct sl_cli_out *o, const struct sl_cli_found_card *card)
 {
@@ -102,7 +102,7 @@ static void print_card_summary(struct sl_cli_out *o, const struct sl_cli_found_c
 
 struct roll_names {
     struct sl_cli_found_cards *found;
-    unsigned named_count; /* so many cards have their names */
+    unsigned named_count; /* cards that already have a roll name */
 };
 
 static sl_rc validate_roll_name(void *ctx, const char *typed, struct sl_err *err)
@@ -182,7 +182,7 @@ void sl_cli_found_cards_clear(struct sl_cli_found_cards *found)
     sl_buf_clear(&found->folders);
 }
 
-/* ---- and later ---- */
+/* ---- detecting cards that were plugged in later ---- */
 
 struct folder_check {
     struct sl_view known;

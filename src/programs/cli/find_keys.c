@@ -10,13 +10,14 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-#define MENU_ITEMS_MAX 9u /* that are listed */
+#define MENU_ITEMS_MAX 9u
 
-struct key_menu { /* in the order of their numbers */
+/* The homes or kits that the user can choose from. Item 0 is shown as number 1. */
+struct key_menu {
     struct sl_cli *cli;
     struct {
         char path[SL_KIT_PATH_BYTES];
-        char production[SL_ALIAS_MAX + 1u]; /* of homes */
+        char production[SL_ALIAS_MAX + 1u]; /* empty for a kit */
     } items[MENU_ITEMS_MAX];
     unsigned count;
 };
@@ -41,7 +42,8 @@ static sl_rc validate_menu_choice(void *ctx, const char *typed, struct sl_err *e
     return sl_fail(err, SL_E_USAGE, _("type one number from 1 to %u"), menu->count);
 }
 
-/* The only one is proposed. */
+/* Asks for an item's number, and returns its index. If there is only one item, it is the
+ * default. */
 static sl_rc ask_menu_choice(struct key_menu *menu, const char *question, unsigned *ret,
                              struct sl_err *err)
 {
@@ -55,7 +57,7 @@ static sl_rc ask_menu_choice(struct key_menu *menu, const char *question, unsign
     return SL_OK;
 }
 
-/* ---- homes ---- */
+/* ---- choosing a key folder ---- */
 
 static sl_rc add_home_to_menu(void *ctx, const struct sl_plugged_home *home, struct sl_err *err)
 {
@@ -73,7 +75,7 @@ static sl_rc add_home_to_menu(void *ctx, const struct sl_plugged_home *home, str
     return SL_OK;
 }
 
-/* --home, however short; its folder may be the next word. */
+/* Recognises --home and its abbreviations. Sets *value_follows if the path is the next argument. */
 static bool is_home_option(const char *arg, bool *value_follows)
 {
     size_t len = strcspn(arg, "=");
@@ -82,7 +84,7 @@ static bool is_home_option(const char *arg, bool *value_follows)
     return len >= strlen("--ho") && len <= strlen("--home") && strncmp(arg, "--home", len) == 0;
 }
 
-/* What was typed, with another home. False: it is too long to be said whole. */
+/* Formats the user's command line again, with the chosen home. Returns false if it does not fit. */
 static bool format_command_with_home(const struct key_menu *menu, unsigned choice, char *ret,
                                      size_t capacity)
 {
@@ -112,15 +114,17 @@ static bool format_command_with_home(const struct key_menu *menu, unsigned choic
     return used < capacity;
 }
 
-/* Nobody can be asked, or somebody named another home. */
+/* Lists one command per home in the error. This replaces the menu if there is no terminal, or if
+ * the user named another home with --home. */
 static sl_rc fail_with_suggested_commands(const struct key_menu *menu, struct sl_err *err)
 {
     char commands[sizeof err->text] = "", command[sizeof err->text];
     size_t used = 0;
 
+    /* 160 bytes are reserved for the error's first sentence. */
     for (unsigned i = 0; i < menu->count; i++)
         if (format_command_with_home(menu, i, command, sizeof command) &&
-            used + strlen(command) + 3 < sizeof commands - 160) /* the sentence before it */
+            used + strlen(command) + 3 < sizeof commands - 160)
             used += (size_t)snprintf(commands + used, sizeof commands - used, "\n  %s", command);
     if (used == 0)
         return err->rc;
@@ -130,7 +134,7 @@ static sl_rc fail_with_suggested_commands(const struct key_menu *menu, struct sl
         commands);
 }
 
-/* These are typed on set, where no home that reads belongs: they want a kit. */
+/* These commands run on set, where a home that can decrypt should not be. They should use a kit. */
 static bool is_on_set_command(const struct sl_cli_command *command)
 {
     return strcmp(command->name, "offload") == 0 || strcmp(command->name, "send") == 0;
@@ -156,12 +160,12 @@ sl_rc sl_cli_find_home_and_retry(struct sl_cli *c, const struct sl_cli_command *
     (void)snprintf(c->production, sizeof c->production, "%s", homes.items[choice].production);
     c->at.production = c->production;
     c->at.home = c->home;
-    c->home_given = true; /* commands that are printed name it */
+    c->home_given = true; /* Suggested commands must now include --home. */
     *err = (struct sl_err){ 0 };
     return command->run(c, err);
 }
 
-/* ---- kits ---- */
+/* ---- choosing a kit ---- */
 
 static sl_rc add_kit_to_menu(void *ctx, const char *path, struct sl_err *err)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Formats text for people, with paths as their system writes them.
+ * Formats messages, and converts the paths in them to the notation of the user's system.
  */
 #include "cli/format_text.h"
 

@@ -31,7 +31,7 @@ static SL_PRINTF(2, 3) void append_text(struct text_buffer line, const char *fmt
     va_end(args);
 }
 
-/* ---- the level and its reason ---- */
+/* ---- describing the health level and its reason ---- */
 
 static void describe_weak_health(struct text_buffer line, const struct sl_health *health,
                                  const struct sl_health_detail *detail, const char *roll)
@@ -123,16 +123,17 @@ static void describe_health(struct text_buffer line, const struct sl_health *hea
                         sl_cli_escape(detail->unreachable[i]).text);
 }
 
-/* ---- the next step ---- */
+/* ---- advising on the next step ---- */
 
-/* Writes the command of the next step, or "" if it has none that this home can run. */
-/* Only a second connected copy blocks a keeper at which no repair has failed. */
+/* If a keeper needs fixing although no repair failed there, the only possible cause is that two
+ * copies of the keeper are connected. */
 static bool must_choose_keeper_copy(const struct sl_health *health,
                                     const struct sl_health_detail *detail)
 {
     return health->next == SL_STEP_FIX_KEEPER && detail->obstacle == SL_OBSTACLE_NONE;
 }
 
+/* Writes the command of the next step, or "" if it has none that this home can run. */
 static void format_next_step_command(const struct sl_cli *c, const struct sl_health *health,
                                      const struct sl_health_detail *detail, char *ret)
 {

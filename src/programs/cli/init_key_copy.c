@@ -16,10 +16,10 @@
 #include "cli/cmd.h"
 #include "cli/recovery_phrase.h"
 
-/* a home has one at most; the rest is for what it reads */
+/* A home needs at most 1 MB; the rest is for the journal entries that it reads. */
 #define HOME_FREE_BYTES_MIN UINT64_C(8000000)
 
-/* ---- a second disk ---- */
+/* ---- choosing a disk for the copy ---- */
 
 struct copy_disk {
     char folder[SL_PATH_MAX + 1u], physical_disk[160];
@@ -29,11 +29,10 @@ struct disk_menu {
     struct sl_cli *cli;
     const struct sl_cli_init_plan *plan;
     struct copy_disk disks[SL_CLI_INIT_DISKS_MAX];
-    char home_disk[160]; /* the disk beneath the home; "": nobody knows */
+    char home_disk[160]; /* the physical disk that holds the home; "": unknown */
     unsigned count;
 };
 
-/* Does `path` lie in that folder? */
 static bool folder_contains_path(const char *folder, const char *path)
 {
     size_t len = strlen(folder);
@@ -41,7 +40,8 @@ static bool folder_contains_path(const char *folder, const char *path)
     return strncmp(folder, path, len) == 0 && path[len] == '/';
 }
 
-/* Why a disk gets no copy is said, for it may be the one that was just put in. */
+/* Explains why a disk is unsuitable, because it may be the one that the user has just plugged
+ * in. */
 static sl_rc add_disk_if_suitable(void *ctx, const struct sl_plugged *disk, struct sl_err *err)
 {
     struct disk_menu *menu = ctx;
@@ -98,7 +98,8 @@ static sl_rc validate_disk_label(void *ctx, const char *typed, struct sl_err *er
         _("type the label written on that disk, not yes: this question asks for the disk's name"));
 }
 
-/* Parts of one disk are lost together, and a part of this machine is seized with it. */
+/* Asks for the disk's label if it looks like a partition of the home's disk or of this machine's
+ * disk. Such a copy would be lost or seized together with them. */
 static sl_rc confirm_disk_is_separate(struct disk_menu *menu, const struct copy_disk *disk,
                                       struct sl_err *err)
 {
@@ -121,7 +122,7 @@ static sl_rc confirm_disk_is_separate(struct disk_menu *menu, const struct copy_
     return sl_cli_ask(menu->cli, question, NULL, validate_disk_label, NULL, typed, err);
 }
 
-/* The one that was named before, if it is there. */
+/* Returns the menu number of the disk that the user chose earlier, or 0 if it is not listed. */
 static unsigned find_planned_disk(const struct disk_menu *menu)
 {
     for (unsigned i = 0; i < menu->count; i++)
@@ -130,7 +131,7 @@ static unsigned find_planned_disk(const struct disk_menu *menu)
     return 0;
 }
 
-/* Look around until one is chosen. */
+/* Lists the connected disks again and again, until the user chooses one. */
 static sl_rc ask_disk_for_copy(struct disk_menu *menu, bool use_planned,
                                const struct copy_disk **ret, struct sl_err *err)
 {
@@ -157,9 +158,9 @@ static sl_rc ask_disk_for_copy(struct disk_menu *menu, bool use_planned,
     return SL_OK;
 }
 
-/* ---- the copy ---- */
+/* ---- copying the key folder ---- */
 
-/* A stick that fails is no reason to end: another may do. */
+/* If the copy fails, asks for a disk again, because another USB stick may work. */
 static sl_rc copy_home_to_second_disk(struct sl_cli *c, const struct sl_cli_init_plan *plan,
                                       struct sl_home_held *home, char ret[SL_KIT_PATH_BYTES],
                                       struct sl_err *err)
@@ -191,7 +192,7 @@ static sl_rc copy_home_to_second_disk(struct sl_cli *c, const struct sl_cli_init
     return sl_cli_flush(&c->out, err);
 }
 
-/* ---- or words on paper ---- */
+/* ---- the alternative: a recovery phrase on paper ---- */
 
 static sl_rc validate_yes_or_empty(void *ctx, const char *typed, struct sl_err *err)
 {
@@ -201,7 +202,8 @@ static sl_rc validate_yes_or_empty(void *ctx, const char *typed, struct sl_err *
     return sl_fail(err, SL_E_USAGE, _("type yes, or just press Enter"));
 }
 
-/* Shown, written by hand, and typed from that paper until they are right. */
+/* Shows the recovery phrase to be written down, then has the user type it from the paper until it
+ * is correct. */
 static sl_rc show_and_test_recovery_phrase(struct sl_cli *c, struct sl_err *err)
 {
     const struct sl_words_from terminal = { .fd = -1 };
@@ -224,7 +226,8 @@ static sl_rc show_and_test_recovery_phrase(struct sl_cli *c, struct sl_err *err)
     return sl_cli_flush(&c->out, err);
 }
 
-/* Where a way back was left, they do instead of a second stick. *ret: they are written. */
+/* If a recovery record is stored, the recovery phrase can replace a second USB stick. Sets *ret if
+ * the user wrote the phrase down correctly. */
 static sl_rc offer_recovery_phrase(struct sl_cli *c, const struct sl_cli_init_plan *plan, bool *ret,
                                    struct sl_err *err)
 {
@@ -248,7 +251,7 @@ static sl_rc offer_recovery_phrase(struct sl_cli *c, const struct sl_cli_init_pl
     return rc;
 }
 
-/* ---- the kit ---- */
+/* ---- making this machine's kit ---- */
 
 static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_init_plan *plan,
                                        struct sl_err *err)
@@ -279,7 +282,8 @@ static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_ini
     return sl_note(err, rc, _("making the kit for this machine; the production has been created"));
 }
 
-/* Another key of the film, beside the home itself: a copy in `second`, or words on paper. */
+/* Makes sure that the home is not the film's only key: copies it and sets `copy_path`, or has the
+ * recovery phrase written down. */
 static sl_rc back_up_home_key(struct sl_cli *c, const struct sl_cli_init_plan *plan,
                               struct sl_home_held *home, char copy_path[SL_KIT_PATH_BYTES],
                               bool *phrase_written, struct sl_err *err)
@@ -309,7 +313,9 @@ static sl_rc back_up_key_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan 
 
     SL_TRY(back_up_home_key(c, plan, home, copy_path, &phrase_written, err));
     const struct sl_os *os = c->out.os;
-    if (os->fstatat(os->self, SL_OS_CWD, plan->home, &st) != 0) /* pulled out for the second */
+    /* The user may have unplugged the first stick to free a port. Then the kit is made from the
+     * copy. */
+    if (os->fstatat(os->self, SL_OS_CWD, plan->home, &st) != 0)
         (void)snprintf(plan->home, sizeof plan->home, "%s", copy_path);
     SL_TRY(make_kit_for_this_machine(c, plan, err));
     sl_cli_print(&c->out, "%s",
@@ -340,14 +346,15 @@ sl_rc sl_cli_init_copy_key_and_make_kit(struct sl_cli *c, struct sl_cli_init_pla
 
     at.home = plan->home;
     at.production = plan->production;
-    SL_TRY(sl_cli_flush(&c->out, err)); /* that it is founded comes before what is asked now */
+    /* The message that the production was created must appear before the next question. */
+    SL_TRY(sl_cli_flush(&c->out, err));
     SL_TRY(sl_home_hold(c->sl, &at, &home, err));
     sl_rc rc = back_up_key_and_make_kit(c, plan, home, err);
     sl_home_held_free(home);
     return rc;
 }
 
-/* ---- after a stop ---- */
+/* ---- resuming an interrupted init ---- */
 
 struct resume_menu {
     struct sl_cli *cli;
@@ -368,7 +375,7 @@ static sl_rc list_home_if_kit_missing(void *ctx, const struct sl_plugged_home *h
         return SL_OK;
     (void)snprintf(plan->home, sizeof plan->home, "%s", home->path);
     (void)snprintf(plan->production, sizeof plan->production, "%s", home->production);
-    /* This machine's own home may know it: then it needs no kit. */
+    /* No kit is needed if this machine's own home has the production. */
     int len = snprintf(plan->kit, sizeof plan->kit, "%s/productions/%s", menu->cli->at.home,
                        home->production);
     if (len < 0 || (size_t)len >= sizeof plan->kit ||
@@ -403,7 +410,8 @@ sl_rc sl_cli_init_offer_resume(struct sl_cli *c, struct sl_cli_init_plan *plan, 
 
     if (c->at.home == NULL)
         return SL_OK;
-    struct resume_menu *menu = calloc(1, sizeof *menu); /* some 700 KB of paths */
+    /* The menu has about 700 KB of paths, so it is not on the stack. */
+    struct resume_menu *menu = calloc(1, sizeof *menu);
     SL_TRY(sl_check_alloc(menu, err));
     menu->cli = c;
     sl_rc rc = sl_plugged_homes(c->sl, list_home_if_kit_missing, menu, err);

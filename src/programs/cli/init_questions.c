@@ -18,16 +18,18 @@
 #include "base/windows_paths.h"
 #include "cli/cmd.h"
 
-#define FREE_BYTES_MIN UINT64_C(1000000000) /* a disk with less has no room for one clip */
-#define TRUSTEES_MIN   3u /* of one or two, one arrest opens everything or blocks it for ever */
+/* A disk with less free space cannot hold even one clip. */
+#define FREE_BYTES_MIN UINT64_C(1000000000)
+/* With one or two trustees, one arrest either unlocks everything or blocks it for ever. */
+#define TRUSTEES_MIN   3u
 #define DEFAULT_LOCKER "camera"
 
 struct disk {
     char folder[SL_PATH_MAX + 1u], physical_disk[160];
     char name[SL_ALIAS_MAX + 1u];
-    char device[SL_ALIAS_MAX + 1u]; /* by the person's word; "": as the machine sees it */
+    char device[SL_ALIAS_MAX + 1u]; /* the label that the user typed; "": the disk is detected */
     uint64_t free_bytes;
-    bool in_use; /* by another production */
+    bool in_use; /* holds a keeper of another production */
 };
 
 struct planner {
@@ -35,9 +37,10 @@ struct planner {
     struct sl_cli_init_plan *plan;
     struct disk disks[SL_CLI_INIT_DISKS_MAX];
     unsigned count;
-    unsigned keepers[SL_CLI_INIT_DISKS_MAX], keeper_count; /* their numbers, from 1 */
-    unsigned key_disk;  /* the number of the one that is carried away; 0: none */
-    unsigned copy_disk; /* of that which carries a copy of it; 0: none yet */
+    /* menu numbers of the keepers' disks, from 1 */
+    unsigned keepers[SL_CLI_INIT_DISKS_MAX], keeper_count;
+    unsigned key_disk;  /* menu number of the disk for the key folder; 0: none */
+    unsigned copy_disk; /* menu number of the disk for the key folder's copy; 0: none yet */
 };
 
 static struct disk *keeper_disk(struct planner *p, unsigned i)
@@ -45,9 +48,10 @@ static struct disk *keeper_disk(struct planner *p, unsigned i)
     return &p->disks[p->keepers[i] - 1];
 }
 
-/* ---- what is plugged in ---- */
+/* ---- listing the connected disks ---- */
 
-/* A label as a name: '-' stands for every sign that a name may not have. */
+/* Derives a keeper name from the disk's label, with '-' for each character that a name may not
+ * contain. Uses "disk-N" if the result is invalid or taken. */
 static void derive_disk_name(struct planner *p, struct disk *d)
 {
     const char *slash = strrchr(d->folder, '/');
@@ -63,8 +67,8 @@ static void derive_disk_name(struct planner *p, struct disk *d)
         (void)snprintf(d->name, sizeof d->name, "disk-%u", p->count + 1);
 }
 
-/* Tried with a file that has no name and is gone at once. File systems that know no such file look
- * at the right to write first. */
+/* Tests with O_TMPFILE, which leaves no file behind. This also works on file systems without
+ * O_TMPFILE, because write permission is checked first. */
 sl_rc sl_cli_init_check_writable(const struct sl_os *os, const char *folder, struct sl_err *err)
 {
     SL_AUTO_FD file = { os, os->open(os->self, SL_OS_CWD, folder, O_TMPFILE | O_WRONLY, 0600, 0) };
@@ -142,7 +146,7 @@ static sl_rc scan_disks(struct planner *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- trustees ---- */
+/* ---- asking for the trustees ---- */
 
 static sl_rc validate_trustee_count(void *ctx, const char *typed, struct sl_err *err)
 {
@@ -156,7 +160,7 @@ static sl_rc validate_trustee_count(void *ctx, const char *typed, struct sl_err 
                    SL_TRUSTEES_MAX);
 }
 
-/* A file that is dragged into a terminal comes in quotes. */
+/* A terminal puts quotes around the path of a file that is dragged into it. */
 static void unquote_path(const char *typed, char ret[SL_CLI_ANSWER_BYTES])
 {
     typed = sl_user_path_to_internal(typed);
@@ -238,9 +242,10 @@ static sl_rc ask_trustees(struct planner *p, struct sl_err *err)
                       (struct range){ 2, count - 1 }, &plan->job.quorum, err);
 }
 
-/* ---- disks ---- */
+/* ---- asking what each disk is for ---- */
 
-/* The one with the least room; best one that nobody uses. */
+/* Returns the menu number of the disk with the least free space, apart from the key's disk. Prefers
+ * disks that no other production uses. */
 static unsigned find_smallest_disk(const struct planner *p)
 {
     unsigned best = 0;
@@ -269,7 +274,7 @@ static sl_rc ask_key_disk(struct planner *p, struct sl_err *err)
                       find_smallest_disk(p), (struct range){ 1, p->count }, &p->key_disk, err);
 }
 
-/* With fewer disks than four, two would not be left for the film. */
+/* Skips the question with fewer than four disks, because two must remain for the footage. */
 static sl_rc ask_key_copy_disk(struct planner *p, struct sl_err *err)
 {
     if (p->key_disk == 0 || p->count < 4)
@@ -327,7 +332,7 @@ static sl_rc ask_keeper_disks(struct planner *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- disks that look like one ---- */
+/* ---- keepers that seem to be on the same physical disk ---- */
 
 static bool shares_physical_disk(struct planner *p, unsigned keeper_index)
 {
@@ -338,7 +343,7 @@ static bool shares_physical_disk(struct planner *p, unsigned keeper_index)
     return false;
 }
 
-/* A bare yes vouches for nothing. */
+/* Refuses "yes" as a label: it does not show that the user has looked at the disk. */
 static sl_rc validate_disk_label(void *ctx, const char *typed, struct sl_err *err)
 {
     struct planner *p = ctx;
@@ -379,9 +384,9 @@ static sl_rc ask_labels_of_ambiguous_disks(struct planner *p, struct sl_err *err
     return SL_OK;
 }
 
-/* ---- names and numbers ---- */
+/* ---- asking for names and redundancy ---- */
 
-/* The next word of a list of names; false: there is none. */
+/* Reads the next name from a space-separated list. Returns false at the end. */
 static bool read_next_name(struct sl_view *rest, char ret[SL_CLI_ANSWER_BYTES])
 {
     struct sl_view name = { 0 };
@@ -467,7 +472,8 @@ static sl_rc ask_tolerated_disk_losses(struct planner *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* A kit of that name would stay, and the next offload would take it. */
+/* Refuses a name for which a kit already exists here: that kit would remain, and the next offload
+ * would use it. */
 static sl_rc validate_production_name(void *ctx, const char *typed, struct sl_err *err)
 {
     const struct planner *p = ctx;
@@ -485,7 +491,7 @@ static sl_rc validate_production_name(void *ctx, const char *typed, struct sl_er
                    sl_cli_escape(kit).text);
 }
 
-/* ---- the words ---- */
+/* ---- turning the answers into arguments ---- */
 
 static sl_rc build_init_args(struct planner *p, struct sl_err *err)
 {
@@ -520,7 +526,7 @@ static sl_rc build_init_args(struct planner *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* A word as it is typed in a shell, whole: these lines are there to be copied. */
+/* Prints an argument, quoted for the shell and never shortened, because users copy these lines. */
 static void print_quoted_arg(struct sl_cli_out *o, const char *option, const char *value)
 {
     char quoted[SL_SHELL_QUOTED_BYTES(SL_PATH_MAX + 2u * SL_ALIAS_MAX + 16u)];
@@ -564,7 +570,8 @@ static void print_equivalent_commands(struct planner *p)
         print_quoted_arg(o, "--home ", plan->home);
         print_quoted_arg(o, "home abroad --out ", plan->copy_disk);
         sl_cli_print_stderr(o, "/safelight");
-    } else if (plan->home[0] != '\0') { /* a place that is not known yet is no command */
+    } else if (plan->home[0] != '\0') {
+        /* The copy's disk is not known yet, so a hint replaces the command. */
         sl_cli_print_stderr(
             o, "\n  # %s",
             _("then copy that key folder to a second USB stick: safelight home --help"));

@@ -19,7 +19,7 @@ void sl_cli_warn_about_keeper(struct sl_cli_out *o, const struct sl_keeper_repor
     const char *first_problem = report->first_trouble;
     const char *separator = first_problem[0] == '\0' ? "" : "\n  ";
 
-    if (report->lost) /* whoever said so knows it */
+    if (report->lost) /* The user marked this keeper as lost, and needs no warning about it. */
         return;
     if (report->away)
         sl_cli_warn(o, _("keeper '%s' is unreachable%s%s"), name.text, separator, first_problem);

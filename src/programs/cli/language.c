@@ -19,7 +19,7 @@ static const char *getenv_nonempty(const char *name)
     return value != NULL && value[0] != '\0' ? value : NULL;
 }
 
-/* The locale of the person's sentences, in the order of locale(7); NULL: none was named. */
+/* Returns the locale for messages, with the precedence of locale(7), or NULL if none is set. */
 static const char *locale_from_environment(void)
 {
     static const char *const names[] = { "LC_ALL", "LC_MESSAGES", "LANG" };
@@ -30,8 +30,8 @@ static const char *locale_from_environment(void)
     return value;
 }
 
-/* Debian 12's glibc heeds LANGUAGE under C.UTF-8, and Debian 13's only under a locale of another
- * name. So messages get the same locale once more. */
+/* Debian 12's glibc honours $LANGUAGE under the C.UTF-8 locale, but Debian 13's only under a locale
+ * with another name. So this loads the same locale for messages again, under another name. */
 static void make_glibc_honour_language(const struct sl_os *os)
 {
     const char *current = setlocale(LC_MESSAGES, NULL);
@@ -40,7 +40,7 @@ static void make_glibc_honour_language(const struct sl_os *os)
         (void)sl_locale_folder_load(os, LC_MESSAGES, "/usr/lib/locale/C.utf8");
 }
 
-/* A build folder and the portable folder have their data beside the program. */
+/* In a build folder and in the portable folder, the data files are next to the program. */
 static bool find_folder_near_program(const struct sl_os *os, const char *program,
                                      const char *folder, char ret[SL_PATH_MAX + 1])
 {
@@ -82,5 +82,6 @@ void sl_cli_select_language(const struct sl_os *os, const char *program, bool ma
                          find_folder_near_program(os, program, "po", bundled_translations)
                              ? bundled_translations
                              : sl_cli_locale_dir);
-    (void)bind_textdomain_codeset(SL_TEXT_DOMAIN, "UTF-8"); /* as every text here, in any locale */
+    /* All of the program's text is UTF-8, whatever the locale. */
+    (void)bind_textdomain_codeset(SL_TEXT_DOMAIN, "UTF-8");
 }

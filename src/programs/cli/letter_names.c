@@ -17,7 +17,7 @@ struct name_printer {
     bool explained;
 };
 
-/* ---- counting ---- */
+/* ---- counting the encrypted names ---- */
 
 static void write_name_counts(struct sl_json_writer *writer, const struct sl_joint_counted *result)
 {
@@ -78,7 +78,7 @@ static sl_rc count_encrypted_names(struct sl_cli *c, const struct sl_cli_letter_
     return rc;
 }
 
-/* ---- each name ---- */
+/* ---- printing the decrypted names ---- */
 
 static const char *confirmation_advice_text(void)
 {
@@ -122,7 +122,7 @@ static sl_rc report_signer(void *ctx, const struct sl_joint_line *signer, struct
     return sl_cli_flush_if_full(o, err);
 }
 
-/* ---- at a terminal ---- */
+/* ---- asking about each name at a terminal ---- */
 
 static const char *const ANSWERS[] = {
     [SL_JOINT_WAITS] = "later",
@@ -131,7 +131,7 @@ static const char *const ANSWERS[] = {
     [SL_JOINT_STRUCK] = "strike",
 };
 
-/* The word, or its beginning. */
+/* Accepts one of ANSWERS, or any prefix of it. */
 static sl_rc parse_signer_decision(void *ctx, const char *typed, struct sl_err *err)
 {
     enum sl_joint_answer *answer = ctx;
@@ -175,7 +175,7 @@ static sl_rc ask_signer_decision(void *ctx, const struct sl_joint_line *signer,
     return SL_OK;
 }
 
-/* ---- keeping, striking, listing ---- */
+/* ---- keeping, removing and listing names ---- */
 
 static void report_name_totals(struct name_printer *printer,
                                const struct sl_cli_letter_names_args *args,

@@ -17,8 +17,8 @@
 #include "cli/find_keys.h"
 #include "cli/signals.h"
 
-/* A closed descriptor 0, 1 or 2 would become the next file that is opened. Each is filled so that
- * using it fails: input that cannot be read, output that cannot be written. */
+/* If descriptor 0, 1 or 2 is closed, the next opened file would get its number. So each closed one
+ * is opened on /dev/null in the wrong direction, where any use of it fails. */
 static void reserve_standard_fds(const struct sl_os *os)
 {
     for (int fd = 0; fd < 3; fd++) {
@@ -28,7 +28,7 @@ static void reserve_standard_fds(const struct sl_os *os)
     }
 }
 
-/* The environment, for what the words have left open. */
+/* Reads the defaults from the environment. Options override them later. */
 static void read_environment(struct sl_cli *c)
 {
     const char *safelight_home = getenv("SAFELIGHT_HOME"), *xdg_data_home = getenv("XDG_DATA_HOME");
@@ -37,18 +37,18 @@ static void read_environment(struct sl_cli *c)
     const char *command = getenv("SAFELIGHT_PASSPHRASE_COMMAND");
     int len = 0;
 
-    /* $SAFELIGHT_HOME, else $XDG_DATA_HOME/safelight, else ~/.local/share/safelight. */
+    /* The home is $SAFELIGHT_HOME, else $XDG_DATA_HOME/safelight, else ~/.local/share/safelight. */
     if (safelight_home != NULL && safelight_home[0] != '\0')
         len = snprintf(c->home, sizeof c->home, "%s", safelight_home);
     else if (xdg_data_home != NULL && xdg_data_home[0] == '/')
-        /* the XDG rules: relative ones are ignored */
+        /* The XDG specification says to ignore a relative path. */
         len = snprintf(c->home, sizeof c->home, "%s/safelight", xdg_data_home);
     else if (user_dir != NULL && user_dir[0] != '\0')
         len = snprintf(c->home, sizeof c->home, "%s/.local/share/safelight", user_dir);
     if (len > 0 && (size_t)len < sizeof c->home)
         c->at.home = c->home;
 
-    /* Where the person's own ssh keeps the servers that it knows. */
+    /* The user's own ssh records the keys of known servers in this file. */
     len = 0;
     if (user_dir != NULL && user_dir[0] == '/')
         len = snprintf(c->known_hosts, sizeof c->known_hosts, "%s/.ssh/known_hosts", user_dir);
@@ -75,7 +75,7 @@ static bool has_option(int argc, char **argv, const char *short_form, const char
     return false;
 }
 
-/* A mistake in the words: where to read how it goes. */
+/* Adds a reference to the help page to a one-line usage error. */
 static sl_rc append_help_hint(sl_rc rc, const char *command, struct sl_err *err)
 {
     size_t used = strlen(err->text);
@@ -107,11 +107,13 @@ static sl_rc run_command(struct sl_cli *c, struct sl_err *err)
         (void)snprintf(err->text + used, sizeof err->text - used, "\n  %s",
                        _("if you have a kit, add: --kit FILE"));
     }
-    (void)sl_cli_json_begin(&c->out, command->name); /* also where the words were wrong */
+    /* The JSON result must be opened even if the command failed on its arguments. */
+    (void)sl_cli_json_begin(&c->out, command->name);
     return append_help_hint(rc, command->name, err);
 }
 
-/* Options of every verb may stand before it, too. */
+/* Parses the common options, which may also come before the command's name, and runs the
+ * command. */
 static sl_rc dispatch_command_line(struct sl_cli *c, struct sl_err *err)
 {
     bool help = false, version = false;
@@ -121,8 +123,8 @@ static sl_rc dispatch_command_line(struct sl_cli *c, struct sl_err *err)
         { 0 },
     };
 
-    c->out.json =
-        has_option(c->argc, c->argv, NULL, "--json"); /* also where a wrong word stands first */
+    /* --json is detected early, so that it also applies to an error in an earlier argument. */
+    c->out.json = has_option(c->argc, c->argv, NULL, "--json");
     sl_rc rc = sl_cli_parse_leading_options(c, options, err);
     if (rc != SL_OK)
         return append_help_hint(rc, NULL, err);
@@ -159,7 +161,8 @@ static sl_rc start_library_and_run(struct sl_cli *c, struct sl_err *err)
     sl_rc rc = dispatch_command_line(c, err);
     sl_cli_erase_progress(&c->out);
     sl_warn_unlocked(c->sl);
-    if (rc == SL_E_USAGE) /* no verb may have been known */
+    /* If the command was not recognised, nothing has opened the JSON result yet. */
+    if (rc == SL_E_USAGE)
         (void)sl_cli_json_begin(&c->out, "");
     sl_cli_json_finish(&c->out, rc, err);
     struct sl_err write_error = { 0 };
@@ -181,17 +184,20 @@ int main(int argc, char **argv)
     reserve_standard_fds(os);
     sl_cli_select_language(os, argc > 0 ? argv[0] : "", has_option(argc, argv, NULL, "--json"));
     (void)signal(SIGPIPE, SIG_IGN);
-    (void)signal(SIGXFSZ, SIG_IGN); /* a file that may not grow is an error like a full disk */
+    /* Exceeding the file size limit then gives a write error, as a full disk does. */
+    (void)signal(SIGXFSZ, SIG_IGN);
     sl_cli_out_init(&c.out, os, no_colour == NULL || no_colour[0] == '\0');
     read_environment(&c);
     sl_rc rc = start_library_and_run(&c, &err);
     if (rc != SL_OK)
         sl_cli_report_final_error(&c.out, &err);
     rc = sl_cli_print_verdict_line(&c.out, rc);
-    if (c.sl != NULL && c.out.stdout_error.rc == SL_OK) /* else nobody has read what was said */
+    /* If standard output failed, nobody has read the verdict, so the offload is not marked as
+     * done. */
+    if (c.sl != NULL && c.out.stdout_error.rc == SL_OK)
         sl_offload_done(c.sl);
     sl_cli_out_clear(&c.out);
     free(c.option_values);
-    /* The library lives as long as the process: a late signal must find it. */
+    /* The library's handle is never freed, because a late signal's handler still uses it. */
     return sl_cli_exit_code(rc);
 }

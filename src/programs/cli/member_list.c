@@ -15,7 +15,8 @@ struct member_printer {
     unsigned count;
 };
 
-static const char *const ROLE_NAMES[] = { "maker", "trustee", "member", "kit" }; /* for machines */
+/* These names appear in JSON, and are never translated. */
+static const char *const ROLE_NAMES[] = { "maker", "trustee", "member", "kit" };
 
 static const char *describe_role(const struct sl_person_line *member)
 {
@@ -66,7 +67,8 @@ static void print_keepers(struct sl_cli_out *o, const struct sl_person_line *mem
 static void print_member(struct sl_cli_out *o, const struct sl_person_line *member)
 {
     sl_cli_print(o, "%s: %s\n", sl_cli_escape(member->alias).text, describe_role(member));
-    if (member->role == SL_PERSON_MAKER) /* whom everybody compares when they accept */
+    /* Everybody compares the administrator's code when they accept an invitation. */
+    if (member->role == SL_PERSON_MAKER)
         sl_cli_print_verification_code(o, _("verification code (administrator):"), member->words);
     if (member->invitation_words[0] != '\0')
         sl_cli_print_verification_code(o, _("verification code (their invitation):"),
@@ -156,7 +158,8 @@ sl_rc sl_cli_list_members_or_kits(struct sl_cli *c, struct sl_json_writer *write
     sl_json_begin_array(writer, kits ? "kits" : "people");
     sl_rc rc = sl_person_list(c->sl, &c->at, report_member, &printer, err);
     sl_json_end(writer);
+    /* Only the list of kits can be empty: there is always an administrator. */
     if (rc == SL_OK && printer.count == 0)
-        sl_cli_print(&c->out, "%s", _("no kits\n")); /* a maker there always is */
+        sl_cli_print(&c->out, "%s", _("no kits\n"));
     return rc;
 }

@@ -20,7 +20,7 @@ static void write_offload_counts(struct sl_json_writer *writer, const struct sl_
     sl_json_put_u64(writer, "elapsed_ms", v->elapsed_ms);
 }
 
-/* The names are those of `safelight mhl`. */
+/* The JSON keys are the same as in the output of `safelight mhl`. */
 static void write_mhl_counts(struct sl_json_writer *writer, const struct sl_verdict_mhl *m)
 {
     sl_json_begin_object(writer, "mhl");
@@ -50,7 +50,7 @@ void sl_cli_offload_json_cleared(struct sl_json_writer *writer, const struct sl_
     sl_cli_json_message(writer, "clear_error", cleared->text);
 }
 
-/* Where it came to no verdict: why, as far as there is a word for it. */
+/* If the offload reached no verdict, writes only the error's reason code, if it has one. */
 void sl_cli_offload_json_result(struct sl_json_writer *writer, const struct sl_verdict *v,
                                 const struct sl_unplugged *unplugged, const struct sl_err *outcome)
 {
@@ -59,7 +59,9 @@ void sl_cli_offload_json_result(struct sl_json_writer *writer, const struct sl_v
         sl_json_put_string(writer, NULL, outcome->kind);
         sl_json_end(writer);
     }
-    if (v->sentence[0] == '\0') /* else it did, also where somebody stopped it then */
+    /* An empty sentence means no verdict. A verdict is reported even if the user interrupted the
+     * run afterwards. */
+    if (v->sentence[0] == '\0')
         return;
     sl_cli_verdict_json(writer, v, unplugged);
     sl_json_put_bool(writer, "dry_run", v->left_out);

@@ -19,9 +19,11 @@
 #include "cli/format_text.h"
 #include "cli/wrap.h"
 
-#define STDOUT_BUFFER_MAX    (4u << 20) /* flushed long before */
+/* The buffer is flushed long before it reaches this size. */
+#define STDOUT_BUFFER_MAX    (4u << 20)
 #define FLUSH_THRESHOLD      (64u << 10)
-#define PRINTED_WARNINGS_MAX (256u << 10) /* what comes after that is said each time */
+/* Warnings beyond this many bytes are not remembered, so they may be printed repeatedly. */
+#define PRINTED_WARNINGS_MAX (256u << 10)
 #define DEFAULT_COLUMNS      80u
 #define DEFAULT_ROWS         24u
 
@@ -65,7 +67,7 @@ void sl_cli_out_clear(struct sl_cli_out *o)
     sl_buf_clear(&o->printed_warnings);
 }
 
-/* ---- results ---- */
+/* ---- results on standard output ---- */
 
 sl_rc sl_cli_flush(struct sl_cli_out *o, struct sl_err *err)
 {
@@ -170,7 +172,8 @@ sl_rc sl_cli_reserve_stdout(struct sl_cli_out *o, const char *out_path, struct s
     return SL_OK;
 }
 
-/* So no list is too long to wait. What fails is said at the end. */
+/* Keeps a long JSON list from overflowing the buffer. A write error is reported at the end of the
+ * run. */
 static void flush_between_json_values(void *out)
 {
     (void)sl_cli_flush_if_full(out, NULL);
@@ -183,7 +186,8 @@ struct sl_json_writer *sl_cli_json_begin(struct sl_cli_out *o, const char *comma
         o->writer = sl_json_writer_new(&o->stdout_buffer, &o->writer_err);
         o->writer.between_items = flush_between_json_values;
         o->writer.ctx = o;
-        o->writer.rc = o->json ? SL_OK : SL_E_REFUSED; /* a pen that has failed writes nothing */
+        /* Without --json the writer starts in the failed state, in which it writes nothing. */
+        o->writer.rc = o->json ? SL_OK : SL_E_REFUSED;
         sl_json_begin_object(&o->writer, NULL);
         sl_json_put_string(&o->writer, "verb", command);
     }
@@ -250,7 +254,7 @@ void sl_cli_json_finish(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err
         o->stdout_error = o->writer_err;
 }
 
-/* ---- the outcome ---- */
+/* ---- exit codes ---- */
 
 static const struct {
     int exit;

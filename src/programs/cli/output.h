@@ -14,7 +14,7 @@
 #include "cli/progress_bar.h"
 #include "json/json.h"
 
-/* indent of a wrapped line, so that it does not look like a new message */
+/* A wrapped line is indented, so that it does not look like a new message. */
 #define SL_CLI_WRAP_INDENT 2u
 
 enum sl_cli_progress {
@@ -31,22 +31,22 @@ struct sl_cli_out {
     bool quiet, verbose;
     bool colours;        /* colour codes may be sent to terminals */
     bool stderr_colours; /* stderr is a terminal that accepts colours */
-    bool stderr_is_tty;  /* standard error is a terminal */
-    bool stdout_is_tty;  /* standard output is a terminal */
-    bool dumb_terminal;  /* the terminal cannot move the cursor up */
-    bool both_are_ttys;  /* both are terminals, so the user sees both */
+    bool stderr_is_tty;
+    bool stdout_is_tty;
+    bool dumb_terminal; /* the terminal cannot move the cursor up */
+    bool both_are_ttys; /* the user sees stdout and stderr together */
     enum sl_cli_progress progress;
     unsigned columns, rows; /* current size of the terminal */
     struct sl_cli_bar bar;
     enum sl_cli_display { SL_CLI_DISPLAY_NONE, SL_CLI_DISPLAY_LINE, SL_CLI_DISPLAY_PANEL } display;
-    unsigned display_columns;    /* width of the progress line on screen */
-    uint64_t next_line_ns;       /* when the next plain line is due; 0: not set */
-    struct sl_buf stdout_buffer; /* buffered standard output */
+    unsigned display_columns; /* width of the progress line on screen */
+    uint64_t next_line_ns;    /* when the next plain line is due; 0: not set */
+    struct sl_buf stdout_buffer;
     struct sl_json_writer writer;
     struct sl_err writer_err;
-    bool json_started;              /* the JSON object is open */
-    struct sl_err stdout_error;     /* first error writing to stdout; rc 0: none */
-    char printed_verdict[512];      /* the last verdict printed */
+    bool json_started;          /* the JSON object is open */
+    struct sl_err stdout_error; /* first error writing to stdout; rc 0: none */
+    char printed_verdict[512];
     struct sl_buf printed_warnings; /* this run's warnings, each NUL-terminated */
     bool ends_with_verdict;         /* this run concerns cards, and ends with a verdict */
     bool verdict_is_optional;       /* no verdict was requested: omit it on failure */
@@ -74,8 +74,8 @@ void sl_cli_print_wrapped(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(
 /* Records that this verdict has just been printed. */
 void sl_cli_mark_verdict_printed(struct sl_cli_out *o, const char *verdict);
 /* If `out_path` is "-", reserves standard output for the file that the command writes. That is
- * SL_E_USAGE with --json, which needs standard output itself. Does nothing for any other
- * `out_path`, including NULL. */
+ * SL_E_USAGE with --json, which needs standard output itself. Does nothing for any other path, or
+ * for NULL. */
 sl_rc sl_cli_reserve_stdout(struct sl_cli_out *o, const char *out_path, struct sl_err *err);
 /* Writes bytes unchanged to standard output. */
 void sl_cli_write_stdout(struct sl_cli_out *o, struct sl_view bytes);
@@ -87,8 +87,8 @@ sl_rc sl_cli_flush(struct sl_cli_out *o, struct sl_err *err);
  * in continuing), or the JSON writer's error. */
 sl_rc sl_cli_flush_if_full(struct sl_cli_out *o, struct sl_err *err);
 
-/* Returns the JSON writer for this command's object, which is open and has the field "verb".
- * Without --json the writer discards everything. */
+/* Returns the JSON writer for this command's result. The first call opens the object and writes the
+ * field "verb". Without --json the writer discards everything. */
 struct sl_json_writer *sl_cli_json_begin(struct sl_cli_out *o, const char *command);
 /* Like sl_cli_json_begin(), and adds the field "what" with the subcommand. Call it once per run. */
 struct sl_json_writer *sl_cli_json_begin_subcommand(struct sl_cli_out *o, const char *command,

@@ -15,11 +15,11 @@
 #include "cli/signals.h"
 #include "cli/wrap.h"
 
-#define LINE_MAX_BYTES     (4u << 20) /* of JSON, for one message */
+#define LINE_MAX_BYTES     (4u << 20) /* size limit of one formatted message */
 #define REDRAW_INTERVAL_MS 100u
 #define LOG_INTERVAL_NS    UINT64_C(60000000000)
 
-/* A message nobody can read is not worth failing for: standard error may be closed. */
+/* Write errors are ignored: a closed standard error must not make the command fail. */
 void sl_cli_write_stderr(struct sl_cli_out *o, const char *text, size_t len)
 {
     (void)sl_os_write_all(o->os, 2, text, len);
@@ -79,7 +79,8 @@ static void print_text_message(struct sl_cli_out *o, const char *prefix, const c
     free(line);
 }
 
-/* A journey through many rolls finds the same keeper away at each of them. */
+/* Returns whether this warning was already printed, and remembers it if not. Without this, a run
+ * over many rolls would warn about the same unreachable keeper for each roll. */
 static bool check_repeated_warning(struct sl_cli_out *o, const char *text)
 {
     struct sl_view warning = { (const uint8_t *)text, strlen(text) + 1 };
@@ -137,7 +138,7 @@ void sl_cli_report_final_error(struct sl_cli_out *o, const struct sl_err *err)
         sl_cli_report_error(o, err);
 }
 
-/* ---- how far it is ---- */
+/* ---- the progress display ---- */
 
 void sl_cli_erase_progress(struct sl_cli_out *o)
 {
@@ -152,7 +153,8 @@ void sl_cli_erase_progress(struct sl_cli_out *o)
     o->display = SL_CLI_DISPLAY_NONE;
 }
 
-/* Over the one before, without a code that a file or a dumb terminal would show. */
+/* Overwrites the previous progress line. Uses no escape codes, because they would be visible in a
+ * file or on a dumb terminal. */
 static void draw_progress_line(struct sl_cli_out *o, const struct sl_progress *progress,
                                uint64_t now)
 {
@@ -181,7 +183,8 @@ static void draw_progress_panel(struct sl_cli_out *o, const struct sl_progress *
     o->display = SL_CLI_DISPLAY_PANEL;
 }
 
-/* Where nothing can be drawn over, one line now and then; none of a journey that is soon over. */
+/* Prints one line a minute where the display cannot be redrawn. A task that takes less than a
+ * minute prints none. */
 static void log_progress_if_due(struct sl_cli_out *o, const struct sl_progress *progress,
                                 uint64_t now)
 {
@@ -205,8 +208,8 @@ static void print_json_progress(struct sl_cli_out *o, const struct sl_progress *
         sl_cli_write_stderr(o, (const char *)line.at, line.len);
 }
 
-/* Either signal may be the last that is heard of the program, and a warning may come between them:
- * both end with the order. */
+/* The messages for the first and the second stop signal both end with the verdict: either may be
+ * the program's last output, and a warning may come between them. */
 void sl_cli_prepare_stop_messages(struct sl_cli_out *o, const char *erase)
 {
     struct sl_cli_verdict_text verdict = { "" };
@@ -226,13 +229,14 @@ void sl_cli_prepare_stop_messages(struct sl_cli_out *o, const char *erase)
     sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_LAST, sl_view_of(text));
 }
 
-/* What signals will write, should one come before the next time. */
+/* Prepares the text that the handlers print if a signal arrives before the next progress update. */
 static void prepare_signal_messages(struct sl_cli_out *o, const struct sl_progress *progress,
                                     uint64_t now, bool panel)
 {
     SL_AUTO_CLEAR(buf) json = sl_buf_upto(LINE_MAX_BYTES);
     struct sl_cli_line line = { .columns = SL_CLI_BAR_COLUMNS };
-    struct sl_progress summary = *progress; /* neither names nor keepers: it has to be short */
+    /* The text must be short, so this copy omits the file name and the keepers. */
+    struct sl_progress summary = *progress;
     const char *erase = panel ? SL_CLI_PANEL_ERASE : o->display == SL_CLI_DISPLAY_LINE ? "\n" : "";
     char text[SL_CLI_SIGNAL_TEXT_BYTES];
 
@@ -263,7 +267,9 @@ void sl_cli_report_progress(struct sl_cli_out *o, const struct sl_progress *prog
     if (o->progress == SL_CLI_PROGRESS_JSON)
         print_json_progress(o, progress, now);
     else if (sl_cli_signals_stop_requested())
-        return; /* a second signal ends the program at once, and leaves nothing drawn */
+        /* A second signal ends the program at once, and must not leave a progress display on
+         * screen. */
+        return;
     else if (can_move_cursor && (bar_requested || automatic))
         draw_progress_panel(o, progress, now);
     else if (bar_requested)

@@ -12,7 +12,8 @@
 #include "cli/cmd.h"
 #include "cli/recovery_phrase.h"
 
-/* From the fourth on they are each verb's own. */
+/* Indexes into the two tables below. From the fourth on, `trustee` and `person` have different
+ * subcommands. */
 enum subcommand {
     SUB_NEW,
     SUB_ACCEPT,
@@ -141,7 +142,8 @@ static void print_acknowledgement_status(struct sl_cli *c, const struct person_a
             sl_cli_escape(args->out).text);
 }
 
-/* Whoever has a card can send an invitation to it, with addresses of their own. */
+/* The user must compare the codes first, because anyone who has their contact file can send them an
+ * invitation that names an attacker's keepers. */
 static sl_rc confirm_invitation_codes(void *ctx, const struct sl_accepted *result,
                                       struct sl_err *err)
 {
@@ -175,7 +177,8 @@ static sl_rc confirm_invitation_codes(void *ctx, const struct sl_accepted *resul
         _("nothing was accepted"), err);
 }
 
-/* A share that old trustees dealt, or the rest of it: there is no invitation to speak of. */
+/* Reports the acceptance of a share that the previous trustees passed on. There is no invitation,
+ * and so no code to print. */
 static sl_rc report_inherited_share(struct sl_cli *c, const struct person_args *args,
                                     const struct sl_accepted *result, sl_rc rc)
 {
@@ -228,7 +231,8 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
 
     job.confirm = args->codes_compared ? NULL : confirm_invitation_codes;
     job.who = c;
-    sl_keep_passphrase(c->sl); /* a way back may come behind it */
+    /* The passphrase is needed again if a recovery record is stored afterwards. */
+    sl_keep_passphrase(c->sl);
     SL_TRY(sl_cli_get_args(c, args->trustee ? 0 : 1, 1, "INVITATION", &job.invitation, err));
     SL_TRY(sl_cli_reserve_stdout(&c->out, args->out, err));
     if (args->dry_run)
@@ -377,7 +381,7 @@ static sl_rc run_revoke_member(struct sl_cli *c, const struct person_args *args,
     return SL_OK;
 }
 
-/* Which option goes with which word. */
+/* Fails if an option was given that the subcommand does not accept. */
 static sl_rc check_subcommand_options(const struct sl_cli *c, const struct person_args *args,
                                       unsigned subcommand, struct sl_err *err)
 {

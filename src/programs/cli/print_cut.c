@@ -33,7 +33,7 @@ static enum section section_for_media(const struct sl_used_media *media)
     return media->result == SL_USED_AMBIGUOUS ? AMBIGUOUS : FOUND;
 }
 
-/* NULL: the section's heading says it all. */
+/* Returns NULL if the section's heading is explanation enough. */
 static const char *describe_reason(enum sl_used_reason reason)
 {
     switch (reason) {

@@ -15,11 +15,12 @@
 
 #define NS_PER_S         UINT64_C(1000000000)
 #define NS_PER_MS        UINT64_C(1000000)
-#define BAR_COLUMNS_MIN  70u /* a terminal narrower than this gets no drawn bar, only numbers */
-#define TASK_COLUMNS_MIN 24u /* so much of a task is seen, however long its name */
+#define BAR_COLUMNS_MIN  70u /* A narrower terminal gets only numbers, and no bar. */
+#define TASK_COLUMNS_MIN 24u /* A long task name keeps at least this many columns. */
 #define FIELD_BYTES      64u
 
-#define RATE_SMOOTHING_NS      1e10 /* so long ago is half forgotten */
+/* A sample that covers this much time gets half of the weight in the average. */
+#define RATE_SMOOTHING_NS      1e10
 #define SAMPLE_INTERVAL_MIN_NS 1e8
 #define ESTIMATE_MAX_S         1e9
 
@@ -50,7 +51,7 @@ struct sl_cli_time_text sl_cli_format_date(int64_t seconds)
     return s;
 }
 
-/* ---- how fast, how long ---- */
+/* ---- estimating the rate and the remaining time ---- */
 
 static bool is_task_finished(const struct sl_progress *p)
 {
@@ -62,7 +63,8 @@ static uint64_t elapsed_ns(uint64_t then_ns, uint64_t now_ns)
     return now_ns > then_ns ? now_ns - then_ns : 0;
 }
 
-/* What was lately counts, and at first all of it. */
+/* Updates a moving average that favours recent throughput. At the start of a task, it is the plain
+ * average of all samples. */
 static void update_average_rate(struct sl_cli_bar_rate *average, uint64_t bytes, uint64_t now_ns)
 {
     double elapsed = (double)elapsed_ns(average->sample_ns, now_ns),
@@ -111,7 +113,8 @@ static void reset_for_new_task(struct sl_cli_bar *bar, const char *task,
     *bar = (struct sl_cli_bar){ .started = true, .start_ns = now_ns, .next_draw_ns = now_ns };
     (void)snprintf(bar->task, sizeof bar->task, "%s", task);
     bar->overall = bar->read = bar->checked = bar->stored = initial;
-    bar->overall.sample_bytes = p->done_bytes; /* of an earlier run */
+    /* Bytes that an earlier run completed must not count towards the rate. */
+    bar->overall.sample_bytes = p->done_bytes;
     bar->read.sample_bytes = p->read_bytes;
     bar->checked.sample_bytes = p->checked_bytes;
     bar->stored.sample_bytes = p->held_bytes;
@@ -137,13 +140,13 @@ bool sl_cli_bar_update(struct sl_cli_bar *bar, const struct sl_progress *p, uint
     return true;
 }
 
-/* ---- in one line ---- */
+/* ---- progress as one line of text ---- */
 
-/* in the order in which they stand there */
+/* The fields appear in the line in this order. */
 enum field { FIELD_PERCENT, FIELD_AMOUNT, FIELD_RATE, FIELD_REMAINING, FIELD_COUNT };
 
 struct progress_fields {
-    char text[FIELD_COUNT][FIELD_BYTES]; /* "" where there is nothing to say */
+    char text[FIELD_COUNT][FIELD_BYTES]; /* "" for a field that is omitted */
 };
 
 static struct progress_fields format_progress_fields(const struct sl_cli_bar *bar,
@@ -170,7 +173,8 @@ static struct progress_fields format_progress_fields(const struct sl_cli_bar *ba
     return fields;
 }
 
-/* Take away what a line has no room for beside so much of its task. Returns what is left over. */
+/* Empties the least important fields until the rest fit next to the task's name. Returns the number
+ * of unused columns. */
 static unsigned drop_fields_to_fit(struct progress_fields *fields, unsigned columns,
                                    unsigned task_width)
 {
@@ -231,7 +235,7 @@ void sl_cli_bar_format_for_log(const struct sl_cli_bar *bar, const struct sl_pro
         (void)sl_cli_line_append(line, _("  unreachable keepers: %u"), unreachable);
 }
 
-/* ---- for machines ---- */
+/* ---- progress as JSON ---- */
 
 static void write_keeper_progress(struct sl_json_writer *writer, const struct sl_progress *p)
 {

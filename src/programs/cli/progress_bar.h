@@ -25,7 +25,7 @@ struct sl_cli_bar {
     uint64_t next_draw_ns; /* earliest time for the next redraw */
     char task[96];         /* includes the roll; a new task resets the bar */
     struct sl_cli_bar_rate overall, read, checked, stored;
-    bool has_estimate; /* there is an estimate: remaining_s remained at estimate_ns */
+    bool has_estimate; /* remaining_s was estimated at the time estimate_ns */
     uint64_t remaining_s, estimate_ns;
 };
 

@@ -11,7 +11,7 @@
 #include "base/message.h"
 
 #define NAME_COLUMNS        16u
-#define NAME_COLUMNS_NARROW 10u /* where less than WIDE columns are there */
+#define NAME_COLUMNS_NARROW 10u /* for a terminal narrower than WIDE_COLUMNS_MIN */
 #define STEPS_NARROW        10u
 #define WIDE_COLUMNS_MIN    60u
 
@@ -28,7 +28,7 @@ static void append_text(struct panel *panel, const char *text)
         panel->rc = sl_buf_put(panel->out, sl_view_of(text), panel->err);
 }
 
-/* What an earlier line has left behind it goes. */
+/* Also erases the rest of the row, which may still show text from the previous redraw. */
 static void append_line(struct panel *panel, const struct sl_cli_line *line)
 {
     if (panel->lines++ > 0)
@@ -37,7 +37,7 @@ static void append_line(struct panel *panel, const struct sl_cli_line *line)
     append_text(panel, "\033[K");
 }
 
-/* ---- stages ---- */
+/* ---- one line for each stage ---- */
 
 static void append_stage_line(struct panel *panel, const char *name, uint64_t bytes,
                               const struct sl_cli_bar_rate *average)
@@ -67,9 +67,9 @@ static unsigned append_stage_lines(struct panel *panel, const struct sl_cli_bar 
     return 4;
 }
 
-/* ---- keepers ---- */
+/* ---- one line for each keeper ---- */
 
-/* What waits for it, as a part of what it should hold. */
+/* Returns the bytes that are ready for this keeper but not stored there yet. */
 static uint64_t keeper_pending_bytes(const struct sl_progress *p,
                                      const struct sl_progress_keeper *k)
 {
@@ -102,7 +102,8 @@ static void append_keeper_line(struct panel *panel, const struct sl_progress *p,
     append_line(panel, &line);
 }
 
-/* So many are further behind: away first, then by what waits, then by their order. */
+/* Ranks the keepers: unreachable ones are furthest behind, then those with more waiting data. The
+ * index breaks ties. */
 static unsigned count_keepers_further_behind(const struct sl_progress *p, unsigned keeper_index)
 {
     const struct sl_progress_keeper *k = &p->keepers[keeper_index];
@@ -130,13 +131,14 @@ static void append_keeper_lines(struct panel *panel, const struct sl_progress *p
             append_keeper_line(panel, p, &p->keepers[i]);
     if (shown == p->keeper_count)
         return;
-    unsigned hidden = p->keeper_count - shown; /* two at least: one would have had this line */
+    /* At least two keepers are hidden: a single one would have fitted on this line. */
+    unsigned hidden = p->keeper_count - shown;
     (void)sl_cli_line_append(
         &line, _("  and %u more keepers, which have received more of the data"), hidden);
     append_line(panel, &line);
 }
 
-/* ---- the whole ---- */
+/* ---- the complete panel ---- */
 
 sl_rc sl_cli_panel_render(const struct sl_cli_bar *bar, const struct sl_progress *p,
                           uint64_t now_ns, unsigned columns, unsigned rows, struct sl_buf *out,
@@ -149,7 +151,7 @@ sl_rc sl_cli_panel_render(const struct sl_cli_bar *bar, const struct sl_progress
     panel.columns = panel.columns < SL_CLI_BAR_COLUMNS ? panel.columns : SL_CLI_BAR_COLUMNS;
     first.columns = panel.columns;
     sl_cli_bar_format(bar, p, now_ns, &first);
-    /* no line wraps, should the terminal have shrunk a moment ago */
+    /* Line wrapping is turned off, in case the terminal has just become narrower. */
     append_text(&panel, "\033[?7l\r");
     append_line(&panel, &first);
     if (rows >= SL_CLI_PANEL_ROWS_MIN && columns >= SL_CLI_PANEL_COLUMNS_MIN) {

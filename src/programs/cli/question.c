@@ -17,9 +17,10 @@
 #include "cli/signals.h"
 #include "cli/wrap.h"
 
-#define COLUMNS_MAX     80u /* longer lines are hard to read */
+#define COLUMNS_MAX     80u /* Longer lines are hard to read. */
 #define EXPLANATION_MAX (64u << 10)
-#define STOP_POLL_MS    200u /* a signal that came just before a wait is noticed so late */
+/* A signal that arrives just before a wait for input is noticed after at most this delay. */
+#define STOP_POLL_MS    200u
 
 bool sl_cli_can_ask(struct sl_cli_out *o)
 {
@@ -46,9 +47,9 @@ void sl_cli_explain(struct sl_cli_out *o, const char *fmt, ...)
     free(text);
 }
 
-/* ---- answers ---- */
+/* ---- reading answers ---- */
 
-/* One line from standard input. The terminal sends it when it is whole. */
+/* Reads one line from standard input. A terminal delivers it only after the user presses Enter. */
 static sl_rc read_stdin_line(struct sl_cli *c, char ret[SL_CLI_ANSWER_BYTES], struct sl_err *err)
 {
     const struct sl_os *os = c->out.os;
@@ -65,10 +66,11 @@ static sl_rc read_stdin_line(struct sl_cli *c, char ret[SL_CLI_ANSWER_BYTES], st
             return sl_fail(err, SL_E_CANCELLED, _("no answer was typed: nothing was done"));
         if (byte == '\n')
             break;
-        if (len < SL_CLI_ANSWER_BYTES) /* a longer one is no answer to anything */
+        /* No valid answer is this long, so the rest of the line is discarded. */
+        if (len < SL_CLI_ANSWER_BYTES)
             ret[len++] = byte;
     }
-    /* "" would take what is proposed */
+    /* An overlong answer is truncated, not emptied: an empty one would accept the default. */
     ret[len < SL_CLI_ANSWER_BYTES ? len : SL_CLI_ANSWER_BYTES - 1] = '\0';
     return SL_OK;
 }
@@ -142,10 +144,11 @@ sl_rc sl_cli_ask_final_confirmation(struct sl_cli *c, const char *question, stru
 struct number_parser {
     unsigned *values, min, current;
     size_t count, capacity;
-    bool in_number; /* a digit was the last sign */
+    bool in_number; /* the last character was a digit */
 };
 
-/* The number that has just ended, if one has. */
+/* Stores the number that has just ended, if any. Returns false if it is a duplicate, is too small,
+ * or does not fit into the array. */
 static bool store_pending_number(struct number_parser *parser)
 {
     if (!parser->in_number)
@@ -171,7 +174,7 @@ size_t sl_cli_parse_number_list(const char *typed, unsigned min, unsigned max, u
         size_t len = 0;
         uint32_t code_point = sl_utf8_decode_char(rest, &len);
         unsigned digit = sl_confusables_digit_value(code_point);
-        /* an Arabic comma */
+        /* U+060C is the Arabic comma. */
         bool is_separator = code_point == ' ' || code_point == ',' || code_point == 0x60c;
         if (len == 0 || (digit > 9 && !is_separator) ||
             (is_separator && !store_pending_number(&parser)))

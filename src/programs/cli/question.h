@@ -26,15 +26,15 @@ sl_rc sl_cli_read_line(struct sl_cli *c, char ret[SL_CLI_ANSWER_BYTES], struct s
  * validator accepts anything. */
 typedef sl_rc sl_cli_validator(void *ctx, const char *typed, struct sl_err *err);
 
-/* Asks until the answer is valid. `default_answer` is the default answer, or NULL for none. Spaces
- * around the answer are removed. Returns SL_E_CANCELLED, with *ret unchanged, if the user
- * interrupts or the terminal is gone. */
+/* Asks until the answer is valid. `default_answer` may be NULL. Spaces around the answer are
+ * removed. Returns SL_E_CANCELLED, with *ret unchanged, if the user interrupts or the terminal is
+ * gone. */
 sl_rc sl_cli_ask(struct sl_cli *c, const char *question, const char *default_answer,
                  sl_cli_validator *validate, void *ctx, char ret[SL_CLI_ANSWER_BYTES],
                  struct sl_err *err);
 
-/* Asks for a text of 1 to `max` bytes that would otherwise be on the command line, and therefore
- * in the shell's history file. */
+/* Asks for a text of 1 to `max` bytes that would otherwise be on the command line, and therefore in
+ * the shell's history file. */
 sl_rc sl_cli_ask_text(struct sl_cli *c, const char *question, size_t max,
                       char ret[SL_CLI_ANSWER_BYTES], struct sl_err *err);
 
@@ -47,7 +47,7 @@ enum sl_cli_answer sl_cli_parse_yes(const char *typed);
 sl_rc sl_cli_ask_final_confirmation(struct sl_cli *c, const char *question, struct sl_err *err);
 
 /* Parses numbers from `min` to `max`, in Persian, Arabic or ASCII digits, separated by spaces or
- * commas. Returns how many were stored in ret[0..room), or 0 if the text contains anything else or
- * repeats a number. */
+ * commas. Returns how many were stored in ret[0..capacity), or 0 if the text contains anything else
+ * or repeats a number. */
 size_t sl_cli_parse_number_list(const char *typed, unsigned min, unsigned max, unsigned *ret,
                                 size_t capacity);

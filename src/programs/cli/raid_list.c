@@ -11,7 +11,8 @@
 struct sl_raid_advice sl_cli_raid_advice(const struct sl_status_raid *raid,
                                          const struct sl_cli_raid_keepers *keepers)
 {
-    /* Carrying a disk away changes neither its device nor its labels. */
+    /* Moving a disk helps only against the seizure of this machine. Other raids are defined by a
+     * keeper's device or labels, which moving does not change. */
     const uint32_t movable =
         strcmp(raid->what, "machine") == 0 ? raid->keepers & keepers->disks : 0;
     const struct sl_raid_facts facts = { .need = keepers->need,

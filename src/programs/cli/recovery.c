@@ -12,9 +12,10 @@
 
 #define ANSWER_BYTES 64u
 
-/* ---- leaving a way back ---- */
+/* ---- storing a recovery record ---- */
 
-/* What was done before it stands: whoever leaves here has said no. */
+/* An interruption counts as "no" and not as an error, because the command's earlier work remains
+ * valid. */
 static bool ask_to_store_recovery_record(struct sl_cli *c)
 {
     const struct sl_os *os = c->out.os;
@@ -51,7 +52,7 @@ sl_rc sl_cli_recovery_offer_record(struct sl_cli *c, bool requested, bool may_as
     return SL_OK;
 }
 
-/* ---- person restore ---- */
+/* ---- the command `person restore` ---- */
 
 void sl_cli_recovery_report_production(struct sl_cli *c, struct sl_json_writer *writer,
                                        const struct sl_accepted *result)

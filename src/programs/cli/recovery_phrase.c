@@ -25,7 +25,8 @@ static unsigned phrase_words_per_row(const struct sl_cli_out *out)
     return width < CELL_WIDTH ? 1 : width / CELL_WIDTH;
 }
 
-/* Past what is kept for later and never wiped: straight to standard output. */
+/* Writes the secret phrase directly to standard output, because the output buffer is not wiped
+ * after a flush. */
 static sl_rc print_phrase_table(struct sl_cli *c, const struct sl_key_words *phrase,
                                 struct sl_err *err)
 {

@@ -27,5 +27,6 @@ void sl_cli_recovery_report_production(struct sl_cli *c, struct sl_json_writer *
 /* Prints this home's recovery phrase, with advice on writing it down. */
 sl_rc sl_cli_recovery_show_phrase(struct sl_cli *c, struct sl_json_writer *writer,
                                   struct sl_err *err);
+/* Implements `person words`: shows or tests the phrase, or stores a recovery record. */
 sl_rc sl_cli_recovery_run_phrase_command(struct sl_cli *c, const struct sl_cli_recovery_args *args,
                                          struct sl_json_writer *writer, struct sl_err *err);

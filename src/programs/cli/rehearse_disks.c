@@ -18,7 +18,7 @@
 
 struct disk_menu {
     struct sl_cli_out *out;
-    struct sl_buf *folders; /* each NUL-terminated */
+    struct sl_buf *folders; /* the disks' paths, each NUL-terminated */
     size_t offsets[SL_DISK_TEST_MAX];
     unsigned count, chosen[SL_DISK_TEST_MAX];
     size_t chosen_count;

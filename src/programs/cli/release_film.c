@@ -11,10 +11,11 @@
 #include "cli/cmd.h"
 #include "cli/question.h"
 
-#define EXTRA_FILES_SHOWN_MAX 20u  /* whoever filled the folder shall not hide the verdict */
-#define ANSWER_BYTES_MAX      200u /* bytes of a title, a cut, a reason */
+/* An attacker must not be able to hide the result under a long list of extra files. */
+#define EXTRA_FILES_SHOWN_MAX 20u
+#define ANSWER_BYTES_MAX      200u /* limit for a typed title, cut name or reason */
 
-/* ---- check ---- */
+/* ---- release check ---- */
 
 struct check_printer {
     struct sl_cli *c;
@@ -123,7 +124,7 @@ sl_rc sl_cli_release_check(struct sl_cli *c, const struct sl_release_check *args
     return rc;
 }
 
-/* ---- make ---- */
+/* ---- release make ---- */
 
 static void report_release_made(struct sl_cli *c, const struct sl_release_make *job,
                                 const struct sl_release_made *result, bool complete)
@@ -150,7 +151,8 @@ static void report_release_made(struct sl_cli *c, const struct sl_release_make *
     sl_json_put_u64(writer, "named", result->files);
 }
 
-/* Whether a list lies there already is known once the folder is open. */
+/* Tries first without asking. A title and a cut are needed only if the folder has no release list
+ * yet, which is known only after it is opened. */
 static sl_rc make_release_asking_title(struct sl_cli *c, struct sl_release_make *job,
                                        struct sl_release_made *ret, struct sl_err *err)
 {
@@ -187,7 +189,7 @@ sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job, struct 
     return rc;
 }
 
-/* ---- withdraw, object ---- */
+/* ---- release withdraw, release object ---- */
 
 static void print_objection(struct sl_cli *c, const struct sl_release_against *job,
                             const struct sl_said_letter *result)

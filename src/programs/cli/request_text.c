@@ -11,9 +11,10 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-#define ESCAPED_REASON_BYTES 2416u /* SL_ESCAPED_BYTES(600), and a little */
+/* The escaped form of a 600-byte reason needs SL_ESCAPED_BYTES(600); this is slightly more. */
+#define ESCAPED_REASON_BYTES 2416u
 
-/* Append to a text of fixed room; what does not fit is cut. */
+/* Appends formatted text, and truncates it if the buffer is full. */
 SL_PRINTF(2, 3)
 static void append_text(struct sl_cli_request_text *out, const char *fmt, ...)
 {
@@ -97,7 +98,8 @@ static void append_statement_author(struct sl_cli_request_text *out,
 static void append_request_dates(struct sl_cli_request_text *out,
                                  const struct sl_request_line *request)
 {
-    if (request->claimed == 0) /* it came by hand: when it was made stands in no entry */
+    /* A request that came as a file has no journal entry to give its date. */
+    if (request->claimed == 0)
         append_text(out, "%s", _("  the request has no date"));
     else
         append_text(out, _("  requested on %s (their claim)"),

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Runs the servers of `keep` and `web`. They open no key, and their HTTP and TLS libraries should
+ * Runs the servers of `keep` and `web`. They unlock no key, and their HTTP and TLS libraries should
  * not be loaded by the commands that do. So the command is linked twice: `safelight` with
  * serve_exec.c, and `safelight-serve` with serve_here.c and only these two commands.
  */

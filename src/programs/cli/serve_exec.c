@@ -10,7 +10,7 @@
 
 static sl_rc exec_server(struct sl_cli *c, struct sl_err *err)
 {
-    /* argv[0], and the options before the command */
+    /* c->argv has been advanced past the program's name and the options before the command. */
     const int skipped = c->args_before_command + 1;
 
     sl_cli_signals_block(true);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The servers, as safelight-serve runs them.
+ * Runs the servers of `keep` and `web` in this process. safelight-serve is linked with this file.
  */
 #include <sys/prctl.h>
 

@@ -27,7 +27,7 @@ static struct {
     atomic_uint current;
 } prepared_texts[SL_CLI_SIGNAL_TEXT_COUNT];
 
-static struct sl *_Atomic library; /* set before the handlers are */
+static struct sl *_Atomic library; /* This is set before the handlers are installed. */
 static const struct sl_os *_Atomic handler_os;
 static atomic_bool stop_requested;
 
@@ -64,8 +64,8 @@ bool sl_cli_signals_stop_requested(void)
     return atomic_load(&stop_requested);
 }
 
-/* `unless_ignored`: what whoever started us has had ignored stays so (nohup, a shell without jobs).
- */
+/* With `unless_ignored`, a signal stays ignored if the parent process ignored it, as nohup and a
+ * shell without job control do. */
 static void install_handler(int signal_number, void (*handler)(int), int flags, bool unless_ignored)
 {
     struct sigaction old, act = { .sa_handler = handler, .sa_flags = flags };
@@ -75,7 +75,8 @@ static void install_handler(int signal_number, void (*handler)(int), int flags, 
         (void)sigaction(signal_number, &act, NULL);
 }
 
-/* A reader who takes nothing is not waited for. The signal has its usual end by now. */
+/* Prints the last line only if standard error would not block. SA_RESETHAND has restored the
+ * default action, so raising the signal again ends the program. */
 static void on_second_stop_signal(int signal_number)
 {
     const struct sl_os *os = atomic_load(&handler_os);

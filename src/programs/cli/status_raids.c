@@ -10,7 +10,7 @@
 #include "cli/cmd.h"
 #include "cli/raid_list.h"
 
-/* ---- raids ---- */
+/* ---- counting the keepers ---- */
 
 unsigned sl_cli_count_keepers_not_lost(const struct sl_status *status)
 {
@@ -35,7 +35,7 @@ static struct sl_cli_raid_keepers summarise_keepers(const struct sl_status *stat
     return k;
 }
 
-/* ---- what to do ---- */
+/* ---- choosing the commands to suggest ---- */
 
 #define PATH_BYTES SL_SHELL_QUOTED_BYTES(SL_PATH_MAX)
 _Static_assert(SL_CLI_COMMAND_BYTES > 3 * PATH_BYTES + SL_SHELL_QUOTED_BYTES(SL_ALIAS_MAX),
@@ -47,7 +47,7 @@ struct step_sink {
     const struct sl_cli *cli;
     step_callback *on_step;
     void *ctx;
-    uint32_t distrusted; /* keepers with damage, which filling does not mend */
+    uint32_t distrusted; /* keepers with damaged data, which `keeper fill` does not repair */
     uint32_t blocked;    /* keepers at which the last repair or fill failed */
 };
 
@@ -73,7 +73,7 @@ static void suggest_command(const struct step_sink *sink, const char *command_na
 
     if (actor == NULL)
         sl_cli_format_command(sink->cli, command_name, arg, command);
-    else /* at a home of their own */
+    else /* Another person runs this command with their own home, so our --home is omitted. */
         (void)snprintf(command, sizeof command, "safelight %s%s", command_name, arg);
     sink->on_step(sink->ctx, command, actor);
 }
@@ -87,7 +87,8 @@ static bool survives_any_raid(const struct sl_status *status)
     return survives;
 }
 
-/* Whether a danger would remain after filling the keepers and carrying disks away. */
+/* Returns whether the film would still be at risk after filling the keepers and moving disks
+ * away. */
 static bool needs_new_keeper(const struct sl_status *status)
 {
     const struct sl_cli_raid_keepers keepers = summarise_keepers(status);
@@ -100,8 +101,8 @@ static bool needs_new_keeper(const struct sl_status *status)
     return needed;
 }
 
-/* What waits here is sent; who lacks something is filled while enough others have it; and where one
- * loss is still too many, there are too few places. */
+/* Suggests `send` for data in the spool, `repair` for damage, `keeper fill` for each keeper that
+ * misses data, and `keeper add` if one loss could still destroy the film. */
 static void suggest_next_steps(const struct step_sink *sink, const struct sl_status *status)
 {
     bool has_spooled_data = false;
@@ -123,7 +124,7 @@ static void suggest_next_steps(const struct step_sink *sink, const struct sl_sta
                         status->maker ? NULL : _("the administrator"));
 }
 
-/* ---- for people ---- */
+/* ---- output as text ---- */
 
 static void print_next_step(void *ctx, const char *command, const char *actor)
 {
@@ -145,7 +146,7 @@ static const char *describe_remaining_safety(const struct sl_status *status)
                : _("too few keepers have all the data; to verify them: safelight check");
 }
 
-/* Who is away may be a stick in somebody's pocket. */
+/* An unreachable keeper need not be lost: it may be a USB stick in somebody's pocket. */
 static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *status)
 {
     struct sl_cli_out *o = &c->out;
@@ -161,7 +162,7 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
             sl_cli_escape(status->keepers[i].alias).text);
         sl_cli_format_command(c, "keeper lost ", sl_shell_quoted(status->keepers[i].alias).text,
                               command);
-        if (status->can_read) /* a kit cannot say so */
+        if (status->can_read) /* A kit cannot mark a keeper as lost. */
             sl_cli_print_wrapped(o, _("    if the keeper is permanently lost: %s\n"), command);
     }
     if (status->left < status->need)
@@ -176,8 +177,9 @@ void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *status, uint32
     struct step_sink sink = { c, print_next_step, &c->out, distrusted, blocked };
     const struct sl_cli_raid_keepers keepers = summarise_keepers(status);
 
+    /* A raid is omitted if all of its keepers are already unreachable. */
     for (unsigned i = 0; i < status->raid_count; i++)
-        if ((status->raids[i].keepers & status->here) != 0) /* nobody can take what is gone */
+        if ((status->raids[i].keepers & status->here) != 0)
             sl_cli_raid_print(&c->out, &status->raids[i], &keepers);
     sl_cli_print_wrapped(&c->out,
                          status->can_read ? _("left now: %u of %u keepers, %u needed: %s\n")
@@ -188,7 +190,7 @@ void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *status, uint32
     suggest_next_steps(&sink, status);
 }
 
-/* ---- for machines ---- */
+/* ---- output as JSON ---- */
 
 static void write_next_step_json(void *ctx, const char *command, const char *actor)
 {

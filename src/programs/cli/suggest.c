@@ -7,7 +7,7 @@
 #include "base/edit_distance.h"
 #include "cli/cli.h"
 
-#define NAME_LEN_MAX 16u /* letters; no verb and no word behind one has more */
+#define NAME_LEN_MAX 16u /* No command or subcommand has a longer name. */
 
 const char *sl_cli_suggest_name(const char *typed, const char *const *names)
 {

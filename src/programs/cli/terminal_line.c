@@ -14,8 +14,8 @@
 
 #define ESCAPED_NAME_BYTES 512u
 
-/* Of the character at the start of `rest`, whose length goes to *bytes. Where the language of this
- * machine knows nothing of it, it may be a wide one. */
+/* Returns the display width of the first character, and stores its length in *bytes. A character
+ * that the locale does not know counts as two columns, because it may be wide. */
 static unsigned first_char_width(struct sl_view rest, size_t *bytes)
 {
     uint32_t code_point = sl_utf8_decode_char(rest, bytes);

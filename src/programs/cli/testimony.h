@@ -7,13 +7,14 @@
 
 #include "cli/cmd.h"
 
-struct sl_cli_testimony_args { /* its options; NULL if not given */
+/* The options of `testimony`. A string is NULL if its option was not given. */
+struct sl_cli_testimony_args {
     const char *to, *about, *out, *reader, *date, *until, *act, *affected_person, *summary,
         *spoken_with, *audience;
-    const char *roots;  /* verify */
-    const char *locker; /* page */
-    bool files;         /* export */
-    bool incomplete;    /* export */
+    const char *roots;  /* for `testimony verify` */
+    const char *locker; /* for `testimony page` */
+    bool files;         /* for `testimony export` */
+    bool incomplete;    /* for `testimony export` */
 };
 
 /* Describes a testimony with all that is known about it: as text, or as fields of an open JSON

@@ -54,7 +54,8 @@ static void print_witness_instructions(struct sl_cli *c)
         sl_cli_explain(&c->out, _("After Ctrl-D, press Enter.\n"));
 }
 
-/* Nothing of ours is left; what others keep is named. */
+/* Safelight leaves no readable copy itself, but the terminal and the input files still hold the
+ * testimony. */
 static void warn_about_plaintext_traces(struct sl_cli *c, const struct sl_record_add *job,
                                         bool typed)
 {
@@ -70,7 +71,7 @@ static void warn_about_plaintext_traces(struct sl_cli *c, const struct sl_record
                 sl_cli_escape(job->files[i]).text);
 }
 
-/* Before, not after: a statement is a confession, too, in the wrong hands. */
+/* Warns before the statement is written, because an adversary could use it as a confession. */
 static sl_rc warn_about_statement_risk(struct sl_cli *c, const char *reader, struct sl_err *err)
 {
     sl_cli_explain(
@@ -83,7 +84,7 @@ static sl_rc warn_about_statement_risk(struct sl_cli *c, const char *reader, str
         c, _("if you are silenced, may the trustees show your statement? Type yes"), err);
 }
 
-/* The first is this person's alone. */
+/* $XDG_RUNTIME_DIR is preferred, because it is private to this user. */
 const char *sl_cli_testimony_memory_dir(void)
 {
     const char *runtime_dir = getenv("XDG_RUNTIME_DIR");

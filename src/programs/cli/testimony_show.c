@@ -10,7 +10,7 @@
 #include "cli/testimony.h"
 
 #define SHORT_ID_LEN  12
-#define PREVIEW_CHARS 60u /* of a text, in a list */
+#define PREVIEW_CHARS 60u /* A list shows this many characters of each testimony. */
 
 struct day_text {
     char text[16];
@@ -37,7 +37,7 @@ static const char *describe_incident_type(const char *type_name)
     return type_name;
 }
 
-/* The beginning of a text, on one line. */
+/* Copies the beginning of a text as one line, and adds "..." if there is more. */
 static void make_text_preview(const char *text, char ret[4 * PREVIEW_CHARS + 4])
 {
     struct sl_view rest = sl_view_of(text);
@@ -110,7 +110,8 @@ static void print_review(struct sl_cli_out *o, const struct sl_record_line *test
     sl_cli_print(o, "  %s\n", describe_consent(testimony));
 }
 
-/* In a call of its own, so that nothing in the text is taken for a path. */
+/* Prints the text with the format "%s" alone, so that nothing in it is mistaken for a path and
+ * rewritten. */
 static void print_verbatim(struct sl_cli_out *o, const char *prefix, const char *text)
 {
     sl_cli_print(o, "%s", prefix);

@@ -14,8 +14,9 @@
 
 #define UNKNOWN_ANSWER  "?"
 #define SUMMARY_MAX     1000u
-/* A summons or a sentence can be in the future. A lunar year that is read as solar is 42 years
- * ahead. */
+/* Some future dates are real, such as that of a court summons or the end of a prison sentence. But
+ * a lunar Hijri year that is mistaken for a Solar Hijri year is 42 years ahead, beyond this
+ * limit. */
 #define FUTURE_DAYS_MAX (20 * 365L)
 
 struct review_form {
@@ -25,10 +26,10 @@ struct review_form {
     char date[SL_RECORD_DAY], until[SL_RECORD_DAY], last[SL_RECORD_DAY];
     char act[SL_CLI_ANSWER_BYTES], affected_person[SL_CLI_ANSWER_BYTES],
         summary[SL_CLI_ANSWER_BYTES];
-    char *summary_from_file; /* of the file that --summary names */
+    char *summary_from_file; /* content of the file that --summary names */
 };
 
-/* ---- answers ---- */
+/* ---- validating answers ---- */
 
 static bool answer_has_value(const char *typed)
 {
@@ -72,8 +73,8 @@ static sl_rc ask_optional(struct review_form *form, const char *question, const 
 
 /* ---- dates in the future ---- */
 
-/* A person at a terminal decides. A script is warned, or refused if the date is implausible.
- * *accepted is false if the person did not confirm the date. */
+/* At a terminal, asks the user whether to keep a future date. A script gets a warning, and the date
+ * is accepted only if it is plausible. */
 static sl_rc confirm_if_future_date(struct review_form *form, const char *typed, bool *accepted,
                                     struct sl_err *err)
 {
@@ -127,7 +128,7 @@ static sl_rc ask_date(struct review_form *form, const char *question, const char
     return SL_OK;
 }
 
-/* Where a month was typed its last day is known, too. */
+/* If `from` is a whole month and `to` is empty, the incident ends on the last day of that month. */
 static sl_rc set_incident_dates(struct review_form *form, const char *from, const char *to,
                                 struct sl_record_sorted *review, struct sl_err *err)
 {
@@ -181,7 +182,7 @@ static sl_rc ask_incident_type(struct review_form *form, struct sl_record_sorted
     return SL_OK;
 }
 
-/* One of several words, by its number from 1; 0 and "?" are the first. */
+/* Asks for one of `choices` by its index; "?" selects index 0. On entry, *ret is the default. */
 static sl_rc ask_choice(struct review_form *form, const char *question, const char *const *choices,
                         unsigned count, const char **ret, struct sl_err *err)
 {
@@ -222,7 +223,7 @@ static sl_rc ask_source_and_consent(struct review_form *form, struct sl_record_s
         audiences, 4, &review->may, err);
 }
 
-/* `old_audience`: what was allowed until now. */
+/* `old_audience` is the consent before this review, which gives the default answer. */
 static sl_rc ask_consent_for_files(struct review_form *form, const char *old_audience,
                                    struct sl_record_sorted *review, struct sl_err *err)
 {
@@ -252,7 +253,8 @@ static sl_rc ask_review_questions(struct review_form *form, const struct sl_reco
                         review->summary, validate_answer_length, NULL, form->summary, err));
     review->summary = form->summary;
     const char *old_audience = review->may;
-    if (strstr(old_audience, "files") != NULL) /* these have a question of their own */
+    /* Consent for the files is removed here, because a separate question asks for it. */
+    if (strstr(old_audience, "files") != NULL)
         review->may = strstr(old_audience, "court") != NULL ? "court,fund" : "fund";
     SL_TRY(ask_source_and_consent(form, review, err));
     return testimony->file_count > 0 && strstr(review->may, "fund") != NULL
@@ -260,7 +262,7 @@ static sl_rc ask_review_questions(struct review_form *form, const struct sl_reco
                : SL_OK;
 }
 
-/* ---- words ---- */
+/* ---- reviewing from options ---- */
 
 static sl_rc apply_review_options(struct review_form *form, struct sl_record_sorted *review,
                                   struct sl_err *err)

@@ -15,7 +15,8 @@ static void print_timestamp(struct sl_cli_out *o, const struct sl_record_timesta
                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
     struct sl_utc utc;
 
-    if (sl_utc_from_unix(timestamp->time, &utc)) /* check.sh prints the same line */
+    /* The check.sh script in an export prints the same line. */
+    if (sl_utc_from_unix(timestamp->time, &utc))
         sl_cli_print(o, _("  exists since %s %2u %02u:%02u:%02u %u GMT, says %s\n"),
                      MONTHS[utc.month - 1], utc.day, utc.hour, utc.minute, utc.second, utc.year,
                      timestamp->signer);

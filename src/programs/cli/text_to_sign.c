@@ -18,7 +18,7 @@ static sl_rc append_bytes(struct sl_buf *out, const char *text, size_t len, stru
     return sl_buf_put(out, (struct sl_view){ (const uint8_t *)text, len }, err);
 }
 
-/* What does not fit is cut. */
+/* Appends formatted text, and truncates it if the buffer is full. */
 SL_PRINTF(2, 3)
 static void append_text(char header[HEADER_BYTES], const char *fmt, ...)
 {
@@ -30,7 +30,8 @@ static void append_text(char header[HEADER_BYTES], const char *fmt, ...)
     va_end(ap);
 }
 
-/* VIGIL-4: a text that came just before the silence may be of whoever has that home now. */
+/* Shows how often the requester has checked in since the request. A text that arrived just before
+ * the check-ins stopped may come from someone who seized that home (VIGIL-4). */
 static void append_check_in_status(const struct sl_text_line *request, char header[HEADER_BYTES])
 {
     if (request->wait_days == 0)
@@ -60,7 +61,7 @@ static void append_check_in_status(const struct sl_text_line *request, char head
               "somebody must watch the film before you sign\n"));
 }
 
-/* Who wants it signed, and what that would make of it. */
+/* Describes who requests the signature, and what effect signing would have. */
 static void format_request_header(const struct sl_text_line *request, char ret[HEADER_BYTES])
 {
     const char *own_answer = request->said_yes  ? _("  you have signed this text\n")

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Shows the steps of `offload --unplug` as questions for a person, or as JSON lines for a screen.
- * Both answer with the same words on standard input.
+ * Shows the steps of `offload --unplug` as questions for a person, or as JSON lines for the window
+ * or the app. All of them give the same answers on standard input.
  */
 #include "cli/unplug_prompt.h"
 
@@ -105,7 +105,8 @@ static void print_step_question(struct sl_cli_out *o, const struct sl_unplug_req
     sl_cli_print_stderr(o, " ");
 }
 
-/* Enter alone is no answer: a verdict depends on each "yes". */
+/* Returns false for an invalid answer. Enter alone is invalid, because the verdict depends on each
+ * "yes". */
 static bool parse_step_answer(const char *typed, enum sl_unplug_step step,
                               struct sl_unplug_answer *ret)
 {

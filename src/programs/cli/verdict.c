@@ -14,11 +14,12 @@ void sl_cli_set_verdict_line(struct sl_cli_out *o, const struct sl_verdict_line 
 {
     o->ends_with_verdict = true;
     o->verdict_line = *cards;
-    if (o->display == SL_CLI_DISPLAY_NONE) /* else the next panel does it */
+    /* While progress is displayed, its next redraw prepares the stop messages instead. */
+    if (o->display == SL_CLI_DISPLAY_NONE)
         sl_cli_prepare_stop_messages(o, "");
 }
 
-/* One parameter a code: every terminal understands that. */
+/* Bold and colour are separate escape sequences, because every terminal understands that form. */
 struct sl_cli_verdict_text sl_cli_format_verdict_line(const struct sl_cli_out *o, bool succeeded,
                                                       bool to_stderr)
 {
@@ -71,7 +72,8 @@ sl_rc sl_cli_print_verdict_line(struct sl_cli_out *o, sl_rc rc)
     return rc;
 }
 
-/* How many verified disks must leave, so that a raid here does not take this roll. */
+/* Returns how many verified disks must be moved elsewhere, so that this roll survives a raid
+ * here. */
 static unsigned count_disks_to_move(const struct sl_verdict *v)
 {
     const unsigned local = v->proved - v->far;

@@ -12,7 +12,8 @@
 #include "base/message.h"
 #include "cli/terminal_line.h"
 
-#define CODE_WORDS       6u /* a fingerprint has more */
+/* A verification code has six words; a fingerprint has more groups than that. */
+#define CODE_WORDS       6u
 #define GROUP_DIGITS_MAX 4u
 
 static struct sl_view skip_bytes(struct sl_view text, size_t bytes)
@@ -25,7 +26,8 @@ static bool is_char_in_set(uint8_t letter, const char *set)
     return letter != '\0' && strchr(set, letter) != NULL;
 }
 
-/* Messages name these without quotes; the command ends with its line, or its part of a sentence. */
+/* Messages show these commands without quotes. A command extends to the end of its line or
+ * clause. */
 static bool starts_with_command(struct sl_view text)
 {
     static const char *const programs[] = { "safelight ", "ssh-keygen ", "ssh-keyscan ",
@@ -39,9 +41,9 @@ static bool starts_with_command(struct sl_view text)
     return false;
 }
 
-/* How long what is quoted here is, with its marks; 0: nothing is. The name of a folder may hold
- * such marks itself ('/media/makers' disk'): the last one that can end it does, before another
- * begins. */
+/* Returns the length of the quoted text at the start of `text`, with its quotes, or 0 if there is
+ * none. A folder's name may itself contain a quote ('/media/makers' disk'), so the text ends at the
+ * last closing quote before another opening quote. */
 static size_t quoted_prefix_length(struct sl_view text)
 {
     size_t len = 0;
@@ -59,7 +61,8 @@ static size_t quoted_prefix_length(struct sl_view text)
     return len;
 }
 
-/* How many bytes at the start of a line stay together: a word, a name, a command. */
+/* Returns how many bytes at the start of `line` must not be split: a word, a quoted name or a
+ * command. */
 static size_t unbreakable_prefix_length(struct sl_view line)
 {
     bool in_command = false;
@@ -171,7 +174,7 @@ static sl_rc append_line_wrapping_codes(struct sl_view line,
     return SL_OK;
 }
 
-/* One line of the text, without its end. */
+/* Appends one line without its newline, and wraps it between words. */
 static sl_rc append_wrapped_line(struct sl_view line, const struct sl_cli_wrap_layout *layout,
                                  struct sl_buf *out, struct sl_err *err)
 {
