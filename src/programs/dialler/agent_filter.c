@@ -13,7 +13,8 @@ enum {
     SSH_MSG_USERAUTH_REQUEST = 50,
 };
 enum { SSH_AGENT_RSA_SHA2_256 = 2, SSH_AGENT_RSA_SHA2_512 = 4 };
-enum { SESSION_ID_MIN = 20, SESSION_ID_MAX = 64 }; /* a hash, from SHA-1 to SHA-512 */
+/* A session id is a hash, from SHA-1 to SHA-512. */
+enum { SESSION_ID_MIN = 20, SESSION_ID_MAX = 64 };
 
 static uint32_t read_u32_be(struct sl_cur *c)
 {
@@ -42,8 +43,8 @@ static bool is_login_request(struct sl_view data, const char *user)
     const struct sl_view method = read_ssh_string(&c);
     const uint8_t has_signature = sl_cur_u8(&c);
 
-    (void)read_ssh_string(&c); /* algorithm */
-    (void)read_ssh_string(&c); /* public key or certificate */
+    (void)read_ssh_string(&c); /* Skip the algorithm's name. */
+    (void)read_ssh_string(&c); /* Skip the public key or certificate. */
     return sl_cur_done(&c) && session_id.len >= SESSION_ID_MIN &&
            session_id.len <= SESSION_ID_MAX && type == SSH_MSG_USERAUTH_REQUEST &&
            sl_view_is(account, user) && sl_view_is(service, "ssh-connection") &&
@@ -57,7 +58,7 @@ bool sl_agent_request_is_allowed(struct sl_view request, const char *user)
 
     if (type != SSH_AGENTC_SIGN_REQUEST)
         return type == SSH_AGENTC_REQUEST_IDENTITIES && sl_cur_done(&c);
-    (void)read_ssh_string(&c); /* public key */
+    (void)read_ssh_string(&c); /* Skip the public key. */
     const struct sl_view data = read_ssh_string(&c);
     const uint32_t flags = read_u32_be(&c);
     return sl_cur_done(&c) && is_login_request(data, user) &&

@@ -14,9 +14,10 @@
 #include "dialler/agent_filter.h"
 #include "sandbox/sockets.h"
 
-#define REQUESTS_MAX      8u           /* a login normally needs one list and one signature */
-#define REQUEST_BYTES_MAX (32u << 10)  /* it may contain a certificate twice */
-#define REPLY_BYTES_MAX   (256u << 10) /* as in OpenSSH and libssh */
+/* A login normally needs one request for the list of keys, and one for a signature. */
+#define REQUESTS_MAX      8u
+#define REQUEST_BYTES_MAX (32u << 10)  /* A request to sign may contain a certificate twice. */
+#define REPLY_BYTES_MAX   (256u << 10) /* OpenSSH and libssh have the same limit. */
 
 int sl_agent_connect(const char *path, struct sl_fd *agent)
 {
@@ -29,7 +30,8 @@ int sl_agent_connect(const char *path, struct sl_fd *agent)
     return 0;
 }
 
-/* *ret includes the header, and is valid until the next call. */
+/* Receives one message of the agent protocol. *ret includes the header, and is valid until the next
+ * call. */
 static bool receive_message(int from, size_t limit, struct sl_view *ret)
 {
     static uint8_t buffer[SL_AGENT_HEADER_BYTES + REPLY_BYTES_MAX];
@@ -43,7 +45,8 @@ static bool receive_message(int from, size_t limit, struct sl_view *ret)
     return true;
 }
 
-/* The agent may be asking the user for confirmation, and the login may be abandoned meanwhile. */
+/* Returns true when the agent replies, and false if `stream` closes first. The agent may be asking
+ * the user for confirmation, and the login may be abandoned meanwhile. */
 static bool wait_for_reply(int stream, int agent)
 {
     struct pollfd events[] = { { .fd = stream, .events = POLLRDHUP },

@@ -17,7 +17,8 @@
 #include "sandbox/sockets.h"
 
 #define EXEC_ERROR_SOCKET (SL_DIALLER_SOCKET + 1)
-#define INHERITED_FDS     3 /* SL_HELPER_SOCKET, SL_DIALLER_SOCKET and EXEC_ERROR_SOCKET */
+/* A child inherits SL_HELPER_SOCKET, SL_DIALLER_SOCKET and EXEC_ERROR_SOCKET. */
+#define INHERITED_FDS     3
 
 /* Moves `fds` to SL_HELPER_SOCKET and the numbers after it, and closes all later descriptors. */
 static bool keep_only_descriptors(const int fds[INHERITED_FDS])
@@ -37,13 +38,14 @@ static bool keep_only_descriptors(const int fds[INHERITED_FDS])
     return true;
 }
 
-/* Returns what fork() returns. */
+/* Forks a child that dies with the dialler and has a socket to it. Returns what fork() returns. */
 static pid_t fork_child(int helper_fd, int exec_error_fd, struct sl_dial_child *ret)
 {
     SL_AUTO_FD ours = { .fd = -1 };
     SL_AUTO_FD theirs = { .fd = -1 };
     const pid_t parent = getpid();
-    /* Descriptors in unread answers count against a limit that all the user's processes share. */
+    /* The send buffer is minimal, because descriptors in unread answers count against a limit that
+     * all the user's processes share. */
     const int min_buffer = 1;
 
     if (!sl_socket_pair(SOCK_SEQPACKET, &ours, &theirs) ||
@@ -69,7 +71,8 @@ int sl_dial_child_start_program(const struct sl_program_command *program, int he
     SL_AUTO_FD error_out = { .fd = -1 };
     int error = 0;
 
-    /* The portable folder's loader would start even if the program were missing. */
+    /* The portable build starts programs through its own dynamic loader, so execve() would succeed
+     * even if the program were missing. */
     if (access(program->path, F_OK) != 0 || !sl_socket_pair(SOCK_SEQPACKET, &error_in, &error_out))
         return errno;
     const pid_t pid = fork_child(helper_fd, error_out.fd, ret);

@@ -14,9 +14,9 @@ struct sl_dial_child {
 
 typedef void sl_dial_task(const struct sl_dial_target *target);
 
-/* These return 0 or an errno value. Apart from 0 to 2, a worker has only SL_DIALLER_SOCKET. A
- * program also has `helper_fd` as SL_HELPER_SOCKET. A worker is killed after `timeout_ms`, which is
- * above 0. */
+/* These return 0 or an errno value. Apart from descriptors 0 to 2, a worker has only
+ * SL_DIALLER_SOCKET. A program also has `helper_fd` as SL_HELPER_SOCKET. A worker is killed after
+ * `timeout_ms`, which is above 0. */
 int sl_dial_child_start_program(const struct sl_program_command *program, int helper_fd,
                                 struct sl_dial_child *ret);
 int sl_dial_child_start_worker(sl_dial_task *task, const struct sl_dial_target *target,

@@ -13,15 +13,16 @@
 #include "dialler/connect.h"
 #include "sandbox/sockets.h"
 
-enum { REPORTS, NETWORK, WORKER }; /* indexes of events */
+enum { REPORTS, NETWORK, WORKER }; /* Indexes into a client's array of poll() events. */
 
 struct sl_dial_client {
     struct sl_dial_target target;
     struct sl_fd reports;
     struct sl_dial_report last_report;
     struct sl_dial_child network, worker;
-    enum { IDLE, CONNECTING, CONNECTING_TO_AGENT, RELAYING } state; /* of the worker */
-    uint64_t login_end_ms; /* until then the agent may be requested, once */
+    enum { IDLE, CONNECTING, CONNECTING_TO_AGENT, RELAYING } state; /* what the worker is doing */
+    /* Until this time, the network process may ask for the SSH agent once. */
+    uint64_t login_end_ms;
 };
 
 static bool is_valid_target(const struct sl_dial_target *target)
@@ -60,7 +61,7 @@ void sl_dial_client_free(struct sl_dial_client *client)
     free(client);
 }
 
-/* `fd` is sent only if `error` is 0. */
+/* Sends the result of a request. The descriptor `fd` is attached only if `error` is 0. */
 static bool send_answer(int to, int error, int fd)
 {
     const struct sl_dial_answer answer = { error };
@@ -114,7 +115,7 @@ static int start_connecting(struct sl_dial_client *client, unsigned ms)
         return EPERM;
     if (ms == 0 || ms > SL_DIAL_MS_MAX)
         ms = SL_DIAL_MS_MAX;
-    (void)stop_worker(client); /* the previous connection's login is over */
+    (void)stop_worker(client); /* A new connection ends the agent relay of the previous login. */
     client->login_end_ms = 0;
     const int error =
         sl_dial_child_start_worker(connect_in_worker, &client->target, ms, &client->worker);
@@ -138,7 +139,8 @@ static int start_agent_relay(struct sl_dial_client *client)
     return error;
 }
 
-/* The main process counts independent copies by address, so it must learn of every address. */
+/* Sends the server's address to the main process. That process counts keepers at one address as a
+ * single copy, so it must learn of every address. */
 static int report_connection(struct sl_dial_client *client, int connection)
 {
     struct sl_dial_report report;

@@ -19,7 +19,8 @@ struct race {
     int error;
 };
 
-/* That this machine lacks IPv6 or IPv4 says less than any other failure. */
+/* Keeps the most useful error. One that only means that this machine has no IPv6 or no IPv4 never
+ * replaces an earlier one. */
 static void record_failure(struct race *race, int error)
 {
     if (race->error == 0 ||

@@ -13,8 +13,9 @@
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
-/* A Landlock rule follows one inode, and resolv.conf is replaced when the laptop joins another
- * network. So its folder is allowed, unless that is a top folder like /run, where cards appear. */
+/* Returns the path to allow for resolv.conf. A Landlock rule follows one inode, and the file is
+ * replaced when the laptop joins another network. So its whole folder is allowed, unless that is a
+ * top-level folder such as /run, under which cards are mounted. */
 static void find_resolver_settings(char ret[PATH_MAX])
 {
     if (realpath("/etc/resolv.conf", ret) == NULL)
@@ -28,22 +29,23 @@ bool sl_dial_restrict_files(const struct sl_program_command *network_program)
     const struct sl_program_paths *paths = &network_program->paths;
     char resolver_settings[PATH_MAX];
 
-    if (SL_SANITIZED) /* sanitizers read /proc and write logs */
+    if (SL_SANITIZED) /* Sanitizers need to read /proc and to write logs. */
         return true;
     find_resolver_settings(resolver_settings);
     const struct sl_landlock_path rules[] = {
         { .path = "/usr" },
         { .path = "/etc" },
-        { .path = "/etc/hosts" }, /* these two may be links that lead out of /etc */
+        /* hosts and nsswitch.conf may be symbolic links that lead out of /etc. */
+        { .path = "/etc/hosts" },
         { .path = "/etc/nsswitch.conf" },
         { .path = resolver_settings },
-        { .path = "/run/NetworkManager" }, /* for a resolv.conf that does not exist yet */
+        { .path = "/run/NetworkManager" }, /* NetworkManager may create resolv.conf here later. */
         { .path = paths->catalogues },
         { .path = paths->locale },
-        { .path = "/lib", .executable = true }, /* the dynamic loader is in one of these two */
+        { .path = "/lib", .executable = true }, /* The dynamic loader is in /lib or /lib64. */
         { .path = "/lib64", .executable = true },
         { .path = network_program->path, .executable = true },
-        /* The whole folder, because an upgrade replaces the program. */
+        /* The helpers' whole folder is allowed, because an upgrade replaces the program's file. */
         { .path = paths->loader[0] != '\0' ? paths->helpers : sl_installed_helpers,
           .executable = true },
     };

@@ -20,7 +20,8 @@ struct dialler {
     struct sl_program_command network_program;
     size_t count;
     struct sl_dial_client *clients[CLIENTS_MAX];
-    struct pollfd events[1 + CLIENTS_MAX * SL_DIAL_CLIENT_EVENTS]; /* the main process is first */
+    /* Element 0 is the socket to the main process. */
+    struct pollfd events[1 + CLIENTS_MAX * SL_DIAL_CLIENT_EVENTS];
 };
 
 /* Returns how many clients the limit on descriptors allows. poll() obeys that limit too. */
@@ -55,7 +56,8 @@ static void add_client(struct dialler *d, size_t capacity)
     if (first.error == 0)
         d->count++;
     sl_fd_clear(&calls);
-    /* This fails only if the socket was closed, which the next poll() shows. */
+    /* The result is ignored: sending fails only if the socket was closed, which the next poll()
+     * shows. */
     (void)sl_socket_send_packet(fds[1], &first, sizeof first, NULL, 0);
 }
 
@@ -87,7 +89,7 @@ int main(void)
     const struct sl_os *os = sl_os_real();
 
     sl_program_build_command(SL_NETWORK_PROGRAM, &d.network_program);
-    /* The working folder may be on a card, which could then not be ejected. */
+    /* Leave the working folder, which may be on a card and would prevent ejecting it. */
     const bool confined = chdir("/") == 0 && os->disable_dumps(os->self) == 0 &&
                           sl_dial_restrict_files(&d.network_program);
     const struct sl_hello hello = sl_hello_create(confined);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Resolves a host name, and keeps special names away from DNS.
+ * Resolves a host name. Names under .onion and .localhost are never sent to DNS.
  */
 #include "dialler/resolve.h"
 
@@ -36,7 +36,8 @@ static const struct addrinfo *append_next_address(const struct addrinfo *list, i
     return list->ai_next;
 }
 
-/* IPv4 and IPv6 alternate, so that a broken family causes only a short delay (RFC 8305). */
+/* Appends the host's addresses to *to. IPv4 and IPv6 alternate, so that a broken address family
+ * causes only a short delay (RFC 8305). */
 static int look_up_addresses(const char *host, unsigned port, int flags,
                              struct sl_dial_addresses *to)
 {
@@ -61,7 +62,8 @@ static int look_up_addresses(const char *host, unsigned port, int flags,
 int sl_dial_resolve(const char *host, unsigned port, struct sl_dial_addresses *ret)
 {
     *ret = (struct sl_dial_addresses){ 0 };
-    if (is_in_domain(host, "onion")) /* a query would reveal the hidden service (RFC 7686) */
+    /* A DNS query would reveal the name of the Tor onion service (RFC 7686). */
+    if (is_in_domain(host, "onion"))
         return SL_DIAL_UNKNOWN_HOST;
     if (is_in_domain(host, "localhost")) {
         const int error = look_up_addresses("127.0.0.1", port, AI_NUMERICHOST, ret);
