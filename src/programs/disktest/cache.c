@@ -10,12 +10,14 @@
 enum pass { FILL_CACHE, BUFFERED, UNBUFFERED, UNBUFFERED_AGAIN, PASS_COUNT };
 
 struct measurement {
-    uint64_t device_bytes[PASS_COUNT]; /* of the disk's count */
+    /* How far the device's counter of bytes read rose during each pass. */
+    uint64_t device_bytes[PASS_COUNT];
     bool counter_failed;
-    int error; /* errno of the read that failed, or 0 */
+    int error; /* The errno of the read that failed, or 0. */
 };
 
-/* A disk delivers only whole sectors, so a system that delivers less has used a buffer. */
+/* A disk delivers only whole sectors. If an unaligned read succeeds, the system must have used a
+ * buffer. */
 static enum sl_disktest_result check_unaligned_read_fails(const struct sl_disktest_work *work,
                                                           int fd)
 {
@@ -51,8 +53,8 @@ static sl_rc measure_read_pass(const struct sl_disktest_work *work, int fd, enum
     return SL_OK;
 }
 
-/* The count includes other programs' reads. It is evidence only if it stays still during the
- * buffered read, and rises by about the size of each unbuffered one. */
+/* The device's counter of bytes read includes other programs' reads. It is evidence only if it
+ * hardly changes during the buffered read, and rises by about the size of each unbuffered read. */
 static void evaluate_read_counters(struct sl_disktest_facts *f)
 {
     const uint64_t bytes = f->probe_bytes, noise = bytes / 4;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds out whether a disk holds footage, and so must only be read, or holds nothing, and so may be
- * pulled. Keys and kits can have any name, so every file counts as valuable.
+ * Finds out what a disk holds. A disk with footage must only be read, and only an empty disk may be
+ * unplugged during a write. Keys and kits can have any name, so every file counts as valuable.
  */
 #include <safelight/plugged.h>
 
@@ -12,7 +12,9 @@
 #include "card/camera.h"
 #include "disktest/internal.h"
 
-#define ITEMS_MAX 20000u /* a card has its first clip long before; a disk may have millions */
+/* The scan stops after this many items. A card's first clip comes much earlier, and a disk may have
+ * millions of files. */
+#define ITEMS_MAX 20000u
 
 sl_rc sl_disktest_open_folder(const struct sl_os *os, const char *folder, struct sl_fd *ret,
                               struct sl_err *err)
@@ -74,7 +76,8 @@ static sl_rc scan_file_names(struct sl *sl, struct sl_disktest_contents *content
     sl_camera_make_report(camera, &report);
     contents->has_footage = report.clips > 0 || strcmp(report.id, "unknown") != 0;
 
-    /* Space that no file accounts for may be a clip that the camera did not finish. */
+    /* Used space that belongs to no file may be a clip that the camera did not finish, so such a
+     * disk does not count as empty. */
     struct sl_card_totals totals;
     sl_card_walk_get_summary(walk, NULL, &totals);
     contents->empty =

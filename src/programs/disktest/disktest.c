@@ -11,14 +11,16 @@
 #include "base/amount.h"
 #include "disktest/internal.h"
 
-#define MARGIN_BYTES (16u << 20) /* free space for the small files and the pull test */
+/* The extra free space that the small files and the unplug test need. */
+#define MARGIN_BYTES (16u << 20)
 
 static uint64_t test_file_size(const struct sl_disktest *test)
 {
     return (test->bytes + SL_DISK_CHUNK - 1) / SL_DISK_CHUNK * SL_DISK_CHUNK;
 }
 
-/* A driver can call its file system anything, so only these names reach the report. */
+/* A driver can give its file system any name, which might identify the user. So only these known
+ * names appear in the report. */
 static const char *sanitise_file_system_name(const char *type)
 {
     static const char *const known[] = { "exfat", "vfat",  "fat",  "fat32",  "ntfs",
@@ -42,7 +44,7 @@ static bool is_virtual_device(const char *device)
     return false;
 }
 
-/* Opens the disk and describes it, without writing. */
+/* Opens the disk and records its file system, partitions and contents. Nothing is written. */
 static sl_rc inspect_disk(struct sl_disktest_work *work, char devices[SL_OS_DISK_TEXT],
                           struct sl_disktest_contents *contents, struct sl_err *err)
 {
@@ -69,7 +71,8 @@ static sl_rc inspect_disk(struct sl_disktest_work *work, char devices[SL_OS_DISK
     f->results[SL_DISK_PARTITIONS] = partitions >= 0 ? SL_DISK_PASSED : SL_DISK_UNKNOWN;
     f->partitions = partitions > 0 ? (unsigned)partitions : 0;
     f->removable = space.removable || (os->medium(os->self, fd, &medium) == 0 && medium.card);
-    if (partitions == 0 && !f->removable) /* those of a built-in disk are never listed */
+    /* The partitions of a built-in disk are never listed, so this check does not apply. */
+    if (partitions == 0 && !f->removable)
         f->results[SL_DISK_PARTITIONS] = SL_DISK_SKIPPED;
     f->lower_cache = space.has_lower_cache || space.in_memory;
     f->read_only = contents->has_footage || space.read_only;
@@ -99,7 +102,8 @@ static sl_rc test_disk_read_only(struct sl_disktest_work *work,
     return sl_disktest_check_cache_bypass(work, file.fd, size < wanted ? size : wanted, err);
 }
 
-/* The user can take long to answer, and may change the stick or copy files to it meanwhile. */
+/* The disk is inspected again after the question, because the user may swap the USB stick or copy
+ * files to it before answering. */
 static sl_rc offer_unplug_test(struct sl_disktest_work *work, char devices[SL_OS_DISK_TEXT],
                                struct sl_err *err)
 {
@@ -131,7 +135,8 @@ static sl_rc test_disk_by_writing(struct sl_disktest_work *work, struct sl_err *
     return sl_disktest_check_cache_bypass(work, file.fd, test_file_size(work->test), err);
 }
 
-/* `buffers` holds two pieces. If it is NULL, the disk is only inspected. */
+/* `buffers` has space for two chunks of SL_DISK_CHUNK bytes. If it is NULL, the disk is only
+ * inspected. */
 static sl_rc test_disk(struct sl *sl, const struct sl_disktest *test, struct sl_disktest_disk *disk,
                        uint8_t *buffers, struct sl_err *err)
 {
@@ -162,7 +167,7 @@ static sl_rc test_disk(struct sl *sl, const struct sl_disktest *test, struct sl_
     return offer_unplug_test(&work, disk->devices, err);
 }
 
-/* Each text is a list such as "sda+sdb". */
+/* Each argument is a list of device names, such as "sda+sdb". */
 static bool have_common_device(const char *one, const char *other)
 {
     for (struct sl_view ones = sl_view_of(one); ones.len > 0;) {

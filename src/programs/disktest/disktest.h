@@ -30,7 +30,7 @@ enum sl_disktest_check {
 };
 enum sl_disktest_result { SL_DISK_SKIPPED, SL_DISK_PASSED, SL_DISK_FAILED, SL_DISK_UNKNOWN };
 
-/* Everything that the report may contain. It has no room for a text from the user's machine. */
+/* Everything that the report may contain. No member can hold a text from the user's machine. */
 struct sl_disktest_facts {
     const char *file_system; /* one of our own constants */
     unsigned physical_disk;  /* from 1, equal for folders that share a disk; 0: unknown */

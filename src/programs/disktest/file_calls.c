@@ -15,7 +15,8 @@ static bool create_empty_file(const struct sl_disktest_work *work, const char *n
     return fd >= 0 && work->os->close(work->os->self, fd) == 0;
 }
 
-/* Like a keeper, this uses a hard link where the file system has no such rename. */
+/* If the file system cannot rename without replacing, this uses a hard link instead, as a folder
+ * keeper does. */
 static bool rename_no_replace(const struct sl_disktest_work *work, const char *from, const char *to)
 {
     const struct sl_os *os = work->os;
@@ -61,7 +62,8 @@ static sl_rc write_and_flush_test_file(struct sl_disktest_work *work, uint64_t b
     SL_AUTO_FD file = { os, sl_disktest_create_file(work, SL_DISK_TEST_FILE) };
     bool written = file.fd >= 0;
 
-    /* Flushing each piece keeps the progress true, and Ctrl-C prompt, on a slow stick. */
+    /* Flush each chunk, so that on a slow USB stick the progress is accurate and Ctrl-C acts
+     * quickly. */
     for (uint64_t offset = 0; written && offset < bytes; offset += SL_DISK_CHUNK) {
         SL_TRY(sl_disktest_report_progress(work, "write", offset + SL_DISK_CHUNK, bytes, err));
         written = sl_os_pwrite_all(os, file.fd, sl_disktest_make_pattern(work, offset),
@@ -84,7 +86,9 @@ static sl_rc read_back_test_file(struct sl_disktest_work *work, uint64_t bytes, 
         SL_TRY(sl_disktest_report_progress(work, "read-back", offset + SL_DISK_CHUNK, bytes, err));
         ssize_t got = work->test->probes->read_unbuffered(os, file.fd, work->buffer, SL_DISK_CHUNK,
                                                           (off_t)offset);
-        if (got < 0 && errno == ENOTSUP) /* the cache probe reports this */
+        /* Fall back to a buffered read. The test in cache.c reports that unbuffered reads are not
+         * supported. */
+        if (got < 0 && errno == ENOTSUP)
             got = sl_os_pread_all(os, file.fd, work->buffer, SL_DISK_CHUNK, (off_t)offset);
         if (got >= 0)
             errno = 0;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the files of the disk test share.
+ * Types and functions that the source files of the disk test share.
  */
 #pragma once
 
@@ -10,7 +10,7 @@
 #include "context/library_state.h"
 #include "disktest/disktest.h"
 
-#define SL_DISK_CHUNK     (1u << 20) /* read and written at a time */
+#define SL_DISK_CHUNK     (1u << 20) /* bytes read or written at a time */
 #define SL_DISK_TEST_FILE "data"
 
 /* ---- contents.c ---- */
@@ -39,8 +39,8 @@ struct sl_disktest_work { /* one disk while it is tested */
     const char *folder;
     struct sl_disktest_facts *facts;
     uint8_t *pattern, *buffer; /* SL_DISK_CHUNK aligned bytes each */
-    char name[40];             /* of the work folder; random, so it also identifies the disk */
-    struct sl_fd parent, dir;  /* both -1 while the disk is unplugged */
+    char name[40]; /* the work folder's name; it is random, so it also identifies the disk */
+    struct sl_fd parent, dir; /* both -1 while the disk is unplugged */
 };
 void sl_disktest_work_clear(struct sl_disktest_work *work); /* closes both folders */
 bool sl_disktest_create_work_dir(struct sl_disktest_work *work);
@@ -50,7 +50,7 @@ bool sl_disktest_open_work_dir(struct sl_disktest_work *work, const char *folder
 void sl_disktest_remove_work_dir(struct sl_disktest_work *work);
 /* Creates a file in the work folder, never overwriting one. Returns a descriptor, or -1. */
 int sl_disktest_create_file(const struct sl_disktest_work *work, const char *name);
-/* Returns the test data of piece `number`. No two sectors of a run are alike. */
+/* Returns the test data of chunk `number`. No two sectors of a run are alike. */
 const uint8_t *sl_disktest_make_pattern(struct sl_disktest_work *work, uint64_t number);
 /* Records a check as passed, or as failed with the current errno. Returns `passed`. */
 bool sl_disktest_record_result(struct sl_disktest_work *work, enum sl_disktest_check check,
@@ -64,7 +64,8 @@ sl_rc sl_disktest_report_progress(const struct sl_disktest_work *work, const cha
 /* Leaves SL_DISK_TEST_FILE in the work folder if SL_DISK_READ_BACK passes. */
 sl_rc sl_disktest_check_file_calls(struct sl_disktest_work *work, uint64_t bytes,
                                    struct sl_err *err);
-/* Only reads the first `bytes` of an open file. `fd` is -1 if there is no file to read. */
+/* Tests whether unbuffered reads reach the disk. It reads the first `bytes` of an open file, and
+ * writes nothing. `fd` is -1 if there is no file to read. */
 sl_rc sl_disktest_check_cache_bypass(struct sl_disktest_work *work, int fd, uint64_t bytes,
                                      struct sl_err *err);
 sl_rc sl_disktest_check_sudden_unplug(struct sl_disktest_work *work, struct sl_err *err);

@@ -13,7 +13,8 @@
 #include "base/file_system.h"
 
 #define LINE_BYTES   256u
-#define SECTOR_BYTES 512u /* the unit of the statistics, whatever the disk's own sectors are */
+/* The kernel's statistics count in units of 512 bytes, whatever the disk's sector size is. */
+#define SECTOR_BYTES 512u
 
 static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t count, off_t offset)
 {
@@ -22,7 +23,7 @@ static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t 
 
     (void)snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
     int direct = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECT | O_NOATIME, 0, 0);
-    if (direct < 0 && errno == EPERM) /* only the owner may use O_NOATIME */
+    if (direct < 0 && errno == EPERM) /* Only the file's owner may use O_NOATIME. */
         direct = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECT, 0, 0);
     if (direct < 0) {
         errno = ENOTSUP;
@@ -53,7 +54,7 @@ static bool get_device_bytes_read(const struct sl_os *os, int fd, uint64_t *ret)
     if (os->fstat(os->self, fd, &st) != 0)
         return false;
     dev_t device = st.st_dev;
-    /* Btrfs gives its files the number of no real device. */
+    /* On Btrfs, st_dev is not a real block device, so look up the device that is mounted. */
     if (major(device) == 0 && os->space(os->self, fd, &space) == 0 &&
         os->fstatat(os->self, SL_OS_CWD, space.device, &st) == 0 && S_ISBLK(st.st_mode))
         device = st.st_rdev;
@@ -63,7 +64,7 @@ static bool get_device_bytes_read(const struct sl_os *os, int fd, uint64_t *ret)
     struct sl_view rest = sl_view_of(line);
     for (unsigned column = 0; rest.len > 0;) {
         const struct sl_view number = sl_view_until(&rest, ' ');
-        if (number.len > 0 && ++column == 3) { /* sectors read */
+        if (number.len > 0 && ++column == 3) { /* The third column is the number of sectors read. */
             *ret = sl_view_number(number) * SECTOR_BYTES;
             return true;
         }
@@ -81,7 +82,8 @@ static void get_file_system_type(const struct sl_os *os, int fd, char ret[SL_DIS
     (void)snprintf(ret, SL_DISK_PROBE_TEXT, "%s", found.type);
 }
 
-/* Whoever builds a kernel can append any name to its number. */
+/* Only the version number is reported. The person who builds a kernel can append any name to it,
+ * which might identify the user. */
 static void get_system_version(const struct sl_os *os, char ret[SL_DISK_PROBE_TEXT])
 {
     char line[LINE_BYTES];

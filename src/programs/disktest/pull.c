@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The pull test: writes numbered files while the user pulls a spare stick out, and then checks that
- * every file that the system had called flushed is whole.
+ * The unplug test ("pull" in the report): writes numbered files while the user pulls out a spare
+ * USB stick. It then checks that every file that the system reported as flushed is intact.
  */
 #include <safelight/plugged.h>
 
@@ -13,8 +13,9 @@
 #include "disktest/internal.h"
 
 #define FILE_BYTES          (64u << 10)
-#define FILES_BEFORE_PROMPT 8u     /* flushed before the user is asked to pull */
-#define FILES_MAX           12000u /* fit into one folder of FAT */
+/* This many files are flushed before the user is asked to pull out the stick. */
+#define FILES_BEFORE_PROMPT 8u
+#define FILES_MAX           12000u /* This many files fit into one folder on a FAT file system. */
 #define UNPLUG_TIMEOUT_MS   60000u
 #define REPLUG_TIMEOUT_MS   180000u
 #define POLL_MS             200u
@@ -36,7 +37,8 @@ static uint64_t now_ms(const struct sl_os *os)
     return os->monotonic_ns(os->self) / 1000000u;
 }
 
-/* The order in which a keeper stores a shard: write, flush, rename, flush the folder. */
+/* Uses the same steps as a keeper that stores a shard: write, flush, rename, and flush the
+ * folder. */
 static bool store_numbered_file(struct sl_disktest_work *work, unsigned number)
 {
     const struct sl_os *os = work->os;
@@ -63,7 +65,7 @@ static bool is_file_intact(struct sl_disktest_work *work, unsigned number)
            memcmp(work->buffer, sl_disktest_make_pattern(work, number), FILE_BYTES) == 0;
 }
 
-/* Sets *interrupted if a write failed after the user was asked to pull. */
+/* Sets *interrupted if a write failed after the user was asked to pull out the stick. */
 static sl_rc write_files_until_unplugged(struct sl_disktest_work *work, bool *interrupted,
                                          struct sl_err *err)
 {
@@ -83,7 +85,8 @@ static sl_rc write_files_until_unplugged(struct sl_disktest_work *work, bool *in
         work->facts->flushed_files = number;
         if (number == FILES_BEFORE_PROMPT)
             work->test->instruct(work->test->ctx, SL_DISK_PULL_NOW);
-        /* A fast stick must not fill up before the user's hand reaches it. */
+        /* Spread the writes over time, so that a fast stick does not fill up before the user pulls
+         * it out. */
         const uint64_t due = start + (uint64_t)number * UNPLUG_TIMEOUT_MS / files, now = now_ms(os);
         if (number >= FILES_BEFORE_PROMPT && now < due)
             os->sleep_ms(os->self, (unsigned)(due - now));
@@ -101,8 +104,9 @@ static sl_rc try_open_work_dir(void *ctx, const char *root, struct sl_err *err)
     return SL_OK;
 }
 
-/* Waits until some disk has the work folder, or until none has. Afterwards the folder is open if it
- * is there. It is closed meanwhile, so that the system can unmount the stick. */
+/* Waits until some disk has the work folder or, if `present` is false, until no disk has it. On
+ * return the folder is open if it exists. It is closed during the wait, so that the system can
+ * unmount the stick. */
 static sl_rc wait_for_stick(struct sl_disktest_work *work, bool present, unsigned timeout_ms,
                             struct sl_err *err)
 {
@@ -124,7 +128,8 @@ sl_rc sl_disktest_check_sudden_unplug(struct sl_disktest_work *work, struct sl_e
 
     f->results[SL_DISK_PULL] = SL_DISK_UNKNOWN;
     SL_TRY(write_files_until_unplugged(work, &interrupted, err));
-    if (interrupted) /* until the stick is gone, its files could be read from memory */
+    /* Wait until the stick is unmounted. Before that, its files could be read from the cache. */
+    if (interrupted)
         SL_TRY(wait_for_stick(work, false, UNPLUG_TIMEOUT_MS, err));
     if (work->dir.fd >= 0) {
         sl_log(work->sl, SL_SAY_WARNING,

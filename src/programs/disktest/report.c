@@ -39,7 +39,8 @@ sl_rc sl_disktest_choose_report_path(struct sl *sl, const char *folder, char ret
     char name[40] = "disk-test.txt";
 
     SL_TRY(sl_disktest_open_folder(os, folder, &dir, err));
-    /* Clips or unreadable names in the user's own folders do not make the laptop a card. */
+    /* The contents matter only on a plugged-in disk. Clips or unreadable files in a folder of the
+     * built-in disk do not make it a camera card. */
     const bool listed = sl_disktest_scan_contents(sl, folder, dir.fd, &contents, NULL) == SL_OK;
     SL_TRY(sl_check_cancelled(sl, err));
     if (contents.plugged ? !listed || contents.has_footage : sl_card_may_contain_folder(os, dir.fd))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The one folder that the disk test writes to, its test data, and the recording of results.
+ * Creates and removes the only folder that the disk test writes to, generates the test data, and
+ * records the results.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -78,7 +79,8 @@ bool sl_disktest_record_result(struct sl_disktest_work *work, enum sl_disktest_c
 {
     work->facts->results[check] = passed ? SL_DISK_PASSED : SL_DISK_FAILED;
     work->facts->errors[check] = passed ? 0 : errno;
-    errno = 0; /* the next check may fail although each of its calls succeeds */
+    /* The next check can fail without a failed system call, and must not record this errno. */
+    errno = 0;
     return passed;
 }
 
