@@ -79,13 +79,14 @@ static void on_getattr(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
     (void)fuse_reply_attr(req, &st, CACHE_TIMEOUT_S);
 }
 
-/* ---- folders ---- */
+/* ---- listing folders ---- */
 
-struct readdir_reply { /* of names, as long as the kernel has room */
+/* Holds as many directory entries as fit in the size that the kernel asked for. */
+struct readdir_reply {
     fuse_req_t req;
     char *at;
     size_t used, capacity;
-    bool with_attributes; /* each with its attributes */
+    bool with_attributes; /* for READDIRPLUS */
 };
 
 static bool append_dir_entry(struct readdir_reply *reply, const char *name,
@@ -110,11 +111,13 @@ static bool on_folder_child(void *ctx, uint64_t number, const struct sl_look_thi
     return append_dir_entry(ctx, info->name, info, number + 3);
 }
 
-/* Offsets 1 and 2 stand behind "." and "..", which the kernel knows for itself. */
+/* Offset 1 continues the listing after ".", and offset 2 after "..". The kernel resolves those two
+ * names itself. */
 static void reply_with_listing(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off,
                                bool with_attributes)
 {
-    const struct sl_look_thing dot = { .folder = true }; /* without a number nobody remembers it */
+    /* With inode number 0, the kernel does not cache these entries. */
+    const struct sl_look_thing dot = { .folder = true };
     struct readdir_reply reply = {
         .req = req, .at = calloc(1, size), .capacity = size, .with_attributes = with_attributes
     };
@@ -156,7 +159,7 @@ static void on_opendir(fuse_req_t req, fuse_ino_t folder, struct fuse_file_info 
     (void)fuse_reply_open(req, fi);
 }
 
-/* ---- files ---- */
+/* ---- reading files ---- */
 
 static struct sl_look_pace *read_ahead_state_of(const struct fuse_file_info *fi)
 {
@@ -172,18 +175,21 @@ static void on_open(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
         (void)fuse_reply_err(req, EROFS);
         return;
     }
-    read_ahead = calloc(1, sizeof *read_ahead); /* without one nothing is read ahead */
+    /* If this allocation fails, the file is read without read-ahead. */
+    read_ahead = calloc(1, sizeof *read_ahead);
     fi->fh = (uintptr_t)read_ahead;
     fi->keep_cache = 1;
-    if (fuse_reply_open(req, fi) == -ENOENT) /* whoever opened it was interrupted */
+    /* ENOENT means that the open() call was interrupted, so no release request will free the
+     * state. */
+    if (fuse_reply_open(req, fi) == -ENOENT)
         free(read_ahead);
 }
 
-/* What the kernel asks for at most, unless it is told to ask for more. Such memory is kept: given
- * back to the system and asked for again it would cost as much as opening what stands in it. */
+/* The kernel's default limit for one read. Buffers of this size are reused, because getting fresh
+ * memory from the system would cost as much as decrypting its content. */
 #define READ_BUFFER_BYTES 131072u
 #define READ_BUFFERS      8u
-static char *buffer_pool[READ_BUFFERS]; /* atomic; each wiped */
+static char *buffer_pool[READ_BUFFERS]; /* accessed atomically; every buffer in it has been wiped */
 
 static char *acquire_read_buffer(size_t size)
 {

@@ -24,12 +24,12 @@ struct mount_state {
     const struct sl_mount *job;
     struct sl_look *reader;
     struct fuse_session *session;
-    bool loop_ended; /* atomic: nobody answers any more */
+    bool loop_ended; /* accessed atomically; libfuse no longer handles requests */
 };
 
-/* ---- libfuse's own words ---- */
+/* ---- libfuse's log messages ---- */
 
-/* the last one, while we mount: it says why it failed there alone */
+/* libfuse gives the reason for a failed mount only in its log, so the last message is kept. */
 static char last_fuse_message[200];
 
 SL_PRINTF(2, 0)
@@ -40,7 +40,7 @@ static void save_fuse_log_message(enum fuse_log_level level, const char *format,
     last_fuse_message[strcspn(last_fuse_message, "\n")] = '\0';
 }
 
-/* Threads that answer say nothing that helps anybody. */
+/* Once the mount has succeeded, libfuse's messages are of no use to the user. */
 SL_PRINTF(2, 0)
 static void discard_fuse_log_message(enum fuse_log_level level, const char *format, va_list args)
 {
@@ -49,7 +49,8 @@ static void discard_fuse_log_message(enum fuse_log_level level, const char *form
     (void)args;
 }
 
-/* Whether it can be opened shows when we mount: fusermount3 does it for whoever may not. */
+/* Checks only that /dev/fuse exists. A user who may not open it can still mount, because
+ * fusermount3 opens it for them. */
 static sl_rc check_fuse_device(const struct sl_os *os, struct sl_err *err)
 {
     struct stat st;
@@ -84,7 +85,7 @@ static sl_rc mount_fuse_session(struct mount_state *m, struct sl_err *err)
                    sl_shell_quoted(m->job->dir).text, last_fuse_message);
 }
 
-/* ---- while it lasts ---- */
+/* ---- serving requests ---- */
 
 static void run_fuse_loop(void *ctx, size_t number)
 {
@@ -92,13 +93,14 @@ static void run_fuse_loop(void *ctx, size_t number)
     struct mount_state *m = ctx;
 
     (void)number;
-    (void)!fuse_session_loop_mt(m->session, &config); /* however it ends, it is over */
+    /* The result is ignored, because the mount ends whatever stopped the loop. */
+    (void)!fuse_session_loop_mt(m->session, &config);
     __atomic_store_n(&m->loop_ended, true, __ATOMIC_RELEASE);
 }
 
-/* libfuse sees that it is to end when it is asked something: so have it asked, until it has. By
- * another program: who waits for its own answer cannot even be killed. The last question ends with
- * the mount. */
+/* libfuse notices that it must exit only when a request arrives, so this causes requests until the
+ * loop has ended. They come from another process, because a process that waits for its own file
+ * system cannot even be killed. Unmounting aborts the last request. */
 static void wake_fuse_loop_until_exit(void *ctx, size_t number)
 {
     struct mount_state *m = ctx;
@@ -151,7 +153,7 @@ static sl_rc serve_until_stopped(struct mount_state *m, struct sl_err *err)
            sl_check_cancelled(m->sl, NULL) == SL_OK)
         os->sleep_ms(os->self, CANCEL_POLL_MS);
     fuse_session_exit(m->session);
-    /* else it ends with the next question */
+    /* If this thread cannot start, the loop ends at the next request from any program. */
     (void)!sl_threads_start(1, wake_fuse_loop_until_exit, NULL, m, &wake_thread, NULL);
     sl_threads_join(loop_thread);
     fuse_session_unmount(m->session);
@@ -170,7 +172,8 @@ sl_rc sl_mount_serve(struct sl *sl, const struct sl_mount *job, struct sl_err *e
     sl_rc rc = mount_fuse_session(&m, err);
     if (rc == SL_OK) {
         rc = serve_until_stopped(&m, err);
-        fuse_session_unmount(m.session); /* nothing, where that was done */
+        /* This does nothing if the file system is already unmounted. */
+        fuse_session_unmount(m.session);
         fuse_session_destroy(m.session);
     }
     sl_look_close(m.reader);

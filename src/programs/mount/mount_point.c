@@ -15,7 +15,7 @@ static int open_folder(const struct sl_os *os, const char *dir)
     return os->open(os->self, SL_OS_CWD, dir, O_RDONLY | O_DIRECTORY, 0, 0);
 }
 
-/* Who is root may lack the first program, and needs none of its rights. */
+/* Falls back to umount, because fusermount3 may not be installed, and root does not need it. */
 static void unmount_stale_mount(const struct sl_os *os, const char *dir)
 {
     const char *const as_user[] = { "fusermount3", "-u", "-q", "-z", "--", dir, NULL };
