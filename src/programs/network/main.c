@@ -32,7 +32,7 @@ int main(void)
 
     (void)signal(SIGPIPE, SIG_IGN);
     sl_memory_tune_malloc(false);
-    /* Everything that opens a file comes before the sandbox. */
+    /* Everything that opens a file must run before the process enters its sandbox. */
     tzset();
     if (sl_crypto_init(os, NULL) != SL_OK || sl_net_init_libraries(NULL) != SL_OK ||
         !sl_hello_enter_sandbox_and_reply())

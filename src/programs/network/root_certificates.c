@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Maps the file of root certificates, so that it costs nothing unless a connection needs it.
+ * Maps the file of root certificates with mmap(), so that it uses no memory unless a connection
+ * reads it.
  */
 #include "network/root_certificates.h"
 
