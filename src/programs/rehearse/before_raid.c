@@ -18,9 +18,9 @@
 #include "rehearse/sample.h"
 #include "rehearse/story.h"
 
-#define AUDIO_FILE_BYTES 65536u /* of the one file of the other card */
+#define AUDIO_FILE_BYTES 65536u /* The size of the only file on the audio recorder's card. */
 
-/* ---- progress ---- */
+/* ---- reporting progress ---- */
 
 void sl_rehearse_start_progress(struct sl_rehearsal *r, const char *task, uint64_t bytes,
                                 uint64_t files)
@@ -34,13 +34,13 @@ sl_rc sl_rehearse_on_progress(void *ctx, uint64_t bytes, const char *path, struc
     struct sl_rehearsal *r = ctx;
 
     r->progress.done_bytes += bytes;
-    r->progress.done_files += bytes == 0; /* every file ends with a reading of nothing */
+    r->progress.done_files += bytes == 0; /* A read of zero bytes marks the end of a file. */
     r->progress.name = path;
     sl_log_progress(r->sl, &r->progress);
     return sl_check_cancelled(r->sl, err);
 }
 
-/* ---- the card ---- */
+/* ---- preparing the card ---- */
 
 static sl_rc on_sample_progress(void *ctx, uint64_t done, uint64_t total, const char *name,
                                 struct sl_err *err)
@@ -120,7 +120,7 @@ sl_rc sl_rehearse_prepare_card(struct sl_rehearsal *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the offload ---- */
+/* ---- offloading the cards ---- */
 
 static void report_verdict_reasons(const struct sl_rehearsal *r, enum sl_level level)
 {
@@ -128,13 +128,16 @@ static void report_verdict_reasons(const struct sl_rehearsal *r, enum sl_level l
         sl_log(r->sl, level, "  %s", r->verdict.reasons[i]);
 }
 
-/* Not yet safe is forgiven only where the place itself cannot prove that bytes left memory. */
+/* The verdict "do not format" fails the rehearsal, unless the work folder's file system cannot
+ * bypass its cache. No copy can be verified on such a file system. */
 static sl_rc check_offload_result(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
 {
     const struct sl_verdict *v = &r->verdict;
 
     if (rc == SL_E_UNSAFE && !r->work_dir.can_bypass_cache) {
-        r->log.expects_warnings = true; /* The story has a row for this verdict. */
+        /* Hold these warnings back, because the rehearsal's summary has its own row for this
+         * verdict. */
+        r->log.expects_warnings = true;
         sl_log(r->sl, SL_SAY_WARNING,
                _("for a real card, the verdict would be: do not format. Safelight cannot verify "
                  "that data in '%s' is on a disk and not only in memory:"),
@@ -157,7 +160,7 @@ static sl_rc check_offload_result(struct sl_rehearsal *r, sl_rc rc, struct sl_er
     return SL_OK;
 }
 
-/* A little card of another kind, for the locker that nobody will open. */
+/* Offloads a small audio card to the second locker, which stays locked for the whole rehearsal. */
 static sl_rc offload_audio_card(struct sl_rehearsal *r, struct sl_err *err)
 {
     SL_AUTO_FD dir = { r->os, -1 };
@@ -201,7 +204,7 @@ sl_rc sl_rehearse_offload(struct sl_rehearsal *r, struct sl_err *err)
     return offload_audio_card(r, err);
 }
 
-/* ---- what a raid finds ---- */
+/* ---- checking what a raider would find ---- */
 
 static sl_rc check_keeper_contents(struct sl_rehearsal *r, struct sl_err *err)
 {
@@ -223,14 +226,17 @@ static sl_rc check_keeper_contents(struct sl_rehearsal *r, struct sl_err *err)
     return SL_OK;
 }
 
-struct locker_check { /* for a key that opens a locker, where none may be */
+/* The state of a check that no person's key can unlock any locker. */
+struct locker_check {
     const struct sl_raid_keys *keys;
     unsigned locker_count, violations;
-    /* the locker before: two with one key open together */
+    /* The previous locker's public key. Two lockers must not share a key, or unlocking one would
+     * unlock both. */
     char previous_recipient[SL_AGE_RECIPIENT_TEXT];
 };
 
-/* Every key that anybody holds, held against this locker's recipient. */
+/* Counts a violation if the locker is unlocked, has the previous locker's key, or matches any
+ * private key that a person holds. */
 static sl_rc try_keys_on_locker(void *ctx, const struct sl_locker_line *line, struct sl_err *err)
 {
     struct locker_check *check = ctx;
@@ -253,7 +259,8 @@ static sl_rc try_keys_on_locker(void *ctx, const struct sl_locker_line *line, st
     return SL_OK;
 }
 
-/* The founding has wiped what opens the lockers: before anybody consents, nobody has it. */
+/* Setup erased the lockers' private keys, so nobody may be able to read footage before the trustees
+ * approve. */
 static sl_rc expect_nobody_can_unlock(struct sl_rehearsal *r, const struct sl_raid_keys *keys,
                                       struct sl_err *err)
 {
@@ -283,7 +290,8 @@ static sl_rc expect_no_keys_on_set(struct sl_rehearsal *r, struct sl_raid_keys *
     SL_TRY(sl_raid_collect_keys(r->os, r->work_dir.fd, SL_WORK_PEOPLE, keys, err));
     SL_TRY(sl_raid_search_for_keys(r->os, r->work_dir.fd, SL_WORK_PEOPLE, keys, &control_matches,
                                    err));
-    /* or the search is blind */
+    /* The search must find the keys where they are known to be. Otherwise, finding none on the
+     * laptop would prove nothing. */
     if (keys->count < SL_REHEARSE_TRUSTEES + 2 || control_matches < keys->count)
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal's key folders do not contain the expected keys"));

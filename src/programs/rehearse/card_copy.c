@@ -16,10 +16,12 @@
 #include "card/read_first.h"
 #include "rehearse/folder_tree.h"
 
-#define DEPTH_MAX   (SL_PATH_MAX / 2u + 1u) /* names of one byte */
+/* The deepest possible path consists of one-byte names, each followed by a slash. */
+#define DEPTH_MAX   (SL_PATH_MAX / 2u + 1u)
 #define CHUNK_BYTES (1u << 20)
 
-struct open_folder { /* begun and not yet left */
+/* A folder that the walk has entered and not yet left. */
+struct open_folder {
     size_t path_bytes;
     uint32_t mode, mtime_ns;
     int64_t mtime_s;
@@ -34,7 +36,7 @@ struct copier {
     struct sl_snapshot_totals totals;
     size_t depth;
     struct open_folder stack[DEPTH_MAX];
-    char path[SL_PATH_MAX + 1]; /* of the folder open[depth - 1] */
+    char path[SL_PATH_MAX + 1]; /* The path of the current folder, stack[depth - 1]. */
     struct sl_card_item item;
     uint8_t chunk[CHUNK_BYTES];
 };
@@ -54,18 +56,18 @@ static sl_rc finish_folder_copy(struct copier *c, struct sl_err *err)
     return SL_OK;
 }
 
-/* Whether the item at hand lies in the folder that was begun last. */
 static bool is_item_in_current_folder(const struct copier *c)
 {
     const struct open_folder *f = &c->stack[c->depth - 1];
 
-    if (c->depth == 1) /* "." holds everything */
+    if (c->depth == 1) /* The root folder contains every item. */
         return true;
     return c->item.path_bytes > f->path_bytes && c->item.path[f->path_bytes] == '/' &&
            memcmp(c->item.path, c->path, f->path_bytes) == 0;
 }
 
-/* The folder that the item lies in, opened, and its name there. */
+/* Opens the folder of the copy that will contain the current item, and sets *name to the last
+ * component of the item's path. */
 static sl_rc open_parent_folder(struct copier *c, int *ret, const char **name, struct sl_err *err)
 {
     char parent[SL_PATH_MAX + 1];

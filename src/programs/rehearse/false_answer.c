@@ -22,7 +22,8 @@
 #define ANSWER_BYTES     780u
 #define MARK_BYTES       512u
 #define SIGNED_BYTES     (ANSWER_BYTES - SL_SIGNATURE_BYTES)
-#define RESPONSE_OFFSET  (SIGNED_BYTES - MARK_BYTES - 32u) /* the proof's last number */
+/* The offset of the response, which is the last number in the answer's proof. */
+#define RESPONSE_OFFSET  (SIGNED_BYTES - MARK_BYTES - 32u)
 #define REQUEST_KEYS_DIR SL_WORK_PEOPLE "/%s/productions/film/asked"
 #define LIST_BATCH       16u
 #define BEGIN_LINE       "-----BEGIN SAFELIGHT ANSWER-----\n"
@@ -31,7 +32,7 @@
 #define KEY_INFO         "safelight/1 person signing key"
 #define PURPOSE          "safelight/1 answer"
 
-/* ---- files of the folder ---- */
+/* ---- files in the rehearsal's folder ---- */
 
 static sl_rc read_file(struct sl_rehearsal *r, const char *name, char ret[TEXT_MAX + 1],
                        struct sl_err *err)
@@ -74,9 +75,9 @@ static sl_rc load_person_identity(struct sl_rehearsal *r, enum sl_actor person,
     return rc;
 }
 
-/* ---- text ---- */
+/* ---- the text encoding of an answer ---- */
 
-/* The lines between the first and the last, end to end, to bytes; the checksum is left away. */
+/* Decodes the base64 between the BEGIN and END lines, and drops the checksum at its end. */
 static sl_rc decode_answer_text(const char *text, struct sl_buf *ret, struct sl_err *err)
 {
     char base64[TEXT_MAX + 1];
@@ -118,9 +119,10 @@ static sl_rc encode_answer_text(struct sl_view answer, struct sl_buf *ret, struc
     return sl_buf_put(ret, sl_view_of(END_LINE), err);
 }
 
-/* ---- who can read it ---- */
+/* ---- decrypting the answer ---- */
 
-/* With the key of one request: the editor's home keeps them, sealed to the editor. */
+/* Each request has its own key, which the editor's key folder stores encrypted to the editor. This
+ * decrypts the answer with the key in the file `name`. */
 static sl_rc decrypt_with_request_key(struct sl_rehearsal *r, const char *name,
                                       struct sl_age_identity *editor, struct sl_view encrypted,
                                       struct sl_buf *ret, struct sl_err *err)
@@ -161,7 +163,7 @@ static sl_rc decrypt_answer(struct sl_rehearsal *r, struct sl_age_identity *edit
         _("in the rehearsal, the editor cannot decrypt the trustee's answer to their request"));
 }
 
-/* ---- the lie ---- */
+/* ---- forging the answer ---- */
 
 static sl_rc sign_altered_answer(const struct sl_age_identity *trustee, struct sl_buf *answer,
                                  struct sl_err *err)

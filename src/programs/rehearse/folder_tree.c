@@ -18,7 +18,9 @@
 #define RESOLVE_FLAGS (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS)
 #define FOLDER_FLAGS  (O_RDONLY | O_DIRECTORY | O_NOFOLLOW)
 #define LIST_BATCH    16u
-#define SEGMENT_BYTES 2000u /* of a path given to one system call; the kernel takes 4095 */
+/* A long path is opened in segments of about this size, because one system call accepts at most
+ * 4095 bytes. */
+#define SEGMENT_BYTES 2000u
 
 sl_rc sl_tree_open_folder(const struct sl_os *os, int dir, const char *path, int *ret,
                           struct sl_err *err)
@@ -28,7 +30,7 @@ sl_rc sl_tree_open_folder(const struct sl_os *os, int dir, const char *path, int
 
     for (;;) {
         size_t len = strlen(path);
-        if (len > SEGMENT_BYTES) { /* a whole number of names */
+        if (len > SEGMENT_BYTES) { /* End the segment at a slash, so that no name is cut in two. */
             const char *end = strchr(path + SEGMENT_BYTES, '/');
             len = end != NULL ? (size_t)(end - path) : len;
         }
@@ -62,9 +64,10 @@ sl_rc sl_tree_create_folder(const struct sl_os *os, int dir, const char *name, s
     return SL_OK;
 }
 
-/* ---- wiping ---- */
+/* ---- removing a tree ---- */
 
-/* Remove the files of one folder; stops at the first folder in it and gives its name. */
+/* Removes the files in `folder` until it meets a subfolder, whose name it stores in `subfolder`.
+ * That name is "" if the folder is now empty. */
 static sl_rc remove_files_until_subfolder(const struct sl_os *os, int folder,
                                           char subfolder[SL_NAME_MAX + 1], struct sl_err *err)
 {
@@ -88,7 +91,7 @@ static sl_rc remove_files_until_subfolder(const struct sl_os *os, int folder,
     return SL_OK;
 }
 
-/* Leave `path` for the folder above it and remove what was left. */
+/* Removes the empty folder `path`, and shortens `path` to its parent. */
 static sl_rc remove_folder_and_ascend(const struct sl_os *os, int dir, char *path,
                                       struct sl_err *err)
 {
@@ -106,7 +109,7 @@ static sl_rc remove_folder_and_ascend(const struct sl_os *os, int dir, char *pat
 sl_rc sl_tree_remove(const struct sl_os *os, int dir, const char *name, bool keep_root,
                      struct sl_err *err)
 {
-    /* a card's path beneath folders of ours */
+    /* The buffer must hold the longest path on a card, below the rehearsal's own folders. */
     static const size_t capacity = (size_t)SL_PATH_MAX * 2;
     char path[SL_PATH_MAX * 2], subfolder[SL_NAME_MAX + 1];
     size_t root_len = strlen(name);
@@ -119,7 +122,8 @@ sl_rc sl_tree_remove(const struct sl_os *os, int dir, const char *name, bool kee
     for (;;) {
         SL_AUTO_FD folder = { os, -1 };
         SL_TRY(sl_tree_open_folder(os, dir, path, &folder.fd, err));
-        (void)os->fchmod(os->self, folder.fd, 0700); /* where it fails, the next call says so */
+        /* If the folder cannot be made writable, removing its files reports the error. */
+        (void)os->fchmod(os->self, folder.fd, 0700);
         SL_TRY(remove_files_until_subfolder(os, folder.fd, subfolder, err));
         size_t len = strlen(path);
         if (subfolder[0] != '\0') {
@@ -140,7 +144,7 @@ sl_rc sl_tree_remove(const struct sl_os *os, int dir, const char *name, bool kee
     return SL_OK;
 }
 
-/* ---- laying aside ---- */
+/* ---- copying a tree ---- */
 
 sl_rc sl_tree_copy_file_contents(const struct sl_os *os, int from, int to, struct sl_err *err)
 {
@@ -175,7 +179,7 @@ static sl_rc copy_file(const struct sl_os *os, int from_dir, int to_dir, const c
     return sl_tree_copy_file_contents(os, from.fd, to.fd, err);
 }
 
-/* The folder `from` in `from_dir` and all that is in it, as `to` in `to_dir`. */
+/* Recursively copies the folder `from` in `from_dir` to a new folder `to` in `to_dir`. */
 static sl_rc copy_folder(const struct sl_os *os, int from_dir, const char *from, int to_dir,
                          const char *to, bool link, unsigned depth, struct sl_err *err)
 {
@@ -211,7 +215,7 @@ sl_rc sl_tree_copy(const struct sl_os *os, int dir, const char *from, const char
     return copy_folder(os, dir, from, dir, to, link, 0, err);
 }
 
-/* ---- walking ---- */
+/* ---- walking a tree ---- */
 
 struct walk {
     const struct sl_os *os;

@@ -9,7 +9,7 @@
 #include "base/os.h"
 
 #define SL_TREE_DEPTH_MAX   16u        /* maximum nesting of folders in homes and keepers */
-#define SL_TREE_CHUNK_BYTES (1u << 20) /* read and written at a time */
+#define SL_TREE_CHUNK_BYTES (1u << 20) /* bytes read or written at a time */
 
 /* Open the folder `path` under `dir`, never following a symlink. The path may be longer than one
  * system call accepts. The caller closes the descriptor. SL_E_MISSING: it does not exist. */

@@ -116,7 +116,8 @@ sl_rc sl_rehearse_remove_work_dir(struct sl_rehearsal *r, struct sl_err *err);
 /* Path of a name in the folder. */
 struct sl_work_path sl_rehearse_work_path(const struct sl_rehearsal *r, const char *name);
 
-/* before_raid.c */
+/* before_raid.c: prepare the card, offload it, and check that no keeper, laptop or single person
+ * can read it. */
 sl_rc sl_rehearse_prepare_card(struct sl_rehearsal *r, struct sl_err *err);
 sl_rc sl_rehearse_offload(struct sl_rehearsal *r, struct sl_err *err);
 sl_rc sl_rehearse_check_secrecy(struct sl_rehearsal *r, struct sl_err *err);
@@ -162,7 +163,7 @@ const char *sl_rehearse_format_size(uint64_t bytes, char ret[32]);
 sl_rc sl_rehearse_export_signers(struct sl_rehearsal *r, struct sl_err *err);
 sl_rc sl_rehearse_release_film(struct sl_rehearsal *r, struct sl_err *err);
 
-/* Progress reporting for passes over the card's bytes. `who` is the rehearsal. */
+/* Progress reporting for passes over the card's bytes. `ctx` is the rehearsal. */
 void sl_rehearse_start_progress(struct sl_rehearsal *r, const char *task, uint64_t bytes,
                                 uint64_t files);
 sl_rc sl_rehearse_on_progress(void *ctx, uint64_t bytes, const char *path, struct sl_err *err);

@@ -17,9 +17,10 @@
 #include "rehearse/raid_tools.h"
 
 #define IDENTITY_PREFIX "AGE-SECRET-KEY-"
-#define IDENTITY_CHARS  74u /* without NUL */
+#define IDENTITY_CHARS  74u /* The length of an age identity as text, without the final NUL. */
 #define HEX_CHARS       64u
-#define FILE_BYTES_MAX  (16u << 20) /* the largest file of a home that is read for keys */
+/* Keys are not collected from files that are larger than this. */
+#define FILE_BYTES_MAX  (16u << 20)
 #define OVERLAP         (IDENTITY_CHARS - 1u)
 
 void sl_raid_keys_clear(struct sl_raid_keys *keys)
@@ -27,7 +28,8 @@ void sl_raid_keys_clear(struct sl_raid_keys *keys)
     sl_wipe(keys, sizeof *keys);
 }
 
-/* Read a whole small file; the caller wipes and frees. Empty for one that is too large. */
+/* Reads a whole file into memory, which the caller must wipe and free. A file larger than
+ * FILE_BYTES_MAX is treated as empty. */
 static sl_rc read_small_file(const struct sl_os *os, const struct sl_tree_file *file, uint8_t **ret,
                              size_t *ret_bytes, struct sl_err *err)
 {
@@ -49,7 +51,7 @@ static sl_rc read_small_file(const struct sl_os *os, const struct sl_tree_file *
     return SL_OK;
 }
 
-/* ---- collecting ---- */
+/* ---- collecting the keys ---- */
 
 struct key_collector {
     const struct sl_os *os;
@@ -111,9 +113,10 @@ sl_rc sl_raid_collect_keys(const struct sl_os *os, int dir, const char *name,
     return sl_tree_walk(os, dir, name, collect_keys_from_file, &c, err);
 }
 
-/* ---- seeking ---- */
+/* ---- searching files for the keys ---- */
 
-struct key_encoding { /* one key as it could have been written */
+/* One form in which a key could appear in a file: Bech32, hex or raw bytes. */
+struct key_encoding {
     size_t len;
     uint8_t bytes[IDENTITY_CHARS];
 };
@@ -123,9 +126,10 @@ enum { ENCODINGS_PER_KEY = 5 };
 struct key_search {
     const struct sl_os *os;
     size_t count;
-    struct key_encoding *patterns; /* SPELLINGS for each key */
+    /* The byte strings to search for: ENCODINGS_PER_KEY for each key. */
+    struct key_encoding *patterns;
     uint64_t matches;
-    uint8_t *chunk; /* SL_TREE_CHUNK_BYTES + OVERLAP */
+    uint8_t *chunk; /* A read buffer of SL_TREE_CHUNK_BYTES + OVERLAP bytes. */
 };
 
 static void copy_with_case(struct key_encoding *to, const char *text, size_t len, bool upper)
@@ -169,7 +173,8 @@ static sl_rc search_file_for_keys(void *ctx, const struct sl_tree_file *file, st
         if (got < 0)
             return sl_fail_errno(err, _("cannot read '%s'"), file->name);
         size_t len = overlap + (size_t)got;
-        for (size_t i = 0; i < s->count; i++) /* one found twice across two pieces counts twice */
+        /* A key that is in the overlap of two chunks is counted twice. */
+        for (size_t i = 0; i < s->count; i++)
             s->matches += memmem(s->chunk, len, s->patterns[i].bytes, s->patterns[i].len) != NULL;
         if (got == 0)
             return SL_OK;

@@ -17,9 +17,10 @@ static void format_keeper_path(unsigned number, char ret[64])
     (void)snprintf(ret, 64, SL_WORK_KEEPERS "/%u", number);
 }
 
-/* ---- the raid ---- */
+/* ---- simulating a raid ---- */
 
-/* The first keeper is carried off, folder and all; the second has its disk formatted. */
+/* The first keeper's folder is removed, as if its disk were seized. The second keeper's folder is
+ * only emptied, as if its disk were formatted. */
 static sl_rc wipe_keepers(struct sl_rehearsal *r, const struct sl_raid *raid, struct sl_err *err)
 {
     char name[64];
@@ -43,7 +44,8 @@ static sl_rc replace_folder(struct sl_rehearsal *r, const char *from, const char
     return SL_OK;
 }
 
-/* The liar gets bytes of its own first: what it alters must be altered nowhere else. */
+/* The keeper's files may be hard links, so they are replaced by real copies first. Otherwise the
+ * tampering would alter other files too. */
 static sl_rc tamper_with_keeper(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_err *err)
 {
     char name[64];
@@ -97,7 +99,7 @@ static sl_rc simulate_raid(struct sl_rehearsal *r, struct sl_raid *raid, struct 
     return SL_OK;
 }
 
-/* ---- the way back ---- */
+/* ---- restoring the footage after a raid ---- */
 
 static void report_unlock(struct sl_rehearsal *r, const struct sl_raid *raid)
 {
@@ -151,9 +153,10 @@ static sl_rc unlock_restore_and_compare(struct sl_rehearsal *r, struct sl_raid *
     return SL_OK;
 }
 
-/* ---- the world as it was after the offload ---- */
+/* ---- saving and restoring the state after the offload ---- */
 
-/* Keepers, and the homes that no raid reaches: what trustees saw must not be newer than they. */
+/* Saves the keepers together with the people's key folders. Both must be rolled back together, or
+ * the trustees would remember journal entries that no keeper has. */
 static sl_rc save_pre_raid_state(struct sl_rehearsal *r, struct sl_err *err)
 {
     SL_TRY(sl_tree_copy(r->os, r->work_dir.fd, SL_WORK_KEEPERS, SL_WORK_SAVED_KEEPERS,
@@ -177,7 +180,8 @@ sl_rc sl_rehearse_run_raids(struct sl_rehearsal *r, struct sl_err *err)
                                      .approvers = { SL_ACTOR_CY, SL_ACTOR_ANA },
                                      .false_trustee = SL_ACTOR_BO,
                                      .uses_files = true };
-    /* What is wiped here was copied by who took it. */
+    /* The raids erase the administrator's key folder. Keep the raiders' copy of it, which release.c
+     * uses for the forced withdrawal. */
     SL_TRY(sl_tree_copy(r->os, r->work_dir.fd, SL_WORK_ADMIN, SL_WORK_SEIZED, false, err));
     for (unsigned i = 0; i < SL_REHEARSE_ROUNDS; i++) {
         if (i > 0)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Inspects a keeper's disk, and alters its objects so that it lies. It relies only on the permanent
- * fact that objects have two sizes.
+ * Inspects a keeper's disk, and alters its objects to simulate a dishonest keeper. It relies only
+ * on a permanent rule of the format: every object has one of two sizes.
  */
 #include "rehearse/raid_tools.h"
 
@@ -14,7 +14,7 @@
 #include "base/message.h"
 #include "rehearse/folder_tree.h"
 
-/* ---- what is seen ---- */
+/* ---- inspecting a keeper ---- */
 
 static sl_rc count_object_by_size(void *ctx, const struct sl_tree_file *file, struct sl_err *err)
 {
@@ -49,7 +49,7 @@ sl_rc sl_raid_inspect_keeper(const struct sl_os *os, int dir, const char *name,
     return SL_OK;
 }
 
-/* ---- lying ---- */
+/* ---- tampering with a keeper ---- */
 
 enum alteration {
     ALTER_FLIP_BIT,
@@ -61,9 +61,10 @@ enum alteration {
 
 struct tamper_state {
     const struct sl_os *os;
-    int keeper_dir; /* the keeper's folder */
+    int keeper_dir;
     struct sl_raid_tampering counts;
-    char last_intact[2][SL_PATH_MAX]; /* the last object of each kind that stayed as it was */
+    /* The paths of the last stored entry [0] and the last shard [1] that were left unaltered. */
+    char last_intact[2][SL_PATH_MAX];
 };
 
 static sl_rc flip_random_bit(struct tamper_state *state, int fd, uint64_t bytes, struct sl_err *err)
@@ -82,7 +83,8 @@ static sl_rc flip_random_bit(struct tamper_state *state, int fd, uint64_t bytes,
     return SL_OK;
 }
 
-/* Write the bytes of the object `from` over the one at hand: right bytes, in the wrong place. */
+/* Overwrites the open file with the object `from`, so that the keeper has valid data under the
+ * wrong name. */
 static sl_rc overwrite_with_other_object(struct tamper_state *state, int fd, const char *from,
                                          uint64_t bytes, struct sl_err *err)
 {
@@ -92,7 +94,7 @@ static sl_rc overwrite_with_other_object(struct tamper_state *state, int fd, con
 
     (void)snprintf(path, sizeof path, "%s", from);
     char *slash = strrchr(path, '/');
-    assert(slash != NULL); /* objects lie in folders */
+    assert(slash != NULL); /* A keeper stores every object in a subfolder. */
     *slash = '\0';
     SL_TRY(sl_tree_open_folder(state->os, state->keeper_dir, path, &folder.fd, err));
     other.fd = state->os->open(state->os->self, folder.fd, slash + 1, O_RDONLY | O_NOFOLLOW, 0, 0);
@@ -126,7 +128,8 @@ static sl_rc alter_object(struct tamper_state *state, const struct sl_tree_file 
     fd.fd = state->os->open(state->os->self, file->dir, file->name, O_RDWR | O_NOFOLLOW, 0, 0);
     if (fd.fd < 0 || state->os->fstat(state->os->self, fd.fd, &st) != 0)
         return sl_fail_errno(err, _("a keeper's file cannot be altered to simulate tampering"));
-    if (st.st_nlink != 1) /* the offload must stay as it was for whoever looks at it again */
+    /* Another hard link belongs to a saved copy of the offload, which must stay unaltered. */
+    if (st.st_nlink != 1)
         return sl_fail(err, SL_E_SYSTEM,
                        _("the rehearsal cannot simulate tampering: a keeper's file has another "
                          "hard link, so altering it would alter another file too"));

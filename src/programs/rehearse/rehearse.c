@@ -11,7 +11,8 @@
 #include "rehearse/internal.h"
 #include "rehearse/story.h"
 
-/* People's programs talk of every six words and every keeper that is away: detail here. */
+/* The simulated people's commands report every verification code and every unreachable keeper. The
+ * rehearsal passes those messages on only as details. */
 static void forward_message_as_detail(void *ctx, enum sl_level level, const char *text)
 {
     (void)level;
@@ -37,7 +38,8 @@ static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* Whoever asked to keep it, or has a failure to look at, finds everything where it was. */
+/* The folder remains if the user gave --keep, or if the rehearsal failed, so that the failure can
+ * be examined. */
 static sl_rc remove_or_keep_work_dir(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
 {
     bool failed = rc != SL_OK && rc != SL_E_CANCELLED;

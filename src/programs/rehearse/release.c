@@ -16,7 +16,7 @@
 #include "rehearse/internal.h"
 #include "rehearse/story.h"
 
-/* read several times over: a larger clip takes too long */
+/* The film is read several times, so a larger clip would take too long. */
 #define FILM_BYTES_MAX        (UINT64_C(64) << 20)
 #define FESTIVAL_SIGNERS_FILE SL_WORK_FESTIVAL "/VOICE.txt"
 #define WITHDRAWAL_TEXT       _("I withdraw my film. Please do not show it.")
@@ -39,9 +39,10 @@ sl_rc sl_rehearse_export_signers(struct sl_rehearsal *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the film ---- */
+/* ---- making the sample film ---- */
 
-/* The largest file that is read quickly; where all are larger, the smallest. */
+/* Prefers the largest file of at most FILM_BYTES_MAX bytes. If all files are larger, it prefers the
+ * smallest. */
 static bool is_better_film_clip(const struct sl_card_item *candidate,
                                 const struct sl_card_item *best)
 {
@@ -76,7 +77,7 @@ static sl_rc choose_film_clip(struct sl_card *restored, struct sl_card_item *ret
                          _("the rehearsal has no restored footage to release as a film"));
 }
 
-/* A clip that came back stands for the finished film. */
+/* One of the restored clips serves as the finished film. */
 static sl_rc copy_clip_as_film(struct sl_rehearsal *r, struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
@@ -95,7 +96,7 @@ static sl_rc copy_clip_as_film(struct sl_rehearsal *r, struct sl_err *err)
     return sl_tree_copy_file_contents(r->os, from.fd, to.fd, err);
 }
 
-/* ---- who signs ---- */
+/* ---- signing the release and the withdrawal ---- */
 
 static sl_rc sign_as_trustee(struct sl_rehearsal *r, enum sl_actor person,
                              const struct sl_said_letter *text, struct sl_err *err)
@@ -108,7 +109,8 @@ static sl_rc sign_as_trustee(struct sl_rehearsal *r, enum sl_actor person,
     return sl_note(err, rc, _("trustee '%s' signs"), sl_rehearse_alias(person));
 }
 
-/* `rc` of a text that waits for signatures: so many are there, and no more. */
+/* `rc` and `cause` are the result of collecting signatures. Succeeds only if the text has exactly
+ * `signers` signatures, and still waits for more. */
 static sl_rc expect_too_few_signatures(sl_rc rc, const struct sl_said_letter *text,
                                        unsigned signers, const struct sl_err *cause,
                                        struct sl_err *err)
@@ -129,7 +131,8 @@ static sl_rc release_with_two_signatures(struct sl_rehearsal *r, const char *fil
     struct sl_release_made made;
     struct sl_err cause = { 0 };
 
-    /* Nothing goes out of here: a card of one's own may hold the word "editor". */
+    /* `although` allows files that reveal a member's name, because the user's own card may contain
+     * the word "editor". This release never leaves the machine. */
     const struct sl_release_make job = { .at = r->at[SL_ACTOR_EDITOR],
                                          .folder = film_dir,
                                          .film = "The Night",
@@ -145,7 +148,8 @@ static sl_rc release_with_two_signatures(struct sl_rehearsal *r, const char *fil
     return sl_note(err, rc, _("releasing the film"));
 }
 
-/* The raiders have the maker's home: they make its owner write, and a trustee sign. */
+/* The raiders have the administrator's key folder. They force its owner to write a withdrawal and
+ * one trustee to sign it, which must not be enough. */
 static sl_rc simulate_forced_withdrawal(struct sl_rehearsal *r, const char *film_dir,
                                         struct sl_err *err)
 {
@@ -165,9 +169,10 @@ static sl_rc simulate_forced_withdrawal(struct sl_rehearsal *r, const char *film
     return expect_too_few_signatures(rc, &letter, 1, &cause, err);
 }
 
-/* ---- the festival ---- */
+/* ---- the festival verifies the release ---- */
 
-/* It has no home and no keeper: the film's folder, and the voice that it was given. */
+/* The festival has no key folder and no keeper. It uses only the film's folder and the signers file
+ * that it received earlier. */
 static sl_rc verify_release_as_festival(struct sl_rehearsal *r, const char *film_dir,
                                         struct sl_release_checked *ret, struct sl_err *err)
 {

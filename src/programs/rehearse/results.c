@@ -35,7 +35,7 @@ static uint64_t mb_per_s(uint64_t bytes, uint64_t ms)
     return bytes / 1000 / (ms > 0 ? ms : 1);
 }
 
-/* ---- judging ---- */
+/* ---- checking the results ---- */
 
 static const struct sl_keeper_report *find_keeper_report(const struct sl_restored *restored,
                                                          unsigned keeper)
@@ -49,8 +49,9 @@ static const struct sl_keeper_report *find_keeper_report(const struct sl_restore
     return NULL;
 }
 
-/* Whether the restore says of this keeper what was done to it: a liar lied, a wiped one was away or
- * lacks things, and of the others nothing is said. */
+/* Returns true if the restore's report matches what the raid did to this keeper. An altered keeper
+ * must be reported as lying, an erased one as unreachable or missing data, and any other as
+ * intact. */
 static bool is_keeper_reported_correctly(const struct sl_raid *raid, unsigned keeper)
 {
     const struct sl_keeper_report *k = find_keeper_report(&raid->restored, keeper);
@@ -71,9 +72,10 @@ bool sl_rehearse_tampering_detected(const struct sl_raid *raid)
     return is_keeper_reported_correctly(raid, raid->tampered_keeper);
 }
 
-#define TABLE_BYTES 900u /* of one message */
+#define TABLE_BYTES 900u /* A table must fit into one message. */
 
-struct table { /* lines, told together */
+/* Lines of text that are reported together as one message. */
+struct table {
     char text[TABLE_BYTES];
 };
 
@@ -123,7 +125,7 @@ static void collect_raid_faults(const struct sl_rehearsal *r, const struct sl_ra
     }
 }
 
-/* ---- telling ---- */
+/* ---- printing the results ---- */
 
 static void append_tampering_row(struct table *t, const struct sl_raid *raid)
 {

@@ -16,11 +16,13 @@
 #include "base/user_paths.h"
 #include "rehearse/folder_tree.h"
 
-#define OTHER_FILES_BYTES (64u << 20) /* everything but the big clip, rounded up generously */
+/* A generous upper bound for the size of all files except the large clip. */
+#define OTHER_FILES_BYTES (64u << 20)
 #define CHUNK_BYTES       (1u << 20)
 #define ARGS_MAX          40u
-#define BOX_HEADER_BYTES  16u        /* of an ISO box with a 64-bit size: size 1, kind, size */
-#define FIRST_MTIME       1762948800 /* 2025-11-12, a shooting day like any other */
+/* The header of an MP4 box with a 64-bit size: the marker 1, the box type, and the size. */
+#define BOX_HEADER_BYTES  16u
+#define FIRST_MTIME       1762948800 /* An arbitrary shooting day, 2025-11-12. */
 
 static const char *const FOLDERS[] = {
     "AVF_INFO",
@@ -48,7 +50,8 @@ enum { FOLDER_COUNT = sizeof FOLDERS / sizeof *FOLDERS };
 
 struct clip {
     const char *path;
-    const char *video, *audio; /* ffmpeg's generators; NULL: none */
+    /* The ffmpeg sources that generate the tracks, or NULL for no such track. */
+    const char *video, *audio;
     const char *args[14];
 };
 
@@ -103,13 +106,14 @@ static const struct sidecar SIDECARS[] = {
     { "XDROOT/Clip/A001C001_251112M01.XML", "<NonRealTimeMeta/>\n" },
     { "XDROOT/Clip/A002C001_251112M01.XML", "<NonRealTimeMeta/>\n" },
     { "XDROOT/DISCMETA.XML", "<DiscMeta/>\n" },
-    { "XDROOT/Edit/E0001E01.SMI", "" }, /* no bytes at all */
+    { "XDROOT/Edit/E0001E01.SMI", "" }, /* an empty file */
     { "AVF_INFO/AVIN0001.INP", "AVIN\n" },
     { "A003R1/.A003R1.sidecar", "{\"reel\":\"A003R1\"}\n" },
 };
 enum { SIDECAR_COUNT = sizeof SIDECARS / sizeof *SIDECARS };
 
-struct unusual_metadata { /* times and modes that are not like the others' */
+/* A file or folder that gets an unusual time or mode, to test that both are restored. */
+struct unusual_metadata {
     const char *path;
     mode_t mode;
     int64_t mtime_s;
@@ -117,10 +121,10 @@ struct unusual_metadata { /* times and modes that are not like the others' */
 };
 
 static const struct unusual_metadata UNUSUAL_METADATA[] = {
-    { "SOUND/A101/A101_1.WAV", 0640, 315532801, 987654321 }, /* 1980: a clock never set */
-    { "A003R1/نمای دور ۲.MOV", 0755, -2, 7 },                /* before 1970 */
-    { "XDROOT/DISCMETA.XML", 0444, 4102444800, 999999999 },  /* 2100, read-only */
-    { "PRIVATE/M4ROOT/GENERAL", 0555, 315532800, 0 },        /* the empty folder */
+    { "SOUND/A101/A101_1.WAV", 0640, 315532801, 987654321 }, /* 1980: the clock was never set */
+    { "A003R1/نمای دور ۲.MOV", 0755, -2, 7 },                /* a time before 1970 */
+    { "XDROOT/DISCMETA.XML", 0444, 4102444800, 999999999 },  /* read-only, in the year 2100 */
+    { "PRIVATE/M4ROOT/GENERAL", 0555, 315532800, 0 },        /* an empty, read-only folder */
     { "XDROOT/Take", 0700, FIRST_MTIME, 1 },
 };
 
@@ -129,7 +133,7 @@ uint64_t sl_sample_max_card_size(unsigned clip_mb)
     return OTHER_FILES_BYTES + ((uint64_t)clip_mb << 20);
 }
 
-/* ---- clips ---- */
+/* ---- generating the files ---- */
 
 static size_t append_args(const char **argv, size_t count, const char *const *more)
 {
@@ -185,7 +189,6 @@ struct filler {
     void *ctx;
 };
 
-/* Draw `bytes` random bytes into the file from offset `offset` on. */
 static sl_rc write_random_bytes(const struct filler *f, int fd, off_t offset, uint64_t bytes,
                                 struct sl_err *err)
 {
@@ -204,8 +207,8 @@ static sl_rc write_random_bytes(const struct filler *f, int fd, off_t offset, ui
     return rc;
 }
 
-/* Make the clip as long as asked: a box of kind "free" after the film, which every player skips,
- * filled with what nothing compresses. */
+/* Extends the large clip to `bytes` by appending an MP4 box of type "free", which every player
+ * skips. The box holds random data, so that it cannot be compressed. */
 static sl_rc pad_large_clip(const struct filler *f, int dir, uint64_t bytes, struct sl_err *err)
 {
     SL_AUTO_FD fd = { f->os, -1 };
@@ -226,7 +229,8 @@ static sl_rc pad_large_clip(const struct filler *f, int dir, uint64_t bytes, str
     return write_random_bytes(f, fd.fd, (off_t)padding_start, bytes - padding_start, err);
 }
 
-/* For Windows, which has no ffmpeg. The rehearsal compares bytes, and plays nothing. */
+/* Windows has no ffmpeg, so a clip there is random data. That is enough, because the rehearsal only
+ * compares bytes and plays nothing. */
 static sl_rc make_random_clip(const struct sl_os *os, int dir, const struct clip *clip,
                               struct sl_err *err)
 {
@@ -248,7 +252,7 @@ static sl_rc write_sidecar(const struct sl_os *os, int dir, const struct sidecar
     return SL_OK;
 }
 
-/* ---- times and modes ---- */
+/* ---- setting times and modes ---- */
 
 static sl_rc set_time_and_mode(const struct sl_os *os, int dir, const char *path, size_t number,
                                bool is_folder, struct sl_err *err)
@@ -290,8 +294,8 @@ sl_rc sl_sample_create_card(const struct sl_os *os, int dir, const char *path, u
     for (size_t i = 0; i < SIDECAR_COUNT; i++)
         SL_TRY(write_sidecar(os, dir, &SIDECARS[i], err));
 
-    /* Times and modes, when nothing is written any more: first of what lies inside a folder, since
-     * that changes the folder's time. */
+    /* Set times and modes last, and a folder's contents before the folder, because writing in a
+     * folder changes its time. */
     for (size_t i = 0; i < CLIP_COUNT; i++)
         SL_TRY(set_time_and_mode(os, dir, CLIPS[i].path, number++, false, err));
     for (size_t i = 0; i < SIDECAR_COUNT; i++)

@@ -16,7 +16,8 @@
 
 #define SPEC_BYTES (SL_PATH_MAX + 64u)
 
-struct contact_codes { /* six words of each card, as its owner reads them */
+/* The verification code of each person's contact file, as its owner sees it. */
+struct contact_codes {
     char codes[SL_ACTOR_COUNT][SL_WORDS_TEXT];
 };
 
@@ -55,7 +56,7 @@ static struct sl_work_path mail_file_path(const struct sl_rehearsal *r, enum sl_
     return sl_rehearse_work_path(r, name);
 }
 
-/* ---- places and cards ---- */
+/* ---- creating folders and contact files ---- */
 
 static sl_rc make_folders(struct sl_rehearsal *r, struct sl_err *err)
 {
@@ -88,7 +89,7 @@ static sl_rc create_contact_files(struct sl_rehearsal *r, struct contact_codes *
     return SL_OK;
 }
 
-/* Two people read six words aloud to each other. */
+/* Simulates two people who compare a verification code aloud. */
 static sl_rc require_same_code(const char *code, const char *other_code, enum sl_actor person,
                                struct sl_err *err)
 {
@@ -99,7 +100,7 @@ static sl_rc require_same_code(const char *code, const char *other_code, enum sl
                    sl_rehearse_alias(person));
 }
 
-/* ---- the founding ---- */
+/* ---- creating the production ---- */
 
 static sl_rc create_production(struct sl_rehearsal *r, struct sl_init_done *result,
                                struct sl_err *err)
@@ -164,7 +165,7 @@ static sl_rc accept_invitation(struct sl_rehearsal *r, enum sl_actor person,
     return require_same_code(expected_code, accepted.words, person, err);
 }
 
-/* ---- the kit ---- */
+/* ---- making the kit ---- */
 
 static sl_rc make_kit(struct sl_rehearsal *r, struct sl_kit_made *made, struct sl_err *err)
 {
@@ -182,7 +183,8 @@ static sl_rc make_kit(struct sl_rehearsal *r, struct sl_kit_made *made, struct s
     return sl_kit_make_one(r->quiet, &job, made, err);
 }
 
-/* A kit that is made too early would seal footage to a key that perhaps nobody holds. */
+/* A kit that is made before a quorum of trustees has accepted would encrypt footage to a key that
+ * perhaps nobody holds. */
 static sl_rc expect_kit_refused(struct sl_rehearsal *r, unsigned accepted, struct sl_err *err)
 {
     struct sl_kit_made made;
@@ -212,7 +214,7 @@ static sl_rc expect_kit_created(struct sl_rehearsal *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the act ---- */
+/* ---- the whole setup ---- */
 
 sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err)
 {
@@ -230,7 +232,8 @@ sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err)
              "keepers are in different places"),
            SL_REHEARSE_KEEPERS, SL_REHEARSE_NEED);
 
-    /* The trustees accept one after the other; the kit waits for them. */
+    /* The trustees accept one after the other. The kit must be refused until a quorum has
+     * accepted. */
     if (result.invited != SL_REHEARSE_TRUSTEES)
         return sl_fail(err, SL_E_BROKEN, _("the rehearsal wrote %u invitations, but expected %u"),
                        result.invited, SL_REHEARSE_TRUSTEES);
@@ -240,7 +243,7 @@ sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err)
         SL_TRY(require_same_code(result.invitations[i].card_words, contacts.codes[person], person,
                                  err));
         SL_TRY(accept_invitation(r, person, result.invitations[i].words, err));
-        if (i + 2 == SL_REHEARSE_QUORUM) /* all but one */
+        if (i + 2 == SL_REHEARSE_QUORUM) /* The quorum still lacks exactly one acceptance. */
             SL_TRY(expect_kit_refused(r, i + 1, err));
     }
     SL_TRY(invite_editor(r, &contacts, &editor, err));

@@ -19,10 +19,11 @@
 #include "card/read_first.h"
 #include "crypto/derive.h"
 
-/* ---- the file of facts: one record a thing. The same run writes and reads it: no version ---- */
+/* The snapshot file has one record for each file or folder. It needs no format version, because the
+ * same run writes and reads it. */
 
 struct sl_snapshot_record {
-    uint8_t type; /* 'f' or 'd' */
+    uint8_t type; /* 'f' for a file, 'd' for a folder */
     uint32_t mode, mtime_ns;
     int64_t mtime_s;
     uint64_t size;
@@ -32,14 +33,16 @@ struct sl_snapshot_record {
 };
 
 #define RECORD_HEADER_BYTES                                                                        \
-    (1u + 4u + 8u + 4u + 8u + SL_SHA256_BYTES + 2u) /* of a record, before its path */
-#define BUFFER_BYTES (256u << 10)                   /* of the file in memory */
+    (1u + 4u + 8u + 4u + 8u + SL_SHA256_BYTES + 2u) /* a record's size without its path */
+#define BUFFER_BYTES (256u << 10)
 
-struct sl_snapshot_file { /* being written, or being read */
+/* A buffered snapshot file, open either for writing or for reading. */
+struct sl_snapshot_file {
     const struct sl_os *os;
     int fd;
-    off_t offset;         /* in the file, of window[0] */
-    size_t len, consumed; /* bytes in the window, and how many of them were read */
+    off_t offset; /* The position of buffer[0] in the file. */
+    /* The number of bytes in the buffer, and how many of them were already parsed. */
+    size_t len, consumed;
     uint8_t buffer[BUFFER_BYTES];
 };
 
@@ -51,7 +54,7 @@ static void sl_snapshot_file_free(struct sl_snapshot_file *file)
 }
 SL_OWNED(snapshot_file)
 
-/* Open the facts file `name` in `dir` with open(2)'s `flags`. The caller owns *ret. */
+/* Opens the snapshot file `name` in `dir` with open(2)'s `flags`. The caller owns *ret. */
 static sl_rc open_snapshot_file(const struct sl_os *os, int dir, const char *name, int flags,
                                 struct sl_snapshot_file **ret, struct sl_err *err)
 {
@@ -89,7 +92,8 @@ static size_t put_little_endian(uint8_t *to, uint64_t value, size_t bytes)
     return bytes;
 }
 
-/* Write one more; nothing is in the file for certain before flush_snapshot_file(). */
+/* Appends a record to the buffer. It may not reach the file until flush_snapshot_file() is
+ * called. */
 static sl_rc write_record(struct sl_snapshot_file *file, const struct sl_snapshot_record *record,
                           struct sl_err *err)
 {
@@ -109,7 +113,8 @@ static sl_rc write_record(struct sl_snapshot_file *file, const struct sl_snapsho
     return SL_OK;
 }
 
-/* Read on so that the window holds one whole record, or all that is left. */
+/* Reads more of the file, so that the buffer holds at least one whole record, or all that is
+ * left. */
 static sl_rc refill_read_buffer(struct sl_snapshot_file *file, struct sl_err *err)
 {
     size_t left = file->len - file->consumed;
@@ -127,7 +132,8 @@ static sl_rc refill_read_buffer(struct sl_snapshot_file *file, struct sl_err *er
     return SL_OK;
 }
 
-/* The next fact, or *more = false at the end. SL_E_BROKEN: not what was written. */
+/* Reads the next record, or sets *more to false at the end of the file. Returns SL_E_BROKEN if the
+ * file is damaged. */
 static sl_rc read_next_record(struct sl_snapshot_file *file, struct sl_snapshot_record *ret,
                               bool *more, struct sl_err *err)
 {
@@ -155,9 +161,10 @@ static sl_rc read_next_record(struct sl_snapshot_file *file, struct sl_snapshot_
 }
 
 #define CHUNK_BYTES (1u << 20)
-#define MODE_BITS   01777u /* restore never makes a file setuid or setgid */
+/* The setuid and setgid bits are not compared, because a restore never sets them. */
+#define MODE_BITS   01777u
 
-/* ---- one side of the comparison: a tree, walked and hashed ---- */
+/* ---- walking a folder tree and hashing its files ---- */
 
 struct tree_scanner {
     const struct sl_snapshot_job *job;
@@ -268,7 +275,7 @@ sl_rc sl_snapshot_create(const struct sl_snapshot_job *job, const char *path,
     return SL_OK;
 }
 
-/* ---- comparing ---- */
+/* ---- comparing a tree with the snapshot ---- */
 
 SL_PRINTF(3, 4)
 static void add_diff_message(struct sl_snapshot_diff *diff, const struct sl_snapshot_record *record,
@@ -289,7 +296,8 @@ static void add_diff_message(struct sl_snapshot_diff *diff, const struct sl_snap
                    sl_message_escape(path, name, sizeof name), description);
 }
 
-/* The order of the walk: names byte by byte, a folder before what is in it. "." comes first. */
+/* Compares two paths in the order in which a card is walked: names byte by byte, and a folder
+ * before its contents. The caller handles ".", which comes first. */
 static int compare_in_walk_order(const struct sl_snapshot_record *a,
                                  const struct sl_snapshot_record *file)
 {
@@ -299,7 +307,8 @@ static int compare_in_walk_order(const struct sl_snapshot_record *a,
             continue;
         if (left == right || left == '\0' || right == '\0')
             return left - right;
-        if (left == '/' || right == '/') /* a shorter name comes before a longer one */
+        /* A slash ends a name, and a name sorts before any longer name that begins with it. */
+        if (left == '/' || right == '/')
             return left == '/' ? -1 : 1;
         return left - right;
     }
@@ -334,13 +343,15 @@ static void diff_records(struct sl_snapshot_diff *diff, const struct sl_snapshot
     diff->different++;
 }
 
-/* What Safelight made of the card comes back besides: its MHL. */
+/* A restore also writes the checksum manifests (MHL) that Safelight generated for the card. They do
+ * not count as extra files. */
 static bool is_in_mhl_folder(const struct sl_snapshot_record *record)
 {
     return strcmp(record->path, "ascmhl") == 0 || strncmp(record->path, "ascmhl/", 7) == 0;
 }
 
-/* A card's own history comes back with one generation more in its chain. */
+/* If the card has an ASC MHL history, the offload adds a generation to it. The restored chain file
+ * is then longer than the original. */
 static bool is_extended_mhl_chain(const struct sl_snapshot_record *expected,
                                   const struct sl_snapshot_record *actual)
 {
@@ -398,7 +409,8 @@ sl_rc sl_snapshot_compare(const struct sl_snapshot_job *job, const char *path,
     SL_TRY(scan_next_item(scanner, &m.actual, &m.has_actual, err));
     while (m.has_expected || m.has_actual)
         SL_TRY(diff_next_path(&m, &diff, err));
-    diff.extra += scanner->left_out; /* links and special files are never restored */
+    /* Links and special files are never restored, so any that appear here are extra. */
+    diff.extra += scanner->left_out;
     *ret = diff;
     return SL_OK;
 }

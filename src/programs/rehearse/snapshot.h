@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A snapshot of a card (its facts), recorded before the raid and compared with the restored files
- * afterwards. It covers every path, type, mode (except setuid and setgid, which restore never
- * sets), time to the nanosecond, size and SHA-256, and extra files are detected. The snapshot is a
- * file in walk order, so memory use does not grow with the card.
+ * A snapshot of a card, recorded before the raid and compared with the restored files afterwards.
+ * It covers every path, type, mode (except setuid and setgid, which restore never sets), time to
+ * the nanosecond, size and SHA-256, and extra files are detected. The snapshot is a file in walk
+ * order, so memory use does not grow with the card.
  */
 #pragma once
 

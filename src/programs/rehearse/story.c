@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The text of the rehearsal's story. A row's text has at most 67 columns, so that it fits beside
- * its label in 80. Where a step is a command, the label is that command's name, untranslated.
+ * The text of the rehearsal's story, which is its short summary for people. A row's text has at
+ * most 67 columns, so that it fits beside its label in 80. Where a step is a command, the label is
+ * that command's name, untranslated.
  */
 #include "rehearse/story.h"
 
@@ -79,7 +80,8 @@ void sl_story_print_offload(const struct sl_rehearsal *r)
                   : _("do not format: copies cannot be verified here (-v shows why)"));
 }
 
-/* sl_rehearse_check_secrecy() made these searches before the raid erased anything. */
+/* Prints what the raiders would find. sl_rehearse_check_secrecy() collected these results before
+ * the raid erased anything. */
 static void print_raider_findings(const struct sl_rehearsal *r)
 {
     uint64_t files = r->keeper_view.shards + r->keeper_view.entries;

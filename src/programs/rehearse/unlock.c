@@ -17,7 +17,7 @@
 #define AUDIO_REQUEST_FILE SL_WORK_MAIL "/asked-shut.txt"
 #define NAME_BYTES         64u
 
-/* ---- who cannot read ---- */
+/* ---- checking that a restore is refused ---- */
 
 sl_rc sl_rehearse_expect_no_access(struct sl_rehearsal *r, enum sl_actor person, const char *roll,
                                    struct sl_err *err)
@@ -38,9 +38,10 @@ sl_rc sl_rehearse_expect_no_access(struct sl_rehearsal *r, enum sl_actor person,
     return SL_OK;
 }
 
-/* ---- asking ---- */
+/* ---- the editor's request ---- */
 
-/* Ask, or collect; the answers `in` are names in the folder, ended by NULL. */
+/* Sends a request, or collects its answers. `answer_files` is NULL, or a NULL-terminated list of
+ * paths in the rehearsal's folder. */
 static sl_rc run_unlock_as_editor(struct sl_rehearsal *r, const struct sl_open *base_job,
                                   const char *const *answer_files, struct sl_opening *ret,
                                   struct sl_err *err)
@@ -81,9 +82,10 @@ static sl_rc request_camera_locker(struct sl_rehearsal *r, const struct sl_raid 
     return SL_OK;
 }
 
-/* ---- answering ---- */
+/* ---- the trustees' answers ---- */
 
-/* What a trustee reads before saying yes. */
+/* The request that a trustee is shown before approving must be exactly the one that the editor
+ * made. */
 static sl_rc check_trustee_sees_request(const struct sl_opening *request,
                                         const struct sl_request_line *shown, struct sl_err *err)
 {
@@ -122,9 +124,10 @@ static sl_rc approve_as_trustee(struct sl_rehearsal *r, const struct sl_raid *ra
     return check_trustee_sees_request(request, &answer.line, err);
 }
 
-/* ---- collecting ---- */
+/* ---- collecting the answers ---- */
 
-/* One yes is too little; beside it, a false one is named and changes nothing. */
+/* Checks that one approval does not unlock the locker. A false answer must not count; this records
+ * whether its trustee was identified. */
 static sl_rc expect_too_few_approvals(struct sl_rehearsal *r, struct sl_raid *raid,
                                       const char *const *answer_files, struct sl_err *err)
 {
@@ -195,7 +198,7 @@ sl_rc sl_rehearse_unlock_locker(struct sl_rehearsal *r, struct sl_raid *raid, st
     return expect_locker_unlocks(r, raid->uses_files ? last_answers : NULL, err);
 }
 
-/* ---- the other locker ---- */
+/* ---- checking that the audio locker stays locked ---- */
 
 struct locker_counts {
     unsigned unlocked, locked;

@@ -16,8 +16,10 @@
 
 #define PROBE_BYTES         8192u
 #define PROBE_ALIGN         4096u
-#define MARGIN_BYTES        (256u << 20) /* homes, spool, slips, manifests */
-#define FILE_OVERHEAD_BYTES 4096u        /* what a file takes beside its content */
+/* Extra disk space for the key folders, the spool, the journal and the manifests. */
+#define MARGIN_BYTES        (256u << 20)
+/* The disk space that a file needs in addition to its contents. */
+#define FILE_OVERHEAD_BYTES 4096u
 
 struct sl_work_path sl_rehearse_work_path(const struct sl_rehearsal *r, const char *name)
 {
@@ -27,9 +29,10 @@ struct sl_work_path sl_rehearse_work_path(const struct sl_rehearsal *r, const ch
     return ret;
 }
 
-/* ---- making ---- */
+/* ---- choosing the work folder ---- */
 
-/* A relative path means something else to a keeper that is opened later, elsewhere. */
+/* The keepers' paths are built from this one and stored. A relative path would be wrong when it is
+ * later used from another directory. */
 static sl_rc set_absolute_work_path(struct sl_rehearsal *r, const char *path, struct sl_err *err)
 {
     if (path[0] == '/') {
@@ -79,7 +82,7 @@ static sl_rc require_empty_work_dir(struct sl_rehearsal *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- measuring ---- */
+/* ---- testing the file system and its free space ---- */
 
 static bool can_read_past_cache(const struct sl_os *os, int dir, const struct sl_os_space *space,
                                 const char *name)
@@ -99,7 +102,8 @@ static bool can_read_past_cache(const struct sl_os *os, int dir, const struct sl
     return buffered.fd >= 0 && os->drop_cache(os->self, buffered.fd, 0, PROBE_BYTES) == 0;
 }
 
-/* Whether this folder has hard links, and whether it can show that bytes left memory. */
+/* Finds out whether the work folder supports hard links, and whether reads there can bypass the
+ * cache, as verifying a copy requires. */
 static sl_rc probe_file_system(struct sl_rehearsal *r, struct sl_err *err)
 {
     static const uint8_t zeroes[PROBE_BYTES];
@@ -144,12 +148,14 @@ sl_rc sl_rehearse_create_work_dir(struct sl_rehearsal *r, struct sl_err *err)
     return probe_file_system(r, err);
 }
 
-/* What five keepers hold of a card: whole packs of 3 slices, one shard each, and slips. */
+/* Estimates the space that the card takes at all keepers together. It is rounded up to whole packs,
+ * and each keeper stores one shard of each pack. */
 static uint64_t estimate_keeper_space(uint64_t card_bytes)
 {
     uint64_t packs = card_bytes / ((uint64_t)SL_REHEARSE_NEED * SL_SLICE_BYTES) + 3;
 
-    packs += packs / SL_PART_PACKS_MAX + 1; /* a part may end a pack early */
+    /* The last pack of each part of a roll may be only partly full. */
+    packs += packs / SL_PART_PACKS_MAX + 1;
     return packs * SL_REHEARSE_KEEPERS * SL_SHARD_BYTES;
 }
 
@@ -165,7 +171,8 @@ sl_rc sl_rehearse_check_free_space(struct sl_rehearsal *r, uint64_t card_bytes, 
     uint64_t keeper_bytes = estimate_keeper_space(card_bytes);
     uint64_t need =
         2 * (card_bytes + card_files * FILE_OVERHEAD_BYTES) + keeper_bytes + MARGIN_BYTES;
-    /* what is laid aside */
+    /* Add the copy of the keepers that is saved before a raid. With hard links, only the tampered
+     * keeper needs a real copy. */
     need += r->work_dir.has_hard_links ? keeper_bytes / SL_REHEARSE_KEEPERS : keeper_bytes;
     (void)sl_rehearse_format_size(need, need_text);
     (void)sl_rehearse_format_size(space.free_bytes, free_text);
@@ -182,7 +189,7 @@ sl_rc sl_rehearse_check_free_space(struct sl_rehearsal *r, uint64_t card_bytes, 
     return SL_OK;
 }
 
-/* ---- removing ---- */
+/* ---- removing the work folder ---- */
 
 sl_rc sl_rehearse_remove_work_dir(struct sl_rehearsal *r, struct sl_err *err)
 {
