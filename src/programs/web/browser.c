@@ -30,7 +30,7 @@ sl_rc web_browser_create_profile(struct web_browser *browser, const struct web_r
     browser->runtime = runtime;
     web_token_generate(random_id);
     (void)snprintf(browser->folder, sizeof browser->folder, "window-%.8s", random_id);
-    /* else it does not open */
+    /* If this fails, the open below fails too, and that is reported. */
     (void)os->mkdirat(os->self, browser->runtime->dir.fd, browser->folder, 0700);
     browser->folder_lock = (struct sl_fd){ os, os->open(os->self, browser->runtime->dir.fd,
                                                         browser->folder, O_RDONLY, 0, 0) };
@@ -68,7 +68,7 @@ bool web_browser_is_running(struct web_browser *browser)
         return false;
     if (sl_child_wait(&browser->child, 0) < 0 && errno == EAGAIN)
         return true;
-    /* its helpers would go on writing */
+    /* The browser has exited, but its helper processes would keep writing to the profile. */
     (void)browser->child.os->kill(browser->child.os->self, group);
     return false;
 }

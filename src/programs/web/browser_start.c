@@ -60,7 +60,8 @@ sl_rc web_browser_start(struct web_browser *browser, unsigned port, struct sl_er
     (void)snprintf(folder, sizeof folder, "%s/%s", runtime->path, browser->folder);
     (void)snprintf(tmp, sizeof tmp, "TMPDIR=%s", folder);
     (void)snprintf(cache, sizeof cache, "XDG_CACHE_HOME=%s", folder);
-    (void)snprintf(config, sizeof config, "XDG_CONFIG_HOME=%s", folder); /* dumps of a crash */
+    /* The browser writes its crash dumps below XDG_CONFIG_HOME. */
+    (void)snprintf(config, sizeof config, "XDG_CONFIG_HOME=%s", folder);
     (void)snprintf(profile, sizeof profile, "--user-data-dir=%s", folder);
     (void)snprintf(start, sizeof start, "%sfile://%s/start.html",
                    browser->is_firefox ? "" : "--app=", folder);

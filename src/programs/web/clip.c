@@ -28,7 +28,7 @@ bool sl_web_parse_http_range(struct sl_view text, uint64_t size, uint64_t *from,
     uint64_t last = last_text.len > 0 ? sl_view_number(last_text) : size - 1;
     if (first >= size || last == UINT64_MAX || first > last || (first_text.len == 0 && last == 0))
         return false;
-    if (first_text.len == 0) /* the last so many */
+    if (first_text.len == 0) /* The form "bytes=-N" asks for the last N bytes. */
         first = last < size ? size - last : 0;
     if (first_text.len == 0 || last >= size)
         last = size - 1;
@@ -60,7 +60,8 @@ static bool is_mounted(const struct web_server *server, const char *name)
            parent.st_dev != folder.st_dev;
 }
 
-/* 202: the mount is not there yet. 410: it has ended, and its answer says why. */
+/* Returns HTTP 202 if the mount is not ready yet, and 410 if its run has ended; the run's result
+ * then gives the reason. */
 unsigned web_handle_issue_ticket(const struct web_request *request)
 {
     struct web_server *server = request->server;
@@ -97,8 +98,8 @@ unsigned web_handle_issue_ticket(const struct web_request *request)
     return still_visible ? 200 : 410;
 }
 
-/* What comes from a card is film whatever it says of itself: no browser runs it. Our own pages
- * bring their policy along. */
+/* A file from a card is always served as video, whatever it contains, so that no browser executes
+ * it. Our own pages include their own Content Security Policy. */
 unsigned web_clip_open(struct web_server *server, struct sl_view ticket, struct sl_view range,
                        struct web_clip *ret, struct sl_httpd_reply *reply)
 {

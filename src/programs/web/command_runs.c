@@ -13,8 +13,10 @@
 
 #define ARGS_MAX             64u
 #define ARGS_BYTES           (256u << 10)
-#define RESULT_MAX           (256u << 20) /* a list of some 700,000 files */
-#define RESULT_INITIAL_BYTES 16384u /* room that is never moved: 24 words are an answer, too */
+#define RESULT_MAX           (256u << 20) /* enough for a listing of about 700,000 files */
+/* A result can be a recovery phrase. This much is allocated at the start, so that no reallocation
+ * copies it. */
+#define RESULT_INITIAL_BYTES 16384u
 #define STDERR_LINE_MAX      65536u
 #define PROGRESS_PREFIX      "{\"task\""
 
@@ -46,12 +48,14 @@ void web_run_clear(struct web_server *server, struct web_run *run)
     sl_wipe(run, sizeof *run);
 }
 
-/* Once: a second time would end it before it has said what is kept. */
+/* Interrupts only once: a second signal would end the command before it reports what it has
+ * stored. */
 void web_run_interrupt(struct web_run *run)
 {
     if (!run->ended && !run->stop_requested) {
         (void)run->child.os->interrupt(run->child.os->self, run->child.process.id);
-        if ((run->job->flags & WEB_GUIDED) != 0) /* it may be waiting for a reply */
+        /* A guided offload may be waiting for a reply on standard input. */
+        if ((run->job->flags & WEB_GUIDED) != 0)
             sl_child_close_stdin(&run->child);
     }
     run->stop_requested = true;
@@ -64,7 +68,7 @@ void web_run_detach_window(struct web_run *run)
         web_run_interrupt(run);
 }
 
-/* ---- while it runs ---- */
+/* ---- collecting a run's output ---- */
 
 static void process_stderr_lines(struct web_run *run, struct sl_view data)
 {
@@ -95,12 +99,15 @@ static void read_child_output(const struct sl_os *os, struct web_run *run, int f
         if (fd == run->child.process.stderr_fd)
             process_stderr_lines(run, data);
         else if (sl_buf_put(&run->result, data, NULL) != SL_OK)
-            run->result.limit = run->result.len; /* no piece behind a gap: it stays no JSON */
+            /* Nothing is appended after lost data, so an incomplete result can never be valid
+             * JSON. */
+            run->result.limit = run->result.len;
         sl_wipe(buffer, data.len);
     }
 }
 
-/* Who has shown the passphrase sees again what was done with that key. */
+/* The user has entered the passphrase, so earlier shared runs with the same key become visible in
+ * this session. */
 static void reveal_runs_with_same_key(struct web_server *server, const struct web_run *unlock_run)
 {
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
@@ -127,7 +134,7 @@ void web_run_poll(struct web_server *server, struct web_run *run)
         reveal_runs_with_same_key(server, run);
 }
 
-/* ---- what a window asks for ---- */
+/* ---- handling the windows' requests ---- */
 
 static bool start_child_process(struct web_server *server, struct web_run *run, struct sl_view args,
                                 struct sl_view input)
@@ -147,14 +154,16 @@ static bool start_child_process(struct web_server *server, struct web_run *run, 
     };
     if (sl_child_start(server->os, &start_args, &run->child) != 0)
         return false;
-    if (input.len > 0) /* who has ended by now says why */
+    /* A write error is ignored: if the command has already exited, its result gives the reason. */
+    if (input.len > 0)
         (void)sl_os_write_all(server->os, run->child.process.stdin_fd, input.at, input.len);
     web_upload_feed_stdin(server, run);
     return true;
 }
 
-/* Of a card there is one run at a time, and one verdict; of a window one mount, and one of each
- * page; of sending, the last answer. False: another window was faster. */
+/* Removes the runs that the new run replaces. A card has one run and one verdict at a time. A
+ * window has one mount, and one page of each kind. A job without a subject, such as `send`, keeps
+ * only its last result. Returns false if another window has already started a conflicting run. */
 static bool replace_conflicting_runs(struct web_server *server, const struct web_run *new_run)
 {
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++) {
@@ -166,7 +175,8 @@ static bool replace_conflicting_runs(struct web_server *server, const struct web
             web_run_clear(server, run);
             continue;
         }
-        if ((run->job->flags & WEB_GUIDED) != 0 && !run->ended) /* it has the disks unplugged */
+        /* Only one guided offload can run, because it makes the user unplug the disks. */
+        if ((run->job->flags & WEB_GUIDED) != 0 && !run->ended)
             return false;
         if ((run->job->flags & WEB_CARD) == 0 || run->disk_removed ||
             strcmp(run->disk, new_run->disk) != 0)
@@ -178,7 +188,8 @@ static bool replace_conflicting_runs(struct web_server *server, const struct web
     return true;
 }
 
-/* A free place; else that of the oldest verdict on a card that is long gone. */
+/* Returns a free slot. If there is none, reuses that of the oldest finished run whose card has been
+ * replaced, or returns NULL. */
 static struct web_run *allocate_run_slot(struct web_server *server)
 {
     struct web_run *oldest = NULL;
@@ -244,7 +255,8 @@ struct web_run *web_run_find(const struct web_request *request)
     return NULL;
 }
 
-/* Its line is the whole body; that of a run which was killed is empty, or breaks off. */
+/* Replies with the command's standard output as the whole body. If the command was killed, the body
+ * is empty or truncated. */
 unsigned web_handle_run_result(const struct web_request *request)
 {
     struct web_run *run = web_run_find(request);

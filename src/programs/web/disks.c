@@ -14,7 +14,7 @@
 #define LIST_MAX       (1u << 20)
 #define VOLUME_POLL_NS UINT64_C(1000000000)
 
-/* ---- lists of a name and an id, with a NUL behind each ---- */
+/* ---- lists of disks: each item is a name and an id, both NUL-terminated ---- */
 
 struct disk_item {
     struct sl_view name, id;
@@ -47,7 +47,8 @@ static bool list_has_item(const struct sl_buf *list, const struct disk_item *wan
     return false;
 }
 
-/* Has `list` an item that `other` lacks? With a `name`, only items of that name count. */
+/* Returns whether `list` has an item that is missing from `other`. With a `name`, only items of
+ * that name count. */
 static bool has_item_not_in_other(const struct sl_buf *list, const struct sl_buf *other,
                                   const char *name)
 {
@@ -72,7 +73,7 @@ static void swap_buffers(struct sl_buf *a, struct sl_buf *b)
     *b = before;
 }
 
-/* ---- what is mounted ---- */
+/* ---- queries about the mounted disks ---- */
 
 bool web_is_connected_disk(const struct web_server *server, const char *folder)
 {
@@ -95,9 +96,10 @@ bool web_is_on_connected_disk(const struct web_server *server, const char *path)
     return false;
 }
 
-/* ---- changes; both return whether something was put in ---- */
+/* ---- detecting changes ---- */
 
-/* The id tells of a card that replaced another on the same folder between two looks. */
+/* Returns whether a disk was mounted. Comparing the ids also detects a card that replaced another
+ * at the same folder between two polls. */
 static bool detect_mount_changes(struct web_server *server)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
@@ -116,7 +118,8 @@ static bool detect_mount_changes(struct web_server *server)
     return added;
 }
 
-/* A disk that fails to mount never appears in the mount table. */
+/* Returns whether a removable volume was plugged in. This finds disks that fail to mount, which
+ * never appear in the mount table. */
 static bool detect_volume_changes(struct web_server *server)
 {
     SL_AUTO_CLEAR(buf) current = sl_buf_upto(LIST_MAX);

@@ -3,7 +3,7 @@
  * Internals of the `safelight web` server. A window requests a job, the job becomes one run of
  * `safelight`, and the output is returned unchanged: the server makes no decisions and unlocks no
  * key. A passphrase passes from a request's body into a pipe, and is then wiped. All mutable state
- * in struct web_server is guarded by its latch, which is never held while waiting for a disk.
+ * in struct web_server is guarded by its spinlock, which is never held while waiting for a disk.
  */
 #pragma once
 
@@ -17,11 +17,13 @@
 #define WEB_TICKETS_MAX 16u /* only the newest are kept */
 #define WEB_BODY_MAX    65536u
 #define WEB_UPLOADS_MAX 16u         /* files that one job reads */
-#define WEB_UPLOAD_MAX  (64u << 20) /* bytes of them together */
-/* of the body, for the command's stdin: a pipe holds this much unread */
+#define WEB_UPLOAD_MAX  (64u << 20) /* total bytes of those files */
+/* Limit for the part of a request's body that goes to the command's stdin. A pipe holds this much
+ * without blocking. */
 #define WEB_INPUT_MAX   4096u
 
-struct web_job { /* a job: one row of the table in job_table.c */
+/* One row of the table in job_table.c. */
+struct web_job {
     const char *name;
     enum {
         WEB_KEYLESS = 1,  /* runs without a kit or an existing home */
@@ -59,8 +61,9 @@ struct web_run {
     bool ended, stop_requested, result_fetched;
     int exit_status;
     int64_t ended_s;
-    bool disk_removed; /* its disk was removed */
-    bool superseded;   /* and a disk was then plugged in, perhaps the same one with more on it */
+    bool disk_removed;
+    /* After the removal, a disk was plugged in: perhaps the same one with more clips. */
+    bool superseded;
     char key_path[SL_PATH_MAX + 1], disk[SL_PATH_MAX + 1];
     char name[SL_PATH_MAX + 1]; /* its roll, or other subject */
     /* stdout; the unfinished stderr line; the newest progress line */
@@ -87,13 +90,13 @@ struct web_server {
     _Atomic unsigned port; /* 0: not known yet */
     struct sl_spinlock spinlock;
     bool shutting_down;
-    unsigned session;       /* counts from 1 */
-    bool has_activity;      /* there was user activity in this session */
-    uint64_t activity_ns;   /* last activity, on the clock that stops during suspend */
-    int64_t activity_s;     /* and on the wall clock, which does not stop */
-    struct sl_buf mounts;   /* each mount's folder and id, NUL-terminated */
-    unsigned mount_changes; /* number of changes to `mounts` */
-    struct sl_buf volumes;  /* likewise, device and size of removable volumes, mounted or not */
+    unsigned session;     /* counts from 1 */
+    bool has_activity;    /* there was user activity in this session */
+    uint64_t activity_ns; /* last activity, on the clock that stops during suspend */
+    int64_t activity_s;   /* last activity on the wall clock, which does not stop */
+    struct sl_buf mounts; /* each mount's folder and id, NUL-terminated */
+    unsigned mount_changes;
+    struct sl_buf volumes; /* likewise, device and size of removable volumes, mounted or not */
     unsigned volume_changes;
     uint64_t volumes_ns; /* when they were last listed */
     unsigned runs_started, tickets_issued;
@@ -102,9 +105,10 @@ struct web_server {
     struct web_ticket tickets[WEB_TICKETS_MAX];
 };
 
-struct web_request { /* one request from a window; the latch is held unless its route waits */
+/* One request from a window. The spinlock is held, unless the route may block. */
+struct web_request {
     struct web_server *server;
-    struct web_window *window; /* without the latch, only compare this pointer */
+    struct web_window *window; /* Without the spinlock, only compare this pointer. */
     const struct web_settings *settings;
     const struct sl_json *fields;  /* the first line of the request's body */
     struct sl_view input;          /* the rest of the body */
@@ -127,7 +131,7 @@ web_route web_handle_state, web_handle_close_window;
 struct web_window *web_window_create_for_token(struct web_server *server, struct sl_view token);
 struct web_window *web_window_find(struct web_server *server, struct sl_view key);
 int64_t web_now_s(const struct web_server *server);
-/* Polls the runs, the disks and the clock. Takes the latch. Returns false when the server is not
+/* Polls the runs, the disks and the clock. Takes the spinlock. Returns false when the server is not
  * needed any more. */
 bool web_poll_server(struct web_server *server);
 
@@ -191,11 +195,11 @@ void web_warnings_collect(struct web_run *run, struct sl_view line);
 void web_warnings_write_json(struct sl_json_writer *writer, const struct web_warnings *warnings);
 void web_warnings_clear(struct web_warnings *warnings);
 
-/* ---- keys.c; without the latch ---- */
+/* ---- keys.c; called without the spinlock ---- */
 
 web_route web_handle_list_keys, web_handle_passphrase_advice;
 
-/* ---- clip.c; without the latch ---- */
+/* ---- clip.c; called without the spinlock ---- */
 
 struct web_clip {
     struct sl_fd file;

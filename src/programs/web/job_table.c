@@ -16,10 +16,10 @@
 #include "home/home.h"
 #include "web/internal.h"
 
-#define TEXT_MAX 16384u /* a person's card, or a reason */
+#define TEXT_MAX 16384u /* size limit of {text}: a contact file or a reason */
 
 static const struct web_job JOBS[] = {
-    /* on set */
+    /* Jobs on set. */
     { "cards", WEB_KEYLESS, { "cards" } },
     { "unlock", WEB_UNLOCKS, { "locker", "list" } },
     { "status", 0, { "status" } },
@@ -28,7 +28,7 @@ static const struct web_job JOBS[] = {
       WEB_SHARED | WEB_CARD | WEB_GUIDED,
       { "offload", "--unplug", "--to={locker}", "--roll={roll}", "{disk}" } },
     { "send", WEB_SHARED, { "send" } },
-    /* the first evening */
+    /* Jobs that create a production and back up its key. */
     { "test-disk", WEB_KEYLESS, { "cards", "--test={disk}" } },
     { "init",
       WEB_KEYLESS,
@@ -39,7 +39,7 @@ static const struct web_job JOBS[] = {
     { "words", 0, { "person", "words" } },
     { "test-words", 0, { "person", "words", "--test", "--words-fd=0" } },
     { "kit", 0, { "kit", "--out={home}/{name}.kit", "--new-passphrase-fd=0", "--", "{locker}" } },
-    /* the checklist */
+    /* Jobs of the setup checklist. */
     { "setup-show", WEB_KEYLESS, { "setup", "show", "--home={setup}" } },
     { "setup-start",
       WEB_KEYLESS,
@@ -76,7 +76,7 @@ static const struct web_job JOBS[] = {
     { "setup-differ", WEB_KEYLESS, { "setup", "differ", "--home={setup}", "--", "{who}" } },
     { "setup-restart", WEB_KEYLESS, { "setup", "restart", "--home={setup}" } },
     { "setup-close", WEB_KEYLESS, { "setup", "close", "--home={setup}" } },
-    /* the film */
+    /* Jobs that browse, restore and unlock footage. */
     { "rolls", 0, { "ls" } },
     { "files", 0, { "ls", "-r", "--", "{what}" } },
     { "search", 0, { "ls", "--", "{pattern}" } },
@@ -97,7 +97,7 @@ static const struct web_job JOBS[] = {
       { "open", "--again", "--reason-file={upload}", "--out={file}", "--", "{locker}" } },
     { "request-file", WEB_PAGE, { "open", "--out={file}", "--", "{locker}" } },
     { "take-answers", 0, { "open", "--in={upload}", "--", "{locker}" } },
-    /* health */
+    /* Jobs that repair the stored film, or respond to a seizure. */
     { "repair", WEB_SHARED, { "repair" } },
     { "try-add-keeper", 0, { "keeper", "add", "--dry-run", "--", "{keeper}={disk}" } },
     { "add-keeper", WEB_SHARED, { "keeper", "add", "--", "{keeper}={disk}" } },
@@ -110,7 +110,7 @@ static const struct web_job JOBS[] = {
     { "kits", 0, { "kit", "list" } },
     { "try-seized", 0, { "seized", "--dry-run", "--", "{holder}" } },
     { "seized", 0, { "seized", "--locker={each}", "--", "{holder}" } },
-    /* the team */
+    /* Jobs that manage people, kits and credentials. */
     { "keeper-list", 0, { "keeper", "list" } },
     { "new-credentials", WEB_PIPED, { "keeper", "move", "--access=literal:-", "--", "{keeper}" } },
     { "revoke-person", 0, { "person", "revoke", "--", "{holder}" } },
@@ -126,7 +126,7 @@ static const struct web_job JOBS[] = {
     { "kit-as-file",
       WEB_PAGE,
       { "kit", "--out={file}", "--name={name}", "--new-passphrase-fd=0", "--", "{each}" } },
-    /* remote keepers; a pasted address may contain a password, so it is piped too */
+    /* Jobs for remote keepers. A pasted address may contain a password, so it is piped too. */
     { "read-address",
       WEB_KEYLESS | WEB_PIPED,
       { "keeper", "try", "--kind={kind?}", "--account={account?}", "--folder={path?}", "@-" } },
@@ -140,11 +140,11 @@ static const struct web_job JOBS[] = {
     { "setup-server",
       WEB_KEYLESS | WEB_PIPED,
       { "setup", "keeper", "--home={setup}", "--access=literal:-", "--", "{keeper}={server}" } },
-    /* for others */
+    /* Jobs that write HTML pages for other people. */
     { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
     { "app-page", WEB_KEYLESS | WEB_PAGE, { "app", "--out={file}" } },
     { "tell-page", WEB_PAGE, { "record", "page", "--locker=notes", "--out={file}" } },
-    /* members and trustees */
+    /* Jobs of members and trustees. */
     { "contact",
       WEB_KEYLESS | WEB_PAGE,
       { "person", "new", "--home={stick}", "--name={called}", "--out={file}" } },
@@ -241,7 +241,7 @@ bool web_path_has_no_dotdot(const char *path)
     return true;
 }
 
-/* ---- what stands in braces ---- */
+/* ---- expanding the placeholders in braces ---- */
 
 static bool append_keeper_args(const struct args_builder *builder)
 {
@@ -266,8 +266,9 @@ static bool append_keeper_args(const struct args_builder *builder)
     return ok;
 }
 
-/* The run's own, in memory: a "folder" for its mount, a "file" that it writes, a "text" that it
- * reads and that would stand in the list of processes as a word. */
+/* Appends the run's own path in the runtime folder. `kind` is "folder" for its mount point, "file"
+ * for its output, or "text" for an input file. A text goes into a file because an argument would be
+ * visible in the process list. */
 static bool append_run_temp_path(const struct args_builder *builder, const char *kind)
 {
     const struct web_server *server = builder->request->server;
@@ -286,14 +287,14 @@ static bool append_run_temp_path(const struct args_builder *builder, const char 
            append_text(builder, name);
 }
 
-/* One of the files that the window has sent (upload.c); `number` is "" for the first. */
+/* Appends the path of a file that the window has sent (upload.c). `number` is "" for the first. */
 static bool append_upload_path(const struct args_builder *builder, const char *number)
 {
     return append_run_temp_path(builder, "file") && append_text(builder, ".") &&
            append_text(builder, number[0] != '\0' ? number : "0");
 }
 
-/* One argument ALIAS=FILE for each uploaded contact file. */
+/* Appends one argument ALIAS=FILE for each uploaded contact file. */
 static bool append_contact_args(const struct args_builder *builder)
 {
     char key[24], alias[SL_PATH_MAX + 1];
@@ -310,7 +311,8 @@ static bool append_contact_args(const struct args_builder *builder)
     return ok;
 }
 
-/* A first kit is put into a home that is not there yet. What fails here, the command says. */
+/* The home may not exist yet when the first kit is written to it. If it cannot be created, the
+ * command reports the error. */
 static bool create_and_append_home(const struct args_builder *builder)
 {
     SL_AUTO_FREE(home) *home = NULL;
@@ -320,7 +322,7 @@ static bool create_and_append_home(const struct args_builder *builder)
     return append_text(builder, builder->request->settings->home);
 }
 
-/* Neither a local folder nor "@FILE". */
+/* Requires a URL scheme, which excludes a local folder and "@FILE". */
 static bool is_server_url(const char *location)
 {
     size_t scheme = strspn(location, "abcdefghijklmnopqrstuvwxyz3");
@@ -350,12 +352,13 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
     if (strcmp(key, "setup") == 0 && strcmp(value, builder->request->settings->home) == 0)
         return append_text(builder, value);
     if (strcmp(key, "stick") == 0 ||
-        strcmp(key, "setup") == 0) /* a key folder, which may not exist yet */
+        strcmp(key, "setup") == 0) /* These fields name a key folder, which may not exist yet. */
         return web_path_has_no_dotdot(value) && web_is_on_connected_disk(server, value) &&
                append_text(builder, value);
     if (strcmp(key, "name") == 0 && (strchr(value, '/') != NULL || !web_path_has_no_dotdot(value)))
         return false;
-    if (strcmp(key, "keeper") == 0 && strpbrk(value, "=,") != NULL) /* it would name a place */
+    /* With '=' or ',', a keeper's name could also set its location. */
+    if (strcmp(key, "keeper") == 0 && strpbrk(value, "=,") != NULL)
         return false;
     if (strcmp(key, "roll") == 0 || strcmp(key, "what") == 0)
         memcpy(builder->run->name, value, sizeof value);
@@ -419,7 +422,7 @@ static bool expand_arg_pattern(const struct args_builder *builder, const char *p
     return end_arg(builder);
 }
 
-/* ---- with which kit or home ---- */
+/* ---- options that select the kit or home ---- */
 
 static bool is_allowed_key_path(const struct web_request *request, const char *path)
 {
@@ -449,7 +452,8 @@ static bool append_kit_or_home_args(const struct args_builder *builder)
            append_arg(builder, "--production=", production);
 }
 
-/* A passphrase is always named: else it would be asked for at a terminal that nobody looks at. */
+/* Always names a source for the passphrase. Otherwise the command would ask for it at a terminal
+ * that nobody watches. */
 static bool append_common_options(const struct args_builder *builder)
 {
     const struct web_settings *settings = builder->request->settings;

@@ -69,7 +69,8 @@ static sl_rc list_plugged_home(void *ctx, const struct sl_plugged_home *home, st
     return SL_OK;
 }
 
-/* Such a key folder may have no production yet. */
+/* Key folders with a setup checklist are listed separately, because they may have no production
+ * yet. */
 static void list_home_if_has_checklist(const struct key_lister *lister, const char *home)
 {
     char path[SL_PATH_MAX + 1];
@@ -132,14 +133,17 @@ unsigned web_handle_list_keys(const struct web_request *request)
     sl_json_begin_array(request->writer, "drives");
     ok &= sl_plugged_folders(server->sl, list_drive_label, &lister, NULL) == SL_OK;
     sl_json_end(request->writer);
-    sl_json_begin_array(request->writer, "proposed_need"); /* by the number of disks */
+    /* This array gives the suggested k for each number of disks. */
+    sl_json_begin_array(request->writer, "proposed_need");
     for (unsigned disks = 0; disks <= SL_KEEPERS_MAX; disks++)
         sl_json_put_u64(request->writer, NULL, sl_raid_propose_need(disks));
     sl_json_end(request->writer);
     return ok ? 200 : 503;
 }
 
-/* From a pipe the command takes a weak one and only warns: so the window asks first. */
+/* Checks the strength of the passphrase in the request, or suggests a random one if there is none.
+ * The window needs this check because a command accepts a weak passphrase from a pipe, with only a
+ * warning. */
 unsigned web_handle_passphrase_advice(const struct web_request *request)
 {
     char passphrase[SL_VERIFICATION_CODE_BYTES];

@@ -18,7 +18,7 @@
 static const struct route {
     const char *target;
     web_route *handle;
-    bool may_block; /* for a disk, perhaps: it is called without the latch */
+    bool may_block; /* The handler may wait for a disk, so it runs without the spinlock. */
 } ROUTES[] = {
     { "/state", web_handle_state, false },
     { "/run", web_handle_start_run, false },
@@ -36,9 +36,10 @@ static const struct route {
 struct http_exchange {
     const struct route *route;
     char key[WEB_TOKEN_TEXT];
-    struct sl_secret *body; /* it may have a passphrase */
+    struct sl_secret *body; /* The body may contain a passphrase. */
     struct web_clip clip;
-    struct web_settings settings; /* for a route that waits: its window may be closed meanwhile */
+    /* A route that may block uses this copy, because its window may be closed meanwhile. */
+    struct web_settings settings;
 };
 
 bool web_decode_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_MAX + 1])
@@ -50,7 +51,8 @@ bool web_decode_field(const struct sl_json *fields, const char *key, char ret[SL
            len > 0 && strlen(ret) == len;
 }
 
-/* 0: it may be heard. A name that somebody bent to 127.0.0.1 shows in Host. */
+/* Returns 0 if the request may proceed, or else an HTTP status. Checking the Host header prevents
+ * DNS rebinding, in which an attacker's name resolves to 127.0.0.1. */
 static unsigned check_origin_and_account(const struct web_server *server,
                                          const struct sl_httpd_request *http)
 {
@@ -87,7 +89,8 @@ static unsigned handle_get(struct web_server *server, const struct sl_httpd_requ
     return set_reply_text(reply, web_page);
 }
 
-/* 0: its body is wanted. */
+/* Authenticates the window and finds the route. Returns 0 if the body should now be read, or else
+ * the reply's HTTP status. */
 static unsigned begin_post(struct web_server *server, const struct sl_httpd_request *http,
                            struct http_exchange *exchange, struct sl_httpd_reply *reply)
 {
@@ -155,7 +158,8 @@ static unsigned dispatch_to_route(struct http_exchange *exchange, struct web_req
     return may_block ? exchange->route->handle(request) : status;
 }
 
-/* One line of JSON; what follows it goes to the command as it is, and is never parsed here. */
+/* The body begins with one line of JSON. The rest goes to the command unchanged, and is never
+ * parsed here. */
 static void on_request_body(void *ctx, void *state, struct sl_httpd_reply *reply)
 {
     SL_AUTO_FREE(json) *fields = NULL;
@@ -175,7 +179,8 @@ static void on_request_body(void *ctx, void *state, struct sl_httpd_reply *reply
     reply->status = dispatch_to_route(exchange, &request);
     sl_json_end(&writer);
     reply->content_type = "application/json";
-    if (reply->status != 200 || reply->body.limit > 0) /* it has brought a body of its own */
+    /* The JSON is discarded after an error, or if the route has set its own reply body. */
+    if (reply->status != 200 || reply->body.limit > 0)
         return;
     if (sl_json_finish(&writer) != SL_OK)
         reply->status = 503;

@@ -36,7 +36,7 @@ bool web_token_matches(struct sl_view candidate, const char token[WEB_TOKEN_TEXT
            sl_constant_time_equal(candidate.at, token, candidate.len);
 }
 
-/* ---- the folder ---- */
+/* ---- files in the runtime folder ---- */
 
 void sl_web_runtime_clear(struct web_runtime *runtime)
 {
@@ -71,7 +71,7 @@ static bool starts_with(const char *name, const char *prefix)
     return strncmp(name, prefix, strlen(prefix)) == 0;
 }
 
-/* A disk keeps the content of a deleted file. */
+/* Deleting a file is not enough, because its content would remain on the disk. */
 static void overwrite_with_zeros(const struct web_runtime *runtime, const char *name)
 {
     static const uint8_t zeros[16384];
@@ -88,7 +88,8 @@ static void overwrite_with_zeros(const struct web_runtime *runtime, const char *
     (void)f.os->fsync(f.os->self, f.fd);
 }
 
-/* A mount is never walked: one that outlived its server is ended, and its folder is empty then. */
+/* Never deletes inside a mount. A mount that outlived its server is unmounted, which leaves an
+ * empty folder to remove. */
 void web_runtime_remove(const struct web_runtime *runtime, const char *name)
 {
     const struct sl_os *os = runtime->dir.os;
@@ -108,7 +109,7 @@ void web_runtime_remove(const struct web_runtime *runtime, const char *name)
     }
 }
 
-/* Whether `predicate` says yes to one of the names. */
+/* Calls `predicate` for each name in the folder, and returns true as soon as it does. */
 static bool any_file_matches(const struct web_runtime *runtime,
                              bool (*predicate)(const struct web_runtime *runtime, const char *name))
 {
@@ -139,7 +140,7 @@ void web_runtime_remove_leftovers(const struct web_runtime *runtime)
     (void)any_file_matches(runtime, remove_if_leftover);
 }
 
-/* ---- who serves ---- */
+/* ---- deciding which process is the server ---- */
 
 sl_rc web_runtime_lock_start_stop(const struct web_runtime *runtime, struct sl_fd *ret,
                                   struct sl_err *err)
@@ -193,7 +194,7 @@ sl_rc web_runtime_store_token(const struct web_runtime *runtime, const char toke
         runtime, name, (struct sl_view){ (const uint8_t *)settings, sizeof *settings }, err);
 }
 
-/* Of two who come with one token, only one can remove its file. */
+/* If two requests present the same token, only the one that removes its file succeeds. */
 bool web_runtime_consume_token(const struct web_runtime *runtime, struct sl_view token,
                                struct web_settings *ret)
 {

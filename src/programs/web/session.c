@@ -10,7 +10,8 @@
 #include "web/internal.h"
 
 #define SECOND_NS         UINT64_C(1000000000)
-#define WINDOW_TIMEOUT_NS (600 * SECOND_NS) /* a browser lets a hidden page speak once a minute */
+/* The timeout is long because a browser lets a hidden page poll only once a minute. */
+#define WINDOW_TIMEOUT_NS (600 * SECOND_NS)
 
 int64_t web_now_s(const struct web_server *server)
 {
@@ -20,7 +21,7 @@ int64_t web_now_s(const struct web_server *server)
     return now.tv_sec;
 }
 
-/* ---- the session ---- */
+/* ---- the idle timeout ---- */
 
 static void record_activity(struct web_server *server)
 {
@@ -34,9 +35,11 @@ static void end_session_if_idle(struct web_server *server)
     unsigned idle_limit_s =
         server->options->alone_s > 0 ? server->options->alone_s : SL_WEB_ALONE_S;
 
+    /* A running offload counts as activity, but not while it waits for an answer, which could take
+     * all night. */
     for (const struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
         if (run->id != 0 && !run->ended && (run->job->flags & WEB_CARD) != 0 &&
-            run->steps_answered == run->steps_asked) /* a question may wait all night */
+            run->steps_answered == run->steps_asked)
             record_activity(server);
     if (!server->has_activity || (server->os->monotonic_ns(server->os->self) - server->activity_ns <
                                       idle_limit_s * SECOND_NS &&
@@ -55,7 +58,7 @@ static void end_session_if_idle(struct web_server *server)
             web_run_detach_window(run);
 }
 
-/* ---- windows ---- */
+/* ---- opening and closing windows ---- */
 
 struct web_window *web_window_create_for_token(struct web_server *server, struct sl_view token)
 {
@@ -121,7 +124,7 @@ static unsigned prune_and_count_windows(struct web_server *server)
     return count;
 }
 
-/* ---- all of it ---- */
+/* ---- polling, and reporting the state ---- */
 
 bool web_poll_server(struct web_server *server)
 {
@@ -161,7 +164,8 @@ static void write_run_json(struct sl_json_writer *writer, const struct web_run *
     sl_json_end(writer);
 }
 
-/* The click that wakes a laptop comes too late for the session that it had. */
+/* Checks the idle timeout before it records activity, so that the click that wakes a laptop cannot
+ * extend an expired session. */
 unsigned web_handle_state(const struct web_request *request)
 {
     struct web_server *server = request->server;

@@ -23,10 +23,12 @@ void web_step_store_if_question(struct web_run *run, struct sl_view line)
         return;
     run->step.len = 0;
     run->steps_asked++;
-    /* also if the last reply named another card */
+    /* The card counts as removed whenever the command asks for it, even if the last reply named
+     * another card. */
     run->disk_removed |= starts_with(line, RETURN_CARD_PREFIX);
     if (sl_buf_put(&run->step, line, NULL) != SL_OK)
-        web_run_interrupt(run); /* nobody could answer it */
+        /* The question could not be stored, so no window could ever answer it. */
+        web_run_interrupt(run);
 }
 
 void web_step_write_json(struct sl_json_writer *writer, const struct web_run *run)

@@ -9,8 +9,10 @@
 #include "web/internal.h"
 
 #define UPLOAD_NAME_TEXT (WEB_NAME_TEXT + 12u)
-#define PIPE_CHUNK_BYTES 4096u /* a pipe that is ready takes this much without blocking */
-#define CHUNKS_PER_POLL  512u  /* the latch is held meanwhile */
+/* A pipe that is ready accepts this many bytes without blocking. */
+#define PIPE_CHUNK_BYTES 4096u
+/* The spinlock is held during the writes, so their number is limited. */
+#define CHUNKS_PER_POLL  512u
 
 static void format_upload_name(const struct web_run *run, unsigned index,
                                char ret[UPLOAD_NAME_TEXT])
@@ -45,7 +47,8 @@ bool web_upload_move_to_run(const struct web_request *request, struct web_run *r
         return true;
     const bool piped = (run->job->flags & WEB_PIPED) != 0;
     const struct sl_view data = sl_buf_view(&request->window->upload);
-    run->piped_upload = request->window->upload; /* the run wipes it, also if it is refused */
+    /* The run now owns the buffer, and wipes it even if the request is refused. */
+    run->piped_upload = request->window->upload;
     request->window->upload = sl_buf_upto(0);
     if (sl_json_get_array(request->fields, "upload", WEB_UPLOADS_MAX, &sizes, NULL) != SL_OK)
         return false;
@@ -79,7 +82,7 @@ void web_upload_feed_stdin(const struct web_server *server, struct web_run *run)
             return;
         if (sl_os_write_all(server->os, run->child.process.stdin_fd,
                             run->piped_upload.at + run->piped_sent, chunk) < 0)
-            break; /* the command has ended, and its answer says why */
+            break; /* The command has exited, and its result gives the reason. */
         run->piped_sent += chunk;
     }
     sl_buf_clear(&run->piped_upload);

@@ -8,7 +8,8 @@
 #include "web/internal.h"
 
 #define WARNING_PREFIX "{\"say\":\"warning\""
-#define WARNINGS_MAX   32768u /* bytes; those of all runs together fit into one reply */
+/* With this limit in bytes, the warnings of all runs fit into one reply. */
+#define WARNINGS_MAX   32768u
 
 void web_warnings_collect(struct web_run *run, struct sl_view line)
 {

@@ -18,19 +18,21 @@
 
 #define POLL_MS 100u
 
-struct web_process { /* one run of the verb */
+/* The state of one `safelight web` process. */
+struct web_process {
     struct web_server server;
     struct web_runtime runtime;
     struct web_browser browser;
     struct web_settings settings;
     struct sl_fd server_lock;
-    struct sl_httpd *httpd; /* NULL: another run's does */
+    struct sl_httpd *httpd; /* NULL if another process is the server */
     char token[WEB_TOKEN_TEXT], address[SL_HTTPD_LISTEN_TEXT + WEB_TOKEN_TEXT];
 };
 
-/* ---- what the window is opened with: the server may be another process, in another folder ---- */
+/* ---- the window's settings ---- */
 
-/* A card needs no word: the window shows every one that is in. */
+/* The argument is a kit file or a card. A card needs no setting, because the window shows every
+ * connected card. */
 static sl_rc set_kit_from_argument(struct sl *sl, const char *path, struct web_settings *ret,
                                    struct sl_err *err)
 {
@@ -44,6 +46,8 @@ static sl_rc set_kit_from_argument(struct sl *sl, const char *path, struct web_s
                                : sl_file_absolute_path(sl, path, ret->kit, sizeof ret->kit, err);
 }
 
+/* All paths are made absolute, because the server may be another process with another working
+ * folder. */
 static sl_rc build_window_settings(struct sl *sl, const struct sl_web *options,
                                    struct web_settings *ret, struct sl_err *err)
 {
@@ -91,7 +95,7 @@ static sl_rc build_window_settings(struct sl *sl, const struct sl_web *options,
     return SL_OK;
 }
 
-/* ---- the beginning ---- */
+/* ---- startup ---- */
 
 static sl_rc start_server(struct web_process *process, struct sl_err *err)
 {
@@ -115,7 +119,8 @@ static sl_rc start_server(struct web_process *process, struct sl_err *err)
     return web_runtime_publish_port(&process->server_lock, process->server.port, err);
 }
 
-/* In one turn, so that no server ends between our finding it and our token. */
+/* Holds the start/stop lock throughout, so that the server that we find cannot exit before our
+ * token is stored. */
 static sl_rc open_window(struct web_process *process, struct sl_err *err)
 {
     SL_AUTO_FD start_stop_lock = { process->server.os, -1 };
@@ -145,9 +150,9 @@ static sl_rc open_window(struct web_process *process, struct sl_err *err)
     return web_browser_start(&process->browser, process->server.port, err);
 }
 
-/* ---- the end ---- */
+/* ---- shutdown ---- */
 
-/* False: it never came with its token. */
+/* Returns false if the browser never used its start token. */
 static bool close_browser(struct web_process *process)
 {
     bool connected = !web_runtime_consume_token(&process->runtime, sl_view_of(process->token),
@@ -157,7 +162,8 @@ static bool close_browser(struct web_process *process)
     return connected;
 }
 
-/* Where the answer is yes, *start_stop_lock is kept: nobody joins a server that is ending. */
+/* Returns whether the server can exit. If so, *start_stop_lock stays held, so that no new window
+ * joins a server that is exiting. */
 static bool poll_and_check_shutdown(struct web_process *process, struct sl_fd *start_stop_lock)
 {
     sl_httpd_enforce_deadlines(process->httpd);
@@ -170,7 +176,8 @@ static bool poll_and_check_shutdown(struct web_process *process, struct sl_fd *s
     return false;
 }
 
-/* Every run is asked to stop, and says what is kept; then no player waits for a mount any more. */
+/* First interrupts every run and waits until it has reported what it stored. After that, no video
+ * request can still be blocked on a mount, and the HTTP server can stop. */
 static void stop_server(struct web_process *process, struct sl_fd *start_stop_lock)
 {
     struct web_server *server = &process->server;
@@ -234,11 +241,14 @@ static sl_rc set_up_and_open_window(struct web_process *process, struct sl_err *
     return open_window(process, err);
 }
 
+/* Opens a window, and serves all windows if no other process does. Returns when this process is no
+ * longer needed. */
 sl_rc sl_web_open(struct sl *sl, const struct sl_web *options, struct sl_web_done *ret,
                   struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
-    struct web_process *process = calloc(1, sizeof *process); /* a megabyte of paths */
+    /* The state has about a megabyte of paths, so it is not on the stack. */
+    struct web_process *process = calloc(1, sizeof *process);
     SL_AUTO_FD start_stop_lock = { os, -1 };
 
     SL_TRY(sl_check_alloc(process, err));
