@@ -16,7 +16,8 @@ int main(void)
 {
     struct sl_xml_preload preload;
 
-    /* A parser that is stuck or taken over would not notice that its socket has ended. */
+    /* The kernel must kill this process when its parent ends, because a hung or compromised parser
+     * would not notice that its socket has closed. */
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 ||
         !sl_socket_receive_all(SL_HELPER_SOCKET, (uint8_t *)&preload, sizeof preload))
         return 1;

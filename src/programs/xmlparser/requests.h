@@ -4,5 +4,5 @@
  */
 #pragma once
 
-/* Returns when the socket ends, or a request does not fit in memory. */
+/* Answers requests until the socket closes, or a request does not fit in memory. */
 void sl_xmlparser_serve_requests(int socket);
