@@ -2,7 +2,7 @@
  *
  * The interface of the clients for keep://, S3, SFTP and WebDAV. They parse what servers send, so
  * they run only in the network process. The operations are those of keeper/keeper.h, except that a
- * client proves nothing: it fetches evidence for keeper/remote_proof.c.
+ * client verifies nothing: it fetches evidence for keeper/remote_proof.c.
  */
 #pragma once
 

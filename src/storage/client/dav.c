@@ -32,7 +32,7 @@ void sl_dav_object_path(const struct dav_keeper *d, const struct sl_object *o,
     sl_dav_build_path(d, text, ret);
 }
 
-/* ---- asking ---- */
+/* ---- requests ---- */
 
 sl_rc sl_dav_send_request(struct dav_keeper *d, const struct dav_request *request,
                           struct sl_net_response *ret, struct sl_err *err)
@@ -92,7 +92,8 @@ sl_rc sl_dav_read_file(struct dav_keeper *d, enum sl_access_role role, const cha
     return sl_dav_send_request(d, &request, ret, err);
 }
 
-/* Only the host of where it points: the rest may hold anything. */
+/* Reports a redirect. The message shows only the target's host, because the rest of the URL may
+ * contain anything. */
 static sl_rc fail_redirect(const struct sl_net_response *response, struct sl_err *err)
 {
     const char *at = strstr(response->location, "://");
@@ -200,7 +201,8 @@ sl_rc sl_dav_propfind(struct dav_keeper *d, enum sl_access_role role, const char
 
 struct stat_query {
     const struct dav_keeper *d;
-    char path[SL_DAV_PATH_TEXT + sizeof((struct dav_keeper *)0)->path]; /* with '/' at its end */
+    /* the requested path, ending in '/' */
+    char path[SL_DAV_PATH_TEXT + sizeof((struct dav_keeper *)0)->path];
     struct sl_dav_resource resource;
     unsigned matches;
 };
@@ -219,7 +221,8 @@ static sl_rc on_stat_resource(void *ctx, const struct sl_dav_resource *resource,
     return SL_OK;
 }
 
-/* getcontentlength is a property that a server may leave out (RFC 4918, 15.4). */
+/* Gets a file's size with a HEAD request, because a server may omit the getcontentlength property
+ * (RFC 4918, 15.4). */
 static sl_rc fetch_content_length(struct dav_keeper *d, enum sl_access_role role, const char *path,
                                   uint64_t *ret, struct sl_err *err)
 {
@@ -268,7 +271,8 @@ sl_rc sl_dav_make_folder(struct dav_keeper *d, const char *path, bool *existed, 
         *existed = response.status != 201;
     if (response.status == 201 || response.status == 405)
         return SL_OK;
-    /* Who comes second while the first is still making it is told 403 by Apache. */
+    /* Apache answers 403 while another client is creating the same folder, so check whether the
+     * folder exists now. */
     struct sl_dav_resource resource;
     if (response.status != 401 && response.status / 100 != 3 &&
         sl_dav_stat(d, SL_ACCESS_WRITE, path, &resource, NULL) == SL_OK && resource.is_folder)
@@ -292,8 +296,9 @@ static sl_rc send_move(struct dav_keeper *d, const char *from, const char *to, b
     return sl_dav_send_request(d, &request, ret, err);
 }
 
-/* A server behind a proxy that ends TLS was asked by http://, and Apache answers 502 to a
- * Destination with another scheme than that. So a first 502 is no reason to wait. */
+/* A server behind a reverse proxy that terminates TLS sees our request as http://, and Apache
+ * answers 502 if the Destination header has another scheme. So after a first 502, the other scheme
+ * is tried at once. */
 sl_rc sl_dav_move(struct dav_keeper *d, const char *from, const char *to, bool retry,
                   struct sl_net_response *ret, struct sl_err *err)
 {
@@ -305,7 +310,7 @@ sl_rc sl_dav_move(struct dav_keeper *d, const char *from, const char *to, bool r
     if (rc == SL_OK && ret->status == 502) {
         d->expects_http = !d->expects_http;
         rc = send_move(d, from, to, false, ret, err);
-        if (rc != SL_OK || ret->status == 502) /* it was not about the scheme */
+        if (rc != SL_OK || ret->status == 502) /* The scheme was not the cause, so switch back. */
             d->expects_http = !d->expects_http;
     }
     if (retry && (rc == SL_E_RETRY || (rc == SL_OK && sl_net_is_retryable_status(ret->status))))
@@ -323,7 +328,7 @@ void sl_dav_delete(struct dav_keeper *d, const char *path)
     (void)sl_dav_send_request(d, &request, &response, NULL);
 }
 
-/* ---- reaching it ---- */
+/* ---- opening and closing ---- */
 
 static void dav_free(struct sl_keeper *k)
 {
@@ -339,7 +344,8 @@ static void dav_free(struct sl_keeper *k)
     free(d);
 }
 
-/* The word for a part; where it has none, any other's: a server asks who, not what for. */
+/* Finds a credential for `role`, or else that of any other role. A WebDAV login identifies an
+ * account, and is not tied to one kind of operation. */
 static bool find_credential(const struct sl_secret *credentials, enum sl_access_role role,
                             const char *name, struct sl_view *ret)
 {
@@ -376,7 +382,8 @@ static sl_rc read_login(struct dav_login *l, const struct sl_secret *credentials
     return sl_secret_copy(password, &l->password, err);
 }
 
-/* May it be spoken to without TLS? A proxy makes 127.0.0.1 another machine. */
+/* Rejects contradictory TLS settings. Plain HTTP is allowed only to this machine, or with the label
+ * tls=no. Through a network proxy, 127.0.0.1 is another machine. */
 static sl_rc check_tls_settings(const struct sl_keeper_config *config,
                                 const struct sl_net_trust *trust, bool tls, bool is_local,
                                 struct sl_err *err)
@@ -436,7 +443,7 @@ static sl_rc build_base_url(struct dav_keeper *d, const struct sl_net_url *u, bo
     return SL_OK;
 }
 
-/* Everything but the network. */
+/* Sets up the handle from the URL, labels and credentials, without using the network. */
 static sl_rc configure_keeper(struct dav_keeper *d, const struct sl_keeper_config *config,
                               struct sl_err *err)
 {
@@ -465,7 +472,9 @@ static sl_rc check_root_exists(struct dav_keeper *d, struct sl_err *err)
             "no-folder", err, SL_E_RETRY,
             _("the folder does not exist on the server\n"
               "  check the path in the address, or create the folder: Safelight never creates it"));
-    if (rc == SL_E_BROKEN) /* a page for everything is no keeper that lost something */
+    /* A plain web server may answer every request with a page. SL_E_BROKEN would wrongly suggest a
+     * keeper that has lost data. */
+    if (rc == SL_E_BROKEN)
         return sl_note(err, SL_E_REFUSED, _("checking that the server supports WebDAV"));
     SL_TRY(rc);
     if (!root.is_folder)
@@ -520,7 +529,7 @@ static sl_rc dav_open(struct sl_keeper *k, const struct sl_keeper_config *config
     return SL_OK;
 }
 
-/* ---- what it says of itself ---- */
+/* ---- free space, and removing the folder ---- */
 
 static sl_rc dav_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {

@@ -31,12 +31,13 @@ struct dav_keeper { /* a keeper in a folder on a WebDAV server */
     struct sl_tls_trust trust;
     struct sl_net *net;
     bool unreachable;                  /* the last request got no response */
-    char trash_path[SL_DAV_PATH_TEXT]; /* folder for our released claims; "": none yet */
+    char trash_path[SL_DAV_PATH_TEXT]; /* folder for our released locks; "": none yet */
     unsigned trash_count;
     struct dav_login login[SL_DAV_ROLES];
     bool has_temp_dir; /* t/ is known to exist */
-    bool expects_http; /* base is https://, but the server behind a reverse proxy expects http:// */
-    char path[1026];   /* of the root, percent-decoded, without a trailing '/' */
+    /* `base_url` is https://, but the server behind a reverse proxy expects http://. */
+    bool expects_http;
+    char path[1026]; /* of the root, percent-decoded, without a trailing '/' */
     char base_url[SL_DAV_BASE_MAX];
     char folder[SL_ID_TEXT];
 };
@@ -115,22 +116,22 @@ void sl_dav_remove_stale_temps(struct dav_keeper *d);
 /* Generates a random path "/<folder>/t/<32 hex>". */
 void sl_dav_random_temp_path(const struct dav_keeper *d, char ret[SL_DAV_PATH_TEXT]);
 
-#define SL_DAV_LOCK_HOLDERS_MAX 2u /* most claim holders to wait for */
+#define SL_DAV_LOCK_HOLDERS_MAX 2u /* limit on other writers to wait for */
 
-/* Tracks other writers seen holding a claim that we want. Initialise it to zero. */
+/* Tracks other writers seen holding a lock that we want. Initialise it to zero. */
 struct sl_dav_lock_wait {
     unsigned holders_seen;
-    int64_t modified_s; /* modification time of the last claim, used only to identify it */
-    uint64_t since_ns;  /* when we first saw that claim */
+    int64_t modified_s; /* modification time of the last lock, used only to identify it */
+    uint64_t since_ns;  /* when we first saw that lock */
 };
 
-/* Tries to claim the exclusive right to move a file to the name of `o`. *ret is true on success;
- * release the claim with sl_dav_unlock(). Repeated calls with the same *lock_wait eventually remove
- * a claim left by a dead process. */
+/* Tries to take the lock for moving a file to the name of `o`. *ret is true on success; release the
+ * lock with sl_dav_unlock(). Repeated calls with the same *lock_wait eventually remove a lock left
+ * by a dead process. */
 sl_rc sl_dav_try_lock(struct dav_keeper *d, const struct sl_object *o,
                       struct sl_dav_lock_wait *lock_wait, bool *ret, struct sl_err *err);
 void sl_dav_unlock(struct dav_keeper *d, const struct sl_object *o);
-/* Deletes the folder of released claims. */
+/* Deletes the folder of released locks. */
 void sl_dav_delete_released_locks(struct dav_keeper *d);
 
 /* Tests whether the server obeys "Overwrite: F" on a MOVE. SL_E_REFUSED: it overwrites existing

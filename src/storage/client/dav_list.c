@@ -12,8 +12,9 @@
 #include "base/message.h"
 #include "client/dav.h"
 
-#define TEMP_MAX_AGE_S   86400 /* nobody writes at one draft for longer than a day */
-#define TEMP_CLEANUP_MAX 64u   /* at most by one handle, so that its first object does not wait */
+#define TEMP_MAX_AGE_S   86400 /* No upload to one temporary file lasts longer than a day. */
+/* One handle removes at most this many temporary files, so that its first upload is not delayed. */
+#define TEMP_CLEANUP_MAX 64u
 #define PREFIX_COUNT     256u
 #define SERVER_PATH_TEXT (SL_DAV_PATH_TEXT + sizeof((struct dav_keeper *)0)->path)
 
@@ -28,16 +29,17 @@ static void build_server_path(const struct dav_keeper *d, const char *path,
 struct listing {
     const struct dav_keeper *d;
     enum sl_object_kind kind;
-    char server_path[SERVER_PATH_TEXT]; /* of the folder looked at, '/' at its end */
-    unsigned prefix;                    /* which folder it is */
-    bool has_prefix[PREFIX_COUNT];      /* which there are */
-    bool saw_folder;                    /* the answer speaks of the folder that was asked for */
+    char server_path[SERVER_PATH_TEXT]; /* the folder being listed, ending in '/' */
+    unsigned prefix;                    /* number of the current subfolder, 00 to ff */
+    bool has_prefix[PREFIX_COUNT];      /* which subfolders exist */
+    bool saw_folder;                    /* The response includes the requested folder itself. */
     sl_keeper_object_fn each;
     void *ctx;
     uint64_t foreign_count;
 };
 
-/* The name of a thing in the folder looked at; false: the folder itself, or a stranger's. */
+/* Gets a resource's name within the folder being listed. Returns false for the folder itself, and
+ * for a resource that is not directly in it. */
 static bool get_child_name(struct listing *l, const struct sl_dav_resource *resource, char *name,
                            size_t capacity)
 {
@@ -81,7 +83,7 @@ static sl_rc on_object_file(void *ctx, const struct sl_dav_resource *resource, s
     return l->each(l->ctx, &o, resource->bytes, err);
 }
 
-/* One folder. A folder that is not there holds nothing. */
+/* Calls `each` for every resource in one folder. A missing folder counts as empty. */
 static sl_rc list_folder(struct dav_keeper *d, struct listing *l, const char *rest,
                          sl_dav_resource_fn *each, struct sl_err *err)
 {
@@ -133,7 +135,7 @@ sl_rc sl_dav_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_objec
     return SL_OK;
 }
 
-/* ---- drafts ---- */
+/* ---- temporary files ---- */
 
 void sl_dav_random_temp_path(const struct dav_keeper *d, char ret[SL_DAV_PATH_TEXT])
 {
@@ -147,9 +149,9 @@ struct temp_scan {
     const struct dav_keeper *d;
     char server_path[SERVER_PATH_TEXT];
     struct {
-        char name[SL_ID_TEXT + 4]; /* a draft, or a claim: a folder "f-<32 hex>/" */
+        char name[SL_ID_TEXT + 4]; /* a temporary file, or a lock folder "f-<32 hex>/" */
         int64_t modified_s;
-    } found[TEMP_CLEANUP_MAX]; /* the first; the next handle finds the next */
+    } found[TEMP_CLEANUP_MAX]; /* A later handle removes any others. */
     size_t count;
 };
 
@@ -174,7 +176,8 @@ static sl_rc on_temp_file(void *ctx, const struct sl_dav_resource *resource, str
     return SL_OK;
 }
 
-/* Ages by the server's clock alone: ours may be off. What cannot be seen or removed stays. */
+/* Ages are measured by the server's clock alone, because ours may be wrong. Files that cannot be
+ * listed or deleted remain. */
 void sl_dav_remove_stale_temps(struct dav_keeper *d)
 {
     struct temp_scan scan = { .d = d };

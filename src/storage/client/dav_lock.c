@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Locks ("claims") that let only one writer at a time MOVE a file to a given name. "Overwrite: F"
- * alone is not enough: Apache checks first and renames afterwards, so two simultaneous writers both
- * succeed. Creating a folder is atomic on every server, so the writer that creates t/<object name>
- * may move, and then removes that folder. A claim left by a killed process is removed by the next
- * writer, once it has watched the claim for longer than a live one can last. The server's timestamp
- * is not trusted as an age; it only shows whether the claim is still the same one.
+ * Locks that let only one writer at a time MOVE a file to a given name. "Overwrite: F" alone is not
+ * enough: Apache checks first and renames afterwards, so two simultaneous writers both succeed.
+ * Creating a folder is atomic on every server, so the writer that creates t/<object name> may move,
+ * and then removes that folder. A lock left by a killed process is removed by the next writer, once
+ * it has watched the lock for longer than a live one can last. The server's timestamp is not
+ * trusted as an age; it only shows whether the lock is still the same one.
  *
- * A claim is released by moving it into a folder that belongs to this handle and is deleted with
- * it. Some servers (Nextcloud) keep each deleted item, with its name, in a trash bin until a person
+ * A lock is released by moving it into a folder that belongs to this handle and is deleted with it.
+ * Some servers (Nextcloud) keep each deleted item, with its name, in a trash bin until a person
  * empties it. This way the bin gets one item for thousands of objects, and that item names none of
  * them.
  */
@@ -19,7 +19,8 @@
 #include "base/message.h"
 #include "client/dav.h"
 
-/* A claim is held for one MOVE, asked once: connecting, and one silence. */
+/* A lock is held for one MOVE request without retries, so it lasts at most one connection timeout
+ * plus one inactivity timeout. */
 static uint64_t max_lock_lifetime_ns(const struct dav_keeper *d)
 {
     return UINT64_C(2000000) * sl_net_stall_timeout_ms(d->net);
@@ -63,7 +64,7 @@ sl_rc sl_dav_try_lock(struct dav_keeper *d, const struct sl_object *o,
         return SL_OK;
     sl_rc rc =
         sl_dav_propfind(d, SL_ACCESS_WRITE, path, false, on_lock_resource, &stamp, NULL, err);
-    if (rc == SL_E_MISSING) /* just given up */
+    if (rc == SL_E_MISSING) /* The other writer has just released the lock. */
         return SL_OK;
     SL_TRY(rc);
     uint64_t now_ns = d->os->monotonic_ns(d->os->self);
@@ -74,13 +75,15 @@ sl_rc sl_dav_try_lock(struct dav_keeper *d, const struct sl_object *o,
         sl_dav_delete(d, path);
         SL_TRY(sl_dav_make_folder(d, path, &existed, err));
         *ret = !existed;
-        lock_wait->holders_seen++; /* if it is still there it counts as another */
+        /* If the lock still exists, it counts as that of one more writer. */
+        lock_wait->holders_seen++;
         lock_wait->since_ns = now_ns;
     }
     return SL_OK;
 }
 
-/* Where the next claim that is given up goes; the first one becomes the folder for the others. */
+/* Builds the path to which the next released lock is moved. The first released lock becomes the
+ * folder for the later ones. */
 static void next_trash_path(struct dav_keeper *d, char ret[SL_DAV_PATH_TEXT])
 {
     char text[SL_ID_TEXT], rest[SL_ID_TEXT + 8];
@@ -105,7 +108,9 @@ void sl_dav_unlock(struct dav_keeper *d, const struct sl_object *o)
     next_trash_path(d, to);
     if (sl_dav_move(d, path, to, false, &response, NULL) != SL_OK || response.status / 100 != 2) {
         sl_dav_delete(d, path);
-        d->trash_path[0] = '\0'; /* others may have taken it for an old draft: another next time */
+        /* Another client may have deleted our trash folder as a stale temporary file, so start a
+         * new one next time. */
+        d->trash_path[0] = '\0';
     } else if (d->trash_path[0] == '\0') {
         memcpy(d->trash_path, to, sizeof to);
     }
@@ -113,7 +118,8 @@ void sl_dav_unlock(struct dav_keeper *d, const struct sl_object *o)
 
 void sl_dav_delete_released_locks(struct dav_keeper *d)
 {
-    /* else the next handle finds it among old drafts */
+    /* If the server is unreachable, a later handle removes the folder along with other stale
+     * temporary files. */
     if (d->trash_path[0] != '\0' && !d->unreachable)
         sl_dav_delete(d, d->trash_path);
 }

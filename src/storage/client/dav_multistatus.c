@@ -15,16 +15,17 @@
 #include "net/net.h"
 #include "xml/xml.h"
 
-/* how deep each stands */
+/* The nesting depth of each kind of XML element. */
 enum { DEPTH_ROOT = 1, DEPTH_RESPONSE, DEPTH_PROPSTAT, DEPTH_PROP, DEPTH_VALUE, DEPTH_TYPE };
 
 struct parser {
     sl_dav_resource_fn *each;
     void *ctx;
     bool is_multistatus, in_response, in_prop;
-    bool response_failed; /* a status of the whole response that is no success */
-    bool propstat_failed; /* a status of the propstat at hand that is none */
-    struct sl_dav_resource resource, pending; /* what is known; what the propstat at hand says */
+    bool response_failed; /* The status of the current <response> is not 2xx. */
+    bool propstat_failed; /* The status of the current <propstat> is not 2xx. */
+    /* The accepted properties, and those of the current <propstat>. */
+    struct sl_dav_resource resource, pending;
 };
 
 static bool is_dav_element(const char *xmlns, const char *name, const char *expected)
@@ -32,7 +33,7 @@ static bool is_dav_element(const char *xmlns, const char *name, const char *expe
     return xmlns != NULL && strcmp(xmlns, "DAV:") == 0 && strcmp(name, expected) == 0;
 }
 
-/* "HTTP/1.1 200 OK" */
+/* Returns true for a status line with a 2xx code, such as "HTTP/1.1 200 OK". */
 static bool is_success_status(struct sl_view text)
 {
     const uint8_t *separator = text.len > 0 ? memchr(text.at, ' ', text.len) : NULL;
@@ -78,7 +79,7 @@ static void parse_property(struct parser *parser, const char *xmlns, const char 
         parser->pending.modified_s = sl_dav_parse_date(text);
 }
 
-/* What the propstat says is so. */
+/* Copies the properties of a successful <propstat> into the resource. */
 static void commit_properties(struct parser *parser)
 {
     parser->resource.is_folder |= parser->pending.is_folder;
@@ -172,9 +173,10 @@ int64_t sl_dav_parse_date(struct sl_view text)
     return timegm(&tm);
 }
 
-/* ---- addresses ---- */
+/* ---- URLs ---- */
 
-/* "http://host:port/path": step over what stands before the path, if the host is this one. */
+/* Advances *href to the path in "http://host:port/path". Returns false if the URL names another
+ * host. */
 static bool skip_matching_host(const char **href, const char *host)
 {
     const char *at = strstr(*href, "://");
@@ -209,7 +211,7 @@ bool sl_dav_child_name(const char *href, const char *host, const char *path, cha
         !sl_net_url_unescape(sl_view_of(href), decoded, sizeof decoded))
         return false;
     size_t decoded_len = strlen(decoded);
-    /* the folder, without its '/' */
+    /* The href is the folder itself, without its trailing '/'. */
     if (decoded_len + 1 == len && memcmp(decoded, path, decoded_len) == 0) {
         ret[0] = '\0';
         return capacity > 0;

@@ -28,7 +28,8 @@ static sl_rc fail_wrong_length(const struct sl_object *o, uint64_t bytes, struct
 
 /* ---- reading ---- */
 
-/* "bytes 5-9/40", exactly as wanted; *total is UINT64_MAX for "*". */
+/* Returns true if a Content-Range header, such as "bytes 5-9/40", has exactly the requested range.
+ * *total is the file's size, or UINT64_MAX for "*". */
 static bool matches_content_range(const char *header, uint64_t from, size_t count, uint64_t *total)
 {
     char expected[64];
@@ -50,7 +51,7 @@ static sl_rc fail_missing(const struct sl_object *o, struct sl_err *err)
     return sl_fail(err, SL_E_MISSING, _("the stored file %s is missing at the keeper"), text);
 }
 
-/* Of the right length, as the server says it? */
+/* Checks that the size which the server reports is right for this kind of object. */
 static sl_rc check_stored_length(struct dav_keeper *d, const struct sl_object *o,
                                  struct sl_err *err)
 {
@@ -69,11 +70,13 @@ static sl_rc check_stored_length(struct dav_keeper *d, const struct sl_object *o
                                                       : fail_wrong_length(o, resource.bytes, err);
 }
 
-struct comparison { /* as it comes: a hand that held all of it would take 4 MiB */
+/* Data is compared as it arrives, because buffering a whole object would need 4 MiB for each
+ * connection. */
+struct comparison {
     const struct sl_view *pieces;
     size_t count;
-    size_t equal_bytes; /* bytes of the last answer */
-    unsigned status;    /* of that */
+    size_t equal_bytes; /* matching bytes in the latest response */
+    unsigned status;    /* HTTP status of the latest response */
 };
 
 static void compare_chunk(void *ctx, unsigned status, size_t at, struct sl_view bytes)
@@ -97,7 +100,8 @@ static sl_rc check_complete_response(const struct dav_keeper *d, const struct sl
                                                        : fail_wrong_length(o, response->bytes, err);
 }
 
-/* Get all of it, and see that it is what *c says. SL_E_BROKEN for other bytes or lengths. */
+/* Downloads the whole object and compares it with c->pieces. Returns SL_E_BROKEN if the content or
+ * length differs. */
 static sl_rc download_and_compare(struct dav_keeper *d, const struct sl_object *o,
                                   struct comparison *c, struct sl_err *err)
 {
@@ -123,13 +127,15 @@ static sl_rc download_and_compare(struct dav_keeper *d, const struct sl_object *
                          _("the keeper's copy differs from the data that was sent"));
 }
 
-struct range_read { /* of an object, and where it goes */
+/* a byte range of an object, and its destination */
+struct range_read {
     uint64_t from;
     size_t count;
     uint8_t *to;
 };
 
-/* A server may know no ranges, and give all of it. */
+/* Copies only the requested range, because a server may ignore the Range header and send the whole
+ * object. */
 static void copy_chunk_in_range(void *ctx, unsigned status, size_t at, struct sl_view bytes)
 {
     const struct range_read *part = ctx;
@@ -188,7 +194,8 @@ sl_rc sl_dav_get(struct sl_keeper *k, const struct sl_object *name, uint64_t fro
                       : fetch_range(as_dav_keeper(k), name, from, count, to, err);
 }
 
-/* It may write, and not read: Apache says 401 to that where nobody told it otherwise. */
+/* Detects an account that may write but not read. By default, Apache answers such a read with 401
+ * instead of 403. */
 static bool is_read_forbidden(sl_rc rc, unsigned status)
 {
     return rc == SL_E_REFUSED && (status == 401 || status == 403);
@@ -237,7 +244,8 @@ static sl_rc upload_once(struct dav_keeper *d, const char *temp_path, const stru
     return SL_OK;
 }
 
-/* Each try has a name of its own: an earlier one may still be on its way into its own. */
+/* Each attempt uses a new temporary name, because the server may still be receiving an earlier
+ * attempt. */
 static sl_rc upload_with_retries(struct dav_keeper *d, const struct sl_view *pieces, size_t count,
                                  char temp_path[SL_DAV_PATH_TEXT], struct sl_err *err)
 {
@@ -259,30 +267,32 @@ static sl_rc upload_with_retries(struct dav_keeper *d, const struct sl_view *pie
     }
 }
 
-/* f/ and f/ab/, where they are missing. */
+/* Creates the object's parent folders, such as f/ and f/ab/, if they are missing. */
 static sl_rc make_parent_folders(struct dav_keeper *d, const struct sl_object *o,
                                  struct sl_err *err)
 {
     char text[SL_OBJECT_TEXT], path[SL_DAV_PATH_TEXT];
 
     sl_object_name_text(o, text);
-    text[2] = '\0'; /* "f/" */
+    text[2] = '\0'; /* Cut the name down to "f/". */
     sl_dav_build_path(d, text, path);
     SL_TRY(sl_dav_make_folder(d, path, NULL, err));
     sl_object_name_text(o, text);
-    text[5] = '\0'; /* "f/ab/" */
+    text[5] = '\0'; /* Cut the name down to "f/ab/". */
     sl_dav_build_path(d, text, path);
     return sl_dav_make_folder(d, path, NULL, err);
 }
 
-/* Something stands there, or nothing can be said: look what it is. */
+/* Succeeds if the object already exists with the same content. This is used when its name is taken,
+ * or when the outcome of a MOVE is unknown. */
 static sl_rc check_existing_object(struct dav_keeper *d, const struct sl_object *o,
                                    const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
     struct comparison c = { .pieces = pieces, .count = count };
     sl_rc rc = download_and_compare(d, o, &c, err);
 
-    if (is_read_forbidden(rc, c.status)) /* its length must do: no proof is made of it */
+    /* A write-only account can check only the length. This does not count as a verification. */
+    if (is_read_forbidden(rc, c.status))
         rc = check_stored_length(d, o, err);
     if (rc == SL_E_BROKEN) {
         char text[SL_OBJECT_TEXT];
@@ -295,8 +305,8 @@ static sl_rc check_existing_object(struct dav_keeper *d, const struct sl_object 
                : rc;
 }
 
-/* MOVE while nobody else may: *locked says whether it was our turn at all. Asked once, so that a
- * claim need not last long. */
+/* Sends the MOVE while holding the name's lock. *locked is false if another writer has the lock.
+ * The request is not retried, so that the lock is held only briefly. */
 static sl_rc move_under_lock(struct dav_keeper *d, const struct sl_object *o, const char *temp_path,
                              struct sl_dav_lock_wait *lock_wait, bool *locked,
                              struct sl_net_response *response, struct sl_err *err)
@@ -312,6 +322,8 @@ static sl_rc move_under_lock(struct dav_keeper *d, const struct sl_object *o, co
     return rc;
 }
 
+/* Another writer holds the lock, and may already have stored the object. *finished is false if the
+ * caller should wait and try again. */
 static sl_rc handle_busy_lock(struct dav_keeper *d, const struct sl_object *o,
                               const struct sl_view *pieces, size_t count, bool *finished,
                               struct sl_err *err)
@@ -326,7 +338,8 @@ static sl_rc handle_busy_lock(struct dav_keeper *d, const struct sl_object *o,
                            "interrupted while doing so"));
 }
 
-/* From the draft to its name, where nothing may stand. *moved: the draft is no more. */
+/* Renames the temporary file to the object's name, without overwriting. *moved is set if the
+ * temporary file no longer exists. */
 static sl_rc move_to_final_name(struct dav_keeper *d, const struct sl_object *o,
                                 const char *temp_path, const struct sl_view *pieces, size_t count,
                                 bool *moved, struct sl_err *err)
@@ -348,14 +361,14 @@ static sl_rc move_to_final_name(struct dav_keeper *d, const struct sl_object *o,
             rc = handle_busy_lock(d, o, pieces, count, &finished, err);
             if (finished || lock_wait.holders_seen > SL_DAV_LOCK_HOLDERS_MAX)
                 return rc;
-            waits++; /* waiting is no try */
+            waits++; /* Waiting for the lock does not count as a failed attempt. */
         } else if (response.status == 412 || (response.status == 404 && made_parents)) {
-            /* 404: an earlier asking, whose answer was lost, may have moved it. */
+            /* A 404 can mean that an earlier MOVE succeeded and its response was lost. */
             return check_existing_object(d, o, pieces, count, err);
         } else if (!made_parents &&
                    (rc != SL_OK || response.status == 403 || response.status == 404 ||
                     response.status == 409 || sl_net_is_retryable_status(response.status))) {
-            /* A folder that is missing is a 409 at some, 403, 404 or 500 at others. */
+            /* The parent folder may be missing. Servers report that as 409, 403, 404 or 500. */
             SL_TRY(make_parent_folders(d, o, err));
             made_parents = true;
             attempt--;

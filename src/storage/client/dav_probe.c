@@ -14,7 +14,8 @@
 static const struct sl_view CONTENT_ONE = { (const uint8_t *)"one", PROBE_BYTES },
                             CONTENT_TWO = { (const uint8_t *)"two", PROBE_BYTES };
 
-/* Does a GET give exactly these bytes? SL_OK and *ret; SL_E_RETRY and the like pass on. */
+/* Sets *ret to whether a GET of `path` returns exactly these bytes. Network errors, such as
+ * SL_E_RETRY, are returned. */
 static sl_rc check_file_content(struct dav_keeper *d, const char *path, const struct sl_view *bytes,
                                 bool *ret, struct sl_err *err)
 {
@@ -29,7 +30,7 @@ static sl_rc check_file_content(struct dav_keeper *d, const char *path, const st
     return SL_OK;
 }
 
-/* ---- can it be a keeper? ---- */
+/* ---- testing that the server does not overwrite ---- */
 
 static sl_rc test_conflicting_moves(struct dav_keeper *d, const char *first, const char *second,
                                     const char *target, struct sl_err *err)
@@ -72,7 +73,7 @@ sl_rc sl_dav_test_no_overwrite(struct dav_keeper *d, struct sl_err *err)
     return rc;
 }
 
-/* ---- what can the credential do? ---- */
+/* ---- testing the account's permissions ---- */
 
 static enum sl_keeper_permission permission_from_bool(bool allowed)
 {
@@ -87,7 +88,7 @@ static sl_rc count_resource(void *ctx, const struct sl_dav_resource *resource, s
     return SL_OK;
 }
 
-/* The server's no is an answer; no server is none. */
+/* A refusal by the server is a valid test result, whereas an unreachable server is an error. */
 static bool is_server_refusal(sl_rc rc)
 {
     return rc == SL_E_REFUSED || rc == SL_E_MISSING || rc == SL_E_BROKEN;
@@ -150,7 +151,7 @@ sl_rc sl_dav_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions 
     return test_delete_permission(d, probe, p, err);
 }
 
-/* ---- how fast is it? ---- */
+/* ---- measuring the speed ---- */
 
 sl_rc sl_dav_measure_speed(struct sl_keeper *k, struct sl_view bytes, uint8_t *read_buffer,
                            struct sl_keeper_speed *ret, struct sl_err *err)

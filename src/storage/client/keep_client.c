@@ -16,16 +16,18 @@
 #include "keeper/credentials.h"
 #include "net/net.h"
 
-#define BASE_TEXT      300u /* "https://HOST:PORT" */
+#define BASE_TEXT      300u /* size of "https://HOST:PORT" */
 #define URL_TEXT       (BASE_TEXT + SL_KEEP_TARGET_TEXT)
-#define LIST_NAMES_MAX (UINT64_C(1) << 24) /* names: 64 TiB of full objects; more is no list */
+/* This many shards are 64 TiB. A longer listing is treated as a fault of the server. */
+#define LIST_NAMES_MAX (UINT64_C(1) << 24)
 #define HEADER_TEXT    96u
 #define HEADERS_MAX    2u
 
 enum token { TOKEN_WRITE, TOKEN_READ, TOKEN_AUDIT, TOKEN_ENTRY, TOKENS };
-static_assert((int)TOKEN_ENTRY == (int)SL_ACCESS_ENTRY); /* the parts of an access, in order */
+/* enum token must have the same order as enum sl_access_role. */
+static_assert((int)TOKEN_ENTRY == (int)SL_ACCESS_ENTRY);
 #define TOKEN_BIT(token) (1u << (token))
-/* of what is footage */
+/* all except the entry token */
 #define FOOTAGE_TOKENS   (TOKEN_BIT(TOKEN_WRITE) | TOKEN_BIT(TOKEN_READ) | TOKEN_BIT(TOKEN_AUDIT))
 static const char *const TOKEN_NAMES[TOKENS] = { "write", "read", "audit", "entry" };
 
@@ -33,7 +35,7 @@ struct keep_keeper {
     struct sl_keeper keeper;
     const struct sl_os *os;
     struct sl_net *net;
-    struct sl_secret *token[TOKENS]; /* NULL: not held */
+    struct sl_secret *token[TOKENS]; /* NULL: we do not have this token */
     struct sl_net_trust trust;
     struct sl_id folder;
     char base_url[BASE_TEXT];
@@ -44,7 +46,7 @@ static struct keep_keeper *as_keep_keeper(struct sl_keeper *k)
     return (struct keep_keeper *)k;
 }
 
-/* ---- one request ---- */
+/* ---- requests ---- */
 
 struct keep_request {
     const char *method;
@@ -52,7 +54,7 @@ struct keep_request {
     enum token token;
     const struct sl_view *body;
     size_t body_count;
-    const char *header; /* one more; NULL: none */
+    const char *header; /* an additional HTTP header, or NULL */
     uint8_t *to;
     size_t capacity;
     struct sl_buf *out_buf;
@@ -79,14 +81,14 @@ static sl_rc send_request(struct keep_keeper *k, const struct keep_request *requ
         .buffer = request->to,
         .capacity = request->capacity,
         .append_to = request->out_buf,
-        .is_idempotent = true, /* nothing here is done twice by being asked for twice */
+        .is_idempotent = true, /* Every request of this protocol is idempotent. */
     };
     sl_rc rc = sl_net_send_request(k->net, &http, ret, err);
     sl_wipe(auth_header, sizeof auth_header);
     return rc;
 }
 
-/* What a status means where it is not the one that was hoped for. */
+/* Converts an unexpected HTTP status into an error. */
 static sl_rc fail_http_status(unsigned status, struct sl_err *err)
 {
     switch (status) {
@@ -126,7 +128,7 @@ static sl_rc fail_no_token(const char *action, struct sl_err *err)
                    action);
 }
 
-/* Of the tokens that may do it the least that is held. */
+/* Chooses the least privileged token that we have among those in the bit set `allowed`. */
 static sl_rc choose_token(const struct keep_keeper *k, unsigned allowed, const char *action,
                           enum token *ret, struct sl_err *err)
 {
@@ -148,7 +150,7 @@ static struct sl_keep_target target_for_object(const struct keep_keeper *k,
     return (struct sl_keep_target){ .kind = SL_KEEP_OBJECT, .folder = k->folder, .object = *name };
 }
 
-/* ---- reaching it ---- */
+/* ---- opening and closing ---- */
 
 static void keep_free(struct sl_keeper *keeper)
 {
@@ -199,7 +201,8 @@ static sl_rc load_tokens(struct keep_keeper *k, const struct sl_secret *credenti
                            k->keeper.display_name);
 }
 
-/* What it still takes; and whether a keeper of ours answers there, with our folder. */
+/* Gets the free space. Success also shows that the server is a Safelight keeper and has our
+ * folder. */
 static sl_rc fetch_free_space(struct keep_keeper *k, uint64_t *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEEP_ANSWER_MAX);
@@ -253,7 +256,7 @@ static sl_rc keep_open(struct sl_keeper *keeper, const struct sl_keeper_config *
     return SL_OK;
 }
 
-/* ---- putting, proving, getting ---- */
+/* ---- storing, verifying and reading objects ---- */
 
 static sl_rc keep_put(struct sl_keeper *keeper, const struct sl_object *name,
                       const struct sl_view *pieces, size_t count, struct sl_err *err)
@@ -300,8 +303,8 @@ static sl_rc keep_get_digest(struct sl_keeper *keeper, const struct sl_object *n
     return sl_keep_proof_read(sl_buf_view(&text), ret->digest, &ret->independent, err);
 }
 
-/* Who may only write asks for a proof: it is refused where the object is an old one, and there is
- * no such object where it is gone (KEEP-16). */
+/* Asks whether an object exists (KEEP-19). This also works with a write token, which is refused a
+ * proof of storage for an old object (KEEP-16). */
 static sl_rc keep_has_object(struct sl_keeper *keeper, const struct sl_object *name, bool *ret,
                              struct sl_err *err)
 {
@@ -313,7 +316,7 @@ static sl_rc keep_has_object(struct sl_keeper *keeper, const struct sl_object *n
     struct sl_net_response response = { 0 };
 
     SL_TRY(choose_token(k, FOOTAGE_TOKENS, _("verify stored files"), &request.token, err));
-    /* without a nonce: it reads nothing for that */
+    /* The request has no nonce, so the server does not read the object. */
     SL_TRY(send_request(k, &request, &response, err));
     *ret = response.status == 200;
     return *ret || response.status == 404 || response.status == 410
@@ -354,13 +357,14 @@ static sl_rc keep_get(struct sl_keeper *k, const struct sl_object *name, uint64_
 
     if (count > 0)
         return fetch_range(as_keep_keeper(k), name, from, count, to, err);
-    return fetch_range(as_keep_keeper(k), name, 0, 1, &byte, err); /* is it there at all? */
+    /* A range cannot be empty, so read one byte to check that the object exists. */
+    return fetch_range(as_keep_keeper(k), name, 0, 1, &byte, err);
 }
 
 /* ---- listing ---- */
 
-/* What sl_keeper_test_permissions() and sl_keeper_speed() play with: one object of each kind for
- * each folder, because it stays. */
+/* Returns the name of the object that the tests of permissions and speed use. The server never
+ * deletes, so each folder reuses one name for each kind. */
 static struct sl_object probe_object_name(const struct keep_keeper *k, enum sl_object_kind kind)
 {
     static const char purpose[] = "safelight/1 keep probe";
@@ -423,20 +427,21 @@ static sl_rc keep_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_ke
     target.object.kind = kind;
     while (more)
         SL_TRY(list_page(k, &target, &l, &more, err));
-    *foreign_count = 0; /* the daemon shows what is an object's name, and nothing else */
+    *foreign_count = 0; /* The server lists only valid object names. */
     return SL_OK;
 }
 
-/* ---- what it says of itself ---- */
+/* ---- free space ---- */
 
 static sl_rc keep_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {
     return fetch_free_space(as_keep_keeper(k), free_bytes, err);
 }
 
-/* ---- the right to add entries ---- */
+/* ---- the token for adding journal entries ---- */
 
-/* KEEP-22: the token that writes stands in the head, the one that reads in the body. */
+/* Enables the entry token at the server. The request has the write token in its header, and the
+ * read token as its body (KEEP-22). */
 static sl_rc keep_allow_entries(struct sl_keeper *keeper, struct sl_err *err)
 {
     struct keep_keeper *k = as_keep_keeper(keeper);
@@ -462,16 +467,18 @@ static sl_rc keep_allow_entries(struct sl_keeper *keeper, struct sl_err *err)
     return response.status == 200 ? SL_OK : fail_http_status(response.status, err);
 }
 
-/* ---- what the tokens can do ---- */
+/* ---- testing permissions and speed ---- */
 
-/* Try one request with every token at hand: the best answer counts. */
+/* Sends the request with each token that we have. The operation is permitted if any token
+ * succeeds. */
 static enum sl_keeper_permission
 test_with_all_tokens(struct keep_keeper *k, struct keep_request *request, unsigned denied_status)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEEP_PAGE_BYTES);
     enum sl_keeper_permission permission = SL_PERMISSION_UNKNOWN;
 
-    for (size_t i = 0; i < TOKEN_ENTRY; i++) { /* which has no power but one */
+    /* The entry token is skipped, because it can only add journal entries. */
+    for (size_t i = 0; i < TOKEN_ENTRY; i++) {
         struct sl_net_response response = { 0 };
         sl_buf_clear(&text);
         request->out_buf = &text;
@@ -487,7 +494,7 @@ test_with_all_tokens(struct keep_keeper *k, struct keep_request *request, unsign
         if (permission == SL_PERMISSION_YES)
             break;
     }
-    request->out_buf = NULL; /* it does not outlive this function */
+    request->out_buf = NULL; /* The buffer `text` does not outlive this function. */
     return permission;
 }
 

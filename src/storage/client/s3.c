@@ -6,7 +6,7 @@
  * Write-once relies on If-None-Match, which some stores ignore. A HEAD request precedes each PUT
  * until the store is seen to honour it, and always if the store is seen to ignore it. There, two
  * writers could overwrite each other between HEAD and PUT. Only one writer generates each name, so
- * this takes two simultaneous runs from the same home, and `status` reports such a keeper.
+ * this takes two simultaneous runs from the same key folder, and `status` reports such a keeper.
  */
 #include "client/s3.h"
 
@@ -34,9 +34,10 @@ static void s3_free(struct sl_keeper *keeper)
     free(k);
 }
 
-/* ---- what it is told ---- */
+/* ---- configuration ---- */
 
-/* Upper case and '_' are from S3's first years, and some buckets still have them. */
+/* Upper case and '_' are accepted because S3 allowed them in its first years, and some buckets
+ * still have them. */
 static bool is_bucket_name(const char *at, size_t len)
 {
     static const char ALLOWED[] =
@@ -155,7 +156,8 @@ sl_rc sl_s3_list_first_key(struct s3_keeper *k, struct s3_response *ret, struct 
     return rc;
 }
 
-/* A keeper that is being added says at once what is wrong with it, where these keys may ask. */
+/* Lists the bucket when a keeper is added, so that wrong settings are reported at once. Keys
+ * without permission to list are accepted. */
 static sl_rc test_bucket_access(struct s3_keeper *k, struct sl_err *err)
 {
     struct s3_response response = { 0 };
@@ -178,7 +180,8 @@ static sl_rc s3_open(struct sl_keeper *keeper, const struct sl_keeper_config *co
     return config->create ? test_bucket_access(k, err) : SL_OK;
 }
 
-/* Opening asks nothing, and who is there is known from an answer only, even from a refusal. */
+/* Opening an S3 keeper sends no request, so this sends one to identify the server. Any response is
+ * enough, even a refusal. */
 static void s3_ping(struct sl_keeper *k)
 {
     struct s3_response response = { 0 };

@@ -80,7 +80,7 @@ sl_rc sl_s3_send_request(struct s3_keeper *k, const struct s3_call *call, struct
 /* Requests a listing of one name under our root, with any available keys. SL_E_BROKEN: the response
  * is not a valid listing. */
 sl_rc sl_s3_list_first_key(struct s3_keeper *k, struct s3_response *ret, struct sl_err *err);
-/* Converts an unexpected response into an error. `action` is a verb phrase for the message, such as
+/* Converts an unexpected response into an error. `action` is a phrase for the message, such as
  * "store an object". Never returns SL_OK. */
 sl_rc sl_s3_fail_response(const struct s3_keeper *k, const struct s3_response *response,
                           const char *action, struct sl_err *err);

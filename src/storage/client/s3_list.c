@@ -13,22 +13,21 @@
 #include "client/s3.h"
 #include "xml/xml.h"
 
-/* ---- one page ---- */
+/* ---- parsing one page ---- */
 
 struct page_parser {
     struct s3_page page;
     const char *root;
     enum sl_object_kind kind;
-    char key_suffix[SL_OBJECT_TEXT]; /* of the key at hand, behind the root */
+    char key_suffix[SL_OBJECT_TEXT]; /* the part of the current key after `root` */
     bool has_key, saw_is_truncated, in_contents;
-    uint64_t size; /* UINT64_MAX: not said */
+    uint64_t size; /* UINT64_MAX: not reported */
 };
 
-/* How stores write the keys of a list: as they are, with percents, and with '+' for a blank too
- * (AWS and MinIO do, Ceph does not). They need not say which. */
+/* The ways in which stores encode the keys of a listing: not at all, with percent-encoding, or also
+ * with '+' for a space (AWS and MinIO, but not Ceph). A store need not say which it uses. */
 enum key_encoding { ENCODING_NONE, ENCODING_PERCENT, ENCODING_PERCENT_PLUS, ENCODING_COUNT };
 
-/* The next byte of a key that is written so. */
 static uint8_t decode_next_byte(struct sl_view *in, enum key_encoding encoding)
 {
     uint8_t c = in->at[0];
@@ -48,8 +47,8 @@ static uint8_t decode_next_byte(struct sl_view *in, enum key_encoding encoding)
     return c;
 }
 
-/* What stands behind `root` in a key, or false where the key does not begin with it. What is too
- * long or has NUL in it is no name of ours, and gives "". */
+/* Decodes the part of a key that follows `root`. Returns false if the key does not begin with
+ * `root`. A suffix that is too long or contains NUL cannot be one of our names, and gives "". */
 static bool decode_key_suffix(struct sl_view in, enum key_encoding encoding, const char *root,
                               char ret[SL_OBJECT_TEXT])
 {
@@ -70,9 +69,9 @@ static bool decode_key_suffix(struct sl_view in, enum key_encoding encoding, con
     return true;
 }
 
-/* The store was asked for what begins with `root`: the one writing in which the key does is meant.
- * Where there is none, ours may stand in the list and not be known again, and a list without them
- * would say that there is no film. */
+/* We requested keys that begin with `root`, so the right encoding is the one under which this key
+ * does. If none fits, the listing fails: skipping the key could hide our objects, and the footage
+ * would seem to be missing. */
 static sl_rc parse_object_key(struct page_parser *parser, struct sl_view text, struct sl_err *err)
 {
     for (enum key_encoding encoding = ENCODING_NONE; encoding < ENCODING_COUNT; encoding++)
@@ -129,7 +128,7 @@ static sl_rc on_xml_element(void *ctx, const char *xmlns, const char *name, unsi
 {
     struct page_parser *parser = ctx;
 
-    (void)xmlns; /* some stores leave it out, and some say their own */
+    (void)xmlns; /* The namespace is ignored: some stores omit it, and some use their own. */
     if (depth == 1 && text.at == NULL && strcmp(name, "ListBucketResult") != 0)
         return sl_fail(err, SL_E_BROKEN, _("the S3 server did not return the requested file list"));
     if (depth == 2 && text.at == NULL && strcmp(name, "Contents") == 0) {
@@ -177,7 +176,7 @@ void sl_s3_page_clear(struct s3_page *p)
     *p = (struct s3_page){ 0 };
 }
 
-/* ---- all pages ---- */
+/* ---- fetching all pages ---- */
 
 struct listing {
     struct s3_keeper *keeper;
@@ -185,7 +184,7 @@ struct listing {
     sl_keeper_object_fn each;
     void *ctx;
     uint64_t foreign_count, seen;
-    unsigned empty_pages; /* pages in a row without anything of ours */
+    unsigned empty_pages; /* consecutive pages without any of our objects */
     struct sl_object last;
     char prefix[S3_KEY_TEXT], token[S3_TOKEN_MAX + 1];
 };
@@ -229,7 +228,8 @@ static sl_rc report_page_objects(struct listing *l, const struct s3_page *p, str
     return SL_OK;
 }
 
-/* A list that goes on has to go on to somewhere else, and to come to something. */
+/* Stores the continuation token. To stop an endless listing, it fails if the token repeats or after
+ * too many empty pages. */
 static sl_rc advance_to_next_page(struct listing *l, const struct s3_page *p, struct sl_err *err)
 {
     l->empty_pages = p->count > 0 ? 0 : l->empty_pages + 1;

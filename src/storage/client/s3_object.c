@@ -15,7 +15,8 @@
 #include "crypto/md5.h"
 #include "net/net.h"
 
-#define MIN_RESPONSE_BYTES 4096u /* room for a refusal where less than that is asked for */
+/* Even a short read needs a buffer that can hold an error response. */
+#define MIN_RESPONSE_BYTES 4096u
 
 static void build_object_key(const struct s3_keeper *k, const struct sl_object *name,
                              char ret[S3_KEY_TEXT])
@@ -53,8 +54,8 @@ static sl_rc fail_wrong_length(const struct sl_object *name, struct sl_err *err)
                    sl_object_bytes(name->kind));
 }
 
-/* To who may read and not list, a store says of what is missing what it says of what is forbidden.
- * Who was shown its neighbour is not forbidden to look. */
+/* If the credentials may read but not list, S3 answers "access denied" for a missing object. They
+ * have already accessed another object, so this one is reported as missing. */
 static sl_rc fail_missing_or_denied(const struct sl_object *name, struct sl_err *err)
 {
     char text[SL_OBJECT_TEXT];
@@ -76,7 +77,8 @@ static bool has_requested_range(const struct s3_response *response, const struct
     return (is_partial || is_complete) && response->http.bytes == count;
 }
 
-/* Exactly `count` bytes (not 0). *response is for who wants to know why not. */
+/* Reads exactly `count` bytes, which must not be 0. After a failure, the caller can examine
+ * *response for the cause. */
 static sl_rc read_range(struct s3_keeper *k, const struct sl_object *name, uint64_t from,
                         size_t count, uint8_t *to, struct s3_response *response, struct sl_err *err)
 {
@@ -109,8 +111,9 @@ static sl_rc read_range(struct s3_keeper *k, const struct sl_object *name, uint6
     return SL_OK;
 }
 
-/* A store says with each object when a rule of its bucket will delete it, and where it lies. What
- * is gone next week, or wants days to be thawed, is not kept. */
+/* A response shows an object's storage class, and whether a lifecycle rule will delete it. An
+ * object that will expire, or that takes days to retrieve from archive storage, does not count as
+ * stored. */
 static sl_rc reject_expiring_or_archived(const struct s3_response *response, struct sl_err *err)
 {
     if (response->http.expires[0] != '\0')
@@ -128,8 +131,8 @@ static sl_rc reject_expiring_or_archived(const struct s3_response *response, str
     return SL_OK;
 }
 
-/* How long an object is, and its ETag. HEAD has no words for a refusal, so that GET is asked for
- * one byte then: its answer is the one that is judged. */
+/* Checks an object's length, and gets its ETag. A failed HEAD has no body that explains the error,
+ * so a GET for one byte follows and decides the result. */
 static sl_rc stat_object(struct s3_keeper *k, const struct sl_object *name, struct s3_response *ret,
                          struct sl_err *err)
 {
@@ -167,7 +170,8 @@ sl_rc sl_s3_get(struct sl_keeper *keeper, const struct sl_object *name, uint64_t
 
 /* ---- comparing, when an upload finds its name taken ---- */
 
-/* "<32 hex>" with its quotes: what MD5 looks like; of many parts there is a number behind it. */
+/* Returns true for 32 hex digits in quotes. The ETag of a multipart upload also has a part count,
+ * and is not an MD5 of the object. */
 static bool etag_looks_like_md5(const char *etag)
 {
     return strlen(etag) == 2 * SL_MD5_BYTES + 2 && etag[0] == '"' &&
@@ -191,7 +195,7 @@ bool sl_s3_etag_matches(const struct sl_net_response *http, const struct sl_view
 
 enum match_result { MATCH_EQUAL, MATCH_DIFFERENT, MATCH_FORBIDDEN };
 
-/* Read it all back, a scratch at a time. */
+/* Downloads the object in chunks of the size of `scratch`, and compares it with `pieces`. */
 static sl_rc download_and_compare(struct s3_keeper *k, const struct sl_object *name,
                                   const struct sl_view *pieces, size_t count,
                                   struct sl_aligned_memory scratch, enum match_result *ret,
@@ -218,7 +222,8 @@ static sl_rc download_and_compare(struct s3_keeper *k, const struct sl_object *n
     return SL_OK;
 }
 
-/* Does the store hold these bytes? Its own checksum says so, or reading. */
+/* Finds out whether the stored object equals `pieces`: by its ETag if possible, otherwise by
+ * downloading it. */
 static sl_rc compare_stored_object(struct s3_keeper *k, const struct sl_object *name,
                                    const struct sl_view *pieces, size_t count,
                                    struct sl_aligned_memory scratch, enum match_result *ret,
@@ -238,7 +243,8 @@ static sl_rc compare_stored_object(struct s3_keeper *k, const struct sl_object *
         return SL_OK;
     }
     SL_TRY(download_and_compare(k, name, pieces, count, scratch, ret, err));
-    /* Where ETags were seen to be MD5, one that differs tells enough to who may not read. */
+    /* If this store's ETags are known to be MD5s, a different ETag shows different content even
+     * when reading is forbidden. */
     if (*ret == MATCH_FORBIDDEN && k->keeper.etag_is_md5 && etag_looks_like_md5(response.http.etag))
         *ret = MATCH_DIFFERENT;
     return SL_OK;
@@ -264,7 +270,7 @@ sl_rc sl_s3_get_digest(struct sl_keeper *k, const struct sl_object *name,
     return SL_OK;
 }
 
-/* In ranges, so that a broken connection does not cost the whole object. */
+/* Reads the object in ranges, so that a broken connection repeats only one range. */
 sl_rc sl_s3_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
                       bool *forbidden, struct sl_err *err)
 {
@@ -279,7 +285,7 @@ sl_rc sl_s3_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_t
     return *forbidden ? SL_OK : rc;
 }
 
-/* ---- putting ---- */
+/* ---- storing ---- */
 
 static sl_rc send_object(struct s3_keeper *k, const struct sl_object *name,
                          const struct sl_view *pieces, size_t count, bool if_absent,
@@ -296,7 +302,8 @@ static sl_rc send_object(struct s3_keeper *k, const struct sl_object *name,
     return sl_s3_upload(k, &call, ret, err);
 }
 
-/* Something stands there: the same is as good as put. */
+/* Handles an upload whose name is already taken. An existing object with the same content counts as
+ * success. */
 static sl_rc check_existing_object(struct s3_keeper *k, const struct sl_object *name,
                                    const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
@@ -311,9 +318,9 @@ static sl_rc check_existing_object(struct s3_keeper *k, const struct sl_object *
                                      (struct sl_aligned_memory){ scratch, SL_KEEPER_SCRATCH_BYTES },
                                      &match, err);
     free(scratch);
-    if (rc == SL_E_BROKEN) /* another length */
+    if (rc == SL_E_BROKEN) /* The existing object has a different length. */
         match = MATCH_DIFFERENT;
-    else if (rc == SL_E_MISSING) /* gone again */
+    else if (rc == SL_E_MISSING) /* The object has disappeared in the meantime. */
         return sl_fail(
             err, SL_E_RETRY,
             _("the server first reported that the stored file %s exists, then that it is missing"),
@@ -323,10 +330,13 @@ static sl_rc check_existing_object(struct s3_keeper *k, const struct sl_object *
     if (match == MATCH_DIFFERENT)
         return sl_fail(err, SL_E_REFUSED,
                        _("the keeper already has different data under the name %s"), text);
-    return SL_OK; /* who may not look has drawn that name: nobody else knows it. No proof is made */
+    /* If reading is forbidden, the object is assumed to be ours: we generated its name, and nobody
+     * else knows it. This does not count as a verification. */
+    return SL_OK;
 }
 
-/* Does an object stand there? Only HEAD is asked: who may not look puts. */
+/* Sends only a HEAD request. If that is forbidden, *ret is false, so the caller goes on to
+ * upload. */
 static sl_rc query_object_exists(struct s3_keeper *k, const struct sl_object *name, bool *ret,
                                  struct sl_err *err)
 {
@@ -340,10 +350,10 @@ static sl_rc query_object_exists(struct s3_keeper *k, const struct sl_object *na
     return SL_OK;
 }
 
-/* Seen best on what was just put: asked once more for the same, a store that heeds the condition
- * says 412, and the other one writes the same bytes over themselves. Not with a handle's first
- * object, because most handles of a person's commands put one only; and with its second alone: a
- * store that answers neither yes nor 412 would get everything twice. */
+/* Finds out whether the store honours If-None-Match, by repeating the upload that just succeeded.
+ * The store either answers 412, or overwrites the object with the same bytes. This is done only for
+ * a handle's second object: most handles store just one, and a store that gives neither answer must
+ * not receive everything twice. */
 static void detect_conditional_put(struct s3_keeper *k, const struct sl_object *name,
                                    const struct sl_view *pieces, size_t count)
 {
@@ -373,7 +383,7 @@ sl_rc sl_s3_put(struct sl_keeper *keeper, const struct sl_object *name,
         return check_existing_object(k, name, pieces, count, err);
     SL_TRY(send_object(k, name, pieces, count, k->if_none_match != S3_CONDITION_IGNORED, &response,
                        err));
-    /* it knows no such condition */
+    /* The store does not implement If-None-Match. */
     if (response.http.status == 501 && k->if_none_match == S3_CONDITION_UNKNOWN) {
         k->if_none_match = S3_CONDITION_IGNORED;
         SL_TRY(send_object(k, name, pieces, count, false, &response, err));

@@ -18,7 +18,7 @@
 struct probe {
     struct s3_keeper *keeper;
     char key[S3_KEY_TEXT];
-    struct sl_view content; /* what the last put that was taken said */
+    struct sl_view content; /* body of the last successful PUT */
 };
 
 static struct sl_view body_from_text(const char *text)
@@ -36,7 +36,7 @@ static sl_rc put_probe(struct probe *p, struct sl_view body, enum s3_role role, 
     if (if_absent)
         call.headers[call.header_count++] = (struct sl_s3_pair){ "if-none-match", "*" };
     SL_TRY(sl_s3_upload(p->keeper, &call, ret, err));
-    if (if_absent && ret->http.status == 501) { /* it knows no such condition */
+    if (if_absent && ret->http.status == 501) { /* The store does not implement If-None-Match. */
         p->keeper->if_none_match = S3_CONDITION_IGNORED;
         return put_probe(p, body, role, false, ret, err);
     }
@@ -45,7 +45,7 @@ static sl_rc put_probe(struct probe *p, struct sl_view body, enum s3_role role, 
     return SL_OK;
 }
 
-/* Yes, no, or a failure that is about something else. */
+/* Sets *ret for a success or for "access denied". Any other response is returned as an error. */
 static sl_rc permission_from_response(const struct s3_keeper *k, const struct s3_response *response,
                                       const char *action, enum sl_keeper_permission *ret,
                                       struct sl_err *err)
@@ -96,7 +96,7 @@ static sl_rc test_read_permission(struct probe *p, struct sl_keeper_permissions 
                             .to = read_buffer,
                             .capacity = sizeof read_buffer };
 
-    /* nothing is there to be read; a refusal is one all the same */
+    /* No test object was stored, so the read permission remains unknown. */
     if (ret->write != SL_PERMISSION_YES)
         return SL_OK;
     SL_TRY(sl_s3_send_request(p->keeper, &call, &response, err));
@@ -135,7 +135,7 @@ static sl_rc test_verify_permission(struct probe *p, struct sl_keeper_permission
     return SL_OK;
 }
 
-/* ---- removing: what a bucket keeps in versions has to go version by version ---- */
+/* ---- deleting: a bucket with versioning needs a request for each version ---- */
 
 struct version {
     char id[S3_TOKEN_MAX + 1];
@@ -159,7 +159,8 @@ static sl_rc on_version_element(void *ctx, const char *xmlns, const char *name, 
     return SL_OK;
 }
 
-/* A version of the probe that is still there; "" where none is, or nobody may ask. */
+/* Finds a remaining version of the test object. ret->id stays "" if there is none, or if listing
+ * versions is forbidden. */
 static sl_rc find_probe_version(struct probe *p, struct version *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(S3_ERROR_MAX);
@@ -205,7 +206,7 @@ static sl_rc test_delete_permission(struct probe *p, struct sl_keeper_permission
 
     ret->remove = SL_PERMISSION_NO;
     if (ret->write != SL_PERMISSION_YES) {
-        ret->remove = SL_PERMISSION_UNKNOWN; /* there is nothing of ours to try it with */
+        ret->remove = SL_PERMISSION_UNKNOWN; /* There is no test object to delete. */
         return SL_OK;
     }
     SL_TRY(try_delete_as_role(p, S3_ROLE_WRITER, &ret->remove, err));
@@ -238,7 +239,7 @@ sl_rc sl_s3_test_permissions(struct sl_keeper *keeper, struct sl_keeper_permissi
     return test_delete_permission(&p, ret, err);
 }
 
-/* ---- how fast is it? ---- */
+/* ---- measuring the speed ---- */
 
 sl_rc sl_s3_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, uint8_t *read_buffer,
                           struct sl_keeper_speed *ret, struct sl_err *err)
@@ -276,7 +277,7 @@ sl_rc sl_s3_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, uint8_
     return SL_OK;
 }
 
-/* ---- what the bucket says of itself ---- */
+/* ---- the bucket's settings ---- */
 
 struct bucket_settings {
     bool has_object_lock, has_versioning;

@@ -16,7 +16,7 @@
 #include "net/net.h"
 #include "xml/xml.h"
 
-/* ---- keys ---- */
+/* ---- credentials ---- */
 
 bool sl_s3_find_credentials(const struct s3_keeper *k, enum s3_role role, struct sl_s3_key *ret)
 {
@@ -43,7 +43,7 @@ int64_t sl_s3_unix_time(const struct s3_keeper *k)
     return now.tv_sec;
 }
 
-/* ---- refusals ---- */
+/* ---- error responses ---- */
 
 static void set_field_if_empty(struct sl_view text, char ret[S3_FIELD_TEXT])
 {
@@ -80,7 +80,7 @@ static sl_rc fail_clock_skew(const struct s3_keeper *k, const struct s3_response
                        _("the clocks of the keeper and this machine differ too much\n"
                          "  set the clock of this machine"));
     int64_t skew = local_s - server_s, minutes = (skew < 0 ? -skew : skew) / 60;
-    /* the clocks agree: the request was on its way long */
+    /* The clocks agree, so the request itself was delayed. */
     if ((skew < 0 ? -skew : skew) < S3_CLOCK_SKEW_MAX_S)
         return sl_fail(err, SL_E_RETRY,
                        _("a network request took too long to reach the keeper, which rejected it"));
@@ -126,7 +126,8 @@ static sl_rc fail_http_status(const struct s3_response *response, const char *ac
 
     if (status == 507)
         return fail_keeper_full(err);
-    if (status == 409 || sl_net_is_retryable_status(status)) /* 409: two at once */
+    /* 409 means that two requests conflicted. */
+    if (status == 409 || sl_net_is_retryable_status(status))
         return sl_fail(err, SL_E_RETRY,
                        _("the request to %s failed because of a problem on the server (%u %s)"),
                        action, status, response->code);
@@ -141,7 +142,7 @@ static sl_rc fail_http_status(const struct s3_response *response, const char *ac
                    status, action);
 }
 
-/* Codes that come with 400 and are of the moment: bytes that were lost or changed on their way. */
+/* Recognises the temporary errors with status 400: data that was lost or changed in transit. */
 static bool is_transfer_error(const struct s3_response *response)
 {
     return response->http.status == 400 &&
@@ -223,7 +224,7 @@ bool sl_s3_is_denied(const struct s3_response *response)
            (response->code[0] == '\0' || strcmp(response->code, "AccessDenied") == 0);
 }
 
-/* ---- asking ---- */
+/* ---- sending requests ---- */
 
 static sl_rc sign_request(const struct s3_keeper *k, const struct s3_call *call,
                           struct sl_s3_signed_request *ret, struct sl_err *err)
@@ -264,7 +265,7 @@ static void parse_error_body(const struct s3_call *call, size_t out_start,
         xml =
             b->len > from ? (struct sl_view){ b->at + from, b->len - from } : (struct sl_view){ 0 };
     }
-    /* No XML, no code: then the status alone speaks. */
+    /* If the body is not valid XML, only the HTTP status is used. */
     if (xml.len > 0 && sl_xml_read(xml, on_error_element, ret, &ignored) != SL_OK)
         ret->code[0] = ret->region[0] = ret->endpoint[0] = '\0';
 }
@@ -336,7 +337,8 @@ static sl_rc sign_and_send(struct s3_keeper *k, const struct s3_call *call, stru
     return rc;
 }
 
-/* A signature expires after minutes, so a request that was repeated after a sleep is refused. */
+/* A signature expires after some minutes. If the computer was suspended during a request that is
+ * then refused, the request is signed and sent again. */
 sl_rc sl_s3_send_request(struct s3_keeper *k, const struct s3_call *call, struct s3_response *ret,
                          struct sl_err *err)
 {

@@ -16,8 +16,8 @@
 #include "net/net.h"
 
 #define ALGORITHM     "AWS4-HMAC-SHA256"
-#define CANONICAL_MAX 32768u /* bytes of the text that is hashed */
-#define PAIR_TEXT     3200u  /* one pair of a query, escaped */
+#define CANONICAL_MAX 32768u /* size limit of each part of the canonical request */
+#define PAIR_TEXT     3200u  /* size of one percent-encoded query parameter */
 
 void sl_s3_format_timestamp(int64_t seconds, char ret[SL_S3_TIMESTAMP_TEXT])
 {
@@ -35,7 +35,7 @@ static sl_rc fail_too_long(struct sl_err *err)
                    _("cannot send a network request to this S3 keeper: the request is too long"));
 }
 
-/* ---- query ---- */
+/* ---- canonical query ---- */
 
 struct query_param {
     char name[256], text[PAIR_TEXT]; /* "name=value" */
@@ -48,7 +48,7 @@ static int compare_params(const struct query_param *a, const struct query_param 
     return cmp != 0 ? cmp : strcmp(a->text, b->text);
 }
 
-/* "a=1&b=2", sorted by what is escaped. */
+/* Writes the query as "a=1&b=2", sorted by the percent-encoded names. */
 static sl_rc write_canonical_query(const struct sl_s3_request *request, struct sl_buf *ret,
                                    struct sl_err *err)
 {
@@ -56,7 +56,8 @@ static sl_rc write_canonical_query(const struct sl_s3_request *request, struct s
 
     if (request->query_count > SL_S3_PAIRS_MAX)
         return fail_too_long(err);
-    /* The least that is greater than the last one, again and again: there are a few only. */
+    /* Each round selects the smallest parameter after the previous one. There are only a few, so
+     * this is fast enough. */
     for (size_t n = 0; n < request->query_count; n++) {
         bool found = false;
         for (size_t i = 0; i < request->query_count; i++) {
@@ -85,9 +86,9 @@ static sl_rc write_canonical_query(const struct sl_s3_request *request, struct s
     return SL_OK;
 }
 
-/* ---- headers ---- */
+/* ---- canonical headers ---- */
 
-/* Blanks at the ends go, several within become one. */
+/* Removes leading and trailing white space, and reduces each inner run to one space. */
 static bool normalise_spaces(const char *value, char ret[SL_S3_VALUE_TEXT])
 {
     size_t len = 0;
@@ -106,7 +107,8 @@ static bool normalise_spaces(const char *value, char ret[SL_S3_VALUE_TEXT])
     return true;
 }
 
-/* Headers by name, each a line, into `lines`; their names into `names`. */
+/* Writes the headers to `lines`, sorted by name and one on each line, and only their names to
+ * `names`. */
 static sl_rc write_canonical_headers(const struct sl_s3_pair *headers, size_t count,
                                      struct sl_buf *lines, struct sl_buf *names, struct sl_err *err)
 {
@@ -136,7 +138,7 @@ static sl_rc write_canonical_headers(const struct sl_s3_pair *headers, size_t co
     return SL_OK;
 }
 
-/* ---- the two texts ---- */
+/* ---- the canonical request and the string to sign ---- */
 
 struct canonical_parts {
     char stamp[SL_S3_TIMESTAMP_TEXT], content[2 * SL_SHA256_BYTES + 1];
@@ -177,7 +179,7 @@ static sl_rc build_canonical_parts(const struct sl_s3_request *request, const st
     return write_canonical_headers(headers, count, &p->lines, &p->names, err);
 }
 
-/* SHA-256 of the canonical request, in hex without a NUL. */
+/* Writes the SHA-256 of the canonical request in hex, without a NUL. */
 static void hash_request(const struct sl_s3_request *request, const struct canonical_parts *p,
                          char ret[2 * SL_SHA256_BYTES])
 {
@@ -192,8 +194,8 @@ static void hash_request(const struct sl_s3_request *request, const struct canon
     sl_hex_encode((struct sl_view){ digest, sizeof digest }, ret);
 }
 
-/* The key of the day, region and service, and with it the signature. What is on the way is as good
- * as the secret for that day, and wiped. */
+/* Derives the signing key for the day, region and service, and signs `text`. The intermediate keys
+ * can sign any request on that day, so they are wiped. */
 static void make_signature(const struct sl_s3_key *key, const struct canonical_parts *p,
                            const char *text, uint8_t ret[SL_SHA256_BYTES])
 {

@@ -11,7 +11,8 @@
 #include "client/s3.h"
 #include "crypto/md5.h"
 
-struct header_values { /* what the headers point to */
+/* buffers that a request's headers point into */
+struct header_values {
     char retain_until[32], checksum[64];
 };
 
@@ -26,9 +27,9 @@ static void encode_checksum(const uint8_t *digest, size_t len, struct header_val
         '\0';
 }
 
-/* SHA-256 where a store takes it: MD5 stays unsent then, and its ETag goes on to prove that the
- * store itself read the bytes. With an MD5 goes a word that the store gives back with the object,
- * so that nobody takes our own checksum for a proof. */
+/* SHA-256 is preferred: the store then never receives our MD5, so its ETag shows that it hashed the
+ * data itself. An upload with an MD5 is marked in the object's metadata, so that no reader mistakes
+ * our own checksum for a verification. */
 static sl_rc add_checksum_headers(enum s3_checksum checksum, struct header_values *values,
                                   struct s3_call *call, struct sl_err *err)
 {
@@ -91,7 +92,7 @@ sl_rc sl_s3_upload(struct s3_keeper *k, const struct s3_call *call, struct s3_re
          checksum <= S3_CHECKSUM_MD5 && sl_s3_may_be_header_error(ret); checksum++) {
         SL_TRY(send_with_checksum(k, call, (enum s3_checksum)checksum, &response, err));
         if (sl_s3_may_be_header_error(&response))
-            continue; /* the first refusal is the one to be told */
+            continue; /* If every checksum is rejected, the first error is reported. */
         k->checksum = (enum s3_checksum)checksum;
         *ret = response;
     }

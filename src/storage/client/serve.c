@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Receives one call from the main process, has it carried out, and sends the result.
+ * Receives one call from the main process, dispatches it, and sends the result.
  */
 #include "client/serve.h"
 
@@ -16,7 +16,8 @@ static void job_clear(struct sl_serve_job *job)
     free(job->buffer);
 }
 
-/* Leaves `ret` unchanged if the call has no such text. */
+/* Copies `text` as a string, truncated to `size` bytes. Leaves `ret` unchanged if `text` is
+ * NULL. */
 static void copy_text(const struct sl_secret *text, char *ret, size_t size)
 {
     if (text == NULL)

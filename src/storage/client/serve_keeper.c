@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Opens the one keeper of a network process, and passes each operation to its client.
+ * Opens the only keeper of a network process, and passes each operation to the client for its
+ * protocol.
  */
 #include <assert.h>
 #include <stdlib.h>
@@ -43,7 +44,8 @@ static sl_rc open_keeper(struct sl_serve_state *s, struct sl_serve_job *job, str
     memcpy(k->display_name, endpoint.display_name, sizeof k->display_name);
     memcpy(k->host, endpoint.url.host, sizeof k->host);
     SL_TRY(k->kind->open(k, &job->config, err));
-    s->credentials = SL_TAKE(job->texts[SL_TEXT_CREDENTIALS]); /* the client borrows them */
+    /* The open keeper points to the credentials, so they must outlive this job. */
+    s->credentials = SL_TAKE(job->texts[SL_TEXT_CREDENTIALS]);
     s->keeper = SL_TAKE(k);
     return SL_OK;
 }

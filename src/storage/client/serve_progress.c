@@ -21,7 +21,8 @@ bool sl_serve_send_reply(struct sl_serve_state *s, struct sl_remote_reply *reply
     return !s->disconnected;
 }
 
-/* Every wait in net/ and ssh/ polls `is_cancelled`, so that hook also shows that we are alive. */
+/* Every wait in net/ and ssh/ polls this cancellation callback, so it also sends a heartbeat to the
+ * main process. Returns true if that process is gone. */
 static bool send_progress_and_check_stop(void *context)
 {
     struct sl_serve_state *s = context;
@@ -62,7 +63,8 @@ void sl_serve_configure_network(struct sl_serve_state *s, const struct sl_remote
 {
     struct sl_net_settings *settings = &s->settings;
 
-    /* Both processes detect sleeps, on the same clock. The later one counts. */
+    /* This process and the main process both detect when the computer was suspended, on the same
+     * clock. The later wake-up counts. */
     if (call->woke_ns >= s->sleep.woke_ns)
         s->sleep =
             (struct sl_net_sleep_record){ call->woke_ns, call->suspended_ns, call->sleep_repeats };

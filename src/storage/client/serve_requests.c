@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Carries out the tasks of keeper/remote_requests.h.
+ * Performs the network tasks that need no open keeper. keeper/remote_requests.h describes them.
  */
 #include <assert.h>
 #include <stdio.h>
@@ -44,7 +44,8 @@ static sl_rc post_timestamp_request(struct sl_serve_job *job, struct sl_err *err
     return SL_OK;
 }
 
-/* The request is expected to fail, because nobody trusts this certificate yet. */
+/* The request is expected to fail, because the certificate is not trusted yet. It is sent only to
+ * obtain the certificate. */
 static sl_rc fetch_certificate_fingerprint(const struct sl_keeper_config *config,
                                            const struct sl_endpoint *e, char ret[SL_SSH_PIN_TEXT],
                                            struct sl_err *err)

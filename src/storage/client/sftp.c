@@ -20,7 +20,7 @@ static struct sftp_keeper *as_sftp_keeper(struct sl_keeper *k)
     return (struct sftp_keeper *)k;
 }
 
-/* ---- what there is to show ---- */
+/* ---- credentials and URL ---- */
 
 static sl_rc load_private_key(struct sftp_keeper *k, enum sftp_role role, struct sl_err *err)
 {
@@ -79,7 +79,7 @@ static sl_rc parse_server_url(struct sftp_keeper *k, const struct sl_keeper_conf
     return SL_OK;
 }
 
-/* ---- reaching it ---- */
+/* ---- connecting ---- */
 
 static sl_rc ensure_connected(struct sftp_keeper *k, enum sftp_role role, struct sl_err *err)
 {
@@ -310,7 +310,7 @@ static sl_rc sftp_read_back(struct sl_keeper *k, const struct sl_object *name, u
     return range.forbidden ? SL_OK : rc;
 }
 
-/* ---- what it is like ---- */
+/* ---- free space, permissions and speed ---- */
 
 static sl_rc fetch_free_space(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
@@ -342,7 +342,7 @@ struct permission_test {
 
 static const uint8_t PROBE[] = "one", OTHER_PROBE[] = "two";
 
-/* A no is an answer. */
+/* A refusal by the server is a valid test result. Only a lost connection is an error. */
 static sl_rc check_still_connected(const struct sftp_keeper *k, struct sl_err *err)
 {
     return sl_ssh_is_connection_lost(k->ssh)
@@ -383,7 +383,7 @@ static sl_rc test_read_and_list(struct sftp_keeper *k, void *arg, struct sl_err 
     return check_still_connected(k, err);
 }
 
-/* Removing and writing again under the same name is what overwriting comes to. */
+/* An account that can delete a file and create it again can in effect overwrite it. */
 static sl_rc test_delete_and_overwrite(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
     struct sl_view two = { OTHER_PROBE, sizeof OTHER_PROBE };
@@ -432,7 +432,8 @@ static sl_rc time_probe_write(struct sftp_keeper *k, void *arg, struct sl_err *e
     uint64_t start_ns = k->os->monotonic_ns(k->os->self);
     if (sl_sftp_write_temp(k, test->temp, &test->bytes, 1, &test->speed.refusal) == SL_OK)
         test->speed.write_ns = k->os->monotonic_ns(k->os->self) - start_ns;
-    return check_still_connected(k, err); /* of its no test_permissions() says more */
+    /* A refused write is not an error here. sftp_test_permissions() examines the permissions. */
+    return check_still_connected(k, err);
 }
 
 static sl_rc time_probe_read(struct sftp_keeper *k, void *arg, struct sl_err *err)

@@ -52,7 +52,7 @@ struct sftp_upload {
     size_t count;
     bool forbidden; /* a comparison failed because this account may not read */
 };
-/* a job for sl_sftp_run_job() */
+/* Stores an object. This is a job for sl_sftp_run_job(), and `arg` is a struct sftp_upload. */
 sl_rc sl_sftp_put(struct sftp_keeper *k, void *arg, struct sl_err *err);
 /* Writes a test file or an object to `temp` ("t/..."), creating t/ if it is missing. */
 sl_rc sl_sftp_write_temp(struct sftp_keeper *k, const char *temp, const struct sl_view *pieces,

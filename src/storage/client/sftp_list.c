@@ -21,16 +21,17 @@ struct listed_object {
 
 struct listing {
     enum sl_object_kind kind;
-    bool has_prefix[256]; /* folders */
+    bool has_prefix[256]; /* which of the subfolders 00 to ff exist */
     uint64_t foreign_in_job, foreign_count;
-    size_t next_prefix; /* folder that the group begins with */
+    size_t next_prefix; /* the subfolder with which the next group begins */
     uint8_t group[SL_SSH_FOLDERS_MAX];
     size_t group_count;
-    void *found; /* struct listed_object[] */
+    void *found; /* array of struct listed_object */
     size_t found_count, found_capacity;
 };
 
-/* A link or a file where one of our folders should be is odd, and holds nothing of ours. */
+/* Records that a subfolder exists. A link or a file in its position holds none of our objects, and
+ * is counted as foreign. */
 static sl_rc on_prefix_folder(void *ctx, const struct sl_ssh_dir_entry *n, struct sl_err *err)
 {
     struct listing *listing = ctx;

@@ -14,14 +14,15 @@
 #include "durable/store.h"
 
 #define TEMP_MAX_AGE_S   3600u
-#define TEMP_CLEANUP_MAX 256u /* removed at one time; more go next time */
+/* One cleanup removes at most this many files. A later handle removes the rest. */
+#define TEMP_CLEANUP_MAX 256u
 
 void sl_sftp_build_path(const struct sftp_keeper *k, const char *rest, char ret[SFTP_PATH_TEXT])
 {
     (void)snprintf(ret, SFTP_PATH_TEXT, "%s/%s", k->base, rest);
 }
 
-/* ---- t/ ---- */
+/* ---- temporary files ---- */
 
 struct stale_temps {
     uint32_t now;
@@ -42,7 +43,7 @@ static sl_rc collect_stale_temp(void *ctx, const struct sl_ssh_dir_entry *n, str
     return SL_OK;
 }
 
-/* What cannot be removed stays: it is only in the way, never wrong. */
+/* Errors are ignored, because a leftover temporary file only wastes space. */
 static void remove_stale_temps(struct sftp_keeper *k, uint32_t now)
 {
     char folder[SFTP_PATH_TEXT], path[SFTP_PATH_TEXT];
@@ -63,7 +64,7 @@ static void remove_stale_temps(struct sftp_keeper *k, uint32_t now)
     free(stale);
 }
 
-/* Make a folder, unless it is there. */
+/* Creates a folder, unless it already exists. */
 static sl_rc make_folder(struct sftp_keeper *k, const char *rest, struct sl_err *err)
 {
     char path[SFTP_PATH_TEXT];
@@ -96,7 +97,8 @@ sl_rc sl_sftp_write_temp(struct sftp_keeper *k, const char *temp, const struct s
 
 /* ---- objects ---- */
 
-/* SL_E_MISSING, SL_E_BROKEN for another length, SL_E_REFUSED for no plain file. */
+/* Returns SL_E_MISSING if the file does not exist, SL_E_BROKEN if its size is not `length`, and
+ * SL_E_REFUSED if it is not a regular file. */
 static sl_rc read_range_to_sink(struct sftp_keeper *k, const char *rest, uint64_t length,
                                 uint64_t from, size_t count, struct sl_ssh_sink sink,
                                 struct sl_err *err)
@@ -125,9 +127,11 @@ sl_rc sl_sftp_read(struct sftp_keeper *k, const char *rest, uint64_t length, uin
                               err);
 }
 
-struct comparison { /* as it comes: a hand that held all of it would take 4 MiB */
+/* Data is compared as it arrives, because buffering a whole object would need 4 MiB for each
+ * connection. */
+struct comparison {
     const struct sftp_upload *upload;
-    size_t equal_bytes; /* bytes */
+    size_t equal_bytes;
 };
 
 static void compare_block(void *ctx, size_t at, struct sl_view bytes)
@@ -153,7 +157,7 @@ static sl_rc download_and_compare(struct sftp_keeper *k, struct sftp_upload *upl
     return rc;
 }
 
-/* To an account that may write and not read its length must do: no proof is made of it. */
+/* A write-only account can check only an object's length. This does not count as a verification. */
 static sl_rc check_stored_length(struct sftp_keeper *k, const struct sftp_upload *upload,
                                  struct sl_err *err)
 {
@@ -169,7 +173,8 @@ static sl_rc check_stored_length(struct sftp_keeper *k, const struct sftp_upload
                          upload->name);
 }
 
-/* Something stands under our name: fine if it is the same. */
+/* Handles an upload whose name is already taken. An existing object with the same content counts as
+ * success. */
 static sl_rc check_existing_object(struct sftp_keeper *k, struct sftp_upload *upload,
                                    struct sl_err *err)
 {
@@ -184,7 +189,8 @@ static sl_rc check_existing_object(struct sftp_keeper *k, struct sftp_upload *up
     return rc;
 }
 
-/* Make the name durable, and the folders that lead to it where nobody here knows that they are. */
+/* Makes the object's name durable by syncing its folder. The folders above are synced too, unless
+ * this handle has already done so. */
 static sl_rc sync_parent_folders(struct sftp_keeper *k, const struct sftp_upload *upload,
                                  struct sl_err *err)
 {
@@ -239,7 +245,7 @@ sl_rc sl_sftp_put(struct sftp_keeper *k, void *arg, struct sl_err *err)
         sl_keeper_random_temp_name(temp);
         SL_TRY(sl_sftp_write_temp(k, temp, upload->pieces, upload->count, err));
         rc = rename_to_final_name(k, temp, upload, err);
-        /* another writer was there first */
+        /* Another writer created this name first. */
         if (rc == SL_E_REFUSED && !sl_ssh_is_connection_lost(k->ssh))
             rc = check_existing_object(k, upload, err);
     } else if (rc == SL_OK) {
