@@ -18,14 +18,15 @@
 
 static sl_rc validate_role(uint32_t role, struct sl_err *err)
 {
-    if (role < 1 || role > SL_ROLE_LAST) /* BODY-6 */
+    if (role < 1 || role > SL_ROLE_LAST) /* An unknown role is refused (BODY-6). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it gives its author the unknown role %u"),
                        role);
     return SL_OK;
 }
 
-/* BODY-14: makers and trustees come from the founding, and nobody names another. */
+/* An AUTHOR entry may add only a kit or a member. It cannot appoint an administrator or a trustee,
+ * because the setup entry names those (BODY-14). */
 static sl_rc validate_author_role(uint32_t role, struct sl_err *err)
 {
     SL_TRY(validate_role(role, err));
@@ -44,7 +45,9 @@ static sl_rc validate_opened_body(const struct sl_session_start_body *o, struct 
         sl_view_is_all_zero((struct sl_view){ o->resumed_session, sizeof o->resumed_session });
 
     SL_TRY(validate_role(o->role, err));
-    if (!o->resumes && !resume_fields_zero) /* BODY-7 */
+    /* A session that resumes no roll must leave the fields about the interrupted session zero
+     * (BODY-7). */
+    if (!o->resumes && !resume_fields_zero)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it says that it does not resume an "
                          "interrupted offload, but has the details of one"));
@@ -73,14 +76,16 @@ sl_rc sl_session_start_body_read(struct sl_view in, struct sl_session_start_body
     struct sl_cur c = sl_cur_over(in);
     struct sl_session_start_body o = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, OPENED_MAGIC, what, err)); /* BODY-1 */
+    /* The body must begin with its magic and a known version (BODY-1). */
+    SL_TRY(sl_field_read_magic(&c, OPENED_MAGIC, what, err));
     o.role = sl_cur_u32(&c);
     uint32_t resumes = sl_cur_u32(&c);
     sl_cur_copy(&c, o.resumed_session, sizeof o.resumed_session);
     o.resumed_entries = sl_cur_u64(&c);
     o.resumed_packs = sl_cur_u64(&c);
-    SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
-    if (resumes > 1)                   /* BODY-7 */
+    /* After its magic and version (BODY-1), the body must have exactly these fields (BODY-2). */
+    SL_TRY(sl_cur_end(&c, what, err));
+    if (resumes > 1) /* The field must be 0 or 1 (BODY-7). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: the field that says whether it resumes an "
                          "interrupted offload is neither yes nor no"));
@@ -108,10 +113,12 @@ sl_rc sl_session_end_body_read(struct sl_view in, struct sl_session_end_body *re
     struct sl_cur c = sl_cur_over(in);
     struct sl_session_end_body closed = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, CLOSED_MAGIC, what, err)); /* BODY-1 */
-    SL_TRY(sl_field_read_zeros(&c, 4, what, err));            /* BODY-8 */
+    /* The body must begin with its magic and a known version (BODY-1). */
+    SL_TRY(sl_field_read_magic(&c, CLOSED_MAGIC, what, err));
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* Bytes 12 to 15 must be zero (BODY-8). */
     closed.packs = sl_cur_u64(&c);
-    SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
+    /* After its magic and version (BODY-1), the body must have exactly these fields (BODY-2). */
+    SL_TRY(sl_cur_end(&c, what, err));
     *ret = closed;
     return SL_OK;
 }
@@ -140,14 +147,16 @@ sl_rc sl_author_body_read(struct sl_view in, struct sl_author_body *ret, struct 
     struct sl_cur c = sl_cur_over(in);
     struct sl_author_body a = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, AUTHOR_MAGIC, what, err)); /* BODY-1 */
+    /* The body must begin with its magic and a known version (BODY-1). */
+    SL_TRY(sl_field_read_magic(&c, AUTHOR_MAGIC, what, err));
     a.role = sl_cur_u32(&c);
     uint16_t suite = sl_cur_u16(&c);
     sl_cur_copy(&c, a.key, sizeof a.key);
     SL_TRY(sl_field_read_text(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, a.alias,
                               _("the name of a member or kit"), err));
-    SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
-    if (suite != SL_SUITE_ED25519)     /* BODY-4 */
+    /* After its magic and version (BODY-1), the body must have exactly these fields (BODY-2). */
+    SL_TRY(sl_cur_end(&c, what, err));
+    if (suite != SL_SUITE_ED25519) /* A key of an unknown cipher suite is refused (BODY-4). */
         return sl_fail(
             err, SL_E_BROKEN,
             _("the key of a member or kit uses an unknown encryption method (cipher suite %u)"),
@@ -157,7 +166,8 @@ sl_rc sl_author_body_read(struct sl_view in, struct sl_author_body *ret, struct 
     return SL_OK;
 }
 
-/* BODY-9: within limits, so that a reader may plan for what it is about to fetch. */
+/* The sizes in a checkpoint are limited, so that a reader can plan for the data before fetching it
+ * (BODY-9). */
 static sl_rc validate_checkpoint(const struct sl_checkpoint *checkpoint, struct sl_err *err)
 {
     uint64_t end = 0;
@@ -180,16 +190,18 @@ static sl_rc validate_checkpoint(const struct sl_checkpoint *checkpoint, struct 
 
 static sl_rc validate_verdict_body(const struct sl_verdict_body *v, struct sl_err *err)
 {
-    if ((v->flags & ~SL_VERDICT_ALL) != 0) /* BODY-18 */
+    if ((v->flags & ~SL_VERDICT_ALL) != 0) /* Unknown flags are refused (BODY-18). */
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal entry with an offload's result has unknown flags: 0x%x"),
                        v->flags);
-    if (v->need < 1 || v->need > SL_NEED_MAX) /* BODY-19 */
+    /* The number of keepers needed to restore, k, must be 1 to 16 (BODY-19). */
+    if (v->need < 1 || v->need > SL_NEED_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal entry with an offload's result has an invalid number of "
                          "required keepers: %u"),
                        v->need);
-    if (v->parts == 0 || v->packs >= (UINT64_C(1) << 40)) /* BODY-20 */
+    /* A verdict must cover at least one part, and fewer than 2^40 packs (BODY-20). */
+    if (v->parts == 0 || v->packs >= (UINT64_C(1) << 40))
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal entry with an offload's result is invalid: it covers none of "
                          "the roll, or too many packs"));
@@ -218,7 +230,8 @@ sl_rc sl_verdict_body_read(struct sl_view in, struct sl_verdict_body *ret, struc
     struct sl_cur c = sl_cur_over(in);
     struct sl_verdict_body v = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, VERDICT_MAGIC, what, err)); /* BODY-1 */
+    /* The body must begin with its magic and a known version (BODY-1). */
+    SL_TRY(sl_field_read_magic(&c, VERDICT_MAGIC, what, err));
     v.flags = sl_cur_u32(&c);
     sl_cur_copy(&c, v.roll.bytes, sizeof v.roll.bytes);
     sl_cur_copy(&c, v.last_part, sizeof v.last_part);
@@ -226,13 +239,15 @@ sl_rc sl_verdict_body_read(struct sl_view in, struct sl_verdict_body *ret, struc
     v.packs = sl_cur_u64(&c);
     v.need = sl_cur_u32(&c);
     v.verified = sl_cur_u32(&c);
-    SL_TRY(sl_cur_end(&c, what, err)); /* BODY-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (BODY-2). */
     SL_TRY(validate_verdict_body(&v, err));
     *ret = v;
     return SL_OK;
 }
 
-/* BODY-22, BODY-29 */
+/* The flags must name exactly one kind of source, and none may be unknown (BODY-22). A guided
+ * offload may declare only the flags in SL_VERDICT_DECLARABLE, and cannot count more disks than
+ * keepers that were read back (BODY-29). */
 static sl_rc validate_qualification(const struct sl_qualification *q, struct sl_err *err)
 {
     const uint32_t source = q->flags & ~(SL_QUALIFIED_DELETED | SL_QUALIFIED_UNPLUGGED);
@@ -272,7 +287,8 @@ sl_rc sl_qualification_read(struct sl_view in, struct sl_qualification *ret, str
     struct sl_cur c = sl_cur_over(in);
     struct sl_qualification q = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, QUALIFICATION_MAGIC, what, err)); /* BODY-1 */
+    /* The body must begin with its magic and a known version (BODY-1). */
+    SL_TRY(sl_field_read_magic(&c, QUALIFICATION_MAGIC, what, err));
     q.flags = sl_cur_u32(&c);
     q.declared_separate = sl_cur_u32(&c);
     if ((q.flags & SL_QUALIFIED_UNPLUGGED) != 0) {
@@ -281,7 +297,7 @@ sl_rc sl_qualification_read(struct sl_view in, struct sl_qualification *ret, str
         q.on_card = sl_cur_u32(&c);
         q.unplugged_disks = sl_cur_u32(&c);
     }
-    SL_TRY(sl_cur_end(&c, what, err)); /* BODY-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (BODY-2). */
     SL_TRY(validate_qualification(&q, err));
     *ret = q;
     return SL_OK;
@@ -300,14 +316,16 @@ sl_rc sl_checkpoint_read(struct sl_view in, struct sl_checkpoint *ret, struct sl
     struct sl_cur c = sl_cur_over(in);
     struct sl_checkpoint checkpoint = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, CHECKPOINT_MAGIC, what, err)); /* BODY-1 */
-    SL_TRY(sl_field_read_zeros(&c, 4, what, err));                /* BODY-8 */
+    /* The body must begin with its magic and a known version (BODY-1). */
+    SL_TRY(sl_field_read_magic(&c, CHECKPOINT_MAGIC, what, err));
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* Bytes 12 to 15 must be zero (BODY-8). */
     checkpoint.entries = sl_cur_u64(&c);
     checkpoint.bytes = sl_cur_u64(&c);
     sl_cur_copy(&c, checkpoint.hash, sizeof checkpoint.hash);
     checkpoint.first_pack = sl_cur_u64(&c);
     checkpoint.pack_count = sl_cur_u64(&c);
-    SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
+    /* After its magic and version (BODY-1), the body must have exactly these fields (BODY-2). */
+    SL_TRY(sl_cur_end(&c, what, err));
     SL_TRY(validate_checkpoint(&checkpoint, err));
     *ret = checkpoint;
     return SL_OK;

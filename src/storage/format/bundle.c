@@ -32,7 +32,8 @@ sl_rc sl_bundle_encrypt(struct sl_view content, const struct sl_age_recipient *j
 {
     uint8_t salt[SL_SALT_BYTES];
 
-    sl_sha256_of(content, salt); /* BUNDLE-3 */
+    /* The salt of every piece is the SHA-256 of the whole bundle (BUNDLE-3). */
+    sl_sha256_of(content, salt);
     for (struct sl_cur c = sl_cur_over(content); c.left > 0;) {
         const size_t len = c.left < SL_BUNDLE_PIECE_BYTES ? c.left : SL_BUNDLE_PIECE_BYTES;
         SL_TRY(encrypt_piece((struct sl_view){ salt, sizeof salt }, sl_cur_take(&c, len),
@@ -66,9 +67,10 @@ sl_rc sl_bundle_decrypt_piece(struct sl_view body, const uint8_t hash[SL_SHA256_
     SL_TRY(sl_age_decrypt_to_secret(body, &journal_key, 1, &plain, err));
     const struct sl_view salted = sl_secret_expose(plain);
     sl_sha256_of(salted, computed);
+    /* All pieces must have the same salt, and their total size is limited (BUNDLE-3). */
     if (salted.len <= SL_SALT_BYTES || memcmp(computed, hash, sizeof computed) != 0 ||
         (content->len > 0 && memcmp(salt, salted.at, SL_SALT_BYTES) != 0) ||
-        content->len + salted.len - SL_SALT_BYTES > SL_BUNDLE_CONTENT_MAX) /* BUNDLE-3 */
+        content->len + salted.len - SL_SALT_BYTES > SL_BUNDLE_CONTENT_MAX)
         return sl_fail(
             err, SL_E_BROKEN,
             _("a journal entry was altered: its content is not the one that was signed"));

@@ -7,9 +7,10 @@
 
 #include "format/stored_entry.h"
 
-#define SL_BUNDLE_PIECE_BYTES (56u << 10) /* of content; fits beside any session block and heads */
+/* Bytes of content in one piece. A piece fits into an entry with any session block and heads. */
+#define SL_BUNDLE_PIECE_BYTES (56u << 10)
 #define SL_BUNDLE_CONTENT_MAX ((size_t)6 * SL_BUNDLE_PIECE_BYTES)
-#define SL_BUNDLE_BYTES_MAX   (SL_BUNDLE_CONTENT_MAX + 4096u) /* of all pieces, encrypted */
+#define SL_BUNDLE_BYTES_MAX   (SL_BUNDLE_CONTENT_MAX + 4096u) /* size of all encrypted pieces */
 
 struct sl_bundle_piece {
     uint8_t hash[SL_SHA256_BYTES]; /* for the entry's record; the first is the bundle's id */

@@ -15,7 +15,8 @@
 #define MAGIC        "SLCARD\n\0"
 #define PURPOSE      "safelight/1 card"
 #define SIGN_INFO    "safelight/1 person signing key"
-#define SUITE_PERSON 1u /* X25519 to be sealed to, Ed25519 to sign */
+/* This cipher suite uses X25519 for encryption and Ed25519 for signatures. */
+#define SUITE_PERSON 1u
 
 sl_rc sl_contact_derive_sign_key(const struct sl_age_identity *person, struct sl_sign_key *ret,
                                  struct sl_err *err)
@@ -24,8 +25,9 @@ sl_rc sl_contact_derive_sign_key(const struct sl_age_identity *person, struct sl
 
     SL_TRY(sl_age_identity_copy_secret(person, &identity, err));
     SL_TRY(sl_secret_new_zeroed(SL_SIGN_SEED_BYTES, &seed, err));
+    /* The Ed25519 seed is derived from the person's identity (PEOPLE-3). */
     sl_hkdf_sha256(sl_secret_expose(identity), (struct sl_view){ 0 }, sl_view_of(SIGN_INFO),
-                   sl_secret_fill(seed), SL_SIGN_SEED_BYTES); /* PEOPLE-3 */
+                   sl_secret_fill(seed), SL_SIGN_SEED_BYTES);
     ret->bytes = SL_TAKE(seed);
     return SL_OK;
 }
@@ -41,7 +43,7 @@ sl_rc sl_contact_derive_sign_public(const struct sl_age_identity *person,
     return SL_OK;
 }
 
-/* PEOPLE-5: a terminal shows it as it stands. */
+/* A name must need no escaping, so that a terminal shows exactly what is stored (PEOPLE-5). */
 static bool is_printable_name(struct sl_view name)
 {
     char escaped[SL_ESCAPED_BYTES(SL_PERSON_NAME_MAX)];
@@ -52,7 +54,7 @@ static bool is_printable_name(struct sl_view name)
     return strlen(escaped) == name.len && memcmp(escaped, name.at, name.len) == 0;
 }
 
-/* All that the signature covers. */
+/* Writes the fields that the signature covers. */
 static void write_signed_fields(struct sl_writer *writer, const struct sl_contact_info *contact)
 {
     struct sl_view name = sl_view_of(contact->name);
@@ -108,25 +110,31 @@ sl_rc sl_contact_file_parse(struct sl_view in, struct sl_contact_info *ret, stru
     struct sl_cur c = sl_cur_over(in);
     struct sl_contact_info contact = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* PEOPLE-4 */
+    /* The file must begin with its magic and a known version (PEOPLE-4). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     uint16_t suite = sl_cur_u16(&c);
-    if (!c.failed && suite != SUITE_PERSON) /* PEOPLE-4, before what the suite lays out */
+    /* The cipher suite is checked first, because it determines the layout of the rest
+     * (PEOPLE-4). */
+    if (!c.failed && suite != SUITE_PERSON)
         return sl_fail(
             err, SL_E_BROKEN,
             _("a contact file has keys for an unknown encryption method (cipher suite %u)"), suite);
+    /* The name must be valid UTF-8 (PEOPLE-5). */
     SL_TRY(sl_field_read_text(&c, sl_cur_u8(&c), 1, SL_PERSON_NAME_MAX, contact.name,
-                              _("the name in a contact file"), err)); /* PEOPLE-5 */
+                              _("the name in a contact file"), err));
     struct sl_view recipient = sl_cur_take(&c, sl_cur_u16(&c));
     sl_cur_copy(&c, contact.sign_key, sizeof contact.sign_key);
     struct sl_view signed_bytes = { in.at, in.len - c.left };
     struct sl_view signature = sl_cur_take(&c, SL_SIGNATURE_BYTES);
-    SL_TRY(sl_cur_end(&c, what, err)); /* PEOPLE-4 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The file must end with its signature (PEOPLE-4). */
     if (!is_printable_name(sl_view_of(contact.name)))
         return sl_fail(err, SL_E_BROKEN,
                        _("the name in a contact file cannot be displayed safely"));
     memcpy(contact.signature, signature.at, sizeof contact.signature);
-    SL_TRY(sl_recipient_read(recipient, what, &contact.recipient, err));        /* PEOPLE-6 */
-    if (!sl_sign_verify(contact.sign_key, PURPOSE, signed_bytes, signature.at)) /* PEOPLE-7 */
+    /* The recipient must be in age's text encoding, and of a known kind (PEOPLE-6). */
+    SL_TRY(sl_recipient_read(recipient, what, &contact.recipient, err));
+    /* A contact file must be signed with the signing key that it contains (PEOPLE-7). */
+    if (!sl_sign_verify(contact.sign_key, PURPOSE, signed_bytes, signature.at))
         return sl_fail(err, SL_E_REFUSED,
                        _("the contact file was altered: its signature does not match its key"));
     *ret = contact;

@@ -53,7 +53,7 @@ struct sl_invitation_grant {
     uint32_t epoch;
     struct sl_view identity; /* as text, without NUL; secret */
 };
-/* as the administrator currently knows it, whether from the setup or added later */
+/* A keeper as the administrator currently knows it, whether from the setup or added later. */
 struct sl_invitation_keeper {
     struct sl_keeper_info info;
     /* credentials for reading and auditing, may be empty; validated on acceptance
@@ -61,14 +61,14 @@ struct sl_invitation_keeper {
     struct sl_view credentials;
 };
 
-/* entirely secret; views point into the input, or into the writer's memory */
+/* An invitation is entirely secret. Its views point into the input, or into the writer's memory. */
 struct sl_invitation {
     enum sl_invitation_role role;
     uint8_t invitee[SL_SIGN_PUBLIC_BYTES]; /* signing key from the invitee's contact file */
     /* Version 2: a participant forwards the shared data to a person of the production. The journal
      * decides whether that is allowed; this module only checks the signature of `signer`. */
     bool forwarded;
-    /* the signer; in version 1, the administrator of the setup entry */
+    /* In version 1, the signer is the administrator of the setup entry. */
     uint8_t signer[SL_SIGN_PUBLIC_BYTES];
     struct sl_view setup_body; /* the salted setup body, as stored; its hash is the production id */
     struct sl_view journal_identity; /* the journal key, as text */
@@ -85,8 +85,8 @@ struct sl_invitation {
     struct sl_invitation_keeper keepers[SL_KEEPERS_MAX];
     struct sl_view bundle; /* versions 3 and 4: a set of entries (entry_set.h); otherwise empty */
 };
-/* Appends the invitation, signed by `sign_key`, who must be the administrator unless `forwarded` is
- * set. `signer` is ignored. *out must be in guarded memory. */
+/* Appends the invitation, signed with `sign_key`, which must be the administrator's unless
+ * `forwarded` is set. The member `signer` is ignored. *out must be in guarded memory. */
 sl_rc sl_invitation_write(const struct sl_invitation *inv, const struct sl_sign_key *sign_key,
                           struct sl_buf *out, struct sl_err *err);
 /* Parses an invitation that fills `in`. The setup entry inside is parsed too, because it names the

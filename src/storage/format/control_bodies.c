@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes and decodes the bodies of LOCKER, GRANT, REQUEST, ANSWER, ACCEPTED, REVOKED, BELIEVED,
- * KEEPER, MOVED and RIGHT entries (docs/format/access-entries.md). The reader and the writer of
+ * Encodes and decodes the bodies of LOCKER, GRANT, REQUEST, ANSWER, ACCEPTED, REVOKED, TRUSTED,
+ * KEEPER, MOVED and TOKEN entries (docs/format/access-entries.md). The reader and the writer of
  * each body share one validation function.
  */
 #include "format/control_bodies.h"
@@ -25,31 +25,34 @@
 #define MOVED_MAGIC    "SLMOVED\n"
 #define TOKEN_MAGIC    "SLRIGHT\n"
 
-/* What another room laid out. */
+/* Checks only the size of an embedded field, because the quorum module defines its layout. */
 static sl_rc validate_embedded_size(struct sl_view in, size_t min, const char *what,
                                     struct sl_err *err)
 {
-    if (in.len < min || in.len > SL_EMBEDDED_BYTES_MAX) /* DEED-3 */
+    /* An embedded key, request or answer has at most 8192 bytes (DEED-3). */
+    if (in.len < min || in.len > SL_EMBEDDED_BYTES_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("%s is invalid: a field has %zu bytes; expected %zu to %u"), what, in.len,
                        min, SL_EMBEDDED_BYTES_MAX);
     return SL_OK;
 }
 
-/* ---- LOCKER ---- */
+/* ---- the body of LOCKER entries ---- */
 
 static sl_rc validate_locker_body(const struct sl_locker_body *body, struct sl_err *err)
 {
     const char *what = _("the journal entry that creates a locker");
     bool is_test = body->purpose == SL_LOCKER_TEST;
 
-    if (!is_test && body->purpose != SL_LOCKER_REAL) /* DEED-4 */
+    /* A locker with an unknown purpose is refused (DEED-4). */
+    if (!is_test && body->purpose != SL_LOCKER_REAL)
         return sl_fail(err, SL_E_BROKEN,
                        _("a locker's journal entry is invalid: it has unknown purpose %u"),
                        body->purpose);
     SL_TRY(validate_embedded_size(body->encrypted_key, 1, what, err));
     SL_TRY(validate_embedded_size(body->request, 0, what, err));
-    if (is_test != (body->request.len > 0)) /* DEED-5 */
+    /* The entry must contain a request for the test locker, and for no other locker (DEED-5). */
+    if (is_test != (body->request.len > 0))
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal entry that creates a locker is invalid: it must include a "
                          "request to unlock for a test locker, and for no other locker"));
@@ -75,17 +78,18 @@ sl_rc sl_locker_body_read(struct sl_view in, struct sl_locker_body *ret, struct 
     struct sl_cur c = sl_cur_over(in);
     struct sl_locker_body body = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, LOCKER_MAGIC, what, err)); /* DEED-1 */
+    /* The body must begin with its magic and a known version (DEED-1). */
+    SL_TRY(sl_field_read_magic(&c, LOCKER_MAGIC, what, err));
     body.purpose = sl_cur_u32(&c);
     body.encrypted_key = sl_cur_take(&c, sl_cur_u16(&c));
     body.request = sl_cur_take(&c, sl_cur_u16(&c));
-    SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
     SL_TRY(validate_locker_body(&body, err));
     *ret = body;
     return SL_OK;
 }
 
-/* ---- GRANT ---- */
+/* ---- the bodies of GRANT entries ---- */
 
 sl_rc sl_grant_journal_body_write(const struct sl_grant_journal_body *g, struct sl_buf *out,
                                   struct sl_err *err)
@@ -102,7 +106,7 @@ sl_rc sl_grant_journal_body_write(const struct sl_grant_journal_body *g, struct 
 
 static sl_rc validate_cipher_suite(uint16_t suite, const char *what, struct sl_err *err)
 {
-    if (suite != SL_SUITE_ED25519) /* DEED-6 */
+    if (suite != SL_SUITE_ED25519) /* A key of an unknown cipher suite is refused (DEED-6). */
         return sl_fail(err, SL_E_BROKEN,
                        _("%s contains a key for an unknown encryption method (cipher suite %u)"),
                        what, suite);
@@ -116,18 +120,20 @@ sl_rc sl_grant_journal_body_read(struct sl_view in, struct sl_grant_journal_body
     struct sl_cur c = sl_cur_over(in);
     struct sl_grant_journal_body g = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, GRANT_MAGIC, what, err)); /* DEED-1 */
+    /* The body must begin with its magic and a known version (DEED-1). */
+    SL_TRY(sl_field_read_magic(&c, GRANT_MAGIC, what, err));
     g.epoch = sl_cur_u32(&c);
     sl_cur_copy(&c, g.locker.bytes, sizeof g.locker.bytes);
     uint16_t suite = sl_cur_u16(&c);
     sl_cur_copy(&c, g.grantee, sizeof g.grantee);
-    SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
     SL_TRY(validate_cipher_suite(suite, what, err));
     *ret = g;
     return SL_OK;
 }
 
-/* DEED-7: text of one line, as age writes identities. Nothing of it is repeated: it is secret. */
+/* An identity must be printable ASCII without spaces, as age writes it (DEED-7). The error message
+ * quotes none of the text, because it is a secret key. */
 static sl_rc validate_identity_text(struct sl_view text, struct sl_err *err)
 {
     uint8_t invalid = text.len < 1 || text.len > SL_IDENTITY_TEXT_MAX;
@@ -160,17 +166,18 @@ sl_rc sl_grant_body_read(struct sl_view in, struct sl_grant_body *ret, struct sl
     struct sl_cur c = sl_cur_over(in);
     struct sl_grant_body g = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, IDENTITY_MAGIC, what, err)); /* DEED-1 */
+    /* The body must begin with its magic and a known version (DEED-1). */
+    SL_TRY(sl_field_read_magic(&c, IDENTITY_MAGIC, what, err));
     g.epoch = sl_cur_u32(&c);
     sl_cur_copy(&c, g.locker.bytes, sizeof g.locker.bytes);
     g.identity = sl_cur_take(&c, sl_cur_u16(&c));
-    SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
     SL_TRY(validate_identity_text(g.identity, err));
     *ret = g;
     return SL_OK;
 }
 
-/* ---- REQUEST, ANSWER, ACCEPTED ---- */
+/* ---- the bodies of REQUEST, ANSWER and ACCEPTED entries ---- */
 
 sl_rc sl_request_journal_body_write(const struct sl_request_journal_body *r, struct sl_buf *out,
                                     struct sl_err *err)
@@ -191,11 +198,12 @@ sl_rc sl_request_journal_body_read(struct sl_view in, struct sl_request_journal_
     struct sl_cur c = sl_cur_over(in);
     struct sl_request_journal_body r = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, REQUEST_MAGIC, what, err)); /* DEED-1 */
+    /* The body must begin with its magic and a known version (DEED-1). */
+    SL_TRY(sl_field_read_magic(&c, REQUEST_MAGIC, what, err));
     r.epoch = sl_cur_u32(&c);
     sl_cur_copy(&c, r.locker.bytes, sizeof r.locker.bytes);
     sl_cur_copy(&c, r.request, sizeof r.request);
-    SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
     *ret = r;
     return SL_OK;
 }
@@ -219,11 +227,12 @@ sl_rc sl_answer_journal_body_read(struct sl_view in, struct sl_answer_journal_bo
     struct sl_cur c = sl_cur_over(in);
     struct sl_answer_journal_body a = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, ANSWER_MAGIC, what, err)); /* DEED-1 */
-    SL_TRY(sl_field_read_zeros(&c, 4, what, err));            /* DEED-8 */
+    /* The body must begin with its magic and a known version (DEED-1). */
+    SL_TRY(sl_field_read_magic(&c, ANSWER_MAGIC, what, err));
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* Bytes 12 to 15 must be zero (DEED-8). */
     sl_cur_copy(&c, a.request, sizeof a.request);
     sl_cur_copy(&c, a.duress_field, sizeof a.duress_field);
-    SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
     *ret = a;
     return SL_OK;
 }
@@ -246,31 +255,34 @@ sl_rc sl_acceptance_body_read(struct sl_view in, struct sl_acceptance_body *ret,
     struct sl_cur c = sl_cur_over(in);
     struct sl_acceptance_body a = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, ACCEPTED_MAGIC, what, err)); /* DEED-1 */
+    /* The body must begin with its magic and a known version (DEED-1). */
+    SL_TRY(sl_field_read_magic(&c, ACCEPTED_MAGIC, what, err));
     a.answer = sl_cur_take(&c, sl_cur_u16(&c));
-    SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
     SL_TRY(validate_embedded_size(a.answer, 1, what, err));
     *ret = a;
     return SL_OK;
 }
 
-/* ---- REVOKED, BELIEVED: sessions of one key, and how far each is believed ---- */
+/* ---- REVOKED and TRUSTED entries, which list the trusted sessions of one key ---- */
 
 static sl_rc validate_session_list(const struct sl_revocation_body *r, struct sl_err *err)
 {
-    if (r->count > SL_REVOKED_SESSIONS_MAX) /* DEED-9 */
+    if (r->count > SL_REVOKED_SESSIONS_MAX) /* One entry lists at most 800 sessions (DEED-9). */
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal entry that revokes a key is invalid: its list of the key's "
                          "earlier work that stays trusted has %zu items; the limit is %u"),
                        r->count, SL_REVOKED_SESSIONS_MAX);
     for (size_t i = 0; i < r->count; i++) {
-        if (r->sessions[i].entries == 0) /* DEED-10 */
+        /* A listed session must have at least one entry that remains trusted (DEED-10). */
+        if (r->sessions[i].entries == 0)
             return sl_fail(
                 err, SL_E_BROKEN,
                 _("the journal entry that revokes a key is invalid: in its list of the key's "
                   "earlier work that stays trusted, an item has no entries to keep trusting"));
-        if (i > 0 && memcmp(r->sessions[i - 1].session, r->sessions[i].session, SL_SESSION_BYTES) >=
-                         0) /* DEED-9 */
+        /* The sessions must be in ascending order, without duplicates (DEED-9). */
+        if (i > 0 &&
+            memcmp(r->sessions[i - 1].session, r->sessions[i].session, SL_SESSION_BYTES) >= 0)
             return sl_fail(
                 err, SL_E_BROKEN,
                 _("the journal entry that revokes a key is invalid: its list of the key's earlier "
@@ -281,7 +293,7 @@ static sl_rc validate_session_list(const struct sl_revocation_body *r, struct sl
 
 static sl_rc validate_trusted_body(const struct sl_revocation_body *body, struct sl_err *err)
 {
-    if (body->count == 0) /* DEED-16 */
+    if (body->count == 0) /* At least one session must be listed (DEED-16). */
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal entry that marks a revoked kit's roll as trusted is invalid: "
                          "it does not say which offload to trust"));
@@ -319,14 +331,15 @@ sl_rc sl_trusted_body_write(const struct sl_revocation_body *body, struct sl_buf
     return write_key_and_sessions(body, TRUSTED_MAGIC, out, err);
 }
 
-/* Into a struct that the caller throws away on failure. */
+/* A failure leaves *r partly filled, so the caller must discard it. */
 static sl_rc read_key_and_sessions(struct sl_view in, const char *magic,
                                    struct sl_revocation_body *r, struct sl_err *err)
 {
     const char *what = _("the journal entry that revokes a key");
     struct sl_cur c = sl_cur_over(in);
 
-    SL_TRY(sl_field_read_magic(&c, magic, what, err)); /* DEED-1 */
+    /* The body must begin with its magic and a known version (DEED-1). */
+    SL_TRY(sl_field_read_magic(&c, magic, what, err));
     uint16_t suite = sl_cur_u16(&c);
     r->count = sl_cur_u16(&c);
     sl_cur_copy(&c, r->key, sizeof r->key);
@@ -339,13 +352,13 @@ static sl_rc read_key_and_sessions(struct sl_view in, const char *magic,
         sl_cur_copy(&c, r->sessions[i].hash, sizeof r->sessions[i].hash);
     }
     if (r->count <= SL_REVOKED_SESSIONS_MAX)
-        SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
+        SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
     return validate_session_list(r, err);
 }
 
 sl_rc sl_revocation_body_read(struct sl_view in, struct sl_revocation_body *ret, struct sl_err *err)
 {
-    struct sl_revocation_body r = { 0 }; /* some 56 KiB */
+    struct sl_revocation_body r = { 0 }; /* This takes about 56 KiB of stack. */
 
     SL_TRY(read_key_and_sessions(in, REVOKED_MAGIC, &r, err));
     *ret = r;
@@ -354,7 +367,7 @@ sl_rc sl_revocation_body_read(struct sl_view in, struct sl_revocation_body *ret,
 
 sl_rc sl_trusted_body_read(struct sl_view in, struct sl_revocation_body *ret, struct sl_err *err)
 {
-    struct sl_revocation_body body = { 0 }; /* some 56 KiB */
+    struct sl_revocation_body body = { 0 }; /* This takes about 56 KiB of stack. */
 
     SL_TRY(read_key_and_sessions(in, TRUSTED_MAGIC, &body, err));
     SL_TRY(validate_trusted_body(&body, err));
@@ -362,12 +375,14 @@ sl_rc sl_trusted_body_read(struct sl_view in, struct sl_revocation_body *ret, st
     return SL_OK;
 }
 
-/* ---- KEEPER, MOVED ---- */
+/* ---- the bodies of KEEPER and MOVED entries ---- */
 
 static sl_rc validate_keeper_body(const struct sl_keeper_body *k, struct sl_err *err)
 {
-    SL_TRY(sl_keeper_info_validate(&k->keeper, err));  /* DEED-13 */
-    if (k->credentials.len > SL_CREDENTIALS_BYTES_MAX) /* DEED-14 */
+    /* The alias must be valid, and the address and labels must have no line break (DEED-13). */
+    SL_TRY(sl_keeper_info_validate(&k->keeper, err));
+    /* The credentials have at most 3072 bytes (DEED-14). */
+    if (k->credentials.len > SL_CREDENTIALS_BYTES_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("an added keeper's credentials are %zu bytes long; the limit is %u"),
                        k->credentials.len, SL_CREDENTIALS_BYTES_MAX);
@@ -392,10 +407,11 @@ static sl_rc read_keeper_body(struct sl_view in, const char *magic, const char *
     struct sl_cur c = sl_cur_over(in);
     struct sl_keeper_body k = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, magic, what, err)); /* DEED-1 */
+    /* The body must begin with its magic and a known version (DEED-1). */
+    SL_TRY(sl_field_read_magic(&c, magic, what, err));
     SL_TRY(sl_keeper_info_read(&c, &k.keeper, err));
     k.credentials = sl_cur_take(&c, sl_cur_u16(&c));
-    SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
     SL_TRY(validate_keeper_body(&k, err));
     *ret = k;
     return SL_OK;
@@ -411,7 +427,8 @@ sl_rc sl_keeper_body_read(struct sl_view in, struct sl_keeper_body *ret, struct 
     return read_keeper_body(in, KEEPER_MAGIC, _("the journal entry that adds a keeper"), ret, err);
 }
 
-/* DEED-20: another address is no other account. */
+/* A MOVED entry must have no credentials: only the keeper's address changes, and the existing
+ * credentials remain valid (DEED-20). */
 static sl_rc validate_moved_body(const struct sl_keeper_body *m, struct sl_err *err)
 {
     return m->credentials.len == 0
@@ -439,7 +456,7 @@ sl_rc sl_keeper_moved_body_read(struct sl_view in, struct sl_keeper_body *ret, s
     return SL_OK;
 }
 
-/* ---- RIGHT ---- */
+/* ---- the body of TOKEN entries ---- */
 
 sl_rc sl_entry_token_body_write(const struct sl_entry_token_body *body, struct sl_buf *out,
                                 struct sl_err *err)
@@ -460,10 +477,11 @@ sl_rc sl_entry_token_body_read(struct sl_view in, struct sl_entry_token_body *re
     struct sl_cur c = sl_cur_over(in);
     struct sl_entry_token_body body = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, TOKEN_MAGIC, what, err)); /* DEED-1 */
+    /* The body must begin with its magic and a known version (DEED-1). */
+    SL_TRY(sl_field_read_magic(&c, TOKEN_MAGIC, what, err));
     sl_cur_copy(&c, body.keeper.bytes, sizeof body.keeper.bytes);
     body.token = sl_cur_take(&c, SL_KEEP_TOKEN_BYTES);
-    SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
     *ret = body;
     return SL_OK;
 }

@@ -70,8 +70,7 @@ sl_rc sl_request_journal_body_read(struct sl_view in, struct sl_request_journal_
  * else can combine answers into a key */
 struct sl_answer_journal_body {
     uint8_t request[SL_SHA256_BYTES];
-    /* the answer's duress mark, for the other trustees */
-    uint8_t duress_field[SL_ANSWER_DURESS_BYTES];
+    uint8_t duress_field[SL_ANSWER_DURESS_BYTES]; /* for the other trustees */
 };
 sl_rc sl_answer_journal_body_write(const struct sl_answer_journal_body *a, struct sl_buf *out,
                                    struct sl_err *err);
@@ -105,7 +104,7 @@ sl_rc sl_revocation_body_write(const struct sl_revocation_body *r, struct sl_buf
 sl_rc sl_revocation_body_read(struct sl_view in, struct sl_revocation_body *ret,
                               struct sl_err *err);
 
-/* The journal body of BELIEVED has the same fields. It marks entries of a revoked key as trusted,
+/* The journal body of TRUSTED has the same fields. It marks entries of a revoked key as trusted,
  * and lists at least one session. */
 sl_rc sl_trusted_body_write(const struct sl_revocation_body *body, struct sl_buf *out,
                             struct sl_err *err);
@@ -126,7 +125,7 @@ sl_rc sl_keeper_moved_body_write(const struct sl_keeper_body *m, struct sl_buf *
                                  struct sl_err *err);
 sl_rc sl_keeper_moved_body_read(struct sl_view in, struct sl_keeper_body *ret, struct sl_err *err);
 
-/* journal body of RIGHT: lets every participant add entries at a keeper */
+/* journal body of TOKEN: lets every participant add entries at a keeper */
 struct sl_entry_token_body {
     struct sl_id keeper;
     struct sl_view token; /* SL_KEEP_TOKEN_BYTES, secret */

@@ -11,8 +11,9 @@
 
 static sl_rc validate_suite_and_decision(uint16_t suite, uint16_t decision, struct sl_err *err)
 {
+    /* An unknown cipher suite or decision is refused (DEED-30). */
     if (suite != SL_SUITE_ED25519 || decision < SL_DECISION_ACCEPT ||
-        decision > SL_DECISION_REJECT_UNKNOWN) /* DEED-30 */
+        decision > SL_DECISION_REJECT_UNKNOWN)
         return sl_fail(err, SL_E_BROKEN,
                        _("the administrator's decision on untrusted work is invalid: its type or "
                          "its cipher suite is unknown"));
@@ -38,12 +39,13 @@ sl_rc sl_decision_read(struct sl_view in, struct sl_decision_body *ret, struct s
     struct sl_cur c = sl_cur_over(in);
     struct sl_decision_body d = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* DEED-1 */
+    /* The body must begin with its magic and a known version (DEED-1). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     const uint16_t suite = sl_cur_u16(&c);
     d.decision = sl_cur_u16(&c);
     sl_cur_copy(&c, d.key, sizeof d.key);
     sl_cur_copy(&c, d.entry, sizeof d.entry);
-    SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
     SL_TRY(validate_suite_and_decision(suite, d.decision, err));
     *ret = d;
     return SL_OK;

@@ -13,7 +13,7 @@
 
 struct sl_decision_body {
     uint16_t decision;                 /* enum sl_decision */
-    uint8_t key[SL_SIGN_PUBLIC_BYTES]; /* of the work's author */
+    uint8_t key[SL_SIGN_PUBLIC_BYTES]; /* signing key of the work's author */
     uint8_t entry[SL_SHA256_BYTES];    /* hash of the entry that the administrator named */
 };
 sl_rc sl_decision_write(const struct sl_decision_body *d, struct sl_buf *out, struct sl_err *err);

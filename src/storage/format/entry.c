@@ -12,7 +12,7 @@
 
 #define MAGIC          "SLENTRY\n"
 #define PURPOSE        "safelight/1 entry"
-#define RESERVED_BYTES 32u /* zero to the end */
+#define RESERVED_BYTES 32u /* The record ends with this many zero bytes. */
 
 bool sl_entry_kind_is_known(uint32_t kind)
 {
@@ -25,7 +25,8 @@ void sl_entry_record_write(const struct sl_entry_record *r, uint8_t ret[SL_ENTRY
     struct sl_writer writer = sl_writer_to(&out, NULL);
     bool no_previous = sl_view_is_all_zero((struct sl_view){ r->previous, sizeof r->previous });
 
-    assert((r->number == 0) == no_previous); /* ENTRY-4 */
+    /* Only entry 0 of a session has no previous entry (ENTRY-4). */
+    assert((r->number == 0) == no_previous);
     sl_writer_magic(&writer, MAGIC);
     sl_writer_u32(&writer, r->kind);
     sl_writer_bytes(&writer, r->production, sizeof r->production);
@@ -46,8 +47,9 @@ sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struc
     struct sl_cur c = sl_cur_over(in);
     struct sl_entry_record r = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* ENTRY-2 */
-    r.kind = sl_cur_u32(&c);                           /* ENTRY-5: any */
+    /* The record must begin with its magic and a known version (ENTRY-2). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
+    r.kind = sl_cur_u32(&c); /* An entry of an unknown kind is accepted too (ENTRY-5). */
     sl_cur_copy(&c, r.production, sizeof r.production);
     sl_cur_copy(&c, r.session, sizeof r.session);
     r.number = sl_cur_u64(&c);
@@ -56,10 +58,12 @@ sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struc
     r.claimed_time = (int64_t)sl_cur_u64(&c);
     sl_cur_copy(&c, r.body, sizeof r.body);
     sl_cur_copy(&c, r.journal_body, sizeof r.journal_body);
-    SL_TRY(sl_field_read_zeros(&c, RESERVED_BYTES, what, err)); /* ENTRY-3 */
-    SL_TRY(sl_cur_end(&c, what, err));                          /* ENTRY-1 */
+    /* The reserved bytes must be zero (ENTRY-3). */
+    SL_TRY(sl_field_read_zeros(&c, RESERVED_BYTES, what, err));
+    SL_TRY(sl_cur_end(&c, what, err)); /* A record has exactly 256 bytes (ENTRY-1). */
     bool no_previous = sl_view_is_all_zero((struct sl_view){ r.previous, sizeof r.previous });
-    if ((r.number == 0) != no_previous) /* ENTRY-4 */
+    /* The hash of the previous entry must be zero in entry 0, and only there (ENTRY-4). */
+    if ((r.number == 0) != no_previous)
         return sl_fail(err, SL_E_BROKEN,
                        _("journal entry %llu is invalid: its link to the previous entry is wrong"),
                        (unsigned long long)r.number);
@@ -71,7 +75,7 @@ void sl_entry_record_sign(const struct sl_sign_key *session,
                           const uint8_t record[SL_ENTRY_RECORD_BYTES],
                           uint8_t ret[SL_SIGNATURE_BYTES])
 {
-    /* ENTRY-6 */
+    /* The session's key signs the record exactly as it is stored (ENTRY-6). */
     sl_sign_message(session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, ret);
 }
 
@@ -82,8 +86,9 @@ bool sl_entry_record_verify(const uint8_t record[SL_ENTRY_RECORD_BYTES],
 
     if (sl_entry_record_read((struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, &r, NULL) != SL_OK)
         return false;
+    /* The record must be signed by the session that it names (ENTRY-6). */
     return sl_sign_verify(r.session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES },
-                          signature); /* ENTRY-6 */
+                          signature);
 }
 
 void sl_entry_record_hash(const uint8_t record[SL_ENTRY_RECORD_BYTES],
@@ -92,5 +97,6 @@ void sl_entry_record_hash(const uint8_t record[SL_ENTRY_RECORD_BYTES],
     struct sl_view pieces[] = { { record, SL_ENTRY_RECORD_BYTES },
                                 { signature, SL_SIGNATURE_BYTES } };
 
-    sl_sha256_of_pieces(pieces, 2, ret); /* ENTRY-7 */
+    /* The hash of an entry covers the record and its signature (ENTRY-7). */
+    sl_sha256_of_pieces(pieces, 2, ret);
 }

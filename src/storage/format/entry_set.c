@@ -12,7 +12,8 @@
 
 #define MAGIC              "SLBUNDL\n"
 #define FIELD_COUNT        4u
-/* the session block and the heads, which a session's entries repeat */
+/* The first two fields, the session block and the heads, are often the same in a session's entries,
+ * and are then stored once. */
 #define SHARED_FIELD_COUNT 2u
 #define LENGTH_REPEATED    UINT32_MAX
 #define FIXED_BYTES        (SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES + 4u * FIELD_COUNT)
@@ -34,12 +35,13 @@ static bool is_field_shared(struct sl_stored_entry *s, struct sl_entry_set_item 
     return a.len > 0 && a.len == b.len && memcmp(a.at, b.at, a.len) == 0;
 }
 
-/* ---- entries ---- */
+/* ---- adding and finding entries ---- */
 
 void sl_entry_set_clear(struct sl_entry_set *s)
 {
     for (size_t i = 0; i < s->count; i++) {
-        sl_wipe(s->items[i] + 1, s->items[i]->bytes - FIXED_BYTES); /* a session block has keys */
+        /* The fields are wiped because a session block contains keys. */
+        sl_wipe(s->items[i] + 1, s->items[i]->bytes - FIXED_BYTES);
         free(s->items[i]);
     }
     free(s->items);
@@ -81,7 +83,8 @@ struct sl_entry_set_item *sl_entry_set_find(const struct sl_entry_set *s,
     return find_position(s, block, number, hash, &position) ? s->items[position] : NULL;
 }
 
-/* The fields follow the struct in one allocation, unless they are shared with `neighbour`. */
+/* Copies an item. Its fields follow the struct in the same allocation, except those that it shares
+ * with `neighbour`. Returns NULL if memory runs out. */
 static struct sl_entry_set_item *duplicate_item(struct sl_entry_set_item e,
                                                 struct sl_entry_set_item *neighbour)
 {
@@ -177,7 +180,7 @@ sl_rc sl_entry_set_add_bundle_id(struct sl_entry_set *s, const uint8_t id[SL_SHA
     return SL_OK;
 }
 
-/* ---- the stored form ---- */
+/* ---- encoding and decoding ---- */
 
 sl_rc sl_entry_set_write(const struct sl_entry_set *s, struct sl_buf *out, struct sl_err *err)
 {
@@ -200,7 +203,8 @@ sl_rc sl_entry_set_write(const struct sl_entry_set *s, struct sl_buf *out, struc
     return sl_writer_finish(&writer);
 }
 
-/* *stored holds the previous entry, or zeros. BUNDLE-2 */
+/* On entry, *stored holds the previous entry or zeros, and supplies the repeated fields. Returns
+ * false unless the entry has a session block and fits into a stored entry (BUNDLE-2). */
 static bool read_entry(struct sl_cur *c, struct sl_stored_entry *stored)
 {
     sl_cur_copy(c, stored->record_bytes, sizeof stored->record_bytes);
@@ -223,7 +227,8 @@ sl_rc sl_entry_set_read(struct sl_view in, struct sl_entry_set *ret, struct sl_e
     struct sl_cur c = sl_cur_over(in);
     struct sl_stored_entry stored = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* BUNDLE-1 */
+    /* The set must begin with its magic and a known version (BUNDLE-1). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     const struct sl_view ids = sl_cur_take(&c, sl_cur_u32(&c));
     c.failed |= ids.len % SL_SHA256_BYTES != 0 || in.len > SL_ENTRY_SET_BYTES_MAX;
     for (size_t at = 0; !c.failed && at < ids.len; at += SL_SHA256_BYTES)

@@ -16,7 +16,7 @@ struct sl_entry_set_item {
     /* The hashes of the entry and of its session block. Only both together identify an entry. */
     uint8_t hash[SL_SHA256_BYTES], block[SL_SHA256_BYTES];
     unsigned marks; /* for the owner of the set; not stored */
-    size_t bytes;   /* that it adds to the encoded set, approximately */
+    size_t bytes;   /* approximate size in the encoded set */
 };
 
 struct sl_entry_set {                 /* all zeros is the empty set */

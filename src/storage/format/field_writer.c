@@ -90,6 +90,7 @@ void sl_writer_magic_and_version(struct sl_writer *writer, const char *magic, ui
     sl_writer_u32(writer, version);
 }
 
+/* Writes the magic, followed by SL_FORMAT_VERSION. */
 void sl_writer_magic(struct sl_writer *writer, const char *magic)
 {
     sl_writer_magic_and_version(writer, magic, SL_FORMAT_VERSION);
@@ -102,12 +103,15 @@ sl_rc sl_field_read_magic_upto(struct sl_cur *c, const char *magic, uint32_t new
 
     sl_cur_copy(c, found, sizeof found);
     *version = sl_cur_u32(c);
-    if (c->failed || memcmp(found, magic, sizeof found) != 0) /* FORMAT-2 */
+    /* Any other magic is refused (FORMAT-2). */
+    if (c->failed || memcmp(found, magic, sizeof found) != 0)
         return sl_fail(
             err, SL_E_BROKEN,
             _("%s is damaged or of another kind: it does not begin with the expected header"),
             what);
-    if (*version < SL_FORMAT_VERSION || *version > newest) /* FORMAT-3 */
+    /* An unknown version is refused before any other field is checked, and the message names it
+     * (FORMAT-3). */
+    if (*version < SL_FORMAT_VERSION || *version > newest)
         return sl_fail(err, SL_E_BROKEN,
                        _("%s has format version %u, but the newest supported version is %u"), what,
                        *version, newest);
@@ -143,7 +147,9 @@ bool sl_view_is_all_zero(struct sl_view in)
     uint64_t set_bits = 0, word = 0;
     size_t i = 0;
 
-    for (; in.len - i >= sizeof word; i += sizeof word) { /* most of every slip is zeros */
+    /* This loop compares eight bytes at a time for speed, because most of every stored entry is
+     * zero padding. */
+    for (; in.len - i >= sizeof word; i += sizeof word) {
         memcpy(&word, in.at + i, sizeof word);
         set_bits |= word;
     }

@@ -35,7 +35,7 @@ sl_rc sl_writer_finish(struct sl_writer *writer);
  * memory, and must never be cleared. */
 struct sl_buf sl_buf_fixed(uint8_t *at, size_t len);
 
-/* ---- the stamp: 8 bytes of magic, u32 version ---- */
+/* ---- 8 bytes of magic, followed by a u32 version ---- */
 
 #define SL_MAGIC_BYTES    8u
 #define SL_FORMAT_VERSION 1u
@@ -63,8 +63,8 @@ sl_rc sl_cur_end(const struct sl_cur *c, const char *what, struct sl_err *err);
 
 bool sl_view_is_all_zero(struct sl_view in);
 
-/* Reads a text of `len` bytes into ret[max + 1] and terminates it with NUL. The text must be
- * `min` to `max` bytes of UTF-8 without NUL. */
+/* Reads a text of `len` bytes into ret[max + 1] and terminates it with NUL. The text must be `min`
+ * to `max` bytes of UTF-8 without NUL. */
 sl_rc sl_field_read_text(struct sl_cur *c, size_t len, size_t min, size_t max, char *ret,
                          const char *what, struct sl_err *err);
 

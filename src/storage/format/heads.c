@@ -12,7 +12,7 @@
 
 #define HEAD_BYTES (SL_SESSION_BYTES + 8u + SL_SHA256_BYTES)
 
-/* Rising by session, and so each session once. */
+/* The heads must be in strictly ascending order of session, so no session appears twice. */
 static bool are_heads_sorted(const struct sl_session_head *heads, size_t count)
 {
     for (size_t i = 1; i < count; i++)
@@ -46,7 +46,8 @@ sl_rc sl_session_heads_read(struct sl_view in, struct sl_session_head ret[SL_HEA
     struct sl_session_head heads[SL_HEADS_MAX];
     size_t found = in.len / HEAD_BYTES;
 
-    if (in.len % HEAD_BYTES != 0 || found > SL_HEADS_MAX) /* SLIP-6 */
+    /* The list must consist of at most 64 complete heads (SLIP-6). */
+    if (in.len % HEAD_BYTES != 0 || found > SL_HEADS_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: %zu bytes is the wrong size for its list of "
                          "at most %u links to earlier entries"),
@@ -57,7 +58,8 @@ sl_rc sl_session_heads_read(struct sl_view in, struct sl_session_head ret[SL_HEA
         sl_cur_copy(&c, heads[i].hash, sizeof heads[i].hash);
     }
     SL_TRY(sl_cur_end(&c, _("a journal entry's list of links to earlier entries"), err));
-    if (!are_heads_sorted(heads, found)) /* SLIP-6 */
+    /* The list must be sorted by session, without duplicates (SLIP-6). */
+    if (!are_heads_sorted(heads, found))
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: its links to earlier entries are not sorted, "
                          "or repeat"));

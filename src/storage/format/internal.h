@@ -30,7 +30,7 @@ sl_rc sl_stored_entry_encrypt_with_nonce(const struct sl_stored_entry *s, struct
 /* Writes a keeper in the layout shared by setup entries, invitations and KEEPER entries
  * (docs/format/production-entries.md). */
 void sl_keeper_info_write(struct sl_writer *writer, const struct sl_keeper_info *k);
-/* Checks that a home can store the keeper with one line per field (DEED-13, PEOPLE-20). */
+/* Checks that a key folder can store the keeper with one line per field (DEED-13, PEOPLE-20). */
 sl_rc sl_keeper_info_validate(const struct sl_keeper_info *k, struct sl_err *err);
 sl_rc sl_keeper_info_read(struct sl_cur *c, struct sl_keeper_info *k, struct sl_err *err);
 

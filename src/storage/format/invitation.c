@@ -15,11 +15,14 @@
 
 #define MAGIC                 "SLINVIT\n"
 #define PURPOSE               "safelight/1 invitation"
-#define SHARE_BYTES           88u /* docs/format/quorum.md, "Share" */
-#define VERSION_FORWARDED     2u  /* the version that names its writer */
-#define VERSION_BUNDLE_OFFSET 2u  /* is added to the version */
+/* The section "Share" of docs/format/quorum.md gives this size. */
+#define SHARE_BYTES           88u
+/* A forwarded invitation has this version, and names its signer. */
+#define VERSION_FORWARDED     2u
+/* This is added to the version if the invitation contains a bundle. */
+#define VERSION_BUNDLE_OFFSET 2u
 
-/* PEOPLE-11, PEOPLE-16: an identity's text, and that it opens what is sealed to `to`. */
+/* Checks that `text` is an age identity whose public key is `expected` (PEOPLE-11, PEOPLE-16). */
 static sl_rc check_identity_matches(struct sl_view text, const struct sl_age_recipient *expected,
                                     const char *what, struct sl_err *err)
 {
@@ -57,7 +60,8 @@ static bool is_trustee(const struct sl_setup_entry *setup, const uint8_t key[SL_
     return false;
 }
 
-/* PEOPLE-12 to PEOPLE-14: what there is of a quorum. */
+/* Validates the share, the test locker and the encrypted locker keys against the quorum of the
+ * setup entry (PEOPLE-12 to PEOPLE-14). */
 static sl_rc validate_quorum_fields(const struct sl_invitation *inv,
                                     const struct sl_setup_entry *setup, struct sl_err *err)
 {
@@ -66,31 +70,37 @@ static sl_rc validate_quorum_fields(const struct sl_invitation *inv,
         is_valid_embedded_size(inv->test_locker) && is_valid_embedded_size(inv->test_request);
     bool no_test_fields = inv->test_locker.len == 0 && inv->test_request.len == 0;
     bool no_share = inv->share.len == 0 && (!for_trustee || inv->forwarded);
-    bool keys_omitted = inv->forwarded && inv->encrypted_key_count == 0; /* BACK-5 */
+    /* A recovery record omits the encrypted locker keys if they do not fit (BACK-5). */
+    bool keys_omitted = inv->forwarded && inv->encrypted_key_count == 0;
 
-    /* PEOPLE-12; of later trustees the journal knows (BACK-2) */
+    /* An invited trustee must be in the setup entry (PEOPLE-12). A forwarded invitation may be for
+     * a trustee who was appointed later, and is checked against the journal (BACK-2). */
     if (for_trustee && !inv->forwarded && !is_trustee(setup, inv->invitee))
         return sl_fail(err, SL_E_BROKEN,
                        _("the invitation is invalid: it is for a trustee who was not named when "
                          "the production was created"));
-    if (!no_share && (!for_trustee || inv->share.len != SHARE_BYTES)) /* PEOPLE-12 */
+    /* Only a trustee has a share, and it has a fixed size (PEOPLE-12). */
+    if (!no_share && (!for_trustee || inv->share.len != SHARE_BYTES))
         return sl_fail(
             err, SL_E_BROKEN,
             _("the invitation is invalid: the trustee's share has %zu bytes; expected %u"),
             inv->share.len, for_trustee ? SHARE_BYTES : 0);
-    if (has_quorum ? !has_test_fields : !no_test_fields) /* PEOPLE-13 */
+    /* The test locker and its request are present if, and only if, there is a quorum
+     * (PEOPLE-13). */
+    if (has_quorum ? !has_test_fields : !no_test_fields)
         return sl_fail(
             err, SL_E_BROKEN,
             _("the invitation is invalid: if the production has trustees, the invitation must have "
               "a test locker and a request to unlock that locker, and neither otherwise"));
-    /* PEOPLE-14 */
+    /* With a quorum there is one encrypted key for each locker, and otherwise none (PEOPLE-14). */
     if (!keys_omitted && inv->encrypted_key_count != (has_quorum ? setup->locker_count : 0))
         return sl_fail(
             err, SL_E_BROKEN,
             _("the invitation is invalid: it has %zu encrypted locker keys; expected %zu"),
             inv->encrypted_key_count, has_quorum ? setup->locker_count : 0);
+    /* An encrypted locker key has 1 to 8192 bytes (PEOPLE-14). */
     for (size_t i = 0; i < inv->encrypted_key_count; i++)
-        if (!is_valid_embedded_size(inv->encrypted_keys[i])) /* PEOPLE-14 */
+        if (!is_valid_embedded_size(inv->encrypted_keys[i]))
             return sl_fail(err, SL_E_BROKEN,
                            _("an encrypted locker key is %zu bytes long; expected 1 to %u"),
                            inv->encrypted_keys[i].len, SL_EMBEDDED_BYTES_MAX);
@@ -114,10 +124,10 @@ static sl_rc validate_grants(const struct sl_invitation *inv, const struct sl_se
         const struct sl_locker_info *locker = find_granted_locker(setup, g);
         for (size_t j = 0; j < i; j++)
             if (sl_id_equal(&inv->grants[j].locker, &g->locker) &&
-                inv->grants[j].epoch == g->epoch) /* PEOPLE-15 */
+                inv->grants[j].epoch == g->epoch) /* No grant may appear twice (PEOPLE-15). */
                 return sl_fail(err, SL_E_BROKEN,
                                _("the invitation is invalid: it grants the same locker twice"));
-        if (locker == NULL) /* PEOPLE-16 */
+        if (locker == NULL) /* A granted locker must be in the setup entry (PEOPLE-16). */
             return sl_fail(err, SL_E_BROKEN,
                            _("the invitation is invalid: it grants a locker that the production "
                              "was not created with"));
@@ -126,11 +136,13 @@ static sl_rc validate_grants(const struct sl_invitation *inv, const struct sl_se
     return SL_OK;
 }
 
-/* PEOPLE-20, PEOPLE-21: a vault is made of them. */
+/* The keepers must be valid and distinct, because the invitee's vault.age is built from them
+ * (PEOPLE-20, PEOPLE-21). */
 static sl_rc validate_keepers(const struct sl_invitation *inv, const struct sl_setup_entry *setup,
                               struct sl_err *err)
 {
-    if (inv->keeper_count <= setup->need) /* PEOPLE-19 */
+    /* There must be more keepers than are needed to restore (PEOPLE-19). */
+    if (inv->keeper_count <= setup->need)
         return sl_fail(err, SL_E_BROKEN,
                        _("the invitation is invalid: it has only %zu keepers, and must have more "
                          "than the %u needed to restore"),
@@ -138,14 +150,16 @@ static sl_rc validate_keepers(const struct sl_invitation *inv, const struct sl_s
     for (size_t i = 0; i < inv->keeper_count; i++) {
         const struct sl_invitation_keeper *k = &inv->keepers[i];
         SL_TRY(sl_keeper_info_validate(&k->info, err));
-        if (k->credentials.len > SL_CREDENTIALS_BYTES_MAX) /* PEOPLE-21 */
+        /* The size of a keeper's credentials is limited (PEOPLE-21). */
+        if (k->credentials.len > SL_CREDENTIALS_BYTES_MAX)
             return sl_fail(err, SL_E_BROKEN,
                            _("a keeper's credentials are %zu bytes long; the limit is %u"),
                            k->credentials.len, SL_CREDENTIALS_BYTES_MAX);
         for (size_t j = 0; j < i; j++) {
             const struct sl_keeper_info *other = &inv->keepers[j].info;
+            /* No two keepers may have the same id, shard number or alias (PEOPLE-20). */
             if (sl_id_equal(&other->id, &k->info.id) || other->shard == k->info.shard ||
-                strcmp(other->alias, k->info.alias) == 0) /* PEOPLE-20 */
+                strcmp(other->alias, k->info.alias) == 0)
                 return sl_fail(err, SL_E_BROKEN,
                                _("the invitation is invalid: it lists the same keeper twice, or "
                                  "assigns the same shard to two keepers"));
@@ -154,31 +168,33 @@ static sl_rc validate_keepers(const struct sl_invitation *inv, const struct sl_s
     return SL_OK;
 }
 
-/* What both reader and writer hold to before anything is looped over. */
+/* The reader and the writer both call this before they loop over the invitation's arrays. */
 static sl_rc validate_role_and_counts(const struct sl_invitation *inv, struct sl_err *err)
 {
+    /* An unknown role is refused (PEOPLE-9). */
     if (inv->role != SL_INVITED_TRUSTEE && inv->role != SL_INVITED_MEMBER &&
-        !(inv->role == SL_INVITED_ADMIN && inv->forwarded)) /* PEOPLE-9 */
+        !(inv->role == SL_INVITED_ADMIN && inv->forwarded))
         return sl_fail(err, SL_E_BROKEN, _("the invitation is of unknown kind %u"),
                        (unsigned)inv->role);
-    if (inv->encrypted_key_count > SL_LOCKERS_MAX) /* PEOPLE-14 */
+    /* There is at most one encrypted key for each locker (PEOPLE-14). */
+    if (inv->encrypted_key_count > SL_LOCKERS_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("the invitation has %zu encrypted locker keys; the limit is %u"),
                        inv->encrypted_key_count, SL_LOCKERS_MAX);
-    if (inv->grant_count > SL_INVITATION_GRANTS_MAX) /* PEOPLE-15 */
+    if (inv->grant_count > SL_INVITATION_GRANTS_MAX) /* There are at most 64 grants (PEOPLE-15). */
         return sl_fail(err, SL_E_BROKEN, _("the invitation has %zu grants; the limit is %u"),
                        inv->grant_count, SL_INVITATION_GRANTS_MAX);
-    if (inv->keeper_count > SL_KEEPERS_MAX) /* PEOPLE-19 */
+    if (inv->keeper_count > SL_KEEPERS_MAX) /* There are at most 32 keepers (PEOPLE-19). */
         return sl_fail(err, SL_E_BROKEN, _("the invitation has %zu keepers; the limit is %u"),
                        inv->keeper_count, SL_KEEPERS_MAX);
     return SL_OK;
 }
 
-/* Everything but the signature; *founding is what stands in it. */
+/* Validates everything except the signature, and parses the embedded setup entry into *setup. */
 static sl_rc validate_invitation(const struct sl_invitation *inv, struct sl_setup_entry *setup,
                                  struct sl_err *err)
 {
-    /* PEOPLE-10 */
+    /* The setup entry with its salt must have 33 to 65536 bytes (PEOPLE-10). */
     if (inv->setup_body.len <= SL_SALT_BYTES || inv->setup_body.len > SL_STORED_ENTRY_BYTES)
         return sl_fail(err, SL_E_BROKEN,
                        _("the invitation is invalid: the production's settings in it have the "
@@ -186,7 +202,8 @@ static sl_rc validate_invitation(const struct sl_invitation *inv, struct sl_setu
                        inv->setup_body.len);
     struct sl_view unsalted = { inv->setup_body.at + SL_SALT_BYTES,
                                 inv->setup_body.len - SL_SALT_BYTES };
-    SL_TRY(sl_setup_entry_read(unsalted, setup, err)); /* PEOPLE-10 */
+    /* The embedded setup entry must be valid (PEOPLE-10). */
+    SL_TRY(sl_setup_entry_read(unsalted, setup, err));
     SL_TRY(check_identity_matches(inv->journal_identity, &setup->journal_recipient,
                                   _("the key that decrypts the journal"), err));
     SL_TRY(validate_quorum_fields(inv, setup, err));
@@ -230,7 +247,7 @@ static void write_fields(struct sl_writer *writer, const struct sl_invitation *i
     }
 }
 
-/* PEOPLE-18 */
+/* An invitation has at most 512 KiB (PEOPLE-18). */
 static sl_rc validate_total_size(size_t bytes, struct sl_err *err)
 {
     if (bytes > SL_INVITATION_MAX)
@@ -242,14 +259,15 @@ static sl_rc validate_total_size(size_t bytes, struct sl_err *err)
 sl_rc sl_invitation_write(const struct sl_invitation *inv, const struct sl_sign_key *sign_key,
                           struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_setup_entry setup = { 0 }; /* some 60 KiB, as in setup.c */
+    struct sl_setup_entry setup = { 0 }; /* This takes about 60 KiB of stack. */
     uint8_t hash[SL_SHA256_BYTES], public[SL_SIGN_PUBLIC_BYTES], signature[SL_SIGNATURE_BYTES];
     struct sl_writer writer = sl_writer_to(out, err);
 
     SL_TRY(validate_role_and_counts(inv, err));
     SL_TRY(validate_invitation(inv, &setup, err));
     sl_sign_get_public_key(sign_key, public);
-    if (!inv->forwarded && memcmp(public, setup.admin, sizeof public) != 0) /* PEOPLE-17 */
+    /* Only the administrator may sign an invitation that is not forwarded (PEOPLE-17). */
+    if (!inv->forwarded && memcmp(public, setup.admin, sizeof public) != 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("only the administrator of a production can invite people"));
     write_fields(&writer, inv, public);
@@ -262,7 +280,7 @@ sl_rc sl_invitation_write(const struct sl_invitation *inv, const struct sl_sign_
     return sl_writer_finish(&writer);
 }
 
-/* From behind the stamp to the last keeper. */
+/* Reads the fields that follow the magic and version, up to and including the keepers. */
 static sl_rc read_fields(struct sl_cur *c, struct sl_invitation *inv, struct sl_err *err)
 {
     inv->role = (enum sl_invitation_role)sl_cur_u32(c);
@@ -277,7 +295,8 @@ static sl_rc read_fields(struct sl_cur *c, struct sl_invitation *inv, struct sl_
     inv->encrypted_key_count = sl_cur_u16(c);
     if (c->failed)
         return sl_cur_end(c, _("an invitation"), err);
-    SL_TRY(validate_role_and_counts(inv, err)); /* before the loops */
+    /* Each count is checked before its loop, so that no array overflows. */
+    SL_TRY(validate_role_and_counts(inv, err));
     for (size_t i = 0; i < inv->encrypted_key_count; i++)
         inv->encrypted_keys[i] = sl_cur_take(c, sl_cur_u16(c));
     inv->grant_count = sl_cur_u16(c);
@@ -300,14 +319,14 @@ sl_rc sl_invitation_read(struct sl_view in, struct sl_invitation *ret, struct sl
                          struct sl_err *err)
 {
     const char *what = _("an invitation");
-    struct sl_setup_entry parsed_setup = { 0 }; /* some 60 KiB, as in setup.c */
+    struct sl_setup_entry parsed_setup = { 0 }; /* This takes about 60 KiB of stack. */
     struct sl_cur c = sl_cur_over(in);
     struct sl_invitation inv = { 0 };
     uint8_t hash[SL_SHA256_BYTES];
     uint32_t version = 0;
 
     SL_TRY(validate_total_size(in.len, err));
-    /* PEOPLE-8 */
+    /* An invitation must begin with its magic and a known version (PEOPLE-8). */
     SL_TRY(sl_field_read_magic_upto(&c, MAGIC, VERSION_FORWARDED + VERSION_BUNDLE_OFFSET, what,
                                     &version, err));
     inv.forwarded =
@@ -319,12 +338,12 @@ sl_rc sl_invitation_read(struct sl_view in, struct sl_invitation *ret, struct sl
     }
     sl_sha256_of((struct sl_view){ in.at, in.len - c.left }, hash);
     struct sl_view signature = sl_cur_take(&c, SL_SIGNATURE_BYTES);
-    SL_TRY(sl_cur_end(&c, what, err)); /* PEOPLE-8 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* An invitation must end with its signature (PEOPLE-8). */
     SL_TRY(validate_invitation(&inv, &parsed_setup, err));
     if (!inv.forwarded)
         memcpy(inv.signer, parsed_setup.admin, sizeof inv.signer);
-    if (!sl_sign_verify(inv.signer, PURPOSE, (struct sl_view){ hash, sizeof hash },
-                        signature.at)) /* PEOPLE-17 */
+    /* The signature covers the SHA-256 of everything before it (PEOPLE-17). */
+    if (!sl_sign_verify(inv.signer, PURPOSE, (struct sl_view){ hash, sizeof hash }, signature.at))
         return sl_fail(err, SL_E_REFUSED,
                        inv.forwarded
                            ? _("the invitation is not signed by the sender that it names")

@@ -17,9 +17,9 @@
 #define ENTRY_PURPOSE "safelight/1 keep entry"
 #define NAME_TEXT     SL_HEX_LEN(SL_NAME_BYTES)
 #define OBJECT_TEXT   (SL_OBJECT_TEXT - 1)
-#define DIGITS_MAX    20u /* of a number below 2^64 */
+#define DIGITS_MAX    20u /* A number below 2^64 has at most this many decimal digits. */
 
-/* Is `text` next? It is taken then. */
+/* If the input continues with `text`, skips it and returns true. */
 static bool consume_literal(struct sl_cur *c, const char *text)
 {
     size_t len = strlen(text);
@@ -30,7 +30,8 @@ static bool consume_literal(struct sl_cur *c, const char *text)
     return true;
 }
 
-/* A decimal number without leading zeroes, up to the first other byte. */
+/* Parses a decimal number without leading zeros, and stops at the first byte that is not a
+ * digit. */
 static bool parse_decimal(struct sl_cur *c, uint64_t *ret)
 {
     uint64_t value = 0;
@@ -65,7 +66,7 @@ static bool parse_object_kind(struct sl_cur *c, enum sl_object_kind *ret)
     return true;
 }
 
-/* ---- targets ---- */
+/* ---- request targets (URL paths) ---- */
 
 static bool parse_request_target(struct sl_cur *c, struct sl_keep_target *t)
 {
@@ -99,7 +100,8 @@ sl_rc sl_keep_target_read(struct sl_view text, struct sl_keep_target *ret, struc
     struct sl_cur c = sl_cur_over(text);
     struct sl_keep_target t = { 0 };
 
-    if (!parse_request_target(&c, &t) || !sl_cur_done(&c)) /* KEEP-3 */
+    /* Every other path, and every other spelling of a path, is refused (KEEP-3). */
+    if (!parse_request_target(&c, &t) || !sl_cur_done(&c))
         return sl_fail(err, SL_E_BROKEN, _("no such path on this server"));
     *ret = t;
     return SL_OK;
@@ -134,8 +136,9 @@ sl_rc sl_keep_range_read(struct sl_view text, uint64_t size, uint64_t *from, uin
     struct sl_cur c = sl_cur_over(text);
     uint64_t first = 0, last = 0;
 
+    /* A range must be "bytes=FIRST-LAST", with both numbers inside the object (KEEP-9). */
     if (!consume_literal(&c, "bytes=") || !parse_decimal(&c, &first) || !consume_literal(&c, "-") ||
-        !parse_decimal(&c, &last) || !sl_cur_done(&c) || first > last || last >= size) /* KEEP-9 */
+        !parse_decimal(&c, &last) || !sl_cur_done(&c) || first > last || last >= size)
         return sl_fail(err, SL_E_BROKEN,
                        _("the request to the keeper server has an invalid byte range: expected "
                          "bytes=FIRST-LAST"));
@@ -157,12 +160,13 @@ void sl_keep_derive_entry_token(const uint8_t write[SL_KEEP_TOKEN_BYTES],
 
     memcpy(both, write, SL_KEEP_TOKEN_BYTES);
     memcpy(both + SL_KEEP_TOKEN_BYTES, read, SL_KEEP_TOKEN_BYTES);
+    /* The token for adding entries is derived from both the write and the read token (KEEP-21). */
     sl_hkdf_sha256((struct sl_view){ both, sizeof both }, (struct sl_view){ 0 },
-                   sl_view_of(ENTRY_PURPOSE), ret, SL_KEEP_TOKEN_BYTES); /* KEEP-21 */
+                   sl_view_of(ENTRY_PURPOSE), ret, SL_KEEP_TOKEN_BYTES);
     sl_wipe(both, sizeof both);
 }
 
-/* ---- lists ---- */
+/* ---- listings of objects ---- */
 
 sl_rc sl_keep_listing_add_line(struct sl_buf *page, const uint8_t name[SL_NAME_BYTES],
                                uint64_t bytes, struct sl_err *err)
@@ -209,7 +213,8 @@ static bool parse_listing_end(struct sl_cur *c, uint64_t count, bool *more)
     return sl_cur_done(c) && !(*more && count == 0);
 }
 
-/* Judge a page: how many lines, the last name, whether more follow. */
+/* Returns whether the page is well formed. It also gives the number of lines, the last name, and
+ * whether another page follows. */
 static bool validate_listing_page(struct sl_view page, const struct sl_keep_target *request,
                                   uint64_t *count, struct sl_object *last, bool *more)
 {
@@ -219,10 +224,14 @@ static bool validate_listing_page(struct sl_view page, const struct sl_keep_targ
     *last = request->object;
     for (*count = 0; *count <= SL_KEEP_PAGE_NAMES; ++*count) {
         struct listing_line l = { 0 };
+        /* The last line must state the number of names, so that truncation is detected
+         * (KEEP-12). */
         if (consume_literal(&c, "= "))
-            return parse_listing_end(&c, *count, more); /* KEEP-12 */
+            return parse_listing_end(&c, *count, more);
+        /* The names must be strictly ascending, and come after the name in the request
+         * (KEEP-11). */
         if (!parse_listing_line(&c, request->object.kind, &l) ||
-            (has_previous && memcmp(l.name.name, last->name, SL_NAME_BYTES) <= 0)) /* KEEP-11 */
+            (has_previous && memcmp(l.name.name, last->name, SL_NAME_BYTES) <= 0))
             return false;
         *last = l.name;
         has_previous = true;
@@ -252,7 +261,7 @@ sl_rc sl_keep_listing_read_page(struct sl_view page, const struct sl_keep_target
     return SL_OK;
 }
 
-/* ---- proofs ---- */
+/* ---- proofs that a keeper holds an object ---- */
 
 void sl_keep_compute_proof(const uint8_t nonce[SL_KEEP_NONCE_BYTES],
                            const struct sl_keep_target *object, const struct sl_view *pieces,
@@ -265,9 +274,9 @@ void sl_keep_compute_proof(const uint8_t nonce[SL_KEEP_NONCE_BYTES],
     memcpy(prefix, PURPOSE, PURPOSE_BYTES);
     memcpy(prefix + PURPOSE_BYTES, object->folder.bytes, SL_ID_BYTES);
     memcpy(prefix + PURPOSE_BYTES + SL_ID_BYTES, text, OBJECT_TEXT);
+    /* The proof is an HMAC of the object's name and bytes, with the nonce as its key (KEEP-14). */
     sl_hmac_sha256_of_pieces((struct sl_view){ nonce, SL_KEEP_NONCE_BYTES },
-                             (struct sl_view){ prefix, sizeof prefix - 1 }, pieces, count,
-                             ret); /* KEEP-14 */
+                             (struct sl_view){ prefix, sizeof prefix - 1 }, pieces, count, ret);
 }
 
 size_t sl_keep_proof_text(const uint8_t mac[SL_SHA256_BYTES], bool from_medium,

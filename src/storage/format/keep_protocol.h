@@ -62,8 +62,8 @@ sl_rc sl_keep_listing_end_page(struct sl_buf *page, size_t count, bool more, str
 
 typedef sl_rc sl_keep_listing_fn(void *ctx, const struct sl_object *name, uint64_t bytes,
                                  struct sl_err *err);
-/* Parses a whole page that answers the listing request `request`. The page is validated first, and
- * then `on_object` is called for every line. *next is the request for the next page, and *more says
+/* Parses a whole page that answers the listing `request`. The page is validated first, and then
+ * `on_object` is called for every line. *next is the request for the next page, and *more says
  * whether there is one. Returns SL_E_BROKEN, without calling `on_object`, if the page is truncated,
  * unsorted or malformed. */
 sl_rc sl_keep_listing_read_page(struct sl_view page, const struct sl_keep_target *request,

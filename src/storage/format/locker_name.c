@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes and decodes the entry that announces a later locker.
+ * Encodes and decodes the entry that announces a locker created after setup.
  */
 #include "format/locker_name.h"
 
@@ -13,9 +13,10 @@
 
 static sl_rc validate_fields(const struct sl_locker_name *n, struct sl_err *err)
 {
-    if (sl_alias_check(sl_view_of(n->name), "", NULL) != SL_OK) /* LATER-2 */
+    /* The locker's name must be a valid alias (LATER-2). */
+    if (sl_alias_check(sl_view_of(n->name), "", NULL) != SL_OK)
         return sl_fail(err, SL_E_BROKEN, _("a locker in the journal has an invalid name"));
-    if (sl_id_equal(&n->id, &n->replaces)) /* LATER-2 */
+    if (sl_id_equal(&n->id, &n->replaces)) /* A locker must not replace itself (LATER-2). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it names a locker as its own replacement"));
     return SL_OK;
@@ -44,15 +45,17 @@ sl_rc sl_locker_name_read(struct sl_view in, struct sl_locker_name *ret, struct 
     struct sl_locker_name n = { 0 };
     char canonical[SL_AGE_RECIPIENT_TEXT] = "";
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* LATER-1 */
+    /* The body must begin with its magic and a known version (LATER-1). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     sl_cur_copy(&c, n.id.bytes, sizeof n.id.bytes);
     sl_cur_copy(&c, n.replaces.bytes, sizeof n.replaces.bytes);
     SL_TRY(sl_field_read_text(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, n.name, what, err));
     const struct sl_view recipient = sl_cur_take(&c, sl_cur_u16(&c));
-    SL_TRY(sl_cur_end(&c, what, err)); /* LATER-1 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after the recipient (LATER-1). */
     if (sl_age_recipient_parse(recipient, &n.recipient, NULL) == SL_OK)
         sl_age_recipient_to_text(&n.recipient, canonical);
-    if (canonical[0] == '\0' || !sl_view_is(recipient, canonical)) /* LATER-2 */
+    /* The recipient must be an X25519 key in its canonical, lower-case spelling (LATER-2). */
+    if (canonical[0] == '\0' || !sl_view_is(recipient, canonical))
         return sl_fail(err, SL_E_BROKEN, _("a locker in the journal has an invalid public key"));
     SL_TRY(validate_fields(&n, err));
     *ret = n;

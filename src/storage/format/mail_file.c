@@ -17,7 +17,8 @@
 #define SAME_BLOCK        1u
 #define SAME_HEADS        2u
 #define COMPRESSION_LEVEL 3
-/* so that the size does not tell a vote from a refusal or a share */
+/* The file is padded, so that its size does not reveal whether it holds a vote, a refusal or a
+ * share. */
 #define PAD_TO            65536u
 
 bool sl_mail_is_offload_entry_kind(uint32_t kind)
@@ -69,7 +70,7 @@ static bool equals_previous_field(const struct sl_buf *content, size_t at, size_
     return len > 0 && len == field.len && memcmp(content->at + at, field.at, len) == 0;
 }
 
-/* Returns the offset of the field's bytes. */
+/* Writes the field's length and bytes, and returns the offset of the bytes in the output. */
 static size_t write_sized_field(struct sl_writer *writer, struct sl_view field)
 {
     sl_writer_u32(writer, (uint32_t)field.len);
@@ -114,7 +115,7 @@ static void hash_sender_and_frame(const uint8_t sender[SL_SIGN_PUBLIC_BYTES], st
     sl_sha256_of_pieces(pieces, 2, ret);
 }
 
-/* An empty buffer with this capacity, for a library to fill. */
+/* Allocates an empty buffer with this capacity, for zstd to fill. */
 static sl_rc allocate_buffer(struct sl_buf *ret, size_t bytes, struct sl_err *err)
 {
     *ret = (struct sl_buf){ .at = calloc(bytes + 1, 1), .limit = bytes };
@@ -134,8 +135,9 @@ sl_rc sl_mail_compress_and_sign(struct sl_view content, const struct sl_sign_key
     SL_TRY(allocate_buffer(&frame, ZSTD_compressBound(content.len), err));
     const size_t len =
         ZSTD_compress(frame.at, frame.cap, content.at, content.len, COMPRESSION_LEVEL);
+    /* The output buffer is large enough, so zstd can only have run out of memory. */
     if (ZSTD_isError(len))
-        return sl_fail_memory(err); /* the only way to fail with this much capacity */
+        return sl_fail_memory(err);
     frame.len = len;
     if (len > SL_MAIL_PACKED_MAX - 2 * PAD_TO)
         return fail_too_large(err);
@@ -165,7 +167,7 @@ static struct sl_view read_sized_field(struct sl_cur *c)
     return sl_cur_take(c, sl_cur_u32(c));
 }
 
-/* *e holds the previous entry, or zeros. */
+/* On entry, *e holds the previous entry or zeros, and supplies the fields that are repeated. */
 static bool read_entry(struct sl_cur *c, enum sl_mail_kind kind, struct sl_mail_entry *e)
 {
     struct sl_stored_entry *s = &e->stored;
@@ -181,11 +183,12 @@ static bool read_entry(struct sl_cur *c, enum sl_mail_kind kind, struct sl_mail_
     s->body = read_sized_field(c);
     s->journal_body = read_sized_field(c);
     e->copies = read_sized_field(c);
+    /* Every entry must fit into a stored entry (MAIL-3). */
     if (c->failed || flags > (SAME_BLOCK | SAME_HEADS) || s->session.len == 0 ||
         s->session.len > SL_SESSION_BLOCK_MAX ||
         s->body.len + s->journal_body.len >
             sl_stored_entry_body_capacity(s->session.len, s->heads.len) ||
-        s->heads.len > SL_STORED_ENTRY_BYTES / 2) /* MAIL-3 */
+        s->heads.len > SL_STORED_ENTRY_BYTES / 2)
         return false;
     sl_entry_record_hash(s->record_bytes, s->signature, e->hash);
     sl_sha256_of(s->session, e->block);
@@ -237,10 +240,12 @@ sl_rc sl_mail_verify_and_parse(struct sl_view packed, struct sl_mail *ret, struc
     SL_TRY(sl_field_read_zeros(&c, c.left, what, err));
     SL_TRY(sl_cur_end(&c, what, err));
     hash_sender_and_frame(sender, frame, digest);
+    /* The sender's signature must be valid before anything is decompressed (MAIL-2). */
     if (!sl_sign_verify(sender, PURPOSE, (struct sl_view){ digest, sizeof digest }, signature))
-        return sl_fail(err, SL_E_BROKEN, _("the signature of the mail file is wrong")); /* MAIL-2 */
+        return sl_fail(err, SL_E_BROKEN, _("the signature of the mail file is wrong"));
     const unsigned long long size = ZSTD_getFrameContentSize(frame.at, frame.len);
-    if (size > SL_MAIL_CONTENT_MAX) /* also "unknown" and "error" */
+    /* This also rejects zstd's special values for "size unknown" and "error". */
+    if (size > SL_MAIL_CONTENT_MAX)
         return fail_malformed(err);
     SL_TRY(allocate_buffer(&content, (size_t)size, err));
     content.len = content.cap;
@@ -270,7 +275,8 @@ sl_rc sl_mail_verify_entry(const struct sl_mail *m, const struct sl_mail_entry *
                                                  &previous_record, NULL) == SL_OK)
         known.session = memcmp(previous_record.session, r.session, sizeof r.session) == 0 &&
                         memcmp(previous->block, e->block, sizeof e->block) == 0;
-    /* MAIL-5. Only the presence of a body is checked here, so any bytes can take its place. */
+    /* A journal file omits the bodies of parts and testimonies (MAIL-5). The verification below
+     * checks only that a body is present, so any bytes serve as a placeholder. */
     if (m->header.kind == SL_MAIL_JOURNAL && sl_mail_omits_body(r.kind) && stored.body.len == 0 &&
         !sl_view_is_all_zero((struct sl_view){ r.body, sizeof r.body }))
         stored.body = (struct sl_view){ r.body, sizeof r.body };
@@ -287,7 +293,8 @@ static int compare_entry_hashes(const void *a, const void *b)
     return cmp != 0 ? cmp : memcmp((*x)->block, (*y)->block, SL_SHA256_BYTES);
 }
 
-/* The caller frees the result. NULL: out of memory. */
+/* Returns an array of pointers to the entries, sorted by hash, or NULL if memory runs out. The
+ * caller frees the array. */
 static const struct sl_mail_entry **make_sorted_index(const struct sl_mail *m)
 {
     const struct sl_mail_entry **all = calloc(m->count + 1, sizeof(void *));
@@ -299,8 +306,8 @@ static const struct sl_mail_entry **make_sorted_index(const struct sl_mail *m)
     return all;
 }
 
-/* Adds the entries of `from`; with `only_new`, those that `other` lacks. *new_count counts the
- * latter. */
+/* Adds the entries of `from`, or with `only_new` just those that are missing from `other`.
+ * *new_count receives the number that are missing from `other`. */
 static sl_rc merge_entries_from(struct sl_mail_writer *w, const struct sl_mail *from,
                                 const struct sl_mail *other, bool only_new, size_t *new_count,
                                 struct sl_err *err)
@@ -344,7 +351,7 @@ sl_rc sl_mail_merge(const struct sl_mail *first, const struct sl_mail *second, s
     return SL_OK;
 }
 
-/* ---- the author's own copies ---- */
+/* ---- rebuilding the stored entries that the author made ---- */
 
 sl_rc sl_mail_rebuild_stored_entry(const struct sl_mail_entry *e, const struct sl_id *keeper,
                                    struct sl_age_identity *journal_key,

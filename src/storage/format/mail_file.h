@@ -11,7 +11,7 @@
 #define SL_MAIL_PACKED_MAX         (15u << 20)
 #define SL_MAIL_CONTENT_MAX        (64u << 20)
 #define SL_MAIL_SKIPPED_MAX        (1u << 21) /* entries that one file may leave out, in total */
-#define SL_MAIL_ENTRY_PREFIX_BYTES 184u       /* of a stored entry: its age header and nonce */
+#define SL_MAIL_ENTRY_PREFIX_BYTES 184u       /* the age header and nonce of a stored entry */
 #define SL_MAIL_COPY_BYTES         (SL_ID_BYTES + SL_MAIL_ENTRY_PREFIX_BYTES)
 
 enum sl_mail_kind {
@@ -86,8 +86,8 @@ sl_rc sl_mail_verify_entry(const struct sl_mail *m, const struct sl_mail_entry *
                            const struct sl_mail_entry *previous, struct sl_entry_record *record,
                            struct sl_session *session, struct sl_err *err);
 
-/* Makes a journal file with the head of `first` and the entries of both, each once. `added` (may be
- * NULL) receives the number of entries that only `first` has. */
+/* Makes a journal file with the header of `first` and the entries of both, each once. `added` (may
+ * be NULL) receives the number of entries that only `first` has. */
 sl_rc sl_mail_merge(const struct sl_mail *first, const struct sl_mail *second, struct sl_mail *ret,
                     size_t *added, struct sl_err *err);
 

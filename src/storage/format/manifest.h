@@ -59,7 +59,7 @@ struct sl_manifest_line {
     size_t extent_count; /* their sizes add up to until - from */
     struct sl_extent extents[SL_MANIFEST_EXTENTS_MAX];
     /* Kind of a file that Safelight generated and added to the roll, such as "mhl". Empty for the
-     * card's own files. */
+     * card's own files. Its JSON key is "made". */
     char generated_kind[SL_MANIFEST_GENERATED_KIND_MAX + 1];
     bool replaced; /* a card file that a generated file replaces in a complete roll */
     bool replaces; /* that generated file; `replaced_hash` is the hash of the card's file */

@@ -14,16 +14,17 @@
 
 #define MODE_MAX         07777
 #define NS_MAX           999999999
-#define EXTENT_VALUE_MAX INT64_MAX /* judged against its pack, where the pack is known */
+/* An extent is checked against the size of its pack in manifest_read.c, where the pack is known. */
+#define EXTENT_VALUE_MAX INT64_MAX
 
-/* ---- judged by reader and writer alike ---- */
+/* ---- validation, shared by the reader and the writer ---- */
 
 static bool is_safe_path_component(const uint8_t *at, size_t len)
 {
     return len > 0 && !(len == 1 && at[0] == '.') && !(len == 2 && memcmp(at, "..", 2) == 0);
 }
 
-/* MANIFEST-7: relative, and every component a name. */
+/* A path must be relative, and no component may be empty, "." or ".." (MANIFEST-7). */
 static bool is_safe_relative_path(const uint8_t *path, size_t len)
 {
     size_t begin = 0;
@@ -44,7 +45,8 @@ static sl_rc validate_path(const struct sl_manifest_line *l, struct sl_err *err)
 {
     bool is_root = l->type == SL_MANIFEST_FOLDER && l->path_bytes == 1 && l->path[0] == '.';
 
-    if (!is_root && !is_safe_relative_path(l->path, l->path_bytes)) /* MANIFEST-7 */
+    /* The path "." is allowed only for the card's root folder (MANIFEST-7). */
+    if (!is_root && !is_safe_relative_path(l->path, l->path_bytes))
         return sl_fail(
             err, SL_E_BROKEN,
             _("in a roll's file list, a path must be relative and at most %u bytes long"),
@@ -56,22 +58,25 @@ static sl_rc validate_file_extents(const struct sl_manifest_line *l, struct sl_e
 {
     uint64_t sum = 0;
 
-    if (l->size > SL_FILE_BYTES_MAX || l->from > l->until || l->until > l->size) /* MANIFEST-9 */
+    /* The size is limited, and from <= until <= size must hold (MANIFEST-9). */
+    if (l->size > SL_FILE_BYTES_MAX || l->from > l->until || l->until > l->size)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: a file has wrong values for 'size', "
                          "'from' or 'until'"));
-    if (l->extent_count > SL_MANIFEST_EXTENTS_MAX) /* MANIFEST-12 */
+    /* A file has at most 130 extents (MANIFEST-12). */
+    if (l->extent_count > SL_MANIFEST_EXTENTS_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: a file is stored in %zu pieces, over the "
                          "limit of %u"),
                        l->extent_count, SL_MANIFEST_EXTENTS_MAX);
+    /* Each extent must cover at least one byte (MANIFEST-12). */
     for (size_t i = 0; i < l->extent_count; i++)
-        if (l->extents[i].bytes == 0 ||
-            __builtin_add_overflow(sum, l->extents[i].bytes, &sum)) /* MANIFEST-12 */
+        if (l->extents[i].bytes == 0 || __builtin_add_overflow(sum, l->extents[i].bytes, &sum))
             return sl_fail(
                 err, SL_E_BROKEN,
                 _("a roll's file list is invalid: a piece of a file is empty or too large"));
-    if (sum != l->until - l->from) /* MANIFEST-13 */
+    /* The extents must add up to the number of the file's bytes in this part (MANIFEST-13). */
+    if (sum != l->until - l->from)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: the pieces of a file add up to %llu "
                          "bytes; expected %llu"),
@@ -79,7 +84,8 @@ static sl_rc validate_file_extents(const struct sl_manifest_line *l, struct sl_e
     return SL_OK;
 }
 
-/* MANIFEST-18: a word of small letters, so that later versions may have more of them. */
+/* Any short word of lower-case letters is valid, so that later versions can add new kinds of
+ * generated files (MANIFEST-18). */
 static bool is_valid_generated_kind(const char *kind)
 {
     size_t len = strnlen(kind, SL_MANIFEST_GENERATED_KIND_MAX + 1);
@@ -92,16 +98,19 @@ static sl_rc validate_generated_fields(const struct sl_manifest_line *l, struct 
 {
     bool is_generated = l->generated_kind[0] != '\0', is_chain_file = l->chain.generations > 0;
 
-    if (!is_valid_generated_kind(l->generated_kind)) /* MANIFEST-18 */
+    /* The JSON field "made" has at most 16 letters from a to z (MANIFEST-18). */
+    if (!is_valid_generated_kind(l->generated_kind))
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: the field 'made', which marks files that "
                          "Safelight generated, must consist of at most %u lower-case letters"),
                        SL_MANIFEST_GENERATED_KIND_MAX);
-    if (is_generated ? l->replaced : l->replaces || is_chain_file) /* MANIFEST-19, MANIFEST-20 */
+    /* Only a file from the card can be replaced (MANIFEST-19). Only a generated file can replace
+     * another, or be an MHL chain file (MANIFEST-20). */
+    if (is_generated ? l->replaced : l->replaces || is_chain_file)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: a file is described both as coming from "
                          "the card and as generated by Safelight"));
-    /* MANIFEST-5 */
+    /* A folder must have none of a file's fields (MANIFEST-5). */
     if (l->type == SL_MANIFEST_FOLDER && (l->replaced || l->replaces || is_chain_file))
         return sl_fail(
             err, SL_E_BROKEN,
@@ -113,7 +122,8 @@ static sl_rc validate_line(const struct sl_manifest_line *l, struct sl_err *err)
 {
     SL_TRY(validate_path(l, err));
     SL_TRY(validate_generated_fields(l, err));
-    if (l->mode > MODE_MAX || l->mtime_ns > NS_MAX) /* MANIFEST-8 */
+    /* The permission bits and the nanoseconds must be in range (MANIFEST-8). */
+    if (l->mode > MODE_MAX || l->mtime_ns > NS_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: a file has impossible permissions or an "
                          "impossible time"));
@@ -197,7 +207,7 @@ sl_rc sl_manifest_line_write(const struct sl_manifest_line *line, struct sl_buf 
 
 /* ---- reading ---- */
 
-/* MANIFEST-6: "path" where it is UTF-8, else "path64", never both. */
+/* A UTF-8 path must be in "path", and any other in "path64". A line never has both (MANIFEST-6). */
 static sl_rc read_path(const struct sl_json *j, struct sl_manifest_line *l, struct sl_err *err)
 {
     struct sl_view text = { 0 };
@@ -212,7 +222,7 @@ static sl_rc read_path(const struct sl_json *j, struct sl_manifest_line *l, stru
         return SL_OK;
     }
     SL_TRY(sl_json_get_text(j, "path", &text, err));
-    if (text.len > sizeof l->path) /* MANIFEST-7 */
+    if (text.len > sizeof l->path) /* A path has at most 4096 bytes (MANIFEST-7). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a path in a roll's file list is %zu bytes, over the limit of %u"),
                        text.len, SL_PATH_MAX);
@@ -230,7 +240,7 @@ static sl_rc read_type(const struct sl_json *j, enum sl_manifest_type *ret, stru
         *ret = SL_MANIFEST_FILE;
     else if (sl_view_is(text, "folder"))
         *ret = SL_MANIFEST_FOLDER;
-    else /* MANIFEST-5 */
+    else /* No other type is allowed (MANIFEST-5). */
         return sl_fail(
             err, SL_E_BROKEN,
             _("a roll's file list is invalid: the field 'type' is neither file nor folder"));
@@ -243,7 +253,8 @@ static sl_rc read_mode_and_time(const struct sl_json *j, struct sl_manifest_line
     const struct sl_json *time = NULL;
     int64_t mode = 0, ns = 0;
 
-    SL_TRY(sl_json_get_int(j, "mode", 0, MODE_MAX, &mode, err)); /* MANIFEST-8 */
+    /* The permission bits and the nanoseconds must be in range (MANIFEST-8). */
+    SL_TRY(sl_json_get_int(j, "mode", 0, MODE_MAX, &mode, err));
     SL_TRY(sl_json_get_array(j, "mtime", 2, &time, err));
     SL_TRY(sl_json_array_get_int(time, 0, INT64_MIN, INT64_MAX, "mtime", &l->mtime_s, err));
     SL_TRY(sl_json_array_get_int(time, 1, 0, NS_MAX, "mtime", &ns, err));
@@ -264,7 +275,9 @@ static sl_rc read_extent(const struct sl_json *item, struct sl_extent *ret, stru
     if (sl_json_array_length(item) == 3)
         return SL_OK;
     SL_TRY(sl_json_array_get_hex(item, 3, "extents", ret->entry, sizeof ret->entry, err));
-    if (!sl_extent_is_in_earlier_part(ret)) /* MANIFEST-21 */
+    /* The optional fourth item is the hash of an earlier part's entry, and is never zero
+     * (MANIFEST-21). */
+    if (!sl_extent_is_in_earlier_part(ret))
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: a file reuses data from an earlier "
                          "offload, but the location of that data is wrong"));
@@ -275,7 +288,8 @@ static sl_rc read_extents(const struct sl_json *j, struct sl_manifest_line *l, s
 {
     const struct sl_json *list = NULL, *item = NULL;
 
-    SL_TRY(sl_json_get_array(j, "extents", SL_MANIFEST_EXTENTS_MAX, &list, err)); /* MANIFEST-12 */
+    /* Every file must have "extents", with at most 130 items (MANIFEST-12). */
+    SL_TRY(sl_json_get_array(j, "extents", SL_MANIFEST_EXTENTS_MAX, &list, err));
     l->extent_count = sl_json_array_length(list);
     for (size_t i = 0; i < l->extent_count; i++) {
         SL_TRY(sl_json_array_get_array(list, i, 4, "extents", &item, err));
@@ -284,7 +298,8 @@ static sl_rc read_extents(const struct sl_json *j, struct sl_manifest_line *l, s
     return SL_OK;
 }
 
-/* MANIFEST-10: written only where it says something. */
+/* Reads "from" or "until". These fields are omitted when they have their default value
+ * (MANIFEST-10). */
 static sl_rc read_optional_offset(const struct sl_json *j, const char *key, int64_t min,
                                   int64_t max, uint64_t default_value, uint64_t *ret,
                                   struct sl_err *err)
@@ -299,7 +314,8 @@ static sl_rc read_optional_offset(const struct sl_json *j, const char *key, int6
     return SL_OK;
 }
 
-/* MANIFEST-11: which hashes stand there depends on whether the file ends in this part. */
+/* A file that ends in this part has "sha256" and "xxh128". A file that continues in the next part
+ * has only "sha256_before" (MANIFEST-11). */
 static sl_rc read_hashes(const struct sl_json *j, struct sl_manifest_line *l, struct sl_err *err)
 {
     bool continues = l->until < l->size;
@@ -321,7 +337,8 @@ static sl_rc read_file_fields(const struct sl_json *j, struct sl_manifest_line *
 {
     int64_t size = 0;
 
-    SL_TRY(sl_json_get_int(j, "size", 0, (int64_t)SL_FILE_BYTES_MAX, &size, err)); /* MANIFEST-9 */
+    /* A file has at most 2^53 bytes (MANIFEST-9). */
+    SL_TRY(sl_json_get_int(j, "size", 0, (int64_t)SL_FILE_BYTES_MAX, &size, err));
     l->size = (uint64_t)size;
     SL_TRY(read_optional_offset(j, "from", 1, size, 0, &l->from, err));
     SL_TRY(read_optional_offset(j, "until", 0, size - 1, l->size, &l->until, err));
@@ -329,7 +346,8 @@ static sl_rc read_file_fields(const struct sl_json *j, struct sl_manifest_line *
     return read_extents(j, l, err);
 }
 
-/* MANIFEST-18 to 20: which of these fit together, validate_generated_fields() says. */
+/* Reads the fields about generated and replaced files (MANIFEST-18 to MANIFEST-20).
+ * validate_generated_fields() checks that their combination is allowed. */
 static sl_rc read_generated_fields(const struct sl_json *j, struct sl_manifest_line *l,
                                    struct sl_err *err)
 {
@@ -358,7 +376,7 @@ static sl_rc read_generated_fields(const struct sl_json *j, struct sl_manifest_l
     return SL_OK;
 }
 
-/* MANIFEST-5: a folder has none of a file's fields. */
+/* A folder must have none of a file's fields (MANIFEST-5). */
 static sl_rc refuse_file_fields(const struct sl_json *j, struct sl_err *err)
 {
     static const char *const fields[] = { "size",          "from",   "until",  "sha256",
@@ -377,7 +395,8 @@ sl_rc sl_manifest_line_read(struct sl_view text, struct sl_manifest_line *ret, s
 {
     SL_AUTO_FREE(json) *j = NULL;
 
-    SL_TRY(sl_json_parse(text, &j, err)); /* MANIFEST-4 */
+    /* Every line must be one JSON object, without duplicate fields (MANIFEST-4). */
+    SL_TRY(sl_json_parse(text, &j, err));
     *ret = (struct sl_manifest_line){ 0 };
     SL_TRY(read_type(j, &ret->type, err));
     SL_TRY(read_path(j, ret, err));

@@ -4,7 +4,7 @@
  * depend on the size that it claims. Each line is checked against the preceding lines and the part.
  * See docs/format/manifest.md.
  */
-#define ZSTD_STATIC_LINKING_ONLY /* for ZSTD_getFrameHeader */
+#define ZSTD_STATIC_LINKING_ONLY /* This makes zstd.h declare ZSTD_getFrameHeader(). */
 #include <stdlib.h>
 #include <string.h>
 #include <zstd.h>
@@ -14,22 +14,24 @@
 #include "format/manifest.h"
 #include "format/pack_header.h"
 
-#define CHUNK_BYTES (64u << 10) /* unpacked bytes looked at in one go */
+#define CHUNK_BYTES (64u << 10) /* This many bytes are decompressed at a time. */
 
 struct sl_manifest_walk {
     const struct sl_part *part;
-    uint64_t pack_content_bytes; /* bytes of a pack's content */
+    uint64_t pack_content_bytes;
     sl_manifest_line_fn *each;
     void *ctx;
     ZSTD_DCtx *zstd;
-    struct sl_buf partial_line;     /* the beginning of a line whose end is still to come */
-    uint64_t decompressed_bytes;    /* bytes unpacked so far */
-    uint64_t line_count;            /* whole ones so far */
-    size_t pack_index;              /* index in part->packs where the last extent ended, ... */
-    uint64_t extent_end;            /* ... and its end there */
-    bool seen_file, file_continues; /* a file was seen; the last one seen goes on in another part */
-    bool seen_generated;            /* the card's lines are over */
-    uint8_t earlier_parts[SL_PART_EARLIER_MAX][SL_SHA256_BYTES]; /* parts that extents have named */
+    struct sl_buf partial_line; /* the start of a line that continues in the next chunk */
+    uint64_t decompressed_bytes;
+    uint64_t line_count; /* number of complete lines so far */
+    size_t pack_index;   /* index in part->packs of the previous extent's pack */
+    uint64_t extent_end; /* offset in that pack where the previous extent ends */
+    /* `file_continues` means that the last file seen continues in the next part. */
+    bool seen_file, file_continues;
+    bool seen_generated; /* A generated file was seen, so no more files from the card may follow. */
+    /* entry hashes of the earlier parts that extents have referred to */
+    uint8_t earlier_parts[SL_PART_EARLIER_MAX][SL_SHA256_BYTES];
     size_t earlier_count;
     struct sl_manifest_line line;
 };
@@ -44,7 +46,8 @@ static void sl_manifest_walk_free(struct sl_manifest_walk *w)
 }
 SL_OWNED(manifest_walk)
 
-/* MANIFEST-15: inside a pack's content, and before the manifest where that lies there too. */
+/* An extent must end within the pack's content, and before the manifest if the pack contains the
+ * manifest (MANIFEST-15). */
 static uint64_t pack_space_for_files(const struct sl_manifest_walk *w, size_t index)
 {
     bool holds_manifest = w->part->inline_manifest.len == 0 && index + 1 == w->part->pack_count;
@@ -57,7 +60,8 @@ static bool are_in_same_part(const struct sl_extent *a, const struct sl_extent *
     return memcmp(a->entry, b->entry, sizeof a->entry) == 0;
 }
 
-/* MANIFEST-22: behind what the same line has of that part, and next to it. */
+/* A line's extents in one earlier part must be listed consecutively, and in ascending order
+ * (MANIFEST-22). */
 static bool is_reused_extent_in_order(const struct sl_manifest_line *l, size_t index)
 {
     const struct sl_extent *x = &l->extents[index], *previous = x - 1;
@@ -73,7 +77,7 @@ static bool is_reused_extent_in_order(const struct sl_manifest_line *l, size_t i
     return true;
 }
 
-/* MANIFEST-23 */
+/* Counts the distinct earlier parts, because a manifest may refer to at most 128 (MANIFEST-23). */
 static sl_rc record_earlier_part(struct sl_manifest_walk *w, const struct sl_extent *x,
                                  struct sl_err *err)
 {
@@ -89,13 +93,15 @@ static sl_rc record_earlier_part(struct sl_manifest_walk *w, const struct sl_ext
     return SL_OK;
 }
 
-/* In a pack of another part, of which only its entry is known here, and no session's k. */
+/* Validates an extent in a pack of an earlier part. That part's k is unknown here, so the limit is
+ * the size of the largest possible pack. */
 static sl_rc validate_reused_extent(struct sl_manifest_walk *w, size_t index, struct sl_err *err)
 {
     const struct sl_extent *x = &w->line.extents[index];
     uint64_t capacity = sl_pack_content_bytes(SL_NEED_MAX);
 
-    if (x->offset > capacity || x->bytes > capacity - x->offset) /* MANIFEST-15 */
+    /* The extent must end within the pack's content (MANIFEST-15). */
+    if (x->offset > capacity || x->bytes > capacity - x->offset)
         return sl_fail(
             err, SL_E_BROKEN,
             _("a roll's file list is invalid: a piece of a file ends beyond the end of its pack"));
@@ -115,17 +121,19 @@ static sl_rc validate_own_extent(struct sl_manifest_walk *w, const struct sl_ext
         w->pack_index++;
         w->extent_end = 0;
     }
-    /* MANIFEST-14 */
+    /* Extents must be in this part's packs, in ascending order of pack (MANIFEST-14). */
     if (w->pack_index == part->pack_count || part->packs[w->pack_index].number != x->pack)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: a piece of a file is in pack %llu, which "
                          "is out of order or not in this part of the roll"),
                        (unsigned long long)x->pack);
-    if (x->offset < w->extent_end) /* MANIFEST-14 */
+    /* An extent must not begin before the end of the previous one (MANIFEST-14). */
+    if (x->offset < w->extent_end)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: two pieces of files overlap"));
     uint64_t capacity = pack_space_for_files(w, w->pack_index);
-    if (x->offset > capacity || x->bytes > capacity - x->offset) /* MANIFEST-15 */
+    /* The extent must end within the pack's space for files (MANIFEST-15). */
+    if (x->offset > capacity || x->bytes > capacity - x->offset)
         return sl_fail(
             err, SL_E_BROKEN,
             _("a roll's file list is invalid: a piece of a file ends beyond the end of its pack"));
@@ -133,7 +141,8 @@ static sl_rc validate_own_extent(struct sl_manifest_walk *w, const struct sl_ext
     return SL_OK;
 }
 
-/* MANIFEST-17: only the first file comes from another part, only the last one goes on there. */
+/* Only the first file may begin in the previous part, and only the last file may continue in the
+ * next part (MANIFEST-17). */
 static sl_rc validate_split_file(struct sl_manifest_walk *w, struct sl_err *err)
 {
     if (w->line.type != SL_MANIFEST_FILE)
@@ -151,7 +160,7 @@ static sl_rc validate_split_file(struct sl_manifest_walk *w, struct sl_err *err)
     return SL_OK;
 }
 
-/* MANIFEST-18: what was made of the card stands behind the card. */
+/* Files that Safelight generated must be listed after all files from the card (MANIFEST-18). */
 static sl_rc check_generated_files_last(struct sl_manifest_walk *w, struct sl_err *err)
 {
     bool is_generated = w->line.generated_kind[0] != '\0';
@@ -187,13 +196,13 @@ static sl_rc deliver_line(struct sl_manifest_walk *w, struct sl_view text, struc
     return w->each(w->ctx, &w->line, err);
 }
 
-/* The end of a line that began in an earlier piece. */
+/* Collects a line that spans several decompressed chunks. */
 static sl_rc append_partial_line(struct sl_manifest_walk *w, struct sl_view rest,
                                  struct sl_err *err)
 {
     sl_rc rc = sl_buf_put(&w->partial_line, rest, err);
 
-    if (rc == SL_E_BROKEN) /* MANIFEST-4 */
+    if (rc == SL_E_BROKEN) /* A line has at most 1 MiB (MANIFEST-4). */
         return sl_fail(err, rc,
                        _("a roll's file list is invalid: line %llu is longer than %u bytes"),
                        (unsigned long long)w->line_count + 1, SL_MANIFEST_LINE_MAX);
@@ -226,7 +235,8 @@ static sl_rc fail_zstd(const char *reason, struct sl_err *err)
     return sl_fail(err, SL_E_BROKEN, _("a roll's file list cannot be decompressed: %s"), reason);
 }
 
-/* MANIFEST-1 to 3, before anything is unpacked. */
+/* Checks the compressed manifest's hash and zstd header before anything is decompressed (MANIFEST-1
+ * to MANIFEST-3). */
 static sl_rc validate_zstd_frame(struct sl_view compressed, const struct sl_part *part,
                                  struct sl_err *err)
 {
@@ -234,30 +244,36 @@ static sl_rc validate_zstd_frame(struct sl_view compressed, const struct sl_part
     ZSTD_frameHeader header;
 
     sl_sha256_of(compressed, hash);
+    /* The manifest must have the length and the SHA-256 that its part states (MANIFEST-1). */
     if (compressed.len != part->manifest_bytes ||
-        memcmp(hash, part->manifest_hash, sizeof hash) != 0) /* MANIFEST-1 */
+        memcmp(hash, part->manifest_hash, sizeof hash) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is damaged: it does not match the size or checksum "
                          "recorded in its journal entry"));
-    if (part->manifest_raw_bytes > SL_MANIFEST_RAW_MAX) /* PART-9 */
+    /* The decompressed manifest has at most 16 MiB (PART-9). */
+    if (part->manifest_raw_bytes > SL_MANIFEST_RAW_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is larger than %u bytes when uncompressed"),
                        SL_MANIFEST_RAW_MAX);
+    /* The manifest must be an ordinary zstd frame (MANIFEST-2). */
     if (ZSTD_getFrameHeader(&header, compressed.at, compressed.len) != 0 ||
-        header.frameType != ZSTD_frame) /* MANIFEST-2 */
+        header.frameType != ZSTD_frame)
         return fail_zstd(_("the file list's compression header is invalid"), err);
-    if (header.frameContentSize != part->manifest_raw_bytes) /* MANIFEST-2 */
+    /* The frame must declare the same decompressed size as the part does (MANIFEST-2). */
+    if (header.frameContentSize != part->manifest_raw_bytes)
         return fail_zstd(_("the file list's uncompressed size differs from the size recorded in "
                            "its journal entry"),
                          err);
-    /* MANIFEST-3: zstd itself looks only when it takes memory for one. */
+    /* The zstd window is at most 8 MiB (MANIFEST-3). zstd itself checks this limit only when it
+     * allocates a window. */
     if (header.windowSize > 1u << SL_MANIFEST_WINDOW_LOG)
         return fail_zstd(_("decompressing the file list would need more than 8 MiB of memory"),
                          err);
     return SL_OK;
 }
 
-/* Unpack and use everything; MANIFEST-2 and 3 as it goes. */
+/* Decompresses the manifest and passes each line to the callback. It enforces the declared size and
+ * the window limit as it goes (MANIFEST-2, MANIFEST-3). */
 static sl_rc decompress_and_walk(struct sl_manifest_walk *w, struct sl_view compressed,
                                  struct sl_err *err)
 {
@@ -281,7 +297,7 @@ static sl_rc decompress_and_walk(struct sl_manifest_walk *w, struct sl_view comp
         return fail_zstd(_("extra data follows the compressed file list"), err);
     if (w->decompressed_bytes != w->part->manifest_raw_bytes)
         return fail_zstd(_("the file list contains less data than it declares"), err);
-    if (w->partial_line.len > 0) /* MANIFEST-4 */
+    if (w->partial_line.len > 0) /* Every line must end with a newline (MANIFEST-4). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is incomplete: its last line has no newline"));
     return SL_OK;

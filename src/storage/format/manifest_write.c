@@ -3,7 +3,7 @@
  * Collects the lines of a part's manifest and compresses them with zstd. See
  * docs/format/manifest.md.
  */
-#define ZSTD_STATIC_LINKING_ONLY /* for ZSTD_createCCtx_advanced */
+#define ZSTD_STATIC_LINKING_ONLY /* This makes zstd.h declare ZSTD_createCCtx_advanced(). */
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,18 +13,20 @@
 #include "format/internal.h"
 #include "format/manifest.h"
 
-#define COMPRESSION_LEVEL 3u          /* cheap; hashes do not shrink, and the rest is alike */
-#define WINDOW_LOG        21          /* 2 MiB; readers take up to SL_MANIFEST_WINDOW_LOG */
-#define CHUNK_BYTES       (64u << 10) /* packed bytes handed on at a time */
+/* A fast level is enough: hashes do not compress, and the rest of a manifest is very repetitive. */
+#define COMPRESSION_LEVEL 3u
+#define WINDOW_LOG        21 /* The window is 2 MiB. Readers accept up to SL_MANIFEST_WINDOW_LOG. */
+#define CHUNK_BYTES       (64u << 10) /* This many compressed bytes are appended at a time. */
 
 struct sl_manifest_writer {
     struct sl_buf raw;
 };
 
-/* zstd keeps what it packed until something else takes its place: names of the card. Its memory is
- * wiped, and every manifest gets a fresh one. */
+/* zstd leaves its input, which has the card's file names, in its working memory. So each manifest
+ * gets a new zstd context, with an allocator that wipes memory when it is freed. This header
+ * precedes each allocation. */
 struct alloc_header {
-    max_align_t bytes; /* how many follow, in the first of them */
+    max_align_t bytes; /* The first bytes hold the size of the allocation, as a size_t. */
 };
 
 static void *alloc_for_zstd(void *ctx, size_t bytes)
@@ -72,7 +74,7 @@ void sl_manifest_writer_free(struct sl_manifest_writer *w)
     free(w);
 }
 
-/* The longest line: a path in which every byte is escaped, and all extents. */
+/* The longest line has a path in which every byte is escaped, and the maximum number of extents. */
 #define LONGEST_LINE_BYTES (SL_PATH_MAX * 6u + SL_MANIFEST_EXTENTS_MAX * 132u + 1024u)
 _Static_assert(LONGEST_LINE_BYTES <= SL_MANIFEST_LINE_MAX,
                "every line that is written can be read");
@@ -107,12 +109,13 @@ static sl_rc compress_manifest(ZSTD_CCtx *zstd, struct sl_view raw, struct sl_bu
 
     if (!ZSTD_isError(code))
         code = ZSTD_CCtx_setParameter(zstd, ZSTD_c_windowLog, WINDOW_LOG);
-    if (!ZSTD_isError(code)) /* MANIFEST-2: the frame says how long it is unpacked */
+    if (!ZSTD_isError(code)) /* The frame must declare its decompressed size (MANIFEST-2). */
         code = ZSTD_CCtx_setPledgedSrcSize(zstd, raw.len);
     if (ZSTD_isError(code))
         return fail_zstd(code, err);
     while (left > 0) {
-        uint8_t chunk[CHUNK_BYTES]; /* packed names */
+        /* This buffer is wiped below, because it holds compressed file names. */
+        uint8_t chunk[CHUNK_BYTES];
         ZSTD_outBuffer output = { .dst = chunk, .size = sizeof chunk };
         left = ZSTD_compressStream2(zstd, &output, &in, ZSTD_e_end);
         if (ZSTD_isError(left))
@@ -138,6 +141,6 @@ sl_rc sl_manifest_compress(struct sl_manifest_writer *w, struct sl_buf *out, str
         out->len = begin;
         return rc;
     }
-    sl_buf_clear(&w->raw); /* names of a card do not outlive their manifest in memory */
+    sl_buf_clear(&w->raw); /* This wipes the card's file names from memory. */
     return SL_OK;
 }

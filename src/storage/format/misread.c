@@ -19,7 +19,7 @@ sl_rc sl_misread_mark_write(const struct sl_misread_mark *m, struct sl_buf *out,
     return sl_writer_finish(&writer);
 }
 
-/* MISREAD-1 */
+/* Refuses a body with another magic, version or length (MISREAD-1). */
 sl_rc sl_misread_mark_read(struct sl_view in, struct sl_misread_mark *ret, struct sl_err *err)
 {
     const char *what = _("the journal entry that marks a roll as misread");

@@ -24,7 +24,7 @@ static bool is_known_kind(uint8_t kind)
     return kind == SL_OBJECT_SHARD || kind == SL_OBJECT_ENTRY;
 }
 
-/* What a name is the MAC of: MESSAGE_BYTES. */
+/* Encodes the message whose HMAC becomes the object's name. `buffer` must have MESSAGE_BYTES. */
 static struct sl_view encode_mac_input(uint8_t *buffer, enum sl_object_kind kind,
                                        const struct sl_id *keeper, uint64_t number, uint8_t shard,
                                        uint32_t attempt)
@@ -48,7 +48,7 @@ static void derive_name(struct sl_view key, enum sl_object_kind kind, struct sl_
 {
     uint8_t mac[SL_SHA256_BYTES];
 
-    sl_hmac_sha256(key, message, mac); /* NAME-1 */
+    sl_hmac_sha256(key, message, mac); /* The name is the first 16 bytes of this HMAC (NAME-1). */
     ret->kind = kind;
     memcpy(ret->name, mac, SL_NAME_BYTES);
 }
@@ -102,16 +102,17 @@ sl_rc sl_object_name_parse(struct sl_view text, struct sl_object *ret, struct sl
     uint8_t folder = 0;
 
     if (text.len != TEXT_BYTES || !is_known_kind(text.at[0]) || text.at[1] != '/' ||
-        text.at[4] != '/') /* NAME-3 */
+        text.at[4] != '/') /* A name of another length, form or kind is refused (NAME-3). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a keeper holds an unexpected file: its name is not the name of a shard "
                          "or journal entry"));
     if (!sl_hex_decode((struct sl_view){ text.at + 2, 2 }, &folder, 1) ||
         !sl_hex_decode((struct sl_view){ text.at + 5, SL_HEX_LEN(SL_NAME_BYTES) }, o.name,
-                       SL_NAME_BYTES)) /* NAME-3 */
+                       SL_NAME_BYTES)) /* Only lower-case hex digits are accepted (NAME-3). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a file at a keeper has an invalid name: it is not in lower-case hex"));
-    if (folder != o.name[0]) /* NAME-2 */
+    /* The folder is named after the first byte of the object's name (NAME-2). */
+    if (folder != o.name[0])
         return sl_fail(err, SL_E_BROKEN,
                        _("a shard or journal entry is in the wrong folder at its keeper"));
     o.kind = (enum sl_object_kind)text.at[0];
@@ -139,7 +140,8 @@ sl_rc sl_id_parse(struct sl_view text, struct sl_id *ret, struct sl_err *err)
 {
     struct sl_id id;
 
-    if (!sl_hex_decode(text, id.bytes, sizeof id.bytes)) /* NAME-4 */
+    /* An id is written as 32 lower-case hex digits (NAME-4). */
+    if (!sl_hex_decode(text, id.bytes, sizeof id.bytes))
         return sl_fail(err, SL_E_BROKEN,
                        _("an id is invalid: it must be %u bytes, written in lower-case hex"),
                        SL_ID_BYTES);
@@ -149,5 +151,6 @@ sl_rc sl_id_parse(struct sl_view text, struct sl_id *ret, struct sl_err *err)
 
 bool sl_id_equal(const struct sl_id *a, const struct sl_id *b)
 {
-    return memcmp(a->bytes, b->bytes, sizeof a->bytes) == 0; /* no secret */
+    /* Ids are not secret, so the comparison need not take constant time. */
+    return memcmp(a->bytes, b->bytes, sizeof a->bytes) == 0;
 }

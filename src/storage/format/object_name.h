@@ -14,7 +14,7 @@
 #define SL_NAME_BYTES   16u
 #define SL_OBJECT_TEXT  38u /* "f/ab/abcdef..." with NUL */
 #define SL_ATTEMPTS_MAX 4u  /* attempts 0..3 to store one object; readers try them in order */
-#define SL_ID_TEXT      33u /* a keeper's folder: its id in hex, with NUL */
+#define SL_ID_TEXT      33u /* an id in hex, with NUL; also the name of a keeper's folder */
 
 struct sl_id {
     uint8_t bytes[SL_ID_BYTES];

@@ -13,7 +13,7 @@
 #include "format/internal.h"
 
 #define MAGIC          "SLPACK\n\0"
-#define RESERVED_BYTES 24u /* zero to the end */
+#define RESERVED_BYTES 24u /* The header ends with this many zero bytes. */
 
 void sl_pack_header_write(const struct sl_pack_header *h, uint8_t ret[SL_PACK_HEADER_BYTES])
 {
@@ -36,19 +36,22 @@ sl_rc sl_pack_header_read(struct sl_view in, struct sl_pack_header *ret, struct 
     struct sl_cur c = sl_cur_over(in);
     struct sl_pack_header h = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* PACK-5 */
+    /* The header must begin with its magic and a known version (PACK-5). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     h.epoch = sl_cur_u32(&c);
     sl_cur_copy(&c, h.production, sizeof h.production);
     sl_cur_copy(&c, h.session, sizeof h.session);
     sl_cur_copy(&c, h.locker.bytes, sizeof h.locker.bytes);
     h.number = sl_cur_u64(&c);
-    SL_TRY(sl_field_read_zeros(&c, RESERVED_BYTES, what, err)); /* PACK-4 */
-    SL_TRY(sl_cur_end(&c, what, err));                          /* PACK-4 */
+    /* The reserved bytes must be zero (PACK-4). */
+    SL_TRY(sl_field_read_zeros(&c, RESERVED_BYTES, what, err));
+    SL_TRY(sl_cur_end(&c, what, err)); /* The header has exactly 128 bytes (PACK-4). */
     *ret = h;
     return SL_OK;
 }
 
-/* PACK-2. For every k from 1 to 16 there is such a length: the last chunk is never empty. */
+/* Returns the plaintext length that encrypts to exactly k slices (PACK-2). Such a length exists for
+ * every k from 1 to 16, because the last age chunk is never empty. */
 uint64_t sl_pack_plain_bytes(unsigned need)
 {
     uint64_t plain = 0;

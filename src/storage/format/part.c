@@ -16,32 +16,36 @@
 #define MAGIC              "SLPART\n\0"
 #define JOURNAL_BODY_MAGIC "SLPCARE\n"
 
-/* PART-3: flags; every other bit is zero. */
+/* These are the only flags, and every other bit must be zero (PART-3). */
 #define FLAG_LAST   1u
 #define FLAG_INLINE 2u
 
-/* What reader and writer hold of the packs, alike. */
+/* The reader and the writer both apply these checks to the list of packs. */
 static sl_rc validate_packs(const struct sl_part *p, struct sl_err *err)
 {
-    if (p->pack_count > SL_PART_PACKS_MAX + 1) /* PART-5 */
+    /* A part has at most 64 packs, and one more that the manifest may need (PART-5). */
+    if (p->pack_count > SL_PART_PACKS_MAX + 1)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's journal entry lists %zu packs, over the limit of %u"),
                        p->pack_count, SL_PART_PACKS_MAX + 1);
     for (size_t i = 0; i < p->pack_count; i++) {
         const struct sl_part_pack *pack = &p->packs[i];
         size_t header_len = 0;
-        if (i > 0 && pack->number <= p->packs[i - 1].number) /* PART-6 */
+        /* Pack numbers must be in ascending order (PART-6). */
+        if (i > 0 && pack->number <= p->packs[i - 1].number)
             return sl_fail(
                 err, SL_E_BROKEN,
                 _("a roll's journal entry is invalid: its packs are not in ascending order"));
-        if (pack->number - p->packs[0].number >= SL_PART_SPAN_MAX) /* PART-6 */
+        /* A part's pack numbers must be within 1024 of one another (PART-6). */
+        if (pack->number - p->packs[0].number >= SL_PART_SPAN_MAX)
             return sl_fail(err, SL_E_BROKEN,
                            _("a roll's journal entry is invalid: its pack numbers span a range of "
                              "more than %u"),
                            SL_PART_SPAN_MAX);
+        /* Each pack must have exactly one complete age header of at most 8192 bytes (PART-7). */
         if (pack->header.len > SL_PART_PACK_HEADER_MAX ||
             sl_age_header_length(pack->header, &header_len, NULL) != SL_OK ||
-            header_len != pack->header.len) /* PART-7 */
+            header_len != pack->header.len)
             return sl_fail(err, SL_E_BROKEN,
                            _("a roll's journal entry is invalid: the encryption header of pack "
                              "%llu is incomplete"),
@@ -50,28 +54,29 @@ static sl_rc validate_packs(const struct sl_part *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* Where the manifest is. */
 static sl_rc validate_manifest_location(const struct sl_part *p, unsigned need, struct sl_err *err)
 {
     uint64_t capacity = sl_pack_content_bytes(need);
 
-    if (p->manifest_raw_bytes > SL_MANIFEST_RAW_MAX) /* PART-9 */
+    /* The decompressed manifest has at most 16 MiB (PART-9). */
+    if (p->manifest_raw_bytes > SL_MANIFEST_RAW_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's journal entry is invalid: its file list is larger than %u bytes "
                          "when uncompressed"),
                        SL_MANIFEST_RAW_MAX);
-    if (p->manifest_bytes == 0) /* PART-8 */
+    if (p->manifest_bytes == 0) /* The manifest must not be empty (PART-8). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's journal entry is invalid: it has no file list"));
-    if (p->inline_manifest.len > 0) { /* PART-8 */
+    if (p->inline_manifest.len > 0) { /* An inline manifest must have the offset 0 (PART-8). */
         if (p->manifest_offset != 0 || p->manifest_bytes != p->inline_manifest.len)
             return sl_fail(err, SL_E_BROKEN,
                            _("a roll's journal entry is invalid: it gives conflicting locations "
                              "for the roll's file list"));
         return SL_OK;
     }
+    /* A manifest that is not inline must be entirely within the last pack (PART-8). */
     if (p->pack_count == 0 || p->manifest_offset > capacity ||
-        p->manifest_bytes > capacity - p->manifest_offset) /* PART-8 */
+        p->manifest_bytes > capacity - p->manifest_offset)
         return sl_fail(
             err, SL_E_BROKEN,
             _("a roll's journal entry is invalid: it places its file list outside its last pack"));
@@ -80,19 +85,20 @@ static sl_rc validate_manifest_location(const struct sl_part *p, unsigned need, 
 
 static sl_rc validate_part(const struct sl_part *p, struct sl_err *err)
 {
+    /* The roll's name must be 1 to 64 bytes of UTF-8 without NUL (PART-4). */
     if (p->roll_name.len < 1 || p->roll_name.len > SL_ALIAS_MAX ||
-        !sl_utf8_is_valid(p->roll_name) ||
-        memchr(p->roll_name.at, 0, p->roll_name.len) != NULL) /* PART-4 */
+        !sl_utf8_is_valid(p->roll_name) || memchr(p->roll_name.at, 0, p->roll_name.len) != NULL)
         return sl_fail(err, SL_E_BROKEN, _("a roll's name is not 1 to %u bytes of UTF-8"),
                        SL_ALIAS_MAX);
-    /* PART-13 */
+    /* The hash of the previous part must be zero in part 0, and only there (PART-13). */
     if ((p->number == 0) !=
         sl_view_is_all_zero((struct sl_view){ p->previous_part, sizeof p->previous_part }))
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's journal entry is invalid: part %llu of the roll has a wrong "
                          "link to the previous part"),
                        (unsigned long long)p->number);
-    if (!p->last && (p->files != 0 || p->bytes != 0)) /* PART-10 */
+    /* Only the last part states the roll's totals (PART-10). */
+    if (!p->last && (p->files != 0 || p->bytes != 0))
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's journal entry is invalid: it gives the roll's totals, which "
                          "only the roll's last entry may do"));
@@ -115,7 +121,9 @@ sl_rc sl_part_write(const struct sl_part *part, struct sl_buf *out, struct sl_er
     bool is_inline = part->inline_manifest.len > 0;
 
     SL_TRY(validate_part(part, err));
-    SL_TRY(validate_manifest_location(part, SL_NEED_MAX, err)); /* the writer knows its own k */
+    /* The session's k is unknown here, so this assumes the largest pack. The caller knows the real
+     * limit. */
+    SL_TRY(validate_manifest_location(part, SL_NEED_MAX, err));
     sl_writer_magic(&writer, MAGIC);
     sl_writer_u32(&writer, (part->last ? FLAG_LAST : 0u) | (is_inline ? FLAG_INLINE : 0u));
     sl_writer_bytes(&writer, part->roll.bytes, sizeof part->roll.bytes);
@@ -147,13 +155,14 @@ static void read_packs(struct sl_cur *c, struct sl_part *part)
     }
 }
 
-/* All fields as they stand; *flags are judged, the rest is not. */
+/* Parses all fields, and validates the flags. The caller validates the other fields. */
 static sl_rc read_fields(struct sl_view in, struct sl_part *part, struct sl_err *err)
 {
     const char *what = _("the journal entry for a part of a roll");
     struct sl_cur c = sl_cur_over(in);
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* PART-1 */
+    /* The body must begin with its magic and a known version (PART-1). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     uint32_t flags = sl_cur_u32(&c);
     sl_cur_copy(&c, part->roll.bytes, sizeof part->roll.bytes);
     sl_cur_copy(&c, part->locker.bytes, sizeof part->locker.bytes);
@@ -169,16 +178,19 @@ static sl_rc read_fields(struct sl_view in, struct sl_part *part, struct sl_err 
     sl_cur_copy(&c, part->previous_part, sizeof part->previous_part);
     sl_cur_copy(&c, part->manifest_hash, sizeof part->manifest_hash);
     part->roll_name = sl_cur_take(&c, name_bytes);
-    if (part->pack_count > SL_PART_PACKS_MAX + 1) /* PART-5, before the loop */
+    /* The limit is checked before the packs are read, so that the array cannot overflow
+     * (PART-5). */
+    if (part->pack_count > SL_PART_PACKS_MAX + 1)
         return validate_packs(part, err);
     read_packs(&c, part);
     if ((flags & FLAG_INLINE) != 0 && part->manifest_bytes <= c.left)
         part->inline_manifest = sl_cur_take(&c, (size_t)part->manifest_bytes);
-    SL_TRY(sl_cur_end(&c, what, err));             /* PART-2 */
-    if ((flags & ~(FLAG_LAST | FLAG_INLINE)) != 0) /* PART-3 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (PART-2). */
+    if ((flags & ~(FLAG_LAST | FLAG_INLINE)) != 0) /* Unknown flags are refused (PART-3). */
         return sl_fail(err, SL_E_BROKEN, _("a roll's journal entry has unknown flags: 0x%x"),
                        flags);
-    if ((flags & FLAG_INLINE) != 0 && part->inline_manifest.len == 0) /* PART-8 */
+    /* An inline manifest must be present in the body (PART-8). */
+    if ((flags & FLAG_INLINE) != 0 && part->inline_manifest.len == 0)
         return sl_fail(err, SL_E_BROKEN, _("the file list of a part of a roll is missing"));
     part->last = (flags & FLAG_LAST) != 0;
     return SL_OK;
@@ -195,7 +207,7 @@ sl_rc sl_part_read(struct sl_view in, unsigned need, struct sl_part *ret, struct
     return SL_OK;
 }
 
-/* ---- for care ---- */
+/* ---- the journal body of a part ---- */
 
 static int compare_range_start(const struct sl_part_pack_range *range,
                                const uint8_t entry[SL_SHA256_BYTES], uint64_t pack)
@@ -205,7 +217,8 @@ static int compare_range_start(const struct sl_part_pack_range *range,
     return cmp != 0 ? cmp : range->first_pack < pack ? -1 : range->first_pack > pack ? 1 : 0;
 }
 
-/* Does stretch `i` end right before that pack, and may it grow? */
+/* Returns whether `pack` directly follows the range in the same part, so that the range can be
+ * extended. */
 static bool range_ends_just_before(const struct sl_part_pack_range *range,
                                    const uint8_t entry[SL_SHA256_BYTES], uint64_t pack)
 {
@@ -220,7 +233,7 @@ bool sl_part_add_reused_pack(struct sl_part_journal_body *p, const uint8_t entry
     size_t at = 0;
 
     while (at < p->earlier_count && compare_range_start(&ranges[at], entry, pack) <= 0)
-        at++; /* the first one behind it */
+        at++; /* The loop stops at the first range that starts after the pack. */
     if (at > 0 && memcmp(ranges[at - 1].entry, entry, sizeof ranges->entry) == 0 &&
         pack - ranges[at - 1].first_pack < ranges[at - 1].pack_count)
         return true;
@@ -236,7 +249,8 @@ bool sl_part_add_reused_pack(struct sl_part_journal_body *p, const uint8_t entry
     } else if (p->earlier_count == SL_PART_EARLIER_MAX) {
         return false;
     }
-    if (joins_previous && joins_next) { /* it closed the gap */
+    /* The pack filled the gap between two ranges, so the second is removed. */
+    if (joins_previous && joins_next) {
         memmove(ranges + at, ranges + at + 1, (p->earlier_count - at - 1) * sizeof *ranges);
         p->earlier_count--;
     } else if (!joins_previous) {
@@ -250,7 +264,7 @@ bool sl_part_add_reused_pack(struct sl_part_journal_body *p, const uint8_t entry
 
 static sl_rc validate_reused_ranges(const struct sl_part_journal_body *p, struct sl_err *err)
 {
-    if (p->earlier_count > SL_PART_EARLIER_MAX) /* PART-14 */
+    if (p->earlier_count > SL_PART_EARLIER_MAX) /* There are at most 128 ranges (PART-14). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's journal entry is invalid: its list of the roll's earlier packs "
                          "has more than %u ranges of pack numbers"),
@@ -265,7 +279,9 @@ static sl_rc validate_reused_ranges(const struct sl_part_journal_body *p, struct
             valid = compare_range_start(range - 1, range->entry, range->first_pack) < 0 &&
                     (memcmp(range[-1].entry, range->entry, sizeof range->entry) != 0 ||
                      range[-1].first_pack + range[-1].pack_count < range->first_pack);
-        if (!valid) /* PART-14 */
+        /* Each range must have 1 to 1024 packs. The ranges must be sorted, and must neither overlap
+         * nor be adjacent (PART-14). */
+        if (!valid)
             return sl_fail(
                 err, SL_E_BROKEN,
                 _("a roll's journal entry is invalid: it refers to an impossible range of packs"));
@@ -277,8 +293,9 @@ static sl_rc validate_journal_body(const struct sl_part_journal_body *p, struct 
 {
     uint64_t end = 0;
 
+    /* A part spans at most 1024 pack numbers, all below 2^64 (PART-12). */
     if (p->pack_count > SL_PART_SPAN_MAX ||
-        __builtin_add_overflow(p->first_pack, p->pack_count, &end)) /* PART-12 */
+        __builtin_add_overflow(p->first_pack, p->pack_count, &end))
         return sl_fail(
             err, SL_E_BROKEN,
             _("a roll's journal entry is invalid: it lists %llu packs, over the limit of %u"),
@@ -311,7 +328,8 @@ sl_rc sl_part_journal_body_read(struct sl_view in, struct sl_part_journal_body *
     struct sl_cur c = sl_cur_over(in);
     struct sl_part_journal_body body = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, JOURNAL_BODY_MAGIC, what, err)); /* PART-11 */
+    /* The body must begin with its magic and a known version (PART-11). */
+    SL_TRY(sl_field_read_magic(&c, JOURNAL_BODY_MAGIC, what, err));
     body.verified = sl_cur_u32(&c);
     body.first_pack = sl_cur_u64(&c);
     body.pack_count = sl_cur_u64(&c);
@@ -321,7 +339,8 @@ sl_rc sl_part_journal_body_read(struct sl_view in, struct sl_part_journal_body *
         range->first_pack = sl_cur_u64(&c);
         range->pack_count = sl_cur_u32(&c);
     }
-    SL_TRY(sl_cur_end(&c, what, err)); /* PART-11, PART-14 */
+    /* Leftover bytes mean an incomplete range (PART-11) or too many ranges (PART-14). */
+    SL_TRY(sl_cur_end(&c, what, err));
     SL_TRY(validate_journal_body(&body, err));
     *ret = body;
     return SL_OK;

@@ -23,7 +23,7 @@ static sl_rc derive_key(const struct sl_secret *identity, const char *label, uin
 
     assert(label_len < sizeof info && n < SL_RECOVERY_RECORDS_MAX);
     (void)snprintf((char *)info, sizeof info, "%s", label);
-    info[label_len] = n; /* in place of the end */
+    info[label_len] = n; /* The record's number replaces the terminating NUL. */
     SL_TRY(sl_secret_new_zeroed(len, ret, err));
     sl_hkdf_sha256(sl_secret_expose(identity), (struct sl_view){ 0 },
                    (struct sl_view){ info, label_len + 1 }, sl_secret_fill(*ret), len);
@@ -37,10 +37,10 @@ sl_rc sl_recovery_keys_derive(const struct sl_age_identity *person, uint8_t n,
 
     *ret = (struct sl_recovery_keys){ 0 };
     SL_TRY(sl_age_identity_copy_secret(person, &identity, err));
-    /* BACK-3 */
+    /* The name key lets the person find the recovery record at a keeper (BACK-3). */
     SL_TRY(derive_key(identity, NAME_KEY_INFO, n, SL_SESSION_KEY_BYTES, &ret->name_key.bytes, err));
-    return derive_key(identity, FILE_KEY_INFO, n, SL_AGE_FILE_KEY_BYTES, &ret->file_key.bytes,
-                      err); /* BACK-4 */
+    /* The file key decrypts the recovery record without the journal key (BACK-4). */
+    return derive_key(identity, FILE_KEY_INFO, n, SL_AGE_FILE_KEY_BYTES, &ret->file_key.bytes, err);
 }
 
 void sl_recovery_keys_clear(struct sl_recovery_keys *k)

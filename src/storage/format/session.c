@@ -19,7 +19,7 @@
 #define MESSAGE_BYTES                                                                              \
     (SL_PRODUCTION_BYTES + SL_SESSION_BYTES + SL_SIGN_PUBLIC_BYTES + SL_SHA256_BYTES)
 
-/* The block without its certificate. */
+/* Writes the session block without its certificate. */
 static void write_certified_fields(const struct sl_session *s, struct sl_writer *writer)
 {
     sl_writer_magic(writer, MAGIC);
@@ -37,7 +37,8 @@ static void write_certified_fields(const struct sl_session *s, struct sl_writer 
 
 void sl_session_block_hash(const struct sl_session *s, uint8_t ret[SL_SHA256_BYTES])
 {
-    uint8_t block[SL_SESSION_BLOCK_MAX]; /* holds the session's keys */
+    /* This buffer is wiped below, because it holds the session's keys. */
+    uint8_t block[SL_SESSION_BLOCK_MAX];
     struct sl_buf out = sl_buf_fixed(block, sizeof block);
     struct sl_writer writer = sl_writer_to(&out, NULL);
 
@@ -48,7 +49,8 @@ void sl_session_block_hash(const struct sl_session *s, uint8_t ret[SL_SHA256_BYT
     sl_wipe(block, sizeof block);
 }
 
-/* What is certified: production, session, author, hash of the block. */
+/* Builds the message that the author signs: the production id, the session's key, the author's key
+ * and the hash of the session block. */
 static void encode_certificate_message(const uint8_t production[SL_PRODUCTION_BYTES],
                                        const uint8_t session[SL_SESSION_BYTES],
                                        const uint8_t author[SL_SIGN_PUBLIC_BYTES],
@@ -72,8 +74,8 @@ void sl_session_certify(struct sl_session *s, const struct sl_sign_key *author)
     sl_sign_get_public_key(author, s->author);
     sl_session_block_hash(s, hash);
     encode_certificate_message(s->production, s->session, s->author, hash, message);
-    sl_sign_message(author, PURPOSE, (struct sl_view){ message, sizeof message },
-                    s->certificate); /* SESSION-6 */
+    /* The certificate is the author's signature on this message (SESSION-6). */
+    sl_sign_message(author, PURPOSE, (struct sl_view){ message, sizeof message }, s->certificate);
 }
 
 bool sl_session_is_certified_by(const uint8_t production[SL_PRODUCTION_BYTES],
@@ -85,8 +87,9 @@ bool sl_session_is_certified_by(const uint8_t production[SL_PRODUCTION_BYTES],
     uint8_t message[MESSAGE_BYTES];
 
     encode_certificate_message(production, session, author, block_hash, message);
+    /* The certificate is valid only for this production, session and block (SESSION-6). */
     return sl_sign_verify(author, PURPOSE, (struct sl_view){ message, sizeof message },
-                          certificate); /* SESSION-6 */
+                          certificate);
 }
 
 bool sl_session_is_certified(const struct sl_session *s)
@@ -97,7 +100,7 @@ bool sl_session_is_certified(const struct sl_session *s)
     return sl_session_is_certified_by(s->production, s->session, s->author, hash, s->certificate);
 }
 
-/* ---- as people speak of it ---- */
+/* ---- roll numbers ---- */
 
 #define ROLL_NUMBER_DIGITS  9u
 #define ROLL_NUMBER_MODULUS 1000000000u
@@ -110,18 +113,19 @@ static void format_roll_number(uint64_t number, char ret[SL_ROLL_NUMBER_TEXT])
 
 void sl_session_roll_number(const uint8_t session[SL_SESSION_BYTES], char ret[SL_ROLL_NUMBER_TEXT])
 {
-    static const char purpose[] = "safelight/1 roll"; /* and the zero behind it */
+    static const char purpose[] = "safelight/1 roll"; /* The terminating NUL is hashed too. */
     const struct sl_view pieces[] = { { (const uint8_t *)purpose, sizeof purpose },
                                       { session, SL_SESSION_BYTES } };
     uint8_t hash[SL_SHA256_BYTES];
 
-    sl_sha256_of_pieces(pieces, 2, hash); /* SESSION-7 */
+    /* The roll number is the last nine decimal digits of this hash's first 8 bytes (SESSION-7). */
+    sl_sha256_of_pieces(pieces, 2, hash);
     struct sl_cur c = sl_cur_over((struct sl_view){ hash, sizeof hash });
     format_roll_number(sl_cur_u64(&c) % ROLL_NUMBER_MODULUS, ret);
 }
 
-/* What may stand between two digits, from whatever keyboard or message they come: hyphen, dot,
- * blanks, dashes, marks of direction. */
+/* People type roll numbers on any keyboard, or paste them from messages. So hyphens, dots, spaces,
+ * dashes and text direction marks may all separate the digits. */
 static bool is_digit_separator(uint32_t code_point)
 {
     return code_point == '-' || code_point == '.' || code_point == ' ' || code_point == 0xa0 ||
@@ -151,23 +155,26 @@ bool sl_session_parse_roll_number(const char *typed, char ret[SL_ROLL_NUMBER_TEX
     return true;
 }
 
-/* Numbers and seats, the same for reader and writer. */
+/* Validates k and the list of keepers, for both the reader and the writer. */
 static sl_rc validate_keeper_slots(const struct sl_session *s, struct sl_err *err)
 {
-    if (s->need < 1 || s->need > SL_NEED_MAX) /* SESSION-3 */
+    /* The number of shards needed to restore, k, must be 1 to 16 (SESSION-3). */
+    if (s->need < 1 || s->need > SL_NEED_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it says that %u shards are needed to restore "
                          "a pack; expected 1 to %u"),
                        s->need, SL_NEED_MAX);
-    if (s->slot_count <= s->need || s->slot_count > SL_KEEPERS_MAX) /* SESSION-4 */
+    /* A session must have between k + 1 and 32 keepers (SESSION-4). */
+    if (s->slot_count <= s->need || s->slot_count > SL_KEEPERS_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it says that %u keepers are needed to "
                          "restore data, but lists %u in total; expected %u to %u"),
                        s->need, s->slot_count, s->need + 1u, SL_KEEPERS_MAX);
     for (size_t i = 0; i < s->slot_count; i++)
+        /* No keeper and no shard number may appear twice (SESSION-5). */
         for (size_t j = 0; j < i; j++)
             if (sl_id_equal(&s->slots[i].keeper, &s->slots[j].keeper) ||
-                s->slots[i].shard == s->slots[j].shard) /* SESSION-5 */
+                s->slots[i].shard == s->slots[j].shard)
                 return sl_fail(
                     err, SL_E_BROKEN,
                     _("a journal entry is invalid: it lists the same keeper or shard twice"));
@@ -184,24 +191,27 @@ sl_rc sl_session_write(const struct sl_session *s, struct sl_buf *out, struct sl
     return sl_writer_finish(&writer);
 }
 
-/* Fields as they stand, judged apart from the certificate. */
+/* Parses and validates the fields, but does not verify the certificate. */
 static sl_rc read_session_block(struct sl_view in, struct sl_session *s, struct sl_err *err)
 {
     const char *what = _("the list of author and keepers in a journal entry");
     struct sl_cur c = sl_cur_over(in);
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* SESSION-1 */
+    /* The block must begin with its magic and a known version (SESSION-1). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     uint16_t suite = sl_cur_u16(&c);
     s->need = sl_cur_u8(&c);
     s->slot_count = sl_cur_u8(&c);
     if (c.failed)
         return sl_cur_end(&c, what, err);
-    if (suite != SL_SUITE_ED25519) /* SESSION-2 */
+    if (suite != SL_SUITE_ED25519) /* An unknown cipher suite is refused (SESSION-2). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is unreadable: its keys are for an unknown encryption "
                          "method (cipher suite %u)"),
                        suite);
-    if (s->slot_count > SL_KEEPERS_MAX) /* SESSION-4, before the loop */
+    /* The limit is checked before the loop, so that the array of slots cannot overflow
+     * (SESSION-4). */
+    if (s->slot_count > SL_KEEPERS_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it lists %u keepers, over the limit of %u"),
                        s->slot_count, SL_KEEPERS_MAX);
@@ -213,7 +223,7 @@ static sl_rc read_session_block(struct sl_view in, struct sl_session *s, struct 
         s->slots[i].shard = sl_cur_u8(&c);
     }
     sl_cur_copy(&c, s->certificate, sizeof s->certificate);
-    SL_TRY(sl_cur_end(&c, what, err)); /* SESSION-1 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* The block must end with its certificate (SESSION-1). */
     return validate_keeper_slots(s, err);
 }
 
@@ -239,7 +249,8 @@ sl_rc sl_session_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_
     struct sl_session s = { 0 };
 
     sl_rc rc = sl_session_read_unverified(in, production, session, &s, err);
-    if (rc == SL_OK && !sl_session_is_certified(&s)) /* SESSION-6 */
+    /* The author must have signed the session block (SESSION-6). */
+    if (rc == SL_OK && !sl_session_is_certified(&s))
         rc = sl_fail(err, SL_E_BROKEN,
                      _("a journal entry is not authentic and may be forged: the author that it "
                        "names did not certify the key that signed it"));

@@ -16,7 +16,7 @@
 #define SL_SESSION_KEY_BYTES 32u
 #define SL_SESSION_BLOCK_MAX 1024u
 
-/* one keeper of the session, and the number of the shard that it gets from every pack */
+/* One keeper of the session, and the number of the shard that it gets from every pack. */
 struct sl_keeper_slot {
     struct sl_id keeper;
     uint8_t shard;
@@ -34,21 +34,21 @@ struct sl_session {
     uint8_t certificate[SL_SIGNATURE_BYTES];     /* the author's signature over everything above */
 };
 
-/* compact form for holding thousands of sessions: no keys, and only the seats in use */
+/* A compact form for holding thousands of sessions: it has no keys, and only the slots in use. */
 struct sl_session_summary {
     uint8_t session[SL_SESSION_BYTES], author[SL_SIGN_PUBLIC_BYTES];
     uint8_t need, slot_count;
     const struct sl_keeper_slot *slots;
 };
 
-/* Returns a mask with one bit for each of `count` seats, and no other bits (PART-17). */
+/* Returns a mask with one bit for each of `count` keeper slots, and no other bits (PART-17). */
 static inline uint32_t sl_session_slot_mask(size_t count)
 {
     return (uint32_t)((UINT64_C(1) << count) - 1);
 }
 
 /* Computes the SHA-256 of the block without its certificate. The hash replaces the session's keys
- * and seats when an entry is shown to someone who must not learn them. */
+ * and keeper slots when an entry is shown to someone who must not learn them. */
 void sl_session_block_hash(const struct sl_session *s, uint8_t ret[SL_SHA256_BYTES]);
 /* Returns whether `author` certified the session whose block has this hash. */
 bool sl_session_is_certified_by(const uint8_t production[SL_PRODUCTION_BYTES],

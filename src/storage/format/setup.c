@@ -13,9 +13,10 @@
 #define MAGIC   "SLFOUND\n"
 #define PURPOSE "safelight/1 production"
 
-#define QUORUM_SUITE 1u /* the only one; 0: no quorum */
-/* The public block (docs/format/quorum.md): t and m, then what does not depend on them ends, then
- * t points and m keys. */
+/* This is the only cipher suite for a quorum. 0 means that there is no quorum. */
+#define QUORUM_SUITE 1u
+/* The quorum's public block (docs/format/quorum.md) has a fixed header that contains t and m,
+ * followed by t curve points and m signing keys. */
 enum {
     BLOCK_NEED_OFFSET = 14,
     BLOCK_COUNT_OFFSET = 15,
@@ -39,7 +40,7 @@ void sl_recipient_write(struct sl_writer *writer, const struct sl_age_recipient 
     sl_writer_with_length(writer, sl_view_of(text));
 }
 
-/* Age's reader takes one spelling of each. */
+/* The age parser accepts only one spelling of each recipient, so the encoding is canonical. */
 sl_rc sl_recipient_read(struct sl_view text, const char *what, struct sl_age_recipient *ret,
                         struct sl_err *err)
 {
@@ -57,25 +58,28 @@ static sl_rc read_recipient(struct sl_cur *c, struct sl_age_recipient *ret, stru
 
     if (c->failed)
         return sl_cur_end(c, _("the production's first journal entry"), err);
-    return sl_recipient_read(text, _("the production's first journal entry"), ret,
-                             err); /* BODY-5 */
+    /* A recipient must be in age's text encoding, and of a known kind (BODY-5). */
+    return sl_recipient_read(text, _("the production's first journal entry"), ret, err);
 }
 
 static sl_rc validate_counts(const struct sl_setup_entry *setup, struct sl_err *err)
 {
+    /* k must be 1 to 16, and there must be between k + 1 and 32 keepers (BODY-10). */
     if (setup->need < 1 || setup->need > SL_NEED_MAX || setup->keeper_count <= setup->need ||
-        setup->keeper_count > SL_KEEPERS_MAX) /* BODY-10 */
+        setup->keeper_count > SL_KEEPERS_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("the production's settings are invalid: %zu keepers, of which %u are "
                          "needed to restore; a production may need 1 to %u of at most %u keepers, "
                          "and must have one more than it needs"),
                        setup->keeper_count, setup->need, SL_NEED_MAX, SL_KEEPERS_MAX);
-    if (setup->locker_count < 1 || setup->locker_count > SL_LOCKERS_MAX) /* BODY-11 */
+    /* There must be 1 to 64 lockers (BODY-11). */
+    if (setup->locker_count < 1 || setup->locker_count > SL_LOCKERS_MAX)
         return sl_fail(
             err, SL_E_BROKEN,
             _("the production's settings are invalid: they list %zu lockers; expected 1 to %u"),
             setup->locker_count, SL_LOCKERS_MAX);
-    if (setup->quorum_suite > QUORUM_SUITE) /* BODY-12 */
+    /* A quorum with an unknown cipher suite is refused (BODY-12). */
+    if (setup->quorum_suite > QUORUM_SUITE)
         return sl_fail(err, SL_E_BROKEN,
                        _("the production's settings are invalid: the trustees' key uses an unknown "
                          "encryption method (cipher suite %u)"),
@@ -83,7 +87,8 @@ static sl_rc validate_counts(const struct sl_setup_entry *setup, struct sl_err *
     return SL_OK;
 }
 
-/* BODY-15: t and m of a block that this room only carries, and whether its length is theirs. */
+/* Checks that the block's t and m are in range, and that its length matches them (BODY-15). The
+ * quorum module validates the rest. */
 static sl_rc validate_quorum_block_size(const uint8_t *block, size_t bytes, struct sl_err *err)
 {
     unsigned need = bytes > BLOCK_COUNT_OFFSET ? block[BLOCK_NEED_OFFSET] : 0;
@@ -113,7 +118,8 @@ sl_rc sl_setup_entry_trustee_key(const uint8_t *block, size_t bytes, unsigned nu
 
 static sl_rc validate_trustees(const struct sl_setup_entry *setup, struct sl_err *err)
 {
-    if (setup->quorum_suite == 0) { /* BODY-16 */
+    /* Without a quorum, there must be no public block and no trustee (BODY-16). */
+    if (setup->quorum_suite == 0) {
         if (setup->quorum_bytes > 0 || setup->trustee_count > 0)
             return sl_fail(err, SL_E_BROKEN,
                            _("the production's settings are invalid: they name trustees, but not "
@@ -126,16 +132,18 @@ static sl_rc validate_trustees(const struct sl_setup_entry *setup, struct sl_err
                          "keys has %zu bytes; the limit is %zu"),
                        setup->quorum_bytes, sizeof setup->quorum);
     SL_TRY(validate_quorum_block_size(setup->quorum, setup->quorum_bytes, err));
-    if (setup->trustee_count != setup->quorum[BLOCK_COUNT_OFFSET]) /* BODY-16 */
+    /* The entry must list exactly the m trustees of the quorum (BODY-16). */
+    if (setup->trustee_count != setup->quorum[BLOCK_COUNT_OFFSET])
         return sl_fail(err, SL_E_BROKEN,
                        _("the production's settings are invalid: they name %zu trustees, but the "
                          "key is shared among %u"),
                        setup->trustee_count, setup->quorum[BLOCK_COUNT_OFFSET]);
     for (size_t i = 0; i < setup->trustee_count; i++)
+        /* No trustee's alias or recipient may appear twice (BODY-17). */
         for (size_t j = 0; j < i; j++)
             if (strcmp(setup->trustees[i].alias, setup->trustees[j].alias) == 0 ||
                 memcmp(setup->trustees[i].recipient.point, setup->trustees[j].recipient.point,
-                       SL_AGE_X25519_BYTES) == 0) /* BODY-17 */
+                       SL_AGE_X25519_BYTES) == 0)
                 return sl_fail(
                     err, SL_E_BROKEN,
                     _("the production's settings are invalid: they list the same trustee twice"));
@@ -146,17 +154,19 @@ static sl_rc validate_setup_entry(const struct sl_setup_entry *setup, struct sl_
 {
     SL_TRY(validate_counts(setup, err));
     for (size_t i = 0; i < setup->keeper_count; i++)
+        /* No keeper's id, shard number or alias may appear twice (BODY-10). */
         for (size_t j = 0; j < i; j++)
             if (sl_id_equal(&setup->keepers[i].id, &setup->keepers[j].id) ||
                 setup->keepers[i].shard == setup->keepers[j].shard ||
-                strcmp(setup->keepers[i].alias, setup->keepers[j].alias) == 0) /* BODY-10 */
+                strcmp(setup->keepers[i].alias, setup->keepers[j].alias) == 0)
                 return sl_fail(err, SL_E_BROKEN,
                                _("the production's settings are invalid: they list the same keeper "
                                  "or shard twice"));
     for (size_t i = 0; i < setup->locker_count; i++)
+        /* No locker's id or alias may appear twice (BODY-11). */
         for (size_t j = 0; j < i; j++)
             if (sl_id_equal(&setup->lockers[i].id, &setup->lockers[j].id) ||
-                strcmp(setup->lockers[i].alias, setup->lockers[j].alias) == 0) /* BODY-11 */
+                strcmp(setup->lockers[i].alias, setup->lockers[j].alias) == 0)
                 return sl_fail(
                     err, SL_E_BROKEN,
                     _("the production's settings are invalid: they list the same locker twice"));
@@ -247,7 +257,8 @@ static sl_rc read_locker(struct sl_cur *c, struct sl_locker_info *l, struct sl_e
 static sl_rc read_quorum(struct sl_cur *c, struct sl_setup_entry *setup, struct sl_err *err)
 {
     setup->quorum_bytes = sl_cur_u16(c);
-    if (setup->quorum_bytes > sizeof setup->quorum) /* BODY-15 */
+    /* A valid block has at most 16 trustees, and so fits into this array (BODY-15). */
+    if (setup->quorum_bytes > sizeof setup->quorum)
         return sl_fail(err, SL_E_BROKEN,
                        _("the production's settings are invalid: the list of the trustees' public "
                          "keys has %zu bytes; the limit is %zu"),
@@ -255,7 +266,9 @@ static sl_rc read_quorum(struct sl_cur *c, struct sl_setup_entry *setup, struct 
     sl_cur_copy(c, setup->quorum, setup->quorum_bytes);
     SL_TRY(validate_quorum_block_size(setup->quorum, setup->quorum_bytes, err));
     setup->trustee_count = sl_cur_u8(c);
-    if (setup->trustee_count > SL_TRUSTEES_MAX) /* BODY-16, before the loop */
+    /* The count is checked before the loop, so that the array of trustees cannot overflow
+     * (BODY-16). */
+    if (setup->trustee_count > SL_TRUSTEES_MAX)
         return sl_fail(
             err, SL_E_BROKEN,
             _("the production's settings are invalid: they list %zu trustees; the limit is %u"),
@@ -269,13 +282,14 @@ static sl_rc read_quorum(struct sl_cur *c, struct sl_setup_entry *setup, struct 
     return SL_OK;
 }
 
-/* Into a struct that the caller throws away on failure. */
+/* A failure leaves *setup partly filled, so the caller must discard it. */
 static sl_rc read_fields(struct sl_view in, struct sl_setup_entry *setup, struct sl_err *err)
 {
     const char *what = _("the production's first journal entry");
     struct sl_cur c = sl_cur_over(in);
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* BODY-1 */
+    /* The body must begin with its magic and a known version (BODY-1). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     setup->quorum_suite = sl_cur_u32(&c);
     uint16_t suite = sl_cur_u16(&c);
     setup->need = sl_cur_u8(&c);
@@ -284,12 +298,13 @@ static sl_rc read_fields(struct sl_view in, struct sl_setup_entry *setup, struct
     sl_cur_copy(&c, setup->admin, sizeof setup->admin);
     if (c.failed)
         return sl_cur_end(&c, what, err);
-    if (suite != SL_SUITE_ED25519) /* BODY-4 */
+    if (suite != SL_SUITE_ED25519) /* A key of an unknown cipher suite is refused (BODY-4). */
         return sl_fail(
             err, SL_E_BROKEN,
             _("the administrator's key uses an unknown encryption method (cipher suite %u)"),
             suite);
-    SL_TRY(validate_counts(setup, err)); /* before the loops */
+    /* The counts are checked before the loops, so that no array overflows. */
+    SL_TRY(validate_counts(setup, err));
     SL_TRY(read_recipient(&c, &setup->journal_recipient, err));
     for (size_t i = 0; i < setup->keeper_count; i++)
         SL_TRY(sl_keeper_info_read(&c, &setup->keepers[i], err));
@@ -297,13 +312,15 @@ static sl_rc read_fields(struct sl_view in, struct sl_setup_entry *setup, struct
         SL_TRY(read_locker(&c, &setup->lockers[i], err));
     if (setup->quorum_suite != 0)
         SL_TRY(read_quorum(&c, setup, err));
-    SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
+    /* After its magic and version (BODY-1), the body must have exactly these fields (BODY-2). */
+    SL_TRY(sl_cur_end(&c, what, err));
     return validate_setup_entry(setup, err);
 }
 
 sl_rc sl_setup_entry_read(struct sl_view in, struct sl_setup_entry *ret, struct sl_err *err)
 {
-    struct sl_setup_entry setup = { 0 }; /* some 60 KiB; once in a program's life */
+    /* This copy takes about 60 KiB of stack, but a program rarely parses a setup entry. */
+    struct sl_setup_entry setup = { 0 };
 
     SL_TRY(read_fields(in, &setup, err));
     *ret = setup;
@@ -314,5 +331,6 @@ void sl_setup_production_id(struct sl_view salted_setup, uint8_t ret[SL_PRODUCTI
 {
     struct sl_view pieces[] = { { (const uint8_t *)PURPOSE, sizeof PURPOSE - 1 }, salted_setup };
 
-    sl_sha256_of_pieces(pieces, 2, ret); /* BODY-13 */
+    /* The production id is the hash of a fixed string and the salted setup entry (BODY-13). */
+    sl_sha256_of_pieces(pieces, 2, ret);
 }

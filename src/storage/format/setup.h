@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Journal bodies of the basic entries (docs/format/production-entries.md): setup (FOUNDING),
- * OPENED, CLOSED, AUTHOR, VERDICT, QUALIFICATION and CHECKPOINT, which is only decoded. Every
- * holder of the journal key can read these bodies. Text fields are length-prefixed UTF-8 and must
- * not be assumed to be printable.
+ * Journal bodies of the basic entries (docs/format/production-entries.md): SETUP, OPENED, CLOSED,
+ * AUTHOR, VERDICT, QUALIFICATION and CHECKPOINT, which is only decoded. Every holder of the journal
+ * key can read these bodies. Text fields are length-prefixed UTF-8 and must not be assumed to be
+ * printable.
  */
 #pragma once
 
@@ -45,7 +45,7 @@ struct sl_trustee_info { /* trustee i is at index i - 1; the signing key is in t
 struct sl_setup_entry {
     uint8_t admin[SL_SIGN_PUBLIC_BYTES];
     uint8_t need;
-    uint32_t quorum_suite; /* 0: no quorum (the home that ran the setup holds the keys) */
+    uint32_t quorum_suite; /* 0: no quorum (the key folder that ran the setup holds the keys) */
     size_t quorum_bytes;   /* size of the public block; 0 if the suite is 0 */
     uint8_t quorum[SL_QUORUM_BLOCK_MAX];
     size_t trustee_count; /* m, as in the block */
@@ -107,7 +107,7 @@ sl_rc sl_author_body_read(struct sl_view in, struct sl_author_body *ret, struct 
 /* both reads agree, bypassing the cache; so does the card's own manifest, if any */
 #define SL_VERDICT_READS_AGREE     1u
 #define SL_VERDICT_PACKS_CHECKED   2u /* every pack was decoded, decrypted and compared */
-#define SL_VERDICT_NOTHING_SKIPPED 4u /* nothing was skipped */
+#define SL_VERDICT_NOTHING_SKIPPED 4u
 /* the last part is written, and the card was unchanged afterwards */
 #define SL_VERDICT_COMPLETE        8u
 #define SL_VERDICT_ALL             15u

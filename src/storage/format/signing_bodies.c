@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes and decodes the bodies of VOICE (signing key), TEXT (text to sign), SAID (signature or
- * refusal) and ALIVE (check-in) entries. See docs/format/signers.md.
+ * Encodes and decodes the bodies of SIGNING_KEY, TEXT (a text to sign), SIGNATURE (a signature or
+ * refusal) and CHECK_IN entries. See docs/format/signers.md.
  */
 #include "format/signing_bodies.h"
 
@@ -19,9 +19,9 @@
 #define CHECK_IN_MAGIC     "SLALIVE\n"
 #define PURPOSE            "safelight/1 voice"
 
-/* ---- VOICE ---- */
+/* ---- the body of SIGNING_KEY entries ---- */
 
-#define SIGNED_FIELDS_BYTES 52u /* of the body: all before the signature */
+#define SIGNED_FIELDS_BYTES 52u /* The body has this many bytes before its signature. */
 
 static void write_signed_fields(struct sl_writer *writer, const struct sl_signing_key_body *body)
 {
@@ -33,7 +33,7 @@ static void write_signed_fields(struct sl_writer *writer, const struct sl_signin
     sl_writer_bytes(writer, body->key, sizeof body->key);
 }
 
-/* VOICE-9: the production, and the body as far as the signature. */
+/* The signature covers the production id, and the body up to the signature (VOICE-9). */
 static void encode_message_to_sign(const struct sl_signing_key_body *body,
                                    const uint8_t production[SL_PRODUCTION_BYTES],
                                    uint8_t ret[SL_PRODUCTION_BYTES + SIGNED_FIELDS_BYTES])
@@ -67,7 +67,7 @@ bool sl_signing_key_body_verify(const struct sl_signing_key_body *body,
                           body->signature);
 }
 
-/* VOICE-8: of one of the trustees, whose numbers begin at 1. */
+/* Trustees are numbered from 1 to at most 16 (VOICE-8). */
 static sl_rc validate_trustee_number(uint8_t number, const char *what, struct sl_err *err)
 {
     if (number < 1 || number > SL_TRUSTEES_MAX)
@@ -109,7 +109,7 @@ sl_rc sl_signing_key_body_read(struct sl_view in, struct sl_signing_key_body *re
     return SL_OK;
 }
 
-/* ---- TEXT ---- */
+/* ---- the bodies of TEXT entries ---- */
 
 sl_rc sl_text_body_write(const struct sl_text_body *t, struct sl_buf *out, struct sl_err *err)
 {
@@ -158,19 +158,20 @@ sl_rc sl_text_journal_body_read(struct sl_view in, struct sl_text_journal_body *
     uint8_t hash[SL_SHA256_BYTES];
 
     SL_TRY(sl_field_read_magic(&c, TEXT_JOURNAL_MAGIC, what, err));
-    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* VOICE-8 */
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* The reserved bytes must be zero (VOICE-8). */
     sl_cur_copy(&c, t.text_hash, sizeof t.text_hash);
     t.signers_file = sl_cur_take(&c, c.left);
     SL_TRY(sl_cur_end(&c, what, err));
     sl_sha256_of(t.signers_file, hash);
-    if (t.signers_file.len > 0 && memcmp(hash, t.text_hash, sizeof hash) != 0) /* VOICE-10 */
+    /* A signers file in the journal body must match the hash of the text (VOICE-10). */
+    if (t.signers_file.len > 0 && memcmp(hash, t.text_hash, sizeof hash) != 0)
         return sl_fail(err, SL_E_BROKEN, _("%s was altered: its text does not match its checksum"),
                        what);
     *ret = t;
     return SL_OK;
 }
 
-/* ---- SAID ---- */
+/* ---- the body of SIGNATURE entries ---- */
 
 sl_rc sl_signature_body_write(const struct sl_signature_body *body, struct sl_buf *out,
                               struct sl_err *err)
@@ -205,7 +206,7 @@ sl_rc sl_signature_body_read(struct sl_view in, struct sl_signature_body *ret, s
     return SL_OK;
 }
 
-/* ---- ALIVE ---- */
+/* ---- the body of CHECK_IN entries ---- */
 
 sl_rc sl_check_in_body_write(const struct sl_check_in_body *body, struct sl_buf *out,
                              struct sl_err *err)
@@ -225,7 +226,7 @@ sl_rc sl_check_in_body_read(struct sl_view in, struct sl_check_in_body *ret, str
     struct sl_check_in_body body;
 
     SL_TRY(sl_field_read_magic(&c, CHECK_IN_MAGIC, what, err));
-    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* VOICE-8 */
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* The reserved bytes must be zero (VOICE-8). */
     sl_cur_copy(&c, body.duress_field, sizeof body.duress_field);
     SL_TRY(sl_cur_end(&c, what, err));
     *ret = body;

@@ -15,7 +15,7 @@
 #define SL_SIGNATURE_DURESS_BYTES 512u
 #define SL_CHECK_IN_DURESS_BYTES  544u
 
-/* journal body of VOICE; signed by the trustee, even if another person wrote the entry */
+/* journal body of SIGNING_KEY; signed by the trustee, even if another person wrote the entry */
 struct sl_signing_key_body {
     uint8_t number; /* of the trustee */
     uint32_t epoch; /* of the quorum */
@@ -59,7 +59,7 @@ sl_rc sl_text_journal_body_write(const struct sl_text_journal_body *t, struct sl
 sl_rc sl_text_journal_body_read(struct sl_view in, struct sl_text_journal_body *ret,
                                 struct sl_err *err);
 
-/* journal body of SAID; without the text, a signature and a refusal look alike */
+/* journal body of SIGNATURE; without the text, a signature and a refusal look alike */
 struct sl_signature_body {
     uint8_t number; /* of the trustee */
     uint8_t text_hash[SL_SHA256_BYTES];
@@ -71,7 +71,8 @@ sl_rc sl_signature_body_write(const struct sl_signature_body *body, struct sl_bu
                               struct sl_err *err);
 sl_rc sl_signature_body_read(struct sl_view in, struct sl_signature_body *ret, struct sl_err *err);
 
-struct sl_check_in_body {                           /* journal body of ALIVE */
+/* journal body of CHECK_IN */
+struct sl_check_in_body {
     uint8_t duress_field[SL_CHECK_IN_DURESS_BYTES]; /* reserved for a duress signal; random */
 };
 sl_rc sl_check_in_body_write(const struct sl_check_in_body *body, struct sl_buf *out,

@@ -13,13 +13,13 @@
 
 #define MAGIC         "SLSLIP\n\0"
 #define FIELD_COUNT   4u
-#define START_BYTES   16u                /* stamp, four zero bytes */
-#define LENGTHS_BYTES (FIELD_COUNT * 4u) /* one before each piece */
+#define START_BYTES   16u                /* the magic, the version and four zero bytes */
+#define LENGTHS_BYTES (FIELD_COUNT * 4u) /* A four-byte length precedes each field. */
 
 #define FIXED_BYTES (START_BYTES + SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES + LENGTHS_BYTES)
 
-/* The header for one X25519 recipient, and what sealing adds; only sl_stored_entry_body_capacity()
- * assumes it. */
+/* These are the size of an age header for one X25519 recipient, and the bytes that encryption adds
+ * after it. Only sl_stored_entry_body_capacity() assumes this header size. */
 #define X25519_HEADER_BYTES 168u
 #define ENCRYPTION_OVERHEAD (SL_AGE_NONCE_BYTES + SL_AGE_TAG_BYTES)
 
@@ -33,7 +33,7 @@ size_t sl_stored_entry_body_capacity(size_t session_bytes, size_t heads_bytes)
     return capacity - session_bytes - heads_bytes;
 }
 
-/* Lay the plaintext out at `at`, exactly `len` bytes, zero to the end. */
+/* Writes the plaintext to `at`, and pads it with zeros to exactly `len` bytes. */
 static sl_rc write_padded_plaintext(const struct sl_stored_entry *s, uint8_t *at, size_t len,
                                     struct sl_err *err)
 {
@@ -54,7 +54,8 @@ static sl_rc write_padded_plaintext(const struct sl_stored_entry *s, uint8_t *at
     return SL_OK;
 }
 
-/* Bytes of the plaintext before its padding; more than a slip where sizes are absurd. */
+/* Each length is capped so that the sum cannot overflow. For an oversized field, the result is
+ * still too large for a stored entry. */
 static size_t unpadded_plaintext_bytes(const struct sl_stored_entry *s)
 {
     const size_t lens[FIELD_COUNT] = { s->session.len, s->heads.len, s->body.len,
@@ -66,8 +67,8 @@ static size_t unpadded_plaintext_bytes(const struct sl_stored_entry *s)
     return sum;
 }
 
-/* With header and file key made: nonce, plaintext and its seal behind the header. The plaintext
- * explains the session: it stands in guarded memory only. */
+/* Writes the given header, the nonce and the encrypted entry. The plaintext contains the session's
+ * keys, so it is built only in guarded memory. */
 sl_rc sl_stored_entry_encrypt_with_nonce(const struct sl_stored_entry *s, struct sl_view header,
                                          const struct sl_age_key *key, const uint8_t *nonce,
                                          uint8_t *ret, struct sl_err *err)
@@ -76,8 +77,9 @@ sl_rc sl_stored_entry_encrypt_with_nonce(const struct sl_stored_entry *s, struct
     SL_AUTO_FREE(secret) *plain = NULL;
     size_t needed = unpadded_plaintext_bytes(s);
 
+    /* An entry that does not fit into 64 KiB is refused (SLIP-1). */
     if (header.len > SL_STORED_ENTRY_BYTES - ENCRYPTION_OVERHEAD ||
-        needed > SL_STORED_ENTRY_BYTES - ENCRYPTION_OVERHEAD - header.len) /* SLIP-1 */
+        needed > SL_STORED_ENTRY_BYTES - ENCRYPTION_OVERHEAD - header.len)
         return sl_fail(
             err, SL_E_USAGE,
             _("a journal entry of %zu bytes is too large: entries are stored in files of %u bytes"),
@@ -85,12 +87,13 @@ sl_rc sl_stored_entry_encrypt_with_nonce(const struct sl_stored_entry *s, struct
     size_t len = SL_STORED_ENTRY_BYTES - ENCRYPTION_OVERHEAD - header.len;
     SL_TRY(sl_secret_new_zeroed(len, &plain, err));
     sl_rc rc = write_padded_plaintext(s, sl_secret_fill(plain), len, err);
-    assert(rc == SL_OK); /* it fits: counted above */
+    assert(rc == SL_OK); /* The size was checked above. */
     SL_TRY(sl_age_payload_new(key, nonce, &payload, err));
     memcpy(ret, header.at, header.len);
     memcpy(ret + header.len, nonce, SL_AGE_NONCE_BYTES);
+    /* The whole plaintext is encrypted as a single age chunk (SLIP-1, SLIP-2). */
     sl_age_chunk_encrypt(payload, 0, true, sl_secret_expose(plain).at, len,
-                         ret + header.len + SL_AGE_NONCE_BYTES); /* SLIP-2: under one chunk */
+                         ret + header.len + SL_AGE_NONCE_BYTES);
     return rc;
 }
 
@@ -136,19 +139,22 @@ sl_rc sl_stored_entry_parse(struct sl_view plain, struct sl_stored_entry *ret, s
     struct sl_stored_entry s = { 0 };
     struct sl_view *fields[FIELD_COUNT] = { &s.session, &s.heads, &s.body, &s.journal_body };
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* SLIP-3 */
-    SL_TRY(sl_field_read_zeros(&c, 4, what, err));     /* SLIP-5 */
+    /* The content must begin with its magic and a known version (SLIP-3). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* Bytes 12 to 15 must be zero (SLIP-5). */
     sl_cur_copy(&c, s.record_bytes, sizeof s.record_bytes);
     sl_cur_copy(&c, s.signature, sizeof s.signature);
+    /* Each field must be entirely within the content (SLIP-4). */
     for (size_t i = 0; i < FIELD_COUNT; i++)
-        *fields[i] = sl_cur_take(&c, sl_cur_u32(&c));   /* SLIP-4 */
-    SL_TRY(sl_field_read_zeros(&c, c.left, what, err)); /* SLIP-5 */
+        *fields[i] = sl_cur_take(&c, sl_cur_u32(&c));
+    SL_TRY(sl_field_read_zeros(&c, c.left, what, err)); /* The padding must be zero (SLIP-5). */
     SL_TRY(sl_cur_end(&c, what, err));
     *ret = s;
     return SL_OK;
 }
 
-/* What was opened and appended from `begin` on, taken apart; or taken back. */
+/* Parses the plaintext that was appended to *plain at offset `begin`. If parsing fails, those bytes
+ * are wiped and removed. */
 static sl_rc parse_decrypted_or_wipe(struct sl_buf *plain, size_t begin,
                                      struct sl_stored_entry *ret, struct sl_err *err)
 {
@@ -164,7 +170,7 @@ static sl_rc parse_decrypted_or_wipe(struct sl_buf *plain, size_t begin,
 
 static sl_rc validate_length(struct sl_view in, struct sl_err *err)
 {
-    if (in.len != SL_STORED_ENTRY_BYTES) /* SLIP-1 */
+    if (in.len != SL_STORED_ENTRY_BYTES) /* A stored entry has exactly 64 KiB (SLIP-1). */
         return sl_fail(err, SL_E_BROKEN, _("a stored journal entry is %zu bytes long; expected %u"),
                        in.len, SL_STORED_ENTRY_BYTES);
     return SL_OK;
@@ -181,7 +187,7 @@ sl_rc sl_stored_entry_decrypt(struct sl_view in, struct sl_age_identity *const *
     return parse_decrypted_or_wipe(plain, begin, ret, err);
 }
 
-/* The header alone, at the front of a whole slip. */
+/* Sets *ret to the age header at the start of a complete stored entry. */
 static sl_rc find_age_header(struct sl_view in, struct sl_view *ret, struct sl_err *err)
 {
     size_t len = 0;
@@ -220,7 +226,7 @@ sl_rc sl_stored_entry_decrypt_with_key(struct sl_view in, const struct sl_age_ke
                                   in.len - header.len - SL_AGE_NONCE_BYTES };
     SL_TRY(sl_age_payload_new(key, in.at + header.len, &payload, err));
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &buffer, err));
-    /* SLIP-1 */
+    /* The payload of a stored entry is a single age chunk (SLIP-1). */
     SL_TRY(sl_age_chunk_decrypt(payload, 0, true, ciphertext, sl_secret_fill(buffer), err));
     SL_TRY(sl_buf_put(
         plain, (struct sl_view){ sl_secret_expose(buffer).at, ciphertext.len - SL_AGE_TAG_BYTES },

@@ -3,7 +3,7 @@
  * A stored entry (docs/format/stored-entry.md): one journal entry as a keeper holds it, an age file
  * of exactly 64 KiB encrypted to the journal key. It contains the record, its signature, the
  * session block, the heads, and two salted bodies: the body, itself an age file for its recipients,
- * and the journal body (`journal_body`). An entry is encrypted separately for every keeper.
+ * and the journal body. An entry is encrypted separately for every keeper.
  */
 #pragma once
 
@@ -21,7 +21,7 @@ struct sl_session_head { /* the newest entry seen of one session */
 };
 
 /* The contents of a stored entry. Views point into the decrypted entry, or into the writer's
- * memory. `body` is an age file of salt and body. `journal_body` is salt and journal body, with no
+ * memory. `body` is an age file of salt and body. `journal_body` is salted too, but has no
  * encryption beyond that to the journal key. Either may be empty. */
 struct sl_stored_entry {
     uint8_t record_bytes[SL_ENTRY_RECORD_BYTES];
@@ -56,10 +56,10 @@ sl_rc sl_stored_entry_decrypt_with_key(struct sl_view in, const struct sl_age_ke
                                        struct sl_buf *plain, struct sl_stored_entry *ret,
                                        struct sl_err *err);
 
-/* Decrypts a stored entry with any of the journal keys in `journal_keys`. The plaintext is appended
- * to *plain, whose limit must be at least SL_STORED_ENTRY_BYTES. The views in *ret point into it,
- * and are valid until *plain changes. Only lengths and zero padding are checked. Returns
- * SL_E_REFUSED if the entry is not encrypted to these keys. */
+/* Decrypts a stored entry with any of the `journal_keys`. The plaintext is appended to *plain,
+ * whose limit must be at least SL_STORED_ENTRY_BYTES. The views in *ret point into it, and are
+ * valid until *plain changes. Only lengths and zero padding are checked. Returns SL_E_REFUSED if
+ * the entry is not encrypted to these keys. */
 sl_rc sl_stored_entry_decrypt(struct sl_view in, struct sl_age_identity *const *journal_keys,
                               size_t count, struct sl_buf *plain, struct sl_stored_entry *ret,
                               struct sl_err *err);

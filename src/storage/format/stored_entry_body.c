@@ -25,7 +25,7 @@ sl_rc sl_stored_entry_salt_body(struct sl_view body, struct sl_buf *out,
     sl_writer_bytes(&writer, salt, sizeof salt);
     sl_writer_view(&writer, body);
     SL_TRY(sl_writer_finish(&writer));
-    /* ENTRY-8 */
+    /* The hash covers the random salt and the body (ENTRY-8). */
     sl_sha256_of((struct sl_view){ out->at + writer.begin, out->len - writer.begin }, hash);
     return SL_OK;
 }
@@ -34,14 +34,15 @@ sl_rc sl_stored_entry_encrypt_body(struct sl_view body, const struct sl_age_reci
                                    size_t count, struct sl_buf *encrypted,
                                    uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *buffer = NULL; /* a grant's body is a key */
+    /* The buffer is in guarded memory, because the body of a grant is a private key. */
+    SL_AUTO_FREE(secret) *buffer = NULL;
     uint8_t computed[SL_SHA256_BYTES];
     size_t begin = encrypted->len;
 
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES + SL_SALT_BYTES, &buffer, err));
     struct sl_buf salted =
         sl_buf_fixed(sl_secret_fill(buffer), SL_STORED_ENTRY_BYTES + SL_SALT_BYTES);
-    /* salted alike, and then sealed */
+    /* The body is salted in the same way as a journal body, and then encrypted. */
     SL_TRY(sl_stored_entry_salt_body(body, &salted, computed, err));
     sl_rc rc = sl_age_encrypt(recipients, count, sl_buf_view(&salted), encrypted, err);
     if (rc != SL_OK) {
@@ -52,7 +53,8 @@ sl_rc sl_stored_entry_encrypt_body(struct sl_view body, const struct sl_age_reci
     return SL_OK;
 }
 
-/* Salt and body against the hash that the record holds; an empty piece against zero. */
+/* Compares a salted body with the hash in the record. An absent body matches a hash of all
+ * zeros. */
 static bool salted_body_matches_hash(struct sl_view salted, const uint8_t hash[SL_SHA256_BYTES])
 {
     uint8_t computed[SL_SHA256_BYTES];
@@ -61,7 +63,8 @@ static bool salted_body_matches_hash(struct sl_view salted, const uint8_t hash[S
         return sl_view_is_all_zero((struct sl_view){ hash, SL_SHA256_BYTES });
     if (salted.len < SL_SALT_BYTES)
         return false;
-    sl_sha256_of(salted, computed); /* ENTRY-8: over salt and body as they stand */
+    /* The hash covers the salt and the body, as stored (ENTRY-8). */
+    sl_sha256_of(salted, computed);
     return memcmp(computed, hash, sizeof computed) == 0;
 }
 
@@ -78,7 +81,7 @@ sl_rc sl_stored_entry_decrypt_body(const struct sl_stored_entry *s,
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &buffer, err));
     struct sl_buf salted = sl_buf_fixed(sl_secret_fill(buffer), SL_STORED_ENTRY_BYTES);
     SL_TRY(sl_age_decrypt(s->body, identities, count, &salted, err));
-    /* SLIP-10 */
+    /* The decrypted body must match the hash in the signed record (SLIP-10). */
     if (salted.len == 0 || !salted_body_matches_hash(sl_buf_view(&salted), record->body))
         return sl_fail(
             err, SL_E_BROKEN,
@@ -104,7 +107,8 @@ static sl_rc verify_heads(struct sl_view in, const uint8_t hash[SL_SHA256_BYTES]
 
     if (in.len > 0)
         sl_sha256_of(in, computed);
-    if (memcmp(computed, hash, sizeof computed) != 0) /* SLIP-8 */
+    /* The list of heads must match the hash in the signed record (SLIP-8). */
+    if (memcmp(computed, hash, sizeof computed) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry was altered: its links to earlier entries are not the "
                          "ones that were signed"));
@@ -128,21 +132,25 @@ sl_rc sl_stored_entry_verify_except(const struct sl_stored_entry *s,
 
     SL_TRY(
         sl_entry_record_read((struct sl_view){ s->record_bytes, SL_ENTRY_RECORD_BYTES }, &r, err));
-    if (!known.record && !sl_entry_record_verify(s->record_bytes, s->signature)) /* SLIP-7 */
+    /* The record must be signed by the session that it names (SLIP-7). */
+    if (!known.record && !sl_entry_record_verify(s->record_bytes, s->signature))
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry was altered or forged: its signature is wrong"));
     SL_TRY(verify_heads(s->heads, r.heads, err));
-    if (!salted_body_matches_hash(s->journal_body, r.journal_body)) /* SLIP-9 */
+    /* The journal body must match the hash in the signed record (SLIP-9). */
+    if (!salted_body_matches_hash(s->journal_body, r.journal_body))
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry was altered: the content that all members can read is "
                          "not the one that was signed"));
     bool no_body_hash = sl_view_is_all_zero((struct sl_view){ r.body, sizeof r.body });
-    if (no_body_hash != (s->body.len == 0)) /* SLIP-10 */
+    /* A body must be present if, and only if, the record has its hash (SLIP-10). */
+    if (no_body_hash != (s->body.len == 0))
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry was altered: its encrypted content was added or removed "
                          "after it was signed"));
+    /* The session block must be valid for the record's production and session (SLIP-7). */
     SL_TRY(
-        known.session /* SLIP-7 */
+        known.session
             ? sl_session_read_unverified(s->session, r.production, r.session, &parsed_session, err)
             : sl_session_read(s->session, r.production, r.session, &parsed_session, err));
     *record = r;

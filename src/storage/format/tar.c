@@ -14,17 +14,19 @@
 #include "base/utf8.h"
 
 #define NAME_BYTES  100u
-#define OCTAL_MAX   UINT64_C(077777777777) /* of the fields for sizes and times */
+#define OCTAL_MAX   UINT64_C(077777777777) /* the largest value of the size and time fields */
 #define RECORDS_MAX (SL_PATH_MAX + SL_ALIAS_MAX + 256u)
 
-struct ustar_header { /* ustar: every field is text */
+/* Every field of a ustar header is text. */
+struct ustar_header {
     char name[NAME_BYTES], mode[8], uid[8], gid[8], size[12], mtime[12], checksum[8], type;
     char link[NAME_BYTES], magic[6], version[2], user[32], group[32], major[8], minor[8];
     char prefix[155], padding[12];
 };
 _Static_assert(sizeof(struct ustar_header) == SL_TAR_BLOCK, "a header is one block");
 
-struct pax_records { /* "LENGTH KEY=VALUE\n", where LENGTH counts itself */
+/* Each record is "LENGTH KEY=VALUE\n", where LENGTH includes its own digits. */
+struct pax_records {
     char at[RECORDS_MAX];
     size_t len;
 };
@@ -36,7 +38,7 @@ size_t sl_tar_padding(uint64_t bytes)
 
 static void add_pax_record(struct pax_records *r, const char *key, const char *value)
 {
-    /* blank, '=', newline */
+    /* The 3 extra bytes are the space, the '=' and the newline. */
     size_t content_len = strlen(key) + strlen(value) + 3, len = content_len + 1;
 
     while (len != content_len + (size_t)snprintf(NULL, 0, "%zu", len))
@@ -46,7 +48,8 @@ static void add_pax_record(struct pax_records *r, const char *key, const char *v
             (size_t)snprintf(r->at + r->len, sizeof r->at - r->len, "%zu %s=%s\n", len, key, value);
 }
 
-/* Whoever reads no pax header gets the end of the name, in letters that every system has. */
+/* Makes the fallback name for programs that ignore pax headers: the end of the path, in printable
+ * ASCII. */
 static void make_ascii_name(const char *path, char ret[NAME_BYTES + 1])
 {
     size_t len = strlen(path);
@@ -83,12 +86,13 @@ static sl_rc write_ustar_header(char type, const char *name, const struct sl_tar
     memset(h.checksum, ' ', sizeof h.checksum);
     for (size_t i = 0; i < sizeof h; i++)
         checksum += bytes[i];
-    /* six digits, a zero, and the blank that is there */
+    /* The checksum field has six digits, a NUL, and one of the spaces written above. */
     write_octal_field(h.checksum, sizeof h.checksum - 1, checksum);
     return sl_buf_put(out, (struct sl_view){ bytes, sizeof h }, err);
 }
 
-/* What the header has no room for: dates between two seconds or before 1970, sizes, names. */
+/* Adds a record for each value that a ustar header cannot hold: a long or non-ASCII name, a large
+ * size, or a time that is fractional or out of range. */
 static void collect_pax_records(const struct sl_tar_entry *e, const char *path,
                                 const char *ascii_name, struct pax_records *r)
 {

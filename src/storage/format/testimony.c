@@ -13,17 +13,17 @@
 #include "format/object_name.h"
 
 #define MAGIC           "SLRECRD\n"
-#define PADDING_UNIT    4096u /* salt and body together take whole steps */
-#define FIELD_COUNT_MAX 64u   /* in one telling, when it is written */
+#define PADDING_UNIT    4096u /* Salt and body together are padded to a multiple of this size. */
+#define FIELD_COUNT_MAX 64u   /* A testimony is written with at most this many fields. */
 
-/* ---- what may stand in it ---- */
+/* ---- validation ---- */
 
 static bool is_control_character(uint32_t code_point)
 {
     return code_point < 0x20 || (code_point >= 0x7f && code_point < 0xa0);
 }
 
-/* TELL-1 */
+/* The text must be UTF-8, with no control characters except newlines (TELL-1). */
 sl_rc sl_testimony_validate_text(struct sl_view text, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(text);
@@ -64,7 +64,7 @@ static int compare_views(struct sl_view a, struct sl_view b)
     return cmp != 0 ? cmp : a.len < b.len ? -1 : a.len > b.len;
 }
 
-/* TELL-4 */
+/* The id of a testimony is 32 lower-case hex digits (TELL-4). */
 static bool is_valid_id(struct sl_view value)
 {
     for (size_t i = 0; i < value.len; i++)
@@ -78,7 +78,8 @@ static sl_rc validate_fields(const struct sl_testimony *t, sl_rc failure_code, s
 {
     struct sl_view rest = t->fields, previous = { 0 }, about = sl_testimony_get_field(t, "about");
 
-    if (t->fields.len > SL_TESTIMONY_FIELDS_BYTES_MAX) /* TELL-1 */
+    /* All fields together have at most 3072 bytes (TELL-1). */
+    if (t->fields.len > SL_TESTIMONY_FIELDS_BYTES_MAX)
         return sl_fail(err, failure_code,
                        _("the details of the testimony are too long: %zu bytes; the limit is %u"),
                        t->fields.len, SL_TESTIMONY_FIELDS_BYTES_MAX);
@@ -100,7 +101,7 @@ static sl_rc validate_fields(const struct sl_testimony *t, sl_rc failure_code, s
     return SL_OK;
 }
 
-/* ---- written and read ---- */
+/* ---- encoding and decoding ---- */
 
 sl_rc sl_testimony_write(const struct sl_testimony *t, struct sl_buf *out, struct sl_err *err)
 {
@@ -115,7 +116,7 @@ sl_rc sl_testimony_write(const struct sl_testimony *t, struct sl_buf *out, struc
     sl_writer_view(&writer, t->fields);
     sl_writer_u8(&writer, '\n');
     sl_writer_view(&writer, t->text);
-    /* TELL-2 */
+    /* The padding hides the length of the text from holders of the journal key (TELL-2). */
     while (writer.rc == SL_OK && (out->len - writer.begin + SL_SALT_BYTES) % PADDING_UNIT != 0)
         sl_writer_u8(&writer, '\n');
     return sl_writer_finish(&writer);
@@ -127,12 +128,13 @@ sl_rc sl_testimony_read(struct sl_view in, struct sl_testimony *ret, struct sl_e
     struct sl_cur c = sl_cur_over(in);
 
     SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
+    /* Salt and body together must be a multiple of 4096 bytes, and within the limit (TELL-2). */
     if ((in.len + SL_SALT_BYTES) % PADDING_UNIT != 0 ||
         in.len + SL_SALT_BYTES > SL_TESTIMONY_BYTES_MAX)
         return sl_fail(
             err, SL_E_BROKEN,
             _("%s is invalid: it is %zu bytes long, which is not one of the allowed sizes"), what,
-            in.len); /* TELL-2 */
+            in.len);
     struct sl_view rest = sl_cur_take(&c, c.left);
     const uint8_t *empty_line = memmem(rest.at, rest.len, "\n\n", 2);
     if (empty_line == NULL)
@@ -155,7 +157,7 @@ sl_rc sl_testimony_read(struct sl_view in, struct sl_testimony *ret, struct sl_e
 
 void sl_testimony_key_id(const uint8_t session[SL_SIGN_PUBLIC_BYTES], struct sl_id *ret)
 {
-    static const char purpose[] = "safelight/1 text"; /* and the zero byte behind it */
+    static const char purpose[] = "safelight/1 text"; /* The terminating NUL is hashed too. */
     uint8_t hash[SL_SHA256_BYTES];
     const struct sl_view pieces[] = { { (const uint8_t *)purpose, sizeof purpose },
                                       { session, SL_SIGN_PUBLIC_BYTES } };
@@ -164,7 +166,7 @@ void sl_testimony_key_id(const uint8_t session[SL_SIGN_PUBLIC_BYTES], struct sl_
     memcpy(ret->bytes, hash, sizeof ret->bytes);
 }
 
-/* ---- words ---- */
+/* ---- name=value fields ---- */
 
 struct sl_view sl_testimony_get_field(const struct sl_testimony *t, const char *name)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A testimony (docs/format/testimony.md): a few `name=value` fields ("words") and a text. It is the
- * body of an entry that only its recipient can decrypt. The code in testimony/ defines what each
- * field means.
+ * A testimony (docs/format/testimony.md): a few `name=value` fields and a text. It is the body of
+ * an entry that only its recipient can decrypt. The code in testimony/ defines what each field
+ * means.
  */
 #pragma once
 

@@ -21,7 +21,7 @@ static int compare_hashes(const void *a, const void *b)
     return memcmp(a, b, SL_SHA256_BYTES);
 }
 
-/* DATED-1: rising, none twice. */
+/* The page's hashes must be in ascending order, without duplicates (DATED-1). */
 static bool are_lines_sorted(const struct sl_timestamp_page *page)
 {
     for (size_t i = 1; i < SL_TIMESTAMP_LINES; i++)
@@ -93,7 +93,8 @@ sl_rc sl_timestamp_page_fill(const uint8_t (*lines)[SL_SHA256_BYTES], size_t cou
             err, SL_E_USAGE,
             _("too many checksums of testimonies, or too many timestamps, for one journal entry"));
     *ret = (struct sl_timestamp_page){ 0 };
-    sl_random_bytes(ret->lines, sizeof ret->lines); /* DATED-4 */
+    /* Unused lines are random, so that the page does not reveal how many are real (DATED-4). */
+    sl_random_bytes(ret->lines, sizeof ret->lines);
     for (size_t i = 0; i < count; i++)
         memcpy(ret->lines[i], lines[i], sizeof ret->lines[i]);
     qsort(ret->lines, SL_TIMESTAMP_LINES, sizeof *ret->lines, compare_hashes);

@@ -29,7 +29,7 @@ struct sl_timestamp_page {
     } proofs[SL_TIMESTAMP_PROOFS_MAX];
 };
 
-/* Appends the journal body of a DATED entry. Returns SL_E_USAGE if the lines or proofs do not
+/* Appends the journal body of a TIMESTAMP entry. Returns SL_E_USAGE if the lines or proofs do not
  * fit. */
 sl_rc sl_timestamp_page_write(const struct sl_timestamp_page *page, struct sl_buf *out,
                               struct sl_err *err);
