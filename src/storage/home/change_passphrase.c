@@ -15,11 +15,13 @@
 struct reencryption {
     struct sl_home *home;
     const struct sl_home_passphrase_change *change;
-    bool should_write; /* false: only see whether everything opens */
+    /* If this is false, the pass only checks that every file can be decrypted. */
+    bool should_write;
     unsigned *file_count;
 };
 
-/* Open a file under the old words or, where an interrupted run was here, the new ones (*done). */
+/* Decrypts a file with the old passphrase. If only the new one works, an interrupted run has
+ * converted the file, and *already_changed is set. */
 static sl_rc decrypt_with_old_or_new(const struct reencryption *job, const char *path,
                                      struct sl_secret **ret, bool *already_changed,
                                      struct sl_err *err)
@@ -44,7 +46,8 @@ static sl_rc remove_if_exists(const struct reencryption *job, const char *path, 
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
-/* One file in its two forms; its text is left in *text. */
+/* Converts one file, which exists either encrypted or in plaintext, to the new passphrase. Its
+ * plaintext is returned in *text. */
 static sl_rc reencrypt_file(const struct reencryption *job, const char *encrypted_path,
                             const char *plain_path, struct sl_secret **text, struct sl_err *err)
 {
@@ -58,7 +61,8 @@ static sl_rc reencrypt_file(const struct reencryption *job, const char *encrypte
         SL_TRY(decrypt_with_old_or_new(job, encrypted_path, text, &already_changed, err));
     if (!job->should_write || already_changed)
         return SL_OK;
-    if (is_plaintext && c->new == NULL) /* what an interrupted run left beside it */
+    /* The file stays in plaintext, but an interrupted run may have left an encrypted copy. */
+    if (is_plaintext && c->new == NULL)
         return remove_if_exists(job, encrypted_path, err);
     struct sl_view bytes = sl_secret_expose(*text);
     if (c->new != NULL) {
@@ -74,8 +78,8 @@ static sl_rc reencrypt_file(const struct reencryption *job, const char *encrypte
     return SL_OK;
 }
 
-/* Under the old words; else where an interrupted run was: under the new ones (*done), or not yet
- * under any. */
+/* Tries the old passphrase first. After an interrupted run, the share may instead have the new
+ * passphrase (*already_changed is then set), or still have none. */
 static sl_rc load_share_with_old_or_new(const struct reencryption *job, const struct sl_vault *v,
                                         struct sl_secret **ret, bool *already_changed,
                                         struct sl_err *err)
@@ -148,7 +152,7 @@ sl_rc sl_home_reencrypt(struct sl_home *h, const struct sl_home_passphrase_chang
     return reencrypt_all_files(&job, err);
 }
 
-/* ---- is there anything to unlock ---- */
+/* ---- detecting and testing the key folder's passphrase ---- */
 
 struct encryption_scan {
     struct sl_home *home;
@@ -179,7 +183,8 @@ sl_rc sl_home_has_passphrase(struct sl_home *h, bool *ret, struct sl_err *err)
 struct passphrase_attempt {
     struct sl_home *home;
     const struct sl_secret *passphrase;
-    sl_rc rc; /* of the last file; SL_OK: one opened */
+    /* This is the result for the last file tried. SL_OK means that a file was decrypted. */
+    sl_rc rc;
 };
 
 static void try_passphrase_on_file(struct passphrase_attempt *attempt, const char *path,

@@ -38,7 +38,7 @@ void sl_deferred_removal_open_files(struct sl_deferred_removal *deferred, struct
         sl_filestore_new(dir.os, dir.fd, &store, NULL) != SL_OK)
         return;
     struct folder_scan scan = { deferred, dir.os, dir.fd };
-    dir.fd = -1; /* the shelf's now */
+    dir.fd = -1; /* The filestore now owns the descriptor. */
     (void)sl_filestore_list(store, "", keep_file_open, &scan, NULL);
 }
 

@@ -39,7 +39,8 @@ void sl_home_free(struct sl_home *h)
     free(h);
 }
 
-/* The folder `path` is new: its name is to outlive a power cut. `path` is cut short. */
+/* Syncs the parent of the new folder `path`, so that the folder survives a power cut. This
+ * truncates `path`. */
 static int sync_parent_folder(const struct sl_os *os, char *path)
 {
     char *slash = strrchr(path, '/');
@@ -48,12 +49,14 @@ static int sync_parent_folder(const struct sl_os *os, char *path)
         slash[slash == path ? 1 : 0] = '\0';
     SL_AUTO_FD parent = { os, os->open(os->self, SL_OS_CWD, slash != NULL ? path : ".",
                                        O_RDONLY | O_DIRECTORY, 0, 0) };
-    if (parent.fd < 0) /* one that may be entered, and not read */
+    /* A parent that may be entered but not read cannot be synced, and that is not an error. */
+    if (parent.fd < 0)
         return errno == EACCES ? 0 : -1;
     return os->fsync(os->self, parent.fd);
 }
 
-/* Make every folder of `path` that is missing. What else goes wrong shows when it is opened. */
+/* Creates every missing folder of `path`. Errors of mkdir are ignored here, because opening the
+ * folder reports them. */
 static sl_rc make_missing_folders(const struct sl_os *os, const char *path,
                                   const char *display_path, struct sl_err *err)
 {
@@ -123,7 +126,7 @@ void sl_home_production_path(const struct sl_vault *v, const char *name,
         build_production_path(path, v->alias, name);
 }
 
-/* ---- which production ---- */
+/* ---- finding the productions in a key folder ---- */
 
 bool sl_home_has_file(const struct sl_home *h, const char *path)
 {
@@ -196,7 +199,8 @@ static sl_rc detect_kit_file(void *ctx, const struct sl_os_entry *entry, struct 
     return SL_OK;
 }
 
-/* Where a kit lies in its place, the home itself was carried away: nobody is to found another. */
+/* If the folder has only a kit, the keys were carried away on another disk. The message must then
+ * not suggest creating a new production. */
 static sl_rc fail_no_production(struct sl_home *h, struct sl_err *err)
 {
     bool has_kit = false;
@@ -246,7 +250,8 @@ sl_rc sl_home_check_empty(struct sl_home *h, struct sl_err *err)
 
     SL_TRY(sl_filestore_list(h->store, "", detect_foreign_file, &has_foreign_file, err));
     SL_TRY(sl_home_list_productions(h, collect_alias, &a, err));
-    if (a.count > 0) /* also where a command was killed when it had just made it */
+    /* This also happens if a command was killed just after it had created this key folder. */
+    if (a.count > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is already a key folder of production '%s'\n"
                          "  choose a new or empty folder"),
@@ -259,7 +264,7 @@ sl_rc sl_home_check_empty(struct sl_home *h, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- load and store ---- */
+/* ---- loading and storing vault files ---- */
 
 sl_rc sl_home_read_encrypted(struct sl_home *h, const char *path,
                              const struct sl_secret *passphrase, struct sl_secret **ret,
@@ -297,7 +302,8 @@ sl_rc sl_home_read_plaintext(struct sl_home *h, const char *path, struct sl_secr
     return SL_OK;
 }
 
-/* A production's folder names it: state and spool stand there beside the vault. */
+/* The name of the production's folder overrides the alias in the vault file, because the state and
+ * the spool are in that same folder. */
 static sl_rc parse_vault_with_alias(const struct sl_secret *text, const char *alias,
                                     struct sl_vault **ret, struct sl_err *err)
 {
@@ -411,8 +417,11 @@ sl_rc sl_home_save_vault(struct sl_home *h, const struct sl_vault *v,
     uint64_t old_size = 0;
 
     build_production_path(path, v->alias, passphrase != NULL ? "vault.age" : "vault.txt");
-    SL_TRY(sl_filestore_file_size(h->store, path, &old_size, err)); /* never the other of the two */
-    /* The factor stays: raising one file of a home would slow down only its owner. */
+    /* The file must already exist, so that vault.txt is never created beside vault.age, or the
+     * reverse. */
+    SL_TRY(sl_filestore_file_size(h->store, path, &old_size, err));
+    /* The file keeps its scrypt work factor. An attacker would target the weakest file of the key
+     * folder, so raising one file's factor would slow down only the owner. */
     unsigned work_factor = 0;
     if (passphrase != NULL)
         SL_TRY(sl_home_raise_work_factor(h, path, &work_factor, err));
@@ -441,8 +450,8 @@ sl_rc sl_home_open_subfolder(struct sl_home *h, const struct sl_vault *v, const 
     return SL_OK;
 }
 
-/* One is missing: those that every production has are made with it, since each would cost a sync of
- * its own. */
+/* Creates the subfolder `name` together with those that every production needs, because creating
+ * them separately would cost one sync each. */
 static sl_rc make_standard_subfolders(struct sl_home *h, const struct sl_vault *v, const char *name,
                                       struct sl_err *err)
 {
@@ -450,7 +459,7 @@ static sl_rc make_standard_subfolders(struct sl_home *h, const struct sl_vault *
     char path[SL_HOME_SUBPATH_MAX];
 
     sl_home_production_path(v, "", path);
-    path[strlen(path) - 1] = '\0'; /* a slash */
+    path[strlen(path) - 1] = '\0'; /* This removes the trailing slash. */
     return sl_filestore_make_folders(h->store, path, names, sizeof names / sizeof *names, err);
 }
 
@@ -467,7 +476,9 @@ sl_rc sl_home_open_or_create_folder(struct sl_home *h, const struct sl_vault *v,
         rc = make_standard_subfolders(h, v, name, err);
     else if (rc != SL_OK)
         return sl_fail(err, rc, "%s", cause.text);
-    if (rc == SL_OK) /* who made it may not have come to sync what holds it */
+    /* The parent is synced even if the folder existed, because the process that created it may not
+     * have synced it. */
+    if (rc == SL_OK)
         rc = sl_filestore_make_folder(h->store, path, err);
     SL_TRY(sl_note(err, rc, _("writing to the key folder '%s'"), h->display_path));
     return sl_home_open_subfolder(h, v, name, ret, err);

@@ -48,7 +48,7 @@ struct sl_vault_successors {
 struct sl_later_locker {
     bool is_later; /* false: the locker is from setup, and the rest is zero */
     struct sl_locker_name announced;
-    char local_name[SL_ALIAS_MAX + 1]; /* its name in this home: said.name, or NAME~DIGITS */
+    char local_name[SL_ALIAS_MAX + 1]; /* its name in this home: announced.name, or NAME~DIGITS */
     struct sl_id chain_root; /* the first locker of its chain of replacements; its own id if none */
     char root_name[SL_ALIAS_MAX + 1]; /* the name of that locker, under which kits store this one */
     uint32_t depth;       /* 0: it replaces no locker; 1: it replaces the first; and so on */
@@ -131,7 +131,7 @@ bool sl_vault_holds_locker_keys(const struct sl_vault *v);
 size_t sl_vault_list_identities(const struct sl_vault *v,
                                 struct sl_age_identity *ret[SL_VAULT_IDENTITIES_MAX]);
 
-/* ---- the folder ---- */
+/* ---- the key folder ---- */
 struct sl_home; /* an open home */
 
 /* Opens the home at `path`, creating it with mode 0700 if `create` is set. SL_E_MISSING explains
@@ -182,9 +182,8 @@ sl_rc sl_home_store_new_vault(struct sl_home *h, const struct sl_vault *v,
 sl_rc sl_home_verify_stored_vault(struct sl_home *h, const struct sl_vault *v,
                                   const struct sl_secret *passphrase, struct sl_err *err);
 
-/* Atomically rewrites an existing production, as after adding keepers. `passphrase` is the
- * passphrase from sl_home_load_vault() (NULL: none). SL_E_MISSING: the home does not have this
- * production. */
+/* Atomically rewrites an existing production, as after adding keepers. `passphrase` is the one from
+ * sl_home_load_vault() (NULL: none). SL_E_MISSING: the home does not have this production. */
 sl_rc sl_home_save_vault(struct sl_home *h, const struct sl_vault *v,
                          const struct sl_secret *passphrase, struct sl_err *err);
 
@@ -200,14 +199,13 @@ const struct sl_os *sl_home_os(const struct sl_home *h);
  * switched off. For a folder that does not exist yet, the home itself is examined. */
 bool sl_home_is_on_ram_disk(struct sl_home *h, const struct sl_vault *v, const char *name);
 
-/* ---- its keepers ---- */
+/* ---- a production's keepers ---- */
 
-/* Fills in the arguments of sl_keeper_open() for keeper `keeper_index` of the vault. They borrow
- * from `v`. */
+/* Fills in the arguments of sl_keeper_open() for one keeper of the vault. They borrow from `v`. */
 struct sl_keeper;
 struct sl_keeper_config;
 void sl_vault_keeper_open_args(const struct sl_os *os, const struct sl_vault *v,
                                size_t keeper_index, struct sl_keeper_config *ret);
-/* Opens keeper `keeper_index`. The caller owns *ret, and the vault must outlive it. */
+/* Opens one keeper. The caller owns *ret, and the vault must outlive it. */
 sl_rc sl_vault_open_keeper(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
                            bool create, struct sl_keeper **ret, struct sl_err *err);

@@ -25,7 +25,7 @@ struct sl_home {
     unsigned inherited_work_factor; /* see sl_home_inherit_work_factor() */
 };
 
-bool sl_home_has_file(const struct sl_home *h, const char *path); /* whether a file exists */
+bool sl_home_has_file(const struct sl_home *h, const char *path);
 /* Builds the path of a production's file or folder, relative to the home. */
 void sl_home_production_path(const struct sl_vault *v, const char *name,
                              char path[SL_HOME_SUBPATH_MAX]);

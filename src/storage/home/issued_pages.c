@@ -11,10 +11,11 @@
 #include "crypto/derive.h"
 #include "home/internal.h"
 
-#define ENCRYPTED_BYTES_MAX (SL_ISSUED_PAGE_BYTES_MAX + 4096u) /* header, nonce and tags besides */
+/* The extra bytes are for the age header, the nonce and the tags. */
+#define ENCRYPTED_BYTES_MAX (SL_ISSUED_PAGE_BYTES_MAX + 4096u)
 
-/* Known to nobody who lacks the person's key: a voice is in many hands, and must not be found in a
- * home that was taken. */
+/* Deriving the path needs the person's key. Many people have the signers file, and they must not be
+ * able to link it to a seized key folder. */
 static sl_rc derive_page_path(const struct sl_age_identity *person, struct sl_view signers_file,
                               char ret[SL_HOME_SUBPATH_MAX], struct sl_err *err)
 {

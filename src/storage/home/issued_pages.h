@@ -10,8 +10,8 @@
 
 #define SL_ISSUED_PAGE_BYTES_MAX (1u << 20)
 
-/* Stores the page that accompanies this signers file (`signers_file`), encrypted to the person. It
- * replaces any page stored for the same signers file. */
+/* Stores the page that accompanies this signers file, encrypted to the person. It replaces any page
+ * stored for the same signers file. */
 sl_rc sl_issued_page_store(struct sl_home *h, const struct sl_age_identity *person,
                            struct sl_view signers_file, struct sl_view page, struct sl_err *err);
 /* Appends the stored page to *ret. SL_E_MISSING: none was handed out. */

@@ -30,7 +30,7 @@ sl_rc sl_home_identity_import(struct sl_home *h, struct sl_view encrypted,
                               const struct sl_secret *passphrase, bool low_memory,
                               struct sl_err *err);
 /* Stores the owner's identity as an age identity file, with the name as a comment. If `passphrase`
- * is NULL it has no passphrase. SL_E_REFUSED: the home already has one. */
+ * is NULL, the file is not encrypted. SL_E_REFUSED: the home already has one. */
 sl_rc sl_home_identity_store(struct sl_home *h, const char *name,
                              const struct sl_age_identity *person,
                              const struct sl_secret *passphrase, bool low_memory,
@@ -60,9 +60,9 @@ sl_rc sl_home_share_delete(struct sl_home *h, const struct sl_vault *v, struct s
 
 #define SL_KIT_FILE_MAX (SL_VAULT_TEXT_MAX + (64u << 10)) /* bytes of a kit's file */
 
-/* Returns the bytes of a vault file, encrypted with the passphrase `passphrase`, or in plaintext if
- * that is NULL. The vault file of a write-only machine is a kit. `work_factor` is from
- * work_factor.h. The caller owns *ret. */
+/* Returns the bytes of a vault file, encrypted with `passphrase`, or in plaintext if that is NULL.
+ * The vault file of a write-only machine is a kit. See work_factor.h for `work_factor`. The caller
+ * owns *ret. */
 sl_rc sl_home_encode_vault_file(const struct sl_vault *v, const struct sl_secret *passphrase,
                                 unsigned work_factor, struct sl_secret **ret, struct sl_err *err);
 /* Parses a kit file, and sets the name of its folder in a home. *passphrase is as for

@@ -28,7 +28,8 @@ sl_rc sl_home_encode_vault_file(const struct sl_vault *v, const struct sl_secret
     return sl_secret_copy(sl_buf_view(&encrypted), ret, err);
 }
 
-/* Where this kit's state and spool lie in a home: a name that says nothing to who lacks the kit. */
+/* Names the subfolder for this kit's state and spool. The name reveals nothing to somebody who does
+ * not have the kit. */
 static void derive_kit_folder_name(struct sl_vault *v)
 {
     static const char info[] = "safelight/1 kit folder";
@@ -47,7 +48,8 @@ static bool starts_with(struct sl_view in, const char *prefix)
     return in.len >= strlen(prefix) && memcmp(in.at, prefix, strlen(prefix)) == 0;
 }
 
-/* An age file that no passphrase opens: nobody is asked for one. */
+/* No passphrase can decrypt an age file that is encrypted to public keys, so the user is not asked
+ * for one. */
 static bool is_encrypted_to_recipients(struct sl_view file)
 {
     size_t header_len = 0;

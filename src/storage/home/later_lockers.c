@@ -15,11 +15,11 @@
 #include "home/secret_files.h"
 
 #define MAGIC     "SLLKNOW\n"
-#define TAG_BYTES 32u /* hex digits */
+#define TAG_BYTES 32u /* The authentication tag has this many hex digits. */
 
 enum { FLAG_CREATED_HERE = 1, FLAG_READY = 2, FLAG_REQUESTED = 4 };
 
-/* ---- the stored form ---- */
+/* ---- encoding and decoding ---- */
 
 sl_rc sl_later_locker_write(const struct sl_later_locker *l, struct sl_view encrypted_key,
                             struct sl_buf *out, struct sl_err *err)
@@ -81,7 +81,7 @@ static sl_rc compute_authentication_tag(const struct sl_vault *v, struct sl_view
     return sl_secret_file_derive_name(v, "", "safelight/1 later locker", hash, ret, err);
 }
 
-/* *sealed points into *file, which the caller frees. */
+/* *encrypted_key points into *file, which the caller frees. */
 static sl_rc read_locker_file(struct sl_home *h, const struct sl_vault *v, const char *name,
                               struct sl_secret **file, struct sl_later_locker *ret,
                               struct sl_view *encrypted_key, struct sl_err *err)
@@ -101,7 +101,7 @@ static sl_rc read_locker_file(struct sl_home *h, const struct sl_vault *v, const
     return sl_later_locker_read(bytes, ret, encrypted_key, err);
 }
 
-/* ---- in memory ---- */
+/* ---- the table of lockers in memory ---- */
 
 const struct sl_later_locker *sl_later_locker_find_saved(const struct sl_vault *v,
                                                          const struct sl_id *id)
@@ -146,7 +146,8 @@ void sl_later_locker_name_with_id(const struct sl_locker_name *n, size_t digits,
     size_t len = strlen(n->name);
 
     sl_id_text(&n->id, id);
-    if (len + 1 + digits > SL_ALIAS_MAX) { /* two shortened names may be equal; two ids are not */
+    /* Two truncated names may be equal, so a truncated name is followed by the whole id. */
+    if (len + 1 + digits > SL_ALIAS_MAX) {
         digits = strlen(id);
         len = SL_ALIAS_MAX - 1 - digits;
         while (((uint8_t)n->name[len] & 0xc0) == 0x80)
@@ -180,7 +181,7 @@ sl_rc sl_later_locker_append(struct sl_vault *v, const struct sl_later_locker *l
     v->encrypted_keys[at] = sl_buf_upto(SL_EMBEDDED_BYTES_MAX);
     SL_TRY(sl_buf_put(&v->encrypted_keys[at], encrypted_key, err));
     v->later[at] = *l;
-    /* two commands ran at once, and chose one name */
+    /* Two commands that ran at the same time may have given one name to different lockers. */
     if (sl_vault_find_locker(v, l->local_name) >= 0)
         sl_later_locker_name_with_id(&l->announced, SL_ID_TEXT - 1, v->later[at].local_name);
     v->lockers[at] =
@@ -190,7 +191,7 @@ sl_rc sl_later_locker_append(struct sl_vault *v, const struct sl_later_locker *l
     return SL_OK;
 }
 
-/* ---- on disk ---- */
+/* ---- saving and loading ---- */
 
 sl_rc sl_later_locker_save(struct sl_home *h, struct sl_vault *v, int locker, struct sl_err *err)
 {

@@ -13,7 +13,8 @@
 
 #define NAME_SIZE (SL_SECRET_FILE_NAME_MAX + 1)
 
-static const char LOCK_MARK[] = "closed"; /* in the place of an identity */
+/* The file of a locked locker contains this text instead of a key. */
+static const char LOCK_MARK[] = "closed";
 
 static void key_file_name_for_id(const struct sl_id *locker, uint32_t epoch, char ret[NAME_SIZE])
 {
@@ -52,7 +53,9 @@ sl_rc sl_locker_keys_store(struct sl_home *h, const struct sl_vault *v, int lock
 
     SL_TRY(check_key_matches_locker(v, locker, identity, err));
     sl_rc rc = sl_locker_keys_load(h, v, locker, &existing, err);
-    if (rc == SL_E_SYSTEM || (rc == SL_OK && existing == NULL)) /* it may say, or says: closed */
+    /* The file is not overwritten if it marks the locker as locked, or if it is unreadable and so
+     * might do that. */
+    if (rc == SL_E_SYSTEM || (rc == SL_OK && existing == NULL))
         return rc;
     SL_TRY(sl_age_identity_to_text(identity, &text, err));
     struct sl_view key_text = { sl_secret_expose(text).at, SL_AGE_IDENTITY_TEXT - 1 };
@@ -89,7 +92,7 @@ bool sl_locker_keys_has_key(struct sl_home *h, const struct sl_vault *v, const s
            !sl_view_is(sl_secret_expose(text), LOCK_MARK);
 }
 
-/* ---- closing ---- */
+/* ---- locking a locker ---- */
 
 sl_rc sl_locker_keys_lock(struct sl_home *h, const struct sl_vault *v, int locker,
                           struct sl_err *err)
@@ -99,7 +102,9 @@ sl_rc sl_locker_keys_lock(struct sl_home *h, const struct sl_vault *v, int locke
 
     key_file_name(v, locker, name);
     sl_rc rc = sl_secret_file_store(h, v, SL_SECRET_DIR_LOCKER_KEYS, name, mark, err);
-    if (rc != SL_OK) /* a full disk has room for less: the key matters more than the word */
+    /* If the mark cannot be written, as on a full disk, the file is deleted. Removing the key
+     * matters more than leaving the mark. */
+    if (rc != SL_OK)
         (void)sl_secret_file_delete(h, v, SL_SECRET_DIR_LOCKER_KEYS, name, NULL);
     return rc;
 }
@@ -126,7 +131,8 @@ bool sl_locker_keys_is_unlocked(struct sl_home *h, const struct sl_vault *v, int
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
 
-    if (v->person == NULL || sl_vault_holds_locker_keys(v)) /* its keys stand in the vault itself */
+    /* In this case the locker keys are in the vault file itself. */
+    if (v->person == NULL || sl_vault_holds_locker_keys(v))
         return v->locker_identities[locker] != NULL;
     return sl_locker_keys_load(h, v, locker, &identity, NULL) == SL_OK && identity != NULL;
 }
@@ -142,10 +148,12 @@ sl_rc sl_locker_keys_remove_lock_mark(struct sl_home *h, const struct sl_vault *
     return sl_secret_file_delete(h, v, SL_SECRET_DIR_LOCKER_KEYS, name, err);
 }
 
-/* ---- what earlier versions left ---- */
+/* ---- migration from the older vault format ---- */
 
-/* A key that stands in the vault file alone. A home abroad was made with it there, and could not
- * close it; in the home of a person the locker was closed, and the key outlived it. */
+/* Handles a locker key that is only in an older vault file. A key folder for abroad was created
+ * with the key there and could not lock the locker, so the key is kept. In a person's own key
+ * folder, the missing key file means that the owner locked the locker, so it is marked as
+ * locked. */
 static sl_rc migrate_legacy_key(struct sl_home *h, const struct sl_vault *v, int locker,
                                 bool abroad, struct sl_err *err)
 {

@@ -10,7 +10,7 @@
 #include "home/secret_files.h"
 #include "keeper/keeper.h"
 
-#define NAME_SIZE (SL_ID_TEXT + 2u) /* "l-" and the keeper's id */
+#define NAME_SIZE (SL_ID_TEXT + 2u) /* The file name is "l-" followed by the keeper's id. */
 #define LOST_MARK "lost"
 
 static void lost_mark_file_name(const struct sl_vault *v, size_t keeper_index, char ret[NAME_SIZE])

@@ -11,13 +11,13 @@
 
 /* Fills v->lost. An unreadable mark is ignored. */
 void sl_lost_keepers_load(struct sl_home *h, struct sl_vault *v);
-/* Sets or clears the mark of keeper `keeper_index`, in the home and in v->lost. SL_E_REFUSED: the
- * home has no personal key. */
+/* Sets or clears the mark of a keeper, in the home and in v->lost. SL_E_REFUSED: the home has no
+ * personal key. */
 sl_rc sl_lost_keepers_mark(struct sl_home *h, struct sl_vault *v, size_t keeper_index, bool lost,
                            struct sl_err *err);
 
-/* Call it with the result of opening keeper `keeper_index`. If the keeper is absent and marked as
- * lost, it replaces the message, which would ask for the disk. */
+/* Call it with the result of opening a keeper. If the keeper is absent and marked as lost, it
+ * replaces the message, which would ask for the disk. */
 void sl_lost_keepers_reword_error(const struct sl_vault *v, size_t keeper_index, sl_rc rc,
                                   struct sl_err *err);
 

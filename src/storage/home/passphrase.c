@@ -16,14 +16,14 @@
 #include "format/field_writer.h"
 #include "text/text.h"
 
-#define LINE_BYTES_MAX (SL_AGE_PASSPHRASE_MAX + 2u) /* the line and its CR LF */
+#define LINE_BYTES_MAX (SL_AGE_PASSPHRASE_MAX + 2u) /* The two extra bytes are for CR LF. */
 
 bool sl_passphrase_is_noninteractive(const struct sl_passphrase_from *from)
 {
     return from->file != NULL || from->fd >= 0 || from->command != NULL;
 }
 
-/* Without its line end, and without lines of blanks behind it. */
+/* Removes the line ending, and any blank lines that follow it. */
 static void strip_line_ending(struct sl_view *line)
 {
     for (size_t i = line->len; i > 0; i--) {
@@ -35,7 +35,8 @@ static void strip_line_ending(struct sl_view *line)
     }
 }
 
-/* A file that says of itself that it is UTF-16; *line is then a piece of *text. */
+/* Converts the input to UTF-8 if it begins with a UTF-16 byte order mark. *line then points into
+ * *text. */
 static sl_rc convert_if_utf16(struct sl_view *line, struct sl_secret **text, struct sl_err *err)
 {
     if (line->len < 2 ||
@@ -48,7 +49,8 @@ static sl_rc convert_if_utf16(struct sl_view *line, struct sl_secret **text, str
     return SL_OK;
 }
 
-/* Judge `len` bytes in `raw` as one line of `source_name` and copy the passphrase out of it. */
+/* Checks that the first `len` bytes of `raw` are a single line, and copies the passphrase from it.
+ * `source_name` is for error messages. */
 static sl_rc extract_passphrase(const struct sl_secret *raw, size_t len, const char *source_name,
                                 struct sl_secret **ret, struct sl_err *err)
 {
@@ -67,13 +69,15 @@ static sl_rc extract_passphrase(const struct sl_secret *raw, size_t len, const c
     if (line.len > SL_AGE_PASSPHRASE_MAX)
         return sl_fail(err, SL_E_USAGE, _("the passphrase is over %u bytes long: %s"),
                        SL_AGE_PASSPHRASE_MAX, source_name);
+    /* A UTF-16 file without a newline is passed on unconverted, because files from release 0.1 are
+     * encrypted with those raw bytes. */
     if (text != NULL && memchr(sl_secret_expose(raw).at, '\n', len) == NULL)
-        line =
-            (struct sl_view){ sl_secret_expose(raw).at, len }; /* release 0.1 sealed with these */
+        line = (struct sl_view){ sl_secret_expose(raw).at, len };
     return sl_secret_copy(line, ret, err);
 }
 
-/* Of up to ROOM bytes; with `one_line` byte by byte and no further than the first newline. */
+/* Reads at most LINE_BYTES_MAX bytes. With `one_line`, it reads byte by byte, so that everything
+ * after the first newline stays unread. */
 static sl_rc read_passphrase_from_fd(const struct sl_os *os, int fd, bool one_line,
                                      const char *source_name, struct sl_secret **ret,
                                      struct sl_err *err)
@@ -115,7 +119,8 @@ static sl_rc run_passphrase_command(const struct sl_os *os, const char *command,
     SL_AUTO_FREE(secret) *raw = NULL;
 
     SL_TRY(sl_secret_new_zeroed(LINE_BYTES_MAX, &raw, err));
-    /* A buffer that is already as large as it may become is never moved: it stays in `raw`. */
+    /* The capacity equals the limit, so the buffer is never reallocated and the output stays in
+     * guarded memory. */
     struct sl_buf out = { .at = sl_secret_fill(raw),
                           .cap = LINE_BYTES_MAX,
                           .limit = LINE_BYTES_MAX };
@@ -142,13 +147,15 @@ static sl_rc prompt_for_passphrase(const struct sl_os *os, const char *prompt,
     ssize_t len = 0;
 
     SL_TRY(sl_secret_new_zeroed(LINE_BYTES_MAX, &raw, err));
-    /* One Enter too early loses nothing: it is asked again. */
+    /* An empty line repeats the prompt, so that pressing Enter too early does not end the
+     * command. */
     for (unsigned i = 0; i < SL_PASSPHRASE_TRIES && len == 0; i++) {
         (void)snprintf(full_prompt, sizeof full_prompt,
                        "%s: ", i > 0 && newline != NULL ? newline + 1 : prompt);
         len = os->prompt_secret(os->self, full_prompt, sl_secret_fill(raw), SL_AGE_PASSPHRASE_MAX);
     }
-    sl_wipe(full_prompt, sizeof full_prompt); /* it may offer the passphrase that was then typed */
+    /* The prompt may contain a suggested passphrase, which the user may have chosen. */
+    sl_wipe(full_prompt, sizeof full_prompt);
     if (len < 0 && errno == EINTR)
         return sl_fail(err, SL_E_CANCELLED, _("interrupted"));
     if (len < 0 && errno == EMSGSIZE)
@@ -165,7 +172,7 @@ static sl_rc prompt_and_confirm(const struct sl_os *os, const char *prompt, stru
                                 struct sl_err *err)
 {
     const char *newline = strrchr(prompt, '\n');
-    /* what stands before it is said once */
+    /* Only the last line of the prompt is repeated. The earlier lines are shown once. */
     const char *last_line = newline != NULL ? newline + 1 : prompt;
     char confirm_prompt[300];
 

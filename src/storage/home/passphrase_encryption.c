@@ -41,7 +41,7 @@ sl_rc sl_home_decrypt(struct sl_view file, const struct sl_secret *passphrase,
     return rc;
 }
 
-struct decrypt_args { /* a file, and where its text goes */
+struct decrypt_args {
     struct sl_view file;
     struct sl_secret **text;
 };

@@ -9,10 +9,14 @@
 
 #include "base/message.h"
 
-#define PATTERN_CHARS_MIN 3u  /* signs that make a piece: fewer are in every text */
-#define SCORE_MIN         16u /* two for each sign, one for a digit */
+/* A match needs this many characters to count as a pattern, because shorter matches occur in any
+ * text. */
+#define PATTERN_CHARS_MIN 3u
+/* A digit scores one point. Any other character, or a whole pattern, scores two. */
+#define SCORE_MIN         16u
 
-/* Rows of keys and letters, also read backwards, and what leads every list of stolen passwords. */
+/* These are alphabets, keyboard rows, and the most common words in lists of stolen passwords. They
+ * are also matched backwards. */
 static const char *const COMMON_PATTERNS[] = {
     "abcdefghijklmnopqrstuvwxyz",
     "01234567890",
@@ -60,14 +64,14 @@ static const char *const COMMON_PATTERNS[] = {
     "sommer",
     "winter",
     "spring",
-    /* Cyrillic */
+    /* The following patterns are in Cyrillic. */
     "абвгдеёжзийклмнопрстуфхцчшщъыьэюя",
     "йцукенгшщзхъ",
     "фывапролджэ",
     "ячсмитьбю",
     "пароль",
     "привет",
-    /* Persian and Arabic */
+    /* The following patterns are in Persian and Arabic. */
     "۰۱۲۳۴۵۶۷۸۹۰",
     "٠١٢٣٤٥٦٧٨٩٠",
     "ابپتثجچحخدذرزژسشصضطظعغفقکگلمنوهی",
@@ -84,7 +88,8 @@ static const char *const COMMON_PATTERNS[] = {
     "سلام",
 };
 
-/* As a guesser sees it: small letters, and letters for the signs that stand for them. */
+/* Converts to lower case, as a password cracker would. With `as_letter`, it also undoes
+ * substitutions such as '0' for 'o'. */
 static char normalise_char(char c, bool as_letter)
 {
     static const char symbols[] = "0134578@$!", letters[] = "oieastbasi";
@@ -100,7 +105,8 @@ static bool matches_when_normalised(char typed, char expected)
     return normalise_char(typed, false) == expected || normalise_char(typed, true) == expected;
 }
 
-/* How many bytes of `text` go on as `known` does from `at`, in steps of 1 or -1. */
+/* Returns how many leading bytes of `text` match `pattern`, which is read from index `at` in steps
+ * of 1 or -1. */
 static size_t pattern_match_length(struct sl_view text, const char *pattern, size_t len, size_t at,
                                    int step)
 {
@@ -109,7 +115,7 @@ static size_t pattern_match_length(struct sl_view text, const char *pattern, siz
     while (count < text.len && at < len &&
            matches_when_normalised((char)text.at[count], pattern[at])) {
         count++;
-        at += (size_t)step; /* below 0 it is beyond the end, too */
+        at += (size_t)step; /* A step below 0 wraps to a huge index, which also ends the loop. */
     }
     return count;
 }
@@ -130,7 +136,8 @@ static size_t longest_common_pattern(struct sl_view text)
     return longest;
 }
 
-/* What stood before `from` already; it may reach into itself, as in "aaaa". */
+/* Returns the length of the longest sequence at `from` that also starts earlier in the text. The
+ * two may overlap, as in "aaaa". */
 static size_t longest_repetition(struct sl_view text, size_t from)
 {
     size_t longest = 0;
@@ -144,13 +151,12 @@ static size_t longest_repetition(struct sl_view text, size_t from)
     return longest;
 }
 
-/* UTF-8: letters begin with any byte but these. */
 static bool is_utf8_continuation(uint8_t byte)
 {
     return (byte & 0xc0) == 0x80;
 }
 
-/* ASCII's, Persian ones or Arabic ones. */
+/* ASCII, Persian and Arabic digits all count. */
 static bool begins_with_digit(struct sl_view text)
 {
     unsigned first = text.at[0], second = text.len > 1 ? text.at[1] : 0;

@@ -24,9 +24,11 @@
 #define NAME_BYTES   ((size_t)16)
 #define NAME_SIZE    (2 * NAME_BYTES + sizeof ".grown")
 
-static const uint8_t NONCE[SL_AEAD_NONCE_BYTES]; /* zero: the key is drawn for one message */
+/* A zero nonce is safe, because each key encrypts only one message. */
+static const uint8_t NONCE[SL_AEAD_NONCE_BYTES];
 
-struct state_file { /* of one card's file */
+/* the location and key of one card's state file */
+struct state_file {
     struct sl_filestore *store;
     const struct sl_secret *key;
     const uint8_t *card;
@@ -83,7 +85,6 @@ static sl_rc create_file_cipher(const struct state_file *state,
     return SL_OK;
 }
 
-/* SL_OK as well where there is no such file. */
 static sl_rc rename_if_exists(const struct sl_os *os, const struct state_file *state,
                               const char *from, const char *to, struct sl_err *err)
 {
@@ -94,7 +95,7 @@ static sl_rc rename_if_exists(const struct sl_os *os, const struct state_file *s
                : sl_fail_errno(err, _("cannot write to the key folder"));
 }
 
-/* ---- what nobody came back for ---- */
+/* ---- deleting the states of cards that never came back ---- */
 
 struct expiry_scan {
     const struct sl_os *os;

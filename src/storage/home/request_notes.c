@@ -14,7 +14,8 @@
 
 #define NAME_PREFIX  "n-"
 #define HASH_TEXT    SL_HEX_LEN(SL_SHA256_BYTES)
-#define HEADER_BYTES (1 + SL_SHA256_BYTES) /* of a note: its kind, and whose it is */
+/* A note begins with its kind, and the hash of the request or text that it is about. */
+#define HEADER_BYTES (1 + SL_SHA256_BYTES)
 #define NAME_SIZE    (SL_SECRET_FILE_NAME_MAX + 1)
 
 _Static_assert(HEADER_BYTES + SL_REQUEST_NOTE_BYTES_MAX <= SL_SECRET_FILE_BYTES_MAX,
@@ -22,7 +23,8 @@ _Static_assert(HEADER_BYTES + SL_REQUEST_NOTE_BYTES_MAX <= SL_SECRET_FILE_BYTES_
 
 static const struct {
     uint8_t kind;
-    const char *info, *legacy_prefix; /* by which earlier versions called it, before the hash */
+    /* In the older format, a note's name is `legacy_prefix` followed by the hash. */
+    const char *info, *legacy_prefix;
 } KINDS[] = { [SL_REQUEST_NOTE_ANSWER] = { 's', "safelight/1 noted said", "s-" },
               [SL_REQUEST_NOTE_SILENCE] = { 'w', "safelight/1 noted silence", "w-" } };
 
@@ -56,7 +58,8 @@ sl_rc sl_request_note_store(struct sl_home *h, const struct sl_vault *v,
     return sl_secret_file_store(h, v, SL_SECRET_DIR_REQUESTS, name, sl_buf_view(&content), err);
 }
 
-/* What a file of that name says, and of which thing. */
+/* Decrypts a note into *buffer. *hash, which identifies the request or text, and the content *plain
+ * both point into that buffer. */
 static sl_rc read_note_file(struct sl_home *h, const struct sl_vault *v, const char *name,
                             enum sl_request_note_kind kind, struct sl_secret **buffer,
                             struct sl_view *hash, struct sl_view *plain, struct sl_err *err)
@@ -93,7 +96,7 @@ sl_rc sl_request_note_load(struct sl_home *h, const struct sl_vault *v,
     return sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, ret, err);
 }
 
-/* ---- all of them ---- */
+/* ---- listing notes ---- */
 
 struct note_scan {
     struct sl_home *home;
@@ -103,7 +106,7 @@ struct note_scan {
     void *ctx;
 };
 
-/* The hash in the name that an earlier version gave: false for any other name. */
+/* Extracts the hash from a file name of the older format. Returns false for any other name. */
 static bool parse_legacy_note_name(const char *name, enum sl_request_note_kind kind,
                                    uint8_t hash[SL_SHA256_BYTES])
 {
@@ -147,9 +150,10 @@ sl_rc sl_request_notes_list(struct sl_home *h, const struct sl_vault *v,
     return sl_secret_files_list(h, v, SL_SECRET_DIR_REQUESTS, on_note_file, &scan, err);
 }
 
-/* ---- what earlier versions left ---- */
+/* ---- migration from the older file names ---- */
 
-/* The newer note stands where there is one: a run was killed between the two steps. */
+/* A note that already exists under the new name is kept. That happens if a run was killed between
+ * writing the new file and deleting the old one. */
 static sl_rc migrate_legacy_note(void *ctx, const char *name, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *plain = NULL, *existing = NULL;

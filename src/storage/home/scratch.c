@@ -18,21 +18,22 @@
 #include "base/user_paths.h"
 #include "crypto/aead.h"
 
-#define CHUNK_BYTES (64u << 10) /* at most */
+#define CHUNK_BYTES (64u << 10) /* the largest size of a chunk */
 #define NAME        "scratch"
 #define OPEN_TRIES  16u
 
 struct sl_scratch {
     const struct sl_os *os;
-    struct sl_home *home; /* or NULL */
+    struct sl_home *home; /* If this is NULL, the file is in the system's temporary folder. */
     const struct sl_vault *vault;
-    struct sl_fd file; /* made with the first sealed chunk */
+    struct sl_fd file; /* The file is created when the first chunk is written. */
     struct sl_secret *key;
-    struct sl_buf front, tail; /* the beginning; what fills no chunk yet */
-    size_t first_bytes;        /* of the first piece */
+    /* Both stay in memory: the start of the data, and the end that does not yet fill a chunk. */
+    struct sl_buf front, tail;
+    size_t first_bytes; /* size of the first piece that was appended */
     bool keeps_front;
     size_t chunk_bytes;
-    uint64_t chunk_count; /* sealed so far */
+    uint64_t chunk_count; /* number of chunks encrypted so far */
 };
 
 static sl_rc create_scratch(const struct sl_scratch_spill *location, size_t chunk_bytes,
@@ -73,7 +74,7 @@ void sl_scratch_free(struct sl_scratch *s)
     free(s);
 }
 
-/* ---- the file without a name ---- */
+/* ---- the unnamed temporary file ---- */
 
 static sl_rc fail_temp_write(struct sl_err *err)
 {
@@ -81,8 +82,9 @@ static sl_rc fail_temp_write(struct sl_err *err)
         err, _("cannot write temporary data (part of the roll's file list) to the key folder"));
 }
 
-/* What a killed run left between two calls is in the way, and empty; another run may be between
- * them now, and needs the name no longer than we do. */
+/* The file is created and then unlinked at once. A file that already has the name can safely be
+ * unlinked first: either a killed run left it empty, or another run has it open and is about to
+ * unlink it too. */
 sl_rc sl_scratch_create_unnamed_file(struct sl_home *home, const struct sl_vault *v, int *ret,
                                      struct sl_err *err)
 {
@@ -92,7 +94,7 @@ sl_rc sl_scratch_create_unnamed_file(struct sl_home *home, const struct sl_vault
     uint64_t number = 0;
 
     SL_TRY(sl_home_open_or_create_folder(home, v, "state", &dir.fd, err));
-    /* on Windows, a deleted file may keep its name until it is closed */
+    /* The name is random on Windows, where a deleted file may keep its name until it is closed. */
     if (os->cannot_bypass_cache) {
         if (os->random(os->self, &number, sizeof number) != 0)
             return fail_temp_write(err);
@@ -152,17 +154,18 @@ static sl_rc encrypt_and_write_chunk(struct sl_scratch *s, uint64_t chunk, uint6
     return rc;
 }
 
-/* The tail is full: away with it. */
+/* Encrypts the full tail buffer, writes it as the next chunk, and empties the buffer. */
 static sl_rc flush_tail(struct sl_scratch *s, struct sl_err *err)
 {
     SL_TRY(encrypt_and_write_chunk(s, s->chunk_count, s->chunk_count, s->tail.at, err));
     s->chunk_count++;
-    sl_wipe(s->tail.at, s->tail.len); /* it may take long until other names come over these */
+    /* The buffer holds file names, and it may be a long time before new data overwrites them. */
+    sl_wipe(s->tail.at, s->tail.len);
     s->tail.len = 0;
     return SL_OK;
 }
 
-/* `ret` has room for it with its tag. */
+/* `ret` must be large enough for the chunk and its authentication tag. */
 static sl_rc read_and_decrypt_chunk(const struct sl_scratch *s, uint64_t chunk,
                                     uint64_t nonce_counter, uint8_t *ret, struct sl_err *err)
 {
@@ -183,7 +186,7 @@ static sl_rc read_and_decrypt_chunk(const struct sl_scratch *s, uint64_t chunk,
     return SL_OK;
 }
 
-/* ---- the text ---- */
+/* ---- appending and reading ---- */
 
 sl_rc sl_scratch_append(struct sl_scratch *s, struct sl_view bytes, struct sl_err *err)
 {
@@ -217,7 +220,8 @@ uint64_t sl_scratch_bytes(const struct sl_scratch *s)
     return s->front.len + s->chunk_count * s->chunk_bytes + s->tail.len;
 }
 
-/* What stands together from `at` on: in the beginning, in one chunk, or in the tail. */
+/* Reads from offset `at`, but only to the end of the front buffer, chunk or tail buffer that
+ * contains this offset. *got receives the number of bytes. */
 static sl_rc read_contiguous_piece(const struct sl_scratch *s, uint64_t at, uint8_t *to,
                                    size_t count, size_t *got, struct sl_err *err)
 {
@@ -259,7 +263,7 @@ sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size
     return SL_OK;
 }
 
-/* ---- for other rooms ---- */
+/* ---- callbacks with which other modules spill data to a temporary file ---- */
 
 static sl_rc on_spill_open(void *ctx, void **file, struct sl_err *err)
 {
@@ -280,7 +284,7 @@ static sl_rc on_spill_read(void *file, uint64_t at, uint8_t *to, size_t count, s
     return sl_scratch_read(file, at, to, count, err);
 }
 
-/* A writing that fails has used its nonce up, too. */
+/* The counter advances before the write, so that the nonce of a failed write is never reused. */
 static sl_rc on_spill_write_page(void *file, uint32_t number, const uint8_t *page, uint64_t *stamp,
                                  struct sl_err *err)
 {

@@ -40,7 +40,7 @@ uint64_t sl_scratch_bytes(const struct sl_scratch *s);
 sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size_t count,
                       struct sl_err *err);
 
-/* scratch files for modules that know nothing of homes; must not be moved */
+/* Provides scratch files to modules that know nothing of homes. The struct must not be moved. */
 struct sl_scratch_spill {
     struct sl_spill spill;
     const struct sl_os *os;

@@ -12,7 +12,8 @@
 #include "base/message.h"
 #include "home/internal.h"
 
-#define ENCRYPTED_BYTES_MAX (SL_SECRET_FILE_BYTES_MAX + 4096u) /* header, nonce and tag besides */
+/* The extra bytes are for the age header, the nonce and the tag. */
+#define ENCRYPTED_BYTES_MAX (SL_SECRET_FILE_BYTES_MAX + 4096u)
 #define SUFFIX              ".age"
 
 static const char *const FOLDERS[] = {
@@ -125,7 +126,7 @@ static sl_rc on_folder_entry(void *ctx, const struct sl_os_entry *entry, struct 
 
     if (len <= strlen(SUFFIX) || len - strlen(SUFFIX) > SL_SECRET_FILE_NAME_MAX ||
         strcmp(entry->name + len - strlen(SUFFIX), SUFFIX) != 0)
-        return SL_OK; /* not of our making */
+        return SL_OK; /* Safelight did not create a file with such a name, so it is skipped. */
     (void)snprintf(name, sizeof name, "%.*s", (int)(len - strlen(SUFFIX)), entry->name);
     return l->callback(l->ctx, name, err);
 }

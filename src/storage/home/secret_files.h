@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Small secret files of one production, in folders called "drawers". Each is encrypted to the
- * home's owner, so it needs no passphrase of its own and stock age can decrypt it.
+ * Small secret files of one production, in four folders (enum sl_secret_dir). Each is encrypted to
+ * the home's owner, so it needs no passphrase of its own and stock age can decrypt it.
  *   - "open": lockers that were unlocked or granted (locker_keys.h)
  *   - "asked": keys of requests, and what was exchanged offline as files
  *   - "begun": operations that the administrator's commands began (members/resume.h)
@@ -36,8 +36,8 @@ sl_rc sl_secret_file_store(struct sl_home *h, const struct sl_vault *v, enum sl_
 /* Reads and decrypts a file. SL_E_MISSING: it does not exist. The caller owns *ret. */
 sl_rc sl_secret_file_load(struct sl_home *h, const struct sl_vault *v, enum sl_secret_dir dir,
                           const char *name, struct sl_secret **ret, struct sl_err *err);
-/* Re-encrypts a file so that `next_owner`, the home's next owner, can also decrypt it.
- * SL_E_MISSING: it does not exist. */
+/* Re-encrypts a file so that the home's `next_owner` can also decrypt it. SL_E_MISSING: it does not
+ * exist. */
 sl_rc sl_secret_file_add_recipient(struct sl_home *h, const struct sl_vault *v,
                                    enum sl_secret_dir dir, const char *name,
                                    const struct sl_age_identity *next_owner, struct sl_err *err);

@@ -12,7 +12,8 @@
 #define LOCK_NAME          "lock"
 #define LOCK_TRIES         100u
 #define LOCK_WAIT_MS       20u
-#define AGE_OVERHEAD_BYTES (64u << 10) /* the header, and a tag every 64 KiB */
+/* Encryption with age adds a header, and a tag for every 64 KiB. */
+#define AGE_OVERHEAD_BYTES (64u << 10)
 
 sl_rc sl_seen_folder_open(struct sl_seen_folder *f, struct sl_home *h, const struct sl_vault *v,
                           bool create, struct sl_err *err)

@@ -87,7 +87,7 @@ static sl_rc delete_folder_contents(struct sl_home *h, const char *folder,
             continue;
         }
         SL_TRY(delete_folder_contents(h, path, NULL, NULL, err));
-        /* an empty folder does no harm */
+        /* A failure is ignored, because an empty folder does no harm. */
         (void)os->unlinkat(os->self, home_dir, path, AT_REMOVEDIR);
     }
     return SL_OK;
@@ -108,7 +108,8 @@ sl_rc sl_setup_discard_production(struct sl_home *h, const char *production, str
 {
     char path[SL_HOME_SUBPATH_MAX];
 
-    /* The hold goes last, so that an interruption cannot leave the keys without it. */
+    /* The file "hold", which blocks the use of the production, is deleted last. An interruption
+     * thus cannot leave the keys unblocked. */
     (void)snprintf(path, sizeof path, "productions/%s", production);
     SL_TRY(delete_folder_contents(h, path, is_hold_file, NULL, err));
     SL_TRY(delete_folder_contents(h, path, NULL, NULL, err));

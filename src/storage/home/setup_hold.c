@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Stores and checks the hold on a production that is still being set up.
+ * Stores and checks the hold, which blocks the use of a production that is still being set up.
  */
 #include "home/setup_hold.h"
 

@@ -2,7 +2,8 @@
  *
  * A hold stops a home from encrypting to a production whose shares may have gone to strangers. The
  * checklist of `safelight setup` places it before the production exists, and lifts it after the
- * calls. It is a file of the production, so that it outlives the checklist.
+ * verification codes were compared. It is a file of the production, so that it outlives the
+ * checklist.
  */
 #pragma once
 

@@ -8,11 +8,12 @@
 
 #define ENCRYPTED_SHARE_MAX 4096u
 
-/* The first is written. Earlier versions left both, one of which opens for nobody. */
+/* Only the first file is written. The older format has both: one is the share, and nobody can
+ * decrypt the other. */
 static const char *const FILE_NAMES[] = { "share-1.age", "share-2.age" };
 #define SHARE_FILES (sizeof FILE_NAMES / sizeof *FILE_NAMES)
 
-/* Under the person's words, or their key. */
+/* Encrypts with the new passphrase or, if there is none, to the person's key. */
 static sl_rc encrypt_share(struct sl_home *h, const struct sl_vault *v, struct sl_view share,
                            const struct sl_home_passphrase_change *c, struct sl_buf *ret,
                            struct sl_err *err)
@@ -41,7 +42,8 @@ sl_rc sl_home_share_rewrite(struct sl_home *h, const struct sl_vault *v,
     sl_home_production_path(v, FILE_NAMES[0], path);
     SL_TRY(sl_note(err, sl_filestore_replace(h->store, path, &bytes, 1, err),
                    _("writing to the key folder '%s'"), h->display_path));
-    sl_home_production_path(v, FILE_NAMES[1], path); /* until here it may be the one that opens */
+    /* The second file is removed only now, because it may have held the only copy of the share. */
+    sl_home_production_path(v, FILE_NAMES[1], path);
     sl_rc rc = sl_filestore_remove(h->store, path, err);
     return rc == SL_E_MISSING
                ? SL_OK

@@ -11,7 +11,7 @@
 
 #define NAME_SIZE 32u
 
-/* The first was kept without a number, before there were others. */
+/* The name for epoch 0 has no number, for compatibility with existing key folders. */
 static void signers_file_name(uint32_t epoch, char ret[NAME_SIZE])
 {
     if (epoch == 0)
@@ -40,7 +40,7 @@ sl_rc sl_signers_files_load(struct sl_home *h, const struct sl_vault *v, uint32_
     return sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, ret, err);
 }
 
-/* One that is damaged is found in the journal again. */
+/* A damaged file is skipped, because it can be recovered from the journal. */
 static sl_rc add_recipient_for_epoch(struct sl_home *h, const struct sl_vault *v,
                                      const struct sl_age_identity *next_owner, uint32_t epoch,
                                      struct sl_err *err)

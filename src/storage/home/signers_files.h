@@ -8,7 +8,8 @@
 
 #include "home/home.h"
 
-#define SL_SIGNERS_FILES_MAX 64u /* most successive quorums whose signers files are carried along */
+/* maximum number of successive quorums whose signers files are kept */
+#define SL_SIGNERS_FILES_MAX 64u
 
 /* Used instead of an epoch, for another quorum's signers file that this home's trustee has signed
  * as the successor. */
@@ -20,9 +21,9 @@ sl_rc sl_signers_files_store(struct sl_home *h, const struct sl_vault *v, uint32
 sl_rc sl_signers_files_load(struct sl_home *h, const struct sl_vault *v, uint32_t epoch,
                             struct sl_secret **ret, struct sl_err *err);
 
-/* Re-encrypts all stored signers files up to epoch `last_epoch` so that `next_owner`, the home's
- * next owner, can also decrypt them. After an interrupted run they are readable whichever of the
- * two keys the vault has. */
+/* Re-encrypts all stored signers files up to `last_epoch`, so that the home's `next_owner` can also
+ * decrypt them. After an interrupted run they are readable whichever of the two keys the vault
+ * has. */
 sl_rc sl_signers_files_add_recipient(struct sl_home *h, const struct sl_vault *v,
                                      const struct sl_age_identity *next_owner, uint32_t last_epoch,
                                      struct sl_err *err);

@@ -24,8 +24,9 @@
 
 static const uint8_t MAGIC[MAGIC_BYTES] = { 'S', 'L', 'S', 'T', 'A', 'T', 'E', '1' };
 
-/* The lock's file goes with the state: removed while the lock is held, so whoever locks it later
- * sees that it has no name any more (sl_state_slot_try_lock). */
+/* If the state no longer exists, the lock file is removed too. That happens while the lock is held,
+ * so a process that gets the lock afterwards sees that the file is unlinked (see
+ * sl_state_slot_try_lock()). */
 void sl_state_slot_unlock(struct sl_state_slot *slot)
 {
     uint64_t bytes = 0;
@@ -47,10 +48,11 @@ void sl_state_slot_free(struct sl_state_slot *slot)
     free(slot);
 }
 
-/* ---- names ---- */
+/* ---- file names ---- */
 
-/* The first half of a name is of the roll and the state key alone, so that a roll can be forgotten
- * without its card. Who has the state key can try names of rolls on it, and nothing else. */
+/* The prefix depends only on the roll's name and the state key, so that a roll's state can be
+ * deleted without its card. A holder of the state key can test guessed roll names against it, but
+ * learns nothing else. */
 void sl_state_derive_name_prefix(const struct sl_state_key *key, const char *roll,
                                  char ret[NAME_PREFIX_HEX])
 {
@@ -88,7 +90,8 @@ static sl_rc derive_slot_file_names(struct sl_state_slot *slot, const struct sl_
     return SL_OK;
 }
 
-/* So that a state that does not open without its card can be held against a roll of the journal. */
+/* A state cannot be decrypted without its card. This tag still allows matching it with a roll in
+ * the journal. */
 void sl_state_derive_roll_tag(const struct sl_state_key *key, const struct sl_id *roll,
                               uint8_t ret[ROLL_TAG_BYTES])
 {
@@ -99,9 +102,10 @@ void sl_state_derive_roll_tag(const struct sl_state_key *key, const struct sl_id
                    (struct sl_view){ info, sizeof info }, ret, ROLL_TAG_BYTES);
 }
 
-/* ---- the sealed piece ---- */
+/* ---- encrypting and decrypting the state ---- */
 
-/* What seals and opens the file that begins with `header`. */
+/* Creates the cipher for the file that begins with `header`. Its key is derived from that
+ * header. */
 static sl_rc create_file_cipher(const struct sl_state_slot *slot,
                                 const uint8_t header[HEADER_BYTES], struct sl_aead **ret,
                                 struct sl_err *err)
@@ -137,8 +141,9 @@ sl_rc sl_state_read_header(const struct sl_state_slot *slot, uint8_t ret[HEADER_
     return rc;
 }
 
-/* Where an older copy of the home was put back beneath a running offload, what waited in the spool
- * is gone, and a new state would say that it is there. The old one knows of nothing that is not. */
+/* If the key folder was replaced by an older copy during the offload, the data in the spool is
+ * gone. Saving a new state would then falsely record that data as present. The older state records
+ * nothing that is missing, so it must stay. */
 static sl_rc check_state_not_replaced(const struct sl_state_slot *slot, struct sl_err *err)
 {
     uint8_t header[HEADER_BYTES];
@@ -152,7 +157,8 @@ static sl_rc check_state_not_replaced(const struct sl_state_slot *slot, struct s
     return SL_OK;
 }
 
-static const uint8_t NONCE[SL_AEAD_NONCE_BYTES]; /* zero: the key is drawn for one message */
+/* A zero nonce is safe, because each key encrypts only one message. */
+static const uint8_t NONCE[SL_AEAD_NONCE_BYTES];
 
 sl_rc sl_state_save(struct sl_state_slot *slot, const struct sl_roll_state *state,
                     const struct sl_state_pending_entry *pending, size_t pending_count,
@@ -200,10 +206,11 @@ sl_rc sl_state_load(struct sl_state_slot *slot, struct sl_roll_state *state, str
     return sl_state_parse(sl_secret_expose(plain), rest, state, pending, count, err);
 }
 
-/* ---- what the roll put into the spool ---- */
+/* ---- the list of spooled objects in the format of release 0.1 ---- */
 
-/* Of release 0.1, beside the state, which counts what is on it: MAGIC, random bytes, the sealed
- * list, its tag. */
+/* The list is in a file beside the state, and the state has the number of its items. The file holds
+ * MAGIC, random bytes, the encrypted list and its tag. This label is the cipher's associated
+ * data. */
 static const struct sl_view SPOOL_LIST_LABEL = { (const uint8_t *)"owed", 4 };
 
 static void legacy_spool_list_name(const struct sl_state_slot *slot, char ret[sizeof slot->file])
@@ -239,7 +246,7 @@ sl_rc sl_state_load_legacy_spool_list(struct sl_state_slot *slot, uint64_t count
     return sl_buf_put(ret, (struct sl_view){ encrypted, len }, err);
 }
 
-/* ---- places ---- */
+/* ---- choosing and locking a slot ---- */
 
 static bool is_lock_file_still_linked(const struct sl_state_slot *slot)
 {
@@ -251,7 +258,7 @@ static bool is_lock_file_still_linked(const struct sl_state_slot *slot)
            opened.st_ino == linked.st_ino;
 }
 
-/* *ret: false when another offload works there. */
+/* Sets *ret to false if another offload is using the slot. */
 sl_rc sl_state_slot_try_lock(struct sl_state_slot *slot, bool *ret, struct sl_err *err)
 {
     for (unsigned tries = 0; tries < LOCK_TRIES; tries++) {
@@ -272,7 +279,7 @@ sl_rc sl_state_slot_try_lock(struct sl_state_slot *slot, bool *ret, struct sl_er
         if (busy)
             return SL_OK;
     }
-    return SL_OK; /* others come and go there all the time: as good as busy */
+    return SL_OK; /* Other processes keep removing the lock file, so the slot is treated as busy. */
 }
 
 sl_rc sl_state_open_folder(struct sl_home *h, const struct sl_vault *v, struct sl_filestore **ret,
@@ -287,7 +294,7 @@ sl_rc sl_state_open_folder(struct sl_home *h, const struct sl_vault *v, struct s
     return rc;
 }
 
-/* `card` NULL: for who looks at files without opening them. */
+/* `card` may be NULL if the caller only inspects state files, and decrypts none. */
 sl_rc sl_state_slot_new(struct sl_home *h, const struct sl_vault *v, const uint8_t *card,
                         struct sl_state_slot **ret, struct sl_err *err)
 {
@@ -310,8 +317,8 @@ bool sl_state_has_file(const struct sl_state_slot *slot, const char *file)
     return sl_filestore_file_size(slot->store, file, &bytes, NULL) != SL_E_MISSING;
 }
 
-/* Go to the first place that nobody works on and that holds a state (`with_state`), or to the first
- * that nobody works on. *acquired: there is such a place. */
+/* Locks the first slot that no other process is using. With `with_state`, the slot must also
+ * contain a state. *acquired says whether there was such a slot. */
 static sl_rc lock_first_free_slot(struct sl_state_slot *slot, const struct sl_id *locker,
                                   const char *roll, bool with_state, bool *acquired,
                                   struct sl_err *err)
@@ -328,7 +335,8 @@ static sl_rc lock_first_free_slot(struct sl_state_slot *slot, const struct sl_id
             SL_TRY(sl_state_restore_retired(slot, err));
         if (*acquired && with_state &&
             sl_filestore_file_size(slot->store, slot->file, &bytes, NULL) != SL_OK) {
-            sl_state_slot_unlock(slot); /* finished a moment ago */
+            /* Another offload has just finished this roll, and removed its state. */
+            sl_state_slot_unlock(slot);
             *acquired = false;
         }
     }
@@ -360,7 +368,7 @@ sl_rc sl_state_open_slot(struct sl_home *h, const struct sl_vault *v,
              : rc == SL_E_MISSING ? SL_STATE_NONE
                                   : SL_STATE_DAMAGED;
     if (rc != SL_OK && rc != SL_E_MISSING && rc != SL_E_BROKEN && rc != SL_E_REFUSED)
-        return rc; /* it is there and may be right: not to be written over */
+        return rc; /* The state exists and may be valid, so it must not be overwritten. */
     SL_TRY(sl_state_read_header(slot, slot->header, err));
     *ret = SL_TAKE(slot);
     return SL_OK;

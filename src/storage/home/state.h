@@ -64,7 +64,7 @@ sl_rc sl_state_add_session(struct sl_roll_state *s, const struct sl_name_key *na
                            struct sl_err *err);
 size_t sl_state_session_count(const struct sl_roll_state *s);
 /* Returns the name key of session i, which must exist, the number of packs in its finished parts,
- * and the number of entries up to the last of those parts. The caller frees names->bytes. */
+ * and the number of entries up to the last of those parts. The caller frees name_key->bytes. */
 sl_rc sl_state_get_session(const struct sl_roll_state *s, size_t i, struct sl_name_key *name_key,
                            uint64_t *packs, uint64_t *entries, struct sl_err *err);
 
@@ -135,12 +135,13 @@ sl_rc sl_state_parse(struct sl_view plain, struct sl_view pending_bytes, struct 
                      struct sl_state_pending_entry pending[SL_KEEPERS_MAX], size_t *count,
                      struct sl_err *err);
 
-struct sl_known_rolls { /* `roll_at` is called only when a state is compared with these rolls */
+/* `roll_at` is called only when a state is compared with these rolls */
+struct sl_known_rolls {
     size_t count;
     struct sl_id (*roll_at)(const void *ctx, size_t number);
     const void *ctx;
 };
-/* Counts the unsettled offloads begun here under this roll name (NULL: any) that are neither
+/* Counts the unfinished offloads begun here under this roll name (NULL: any) that are neither
  * `known_roll` nor among `known`; both may be NULL. A verdict on the known rolls does not cover
  * them. */
 sl_rc sl_state_count_unknown_rolls(struct sl_home *h, const struct sl_vault *v, const char *roll,

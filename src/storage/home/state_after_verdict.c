@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The state of a roll between its verdict and the end of the command: renamed, found again by a
- * repeated command, and removed. See "After the verdict" in docs/format/home.md.
+ * Handles the state file of a roll between its verdict and the end of the command. The file is
+ * renamed ("retired"), can be found again by a repeated command, and is finally removed. See "After
+ * the verdict" in docs/format/home.md.
  */
 #include <assert.h>
 #include <errno.h>
@@ -18,7 +19,8 @@ static int rename_file(const struct sl_state_slot *slot, const char *from, const
     return slot->os->renameat(slot->os->self, dir, from, dir, to, true);
 }
 
-/* With the lock held. Another run may remove the retired file at any moment. */
+/* The caller must hold the slot's lock. A missing retired file is not an error, because another run
+ * may remove it at any moment. */
 sl_rc sl_state_restore_retired(const struct sl_state_slot *slot, struct sl_err *err)
 {
     if (sl_state_has_file(slot, slot->file) ||
@@ -27,13 +29,15 @@ sl_rc sl_state_restore_retired(const struct sl_state_slot *slot, struct sl_err *
     return sl_fail_errno(err, _("cannot write to the key folder"));
 }
 
-/* The lock file has the roll's tag in its name too, so it goes before the sync. */
+/* The lock file's name is also derived from the roll's name, so that file is removed before the
+ * folder is synced. */
 sl_rc sl_state_retire(struct sl_state_slot *slot, struct sl_err *err)
 {
     if (slot->retired)
         return SL_OK;
+    /* A full disk may refuse the rename, so the state is deleted instead. */
     if (rename_file(slot, slot->file, slot->retired_file) != 0)
-        return sl_state_delete(slot, err); /* a full disk may refuse a rename */
+        return sl_state_delete(slot, err);
     slot->retired = true;
     sl_state_slot_unlock(slot);
     if (slot->os->fsync(slot->os->self, sl_filestore_dir_fd(slot->store)) != 0)
@@ -57,7 +61,8 @@ static sl_rc delete_if_retired(void *store, const struct sl_os_entry *entry, str
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
-/* A kill can leave a lock file without its state, and its name has the roll's tag. */
+/* A killed run can leave a lock file without its state. The file is removed because its name is
+ * derived from the roll's name. */
 static sl_rc delete_if_orphaned_lock(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct sl_state_slot *slot = ctx;

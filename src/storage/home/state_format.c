@@ -9,9 +9,10 @@
 #include "format/field_writer.h"
 #include "home/state_internal.h"
 
-#define SESSION_BYTES (SL_SESSION_KEY_BYTES + 16u) /* its key for names; packs, entries */
+/* Each session has its key for object names, its number of packs and its number of entries. */
+#define SESSION_BYTES (SL_SESSION_KEY_BYTES + 16u)
 
-/* ---- who wrote the parts ---- */
+/* ---- the sessions that wrote the roll's parts ---- */
 
 size_t sl_state_session_count(const struct sl_roll_state *s)
 {
@@ -35,7 +36,8 @@ sl_rc sl_state_add_session(struct sl_roll_state *s, const struct sl_name_key *na
 
     if (count > 0)
         old = sl_secret_expose(s->sessions);
-    if (count > 0 && s->part_entries == 0) /* the last one finished no part */
+    /* The last session finished no part, so its record is dropped. */
+    if (count > 0 && s->part_entries == 0)
         old.len -= SESSION_BYTES;
     if (old.len / SESSION_BYTES >= SL_STATE_SESSIONS_MAX)
         return sl_fail(err, SL_E_USAGE, _("this roll's offload was resumed too many times"));
@@ -62,16 +64,19 @@ sl_rc sl_state_get_session(const struct sl_roll_state *s, size_t i, struct sl_na
     struct sl_view key = sl_cur_take(&c, SL_SESSION_KEY_BYTES);
     *packs = sl_cur_u64(&c);
     *entries = sl_cur_u64(&c);
-    if (i + 1 == sl_state_session_count(s)) { /* the newest is still counted */
+    /* The newest session's counts still change, so they are in the state itself and not in its
+     * record. */
+    if (i + 1 == sl_state_session_count(s)) {
         *packs = s->packs;
         *entries = s->part_entries;
     }
     return sl_secret_copy(key, &name_key->bytes, err);
 }
 
-/* ---- all of it ---- */
+/* ---- encoding and decoding the whole state ---- */
 
-/* The card when the roll was begun. */
+/* Writes what is known about the start of the roll: the card as it was then, the roll's name, its
+ * ledger rows and its first session. */
 static void write_roll_origin(const struct sl_roll_state *s, struct sl_writer *writer)
 {
     sl_writer_u64(writer, s->stable_digest);
@@ -141,7 +146,8 @@ sl_rc sl_state_encode(const struct sl_roll_state *s, const struct sl_state_pendi
                                  s->reused_bytes,
                                  count };
 
-    SL_TRY(sl_secret_new_zeroed(STATE_PLAIN_BYTES, &plain, err)); /* zero behind what is written */
+    /* The buffer starts as zeros, which pad the state to its fixed size. */
+    SL_TRY(sl_secret_new_zeroed(STATE_PLAIN_BYTES, &plain, err));
     struct sl_buf out = sl_buf_fixed(sl_secret_fill(plain), STATE_PLAIN_BYTES);
     struct sl_writer writer = sl_writer_to(&out, err);
     sl_writer_bytes(&writer, s->roll.bytes, sizeof s->roll.bytes);

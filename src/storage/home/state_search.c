@@ -11,7 +11,7 @@
 #include "home/state.h"
 #include "home/state_slot.h"
 
-/* How long the name of a state is before ".state"; 0: it is none. */
+/* Returns the length of the name before ".state", or 0 if the file is not a state. */
 static size_t state_file_stem_length(const struct sl_os_entry *entry)
 {
     const char *dot = strrchr(entry->name, '.');
@@ -21,7 +21,8 @@ static size_t state_file_stem_length(const struct sl_os_entry *entry)
 
 struct matching_states {
     char prefix[NAME_PREFIX_HEX];
-    char names[SL_STATE_SLOTS_MAX * 4][NAME_PREFIX_HEX + NAME_HEX + 8]; /* without ".state" */
+    /* file names without ".state" */
+    char names[SL_STATE_SLOTS_MAX * 4][NAME_PREFIX_HEX + NAME_HEX + 8];
     unsigned count;
 };
 
@@ -39,7 +40,7 @@ static sl_rc collect_matching_state(void *ctx, const struct sl_os_entry *entry, 
     return SL_OK;
 }
 
-/* One that somebody works on stays. */
+/* A state that another offload is using is kept, and the result is SL_E_RETRY. */
 static sl_rc lock_and_delete_state(struct sl_state_slot *slot, const char *name, bool dry_run,
                                    unsigned *deleted, struct sl_err *err)
 {
@@ -73,13 +74,16 @@ sl_rc sl_state_delete_by_roll_name(struct sl_home *h, const struct sl_vault *v, 
     return SL_OK;
 }
 
-struct roll_scan { /* whose states are these? */
+/* Sorts the state files into those of known and of unknown rolls. */
+struct roll_scan {
     struct sl_state_slot *slot;
-    char prefix[NAME_PREFIX_HEX];               /* of that name; "": of any */
-    const struct sl_id *known_roll;             /* the roll that is known, or NULL; */
-    const struct sl_known_rolls *known;         /* and others, or NULL */
-    unsigned unknown_count;                     /* of none of the known rolls */
-    char found[NAME_PREFIX_HEX + NAME_HEX + 8]; /* the last one that is, without ".state" */
+    /* Only files with this prefix are examined. It is "" for all files. */
+    char prefix[NAME_PREFIX_HEX];
+    const struct sl_id *known_roll;     /* one known roll, or NULL */
+    const struct sl_known_rolls *known; /* more known rolls, or NULL */
+    unsigned unknown_count; /* number of states that belong to none of the known rolls */
+    /* file name of the last state of a known roll, without ".state" */
+    char found[NAME_PREFIX_HEX + NAME_HEX + 8];
 };
 
 static bool header_matches_roll(const struct roll_scan *scan, const struct sl_id *roll,
@@ -117,7 +121,8 @@ static sl_rc classify_state_file(void *ctx, const struct sl_os_entry *entry, str
     if (header_matches_known_roll(scan, header))
         (void)snprintf(scan->found, sizeof scan->found, "%.*s", (int)stem_len, entry->name);
     else
-        scan->unknown_count += header[0] != 0 ? 1 : 0; /* else it has just ended */
+        /* A header of zeros means that the file has just been removed, so it is not counted. */
+        scan->unknown_count += header[0] != 0 ? 1 : 0;
     return SL_OK;
 }
 
@@ -151,14 +156,15 @@ sl_rc sl_state_count_unknown_rolls(struct sl_home *h, const struct sl_vault *v, 
     return SL_OK;
 }
 
-struct card_search { /* whose card is it? */
+/* Finds the roll names under which offloads of one card were begun. */
+struct card_search {
     struct sl_state_slot *slot;
     const char *roll;
-    bool found_same_name; /* begun by that name, too */
-    char *other_name;     /* by which else; "" */
+    bool found_same_name; /* The card has a state under the name `roll`. */
+    char *other_name;     /* another roll name under which the card has a state, or "" */
 };
 
-/* What does not open is another card's. */
+/* A state that cannot be decrypted belongs to another card, and is skipped. */
 static sl_rc match_state_to_card(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct card_search *search = ctx;

@@ -10,9 +10,10 @@
 #include "home/state_internal.h"
 
 #define MAGIC_BYTES       8u
-#define UNIQUE_BYTES      32u /* the last ROLL_TAG_BYTES of these identify the roll */
+/* the last ROLL_TAG_BYTES of these identify the roll; the others are random */
+#define UNIQUE_BYTES      32u
 #define ROLL_TAG_BYTES    8u
-#define HEADER_BYTES      (MAGIC_BYTES + UNIQUE_BYTES) /* this prefix is unique to each file */
+#define HEADER_BYTES      (MAGIC_BYTES + UNIQUE_BYTES) /* The header is unique to each file. */
 #define NAME_HEX          33u
 /* bytes of a file name that identify the roll to a holder of the state key */
 #define NAME_PREFIX_BYTES 8u
@@ -26,7 +27,7 @@ struct sl_state_slot {
     struct sl_fd lock;
     struct sl_state_key key; /* borrowed from the vault */
     uint8_t card[SL_SHA256_BYTES];
-    uint8_t header[HEADER_BYTES]; /* prefix of the file last read or saved; zero: none */
+    uint8_t header[HEADER_BYTES]; /* header of the file last read or saved; zero: none */
     char file[NAME_PREFIX_HEX + NAME_HEX + 8], lock_file[NAME_PREFIX_HEX + NAME_HEX + 8];
     char retired_file[NAME_HEX + 8];
     bool retired; /* by this handle */
@@ -46,12 +47,12 @@ sl_rc sl_state_open_folder(struct sl_home *h, const struct sl_vault *v, struct s
 /* Derives the start of a state's file name from the roll's name. */
 void sl_state_derive_name_prefix(const struct sl_state_key *key, const char *roll,
                                  char ret[NAME_PREFIX_HEX]);
-/* Derives the bytes of a file's prefix that identify its roll. */
+/* Derives the bytes of a file's header that identify its roll. */
 void sl_state_derive_roll_tag(const struct sl_state_key *key, const struct sl_id *roll,
                               uint8_t ret[ROLL_TAG_BYTES]);
-/* Reads the prefix of p->file. A missing file gives zeros. */
+/* Reads the header of slot->file. A missing file gives zeros. */
 sl_rc sl_state_read_header(const struct sl_state_slot *slot, uint8_t ret[HEADER_BYTES],
                            struct sl_err *err);
-/* Reads and decrypts p->file. The stored entries in `pending` point into *file. */
+/* Reads and decrypts slot->file. The stored entries in `pending` point into *file. */
 sl_rc sl_state_load(struct sl_state_slot *slot, struct sl_roll_state *state, struct sl_buf *file,
                     struct sl_state_pending_entry *pending, size_t *count, struct sl_err *err);

@@ -9,11 +9,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SWAPS_MAX  8192u /* bytes of /proc/swaps; the kernel takes 29 areas at most */
+/* This is enough for /proc/swaps, because the kernel allows at most 29 swap areas. */
+#define SWAPS_MAX  8192u
 #define VALUE_SIZE 256u
 #define PATH_SIZE  512u
 
-/* The beginning of a file, as text; false where there is none. */
+/* Reads as much of a file as fits, and terminates it with NUL. Returns false if the file cannot be
+ * read. */
 static bool read_text_file(const struct sl_os *os, const char *path, char *ret, size_t capacity)
 {
     SL_AUTO_FD file = { .os = os, .fd = os->open(os->self, SL_OS_CWD, path, O_RDONLY, 0, 0) };
@@ -28,7 +30,8 @@ static bool read_text_file(const struct sl_os *os, const char *path, char *ret, 
     return file.fd >= 0 && got >= 0;
 }
 
-/* What /sys/class/block/NAME/`attribute` says; empty where it does not. */
+/* Reads the first line of /sys/class/block/NAME/ATTRIBUTE. The result is empty if the file cannot
+ * be read. */
 static void read_sysfs_attribute(const struct sl_os *os, const char *name, const char *attribute,
                                  char ret[VALUE_SIZE])
 {
@@ -46,7 +49,7 @@ static bool is_all_digits(const char *text)
     return text[0] != '\0' && text[strspn(text, "0123456789")] == '\0';
 }
 
-/* zram lies in memory, unless it was given a disk to write back to. */
+/* A zram device keeps its data in memory, unless it has a backing disk to write to. */
 static bool is_memory_only_zram(const struct sl_os *os, const char *name)
 {
     char backing_device[VALUE_SIZE];
@@ -67,16 +70,18 @@ static bool is_dm_crypt_device(const struct sl_os *os, const char *name)
     return strncmp(uuid, "CRYPT-", 6) == 0;
 }
 
-/* One line: path, type, size, used, priority, apart by blanks and tabs. A path's own blanks are
- * written as \040. /dev/mapper/NAME is a link; the kernel writes the device itself, /dev/dm-N. */
+/* A line of /proc/swaps has path, type, size, used and priority, separated by spaces and tabs.
+ * Spaces in a path are written as \040. The kernel lists the device /dev/dm-N, and not its link
+ * /dev/mapper/NAME. */
 static bool is_unencrypted_swap_line(const struct sl_os *os, const char *line, size_t len)
 {
     static const char dev[] = "/dev/";
     char name[VALUE_SIZE];
     size_t end = strcspn(line, " \t"), skip = sizeof dev - 1;
 
+    /* A swap file, or anything else that is not recognised, counts as unencrypted. */
     if (end > len || end <= skip || strncmp(line, dev, skip) != 0 || end - skip >= sizeof name)
-        return true; /* a file; or nothing that is known to be sound */
+        return true;
     memcpy(name, line + skip, end - skip);
     name[end - skip] = '\0';
     return !is_memory_only_zram(os, name) && !is_dm_crypt_device(os, name);
@@ -88,7 +93,8 @@ bool sl_swap_may_be_unencrypted(const struct sl_os *os)
 
     if (!read_text_file(os, "/proc/swaps", text, sizeof text))
         return false;
-    const char *line = strchr(text, '\n'); /* the first line says what the columns are */
+    /* The first line has the column headings, and is skipped. */
+    const char *line = strchr(text, '\n');
     while (line != NULL && line[1] != '\0') {
         size_t len = strcspn(++line, "\n");
         if (len > 0 && is_unencrypted_swap_line(os, line, len))

@@ -16,7 +16,8 @@
 #include "format/field_writer.h"
 #include "home/home.h"
 
-/* Earlier versions refuse the second: they would ask trustees who have no shares any more. */
+/* A vault with successor trustees has version 2, so that older programs refuse it. They would
+ * otherwise ask trustees who no longer have shares. */
 #define HEADER_V1            "safelight-home 1"
 #define HEADER_V2_SUCCESSORS "safelight-home 2"
 #define HEADER_V3_BUNDLE     "safelight-home 3"
@@ -46,13 +47,15 @@ void sl_vault_free(struct sl_vault *v)
     sl_buf_clear(&v->test_locker);
     sl_buf_clear(&v->test_request);
     sl_buf_clear(&v->bundle);
-    sl_wipe(v->net.proxy, sizeof v->net.proxy); /* it may hold a password */
+    /* The address of the network proxy may contain a password. */
+    sl_wipe(v->net.proxy, sizeof v->net.proxy);
     free(v);
 }
 
 int sl_vault_find_locker(const struct sl_vault *v, const char *alias)
 {
-    for (size_t i = v->locker_count; i > 0; i--) /* the newest epoch stands last */
+    /* The search runs backwards, because a locker's newest epoch is last. */
+    for (size_t i = v->locker_count; i > 0; i--)
         if (strcmp(v->lockers[i - 1].alias, alias) == 0)
             return (int)i - 1;
     return -1;
@@ -94,7 +97,7 @@ size_t sl_vault_list_identities(const struct sl_vault *v,
 
 /* ---- writing ---- */
 
-/* Each puts what stands before it, too. */
+/* This function and the following ones write `prefix` before the value. */
 static void write_text(struct sl_writer *writer, const char *prefix, const char *text)
 {
     sl_writer_bytes(writer, prefix, strlen(prefix));
@@ -150,7 +153,8 @@ static void write_trustees(struct sl_writer *writer, const char *prefix,
     }
 }
 
-/* Only the lockers from setup (LOCKER-8), with identities only where no trustees are needed. */
+/* Writes only the lockers that were created at setup (LOCKER-8). Their private keys are included
+ * only in a production without trustees. */
 static sl_rc write_lockers(struct sl_writer *writer, const struct sl_vault *v, struct sl_err *err)
 {
     for (size_t i = 0; i < v->locker_count; i++) {
@@ -184,7 +188,7 @@ sl_rc sl_vault_encode(const struct sl_vault *v, struct sl_secret **ret, struct s
     struct sl_buf text = sl_buf_fixed(sl_secret_fill(buffer), SL_VAULT_TEXT_MAX);
     struct sl_writer writer = sl_writer_to(&text, NULL);
 
-    /* The production, and this home's own keys. */
+    /* These lines describe the production, and this key folder's own keys. */
     write_text(&writer, choose_version_header(v), "\nalias ");
     write_text(&writer, v->alias, "");
     write_hex(&writer, "\nproduction ", (struct sl_view){ v->production, sizeof v->production });
@@ -201,7 +205,7 @@ sl_rc sl_vault_encode(const struct sl_vault *v, struct sl_secret **ret, struct s
     if (v->person != NULL)
         SL_TRY(write_identity(&writer, "\nperson ", v->person, err));
 
-    /* The trustees, and the test that their shares open. */
+    /* These lines describe the trustees, and the test locker that their shares must unlock. */
     if (v->quorum_bytes > 0) {
         write_hex(&writer, "\nquorum ", (struct sl_view){ v->quorum, v->quorum_bytes });
         write_hex(&writer, "\ntest ", sl_buf_view(&v->test_locker));
@@ -245,7 +249,7 @@ static bool parse_fixed_hex(struct sl_view *line, uint8_t *to, size_t len)
     return sl_hex_decode(sl_view_until(line, ' '), to, len);
 }
 
-/* Hex of any length that fits; at least one byte. */
+/* Parses 1 to `max` bytes in hex into *ret, which must be empty. */
 static bool parse_variable_hex(struct sl_view *line, struct sl_buf *ret, size_t max)
 {
     struct sl_view rest = *line;
@@ -394,7 +398,8 @@ static bool parse_bundle_line(struct sl_view *line, struct sl_buf *ret)
     return true;
 }
 
-/* The lines that stand there once, in any order; "end" is the last of the file. */
+/* These lines must each appear exactly once. Their order is free, except that "end" is the last
+ * line. */
 enum {
     ALIAS,
     PRODUCTION,
@@ -407,7 +412,7 @@ enum {
     END,
     REQUIRED_COUNT
 };
-/* ... and those that need not, but not twice either. */
+/* These lines are optional, and may appear at most once. */
 enum {
     PERSON = REQUIRED_COUNT,
     QUORUM,
@@ -455,7 +460,7 @@ static bool parse_unique_line(unsigned keyword, struct sl_view *line, struct sl_
     }
 }
 
-/* *seen: bit i is set once UNIQUE_KEYWORDS[i] was there. */
+/* Bit i of *seen is set once the line UNIQUE_KEYWORDS[i] has been read. */
 static bool parse_vault_line(struct sl_view line, struct sl_vault *v, unsigned *seen)
 {
     bool ends_with_space = line.len > 0 && line.at[line.len - 1] == ' ';
@@ -469,7 +474,8 @@ static bool parse_vault_line(struct sl_view line, struct sl_vault *v, unsigned *
         return parse_labels_line(&line, v);
     if (sl_view_is(keyword, "access"))
         return parse_credentials_line(&line, v) && line.len == 0;
-    if (ends_with_space) /* a place may end with one, a word does not */
+    /* A keeper's address or labels may end with a space, but the lines below may not. */
+    if (ends_with_space)
         return false;
     if (sl_view_is(keyword, "locker"))
         return parse_locker_line(&line, v) && line.len == 0;
@@ -490,7 +496,8 @@ static bool parse_vault_line(struct sl_view line, struct sl_vault *v, unsigned *
     return false;
 }
 
-/* No two keepers are one folder, hold one shard or share a name, and no two lockers are one. */
+/* No two keepers may have the same id, shard number or alias, and no two lockers the same id and
+ * epoch. */
 static bool has_no_duplicates(const struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++)
@@ -507,7 +514,8 @@ static bool has_no_duplicates(const struct sl_vault *v)
     return true;
 }
 
-/* Block, trustees, sealed lockers and test belong together, or none of them is there. */
+/* The quorum's public block, the trustees, the encrypted locker keys and the test locker must be
+ * all present or all absent. */
 static bool is_quorum_consistent(const struct sl_vault *v, unsigned seen)
 {
     bool has_quorum = v->quorum_bytes > 0;
@@ -521,7 +529,7 @@ static bool is_quorum_consistent(const struct sl_vault *v, unsigned seen)
            encrypted_key_count == v->locker_count && (seen >> TEST & 1) != 0;
 }
 
-/* Later trustees stand in a file of the second version, and nowhere else. */
+/* Successor trustees must appear in a file of version 2, and in no other. */
 static bool are_successors_consistent(const struct sl_vault *v, bool is_version_2)
 {
     const struct sl_vault_successors *successors = &v->successors;
@@ -554,10 +562,10 @@ sl_rc sl_vault_parse(struct sl_view text, struct sl_vault **ret, struct sl_err *
                              "recognised"),
                            line_number);
     }
+    /* A file has a bundle if, and only if, its version is 3 (VAULT-10). */
     if ((seen & ((1u << REQUIRED_COUNT) - 1)) != (1u << REQUIRED_COUNT) - 1 ||
         v->keeper_count <= v->need || v->locker_count == 0 || !is_quorum_consistent(v, seen) ||
-        !are_successors_consistent(v, is_version_2) ||
-        is_version_3 != (v->bundle.len > 0)) /* VAULT-10 */
+        !are_successors_consistent(v, is_version_2) || is_version_3 != (v->bundle.len > 0))
         return sl_fail(err, SL_E_BROKEN,
                        _("the production's file in the key folder is incomplete"));
     if (!has_no_duplicates(v))
