@@ -15,7 +15,7 @@
 #include "keepd/internal.h"
 
 #define HASH_TEXT  SL_HEX_LEN(SL_SHA256_BYTES)
-#define COUNT_TEXT 16u /* so many digits, always */
+#define COUNT_TEXT 16u /* The count is always stored as 16 hex digits. */
 
 sl_rc sl_keepd_create_entry_token(struct keepd_root *r, const char *id,
                                   const uint8_t write_token[SL_KEEP_TOKEN_BYTES],
@@ -48,7 +48,8 @@ static bool load_entry_count(const struct keepd_root *r, const char *id, uint64_
     return true;
 }
 
-/* What cannot be read gives nobody a right; a count that is gone begins anew. */
+/* If the token's hash cannot be read, the entry token stays disabled. A missing count restarts at
+ * zero. */
 void sl_keepd_load_entry_token(const struct keepd_root *r, struct keepd_tenant *t)
 {
     uint8_t text[HASH_TEXT];
@@ -71,7 +72,8 @@ unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,
     uint8_t token[SL_KEEP_TOKEN_BYTES], hash[SL_SHA256_BYTES];
 
     sl_sha256_of((struct sl_view){ read_token, SL_KEEP_TOKEN_BYTES }, hash);
-    if (!sl_constant_time_equal(hash, t->invitation.hash[KEEPD_READ], sizeof hash)) /* KEEP-22 */
+    /* The request's body must be the invitation's read token (KEEP-22). */
+    if (!sl_constant_time_equal(hash, t->invitation.hash[KEEPD_READ], sizeof hash))
         return 403;
     sl_spinlock_lock(k->os, &k->root_lock);
     sl_rc rc = sl_keepd_create_entry_token(&k->root, t->id, write_token, read_token, token, NULL);
@@ -85,8 +87,8 @@ unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,
     return sl_keepd_http_status(k, rc);
 }
 
-/* KEEP-23: of the invitation's quota, a part; and never given back, so that whoever takes the token
- * can fill so much in all. */
+/* The entry token may use only a fraction of the invitation's quota (KEEP-23). Its count never
+ * decreases, which limits the total that a stolen token can store. */
 static uint64_t max_entries(const struct keepd_tenant *t)
 {
     uint64_t fraction = t->invitation.quota / SL_KEEPD_ENTRY_QUOTA_DIVISOR;
@@ -97,8 +99,9 @@ static uint64_t max_entries(const struct keepd_tenant *t)
     return max_bytes / SL_STORED_ENTRY_BYTES;
 }
 
-/* Counted durably before it is stored: no kill makes the count too small. What footage may fill
- * does not hold for entries: a quota that is used up must not silence those who are to open it. */
+/* The count is saved durably before the entry is stored, so that a crash cannot make it too small.
+ * The quota for footage is not checked: a full keeper must still accept the entries that are needed
+ * to unlock the footage. */
 bool sl_keepd_reserve_entry_quota(struct sl_keepd *k, struct keepd_tenant *t)
 {
     char path[KEEPD_PATH_TEXT], text[COUNT_TEXT + 1];

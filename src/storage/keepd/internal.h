@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Internals of the keeper daemon. Requests run on many threads, so shared state is atomic or
- * protected by a latch. Invitations are only ever added, by the daemon's own thread.
+ * protected by a spinlock. Invitations are only ever added. A tenant is an invited production.
  */
 #pragma once
 
@@ -17,7 +17,8 @@
 #define KEEPD_IDLE_STORES_MAX SL_HTTPD_CONNECTIONS_MAX
 
 enum keepd_role { KEEPD_WRITE, KEEPD_READ, KEEPD_AUDIT, KEEPD_ENTRY, KEEPD_ROLES };
-/* number of rights stored in an invitation's file; see entry_token.c */
+/* The number of roles whose token hashes are in an invitation's file. See entry_token.c for the
+ * last role. */
 #define KEEPD_STORED_ROLES KEEPD_ENTRY
 
 struct keepd_invitation { /* the content of an invitation's file */
@@ -66,10 +67,10 @@ struct keepd_tenant {
     struct keepd_invitation invitation;
     struct sl_id folder; /* valid only while `bound` */
     atomic_bool bound, revoked;
-    /* hash of the entry token; valid only while `has_entry_token` */
-    uint8_t entry_token_hash[SL_SHA256_BYTES];
+    uint8_t entry_token_hash[SL_SHA256_BYTES]; /* valid only if `has_entry_token` */
     atomic_bool has_entry_token;
-    uint64_t entries_added; /* entries that it was ever allowed to store; protected by root_lock */
+    /* Entries that the entry token was ever allowed to store. Protected by `root_lock`. */
+    uint64_t entries_added;
     atomic_uint_least64_t used, objects;
     atomic_uint uploads;
     _Atomic(struct sl_filestore *) idle_stores[KEEPD_IDLE_STORES_MAX]; /* idle handles */
@@ -111,7 +112,7 @@ struct sl_keepd {
 
 /* Loads new invitations, and also revocations if `check_revoked` is set. */
 void sl_keepd_scan_invitations(struct sl_keepd *k, bool check_revoked);
-/* Returns the tenant that owns this token, and sets *ret to the token's right. Returns NULL for an
+/* Returns the tenant that owns this token, and sets *ret to the token's role. Returns NULL for an
  * unknown token. */
 struct keepd_tenant *sl_keepd_authenticate(struct sl_keepd *k, struct sl_view token,
                                            enum keepd_role *ret);
@@ -139,7 +140,7 @@ void sl_keepd_load_entry_token(const struct keepd_root *r, struct keepd_tenant *
 unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,
                                      const uint8_t write_token[SL_KEEP_TOKEN_BYTES],
                                      const uint8_t read_token[SL_KEEP_TOKEN_BYTES]);
-/* reserves space for one stored entry */
+/* Reserves space for one stored entry. */
 bool sl_keepd_reserve_entry_quota(struct sl_keepd *k, struct keepd_tenant *t);
 
 /* object.c: each operation returns an HTTP status */
@@ -147,7 +148,7 @@ struct keepd_operation { /* the tenant of a request, and the resources that it h
     struct sl_keepd *keepd;
     struct keepd_tenant *tenant;
     struct keepd_buffer *buffer; /* NULL: none held */
-    int upload_slot;             /* index into the daemon's `storing`; -1: no name is reserved */
+    int upload_slot;             /* index into the daemon's `uploads`; -1: no name is locked */
     int fd;                      /* -1: not open */
     bool uses_entry_token;       /* the request uses the entry token */
     uint64_t from, count;        /* byte range of a GET */
@@ -167,7 +168,7 @@ unsigned sl_keepd_list_objects(struct keepd_operation *op, const struct sl_keep_
 unsigned sl_keepd_http_status(struct sl_keepd *k, sl_rc rc);
 
 /* requests.c */
-extern const struct sl_httpd_handler sl_keepd_handler; /* `who` is not set */
+extern const struct sl_httpd_handler sl_keepd_handler; /* its context pointer is not set */
 
 /* page_url.c */
 /* Loads the status page's secret from the root's file, or generates a new one. The caller owns

@@ -22,7 +22,7 @@ static const char *const FIELDS[] = { "name", "quota", "write", "read", "audit" 
 #define FIRST_LINE "safelight keep invitation 1\n"
 enum { FIELD_NAME, FIELD_QUOTA, FIELD_FIRST_HASH };
 
-/* The value of a line "field value\n", which is taken. */
+/* Consumes a line "field value\n", and sets *ret to the value. */
 static bool read_field_line(struct sl_cur *c, const char *field, struct sl_view *ret)
 {
     size_t len = strlen(field);

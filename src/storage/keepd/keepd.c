@@ -21,7 +21,8 @@ static int64_t unix_time(const struct sl_os *os)
     return os->clock(os->self, &now) == 0 ? now.tv_sec : 0;
 }
 
-/* Does the disk still take a write, durably? What was written says who we are, too. */
+/* Tests whether the disk still accepts a durable write. The owner of the written file also shows
+ * whether the daemon runs as root. */
 static void test_disk(struct sl_keepd *k)
 {
     static const uint8_t text[] = "well\n";
@@ -86,7 +87,8 @@ void sl_keepd_free(struct sl_keepd *k)
 {
     if (k == NULL)
         return;
-    sl_httpd_free(k->server); /* nobody asks any more */
+    /* Stop the server first, so that no request uses what is freed below. */
+    sl_httpd_free(k->server);
     for (size_t i = 0; i < SL_KEEPD_INVITATIONS_MAX; i++)
         sl_keepd_tenant_free(atomic_load(&k->tenants[i]));
     for (size_t i = 0; i < SL_KEEPD_UPLOADS_MAX; i++)

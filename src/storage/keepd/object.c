@@ -13,7 +13,8 @@
 #include "base/message.h"
 #include "keepd/internal.h"
 
-#define DISK_FREE_MIN (UINT64_C(2) * SL_SHARD_BYTES) /* a disk with less is full */
+/* A disk with less free space counts as full. */
+#define DISK_FREE_MIN (UINT64_C(2) * SL_SHARD_BYTES)
 
 unsigned sl_keepd_http_status(struct sl_keepd *k, sl_rc rc)
 {
@@ -37,7 +38,7 @@ unsigned sl_keepd_http_status(struct sl_keepd *k, sl_rc rc)
     return 500;
 }
 
-/* ---- what is held meanwhile ---- */
+/* ---- resources held during a request ---- */
 
 bool sl_keepd_acquire_buffer(struct keepd_operation *op)
 {
@@ -113,9 +114,10 @@ void sl_keepd_release_resources(struct keepd_operation *op)
     op->buffer = NULL;
 }
 
-/* ---- put ---- */
+/* ---- storing ---- */
 
-/* The same bytes were sent again: from now on they were sent lately (KEEP-16). */
+/* Marks an object as just uploaded, after the same bytes were sent again. A write token gets proofs
+ * only for recent uploads (KEEP-16). */
 static void update_mtime(struct sl_keepd *k, struct sl_filestore *store, const char *path)
 {
     SL_AUTO_FD f = { k->os, -1 };
@@ -137,9 +139,10 @@ static unsigned put_in_store(struct keepd_operation *op, struct sl_filestore *st
 
     sl_object_name_text(name, text);
     bool exists = sl_filestore_file_size(store, text, &bytes, NULL) != SL_E_MISSING;
+    /* The object exceeds the quota (KEEP-8), or the entry token's limit (KEEP-23). */
     if (!exists && !(op->uses_entry_token ? sl_keepd_reserve_entry_quota(k, op->tenant)
                                           : sl_keepd_reserve_quota(k, op->tenant, size)))
-        return 507; /* KEEP-8, KEEP-23 */
+        return 507;
     sl_rc rc = sl_filestore_put(store, text, &content, 1, NULL);
     if (rc != SL_OK) {
         if (!exists && sl_filestore_file_size(store, text, &bytes, NULL) == SL_E_MISSING)
@@ -163,7 +166,7 @@ unsigned sl_keepd_put_object(struct keepd_operation *op, const struct sl_object 
     return status;
 }
 
-/* ---- get ---- */
+/* ---- reading ---- */
 
 unsigned sl_keepd_open_object(struct keepd_operation *op, const struct sl_object *name, int flags)
 {
@@ -179,12 +182,12 @@ unsigned sl_keepd_open_object(struct keepd_operation *op, const struct sl_object
     sl_keepd_release_store(op->tenant, store);
     if (rc == SL_OK && bytes != sl_object_bytes(name->kind)) {
         close_object_file(op);
-        return 410; /* KEEP-10: something stands there, and it is no object any more */
+        return 410; /* A file with the wrong length is not a valid object (KEEP-10). */
     }
     return rc == SL_E_REFUSED ? 410 : sl_keepd_http_status(op->keepd, rc);
 }
 
-/* ---- prove ---- */
+/* ---- proofs of storage ---- */
 
 static bool was_recently_uploaded(struct keepd_operation *op)
 {
@@ -196,6 +199,7 @@ static bool was_recently_uploaded(struct keepd_operation *op)
            now.tv_sec - st.st_mtim.tv_sec <= (time_t)SL_KEEPD_PROOF_WINDOW_S;
 }
 
+/* Returns an HTTP status, or 0 if the file system rejects a read with O_DIRECT. */
 static unsigned read_into_buffer(struct keepd_operation *op, size_t size)
 {
     ssize_t got = sl_os_pread_all(op->keepd->os, op->fd, op->buffer->at, size, 0);
@@ -205,7 +209,8 @@ static unsigned read_into_buffer(struct keepd_operation *op, size_t size)
     return (size_t)got == size ? 200 : 410;
 }
 
-/* Drop the cached pages, see that they are gone, read. */
+/* Drops the file's cached pages, and then reads it. *from_disk is set only if the pages were really
+ * gone. */
 static unsigned drop_cache_and_read(struct keepd_operation *op, size_t size, bool *from_disk)
 {
     const struct sl_os *os = op->keepd->os;
@@ -217,7 +222,7 @@ static unsigned drop_cache_and_read(struct keepd_operation *op, size_t size, boo
     return status == 0 ? sl_keepd_http_status(op->keepd, SL_E_SYSTEM) : status;
 }
 
-/* Read the object past the page cache where that can be (KEEP-15). */
+/* Reads the object, bypassing the page cache if possible (KEEP-15). */
 static unsigned read_uncached(struct keepd_operation *op, const struct sl_object *name,
                               bool *from_disk)
 {
@@ -232,7 +237,7 @@ static unsigned read_uncached(struct keepd_operation *op, const struct sl_object
         *from_disk = true;
         return status;
     }
-    close_object_file(op); /* no direct reads here */
+    close_object_file(op); /* Direct I/O cannot be used on this file system. */
     status = sl_keepd_open_object(op, name, 0);
     return status == 200 ? drop_cache_and_read(op, size, from_disk) : status;
 }
@@ -247,7 +252,7 @@ unsigned sl_keepd_prove_storage(struct keepd_operation *op, const struct sl_keep
 
     unsigned status = sl_keepd_open_object(op, &t->object, 0);
     if (status == 200 && recent_only && !was_recently_uploaded(op))
-        return 403; /* KEEP-16 */
+        return 403; /* A write token gets proofs only for recent uploads (KEEP-16). */
     if (status == 200)
         status = read_uncached(op, &t->object, &from_disk);
     if (status != 200)
@@ -259,12 +264,14 @@ unsigned sl_keepd_prove_storage(struct keepd_operation *op, const struct sl_keep
     return rc == SL_OK ? 200 : 500;
 }
 
-/* ---- list ---- */
+/* ---- listing ---- */
 
-struct page { /* the smallest names behind `after`, at most twice a page's */
+/* Collects the lowest names above `after`. It holds up to two pages of names before they are sorted
+ * and truncated. */
+struct page {
     const uint8_t *after;
     size_t count;
-    bool truncated; /* some were left out */
+    bool truncated; /* more names exist than fit on the page */
     uint8_t names[2 * SL_KEEP_PAGE_NAMES][SL_NAME_BYTES];
 };
 
@@ -320,8 +327,8 @@ static sl_rc write_page(const struct listing *listing, struct sl_buf *ret, struc
         memcpy(o.name, p->names[i], SL_NAME_BYTES);
         sl_object_name_text(&o, text);
         sl_rc rc = sl_filestore_file_size(listing->store, text, &bytes, err);
-        if (rc == SL_E_REFUSED ||
-            rc == SL_E_MISSING) /* a link, say: its name is there, it is not */
+        /* A name that is not a regular file, such as a link, is listed with size 0. */
+        if (rc == SL_E_REFUSED || rc == SL_E_MISSING)
             bytes = 0;
         else
             SL_TRY(rc);
@@ -330,7 +337,8 @@ static sl_rc write_page(const struct listing *listing, struct sl_buf *ret, struc
     return sl_keep_listing_end_page(ret, p->count, p->truncated, err);
 }
 
-/* Folders stand in the order of their names, so a page is full once one of them has filled it. */
+/* The subfolders are visited in the order of their names, so later ones can be skipped once the
+ * page is full. */
 static sl_rc build_listing_page(struct listing *listing, struct sl_buf *ret, struct sl_err *err)
 {
     unsigned first = listing->page->after != NULL ? listing->page->after[0] : 0;
@@ -342,7 +350,8 @@ static sl_rc build_listing_page(struct listing *listing, struct sl_buf *ret, str
                        folder);
         sl_rc rc =
             sl_filestore_list(listing->store, listing->folder, add_name_to_page, listing, err);
-        if (rc != SL_E_REFUSED) /* a link where a folder should be holds nothing of ours */
+        /* A link in place of a folder holds none of our objects, and is skipped. */
+        if (rc != SL_E_REFUSED)
             SL_TRY(rc);
     }
     sort_and_truncate(listing->page, SL_KEEP_PAGE_NAMES);

@@ -19,7 +19,7 @@ void sl_keepd_invite_result_clear(struct sl_keepd_invite_result *result)
     result->credentials = NULL;
 }
 
-/* ---- looking ---- */
+/* ---- listing invitations ---- */
 
 struct listing {
     const struct keepd_root *root;
@@ -40,7 +40,8 @@ static sl_rc report_invitation(void *ctx, const struct sl_os_entry *entry, struc
     if (!sl_keepd_is_hex_id(entry->name))
         return SL_OK;
     sl_rc rc = sl_keepd_invitation_load(l->root, entry->name, &invitation, err);
-    if (rc == SL_E_MISSING) /* a kill came between the folder and what belongs into it */
+    /* A process was killed after it created the folder, and before it wrote the invitation. */
+    if (rc == SL_E_MISSING)
         return SL_OK;
     SL_TRY(rc);
     (void)snprintf(info.id, sizeof info.id, "%.32s", entry->name);
@@ -76,7 +77,7 @@ sl_rc sl_keepd_list_invitations(const struct sl_os *os, const char *root,
     return list_invitations(&r, each, ctx, err);
 }
 
-/* ---- one of a name ---- */
+/* ---- finding and revoking an invitation ---- */
 
 struct search {
     const char *name;
@@ -129,7 +130,8 @@ sl_rc sl_keepd_revoke_invitation(const struct sl_os *os, const char *root, const
 
 /* ---- inviting ---- */
 
-/* Draw the tokens: their text for who is invited, their hashes for us. */
+/* Generates the tokens. *ret receives their text for the invited production, and the server keeps
+ * only their hashes. */
 static sl_rc generate_tokens(struct keepd_root *r, const char *id,
                              struct keepd_invitation *invitation, struct sl_secret **ret,
                              struct sl_err *err)
@@ -213,8 +215,9 @@ static sl_rc remove_if_exists(const struct keepd_root *r, const char *id, const 
     return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }
 
-/* A daemon reads an invitation once, so it would go on accepting the old tokens. The revocation is
- * lifted last: after a kill at any point, no revoked token is valid again. */
+/* The daemon must be stopped: it reads an invitation once, so it would go on accepting the old
+ * tokens. The revocation is lifted last, so that a crash at any point cannot make a revoked token
+ * valid again. */
 sl_rc sl_keepd_renew_tokens(const struct sl_os *os, const char *root, const char *name,
                             struct sl_secret **ret, struct sl_err *err)
 {
@@ -242,7 +245,8 @@ sl_rc sl_keepd_renew_tokens(const struct sl_os *os, const char *root, const char
     SL_TRY(sl_filestore_replace(r.store, path, &bytes, 1, err));
     SL_TRY(remove_if_exists(&r, s.id, "revoked", err));
     uint8_t *at = sl_secret_fill(credentials);
-    for (size_t n = 0; n < CREDENTIALS_BYTES; n++) /* a credentials file has one on each line */
+    /* A credentials file has one token on each line. */
+    for (size_t n = 0; n < CREDENTIALS_BYTES; n++)
         at[n] = at[n] == ' ' ? '\n' : at[n];
     *ret = SL_TAKE(credentials);
     return SL_OK;

@@ -31,7 +31,8 @@ static sl_rc load_page_url(const struct keepd_root *r, struct sl_secret **ret, s
     return SL_OK;
 }
 
-/* Only the owner uses the secret, and asks for it when they do: a damaged one is drawn anew. */
+/* A damaged secret is simply replaced by a new one. Only the server's owner uses it, and looks the
+ * URL up each time. */
 sl_rc sl_keepd_load_page_secret(const struct keepd_root *r, struct sl_secret **ret,
                                 struct sl_err *err)
 {
@@ -52,7 +53,7 @@ sl_rc sl_keepd_load_page_secret(const struct keepd_root *r, struct sl_secret **r
     return SL_OK;
 }
 
-/* Who listens on every address is found on this machine's own. */
+/* If the daemon listens on all addresses, the URL uses 127.0.0.1. */
 static void format_page_url(const char *address, const struct sl_secret *secret,
                             char ret[SL_KEEPD_PAGE_URL_TEXT])
 {

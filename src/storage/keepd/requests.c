@@ -15,13 +15,17 @@
 
 enum command { CMD_SPACE, CMD_OPEN, CMD_LIST, CMD_PUT, CMD_GET, CMD_PROVE, CMD_ENTRY, CMD_COUNT };
 
-/* KEEP-5: who may do what. */
+/* The commands that each kind of token may use (KEEP-5). */
 static const bool ALLOWED[CMD_COUNT][KEEPD_ROLES] = {
-    /*               write  read   audit  entry */
-    [CMD_SPACE] = { true, true, true, false },   [CMD_OPEN] = { true, false, false, false },
-    [CMD_LIST] = { false, true, true, false },   [CMD_PUT] = { true, false, false, true },
-    [CMD_GET] = { false, true, false, false },   [CMD_PROVE] = { true, true, true, false },
-    [CMD_ENTRY] = { true, false, false, false }, /* and the one that reads in the body */
+    /* The columns are the write, read, audit and entry tokens. */
+    [CMD_SPACE] = { true, true, true, false },
+    [CMD_OPEN] = { true, false, false, false },
+    [CMD_LIST] = { false, true, true, false },
+    [CMD_PUT] = { true, false, false, true },
+    [CMD_GET] = { false, true, false, false },
+    [CMD_PROVE] = { true, true, true, false },
+    /* CMD_ENTRY also needs the read token, as the request's body. */
+    [CMD_ENTRY] = { true, false, false, false },
 };
 
 struct request_state {
@@ -30,7 +34,7 @@ struct request_state {
     enum command command;
     enum keepd_role role;
     uint8_t nonce[SL_KEEP_NONCE_BYTES];
-    /* shown for CMD_ENTRY */
+    /* The tokens that the client presented for CMD_ENTRY. */
     uint8_t write_token[SL_KEEP_TOKEN_BYTES], read_token[SL_KEEP_TOKEN_BYTES];
 };
 
@@ -68,7 +72,7 @@ static void reply_with_status(struct sl_httpd_reply *reply, unsigned status)
     (void)sl_buf_put(&reply->body, sl_view_of(text), NULL);
 }
 
-/* Which verb it is; 0, or the status that says why none. */
+/* Derives the command from the method and the target. Returns 0, or an HTTP error status. */
 static unsigned identify_command(const struct sl_httpd_request *http,
                                  const struct sl_keep_target *t, enum command *ret)
 {
@@ -76,7 +80,7 @@ static unsigned identify_command(const struct sl_httpd_request *http,
     bool post = strcmp(http->method, "POST") == 0;
 
     if (!get && !put && !post)
-        return 405; /* KEEP-4 */
+        return 405; /* No other method exists, so nothing can be deleted (KEEP-4). */
     if (t->kind == SL_KEEP_FOLDER && !post)
         *ret = get ? CMD_SPACE : CMD_OPEN;
     else if (t->kind == SL_KEEP_LIST && get)
@@ -90,8 +94,8 @@ static unsigned identify_command(const struct sl_httpd_request *http,
     return 0;
 }
 
-/* Through an onion service or a relay the whole world comes from this very machine: only the secret
- * in the address tells the owner from it. */
+/* Through an onion service or a relay, every client appears to be local. So the secret in the URL
+ * is needed too, to recognise the owner. */
 static unsigned serve_status_page(struct sl_keepd *k, const struct sl_httpd_request *http,
                                   const struct sl_keep_target *t, struct sl_httpd_reply *reply)
 {
@@ -163,20 +167,20 @@ static unsigned start_download(struct request_state *req, const struct sl_httpd_
     return 0;
 }
 
-/* A body is expected: where does it go? */
+/* Checks the announced length of the request's body, and chooses the buffer that receives it. */
 static unsigned prepare_for_body(struct request_state *req, const struct sl_httpd_request *http,
                                  struct sl_httpd_reply *reply)
 {
     bool put = req->command == CMD_PUT, entry = req->command == CMD_ENTRY;
     size_t size = put ? sl_object_bytes(req->target.object.kind) : sizeof req->nonce;
 
-    /* KEEP-19 */
+    /* A POST without a body only asks whether the object exists (KEEP-19). */
     if (!put && !entry && (!http->has_body || (http->has_length && http->length == 0)))
         return sl_keepd_open_object(&req->op, &req->target.object, 0);
     if (!http->has_length)
         return 411;
     if (http->length != size)
-        return 413; /* KEEP-6 */
+        return 413; /* A body must have exactly the expected length (KEEP-6). */
     reply->status = 0;
     if (entry) {
         (void)sl_keep_token_read(http->token, req->write_token);
@@ -197,16 +201,19 @@ static unsigned bind_folder(struct request_state *req)
     return sl_keepd_http_status(req->op.keepd, rc);
 }
 
-/* Everything that is known from the head alone. 0 where *reply is filled, else a status. */
+/* Handles a request as far as its headers allow. Returns 0 if *reply is filled in, and otherwise
+ * the HTTP status to send. */
 static unsigned authorise_and_dispatch(struct sl_keepd *k, struct request_state *req,
                                        const struct sl_httpd_request *http,
                                        struct sl_httpd_reply *reply)
 {
     bool valid_target = sl_keep_target_read(http->target, &req->target, NULL) == SL_OK;
 
-    if (valid_target && req->target.kind == SL_KEEP_OWNER_PAGE) /* KEEP-17 */
+    /* The status page needs its secret URL instead of a token (KEEP-17). */
+    if (valid_target && req->target.kind == SL_KEEP_OWNER_PAGE)
         return serve_status_page(k, http, &req->target, reply);
-    if (!valid_target || http->token.len == 0) /* KEEP-20 */
+    /* A request without a token learns nothing about the server (KEEP-20). */
+    if (!valid_target || http->token.len == 0)
         return 404;
     unsigned status = identify_command(http, &req->target, &req->command);
     if (status != 0)
@@ -215,14 +222,15 @@ static unsigned authorise_and_dispatch(struct sl_keepd *k, struct request_state 
     if (t == NULL)
         return 401;
     req->op.uses_entry_token = req->role == KEEPD_ENTRY;
+    /* The entry token stores only entries (KEEP-23). */
     if (!ALLOWED[req->command][req->role] ||
-        (req->op.uses_entry_token && req->target.object.kind != SL_OBJECT_ENTRY)) /* KEEP-23 */
+        (req->op.uses_entry_token && req->target.object.kind != SL_OBJECT_ENTRY))
         return 403;
     req->op.tenant = t;
     if (req->command == CMD_OPEN)
         return http->has_body && (!http->has_length || http->length != 0) ? 413 : bind_folder(req);
     if (!atomic_load(&t->bound) || !sl_id_equal(&t->folder, &req->target.folder))
-        return 404; /* KEEP-7 */
+        return 404; /* A token gives access only to its own invitation's folder (KEEP-7). */
     switch (req->command) {
     case CMD_SPACE: return serve_free_space(req, reply);
     case CMD_LIST: return serve_listing(req, reply);

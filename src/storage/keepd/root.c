@@ -80,7 +80,8 @@ void sl_keepd_root_clear(struct keepd_root *r)
     *r = (struct keepd_root){ .lock_fd = -1 };
 }
 
-/* Made once, write-once: of two who make one at the same time, one finds the other's. */
+/* The identity file is never overwritten. If two processes create one at the same time, both use
+ * the one that was stored first. */
 static sl_rc create_tls_identity(struct keepd_root *r, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *pem = NULL;
@@ -166,11 +167,11 @@ sl_rc sl_keepd_open_folder(const struct keepd_root *r, const char *id, const str
     if (f.fd < 0)
         return sl_fail_errno(err, _("cannot open folder '%s'"), path);
     SL_TRY(sl_filestore_new(os, f.fd, ret, err));
-    f.fd = -1; /* the shelf's now */
+    f.fd = -1; /* The file store now owns the descriptor. */
     return SL_OK;
 }
 
-/* ---- counting ---- */
+/* ---- counting objects ---- */
 
 struct object_counter {
     const struct sl_filestore *store;

@@ -56,8 +56,8 @@ static sl_rc load_tenant_usage(struct sl_keepd *k, struct keepd_tenant *t, struc
     return SL_OK;
 }
 
-/* Told of every name in the folder of invitations. What cannot be read is no invitation today, and
- * is tried again; the others are served. */
+/* Is called for each name in the folder of invitations. An unreadable invitation is skipped until
+ * the next scan, so that the others are still served. */
 static sl_rc load_new_tenant(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct sl_keepd *k = ctx;
@@ -105,7 +105,7 @@ void sl_keepd_scan_invitations(struct sl_keepd *k, bool check_revoked)
     sl_spinlock_unlock(&k->scan_lock);
 }
 
-/* When the folder of invitations last changed, in nanoseconds; 0 where there is none. */
+/* Returns the modification time of the folder of invitations, or 0 if it does not exist. */
 static int64_t invitations_mtime_ns(const struct sl_keepd *k)
 {
     struct stat st;
@@ -123,7 +123,8 @@ static struct keepd_tenant *find_tenant_by_token_hash(struct sl_keepd *k,
     unsigned count = atomic_load(&k->tenant_count);
     struct keepd_tenant *found = NULL;
 
-    for (unsigned i = 0; i < count; i++) { /* all of them: the time tells nothing */
+    /* Every token is compared, even after a match, so that the timing reveals nothing. */
+    for (unsigned i = 0; i < count; i++) {
         struct keepd_tenant *t = tenant_at(k, i);
         for (size_t role = 0; role < KEEPD_ROLES; role++) {
             if (role == KEEPD_ENTRY && !atomic_load(&t->has_entry_token))
@@ -153,11 +154,12 @@ struct keepd_tenant *sl_keepd_authenticate(struct sl_keepd *k, struct sl_view to
     int64_t mtime = invitations_mtime_ns(k);
     if (t != NULL || atomic_exchange(&k->scanned_mtime, mtime) == mtime)
         return t;
-    sl_keepd_scan_invitations(k, false); /* invited a moment ago */
+    /* The invitation may have been created since the last scan. */
+    sl_keepd_scan_invitations(k, false);
     return find_tenant_by_token_hash(k, hash, ret);
 }
 
-/* ---- binding ---- */
+/* ---- binding an invitation to a folder ---- */
 
 static sl_rc bind_folder_locked(struct sl_keepd *k, struct keepd_tenant *t,
                                 const struct sl_id *folder, struct sl_err *err)
@@ -171,8 +173,8 @@ static sl_rc bind_folder_locked(struct sl_keepd *k, struct keepd_tenant *t,
                    : sl_fail(err, SL_E_REFUSED,
                              _("this keeper's invitation is already in use by another production"));
     sl_id_text(folder, text);
-    /* The folder first: what `folder` names is there. A kill in between leaves one that is empty
-     * and that nothing names. */
+    /* The folder is created before the file that refers to it. A crash in between leaves only an
+     * empty, unused folder. */
     sl_keepd_invitation_path(path, t->id, text);
     SL_TRY(sl_filestore_make_folder(k->root.store, path, err));
     sl_keepd_invitation_path(path, t->id, "folder");
@@ -191,7 +193,7 @@ sl_rc sl_keepd_bind_folder(struct sl_keepd *k, struct keepd_tenant *t, const str
     return rc;
 }
 
-/* ---- handles ---- */
+/* ---- pool of file store handles ---- */
 
 sl_rc sl_keepd_acquire_store(struct sl_keepd *k, struct keepd_tenant *t, struct sl_filestore **ret,
                              struct sl_err *err)
@@ -216,7 +218,7 @@ void sl_keepd_release_store(struct keepd_tenant *t, struct sl_filestore *store)
     sl_filestore_free(store);
 }
 
-/* ---- room ---- */
+/* ---- quotas ---- */
 
 static bool add_within_quota(atomic_uint_least64_t *used, uint64_t bytes, uint64_t quota)
 {
