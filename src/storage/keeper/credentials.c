@@ -26,7 +26,8 @@ int sl_credentials_role_of_name(struct sl_view name, size_t *prefix)
             continue;
         if (name.len == len)
             return i;
-        if (name.at[len] == '.' && i != SL_ACCESS_ENTRY) { /* 0.1 takes no such name */
+        /* Version 0.1 does not accept "entry." as a role prefix. */
+        if (name.at[len] == '.' && i != SL_ACCESS_ENTRY) {
             *prefix = len + 1;
             return i;
         }
@@ -50,7 +51,8 @@ bool sl_credentials_is_valid_name(struct sl_view name)
     return name.len > 0 && name.len <= SL_CREDENTIALS_NAME_MAX;
 }
 
-/* UTF-8 without control characters, and no blank at either end, where nobody could see it. */
+/* A value is UTF-8 without control characters. It has no space at either end, where the user could
+ * not see it. */
 bool sl_credentials_is_valid_value(struct sl_view value)
 {
     if (value.len == 0 || value.at[0] == ' ' || value.at[value.len - 1] == ' ')
@@ -178,9 +180,9 @@ bool sl_credentials_get(const struct sl_secret *credentials, enum sl_access_role
     return sl_credentials_find_value(sl_secret_expose(credentials), (int)role, name, ret);
 }
 
-/* ---- narrowing ---- */
+/* ---- restricting to roles ---- */
 
-/* Has one of these parts (bit i: part i) a word of its own of that name? */
+/* Returns true if a role in the bit set `roles` has its own credential with this name. */
 static bool has_role_override(struct sl_view text, unsigned roles, struct sl_view name)
 {
     while (text.len > 0) {

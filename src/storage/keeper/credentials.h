@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A keeper's credentials: keys, passwords and tokens, as `name=value` lines that are always in
- * guarded memory. They are stored encrypted in homes, kits and invitations, and never appear in a
- * URL, on a command line or in a message.
+ * guarded memory. They are stored encrypted in key folders, kits and invitations, and never appear
+ * in a URL, on a command line or in a message.
  *
  * The user supplies them in a file (or on stdin) of `name=value` lines. The first line may be a
  * keeper's whole invitation: an address (`keep://...`) followed by credentials, separated by

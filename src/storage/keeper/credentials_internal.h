@@ -6,12 +6,12 @@
 
 #include "keeper/credentials.h"
 
-/* Whom a word is for: the parts, and everybody. */
+/* The role of a credential without a role prefix. It follows the values of enum sl_access_role. */
 #define ALL_ROLES 4
 
 struct credential {
-    struct sl_view line; /* "name=value" without its end */
-    size_t name_len;     /* bytes of the name in it */
+    struct sl_view line; /* "name=value" without the line feed */
+    size_t name_len;
 };
 
 /* Returns the role that a name belongs to, or ALL_ROLES. *prefix is the length of its prefix, such
@@ -22,7 +22,7 @@ bool sl_credentials_is_valid_name(struct sl_view name);
 bool sl_credentials_is_valid_value(struct sl_view value);
 /* Compares two struct credential by name, for qsort(). */
 int sl_credentials_compare_names(const void *a, const void *b);
-/* Finds the value of `name` that applies to the role `role`, which may be ALL_ROLES. */
+/* Finds the value of `name` that applies to `role`, which may be ALL_ROLES. */
 bool sl_credentials_find_value(struct sl_view text, int role, const char *name,
                                struct sl_view *ret);
 /* Returns the error for credentials that exceed the limits. */

@@ -17,17 +17,19 @@
 #include "keeper/remote_requests.h"
 #include "text/text.h"
 
-#define FILE_READ_MAX 8192u /* bytes: an RSA key of 8192 bits has 6,500 */
+#define FILE_READ_MAX 8192u /* The file of an 8192-bit RSA key has about 6,500 bytes. */
 
 struct parser {
-    const struct sl_os *os; /* NULL: the values are literal */
+    const struct sl_os *os; /* NULL: quotes and '@FILE' in values are not interpreted */
     struct credential items[SL_CREDENTIALS_COUNT_MAX];
-    size_t count, used; /* bytes of `at` */
-    uint8_t *buffer;    /* SL_CREDENTIALS_BYTES_MAX bytes of a secret */
+    size_t count, used; /* number of items; bytes used in `buffer` */
+    uint8_t *buffer;    /* SL_CREDENTIALS_BYTES_MAX bytes of guarded memory */
     unsigned line;
-    /* Keys that have no room as they are: their passphrase may stand in a later line. */
+    /* Private keys that must be shortened to fit. They are processed last, because their passphrase
+     * may be in a later line. */
     struct deferred_key {
-        struct sl_secret *key; /* of the word of the same number, which has a name only */
+        /* The value for the item with the same index, which has only its name so far. */
+        struct sl_secret *key;
         unsigned line;
     } deferred[SL_CREDENTIALS_COUNT_MAX];
 };
@@ -47,7 +49,7 @@ static bool append_bytes(struct parser *parser, struct sl_view in)
     return true;
 }
 
-/* The path is not shown: a password may begin with '@'. */
+/* The message omits the path, which may really be a password that begins with '@'. */
 static sl_rc fail_unreadable_file(const struct parser *parser, struct sl_err *err)
 {
     return sl_fail_errno(err,
@@ -77,7 +79,8 @@ static sl_rc append_base64(struct parser *parser, struct sl_view in, struct sl_e
                : sl_credentials_fail_too_many(err);
 }
 
-/* Others that are too long are no keys, and have no short form. */
+/* Returns true for a private key that does not fit. Other files have no shorter form, however long
+ * they are. */
 static bool is_oversized_key(const struct parser *parser, struct sl_view in)
 {
     static const char marker[] = "PRIVATE KEY-----";
@@ -97,10 +100,10 @@ static sl_rc open_value_file(const struct parser *parser, struct sl_view path, i
         return fail_unsuitable_file(parser, err);
     memcpy(text, path.at, path.len);
     text[path.len] = '\0';
-    /* A pipe could keep us waiting for ever. */
+    /* Without O_NONBLOCK, opening a named pipe could block for ever. */
     SL_AUTO_FD file = { parser->os, parser->os->open(parser->os->self, SL_OS_CWD, text,
                                                      O_RDONLY | O_NOCTTY | O_NONBLOCK, 0, 0) };
-    sl_wipe(text, sizeof text); /* which leaves errno alone */
+    sl_wipe(text, sizeof text); /* sl_wipe() does not change errno. */
     if (file.fd < 0 || parser->os->fstat(parser->os->self, file.fd, &st) != 0)
         return fail_unreadable_file(parser, err);
     if (!S_ISREG(st.st_mode) || st.st_size <= 0 || st.st_size > (off_t)FILE_READ_MAX)
@@ -117,7 +120,8 @@ static sl_rc append_file_content(struct parser *parser, struct sl_view in, struc
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(in.len), &text_buffer, err));
     struct sl_buf normalised =
         sl_buf_fixed(sl_secret_fill(text_buffer), SL_TEXT_OUTPUT_MAX(in.len));
-    /* A key or certificate in letters, whatever saved it; else bytes that are no text. */
+    /* A key or certificate in text form is normalised, whichever editor saved it. Binary content is
+     * used unchanged. */
     if (sl_text_normalise_file(in, &normalised, NULL) == SL_OK && normalised.len > 0 &&
         normalised.len <= FILE_READ_MAX && sl_utf8_is_valid(sl_buf_view(&normalised)))
         in = sl_buf_view(&normalised);
@@ -145,7 +149,8 @@ static sl_rc append_file(struct parser *parser, struct sl_view path, struct sl_e
     return append_file_content(parser, in, err);
 }
 
-/* In literal credentials, a private key is the base64 of its file. */
+/* If values are literal and cannot name a file, a private key is given as the base64 of its
+ * file. */
 static sl_rc append_literal_key(struct parser *parser, struct sl_view base64, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *key = NULL;
@@ -165,7 +170,7 @@ static struct sl_view trim_spaces(struct sl_view in)
     return in;
 }
 
-/* People and spreadsheets put a value in quotes; what lies between one pair is the value. */
+/* Removes one pair of surrounding quotes, which people and spreadsheets often add to a value. */
 static struct sl_view strip_quotes(struct sl_view in)
 {
     static const char *const pairs[][2] = {
@@ -181,7 +186,7 @@ static struct sl_view strip_quotes(struct sl_view in)
     return in;
 }
 
-/* "name=value" as people type it: *name and *value without what stands around them. */
+/* Splits a typed line "name=value", and trims the spaces around both parts. */
 static bool split_name_value(struct sl_view line, struct sl_view *name, struct sl_view *value)
 {
     const uint8_t *equals = line.len > 0 ? memchr(line.at, '=', line.len) : NULL;
@@ -240,13 +245,14 @@ static sl_rc parse_credential(struct parser *parser, struct sl_view line, struct
     }
     parser->items[parser->count++] =
         (struct credential){ { parser->buffer + from, parser->used - from }, item.name_len };
-    /* The line's end counts too. */
+    /* The line feed also counts against the size limit. */
     return append_bytes(parser, (struct sl_view){ (const uint8_t *)"\n", 1 })
                ? SL_OK
                : sl_credentials_fail_too_many(err);
 }
 
-/* "scheme://..." at the beginning of a line, up to the first blank. */
+/* Returns the length of a URL at the start of the line, up to the first space, or 0 if there is
+ * none. */
 static size_t leading_url_length(struct sl_view line)
 {
     size_t i = 0;
@@ -280,7 +286,7 @@ static sl_rc check_and_copy_url(const struct parser *parser, struct sl_view in, 
     return SL_OK;
 }
 
-/* The line of an invitation: an address, then words. */
+/* A keeper server's invitation is one line: a URL and then credentials, separated by spaces. */
 static sl_rc parse_invitation_line(struct parser *parser, struct sl_view line, size_t url_len,
                                    char *url, size_t capacity, struct sl_err *err)
 {
@@ -302,7 +308,7 @@ static sl_rc parse_lines(struct parser *parser, struct sl_view text, char *url, 
 
     while (text.len > 0) {
         struct sl_view line = trim_spaces(sl_view_until(&text, '\n'));
-        while (line.len > 0 && line.at[0] == '>') /* quoted by a mail program */
+        while (line.len > 0 && line.at[0] == '>') /* Mail programs put '>' before quoted lines. */
             line = trim_spaces((struct sl_view){ line.at + 1, line.len - 1 });
         parser->line++;
         if (line.len == 0)
@@ -331,7 +337,7 @@ static sl_rc fail_key_too_large(unsigned line, struct sl_err *err)
         line);
 }
 
-/* Long keys, when all other words are there. */
+/* Shortens and appends the oversized private keys, after all other credentials are parsed. */
 static sl_rc append_deferred_keys(struct parser *parser, struct sl_err *err)
 {
     for (size_t i = 0; i < parser->count; i++) {
@@ -345,9 +351,10 @@ static sl_rc append_deferred_keys(struct parser *parser, struct sl_err *err)
                                         &passphrase);
         sl_rc rc = sl_remote_shorten_ssh_key(sl_secret_expose(parser->deferred[i].key), passphrase,
                                              &key, err);
+        /* The key is small already, so the other credentials take too much space. */
         if (rc == SL_E_USAGE &&
             sl_secret_expose(parser->deferred[i].key).len <= SL_CREDENTIALS_FILE_MAX)
-            return sl_credentials_fail_too_many(err); /* a short key, among too many words */
+            return sl_credentials_fail_too_many(err);
         if (rc != SL_OK)
             return sl_note(err, rc,
                            _("storing the private key named in line %u of the credentials"),

@@ -59,7 +59,7 @@ static const char *join_display_path(const char *display_name, const char *folde
     return ret;
 }
 
-/* Open our folder beneath the keeper's root. */
+/* Opens the production's folder beneath the keeper's root, without following links. */
 static sl_rc open_folder(const struct sl_os *os, int root, const char *folder,
                          const char *display_name, int *ret, struct sl_err *err)
 {
@@ -91,7 +91,7 @@ static void dir_free(struct sl_keeper *k)
     free(k);
 }
 
-/* Where the person said, and nowhere else. */
+/* Opens the folder at the path that the user gave, without searching other disks. */
 static sl_rc open_at_configured_path(const struct sl_keeper_config *config,
                                      const char *display_name, int *ret, struct sl_err *err)
 {
@@ -107,7 +107,7 @@ static sl_rc open_at_configured_path(const struct sl_keeper_config *config,
 
 struct copy_search {
     struct dir_keeper *keeper;
-    int *folder; /* the first; -1: none */
+    int *folder; /* descriptor of the first copy found; -1: none */
 };
 
 static sl_rc on_copy_found(void *ctx, struct dir_found_copy *copy, struct sl_err *err)
@@ -125,7 +125,9 @@ static sl_rc on_copy_found(void *ctx, struct dir_found_copy *copy, struct sl_err
     }
     if (k->duplicate_path[0] == '\0')
         memcpy(k->duplicate_path, copy->display_name, sizeof k->duplicate_path);
-    if (search->keeper->found_in.inode == 0) /* see add_disks_of_copies() */
+    /* The location of a second copy also decides which keepers can be lost together. See
+     * add_disks_of_copies(). */
+    if (search->keeper->found_in.inode == 0)
         search->keeper->found_in = copy->found_in;
     sl_keeper_dir_add_copy(search->keeper, &copy->folder, search->keeper->copies[0].name, false);
     return SL_OK;
@@ -155,13 +157,14 @@ static sl_rc dir_open(struct sl_keeper *keeper, const struct sl_keeper_config *c
     k->has_lower_cache = space.has_lower_cache || config->os->cannot_bypass_cache;
     k->zfs = space.zfs;
     SL_TRY(sl_filestore_new(config->os, folder.fd, &k->store, err));
-    folder.fd = -1; /* the shelf's */
+    folder.fd = -1; /* The file store now owns the descriptor. */
     k->copies[0].store = k->store;
     sl_filestore_set_display_path(k->store, join_display_path(keeper->display_name, name, path));
     return SL_OK;
 }
 
-/* Make the folders that hold these names of one kind, durably; `names` NULL: all there may be. */
+/* Durably creates the subfolders for those `names` that are of this kind. If `names` is NULL, it
+ * creates all 256. */
 static sl_rc make_prefix_folders(struct dir_keeper *k, enum sl_object_kind kind,
                                  const struct sl_object *names, size_t count, struct sl_err *err)
 {
@@ -181,8 +184,8 @@ static sl_rc make_prefix_folders(struct dir_keeper *k, enum sl_object_kind kind,
     return used > 0 ? sl_filestore_make_folders(k->store, folder, prefixes, used, err) : SL_OK;
 }
 
-/* Whoever puts that many shards puts more, and they fall into every folder there may be. Failing
- * here is the put's failure: a disk tells once of a sync that failed, and never again. */
+/* Creates all subfolders at once after PRECREATE_AFTER_SHARDS shards, because a large offload will
+ * need them all. An error must fail the upload: the system reports a failed sync only once. */
 static sl_rc precreate_folders_if_due(struct dir_keeper *k, const struct sl_object *name,
                                       struct sl_err *err)
 {
@@ -207,13 +210,14 @@ static sl_rc dir_put(struct sl_keeper *k, const struct sl_object *name,
     sl_rc rc = precreate_folders_if_due(as_dir_keeper(k), name, err);
     if (rc == SL_OK)
         rc = sl_filestore_put(as_dir_keeper(k)->store, text, pieces, count, err);
-    if (rc == SL_E_MISSING) /* our own open folder has gone: pulled out, or wiped under us */
+    /* The open folder is gone: its disk was unplugged, or somebody deleted it. */
+    if (rc == SL_E_MISSING)
         rc = sl_fail(err, SL_E_RETRY,
                      _("the keeper's folder has disappeared: is the disk still plugged in?"));
     return rc;
 }
 
-/* Open an object and insist on its length. *direct says whether reads pass the page cache by. */
+/* On entry, *direct requests O_DIRECT. On return, it says whether reads bypass the page cache. */
 static sl_rc open_and_check_length(struct dir_keeper *k, const struct dir_file *file,
                                    enum sl_object_kind kind, bool *direct, int *ret,
                                    struct sl_err *err)
@@ -221,7 +225,8 @@ static sl_rc open_and_check_length(struct dir_keeper *k, const struct dir_file *
     SL_AUTO_FD f = { k->os, -1 };
     uint64_t bytes = 0;
 
-    /* tmpfs and some FUSE refuse O_DIRECT; any other trouble comes again */
+    /* tmpfs and some FUSE file systems refuse O_DIRECT. Any other error occurs again in the second
+     * attempt, which reports it. */
     const bool opened = *direct && sl_filestore_open_file(file->store, file->path, O_DIRECT, &bytes,
                                                           &f.fd, NULL) == SL_OK;
     if (!opened)
@@ -236,7 +241,8 @@ static sl_rc open_and_check_length(struct dir_keeper *k, const struct dir_file *
     return SL_OK;
 }
 
-/* Opens the object's proper file, or else another (other_copies.h). Errors are about the former. */
+/* Opens the object at its standard path, or else a misplaced copy of it (other_copies.h). An error
+ * always describes the standard path. */
 static sl_rc open_object(struct dir_keeper *k, const struct sl_object *name, bool *direct, int *ret,
                          struct sl_err *err)
 {
@@ -277,7 +283,8 @@ static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t
     return SL_OK;
 }
 
-/* If *direct is false afterwards, nothing was read, and the caller must use dir_get(). */
+/* Reads a whole object with O_DIRECT. If *direct is false afterwards, nothing was read, and the
+ * caller must use dir_get(). */
 static sl_rc dir_get_direct(struct sl_keeper *keeper, const struct sl_object *name, uint8_t *to,
                             bool *direct, struct sl_err *err)
 {
@@ -292,13 +299,14 @@ static sl_rc dir_get_direct(struct sl_keeper *keeper, const struct sl_object *na
         return SL_OK;
     const ssize_t got = sl_os_pread_all(f.os, f.fd, to, bytes, 0);
     *direct = got == (ssize_t)bytes;
-    if (got >= 0 || errno == EINVAL) /* EINVAL: the file system refuses O_DIRECT after all */
+    /* EINVAL means that the file system accepted O_DIRECT in open(), but refuses it for reading. */
+    if (got >= 0 || errno == EINVAL)
         return SL_OK;
     return sl_fail_errno(err, _("a stored file cannot be read from the keeper's disk"));
 }
 
-/* Read the whole object back and compare. *direct_refused (NULL: cannot be) says that the file
- * system took O_DIRECT at open and refuses it now. */
+/* Reads the whole object and compares it with `pieces`. *direct_refused is set if the file system
+ * accepted O_DIRECT in open() but refuses it now. Pass NULL for a file without O_DIRECT. */
 static sl_rc read_and_compare(struct dir_keeper *k, int fd, const struct sl_object *name,
                               const struct sl_view *pieces, size_t count,
                               struct sl_aligned_memory scratch, bool *direct_refused,
@@ -319,8 +327,9 @@ static sl_rc read_and_compare(struct dir_keeper *k, int fd, const struct sl_obje
                                _("the keeper's file %s differs from the data that was sent"), text);
 }
 
-/* Without direct reads: drop the cached pages, show that they are gone, then read. Clean pages
- * only can be dropped, hence the fsync (the object may be another run's). */
+/* Verifies without O_DIRECT: drops the cached pages, confirms that they are gone, and reads. Only
+ * clean pages can be dropped, and another run may have written the object, so fsync() comes
+ * first. */
 static sl_rc drop_cache_and_verify(struct dir_keeper *k, const struct sl_object *name,
                                    const struct sl_view *pieces, size_t count,
                                    struct sl_aligned_memory scratch, enum sl_proof *ret,
@@ -333,7 +342,7 @@ static sl_rc drop_cache_and_verify(struct dir_keeper *k, const struct sl_object 
     SL_TRY(open_object(k, name, &direct, &f.fd, err));
     if (k->os->fsync(k->os->self, f.fd) != 0)
         return sl_fail_errno(err, _("cannot flush a stored file to the keeper's disk"));
-    /* ZFS itself forgets nothing */
+    /* ZFS cannot drop its cache. */
     bool cache_dropped = !k->in_memory && (sl_os_drop_file_cache(k->os, f.fd, bytes) ||
                                            (k->zfs && k->keeper.declared_uncached));
     SL_TRY(read_and_compare(k, f.fd, name, pieces, count, scratch, NULL, err));
@@ -376,7 +385,8 @@ int sl_keeper_folder_fd(struct sl_keeper *k)
     return k->kind == &sl_keeper_dir ? sl_filestore_dir_fd(as_dir_keeper(k)->store) : -1;
 }
 
-/* Every folder on the way up, over mounts too: a disk may be mounted within the card's folder. */
+/* Records the folder and all its ancestors. It crosses mount points, because a disk may be mounted
+ * inside the card's folder. */
 static void collect_ancestors(const struct sl_os *os, int from, struct sl_keeper_location *ret)
 {
     SL_AUTO_FD dir = { os, os->open(os->self, from, ".", O_PATH | O_DIRECTORY, 0, 0) };
@@ -386,9 +396,10 @@ static void collect_ancestors(const struct sl_os *os, int from, struct sl_keeper
     while (dir.fd >= 0 && os->fstat(os->self, dir.fd, &st) == 0) {
         struct sl_folder_id id = { st.st_dev, st.st_ino };
         unsigned n = ret->ancestor_count;
+        /* The root is its own parent, so the list is complete. */
         if (n > 0 && ret->ancestors[n - 1].device == id.device &&
             ret->ancestors[n - 1].inode == id.inode)
-            ret->ancestors_incomplete = false; /* above "/" is "/" */
+            ret->ancestors_incomplete = false;
         if (!ret->ancestors_incomplete || n == SL_KEEPER_ANCESTORS_MAX)
             return;
         ret->ancestors[ret->ancestor_count++] = id;
@@ -398,8 +409,8 @@ static void collect_ancestors(const struct sl_os *os, int from, struct sl_keeper
     }
 }
 
-/* The keeper's list includes files that only another copy has. So it is lost together with any
- * keeper that shares a disk with one of its copies. */
+/* The keeper's listing includes files that are only in another copy of its folder. So the keeper
+ * can be lost together with any keeper that shares a disk with one of its copies. */
 static void add_disks_of_copies(const struct dir_keeper *k, char disks[SL_OS_DISK_TEXT])
 {
     for (unsigned i = 1; i < k->copy_count && disks[0] != '\0'; i++) {
@@ -430,8 +441,8 @@ void sl_keeper_dir_get_location(struct sl_keeper *k, struct sl_keeper_location *
     ret->zfs = as_dir_keeper(k)->zfs && !k->declared_uncached;
 }
 
-/* Whoever sits at this machine can do everything with the disk: tried, because it may be mounted
- * read-only, or its folder belong to somebody else. */
+/* A local user can normally do everything with the disk. Writing is still tested, because the disk
+ * may be mounted read-only, or the folder may belong to another user. */
 static sl_rc dir_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions *ret,
                                   struct sl_err *err)
 {
@@ -458,11 +469,11 @@ sl_rc sl_keeper_dir_test_round_trip(struct sl_keeper *k, struct sl_err *err)
 
     assert(k->kind == &sl_keeper_dir);
     sl_keeper_random_temp_name(path);
-    const struct sl_view bytes = sl_view_of(path); /* its own random name */
+    const struct sl_view bytes = sl_view_of(path); /* The test file contains its own random name. */
     SL_TRY(sl_filestore_put(as_dir_keeper(k)->store, path, &bytes, 1, err));
     const sl_rc rc = sl_filestore_read_into(as_dir_keeper(k)->store, path, (uint8_t *)read_buffer,
                                             bytes.len, err);
-    /* t/ is emptied now and then */
+    /* A failure is harmless, because old temporary files are removed later. */
     (void)sl_filestore_remove_without_sync(as_dir_keeper(k)->store, path, NULL);
     if (rc == SL_OK && memcmp(read_buffer, path, bytes.len) != 0)
         return sl_fail(err, SL_E_BROKEN, _("cannot read back the data that was just written"));
@@ -495,7 +506,7 @@ static sl_rc dir_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, u
     sl_rc rc = drop_cache_and_read(k, path, read_buffer, err);
     ret->write_ns = written_ns - start_ns;
     ret->read_ns = k->os->monotonic_ns(k->os->self) - written_ns;
-    /* t/ is emptied now and then */
+    /* If the test file remains, a later cleanup of temporary files removes it. */
     ret->probe_remains = sl_filestore_remove_without_sync(k->store, path, NULL) != SL_OK;
     return rc;
 }

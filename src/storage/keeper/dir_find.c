@@ -17,14 +17,16 @@
 #include "keeper/internal.h"
 #include "keeper/other_copies.h"
 
-#define SEEN_MAX 16u /* more copies are not told apart, and there are too many anyway */
+/* Further copies of a keeper's folder are ignored. Even two are too many for writing. */
+#define SEEN_MAX 16u
 
 struct search {
     const struct sl_keeper_config *config;
     char name[SL_ID_TEXT];
     dir_copy_fn *each;
     void *ctx;
-    struct sl_folder_id seen[SEEN_MAX]; /* one disk may be mounted twice */
+    /* Each folder is reported once, even if its disk is mounted twice. */
+    struct sl_folder_id seen[SEEN_MAX];
     unsigned seen_count;
 };
 
@@ -76,8 +78,9 @@ static sl_rc search_configured_path(struct search *s, const char *path, bool is_
                                         is_own_path ? none : folder_id_of_fd(os, root.fd), err);
 }
 
-/* Nobody knows which part of the path was the disk's own: "/media/ana/RED/film" is looked for as
- * "media/ana/RED/film", "ana/RED/film", "RED/film", "film", and on top. */
+/* It is unknown which part of the configured path was the mount point. So "/media/ana/RED/film" is
+ * searched for at the top of the disk, and in "media/ana/RED/film", "ana/RED/film", "RED/film" and
+ * "film". */
 static sl_rc search_disk(void *ctx, const char *folder, struct sl_err *err)
 {
     struct search *s = ctx;
@@ -113,7 +116,8 @@ sl_rc sl_keeper_dir_find_copies(const struct sl_keeper_config *config, dir_copy_
     sl_id_text(config->folder, s.name);
     SL_TRY(sl_mounts_read(config->os, &mounts, err));
     SL_TRY(search_configured_path(&s, config->url, true, err));
-    /* one dead server must not hold up the other keepers */
+    /* Other keepers' paths on network or FUSE file systems are skipped, so that one dead server
+     * cannot block every keeper. */
     for (size_t i = 0; i < config->keeper_count; i++)
         if (config->keepers[i].url[0] == '/' &&
             !sl_mounts_is_remote_or_fuse(&mounts, config->keepers[i].url))
@@ -149,7 +153,7 @@ static sl_rc rename_unless_chosen(void *ctx, struct dir_found_copy *copy, struct
     int len = snprintf(new_name, sizeof new_name, "%s.copy", c->name);
     for (unsigned n = 2; n < 1000 && os->fstatat(os->self, copy->root, new_name, &st) == 0; n++)
         (void)snprintf(new_name + len, sizeof new_name - (size_t)len, "%u", n);
-    (void)os->close(os->self, copy->folder); /* Windows may not rename an open folder */
+    (void)os->close(os->self, copy->folder); /* Windows may refuse to rename an open folder. */
     copy->folder = -1;
     if (os->renameat(os->self, copy->root, c->name, copy->root, new_name, true) != 0 ||
         os->fsync(os->self, copy->root) != 0)
@@ -189,6 +193,7 @@ sl_rc sl_keeper_count_other_copies(const struct sl_keeper_config *config, const 
 sl_rc sl_keeper_choose_copy(const struct sl_keeper_config *config, const char *root, unsigned *ret,
                             struct sl_err *err)
 {
-    SL_TRY(sl_keeper_count_other_copies(config, root, ret, err)); /* before anything changes */
+    /* Check that the chosen copy exists before anything is renamed. */
+    SL_TRY(sl_keeper_count_other_copies(config, root, ret, err));
     return count_or_rename_others(config, root, true, ret, err);
 }

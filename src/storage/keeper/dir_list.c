@@ -16,13 +16,13 @@ struct listing {
     struct dir_keeper *keeper;
     unsigned copy; /* index in keeper->copies */
     enum sl_object_kind kind;
-    uint8_t prefix; /* which folder it is, ... */
-    char folder[8]; /* ... "f/ab" */
-    int dir;        /* that one, open */
+    uint8_t prefix; /* number of the current subfolder, 00 to ff */
+    char folder[8]; /* path of the current subfolder, such as "f/ab" */
+    int dir;        /* descriptor of the current subfolder */
     sl_keeper_object_fn each;
     void *ctx;
     uint64_t foreign_count;
-    bool stopped; /* by `each` */
+    bool stopped; /* the callback `each` returned an error */
 };
 
 static sl_rc on_object_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
@@ -40,12 +40,14 @@ static sl_rc on_object_file(void *ctx, const struct sl_os_entry *entry, struct s
     }
     if (sl_keeper_dir_any_copy_has(listing->keeper, listing->copy, &name))
         return SL_OK;
-    /* Not opened: there are as many as there are entries and packs. */
+    /* The file is examined without opening it, because a keeper has one file for every entry and
+     * pack. */
     if (os->fstatat(os->self, listing->dir, entry->name, &st) != 0)
         return errno == ENOENT
                    ? SL_OK
                    : sl_fail_errno(err, _("cannot examine '%s/%s'"), listing->folder, entry->name);
-    if (!S_ISREG(st.st_mode)) { /* the right name on a link, a folder, a pipe */
+    /* A link, folder or pipe is not an object, even if its name is valid. */
+    if (!S_ISREG(st.st_mode)) {
         listing->foreign_count++;
         return SL_OK;
     }
@@ -58,8 +60,8 @@ static sl_rc on_object_file(void *ctx, const struct sl_os_entry *entry, struct s
     return rc;
 }
 
-/* After one run as root, or on another's disk, a folder may be closed to who lists: the others
- * still hold what they hold. */
+/* A folder may be unreadable after a run as root, or on another user's disk. That error is only
+ * recorded, so that the other folders are still listed. */
 static sl_rc tolerate_access_denied(struct dir_keeper *k, sl_rc rc, const struct sl_err *cause,
                                     struct sl_err *err)
 {
@@ -75,7 +77,8 @@ static sl_rc tolerate_access_denied(struct dir_keeper *k, sl_rc rc, const struct
     return SL_OK;
 }
 
-/* A link or a file where one of our folders should be is odd, and holds nothing of ours. */
+/* Lists one subfolder. A link or a file in its position holds none of our objects, and is counted
+ * as foreign. */
 static sl_rc on_prefix_folder(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct listing *listing = ctx;
@@ -100,7 +103,8 @@ static sl_rc on_prefix_folder(void *ctx, const struct sl_os_entry *entry, struct
                                   &cause, err);
 }
 
-/* A failing second copy is reported, but must not make the first one unreachable. */
+/* An error in a second copy of the keeper's folder is recorded, but must not make the first copy
+ * unreachable. */
 static sl_rc list_other_copy(struct listing *listing, const char *top, struct sl_err *err)
 {
     struct sl_keeper *k = &listing->keeper->keeper;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds the objects of a folder keeper that are outside their proper place (other_copies.h). A
- * folder is searched only when an object is missed, and once for each handle or listing. Nothing is
- * moved, and no link is followed. A folder that cannot be searched adds no objects.
+ * Finds the objects of a folder keeper that are not at their standard path (other_copies.h). A
+ * folder is searched only when an object is missing, and once for each handle or listing. Nothing
+ * is moved, and no link is followed. A folder that cannot be searched adds no objects.
  */
 #include <fcntl.h>
 #include <linux/openat2.h>
@@ -23,7 +23,7 @@
 struct misplaced_file {
     uint8_t name[SL_NAME_BYTES];
     unsigned copy; /* index in dir_keeper.copies */
-    bool complete; /* it has the length of its kind, and no temporary name */
+    bool complete; /* The file has the right length, and its name does not look temporary. */
     char *path;
 };
 
@@ -55,7 +55,8 @@ static void count_with_example(struct sl_misplaced_count *m, const char *folder,
 
 /* ---- names ---- */
 
-/* "f (1)", "f 2" or "f_conflict-20270131" for "f". */
+/* Recognises the names that sync clients give to duplicates, such as "f (1)", "f 2" or
+ * "f_conflict-20270131" for "f". */
 static bool is_duplicate_of(const char *name, const char *original)
 {
     const size_t len = strlen(original);
@@ -66,7 +67,7 @@ static bool is_duplicate_of(const char *name, const char *original)
 
 static bool contains_object_name(const char *name, uint8_t ret[SL_NAME_BYTES])
 {
-    if (strncmp(name, "._", 2) == 0) /* macOS stores a file's attributes there */
+    if (strncmp(name, "._", 2) == 0) /* macOS stores a file's attributes in "._NAME". */
         return false;
     for (const char *at = name; *at != '\0';) {
         const size_t len = strspn(at, "0123456789abcdef");
@@ -77,7 +78,8 @@ static bool contains_object_name(const char *name, uint8_t ret[SL_NAME_BYTES])
     return false;
 }
 
-/* "NAME.part" or ".NAME.icloud" may have the full length without the data, and may vanish. */
+/* A sync client's temporary file, such as "NAME.part" or ".NAME.icloud", may have the full length
+ * without the data, and may vanish. */
 static bool may_be_temporary(const char *name)
 {
     return strchr(name, '.') != NULL && strpbrk(name, " (") == NULL &&
@@ -86,14 +88,16 @@ static bool may_be_temporary(const char *name)
 
 /* ---- searching ---- */
 
-enum level { IN_KEEPER, IN_KIND, IN_PREFIX, IN_DUPLICATE }; /* ".", "f", "f/ac", "f/ac (1)" */
+/* The kind of folder that is being searched. Examples, in this order: ".", "f", "f/ac", "f/ac
+ * (1)". */
+enum level { IN_KEEPER, IN_KIND, IN_PREFIX, IN_DUPLICATE };
 
 struct search {
     struct dir_keeper *keeper;
     enum sl_object_kind kind;
     unsigned copy, depth;
     enum level level;
-    uint8_t prefix; /* for IN_PREFIX */
+    uint8_t prefix; /* number of the subfolder, if `level` is IN_PREFIX */
     int dir;
     char path[PATH_BYTES];
 };
@@ -195,7 +199,7 @@ static sl_rc add_sibling_if_duplicate(void *ctx, const struct sl_os_entry *entry
     return SL_OK;
 }
 
-/* Duplicates of the keeper's whole folder. */
+/* Searches the parent folder for duplicates of the keeper's whole folder. */
 static void search_siblings(struct dir_keeper *k)
 {
     SL_AUTO_FREE(filestore) *parent = NULL;
@@ -235,9 +239,9 @@ void sl_keeper_dir_scan_prefix(struct dir_keeper *k, enum sl_object_kind kind, u
         search_folder(&s);
 }
 
-/* ---- what was found ---- */
+/* ---- using the search results ---- */
 
-/* Of one object's files, those with the right length come first. */
+/* Sorts by object name. Among the files of one object, complete ones come first. */
 static int compare_misplaced(const void *a, const void *b)
 {
     const struct misplaced_file *x = a, *y = b;
@@ -311,7 +315,8 @@ bool sl_keeper_dir_any_copy_has(const struct dir_keeper *k, unsigned count,
     return false;
 }
 
-/* Whether stray `i` is the best file of an object that is in no proper place. */
+/* Returns true if misplaced file `i` is the best file of an object that no copy of the folder has
+ * at its standard path. Sets *name to that object. */
 static bool is_best_substitute(const struct dir_keeper *k, const struct misplaced_list *list,
                                size_t i, struct sl_object *name)
 {
@@ -351,7 +356,7 @@ bool sl_keeper_try_other_copy(struct sl_keeper *keeper, const struct sl_object *
     return k->rejected > 0;
 }
 
-/* ---- for messages ---- */
+/* ---- counts for messages ---- */
 
 static sl_rc scan_if_prefix_folder(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {

@@ -13,7 +13,8 @@
 #define TEST_PREFIX ".test-"
 #define TEST_FILE   "file"
 
-/* Stores one file exactly as a keeper stores a shard, then empties `name` again. */
+/* Stores one file exactly as a keeper stores a shard, and then empties the test folder `name`
+ * again. */
 static sl_rc store_test_file(const struct sl_os *os, int top, const char *name, struct sl_err *err)
 {
     SL_AUTO_FREE(filestore) *store = NULL;
@@ -24,14 +25,14 @@ static sl_rc store_test_file(const struct sl_os *os, int top, const char *name, 
             err,
             _("the test folder that was just created at the keeper's location cannot be opened"));
     SL_TRY(sl_filestore_new(os, dir.fd, &store, err));
-    dir.fd = -1; /* the shelf owns it now */
+    dir.fd = -1; /* The file store now owns the descriptor. */
     uint8_t *zeros = calloc(1, SL_SHARD_BYTES);
     SL_TRY(sl_check_alloc(zeros, err));
     sl_rc rc =
         sl_filestore_put(store, TEST_FILE, &(struct sl_view){ zeros, SL_SHARD_BYTES }, 1, err);
     free(zeros);
     (void)os->unlinkat(os->self, sl_filestore_dir_fd(store), TEST_FILE, 0);
-    /* its temporary files */
+    /* The file store created t/ for its temporary files. */
     (void)os->unlinkat(os->self, sl_filestore_dir_fd(store), "t", AT_REMOVEDIR);
     return rc;
 }

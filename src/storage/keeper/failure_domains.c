@@ -8,10 +8,10 @@
 #include <string.h>
 #include <strings.h>
 
-#define PREFIX_LEN 4u /* "net:", "key:", "pub:" */
+#define PREFIX_LEN 4u /* length of "net:", "key:" or "pub:" */
 
-/* A key that was shown at a public address may be a hoster's, who shows one for many places: it
- * says that this is the private server with the same key, and of two public ones nothing. */
+/* A hosting provider may use one key for many servers. So a key seen at a public address ("pub:")
+ * matches the same key at a private address ("key:"), but never another public one. */
 static bool names_match(const char *one, const char *other, size_t len)
 {
     bool is_public = strncmp(one, "pub:", PREFIX_LEN) == 0,
@@ -22,10 +22,11 @@ static bool names_match(const char *one, const char *other, size_t len)
     if (is_public || other_is_public)
         return strncmp(is_public ? other : one, "key:", PREFIX_LEN) == 0 &&
                memcmp(one + PREFIX_LEN, other + PREFIX_LEN, len - PREFIX_LEN) == 0;
-    return strncasecmp(one, other, len) == 0; /* hosts have no case */
+    return strncasecmp(one, other, len) == 0; /* Host names are case-insensitive. */
 }
 
-/* With `servers` only their names count, which have a colon, as no disk's has. */
+/* Compares two lists of names separated by '+'. With `servers_only`, only the names of servers
+ * count. These contain a colon, and those of disks never do. */
 static bool have_common_name(const char *one, const char *other, bool servers_only)
 {
     for (size_t len = 0; *one != '\0'; one += len + (one[len] == '+' ? 1 : 0)) {
@@ -93,7 +94,8 @@ enum sl_domain_overlap sl_domain_overlap_with_cards(const struct sl_domain_keepe
     return ret;
 }
 
-/* device= was said of the place that one of them has left. */
+/* Returns true if `one` was found away from its configured path, in a folder or disk that also
+ * holds `other`. Its device= label then describes the old location, and no longer applies. */
 static bool has_moved_next_to(const struct sl_keeper_location *one,
                               const struct sl_keeper_location *other)
 {
@@ -113,7 +115,8 @@ static bool can_be_lost_together(const struct sl_domain_keeper *a, const struct 
     return same_server || have_common_name(a->location->disk, b->location->disk, false);
 }
 
-/* Who is one server with whom, by way of any others. */
+/* Sets bit j of ret[i] if keepers i and j are on the same server. The relation is made
+ * transitive. */
 static void group_by_server(const struct sl_domain_keeper *keepers, size_t count,
                             uint32_t ret[SL_KEEPERS_MAX])
 {
@@ -143,7 +146,8 @@ void sl_domain_find_shared(const struct sl_domain_keeper *keepers, size_t count,
     }
 }
 
-/* Does this machine see on one disk what the person has two words for? */
+/* Returns true if this keeper is detected on the same disk or host as another keeper, although
+ * their device= labels differ. */
 static bool is_label_contradicted(const struct sl_domain_keeper *keepers, size_t count,
                                   size_t index)
 {
@@ -167,15 +171,15 @@ unsigned sl_domain_count_independent(const struct sl_domain_keeper *keepers, siz
     sl_domain_find_shared(keepers, count, lost_with);
     for (size_t i = 0; i < count; i++) {
         bool has_label = get_device_label(&keepers[i], label);
-        /* A keeper on this machine of which nothing says where it lies: a file system of a
-         * program's own, a daemon on loopback; and one that never answered. */
+        /* Without a label, the location is unknown for a user-space file system, for a server on
+         * this machine, and for a server that never responded. */
         if (has_label || keepers[i].location->disk[0] != '\0')
             known |= 1u << i;
         ret->declared += has_label ? 1 : 0;
         ret->contradicted += is_label_contradicted(keepers, count, i) ? 1 : 0;
     }
-    /* Who is lost with the fewest others goes first, so that a volume over two disks does not stand
-     * in the way of what lies on each. */
+    /* Keepers that overlap with the fewest others are counted first. Otherwise a volume that spans
+     * two disks could exclude the independent keepers on each of them. */
     for (unsigned others = 1; others <= count; others++)
         for (size_t i = 0; i < count; i++)
             if ((known >> i & 1) != 0 && (unsigned)__builtin_popcount(lost_with[i]) == others) {
@@ -183,6 +187,6 @@ unsigned sl_domain_count_independent(const struct sl_domain_keeper *keepers, siz
                 counted |= (lost_with[i] & counted) != 0 ? 0 : 1u << i;
             }
     ret->unknown = (unsigned)(count - (size_t)__builtin_popcount(known));
-    /* They may lie on one disk, and on any that was counted. */
+    /* Keepers at unknown locations may all be on one disk, even on one that was already counted. */
     return counted == 0 && ret->unknown > 0 ? 1 : (unsigned)__builtin_popcount(counted);
 }

@@ -51,7 +51,7 @@ enum sl_domain_overlap {
  * inside the card's folder is not part of the card. */
 enum sl_domain_overlap sl_domain_overlap_with_card(const struct sl_domain_keeper *keeper,
                                                    const struct sl_domain_card *card);
-/* Returns the strongest tie to any of several cards that one verdict covers. */
+/* Returns the worst overlap with any of several cards that one verdict covers. */
 enum sl_domain_overlap sl_domain_overlap_with_cards(const struct sl_domain_keeper *keeper,
                                                     const struct sl_domain_card *cards,
                                                     size_t count);

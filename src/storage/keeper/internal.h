@@ -70,7 +70,8 @@ sl_rc sl_keeper_dir_list_misplaced(struct dir_keeper *k, enum sl_object_kind kin
                                    sl_keeper_object_fn each, void *ctx, struct sl_err *err);
 void sl_keeper_dir_forget_misplaced(struct dir_keeper *k, enum sl_object_kind kind);
 
-struct dir_file { /* borrows from the handle; `path` may point to `standard_path` */
+/* borrows from the handle; `path` may point to `standard_path` */
+struct dir_file {
     const struct sl_filestore *store;
     const char *path;
     char standard_path[SL_OBJECT_TEXT];
@@ -112,7 +113,7 @@ bool sl_keeper_is_declared_uncached(const char *labels);
 sl_rc sl_keeper_normalise_url(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *err);
 /* Returns whether a path shows that its server speaks WebDAV. */
 bool sl_keeper_is_webdav_path(const char *path);
-/* Returns the length of a place without its labels. */
+/* Returns the length of a keeper's URL or path without the labels that follow it. */
 size_t sl_keeper_labels_offset(const char *url);
 
 sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_object_fn each,

@@ -17,7 +17,7 @@
 #include "keeper/internal.h"
 #include "net/net.h"
 
-/* Kinds that a URL names by its scheme, and NULL. */
+/* The kinds of keeper that a URL selects by its scheme. The list ends with NULL. */
 static const struct sl_keeper_kind *const KINDS[] = {
     &sl_keeper_keep, &sl_keeper_s3, &sl_keeper_sftp, &sl_keeper_dav, &sl_keeper_davs, NULL,
 };
@@ -41,7 +41,7 @@ sl_rc sl_keeper_kind_of(const char *url, const struct sl_keeper_kind **ret, stru
         *ret = KINDS[i];
         return SL_OK;
     }
-    /* The text is not repeated: it may hold a password. */
+    /* The message does not repeat the URL, which may contain a password. */
     return sl_fail(err, SL_E_USAGE,
                    sl_on_windows
                        ? _("a folder needs its full path here, such as E:\\film")
@@ -100,7 +100,8 @@ sl_rc sl_keeper_annotate_error(const struct sl_keeper *k, sl_rc rc, struct sl_er
     return sl_note(err, rc, _("accessing keeper '%s'"), k->display_name);
 }
 
-/* Two disks hold the same keeper, and nobody knows which is the right one. */
+/* Fails if two connected disks hold the same keeper's folder, because it is unknown which is the
+ * right one. */
 static sl_rc check_not_duplicated(const struct sl_keeper *k, struct sl_err *err)
 {
     if (k->duplicate_path[0] == '\0')
@@ -139,7 +140,8 @@ sl_rc sl_keeper_verify(struct sl_keeper *k, const struct sl_object *name,
     assert((uintptr_t)scratch.at % SL_PAGE_BYTES == 0 && scratch.bytes >= SL_PAGE_BYTES &&
            scratch.bytes % SL_PAGE_BYTES == 0);
     *ret = SL_PROOF_NONE;
-    SL_TRY(check_not_duplicated(k, err)); /* of the other one it would say nothing */
+    /* Verifying one copy of the folder would show nothing about the other. */
+    SL_TRY(check_not_duplicated(k, err));
     sl_rc rc = k->kind->verify(k, name, pieces, count, scratch, &proof, err);
     SL_TRY(sl_keeper_annotate_error(k, rc, err));
     *ret = proof;
@@ -211,7 +213,8 @@ sl_rc sl_keeper_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct
     return SL_OK;
 }
 
-/* All names of a server. */
+/* Joins everything that identifies a server with '+': its host name, IP address, key and pinned
+ * key. */
 static void format_server_names(const struct sl_keeper *k, char ret[SL_OS_DISK_TEXT])
 {
     bool add_address = k->address[0] != '\0' && strcmp(k->address, k->host) != 0;
@@ -249,10 +252,11 @@ void sl_keeper_get_location(struct sl_keeper *k, struct sl_keeper_location *ret)
     }
     if (!k->has_responded && k->kind->ping != NULL)
         k->kind->ping(k);
-    ret->no_response = !k->has_responded; /* it may be any machine, this one too */
+    /* A server that has not responded could be any machine, including this one. */
+    ret->no_response = !k->has_responded;
     ret->is_remote = k->is_remote && k->has_responded;
     ret->declared_uncached = k->declared_uncached;
-    if (ret->is_remote) /* else it is a server on this machine, on some disk here */
+    if (ret->is_remote) /* A server on this machine gets no name, because its disk is unknown. */
         format_server_names(k, ret->disk);
 }
 
@@ -267,7 +271,8 @@ sl_rc sl_keeper_test_permissions(struct sl_keeper *k, struct sl_keeper_permissio
     return SL_OK;
 }
 
-/* Noise that no disk makes smaller, and the same each time: who only adds holds it once. */
+/* Generates data that no disk can compress. The data is the same each time, so that an append-only
+ * keeper stores it only once. */
 static void fill_with_noise(uint64_t *to, size_t count)
 {
     uint64_t x = UINT64_C(0x9e3779b97f4a7c15);

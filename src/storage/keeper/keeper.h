@@ -110,7 +110,7 @@ struct sl_keeper_kind {
     const char *scheme;
     bool account_can_erase; /* the account can delete everything; false only for keep:// */
     bool loads_system_cas;  /* a connection may load all the system's CA certificates */
-    size_t handle_size;     /* size of its handle */
+    size_t handle_size;
     /* Initialises the handle, which is zero except for its kind and location. It is freed on
      * failure. */
     sl_rc (*open)(struct sl_keeper *k, const struct sl_keeper_config *config, struct sl_err *err);
@@ -165,10 +165,10 @@ sl_rc sl_keeper_account_can_erase(const char *url, bool *ret, struct sl_err *err
  * disk is mounted. If two disks hold copies of the folder, the handle reads from one; every write
  * and every verification returns SL_E_RETRY and names both.
  *
- * With `at->create`, a missing folder is created durably. Use it only when adding a keeper, because
- * an unplugged disk leaves an empty mount point behind. The root (the URL's own path) is never
- * created. A kind that has no empty folders (S3) finds out only with its first object whether the
- * location is right. The caller owns *ret.
+ * With `config->create`, a missing folder is created durably. Use it only when adding a keeper,
+ * because an unplugged disk leaves an empty mount point behind. The root (the URL's own path) is
+ * never created. A kind that has no empty folders (S3) finds out only with its first object whether
+ * the location is right. The caller owns *ret.
  *   - SL_E_USAGE: not a keeper's URL.
  *   - SL_E_RETRY: the root does not exist.
  *   - SL_E_MISSING: the root exists, but our folder does not.
@@ -254,8 +254,8 @@ struct sl_keeper_location {
     bool no_response;       /* the server has not responded; ask again once it has */
     bool declared_uncached; /* the user declared (primarycache=) that verification reads the disk */
     bool zfs;               /* its folder is on ZFS, without that declaration */
-    /* For a local folder: itself and its ancestors, nearest first. `ancestors_incomplete` means
-     * that the list is incomplete, because there are too many or a parent is inaccessible. */
+    /* For a local folder: itself and its ancestors, nearest first. The list is incomplete if there
+     * are too many, or if a parent is inaccessible. */
     struct sl_folder_id ancestors[SL_KEEPER_ANCESTORS_MAX];
     unsigned ancestor_count;
     bool ancestors_incomplete;

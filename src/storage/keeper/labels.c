@@ -11,7 +11,8 @@
 #include "keeper/internal.h"
 #include "keeper/kind_support.h"
 
-/* Whose it is and in which country: NAMING of them; on what it lies; then how it is spoken to. */
+/* The first IDENTIFYING_LABELS labels name a keeper's operator and country. The others describe its
+ * device and its connection. */
 #define IDENTIFYING_LABELS 2u
 static const char *const LABELS[] = { "operator", "country",   "device",      "tls",
                                       "pin",      "key-pin",   "region",      "style",
@@ -35,7 +36,7 @@ bool sl_keeper_is_declared_uncached(const char *labels)
     return strcmp(value, "metadata") == 0 || strcmp(value, "none") == 0;
 }
 
-/* A word that says nothing would be taken for one that does. */
+/* Rejects a primarycache= label that would have no effect, because the user would rely on it. */
 static sl_rc check_cache_label(const struct sl_keeper_info *k, struct sl_err *err)
 {
     char value[16];
@@ -56,7 +57,7 @@ static sl_rc check_cache_label(const struct sl_keeper_info *k, struct sl_err *er
     return SL_OK;
 }
 
-/* Where the labels begin: the longest tail that consists of ",label=value" only. */
+/* The labels are the longest suffix that consists only of ",label=value" items. */
 size_t sl_keeper_labels_offset(const char *url)
 {
     size_t end = strlen(url);
@@ -123,8 +124,8 @@ void sl_keeper_get_label(const char *labels, const char *label, char *ret, size_
     }
 }
 
-/* How a server is trusted is said as a whole: a new key with an old leave to do without TLS is
- * nobody's wish. */
+/* The labels that authenticate a server are replaced together. Otherwise a new pinned key could be
+ * combined with an old tls=no. */
 static bool is_authentication_label(const char *label)
 {
     static const char *const trust[] = { "tls", "pin", "key-pin", "host-key" };
@@ -156,7 +157,8 @@ sl_rc sl_keeper_inherit_labels(struct sl_keeper_info *k, const char *old_labels,
     return SL_OK;
 }
 
-/* One character, so that the labels never grow: 1 to 9, then letters. */
+/* Gives each distinct device= label a number: 1 to 9, then letters. A number is one character, so
+ * the labels never become longer. */
 static void number_devices(const struct sl_keeper_info *keepers, size_t count, char *ret)
 {
     static const char symbols[] = "123456789abcdefghijklmnopqrstuvwxyz";

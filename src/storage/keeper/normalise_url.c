@@ -23,7 +23,7 @@ static sl_rc join_scheme_and_rest(char url[SL_KEEPER_URL_MAX + 1], const char *s
     return SL_OK;
 }
 
-/* The folders by which Nextcloud, and most others, show that they speak WebDAV. */
+/* Looks for the path components that Nextcloud and most other servers use for WebDAV. */
 bool sl_keeper_is_webdav_path(const char *path)
 {
     static const char *const folders[] = { "/remote.php", "/dav", "/webdav" };
@@ -37,7 +37,8 @@ bool sl_keeper_is_webdav_path(const char *path)
     return false;
 }
 
-/* Both WebDAV and S3 are spoken there. */
+/* An http:// or https:// URL can mean WebDAV or S3, so it is accepted only if its path indicates
+ * WebDAV. */
 static sl_rc convert_http_url(char url[SL_KEEPER_URL_MAX + 1], const char *scheme, const char *rest,
                               struct sl_err *err)
 {
@@ -45,7 +46,8 @@ static sl_rc convert_http_url(char url[SL_KEEPER_URL_MAX + 1], const char *schem
     struct sl_net_url u;
 
     SL_TRY(join_scheme_and_rest(url, scheme, rest, err));
-    SL_TRY(sl_net_url_parse(url, &u, err)); /* without a password: it can be shown */
+    /* The parser rejects a URL with a password, so the message below can show the URL. */
+    SL_TRY(sl_net_url_parse(url, &u, err));
     if (sl_keeper_is_webdav_path(rest))
         return SL_OK;
     (void)sl_message_escape(sl_view_of(url), printable, sizeof printable);
@@ -56,7 +58,7 @@ static sl_rc convert_http_url(char url[SL_KEEPER_URL_MAX + 1], const char *schem
                    printable, u.host);
 }
 
-/* "film@host:/folder", as scp and sshfs have it. */
+/* Converts "user@host:/folder", the notation of scp and sshfs, to an sftp:// URL. */
 static sl_rc convert_scp_address(char url[SL_KEEPER_URL_MAX + 1], const char *text,
                                  struct sl_err *err)
 {

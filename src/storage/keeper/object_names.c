@@ -43,12 +43,12 @@ void sl_object_names_clear(struct sl_object_names *n)
     *n = (struct sl_object_names){ 0 };
 }
 
-/* ---- out of a list ---- */
+/* ---- listing a keeper ---- */
 
 struct listing {
     sl_object_names_fn *each;
     void *ctx;
-    struct sl_object_names unknown_size; /* listed without a length */
+    struct sl_object_names unknown_size; /* objects that the keeper listed without a length */
 };
 
 static sl_rc on_listed_object(void *ctx, const struct sl_object *name, uint64_t bytes,
@@ -61,7 +61,8 @@ static sl_rc on_listed_object(void *ctx, const struct sl_object *name, uint64_t 
     return l->each(l->ctx, name, bytes == sl_object_bytes(name->kind), err);
 }
 
-/* One by one: a cut object taken for whole could make a card safe that is not. */
+/* Queries each object that was listed without a length. If a truncated object counted as complete,
+ * a card could wrongly be declared safe to format. */
 static sl_rc check_unknown_sizes(struct sl_keeper *k, enum sl_object_kind kind, struct listing *l,
                                  struct sl_err *err)
 {

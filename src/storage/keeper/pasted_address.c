@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads the notations of SSH commands, Nextcloud and the common S3 providers. See pasted_address.h.
+ * Parses server addresses in the notations of SSH commands, Nextcloud and the common S3 providers.
  */
 #include "keeper/pasted_address.h"
 
@@ -47,7 +47,8 @@ static bool append_to_path(struct sl_net_url *u, const char *folder)
     return append_with_separator(u->path, sizeof u->path, "/", folder + strspn(folder, "/"));
 }
 
-/* A label that the user gave is kept. */
+/* A label that the user already gave keeps its value. Returns false if the labels become too
+ * long. */
 static bool add_label_if_absent(struct sl_pasted_address *p, const char *name, const char *value)
 {
     char given[2];
@@ -59,7 +60,8 @@ static bool add_label_if_absent(struct sl_pasted_address *p, const char *name, c
             append_with_separator(p->labels, sizeof p->labels, "=", value));
 }
 
-/* "[account@]host[:port][/path]". Browsers show a path with its spaces and letters unescaped. */
+/* Parses "[account@]host[:port][/path]". The path is decoded separately, because browsers show its
+ * spaces and letters unescaped. */
 static sl_rc parse_host_and_path(const char *text, struct sl_net_url *u, struct sl_err *err)
 {
     char server[SL_PASTED_ADDRESS_MAX];
@@ -83,12 +85,13 @@ static bool parse_port(const char *text, struct sl_net_url *u)
     return true;
 }
 
-/* "[account@]host[:folder]", as scp has it. A number in the folder's place is a port. */
+/* Parses scp's notation "[account@]host[:folder]". A number after the colon is a port. */
 static sl_rc parse_scp_address(char *text, struct sl_net_url *u, struct sl_err *err)
 {
     char *bracket = strchr(text, ']'), *colon = strchr(bracket != NULL ? bracket : text, ':');
 
-    if (colon == NULL || memchr(colon, '@', strcspn(colon, "/")) != NULL) /* refuses a password */
+    /* "account:password@host" also takes this branch, where the URL parser rejects it. */
+    if (colon == NULL || memchr(colon, '@', strcspn(colon, "/")) != NULL)
         return parse_host_and_path(text, u, err);
     *colon = '\0';
     SL_TRY(parse_host_and_path(text, u, err));
@@ -99,7 +102,8 @@ static sl_rc parse_scp_address(char *text, struct sl_net_url *u, struct sl_err *
     return fail_unless_valid(append_to_path(u, folder + (folder[0] == '~')), err);
 }
 
-/* The arguments of ssh or sftp. An unknown option, such as a jump host, is never skipped. */
+/* Parses the arguments of an ssh or sftp command. An unknown option, such as a jump host, is an
+ * error. */
 static sl_rc parse_ssh_arguments(char *text, struct sl_net_url *u, struct sl_err *err)
 {
     const char *port = NULL, *account = NULL;
@@ -121,7 +125,8 @@ static sl_rc parse_ssh_arguments(char *text, struct sl_net_url *u, struct sl_err
         else if (at[1] == 'l')
             account = value;
         else
-            SL_TRY(fail_unless_valid(at[1] == 'i', err)); /* the key is one of the credentials */
+            /* The option -i is ignored, because the key is given with the credentials. */
+            SL_TRY(fail_unless_valid(at[1] == 'i', err));
     }
     if (server == NULL)
         return fail_unless_valid(false, err);
@@ -136,8 +141,9 @@ static sl_rc parse_ssh_arguments(char *text, struct sl_net_url *u, struct sl_err
 
 static const struct provider {
     const char *domain;
-    bool has_s3_in_host; /* [BUCKET.]s3[.REGION].DOMAIN; otherwise [BUCKET.]REGION.DOMAIN */
-    const char *region;  /* NULL: it is in the host name */
+    /* If true, the host is [BUCKET.]s3[.REGION].DOMAIN. Otherwise it is [BUCKET.]REGION.DOMAIN. */
+    bool has_s3_in_host;
+    const char *region; /* NULL: the region is part of the host name */
 } PROVIDERS[] = {
     { ".amazonaws.com", true, NULL },
     { ".backblazeb2.com", true, NULL },
@@ -170,7 +176,7 @@ static const char *find_s3_endpoint(const char *host, const struct provider **re
     return NULL;
 }
 
-/* Moves the bucket from the host name to the path, and notes the region. */
+/* Moves the bucket from the host name to the path, and adds the region as a label. */
 static bool normalise_s3_address(struct sl_pasted_address *p)
 {
     const struct sl_net_url given = p->url;
@@ -179,7 +185,8 @@ static bool normalise_s3_address(struct sl_pasted_address *p)
     char subdomain[sizeof given.host];
 
     set_scheme(&p->url, "s3");
-    if (endpoint == NULL) /* "s3://BUCKET" does not say at which provider the bucket is */
+    /* A bare "s3://BUCKET" is rejected, because it does not name the provider. */
+    if (endpoint == NULL)
         return strpbrk(given.host, ".:") != NULL || given.port != 0 ||
                sl_net_url_is_loopback(&given);
     if (!TRY_FORMAT(subdomain, "%.*s", (int)(strlen(endpoint) - strlen(provider->domain)),
@@ -228,7 +235,9 @@ static bool normalise_webdav_address(struct sl_net_url *u, struct sl_view query)
             !sl_net_url_unescape(value, folder, sizeof folder))
             return false;
     }
-    *page = '\0'; /* this form needs no user id, which may differ from the login name */
+    /* Nextcloud's path remote.php/webdav is used because it needs no user id, which may differ from
+     * the login name. */
+    *page = '\0';
     return append_to_path(u, "remote.php/webdav") && append_to_path(u, folder);
 }
 
@@ -295,7 +304,7 @@ static sl_rc parse_address_line(char *text, const char *kind, struct sl_pasted_a
          len--)
         text[len - 1] = '\0';
     char *tokens = strstr(text, "write=");
-    /* an invitation: the rest is credentials */
+    /* In an invitation, credentials follow the address. They are cut off here. */
     if (has_prefix_nocase(text, "keep://") && tokens != NULL)
         text[strcspn(text, WHITESPACE)] = '\0';
     SL_TRY(

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Understands a server's address as its provider shows it. Unlike a keeper's place, such an address
- * may be incomplete. Nothing here makes a connection.
+ * Parses a server's address as its provider shows it. Unlike a keeper's URL, such an address may be
+ * incomplete. Nothing here makes a connection.
  */
 #pragma once
 

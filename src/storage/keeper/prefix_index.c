@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define BITS_MAX        24u
-/* rows, for which qsort() and bsearch() take longer than a plain look */
+/* For this many rows or fewer, a simple loop is faster than qsort() or bsearch(). */
 #define LINEAR_ROWS_MAX 8u
 
 static int compare_names(const void *a, const void *b)
@@ -50,7 +50,7 @@ static void swap_rows(uint8_t *a, uint8_t *b, size_t row_size)
     }
 }
 
-/* Each row is swapped to the next free place of its front, which `next` has. */
+/* Swaps each row into its bucket. `next` holds the next free position of each bucket. */
 static void move_rows_to_buckets(const struct sl_prefix_index *index, uint32_t *next, uint8_t *rows,
                                  size_t row_size)
 {
@@ -79,7 +79,8 @@ void sl_prefix_index_sort(struct sl_prefix_index *index, void *rows, size_t coun
     uint8_t *at = rows;
 
     assert(row_size >= SL_NAME_BYTES && row_size % sizeof(uint32_t) == 0);
-    sl_prefix_index_build(index, rows, count, row_size); /* where each will begin */
+    /* This computes where each bucket will begin, which also works for unsorted rows. */
+    sl_prefix_index_build(index, rows, count, row_size);
     const size_t bucket_count = (size_t)1 << index->bits;
     uint32_t *next = index->bucket_start != NULL ? malloc(bucket_count * sizeof *next) : NULL;
     if (next == NULL) {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Sorts a keeper's object names and finds one among millions. Names are keyed hashes, so their
- * leading bits (the "front") select a bucket of a few rows. If a keeper invents names that share
- * one prefix, the cost is at most that of an ordinary sort and binary search.
+ * leading bits select a bucket of a few rows. If a keeper invents names that share one prefix, the
+ * cost is at most that of an ordinary sort and binary search.
  */
 #pragma once
 
@@ -14,8 +14,8 @@ struct sl_prefix_index {
     unsigned bits;
 };
 
-/* Sorts `count` rows of `row_size` each (a multiple of 4), each beginning with a name. If memory is
- * short it still works, more slowly. *index must be zero or previously used; the caller clears
+/* Sorts `count` rows of `row_size` bytes (a multiple of 4), each beginning with a name. If memory
+ * is short it still works, more slowly. *index must be zero or previously used; the caller clears
  * it. */
 void sl_prefix_index_sort(struct sl_prefix_index *index, void *rows, size_t count, size_t row_size);
 /* Builds the index for rows that are already sorted. */

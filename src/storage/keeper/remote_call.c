@@ -14,7 +14,7 @@
 #include "sandbox/hello.h"
 #include "sandbox/untrusted_text.h"
 
-#define LISTING_BYTES (16u << 20) /* what a listing counts as for its deadline */
+#define LISTING_BYTES (16u << 20) /* A listing gets the same deadline as a transfer of this size. */
 
 struct exchange {
     struct sl_remote *remote;
@@ -78,7 +78,7 @@ static sl_rc fail_process_died(struct exchange *x, struct sl_err *err)
     return sl_fail(err, SL_E_RETRY, _("Safelight's network process ended unexpectedly"));
 }
 
-/* ---- moving bytes within the deadline ---- */
+/* ---- sending and receiving within the deadline ---- */
 
 static sl_rc send_all(struct exchange *x, const void *from, size_t count, struct sl_err *err)
 {
@@ -178,7 +178,8 @@ static sl_rc receive_reply(struct exchange *x, struct sl_remote_reply *ret, stru
                : sl_remote_fail_bad_reply(err);
 }
 
-/* A process may ask for only one gulp at a time, so it cannot stall the other keepers. */
+/* Waits until the shared rate limit allows the requested bytes. A network process may ask for only
+ * one small chunk at a time, so that it cannot stall the other keepers. */
 static sl_rc grant_bandwidth(struct exchange *x, const struct sl_remote_reply *reply,
                              struct sl_err *err)
 {
@@ -222,7 +223,8 @@ static bool has_valid_payload_length(const struct sl_remote_call_header *call,
                                               : reply->payload_bytes == call->result_bytes;
 }
 
-/* All is read even after a difference, so that the process cannot learn where it guessed wrong. */
+/* All bytes are read even after a difference, so that a hostile network process cannot learn where
+ * its guess was wrong. */
 static sl_rc receive_and_compare(struct exchange *x, size_t bytes, struct sl_err *err)
 {
     const struct sl_remote_request *request = x->request;
@@ -238,8 +240,8 @@ static sl_rc receive_and_compare(struct exchange *x, size_t bytes, struct sl_err
     return SL_OK;
 }
 
-/* The dialler reports a connection before the network process gets it. The first address
- * counts, because a process could reconnect until the name gives an address that it prefers. */
+/* The dialler reports a connection before the network process gets it. Only the first IP address is
+ * kept, because a hostile process could reconnect until DNS gives an address that it prefers. */
 static sl_rc read_dialler_reports(struct exchange *x, struct sl_err *err)
 {
     struct sl_remote *r = x->remote;
@@ -258,7 +260,8 @@ static sl_rc read_dialler_reports(struct exchange *x, struct sl_err *err)
     return SL_OK;
 }
 
-/* Returns SL_OK if the process kept to the protocol, whatever became of the operation. */
+/* Returns SL_OK if the network process followed the protocol, even if the operation itself
+ * failed. */
 static sl_rc run_exchange(struct exchange *x, struct sl_err *err)
 {
     const struct sl_remote_request *request = x->request;
@@ -293,7 +296,8 @@ sl_rc sl_remote_fail_with_reply(const struct sl_remote *r, const struct sl_remot
     const char *reason = result->reply.reason;
     char server[SL_ENDPOINT_TEXT];
 
-    if (r->endpoint.host[0] == '\0') /* this process has talked to no server */
+    /* This network process has no server to name in the message. */
+    if (r->endpoint.host[0] == '\0')
         return SL_FAIL_AS(reason, err, rc, "%s", result->text);
     return SL_FAIL_AS(reason, err, rc, "%s: %s", sl_endpoint_format(&r->endpoint, server),
                       result->text);
@@ -317,7 +321,8 @@ sl_rc sl_remote_call(struct sl_remote *r, const struct sl_remote_request *reques
     sl_rc rc = run_exchange(&x, err);
     if (rc != SL_OK) {
         sl_remote_clear(r);
-        /* A shutdown may signal all our processes at once. */
+        /* A shutdown may signal all our processes at once. The death of the network process then
+         * counts as a cancellation. */
         return rc == SL_E_RETRY && sl_net_is_cancelled(r->settings)
                    ? sl_fail(err, SL_E_CANCELLED, _("stopped"))
                    : rc;

@@ -35,7 +35,8 @@ struct sl_remote_request {
     sl_keeper_object_fn each; /* for SL_OP_LIST */
     void *ctx;
     uint64_t names_max;
-    bool repeatable; /* the caller repeats it if a sleep interrupts it before any name is listed */
+    /* The caller repeats the call if a suspend interrupts it before any name is listed. */
+    bool repeatable;
 };
 
 struct sl_remote_result {
@@ -46,7 +47,7 @@ struct sl_remote_result {
     bool died;                        /* the process ended during the call */
 };
 
-/* Starts no process yet. With `at->url` NULL, the process will be unable to connect. */
+/* Starts no process yet. With `config->url` NULL, the process will be unable to connect. */
 sl_rc sl_remote_init(const struct sl_keeper_config *config, struct sl_remote *ret,
                      struct sl_err *err);
 /* Kills the process, if there is one. */

@@ -8,9 +8,12 @@
 
 #define NS_PER_MS           UINT64_C(1000000)
 #define BACK_OFF_MS         60000u /* the longest pause between two attempts */
-#define GRACE_MS            20000u /* for an overloaded machine, and for decrypting an SSH key */
-#define GAP_MAX_MS          1000u /* a longer wait counts as this long: we were stopped meanwhile */
-#define SHARING_HANDLES_MAX 64u   /* handles that may share one rate limit */
+/* Extra time for an overloaded machine, and for decrypting an SSH key. */
+#define GRACE_MS            20000u
+/* A longer gap between two checks counts as only this long, because this process was suspended
+ * during it. */
+#define GAP_MAX_MS          1000u
+#define SHARING_HANDLES_MAX 64u /* handles that may share one rate limit */
 #define LIMIT_MAX_MS        (UINT64_C(30) * 86400 * 1000)
 
 static uint64_t min_u64(uint64_t a, uint64_t b)
@@ -33,8 +36,8 @@ static uint64_t rate_limit_delay_ms(uint64_t bytes, uint64_t bytes_s)
     return bytes_s != 0 ? bytes * SHARING_HANDLES_MAX * 1000 / bytes_s : 0;
 }
 
-/* Each attempt may move its bytes at the minimum speed. Two more periods are for connecting, and
- * for the small requests around a transfer. */
+/* The limit allows every attempt to transfer its bytes at the minimum accepted speed. Extra time is
+ * added for connecting, and for the small requests around a transfer. */
 struct sl_remote_deadline sl_remote_deadline_begin(const struct sl_remote *r, uint64_t bytes)
 {
     const struct sl_net_settings *settings = r->settings;
@@ -52,7 +55,8 @@ struct sl_remote_deadline sl_remote_deadline_begin(const struct sl_remote *r, ui
                                             min_u64(tries * attempt_ms, LIMIT_MAX_MS) * NS_PER_MS };
 }
 
-/* No process can send more reports than time allows, so a flood uses up its deadline at once. */
+/* Each progress report counts as at least SL_PROGRESS_MS, so a process that floods us with reports
+ * uses up its deadline at once. */
 static uint64_t elapsed_ns(const struct sl_remote_deadline *d)
 {
     const uint64_t by_reports = d->reports * SL_PROGRESS_MS * NS_PER_MS;
@@ -99,14 +103,16 @@ sl_rc sl_remote_deadline_check(struct sl_remote_deadline *d, struct sl_err *err)
         return sl_fail(err, SL_E_CANCELLED, _("stopped while communicating with '%s'"),
                        sl_endpoint_format(&r->endpoint, server));
     update_time_spent(d);
-    /* A network process keeps running while this one is stopped, and then sees no sleep. */
+    /* If only the main process was suspended, the network process does not notice it. So the main
+     * process detects the stale connection here. */
     if (d->slept && d->ends_after_sleep &&
         d->spent_ns - d->last_transfer_ns > SL_NET_STALE_MS * NS_PER_MS &&
         sl_net_has_just_woken(r->os, r->settings))
         return sl_fail(err, SL_E_RETRY,
                        _("the connection to '%s' was lost while this computer was asleep"),
                        sl_endpoint_format(&r->endpoint, server));
-    /* The SSH agent may wait for the user to confirm. */
+    /* A login through the SSH agent gets more time, because the agent may wait for the user to
+     * confirm. */
     const uint64_t grace_ms = r->endpoint.uses_agent ? SL_DIAL_LOGIN_MS : GRACE_MS;
     const uint64_t silent_ms = (d->spent_ns - d->last_reply_ns) / NS_PER_MS;
     if (elapsed_ns(d) > d->limit_ns || silent_ms > idle_timeout_ms(r->settings) + grace_ms)

@@ -12,7 +12,7 @@
 
 struct sl_remote_deadline {
     const struct sl_remote *remote;
-    bool ends_after_sleep; /* give up early if nothing moves after a sleep */
+    bool ends_after_sleep; /* give up early if no data moves after a suspend */
     uint64_t checked_ns, woke_ns;
     /* These count only the time that this process was running. */
     uint64_t limit_ns, spent_ns, last_reply_ns, last_transfer_ns, warned_ns;
@@ -24,7 +24,7 @@ struct sl_remote_deadline {
 struct sl_remote_deadline sl_remote_deadline_begin(const struct sl_remote *r, uint64_t bytes);
 /* Call this before each wait. Fails with SL_E_CANCELLED or SL_E_RETRY. */
 sl_rc sl_remote_deadline_check(struct sl_remote_deadline *d, struct sl_err *err);
-/* Records a sign of life. The time since the last check was an intended pause, not a sleep. */
+/* Records a sign of life. The time since the last check was an intended pause, not a suspend. */
 void sl_remote_deadline_resume(struct sl_remote_deadline *d);
 /* Passes a report of progress on to the observers in the network rules. It extends no deadline. */
 void sl_remote_deadline_on_progress(struct sl_remote_deadline *d,

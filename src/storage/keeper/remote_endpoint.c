@@ -43,7 +43,8 @@ static sl_rc parse_keep_endpoint(struct sl_endpoint *e, struct sl_err *err)
     return SL_OK;
 }
 
-/* The label is "SHA256:... [TYPE]" or "TYPE KEY [COMMENT]". Any other text matches no server. */
+/* Gets the fingerprint from the host-key label, which is "SHA256:... [TYPE]" or "TYPE KEY
+ * [COMMENT]". Any other text matches no server. */
 static bool parse_host_key_label(const char *labels, uint8_t ret[SL_NET_FINGERPRINT])
 {
     char label[SL_KEEPER_LABELS_MAX + 1];
@@ -68,7 +69,7 @@ static void parse_sftp_endpoint(const struct sl_keeper_config *config, struct sl
                     sl_sftp_get_credential(config->credentials, SFTP_WRITER, "password").len == 0;
 }
 
-/* Unless a setting decides, S3 uses TLS everywhere but on this machine. */
+/* By default, S3 uses TLS unless the server is on this machine. */
 static sl_rc parse_s3_endpoint(const char *labels, bool has_tls_settings, struct sl_endpoint *e,
                                struct sl_err *err)
 {
@@ -94,7 +95,7 @@ static sl_rc parse_http_endpoint(const struct sl_keeper_config *config, struct s
     const struct sl_net_trust *t = &trust.net;
 
     SL_TRY(sl_tls_trust_parse(config->labels, config->credentials, &trust, err));
-    /* Through a proxy, 127.0.0.1 is another machine. */
+    /* Through a network proxy, 127.0.0.1 is another machine. */
     e->remote |= config->net != NULL && config->net->proxy[0] != '\0';
     e->tls = strcasecmp(e->url.scheme, "davs") == 0 || strcasecmp(e->url.scheme, "https") == 0;
     if (strcmp(e->url.scheme, "s3") == 0)

@@ -19,8 +19,8 @@ struct sl_endpoint {
     char display_name[SL_KEEPER_DISPLAY_TEXT]; /* the keeper's location, for messages */
 };
 
-/* Uses `url`, `labels`, `access` and `net`. Also accepts http:// and https://. SL_E_USAGE says what
- * is wrong. */
+/* Uses `url`, `labels`, `credentials` and `net`. Also accepts http:// and https://. SL_E_USAGE says
+ * what is wrong. */
 sl_rc sl_endpoint_from_config(const struct sl_keeper_config *config, struct sl_endpoint *ret,
                               struct sl_err *err);
 /* Writes "HOST:PORT" for messages and URLs, with brackets around an IPv6 address. */

@@ -13,14 +13,16 @@
 #include "keeper/internal.h"
 #include "sandbox/untrusted_text.h"
 
-/* A little more than the clients accept, so that they report a server's endless list. */
+/* These limits on a listing are a little above those in client/, so that an endless listing is
+ * reported as the server's fault. */
 #define KEEP_NAMES_MAX  ((UINT64_C(1) << 24) + 65536)
 #define OTHER_NAMES_MAX ((UINT64_C(1) << 26) + 65536)
 
-/* ---- which server it is ---- */
+/* ---- identifying the server ---- */
 
-/* The address comes from the dialler and the pin from the keeper's settings. The network process
- * can only add a name, which may make two keepers count as one but never one as two. */
+/* The IP address comes from the dialler, and the pinned key from the keeper's settings. The
+ * untrusted network process can only add a key as a further identifier. That may make two servers
+ * count as one, but never one as two. */
 static void identify_server(struct remote_keeper *k, const struct sl_remote_reply *reply)
 {
     const struct sl_remote *r = &k->remote;
@@ -58,7 +60,8 @@ static sl_rc call_network_process(struct remote_keeper *k, struct sl_remote_requ
     return rc;
 }
 
-/* Any other code would seem to be about the object of the call that follows. */
+/* Opens the keeper again if it was closed or its process ended. Errors become SL_E_RETRY, because a
+ * code such as SL_E_MISSING would seem to describe the object of the following call. */
 static sl_rc reopen_if_needed(struct remote_keeper *k, struct sl_remote_result *ret,
                               struct sl_err *err)
 {
@@ -79,7 +82,8 @@ sl_rc sl_remote_keeper_call(struct sl_keeper *keeper, struct sl_remote_request r
 {
     struct remote_keeper *k = as_remote_keeper(keeper);
     const struct sl_remote *r = &k->remote;
-    /* Callers take SL_E_RETRY to mean that all attempts failed, but a killed process made none. */
+    /* A network process that dies is restarted once. Callers take SL_E_RETRY to mean that all
+     * retries failed, but a killed process made none. */
     bool may_restart = r->settings->tries != 1;
 
     for (;;) {
@@ -158,8 +162,8 @@ static void remote_free(struct sl_keeper *keeper)
 {
     struct remote_keeper *k = as_remote_keeper(keeper);
 
-    /* WebDAV removes its temporary folder. With a limit on connections, ours must have ended
-     * before the next one begins. */
+    /* Close properly in two cases: WebDAV must remove its temporary folder; and with a limit on
+     * connections, ours must end before the next one begins. */
     if (k->remote.is_open && (k->needs_cleanup || k->remote.settings->connections > 0))
         remote_disconnect(keeper);
     sl_remote_clear(&k->remote);
@@ -221,7 +225,7 @@ static sl_rc remote_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keepe
     return SL_OK;
 }
 
-/* ---- the server ---- */
+/* ---- free space, permissions and speed ---- */
 
 static sl_rc remote_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {
@@ -322,7 +326,8 @@ static sl_rc keep_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_T
     return SL_OK;
 }
 
-/* Every member gets this token, so it is derived here: a reply could hold the write token. */
+/* Every member receives the entry token, so the main process derives it itself. A hostile network
+ * process could return the write token instead. */
 static sl_rc keep_enable_entry_token(struct sl_keeper *k, struct sl_secret **ret,
                                      struct sl_err *err)
 {
@@ -343,7 +348,7 @@ static sl_rc keep_enable_entry_token(struct sl_keeper *k, struct sl_secret **ret
     return has_both ? SL_OK : sl_remote_fail_bad_reply(err);
 }
 
-/* ---- the kinds ---- */
+/* ---- tables of operations ---- */
 
 #define FORWARDED                                                                                  \
     .handle_size = sizeof(struct remote_keeper), .free = remote_free,                              \

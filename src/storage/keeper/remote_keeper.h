@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The handle of a keeper on a server. remote_keeper.c forwards its operations to a network process,
- * where client/ carries them out. remote_proof.c judges the evidence that comes back.
+ * where client/ carries them out. remote_proof.c checks the evidence that comes back.
  */
 #pragma once
 

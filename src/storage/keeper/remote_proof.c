@@ -11,7 +11,7 @@
 
 /* ---- keep://: a MAC over a fresh nonce ---- */
 
-/* *ret is SL_PROOF_NONE if the server forbids the question. */
+/* *ret is SL_PROOF_NONE if the server refuses to give this token a proof. */
 static sl_rc request_and_check_mac(struct sl_keeper *keeper, const struct sl_object *name,
                                    const struct sl_view *pieces, size_t count, enum sl_proof *ret,
                                    struct sl_err *err)
@@ -50,7 +50,7 @@ static sl_rc check_object_exists(struct sl_keeper *k, const struct sl_object *na
                   : sl_fail(err, SL_E_MISSING, _("the keeper does not have the requested file"));
 }
 
-/* A write token may ask only about recent uploads (KEEP-16). An older object is uploaded again,
+/* A write token gets proofs only for recent uploads (KEEP-16). An older object is uploaded again,
  * which makes it recent, unless the caller wants to save that traffic. */
 sl_rc sl_remote_verify_by_mac(struct sl_keeper *k, const struct sl_object *name,
                               const struct sl_view *pieces, size_t count, struct sl_aligned_memory,
@@ -69,7 +69,7 @@ sl_rc sl_remote_verify_by_mac(struct sl_keeper *k, const struct sl_object *name,
     return SL_OK;
 }
 
-/* ---- WebDAV and SFTP: the bytes themselves ---- */
+/* ---- WebDAV and SFTP: reading the object back ---- */
 
 static sl_rc fail_content_differs(const struct sl_object *name, struct sl_err *err)
 {
@@ -100,7 +100,7 @@ sl_rc sl_remote_verify_by_reading(struct sl_keeper *k, const struct sl_object *n
     return SL_OK;
 }
 
-/* ---- S3: the ETag where it is the store's own MD5, otherwise the bytes ---- */
+/* ---- S3: the ETag if it is the store's own MD5, otherwise reading back ---- */
 
 sl_rc sl_remote_verify_by_etag(struct sl_keeper *k, const struct sl_object *name,
                                const struct sl_view *pieces, size_t count,
@@ -128,6 +128,8 @@ sl_rc sl_remote_verify_by_etag(struct sl_keeper *k, const struct sl_object *name
     SL_TRY(sl_remote_verify_by_reading(k, name, pieces, count, scratch, ret, err));
     if (*ret != SL_PROOF_NONE || !k->etag_is_md5 || !comparable)
         return SL_OK;
-    k->can_verify = true; /* reading is forbidden, but this store's ETags are known to be MD5s */
+    /* Reading is forbidden, but this store's ETags are known to be MD5s, so the mismatch is
+     * real. */
+    k->can_verify = true;
     return fail_content_differs(name, err);
 }

@@ -7,7 +7,8 @@
 #include <assert.h>
 #include <string.h>
 
-/* Other codes would make the main process or the window act as if it had found a fault itself. */
+/* The only reason codes that a network process may send. Other codes would make the main process or
+ * the window act as if it had found a fault itself. */
 static const char *const REASONS[] = {
     "",          "bad-cert",      "bad-credentials", "cannot-write", "invitation-used",
     "no-folder", "no-permission", "unknown-cert",    "wrong-login",  "wrong-server"
@@ -102,7 +103,8 @@ static uint8_t read_bounded_u8(struct sl_cur *c, unsigned max)
 
 static void decode_result(struct sl_cur *c, struct sl_remote_reply *r)
 {
-    /* The later codes, "cancelled" and "not safe yet", are for the main process to decide. */
+    /* Codes above SL_E_SYSTEM are rejected. Only the main process may decide that a command is
+     * cancelled, or that a card is not safe yet. */
     r->rc = (sl_rc)read_bounded_u8(c, SL_E_SYSTEM);
     r->reason = REASONS[read_bounded_u8(c, REASON_COUNT - 1)];
     r->has_responded = read_bounded_u8(c, 1);

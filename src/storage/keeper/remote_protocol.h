@@ -24,7 +24,7 @@ enum sl_remote_operation {
     SL_OP_PING,
     SL_OP_TEST_PERMISSIONS, /* `permissions` */
     /* `number` and `read_ns`: the times; `flag`: the object remains; `text`: why the write was
-     * refused. The bytes follow if they were read */
+     * refused. The bytes follow if they were read. */
     SL_OP_MEASURE_SPEED,
     SL_OP_STATUS_NOTE, /* `text` */
     SL_OP_ALLOW_ENTRIES,
@@ -66,7 +66,7 @@ struct sl_remote_call_header {
 };
 #pragma GCC diagnostic pop
 
-/* What a server says about an object, for remote_proof.c to judge. */
+/* What a server reports about an object. remote_proof.c checks it. */
 struct sl_remote_evidence {
     bool forbidden;  /* these credentials may not ask */
     bool has_digest; /* the MAC of keep://, or an ETag that has the form of an MD5 */
@@ -88,7 +88,8 @@ enum sl_remote_reply_type {
 #define SL_REPLY_MAX       4096u                /* bytes, after its length of two bytes */
 #define SL_REPLY_TEXT_MAX  (sizeof((struct sl_err *)NULL)->text - 1)
 
-/* Since the last reply. SL_ACTIVITY_RESET is for the retries after a sleep (sl_net_back_off). */
+/* Whether data was transferred since the last reply. SL_ACTIVITY_RESET is for the retries after a
+ * suspend (sl_net_back_off). */
 enum sl_remote_activity { SL_ACTIVITY_NONE, SL_ACTIVITY_DATA, SL_ACTIVITY_RESET };
 
 struct sl_remote_reply {
@@ -104,8 +105,9 @@ struct sl_remote_reply {
     struct sl_view names;
     /* SL_REPLY_DONE */
     sl_rc rc;
-    const char *reason;        /* sl_err.kind */
-    bool has_responded, flag;  /* the server has responded; see enum sl_remote_operation */
+    const char *reason; /* sl_err.kind */
+    /* `has_responded` is about the server. For `flag`, see enum sl_remote_operation. */
+    bool has_responded, flag;
     char key[SL_NET_KEY_TEXT]; /* of the server, or "" */
     uint64_t number, read_ns;
     struct sl_remote_evidence evidence;

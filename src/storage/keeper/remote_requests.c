@@ -12,7 +12,8 @@
 
 #define SHORT_KEY_MAX 8192u
 
-/* `server` NULL: the process cannot connect. *len is the size of `to`, and then of the result. */
+/* If `server` is NULL, the network process cannot connect anywhere. *len is the size of `to` on
+ * entry, and the size of the result on return. */
 static sl_rc call_in_new_process(const struct sl_keeper_config *server,
                                  struct sl_remote_request request, void *to, size_t *len,
                                  struct sl_err *err)
@@ -22,7 +23,7 @@ static sl_rc call_in_new_process(const struct sl_keeper_config *server,
     struct sl_remote_result result;
 
     SL_TRY(sl_remote_init(server != NULL ? server : &offline, &remote, err));
-    /* no other task logs in */
+    /* No other task logs in, so no other may use the SSH agent. */
     remote.endpoint.uses_agent &= request.call.operation == SL_OP_SFTP_HOME;
     request.to = to;
     request.call.result_bytes = (uint32_t)*len;
@@ -56,7 +57,8 @@ sl_rc sl_remote_fetch_timestamp(const struct sl_os *os, const struct sl_net_sett
     return rc;
 }
 
-/* The text is shown to the user and becomes a label, so nothing else may be in it. */
+/* The format is checked strictly, because this untrusted text is shown to the user and becomes a
+ * keeper's label. */
 static bool is_fingerprint(const char *text)
 {
     static const char base64[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
@@ -100,7 +102,8 @@ sl_rc sl_remote_find_sftp_home_dir(const struct sl_keeper_config *config, struct
 
     SL_TRY(call_in_new_process(config, sl_remote_request_for_keeper(SL_OP_SFTP_HOME, config), path,
                                &len, err));
-    if (path[0] != '/') /* anything else would become part of the host's name */
+    /* Without a leading '/', the path would become part of the host name in the URL. */
+    if (path[0] != '/')
         return sl_remote_fail_bad_reply(err);
     memcpy(ret->path, path, sizeof path);
     return SL_OK;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Starts the dialler when the first remote keeper is opened, and has it start network processes.
+ * Starts the dialler (the helper program that makes all connections) when the first remote keeper
+ * is opened, and has it start network processes.
  */
 #include "keeper/remote_transport.h"
 
@@ -18,7 +19,7 @@
 #include "sandbox/sockets.h"
 
 #define TICK_MS  100u
-#define START_MS 30000u /* for the dialler to load, perhaps from a slow USB stick */
+#define START_MS 30000u /* The dialler may have to load from a slow USB stick. */
 #define EXIT_MS  2000u
 
 struct sl_transport {
@@ -27,12 +28,15 @@ struct sl_transport {
 
 static struct {
     struct sl_spinlock lock;
-    pid_t parent; /* 0: none is running. After a fork(), the dialler is not the child's */
+    /* The process that started the dialler, or 0. A forked child must not use its parent's
+     * dialler. */
+    pid_t parent;
     struct sl_child process;
     struct sl_fd socket;
 } dialler = { .socket.fd = -1 };
 
-/* Waiting for it leaves no process behind, and adds the helpers' processor time to ours. */
+/* Waiting for the dialler leaves no process behind, and adds the helpers' processor time to
+ * ours. */
 __attribute__((destructor)) static void stop_dialler(void)
 {
     if (dialler.parent == getpid()) {
@@ -74,12 +78,13 @@ static sl_rc start_dialler(const struct sl_net_settings *settings, struct sl_err
     return sl_hello_check(&hello, SL_DIALLER_PROGRAM, err);
 }
 
-/* Call this with the lock. */
+/* Starts the dialler if necessary. The caller must hold dialler.lock. */
 static sl_rc request_network_process(const struct sl_net_settings *settings,
                                      const struct sl_dial_target *target, const int sockets[2],
                                      struct sl_err *err)
 {
-    /* The dialler sends nothing after its first message, so a readable socket means its end. */
+    /* The dialler sends nothing after its first message, so a readable socket means that it has
+     * exited. */
     if (dialler.parent != getpid() || poll_socket(&dialler.socket, false, 0)) {
         stop_dialler();
         sl_rc rc = start_dialler(settings, err);
@@ -107,7 +112,7 @@ static sl_rc choose_dial_target(const struct sl_net_settings *settings,
         SL_TRY(sl_net_get_proxy_address(settings->proxy, &proxy, err));
     (void)snprintf(ret->host, sizeof ret->host, "%s", proxied ? proxy.host : to->host);
     ret->port = proxied ? proxy.port : to->url.port;
-    /* The dialler has another working folder. */
+    /* The agent's path must be absolute, because the dialler has a different working folder. */
     if (agent != NULL && agent[0] != '/')
         agent = realpath(agent, absolute);
     if (agent != NULL && strlen(agent) < sizeof ret->agent) {

@@ -12,7 +12,7 @@
 #include "keeper/remote_keeper.h"
 #include "keeper/remote_requests.h"
 
-/* ---- servers that nobody has identified yet ---- */
+/* ---- servers whose key is not trusted yet ---- */
 
 static sl_rc fail_with_fingerprint(const struct sl_keeper_config *config, const char *label,
                                    const char *reason, char *fingerprint, struct sl_err *err)
@@ -27,8 +27,9 @@ static sl_rc fail_with_fingerprint(const struct sl_keeper_config *config, const 
 
 /* ---- the test ---- */
 
-/* The first write would bind the invitation to our temporary folder. So each token only asks for
- * that folder: a valid token is told that it is missing (KEEP-7), and any other is rejected. */
+/* The first write would bind the invitation to our temporary folder for ever. So each token only
+ * queries that folder: the server answers "missing" to a valid token (KEEP-7), and rejects any
+ * other. */
 static sl_rc test_invitation(struct sl_keeper_config config, struct sl_err *err)
 {
     const struct sl_secret *all = config.credentials;

@@ -13,7 +13,7 @@ struct sl_server_test_result {
     char fingerprint[96]; /* of an unknown host key or certificate; no credential was sent */
 };
 
-/* Uses `os`, `net` and `access` of `config`. An SFTP path that begins with SL_SFTP_HOME is made
- * absolute in *address. *ret is also filled on failure. */
+/* Uses `os`, `net` and `credentials` of `config`. An SFTP path that begins with SL_SFTP_HOME is
+ * made absolute in *address. *ret is also filled on failure. */
 sl_rc sl_server_test_run(const struct sl_keeper_config *config, struct sl_pasted_address *address,
                          struct sl_server_test_result *ret, struct sl_err *err);

@@ -15,7 +15,8 @@
 #include "keeper/remote_requests.h"
 #include "keeper/sftp_pin.h"
 
-/* Key and password go together: one part's, and never a mixture. */
+/* Returns true if the role has a key or a password. A login takes both from one role, and never
+ * mixes roles. */
 static bool has_login(const struct sl_secret *credentials, enum sl_access_role role)
 {
     struct sl_view value;
@@ -24,7 +25,7 @@ static bool has_login(const struct sl_secret *credentials, enum sl_access_role r
            sl_credentials_get(credentials, role, "password", &value);
 }
 
-/* A kit holds the words of one part only: who has no others shows these. */
+/* A kit holds the credentials of only one role, so those are used for the other roles too. */
 struct sl_view sl_sftp_get_credential(const struct sl_secret *credentials, enum sftp_role role,
                                       const char *name)
 {
@@ -59,7 +60,7 @@ sl_rc sl_sftp_decode_known_hosts(const struct sl_secret *credentials, struct sl_
         text = sl_sftp_get_credential(credentials, SFTP_READER, "known-hosts");
     if (text.len == 0)
         return SL_OK;
-    size_t capacity = text.len / 4 * 3 + 1; /* never none */
+    size_t capacity = text.len / 4 * 3 + 1; /* The extra byte avoids malloc(0). */
     uint8_t *bytes = malloc(capacity);
     if (bytes == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), capacity);

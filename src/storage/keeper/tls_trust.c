@@ -12,9 +12,11 @@
 #include "base/message.h"
 #include "keeper/keeper.h"
 
-#define LABEL_TEXT 128u /* more than a fingerprint with colons, so that a longer one is seen */
+/* The buffer is larger than a fingerprint with colons, so that an overlong label is rejected
+ * instead of truncated. */
+#define LABEL_TEXT 128u
 
-/* 64 digits, with a colon between all pairs or between none. */
+/* Parses 64 hex digits, with a colon between all pairs or between none. */
 static bool parse_fingerprint(const char *text, uint8_t ret[SL_NET_FINGERPRINT])
 {
     bool colons = strchr(text, ':') != NULL;
@@ -57,12 +59,12 @@ static sl_rc decode_ca_certificates(const struct sl_secret *credentials, struct 
     struct sl_view text = { 0 };
     size_t len = 0, capacity;
 
-    /* A certificate is public, and the same for every part. */
+    /* A CA certificate is public and the same for every role, so any role's value is used. */
     if (!sl_credentials_get(credentials, SL_ACCESS_WRITE, "ca", &text) &&
         !sl_credentials_get(credentials, SL_ACCESS_READ, "ca", &text) &&
         !sl_credentials_get(credentials, SL_ACCESS_AUDIT, "ca", &text))
         return SL_OK;
-    capacity = text.len / 4 * 3 + 1; /* never none */
+    capacity = text.len / 4 * 3 + 1; /* The extra byte avoids malloc(0). */
     t->ca = malloc(capacity);
     if (t->ca == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), capacity);
