@@ -11,8 +11,10 @@
 #include "pack/pack.h"
 
 #define NO_CHUNK       UINT64_MAX
-#define SLICE_CHUNKS   (SL_SHARD_BYTES / SL_AGE_CHUNK_BYTES) /* nearly */
-/* So the last piece of a slice reaches into the next, further with each: into so many chunks. */
+/* A slice holds slightly fewer chunks than this. */
+#define SLICE_CHUNKS   (SL_SHARD_BYTES / SL_AGE_CHUNK_BYTES)
+/* A run of SLICE_CHUNKS encrypted chunks is a little longer than a slice, so its end is in the next
+ * slice. This overlap grows with each slice, up to this many chunks. */
 #define OVERLAP_CHUNKS 2u
 static_assert(SL_NEED_MAX * (SLICE_CHUNKS * SL_AGE_ENCRYPTED_CHUNK_BYTES - SL_SLICE_BYTES) <=
                   OVERLAP_CHUNKS * SL_AGE_CHUNK_BYTES,
@@ -23,13 +25,14 @@ struct sl_pack_decryptor {
     sl_pack_payload_fn *fetch;
     void *ctx;
     uint64_t plain_bytes;
-    /* index of the chunk in `plain`, or NONE: many small files share one chunk */
+    /* This is the index of the chunk in `plain`, or NO_CHUNK. The chunk is cached because many
+     * small files share one. */
     uint64_t cached_chunk;
     uint8_t ciphertext[SL_AGE_ENCRYPTED_CHUNK_BYTES];
     uint8_t plain[SL_AGE_CHUNK_BYTES];
 };
 
-/* Plaintext bytes of a chunk, and whether it is the last. */
+/* Returns the size of a chunk's plaintext, and sets *last if it is the pack's last chunk. */
 static size_t chunk_plaintext_bytes(const struct sl_pack_decryptor *dec, uint64_t index, bool *last)
 {
     uint64_t left = dec->plain_bytes - index * SL_AGE_CHUNK_BYTES;
@@ -142,7 +145,8 @@ sl_rc sl_pack_decrypt_range(struct sl_pack_decryptor *dec, uint64_t offset, uint
     return SL_OK;
 }
 
-/* What one chunk has of the plaintext from `from` to `end`, which begins at `to`. */
+/* Decrypts the part of one chunk that is within the plaintext range [from, end). `to` is the buffer
+ * for that whole range. */
 static sl_rc decrypt_chunk_within_range(struct sl_pack_decryptor *dec, uint64_t index,
                                         uint64_t from, uint64_t end, uint8_t *to,
                                         struct sl_err *err)
@@ -160,9 +164,9 @@ static sl_rc decrypt_chunk_within_range(struct sl_pack_decryptor *dec, uint64_t 
     return SL_OK;
 }
 
-/* Across the slices, and not along them: a piece of one that is rebuilt is made of the same piece
- * of the others, which are still in the cache then.
- * This order saves a fourteenth of a restore's user CPU time on a Xeon with AVX-512. */
+/* Decrypts one stripe: the chunks at the same position in every slice. A chunk of a missing slice
+ * is rebuilt from that position of the other slices, which is then still in the CPU cache. This
+ * order saves 7% of a restore's user CPU time on a Xeon with AVX-512. */
 static sl_rc decrypt_stripe(struct sl_pack_decryptor *dec, uint64_t stripe, uint64_t from,
                             uint64_t end, uint8_t *to, struct sl_err *err)
 {
@@ -197,7 +201,8 @@ sl_rc sl_pack_decrypt_and_release(struct sl_pack_decryptor *dec, uint8_t *to,
 static sl_rc check_all_zero(void *ctx, uint64_t offset, struct sl_view plain, struct sl_err *err)
 {
     (void)ctx;
-    /* Each byte like the one before it, and the first one 0: as quick as memory can be read. */
+    /* All bytes are zero if the first is zero and each equals the one before it. memcmp() tests
+     * that as fast as memory can be read. */
     if (plain.len > 0 && (plain.at[0] != 0 || memcmp(plain.at, plain.at + 1, plain.len - 1) != 0))
         return sl_fail(
             err, SL_E_BROKEN,

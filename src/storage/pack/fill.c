@@ -17,7 +17,8 @@ static uint8_t *plaintext_address(const struct sl_pack *p, uint64_t offset)
     return p->payload + offset + offset / SL_AGE_CHUNK_BYTES * SL_AGE_TAG_BYTES;
 }
 
-/* How much of `want` follows `at` without a tag in between. */
+/* Returns how many of `want` bytes fit at plaintext offset `at`, before the next chunk's tag or the
+ * end of the pack. */
 static size_t contiguous_bytes_at(const struct sl_pack *p, uint64_t at, uint64_t want)
 {
     uint64_t remaining = p->plain_bytes - at, run = SL_AGE_CHUNK_BYTES - at % SL_AGE_CHUNK_BYTES;
@@ -51,7 +52,7 @@ void sl_pack_free(struct sl_pack *p)
     sl_pack_wipe_key(p);
     sl_buf_clear(&p->age_header);
     if (p->payload != NULL && !p->encrypted)
-        sl_wipe(p->payload, p->payload_bytes); /* footage in the clear */
+        sl_wipe(p->payload, p->payload_bytes); /* The buffer still holds unencrypted footage. */
     free(p->payload);
     free(p);
 }

@@ -30,8 +30,8 @@ struct sl_pack {
     uint64_t filled; /* plaintext bytes used so far, including the pack header */
     bool encrypted;
     uint8_t nonce[SL_AGE_NONCE_BYTES];
-    struct sl_buf age_header; /* the age header */
-    struct sl_age_key key;    /* wiped by sl_pack_wipe_key() once the pack is verified */
+    struct sl_buf age_header;
+    struct sl_age_key key; /* wiped by sl_pack_wipe_key() once the pack is verified */
 };
 
 /* Allocates a buffer for packs of `need` slices. The caller owns *ret. Returns SL_E_SYSTEM if out
@@ -40,7 +40,7 @@ sl_rc sl_pack_new(unsigned need, struct sl_pack **ret, struct sl_err *err);
 void sl_pack_free(struct sl_pack *p);
 SL_OWNED(pack)
 
-/* Resets `p` to an empty pack with the header `header`. No key or nonce is generated yet. */
+/* Resets `p` to an empty pack with this header. No key or nonce is generated yet. */
 void sl_pack_begin(struct sl_pack *p, const struct sl_pack_header *header);
 
 /* Return the content bytes that still fit, and the content bytes already in the pack. */
@@ -98,13 +98,13 @@ sl_rc sl_pack_decrypt_range(struct sl_pack_decryptor *dec, uint64_t offset, uint
 sl_rc sl_pack_decrypt_into(struct sl_pack_decryptor *dec, uint64_t offset, uint64_t bytes,
                            uint8_t *to, struct sl_err *err);
 
-/* sl_pack_decrypt_and_release() decrypts all of the content into `to`. As it proceeds, it tells
- * `on_consumed` which range of every slice will not be read again, so that this memory can be
+/* sl_pack_decrypt_and_release() decrypts all of the content into `to`. As it proceeds, it reports
+ * to `on_consumed` which range of every slice will not be read again, so that this memory can be
  * released for the content. */
 typedef void sl_pack_consumed_fn(void *ctx, size_t at, size_t bytes);
 sl_rc sl_pack_decrypt_and_release(struct sl_pack_decryptor *dec, uint8_t *to,
                                   sl_pack_consumed_fn *on_consumed, void *ctx, struct sl_err *err);
 
-/* Decrypts everything after the first `content_bytes` bytes, and checks that it is all zeros. */
+/* Decrypts everything after the first `content_bytes`, and checks that it is all zeros. */
 sl_rc sl_pack_verify_padding(struct sl_pack_decryptor *dec, uint64_t content_bytes,
                              struct sl_err *err);
