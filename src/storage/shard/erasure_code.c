@@ -12,18 +12,21 @@
 #include "base/message.h"
 #include "shard/internal.h"
 
-/* What all inputs and outputs of one window take together: half of a small second-level cache. */
+/* The data is processed in windows. All inputs and outputs of one window fit into this size, which
+ * is half of a small L2 cache. */
 #define CACHE_BYTES  (256u << 10)
-#define WINDOW_BYTES 4096u /* a window is a multiple of this */
-#define COMPUTED     0xff  /* an output that equals no input */
+#define WINDOW_BYTES 4096u /* The size of a window is a multiple of this. */
+/* This marks an output that must be computed, because it is not a copy of an input. */
+#define COMPUTED     0xff
 
 struct sl_shard_coder {
     unsigned need;
-    bool from_data;                 /* `have` is 0..need-1 */
-    size_t output_count;            /* outputs */
-    size_t window;                  /* bytes of each input handled at once */
-    uint8_t copy_of[SL_SHARDS_MAX]; /* for each output: the input that it equals, or COMPUTED */
-    uint8_t tables[];               /* for the outputs that are computed, in their order */
+    bool from_data; /* The inputs are the data slices, 0 to need - 1. */
+    size_t output_count;
+    size_t window; /* bytes of each input that are processed at a time */
+    /* for each output, the index of the input that it copies, or COMPUTED */
+    uint8_t copy_of[SL_SHARDS_MAX];
+    uint8_t tables[]; /* ISA-L's coding tables for the computed outputs, in order */
 };
 
 static size_t choose_window_size(size_t streams)

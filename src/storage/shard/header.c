@@ -16,16 +16,17 @@
 #include "format/field_writer.h"
 #include "shard/internal.h"
 
-#define MAGIC      "SLSHARD\n" /* 8 bytes, without the NUL */
+#define MAGIC      "SLSHARD\n" /* The magic has 8 bytes. Its NUL is not stored. */
 #define INFO       "safelight/1 tag"
 #define INFO_BYTES (sizeof INFO - 1)
 
-enum { /* SHARD-7: offsets */
-       VERSION_OFFSET = 8,
-       RESERVED_OFFSET = 12,
-       TAG_OFFSET = 16,
-       LEAF_TAGS_OFFSET = 32,
-       PADDING_OFFSET = LEAF_TAGS_OFFSET + SL_LEAVES * SL_SHARD_TAG_BYTES,
+/* These are the offsets of the header's fields, after the magic (SHARD-7). */
+enum {
+    VERSION_OFFSET = 8,
+    RESERVED_OFFSET = 12,
+    TAG_OFFSET = 16,
+    LEAF_TAGS_OFFSET = 32,
+    PADDING_OFFSET = LEAF_TAGS_OFFSET + SL_LEAVES * SL_SHARD_TAG_BYTES,
 };
 #define HEADER_NONCE UINT32_MAX
 
@@ -51,7 +52,7 @@ static void write_little_endian(uint8_t *to, uint64_t value, size_t bytes)
         to[i] = (uint8_t)(value >> (8 * i));
 }
 
-/* SHARD-5: a key of its own for every shard of every pack. */
+/* Every shard of every pack has its own key for its tags (SHARD-5). */
 static void derive_tag_key(const struct sl_shard_id *id, uint8_t ret[SL_AEAD_KEY_BYTES])
 {
     uint8_t info[INFO_BYTES + 9];
@@ -103,7 +104,8 @@ static void init_header(uint8_t header[SL_SHARD_HEADER_BYTES])
     write_little_endian(header + VERSION_OFFSET, SL_SHARD_VERSION, 4);
 }
 
-/* After the last leaf the head gets its own tag. */
+/* Stores the leaf's tag in the header. After the last leaf, it also computes the tag of the header
+ * itself. */
 static void add_leaf_tag(struct sl_aead *aead, const uint8_t *bytes, unsigned leaf,
                          uint8_t header[SL_SHARD_HEADER_BYTES])
 {
@@ -149,9 +151,10 @@ void sl_shard_encode_and_tag_all(struct sl_aead *aead, const struct sl_shard_cod
     sl_wipe(keys, sizeof keys);
 }
 
-/* ---- without room for further slices ---- */
+/* ---- computing headers without memory for whole parity slices ---- */
 
-struct leaf_stripe { /* the same leaf of all shards */
+/* A stripe is the leaf at the same position in every shard. */
+struct leaf_stripe {
     unsigned need;
     const uint8_t *leaves[SL_KEEPERS_MAX];
     uint8_t *parity[SL_KEEPERS_MAX], *decoded[SL_NEED_MAX];
@@ -197,7 +200,8 @@ static sl_rc leaf_stripe_init(struct leaf_stripe *stripe, const struct sl_shard_
     return sl_shard_coder_new(stripe->need, have, data, stripe->need, &stripe->decoder, err);
 }
 
-/* Make that leaf of all. False: those from `first` on do not give the payload's back. */
+/* Computes this leaf of every shard, and decodes the data again from `need` shards, starting at
+ * index `first`. Returns false if the result differs from the payload. */
 static bool encode_and_verify_stripe(struct leaf_stripe *stripe, const uint8_t *payload,
                                      unsigned leaf, const struct sl_shard_output *shards,
                                      size_t count, size_t first)
@@ -255,9 +259,9 @@ sl_rc sl_shard_recompute(unsigned need, const uint8_t *payload, const struct sl_
     return memcmp(to, shard->header, SL_SHARD_HEADER_BYTES) == 0 ? SL_OK : fail_faulty_memory(err);
 }
 
-/* ---- checked ---- */
+/* ---- verification ---- */
 
-/* SHARD-8: the tag stands over the head as it was before the tag was there. */
+/* The header's tag is computed with the tag's own bytes set to zero (SHARD-8). */
 static bool is_header_tag_valid(struct sl_aead *aead, struct sl_view in)
 {
     uint8_t untagged[SL_SHARD_HEADER_BYTES];
@@ -268,7 +272,7 @@ static bool is_header_tag_valid(struct sl_aead *aead, struct sl_view in)
                         in.at + TAG_OFFSET);
 }
 
-/* Everything about a head but its tag. */
+/* Parses and validates a header, but does not verify its tag. */
 static sl_rc parse_header(const struct sl_shard_id *id, struct sl_view in,
                           struct sl_shard_header *ret, struct sl_err *err)
 {
@@ -282,20 +286,23 @@ static sl_rc parse_header(const struct sl_shard_id *id, struct sl_view in,
     sl_cur_copy(&c, header_tag, sizeof header_tag);
     sl_cur_copy(&c, &ret->tags[0][0], sizeof ret->tags);
     struct sl_view padding = sl_cur_take(&c, SL_SHARD_HEADER_BYTES - PADDING_OFFSET);
-    if (!sl_cur_done(&c)) /* SHARD-6 */
+    if (!sl_cur_done(&c)) /* The header has exactly 4096 bytes (SHARD-6). */
         return sl_fail(err, SL_E_BROKEN,
                        _("shard %u of pack %llu is damaged: its header is %zu bytes, not %u"),
                        id->number, pack, in.len, SL_SHARD_HEADER_BYTES);
-    if (memcmp(magic.at, MAGIC, VERSION_OFFSET) != 0) /* SHARD-7 */
+    /* The header must begin with its magic (SHARD-7). */
+    if (memcmp(magic.at, MAGIC, VERSION_OFFSET) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("shard %u of pack %llu is damaged: it does not begin with a shard header"),
                        id->number, pack);
-    if (version != SL_SHARD_VERSION) /* SHARD-9 */
+    /* An unknown version is refused, and the message names it (SHARD-9). */
+    if (version != SL_SHARD_VERSION)
         return sl_fail(
             err, SL_E_BROKEN,
             _("shard %u of pack %llu has format version %u, but only version %u is supported"),
             id->number, pack, version, SL_SHARD_VERSION);
-    if (reserved != 0 || !sl_view_is_all_zero(padding)) /* SHARD-10 */
+    /* The reserved bytes and the padding must be zero (SHARD-10). */
+    if (reserved != 0 || !sl_view_is_all_zero(padding))
         return sl_fail(
             err, SL_E_BROKEN,
             _("shard %u of pack %llu is invalid: the reserved bytes in its header are not zero"),
@@ -303,7 +310,7 @@ static sl_rc parse_header(const struct sl_shard_id *id, struct sl_view in,
     return SL_OK;
 }
 
-/* With the key already set. */
+/* The caller must have called set_tag_key() for this shard. */
 static sl_rc parse_and_verify_header(struct sl_aead *aead, const struct sl_shard_id *id,
                                      struct sl_view in, struct sl_shard_header *ret,
                                      struct sl_err *err)
@@ -311,7 +318,8 @@ static sl_rc parse_and_verify_header(struct sl_aead *aead, const struct sl_shard
     struct sl_shard_header header;
 
     SL_TRY(parse_header(id, in, &header, err));
-    if (!is_header_tag_valid(aead, in)) /* SHARD-8 */
+    /* The header's own tag authenticates all its bytes, including the leaves' tags (SHARD-8). */
+    if (!is_header_tag_valid(aead, in))
         return sl_fail(
             err, SL_E_BROKEN,
             _("the header of shard %u of pack %llu was altered, or belongs to another shard"),
@@ -351,7 +359,8 @@ sl_rc sl_shard_verify_leaf(struct sl_aead *aead, const struct sl_shard_id *id,
                                                             : fail_altered_leaf(id, leaf, err);
 }
 
-/* Which leaves do not fit their tags, one bit each. With the key already set. */
+/* Returns a mask with one bit for each leaf that does not match its tag. The caller must have
+ * called set_tag_key() for this shard. */
 static uint64_t find_altered_leaves(struct sl_aead *aead, const struct sl_shard_header *header,
                                     struct sl_view object)
 {
@@ -372,8 +381,8 @@ sl_rc sl_shard_verify(struct sl_aead *aead, const struct sl_shard_id *id, struct
     uint64_t unused;
 
     bad = bad != NULL ? bad : &unused;
-    *bad = UINT64_MAX;                /* until the head is believed */
-    if (object.len != SL_SHARD_BYTES) /* SHARD-4 */
+    *bad = UINT64_MAX; /* All leaves count as altered until the header is verified. */
+    if (object.len != SL_SHARD_BYTES) /* A stored shard has exactly 4 MiB (SHARD-4). */
         return sl_fail(err, SL_E_BROKEN, _("shard %u of pack %llu is %zu bytes, not %u"),
                        id->number, (unsigned long long)id->pack, object.len, SL_SHARD_BYTES);
     set_tag_key(aead, id);

@@ -18,7 +18,8 @@ sl_rc sl_shard_validate_numbers(unsigned need, const uint8_t *have, uint8_t *ret
 {
     bool seen[SL_SHARDS_MAX] = { false };
 
-    if (need < 1 || need > SL_NEED_MAX) /* SHARD-1 */
+    /* The number of shards needed, k, must be 1 to 16 (SHARD-1). */
+    if (need < 1 || need > SL_NEED_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("the number of shards needed to restore a pack cannot be %u: it must be "
                          "from 1 to %u"),
@@ -36,8 +37,9 @@ sl_rc sl_shard_validate_numbers(unsigned need, const uint8_t *have, uint8_t *ret
     return SL_OK;
 }
 
-/* Row `number` of V: 1, x, x^2 ... with a different x for each of the 256 numbers (zero for number
- * 0, then the powers of the generator 2), so that any `need` rows have an inverse. */
+/* Writes row `number` of the Vandermonde matrix: 1, x, x^2 and so on. Each of the 256 numbers has a
+ * different x (zero for number 0, then the powers of the generator 2), so that any `need` rows form
+ * an invertible matrix. */
 static void build_vandermonde_row(unsigned need, uint8_t number, uint8_t *ret)
 {
     uint8_t x = number == 0 ? 0 : 1;
@@ -59,7 +61,7 @@ void sl_shard_build_coding_matrix(unsigned need, const uint8_t *have, const uint
     for (unsigned i = 0; i < need; i++)
         build_vandermonde_row(need, have[i], powers + (size_t)i * need);
     int singular = gf_invert_matrix(powers, inverse, (int)need);
-    assert(!singular); /* different numbers: a Vandermonde matrix */
+    assert(!singular); /* A Vandermonde matrix of distinct shard numbers is always invertible. */
     (void)singular;
     for (size_t r = 0; r < count; r++) {
         build_vandermonde_row(need, want[r], row);

@@ -5,10 +5,10 @@
  * without Safelight. Each shard begins with a header of authentication tags, which identify altered
  * shards before decoding. This module does no I/O and never sees plaintext.
  *
- * Writing: pack/ fills a payload of need x SL_SLICE_BYTES, sl_code_* computes the parity slices,
- * sl_shard_header_make() adds a header to each slice, and the shards go to the keepers. Reading:
- * sl_shard_verify() verifies each shard, and sl_slices_* gives pack/ the payload from any `need`
- * valid ones.
+ * Writing: pack/ fills a payload of need x SL_SLICE_BYTES, struct sl_shard_coder computes the
+ * parity slices, sl_shard_header_make() adds a header to each slice, and the shards go to the
+ * keepers. Reading: sl_shard_verify() verifies each shard, and struct sl_shard_slices gives pack/
+ * the payload from any `need` valid ones.
  */
 #pragma once
 

@@ -35,7 +35,8 @@ sl_rc sl_shard_slices_init(unsigned need, const uint8_t *have, const uint8_t *co
     return SL_OK;
 }
 
-/* One range inside one slice. */
+/* Reads a range that is within one slice. If the slice is missing, the range is decoded from the
+ * others. */
 static void read_or_decode_slice(const struct sl_shard_slices *s, unsigned slice, size_t at,
                                  uint8_t *to, size_t len)
 {
