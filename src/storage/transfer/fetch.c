@@ -14,7 +14,8 @@
 #include "keeper/other_copies.h"
 #include "transfer/fetch_request.h"
 
-#define LOW_MEMORY_NEED_MAX 7u /* a larger pack may not fit 64 MiB */
+/* A pack of more shards than this may not fit into the 64 MiB of --low-memory. */
+#define LOW_MEMORY_NEED_MAX 7u
 
 bool sl_fetch_find_shard_number(const struct sl_session_summary *s,
                                 const struct sl_keeper_info *keeper, uint8_t *ret, bool *assigned)
@@ -49,11 +50,12 @@ enum sl_copy_state sl_copy_state_from_error(sl_rc rc)
     case SL_E_CANCELLED: return SL_COPY_UNREACHABLE;
     case SL_E_BROKEN:
     case SL_E_REFUSED: return SL_COPY_ALTERED;
-    default: return SL_COPY_MISSING; /* a bad sector costs this object, not the keeper */
+    /* A bad sector loses only this object. The keeper still counts as reachable. */
+    default: return SL_COPY_MISSING;
     }
 }
 
-/* ---- proving ---- */
+/* ---- Verifying one object ---- */
 
 static sl_rc read_back_and_compare(struct sl_keeper *k, const struct sl_object *name,
                                    struct sl_view bytes, struct sl_aligned_memory scratch,
@@ -86,7 +88,7 @@ sl_rc sl_fetch_verify_object(struct sl_keeper *k, const struct sl_object *name,
     return rc;
 }
 
-/* ---- one errand ---- */
+/* ---- Running one request ---- */
 
 sl_rc sl_fetch_worker_connect(struct sl_fetcher *fetcher, struct fetch_worker *worker,
                               unsigned keeper_index, struct sl_err *err)
@@ -109,7 +111,7 @@ void sl_fetch_worker_clear(struct sl_fetcher *fetcher, struct fetch_worker *work
     *worker = (struct fetch_worker){ 0 };
 }
 
-/* The head, and then what lies side by side in one request each. */
+/* Fetches the shard's header, and then each range of adjacent leaves in one request. */
 static sl_rc fetch_leaves(struct fetch_worker *worker, const struct shard_request *request,
                           const struct sl_object *name, uint8_t *to, struct sl_err *err)
 {
@@ -145,7 +147,8 @@ static sl_rc fetch_whole_shard(struct fetch_worker *worker, const struct shard_r
     return sl_shard_verify(worker->aead, &id, (struct sl_view){ to, SL_SHARD_BYTES }, NULL, err);
 }
 
-/* What is far was read past every cache that we know; what is at hand may come from memory. */
+/* A remote read bypasses our page cache, so it verifies the copy. A local read may be cached and
+ * does not. */
 static sl_rc fetch_shard(struct fetch_worker *worker, const struct shard_request *request,
                          const struct sl_object *name, uint8_t *to, enum sl_copy_state *ret,
                          struct sl_err *err)
@@ -171,8 +174,8 @@ static sl_rc fetch_shard_uncached(struct fetch_worker *worker, const struct shar
     return SL_OK;
 }
 
-/* A shard that fails the comparison is read, because only its tags show whether it has rotted or
- * contradicts the others (REPAIR-3). */
+/* A shard that fails the comparison is read, because only its tags show whether it is damaged or
+ * contradicts the other shards (REPAIR-3). */
 static sl_rc verify_shard(struct fetch_worker *worker, const struct shard_request *request,
                           const struct sl_object *name, uint8_t *buffer,
                           struct sl_shard_result *ret, struct sl_err *err)
@@ -192,7 +195,8 @@ static sl_rc verify_shard(struct fetch_worker *worker, const struct shard_reques
     return rc;
 }
 
-/* Under whichever attempt's name. The first that is right counts, else the worst. */
+/* A shard may be stored under any of several names, one for each attempt to store it. The first
+ * valid copy is used; if there is none, the worst error is returned. */
 static sl_rc try_each_object_name(struct sl_fetcher *fetcher, struct fetch_worker *worker,
                                   const struct shard_request *request, uint8_t *buffer,
                                   struct sl_shard_result *ret)
@@ -230,9 +234,10 @@ static uint64_t now_ns(const struct sl_fetcher *fetcher)
     return fetcher->os->monotonic_ns(fetcher->os->self);
 }
 
-/* Whoever is away is asked last for a shard, and proves nothing any more. Whoever was silent is not
- * asked at all, for as long again as that took; if it was so from the beginning, not in this
- * command. Unless nobody has answered since: then it may be our own line. */
+/* An unreachable keeper is asked last for shards, and is not asked to verify any. A keeper that
+ * timed out is skipped for as long as the timeout took, or for the whole command if it timed out
+ * before the fetcher started. It is not skipped if no keeper has answered since, because then our
+ * own connection may be down. */
 static bool should_skip_keeper(const struct sl_fetcher *fetcher,
                                const struct shard_request *request)
 {
@@ -299,14 +304,15 @@ void sl_fetch_request_run(struct sl_fetcher *fetcher, struct fetch_worker *worke
     *ret = result;
 }
 
-/* ---- which keepers ---- */
+/* ---- Choosing the keepers to ask ---- */
 
 void sl_fetcher_demote_keeper(struct sl_fetcher *fetcher, unsigned keeper_index)
 {
     __atomic_store_n(&fetcher->demoted[keeper_index], true, __ATOMIC_RELAXED);
 }
 
-/* Who did well, who gave something wrong, who was away a moment ago. */
+/* A lower rank is asked first: keepers without problems, then those that returned bad data, then
+ * those that were recently unreachable. */
 static unsigned keeper_rank(const struct sl_fetcher *fetcher, size_t keeper_index)
 {
     bool unreachable = __atomic_load_n(&fetcher->unreachable[keeper_index], __ATOMIC_RELAXED);
@@ -315,7 +321,7 @@ static unsigned keeper_rank(const struct sl_fetcher *fetcher, size_t keeper_inde
     return (unreachable ? 4 : demoted ? 2 : 0) + (fetcher->args.ask_last >> keeper_index & 1);
 }
 
-/* Two that were given one number are one shard. */
+/* Two keepers with the same shard number hold the same shard, so only one of them is asked. */
 static bool has_shard_number(const struct shard_request *requests, unsigned count, uint8_t number)
 {
     for (unsigned i = 0; i < count; i++)
@@ -324,9 +330,9 @@ static bool has_shard_number(const struct shard_request *requests, unsigned coun
     return false;
 }
 
-/* Those that were not asked yet, each with a shard of its own, by standing; where that is the same
- * those with a seat in the session before those that were added, and so on from another keeper with
- * every pack. */
+/* Lists a request for each keeper that was not asked yet and has a different shard, sorted by rank.
+ * Within a rank, the session's own keepers come before those added later. The starting keeper
+ * rotates with every pack. */
 static unsigned list_candidate_requests(const struct sl_fetcher *fetcher,
                                         const struct sl_pack_ref *pack,
                                         const struct sl_shard_result *results,
@@ -358,7 +364,7 @@ static unsigned list_candidate_requests(const struct sl_fetcher *fetcher,
     return count;
 }
 
-/* ---- one pack ---- */
+/* ---- Fetching one pack ---- */
 
 static sl_rc start_fetcher(struct sl_fetcher *fetcher, struct sl_err *err)
 {
@@ -453,7 +459,8 @@ void sl_fetcher_get_remaining_shards(struct sl_fetcher *fetcher, const struct sl
     unsigned count = list_candidate_requests(fetcher, pack, ret->results, requests);
 
     for (unsigned i = 0; i < count; i++) {
-        uint8_t *object = malloc(SL_SHARD_BYTES); /* others may have all rooms */
+        /* Allocate a new buffer, because other threads may hold all of the fetcher's buffers. */
+        uint8_t *object = malloc(SL_SHARD_BYTES);
         if (object != NULL)
             run_request_in_this_thread(fetcher, &requests[i], object,
                                        &ret->results[requests[i].keeper_index]);
@@ -515,7 +522,7 @@ sl_rc sl_fetcher_verify_shards(struct sl_fetcher *fetcher, const struct sl_pack_
     return SL_OK;
 }
 
-/* ---- start and end ---- */
+/* ---- Creating and freeing the fetcher ---- */
 
 sl_rc sl_fetcher_new(const struct sl_fetcher_args *args, struct sl_fetcher **ret,
                      struct sl_err *err)

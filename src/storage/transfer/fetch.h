@@ -20,7 +20,7 @@
 #define SL_FETCH_WORKERS 3u /* workers per keeper; there may be fewer with --low-memory */
 
 /* Finds which shard of each pack in a session this keeper holds. That is the shard assigned to it
- * in the session (*given is true), or its own number if it was added and filled later. Returns
+ * in the session (*assigned is true), or its own number if it was added and filled later. Returns
  * false if another keeper has that number in this session. */
 bool sl_fetch_find_shard_number(const struct sl_session_summary *s,
                                 const struct sl_keeper_info *keeper, uint8_t *ret, bool *assigned);
@@ -39,15 +39,16 @@ enum sl_copy_state sl_copy_state_from_error(sl_rc rc);
 
 struct sl_fetcher;
 struct sl_fetcher_args {
-    struct sl_handle_pool *pool; /* must outlive the gatherer */
+    struct sl_handle_pool *pool; /* must outlive the fetcher */
     const struct sl_reporter *reporter;
-    /* buffers of SL_SHARD_BYTES: k per concurrent pack plus at least one, or fewer with
-     * `reserved_buffers` */
+    /* Buffers of SL_SHARD_BYTES: k per concurrent pack plus at least one, or fewer with
+     * `reserved_buffers`. */
     size_t buffer_count;
-    size_t reserved_buffers; /* buffers (k) reserved for the pack whose turn it is */
-    uint32_t unreachable;    /* keepers that were recently unreachable (bit i: keeper i) */
-    uint32_t ask_last;       /* keepers to ask after the others */
-    uint32_t excluded;       /* keepers never to ask */
+    /* k buffers for the priority pack; see sl_fetcher_set_priority_pack() */
+    size_t reserved_buffers;
+    uint32_t unreachable; /* keepers that were recently unreachable (bit i: keeper i) */
+    uint32_t ask_last;    /* keepers to ask after the others */
+    uint32_t excluded;    /* keepers never to ask */
     bool one_thread;
     /* unused buffers take no memory; a buffer's holder may drop its pages */
     bool drop_unused_pages;
@@ -65,7 +66,8 @@ sl_rc sl_fetcher_new(const struct sl_fetcher_args *args, struct sl_fetcher **ret
 void sl_fetcher_free(struct sl_fetcher *fetcher);
 SL_OWNED(fetcher)
 
-struct sl_pack_ref { /* a pack to fetch; the seats and the keyring must outlive the gatherer */
+/* A pack to fetch. The session's keeper slots and the keyring must outlive the fetcher. */
+struct sl_pack_ref {
     struct sl_session_summary session; /* how many shards suffice, and which keeper has which */
     struct sl_wrapped_key name_key, tag_key;
     uint64_t number;

@@ -14,8 +14,8 @@
 _Static_assert(SL_NEED_MAX *SL_LEAF_BYTES <= SL_SHARD_BYTES,
                "one leaf of each slice fits `object`");
 
-/* Until decode_leaf(), slice i of the payload holds the i-th valid copy that was found of each
- * leaf. */
+/* The payload has k slices. Until decode_leaf() runs, slice i holds the i-th valid copy that was
+ * found of each leaf. */
 struct salvage {
     const struct sl_pack_ref *pack;
     uint8_t *payload;
@@ -64,8 +64,8 @@ static void copy_valid_leaves(struct salvage *s, uint8_t number, const uint8_t *
     }
 }
 
-/* Reads the head and the wanted leaves, and returns those that it got. A bad sector fails a whole
- * request, so the leaves are then read one by one. */
+/* Reads the shard's header and the wanted leaves, and returns the leaves that it got. A bad sector
+ * fails a whole request, so the leaves are then read one by one. */
 static uint64_t read_leaves(struct sl_keeper *k, const struct sl_object *name, uint64_t wanted,
                             uint8_t *object)
 {
@@ -88,7 +88,8 @@ static uint64_t read_leaves(struct sl_keeper *k, const struct sl_object *name, u
     return got;
 }
 
-/* Every attempt is read: a shard that was rebuilt and rotted again has other valid leaves. */
+/* The shard is read under all of its names, because a rebuilt copy that was damaged again has other
+ * valid leaves than the first copy. */
 static void collect_leaves_from_keeper(struct sl_fetcher *fetcher, struct salvage *s,
                                        unsigned keeper_index)
 {
@@ -117,7 +118,8 @@ static void collect_leaves_from_keeper(struct sl_fetcher *fetcher, struct salvag
     sl_fetch_worker_clear(fetcher, &worker, keeper_index);
 }
 
-/* Replaces the k copies of one leaf with that leaf of the k slices. */
+/* Decodes one leaf in place: the k copies from different shards become that leaf of the payload's k
+ * slices. */
 static sl_rc decode_leaf(struct salvage *s, unsigned leaf, struct sl_err *err)
 {
     SL_AUTO_FREE(shard_coder) *coder = NULL;

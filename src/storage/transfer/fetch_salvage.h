@@ -11,9 +11,9 @@
 uint32_t sl_fetch_damaged_keepers(const struct sl_fetched_shards *fetched);
 
 /* Takes each leaf from the first k shards in which its tag is valid: the whole ones in `fetched`,
- * then the damaged ones, which are read again. The keepers in p->skip are not used. `payload` has
- * room for k slices, and holds the pack's payload if *complete is true. Fails only on a local error
- * or on cancellation. */
+ * then the damaged ones, which are read again. The keepers in pack->skip are not used. `payload`
+ * has space for k slices, and holds the pack's payload if *complete is true. Fails only on a local
+ * error or on cancellation. */
 sl_rc sl_fetch_salvage_pack(struct sl_fetcher *fetcher, const struct sl_pack_ref *pack,
                             const struct sl_fetched_shards *fetched, uint8_t *payload,
                             bool *complete, struct sl_err *err);

@@ -38,7 +38,8 @@ sl_rc sl_fetch_spool_shards(struct sl_home *home, const struct sl_vault *v,
     SL_AUTO_FREE(aead) *aead = NULL;
     SL_AUTO_FREE(secret) *key = NULL;
 
-    if (sl_spool_open(home, v, &spool, NULL) != SL_OK) /* a read-only key folder may have none */
+    /* A read-only key folder may have no spool, which is not an error. */
+    if (sl_spool_open(home, v, &spool, NULL) != SL_OK)
         return SL_OK;
     SL_TRY(sl_aead_new(&aead, err));
     SL_TRY(sl_secret_new_zeroed(SL_WRAPPED_KEY_BYTES, &key, err));

@@ -12,15 +12,16 @@
 
 #define TICK_MS 100u
 
-struct fetch_job { /* an errand that somebody waits for */
+/* A request for a shard in a keeper's queue, and its result. */
+struct fetch_job {
     struct fetch_job *next;
     struct shard_request request;
-    bool started, abandoned; /* dropped: nobody waits for it any more */
+    bool started, abandoned; /* `abandoned`: no caller waits for the result any more */
     struct sl_shard_result result;
-    uint8_t *buffer; /* what was got, until somebody takes it */
+    uint8_t *buffer; /* the fetched shard, until the caller takes it */
 };
 
-/* ---- one hand ---- */
+/* ---- The worker threads ---- */
 
 static bool can_start_request(const struct sl_fetcher *fetcher)
 {
@@ -29,7 +30,8 @@ static bool can_start_request(const struct sl_fetcher *fetcher)
     return fetcher->free_buffers > 0 && (max_connections == 0 || fetcher->active < max_connections);
 }
 
-/* The first in the lane for which there is room, or NULL. */
+/* Returns the first job in the queue for which a buffer is available, or NULL. The reserved buffers
+ * are only for the pack that has priority. */
 static struct fetch_job *next_runnable_job(const struct fetch_queue *queue)
 {
     const struct sl_fetcher *fetcher = queue->fetcher;
@@ -81,7 +83,7 @@ static void finish_job(struct sl_fetcher *fetcher, struct fetch_queue *queue, st
     }
 }
 
-/* With the gate held, which is given up while the keeper answers. */
+/* The caller holds the mutex, which is released while the keeper answers. */
 static void run_job(struct sl_fetcher *fetcher, struct fetch_worker *worker,
                     struct fetch_queue *queue, struct fetch_job *job)
 {
@@ -97,7 +99,7 @@ static void run_job(struct sl_fetcher *fetcher, struct fetch_worker *worker,
     uint64_t start_ns = fetcher->os->monotonic_ns(fetcher->os->self);
     sl_fetch_request_run(fetcher, worker, &request, buffer, &result);
     uint64_t ns = fetcher->os->monotonic_ns(fetcher->os->self) - start_ns;
-    /* another's turn to connect */
+    /* Connections are limited, so release this one for another worker. */
     if (fetcher->vault->net.connections > 0)
         sl_fetch_worker_clear(fetcher, worker, request.keeper_index);
     sl_mutex_lock(fetcher->mutex);
@@ -107,7 +109,8 @@ static void run_job(struct sl_fetcher *fetcher, struct fetch_worker *worker,
     finish_job(fetcher, queue, job, buffer, ns);
 }
 
-/* Each takes a connection. With little memory there are no more than the rooms keep busy. */
+/* Each worker needs a connection, which costs memory. With --low-memory there are only as many
+ * workers as the buffers can keep busy. */
 static size_t workers_per_keeper(const struct sl_fetcher *fetcher)
 {
     size_t workers = fetcher->vault->net.low_memory ? 1 : SL_FETCH_WORKERS;
@@ -125,9 +128,10 @@ static void run_fetch_worker(void *ctx, size_t thread_index)
     struct fetch_queue *queue = &fetcher->queues[keeper_index];
     struct fetch_worker worker = { 0 };
 
-    /* else all hands might wait for a silent server */
+    /* Do not connect early to an unreachable keeper, or all its workers might wait for a server
+     * that never answers. */
     bool reachable = (fetcher->args.unreachable >> keeper_index & 1) == 0;
-    /* a far one takes a second to be reached */
+    /* Connecting early saves time, because a remote keeper takes a second to connect. */
     if (fetcher->args.connect_early && reachable && fetcher->vault->net.connections == 0 &&
         sl_fetch_worker_connect(fetcher, &worker, keeper_index, NULL) != SL_OK)
         __atomic_store_n(&fetcher->unreachable[keeper_index], true, __ATOMIC_RELAXED);
@@ -143,11 +147,12 @@ static void run_fetch_worker(void *ctx, size_t thread_index)
     sl_fetch_worker_clear(fetcher, &worker, keeper_index);
 }
 
-/* ---- one pack ---- */
+/* ---- Waiting for the shards of one pack ---- */
 
 struct pack_fetch {
     struct sl_fetcher *fetcher;
-    struct fetch_job *jobs[SL_KEEPERS_MAX]; /* asked, in order; NULL once they are done with */
+    /* the jobs in the order of submission; NULL once collected or abandoned */
+    struct fetch_job *jobs[SL_KEEPERS_MAX];
     unsigned count, pending;
     uint64_t start_ns, slowest_ns;
 };
@@ -184,7 +189,8 @@ static bool has_finished_job(const void *ctx)
     return false;
 }
 
-/* Take what was answered; shards into `ret` (NULL: only words) as long as it has too few. */
+/* Copies the results of finished jobs to `results`, and adds their shards to `ret` until it has
+ * `need` of them. If `ret` is NULL, only the results are wanted. */
 static void collect_finished_jobs(struct pack_fetch *fetch, unsigned need,
                                   struct sl_fetched_shards *ret, struct sl_shard_result *results)
 {
@@ -204,8 +210,8 @@ static void collect_finished_jobs(struct pack_fetch *fetch, unsigned need,
     }
 }
 
-/* Nobody waits for these any more: out of their lanes, or left to their hands; but whoever has
- * begun to prove something reads the caller's memory, and is waited for. */
+/* Removes the jobs that have not started, and leaves running fetches for their workers to free. A
+ * running verification reads the caller's memory, so it must still be waited for. */
 static void abandon_remaining_jobs(struct pack_fetch *fetch)
 {
     for (unsigned i = 0; i < fetch->count; i++) {
@@ -229,14 +235,15 @@ static void abandon_remaining_jobs(struct pack_fetch *fetch)
     }
 }
 
-/* When it would be here: what waits in that lane before it, at the pace of late. */
+/* Estimates when a new request would finish, from the queue's length and the keeper's recent
+ * response time. */
 static uint64_t estimate_wait_ns(const struct fetch_queue *queue)
 {
     return (queue->waiting + queue->active + 1) * (queue->average_ns + 1);
 }
 
-/* The one that answers soonest among those of the best standing; a keeper that left others waiting
- * is asked after those that did not. NULL: none is left. */
+/* Returns the request that should finish first among those of the best rank, or NULL if all were
+ * submitted. A keeper that is still busy with an abandoned request comes after the others. */
 static const struct shard_request *choose_fastest_request(const struct pack_fetch *fetch,
                                                           const struct shard_request *requests,
                                                           unsigned count,
@@ -268,8 +275,8 @@ static bool should_ask_extra_keeper(const struct pack_fetch *fetch)
            ns > SL_LATE_FACTOR * fetch->slowest_ns;
 }
 
-/* Who alone has some leaves as they are is not waited for as long as a line may be dead: others
- * have the whole pack. */
+/* Only one keeper can supply given leaves without decoding. It gets a short timeout, because the
+ * whole pack can be fetched from the other keepers instead. */
 static bool leaf_fetch_timed_out(const struct pack_fetch *fetch,
                                  const struct shard_request *requests)
 {
@@ -329,13 +336,13 @@ sl_rc sl_fetcher_run_all_requests(struct sl_fetcher *fetcher, const struct shard
     return rc;
 }
 
-/* ---- start and end ---- */
+/* ---- Starting and stopping the workers ---- */
 
 static void signal_workers_to_quit(void *ctx)
 {
     struct sl_fetcher *fetcher = ctx;
 
-    /* nobody waits for what is under way */
+    /* Cancel the requests in progress, because nobody needs their results. */
     sl_connector_set_cancelled(&fetcher->args.pool->connector, true);
     sl_mutex_lock(fetcher->mutex);
     fetcher->quit = true;

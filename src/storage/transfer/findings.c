@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keeps a home's findings in seen/findings.age. A command remembers the content that it loaded. To
- * save, it takes the folder's lock, reads the file again, and applies the difference between that
- * content and its own, so that it never undoes the changes of another command.
+ * Keeps the damage and disputes that a home has found (its findings) in seen/findings.age. A
+ * command remembers the content that it loaded. To save, it takes the folder's lock, reads the file
+ * again, and applies the difference between that content and its own, so that it never undoes the
+ * changes of another command.
  */
 #include "transfer/findings.h"
 
@@ -25,7 +26,7 @@ struct sl_findings {
     struct sl_mutex *mutex; /* protects the members below */
     bool loaded, changed, warned;
     uint32_t changed_rounds;       /* bit i: the round of keeper i changed since the last save */
-    struct sl_finding_list stored; /* as last read or written */
+    struct sl_finding_list stored; /* the file's content when it was last read or written */
     struct sl_finding_list current;
 };
 
@@ -39,7 +40,7 @@ struct sl_item_id sl_item_id_make(const uint8_t session[SL_SESSION_BYTES], uint6
     return item;
 }
 
-/* ---- the list in memory ---- */
+/* ---- The sorted list in memory ---- */
 
 /* Returns the index of the first row that does not sort before `key`. */
 static size_t lower_bound(const struct sl_finding_list *l, const struct sl_finding_row *key)
@@ -56,7 +57,8 @@ static size_t lower_bound(const struct sl_finding_list *l, const struct sl_findi
     return from;
 }
 
-/* Whether there is a row for any of `count` items, starting with that of `first`. */
+/* Returns whether the list has a row for any of `count` consecutive items, starting with the item
+ * of `first`. */
 static bool has_row_in_range(const struct sl_finding_list *l, const struct sl_finding_row *first,
                              uint64_t count)
 {
@@ -108,8 +110,9 @@ static struct sl_finding_keeper_record *find_or_add_keeper_record(struct sl_find
     return &l->keepers[l->keeper_count++];
 }
 
-/* If a keeper's row does not fit, all its copies become doubtful instead. A dispute that does not
- * fit is dropped: the others keep the production disputed. */
+/* If the list has no space for a keeper's damage, all copies at that keeper are distrusted instead.
+ * A dispute that does not fit is dropped, because the recorded ones already make the health
+ * "disputed". */
 static void insert_or_mark_overflow(const struct sl_findings *f, struct sl_finding_list *l,
                                     const struct sl_finding_row *row)
 {
@@ -140,7 +143,7 @@ static sl_rc copy_list(const struct sl_finding_list *from, struct sl_finding_lis
     return SL_OK;
 }
 
-/* ---- the file ---- */
+/* ---- Loading and saving the file ---- */
 
 /* A missing file is an empty list. */
 static sl_rc read_findings_file(const struct sl_findings *f, struct sl_finding_list *ret,
@@ -219,7 +222,8 @@ static sl_rc merge_and_save(struct sl_findings *f, struct sl_err *err)
     SL_TRY(sl_seen_folder_open(&folder, f->home, f->vault, true, err));
     SL_TRY(sl_seen_folder_lock(&folder, err));
     const sl_rc rc = read_findings_file(f, &merged, &cause);
-    if (rc == SL_E_SYSTEM || rc == SL_E_RETRY) /* the file itself may be intact */
+    /* The file may be intact despite this read error, so it must not be replaced. */
+    if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
         return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK)
         SL_TRY(copy_list(&f->stored, &merged, err));
@@ -282,7 +286,7 @@ void sl_findings_free(struct sl_findings *f)
     free(f);
 }
 
-/* ---- single findings ---- */
+/* ---- Findings about single packs, entries and rolls ---- */
 
 static void set_finding(struct sl_findings *f, const struct sl_id *keeper,
                         enum sl_finding_kind kind, struct sl_item_id item, bool present)
@@ -341,7 +345,8 @@ uint32_t sl_findings_affected_keepers(struct sl_findings *f, enum sl_finding_kin
     return sl_findings_keepers_in_range(f, kind, item, 1);
 }
 
-/* If a dispute goes on without the lost keepers, their forgeries do not explain it. */
+/* When a dispute ends, only the forgeries of lost keepers stay recorded. If it continues without
+ * the lost keepers, their forgeries do not explain it, so those records are removed. */
 void sl_findings_set_pack_disputed(struct sl_findings *f, struct sl_item_id pack, bool disputed)
 {
     if (f == NULL || (!disputed && !sl_findings_has_disputed_pack(f, pack, 1)))
@@ -399,7 +404,8 @@ sl_rc sl_findings_give_up_entries(struct sl_findings *f, uint64_t count, struct 
     return SL_OK;
 }
 
-/* Two commands at once may leave two rows. The smaller number hides less. */
+/* Two concurrent commands may each leave a count. The smaller one is used, because it hides fewer
+ * lost entries. */
 uint64_t sl_findings_given_up_entry_count(struct sl_findings *f)
 {
     const struct sl_finding_row first = { .kind = SL_FOUND_GIVEN_UP_ENTRIES, .item.number = 1 };
@@ -414,7 +420,7 @@ uint64_t sl_findings_given_up_entry_count(struct sl_findings *f)
     return count;
 }
 
-/* ---- whole keepers ---- */
+/* ---- Findings about whole keepers ---- */
 
 enum sl_repair_obstacle sl_findings_get_obstacle(struct sl_findings *f, size_t keeper_index)
 {

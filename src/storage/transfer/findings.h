@@ -64,7 +64,7 @@ sl_rc sl_findings_save(struct sl_findings *f, struct sl_err *err);
 /* The same, for a command that goes on if the home is not writable: it warns once instead. */
 void sl_findings_save_or_warn(struct sl_findings *f);
 
-/* ---- damage; `keeper_index` is a keeper's index in the vault ---- */
+/* ---- damage ---- */
 
 /* Records that a keeper's copy is damaged, or that it was verified. `kind` is
  * SL_FOUND_DAMAGED_SHARD or SL_FOUND_DAMAGED_ENTRY. */

@@ -72,13 +72,14 @@ bool sl_handle_pool_has_idle(const struct sl_handle_pool *pool, size_t keeper_in
     return __atomic_load_n(&pool->idle[keeper_index][0], __ATOMIC_RELAXED) != NULL;
 }
 
-/* By /proc/PID/smaps and heaptrack, beside keepers of all kinds. */
+/* These sizes were measured with /proc/PID/smaps and heaptrack, with keepers of every kind. */
 #define LIBRARY_BYTES     (3u << 20)   /* pages of libcurl, libssh and TLS */
-#define RESPONSE_BYTES    (512u << 10) /* of a keeper, with its lists */
-#define CONNECTION_BYTES  (512u << 10) /* buffers and TLS */
-#define CERTIFICATE_BYTES (832u << 10) /* the certificates of Debian, once they are read */
+#define RESPONSE_BYTES    (512u << 10) /* one keeper's responses and listings */
+#define CONNECTION_BYTES  (512u << 10) /* one connection's buffers and TLS state */
+#define CERTIFICATE_BYTES (832u << 10) /* Debian's root certificates, once loaded */
 #define PROCESS_BYTES     ((2u << 20) + SL_SHARD_BYTES) /* a network process, with one object */
-#define ALLOWANCE_BYTES   (6u << 20) /* by which the memory bounds rise for each handle */
+/* The program's memory limits rise by this much for each handle. */
+#define ALLOWANCE_BYTES   (6u << 20)
 
 size_t sl_handle_pool_estimate_memory(const struct sl_vault *v, unsigned handles_per_keeper)
 {

@@ -22,7 +22,7 @@ struct sl_keeper_tracker {
 };
 
 /* The batches of entries that one spool handle stored (spool_batch.c). Their rows are known once
- * the handle has taken the batch. All rows for one keeper belong to one thread. */
+ * the handle has locked the batch. All rows for one keeper belong to one thread. */
 struct sl_spool_batch;
 void sl_spool_batch_free(struct sl_spool_batch *batch); /* unsent rows wait for the next command */
 SL_OWNED(spool_batch)
@@ -54,7 +54,8 @@ struct sl_spool { /* spool.h */
     int64_t roll_start_s;         /* timestamp for stored objects; see sl_spool_set_roll_time() */
 };
 
-/* spool.c: calls `visit` for each object that waits for a keeper, with its path in the shelf. */
+/* spool.c: calls `visit` for each object that waits for a keeper, with its path in the spool's
+ * folder. */
 typedef sl_rc sl_spool_visit_fn(void *ctx, const struct sl_object *name, const char *path,
                                 struct sl_err *err);
 sl_rc sl_spool_for_each_object(struct sl_spool *s, const struct sl_id *keeper,
@@ -63,9 +64,9 @@ sl_rc sl_spool_for_each_object(struct sl_spool *s, const struct sl_id *keeper,
 /* ledger_import.c: converts the files of release 0.1 to ledger rows, once. */
 sl_rc sl_ledger_import_legacy_files(struct sl_ledger *l, struct sl_home *h,
                                     const struct sl_vault *v, struct sl_err *err);
-/* Imported facts, which all belong to one book and count as older than any other. A fact without a
- * keeper has its tag in `of`. If the facts cannot be written, they still apply in memory and *saved
- * is false. */
+/* Imported facts, which all belong to one section of the ledger and count as older than any other.
+ * A fact without a keeper has its tag in `id`. If the facts cannot be written, they still apply in
+ * memory and *saved is false. */
 struct sl_legacy_fact {
     struct sl_ledger_fact fact;
     int64_t when; /* Unix time; 0: unknown */

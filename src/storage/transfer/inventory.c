@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A searchable set of a keeper's object names, with bounded memory. Each name becomes a keyed hash
- * (a "mark"), which no keeper can choose. When memory is full, the marks are written to a temporary
- * file as one sorted run. At the end the runs are merged and appended to the file, one leading byte
- * at a time. The first two bytes of a mark then select the few marks to read.
+ * A searchable set of a keeper's object names, with bounded memory. Each name becomes a keyed hash,
+ * which no keeper can choose. When memory is full, the hashes are written to a temporary file as
+ * one sorted run. At the end the runs are merged and appended to the file, one leading byte at a
+ * time. The first two bytes of a hash then select a small bucket of hashes to read.
  */
 #include "transfer/inventory.h"
 
@@ -18,24 +18,27 @@
 #include "keeper/object_names.h"
 
 #define HASH_BYTES      SL_NAME_BYTES
-#define BYTE_VALUES     256u                 /* by one byte */
-#define BUCKETS         (BYTE_VALUES * 256u) /* by two */
-#define HASHES_PER_READ 256u /* marks that are read: twice those of a front at 100 TB */
+#define BYTE_VALUES     256u
+#define BUCKETS         (BYTE_VALUES * 256u) /* one for each value of a hash's first two bytes */
+#define HASHES_PER_READ 256u /* twice the size of a bucket for a keeper with 100 TB */
 
-struct sorted_run { /* in the file, counted in marks: where each first byte begins, then its end */
+/* For each value of the first byte, where its hashes begin in the file, followed by the end of the
+ * run. Positions are counted in hashes. */
+struct sorted_run {
     uint64_t starts[BYTE_VALUES + 1];
 };
 
 struct sl_inventory {
     struct sl_inventory_args args;
     struct sl_secret *key;
-    struct sl_object_names in_memory; /* marks */
+    struct sl_object_names in_memory; /* the hashes that are not in the temporary file */
     uint64_t count, wrong_size;
     struct sl_fd file;
-    bool cannot_spill; /* the home took no more */
+    bool cannot_spill; /* the temporary file cannot be written, so new hashes stay in memory */
     struct sorted_run *runs;
     size_t run_count, run_capacity;
-    uint64_t *bucket_starts; /* once runs are merged: where each begins, then their end */
+    /* after merging: where each bucket begins in the file, and where the last ends */
+    uint64_t *bucket_starts;
 };
 
 sl_rc sl_inventory_new(const struct sl_inventory_args *args, struct sl_inventory **ret,
@@ -77,7 +80,7 @@ static void hash_name(const struct sl_inventory *inv, const struct sl_object *na
                          ret);
 }
 
-/* ---- the file ---- */
+/* ---- The temporary file ---- */
 
 static bool write_hashes(const struct sl_inventory *inv, const struct sl_object_names *hashes,
                          uint64_t at)
@@ -87,12 +90,13 @@ static bool write_hashes(const struct sl_inventory *inv, const struct sl_object_
                             (off_t)(at * HASH_BYTES)) == 0;
 }
 
-/* From `from` on, and before `until`: *got of them. */
+/* Reads up to HASHES_PER_READ hashes from the range [from, until) of the file, and sets *got to
+ * their number. */
 static sl_rc read_hashes(const struct sl_inventory *inv, uint64_t from, uint64_t until,
                          uint8_t ret[HASHES_PER_READ][HASH_BYTES], size_t *got, struct sl_err *err)
 {
     *got = until - from < HASHES_PER_READ ? (size_t)(until - from) : HASHES_PER_READ;
-    errno = EIO; /* where it ends early */
+    errno = EIO; /* A short read does not set errno. */
     if (sl_os_pread_all(inv->file.os, inv->file.fd, ret, *got * HASH_BYTES,
                         (off_t)(from * HASH_BYTES)) != (ssize_t)(*got * HASH_BYTES))
         return sl_fail_errno(
@@ -118,7 +122,8 @@ static uint64_t spilled_hash_count(const struct sl_inventory *inv)
     return inv->run_count > 0 ? inv->runs[inv->run_count - 1].starts[BYTE_VALUES] : 0;
 }
 
-/* Where the marks of each value of that byte begin, if sorted ones are put at `at`. */
+/* For each value of byte number `byte`, finds where its hashes will begin when the sorted `hashes`
+ * are written at position `at`. */
 static void find_bucket_starts(const struct sl_object_names *hashes, unsigned byte, uint64_t at,
                                uint64_t ret[BYTE_VALUES + 1])
 {
@@ -131,7 +136,7 @@ static void find_bucket_starts(const struct sl_object_names *hashes, unsigned by
     }
 }
 
-/* ---- filling ---- */
+/* ---- Adding names ---- */
 
 static bool spill_sorted_run(struct sl_inventory *inv)
 {
@@ -171,7 +176,7 @@ static int compare_second_byte(const void *a, const void *b)
     return ((const uint8_t *)a)[1] - ((const uint8_t *)b)[1];
 }
 
-/* inv->cannot_spill: the home had no room for it. */
+/* Sets inv->cannot_spill if the home has no space for the merged hashes. */
 static sl_rc merge_runs(struct sl_inventory *inv, uint64_t bucket_starts[BUCKETS + 1],
                         struct sl_err *err)
 {
@@ -183,7 +188,9 @@ static sl_rc merge_runs(struct sl_inventory *inv, uint64_t bucket_starts[BUCKETS
         for (size_t r = 0; r < inv->run_count; r++)
             SL_TRY(load_hash_range(inv, inv->runs[r].starts[first], inv->runs[r].starts[first + 1],
                                    &merged, err));
-        if (merged.count > 0) /* not by fronts: they all have much the same */
+        /* All these hashes have the same first byte, so sorting by the second puts them into their
+         * buckets. */
+        if (merged.count > 0)
             qsort(merged.at, merged.count, HASH_BYTES, compare_second_byte);
         find_bucket_starts(&merged, 1, at, bucket_starts + first * BYTE_VALUES);
         inv->cannot_spill = !write_hashes(inv, &merged, at);
@@ -205,7 +212,8 @@ static sl_rc merge_or_reload_runs(struct sl_inventory *inv, struct sl_err *err)
     free(bucket_starts);
     if (rc == SL_OK)
         rc = load_hash_range(inv, 0, spilled_hash_count(inv), &inv->in_memory, err);
-    sl_fd_clear(&inv->file); /* others may need the room */
+    /* Close the temporary file now, because other data may need its disk space. */
+    sl_fd_clear(&inv->file);
     return rc;
 }
 
@@ -232,7 +240,7 @@ sl_rc sl_inventory_list_keeper(struct sl_inventory *inv, struct sl_keeper *k,
     return rc != SL_OK ? rc : finish_rc;
 }
 
-/* ---- asking ---- */
+/* ---- Looking up names ---- */
 
 uint64_t sl_inventory_count(const struct sl_inventory *inv)
 {

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Stores the ledger of what keepers hold. It has three "books", so that the facts about unfinished
+ * Stores the ledger of what keepers hold. It has three sections, so that the facts about unfinished
  * rolls can be deleted as whole files, and facts from listings are never searched for
  * verifications. Each run writes to its own locked files, "ledger/roll-HEX", "ledger/stay-HEX" and
  * "ledger/list-HEX", in rows of ROW_BYTES:
  *
- *   tag      16   HKDF-SHA-256 of the state key over state, keeper and thing
+ *   tag      16   HKDF-SHA-256 of the state key over state, keeper and subject
  *   number    4   one more than the highest that its writer knew
  *   time      4   Unix time, if this home may record it; otherwise zero
- *   check     8   HMAC-SHA-256 of the above, under a separate key
+ *   mac       8   HMAC-SHA-256 of the above, under a separate key
  */
 #include "transfer/ledger.h"
 
@@ -24,28 +24,30 @@
 #include "transfer/internal.h"
 #include "transfer/ledger_rows.h"
 
-/* of rows: those of 100 GB in the spool; with --low-memory half */
+/* Memory for rows, enough for 100 GB in the spool. It is halved with --low-memory. */
 #define CACHE_BYTES     (4u << 20)
 #define MAC_BYTES       8u
 #define FACT_BYTES      (TAG_BYTES + 8u)
 #define ROW_BYTES       (FACT_BYTES + MAC_BYTES)
-#define ROWS_PER_CALL   ((size_t)128) /* read or written in one call */
+#define ROWS_PER_CALL   ((size_t)128)
 #define MERGE_THRESHOLD 16u
 #define FILE_NAME_BYTES (SL_ID_TEXT + 8u)
 #define NAMES_PER_CALL  16u
-#define SCANS_MAX       8u /* while others make one file of many */
+/* The folder is scanned at most this often if another process merges its files meanwhile. */
+#define SCANS_MAX       8u
 
-struct ledger_file { /* somebody's, or ours */
+/* A file of rows, written by this command or by another. */
+struct ledger_file {
     char name[FILE_NAME_BYTES];
     uint64_t read_bytes;
 };
 
 struct ledger_section {
-    const char *prefix; /* how names of its files begin */
+    const char *prefix; /* the start of the names of this section's files */
     struct ledger_rows rows;
-    uint32_t last_number;   /* the highest number */
-    uint32_t last_missing;  /* the highest one up to it that is missing */
-    uint32_t altered_count; /* rows that were altered: of whatever number */
+    uint32_t last_number;   /* the highest row number */
+    uint32_t last_missing;  /* the highest row number that is missing; 0: none */
+    uint32_t altered_count; /* rows with an invalid MAC, whose numbers are unknown */
     struct ledger_file *files;
     size_t file_count, file_capacity;
     struct sl_fd own_file; /* the file that this command writes; -1: none yet */
@@ -59,16 +61,17 @@ struct sl_ledger {
     const struct sl_os *os;
     struct sl_mutex *mutex;
     unsigned ref_count;      /* atomic */
-    struct sl_state_key key; /* the vault's */
+    struct sl_state_key key; /* borrowed from the vault */
     uint8_t mac_key[SL_SHA256_BYTES];
-    bool records_time; /* whether this home may know when */
+    bool records_time; /* false on a write-only machine, which must not record times */
     struct sl_fd dir;
     struct ledger_section sections[SECTION_COUNT];
-    struct sl_scratch_spill spill_location; /* in the home of whoever opened it last */
-    struct sl_pager pager;                  /* where it is not sound, all rows are lost */
+    /* for temporary files, in the home that was last passed to sl_ledger_open() */
+    struct sl_scratch_spill spill_location;
+    struct sl_pager pager; /* after an I/O error of the pager, all rows count as missing */
 };
 
-/* ---- rows ---- */
+/* ---- Encoding rows ---- */
 
 static struct ledger_section *section_for_subject(struct sl_ledger *l,
                                                   enum sl_ledger_subject subject)
@@ -79,7 +82,8 @@ static struct ledger_section *section_for_subject(struct sl_ledger *l,
                                                        : SECTION_PERMANENT];
 }
 
-/* The first and the third are of release 0.1, which had receipts of such names. */
+/* The labels "sent" and "took" must not change, because files imported from release 0.1 are named
+ * by these tags (ledger_import.c). */
 static void derive_fact_tag(const struct sl_ledger *l, enum sl_copy_state state,
                             const struct sl_id *keeper, enum sl_ledger_subject subject,
                             const uint8_t *id, uint8_t ret[TAG_BYTES])
@@ -120,7 +124,7 @@ static void encode_row(const struct sl_ledger *l, const struct ledger_row *r,
     memcpy(ret + FACT_BYTES, mac, MAC_BYTES);
 }
 
-/* False: it is torn, or was altered. */
+/* Returns false if the row was only partly written, or was altered. */
 static bool decode_row(const struct sl_ledger *l, struct sl_view in, struct ledger_row *ret)
 {
     struct sl_cur c = sl_cur_over(in);
@@ -137,7 +141,7 @@ static bool decode_row(const struct sl_ledger *l, struct sl_view in, struct ledg
     return true;
 }
 
-/* ---- in memory ---- */
+/* ---- Rows in memory ---- */
 
 static sl_rc add_row(struct ledger_section *section, const struct ledger_row *row,
                      struct sl_err *err)
@@ -147,8 +151,9 @@ static sl_rc add_row(struct ledger_section *section, const struct ledger_row *ro
     return SL_OK;
 }
 
-/* Every number up to the last was given to some row: which is the highest that no row has? Where
- * fewer are missing than were altered, the others had numbers above: nobody uses these again. */
+/* Rows are numbered without gaps, so this finds the highest number that no row has. If more rows
+ * were altered than numbers are missing, the others had numbers above the last. Those numbers count
+ * as missing, and are never used again. */
 static sl_rc detect_missing_rows(struct ledger_section *section, struct sl_err *err)
 {
     uint8_t *seen = calloc((size_t)section->last_number / 8 + 1, 1);
@@ -181,9 +186,10 @@ static void reset_section(struct ledger_section *section)
                                         .own_file = section->own_file };
 }
 
-/* ---- files ---- */
+/* ---- Reading and writing the files ---- */
 
-static const uint8_t ZERO_ROW[ROW_BYTES]; /* what a power cut leaves where a row was to be */
+/* A power cut can leave zeros instead of a row. They do not count as an altered row. */
+static const uint8_t ZERO_ROW[ROW_BYTES];
 
 static sl_rc fail_ledger_io(struct sl_err *err)
 {
@@ -191,7 +197,7 @@ static sl_rc fail_ledger_io(struct sl_err *err)
         err, _("cannot read or write the key folder's record of what the keepers store"));
 }
 
-/* *gone: somebody made one of it and others, and its rows are there. */
+/* A missing file only sets *gone, because another process has merged its rows into a new file. */
 static sl_rc fail_unless_deleted(bool *gone, struct sl_err *err)
 {
     if (errno != ENOENT)
@@ -200,7 +206,8 @@ static sl_rc fail_unless_deleted(bool *gone, struct sl_err *err)
     return SL_OK;
 }
 
-/* What was added since the last look. A torn end stays unread; its writer is gone. */
+/* Reads the rows that were added to the file since the last call. An incomplete last row, left by a
+ * killed writer, is not read. */
 static sl_rc read_new_rows(struct sl_ledger *l, struct ledger_section *section,
                            struct ledger_file *f, bool *gone, struct sl_err *err)
 {
@@ -271,7 +278,7 @@ static sl_rc scan_section_files(struct sl_ledger *l, struct ledger_section *sect
     return SL_OK;
 }
 
-/* See what others wrote. */
+/* Reads the rows that other processes have written. */
 static sl_rc refresh_section(struct sl_ledger *l, struct ledger_section *section,
                              struct sl_err *err)
 {
@@ -296,14 +303,14 @@ static bool fd_still_has_name(const struct sl_ledger *l, int fd, const char *nam
            opened.st_ino == named.st_ino;
 }
 
-/* From now on it is read like any other's. */
+/* From now on, this command reads its own file like the file of any other process. */
 static void close_own_file(struct ledger_section *section)
 {
     sl_fd_clear(&section->own_file);
     section->own_name[0] = '\0';
 }
 
-/* Under a name that nobody had; others leave alone what is locked. */
+/* Creates a file with a new random name, and locks it, so that other processes do not delete it. */
 static sl_rc create_own_file(struct sl_ledger *l, struct ledger_section *section,
                              struct sl_err *err)
 {
@@ -326,8 +333,8 @@ static sl_rc create_own_file(struct sl_ledger *l, struct ledger_section *section
     return rc;
 }
 
-/* After any trouble nobody knows what of a file the disk has: the next rows begin another.
- * `rows` NULL: the book's own. */
+/* Appends `rows` to this command's file, or all of the section's rows if `rows` is NULL. After an
+ * error it is unknown how much reached the disk, so the next call starts a new file. */
 static sl_rc append_rows(struct sl_ledger *l, struct ledger_section *section,
                          const struct ledger_row *rows, size_t count, struct sl_err *err)
 {
@@ -358,7 +365,7 @@ static sl_rc append_rows(struct sl_ledger *l, struct ledger_section *section,
     return failure;
 }
 
-/* ---- opening ---- */
+/* ---- Opening the ledger ---- */
 
 static sl_rc load_ledger(struct sl_home *h, const struct sl_vault *v, struct sl_ledger **ret,
                          struct sl_err *err)
@@ -431,7 +438,7 @@ void sl_ledger_free(struct sl_ledger *l)
     free(l);
 }
 
-/* ---- writing ---- */
+/* ---- Recording facts ---- */
 
 static int64_t unix_time(const struct sl_ledger *l)
 {
@@ -440,7 +447,8 @@ static int64_t unix_time(const struct sl_ledger *l)
     return l->os->clock(l->os->self, &now) == 0 ? now.tv_sec : 0;
 }
 
-/* A machine that may only write keeps no trace of when. */
+/* A write-only machine records no times, so that seizing it does not reveal when anything was
+ * sent. */
 static struct ledger_row row_from_fact(const struct sl_ledger *l, const struct sl_ledger_fact *f,
                                        uint32_t number, int64_t when)
 {
@@ -455,7 +463,8 @@ static struct ledger_row row_from_fact(const struct sl_ledger *l, const struct s
     return r;
 }
 
-/* Of one book. What others wrote is looked at first, so that numbers say what came later. */
+/* Records those of the facts that belong to this section. Other processes' rows are read first, so
+ * that a later row gets a higher number. */
 static sl_rc record_in_section(struct sl_ledger *l, struct ledger_section *section,
                                const struct sl_ledger_fact *facts, size_t count, struct sl_err *err)
 {
@@ -510,7 +519,7 @@ sl_rc sl_ledger_add_legacy_facts(struct sl_ledger *l, const struct sl_legacy_fac
     return rc == SL_OK ? detect_missing_rows(section, err) : rc;
 }
 
-/* ---- asking ---- */
+/* ---- Looking up facts ---- */
 
 static bool find_newest_state(const struct sl_ledger *l, const struct ledger_section *section,
                               uint32_t state_mask, const struct sl_ledger_fact *f,
@@ -575,9 +584,9 @@ bool sl_ledger_has_all_rows(struct sl_ledger *l, const struct sl_ledger_range *r
     return has;
 }
 
-/* ---- tidying ---- */
+/* ---- Merging and deleting files ---- */
 
-/* Nobody writes to it: who did is gone, and wrote nothing since we read it. */
+/* Deletes the file only if no process has it locked, and no row was added since we read it. */
 static void remove_file_if_idle(const struct sl_ledger *l, const struct ledger_file *file)
 {
     SL_AUTO_FD f = { l->os,
@@ -590,7 +599,7 @@ static void remove_file_if_idle(const struct sl_ledger *l, const struct ledger_f
         (void)l->os->unlinkat(l->os->self, l->dir.fd, file->name, 0);
 }
 
-/* All rows in a new file, and then the others go. */
+/* Writes all rows to a new file, and only then deletes the old files. */
 static sl_rc merge_section_files(struct sl_ledger *l, struct ledger_section *section,
                                  struct sl_err *err)
 {

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The ledger records what keepers are known to hold, as (keeper, thing, state). A verdict depends
+ * The ledger records what keepers are known to hold, as (keeper, subject, state). A verdict depends
  * only on the ledger, on the keepers' current responses, and on the content of the spool.
  *
- * It can be queried but not listed: each row is a one-way tag of state, keeper and thing under the
- * home's state key. Someone who seizes a write-only machine and its kit learns from it neither the
- * name of an object nor when anything was sent.
+ * It can be queried but not listed: each row is a one-way tag of state, keeper and subject under
+ * the home's state key. Someone who seizes a write-only machine and its kit learns from it neither
+ * the name of an object nor when anything was sent.
  *
- * Rows are numbered as they are written. The newest row for a keeper and a thing applies; of two
+ * Rows are numbered as they are written. The newest row for a keeper and a subject applies; of two
  * written concurrently, the worse applies. A missing number means that a row was lost or altered,
  * and all older rows are then untrusted.
  */
@@ -25,8 +25,8 @@ enum sl_ledger_subject {
     SL_SUBJECT_KEEPER, /* the keeper as a whole; `id` is NULL */
     SL_SUBJECT_ROLL,   /* identified by the hash of its last part */
     SL_SUBJECT_CARD,   /* what remains of that roll at the keeper once its card is formatted */
-    /* all rolls up to a given one, identified by a hash of their last parts; TAKEN if the keeper
-     * listed all their shards */
+    /* all rolls up to a given one, identified by a hash of their last parts; SL_COPY_ACCEPTED if
+     * the keeper listed all their shards */
     SL_SUBJECT_LISTED,
 };
 
@@ -51,8 +51,8 @@ SL_OWNED(ledger)
 sl_rc sl_ledger_record(struct sl_ledger *l, const struct sl_ledger_fact *facts, size_t count,
                        struct sl_err *err);
 
-/* Looks up the newest of the states in `state_mask` (one bit each) for a keeper and a thing, as of
- * the last time the ledger was read (on opening, on writing, or by sl_ledger_refresh()). Returns
+/* Looks up the newest of the states in `state_mask` (one bit each) for a keeper and a subject, as
+ * of the last time the ledger was read (on opening, on writing, or by sl_ledger_refresh()). Returns
  * false if nothing is known. The result is SL_COPY_UNREACHABLE or worse if a newer row was lost.
  * *when (may be NULL) is the Unix time that the clock showed, or zero for facts that are kept only
  * while a roll is unfinished. */
@@ -63,7 +63,7 @@ bool sl_ledger_find_state(struct sl_ledger *l, uint32_t state_mask, const struct
                           enum sl_copy_state *ret, int64_t *when);
 
 /* sl_ledger_refresh() reads rows that other processes wrote, and returns the highest row number in
- * the book of unfinished rolls. A roll records this number when it begins and with each saved
+ * the section for unfinished rolls. A roll records this number when it begins and with each saved
  * state. sl_ledger_has_all_rows() later checks that no row in that range is missing. */
 struct sl_ledger_range {
     uint32_t from, to;

@@ -25,7 +25,8 @@
 #define FILE_NAME_BYTES 80u
 #define FILE_BYTES_MAX  4096u
 
-struct imported_fact { /* one fact, and the file that said it; "": one before it did */
+/* One fact, and the old file that it came from. */
+struct imported_fact {
     struct sl_legacy_fact fact;
     struct sl_id keeper, id;
     char file[FILE_NAME_BYTES];
@@ -35,12 +36,12 @@ struct importer {
     struct sl_home *home;
     struct sl_filestore *store;
     const struct sl_vault *vault;
-    char folder[3]; /* within the shelf, "" or "GG" */
+    char folder[3]; /* the subfolder being imported: "" or two hex digits */
     struct imported_fact *facts;
     size_t count, capacity;
 };
 
-/* ---- what stands in the files ---- */
+/* ---- Parsing the old files ---- */
 
 sl_rc sl_legacy_time_parse(struct sl_view in, int64_t *ret, struct sl_err *err)
 {
@@ -74,7 +75,7 @@ sl_rc sl_legacy_roll_parse(struct sl_view in, struct sl_legacy_roll *ret, struct
     return SL_OK;
 }
 
-/* ---- facts ---- */
+/* ---- Converting files to facts ---- */
 
 static sl_rc add_imported_fact(struct importer *importer, const char *file,
                                enum sl_copy_state state, enum sl_ledger_subject subject,
@@ -122,7 +123,8 @@ static sl_rc read_legacy_file(const struct importer *importer, const char *name,
     return sl_filestore_read(importer->store, path, ret, err);
 }
 
-/* A note without provers becomes a row that nobody asks for, so that the file goes. */
+/* A file that names no verified keeper becomes a row that is never looked up, because only files
+ * that produced a row are deleted. */
 static sl_rc import_tally_file(void *ctx, const struct sl_os_entry *e, struct sl_err *err)
 {
     struct importer *importer = ctx;
@@ -130,10 +132,11 @@ static sl_rc import_tally_file(void *ctx, const struct sl_os_entry *e, struct sl
     struct sl_id group, keeper, file_id;
     const size_t before = importer->count;
 
+    /* Skipping an unreadable file is harmless: its objects only stay in the spool longer. */
     if (strlen(e->name) != 2 * ID_HEX_LEN + 1 || !parse_hex_id(e->name, 0, &group) ||
         !parse_hex_id(e->name, ID_HEX_LEN + 1, &file_id) ||
         read_legacy_file(importer, e->name, &content, NULL) != SL_OK)
-        return SL_OK; /* what cannot be read is kept for longer */
+        return SL_OK;
     for (size_t at = 0; at + 2 + ID_HEX_LEN <= content.len;) {
         const uint8_t *end = memchr(content.at + at, '\n', content.len - at);
         if (end == NULL)
@@ -199,9 +202,9 @@ static sl_rc import_seen_file(void *ctx, const struct sl_os_entry *e, struct sl_
                              when, err);
 }
 
-/* ---- folders ---- */
+/* ---- Importing whole folders ---- */
 
-/* A receipt is of no keeper that we know: its name is the tag. */
+/* A file in sent/ does not name its keeper. Its name is already the tag of the ledger row. */
 static sl_rc write_facts_to_ledger(struct importer *importer, struct sl_ledger *l, bool *saved,
                                    struct sl_err *err)
 {
@@ -221,7 +224,8 @@ static sl_rc write_facts_to_ledger(struct importer *importer, struct sl_ledger *
     return rc;
 }
 
-/* What is not removed becomes the same rows again, which are older than any other. */
+/* A file that cannot be deleted is imported again later. That is harmless, because it gives the
+ * same rows, which count as older than all others. */
 static sl_rc import_and_delete_files(struct sl_ledger *l, struct importer *importer,
                                      sl_filestore_visit_fn import_file, struct sl_err *err)
 {
@@ -240,7 +244,7 @@ static sl_rc import_and_delete_files(struct sl_ledger *l, struct importer *impor
     return rc;
 }
 
-/* "00" to "ff": of each that is there, and the folder itself once it is empty. */
+/* Imports the subfolders "00" to "ff", and removes each one once it is empty. */
 static sl_rc import_tally_folders(struct sl_ledger *l, struct importer *importer,
                                   struct sl_err *err)
 {
@@ -270,7 +274,7 @@ sl_rc sl_ledger_import_legacy_files(struct sl_ledger *l, struct sl_home *h,
             continue;
         SL_TRY(rc);
         SL_TRY(sl_filestore_new(os, dir.fd, &store, err));
-        dir.fd = -1; /* the shelf's */
+        dir.fd = -1; /* The file store now owns the descriptor. */
         struct importer importer = { .home = h, .vault = v, .store = store };
         SL_TRY(i == 0   ? import_and_delete_files(l, &importer, import_receipt_file, err)
                : i == 1 ? import_tally_folders(l, &importer, err)

@@ -57,8 +57,8 @@ static sl_rc grow_index_if_needed(struct ledger_rows *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* The next row of that tag behind slot *slot, which begins as first_slot_for_tag() says. False:
- * none. */
+/* Finds the next row with this tag by linear probing. *slot must start at first_slot_for_tag().
+ * Returns false if there are no more. */
 static bool next_row_with_tag(const struct ledger_rows *r, const uint8_t tag[TAG_BYTES],
                               size_t *slot, struct ledger_row *ret)
 {

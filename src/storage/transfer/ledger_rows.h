@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The rows of one book of the ledger, indexed by tag. Every object that passes through the spool
- * adds some, so they are stored in tables (base/table.h, whose rule also applies here).
+ * The rows of one section of the ledger, indexed by tag. Every object that passes through the spool
+ * adds some, so they are stored in paged tables (base/table.h). Call sl_pager_status() before
+ * acting on a row.
  */
 #pragma once
 

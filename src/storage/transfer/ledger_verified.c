@@ -15,7 +15,8 @@ static sl_rc record_facts(struct sl_home *h, const struct sl_vault *v,
     return sl_ledger_record(l, facts, count, err);
 }
 
-/* The ledger, with what others wrote since this command began. */
+/* Opens the ledger, and reads the rows that other processes have written since this command
+ * began. */
 static sl_rc open_and_refresh_ledger(struct sl_home *h, const struct sl_vault *v,
                                      struct sl_ledger **ret)
 {
@@ -25,7 +26,8 @@ static sl_rc open_and_refresh_ledger(struct sl_home *h, const struct sl_vault *v
     return sl_ledger_refresh(*ret, &last, NULL);
 }
 
-/* Also where the home cannot be read. */
+/* Returns true if the ledger records this state for the keeper, and also if the ledger cannot be
+ * read. */
 static bool may_have_keeper_fact(struct sl_home *h, const struct sl_vault *v,
                                  enum sl_copy_state state, const struct sl_id *keeper,
                                  int64_t *when)
@@ -79,9 +81,10 @@ bool sl_ledger_has_unverified_send(struct sl_home *h, const struct sl_vault *v,
     return may_have_keeper_fact(h, v, SL_COPY_ACCEPTED, keeper, NULL);
 }
 
-/* ---- of one roll ---- */
+/* ---- The record of one roll ---- */
 
-/* What sl_ledger_update_roll() writes, and nothing else: each word costs a hash to look for. */
+/* Only the states that sl_ledger_update_roll() writes are looked up, because each state costs one
+ * hash. */
 #define CARD_STATES (SL_STATE_BIT(SL_COPY_VERIFIED) | SL_STATE_BIT(SL_COPY_MISSING))
 #define ROLL_STATES (CARD_STATES | SL_STATE_BIT(SL_COPY_SPOOLED))
 
@@ -150,14 +153,14 @@ static struct sl_ledger_roll_record merge_roll_records(struct sl_ledger_roll_rec
     return r;
 }
 
-/* Only what is new is written down: a row a keeper. */
+/* Only changes are written, with a row for each keeper whose state changed. */
 void sl_ledger_update_roll(struct sl_home *h, const struct sl_vault *v,
                            const uint8_t last_part[SL_SHA256_BYTES],
                            const struct sl_ledger_roll_record *update, bool fully_checked)
 {
     const struct sl_ledger_roll_record old = sl_ledger_get_roll(h, v, last_part),
                                        merged = merge_roll_records(old, update, fully_checked);
-    const struct { /* what came to a set, or left it */
+    const struct { /* the keepers whose state changed, and the fact to record for them */
         uint32_t keepers;
         enum sl_copy_state state;
         enum sl_ledger_subject subject;

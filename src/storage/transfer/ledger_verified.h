@@ -25,10 +25,10 @@ struct sl_ledger_roll_record { /* bit i: keeper i of the vault; each keeper is i
     uint32_t pending;          /* all verified, except what waited in this home's spool */
     uint32_t on_card;          /* the keeper was on the card itself, so its copies do not count */
 };
-/* Updates a roll's record. Keepers in none of the sets keep their recorded state. Unless they were
- * `fully_checked` for the whole roll this time (they are not when an offload resumes), an earlier
- * failure remains. A keeper marked as on the card stays so until an offload finds it elsewhere,
- * because a check cannot detect this. Errors are ignored. */
+/* Updates a roll's record. Keepers in none of the sets keep their recorded state. An earlier
+ * failure remains unless they were asked for the whole roll this time (`fully_checked`, which is
+ * false when an offload resumes). A keeper marked as on the card stays so until an offload finds it
+ * elsewhere, because a check cannot detect this. Errors are ignored. */
 void sl_ledger_update_roll(struct sl_home *h, const struct sl_vault *v,
                            const uint8_t last_part[SL_SHA256_BYTES],
                            const struct sl_ledger_roll_record *update, bool fully_checked);

@@ -7,8 +7,8 @@
 
 #include <stdlib.h>
 
-/* Nobody else can know our names: where other bytes stand there, or none that can be read, the
- * keeper altered them or its disk did. */
+/* Nobody else can derive our object names. If a name holds different or unreadable bytes, the
+ * keeper or its disk has altered the object. */
 sl_rc sl_put_and_verify(struct sl_keeper *k, struct sl_put_args *args, enum sl_copy_state *ret,
                         struct sl_err *err)
 {

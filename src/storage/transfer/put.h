@@ -26,7 +26,7 @@ struct sl_put_args {
     void *ctx;
 };
 
-/* On success *ret is SL_COPY_VERIFIED, _MEMORY or _TAKEN.
+/* On success *ret is SL_COPY_VERIFIED, SL_COPY_CACHED or SL_COPY_ACCEPTED.
  *   - SL_E_REFUSED, SL_E_BROKEN: every name is occupied by different data.
  *   - SL_E_SYSTEM: the keeper's disk has a problem; retry later with the name left in `args`.
  *   - SL_E_RETRY: the keeper is unreachable. */

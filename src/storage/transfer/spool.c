@@ -40,7 +40,7 @@ static sl_rc open_spool_handle(struct sl_home *h, const struct sl_vault *v, stru
     SL_TRY(sl_ledger_open(h, v, &s->ledger, err));
     SL_TRY(sl_home_open_or_create_folder(h, v, "spool", &dir.fd, err));
     SL_TRY(sl_filestore_new(s->os, dir.fd, &s->store, err));
-    dir.fd = -1; /* the shelf's */
+    dir.fd = -1; /* The file store now owns the descriptor. */
     *ret = SL_TAKE(s);
     return SL_OK;
 }
@@ -49,8 +49,8 @@ sl_rc sl_spool_open(struct sl_home *h, const struct sl_vault *v, struct sl_spool
                     struct sl_err *err)
 {
     SL_TRY(open_spool_handle(h, v, ret, err));
-    (void)sl_spool_queue_leftover_batches(
-        *ret, NULL); /* a disk that is full, or cannot be written to, may be read */
+    /* Errors are ignored, so that a spool on a full or read-only disk can still be read. */
+    (void)sl_spool_queue_leftover_batches(*ret, NULL);
     return SL_OK;
 }
 
@@ -85,7 +85,7 @@ void sl_spool_free(struct sl_spool *s)
     free(s);
 }
 
-/* ---- in ---- */
+/* ---- Adding and removing objects ---- */
 
 static void build_object_path(const struct sl_id *keeper, bool unverified,
                               const struct sl_object *name, char ret[SPOOL_PATH_BYTES])
@@ -97,7 +97,8 @@ static void build_object_path(const struct sl_id *keeper, bool unverified,
     (void)snprintf(ret, SPOOL_PATH_BYTES, "%s%s/%s", unverified ? UNVERIFIED_DIR : "", id, object);
 }
 
-/* The same object under another group: a run that goes on knows none. */
+/* Compares only the object's bytes and not its group id, because a resumed offload does not know
+ * the id that the earlier run used. */
 static bool is_already_stored(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
                               const struct sl_object *name, const struct sl_view *pieces,
                               size_t count)
@@ -119,8 +120,9 @@ void sl_spool_set_roll_time(struct sl_spool *s, int64_t roll_start_s)
     s->roll_start_s = roll_start_s;
 }
 
-/* The second names the roll, and what is below it the order in which it came (milliseconds of a
- * clock that begins anew after eleven days). What cannot be dated only leaves in another order. */
+/* A file's modification time is its position in the queue. The seconds identify the roll. The
+ * nanoseconds give the order within it: a clock in milliseconds that wraps after eleven days.
+ * Errors are ignored, because they only change the order of sending. */
 static void stamp_queue_time(struct sl_spool *s, const char *path)
 {
     SL_AUTO_FD file = { s->os, -1 };
@@ -193,7 +195,7 @@ bool sl_spool_has(struct sl_spool *s, const struct sl_id *keeper, bool unverifie
     return sl_filestore_file_size(s->store, path, &bytes, NULL) != SL_E_MISSING;
 }
 
-/* SL_OK as well where it is not there: another run removed it meanwhile. */
+/* A missing file is not an error, because another run may have removed it. */
 static sl_rc delete_object(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
                            const struct sl_object *name, struct sl_err *err)
 {
@@ -213,25 +215,31 @@ sl_rc sl_spool_dequeue(struct sl_spool *s, enum sl_copy_state state, const struc
     struct sl_spool_batch_row *row = sl_spool_batch_find_row(s->batch, keeper, name);
     struct sl_err cause = { 0 };
 
-    if (row != NULL &&
-        sl_copy_is_delivered(state)) { /* the ledger hears of all when they are settled */
+    /* The states of a batch's entries are written to the ledger together, when the batch is
+     * finished. */
+    if (row != NULL && sl_copy_is_delivered(state)) {
         row->state = state;
         row->removed = true;
-        SL_TRY(delete_object(s, keeper, false, name, err)); /* one that broke off has laid it out */
+        /* An interrupted command may also have copied the entry to the keeper's queue. */
+        SL_TRY(delete_object(s, keeper, false, name, err));
         return sl_copy_matches(state) ? delete_object(s, keeper, true, name, err) : SL_OK;
     }
     sl_rc ledger_rc = sl_ledger_record(s->ledger, facts, count, &cause);
-    /* while it waits its keeper does not count */
+    /* Keep the object if its loss cannot be recorded: while it waits, its keeper does not count as
+     * verified. */
     if (ledger_rc != SL_OK && state == SL_COPY_MISSING)
         return sl_fail(err, ledger_rc, "%s", cause.text);
     if (row != NULL) {
-        row->state = SL_COPY_SPOOLED; /* nothing more is to be noted */
+        /* This state tells the batch to record nothing more for the entry. */
+        row->state = SL_COPY_SPOOLED;
         row->removed = true;
     }
     SL_TRY(delete_object(s, keeper, false, name, err));
     if (sl_copy_matches(state))
         SL_TRY(delete_object(s, keeper, true, name, err));
-    if (ledger_rc != SL_OK) /* there may be room now; if not, the roll is sent once more */
+    /* Deleting the object may have freed space for the ledger. If not, the roll is merely sent
+     * again. */
+    if (ledger_rc != SL_OK)
         (void)sl_ledger_record(s->ledger, facts, count, NULL);
     return SL_OK;
 }
@@ -242,8 +250,8 @@ sl_rc sl_spool_delete_unverified(struct sl_spool *s, const struct sl_id *keeper,
     return delete_object(s, keeper, true, name, err);
 }
 
-/* First where it is kept from now on, then away from where it waited: after a kill in between it
- * waits once more. */
+/* The object is stored as unverified before it leaves the queue. After a kill in between, it is
+ * merely sent again. */
 sl_rc sl_spool_move_to_unverified(struct sl_spool *s, const struct sl_id *group,
                                   const struct sl_id *keeper, const struct sl_object *name,
                                   const struct sl_view *pieces, size_t count, struct sl_err *err)
@@ -252,7 +260,8 @@ sl_rc sl_spool_move_to_unverified(struct sl_spool *s, const struct sl_id *group,
     return sl_spool_dequeue(s, SL_COPY_ACCEPTED, group, keeper, name, err);
 }
 
-/* Another process may have sent it a moment ago. */
+/* If the ledger does not know the object, it is read again, because another process may have sent
+ * the object a moment ago. */
 enum sl_copy_state sl_spool_object_state(struct sl_spool *s, const struct sl_id *keeper,
                                          const struct sl_object *name)
 {
@@ -273,12 +282,13 @@ enum sl_copy_state sl_spool_object_state(struct sl_spool *s, const struct sl_id 
     return sl_spool_has(s, keeper, true, name) ? SL_COPY_ACCEPTED : SL_COPY_MISSING;
 }
 
-/* ---- walking what waits for one keeper ---- */
+/* ---- Listing the objects of one keeper ---- */
 
-struct name_list { /* objects of one two-digit folder, read before any is removed */
+/* The objects in one subfolder. All names are read before any object is removed. */
+struct name_list {
     struct sl_object *names;
     size_t count, capacity;
-    const char *folder; /* "f/ab" */
+    const char *folder; /* for example "f/ab" */
 };
 
 static sl_rc collect_object_name(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
@@ -313,7 +323,8 @@ static sl_rc mark_subfolder_present(void *ctx, const struct sl_os_entry *entry, 
     return SL_OK;
 }
 
-/* Every two-digit folder of one kind in order; where none is there, nothing waits. */
+/* Calls `visit` for each subfolder ("00" to "ff") with objects of one kind, in order. A missing
+ * folder counts as empty. */
 static sl_rc for_each_folder_of_kind(struct sl_spool *s, const char *root, char kind,
                                      folder_fn *visit, void *ctx, struct sl_err *err)
 {
@@ -410,7 +421,8 @@ sl_rc sl_spool_for_each_object(struct sl_spool *s, const struct sl_id *keeper,
     return for_each_folder(s, keeper, false, visit_folder_objects, &visitor, err);
 }
 
-struct name_page { /* of the names, in order */
+/* One page of the sorted list of object names. */
+struct name_page {
     const struct sl_object *after;
     struct sl_object *names;
     size_t count, capacity;
@@ -434,7 +446,8 @@ static sl_rc add_names_to_page(struct name_list *n, void *ctx, struct sl_err *er
     for (size_t i = 0; i < n->count && page->count < page->capacity; i++)
         if (page->after == NULL || compare_object_names(&n->names[i], page->after) > 0)
             page->names[page->count++] = n->names[i];
-    return page->count < page->capacity ? SL_OK : SL_E_CANCELLED; /* the rest comes later */
+    /* SL_E_CANCELLED stops the listing when the page is full. */
+    return page->count < page->capacity ? SL_OK : SL_E_CANCELLED;
 }
 
 sl_rc sl_spool_list_names(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
@@ -450,9 +463,9 @@ sl_rc sl_spool_list_names(struct sl_spool *s, const struct sl_id *keeper, bool u
     return SL_OK;
 }
 
-/* ---- one object ---- */
+/* ---- Reading one object ---- */
 
-/* Objects of earlier versions have no group behind them. */
+/* The group id after the checksum is optional, because spool files of earlier versions lack it. */
 static sl_rc verify_file_checksum(struct sl_view content, const struct sl_object *name,
                                   struct sl_id *group, struct sl_err *err)
 {
@@ -500,7 +513,7 @@ sl_rc sl_spool_get(struct sl_spool *s, const struct sl_id *keeper, bool unverifi
     return SL_OK;
 }
 
-/* ---- what need not be kept ---- */
+/* ---- Deleting copies that are no longer needed ---- */
 
 sl_rc sl_spool_record_verified(struct sl_spool *s, const struct sl_id *group,
                                const struct sl_id *const *keepers, size_t count, struct sl_err *err)
@@ -513,7 +526,8 @@ sl_rc sl_spool_record_verified(struct sl_spool *s, const struct sl_id *group,
     return sl_ledger_record(s->ledger, facts, count, err);
 }
 
-/* The id behind a kept object; none where it cannot be read. */
+/* Returns the group id at the end of an unverified object's file, or NO_GROUP if it cannot be
+ * read. */
 static struct sl_id read_group_id(struct sl_spool *s, const struct sl_id *keeper,
                                   const struct sl_object *name)
 {

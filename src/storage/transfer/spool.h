@@ -95,8 +95,8 @@ sl_rc sl_spool_measure_backlog(struct sl_spool *s, const struct sl_id *keeper,
                                uint64_t *proxy_bytes, uint64_t *total_bytes, struct sl_err *err);
 
 /* Returns up to `capacity` names of objects that wait for one keeper (with `unverified`: that it
- * accepted unverified), in a fixed order. It starts after *after, or at the first if `after` is
- * NULL. */
+ * accepted without verification), in a fixed order. It starts after *after, or at the first if
+ * `after` is NULL. */
 sl_rc sl_spool_list_names(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
                           const struct sl_object *after, struct sl_object *ret, size_t capacity,
                           size_t *count, struct sl_err *err);

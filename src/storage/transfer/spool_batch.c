@@ -18,20 +18,24 @@
 #include "transfer/spool.h"
 
 #define LOCK_WAIT_MS     20u
-#define LOCK_TRIES       500u /* whoever lays out syncs every slip */
+/* The lock can be held for long, because its holder syncs each entry that it moves to a queue. */
+#define LOCK_TRIES       500u
 #define BATCH_DIR        "together"
 #define ROW_HEADER_BYTES (2 * SL_ID_BYTES + SL_NAME_BYTES)
 #define ROW_BYTES        (ROW_HEADER_BYTES + SL_STORED_ENTRY_BYTES + SL_SHA256_BYTES)
 #define BATCH_PATH_BYTES (sizeof BATCH_DIR + SL_ID_TEXT)
-#define FILES_PER_CALL   16u /* one command leaves one; the next opening goes on */
+/* A command leaves at most one batch file. Any beyond this number are handled when the spool is
+ * next opened. */
+#define FILES_PER_CALL   16u
 #define ROW_PIECES       3u
 
-/* ---- in hand ---- */
+/* ---- The batch files of one handle ---- */
 
-struct batch_file { /* one that this handle put there */
+/* A batch file that this handle is responsible for. */
+struct batch_file {
     char path[BATCH_PATH_BYTES];
-    struct sl_fd fd; /* -1: it is not in hand, or went */
-    bool must_keep;  /* there is trouble with a row */
+    struct sl_fd fd; /* -1 if the file is not locked yet, or was deleted */
+    bool must_keep;  /* one of its rows could not be moved to a queue */
 };
 
 struct sl_spool_batch {
@@ -66,9 +70,10 @@ static sl_rc add_batch_file(const struct sl_spool *s, struct sl_spool_batch *bat
     return SL_OK;
 }
 
-/* ---- in ---- */
+/* ---- Writing a batch ---- */
 
-struct row_frame { /* of a row: what stands around the slip */
+/* The bytes before and after the stored entry in a row. */
+struct row_frame {
     uint8_t header[ROW_HEADER_BYTES], hash[SL_SHA256_BYTES];
 };
 
@@ -118,7 +123,7 @@ sl_rc sl_spool_put_batch(struct sl_spool *s, const struct sl_spool_entry *entrie
     return rc == SL_OK ? SL_OK : sl_note(err, rc, _("saving data in the spool"));
 }
 
-/* ---- a row of it ---- */
+/* ---- Reading one row ---- */
 
 static sl_rc fail_read(struct sl_err *err)
 {
@@ -170,7 +175,7 @@ sl_rc sl_spool_batch_read_row(const struct sl_spool_batch *batch,
     return memcmp(hash, computed, sizeof hash) == 0 ? SL_OK : fail_damaged(err);
 }
 
-/* ---- taking it in hand ---- */
+/* ---- Locking a batch ---- */
 
 static sl_rc load_row_header(struct sl_spool_batch *batch, size_t file, int fd, uint64_t at,
                              struct sl_err *err)
@@ -193,8 +198,9 @@ static sl_rc load_row_header(struct sl_spool_batch *batch, size_t file, int fd, 
     return SL_OK;
 }
 
-/* One command at a time: what another has in hand may have reached its keeper, and would wait anew.
- * SL_E_RETRY: it still has. Where it is done the file has no name any more. */
+/* Only one command may process a batch, or entries that reached their keeper could be queued again.
+ * Returns SL_E_RETRY if another command keeps the lock. If that command has finished, the file is
+ * already deleted. */
 static sl_rc lock_with_retries(const struct sl_os *os, int fd, unsigned tries, struct sl_err *err)
 {
     for (; os->lock(os->self, fd) != 0 && errno == EWOULDBLOCK; tries--) {
@@ -225,7 +231,8 @@ static sl_rc lock_and_load_file(struct sl_spool *s, struct sl_spool_batch *batch
         return SL_OK;
     for (uint64_t at = 0; at < bytes && rc == SL_OK; at += ROW_BYTES)
         rc = load_row_header(batch, file, f.fd, at, err);
-    if (rc != SL_OK) { /* it stays as it is: a row that is not noted would go with it */
+    /* Leave the file alone, because deleting it later would lose the rows that were not loaded. */
+    if (rc != SL_OK) {
         batch->count = before;
         return rc;
     }
@@ -244,7 +251,7 @@ sl_rc sl_spool_lock_batches(struct sl_spool *s, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- out ---- */
+/* ---- Finishing a batch ---- */
 
 static bool vault_has_keeper(const struct sl_vault *v, const struct sl_id *keeper)
 {
@@ -254,7 +261,8 @@ static bool vault_has_keeper(const struct sl_vault *v, const struct sl_id *keepe
     return false;
 }
 
-/* A founding that came to nothing had keepers that nobody knows: what it said goes nowhere. */
+/* Rows for unknown keepers are dropped. They come from a setup of the production that was never
+ * completed. */
 static sl_rc move_row_to_queue(struct sl_spool *s, const struct sl_spool_batch *batch,
                                struct sl_spool_batch_row *r, uint8_t *buffer, struct sl_err *err)
 {
@@ -262,18 +270,20 @@ static sl_rc move_row_to_queue(struct sl_spool *s, const struct sl_spool_batch *
 
     if (r->removed)
         return SL_OK;
-    /* first: one that is damaged names anybody */
+    /* Verify the row first, because a damaged row could name any keeper. */
     SL_TRY(sl_spool_batch_read_row(batch, r, buffer, err));
     if (!vault_has_keeper(s->vault, &r->keeper))
         return SL_OK;
     r->state = SL_COPY_SPOOLED;
-    r->removed = true; /* first: it must not be held against itself */
+    /* Mark the row as removed first, or the spool would compare the entry with this same row. */
+    r->removed = true;
     sl_rc rc = sl_spool_put_in_group(s, &r->group, &r->keeper, &r->name, &entry, 1, err);
     r->removed = rc == SL_OK;
     return rc;
 }
 
-/* Whether a copy of something is kept here: then it matters who has proved the others. */
+/* Returns whether the spool keeps a copy of any entry of the batch. Only then must the ledger know
+ * which of the other copies were verified. */
 static bool has_unconfirmed_rows(const struct sl_spool_batch *batch)
 {
     for (size_t i = 0; i < batch->count; i++)
@@ -282,7 +292,7 @@ static bool has_unconfirmed_rows(const struct sl_spool_batch *batch)
     return false;
 }
 
-/* What the ledger does not take is only kept, or sent, once more. */
+/* Errors are ignored: without its ledger row, an entry is only kept longer or sent again. */
 static void record_states_in_ledger(struct sl_spool *s, const struct sl_spool_batch *batch)
 {
     struct sl_ledger_fact *facts =
@@ -309,15 +319,17 @@ static sl_rc delete_finished_file(struct sl_spool *s, struct batch_file *f, stru
 {
     if (f->fd.fd < 0 || f->must_keep)
         return SL_OK;
-    /* else its keepers hear of it twice */
+    /* The deletion is not synced. If a power cut undoes it, the entries are only sent twice. */
     sl_rc rc = sl_filestore_remove_without_sync(s->store, f->path, err);
-    if (rc != SL_OK && rc != SL_E_MISSING) /* it is, where nothing can be locked */
+    /* On a file system without locks, another command may have deleted the file. */
+    if (rc != SL_OK && rc != SL_E_MISSING)
         return rc;
     sl_fd_clear(&f->fd);
     return SL_OK;
 }
 
-/* What there is trouble with stays, and hinders nothing else. */
+/* Moves unsent entries to their keepers' queues, and deletes the batch files. A file with a row
+ * that fails is kept, and does not stop the others. */
 static sl_rc finish_batch(struct sl_spool *s, struct sl_spool_batch *batch, struct sl_err *err)
 {
     uint8_t *buffer = malloc(SL_STORED_ENTRY_BYTES);
@@ -343,7 +355,7 @@ sl_rc sl_spool_finish_batches(struct sl_spool *s, struct sl_err *err)
     return s->batch != NULL ? finish_batch(s, s->batch, err) : SL_OK;
 }
 
-/* ---- what other commands left ---- */
+/* ---- Batches that other commands left ---- */
 
 struct path_list {
     char paths[FILES_PER_CALL][BATCH_PATH_BYTES];
@@ -376,10 +388,11 @@ sl_rc sl_spool_queue_leftover_batches(struct sl_spool *s, struct sl_err *err)
     sl_rc worst = SL_OK;
 
     SL_TRY(sl_filestore_list(s->store, BATCH_DIR, collect_batch_path, &p, err));
-    for (size_t i = 0; i < p.count; i++) { /* one that is damaged hinders no other */
+    for (size_t i = 0; i < p.count; i++) { /* A damaged file does not stop the others. */
         struct sl_err cause = { 0 };
         sl_rc rc = queue_leftover_file(s, p.paths[i], &cause);
-        if (rc != SL_OK && rc != SL_E_RETRY) /* else who has it in hand sends it */
+        /* SL_E_RETRY means that another command has locked the file and is sending it. */
+        if (rc != SL_OK && rc != SL_E_RETRY)
             worst = sl_fail(err, rc, "%s", cause.text);
     }
     return worst;

@@ -18,9 +18,11 @@
 #include "transfer/internal.h"
 #include "transfer/spool.h"
 
-#define RESERVED_BYTES  (UINT64_C(8) << 20) /* of the disk, for its folders */
-#define COPY_SUFFIX     ".copy"             /* what is copied is no keeper's folder itself */
-#define FIXED_FILE_TIME 315619200           /* 2 January 1980: the files say nothing of the day */
+#define RESERVED_BYTES  (UINT64_C(8) << 20) /* space left free on the disk for its folders */
+/* The suffix keeps the exported folder from being taken for the keeper's own folder. */
+#define COPY_SUFFIX     ".copy"
+/* 2 January 1980, so that the files do not reveal the day of the export */
+#define FIXED_FILE_TIME 315619200
 
 struct exporter {
     const struct sl_os *os;
@@ -28,7 +30,7 @@ struct exporter {
     struct sl_spool *spool;
     struct sl_filestore *store; /* the folder on the disk */
     uint8_t *buffer;
-    struct sl_aligned_memory scratch; /* back */
+    struct sl_aligned_memory scratch; /* for reading exported files back */
     int64_t start_s;
 };
 
@@ -40,7 +42,8 @@ static void exporter_clear(struct exporter *exporter)
 }
 #define AUTO_EXPORTER __attribute__((cleanup(exporter_clear))) struct exporter
 
-/* Whoever takes such a disk has more of the film in hand than one keeper has. */
+/* Anyone who seizes a disk with the shards of several keepers has more of the footage than one
+ * keeper holds. */
 static void warn_of_other_keepers_data(const struct exporter *exporter,
                                        const struct sl_reporter *reporter, int disk)
 {
@@ -62,7 +65,8 @@ static void warn_of_other_keepers_data(const struct exporter *exporter,
     }
 }
 
-/* The folder is named after the keeper's own, so that nobody copies it into another's. */
+/* The folder is named after the keeper's own folder, so that nobody copies it to the wrong
+ * keeper. */
 static sl_rc create_export_folder(struct exporter *exporter, const struct sl_reporter *reporter,
                                   const char *to, struct sl_disk_loaded *ret, struct sl_err *err)
 {
@@ -71,7 +75,8 @@ static sl_rc create_export_folder(struct exporter *exporter, const struct sl_rep
     SL_AUTO_FD folder = { exporter->os, -1 };
 
     sl_id_text(&exporter->keeper->id, id);
-    bool is_local = exporter->keeper->url[0] == '/'; /* else a keeper's daemon is the likeliest */
+    /* A keeper that is not a local folder is most likely a `safelight keep` server. */
+    bool is_local = exporter->keeper->url[0] == '/';
     (void)snprintf(ret->keepers, sizeof ret->keepers, "%s/%s/",
                    is_local ? exporter->keeper->url : "~/keeper/invited/*", id);
     int len = snprintf(ret->folder, sizeof ret->folder, "%s/%s" COPY_SUFFIX, to, id);
@@ -90,7 +95,7 @@ static sl_rc create_export_folder(struct exporter *exporter, const struct sl_rep
     if (folder.fd < 0)
         return sl_fail_errno(err, _("the disk cannot be opened"));
     SL_TRY(sl_filestore_new(exporter->os, folder.fd, &exporter->store, err));
-    folder.fd = -1; /* the shelf's */
+    folder.fd = -1; /* The file store now owns the descriptor. */
     return SL_OK;
 }
 
@@ -103,7 +108,8 @@ static bool has_free_space(const struct exporter *exporter, const struct sl_obje
            space.free_bytes > sl_object_bytes(name->kind) + RESERVED_BYTES;
 }
 
-/* From the disk itself, as far as it lets us. */
+/* Gives the file its fixed time and reads it back, bypassing the page cache if the system allows
+ * that. */
 static sl_rc verify_exported_file(const struct exporter *exporter, const char *path,
                                   const struct sl_view *bytes, struct sl_err *err)
 {
@@ -133,13 +139,13 @@ static sl_rc export_object(struct exporter *exporter, const struct sl_object *na
 
     sl_rc rc = sl_spool_get(exporter->spool, &exporter->keeper->id, false, name, exporter->buffer,
                             &bytes, &group, &cause);
-    if (rc == SL_E_MISSING) /* another run has sent it */
+    if (rc == SL_E_MISSING) /* Another run has already sent the object. */
         return SL_OK;
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", cause.text);
     sl_object_name_text(name, path);
     rc = sl_filestore_put(exporter->store, path, &bytes, 1, &cause);
-    /* it was nearly full, or others write there */
+    /* The disk was nearly full, or another program is writing to it. */
     if (rc == SL_E_SYSTEM && !has_free_space(exporter, name)) {
         ret->full = true;
         return SL_OK;
@@ -152,7 +158,7 @@ static sl_rc export_object(struct exporter *exporter, const struct sl_object *na
                          "  nothing is lost: all data still waits on this computer; plug in this "
                          "disk or another one, and run the same command again"),
                        cause.text);
-    /* or it goes first */
+    /* Move the object to the end of the queue, or it would still be uploaded first. */
     (void)sl_spool_set_queue_time(exporter->spool, &exporter->keeper->id, name, exporter->start_s,
                                   NULL);
     ret->objects++;
@@ -171,7 +177,8 @@ static sl_rc export_all_objects(struct exporter *exporter, const struct sl_repor
     SL_TRY(
         sl_spool_waiting_bytes(exporter->spool, &exporter->keeper->id, &progress.all_bytes, err));
     progress.all_files = ret->waiting;
-    /* What is on the disk is the last in line again: each is taken once. */
+    /* Exported objects move to the end of the queue, so the loop is limited to the original
+     * count. */
     for (uint64_t i = 0; i < ret->waiting && rc == SL_OK; i++) {
         rc = sl_spool_iter_next(exporter->spool, &exporter->keeper->id, &iter, &name, err);
         ret->full = rc == SL_OK && !has_free_space(exporter, &name);
@@ -190,7 +197,7 @@ static sl_rc export_all_objects(struct exporter *exporter, const struct sl_repor
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
-/* Whoever runs a store of buckets copies no folder into one. */
+/* The operator of an S3 service will not copy a folder from a disk into a bucket. */
 static sl_rc reject_s3_keeper(const struct sl_keeper_info *keeper, struct sl_err *err)
 {
     return strncmp(keeper->url, "s3:", 3) != 0

@@ -13,9 +13,10 @@
 #include "transfer/spool.h"
 
 #define YEAR_2000_S      946684800
-#define OBJECTS_PER_SCAN 16384u /* 64 GiB of film; then all that waits is looked at again */
+/* This covers 64 GiB of shards. The spool is then scanned again for the next ones. */
+#define OBJECTS_PER_SCAN 16384u
 
-/* ---- carried ---- */
+/* ---- The marker for objects exported to a disk ---- */
 
 static void build_export_marker_path(const struct sl_id *keeper, char ret[SL_ID_TEXT + 16])
 {
@@ -47,7 +48,7 @@ bool sl_spool_is_exported(struct sl_spool *s, const struct sl_id *keeper)
     return sl_filestore_file_size(s->store, path, &bytes, NULL) == SL_OK;
 }
 
-/* ---- in line ---- */
+/* ---- The order of sending ---- */
 
 sl_rc sl_spool_set_queue_time(struct sl_spool *s, const struct sl_id *keeper,
                               const struct sl_object *name, int64_t time_s, struct sl_err *err)
@@ -70,7 +71,7 @@ sl_rc sl_spool_set_queue_time(struct sl_spool *s, const struct sl_id *keeper,
 
 struct sl_spool_item {
     struct sl_object name;
-    int64_t mtime_s, mtime_ns; /* since when */
+    int64_t mtime_s, mtime_ns; /* the file's modification time, which orders the queue */
 };
 
 void sl_spool_iter_clear(struct sl_spool_iter *iter)
@@ -98,7 +99,8 @@ struct queue_scan {
     struct sl_spool_iter *iter;
 };
 
-/* Twice as many as are kept, and then the older half: each is sorted a few times, not each time. */
+/* A scan collects twice as many objects as it keeps before it calls this, so that the list is not
+ * sorted for every object. */
 static void sort_and_keep_oldest(struct sl_spool_iter *iter)
 {
     qsort(iter->items, iter->count, sizeof *iter->items, compare_by_age);
@@ -114,7 +116,7 @@ static sl_rc collect_queued_object(void *ctx, const struct sl_object *name, cons
     struct stat st;
 
     if (os->fstatat(os->self, sl_filestore_dir_fd(scan->spool->store), path, &st) != 0)
-        return SL_OK; /* another run has sent it */
+        return SL_OK; /* Another run has already sent the object. */
     struct sl_spool_item item = { *name, st.st_mtim.tv_sec, st.st_mtim.tv_nsec };
     if (iter->last != NULL && compare_by_age(&item, iter->last) <= 0)
         return SL_OK;
@@ -166,7 +168,7 @@ uint64_t sl_spool_iter_left_in_roll(const struct sl_spool_iter *iter)
     return count;
 }
 
-/* ---- how much of each ---- */
+/* ---- Counting the waiting bytes ---- */
 
 struct backlog_totals {
     struct sl_spool *spool;

@@ -15,20 +15,21 @@
 #define OBJECTS_PER_STEP 64u
 #define SEND_BUFFERS_MAX 10u
 
-/* ---- one object ---- */
+/* ---- Sending one object ---- */
 
-/* Of no use to anybody, and in the way of every later card. A roll that counted on it finds out
- * when it looks for what it had put here. */
+/* Discards an object that can never be delivered, because it would keep its keeper unverified for
+ * every later card. The roll that needs the object notices the loss when it asks the spool about
+ * it. */
 static void discard_spooled_object(struct sl_uploader *up, struct upload_queue *queue,
                                    const struct sl_object *name)
 {
     const struct sl_id none = { { 0 } };
 
+    /* If this fails, the next run discards the object. */
     if (up->args.vault->journal_identity == NULL ||
         sl_ledger_mark_unverified_send(up->args.home, up->args.vault, &queue->info->id, NULL) ==
             SL_OK)
-        (void)sl_spool_dequeue(queue->spool, SL_COPY_MISSING, &none, &queue->info->id, name,
-                               NULL); /* or the next run */
+        (void)sl_spool_dequeue(queue->spool, SL_COPY_MISSING, &none, &queue->info->id, name, NULL);
 }
 
 static sl_rc read_item_from_spool(struct upload_item *item, bool unverified, uint8_t *buffer,
@@ -38,8 +39,9 @@ static sl_rc read_item_from_spool(struct upload_item *item, bool unverified, uin
                         &item->pieces[0], &item->group, err);
 }
 
-/* Whether what its keeper holds under that name is past help: its disk altered it, or the keeper
- * did. What stands there stays, and another name only the keys of its session would give. */
+/* Returns whether the keeper holds different bytes under the object's name. The object can then
+ * never be delivered: nothing at a keeper is overwritten, and deriving another name needs the keys
+ * of its session. */
 static bool keeper_has_conflicting_copy(struct sl_uploader *up, const struct upload_item *item,
                                         bool name_was_taken)
 {
@@ -54,7 +56,8 @@ static bool keeper_has_conflicting_copy(struct sl_uploader *up, const struct upl
     bool complete = false;
     if (name_was_taken && item->name.kind == SL_OBJECT_ENTRY &&
         sl_keeper_has_object(queue->keeper, &item->name, &complete, NULL) == SL_OK && complete) {
-        /* A fill encrypts each entry again. As an error, this would hide every later one. */
+        /* `keeper fill` encrypts each entry again, so different bytes are expected here. Reporting
+         * them as the keeper's first error would hide all later errors. */
         sl_mutex_lock(up->args.mutex);
         queue->had_entries = true;
         sl_mutex_unlock(up->args.mutex);
@@ -68,7 +71,8 @@ static bool keeper_has_conflicting_copy(struct sl_uploader *up, const struct upl
     return true;
 }
 
-/* Somebody carried a disk there, perhaps while this command runs: what came by it is not sent. */
+/* Somebody may have carried a disk with this object to the keeper, even while this command runs.
+ * The object then need not be sent. */
 static bool arrived_on_exported_disk(struct upload_item *item)
 {
     struct upload_queue *queue = item->queue;
@@ -95,12 +99,13 @@ static void send_spooled_object(struct sl_uploader *up, struct upload_queue *que
     struct sl_err cause = { 0 };
 
     sl_rc rc = read_item_from_spool(&item, false, buffer, &cause);
-    if (rc == SL_E_MISSING) { /* another run sent it meanwhile */
+    if (rc == SL_E_MISSING) { /* Another run has already sent the object. */
         sl_upload_queue_count_accepted(up, queue, name->kind);
         return;
     }
+    /* The checksum failed on two reads, so the local disk has damaged the object. */
     if (rc == SL_E_BROKEN && read_item_from_spool(&item, false, buffer, NULL) == SL_E_BROKEN)
-        discard_spooled_object(up, queue, name); /* our disk altered it: read twice */
+        discard_spooled_object(up, queue, name);
     if (rc == SL_OK && !arrived_on_exported_disk(&item)) {
         rc = sl_upload_item_send(up, &item, &cause);
         if (rc == SL_E_REFUSED &&
@@ -117,9 +122,10 @@ static void send_spooled_object(struct sl_uploader *up, struct upload_queue *que
     }
 }
 
-/* ---- what was answered, and may be proved by now ---- */
+/* ---- Verifying objects that a keeper accepted earlier ---- */
 
-/* False: this keeper proves nothing to us, and need not be asked about the others. */
+/* Returns false if this keeper's copies still cannot be verified, so that its other objects need
+ * not be tried. */
 static bool verify_accepted_object(struct sl_uploader *up, struct upload_queue *queue,
                                    const struct sl_object *name, uint8_t *buffer)
 {
@@ -134,15 +140,17 @@ static bool verify_accepted_object(struct sl_uploader *up, struct upload_queue *
         return false;
     sl_rc rc = sl_keeper_verify(queue->keeper, name, item.pieces, 1, queue->scratch, &proof, NULL);
     item.result = sl_copy_state_from_proof(proof);
-    if (rc == SL_E_MISSING || rc == SL_E_BROKEN) /* it said yes once, and has it no more */
+    /* The keeper accepted the object earlier but has lost it, so send it again. */
+    if (rc == SL_E_MISSING || rc == SL_E_BROKEN)
         rc = sl_upload_item_send(up, &item, NULL);
-    if (rc != SL_OK || item.result != SL_COPY_VERIFIED) /* kept until enough others have */
+    /* The object stays in the spool until enough other keepers' copies are verified. */
+    if (rc != SL_OK || item.result != SL_COPY_VERIFIED)
         return false;
     sl_upload_item_record_success(up, &item);
     return true;
 }
 
-/* ---- a batch ---- */
+/* ---- Working through one keeper's spool ---- */
 
 static bool can_send_more(struct sl_uploader *up, const struct upload_queue *queue)
 {
@@ -153,7 +161,7 @@ static bool can_send_more(struct sl_uploader *up, const struct upload_queue *que
     return can_continue && !(up->args.one_thread && sl_uploader_is_stopped(up));
 }
 
-/* Some of what waits, the longest first. *end: that was the last. */
+/* Sends up to OBJECTS_PER_STEP spooled objects, oldest first. Sets *end if none are left. */
 static sl_rc send_next_objects(struct sl_uploader *up, struct upload_queue *queue, uint8_t *buffer,
                                bool *end, struct sl_err *err)
 {
@@ -171,7 +179,8 @@ static sl_rc send_next_objects(struct sl_uploader *up, struct upload_queue *queu
     return *end ? SL_OK : rc;
 }
 
-/* Some of what was taken. *end: no more of it need be asked about. */
+/* Tries to verify up to OBJECTS_PER_STEP objects that the keeper accepted earlier. Sets *end if no
+ * more need to be tried. */
 static void verify_next_accepted_objects(struct sl_uploader *up, struct upload_queue *queue,
                                          uint8_t *buffer, bool *end)
 {
@@ -215,7 +224,7 @@ void sl_upload_queue_send_spooled(struct sl_uploader *up, struct upload_queue *q
     sl_mutex_wake_all(up->args.mutex);
 }
 
-/* ---- waiting for it ---- */
+/* ---- Waiting for the uploads, and reporting ---- */
 
 void sl_uploader_count_spooled(struct sl_uploader *up)
 {
@@ -226,7 +235,7 @@ void sl_uploader_count_spooled(struct sl_uploader *up)
         if (sl_spool_count_waiting(up->spool, &queue->info->id, &waiting, NULL) != SL_OK ||
             (waiting == 0 &&
              sl_spool_count_unverified(up->spool, &queue->info->id, &unverified, NULL) != SL_OK))
-            waiting = 1; /* what cannot be counted may wait */
+            waiting = 1; /* If the spool cannot be read, assume that something waits in it. */
         sl_mutex_lock(up->args.mutex);
         up->sent.waiting += waiting;
         queue->status.waiting = waiting;
@@ -271,7 +280,7 @@ void sl_uploader_report_warnings(struct sl_uploader *up)
         struct upload_queue *queue = &up->queues[i];
         report_existing_entries(up, queue);
         sl_mutex_lock(up->args.mutex);
-        /* no keeper is to blame for the line */
+        /* Our own connection is down, so do not blame this keeper. */
         if (!queue->status.error_reported && sl_uploader_is_network_down(up))
             queue->status.first_error[0] = '\0';
         bool should_warn = queue->status.first_error[0] != '\0' && !queue->status.error_reported,
@@ -292,7 +301,8 @@ void sl_uploader_report_warnings(struct sl_uploader *up)
                     "the "
                     "waiting data, but does not count until a check has verified it"),
             queue->info->alias);
-        /* On Windows, the verdict of an offload says itself what was read back. */
+        /* On Windows an offload needs no warning here, because its verdict already says that reads
+         * may come from the cache. */
         if (warn_cached && !(up->args.os->cannot_bypass_cache && up->args.card_count > 0))
             reporter->report(reporter->ctx, SL_SAY_WARNING, text);
     }
@@ -312,7 +322,7 @@ struct sl_progress_keeper sl_upload_status_to_progress(const struct sl_upload_st
                                                     status->read_from_cache };
 }
 
-/* How far it has come since all was given. */
+/* Reports the progress since `baseline`, which was taken after the last object was submitted. */
 static void report_progress(struct sl_uploader *up, const struct sl_sent *baseline)
 {
     struct sl_progress_keeper keepers[SL_KEEPERS_MAX];
@@ -353,11 +363,11 @@ static bool has_active_uploads(const struct sl_uploader *up)
     return active && !up->failed;
 }
 
-/* Wait a moment and report progress. With the gate held, which is given up meanwhile. */
+/* The caller holds the mutex, which is released while waiting and reporting. */
 static sl_rc wait_and_report_progress(struct sl_uploader *up, const struct sl_sent *baseline,
                                       struct sl_err *err)
 {
-    /* each lane looks at the clock, and then for its keeper */
+    /* Wake the queues' threads, so that each can check whether it is time to retry its keeper. */
     if (up->args.wait_for_all || up->retrying)
         sl_mutex_wake_all(up->args.mutex);
     sl_mutex_wait(up->args.mutex, SL_PROGRESS_INTERVAL_MS);
@@ -371,7 +381,8 @@ static sl_rc wait_and_report_progress(struct sl_uploader *up, const struct sl_se
     return rc;
 }
 
-/* All other lanes have finished. Returns the lanes to wait for, or 0. The gate is as above. */
+/* Returns the stalled or unreachable queues to wait for (one bit each), after all others have
+ * finished. The caller holds the mutex, which is released temporarily. */
 static uint32_t queues_worth_waiting_for(struct sl_uploader *up)
 {
     if (up->retry_ns == 0)
@@ -416,9 +427,10 @@ sl_rc sl_uploader_finish(struct sl_uploader *up, struct sl_err *err)
     return rc;
 }
 
-/* ---- sending, and nothing else ---- */
+/* ---- The `send` command ---- */
 
-/* What came meanwhile may belong to an older roll, which this pass was done with. */
+/* With `send --stay`, objects that were spooled meanwhile need another pass. They may belong to an
+ * older roll, which the last pass had already gone past. */
 static bool needs_another_pass(struct sl_uploader *up)
 {
     uint64_t waiting = 0;
@@ -432,7 +444,7 @@ static bool needs_another_pass(struct sl_uploader *up)
         queue->backlog = queue->status.waiting > 0 ? BACKLOG_NEW : queue->backlog;
         waiting += queue->status.waiting;
     }
-    /* it may be of no use to anybody */
+    /* Pause to avoid a busy loop, because the remaining objects may be impossible to send. */
     if (waiting > 0)
         sl_mutex_wait(up->args.mutex, 10 * SL_PROGRESS_INTERVAL_MS);
     sl_mutex_unlock(up->args.mutex);

@@ -31,7 +31,7 @@ void sl_keeper_tracker_free(struct sl_keeper_tracker *tracker)
     free(tracker);
 }
 
-/* ---- one way ---- */
+/* ---- Timeouts and cancellation ---- */
 
 static bool is_cancelled(void *ctx)
 {
@@ -77,7 +77,7 @@ void sl_connector_set_cancelled(struct sl_connector *connector, bool cancelled)
     __atomic_store_n(&connector->cancelled, cancelled, __ATOMIC_RELAXED);
 }
 
-/* ---- who is away ---- */
+/* ---- Remembering unreachable keepers ---- */
 
 static sl_rc fail_if_known_unreachable(const struct sl_connector *connector, size_t keeper_index,
                                        struct sl_err *err)
@@ -105,7 +105,8 @@ bool sl_connector_counts_as_timeout(const struct sl_connector *connector, uint64
 {
     uint64_t ms = connector->net.stall_ms > 0 ? connector->net.stall_ms : SL_NET_STALL_MS;
 
-    return ns > ms * UINT64_C(500000); /* half of it: clocks differ, and tries wait in between */
+    /* Half of the timeout is enough, because clocks differ and there are pauses between retries. */
+    return ns > ms * UINT64_C(500000);
 }
 
 bool sl_connector_keeper_timed_out(const struct sl_connector *connector, size_t keeper_index)
@@ -171,12 +172,12 @@ sl_rc sl_connector_test_upload(const struct sl_os *os, const struct sl_vault *v,
     sl_rc rc = sl_connector_open_keeper(&connector, keeper_index, &k, err);
     if (rc == SL_OK)
         rc = sl_keeper_check_accepts_shard(k, err);
-    sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
+    sl_keeper_free(SL_TAKE(k)); /* Free the handle first, because it points into the connector. */
     sl_connector_clear(&connector);
     return rc;
 }
 
-/* ---- all of them ---- */
+/* ---- Querying all keepers in parallel ---- */
 
 struct query_run {
     struct sl_connector *connector;
@@ -184,10 +185,10 @@ struct query_run {
     struct sl_connector_results *ret;
     struct sl_mutex *mutex;
     unsigned keeper_indices[SL_KEEPERS_MAX];
-    size_t count, next_task;   /* keepers; whose turn it is, over all hands */
-    size_t pending, responded; /* first hands: still out; that had an answer */
+    size_t count, next_task;   /* the number of keepers; the next task that any thread takes */
+    size_t pending, responded; /* keepers whose query has not finished; keepers that responded */
     uint64_t start_ns, slowest_ns;
-    bool skip_rest; /* the rest is not waited for */
+    bool skip_rest; /* the remaining keepers are too slow to wait for */
 };
 
 static uint64_t elapsed_ns(const struct query_run *r)
@@ -245,7 +246,8 @@ static bool should_skip_slow_keepers(const struct query_run *r)
            ns > SL_LATE_FACTOR * r->slowest_ns;
 }
 
-/* Only where each keeper has a hand of its own is whoever is late the keeper, and not our turn. */
+/* Call this only if every keeper has its own thread. Otherwise a keeper may seem slow just because
+ * its query waited for a free thread. */
 static void wait_or_cancel_slow_keepers(struct query_run *r)
 {
     sl_mutex_lock(r->mutex);

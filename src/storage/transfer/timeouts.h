@@ -12,9 +12,9 @@
 #include "keeper/keeper.h"
 
 /* Timeout policies, from longest to shortest:
- *   - WORK: a transfer is in progress, on a connection that may be down for minutes.
- *   - ANSWER: the user is waiting; one attempt, with at most SL_INTERACTIVE_MS of silence.
- *   - GLANCE: once enough keepers have responded, a much slower one is not waited for. */
+ *   - TRANSFER: a transfer is in progress, on a connection that may be down for minutes.
+ *   - INTERACTIVE: the user is waiting; one attempt, with at most SL_INTERACTIVE_MS of silence.
+ *   - SKIP_SLOW: once enough keepers have responded, a much slower one is not waited for. */
 enum sl_timeout_policy {
     SL_TIMEOUT_TRANSFER,
     SL_TIMEOUT_INTERACTIVE,
@@ -24,14 +24,15 @@ enum sl_timeout_policy {
 #define SL_LATE_MS        2000u /* a keeper is late after this time, if it is also ... */
 #define SL_LATE_FACTOR    3u    /* ... this many times slower than the slowest of the others */
 
-/* Remembers which keepers were unreachable during one command. `vault->fleet` points to it; if that
- * is NULL, nothing is remembered. Thread-safe. */
+/* Remembers which keepers were unreachable during one command. The vault points to it; if that
+ * pointer is NULL, nothing is remembered. Thread-safe. */
 struct sl_keeper_tracker;
 sl_rc sl_keeper_tracker_new(struct sl_keeper_tracker **ret, struct sl_err *err);
 void sl_keeper_tracker_free(struct sl_keeper_tracker *tracker);
 SL_OWNED(keeper_tracker)
 
-/* connection settings; must not move, and must outlive every handle opened through it */
+/* The settings for connecting to keepers. A connector must not move, and must outlive every handle
+ * opened through it. */
 struct sl_connector {
     const struct sl_os *os;
     const struct sl_vault *vault;
@@ -52,8 +53,8 @@ void sl_connector_set_timeout(struct sl_connector *connector, enum sl_timeout_po
 /* While `cancelled` is set, every wait on these handles is cancelled. Thread-safe. */
 void sl_connector_set_cancelled(struct sl_connector *connector, bool cancelled);
 
-/* Opens keeper `keeper_index` of the vault, like sl_keeper_open(). Also returns SL_E_RETRY if the
- * keeper was already unreachable in this command with at least the current timeout. The caller owns
+/* Opens one of the vault's keepers, like sl_keeper_open(). Also returns SL_E_RETRY if the keeper
+ * was already unreachable in this command with at least the current timeout. The caller owns
  * *ret. */
 sl_rc sl_connector_open_keeper(const struct sl_connector *connector, size_t keeper_index,
                                struct sl_keeper **ret, struct sl_err *err);
@@ -61,12 +62,12 @@ sl_rc sl_connector_open_keeper(const struct sl_connector *connector, size_t keep
  * SL_TIMEOUT_INTERACTIVE. */
 sl_rc sl_connector_test_upload(const struct sl_os *os, const struct sl_vault *v,
                                size_t keeper_index, struct sl_err *err);
-/* Records the result of a request to keeper `keeper_index`. SL_E_RETRY marks it unreachable; any
- * other result clears the mark. */
+/* Records the result of a request to a keeper. SL_E_RETRY marks it unreachable; any other result
+ * clears the mark. */
 void sl_connector_record_result(const struct sl_connector *connector, size_t keeper_index, sl_rc rc,
                                 const struct sl_err *cause);
 /* Like sl_connector_record_result(), for a caller that knows the duration. The other two functions
- * report whether a keeper was silent: accepting a connection without responding costs a full
+ * report whether a keeper timed out: accepting a connection without responding costs a full
  * timeout, unlike refusing it. */
 void sl_connector_record_timed_result(const struct sl_connector *connector, size_t keeper_index,
                                       uint64_t ns, sl_rc rc, const struct sl_err *cause);
@@ -89,8 +90,8 @@ struct sl_connector_results {
     sl_rc rc[SL_KEEPERS_MAX]; /* SL_OK for keepers that were not asked */
     struct sl_err cause[SL_KEEPERS_MAX];
 };
-/* Runs the request for each keeper, and waits according to the timeout policy of `connector`. A
- * keeper that did not respond gets SL_E_RETRY. */
+/* Runs the query for each keeper, and waits according to the connector's timeout policy. A keeper
+ * that did not respond gets SL_E_RETRY. */
 void sl_connector_query_keepers(struct sl_connector *connector,
                                 const struct sl_connector_query *query,
                                 struct sl_connector_results *ret);

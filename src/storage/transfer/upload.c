@@ -11,16 +11,17 @@
 #include "transfer/fetch.h"
 #include "transfer/upload_queue.h"
 
-#define PROBE_MS            10000u /* between looks whether a keeper that failed is back */
-/* with `wait_for_all` that time doubles from PROBE_MIN_MS, up to this */
+#define PROBE_MS            10000u /* time between checks whether an unreachable keeper is back */
+/* With `wait_for_all`, the time between checks doubles from PROBE_MIN_MS up to this limit. */
 #define PROBE_MAX_MS        20000u
-#define GRACE_MS            5000u        /* for slips to be safe, when somebody said stop */
-#define SCRATCH_BYTES       (2u << 20)   /* that a lane reads back at once: half a shard, ... */
-#define SCRATCH_LOW_BYTES   (256u << 10) /* ... or this, with --low-memory */
-/* of all lanes together: with more keepers each reads less */
+/* After the user cancels, journal entries get this long to reach a keeper or the spool. */
+#define GRACE_MS            5000u
+#define SCRATCH_BYTES       (2u << 20)   /* A queue reads back half a shard at a time. */
+#define SCRATCH_LOW_BYTES   (256u << 10) /* the read-back buffer with --low-memory */
+/* The limit for the read-back buffers of all queues. With more keepers, each buffer is smaller. */
 #define SCRATCH_TOTAL_BYTES (10u << 20)
 
-/* ---- parcels ---- */
+/* ---- Upload items ---- */
 
 void sl_upload_list_append(struct item_list *list, struct upload_item *item)
 {
@@ -65,8 +66,9 @@ static void release_request_memory(struct sl_uploader *up, struct upload_item *i
     sl_mutex_wake_all(up->args.mutex);
 }
 
-/* Where k+1 have proved, what the others took is not kept any longer; else, and while something
- * waits, the ledger learns who has. What is not noted is kept for longer. */
+/* Once k+1 copies of a pack or entry are verified, the spool need not keep what other keepers
+ * accepted without verification. While the spool still has any of its objects, the ledger records
+ * the verified keepers. Errors are ignored, because they only keep objects longer. */
 static void update_spool_for_group(struct sl_uploader *up, struct sl_spool *spool,
                                    const struct submission *submission)
 {
@@ -103,7 +105,7 @@ void sl_upload_item_release(struct sl_uploader *up, struct sl_spool *spool,
     free(submission);
 }
 
-/* ---- one lane ---- */
+/* ---- The thread of one upload queue ---- */
 
 static uint8_t *acquire_buffer(struct sl_uploader *up)
 {
@@ -127,7 +129,8 @@ static bool has_sendable_item(const struct sl_uploader *up, const struct upload_
     return queue->items.head != NULL && (!next_item_needs_buffer(queue) || up->free_buffers > 0);
 }
 
-/* For what can wait. Of several the last one is for shards that have to be made. */
+/* Returns whether a buffer is free for work that can wait. If there are several buffers, the last
+ * is reserved for shards that must be generated. */
 static bool has_spare_buffer(const struct sl_uploader *up)
 {
     bool spare =
@@ -163,7 +166,8 @@ bool sl_uploader_is_short_of_memory(const struct sl_uploader *up)
     return (up->waiting_for & SL_WAIT_FOR_MEMORY) != 0 && up->packs >= up->args.max_packs;
 }
 
-/* Copy a parcel, so that the memory of its load need not wait for this keeper. */
+/* Copies the item's bytes, so that the submitter can reuse their memory without waiting for this
+ * keeper. */
 static void copy_item_to_buffer(struct sl_uploader *up, struct upload_item *item, uint8_t *buffer)
 {
     size_t at = 0;
@@ -174,14 +178,16 @@ static void copy_item_to_buffer(struct sl_uploader *up, struct upload_item *item
         at += item->pieces[i].len;
     }
     sl_mutex_lock(up->args.mutex);
-    while (item->state == ITEM_SPILLING) /* the spiller reads the pieces */
+    /* Another thread is still writing the item's bytes to the spool. */
+    while (item->state == ITEM_SPILLING)
         sl_mutex_wait(up->args.mutex, 0);
     item->pieces[0] = (struct sl_view){ buffer, at };
     item->piece_count = 1;
     release_request_memory(up, item);
 }
 
-/* The gate is held, and given up while the parcel is under way. */
+/* Uploads the item, or spools it if its keeper is unreachable. The caller holds the mutex, which is
+ * released during the transfer. */
 static void process_item(struct sl_uploader *up, struct upload_queue *queue,
                          struct upload_item *item)
 {
@@ -229,7 +235,8 @@ static unsigned probe_interval_ms(const struct sl_uploader *up, const struct upl
     return !up->args.wait_for_all ? PROBE_MS : ms < PROBE_MAX_MS ? ms : PROBE_MAX_MS;
 }
 
-/* A keeper that failed in the middle of a card may be back, or come for the first time. */
+/* Checks at intervals whether an unreachable keeper responds, because it may be connected in the
+ * middle of an offload. */
 static void probe_unreachable_keeper(struct sl_uploader *up, struct upload_queue *queue)
 {
     uint64_t now = up->args.os->monotonic_ns(up->args.os->self);
@@ -251,7 +258,9 @@ static void probe_unreachable_keeper(struct sl_uploader *up, struct upload_queue
     queue->status.state = SL_UPLOAD_DIRECT;
     queue->status.location = location;
     queue->located = true;
-    sl_spool_iter_clear(&queue->iter); /* what was under way when it went is the oldest again */
+    /* Start again from the oldest spooled object, which includes the upload that was
+     * interrupted. */
+    sl_spool_iter_clear(&queue->iter);
 }
 
 struct queue_ref {
@@ -303,7 +312,7 @@ static void run_upload_thread(void *ctx, size_t index)
     sl_mutex_unlock(up->args.mutex);
 }
 
-/* ---- giving ---- */
+/* ---- Submitting objects ---- */
 
 static void init_upload_item(struct submission *submission, const struct sl_id *group,
                              struct upload_queue *queue, struct upload_item *item)
@@ -338,7 +347,7 @@ sl_rc sl_uploader_submit(struct sl_uploader *up, const struct sl_upload_request 
     up->submissions = submission;
     up->packs += request->kind == SL_OBJECT_SHARD ? 1 : 0;
     up->entries += request->kind == SL_OBJECT_ENTRY ? count : 0;
-    for (size_t i = 0; i < count; i++) { /* with the last one the load may be gone */
+    for (size_t i = 0; i < count; i++) { /* Processing the last item may free the submission. */
         struct upload_queue *queue = &up->queues[i];
         queue->status.pending_bytes += sl_object_bytes(request->kind);
         if (up->args.one_thread)
@@ -400,7 +409,7 @@ sl_rc sl_uploader_get_error(const struct sl_uploader *up, struct sl_err *err)
     return up->failed ? sl_fail(err, up->first_error.rc, "%s", up->first_error.text) : SL_OK;
 }
 
-/* ---- what is known of a lane ---- */
+/* ---- The status of a queue ---- */
 
 const struct sl_upload_status *sl_uploader_queue_status(const struct sl_uploader *up,
                                                         size_t queue_index)
@@ -424,7 +433,7 @@ void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *
                              cause->text);
 }
 
-/* ---- start and end ---- */
+/* ---- Creating and freeing the uploader ---- */
 
 static void signal_workers_to_quit(void *ctx)
 {
@@ -439,7 +448,7 @@ static void signal_workers_to_quit(void *ctx)
     sl_mutex_unlock(up->args.mutex);
 }
 
-/* One thread has one pair of hands. */
+/* With one_thread, all queues share the first queue's scratch buffer and spool handle. */
 static bool owns_scratch_and_spool(const struct sl_uploader *up, const struct upload_queue *queue)
 {
     return queue->index == 0 || !up->args.one_thread;
@@ -456,13 +465,15 @@ static sl_rc init_upload_queue(struct sl_uploader *up, unsigned index, struct sl
                                .index = index,
                                .backlog = BACKLOG_NEW,
                                .unreachable_ns = up->start_ns };
-    queue->status.worst_result = SL_COPY_VERIFIED; /* the worst of no results */
+    /* Start with the best state, which each result can only make worse. */
+    queue->status.worst_result = SL_COPY_VERIFIED;
     sl_connector_init(&queue->connector, up->args.os, up->args.vault, SL_TIMEOUT_TRANSFER);
     queue->connector.reporter = up->args.reporter;
     queue->connector.net.progress_ns = &queue->last_transfer_ns;
     queue->connector.net.acked_bytes = &queue->transferred_bytes;
-    queue->connector.net.on_stall = NULL; /* upload_spill.c sees it, and says what follows */
-    /* only shown */
+    /* upload_spill.c detects a stalled keeper itself, and gives its own warning. */
+    queue->connector.net.on_stall = NULL;
+    /* An error is ignored, because the count is only for the progress display. */
     (void)sl_spool_waiting_bytes(up->spool, &queue->info->id, &queue->status.pending_bytes, NULL);
     if (!owns_scratch_and_spool(up, queue)) {
         queue->scratch = up->queues[0].scratch;
@@ -493,7 +504,7 @@ static sl_rc allocate_buffers(struct sl_uploader *up, struct sl_err *err)
     return sl_check_alloc(up->spill_buffer, err);
 }
 
-/* Everything that waits, lane after lane, by this thread. */
+/* Sends all spooled objects without worker threads, one keeper after another. */
 static sl_rc send_spool_in_this_thread(struct sl_uploader *up, struct sl_err *err)
 {
     for (size_t i = 0; i < up->args.queue_count; i++) {
@@ -519,7 +530,8 @@ sl_rc sl_uploader_new(const struct sl_uploader_args *args, struct sl_uploader **
     up->start_ns = up->measured_ns = args->os->monotonic_ns(args->os->self);
     sl_connector_init(&up->probe_connector, args->os, args->vault, SL_TIMEOUT_INTERACTIVE);
     up->probe_connector.retry_unreachable = true;
-    /* a card shall not wait until a line is known */
+    /* `send` starts with one upload at a time. An offload starts without a limit, so that the card
+     * does not wait while the connection is measured. */
     up->limiter.limit = args->on_result == NULL ? 1 : 0;
     up->probe_connector.reporter = args->reporter;
     SL_TRY(sl_spool_open(args->home, args->vault, &up->spool, err));
@@ -550,7 +562,7 @@ void sl_uploader_free(struct sl_uploader *up)
     if (up == NULL)
         return;
     sl_uploader_stop(up);
-    while (up->submissions != NULL) { /* of a run that failed */
+    while (up->submissions != NULL) { /* Submissions remain only after a failed run. */
         struct submission *submission = up->submissions;
         up->submissions = submission->next;
         if (submission->borrowers > 0)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Uploads objects to a production's keepers. Each keeper has an upload queue (a "lane") with its
- * own thread and handle, so that a slow or unreachable keeper does not delay the others. Its
- * objects wait in the spool, and its lane sends them when it is otherwise idle.
+ * Uploads objects to a production's keepers. Each keeper has an upload queue with its own thread
+ * and handle, so that a slow or unreachable keeper does not delay the others. Its objects wait in
+ * the spool, and its queue sends them when it is otherwise idle.
  *
- * The submitter shares a mutex (`mutex`) with the lanes, and receives each object's result while
- * that mutex is held. With one_thread there are no workers: the submitter does everything, in lane
- * order.
+ * The submitter shares a mutex with the queues, and receives each object's result while that mutex
+ * is held. With one_thread there are no workers: the submitter does everything, one queue after
+ * another.
  */
 #pragma once
 
@@ -39,7 +39,7 @@ struct sl_upload_status {  /* status of one keeper's upload queue */
     bool refuses; /* the keeper was reachable at its last failure, and has accepted nothing since */
 };
 
-/* Does this failure come from a keeper that is present, rather than from one that is absent? */
+/* Returns whether this failure comes from a keeper that is reachable. */
 static inline bool sl_upload_error_is_refusal(sl_rc rc)
 {
     return rc == SL_E_SYSTEM || rc == SL_E_REFUSED || rc == SL_E_USAGE;
@@ -55,7 +55,7 @@ struct sl_upload_request {
     struct {
         uint8_t shard;
         struct sl_view pieces[2]; /* empty: generated when needed */
-    } objects[SL_KEEPERS_MAX];    /* indexed by lane */
+    } objects[SL_KEEPERS_MAX];    /* indexed by queue */
 };
 
 struct sl_uploader_args { /* must outlive the upload */
@@ -69,23 +69,23 @@ struct sl_uploader_args { /* must outlive the upload */
     struct sl_upload_status queues[SL_KEEPERS_MAX]; /* initial status */
     size_t queue_count;
     int64_t roll_start_s; /* when the roll being uploaded was begun; 0: no roll */
-    /* buffers in which lanes generate objects, or copy them to free a load's memory */
+    /* Buffers in which the queues generate objects, or copy them to free a request's memory. */
     size_t buffer_count;
-    /* most packs in memory at once; beyond that, the submitter waits for a lane */
+    /* most packs in memory at once; beyond that, the submitter waits for a queue */
     size_t max_packs;
     bool one_thread, low_memory;
     bool wait_for_all; /* sl_uploader_finish() also waits for unreachable keepers */
     uint32_t skipped;  /* sl_upload_spooled_objects() leaves out these keepers (bit i: keeper i) */
-    /* Callbacks, made with the mutex held. `on_result`: object `name` of a load is at its keeper
-     * (*_PROVED, _MEMORY, _TAKEN), in the spool (_WAITS), or in neither (_LACKS).
-     * `on_memory_released`: the load's memory will not be read again. */
+    /* Callbacks, made with the mutex held. `on_result`: object `name` of a request is at its keeper
+     * (sl_copy_is_delivered()), in the spool (SL_COPY_SPOOLED), or in neither (SL_COPY_MISSING).
+     * `on_memory_released`: the request's memory will not be read again. */
     void *ctx;
     void (*on_result)(void *ctx, const struct sl_upload_request *request, size_t queue_index,
                       const struct sl_object *name, enum sl_copy_state state);
     void (*on_memory_released)(void *ctx, const struct sl_upload_request *request);
-    /* Generates the SL_SHARD_BYTES of a shard that has no pieces, from its load's memory. Several
-     * threads call it, without the mutex. A failure fails the whole upload. NULL if all shards have
-     * pieces. */
+    /* Generates the SL_SHARD_BYTES of a shard that has no pieces, from its request's memory.
+     * Several threads call it, without the mutex. A failure fails the whole upload. NULL if all
+     * shards have pieces. */
     sl_rc (*generate_shard)(void *ctx, const struct sl_upload_request *request, size_t queue_index,
                             uint8_t *to, struct sl_err *err);
     /* Called by sl_uploader_finish() without the mutex: returns true if too few keepers have
@@ -100,18 +100,18 @@ struct sl_uploader;
  * The caller owns *ret. */
 sl_rc sl_uploader_new(const struct sl_uploader_args *args, struct sl_uploader **ret,
                       struct sl_err *err);
-/* Stops all lanes immediately, abandoning transfers in progress. */
+/* Stops all queues immediately, abandoning transfers in progress. */
 void sl_uploader_stop(struct sl_uploader *up);
 void sl_uploader_free(struct sl_uploader *up);
 SL_OWNED(uploader)
 
-/* Submits one object to each lane. Call it without the mutex. */
+/* Submits one object to each queue. Call it without the mutex. */
 sl_rc sl_uploader_submit(struct sl_uploader *up, const struct sl_upload_request *request,
                          struct sl_err *err);
 /* Waits until every submitted stored entry is at its keeper, in the spool, or lost. Returns
  * SL_E_CANCELLED if stopped before then. */
 sl_rc sl_uploader_wait_for_entries(struct sl_uploader *up, struct sl_err *err);
-/* Call this after the last load. It waits while the lanes are still uploading, and reports
+/* Call this after the last request. It waits while the queues are still uploading, and reports
  * progress. Keepers that are needed are retried for a limited time. Returns SL_E_CANCELLED when
  * stopped. */
 sl_rc sl_uploader_finish(struct sl_uploader *up, struct sl_err *err);
@@ -130,7 +130,7 @@ sl_rc sl_uploader_wait(struct sl_uploader *up, enum sl_upload_wait waiting_for, 
 void sl_uploader_set_error(struct sl_uploader *up, const struct sl_err *cause);
 sl_rc sl_uploader_get_error(const struct sl_uploader *up, struct sl_err *err);
 
-/* Counts the spooled objects, and stores the counts in the lanes. */
+/* Counts the spooled objects, and stores the counts in the queues' status. */
 void sl_uploader_count_spooled(struct sl_uploader *up);
 /* Warnings about keepers, each reported once. */
 bool sl_uploader_has_warnings(const struct sl_uploader *up); /* call with the mutex held */
@@ -140,6 +140,6 @@ struct sl_progress_keeper sl_upload_status_to_progress(const struct sl_upload_st
                                                        uint64_t total);
 
 /* Sends and verifies everything in a production's spool. A problem with a keeper is reported, and
- * its objects stay in the spool. The mutex and lanes of `args` must not be set yet. */
+ * its objects stay in the spool. The mutex and queues in the arguments must not be set yet. */
 sl_rc sl_upload_spooled_objects(const struct sl_uploader_args *args, struct sl_sent *ret,
                                 struct sl_err *err);

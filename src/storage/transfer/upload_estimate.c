@@ -36,13 +36,15 @@ static int compare_u64(const void *a, const void *b)
     return (*x > *y) - (*x < *y);
 }
 
-struct remaining_upload { /* of one sort */
-    /* bytes until as many have it as give it back; until all have it */
+/* What is left to upload of either the proxy clips or the originals. */
+struct remaining_upload {
+    /* bytes to send until k keepers have everything; until all keepers have it */
     uint64_t until_restorable, total;
-    unsigned complete_keepers; /* have it now */
+    unsigned complete_keepers; /* keepers that already have everything */
 };
 
-/* Those who lack least come first: see upload_scheduler.h. */
+/* The estimate assumes that the keepers with the least missing data are served first
+ * (upload_scheduler.h). */
 static struct remaining_upload sum_remaining_bytes(const struct sl_upload_estimate *estimate,
                                                    bool proxies)
 {
@@ -83,7 +85,7 @@ bool sl_estimate_format_proxies(const struct sl_upload_estimate *estimate, bool 
     return remaining.complete_keepers >= estimate->need;
 }
 
-/* Before them go the small copies. */
+/* The time includes the proxy clips, because they are sent before the originals. */
 void sl_estimate_format_originals(const struct sl_upload_estimate *estimate,
                                   char ret[SL_ESTIMATE_TEXT])
 {

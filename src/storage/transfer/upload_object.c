@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Uploads one object (a "parcel") to its keeper and verifies it against the local bytes. Temporary
- * errors are retried. If the upload fails, the object goes to the spool and the keeper is marked
- * unreachable. The other keepers continue, because footage must get out even when one is down.
+ * Uploads one object to its keeper and verifies it against the local bytes. Temporary errors are
+ * retried. If the upload fails, the object goes to the spool and the keeper is marked unreachable.
+ * The other keepers continue, because footage must get out even when one is down.
  */
 #include <stdio.h>
 #include <string.h>
@@ -10,17 +10,19 @@
 #include "transfer/ledger_verified.h"
 #include "transfer/upload_queue.h"
 
-#define TRIES    3u   /* of one object, when the network is in trouble */
-#define PAUSE_MS 500u /* before the second; four times as long before the third */
+#define TRIES    3u /* tries for one object after network errors */
+/* The pause before the second try. It is four times as long before the third. */
+#define PAUSE_MS 500u
 
-/* ---- the keeper ---- */
+/* ---- Storing an object at its keeper ---- */
 
-struct put_context { /* a parcel */
+/* The context for the callbacks of sl_put_and_verify(). */
+struct put_context {
     struct sl_uploader *up;
     struct upload_item *item;
 };
 
-/* What is in the spool already keeps its name. */
+/* An item that is already in the spool keeps the name that it has there. */
 static void on_item_renamed(void *ctx, const struct sl_object *name)
 {
     const struct put_context *context = ctx;
@@ -34,14 +36,16 @@ static void on_item_renamed(void *ctx, const struct sl_object *name)
     sl_mutex_unlock(mutex);
 }
 
-/* Entries are short, and wait for nobody's turn. */
+/* Only shards for remote keepers go through the scheduler. Entries are small, so they never
+ * wait. */
 static bool is_scheduled_upload(const struct sl_uploader *up, const struct upload_item *item)
 {
     return item->name.kind == SL_OBJECT_SHARD && !up->args.one_thread &&
            sl_keeper_is_server_url(item->queue->info->url);
 }
 
-/* What memory waits for goes at once. */
+/* An item that is not from the spool is sent at once, because the submitter needs its memory back.
+ * Returns false if the upload was stopped. */
 static bool wait_for_upload_turn(struct sl_uploader *up, struct upload_item *item)
 {
     if (!is_scheduled_upload(up, item))
@@ -82,7 +86,8 @@ static sl_rc put_item(struct sl_uploader *up, struct upload_item *item, struct s
     return sl_put_and_verify(item->queue->keeper, &args, &item->result, err);
 }
 
-/* So many connections at a time: whoever is to have one more waits, and gives it up behind it. */
+/* If the number of connections is limited, a queue waits for a free one before each upload, and
+ * disconnects afterwards. */
 static bool has_connection_limit(const struct sl_uploader *up, const struct upload_queue *queue)
 {
     return up->args.vault->net.connections > 0 && sl_keeper_is_server_url(queue->info->url);
@@ -120,8 +125,8 @@ sl_rc sl_upload_queue_connect(struct upload_queue *queue, struct sl_err *err)
     return SL_OK;
 }
 
-/* With the patience that objects get, a host that drops what it is sent would hold its lane for
- * minutes. */
+/* The probe uses a short timeout. With the timeout for transfers, a host that drops packets would
+ * block its queue for minutes. */
 bool sl_upload_queue_probe_keeper(struct sl_uploader *up, const struct upload_queue *queue,
                                   struct sl_keeper_location *ret)
 {
@@ -136,8 +141,8 @@ bool sl_upload_queue_probe_keeper(struct sl_uploader *up, const struct upload_qu
     return !ret->no_response;
 }
 
-/* Who was asked where it is before it was there (a store that was starting) is asked again by the
- * handle through which it has taken something. A folder was there, or was not opened. */
+/* A server that was still starting may not have reported its location, so it is asked again after
+ * the first successful upload. A folder's location is known as soon as it is opened. */
 static void update_keeper_location(struct sl_uploader *up, struct upload_queue *queue)
 {
     struct sl_keeper_location location;
@@ -151,7 +156,7 @@ static void update_keeper_location(struct sl_uploader *up, struct upload_queue *
     sl_mutex_unlock(up->args.mutex);
 }
 
-/* Wait before another try; false: there shall be none. */
+/* Waits with exponential backoff and jitter. Returns false if the upload was stopped. */
 static bool wait_before_retry(const struct sl_uploader *up, unsigned tried)
 {
     unsigned ms = PAUSE_MS << (2 * (tried - 1));
@@ -182,21 +187,22 @@ sl_rc sl_upload_item_send(struct sl_uploader *up, struct upload_item *item, stru
         release_connection(up, queue);
         if (rc != SL_OK && is_scheduled_upload(up, item))
             sl_scheduler_mark_idle(up, queue);
+        /* Callers take SL_E_BROKEN to mean damage on this machine's own disk. */
         if (rc == SL_E_BROKEN)
-            rc = SL_E_REFUSED; /* broken is what this machine's disk altered */
+            rc = SL_E_REFUSED;
         if (rc != SL_E_RETRY || tried == TRIES || !wait_before_retry(up, tried))
             return rc;
         sl_keeper_free(SL_TAKE(queue->keeper));
     }
 }
 
-/* ---- what came of it ---- */
+/* ---- Recording the result ---- */
 
 void sl_upload_queue_record_failure(struct sl_uploader *up, struct upload_queue *queue, sl_rc rc,
                                     const struct sl_err *cause)
 {
     sl_mutex_lock(up->args.mutex);
-    if (rc != SL_E_BROKEN) { /* that is this disk's fault */
+    if (rc != SL_E_BROKEN) { /* SL_E_BROKEN is a fault of the local disk, not of the keeper. */
         queue->status.state = SL_UPLOAD_UNREACHABLE;
         queue->unreachable_ns = up->args.os->monotonic_ns(up->args.os->self);
     }
@@ -232,7 +238,8 @@ bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spoo
     return rc == SL_OK;
 }
 
-/* Formatting the card may empty it: it is none of the k+1 for whose sake the spool forgets. */
+/* Formatting the card may erase such a keeper, so it does not count among the k+1 verified copies
+ * that let the spool delete its own. */
 static bool is_keeper_on_card(const struct sl_uploader *up, const struct upload_queue *queue)
 {
     struct sl_domain_keeper slot = { queue->info, &queue->status.location };
@@ -241,8 +248,9 @@ static bool is_keeper_on_card(const struct sl_uploader *up, const struct upload_
            SL_DOMAIN_ON_CARD;
 }
 
-/* What it took without a word about it is kept until k+1 others have proved theirs. A home that
- * remembers what was proved must know first that its spool says nothing of this keeper any more. */
+/* An object that the keeper accepted without verification is kept until k+1 other copies are
+ * verified. Before an unverified object leaves the queue, a home that records verifications must
+ * note that an empty spool no longer proves anything about this keeper. */
 static sl_rc update_spool_after_upload(struct sl_uploader *up, struct upload_item *item,
                                        bool on_card, bool enough, struct sl_err *err)
 {
@@ -269,12 +277,13 @@ void sl_upload_queue_count_accepted(struct sl_uploader *up, struct upload_queue 
     sl_mutex_lock(up->args.mutex);
     *pending -= *pending < bytes ? *pending : bytes;
     queue->stalled = queue->status.refuses = false;
-    if (up->args.wait_for_all && !queue->status.error_reported) /* what the line did, and is over */
+    /* Drop an unreported error, because it came from a connection problem that is over. */
+    if (up->args.wait_for_all && !queue->status.error_reported)
         queue->status.first_error[0] = '\0';
     sl_mutex_unlock(up->args.mutex);
 }
 
-/* With the gate held. */
+/* The caller must hold the mutex. */
 static void record_copy_state(struct submission *submission, struct upload_queue *queue,
                               enum sl_copy_state state, bool verified, bool kept_in_spool)
 {

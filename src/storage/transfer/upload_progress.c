@@ -12,8 +12,9 @@
 
 #define SECOND               UINT64_C(1000000000)
 #define OUTAGE_NS            (10 * SECOND)
-#define REPORT_OUTAGE_NS     (60 * SECOND)  /* then it is said */
-#define FIRST_ESTIMATE_NS    (120 * SECOND) /* before that the pace says little */
+#define REPORT_OUTAGE_NS     (60 * SECOND) /* An outage is reported after this time. */
+/* Before this time, the measured rate is not reliable. */
+#define FIRST_ESTIMATE_NS    (120 * SECOND)
 #define ESTIMATE_INTERVAL_NS (600 * SECOND)
 #define REPORT_INTERVAL_NS   (3600 * SECOND)
 #define RATE_WINDOW_NS       (86400 * SECOND)
@@ -24,7 +25,7 @@ static void report_info(const struct sl_uploader *up, const char *text)
         up->args.reporter->report(up->args.reporter->ctx, SL_SAY_INFO, text);
 }
 
-/* With the gate held. */
+/* The caller must hold the mutex. */
 static void measure_throughput(struct sl_uploader *up, uint64_t now)
 {
     struct upload_monitor *monitor = &up->monitor;
@@ -41,15 +42,17 @@ static void measure_throughput(struct sl_uploader *up, uint64_t now)
     monitor->counted_bytes = transferred;
     monitor->window_ns += now - monitor->measured_ns;
     monitor->measured_ns = now;
-    if (monitor->window_ns > RATE_WINDOW_NS) { /* of the last day, about */
+    /* Halving both sums keeps the average to about the last day. */
+    if (monitor->window_ns > RATE_WINDOW_NS) {
         monitor->window_ns /= 2;
         monitor->window_bytes /= 2;
     }
 }
 
-/* ---- the line ---- */
+/* ---- Reporting outages ---- */
 
-/* With the gate held. Whoever has nothing to send is not silent. */
+/* A lack of traffic is an outage only while something waits for a remote keeper. The caller must
+ * hold the mutex. */
 static bool has_remote_backlog(const struct sl_uploader *up)
 {
     for (size_t i = 0; i < up->args.queue_count; i++)
@@ -92,7 +95,7 @@ static void report_outage_change(struct sl_uploader *up, uint64_t now)
     report_info(up, is_down ? text : _("the connection is working again"));
 }
 
-/* ---- what is abroad ---- */
+/* ---- Reporting what remote keepers hold ---- */
 
 static void collect_estimate(struct sl_uploader *up, struct sl_upload_estimate *estimate)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Internal types for uploading (see upload.h). A "parcel" is one object on its way to one keeper,
- * a "load" is one parcel for each keeper, and a "lane" is a keeper's upload queue. The mutex
- * (`gate`) protects everything here, except what a thread is currently working on.
+ * Internal types for uploading (see upload.h). An item is one object on its way to one keeper, and
+ * a submission has one item for each keeper. The mutex protects everything here, except what a
+ * thread is currently working on.
  */
 #pragma once
 
@@ -16,9 +16,9 @@
 
 enum upload_item_state {
     ITEM_PENDING,   /* neither at its keeper nor in the spool */
-    ITEM_SPILLING,  /* its lane is sending it while the spill thread writes it to the spool */
-    ITEM_SPOOLED,   /* in the spool; its lane continues to send it */
-    ITEM_FINISHING, /* its lane handles the rest; it must not be spilled */
+    ITEM_SPILLING,  /* its queue is sending it while the spill thread writes it to the spool */
+    ITEM_SPOOLED,   /* in the spool; its queue continues to send it */
+    ITEM_FINISHING, /* its queue handles the rest; it must not be spilled */
 };
 
 struct upload_item {
@@ -32,7 +32,7 @@ struct upload_item {
     struct sl_id group;    /* its group in the spool */
     struct sl_view pieces[2];
     size_t piece_count;    /* number of pieces; 0: not yet generated */
-    bool borrows_memory;   /* its pieces point into its load's memory */
+    bool borrows_memory;   /* its pieces point into its request's memory */
     bool arrived_on_disk;  /* already at the keeper, delivered on a disk */
     uint64_t left_in_roll; /* objects of its roll that wait for this keeper, including this one */
 };
@@ -44,8 +44,8 @@ struct item_list {
 struct submission { /* the objects of one call to sl_uploader_submit() */
     struct submission *next;
     struct sl_upload_request request;
-    unsigned unfinished, borrowers;         /* parcels in progress; parcels that need its memory */
-    uint32_t verified, spooled, unverified; /* bit sets of lanes */
+    unsigned unfinished, borrowers; /* items in progress; items that need the request's memory */
+    uint32_t verified, spooled, unverified; /* bit sets of queues */
     struct upload_item items[SL_KEEPERS_MAX];
 };
 
@@ -54,7 +54,7 @@ struct upload_queue {
     const struct sl_keeper_info *info;
     unsigned index;
     struct item_list items;
-    struct upload_item *current; /* the parcel being sent */
+    struct upload_item *current; /* the item being sent */
     /* The spool is sent in passes, oldest object first, with another pass if more arrived
      * meanwhile. The first pass is followed by one that tries to verify what the keeper accepted
      * earlier, in name order, starting after `verify_after`. */
@@ -62,22 +62,22 @@ struct upload_queue {
     enum { FIRST_PASS, VERIFY_PASS, LATER_PASS } pass;
     struct sl_spool_iter iter;
     struct sl_object verify_after;
-    bool reported_cached;          /* see sl_upload_status.weak */
+    bool reported_cached;          /* the user was warned of status.read_from_cache */
     bool had_entries;              /* the keeper had its own copy of a spooled entry */
     bool reported_entries;         /* the user was told that */
     uint64_t spilled;              /* objects spooled by this run and not yet sent */
-    uint64_t pending_at_finish;    /* due_bytes when the last load was submitted */
+    uint64_t pending_at_finish;    /* pending_bytes when the last request was submitted */
     uint64_t unreachable_ns;       /* when it was last found unreachable */
     unsigned failed_probes;        /* unsuccessful probes */
-    struct sl_connector connector; /* its own, so that the lane can measure its traffic */
+    struct sl_connector connector; /* its own, so that the queue can measure its traffic */
     uint64_t busy_since_ns;        /* atomic: when the current upload began; 0: idle */
     uint64_t last_transfer_ns;     /* atomic: when bytes were last transferred */
     uint64_t transferred_bytes;    /* atomic: bytes transferred */
     uint64_t stalled_ns;           /* when `stalled` was set */
     struct sl_scheduler_turn turn;
-    bool stalled; /* stalled: until it accepts an object, only upload_retry.c waits for it */
+    bool stalled; /* until the keeper accepts an object, only upload_retry.c waits for it */
     bool located; /* its location was determined after an upload or a reconnection */
-    /* Used only by the lane's own thread: */
+    /* Used only by the queue's own thread: */
     struct sl_keeper *keeper;
     struct sl_spool *spool;
     struct sl_aligned_memory scratch;
@@ -102,7 +102,8 @@ struct sl_uploader {
     struct sl_spool *spool, *spill_spool;
     uint8_t *buffers[SL_KEEPERS_MAX]; /* free buffers of SL_SPOOL_BUFFER_BYTES bytes each */
     size_t free_buffers;
-    /* the spill thread's buffer for generating shards; lanes may hold all others for long */
+    /* The spill thread's buffer for generating shards. The queues may hold all others for a long
+     * time. */
     uint8_t *spill_buffer;
     unsigned connections; /* current connections to servers */
     struct submission *submissions;
@@ -110,14 +111,14 @@ struct sl_uploader {
     bool spilling;
     bool spool_full;       /* the spool is full: nothing more is spilled in this run */
     char spool_error[160]; /* the last error from writing to the spool */
-    unsigned waiting_for;  /* enum sl_wanted */
+    unsigned waiting_for;  /* bits of SL_WAIT_FOR_MEMORY, SL_WAIT_FOR_ENTRIES and SL_WAIT_FOR_END */
     /* packs whose memory is in use; stored entries neither at a keeper nor in the spool */
     size_t packs, entries;
     uint64_t start_ns, delay_ns, total_delay_ns;
     uint64_t measured_ns;                /* when the connection was last measured */
     struct sl_scheduler_limiter limiter; /* how many objects to send at a time */
-    uint64_t last_turn_sent;             /* `sent` of the lane that had the last turn */
-    uint64_t retry_ns;                   /* when all other lanes had first finished; 0: not yet */
+    uint64_t last_turn_sent;             /* `sent` of the queue that had the last turn */
+    uint64_t retry_ns;                   /* when all other queues had first finished; 0: not yet */
     bool retrying;                       /* sl_uploader_finish() waits for keepers to come back */
     struct upload_monitor monitor;
     bool quit, failed;
@@ -128,28 +129,28 @@ struct sl_uploader {
 /* upload.c */
 void sl_upload_list_append(struct item_list *list, struct upload_item *item);
 struct upload_item *sl_upload_list_pop(struct item_list *list);
-/* sl_upload_item_report() reports a parcel's result. sl_upload_item_release() releases the parcel,
- * and lets the spool drop copies that are not needed. Call both with the mutex held; the last
- * parcel of a load releases it temporarily. */
+/* sl_upload_item_report() reports an item's result. sl_upload_item_release() releases the item, and
+ * lets the spool drop copies that are not needed. Call both with the mutex held; the last item of a
+ * submission releases it temporarily. */
 void sl_upload_item_report(struct sl_uploader *up, struct upload_item *item,
                            enum sl_copy_state state);
 void sl_upload_item_release(struct sl_uploader *up, struct sl_spool *spool,
                             struct upload_item *item);
-/* Generates the shard in `buffer` if the parcel has no pieces. Call it with the mutex held, which
- * it releases temporarily. Returns false if the whole upload has failed. */
+/* Generates the shard in `buffer` if the item has no pieces. Call it with the mutex held, which it
+ * releases temporarily. Returns false if the whole upload has failed. */
 bool sl_upload_item_generate_shard(struct sl_uploader *up, struct upload_item *item,
                                    uint8_t *buffer);
 bool sl_uploader_is_stopped(const struct sl_uploader *up); /* by the submitter or by the user */
-/* Returns true if the submitter is waiting for memory and the lanes hold all of it. Call it with
+/* Returns true if the submitter is waiting for memory and the queues hold all of it. Call it with
  * the mutex held. */
 bool sl_uploader_is_short_of_memory(const struct sl_uploader *up);
 bool sl_upload_queue_has_work(const struct upload_queue *queue);
 void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *cause);
 
 /* upload_object.c: call these without the mutex */
-/* Stores and verifies a parcel, then updates the spool and its load. */
+/* Stores and verifies an item, then updates the spool and its submission. */
 void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *item);
-/* Writes a parcel to the spool and reports this. Returns false if the spool cannot store it. */
+/* Writes an item to the spool and reports this. Returns false if the spool cannot store it. */
 bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spool,
                                    struct upload_item *item);
 /* Connects, stores and verifies, retrying where that may help. SL_E_REFUSED: the keeper has
@@ -158,7 +159,7 @@ sl_rc sl_upload_item_send(struct sl_uploader *up, struct upload_item *item, stru
 /* Removes an accepted object from the spool or, if it is unverified, keeps it there until k+1 other
  * keepers' copies are verified. */
 void sl_upload_item_record_success(struct sl_uploader *up, struct upload_item *item);
-/* Subtracts an accepted object from the bytes that are due. */
+/* Subtracts an accepted object from the pending bytes. */
 void sl_upload_queue_count_accepted(struct sl_uploader *up, struct upload_queue *queue,
                                     enum sl_object_kind kind);
 sl_rc sl_upload_queue_connect(struct upload_queue *queue, struct sl_err *err);
@@ -178,7 +179,7 @@ void sl_uploader_monitor_progress(struct sl_uploader *up);
 /* Returns true if no data reaches any keeper, in which case no single keeper is at fault. */
 bool sl_uploader_is_network_down(const struct sl_uploader *up);
 
-/* upload_retry.c: returns the lanes that are still worth waiting for, one bit each. Call it with
+/* upload_retry.c: returns the queues that are still worth waiting for, one bit each. Call it with
  * the mutex held. */
 uint32_t sl_upload_queues_to_retry(const struct sl_uploader *up);
 

@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decides which stalled or unreachable keepers are still worth waiting for, after all other lanes
- * have finished. Every case has a deadline, so a keeper that is really gone ends the command too.
+ * Decides which stalled or unreachable keepers are still worth waiting for, after all other upload
+ * queues have finished. Every case has a deadline, so the command ends even if a keeper is really
+ * gone.
  */
 #include "transfer/upload_queue.h"
 
 #define NS_PER_MS UINT64_C(1000000)
 
-/* A connection that is only slow to recover gets SL_STALL_MAX_MS. An unreachable keeper is probed
- * once more, because nobody probes it while the other lanes finish, and that can take hours. */
+/* A stalled connection gets SL_STALL_MAX_MS to recover. An unreachable keeper is probed once more,
+ * because nobody probes it while the other queues finish, and that can take hours. */
 static bool keeper_may_recover(const struct sl_uploader *up, const struct upload_queue *queue,
                                uint64_t now)
 {

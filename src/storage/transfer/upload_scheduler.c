@@ -8,16 +8,21 @@
 #include "transfer/upload_queue.h"
 
 #define SECOND          UINT64_C(1000000000)
-#define FIRST_SAMPLE_NS (4 * SECOND)  /* to see that a line is thin */
-#define SAMPLE_NS       (12 * SECOND) /* to see what it carries with so many */
-#define OUTAGE_NS       (3 * SECOND) /* without a byte, the line is dead: that says nothing of it */
-#define RETEST_NS       (180 * SECOND) /* until one more is tried again */
-#define GAIN_PERCENT    115u   /* per cent of what was carried, for one more to be worth it */
-#define PAUSE_MAX_NS    SECOND /* whoever goes first is waited for so long, between two objects */
-#define STALL_NS        (10 * SECOND) /* without a byte: is it the line, or that keeper? */
-#define RECOVERY_NS     (5 * SECOND)  /* for who hung with the line to go on */
+#define FIRST_SAMPLE_NS (4 * SECOND)  /* measuring time to detect a slow connection */
+#define SAMPLE_NS       (12 * SECOND) /* measuring time for each number of concurrent uploads */
+/* A longer gap without traffic is an outage, and is left out of the measured rate. */
+#define OUTAGE_NS       (3 * SECOND)
+#define RETEST_NS       (180 * SECOND) /* time until one more concurrent upload is tested again */
+/* An extra upload must raise the rate to this percentage of the previous rate. */
+#define GAIN_PERCENT    115u
+/* The queue with priority keeps its turn for this long between two objects. */
+#define PAUSE_MAX_NS    SECOND
+/* After this time without traffic, test whether the keeper or our connection is at fault. */
+#define STALL_NS        (10 * SECOND)
+/* time for stalled uploads to resume after our connection has returned */
+#define RECOVERY_NS     (5 * SECOND)
 
-/* ---- how many at a time ---- */
+/* ---- The number of concurrent uploads ---- */
 
 static void reset_measurement(struct sl_scheduler_limiter *limiter)
 {
@@ -31,7 +36,7 @@ static void adjust_upload_limit(struct sl_scheduler_limiter *limiter, uint64_t r
         limiter->limit--;
         limiter->since_test_ns = 1;
     } else if (limiter->since_test_ns == 0 || limiter->since_test_ns > RETEST_NS) {
-        /* it was worth it, or may be now */
+        /* Test one more upload if the last increase helped, or if the last test was long ago. */
         limiter->baseline_rate = rate;
         limiter->testing = true;
         limiter->limit++;
@@ -44,7 +49,7 @@ void sl_scheduler_update_limit(struct sl_scheduler_limiter *limiter, uint64_t ns
 {
     if (limiter->since_test_ns > 0)
         limiter->since_test_ns += ns;
-    /* that says nothing of so many */
+    /* Discard the measurement, because it was not made with the number of uploads being tested. */
     if (limiter->limit == 0 ? active < 2 : active != limiter->limit) {
         reset_measurement(limiter);
         return;
@@ -70,7 +75,7 @@ void sl_scheduler_update_limit(struct sl_scheduler_limiter *limiter, uint64_t ns
         limiter->limit = 1;
 }
 
-/* ---- who is next ---- */
+/* ---- Choosing the next queue ---- */
 
 bool sl_scheduler_goes_before(const struct sl_scheduler_turn *x, const struct sl_scheduler_turn *y)
 {
@@ -100,7 +105,7 @@ static bool is_upload_stalled(const struct upload_queue *queue, uint64_t now)
     return now > last_transfer && now - last_transfer >= STALL_NS;
 }
 
-/* `ignore_stalled`: as if nobody were at work who gets nothing through. */
+/* With `ignore_stalled`, uploads that transfer nothing do not count towards the limit. */
 static bool can_start_upload(const struct sl_uploader *up, const struct upload_queue *queue,
                              bool ignore_stalled)
 {
@@ -124,8 +129,8 @@ static bool can_start_upload(const struct sl_uploader *up, const struct upload_q
     return active < up->limiter.limit;
 }
 
-/* Those at work get nothing through. If this keeper answers, and they go on to hang, it is not the
- * line. */
+/* The active uploads are stalled. If this queue's keeper responds and they stay stalled, our own
+ * connection works, so this queue need not wait for them. */
 static bool only_others_are_stalled(struct sl_uploader *up, struct upload_queue *queue)
 {
     struct sl_keeper_location location;

@@ -34,11 +34,12 @@ void sl_scheduler_update_limit(struct sl_scheduler_limiter *limiter, uint64_t ns
 
 enum sl_scheduler_state { SL_TURN_IDLE, SL_TURN_WAITING, SL_TURN_UPLOADING, SL_TURN_PAUSED };
 
-struct sl_scheduler_turn { /* one lane's scheduling state; protected by the mutex */
+/* one queue's scheduling state; protected by the mutex */
+struct sl_scheduler_turn {
     enum sl_scheduler_state state;
     uint64_t since_ns; /* when `state` last changed */
     uint64_t pause_ns; /* pause between its last two objects, mostly for verification */
-    uint64_t sent;     /* objects sent; a lane that rejoins starts at its fair share */
+    uint64_t sent;     /* objects sent; a queue that rejoins starts at its fair share */
     uint64_t left;     /* objects left of its current roll */
     uint8_t shard;
     bool is_fast; /* it has a separate or fast connection, so it never waits */
@@ -51,7 +52,7 @@ bool sl_scheduler_goes_before(const struct sl_scheduler_turn *x, const struct sl
 
 struct sl_uploader;
 struct upload_queue;
-/* Waits until this lane may send an object of a roll that has `left` objects remaining. Returns
+/* Waits until this queue may send an object of a roll that has `left` objects remaining. Returns
  * false if stopped. */
 bool sl_scheduler_wait_for_turn(struct sl_uploader *up, struct upload_queue *queue, uint64_t left);
 /* starts sending without waiting */

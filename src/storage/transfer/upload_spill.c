@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The thread that diverts ("spills") a slow keeper's objects to the spool. If the submitter is
- * waiting, all memory is queued and at least one lane is idle, the longest lanes are the
- * bottleneck. After a short delay their objects are written to the spool, and those lanes count as
+ * waiting, all memory is queued and at least one queue is idle, the longest queues are the
+ * bottleneck. After a short delay their objects are written to the spool, and those queues count as
  * behind until they catch up.
  *
  * Some networks pass small requests but drop large ones, so that a keeper responds but accepts
@@ -12,13 +12,15 @@
 #include "base/message.h"
 #include "transfer/upload_queue.h"
 
-#define DELAY_MAX_MS      1000u  /* that all others wait for one keeper, at a stretch ... */
-#define DELAY_DIVISOR     32u    /* ... or one part in so many of the run's time, together */
-#define END_DELAY_MAX_MS  5000u  /* the same when only the end of what was given is waited for */
-#define STALL_MS          10000u /* without a byte that got through */
-#define CHECK_INTERVAL_MS 1000u  /* between looks while nobody waits */
+#define DELAY_MAX_MS      1000u /* One slow keeper may delay the others for this long at a time. */
+/* All delays by slow keepers together may take 1/32 of the run's time. */
+#define DELAY_DIVISOR     32u
+/* A slow keeper gets this long when the submitter only waits for the last uploads. */
+#define END_DELAY_MAX_MS  5000u
+#define STALL_MS          10000u /* A keeper counts as stalled after this time without traffic. */
+#define CHECK_INTERVAL_MS 1000u  /* time between checks while the submitter is not waiting */
 
-/* Its parcels that are neither at the keeper nor in the spool. */
+/* Counts the queue's items that are neither at the keeper nor in the spool. */
 static unsigned count_pending_items(const struct upload_queue *queue)
 {
     unsigned count = queue->current != NULL && queue->current->state == ITEM_PENDING ? 1 : 0;
@@ -46,8 +48,10 @@ static void spill_queued_item(struct sl_uploader *up, struct upload_item *item)
     bool spooled = generated && sl_upload_item_write_to_spool(up, up->spill_spool, item);
     sl_mutex_lock(up->args.mutex);
     up->spilling = false;
-    item->piece_count = pieces; /* that room is the next one's */
-    /* no room: so all wait for the keeper */
+    /* Forget a generated shard, because the next item reuses the spill buffer. */
+    item->piece_count = pieces;
+    /* The spool is full, so the item returns to its queue, and the upload must wait for this
+     * keeper. */
     if (!spooled && generated && queue->status.state != SL_UPLOAD_UNREACHABLE) {
         mark_spool_full(up, queue);
         sl_upload_list_append(&queue->items, item);
@@ -59,7 +63,8 @@ static void spill_queued_item(struct sl_uploader *up, struct upload_item *item)
     sl_upload_item_release(up, up->spill_spool, item);
 }
 
-/* The lane goes on with it all the same; it will find that it is in the spool. */
+/* Writes the item that is being uploaded to the spool. Its upload continues, and the queue's thread
+ * sees afterwards that the item is spooled. */
 static void spill_current_item(struct sl_uploader *up, struct upload_item *item)
 {
     item->state = ITEM_SPILLING;
@@ -83,9 +88,10 @@ static void spill_queue(struct sl_uploader *up, struct upload_queue *queue)
         spill_current_item(up, queue->current);
 }
 
-/* ---- who takes nothing ---- */
+/* ---- Stalled keepers ---- */
 
-/* A folder moves no bytes that could be counted: its disk may just be slow. */
+/* A local folder never counts as stalled: its traffic is not measured, and its disk may just be
+ * slow. */
 static bool is_queue_stalled(const struct upload_queue *queue, uint64_t woke, uint64_t now)
 {
     uint64_t since = __atomic_load_n(&queue->busy_since_ns, __ATOMIC_RELAXED);
@@ -99,7 +105,7 @@ static bool is_queue_stalled(const struct upload_queue *queue, uint64_t woke, ui
     return now > since && now - since >= STALL_MS * UINT64_C(1000000);
 }
 
-/* True: something was done. */
+/* Returns true if a queue was marked as stalled, or its items were moved to the spool. */
 static bool spill_stalled_queues(struct sl_uploader *up, uint64_t now)
 {
     uint64_t woke = sl_net_last_wake_ns(up->args.os, &up->args.vault->net);
@@ -128,9 +134,10 @@ static bool spill_stalled_queues(struct sl_uploader *up, uint64_t now)
     return changed;
 }
 
-/* ---- who holds the others up ---- */
+/* ---- Slow keepers that delay the others ---- */
 
-/* Somebody waits for lanes, and not all of them are at work. */
+/* Returns whether the submitter is waiting for some queues while others are idle. Sets *max_pending
+ * to the length of the longest queue. */
 static bool is_delayed_by_slow_queue(struct sl_uploader *up, unsigned *max_pending)
 {
     bool idle = false;
@@ -147,7 +154,8 @@ static bool is_delayed_by_slow_queue(struct sl_uploader *up, unsigned *max_pendi
            !up->spool_full && up->to_spool.head == NULL;
 }
 
-/* Look once; true: something was done. */
+/* Moves the items of the longest queues to the spool, if they have delayed the others for too long.
+ * Returns true if it did. */
 static bool spill_slowest_queues(struct sl_uploader *up, uint64_t elapsed_ns)
 {
     uint64_t now = up->args.os->monotonic_ns(up->args.os->self),
@@ -175,7 +183,7 @@ static bool spill_slowest_queues(struct sl_uploader *up, uint64_t elapsed_ns)
 
 void sl_uploader_run_spill_thread(struct sl_uploader *up)
 {
-    uint64_t last = 0, waited_from = 0; /* the latter is 0 unless a timed wait just ended */
+    uint64_t last = 0, waited_from = 0; /* `waited_from` is 0 unless a timed wait has just ended. */
 
     while (!up->quit) {
         struct upload_item *item = sl_upload_list_pop(&up->to_spool);
@@ -186,7 +194,8 @@ void sl_uploader_run_spill_thread(struct sl_uploader *up)
         }
         uint64_t now = up->args.os->monotonic_ns(up->args.os->self),
                  elapsed = last > 0 ? now - last : 0;
-        /* a look that came late was no waiting */
+        /* If this thread wakes up late, the extra time does not count as a delay caused by a
+         * keeper. */
         uint64_t max_step_ns = UINT64_C(4000000) * TICK_MS;
         last = now;
         if (waited_from != 0)
@@ -206,7 +215,8 @@ void sl_uploader_run_spill_thread(struct sl_uploader *up)
             has_work |= sl_upload_queue_has_work(&up->queues[i]);
         waited_from = submitter_waits || has_work ? now : 0;
         sl_mutex_wait(up->args.mutex, submitter_waits ? TICK_MS : has_work ? CHECK_INTERVAL_MS : 0);
-        if (!submitter_waits) /* nobody waited until then */
+        /* The submitter was not waiting, so this sleep does not count as a delay. */
+        if (!submitter_waits)
             last = 0;
     }
 }
