@@ -12,7 +12,7 @@
 #include "journal/roles.h"
 #include "signing/signers.h"
 
-/* ---- asked for ---- */
+/* ---- looking up administrators ---- */
 
 size_t sl_authority_admin_index(const struct sl_quorum_chain *chain,
                                 const uint8_t key[SL_SIGN_PUBLIC_BYTES])
@@ -60,9 +60,10 @@ bool sl_authority_may_be_admin(const struct sl_journal *j, const uint8_t key[SL_
     return sl_journal_same_key(key, j->vault->admin);
 }
 
-/* ---- filling the tables ---- */
+/* ---- building the input of sl_succession_evaluate() ---- */
 
-/* The maker's bit, with a number from now on; 0: the table is full. */
+/* Gives the administrator an index in the table, unless the key already has one. Returns 1 <<
+ * index, or 0 if the table is full. */
 static uint32_t register_admin(struct authority *a, const struct sl_motion_admin *admin)
 {
     struct sl_quorum_chain *chain = &a->chain;
@@ -114,7 +115,8 @@ static bool has_revoked_key(const struct sl_journal *j, const uint8_t revoker[SL
     return false;
 }
 
-/* Motions of one quorum for one maker share a row, so repeating one fills nothing. */
+/* All motions of one quorum for the same administrator share a row, so repeating a motion cannot
+ * fill the table. */
 static struct sl_succession_motion *find_or_add_motion_row(struct authority *a, size_t admin,
                                                            size_t quorum)
 {
@@ -132,8 +134,10 @@ static struct sl_succession_motion *find_or_add_motion_row(struct authority *a, 
     return &args->motions[args->motion_count++];
 }
 
-/* Copies of a replaced quorum's shares can name any keys beside a true maker. Of those, only the
- * ones that this maker revoked have any effect, so only they get a number. */
+/* Records a passed motion that appoints an administrator. Somebody with copies of a replaced
+ * quorum's shares can pass a motion for a real administrator, and list arbitrary keys as the
+ * predecessors. Only the keys that this administrator revoked have any effect, so only they get an
+ * index. */
 static void add_admin_motion(struct sl_journal *j, const struct sl_motion_text *motion,
                              size_t quorum, uint32_t votes, bool *changed)
 {
@@ -142,7 +146,7 @@ static void add_admin_motion(struct sl_journal *j, const struct sl_motion_text *
 
     if (!in_force && !is_in_admin_set(&a->chain, motion->new_admin.key,
                                       a->chain.current.valid_appointees[quorum]))
-        return; /* ORDER-4 */
+        return; /* A late motion of replaced trustees changes nothing (ORDER-4). */
     const uint32_t admin = register_admin(a, &motion->new_admin);
     struct sl_succession_motion *row =
         admin != 0 ? find_or_add_motion_row(a, (size_t)__builtin_ctz(admin), quorum) : NULL;
@@ -177,7 +181,8 @@ static sl_rc add_passed_admin_motions(struct sl_journal *j, bool *changed, struc
     return SL_OK;
 }
 
-/* ORDER-5: whom a maker revoked, whatever became of that maker since. */
+/* Records which administrators each administrator revoked. A revocation remains valid even if its
+ * author is revoked later (ORDER-5). */
 static void add_admin_revocations(const struct sl_journal *j, struct sl_quorum_chain *chain)
 {
     for (size_t i = 0; i < j->tables->revocation_count; i++) {
@@ -202,7 +207,8 @@ sl_rc sl_authority_derive_admins(struct sl_journal *j, struct sl_err *err)
     chain->admin_count = 1;
     a->too_many_admins = false;
     add_chain_to_succession(a);
-    for (bool changed = true; changed;) { /* a motion that counts can make an older one count */
+    /* Repeat until nothing changes, because adding a motion can make an older motion valid. */
+    for (bool changed = true; changed;) {
         changed = false;
         sl_succession_evaluate(&chain->approved, &chain->current);
         SL_TRY(add_passed_admin_motions(j, &changed, err));
@@ -212,7 +218,7 @@ sl_rc sl_authority_derive_admins(struct sl_journal *j, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- what a maker wrote before it was known that they are one ---- */
+/* ---- entries that were read before their author was known to be an administrator ---- */
 
 static sl_rc parse_entries_of_new_admin(struct sl_journal *j,
                                         const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err)

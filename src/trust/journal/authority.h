@@ -31,7 +31,7 @@ sl_rc sl_authority_finish_loading(struct sl_journal *j, struct sl_err *err);
 uint32_t sl_authority_passing_quorums(const struct sl_quorum_chain *chain,
                                       const uint32_t votes[SL_QUORUMS_MAX]);
 
-/* sl_authority_derive_admins() fills in the administrators and `now` from the chain.
+/* sl_authority_derive_admins() fills in the administrators and `current` from the chain.
  * sl_authority_parse_admin_entries() then reads the entries of newly found administrators, and sets
  * *more if there were any (administrators.c). */
 sl_rc sl_authority_derive_admins(struct sl_journal *j, struct sl_err *err);

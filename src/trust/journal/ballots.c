@@ -47,7 +47,7 @@ sl_rc sl_ballots_read_body(const struct sl_ballots *b, const struct sl_ballot *r
     return sl_paged_copy_to_buf(&b->bodies, row->body_offset, row->body_bytes, ret, err);
 }
 
-/* ---- in the order of their hashes (AUTH-3) ---- */
+/* ---- sorting by hash, so that the order of reading has no effect (AUTH-3) ---- */
 
 static int compare_by_hashes(const void *a, const void *b, void *unused)
 {
@@ -88,7 +88,8 @@ static size_t seek_first_vote(const struct sl_ballots *b, const struct sl_tally 
     return sl_table_lower_bound(&b->votes, &key, compare_by_hashes, NULL);
 }
 
-/* Whether that row of the approvals exists and belongs to the tally. */
+/* Reads vote number `row` into *ret. Returns false if there is no such vote, or if it is on another
+ * subject than the tally. */
 static bool get_vote_of_tally(const struct sl_ballots *b, size_t row, const struct sl_tally *t,
                               struct sl_ballot *ret)
 {
@@ -115,7 +116,7 @@ sl_rc sl_ballots_read_motion(const struct sl_ballots *b, const uint8_t motion[SL
     return sl_motion_text_read(sl_buf_view(&text), ret, err);
 }
 
-/* ---- verifying ---- */
+/* ---- verifying votes ---- */
 
 static sl_rc read_vote(const struct sl_ballots *b, const struct sl_ballot *row,
                        const uint8_t production[SL_PRODUCTION_BYTES], struct sl_vote *ret,
@@ -170,7 +171,7 @@ sl_rc sl_ballots_find_acceptances(const struct sl_ballots *b, const struct sl_ta
     return sl_pager_status(b->bodies.pager, err);
 }
 
-/* ---- counting ---- */
+/* ---- counting votes ---- */
 
 static struct sl_tally empty_tally(const uint8_t motion[SL_SHA256_BYTES],
                                    const uint8_t cited[SL_SHA256_BYTES])
@@ -182,7 +183,8 @@ static struct sl_tally empty_tally(const uint8_t motion[SL_SHA256_BYTES],
     return t;
 }
 
-/* Moves *next past the tally's rows. False: none of them is verified. */
+/* Adds the verified votes from row *next onwards to the tally, and moves *next past all votes on
+ * the tally's subject. Returns false if none of them is verified. */
 static bool count_verified_votes(const struct sl_ballots *b, size_t *next, struct sl_tally *t)
 {
     struct sl_ballot row;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Holds every motion text and every vote ("approval") that was read, whoever wrote the entry, in
- * paged tables without a limit (AUTH-4). Bodies are saved while their entry is decrypted, so they
- * are never fetched twice. Nothing here has authority by itself: quorum_chain.c decides against
- * which quorums votes are verified.
+ * Holds every motion text and every vote that was read, whoever wrote the entry, in paged tables
+ * without a limit (AUTH-4). A row of either kind is a "ballot". Bodies are saved while their entry
+ * is decrypted, so they are never fetched twice. Nothing here has authority by itself:
+ * quorum_chain.c decides against which quorums votes are verified.
  */
 #pragma once
 
@@ -67,7 +67,7 @@ bool sl_ballots_next_tally(const struct sl_ballots *b, size_t *row, struct sl_ta
 struct sl_tally sl_ballots_tally_votes(const struct sl_ballots *b,
                                        const uint8_t motion[SL_SHA256_BYTES],
                                        const uint8_t cited[SL_SHA256_BYTES]);
-/* Reads the public block of a tally that has `for_block` set. */
+/* Reads the new quorum's public block from a tally that has `for_block` set. */
 sl_rc sl_ballots_read_voted_quorum(const struct sl_ballots *b, const struct sl_tally *t,
                                    const uint8_t production[SL_PRODUCTION_BYTES],
                                    struct sl_quorum *ret, struct sl_err *err);

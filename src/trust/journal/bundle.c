@@ -12,11 +12,12 @@
 #include "journal/later_lockers.h"
 #include "journal/roles.h"
 
-/* for entries, behind the head of the set */
+/* The space for entries in a bundle, after its header. */
 #define ENTRIES_BYTES_MAX (SL_BUNDLE_CONTENT_MAX - 64u)
 
-/* Returns false if the entries of a later locker are missing. The lockers that it replaces link it
- * to the name that the crew types. */
+/* Selects for the bundle the session that created this locker, and the sessions of the lockers that
+ * it replaces, which link it to the name that the crew types. Returns false if the locker was
+ * created after setup and its entries are missing. */
 static bool rank_locker_sessions(const struct sl_journal *j, const struct sl_locker_info *locker,
                                  uint8_t *ranks)
 {
@@ -50,8 +51,9 @@ static void rank_author_and_keepers(const struct sl_journal *j, const uint8_t *a
     }
 }
 
-/* The disks that survive a raid may have missed a seizure. Their reader would then encrypt to the
- * stolen key again. A kit reads nothing, so its revocation is left out. */
+/* Selects the sessions that revoke people and replace lockers. The disks that survive a raid may
+ * not have these entries, and their reader would then encrypt to the stolen key again. A kit cannot
+ * read footage, so its revocation is left out. */
 static void rank_seizure_sessions(const struct sl_journal *j, uint8_t *ranks)
 {
     char alias[SL_ALIAS_MAX + 1];
@@ -68,7 +70,8 @@ static void rank_seizure_sessions(const struct sl_journal *j, uint8_t *ranks)
             sl_spare_raise_rank(ranks, j->later_lockers.at[i].session, RANK_LAST);
 }
 
-/* Adds a whole session if it fits. Otherwise it sets *full. */
+/* Adds all of a session's entries to the bundle if they fit. Otherwise it adds none, and sets
+ * *full. */
 static sl_rc add_session_if_fits(const struct sl_journal *j, size_t session,
                                  struct sl_entry_set *to, bool *full, struct sl_err *err)
 {
@@ -108,7 +111,8 @@ static sl_rc write_sessions_by_rank(const struct sl_journal *j, const uint8_t *r
     return chosen.count > 0 ? sl_entry_set_write(&chosen, out, err) : SL_OK;
 }
 
-/* Sets *complete if the bundle covers the author and all lockers. */
+/* Appends the unencrypted bundle to *out. Sets *complete if the remembered entries authorise the
+ * author and announce all the lockers. */
 static sl_rc build_bundle_content(const struct sl_bundle_args *args, const uint8_t *author,
                                   struct sl_buf *out, bool *complete, struct sl_err *err)
 {

@@ -25,8 +25,8 @@ struct sl_bundle_args {
 sl_rc sl_bundle_write_content(const struct sl_bundle_args *args,
                               const uint8_t author[SL_SIGN_PUBLIC_BYTES], struct sl_buf *out,
                               struct sl_err *err);
-/* Gives a kit or a key folder on set its bundle, for its own lockers. Returns SL_E_RETRY if the
- * entries for its key or for one of its lockers are not at hand. */
+/* Gives a kit or an on-set key folder its bundle, for its own lockers. Returns SL_E_RETRY if the
+ * entries for its key or for one of its lockers are not available. */
 sl_rc sl_bundle_make_for_machine(const struct sl_bundle_args *args, struct sl_vault *machine,
                                  struct sl_err *err);
 /* Appends the encrypted bundle for the vault's own sessions. An older kit has none. */

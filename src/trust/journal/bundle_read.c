@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads the bundles of the sessions that a load meets, and keeps their entries as spare copies. A
- * key folder reads each bundle once, however many sessions store it.
+ * Reads the bundles of the sessions that are being loaded, and keeps the enclosed entries as spare
+ * copies, for when no keeper returns the originals. A key folder reads each bundle once, however
+ * many sessions store it.
  */
 #include <string.h>
 
@@ -9,8 +10,9 @@
 #include "format/bundle.h"
 #include "journal/internal.h"
 
-/* A stolen kit can write any number of worthless bundles. Their entries leave memory for those of
- * known administrators, and a load fetches only a few of them again. */
+/* A stolen kit can write any number of worthless bundles. Entries by known administrators therefore
+ * have a higher memory limit than other entries, and a load stops fetching bundles after a few
+ * failures. */
 #define ANY_AUTHOR_BYTES    (12u << 20)
 #define ADMINISTRATOR_BYTES (20u << 20)
 #define FAILURES_MAX        32u
@@ -35,7 +37,7 @@ static sl_rc decrypt_bundle_piece(const struct sl_journal *j,
                                    NULL);
 }
 
-/* A malformed bundle encloses nothing, and takes nothing away from its session (BUNDLE-6). */
+/* A malformed bundle is treated as empty. The session that stored it remains valid (BUNDLE-6). */
 static sl_rc import_bundle_entries(struct sl_journal *j, const uint8_t id[SL_SHA256_BYTES],
                                    const struct bundle_pieces *p, struct sl_err *err)
 {
@@ -71,7 +73,7 @@ sl_rc sl_spare_read_or_queue_bundle(struct sl_journal *j, size_t session,
 
     if (sl_entry_set_has_bundle(&spare->set, decrypted->record.body))
         return SL_OK;
-    /* The cache has no such body. */
+    /* The journal cache does not store bundles, so the body of a cached entry is empty. */
     if (decrypted->stored.body.len > 0 && decrypt_bundle_piece(j, decrypted, &p) == SL_OK &&
         p.complete)
         return import_bundle_entries(j, decrypted->record.body, &p, err);
@@ -79,9 +81,10 @@ sl_rc sl_spare_read_or_queue_bundle(struct sl_journal *j, size_t session,
     return sl_table_add(&spare->unread, &unread, err);
 }
 
-/* ---- fetching ---- */
+/* ---- fetching bundles from the keepers ---- */
 
-/* Returns SL_OK if entry `number` was the next piece, or an entry that precedes it. */
+/* Fetches entry `number` of the bundle's session from one keeper. Returns SL_OK if it has the
+ * bundle's next piece, or if it is a kind of entry that may come between the pieces. */
 static sl_rc fetch_bundle_piece(struct sl_journal *j, struct sl_journal_keeper *k,
                                 const struct unread_bundle *b, uint64_t number,
                                 struct bundle_pieces *p)

@@ -15,9 +15,10 @@
 #include "journal/cache_internal.h"
 
 #define NAME_BATCH 16u
-#define SCANS_MAX  8u /* while others make one sheet of many */
+/* The folder is scanned again if another process merges cache files during the scan. */
+#define SCANS_MAX  8u
 
-/* ---- words ---- */
+/* ---- warnings ---- */
 
 static void report_warning(const struct sl_cache *cache, const char *what,
                            const struct sl_err *cause)
@@ -30,7 +31,7 @@ static void report_warning(const struct sl_cache *cache, const char *what,
     cache->reporter->report(cache->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-/* ---- what is there ---- */
+/* ---- existing cache files ---- */
 
 static void close_cache_file(struct open_cache_file *file)
 {
@@ -47,12 +48,14 @@ void sl_cache_abandon_file(struct sl_cache *cache, uint32_t number, const struct
         cache,
         _("part of the journal cache in this key folder is unusable, and will be fetched again"),
         cause);
-    if (cause->rc == SL_E_BROKEN) /* else it may be right, and the disk is not */
+    /* Delete only a damaged file. After an I/O error, the file itself may be intact. */
+    if (cause->rc == SL_E_BROKEN)
         (void)cache->os->unlinkat(cache->os->self, cache->dir.fd, file->name, 0);
     close_cache_file(file);
 }
 
-/* *vanished: it became a part of another meanwhile. */
+/* Sets *vanished if the file no longer exists, because another process has merged it into a new
+ * one. */
 static sl_rc open_cache_file(struct sl_cache *cache, const char *name, bool *vanished,
                              struct sl_err *err)
 {
@@ -61,7 +64,7 @@ static sl_rc open_cache_file(struct sl_cache *cache, const char *name, bool *van
     struct sl_err cause = { 0 };
     struct stat st;
 
-    if (*vanished) /* all are looked at once more */
+    if (*vanished) /* A file has vanished, so the whole folder will be scanned again. */
         return SL_OK;
     SL_TRY(sl_array_grow(&at, cache->file_count, &cache->file_capacity, sizeof *cache->files, err));
     cache->files = at;
@@ -83,7 +86,8 @@ static sl_rc open_cache_file(struct sl_cache *cache, const char *name, bool *van
     return SL_OK;
 }
 
-/* What a killed run left. One that goes on holds its lock. */
+/* Removes an unfinished cache file that a killed process left behind. A process that is still
+ * writing holds the file's lock. */
 static void remove_abandoned_file(const struct sl_cache *cache, const char *name)
 {
     const struct sl_os *os = cache->os;
@@ -147,7 +151,6 @@ sl_rc sl_cache_open(struct sl_home *h, const struct sl_vault *v, const struct sl
     return SL_OK;
 }
 
-/* The sheet under way goes, too. */
 void sl_cache_discard_file(struct sl_cache *cache)
 {
     char name[CACHE_NAME_BYTES];
@@ -200,7 +203,7 @@ sl_rc sl_cache_get_body(struct sl_cache *cache, const struct sl_cache_position *
     return sl_cache_file_read_body(cache->files[position->file - 1].reader, body, ret, err);
 }
 
-/* ---- which entries are there ---- */
+/* ---- the set of cached entries ---- */
 
 static uint64_t hash_prefix(const uint8_t hash[SL_SHA256_BYTES])
 {
@@ -232,7 +235,8 @@ sl_rc sl_cache_mark_present(struct sl_cache *cache, const uint8_t hash[SL_SHA256
     return sl_table_add(&cache->cached_hashes, &(uint64_t){ hash_prefix(hash) }, err);
 }
 
-/* Where that cannot be told it is learned again. */
+/* If the table cannot be sorted or read, this may return false. The entry is then only cached
+ * twice. */
 static bool is_entry_cached(struct sl_cache *cache, const uint8_t hash[SL_SHA256_BYTES])
 {
     const uint64_t prefix = hash_prefix(hash);
@@ -246,7 +250,7 @@ static bool is_entry_cached(struct sl_cache *cache, const uint8_t hash[SL_SHA256
     return found == prefix;
 }
 
-/* ---- a new sheet ---- */
+/* ---- writing a new cache file ---- */
 
 static sl_rc begin_cache_file(struct sl_cache *cache, struct sl_err *err)
 {
@@ -265,7 +269,8 @@ static sl_rc begin_cache_file(struct sl_cache *cache, struct sl_err *err)
                                err);
 }
 
-/* It takes at most half of what was free: others need the disk, too. */
+/* A new cache file may use at most half of the space that was free, because other programs need the
+ * disk too. */
 static sl_rc check_free_space(const struct sl_cache *cache, struct sl_err *err)
 {
     struct sl_os_space space;
@@ -279,7 +284,8 @@ static sl_rc check_free_space(const struct sl_cache *cache, struct sl_err *err)
     return SL_OK;
 }
 
-/* Somebody who took it for a killed run's has removed it: what it says is learned again. */
+/* ENOENT is not an error: another process mistook the file for an abandoned one and removed it. The
+ * entries are then fetched and cached again next time. */
 sl_rc sl_cache_commit_file(struct sl_cache *cache, struct sl_err *err)
 {
     const struct sl_os *os = cache->os;
@@ -307,7 +313,7 @@ sl_rc sl_cache_ensure_writer(struct sl_cache *cache, bool *started, struct sl_er
     return *started ? begin_cache_file(cache, err) : check_free_space(cache, err);
 }
 
-/* ---- learning ---- */
+/* ---- adding entries to the cache ---- */
 
 static struct written_rows get_written_rows(const struct sl_cache *cache, size_t session)
 {
@@ -317,6 +323,7 @@ static struct written_rows get_written_rows(const struct sl_cache *cache, size_t
     return w;
 }
 
+/* Adds a row that many entries refer to: a session or a list of heads. *ret is its number + 1. */
 static sl_rc add_shared_row(struct sl_cache *cache, enum sl_cache_row_kind kind,
                             const uint8_t key[SL_SHA256_BYTES], struct sl_view bytes, uint32_t *ret,
                             struct sl_err *err)
@@ -335,7 +342,8 @@ static sl_rc write_entry_rows(struct sl_cache *cache, size_t session,
     struct sl_cache_row row = { .kind = SL_CACHE_ROW_ENTRY,
                                 .record = decrypted->record,
                                 .bytes = decrypted->stored.journal_body };
-    /* What is read again and again by who opens a locker. */
+    /* Only these bodies are cached, because a key folder with an unlocked locker reads them
+     * often. */
     bool cache_body =
         decrypted->record.kind == SL_ENTRY_PART || decrypted->record.kind == SL_ENTRY_TESTIMONY;
     struct written_rows w;
@@ -374,7 +382,8 @@ void sl_cache_add_entry(struct sl_cache *cache, size_t session,
         sl_cache_discard_file(cache);
 }
 
-/* Whether the journal has too much of somebody who is in the sheet just written. */
+/* Returns whether the new cache file has a session that the journal dropped because its author
+ * wrote too many (flood_limit.c). */
 static bool has_cached_dropped_session(const struct sl_cache *cache, const struct sl_journal *j)
 {
     for (size_t i = 0; i < j->session_count && i < cache->written.count; i++)
@@ -397,7 +406,7 @@ bool sl_cache_commit(struct sl_cache *cache, const struct sl_journal *j)
              (cache->file_count >= SL_CACHE_FILES_MAX || has_cached_dropped_session(cache, j)))
         sl_cache_merge_files(cache, j);
     cache->reporter = NULL;
-    sl_table_clear(&cache->cached_hashes); /* nothing more is learned */
+    sl_table_clear(&cache->cached_hashes); /* No entries are added to the cache after this. */
     sl_table_clear(&cache->written);
     return cache->error.rc == SL_OK;
 }

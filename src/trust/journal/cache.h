@@ -12,11 +12,10 @@
  * The bodies of parts and testimonies are cached, still encrypted to their recipient. No other body
  * is, so grants, answers and the reasons for requests are always fetched from a keeper.
  *
- * The cache is in the home's folder seen/. Each run that read new entries adds a file ("sheet")
- * named "read-HEX" (cache_file.h). Above SL_CACHE_FILES_MAX files, the smaller ones are merged.
- * "new-HEX" is a file being written, locked by its writer. Nothing is synced. A file that is lost,
- * truncated, from another production or older than the home only causes entries to be fetched
- * again.
+ * The cache is in the home's folder seen/. Each run that read new entries adds a file named
+ * "read-HEX" (cache_file.h). Above SL_CACHE_FILES_MAX files, the smaller ones are merged. "new-HEX"
+ * is a file being written, locked by its writer. Nothing is synced. A file that is lost, truncated,
+ * from another production or older than the home only causes entries to be fetched again.
  */
 #pragma once
 

@@ -16,15 +16,18 @@
 #define MAGIC          "SLREAD\n\0"
 #define SALT_BYTES     32u
 #define HEADER_BYTES   (16u + SALT_BYTES)
-#define ROW_CHUNKS_MAX ((SL_AGE_CHUNK_BYTES - 4u) / 4u) /* with rows: the last chunk names them */
-#define ROWS_PER_ENTRY 3u /* a session's, its heads' and an entry's: a chunk each at most */
+/* The last chunk of the file lists the chunks that hold rows, and has space for this many. */
+#define ROW_CHUNKS_MAX ((SL_AGE_CHUNK_BYTES - 4u) / 4u)
+/* Caching an entry adds up to three rows: its session, its heads and the entry itself. Each may
+ * start a new chunk. */
+#define ROWS_PER_ENTRY 3u
 
 static sl_rc fail_cannot_read(struct sl_err *err)
 {
     return sl_fail_errno(err, _("cannot read a file in the key folder"));
 }
 
-/* ---- the seal ---- */
+/* ---- encryption ---- */
 
 static sl_rc derive_file_cipher(const struct sl_vault *v, int locker,
                                 const uint8_t salt[SALT_BYTES], struct sl_age_payload **ret,
@@ -55,9 +58,10 @@ static off_t chunk_offset(uint32_t chunk)
 
 /* ---- writing ---- */
 
-/* rows or bodies: the chunk under way, whose number is its own from its first byte */
+/* A chunk that is being filled with rows or with bodies. It gets its number in the file when its
+ * first byte is added. */
 struct pending_chunk {
-    struct sl_secret *buffer; /* rows explain sessions */
+    struct sl_secret *buffer; /* guarded memory, because rows contain session keys */
     struct sl_buf bytes;
     uint32_t chunk;
 };
@@ -133,7 +137,7 @@ static sl_rc write_chunk(struct sl_cache_file_writer *file, uint32_t chunk, bool
     return SL_OK;
 }
 
-/* Write the chunk under way, padded; nothing is under way then. */
+/* Pads the pending chunk with zeros, writes it to the file, and empties it. */
 static sl_rc flush_chunk(struct sl_cache_file_writer *file, struct pending_chunk *pending,
                          struct sl_err *err)
 {
@@ -145,7 +149,8 @@ static sl_rc flush_chunk(struct sl_cache_file_writer *file, struct pending_chunk
                        (struct sl_view){ pending->bytes.at, SL_AGE_CHUNK_BYTES }, err);
 }
 
-/* Room for so many bytes, which fit a chunk. */
+/* Ensures that the pending chunk has `bytes` free bytes, starting a new chunk if necessary. `bytes`
+ * must not exceed the chunk size. */
 static sl_rc reserve_chunk_space(struct sl_cache_file_writer *file, struct pending_chunk *pending,
                                  size_t bytes, struct sl_err *err)
 {
@@ -176,7 +181,8 @@ static sl_rc add_body(struct sl_cache_file_writer *file, struct sl_view body,
     return sl_buf_put(&file->bodies.bytes, body, err);
 }
 
-#define ROW_FIXED_BYTES 160u /* more than any row has besides its bytes */
+/* An upper bound on the size of a row without its variable-length data. */
+#define ROW_FIXED_BYTES 160u
 
 sl_rc sl_cache_file_add_row(struct sl_cache_file_writer *file, struct sl_cache_row *row,
                             struct sl_view body, uint32_t *number, struct sl_err *err)
@@ -196,7 +202,8 @@ sl_rc sl_cache_file_add_row(struct sl_cache_file_writer *file, struct sl_cache_r
 
 sl_rc sl_cache_file_finish(struct sl_cache_file_writer *file, struct sl_err *err)
 {
-    uint8_t *table = file->rows.bytes.at; /* once the rows are away */
+    /* The buffer for rows is reused for the index, after the rows are flushed. */
+    uint8_t *table = file->rows.bytes.at;
 
     SL_TRY(flush_chunk(file, &file->rows, err));
     SL_TRY(flush_chunk(file, &file->bodies, err));
@@ -211,24 +218,27 @@ sl_rc sl_cache_file_finish(struct sl_cache_file_writer *file, struct sl_err *err
 
 /* ---- reading ---- */
 
-struct cached_chunk {         /* the chunk that was asked for last */
-    struct sl_secret *buffer; /* NULL until it is needed */
-    uint32_t chunk;           /* as many as there are: none */
+/* The chunk that was decrypted for the most recent random access. */
+struct cached_chunk {
+    struct sl_secret *buffer; /* allocated on first use */
+    uint32_t chunk;           /* its number, or the file's chunk count if no chunk is cached */
 };
 
 struct sl_cache_file {
     const struct sl_os *os;
     int fd, locker;
     struct sl_age_payload *cipher;
-    struct sl_secret *rows;                       /* the chunk under way. NULL until it is needed */
-    struct cached_chunk cached_rows, cached_body; /* a body is asked for after its row */
-    uint32_t chunk_count;                         /* without the last */
-    uint32_t row_chunk_count, next_row_chunk;     /* of the table */
-    struct sl_cur cursor;                         /* of the rows under way */
+    struct sl_secret *rows; /* the chunk that is being read sequentially; allocated on first use */
+    /* Two chunks are cached, because callers alternate between a row and its body. */
+    struct cached_chunk cached_rows, cached_body;
+    uint32_t chunk_count; /* not counting the last chunk, which is the index */
+    /* length of `row_chunks`, and the reading position in it */
+    uint32_t row_chunk_count, next_row_chunk;
+    struct sl_cur cursor; /* the unread rows of the current chunk */
     uint32_t row_chunks[ROW_CHUNKS_MAX];
 };
 
-/* In place; `bytes` with the tag. */
+/* Reads a chunk into `at` and decrypts it in place. `bytes` includes the authentication tag. */
 static sl_rc read_chunk(const struct sl_cache_file *file, uint8_t *at, uint32_t chunk, bool last,
                         size_t bytes, struct sl_err *err)
 {
@@ -240,7 +250,8 @@ static sl_rc read_chunk(const struct sl_cache_file *file, uint8_t *at, uint32_t 
                                 err);
 }
 
-/* Guarded memory: rows explain sessions. */
+/* Reads a chunk into guarded memory, because rows contain session keys. Allocates *buffer on first
+ * use. */
 static sl_rc read_chunk_guarded(const struct sl_cache_file *file, struct sl_secret **buffer,
                                 uint32_t chunk, struct sl_err *err)
 {
@@ -270,7 +281,8 @@ static sl_rc read_header(struct sl_cache_file *file, const struct sl_vault *v, i
     return derive_file_cipher(v, locker, salt, &file->cipher, err);
 }
 
-/* The last chunk lists those that have rows: each within the sheet, and rising. */
+/* Reads the last chunk, which lists the chunks that hold rows. Their numbers must be within the
+ * file and in ascending order. */
 static sl_rc read_chunk_index(struct sl_cache_file *file, struct sl_err *err)
 {
     uint8_t end[SL_AGE_ENCRYPTED_CHUNK_BYTES];
@@ -279,7 +291,8 @@ static sl_rc read_chunk_index(struct sl_cache_file *file, struct sl_err *err)
 
     if (file->os->fstat(file->os->self, file->fd, &st) != 0)
         return fail_cannot_read(err);
-    uint64_t bytes = (uint64_t)st.st_size - HEADER_BYTES; /* the head was read */
+    /* This cannot underflow, because the header was already read. */
+    uint64_t bytes = (uint64_t)st.st_size - HEADER_BYTES;
     uint64_t chunk_count = bytes > 0 ? (bytes - 1) / SL_AGE_ENCRYPTED_CHUNK_BYTES : 0;
     if (chunk_count >= UINT32_MAX)
         return sl_fail(err, SL_E_BROKEN, _("the journal's cache file is too large"));
@@ -315,7 +328,8 @@ sl_rc sl_cache_file_open(const struct sl_os *os, int fd, const struct sl_vault *
     return SL_OK;
 }
 
-/* Guarded memory is scarce, and there are many sheets. */
+/* The buffers are freed as soon as a file has been read, because guarded memory is scarce and many
+ * cache files are open at once. */
 static void free_buffers_and_rewind(struct sl_cache_file *file)
 {
     sl_secret_free(SL_TAKE(file->rows));
@@ -362,7 +376,7 @@ sl_rc sl_cache_file_next_row(struct sl_cache_file *file, struct sl_cache_row *re
     }
 }
 
-/* The bytes of a chunk from there on. */
+/* Sets *ret to the decrypted bytes from position `at` to the end of its chunk. */
 static sl_rc view_chunk_at(const struct sl_cache_file *file, struct cached_chunk *cached,
                            const struct sl_cache_range *at, struct sl_view *ret, struct sl_err *err)
 {

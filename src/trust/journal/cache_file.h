@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One encrypted file ("sheet") of the journal cache (cache.h). It is written once, sequentially,
- * and read row by row.
+ * One encrypted file of the journal cache (cache.h). It is written once, sequentially, and read row
+ * by row.
  *
  *   bytes   field
  *   8       magic: "SLREAD", a newline and a zero byte

@@ -19,15 +19,15 @@ static sl_rc delete_cache_file(const struct sl_os *os, int dir, const char *name
     bool has_size = os->fstatat(os->self, dir, name, &st) == 0;
 
     if (os->unlinkat(os->self, dir, name, 0) != 0)
-        return errno == ENOENT ? SL_OK : /* another command was faster */
+        return errno == ENOENT ? SL_OK : /* Another command has already removed the file. */
                    sl_fail_errno(err, _("cannot remove '%s' from the key folder"), name);
     ret->files++;
     ret->bytes += has_size ? (uint64_t)st.st_size : 0;
     return SL_OK;
 }
 
-/* *deleted_any: there was something. A folder that is changed may not show all of its names at
- * once. */
+/* Sets *deleted_any if it found a file. The caller then repeats the call, because a listing can
+ * miss names while the folder changes. */
 static sl_rc delete_listed_cache_files(const struct sl_os *os, int dir,
                                        struct sl_cache_deleted *ret, bool *deleted_any,
                                        struct sl_err *err)

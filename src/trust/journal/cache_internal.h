@@ -12,8 +12,8 @@
 
 #define READ_PREFIX      "read-"
 #define NEW_PREFIX       "new-"
-#define PARTS_PREFIX     "parts-"                                 /* cache_parts.h */
-#define CACHE_NAME_BYTES (sizeof PARTS_PREFIX + SL_ID_TEXT + 11u) /* with an epoch */
+#define PARTS_PREFIX     "parts-"                                 /* see cache_parts.h */
+#define CACHE_NAME_BYTES (sizeof PARTS_PREFIX + SL_ID_TEXT + 11u) /* includes a locker's epoch */
 
 static inline bool name_has_prefix(const char *name, const char *prefix)
 {
@@ -42,7 +42,7 @@ struct sl_cache {
     struct sl_table cached_hashes; /* hash prefix of each cached entry */
     bool hashes_sorted;
     /* The file being written: */
-    /* `target_name` is "", or the name of the file that this one replaces */
+    /* `target_name` is "", or the name of the file that this one replaces. */
     char name[SL_ID_TEXT], target_name[CACHE_NAME_BYTES];
     int locker; /* the locker whose key encrypts it, or SL_CACHE_HOME_KEY */
     struct sl_fd file;
@@ -58,7 +58,7 @@ sl_rc sl_cache_open_files(struct sl_cache *cache, struct sl_err *err);
 sl_rc sl_cache_ensure_writer(struct sl_cache *cache, bool *started, struct sl_err *err);
 /* Completes the current file and gives it its final name. */
 sl_rc sl_cache_commit_file(struct sl_cache *cache, struct sl_err *err);
-void sl_cache_discard_file(struct sl_cache *cache); /* discards the current file */
+void sl_cache_discard_file(struct sl_cache *cache); /* Removes the file that is being written. */
 /* Merges the smaller files into one, omitting entries that the journal dropped. A failure loses
  * nothing (cache_merge.c). */
 void sl_cache_merge_files(const struct sl_cache *cache, const struct sl_journal *j);

@@ -14,22 +14,25 @@ struct cached_heads {
     struct heads_range range;
 };
 
-struct cached_session { /* a session of the sheet that is read */
+/* a session in the cache file that is being read */
+struct cached_session {
     struct session_data data;
-    size_t index; /* in the journal, and 1; 0: it was not looked for there, or is not there */
+    size_t index; /* its index in the journal + 1; 0: not looked up or added yet */
 };
 
 struct cache_reader {
     struct sl_journal *j;
     struct sl_cache_file *file;
-    uint32_t file_number; /* of the sheet */
-    bool has_locker_key;  /* this home has some locker's identity */
+    uint32_t file_number;
+    bool has_locker_key; /* at least one locker is unlocked in this key folder */
     bool thorough;
-    struct sl_mac *names; /* of the session with this number in the sheet, which is `known` */
+    /* This MAC derives the object names of the session `current`, which is row `current_row` of
+     * `sessions`. */
+    struct sl_mac *names;
     size_t current_row;
     struct cached_session current;
-    struct sl_table sessions, heads; /* known; cached_heads */
-    struct sl_err file_error;        /* the sheet is no good from here on */
+    struct sl_table sessions, heads; /* rows: struct cached_session; struct cached_heads */
+    struct sl_err file_error;        /* once set, the rest of the file is unusable */
 };
 
 static sl_rc load_session_row(struct cache_reader *r, const struct sl_cache_row *row,
@@ -56,7 +59,8 @@ static sl_rc load_heads_row(struct cache_reader *r, const struct sl_cache_row *r
     return sl_table_add(&r->heads, &h, err);
 }
 
-/* Does any keeper list it, under a name that nobody doubts? */
+/* Returns whether a reachable keeper lists the entry, under a name that did not have wrong bytes
+ * before. It also makes `session` the reader's current session. */
 static bool is_listed_by_any_keeper(struct cache_reader *r, uint32_t session, uint64_t number)
 {
     struct sl_journal *j = r->j;
@@ -80,7 +84,7 @@ static bool is_listed_by_any_keeper(struct cache_reader *r, uint32_t session, ui
     return false;
 }
 
-/* The session at hand is one of the journal's from here on. */
+/* Adds the reader's current session to the journal, unless the journal already has it. */
 static sl_rc import_current_session(struct cache_reader *r, struct sl_err *err)
 {
     struct cached_session *session = &r->current;

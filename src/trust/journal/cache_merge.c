@@ -11,20 +11,22 @@
 #include "base/message.h"
 #include "journal/cache_internal.h"
 
-#define UNMERGED_FILES_MAX (SL_CACHE_FILES_MAX / 2u) /* large ones that may stay */
+/* Up to this many large files are left out of a merge. */
+#define UNMERGED_FILES_MAX (SL_CACHE_FILES_MAX / 2u)
 
-struct source_row { /* a session or a list of heads of the sheet that is read */
+/* a row that entries share (a session or a list of heads) in the input file */
+struct source_row {
     struct sl_cache_range at;
-    size_t session;      /* index in the journal */
-    uint32_t new_number; /* of its row in the new sheet, and 1; 0: none yet */
+    size_t session;      /* the session's index in the journal */
+    uint32_t new_number; /* its row number in the merged file + 1; 0: not copied yet */
 };
 
 struct merger {
-    struct sl_cache *cache; /* as it is now, under the folder's lock */
+    struct sl_cache *cache; /* the cache, opened again under the folder's lock */
     const struct sl_journal *j;
-    struct sl_table is_copied; /* a byte for each entry of the journal */
+    struct sl_table is_copied; /* one bool for each entry of the journal */
     struct sl_cache_file *from;
-    struct sl_table sessions, heads; /* copied */
+    struct sl_table sessions, heads; /* rows: struct source_row */
 };
 
 static struct source_row source_row_at(const struct sl_table *t, size_t row)
@@ -56,7 +58,8 @@ static sl_rc ensure_output_file(struct merger *merger, struct sl_err *err)
     return SL_OK;
 }
 
-/* *ret: the number of its row in the new sheet, and 1. */
+/* Copies a row to the merged file, unless it is already there. *ret is its number in that file +
+ * 1. */
 static sl_rc copy_shared_row_once(struct merger *merger, struct sl_table *t, size_t index,
                                   uint32_t *ret, struct sl_err *err)
 {
@@ -75,7 +78,8 @@ static sl_rc copy_shared_row_once(struct merger *merger, struct sl_table *t, siz
     return SL_OK;
 }
 
-/* Of a flood, or copied already: two runs at once learn the same. */
+/* An entry is skipped if the flood limit dropped its session, or if it was already copied.
+ * Duplicates occur because two commands that run at the same time cache the same entries. */
 static sl_rc should_skip_entry(struct merger *merger, const struct sl_cache_row *row,
                                size_t session, bool *ret, struct sl_err *err)
 {
@@ -154,8 +158,8 @@ static int compare_by_size(const void *a, const void *b)
     return x->bytes < y->bytes ? -1 : x->bytes > y->bytes ? 1 : 0;
 }
 
-/* How many of them, the smallest first: up to one that is larger than all before it together, if
- * few are left by then. */
+/* Returns how many files to merge; they must be sorted with the smallest first. It stops at a file
+ * that is larger than all previous ones together, provided that only a few files remain. */
 static size_t count_files_to_merge(const struct sl_cache *cache)
 {
     uint64_t sum = 0;

@@ -19,12 +19,15 @@
 #define LOCK_TRIES   500u
 #define LOCK_WAIT_MS 10u
 
-#define FIELDS_BYTES_MAX (SL_SHA256_BYTES + SL_ALIAS_MAX + 64) /* bytes of what a body says */
+/* The maximum size of a part's encoded fields. */
+#define FIELDS_BYTES_MAX (SL_SHA256_BYTES + SL_ALIAS_MAX + 64)
 #define RECORD_ALIGN     4u
 
-struct part_record { /* by a part's body; kept as far as it goes, from a multiple of STEP on */
+/* The encoded fields of one part. Only the bytes in use are stored, at an offset that is a multiple
+ * of RECORD_ALIGN. */
+struct part_record {
     uint8_t entry[SL_SHA256_BYTES];
-    uint8_t len; /* 0: the locker does not open it, and nothing else is known */
+    uint8_t len; /* 0: this locker's key cannot decrypt the part, so there are no fields */
     uint8_t bytes[FIELDS_BYTES_MAX];
 };
 
@@ -32,7 +35,8 @@ struct sl_clip_parts {
     const struct sl_os *os;
     const struct sl_vault *vault;
     struct sl_paged records;
-    struct sl_hash_index lockers[SL_LOCKERS_MAX]; /* where theirs are, in steps, by entry */
+    /* for each locker: entry hash to offset in `records`, in units of RECORD_ALIGN */
+    struct sl_hash_index lockers[SL_LOCKERS_MAX];
 };
 
 static void format_cache_file_name(const struct sl_vault *v, int locker, char ret[CACHE_NAME_BYTES])
@@ -43,7 +47,7 @@ static void format_cache_file_name(const struct sl_vault *v, int locker, char re
     (void)snprintf(ret, CACHE_NAME_BYTES, PARTS_PREFIX "%s-%u", id, v->lockers[locker].epoch);
 }
 
-/* ---- rows ---- */
+/* ---- encoding and decoding a part's fields ---- */
 
 static sl_rc write_part_row(struct sl_cache_file_writer *out, const struct sl_part_fields *part,
                             bool unreadable, struct sl_err *err)
@@ -212,13 +216,15 @@ sl_rc sl_cache_parts_lookup(const struct sl_clip_parts *cache, const uint8_t has
 
 /* ---- writing ---- */
 
-/* A locker's file has the parts whose bodies it opens, and those that no open one does. */
+/* A locker's cache file has the parts that its key decrypts, and the parts that no unlocked locker
+ * can decrypt. */
 static bool belongs_in_locker_cache(const struct sl_journal_entry *e, int locker)
 {
     return e->kind == SL_ENTRY_PART && !e->malformed && (!e->readable || e->locker == locker);
 }
 
-/* Whether one of them may not be in it. */
+/* Returns whether a part that belongs in this locker's cache file did not come from the cache, so
+ * that the file must be rewritten. */
 static bool has_uncached_part(const struct sl_journal *j, int locker)
 {
     for (size_t i = 0; i < j->entry_count; i++) {

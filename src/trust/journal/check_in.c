@@ -16,7 +16,7 @@
 #define DAY   86400
 #define WEEK  ((int64_t)7 * DAY)
 
-/* ---- what is new ---- */
+/* ---- detecting new entries by the authors ---- */
 
 static struct sl_check_in_session *find_or_add_session(struct sl_check_in_timer *timer,
                                                        const uint8_t *session)
@@ -33,7 +33,7 @@ static struct sl_check_in_session *find_or_add_session(struct sl_check_in_timer 
     return new;
 }
 
-/* Where the key is among the authors, or belongs. */
+/* Returns the key's index in the sorted list of authors, or the index at which to insert it. */
 static size_t seek_author(const struct sl_check_in_wait *w, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     size_t low = 0, high = w->author_count;
@@ -92,9 +92,10 @@ static uint64_t hash_session_progress(const uint8_t session[SL_SESSION_BYTES], u
     return ret;
 }
 
-/* Whether a believed entry of an author's is there that was not there before. VIGIL-5: counting the
- * entries that do not fit the table would not do. Once somebody's junk is revoked or hidden, the
- * count would stay below its highest value however much a living author wrote. */
+/* Returns whether an author has a trusted entry that is new since the last check. Sessions that do
+ * not fit in the table are tracked by a hash, not by a count of their entries (VIGIL-5). After junk
+ * entries are revoked or hidden, a count would stay below its highest value however much an active
+ * author wrote. */
 static bool detect_new_activity(struct sl_check_in_timer *timer, const struct sl_journal *j,
                                 const struct sl_check_in_wait *w)
 {
@@ -129,9 +130,10 @@ static bool is_majority_reachable(const struct sl_journal *j)
     return reachable * 2 > j->keeper_count;
 }
 
-/* ---- counting ---- */
+/* ---- counting the time without a check-in ---- */
 
-/* VIGIL-2 */
+/* A new entry by an author resets the count. Otherwise the count grows by the time since the last
+ * check, by at most a week, and only if more than half of the keepers answered (VIGIL-2). */
 void sl_check_in_timer_update(struct sl_check_in_timer *timer, const struct sl_journal *j,
                               const struct sl_check_in_wait *w, int64_t now)
 {
@@ -159,7 +161,7 @@ unsigned sl_check_in_days_inactive(const struct sl_check_in_timer *timer)
     return days < UINT32_MAX ? (unsigned)days : UINT32_MAX;
 }
 
-/* ---- the file ---- */
+/* ---- encoding and decoding the saved count ---- */
 
 sl_rc sl_check_in_timer_write(const struct sl_check_in_timer *timer, struct sl_buf *out,
                               struct sl_err *err)

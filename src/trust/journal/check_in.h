@@ -24,18 +24,18 @@
 
 #define SL_CHECK_IN_SESSIONS_MAX  1024u
 #define SL_CHECK_IN_HEADER_BYTES  60u
-#define SL_CHECK_IN_SESSION_BYTES 12u /* per session */
+#define SL_CHECK_IN_SESSION_BYTES 12u
 #define SL_CHECK_IN_BYTES_MAX                                                                      \
     (SL_CHECK_IN_HEADER_BYTES + SL_CHECK_IN_SESSION_BYTES * SL_CHECK_IN_SESSIONS_MAX)
 
 struct sl_check_in_timer { /* all zero before the first check */
     uint32_t checks, resets;
-    uint32_t wait_days; /* days; stored so that it is known when no keeper is reachable */
+    uint32_t wait_days; /* stored so that it is known when no keeper is reachable */
     int64_t first_check, last_check;
     uint64_t seconds;
     /* The author's entries seen so far, so that a keeper that rolls back and then restores entries
-     * does not fake a check-in. Sessions that do not fit in the table share the fingerprint
-     * `overflow_hash`; any change to it resets the count. */
+     * does not fake a check-in. Sessions that do not fit in the table share `overflow_hash`; any
+     * change to it resets the count. */
     uint64_t overflow_hash;
     size_t session_count;
     struct sl_check_in_session {

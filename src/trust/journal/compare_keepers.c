@@ -13,7 +13,8 @@ static bool session_uses_keeper(const struct sl_session_summary *s, const struct
     return false;
 }
 
-/* Names cost a hash each, and most were found before. By entry: its row + 1, or 0. */
+/* For each entry, stores its row in the listing + 1, or 0 if it was not matched during loading.
+ * This saves deriving most names again, which costs a hash each. */
 static sl_rc map_entries_to_listing_rows(const struct sl_journal *j, const struct lister *l,
                                          struct sl_table *ret, struct sl_err *err)
 {
@@ -26,7 +27,8 @@ static sl_rc map_entries_to_listing_rows(const struct sl_journal *j, const struc
     return SL_OK;
 }
 
-/* `listed` NULL: the keeper does not list it. */
+/* Records whether the keeper has the entry, is missing it, or has altered it. `listed` is NULL if
+ * the keeper does not list the entry. */
 static void classify_keeper_copy(struct sl_journal *j, size_t keeper_index,
                                  struct sl_journal_entry *e, struct listing_row *listed)
 {
@@ -41,9 +43,12 @@ static void classify_keeper_copy(struct sl_journal *j, size_t keeper_index,
         return;
     }
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
-    const bool known_author = s.role != 0; /* a stranger's word accuses nobody */
+    /* An entry by an unauthorised key is no evidence against a keeper. */
+    const bool known_author = s.role != 0;
     if (listed == NULL && !session_uses_keeper(&s.brief, &k->info->id))
-        return; /* added later: it was never given this one, unless care did */
+        /* The keeper was added after this session, so it has the entry only if a repair copied it
+         * there. */
+        return;
     if (listed == NULL || listed->state == LISTED_UNREADABLE) {
         k->missing += known_author ? 1 : 0;
     } else {
@@ -77,7 +82,8 @@ static sl_rc check_entries_at_keeper(struct sl_journal *j, size_t keeper_index,
     return SL_OK;
 }
 
-/* A name of ours with wrong bytes is a lie, not a foreign slip. */
+/* Wrong bytes under the name of a known entry already count as altered, so they are subtracted
+ * here. */
 static void count_unrecognised_entries(struct sl_journal_keeper *k)
 {
     for (size_t i = 0; k->listing != NULL && i < k->listing->rows.count; i++) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Applies the trusted DECISION entries to an entry or a roll (DEED-31).
+ * Looks up whether the administrator has accepted or rejected an entry or a roll of a revoked or
+ * unknown key. Only trusted decisions count (DEED-31).
  */
 #include "journal/decisions.h"
 

@@ -18,15 +18,21 @@ sl_rc sl_journal_fetch_and_decrypt(struct sl_journal *j, struct sl_journal_keepe
 {
     sl_rc rc = sl_journal_get_from_any_copy(j, k->handle, name, stored, err);
 
-    if (rc == SL_E_SYSTEM) /* once may be chance: who fills it would give it again */
+    /* Retry once, because the error may be temporary, and a repair would then store the entry again
+     * needlessly. */
+    if (rc == SL_E_SYSTEM)
         rc = sl_keeper_get(k->handle, name, 0, SL_STORED_ENTRY_BYTES, stored, err);
-    if (rc == SL_E_SYSTEM) /* a bad sector, say: this slip is gone there, and nobody lied */
+    /* After a read error, such as a bad sector, the entry counts as missing at this keeper. The
+     * keeper has not lied. */
+    if (rc == SL_E_SYSTEM)
         return sl_fail(err, SL_E_MISSING, _("a journal entry cannot be read at this keeper"));
     SL_TRY(rc);
     return sl_journal_decrypt_entry(j, stored, plain, ret, err);
 }
 
-/* Signatures are most of what a slip costs, and each keeper's copy has the same ones. */
+/* Finds out whether the session's certificate and the entry's signature were already verified.
+ * Every keeper's copy has the same signatures, and verifying them is most of the cost of reading an
+ * entry. */
 static sl_rc find_verified_signatures(const struct sl_journal *j,
                                       const struct decrypted_entry *decrypted,
                                       struct sl_verified_signatures *ret, struct sl_err *err)

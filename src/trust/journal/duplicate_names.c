@@ -62,8 +62,8 @@ static void add_setup_authors(const struct sl_journal *j, struct sl_journal_auth
     }
 }
 
-/* Trustees whom others ordered: who stays is called as before, by another key, and is no namesake
- * of their own. */
+/* Adds the trustees whom a motion has put in force. A person who remains a trustee keeps the alias
+ * but gets a new key, so the search for duplicate names omits these trustees. */
 static void add_successor_trustees(const struct sl_journal *j, struct sl_journal_author *all,
                                    size_t *count)
 {
@@ -78,7 +78,8 @@ static void add_successor_trustees(const struct sl_journal *j, struct sl_journal
     }
 }
 
-/* Every naming, not only the one that counts: a key that is renamed keeps no name free. */
+/* Adds every authorisation, not only the one in effect, so a key that was added under two aliases
+ * occupies both. */
 static void add_authorised_authors(const struct sl_journal *j, struct sl_journal_author *all,
                                    size_t *count)
 {
@@ -115,7 +116,7 @@ static bool range_has_key(const struct sl_journal_author *all, size_t from, size
     return false;
 }
 
-/* Administrators whom the trustees appointed, and whom nobody had invited before. */
+/* Adds the administrators whom the trustees appointed, and whom nobody had invited before. */
 static void add_appointed_admins(const struct sl_journal *j, struct sl_journal_author *all,
                                  size_t *count)
 {
@@ -130,8 +131,9 @@ static void add_appointed_admins(const struct sl_journal *j, struct sl_journal_a
     }
 }
 
-/* Keep of all[from..to), who look alike, each key once, if they are two or more and one is a
- * person. Returns where the next may stand. */
+/* all[from..to) have the same normalised alias. If they have two or more different keys, and one
+ * belongs to a person, this copies each key once to all[at...]. Returns the index after the last
+ * element kept. */
 static size_t keep_group_if_duplicate(struct sl_journal_author *all, size_t from, size_t to,
                                       size_t at)
 {
@@ -147,7 +149,8 @@ static size_t keep_group_if_duplicate(struct sl_journal_author *all, size_t from
     return has_person && at - first > 1 ? at : first;
 }
 
-/* Founders first, and those who came by a vote where `with_elected`; the caller frees *ret. */
+/* Lists the first administrator and the trustees (*leading_count elements), then all other authors.
+ * `with_elected` includes those whom a motion appointed. The caller frees *ret. */
 static sl_rc collect_authors(const struct sl_journal *j, bool with_elected,
                              struct sl_journal_author **ret, size_t *leading_count, size_t *count,
                              struct sl_err *err)
@@ -207,7 +210,9 @@ sl_rc sl_journal_list_authors(const struct sl_journal *j, struct sl_journal_auth
         if (range_has_key(all, 0, kept, all[i].key))
             continue;
         all[kept] = all[i];
-        all[kept].role = sl_journal_role_of(j, all[kept].key, all[kept].alias); /* what counts */
+        /* A key may have been added several times, so look up the role and alias that are in
+         * effect. */
+        all[kept].role = sl_journal_role_of(j, all[kept].key, all[kept].alias);
         all[kept].revoked = sl_journal_is_key_revoked(j, all[kept].key);
         kept++;
     }

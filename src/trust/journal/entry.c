@@ -12,7 +12,7 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-/* ---- asked for ---- */
+/* ---- reading entries ---- */
 
 struct sl_journal_entry sl_journal_entry_at(const struct sl_journal *j, size_t index)
 {
@@ -73,7 +73,7 @@ sl_rc sl_journal_entry_has_hash(const struct sl_journal *j, size_t entry,
     return SL_OK;
 }
 
-/* ---- kept ---- */
+/* ---- storing entries ---- */
 
 void sl_journal_update_entry(struct sl_journal *j, const struct sl_journal_entry *e)
 {

@@ -24,15 +24,15 @@ struct sl_entry_fields { /* content of entries other than parts */
     uint8_t hash[SL_SHA256_BYTES];
     uint8_t previous[SL_SHA256_BYTES];
     struct sl_cache_position cache_position;
-    /* REQUEST, ANSWER: hash of the request; TEXT, SAID: hash of the text */
+    /* for a request or answer: the request's hash; for a text or its signature: the text's hash */
     uint8_t subject_hash[SL_SHA256_BYTES];
-    /* GRANT: the grantee's signing key; REVOKED: the revoked key; VOICE: the declared key;
-     * LOCKER: the C of the encrypted key */
+    /* for a grant: the grantee's signing key; a revocation: the revoked key; a key announcement:
+     * the declared key; an encrypted locker key: its point C */
     uint8_t subject_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_id locker; /* GRANT, REQUEST, LOCKER, LOCKER_NAME: the locker's id */
-    uint32_t row;        /* LOCKER_NAME: its row in the journal's later.parsed, while loading */
-    uint32_t epoch;      /* VOICE: epoch of the trustee's quorum */
-    uint8_t trustee;     /* VOICE, SAID: the trustee's number */
+    uint32_t row;    /* LOCKER_NAME: its row in the journal's later_lockers.parsed, while loading */
+    uint32_t epoch;  /* for a key announcement: epoch of the trustee's quorum */
+    uint8_t trustee; /* for a key announcement or a text's signature: the trustee's number */
     /* DECISION: enum sl_decision, on the entry `subject_hash` by the key `subject_key` */
     uint8_t decision;
     /* TEXT: it is a signers file (VOICE.txt), readable with the journal key */
@@ -67,7 +67,7 @@ struct sl_part_fields {
 /* Like the public enum sl_entry_belief, but zero is not "trusted": a row that could not be read
  * back from its table is all zeros. */
 enum sl_trust {
-    SL_TRUST_UNKNOWN, /* not judged yet, or lost */
+    SL_TRUST_UNKNOWN, /* not evaluated yet, or lost */
     SL_TRUST_YES,
     SL_TRUST_UNKNOWN_AUTHOR,
     SL_TRUST_REVOKED,
@@ -110,13 +110,13 @@ sl_rc sl_journal_entry_hash(const struct sl_journal *j, const struct sl_journal_
 /* ---- control entries (control_entries.c) ---- */
 
 /* Kinds whose number grows with every card, day or testimony. Entries of all other known kinds are
- * in the journal's `words`. */
+ * in the journal's `control`. */
 #define SL_KINDS_MANY                                                                              \
     (SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) | SL_KIND(VERDICT) | SL_KIND(CHECKPOINT) |  \
      SL_KIND(CHECK_IN) | SL_KIND(TESTIMONY) | SL_KIND(TIMESTAMP) | SL_KIND(QUALIFICATION) |        \
      SL_KIND(BUNDLE) | SL_KIND(MISREAD))
 
-/* entries that were read, trusted or not, held in memory with their `fields` */
+/* entries that were read, trusted or not, held in memory with their fields */
 struct sl_journal_entries {
     struct sl_journal_entry *at;
     struct sl_entry_fields *fields;

@@ -9,7 +9,7 @@
 
 struct sl_entry_copy {
     struct sl_object name; /* its name at this keeper */
-    struct sl_view bytes;  /* as received; stored in the room */
+    struct sl_view bytes;  /* as received; points into the caller's buffers */
     /* Hash of the encrypted body. The signature covers only the plaintext, so without the locker's
      * key the copies of a body can only be compared with each other (SESSION-10). */
     uint8_t body_hash[SL_SHA256_BYTES];

@@ -14,38 +14,44 @@
 #include "journal/second_copy.h"
 #include "pipeline/threads.h"
 
-#define WINDOW             64u /* slips under way and waiting for their turn: 4 MiB */
-/* for one keeper, where that pays: it has MANY slips */
+/* The maximum number of stored entries being fetched or waiting for delivery: 4 MiB. */
+#define WINDOW             64u
+/* Each keeper gets this many workers instead of one if some keeper has MANY_REQUESTS, or already
+ * has extra connections open. */
 #define WORKERS_PER_KEEPER (1u + SL_HANDLE_POOL_SIZE)
-/* to give, or the hands are there already */
 #define WORKERS_MAX        64u
 #define MANY_REQUESTS      8u
-/* hands hear of room for so many at once: each word wakes all of them */
+/* Workers are woken only after this many slots have become free, because each signal wakes all of
+ * them. */
 #define WAKE_INTERVAL      32u
 #define NO_REQUEST         SIZE_MAX
 
 struct slot {
     uint8_t *stored;
-    struct sl_err error; /* rc is SL_OK where the slip came */
+    struct sl_err error; /* its rc is SL_OK if the entry was fetched */
     bool ready;
 };
 
-struct source {                /* a keeper that is asked */
-    size_t keeper_index, next; /* in the journal; its next errand */
-    bool unreachable;          /* not asked once more */
+/* a keeper from which entries are fetched */
+struct source {
+    size_t keeper_index, next; /* `next` is the index of this keeper's next request */
+    bool unreachable;          /* once set, its remaining requests fail without being sent */
 };
 
 struct prefetcher {
     struct sl_journal *j;
     const struct entry_request *requests;
-    size_t count, next_result; /* whose turn it is */
+    size_t count, next_result; /* `next_result` is the request whose result is delivered next */
     struct source sources[SL_KEEPERS_MAX];
-    size_t source_count, worker_count, per_keeper; /* of the hands, for each keeper */
+    /* `per_keeper` is the number of workers for each keeper */
+    size_t source_count, worker_count, per_keeper;
     struct sl_mutex *mutex;
     struct sl_threads *threads;
     bool quit;
     struct slot slots[WINDOW];
-    uint8_t *buffer; /* theirs, in one piece: that goes back to the system, and packs need it */
+    /* The memory of all slots is one large allocation, so that freeing it returns it to the system.
+     * Packs need that memory later. */
+    uint8_t *buffer;
 };
 
 static size_t keeper_of_request(const struct prefetcher *p, size_t request)
@@ -60,7 +66,7 @@ static size_t next_request_for_keeper(const struct prefetcher *p, size_t keeper_
     return from;
 }
 
-/* ---- one hand ---- */
+/* ---- worker threads ---- */
 
 static void fetch_into_slot(struct prefetcher *p, size_t request, struct sl_keeper *handle,
                             bool unreachable)
@@ -76,15 +82,16 @@ static void fetch_into_slot(struct prefetcher *p, size_t request, struct sl_keep
         (void)sl_journal_get_from_any_copy(p->j, handle, &name, s->stored, &s->error);
 }
 
-/* Does this hand fetch from that keeper? With several for one they have nobody else. */
+/* Returns whether this worker fetches from this keeper. If each keeper has several workers, each
+ * worker serves only one keeper. */
 static bool worker_serves_source(const struct prefetcher *p, size_t source, size_t worker)
 {
     return p->per_keeper > 1 ? worker / p->per_keeper == source
                              : source % p->worker_count == worker;
 }
 
-/* The next errand of this hand's keepers, waited for until it is near enough; NONE: no more. With
- * the gate held. */
+/* Returns the next request for one of this worker's keepers, or NO_REQUEST if none is left. It
+ * waits until the request's slot is free. Call it with the mutex held. */
 static size_t claim_next_request(struct prefetcher *p, size_t worker, struct source **ret)
 {
     while (!p->quit) {
@@ -105,8 +112,9 @@ static size_t claim_next_request(struct prefetcher *p, size_t worker, struct sou
     return NO_REQUEST;
 }
 
-/* A handle serves one thread: the first hand has the journal's, others make their own, and leave it
- * to the first where they cannot. */
+/* A keeper handle can be used by only one thread. A keeper's first worker uses the journal's
+ * handle, and the others take their own. A worker that gets no handle exits, and leaves the work to
+ * the first. */
 static void run_fetch_worker(void *ctx, size_t worker)
 {
     struct prefetcher *p = ctx;
@@ -128,7 +136,8 @@ static void run_fetch_worker(void *ctx, size_t worker)
         sl_mutex_lock(p->mutex);
         source->unreachable |= p->slots[request % WINDOW].error.rc == SL_E_RETRY;
         p->slots[request % WINDOW].ready = true;
-        if (request == p->next_result) /* nobody waits for another */
+        /* The calling thread waits only for the next result in order. */
+        if (request == p->next_result)
             sl_mutex_wake_all(p->mutex);
     }
     sl_mutex_unlock(p->mutex);
@@ -147,7 +156,7 @@ static void stop_workers(void *ctx)
     sl_mutex_unlock(p->mutex);
 }
 
-/* ---- in turn ---- */
+/* ---- delivering the results in request order ---- */
 
 static sl_rc wait_for_next_result(struct prefetcher *p, const struct sl_reporter *reporter,
                                   struct sl_err *err)
@@ -155,10 +164,11 @@ static sl_rc wait_for_next_result(struct prefetcher *p, const struct sl_reporter
     struct slot *s = &p->slots[p->next_result % WINDOW];
     sl_rc rc = SL_OK;
 
-    if (p->threads == NULL) { /* one hand, and it is ours */
+    /* No worker threads were started, so this thread does the fetching. */
+    if (p->threads == NULL) {
         struct source *source = NULL;
         size_t request = claim_next_request(p, 0, &source);
-        assert(source != NULL); /* whoever waits for a turn has an errand left */
+        assert(source != NULL); /* This function is called only while a request remains. */
         fetch_into_slot(p, request, p->requests[request].keeper->handle, source->unreachable);
         source->unreachable |= s->error.rc == SL_E_RETRY;
         return SL_OK;
@@ -213,7 +223,7 @@ size_t sl_journal_max_parallel_keepers(const struct sl_journal *j)
     return max == 0 || max > j->keeper_count ? j->keeper_count : max;
 }
 
-/* Who is asked, and by how many hands. */
+/* Lists the keepers that have requests, and decides how many workers fetch from them. */
 static void assign_workers(struct prefetcher *p)
 {
     size_t max = p->j->vault->net.connections, longest = 0;

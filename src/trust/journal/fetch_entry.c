@@ -9,7 +9,8 @@
 #include "journal/entry_copy.h"
 #include "journal/internal.h"
 
-/* From one keeper, whichever attempt's name it is right under: *name. */
+/* Fetches the entry from one keeper. A retried upload has another name, so this tries each listed
+ * name until one has the right content, and stores that name in *name. */
 static sl_rc fetch_entry_from_keeper(struct sl_journal *j, struct sl_journal_keeper *k,
                                      const struct sl_journal_entry *e, struct sl_object *name,
                                      uint8_t *stored, struct sl_buf *plain,
@@ -40,7 +41,8 @@ static sl_rc fetch_entry_from_keeper(struct sl_journal *j, struct sl_journal_kee
     return sl_journal_error_or(j, rc, err);
 }
 
-/* Until keepers were compared, whoever lists it may have it. */
+/* e->held_by is not filled in until the keepers have been compared. Before that, any reachable
+ * keeper that lists the entry may have it. */
 static bool keeper_may_hold_entry(struct sl_journal *j, size_t keeper_index,
                                   const struct sl_journal_entry *e)
 {
@@ -61,7 +63,8 @@ static sl_rc refetch_entry(struct sl_journal *j, const struct sl_journal_entry *
         return sl_spare_verify_copy(j->vault, sl_spare_find_copy(j, e), ret, err);
     if (j->tables->mail != NULL)
         return sl_journal_fetch_from_mail(j, e, ret, err);
-    for (size_t step = 0; step < 2 * j->keeper_count; step++) { /* who was away is asked last */
+    /* There are two passes, so that keepers that were unreachable are asked last. */
+    for (size_t step = 0; step < 2 * j->keeper_count; step++) {
         size_t i = step < j->keeper_count ? step : step - j->keeper_count;
         struct sl_journal_keeper *k = &j->keepers[i];
         struct sl_object name;
@@ -71,11 +74,13 @@ static sl_rc refetch_entry(struct sl_journal *j, const struct sl_journal_entry *
         sl_rc rc = fetch_entry_from_keeper(j, k, e, &name, j->buffers.stored, plain, ret, &cause);
         if (rc == SL_OK)
             return SL_OK;
-        if (rc == SL_E_SYSTEM) /* ours, and held against no keeper */
+        if (rc == SL_E_SYSTEM) /* This is a local error, so no keeper is blamed. */
             return sl_fail(err, rc, "%s", cause.text);
         sl_journal_note_keeper_error(k, cause.text);
         bool lied = rc == SL_E_BROKEN || rc == SL_E_REFUSED;
-        k->lied += lied && j->keepers_compared ? 1 : 0; /* else that counts it */
+        /* If the keepers have not been compared yet, that comparison will count the altered
+         * copy. */
+        k->lied += lied && j->keepers_compared ? 1 : 0;
     }
     if (sl_spare_find_copy(j, e) != NULL)
         return sl_spare_verify_copy(j->vault, sl_spare_find_copy(j, e), ret, err);
@@ -167,7 +172,8 @@ sl_rc sl_journal_decrypt_body_get_key(struct sl_journal *j, const struct sl_jour
     return rc;
 }
 
-/* As this home has read it; of a journal that was loaded thoroughly it remembers nothing. */
+/* Decrypts the entry's body from the journal cache. This always fails after a thorough load, which
+ * takes no entries from the cache. */
 static sl_rc decrypt_cached_body(struct sl_journal *j, const struct sl_journal_entry *e,
                                  const struct identity_list *identities, struct sl_buf *body,
                                  struct sl_err *err)
@@ -230,7 +236,8 @@ sl_rc sl_entry_copy_fetch(struct sl_journal *j, size_t keeper_index,
     if (rc == SL_OK)
         sl_sha256_of(decrypted.stored.body, ret->body_hash);
     sl_journal_wipe_plaintext(buffers);
-    if (rc == SL_E_REFUSED) /* it does not open, or is of another production */
+    /* The stored entry cannot be decrypted, or belongs to another production. */
+    if (rc == SL_E_REFUSED)
         return sl_note(err, SL_E_BROKEN, _("reading a journal entry"));
     ret->bytes = (struct sl_view){ buffers->stored, SL_STORED_ENTRY_BYTES };
     return rc;

@@ -11,9 +11,11 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-#define SHORT_JOURNAL_ENTRIES 256u /* entries: 16 MiB at each keeper */
+/* A journal of up to this many entries is read completely: 16 MiB from each keeper. */
+#define SHORT_JOURNAL_ENTRIES 256u
 
-/* `chosen` has indices of entries, in no order and some twice. */
+/* Adds the indices of all entries of a short journal to `chosen`, or of one random entry of a
+ * longer one. `chosen` is unsorted and may contain duplicates. */
 static sl_rc choose_spot_check_entries(const struct sl_journal *j, struct sl_table *chosen,
                                        struct sl_err *err)
 {
@@ -34,7 +36,7 @@ static sl_rc add_part_to_chosen(void *chosen, const struct sl_journal *j,
     return sl_table_add_number(chosen, part->index, err);
 }
 
-/* The parts of a roll, with what they refer to. */
+/* Adds the roll's parts to `chosen`, and the parts of earlier rolls that they refer to. */
 static sl_rc choose_parts_of_roll(const struct sl_journal *j, const struct sl_roll *roll,
                                   struct sl_table *chosen, struct sl_err *err)
 {
@@ -46,7 +48,8 @@ static sl_rc choose_parts_of_roll(const struct sl_journal *j, const struct sl_ro
     return SL_OK;
 }
 
-/* The names of some from *next on at all keepers, one of each in turn. */
+/* Fills `ret` with requests for every keeper's copy of the chosen entries from *next onwards,
+ * alternating between the keepers. Returns the number of requests, and advances *next. */
 static size_t build_request_batch(struct sl_journal *j, const struct sl_table *chosen, size_t *next,
                                   struct entry_request *ret)
 {
@@ -146,7 +149,7 @@ sl_rc sl_journal_reverify_rolls(struct sl_journal *j, const struct sl_table *rol
     SL_TRY(choose_spot_check_entries(j, &chosen, err));
     SL_TRY(sl_table_sort_unique_numbers(&chosen, err));
     *all_match = true;
-    /* as when it was loaded */
+    /* Use the same timeout as for loading the journal. */
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
     sl_rc rc = verify_chosen_entries(j, &chosen, reporter, all_match, err);
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);

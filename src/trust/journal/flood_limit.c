@@ -16,15 +16,16 @@ struct session_rank {
     size_t session;
     uint8_t author[SL_SIGN_PUBLIC_BYTES], session_key[SL_SESSION_BYTES];
     enum author_status { AUTHOR_VALID, AUTHOR_REVOKED, AUTHOR_UNKNOWN } status;
-    bool must_keep; /* something that is believed, and is not this author's, refers to it */
-    int copies;     /* that hold the same entry of it */
+    /* never dropped, for example because another author's trusted entry refers to it */
+    bool must_keep;
+    int copies; /* the highest number of keepers that hold any one of its entries */
     int64_t claimed_time;
 };
 
 struct limiter {
     struct sl_journal *j;
-    struct sl_table ranks;    /* by session, until they are sorted */
-    size_t referring_session; /* the session of the part at hand */
+    struct sl_table ranks;    /* struct session_rank; indexed by session until it is sorted */
+    size_t referring_session; /* the session of the part whose references are being followed */
 };
 
 static struct session_rank session_rank_at(const struct limiter *limiter, size_t row)
@@ -35,9 +36,10 @@ static struct session_rank session_rank_at(const struct limiter *limiter, size_t
     return r;
 }
 
-/* ---- whose ---- */
+/* ---- grouping sessions by author ---- */
 
-/* Keys that nobody named are drawn as easily as sessions: all of them are one author. */
+/* All unauthorised keys count as one author, because an attacker can generate keys as easily as
+ * sessions. */
 static int compare_by_author(const struct session_rank *a, const struct session_rank *b)
 {
     if (a->status != b->status)
@@ -67,7 +69,8 @@ static size_t session_limit_for_author(const struct session_rank *r)
     return r->status == AUTHOR_VALID ? SL_AUTHOR_SESSIONS_MAX : SL_UNTRUSTED_SESSIONS_MAX;
 }
 
-/* Sorted: where the group ends that begins at `from`. */
+/* Returns the index after the last session whose author is that of row `from`. The ranks must be
+ * sorted. */
 static size_t find_author_group_end(const struct limiter *limiter, size_t from)
 {
     const struct session_rank first = session_rank_at(limiter, from);
@@ -86,7 +89,8 @@ static enum author_status get_author_status(const struct sl_journal_session *s)
     return s->role == 0 ? AUTHOR_UNKNOWN : s->trusted_below == 0 ? AUTHOR_REVOKED : AUTHOR_VALID;
 }
 
-/* Most journals have fewer of each standing in all than one author may have. */
+/* This quick test saves ranking the sessions. In most journals, all authors of one status together
+ * have fewer sessions than the limit for one author. */
 static bool may_exceed_session_limit(const struct sl_journal *j)
 {
     size_t counts[AUTHOR_UNKNOWN + 1] = { 0 };
@@ -125,7 +129,7 @@ static sl_rc rank_all_sessions(struct limiter *limiter, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- what speaks for a session ---- */
+/* ---- sessions that must not be dropped ---- */
 
 static void protect_session(struct limiter *limiter, size_t session)
 {
@@ -167,7 +171,8 @@ static void on_vote_session(void *ctx, size_t session)
     protect_session(ctx, session);
 }
 
-/* AUTH-5: no flood displaces its own author's approval, answer, signature or statement. */
+/* Such entries are always kept, so a flood of sessions cannot displace a vote, answer, signature or
+ * statement by the same author (AUTH-5). */
 static bool is_trusted_non_roll_entry(const struct sl_journal_entry *e)
 {
     const sl_kind_set roll_kinds = SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) |
@@ -177,7 +182,8 @@ static bool is_trusted_non_roll_entry(const struct sl_journal_entry *e)
     return e->trust == SL_TRUST_YES && (roll_kinds >> e->kind & 1) == 0;
 }
 
-/* LOCKER-7: footage may depend on a locker whose entry was cancelled. */
+/* Such entries are kept even if they were cancelled, because footage may be encrypted to the locker
+ * (LOCKER-7). */
 static bool is_admin_locker_announcement(const struct sl_journal *j,
                                          const struct sl_journal_entry *e)
 {
@@ -185,7 +191,8 @@ static bool is_admin_locker_announcement(const struct sl_journal *j,
            sl_journal_session_at(j, e->session).role == SL_ROLE_ADMIN;
 }
 
-/* Whatever others have seen, or what their parts refer to; and what people have decided. */
+/* Protects the sessions that other authors have seen or that their parts refer to, and the sessions
+ * with people's decisions, such as votes and revocations. */
 static sl_rc protect_needed_sessions(struct limiter *limiter, struct sl_err *err)
 {
     struct sl_journal *j = limiter->j;
@@ -209,7 +216,7 @@ static sl_rc protect_needed_sessions(struct limiter *limiter, struct sl_err *err
     return SL_OK;
 }
 
-/* ---- leaving out ---- */
+/* ---- dropping sessions ---- */
 
 void sl_journal_set_flood_author(struct sl_journal *j, const char *alias)
 {
@@ -225,7 +232,8 @@ void sl_journal_set_flood_author(struct sl_journal *j, const char *alias)
 static void mark_excess_sessions(struct limiter *limiter)
 {
     struct sl_journal *j = limiter->j;
-    size_t max_dropped = j->dropped_sessions; /* that were put off */
+    /* So far, this counts the sessions that were skipped because an earlier load dropped them. */
+    size_t max_dropped = j->dropped_sessions;
 
     for (size_t from = 0, to = 0; from < j->session_count; from = to) {
         const struct session_rank first = session_rank_at(limiter, from);
@@ -269,8 +277,9 @@ static void move_entry_to_index(struct sl_journal *j, struct sl_journal_entry e,
     sl_journal_update_entry(j, &e);
 }
 
-/* The session's row stays: what others say of it is not missing. Of those that are left out, the
- * ones that nothing can speak for are not read again. */
+/* Removes the entries of the dropped sessions. The sessions themselves stay in the table, so that
+ * references to them do not count as missing entries. Entries by revoked or unknown authors are
+ * recorded, so that the next load skips them. */
 static sl_rc drop_marked_sessions_entries(struct sl_journal *j, struct sl_err *err)
 {
     size_t kept = 0;

@@ -17,7 +17,8 @@
 #include "journal/roles.h"
 #include "journal/rollback_check.h"
 
-#define SESSION_PREFIX_BYTES 16u /* bytes of a session that a row has, behind the name */
+/* A row has this many bytes of the session's key, after the stored entry's name. */
+#define SESSION_PREFIX_BYTES 16u
 
 static const uint8_t *session_key_prefix(const struct deferred_entry *deferred)
 {
@@ -48,7 +49,7 @@ static bool has_listing_state(const struct sl_journal *j, const struct deferred_
     return listed.state == state;
 }
 
-/* ---- putting off ---- */
+/* ---- deferring the entries that an earlier load dropped ---- */
 
 sl_rc sl_journal_defer_dropped(struct sl_journal *j, const struct sl_rollback_record *dropped,
                                struct sl_err *err)
@@ -77,7 +78,7 @@ sl_rc sl_journal_defer_dropped(struct sl_journal *j, const struct sl_rollback_re
     return SL_OK;
 }
 
-/* The first that was put off of that session; deferred_count: none was. */
+/* Returns the index of the session's first deferred entry, or t->deferred_count if it has none. */
 static size_t find_first_deferred(const struct journal_tables *t,
                                   const uint8_t session[SL_SESSION_BYTES])
 {
@@ -102,9 +103,10 @@ bool sl_journal_is_session_deferred(const struct sl_journal *j,
     return find_first_deferred(j->tables, session) < j->tables->deferred_count;
 }
 
-/* ---- taking up ---- */
+/* ---- deciding which deferred entries must be read ---- */
 
-/* Somebody has seen that session. What an author says of their own speaks for nothing. */
+/* Marks the deferred entries of `session` to be read, because session `seen_by` refers to it. A
+ * reference by the same author does not count. */
 static void mark_seen_session_for_reading(void *ctx, const struct sl_journal *j,
                                           const uint8_t session[SL_SESSION_BYTES], size_t seen_by)
 {
@@ -118,7 +120,8 @@ static void mark_seen_session_for_reading(void *ctx, const struct sl_journal *j,
             t->deferred[i].row.hash, sl_journal_session_at(j, seen_by).brief.author);
 }
 
-/* A part that is believed may refer to one that was put off: which, nobody can tell. */
+/* Sets *ret if a trusted part refers to an earlier part that was not loaded. Any of the deferred
+ * entries could be that part. */
 static sl_rc detect_missing_earlier_part(struct sl_journal *j, bool *ret, struct sl_err *err)
 {
     SL_TRY(sl_journal_index_parts(j, err));
@@ -174,7 +177,8 @@ static void identify_flood_author(struct sl_journal *j)
     sl_journal_set_flood_author(j, unauthorised * 2 >= t->deferred_count ? NULL : known_alias);
 }
 
-/* Those that are still put off; once no more is read. */
+/* Counts the entries and sessions that are still deferred as dropped. Call it after all reading is
+ * finished. */
 void sl_journal_count_deferred(struct sl_journal *j)
 {
     struct journal_tables *t = j->tables;
@@ -207,7 +211,7 @@ void sl_journal_note_still_deferred(struct sl_journal *j, size_t keeper)
     }
 }
 
-/* ---- remembering ---- */
+/* ---- recording dropped entries for the next load ---- */
 
 sl_rc sl_journal_record_dropped_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                       struct sl_err *err)
@@ -232,7 +236,8 @@ sl_rc sl_journal_record_dropped_entry(struct sl_journal *j, const struct sl_jour
     return SL_OK;
 }
 
-/* All that is passed over from here on: what was put off, and what was left out this time. */
+/* Lists the entries that the next load can skip: those that are still deferred, and those that this
+ * load dropped. */
 sl_rc sl_journal_list_dropped(const struct sl_journal *j, struct sl_rollback_record *ret,
                               struct sl_err *err)
 {

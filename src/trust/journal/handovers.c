@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Tracks handovers to new trustees: which old trustees handed over to which public block, which new
- * trustees accepted their shares, and the entries that prove it.
+ * Tracks handovers to new trustees. A quorum's "block" is its public data: keys, threshold and
+ * commitments. This file finds which old trustees handed over to which block, which new trustees
+ * accepted their shares, and the entries that prove it.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +15,7 @@ static const struct sl_ballots *get_ballots(const struct sl_journal *j)
     return &j->tables->authority.ballots;
 }
 
-/* ---- the block of a motion ---- */
+/* ---- the new quorum that results from a motion ---- */
 
 static sl_rc describe_new_quorum(const struct sl_journal *j, const struct sl_journal_motion *motion,
                                  const struct sl_tally *t, const struct sl_quorum *block,
@@ -28,8 +29,9 @@ static sl_rc describe_new_quorum(const struct sl_journal *j, const struct sl_jou
     return sl_ballots_find_acceptances(get_ballots(j), t, block, &ret->accepted, err);
 }
 
-/* A trustee hands over once, ever. If a dealer could take the block away afterwards, by dealing
- * again and differently, that trustee's vote would be lost for good. */
+/* Finds a new quorum that all its trustees have accepted and to which an old trustee has handed
+ * over. That quorum is final, because a trustee can hand over only once. If a dealer could replace
+ * it by dealing different shares, that trustee's vote would be lost permanently. */
 static sl_rc find_handover_in_progress(const struct sl_journal *j,
                                        const struct sl_journal_motion *motion,
                                        struct sl_journal_quorum *ret, bool *found,
@@ -80,9 +82,10 @@ sl_rc sl_motions_get_new_quorum(const struct sl_journal *j, const struct sl_jour
     return describe_new_quorum(j, motion, &t, dealt, ret, err);
 }
 
-/* ---- who handed over ---- */
+/* ---- which trustees have handed over ---- */
 
-/* To the block of this tally. Approving the own block is an acceptance. */
+/* Returns the trustees of `quorum`, as a bit set, who voted to hand over to the new quorum in this
+ * tally. A vote for the trustee's own quorum accepts a share, and is not a handover. */
 static uint32_t trustees_who_handed_over(const struct sl_journal *j, size_t quorum,
                                          const struct sl_tally *t)
 {
@@ -131,7 +134,7 @@ sl_rc sl_motions_is_handover_started(const struct sl_journal *j, const struct sl
     return sl_journal_status(j, err);
 }
 
-/* ---- what a quorum's decisions rest on ---- */
+/* ---- the entries that prove a quorum's decisions ---- */
 
 struct evidence_walk {
     const struct sl_journal *j;
@@ -141,7 +144,9 @@ struct evidence_walk {
     void *ctx;
 };
 
-/* Gives one of the rows with the hashes of `wanted`; of approvals, one that this trustee made. */
+/* Passes one copy of the motion or vote that matches `wanted` to the callback. A vote must be
+ * verified, and from the same trustee. Nothing is passed if the key `except` has already written a
+ * copy. */
 static sl_rc emit_motion_or_vote(const struct evidence_walk *walk, uint32_t kind,
                                  const struct sl_ballot *wanted, struct sl_err *err)
 {

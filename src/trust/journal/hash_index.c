@@ -12,11 +12,11 @@
 #include "base/own.h"
 #include "crypto/secret.h"
 
-#define INITIAL_SLOTS 512u /* one page */
+#define INITIAL_SLOTS 512u /* These slots fill exactly one page. */
 
 struct slot {
     uint32_t hash;
-    uint32_t row; /* and 1; 0: it is free */
+    uint32_t row; /* row number + 1; 0: the slot is free */
 };
 
 struct sl_hash_index sl_hash_index_new(struct sl_pager *pager)
@@ -24,7 +24,7 @@ struct sl_hash_index sl_hash_index_new(struct sl_pager *pager)
     struct sl_hash_index index = { .slots = sl_table_new(pager, sizeof(struct slot)) };
 
     sl_random_bytes(index.factors, sizeof index.factors);
-    index.factors[0] |= 1; /* an even one would waste places */
+    index.factors[0] |= 1; /* The multipliers must be odd: an even one loses bits of the key. */
     index.factors[1] |= 1;
     return index;
 }
@@ -44,7 +44,8 @@ sl_hash_index_make_key(const uint8_t bytes[static sizeof(struct sl_hash_index_ke
     return key;
 }
 
-/* Multiplied once, numbers that follow each other lie in rows, and some factors make these meet. */
+/* The hash is mixed a second time. After one multiplication, consecutive keys are evenly spaced,
+ * and some multipliers would make them cluster. */
 static uint32_t hash_key(const struct sl_hash_index *index, struct sl_hash_index_key key)
 {
     const uint64_t sum = key.first * index->factors[0] + key.second * index->factors[1];

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Tracks which entries authors have seen of each other. Every entry carries a list of heads. The
- * heads in a trusted entry name entries that must exist, whether or not a keeper returns them.
- * missing_entries.c counts the absent ones.
+ * Tracks which of each other's entries the authors have seen. Every entry carries a list of
+ * "heads": the newest entry that its author saw in each of several sessions. The heads in a trusted
+ * entry name entries that must exist, whether or not a keeper returns them. missing_entries.c
+ * counts the absent ones.
  */
 #include <assert.h>
 #include <stdlib.h>
@@ -13,7 +14,9 @@
 #include "journal/internal.h"
 #include "journal/roles.h"
 
-#define LISTS_SEARCHED_MAX 8u /* a session's entries have one list of heads, or few */
+/* A short search is enough, because the entries of one session share one list of heads, or a
+ * few. */
+#define LISTS_SEARCHED_MAX 8u
 
 static struct heads_list heads_list_at(const struct journal_tables *t, size_t index)
 {
@@ -31,8 +34,8 @@ static struct seen_head seen_head_at(const struct journal_tables *t, size_t inde
     return h;
 }
 
-/* Whether the session has a list of that hash, kind and fate among its newest; it is that of this
- * entry, too, then. */
+/* Returns whether one of the session's newest lists of heads has the same hash, entry kind and
+ * `malformed` flag as this entry's. If so, that list now represents this entry too. */
 static bool reuse_equal_heads_list(struct sl_journal *j, const struct decrypted_entry *decrypted,
                                    const struct sl_journal_entry *e)
 {
@@ -51,7 +54,7 @@ static bool reuse_equal_heads_list(struct sl_journal *j, const struct decrypted_
     return false;
 }
 
-/* ---- each head once: sessions of one time have seen much the same ---- */
+/* ---- storing each head once: sessions of the same period see mostly the same heads ---- */
 
 static sl_rc intern_head(struct journal_tables *t, const struct sl_session_head *head,
                          struct sl_err *err)
@@ -126,7 +129,7 @@ sl_rc sl_journal_record_entry_heads(struct sl_journal *j, const struct decrypted
     return heads.count > 0 ? add_heads_list(j, decrypted, e, &heads, err) : SL_OK;
 }
 
-/* Whether an entry is believed that brings the list. */
+/* Returns whether a trusted entry carries this list of heads. */
 static bool is_heads_list_trusted(const struct sl_journal *j, const struct heads_list *l)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, l->session);
@@ -135,7 +138,8 @@ static bool is_heads_list_trusted(const struct sl_journal *j, const struct heads
            !l->malformed;
 }
 
-/* Heads give the number of an entry; here it counts entries. */
+/* A head has the number of an entry, but sl_journal_expect_head() takes a count of entries, which
+ * is one more. */
 static sl_rc expect_seen_head(struct sl_journal *j, const struct seen_head *seen,
                               struct sl_err *err)
 {
@@ -166,7 +170,9 @@ sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err)
         if (h.seen_by != SEEN_BY_NOBODY)
             SL_TRY(expect_seen_head(j, &h, err));
     }
-    for (size_t i = 0; i < t->range_count; i++) /* who takes a key back has seen what stays */
+    /* An administrator who revokes a key has seen the entries that the revocation lists as still
+     * trusted. */
+    for (size_t i = 0; i < t->range_count; i++)
         if (sl_journal_session_at(j, t->ranges[i].position.session).trusted)
             SL_TRY(
                 sl_journal_expect_head(j, &t->ranges[i].head, t->ranges[i].position.session, err));
@@ -188,7 +194,7 @@ void sl_journal_each_seen_session(const struct sl_journal *j, seen_session_fn *e
     }
 }
 
-/* ---- what this journal has seen ---- */
+/* ---- the newest entries of this journal, and when sessions were first seen ---- */
 
 struct newest_entry {
     struct sl_journal_entry entry;
@@ -211,7 +217,8 @@ static int compare_by_session(const void *a, const void *b)
 sl_rc sl_journal_list_heads(const struct sl_journal *j, struct sl_session_head ret[SL_HEADS_MAX],
                             size_t *count, struct sl_err *err)
 {
-    struct newest_entry top[SL_HEADS_MAX + 1]; /* the latest first, and one to fall off */
+    /* The newest entry comes first. The extra element receives the entry that no longer fits. */
+    struct newest_entry top[SL_HEADS_MAX + 1];
     size_t found = 0;
 
     for (size_t i = 0; i < j->session_count; i++) {
@@ -244,8 +251,9 @@ int64_t sl_journal_first_seen_time_of(const struct sl_table *since, size_t sessi
     return when;
 }
 
-/* When who wrote that list had seen what stands in it, as far as anybody else can tell: a maker's
- * own word counts from when others saw the maker's session. */
+/* Returns the time by which the list's author had seen the listed entries, or INT64_MAX if it is
+ * unknown. An administrator's claimed time is not trusted: the time at which others saw the
+ * administrator's session is used instead. */
 static int64_t credible_time_of_list(const struct sl_journal *j, const struct heads_list *l,
                                      const struct sl_table *since)
 {

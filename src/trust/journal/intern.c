@@ -16,7 +16,7 @@ struct sl_interned_string {
     char bytes[];
 };
 
-/* Where they stand, or would. */
+/* Returns the slot that holds these bytes, or the empty slot in which they belong. */
 static struct sl_interned_string **find_slot(const struct sl_intern_table *table,
                                              struct sl_view bytes)
 {

@@ -50,12 +50,13 @@ struct revocation { /* a REVOKED entry by an administrator's key */
     struct entry_position position;
 };
 
-struct trusted_range { /* a session listed in a REVOKED or BELIEVED entry */
+/* entries of a revoked or unknown key that an administrator lists as trusted */
+struct trusted_range {
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
     struct entry_position position;
     /* its `number` is the count of entries that remain trusted, at least 1 */
     struct sl_session_head head;
-    bool accepted_later; /* listed in a BELIEVED entry */
+    bool accepted_later; /* listed in an SL_ENTRY_TRUSTED entry, not in the revocation */
 };
 
 struct heads_list { /* the heads seen by one session's entries of one kind */
@@ -82,7 +83,8 @@ struct expected_head {           /* the newest entry of a session that anyone re
 
 struct verdict {
     struct sl_journal_entry entry;
-    struct sl_verdict_body body; /* `proved` has bits only for the session's seats */
+    /* its set of verified keepers has bits only for the session's keeper slots */
+    struct sl_verdict_body body;
 };
 
 struct session_load_state { /* session state that is needed only while entries are being read */
@@ -105,7 +107,7 @@ struct journal_tables {
     /* entry.c: the entries and their content. sessions.c: the sessions and their keys */
     struct sl_paged entries, rows, sessions;
     struct sl_keyring *keys;
-    struct sl_intern_table interned; /* interned seats and aliases of sessions */
+    struct sl_intern_table interned; /* interned keeper slots and aliases of sessions */
     struct sl_hash_index session_index;
     struct sl_table retried;  /* retried_entries.c: struct retried_entry */
     uint32_t max_attempt;     /* stored entries with a body are accepted up to this attempt */
@@ -147,7 +149,7 @@ struct journal_tables {
     struct spare_copies spare;
 };
 
-/* Creates j->cached_part with empty tables; `home` may be NULL. The tables are locked only while
+/* Creates j->tables, all empty; `home` may be NULL. The tables are locked only while
  * sl_journal_set_locking() has enabled it, because loading is single-threaded (memory_limit.c). */
 sl_rc sl_journal_create_tables(struct sl_journal *j, struct sl_home *home, struct sl_err *err);
 void sl_journal_set_locking(struct sl_journal *j, bool enabled);
@@ -155,18 +157,21 @@ void sl_journal_free_tables(struct journal_tables *t);
 
 /* ---- one decrypted entry ---- */
 
-struct heads_range { /* a list of heads, in told->seen */
+/* a list of heads, in tables->seen */
+struct heads_range {
     size_t from, count;
     size_t overflow; /* number of heads, if there were too many to keep */
 };
 
-struct decrypted_entry { /* the views in `stored` point into the decryption buffer */
+/* the views in `stored` point into the decryption buffer */
+struct decrypted_entry {
     struct sl_stored_entry stored;
     struct sl_entry_record record;
-    /* Wiped by sl_journal_clear_decrypted(). For a cached entry it has neither keys nor seats. */
+    /* Wiped by sl_journal_clear_decrypted(). For a cached entry it has neither keys nor keeper
+     * slots. */
     struct sl_session session;
     uint8_t hash[SL_SHA256_BYTES];
-    uint8_t block_hash[SL_SHA256_BYTES]; /* hash of slip.session */
+    uint8_t block_hash[SL_SHA256_BYTES]; /* hash of the session block */
     /* for a cached entry; otherwise NULL, and the heads are in `stored` */
     const struct heads_range *heads;
     struct sl_cache_position cache_position;
@@ -250,15 +255,15 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_data *s,
  * entries with one number (load_entries.c). */
 sl_rc sl_journal_import_entry(struct sl_journal *j, size_t session,
                               const struct decrypted_entry *decrypted, struct sl_err *err);
-/* Reads up to `max` unidentified stored entries from keepers `first` to `last` - 1, taking one
- * from each in turn. */
+/* Reads up to `max` unidentified stored entries from keepers `first` to `last` - 1, taking one from
+ * each in turn. */
 sl_rc sl_journal_fetch_unknown(struct sl_journal *j, size_t first, size_t last, size_t max,
                                const struct sl_reporter *reporter, struct sl_err *err);
 /* Reads one copy of each unknown entry, asking one keeper after another. */
 sl_rc sl_journal_fetch_each_entry_once(struct sl_journal *j, const struct sl_reporter *reporter,
                                        struct sl_err *err);
 struct session_load_state sl_journal_session_load_state(const struct sl_journal *j, size_t session);
-/* sl_journal_sort_entries() sorts newly added entries into told->by_session, and
+/* sl_journal_sort_entries() sorts newly added entries into tables->by_session, and
  * sl_journal_sorted_entry_at() returns one of its rows. */
 sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err);
 struct sorted_entry sl_journal_sorted_entry_at(const struct sl_journal *j, size_t position);
@@ -303,15 +308,15 @@ sl_rc sl_journal_fetch_and_decrypt(struct sl_journal *j, struct sl_journal_keepe
                                    const struct sl_object *name, uint8_t *stored,
                                    struct sl_buf *plain, struct decrypted_entry *ret,
                                    struct sl_err *err);
-void sl_journal_wipe_plaintext(struct sl_journal_buffers *buffers); /* wipes the plaintext */
+void sl_journal_wipe_plaintext(struct sl_journal_buffers *buffers);
 
 /* Fills *e, whose session is known, with what the journal key and this home's locker keys can read.
  * Returns SL_E_BROKEN if the author wrote invalid content (parse.c). */
 sl_rc sl_journal_parse_entry(struct sl_journal *j, const struct decrypted_entry *decrypted,
                              struct parsed_entry *e, struct sl_err *err);
 
-/* Parses an AUTHOR, REVOKED or BELIEVED entry again, after its author has turned out to be an
- * administrator. */
+/* Parses an authorisation, a revocation or the acceptance of a roll again, after its author has
+ * turned out to be an administrator. */
 sl_rc sl_journal_reparse_admin_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                      struct sl_view journal_body, struct sl_err *err);
 /* Parses a second entry with the same number, because a motion or vote in it still counts
@@ -382,9 +387,9 @@ void sl_journal_free_heads(struct journal_tables *t);
 typedef void seen_session_fn(void *ctx, const struct sl_journal *j,
                              const uint8_t session[SL_SESSION_BYTES], size_t seen_by);
 void sl_journal_each_seen_session(const struct sl_journal *j, seen_session_fn *each, void *ctx);
-/* sl_journal_expect_head() records that `seen_by` has seen head->number (at least 1) entries of a
- * session, the last with this hash. After all such calls, sl_journal_count_missing() counts the
- * entries that no keeper returned (missing_entries.c). */
+/* sl_journal_expect_head() records that session `seen_by` has seen head->number (at least 1)
+ * entries of a session, the last with this hash. After all such calls, sl_journal_count_missing()
+ * counts the entries that no keeper returned (missing_entries.c). */
 sl_rc sl_journal_expect_head(struct sl_journal *j, const struct sl_session_head *head,
                              size_t seen_by, struct sl_err *err);
 sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err);
@@ -406,7 +411,7 @@ struct sl_journal_state {              /* what a home knows from earlier loads *
 void sl_journal_state_read(struct sl_journal_state *bypass, struct sl_home *home,
                            const struct sl_vault *v, bool thorough,
                            const struct sl_reporter *reporter);
-/* call once the journal has its pager */
+/* Moves the caches and the remembered entries to the journal, which must have its pager. */
 void sl_journal_state_attach(struct sl_journal_state *bypass, struct sl_journal *j);
 void sl_journal_state_save(const struct sl_journal_state *bypass, struct sl_home *home,
                            struct sl_journal *j, const struct sl_reporter *reporter);
@@ -424,7 +429,7 @@ sl_rc sl_journal_defer_dropped(struct sl_journal *j, const struct sl_rollback_re
                                struct sl_err *err);
 sl_rc sl_journal_reinstate_deferred(struct sl_journal *j, bool *more, struct sl_err *err);
 void sl_journal_count_deferred(struct sl_journal *j);
-/* call before its listing is thinned */
+/* Call this before the keeper's listing is compacted. */
 void sl_journal_note_still_deferred(struct sl_journal *j, size_t keeper);
 bool sl_journal_is_session_deferred(const struct sl_journal *j,
                                     const uint8_t session[SL_SESSION_BYTES]);
@@ -437,7 +442,8 @@ sl_rc sl_journal_list_dropped(const struct sl_journal *j, struct sl_rollback_rec
  * (rollback_check.c). */
 sl_rc sl_journal_count_rolled_back(struct sl_journal *j, struct sl_home *home, struct sl_err *err);
 
-/* Ends a load that contacts no keeper: adds the spare copies, and judges all entries (load.c). */
+/* Ends a load that contacts no keeper: adds the spare copies, and evaluates all entries
+ * (load.c). */
 sl_rc sl_journal_evaluate_offline(struct sl_journal *j, struct sl_err *err);
 
 /* Load the entries of a mail file, fetch one of them again, and free them (mail_load.c). */
@@ -458,7 +464,7 @@ sl_rc sl_journal_fetch_control_entries(struct sl_journal *j, const struct sl_rep
 sl_rc sl_journal_add_unread_entries(struct sl_journal *j, struct sl_err *err);
 
 /* sl_journal_note_retried_entry() records an entry stored under a later attempt's name, and sets
- * *deferred if it is deferred. After all others are read, sl_journal_fetch_retried_entries()
+ * *deferred if it must wait. After all others are read, sl_journal_fetch_retried_entries()
  * processes the deferred ones (retried_entries.c). */
 struct retried_entry {
     uint32_t keeper, row;

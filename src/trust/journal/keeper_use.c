@@ -20,7 +20,8 @@ static int compare_by_keeper_slot(const void *a, const void *b)
     return order != 0 ? order : x->slot.shard - y->slot.shard;
 }
 
-/* Several of `sorted` may ask about one seat. */
+/* Adds the evidence in `seen` to each element of `sorted` with the same keeper and shard number.
+ * There may be several. */
 static void record_keeper_use(struct sl_keeper_use **sorted, size_t count,
                               const struct sl_keeper_use *seen)
 {

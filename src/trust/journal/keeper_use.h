@@ -10,11 +10,11 @@
 struct sl_keeper_use {
     struct sl_keeper_slot slot; /* the keeper in question */
     bool has_verified_footage;  /* an offload verified footage there */
-    bool used_by_trustee; /* a trustee's session has this seat; no administrator can forge that */
-    bool used;            /* some session has this seat */
+    bool used_by_trustee; /* a trustee's session has this slot; no administrator can forge that */
+    bool used;            /* some session has this slot */
 };
 
 /* Fills in each element of `uses`, and reorders the array. The journal must have been loaded with
- * its rolls, not with `people`. */
+ * its rolls, not with `control_only`. */
 sl_rc sl_keeper_use_find_evidence(const struct sl_journal *j, struct sl_keeper_use **uses,
                                   size_t count, struct sl_err *err);

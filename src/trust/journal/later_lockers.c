@@ -18,17 +18,21 @@
 #include "quorum/later_locker.h"
 
 #define DIGITS_MIN 4u
-#define CHAIN_MAX  256u /* replacements; a longer chain can only be a forged cycle */
+/* The longest chain of locker replacements. A longer one can only be a forged cycle. */
+#define CHAIN_MAX  256u
 
-/* ---- the list ---- */
+/* ---- building the list of lockers ---- */
 
-/* LOCKER-7: revoking an administrator must not make footage unreadable. */
+/* The entry need not be trusted, because revoking an administrator must not make footage unreadable
+ * (LOCKER-7). */
 static bool is_by_administrator(const struct sl_journal_entry *e, uint32_t kind)
 {
     return e->kind == kind && !e->malformed && e->fields->author.role == SL_ROLE_ADMIN;
 }
 
-/* LATER-3 */
+/* The locker's id must be the hash of the production id, the locker's recipient and its name. With
+ * trustees, the hash also covers the point C of the encrypted locker key in the previous entry
+ * (LATER-3). */
 static bool has_valid_locker_id(const struct sl_journal *j, const struct sl_journal_entry *e,
                                 const struct sl_locker_name *announced)
 {
@@ -87,7 +91,8 @@ static void collect_announced_lockers(struct sl_journal *j)
         sl_table_get(&all->parsed, e->fields->row, &l.announced);
         if (!has_valid_locker_id(j, e, &l.announced))
             continue;
-        /* The id does not bind `replaces`, so a stolen key can repeat the entry with another. */
+        /* The locker's id does not cover `replaces`, so a thief with the administrator's key can
+         * announce the same locker with a different predecessor. */
         const struct sl_later_locker *known = sl_later_locker_find_saved(j->vault, &l.announced.id);
         if (!l.trusted)
             l.announced.replaces = (struct sl_id){ { 0 } };
@@ -126,7 +131,7 @@ static void trace_replacement_chain(const struct sl_journal *j, struct sl_journa
     l->depth = depth + (from_setup ? 1 : 0);
 }
 
-/* ---- names (LOCKER-8) ---- */
+/* ---- giving each locker a unique name (LOCKER-8) ---- */
 
 static bool is_locker_name_in_use(const struct sl_vault *v, const char *name)
 {
@@ -157,8 +162,9 @@ static size_t common_id_prefix_length(const struct sl_journal_later_locker *a,
     return count;
 }
 
-/* `group` are the lockers of one name, sorted by id. The plain name goes to the only one, or to the
- * only trusted one. */
+/* `group` has the lockers that were announced with one name, sorted by id. The plain name goes to
+ * the only one, or to the only trusted one. The others are called NAME~DIGITS, with digits of their
+ * id. */
 static void disambiguate_locker_names(const struct sl_vault *v,
                                       struct sl_journal_later_locker *group, size_t count)
 {
@@ -214,7 +220,7 @@ sl_rc sl_journal_list_later_lockers(struct sl_journal *j, struct sl_err *err)
     return sl_journal_status(j, err);
 }
 
-/* ---- looking up ---- */
+/* ---- looking up lockers ---- */
 
 const struct sl_journal_later_locker *sl_journal_later_locker_by_id(const struct sl_journal *j,
                                                                     const struct sl_id *id)
@@ -304,9 +310,10 @@ void sl_journal_warn_locker_replaced(const struct sl_journal *j, int locker,
     reporter->report(reporter->ctx, SL_SAY_WARNING, text);
 }
 
-/* ---- the entries ---- */
+/* ---- the entries that announce a locker and hold its key ---- */
 
-/* LATER-4. A false entry can have the true id with another C, or the true C with a bad proof. */
+/* Tries every encrypted key with the locker's id (LATER-4). A forged entry can have the right id
+ * with another ciphertext point C, or the right C with an invalid proof. */
 sl_rc sl_journal_later_locker_key(struct sl_journal *j, const struct sl_journal_later_locker *l,
                                   struct sl_locker_key *ret, struct sl_err *err)
 {
@@ -338,8 +345,8 @@ sl_rc sl_journal_later_locker_key(struct sl_journal *j, const struct sl_journal_
                    l->local_name);
 }
 
-/* Of the keepers in `candidates`, those that hold `last` and every entry before it in its
- * session. */
+/* Returns the keepers in the bit set `candidates` that hold `last` and every entry before it in its
+ * session. With `buffers`, each copy is also read back. */
 static uint32_t keepers_holding_session_up_to(struct sl_journal *j,
                                               const struct sl_journal_entry *last,
                                               uint32_t candidates,
@@ -382,7 +389,9 @@ sl_rc sl_journal_later_locker_keepers(struct sl_journal *j, const struct sl_id *
     return SL_OK;
 }
 
-/* The name of attempt 0 stays free for the author's own copy, which may still be in a spool. */
+/* Stores the entry at one keeper, if necessary, and reads it back. It uses the name for a second
+ * upload attempt, because the author's own copy may still be in a spool and needs the first
+ * name. */
 static sl_rc copy_and_verify_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                    size_t keeper_index, struct sl_journal_buffers *buffers)
 {

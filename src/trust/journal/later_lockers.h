@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The lockers that the journal announces after setup (docs/format/later-lockers.md). A loaded
- * journal lists them in `later`. Being listed lets a locker be requested and read; it never lets a
- * home encrypt to it (context/later_lockers.h).
+ * journal lists them in `later_lockers`. Being listed lets a locker be requested and read; it never
+ * lets a home encrypt to it (context/later_lockers.h).
  */
 #pragma once
 
@@ -11,18 +11,18 @@
 
 struct sl_journal_later_locker {
     struct sl_locker_name announced; /* `replaces` is zero unless the entry is trusted */
-    /* its name in this home: said.name, or NAME~DIGITS (LOCKER-8) */
+    /* its name in this home: announced.name, or NAME~DIGITS (LOCKER-8) */
     char local_name[SL_ALIAS_MAX + 1];
     struct sl_id family; /* the first locker of its chain of replacements; its own id if none */
     uint32_t depth;      /* 0: it replaces no locker; 1: it replaces the first; and so on */
     int64_t claimed_time;
-    const struct sl_journal_entry *entry; /* its LOCKER_NAME entry, in the journal's `words` */
+    const struct sl_journal_entry *entry; /* its LOCKER_NAME entry, in the journal's `control` */
     const char *author;                   /* alias; owned by the journal */
     size_t session;
     bool trusted; /* false: cancelled by `motion settle`, or written after it (LOCKER-7) */
 };
 
-/* Builds the list. Call it once the journal has its `words`. */
+/* Builds the list. Call it once the journal's control entries are in memory. */
 sl_rc sl_journal_list_later_lockers(struct sl_journal *j, struct sl_err *err);
 
 /* Return a later locker by its id, or by its name in this home; NULL if there is none. NAME~DIGITS

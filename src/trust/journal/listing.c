@@ -13,10 +13,13 @@
 #include "base/message.h"
 
 #define ROW_BYTES        offsetof(struct listing_row, row)
-#define NAMES_PER_PREFIX 4u   /* names, at most on the average */
-#define ROW_BATCH        128u /* rows: keepers list side by side, and take turns at the pager */
+/* The prefix index is sized for at most this many names per prefix, on average. */
+#define NAMES_PER_PREFIX 4u
+/* Rows are added in batches, because keepers are listed in parallel and share the pager's lock. */
+#define ROW_BATCH        128u
 
-/* Its first bytes, which nearly always tell names apart. */
+/* Returns the first 8 bytes of a name as a number. They are nearly always enough to distinguish two
+ * names. */
 static uint64_t name_prefix_u64(const uint8_t name[SL_NAME_BYTES])
 {
     uint64_t prefix;
@@ -38,7 +41,7 @@ static size_t prefix_index_slot(const struct lister *l, const uint8_t name[SL_NA
     return (size_t)(name_prefix_u64(name) >> 32 >> (32 - l->prefix_bits));
 }
 
-/* ---- read ---- */
+/* ---- reading and indexing a listing ---- */
 
 struct listing_reader {
     struct lister *listing;
@@ -96,7 +99,8 @@ sl_rc sl_listing_build_index(struct lister *l, struct sl_err *err)
         if (i == 0 || compare_by_name(&previous, &listed, NULL) != 0) {
             previous = listed;
         } else if (listed.wrong_size && !previous.wrong_size) {
-            /* listed twice: the first is found */
+            /* The name is listed twice. Lookups find only the first row, so that row gets the
+             * flag. */
             previous.wrong_size = true;
             sl_listing_update_row(l, &previous);
         }
@@ -116,7 +120,7 @@ void sl_listing_free(struct lister *l)
     free(l);
 }
 
-/* ---- looked in ---- */
+/* ---- looking up names ---- */
 
 struct listing_row sl_listing_row_at(const struct lister *l, size_t row)
 {
@@ -136,7 +140,7 @@ bool sl_listing_find(const struct lister *l, const uint8_t name[SL_NAME_BYTES],
     if (l == NULL)
         return false;
     sl_table_get_rows(&l->prefix_index, prefix_index_slot(l, name), 2, span);
-    /* names that were made up */
+    /* A keeper can invent many names with one prefix, so narrow the range by binary search. */
     while (span[1] - span[0] > sizeof candidates / sizeof *candidates) {
         const struct listing_row middle = sl_listing_row_at(l, span[0] + (span[1] - span[0]) / 2);
         span[compare_by_name(&middle, name, NULL) < 0 ? 0 : 1] = middle.row + 1;
@@ -194,7 +198,7 @@ bool sl_listing_row_may_be_valid(const struct listing_row *listed)
     return listed->state != LISTED_WRONG && !listed->wrong_size;
 }
 
-/* ---- changed ---- */
+/* ---- modifying rows ---- */
 
 void sl_listing_update_row(struct lister *l, const struct listing_row *listed)
 {

@@ -29,7 +29,7 @@ struct listing_row { /* kept small, because there is one per keeper and entry */
     unsigned first_attempt : 1; /* known to be the name of an entry's first attempt */
     unsigned synthetic : 1;     /* substitutes for a removed row: see `compact_states` */
     /* Index + 1 of the entry with this name, or 0; valid until entries are dropped. For
-     * LISTED_NAME_ONLY, it refers to told->unread. */
+     * LISTED_NAME_ONLY, it refers to tables->unread. */
     unsigned entry : 24;
     uint32_t row; /* the row that this was copied from */
 };
@@ -42,9 +42,9 @@ struct lister {
     size_t original_count; /* original number of rows */
     size_t unknown_count;  /* number of LISTED_UNKNOWN rows */
     size_t unknown_from;   /* no LISTED_UNKNOWN row precedes this one */
-    /* Once the listing is `compacted`, a correct entry under its first name has no row, because
-     * that name can be derived again. This table has one byte per entry: the state of such an
-     * entry, or LISTED_UNKNOWN. */
+    /* Once the listing is compacted, a correct entry under its first name has no row, because that
+     * name can be derived again. This table has one byte per entry: the state of such an entry, or
+     * LISTED_UNKNOWN. */
     struct sl_table compact_states;
     bool compacted;
 };

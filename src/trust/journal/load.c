@@ -33,7 +33,8 @@ void sl_journal_mark_unreachable(struct sl_journal *j, struct sl_journal_keeper 
                                cause);
 }
 
-/* The first hand of each keeper asks it for its list; others are there for what follows. */
+/* A keeper's first worker connects and reads its listing. The other workers only open extra
+ * connections, for fetching entries later. */
 static sl_rc connect_and_list_keeper(void *ctx, size_t keeper_index, unsigned worker,
                                      struct sl_err *err)
 {
@@ -82,7 +83,8 @@ static sl_rc fetch_all_listings(struct sl_journal *j, bool thorough, struct sl_e
     return sl_journal_status(j, err);
 }
 
-/* Who is named, and what is seen, is known once the others were read. */
+/* Fetches the entries that an earlier load dropped as a flood, if their author is now authorised or
+ * a trusted author has seen them. This is known only after the other entries were read. */
 static sl_rc fetch_reinstated_entries(struct sl_journal *j, const struct sl_reporter *reporter,
                                       struct sl_err *err)
 {
@@ -92,7 +94,8 @@ static sl_rc fetch_reinstated_entries(struct sl_journal *j, const struct sl_repo
     return more ? sl_journal_fetch_unknown(j, 0, j->keeper_count, SIZE_MAX, reporter, err) : SL_OK;
 }
 
-/* What is passed over there may be missed here: nobody would look for the reason. */
+/* Warns about each keeper with a folder that could not be listed. The entries in that folder may be
+ * reported as missing, and the user would not guess the reason. */
 static void warn_unlistable_folders(struct sl_journal *j, const struct sl_reporter *reporter)
 {
     char text[400];
@@ -128,7 +131,9 @@ static sl_rc fetch_from_keepers(struct sl_journal *j, const struct sl_journal_st
         SL_TRY(sl_journal_fetch_control_entries(j, reporter, err));
     else
         SL_TRY(sl_journal_fetch_each_entry_once(j, reporter, err));
-    SL_TRY(sl_spare_import_copies(j, reporter, err)); /* they may authorise what was put off */
+    /* Bundles and remembered entries come first, because they may authorise the authors of deferred
+     * entries. */
+    SL_TRY(sl_spare_import_copies(j, reporter, err));
     SL_TRY(fetch_reinstated_entries(j, reporter, err));
     SL_TRY(sl_journal_fetch_retried_entries(j, reporter, err));
     SL_TRY(sl_spare_import_copies(j, reporter, err));
@@ -136,7 +141,8 @@ static sl_rc fetch_from_keepers(struct sl_journal *j, const struct sl_journal_st
     for (size_t i = 0; i < j->keeper_count; i++) {
         if (!j->keepers[i].unreachable)
             continue;
-        sl_keeper_free(j->keepers[i].handle); /* one that went away while it was asked */
+        /* A keeper that became unreachable during the load still has a handle. */
+        sl_keeper_free(j->keepers[i].handle);
         j->keepers[i].handle = NULL;
         unreachable++;
     }
@@ -184,7 +190,8 @@ sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool tho
                                       reporter, ret, err);
 }
 
-/* Once all was read and compared: what is asked of it from here on. */
+/* Builds the rolls, lists and indexes that callers use. All entries must have been read and
+ * compared. */
 static sl_rc build_rolls_and_indexes(struct sl_journal *j, bool thorough, struct sl_err *err)
 {
     sl_table_clear(&j->tables->loading);
@@ -197,7 +204,8 @@ static sl_rc build_rolls_and_indexes(struct sl_journal *j, bool thorough, struct
     if (!j->control_only)
         SL_TRY(sl_journal_assemble_rolls(j, err));
     SL_TRY(sl_journal_entries_load(j, ~SL_KINDS_MANY, &j->control, err));
-    SL_TRY(sl_journal_mark_misread(j, err)); /* needs the decisions among them */
+    /* This needs the administrator's decisions, which are among the control entries. */
+    SL_TRY(sl_journal_mark_misread(j, err));
     return sl_journal_list_later_lockers(j, err);
 }
 
@@ -224,13 +232,15 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
     for (size_t i = 0; i < v->keeper_count; i++)
         j->keepers[i].info = &v->keepers[i];
     SL_TRY(sl_handle_pool_new(os, v, policy, &j->handle_pool, err));
-    /* Our own disk may be why a name was not found: then no keeper is said to lack it. */
+    /* An error in the local temporary file can make a name seem absent. The load then fails with
+     * that error, and blames no keeper. */
     SL_TRY(
         sl_journal_error_or(j, read_and_evaluate_entries(j, bypass, thorough, reporter, err), err));
     SL_TRY(build_rolls_and_indexes(j, thorough, err));
     if (bypass->home != NULL && bypass->mail == NULL && !bypass->offline)
         sl_remembered_save_journal(j, bypass->home, reporter);
-    if (v->net.low_memory) /* their connections would lie idle beside the packs */
+    /* Close the extra connections, which would occupy memory that packs need. */
+    if (v->net.low_memory)
         sl_handle_pool_close_all(j->handle_pool);
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
     sl_journal_set_locking(j, true);

@@ -167,7 +167,7 @@ struct sl_journal {
 
     struct sl_journal_buffers buffers;
 
-    bool keepers_compared; /* `held` and `wrong` of the entries are filled in */
+    bool keepers_compared; /* `held_by` and `altered_by` of the entries are filled in */
     struct journal_tables *tables;
 
     /* Connections to the keepers, which the command can reuse. A thorough load opens extra ones to
@@ -194,7 +194,7 @@ sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool tho
                       struct sl_err *err);
 
 /* Works like sl_journal_load(), using the home's saved state. Entries dropped earlier as a flood
- * are skipped unless there is reason to trust them, or `thorough` is set. `policy` applies to
+ * are skipped unless there is reason to trust them, or `thorough` is set. `timeout` applies to
  * fetching listings and entries; later use of the connections has SL_TIMEOUT_TRANSFER. */
 sl_rc sl_journal_load_with_home(struct sl_home *home, const struct sl_vault *v, bool thorough,
                                 enum sl_timeout_policy policy, const struct sl_reporter *reporter,
@@ -219,7 +219,7 @@ struct sl_journal_entry sl_journal_entry_at(const struct sl_journal *j, size_t i
 struct sl_journal_session sl_journal_session_at(const struct sl_journal *j, size_t index);
 struct sl_roll sl_journal_roll_at(const struct sl_journal *j, size_t index);
 void sl_journal_withhold_roll(struct sl_journal *j, size_t index);
-/* count of the rolls before the revoked ones */
+/* Returns the number of rolls before the revoked ones. */
 size_t sl_journal_trusted_roll_count(const struct sl_journal *j);
 size_t sl_journal_total_roll_count(const struct sl_journal *j);
 /* Returns the entry of part `number` of a roll. */
@@ -249,7 +249,7 @@ sl_rc sl_journal_error_or(const struct sl_journal *j, sl_rc rc, struct sl_err *e
 
 /* Frees memory for packs. Afterwards, only a small portion of a long journal stays in memory. */
 void sl_journal_shrink_memory(const struct sl_journal *j);
-/* the same with a given limit */
+/* Does the same with a given limit. */
 void sl_journal_limit_memory(const struct sl_journal *j, size_t bytes);
 /* Returns approximately how much of `budget` is left after the journal's own memory use. */
 size_t sl_journal_remaining_memory(const struct sl_journal *j, size_t budget);
@@ -307,7 +307,7 @@ struct sl_pack_run { /* consecutive packs of one session */
     uint64_t first, count;
 };
 struct sl_pack_runs {
-    /* once settled: sorted by session and number; no runs overlap or are adjacent */
+    /* once merged: sorted by session and number; no runs overlap or are adjacent */
     struct sl_table at;
     uint64_t packs; /* total of all runs */
     uint64_t lost;  /* further packs that are referred to, but whose part no keeper returned */
@@ -316,11 +316,11 @@ struct sl_pack_runs {
  * that hold some of its files. The caller clears *ret, even after a failure. */
 sl_rc sl_journal_list_roll_packs(const struct sl_journal *j, const struct sl_roll *roll,
                                  struct sl_pack_runs *ret, struct sl_err *err);
-/* Do the same for any set of parts: add each part, then settle once. */
+/* Do the same for any set of parts: add each part, then sort and merge once. */
 struct sl_pack_runs sl_pack_runs_new(const struct sl_journal *j);
 sl_rc sl_pack_runs_add_part(struct sl_pack_runs *r, const struct sl_journal *j,
                             const struct sl_journal_entry *part, struct sl_err *err);
-/* Adds a run as it is. If the runs are not settled afterwards, the caller counts r->packs. */
+/* Adds a run as it is. If the runs are not merged afterwards, the caller counts r->packs. */
 sl_rc sl_pack_runs_append(struct sl_pack_runs *r, struct sl_pack_run run, struct sl_err *err);
 sl_rc sl_pack_runs_sort_and_merge(struct sl_pack_runs *r, struct sl_err *err);
 struct sl_pack_run sl_pack_run_at(const struct sl_pack_runs *r, size_t number);

@@ -15,10 +15,12 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-#define BATCH_MIN 8u  /* slips that are under way together: each may be of a new session, */
-#define BATCH_MAX 64u /* or of one that another of them explains */
+/* The limits on how many stored entries are fetched together. Each may reveal a new session, but is
+ * wasted if another in the batch has the same session. */
+#define BATCH_MIN 8u
+#define BATCH_MAX 64u
 
-/* ---- names ---- */
+/* ---- matching listed names to entries without fetching them ---- */
 
 static struct unread_entry get_unread_entry(const struct sl_journal *j,
                                             const struct listing_row *listed)
@@ -29,7 +31,8 @@ static struct unread_entry get_unread_entry(const struct sl_journal *j,
     return u;
 }
 
-/* No session explains this name from here on: its slip is read. */
+/* Marks a listed name as suspect, so that it is fetched even if a known session derives this
+ * name. */
 static void force_fetch_of_row(struct sl_journal_keeper *k, struct listing_row *listed)
 {
     listed->state = LISTED_UNKNOWN;
@@ -38,8 +41,9 @@ static void force_fetch_of_row(struct sl_journal_keeper *k, struct listing_row *
     sl_listing_update_row(k->listing, listed);
 }
 
-/* Does anybody list this entry? Its names are explained. Another attempt's name is not: what lies
- * there is read. */
+/* Derives the entry's name at each keeper, and marks the matching rows so that they need not be
+ * fetched. Sets *is_listed if any keeper lists it. Names of retried uploads are not matched, so
+ * those copies are always fetched. */
 static sl_rc match_entry_in_listings(struct sl_journal *j, struct sl_mac *names, size_t session,
                                      uint64_t number, bool *is_listed, struct sl_err *err)
 {
@@ -71,8 +75,9 @@ static sl_rc match_entry_in_listings(struct sl_journal *j, struct sl_mac *names,
     return matched ? sl_table_add(unread, &u, err) : SL_OK;
 }
 
-/* The names around an entry, each way up to one that nobody lists. What lies behind that is not
- * explained: a slip of it is read, and then it is known for sure that one is missing. */
+/* Matches the names of the session's entries before and after `number`, in each direction until no
+ * keeper lists one. Names beyond such a gap stay unmatched. One of them is then fetched, which
+ * proves that an entry is missing. */
 static sl_rc match_neighbouring_entries(struct sl_journal *j, struct sl_mac *names, size_t session,
                                         uint64_t number, struct sl_err *err)
 {
@@ -95,10 +100,11 @@ static sl_rc match_neighbouring_entries(struct sl_journal *j, struct sl_mac *nam
     return SL_OK;
 }
 
-/* ---- one of each session ---- */
+/* ---- fetching one entry of each session ---- */
 
-/* How many to read together. Of few sessions that are left, most of many slips would be read in
- * vain: their number is guessed by how many names each had so far. */
+/* Returns how many unmatched names to fetch together, or 0 if none is left. When few sessions
+ * remain, most of a large batch would be wasted. Their number is estimated from the average number
+ * of names per session so far. */
 static size_t choose_batch_size(const struct sl_journal *j)
 {
     size_t left = 0, matched = 1;
@@ -113,7 +119,8 @@ static size_t choose_batch_size(const struct sl_journal *j)
     return left == 0 ? 0 : batch_size > BATCH_MIN ? batch_size : BATCH_MIN;
 }
 
-/* The names around the first *named entries are explained already. */
+/* Fetches entries until every listed name is fetched or matched to a session. *matched_count is the
+ * number of journal entries whose neighbours are already matched. */
 static sl_rc discover_sessions(struct sl_journal *j, size_t *matched_count,
                                const struct sl_reporter *reporter, struct sl_err *err)
 {
@@ -134,19 +141,22 @@ static sl_rc discover_sessions(struct sl_journal *j, size_t *matched_count,
     return SL_OK;
 }
 
-/* ---- what people say ---- */
+/* ---- fetching the entries that people wrote ---- */
 
 static bool must_fetch_entry(const struct sl_journal *j, struct unread_entry u, bool all)
 {
+    /* The session has a retried upload, so the known entry with this number may differ from the one
+     * under this name. */
     if (j->tables->has_retried_entries &&
         sl_journal_session_load_state(j, u.session).has_retried_entry)
-        return true; /* what is known under this number may not be what the name holds */
+        return true;
     return (all || u.number == 0 ||
             sl_journal_role_is_person(sl_journal_session_at(j, u.session).role)) &&
            sl_journal_find_entry(j, u.session, u.number) == j->entry_count;
 }
 
-/* Each keeper gives its share of the entries, and in later turns what others could not give. */
+/* Spreads the needed entries over the keepers. Each round assigns an entry to another keeper, in
+ * case the previous one could not return it. Returns whether any entry was marked. */
 static bool mark_entries_to_fetch(struct sl_journal *j, size_t round, bool all)
 {
     bool any = false;
@@ -182,7 +192,8 @@ static sl_rc fetch_needed_entries(struct sl_journal *j, bool all,
     return SL_OK;
 }
 
-/* The maker's words say who the others are. */
+/* This repeats until nothing new is found, because only the administrator's entries reveal which
+ * other authors are people, whose entries must all be fetched. */
 sl_rc sl_journal_fetch_control_entries(struct sl_journal *j, const struct sl_reporter *reporter,
                                        struct sl_err *err)
 {
@@ -198,13 +209,15 @@ sl_rc sl_journal_fetch_control_entries(struct sl_journal *j, const struct sl_rep
             SL_TRY(sl_spare_import_copies(j, reporter, err));
             more = matched_count < j->entry_count;
         }
-        if (!more && sl_authority_is_motion_missing(j)) /* AUTH-4: whoever wrote its text */
+        /* A motion's text counts whoever wrote its entry (AUTH-4), so any unread entry could have
+         * the missing text. */
+        if (!more && sl_authority_is_motion_missing(j))
             SL_TRY(fetch_needed_entries(j, true, reporter, &more, err));
     }
     return SL_OK;
 }
 
-/* ---- what is not read ---- */
+/* ---- adding the entries that are known only by name ---- */
 
 static sl_rc append_unread_entry(struct sl_journal *j, const struct unread_entry *u,
                                  struct sl_err *err)
@@ -236,7 +249,7 @@ sl_rc sl_journal_add_unread_entries(struct sl_journal *j, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- what others may be told ---- */
+/* ---- fetching the newest entries, whose hashes new entries will cite ---- */
 
 static sl_rc record_newest_entry(struct sl_journal *j, const struct entry_request *request,
                                  const struct decrypted_entry *decrypted, struct sl_err *err)
@@ -277,7 +290,8 @@ static sl_rc on_newest_entry_fetched(struct sl_journal *j, const struct entry_re
                : SL_OK;
 }
 
-/* Of the sessions that would be named, the newest entries that were not read. */
+/* Fetches the newest entry of each session that sl_journal_list_heads() lists, unless it was
+ * already read. Each round asks another keeper. */
 static sl_rc fetch_newest_entries_round(struct sl_journal *j, size_t round,
                                         const struct sl_reporter *reporter, struct sl_err *err)
 {
@@ -308,7 +322,7 @@ sl_rc sl_journal_fetch_newest_entries(struct sl_journal *j, const struct sl_repo
 {
     sl_rc rc = SL_OK;
 
-    /* as when it was loaded */
+    /* Use the same timeout as for loading the journal. */
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
     for (size_t round = 0; j->control_only && rc == SL_OK && round < j->keeper_count; round++)
         rc = fetch_newest_entries_round(j, round, reporter, err);

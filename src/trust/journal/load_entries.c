@@ -19,14 +19,17 @@ static sl_rc parse_and_append_entry(struct sl_journal *j, size_t session,
                                          .number = decrypted->record.number,
                                          .kind = decrypted->record.kind,
                                          .claimed_time = decrypted->record.claimed_time,
-                                         .has_body = !sl_view_is_all_zero(body), /* SLIP-10 */
+                                         /* A zero hash means that there is no body (SLIP-10). */
+                                         .has_body = !sl_view_is_all_zero(body),
                                          .locker = -1 } };
 
     memset(&e.row, 0, sizeof e.row);
     sl_rc rc = sl_journal_parse_entry(j, decrypted, &e, err);
     if (rc == SL_E_SYSTEM)
         return rc;
-    e.entry.malformed = rc != SL_OK; /* its author's doing, not the keeper's: kept, not believed */
+    /* Invalid content is the author's fault, not the keeper's. The entry is kept, but not
+     * trusted. */
+    e.entry.malformed = rc != SL_OK;
     e.entry.readable = e.entry.readable && !e.entry.malformed;
     SL_TRY(sl_journal_record_entry_heads(j, decrypted, &e.entry, err));
     SL_TRY(sl_spare_on_entry_added(j, session, decrypted, err));
@@ -45,12 +48,14 @@ sl_rc sl_journal_import_entry(struct sl_journal *j, size_t session,
     if (same)
         return SL_OK;
     struct sl_journal_session convicted = sl_journal_session_at(j, session);
-    convicted.convicted = true; /* two entries of one number, both signed */
+    /* The session has signed two different entries with the same number. */
+    convicted.convicted = true;
     sl_journal_update_session(j, &convicted);
     return sl_journal_parse_conflicting_entry(j, session, decrypted, err);
 }
 
-/* Which attempt's name this is of that entry; SL_ATTEMPTS_MAX: it is no name of that entry. */
+/* Each attempt to upload an entry uses another name. Returns the attempt that has this name, or
+ * SL_ATTEMPTS_MAX if the name does not belong to the entry. */
 static uint32_t find_upload_attempt_of_name(struct sl_journal *j, size_t session,
                                             const struct sl_journal_keeper *k, uint64_t number,
                                             const uint8_t name[SL_NAME_BYTES])
@@ -67,7 +72,8 @@ static uint32_t find_upload_attempt_of_name(struct sl_journal *j, size_t session
     return attempt;
 }
 
-/* What an opened slip says, taken in. */
+/* Adds a decrypted entry to the journal and the cache, provided that the keeper stores it under the
+ * right name. */
 static sl_rc import_fetched_entry(struct sl_journal *j, const struct entry_request *request,
                                   const struct decrypted_entry *decrypted, struct sl_err *err)
 {
@@ -100,9 +106,9 @@ static sl_rc import_fetched_entry(struct sl_journal *j, const struct entry_reque
     return SL_OK;
 }
 
-/* Open the slip that came under a name that nobody explained. Trouble with one slip is the
- * keeper's, never the journal's: it is noted and passed over. Only a want of memory ends the
- * loading: that is ours, and no keeper may be called a liar for it. */
+/* Decrypts and imports a stored entry whose name matched no known entry. An invalid one is recorded
+ * as the keeper's fault and skipped. Only a local error, such as lack of memory, ends the load,
+ * because no keeper may be blamed for that. */
 static sl_rc on_unknown_entry_fetched(struct sl_journal *j, const struct entry_request *request,
                                       const uint8_t *stored, const struct sl_err *fetch_error,
                                       struct sl_err *err)
@@ -124,8 +130,9 @@ static sl_rc on_unknown_entry_fetched(struct sl_journal *j, const struct entry_r
     return rc;
 }
 
-/* An entry of the session whose key `names` has. Nearly all stand under the name of the first
- * attempt. */
+/* Marks the row under which the keeper lists a known entry. `names` must have the name key of the
+ * entry's session. The first upload attempt's name is tried first, because nearly all entries have
+ * it. */
 static void match_entry_in_listing(struct sl_journal *j, struct sl_journal_keeper *k,
                                    struct sorted_entry sorted, struct sl_mac *names)
 {
@@ -148,7 +155,8 @@ static void match_entry_in_listing(struct sl_journal *j, struct sl_journal_keepe
     sl_listing_update_row(k->listing, &request.listed);
 }
 
-/* Session by session: to take another key costs as much as two names. */
+/* Marks all known entries in the keeper's listing, so that they are not fetched again. It works
+ * session by session, because changing the MAC's key costs as much as deriving two names. */
 static sl_rc match_known_entries(struct sl_journal *j, struct sl_journal_keeper *k,
                                  struct sl_err *err)
 {
@@ -169,7 +177,8 @@ static sl_rc match_known_entries(struct sl_journal *j, struct sl_journal_keeper 
     return sl_journal_status(j, err);
 }
 
-/* Whether row `row` of that keeper's list is one that nobody explained; asked row after row. */
+/* Returns whether this row of the keeper's listing matches no known entry; *ret is then the request
+ * to fetch it. Call it for the rows in ascending order. */
 static bool make_request_if_unknown(struct sl_journal_keeper *k, size_t row,
                                     struct entry_request *ret)
 {

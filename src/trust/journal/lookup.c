@@ -15,9 +15,10 @@ uint64_t sl_journal_count_listed_entries(const struct sl_journal *j, size_t keep
                : 0;
 }
 
-/* ---- the name of an entry ---- */
+/* ---- finding an entry in a keeper's listing ---- */
 
-/* The first that may be right; else the first that is there. */
+/* An entry can be listed under the names of several upload attempts. This chooses the first that is
+ * not known to be wrong, or else the first that is listed. */
 bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_keeper *k,
                                 const struct sl_journal_entry *e, struct sl_mac *names,
                                 struct entry_request *ret)
@@ -61,7 +62,7 @@ void sl_journal_mark_copy_wrong(const struct entry_request *request)
     sl_listing_set_state(request->keeper->listing, &request->listed, LISTED_WRONG);
 }
 
-/* ---- entries by session and number ---- */
+/* ---- finding an entry by session and number ---- */
 
 static size_t find_in_sorted_index(const struct sl_journal *j, size_t session, uint64_t number)
 {

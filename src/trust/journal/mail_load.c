@@ -12,7 +12,8 @@
 
 #define DAY_S 86400
 
-struct imported_entry { /* where an entry of the file is in the journal */
+/* the position in the journal of an entry from the mail file */
+struct imported_entry {
     size_t session;
     uint64_t number;
 };
@@ -29,11 +30,12 @@ static sl_rc verify_mail_entry(const struct sl_mail *m, size_t index, bool in_or
                                 &ret->session, err);
 }
 
-/* `is_offload` has a flag for each session. */
+/* `is_offload` has one flag for each session. This sets the flag if the entry belongs to a roll. */
 static sl_rc import_mail_entry(struct sl_journal *j, size_t index, struct imported_entry *ret,
                                bool *is_offload, struct sl_err *err)
 {
-    const struct sl_cached_part locked = { .is_cached = true, .locker = -1 }; /* MAIL-5: no body */
+    /* A mail file omits the bodies of parts (MAIL-5), so treat their locker as locked. */
+    const struct sl_cached_part locked = { .is_cached = true, .locker = -1 };
     AUTO_DECRYPTED decrypted = { .cached_part = &locked };
 
     SL_TRY(verify_mail_entry(j->tables->mail, index, true, &decrypted, err));
@@ -64,8 +66,9 @@ static sl_rc add_skipped_entries(struct sl_journal *j, struct imported_entry nex
     return SL_OK;
 }
 
-/* MAIL-6: an offload writes nothing about people, so skipping its entries hides no revocation and
- * no motion. In any other session, a skipped entry counts as missing. */
+/* A mail file may omit entries only from an offload's session (MAIL-6). An offload writes nothing
+ * about people, so this hides no revocation and no motion. In any other session, an omitted entry
+ * counts as missing. */
 static sl_rc import_all_mail_entries(struct sl_journal *j, struct imported_entry *imported,
                                      bool *is_offload, struct sl_err *err)
 {
@@ -123,7 +126,8 @@ void sl_journal_free_mail(struct journal_tables *t)
     free(t->mail);
 }
 
-/* Flags each session with a revocation that its author cannot have made. */
+/* Flags each session with a revocation that its stated author cannot have written: the author is
+ * not an administrator, or is the revoked key. */
 static void find_hijacked_sessions(const struct sl_journal *j, bool *hijacked)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
@@ -138,9 +142,9 @@ static void find_hijacked_sessions(const struct sl_journal *j, bool *hijacked)
     }
 }
 
-/* MAIL-12. Anybody can name themselves as the author of a session (SESSION-8). Its revocation would
- * then have no effect, and yet nothing would be missing. If there are such sessions, this moves all
- * other entries from the journal to *ret. */
+/* Anybody can claim to be the author of another's session (SESSION-8). A revocation in that session
+ * would then have no effect, and yet no entry would be missing. If the mail file has such sessions,
+ * this moves all its other entries to *ret, to be loaded again (MAIL-12). */
 static sl_rc remove_hijacked_sessions(struct sl_journal *j, struct sl_mail *ret, struct sl_err *err)
 {
     struct sl_mail *m = j->tables->mail;
@@ -179,7 +183,8 @@ static sl_rc load_journal_from_mail(const struct sl_os *os, struct sl_home *home
     };
     struct sl_err cause = { 0 };
 
-    /* If the file is damaged, the entries that only it had count as missing (MAIL-8). */
+    /* If the file of remembered entries is damaged, the entries that only it had count as missing
+     * (MAIL-8). */
     if (home != NULL && sl_remembered_read(home, v, &remembered, &cause) == SL_E_SYSTEM)
         return sl_fail(err, SL_E_SYSTEM, "%s", cause.text);
     return sl_journal_load_with_state(os, v, &bypass, false, SL_TIMEOUT_INTERACTIVE, NULL, ret,

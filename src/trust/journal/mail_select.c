@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Chooses the entries for a journal file. Everything about people, keys and keepers goes in whole.
- * Of a roll, only enough goes in for the reader to see that no entry is missing.
+ * Chooses the entries for a journal file. All entries about people, keys and keepers are included.
+ * Of a roll's entries, only enough are included for the reader to see that none is missing.
  */
 #include <stdlib.h>
 
@@ -9,7 +9,8 @@
 #include "journal/internal.h"
 #include "journal/mail.h"
 
-/* For each class of untrusted entries, so that a revoked key cannot make the file too large. */
+/* The size limit for each class of untrusted entries, so that a revoked key cannot make the file
+ * too large. */
 #define UNTRUSTED_BYTES (512u << 10)
 
 enum trust_class { TRUSTED, UNTRUSTED_MOTIONS, UNTRUSTED_OTHERS, CLASS_COUNT };
@@ -26,10 +27,11 @@ struct exporter {
     struct sl_journal_mail_counts counts;
     struct sl_journal_buffers buffers;
     enum trust_class current_class;
-    size_t limit; /* of the content's length, for this class */
+    size_t limit; /* the content length after which entries of the current class are omitted */
 };
 
-/* AUTH-4: the text of a motion and a vote count whoever stored them. */
+/* Untrusted motions and votes have their own size limit, because they count whoever stored them
+ * (AUTH-4). */
 static enum trust_class get_trust_class(const struct sl_journal_entry *e)
 {
     if (e->trust == SL_TRUST_YES || e->trust == SL_TRUST_UNKNOWN_KIND)
@@ -57,7 +59,9 @@ static sl_rc export_entry(struct exporter *exporter, const struct sl_journal_ent
     if (sl_mail_omits_body(e->kind))
         entry.stored.body = (struct sl_view){ 0 };
     else if (e->has_body && (e->kind == SL_ENTRY_OPENED || e->kind == SL_ENTRY_BUNDLE))
-        entry.stored.body = sl_view_of("-"); /* the file has the bundle's entries themselves */
+        /* One byte replaces the bundle, because the file already has the entries that the bundle
+         * encloses. */
+        entry.stored.body = sl_view_of("-");
     if (rc == SL_OK)
         rc = sl_mail_writer_add(exporter->writer, &entry, err);
     exporter->counts.entries++;
@@ -66,7 +70,8 @@ static sl_rc export_entry(struct exporter *exporter, const struct sl_journal_ent
     return rc;
 }
 
-/* The number of the session's first entry of a roll; UINT64_MAX if it has none. */
+/* Returns the number of the session's first entry that belongs to a roll, or UINT64_MAX if it has
+ * none. */
 static uint64_t first_roll_entry_number(const struct sl_journal *j, size_t session)
 {
     struct sl_journal_entry e;
@@ -78,7 +83,9 @@ static uint64_t first_roll_entry_number(const struct sl_journal *j, size_t sessi
     return UINT64_MAX;
 }
 
-/* MAIL-6. An entry is skipped only if the next one is there to say so, and is equally trusted. */
+/* An offload's entry is omitted only if the next entry exists to record the omission, and is
+ * equally trusted. The first entry of the roll stays, to prove that the session is an offload
+ * (MAIL-6). */
 static bool may_skip_entry(const struct sl_journal_entry *e, const struct sl_journal_entry *next,
                            uint64_t first_roll_entry)
 {
@@ -116,7 +123,8 @@ static int compare_by_time(const void *a, const void *b)
     return (x->session > y->session) - (x->session < y->session);
 }
 
-/* Sessions of one time have nearly the same heads, and compress well side by side. */
+/* Sessions are written in order of time. Sessions of the same period cite nearly the same entries,
+ * so they compress well next to each other. */
 static sl_rc export_all_sessions(struct exporter *exporter, struct session_time *sessions,
                                  struct sl_err *err)
 {

@@ -48,8 +48,9 @@ static bool is_same_author(const struct sl_journal *j, size_t session, size_t ot
                                sl_journal_session_at(j, other).brief.author);
 }
 
-/* MISREAD-7: the mark may be older than the revocation. If it is a thief's, it affects no safe
- * roll, and ends with the decision that the health asks for. */
+/* A revoked key's "misread" mark applies while one of that key's rolls is undecided, because the
+ * mark may be older than the revocation (MISREAD-7). A thief's mark does little harm: it affects no
+ * roll that was safe to format, and ends once the administrator has decided. */
 static bool mark_applies_while_undecided(const struct sl_journal *j,
                                          const struct sl_journal_entry *mark,
                                          const struct sl_roll *roll)
@@ -72,7 +73,8 @@ static bool mark_applies_while_undecided(const struct sl_journal *j,
     return false;
 }
 
-/* MISREAD-3 */
+/* A "misread" mark counts only if its author wrote the roll's last part. An untrusted mark normally
+ * applies only to a roll that is untrusted for the same reason (MISREAD-3). */
 static bool is_valid_mark_by_roll_author(const struct sl_journal *j,
                                          const struct sl_journal_entry *mark,
                                          const struct sl_roll *roll)
@@ -84,7 +86,8 @@ static bool is_valid_mark_by_roll_author(const struct sl_journal *j,
             mark_applies_while_undecided(j, mark, roll));
 }
 
-/* MISREAD-4: a later run read the whole card again, and found the roll's content. */
+/* A "misread" mark is ignored if a later run read the whole card again, and found that it matches
+ * the roll (MISREAD-4). */
 static bool is_mark_refuted(const struct sl_journal *j, const struct sl_journal_entry *mark,
                             const struct sl_roll *roll)
 {
@@ -130,7 +133,9 @@ sl_rc sl_journal_mark_misread(struct sl_journal *j, struct sl_err *err)
             continue;
         apply_misread_marks(
             j, &marks, make_mark_row(roll.last_part_hash, sizeof roll.last_part_hash, 0), &roll);
-        if (roll.locker >= 0) /* its newest part may be at an unreachable keeper */
+        /* Also match by roll id, because the part that the mark names may be at an unreachable
+         * keeper. */
+        if (roll.locker >= 0)
             apply_misread_marks(j, &marks, make_mark_row(roll.id.bytes, sizeof roll.id.bytes, 0),
                                 &roll);
         if (roll.misread)

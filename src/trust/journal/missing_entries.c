@@ -13,7 +13,7 @@
 #include "format/field_writer.h"
 #include "journal/internal.h"
 
-/* ---- who says so, in words ---- */
+/* ---- messages about missing and conflicting entries ---- */
 
 #define LABEL_BYTES 96u
 
@@ -32,7 +32,7 @@ static const char *format_observer_name(const struct sl_journal *j, size_t seen_
     return ret;
 }
 
-/* Whose session it is, where that is known. */
+/* Returns the quoted alias of the session's author, or "an unknown author". */
 static const char *format_author_name(const struct sl_journal *j, size_t session,
                                       char ret[LABEL_BYTES])
 {
@@ -73,7 +73,7 @@ static void describe_first_missing(struct sl_journal *j, size_t session, uint64_
     }
     while (number < entries && sl_journal_find_entry(j, session, number) < j->entry_count)
         number++;
-    if (seen_by == session) /* the chain itself */
+    if (seen_by == session) /* The session's own later entries prove that this one exists. */
         (void)snprintf(j->missing_text, sizeof j->missing_text,
                        _("journal entry %llu by %s is missing, although later entries exist"),
                        (unsigned long long)number, format_author_name(j, session, author));
@@ -84,9 +84,10 @@ static void describe_first_missing(struct sl_journal *j, size_t session, uint64_
                        format_observer_name(j, seen_by, observer));
 }
 
-/* ---- naming ---- */
+/* ---- recording which entries must exist ---- */
 
-/* Of some entries this home knows no more than that they were listed. */
+/* Records a disagreement if the loaded entry has another hash than the one that was seen. There is
+ * nothing to compare if the entry is or was known only from a keeper's listing. */
 static sl_rc check_head_against_entry(struct sl_journal *j, size_t session,
                                       const struct sl_session_head *head, size_t seen_by,
                                       struct sl_err *err)
@@ -104,8 +105,9 @@ static sl_rc check_head_against_entry(struct sl_journal *j, size_t session,
     return SL_OK;
 }
 
-/* So many entries its own chain has to have. A session that nobody vouches for, or that contradicts
- * itself, has to have nothing; nor has what came after its key was taken back. */
+/* Returns how many entries a session must have, according to its newest trusted entry. Nothing is
+ * expected of a session that is unauthorised or contradicts itself, nor of entries after a
+ * revocation. */
 static uint64_t trusted_chain_length(const struct sl_journal *j, size_t session)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, session);
@@ -121,7 +123,8 @@ sl_rc sl_journal_expect_head(struct sl_journal *j, const struct sl_session_head 
     size_t session = sl_journal_session_by_key(j, head->session);
     if (session < j->session_count) {
         SL_TRY(check_head_against_entry(j, session, head, seen_by, err));
-        if (head->number <= trusted_chain_length(j, session)) /* nearly all: it says nothing new */
+        /* This is the usual case: the session's own entries already imply that many. */
+        if (head->number <= trusted_chain_length(j, session))
             return SL_OK;
     }
     return sl_table_add(&j->tables->expected, &new, err);
@@ -134,7 +137,7 @@ static int compare_by_session(const void *a, const void *b, void *unused)
                   ((const struct expected_head *)b)->head.session, SL_SESSION_BYTES);
 }
 
-/* Of each session, who saw most first. */
+/* Sorts by session. Within a session, the row with the highest count of entries comes first. */
 static int compare_by_session_longest_first(const void *a, const void *b, void *unused)
 {
     const struct expected_head *x = a, *y = b;
@@ -147,11 +150,11 @@ static int compare_by_session_longest_first(const void *a, const void *b, void *
     return order;
 }
 
-/* ---- counting ---- */
+/* ---- counting missing entries ---- */
 
 struct expected_count {
-    uint64_t entries; /* that there are */
-    size_t seen_by;   /* session that says so, its own where the chain does */
+    uint64_t entries; /* the number of entries that the session must have */
+    size_t seen_by; /* the session that saw them; the session itself if its own entries prove it */
 };
 
 static void add_to_missing_count(struct sl_journal *j, uint64_t more)
@@ -160,7 +163,8 @@ static void add_to_missing_count(struct sl_journal *j, uint64_t more)
         j->missing = UINT64_MAX;
 }
 
-/* What others have seen of one session. */
+/* Raises a session's expected number of entries to the number that somebody has seen. If no keeper
+ * returned the session at all, all those entries count as missing. */
 static void apply_expected_head(struct sl_journal *j, const struct expected_head *expected,
                                 struct sl_table *counts)
 {
@@ -191,7 +195,7 @@ sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err)
         SL_TRY(
             sl_table_add(&counts, &(struct expected_count){ trusted_chain_length(j, i), i }, err));
 
-    /* What others have seen. */
+    /* Raise each session's expected count to the highest that anybody has seen. */
     SL_TRY(sl_table_sort(heads, compare_by_session_longest_first, NULL, err));
     sl_table_remove_duplicates(heads, compare_by_session, NULL);
     for (size_t i = 0; i < heads->count; i++) {
@@ -200,7 +204,7 @@ sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err)
         apply_expected_head(j, &expected, &counts);
     }
 
-    /* And what keepers give. */
+    /* Compare the expected counts with the entries that the keepers returned. */
     for (size_t i = 0, next = 0; i < j->session_count; i++) {
         struct expected_count c;
         uint64_t present = 0;

@@ -11,7 +11,7 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-/* ---- one ---- */
+/* ---- the status of one motion ---- */
 
 static uint32_t votes_of_current_trustees(const struct sl_quorum_chain *chain,
                                           const uint32_t votes[SL_QUORUMS_MAX])
@@ -33,14 +33,15 @@ static bool has_motion_passed(const struct sl_quorum_chain *chain,
                status != SL_TRUSTEE_SUPERSEDED;
     const uint32_t passed = sl_authority_passing_quorums(chain, m->votes);
     const size_t admin = sl_authority_admin_index(chain, m->parsed.new_admin.key);
-    /* ORDER-4 */
+    /* A late motion of replaced trustees does not count (ORDER-4). */
     for (size_t q = 0; q < chain->quorum_count && admin < SL_ADMINS_MAX; q++)
         if ((passed >> q & 1) != 0 && (chain->current.valid_appointees[q] >> admin & 1) != 0)
             return true;
     return false;
 }
 
-/* A replaced trustee's key cannot be revoked, and is often replaced because it was seized. */
+/* A former trustee's proposal is not trusted. Such a key cannot be revoked, and was often replaced
+ * because it was seized. */
 static bool is_proposal_trusted(const struct sl_journal *j, const struct sl_journal_session *s,
                                 uint64_t number)
 {
@@ -49,7 +50,8 @@ static bool is_proposal_trusted(const struct sl_journal *j, const struct sl_jour
            !sl_journal_is_former_trustee(j, s->brief.author);
 }
 
-/* Of the entries that have its text, the most trusted names the proposer; then the earliest. */
+/* Several entries can have the motion's text. The proposer is the author of the most trusted one,
+ * or of the earliest among equals. Returns whether that entry is trusted. */
 static bool find_proposer(const struct sl_journal *j, struct sl_journal_motion *m)
 {
     const struct sl_table *texts = &j->tables->authority.ballots.texts;
@@ -99,9 +101,10 @@ sl_rc sl_motions_find_by_hash(const struct sl_journal *j, const uint8_t hash[SL_
     return SL_OK;
 }
 
-/* ---- all ---- */
+/* ---- searching and listing motions ---- */
 
-/* Moves *row past the texts with one hash. False: there are no more. */
+/* Stores the hash of the motion at *row, and moves *row past all copies of its text. Returns false
+ * if no motions are left. */
 static bool next_motion_hash(const struct sl_table *texts, size_t *row,
                              uint8_t ret[SL_SHA256_BYTES])
 {
@@ -143,7 +146,8 @@ sl_rc sl_motions_find_by_prefix(const struct sl_journal *j, const char *id,
     return SL_OK;
 }
 
-struct motion_row { /* of the list */
+/* a motion's hash and sort keys */
+struct motion_row {
     uint8_t hash[SL_SHA256_BYTES];
     int64_t claimed_time;
     uint32_t epoch;
@@ -191,7 +195,7 @@ sl_rc sl_motions_each(const struct sl_journal *j, sl_motions_fn *each, void *ctx
     return SL_OK;
 }
 
-/* ---- the entries that they need ---- */
+/* ---- the entries that motions depend on ---- */
 
 static bool find_motion_text(const struct sl_ballots *b, const struct sl_tally *t,
                              struct sl_ballot *ret)
@@ -228,7 +232,8 @@ void sl_authority_each_vote_session(const struct sl_journal *j,
     for (size_t from = 0, to = 0; sl_ballots_next_tally(b, &to, &t); from = to) {
         if (find_motion_text(b, &t, &row))
             each(ctx, row.session);
-        for (; from < to; from++) { /* one copy of each approval: anybody can make more */
+        /* Report only one copy of each vote, because anybody can write more copies. */
+        for (; from < to; from++) {
             row = sl_ballots_row_at(&b->votes, from);
             uint32_t *unvisited = row.verified != 0 ? &t.voters[__builtin_ctz(row.verified)] : NULL;
             if (unvisited == NULL || (*unvisited >> row.trustee & 1) == 0)

@@ -28,7 +28,7 @@ bool sl_motions_fill_status(const struct sl_journal *j, struct sl_journal_motion
 
 /* Returns the new trustees of a passed motion, with their acceptances and the handovers to them, or
  * zeros while there is no block (AUTH-2). `dealt` is the block that the motion's dealings produce,
- * or NULL. *is_final is set once the block is independent of the dealings. ret->by is NULL. */
+ * or NULL. *is_final is set once the block is independent of the dealings. ret->motion is NULL. */
 sl_rc sl_motions_get_new_quorum(const struct sl_journal *j, const struct sl_journal_motion *motion,
                                 const struct sl_quorum *dealt, struct sl_journal_quorum *ret,
                                 bool *is_final, struct sl_err *err);

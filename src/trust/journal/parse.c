@@ -21,7 +21,8 @@
 struct entry_parser {
     struct sl_journal *j;
     const struct decrypted_entry *decrypted;
-    struct sl_view journal_body; /* without salt */
+    /* the part of the entry that the journal key decrypts, without its salt */
+    struct sl_view journal_body;
     struct sl_journal_entry *entry;
     struct sl_entry_fields *fields;
     union entry_row *row;
@@ -30,7 +31,8 @@ struct entry_parser {
 static sl_rc parse_setup_entry(struct entry_parser *p, struct sl_err *err)
 {
     uint8_t hash[SL_PRODUCTION_BYTES];
-    struct sl_setup_entry *setup = malloc(sizeof *setup); /* some 60 KiB */
+    /* At about 60 KiB, this is too large for the stack. */
+    struct sl_setup_entry *setup = malloc(sizeof *setup);
 
     SL_TRY(sl_check_alloc(setup, err));
     sl_rc rc = sl_setup_entry_read(p->journal_body, setup, err);
@@ -47,8 +49,9 @@ static sl_rc parse_session_opened(struct entry_parser *p, struct sl_err *err)
     struct sl_session_start_body o;
 
     SL_TRY(sl_session_start_body_read(p->journal_body, &o, err));
+    /* Only a session's first entry can state its role and the session that it resumes. */
     if (p->entry->number != 0)
-        return SL_OK; /* what a session goes on with is said at its beginning */
+        return SL_OK;
     struct sl_journal_session s = sl_journal_session_at(p->j, p->entry->session);
     s.stated_role = (enum sl_role)o.role;
     s.resumes = o.resumes;
@@ -72,8 +75,9 @@ static sl_rc parse_checkpoint(struct entry_parser *p, struct sl_err *err)
     return sl_checkpoint_read(p->journal_body, &c, err);
 }
 
-/* Rows cost memory, and time for every session: they are kept only where a key says so that may be
- * a maker's, since nobody else's word could count. Whether it does is judged when all is read. */
+/* Authorisations and revocations cost memory, and time for every session. They are therefore
+ * recorded only if their author may be an administrator, since nobody else's could count. Whether
+ * they do count is decided after all entries are read. */
 static bool author_may_be_admin(const struct entry_parser *p)
 {
     return sl_authority_may_be_admin(p->j,
@@ -85,8 +89,8 @@ static struct entry_position get_entry_position(const struct entry_parser *p)
     return (struct entry_position){ p->entry->session, p->entry->number };
 }
 
-/* For quorum_chain.c, which looks at it once more is read. Without trustees nothing can come of
- * it. */
+/* Saves the entry's journal body for quorum_chain.c, which evaluates it once more entries are read.
+ * A production without trustees cannot pass motions, so nothing is saved there. */
 static sl_rc save_body_in_ballots(const struct entry_parser *p, struct sl_table *to,
                                   struct sl_ballot row, struct sl_err *err)
 {
@@ -122,7 +126,7 @@ static sl_rc parse_authorisation(struct entry_parser *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- parts ---- */
+/* ---- parts of rolls, and verdicts ---- */
 
 static sl_rc copy_part_fields(struct entry_parser *p, const struct sl_part *part, int locker,
                               struct sl_err *err)
@@ -169,8 +173,8 @@ static sl_rc record_part_references(struct entry_parser *p,
     return sl_table_add_rows(all, journal_body->earlier, journal_body->earlier_count, err);
 }
 
-/* Opened by the key of the locker that it names, or not believed: who may write to one locker must
- * not have a roll appear in another. */
+/* A part is valid only if it is encrypted to the locker that it names. Otherwise somebody who may
+ * write to one locker could make a roll appear in another. */
 static sl_rc parse_part_body(struct entry_parser *p, struct sl_err *err)
 {
     __attribute__((cleanup(wipe_and_clear_buf))) struct sl_buf body =
@@ -195,7 +199,7 @@ static sl_rc parse_part_body(struct entry_parser *p, struct sl_err *err)
         sl_rc rc = sl_stored_entry_decrypt_body(&p->decrypted->stored, &p->decrypted->record,
                                                 &v->locker_identities[i], 1, &body, err);
         if (rc == SL_E_REFUSED)
-            continue; /* a locker that this home was not given, or the next */
+            continue; /* The part is encrypted to another locker, so try the next key. */
         SL_TRY(rc);
         SL_TRY(sl_part_read(sl_buf_view(&body), p->decrypted->session.need, &part, err));
         if (sl_vault_find_locker_by_id(v, &part.locker, part.epoch) == (int)i)
@@ -215,7 +219,8 @@ static sl_rc parse_part(struct entry_parser *p, struct sl_err *err)
 
     SL_TRY(sl_part_journal_body_read(p->journal_body, &journal_body, err));
     p->row->part.first_pack = journal_body.first_pack;
-    p->entry->pack_count = (uint32_t)journal_body.pack_count; /* PART-12 */
+    /* The cast is safe, because a part spans at most 1024 packs (PART-12). */
+    p->entry->pack_count = (uint32_t)journal_body.pack_count;
     SL_TRY(record_part_references(p, &journal_body, err));
     return parse_part_body(p, err);
 }
@@ -240,7 +245,7 @@ static sl_rc parse_qualification(struct entry_parser *p, struct sl_err *err)
     return sl_qualification_read(p->journal_body, &p->row->qualification.body, err);
 }
 
-/* ---- deeds ---- */
+/* ---- entries about lockers, access and keepers ---- */
 
 static sl_rc parse_encrypted_locker_key(struct entry_parser *p, struct sl_err *err)
 {
@@ -256,7 +261,8 @@ static sl_rc parse_encrypted_locker_key(struct entry_parser *p, struct sl_err *e
     return SL_OK;
 }
 
-/* Kept until later_lockers.c knows who wrote it, so that no keeper is asked for it again. */
+/* The body is kept until later_lockers.c can check its author, so that it need not be fetched
+ * again. */
 static sl_rc parse_locker_announcement(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_locker_name announced;
@@ -341,7 +347,8 @@ static sl_rc record_trusted_ranges(struct journal_tables *t, const struct sl_rev
 
 static sl_rc parse_revocation_or_trusted_roll(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_revocation_body *body = malloc(sizeof *body); /* some 56 KiB */
+    /* At about 56 KiB, this is too large for the stack. */
+    struct sl_revocation_body *body = malloc(sizeof *body);
 
     SL_TRY(sl_check_alloc(body, err));
     bool is_revocation = p->entry->kind == SL_ENTRY_REVOKED;
@@ -370,7 +377,7 @@ static sl_rc parse_decision(struct entry_parser *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* Only judged: whoever may take it up asks for the body again (context/credentials.h,
+/* Only validates the body. The code that uses it fetches it again (context/credentials.h,
  * context/moved_keepers.h). */
 static sl_rc parse_keeper_added_or_moved(struct entry_parser *p, struct sl_err *err)
 {
@@ -387,10 +394,11 @@ static sl_rc parse_entry_token(struct entry_parser *p, struct sl_err *err)
     return sl_entry_token_body_read(p->journal_body, &body, err);
 }
 
-/* ---- what is said to the world ---- */
+/* ---- entries about public statements ---- */
 
-/* VOICE-9. A founding's trustee may have given it to a maker, who passed it on. Later ones, whose
- * numbers permissions.c knows, speak for themselves. */
+/* Verifies the trustee's signature on the announcement of a signing key (VOICE-9). An administrator
+ * may write the entry for one of the first trustees. A later trustee must be the entry's author,
+ * and permissions.c checks that trustee's number. */
 static bool is_signed_by_trustee(const struct entry_parser *p,
                                  const struct sl_signing_key_body *body, uint32_t *epoch)
 {
@@ -434,13 +442,14 @@ static sl_rc parse_text_signature(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_signature_body body;
 
-    SL_TRY(sl_signature_body_read(p->journal_body, &body, err)); /* VOICE-11: permissions.c */
+    /* permissions.c checks that the trustee number is the author's own (VOICE-11). */
+    SL_TRY(sl_signature_body_read(p->journal_body, &body, err));
     p->fields->trustee = body.number;
     memcpy(p->fields->subject_hash, body.text_hash, sizeof p->fields->subject_hash);
     return SL_OK;
 }
 
-/* Only judged: that it is there is all it says. */
+/* Only validates the body, because only the existence of a check-in matters. */
 static sl_rc parse_check_in(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_check_in_body body;
@@ -448,7 +457,7 @@ static sl_rc parse_check_in(struct entry_parser *p, struct sl_err *err)
     return sl_check_in_body_read(p->journal_body, &body, err);
 }
 
-/* ---- motions and approvals: kept whoever wrote them (AUTH-4) ---- */
+/* ---- motions and votes, which are kept whoever wrote them (AUTH-4) ---- */
 
 static sl_rc parse_motion(struct entry_parser *p, struct sl_err *err)
 {
@@ -487,7 +496,7 @@ static sl_rc parse_dealing(struct entry_parser *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* What it says is for the person alone. */
+/* Only its owner may read a recovery record, so it must have no journal body. */
 static sl_rc parse_recovery_record(struct entry_parser *p, struct sl_err *err)
 {
     return p->journal_body.len == 0
@@ -497,7 +506,8 @@ static sl_rc parse_recovery_record(struct entry_parser *p, struct sl_err *err)
                            "readable only by its owner, but others can read part of it"));
 }
 
-/* Its piece is read together with the session's first entry (bundle_read.c). */
+/* The piece of the bundle is not decrypted here, but together with the session's first entry
+ * (bundle_read.c). */
 static sl_rc parse_bundle_piece(struct entry_parser *p, struct sl_err *err)
 {
     if (p->journal_body.len > 0)
@@ -506,12 +516,12 @@ static sl_rc parse_bundle_piece(struct entry_parser *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* TELL-3. What it says is for its recipient alone; where trustees are to open it, that one's key
- * lies sealed beside it. */
+/* A testimony must be encrypted to exactly one recipient. If the trustees are to unlock it, the
+ * journal body has that recipient's private key, encrypted to the quorum (TELL-3). */
 static sl_rc parse_testimony(struct entry_parser *p, struct sl_err *err)
 {
     size_t header = 0, recipients = 0;
-    /* some 3 KiB */
+    /* This takes about 3 KiB, so it is not on the stack. */
     struct sl_locker_key *key = p->journal_body.len > 0 ? malloc(sizeof *key) : NULL;
     struct sl_id id;
 
@@ -527,8 +537,10 @@ static sl_rc parse_testimony(struct entry_parser *p, struct sl_err *err)
                            _("a testimony's journal entry is invalid: it contains a key that does "
                              "not belong to the testimony"));
     }
+    /* The entry came from the cache without its body, because no locker is unlocked. The body was
+     * validated when it was first fetched. */
     if (p->decrypted->stored.body.len == 0 && p->entry->has_body)
-        return SL_OK; /* remembered, in a home that opens none: it was judged when it came */
+        return SL_OK;
     if (sl_age_header_length(p->decrypted->stored.body, &header, NULL) == SL_OK)
         SL_TRY(sl_age_header_count_recipients(
             (struct sl_view){ p->decrypted->stored.body.at, header }, &recipients, err));
@@ -538,7 +550,8 @@ static sl_rc parse_testimony(struct entry_parser *p, struct sl_err *err)
                                        "encrypted to exactly one key"));
 }
 
-/* Only judged: what a page dates is found by whoever holds the keys (testimony/timestamps.c). */
+/* Only validates the body. Matching timestamps to testimonies needs their keys, and is done in
+ * testimony/timestamps.c. */
 static sl_rc parse_timestamps(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_timestamp_page body;
@@ -617,7 +630,8 @@ sl_rc sl_journal_parse_conflicting_entry(struct sl_journal *j, size_t session,
 sl_rc sl_journal_reparse_admin_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                      struct sl_view journal_body, struct sl_err *err)
 {
-    struct sl_journal_entry copy = *e; /* nothing of it changes */
+    /* The parser needs a writable entry, but does not change it here. */
+    struct sl_journal_entry copy = *e;
     struct sl_entry_fields fields = sl_journal_entry_row(j, e).other;
     struct entry_parser p = {
         .j = j, .journal_body = journal_body, .entry = &copy, .fields = &fields

@@ -12,15 +12,16 @@
 #include "journal/internal.h"
 #include "journal/roles.h"
 
-/* ENTRY-9, the one table: kinds of entry that a role may write; bit = kind. */
+/* This is the only table of the kinds of entry that each role may write (ENTRY-9). Bit n stands for
+ * kind n. */
 #define MAY(kind) SL_KIND(kind)
 static const sl_kind_set ALLOWED_KINDS[SL_ROLE_LAST + 1] = {
     [SL_ROLE_ADMIN] = MAY(SETUP) | MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(AUTHOR) |
                       MAY(LOCKER) | MAY(KEEPER) | MAY(CHECKPOINT) | MAY(GRANT) | MAY(REQUEST) |
-                      MAY(ACCEPTED) /* passed on: a trustee has signed it */ | MAY(REVOKED) |
-                      MAY(VERDICT) | MAY(SIGNING_KEY) /* passed on, too */ | MAY(TEXT) |
+                      MAY(ACCEPTED) /* forwarded; a trustee has signed it */ | MAY(REVOKED) |
+                      MAY(VERDICT) | MAY(SIGNING_KEY) /* forwarded for a trustee */ | MAY(TEXT) |
                       MAY(CHECK_IN) | MAY(TRUSTED) | MAY(TOKEN) | MAY(MOVED) |
-                      MAY(RECOVERY_RECORD) | MAY(VOTE) /* passed on, too */ | MAY(MOTION) |
+                      MAY(RECOVERY_RECORD) | MAY(VOTE) /* forwarded for a trustee */ | MAY(MOTION) |
                       MAY(TESTIMONY) | MAY(TIMESTAMP) | MAY(QUALIFICATION) | MAY(LOCKER_NAME) |
                       MAY(BUNDLE) | MAY(MISREAD) | MAY(DECISION),
     [SL_ROLE_CAPTURE] = MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(VERDICT) | MAY(TESTIMONY) |
@@ -30,7 +31,7 @@ static const sl_kind_set ALLOWED_KINDS[SL_ROLE_LAST + 1] = {
                        MAY(RECOVERY_RECORD) | MAY(MOTION) | MAY(TESTIMONY) | MAY(TIMESTAMP) |
                        MAY(QUALIFICATION) | MAY(BUNDLE) | MAY(MISREAD),
     [SL_ROLE_TRUSTEE] = MAY(OPENED) | MAY(CLOSED) | MAY(CHECKPOINT) | MAY(ANSWER) | MAY(ACCEPTED) |
-                        MAY(SIGNING_KEY) | MAY(TEXT) /* when every maker is silent */ |
+                        MAY(SIGNING_KEY) | MAY(TEXT) /* in case no administrator is active */ |
                         MAY(SIGNATURE) | MAY(CHECK_IN) | MAY(RESHARE) | MAY(RECOVERY_RECORD) |
                         MAY(VOTE) | MAY(MOTION) | MAY(TESTIMONY) | MAY(TIMESTAMP) | MAY(BUNDLE),
 };
@@ -45,9 +46,10 @@ bool sl_journal_role_is_person(enum sl_role role)
     return (ALLOWED_KINDS[role] & ~ALLOWED_KINDS[SL_ROLE_CAPTURE]) != 0;
 }
 
-/* ---- keys taken back ---- */
+/* ---- revoked keys ---- */
 
-/* DEED-12: the session that the row lists is the one we hold as far as it goes. */
+/* A revocation lists the hash of a session's last trusted entry. Sets *ret to false if the journal
+ * has a different entry with that number (DEED-12). */
 static sl_rc session_matches_head(const struct sl_journal *j, size_t session,
                                   const struct sl_session_head *head, bool *ret, struct sl_err *err)
 {
@@ -62,7 +64,8 @@ static sl_rc apply_trusted_range(struct sl_journal *j, const struct trusted_rang
 {
     bool matches = false;
 
-    /* DEED-33: this one session counts as a revoked kit's */
+    /* The administrator has accepted this session of an unknown key. It is treated like a session
+     * of a revoked kit (DEED-33). */
     if (s.role == 0 && range->accepted_later) {
         s.role = SL_ROLE_CAPTURE;
         s.revoked = true;
@@ -80,8 +83,8 @@ static sl_rc apply_trusted_range(struct sl_journal *j, const struct trusted_rang
     return SL_OK;
 }
 
-/* Nothing of a key that was taken back is believed but what a maker lists. *changed: that
- * helped. */
+/* The entries of a revoked key are trusted only as far as an administrator lists them. This applies
+ * those lists, and sets *changed if more entries became trusted. */
 static sl_rc apply_all_trusted_ranges(struct sl_journal *j, bool *changed, struct sl_err *err)
 {
     *changed = false;
@@ -110,10 +113,11 @@ static sl_rc evaluate_session_trust(struct sl_journal *j, size_t session, struct
     return SL_OK;
 }
 
-/* ---- entries ---- */
+/* ---- deciding which entries are trusted ---- */
 
-/* VOICE-11: what a trustee says of texts stands under the own number. A founding's trustee may have
- * had a voice key passed on, which was signed. */
+/* A trustee's signature or key announcement must have its author's own trustee number (VOICE-11).
+ * The key announcements of the first trustees are exempt: an administrator may forward them, and
+ * parse.c has verified their signature. */
 static bool has_wrong_trustee_number(const struct sl_journal *j, const struct sl_journal_session *s,
                                      const struct sl_journal_entry *e)
 {
@@ -132,12 +136,15 @@ static enum sl_trust evaluate_entry_trust(const struct sl_journal *j,
                                           const struct sl_journal_session *s,
                                           const struct sl_journal_entry *e)
 {
-    /* The roll of an unknown author is listed, unless it is a stranger's copy of a session. */
+    /* The roll of an unknown author is listed as untrusted, unless its session is a copy of another
+     * author's session or contradicts itself. */
     if (s->role == 0 && !(e->kind == SL_ENTRY_PART && (s->outranked || s->convicted)))
         return SL_TRUST_UNKNOWN_AUTHOR;
     if (s->convicted)
         return SL_TRUST_CONVICTED;
-    if (s->outranked && (e->kind == SL_ENTRY_PART || e->kind == SL_ENTRY_VERDICT)) /* SESSION-8 */
+    /* If several sessions share a key, only the preferred one's parts and verdicts count
+     * (SESSION-8). */
+    if (s->outranked && (e->kind == SL_ENTRY_PART || e->kind == SL_ENTRY_VERDICT))
         return SL_TRUST_NOT_ALLOWED;
     if (e->number >= s->trusted_below && !(s->role == SL_ROLE_ADMIN && e->is_setup))
         return SL_TRUST_REVOKED;
@@ -147,13 +154,16 @@ static enum sl_trust evaluate_entry_trust(const struct sl_journal *j,
         return SL_TRUST_NOT_ALLOWED;
     if (e->malformed || has_wrong_trustee_number(j, s, e))
         return SL_TRUST_MALFORMED;
-    if (e->kind == SL_ENTRY_SETUP && (e->number != 0 || !e->is_setup)) /* ENTRY-9 */
+    /* The setup entry must be the first in its session, and must hash to the production id
+     * (ENTRY-9). */
+    if (e->kind == SL_ENTRY_SETUP && (e->number != 0 || !e->is_setup))
         return SL_TRUST_NOT_ALLOWED;
     return SL_TRUST_YES;
 }
 
-/* A hole in a chain: an entry is known, the one before it is not, or is another. What was not read
- * has no hash. `previous` is the one with the next lower number in its session, or NULL. */
+/* Returns whether the session's hash chain is broken before `e`: the preceding entry is missing, or
+ * has another hash than `e` cites. Unread entries have no hash to compare. `previous` is the
+ * session's entry with the next lower number, or NULL. */
 static bool has_gap_before(const struct sl_journal_entry *e, const struct entry_link *link,
                            const struct sl_journal_entry *previous,
                            const struct entry_link *previous_link)
@@ -164,8 +174,9 @@ static bool has_gap_before(const struct sl_journal_entry *e, const struct entry_
              memcmp(link->previous, previous_link->hash, sizeof previous_link->hash) != 0));
 }
 
-/* Those of one session, from told->by_session[*next] on. Which is its newest is so whatever that
- * says: what counts there is that the author's chain has come so far. */
+/* Evaluates the entries of the session that starts at tables->by_session[*next], and moves *next
+ * past them. Even an entry with invalid content can be the session's `newest`, which only shows how
+ * far the author's chain has got. */
 static sl_rc evaluate_session_entries(struct sl_journal *j, size_t *next, struct sl_err *err)
 {
     struct sl_journal_session s =
@@ -197,8 +208,9 @@ static sl_rc evaluate_session_entries(struct sl_journal *j, size_t *next, struct
     return sl_journal_status(j, err);
 }
 
-/* Makers first, who say who the others are; and of makers who were taken back so much as those who
- * did list, whose own words may be listed by others. */
+/* Administrators are evaluated first, because their entries give the other authors their roles. A
+ * revoked administrator's entries count as far as a successor lists them. That successor may be
+ * revoked too, so the lists are applied until nothing changes. */
 sl_rc sl_journal_evaluate_sessions(struct sl_journal *j, struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];

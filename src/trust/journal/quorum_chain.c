@@ -49,7 +49,7 @@ uint32_t sl_authority_passing_quorums(const struct sl_quorum_chain *chain,
     return quorums;
 }
 
-/* ---- the chain (AUTH-1) ---- */
+/* ---- the chain of quorums, each of which handed over to the next (AUTH-1) ---- */
 
 bool sl_journal_quorum_fits_motion(const struct sl_journal *j, const struct sl_motion_text *motion,
                                    const struct sl_quorum *block)
@@ -76,15 +76,15 @@ static void reset_chain_to_first_quorum(struct sl_journal *j)
     chain->quorum_count = 0;
     if (sl_quorum_read((struct sl_view){ v->quorum, v->quorum_bytes }, v->production,
                        &chain->quorums[0].block, NULL) != SL_OK)
-        return; /* there is none, or none that could pass a motion */
+        return; /* The production has no quorum, or no valid one that could pass a motion. */
     for (size_t i = 0; i < v->trustee_count; i++)
         memcpy(chain->quorums[0].aliases[i], v->trustees[i].alias,
                sizeof chain->quorums[0].aliases[i]);
     chain->quorum_count = 1;
 }
 
-/* Enough trustees of that epoch have handed over: the block joins the chain if it fits a motion
- * that they passed. */
+/* Call this when enough trustees of `epoch` have handed over to a new quorum. That quorum joins the
+ * chain if it matches a motion that they passed. */
 static sl_rc extend_quorum_chain(struct sl_journal *j, const struct sl_tally *handover,
                                  uint32_t epoch, struct sl_err *err)
 {
@@ -129,7 +129,8 @@ static void count_handovers(struct authority *a)
     }
 }
 
-/* One epoch after the other: an approval is verified only against a quorum that is in the chain. */
+/* Builds the chain one epoch at a time, because a vote may be verified only against a quorum that
+ * is already in the chain. */
 static sl_rc build_quorum_chain(struct sl_journal *j, struct sl_err *err)
 {
     struct authority *a = &j->tables->authority;
@@ -154,7 +155,7 @@ static sl_rc build_quorum_chain(struct sl_journal *j, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the whole ---- */
+/* ---- deriving the trustees and administrators during a load ---- */
 
 sl_rc sl_authority_apply_motions(struct sl_journal *j, struct sl_err *err)
 {
@@ -166,14 +167,16 @@ sl_rc sl_authority_apply_motions(struct sl_journal *j, struct sl_err *err)
     if (must_rebuild)
         SL_TRY(build_quorum_chain(j, err));
     a->ballots_counted = ballots;
-    while (more) { /* whom a new administrator revoked is known once their entries are heard */
+    /* Repeat, because a new administrator's revocations are known only after their entries are
+     * parsed. */
+    while (more) {
         SL_TRY(sl_authority_derive_admins(j, err));
         SL_TRY(sl_authority_parse_admin_entries(j, &more, err));
     }
     return must_rebuild ? sl_authority_index_trustees(j, err) : SL_OK;
 }
 
-/* AUTH-5 */
+/* If a table overflows, the load must fail instead of falling back to an earlier state (AUTH-5). */
 static sl_rc fail_too_many(unsigned max, const char *what, struct sl_err *err)
 {
     return sl_fail(

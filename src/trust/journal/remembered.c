@@ -94,8 +94,9 @@ sl_rc sl_remembered_load_journal(struct sl_home *home, const struct sl_vault *v,
 
 /* ---- writing ---- */
 
-/* Adds the file's entries to *all, except those in `evaluated` (may be NULL), and replaces the
- * file. It is read again under the lock, because another command may have added to it. */
+/* Adds the file's entries to *all, and replaces the file with the result. Saved entries that are in
+ * `evaluated` (may be NULL) are not added: the caller has decided on them. The file is read again
+ * under the lock, because another command may have added to it. */
 static sl_rc update_remembered_file(struct sl_home *home, const struct sl_vault *v,
                                     struct sl_entry_set *all, const struct sl_entry_set *evaluated,
                                     struct sl_err *err)
@@ -107,7 +108,8 @@ static sl_rc update_remembered_file(struct sl_home *home, const struct sl_vault 
 
     SL_TRY(sl_seen_folder_open(&f, home, v, true, err));
     SL_TRY(sl_seen_folder_lock(&f, err));
-    if (read_remembered_file(&f, &old, &cause) == SL_E_SYSTEM) /* a damaged file is replaced */
+    /* Only a system error stops the update. A damaged file is replaced. */
+    if (read_remembered_file(&f, &old, &cause) == SL_E_SYSTEM)
         return sl_fail(err, SL_E_SYSTEM, "%s", cause.text);
     for (size_t i = 0; i < old.count; i++) {
         const struct sl_entry_set_item *e = old.items[i], *same = NULL;
@@ -121,7 +123,8 @@ static sl_rc update_remembered_file(struct sl_home *home, const struct sl_vault 
     return sl_seen_folder_replace_file(&f, FILE_NAME, sl_buf_view(&plain), err);
 }
 
-/* Unless the choice is `complete`, nothing is dropped, and no bundle counts as read. */
+/* Saves the entries that sl_spare_select_copies_to_save() selected. If that selection is not
+ * `complete`, no saved entry is dropped, and no bundle is recorded as read. */
 static sl_rc save_selected_entries(struct sl_journal *j, struct sl_home *home, bool complete,
                                    struct sl_err *err)
 {

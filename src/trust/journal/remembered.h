@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A key folder keeps the signed entries about people, lockers and keepers that it has seen, in
- * seen/remembered.age (docs/format/bundle.md). Every load with a key folder judges them afresh with
- * all other entries, so a revocation still counts when the keepers that hold it are away. An entry
- * that no reachable keeper holds has `held` == 0.
+ * seen/remembered.age (docs/format/bundle.md). Every load with a key folder evaluates them again
+ * with all other entries, so a revocation still counts when the keepers that hold it are
+ * unreachable. An entry that no reachable keeper holds has `held_by` == 0.
  */
 #pragma once
 
@@ -11,11 +11,11 @@
 #include "journal/load.h"
 
 /* Loads a journal from the remembered entries alone, of which there may be none. No keeper is
- * contacted, all count as away, and there are no rolls. The caller owns *ret. */
+ * contacted, all count as unreachable, and there are no rolls. The caller owns *ret. */
 sl_rc sl_remembered_load_journal(struct sl_home *home, const struct sl_vault *v,
                                  struct sl_journal **ret, struct sl_err *err);
 
-/* Whether the entry can be read and stored again without any keeper's own copy. */
+/* Returns whether the entry can be read and stored again without any keeper's own copy. */
 bool sl_remembered_has_entry(const struct sl_journal *j, const struct sl_journal_entry *e);
 /* Counts the trusted entries that no reachable keeper holds. `missing` does not include them. */
 uint64_t sl_remembered_count_unstored(const struct sl_journal *j);

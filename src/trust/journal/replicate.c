@@ -11,8 +11,8 @@
 #include "journal/internal.h"
 #include "transfer/fetch.h"
 
-/* Sessions of members and trustees without a roll: a roll's entries go where its shards go.
- * False: there are no such people. */
+/* Marks the sessions of members and trustees, except those with a roll, whose entries go to the
+ * same keepers as its shards. Returns false if no member or trustee has a session. */
 static bool mark_sessions_to_replicate(struct sl_journal *j)
 {
     bool any = false;
@@ -37,8 +37,8 @@ static bool mark_sessions_to_replicate(struct sl_journal *j)
     return any;
 }
 
-/* Was this keeper given the entry, as far as can be known? Folders are written to alike: who
- * reached one of them reached all that were there. */
+/* Returns whether the author must have written the entry to this keeper. Folder keepers need no
+ * credentials, so an author who wrote to one of them wrote to all that were connected. */
 static bool was_written_to_keeper(size_t keeper_index, const struct sl_journal_entry *e,
                                   uint32_t folder_keepers)
 {
@@ -63,7 +63,7 @@ static void mark_keeper_behind(struct sl_journal *j, size_t keeper_index,
         return;
     k->missing--;
     if (e->trust != SL_TRUST_YES && e->trust != SL_TRUST_UNKNOWN_KIND)
-        return; /* carried nowhere */
+        return; /* Untrusted entries are never copied to other keepers. */
     e->behind |= 1u << keeper_index;
     sl_journal_update_entry(j, e);
     k->behind++;
@@ -86,7 +86,8 @@ void sl_journal_mark_unreplicated(struct sl_journal *j)
     }
 }
 
-/* BACK-4: who has nothing but the words opens a way back by its file key, wherever it lies. */
+/* A copy of a recovery record must keep its file key. A person who has only the recovery phrase
+ * derives that key to decrypt the record at any keeper (BACK-4). */
 static sl_rc get_recovery_record_file_key(const struct sl_journal *j,
                                           const struct sl_journal_entry *e, struct sl_age_key *ret,
                                           struct sl_err *err)
@@ -103,7 +104,8 @@ sl_rc sl_journal_reencrypt_entry(struct sl_journal *j, const struct sl_journal_e
                                  uint8_t *to, struct sl_err *err)
 {
     struct sl_age_key key = { 0 };
-    SL_AUTO_FREE(secret) *guarded = NULL; /* an opened slip holds session keys */
+    /* Use guarded memory, because a decrypted entry contains session keys. */
+    SL_AUTO_FREE(secret) *guarded = NULL;
     struct sl_session session = { 0 };
     struct sl_entry_record record;
     struct sl_stored_entry stored;
@@ -121,8 +123,9 @@ sl_rc sl_journal_reencrypt_entry(struct sl_journal *j, const struct sl_journal_e
     return rc;
 }
 
-/* Where other bytes stand under its name another home was quicker, or the keeper hides them: the
- * next name is tried. */
+/* If the entry's name is already taken at the keeper, this tries the next upload attempt's name.
+ * Either another key folder copied the entry first, or the keeper hid that object from its
+ * listing. */
 static sl_rc store_under_free_name(struct sl_journal *j, size_t keeper_index,
                                    const struct sl_journal_entry *e, struct sl_err *err)
 {

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Handles entries stored under a later attempt's name. Only those who can decrypt an entry's body
- * can check it, so any reader of the journal could store a copy of the entry with another body. The
- * author's own copy has the earlier name, and is therefore processed first (SESSION-10).
+ * Handles entries stored under the name of a second or later upload attempt. Only those who can
+ * decrypt an entry's body can check it, so any reader of the journal could store a copy of the
+ * entry with another body. The author's own copy has the earlier attempt's name, and is therefore
+ * processed first (SESSION-10).
  */
 #include "journal/internal.h"
 
@@ -16,7 +17,8 @@ sl_rc sl_journal_note_retried_entry(struct sl_journal *j, const struct entry_req
 
     loading.has_retried_entry = j->tables->has_retried_entries = true;
     sl_table_set(&j->tables->loading, session, &loading);
-    /* Every reader can check a bundle, and fetches another copy if this one is false. */
+    /* A session's opening entry is not deferred. Its body is a bundle, which every reader can
+     * verify, and fetch again from elsewhere if it is forged. */
     *deferred = attempt > j->tables->max_attempt && decrypted->stored.body.len > 0 &&
                 decrypted->record.kind != SL_ENTRY_OPENED &&
                 sl_journal_find_entry(j, session, decrypted->record.number) == j->entry_count;

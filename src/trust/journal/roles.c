@@ -15,7 +15,8 @@
 bool sl_journal_same_key(const uint8_t a[SL_SIGN_PUBLIC_BYTES],
                          const uint8_t b[SL_SIGN_PUBLIC_BYTES])
 {
-    return memcmp(a, b, SL_SIGN_PUBLIC_BYTES) == 0; /* no secret */
+    /* The keys are public, so the comparison need not take constant time. */
+    return memcmp(a, b, SL_SIGN_PUBLIC_BYTES) == 0;
 }
 
 bool sl_journal_is_by_valid_admin(const struct sl_journal *j, const struct entry_position *position)
@@ -28,7 +29,8 @@ bool sl_journal_is_by_valid_admin(const struct sl_journal *j, const struct entry
     return !sl_journal_is_former_admin(j, s.brief.author) || position->number < s.trusted_below;
 }
 
-/* One key named twice: what was said first counts, whichever keeper answers first. */
+/* If a key was authorised twice, the earlier entry counts. The result must not depend on which
+ * keeper answers first. */
 static bool is_earlier_authorisation(const struct authorisation *a, const struct authorisation *b)
 {
     if (a->claimed_time != b->claimed_time)
@@ -59,7 +61,8 @@ enum sl_role sl_journal_role_of(const struct sl_journal *j, const uint8_t key[SL
         return SL_ROLE_ADMIN;
     struct sl_journal_trustee_info t;
     const bool is_trustee = sl_authority_find_trustee(j, key, &t);
-    /* Copies of replaced shares can still name anybody, so that takes nobody's role away. */
+    /* Copies of replaced trustees' shares can still elect any key, so such an election does not
+     * override the key's existing role. */
     const struct authorisation *a =
         !is_trustee || t.status == SL_TRUSTEE_SUPERSEDED ? find_authorisation(j, key) : NULL;
     if (a == NULL && !is_trustee)
@@ -82,7 +85,8 @@ bool sl_journal_is_key_revoked(const struct sl_journal *j, const uint8_t key[SL_
     char alias[SL_ALIAS_MAX + 1];
     struct sl_journal_trustee_info t;
 
-    /* DEED-11: only trustees remove a maker or a trustee, whatever a maker's entry says. */
+    /* Only the trustees can remove an administrator or a trustee. An administrator's revocation
+     * alone is not enough (DEED-11). */
     if (sl_authority_is_or_was_admin(j, key, alias))
         return sl_journal_is_former_admin(j, key);
     if (sl_authority_find_trustee(j, key, &t) && t.status != SL_TRUSTEE_SUPERSEDED)

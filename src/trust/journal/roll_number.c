@@ -12,13 +12,14 @@ void sl_journal_roll_number(const struct sl_journal *j, size_t session,
 {
     size_t previous = sl_journal_resumed_session(j, session), steps = 0;
 
-    /* a thief's may be a ring */
+    /* The steps are limited, because a stolen key can link sessions in a cycle. */
     while (previous < j->session_count && steps++ < j->session_count) {
         session = previous;
         previous = sl_journal_resumed_session(j, session);
     }
     const struct sl_journal_session s = sl_journal_session_at(j, session);
-    /* The first may be where nobody answers now: this one has its key. */
+    /* The roll's first session may be only at unreachable keepers. Its key is enough, and the
+     * resuming session records that key. */
     bool is_first =
         !s.resumes || sl_journal_session_by_key(j, s.resumed.session) < j->session_count;
     sl_session_roll_number(is_first ? s.brief.session : s.resumed.session, ret);

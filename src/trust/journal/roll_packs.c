@@ -11,7 +11,7 @@
 #include "journal/internal.h"
 #include "transfer/fetch.h"
 
-/* ---- parts by the hash of their entry ---- */
+/* ---- finding parts by the hash of their entry ---- */
 
 sl_rc sl_journal_index_parts(struct sl_journal *j, struct sl_err *err)
 {
@@ -76,7 +76,7 @@ sl_rc sl_journal_each_referenced_part(const struct sl_journal *j, const struct s
     return SL_OK;
 }
 
-/* ---- packs ---- */
+/* ---- runs of consecutive packs ---- */
 
 struct sl_pack_ref sl_journal_locate_pack(const struct sl_journal_session *s, uint64_t number)
 {
@@ -108,7 +108,8 @@ static int compare_pack_runs(const void *a, const void *b, void *unused)
     return x->first < y->first ? -1 : x->first > y->first ? 1 : 0;
 }
 
-/* Several parts may refer to one pack: each stands there once. */
+/* Several parts may refer to the same pack. Overlapping runs are merged, so that each pack is
+ * listed once. */
 sl_rc sl_pack_runs_sort_and_merge(struct sl_pack_runs *r, struct sl_err *err)
 {
     struct sl_pack_run last = { 0 };
@@ -132,7 +133,8 @@ sl_rc sl_pack_runs_sort_and_merge(struct sl_pack_runs *r, struct sl_err *err)
     return sl_pager_status(r->at.bytes.pager, err);
 }
 
-/* Most go on where the one before ended: the parts of a roll take one place. */
+/* A run that continues the previous one extends it, so all parts of a roll usually need only one
+ * row. */
 sl_rc sl_pack_runs_append(struct sl_pack_runs *r, struct sl_pack_run run, struct sl_err *err)
 {
     if (run.count == 0)
@@ -147,7 +149,8 @@ sl_rc sl_pack_runs_append(struct sl_pack_runs *r, struct sl_pack_run run, struct
     return SL_OK;
 }
 
-/* The packs must be that part's own, or its entry is as good as gone. */
+/* Adds the packs that a part reuses from an earlier part. They count as lost if that part is
+ * missing, or if they are not among its own packs. */
 static sl_rc add_referenced_packs(struct sl_pack_runs *r, const struct sl_journal *j,
                                   struct sl_part_pack_range reference, struct sl_err *err)
 {

@@ -8,8 +8,10 @@
 
 #include "journal/internal.h"
 
-struct roll_progress { /* of a roll, at the end of a run that did not finish it */
-    struct {           /* compared as bytes; it has no padding */
+/* the size of a roll at the end of a run that did not finish it */
+struct roll_progress {
+    /* This struct is compared with memcmp(), so it must have no padding. */
+    struct {
         uint8_t author[SL_SIGN_PUBLIC_BYTES];
         struct sl_id roll;
         uint64_t parts, packs;
@@ -37,15 +39,15 @@ static struct roll_progress progress_from_verdict(const struct sl_journal *j,
     return p;
 }
 
-/* A verdict on proxy clips always says that something of the card was left out. */
+/* A verdict on proxy clips never has the flag that nothing on the card was left out. */
 static bool may_be_proxy_clip_verdict(const struct verdict *v, bool revoked)
 {
     return (v->body.flags & SL_VERDICT_NOTHING_SKIPPED) == 0 &&
            (revoked || v->entry.trust == SL_TRUST_YES);
 }
 
-/* Subtract the parts that the run wrote itself, over all its sessions if it was killed and resumed.
- * `session` becomes the first of them. */
+/* Returns the roll's size before this run, by subtracting the parts and packs that the run wrote.
+ * An interrupted run has several sessions, and `session` in the result is the first of them. */
 static struct roll_progress progress_before_run(const struct sl_journal *j, struct roll_progress p,
                                                 bool revoked)
 {

@@ -25,7 +25,7 @@
 #define SUSPECT_FILE "doubted.age"
 #define DAMAGED_FILE "damaged.age"
 
-/* ---- the content ---- */
+/* ---- encoding and decoding the record ---- */
 
 void sl_rollback_record_clear(struct sl_rollback_record *record)
 {
@@ -57,7 +57,8 @@ static int compare_by_session(const void *a, const void *b)
     return memcmp((*x)->session, (*y)->session, SL_SESSION_BYTES);
 }
 
-/* The rows by session, to be looked up; the caller frees it. NULL: no memory. */
+/* Returns pointers to the rows, sorted by session for binary search, or NULL if memory runs out.
+ * The caller frees the array. */
 static const struct sl_session_head **sort_rows_by_session(const struct sl_rollback_record *record)
 {
     const struct sl_session_head **rows =
@@ -130,7 +131,7 @@ sl_rc sl_rollback_record_read(struct sl_view in, const uint8_t production[SL_PRO
     return rc;
 }
 
-/* ---- the place ---- */
+/* ---- reading and writing the files in seen/ ---- */
 
 static sl_rc load_record_file(const struct sl_seen_folder *folder, const char *name,
                               const struct sl_vault *v, struct sl_rollback_record *ret,
@@ -152,7 +153,7 @@ static sl_rc save_record_file(const struct sl_seen_folder *folder, const char *n
     return sl_seen_folder_replace_file(folder, name, sl_buf_view(&plain), err);
 }
 
-/* ---- joining ---- */
+/* ---- merging the saved record with the loaded journal ---- */
 
 static const struct sl_session_head *find_session_row(const struct sl_session_head **rows,
                                                       size_t count,
@@ -166,7 +167,8 @@ static const struct sl_session_head *find_session_row(const struct sl_session_he
     return at != NULL ? *at : NULL;
 }
 
-/* The newest entry of a session that counts, as a row; without one its number stays 0. */
+/* Fills *ret with the session's entry count and the hash of its newest entry. ret->number stays 0
+ * if the session has no trusted entry. */
 static sl_rc make_newest_entry_row(const struct sl_journal *j, size_t session,
                                    struct sl_session_head *ret, struct sl_err *err)
 {
@@ -179,7 +181,8 @@ static sl_rc make_newest_entry_row(const struct sl_journal *j, size_t session,
     return sl_journal_entry_hash(j, &newest, ret->hash, err);
 }
 
-/* How many entries are listed, where the newest was not read. */
+/* Sets ret->number to the number of the session's entries that keepers list, but only if the newest
+ * of them was not read. */
 static sl_rc make_listed_count_row(const struct sl_journal *j, size_t session,
                                    struct sl_session_head *ret, struct sl_err *err)
 {
@@ -193,14 +196,16 @@ static sl_rc make_listed_count_row(const struct sl_journal *j, size_t session,
     return SL_OK;
 }
 
-static const struct record_file { /* in a file of its own */
+/* a file in seen/, and the function that makes its row for a session */
+static const struct record_file {
     const char *name;
     sl_rc (*make_row)(const struct sl_journal *j, size_t session, struct sl_session_head *ret,
                       struct sl_err *err);
 } RECORD_FILES[] = { { SEEN_FILE, make_newest_entry_row }, { LISTED_FILE, make_listed_count_row } };
 
-struct row_owner {     /* a row, and whose session it is */
-    bool author_known; /* by some keeper; else nobody knows that */
+/* a row of the record, and the author of its session */
+struct row_owner {
+    bool author_known; /* false if no keeper returned the session */
     uint8_t author[SL_SIGN_PUBLIC_BYTES];
     size_t row;
 };
@@ -211,7 +216,6 @@ static int compare_by_author(const struct row_owner *a, const struct row_owner *
                                               : memcmp(a->author, b->author, sizeof a->author);
 }
 
-/* By author, the one seen last first. */
 static int compare_by_author_newest_first(const void *x, const void *y, void *unused)
 {
     const struct row_owner *a = x, *b = y;
@@ -221,8 +225,8 @@ static int compare_by_author_newest_first(const void *x, const void *y, void *un
     return order != 0 ? order : a->row > b->row ? -1 : 1;
 }
 
-/* How many rows stay where each author has `most`; the others become zero in `rows`, if these are
- * given. */
+/* Returns how many rows remain if each author keeps at most `per_author`. If `rows` is not NULL,
+ * the other rows are zeroed in it. */
 static size_t limit_rows_per_author(const struct sl_table *owners, size_t per_author,
                                     struct sl_table *rows)
 {
@@ -240,8 +244,8 @@ static size_t limit_rows_per_author(const struct sl_table *owners, size_t per_au
     return kept;
 }
 
-/* Too many: whoever has most sessions loses the oldest. A flood by one key makes this home forget
- * nothing of the others. */
+/* Shrinks a record that has too many rows: the authors with the most sessions lose their oldest. A
+ * flood by one key therefore cannot make this key folder forget other authors' sessions. */
 static sl_rc evict_oldest_rows(const struct sl_journal *j, struct sl_table *rows,
                                struct sl_err *err)
 {
@@ -259,7 +263,7 @@ static sl_rc evict_oldest_rows(const struct sl_journal *j, struct sl_table *rows
         SL_TRY(sl_table_add(&owners, &owner, err));
     }
     SL_TRY(sl_table_sort(&owners, compare_by_author_newest_first, NULL, err));
-    while (from < to) { /* the largest share for which there is room */
+    while (from < to) { /* Find the largest limit per author that fits, by binary search. */
         size_t middle = to - (to - from) / 2;
         if (limit_rows_per_author(&owners, middle, NULL) <= SL_ROLLBACK_SESSIONS_MAX)
             from = middle;
@@ -270,8 +274,8 @@ static sl_rc evict_oldest_rows(const struct sl_journal *j, struct sl_table *rows
     return SL_OK;
 }
 
-/* What was remembered, raised to what is there now, and behind it what is new. *changed: anything
- * was raised or is new. */
+/* Fills *ret with the saved rows, raised to the journal's current entry counts, followed by rows
+ * for new sessions. Sets *changed if any row was raised or added. */
 static sl_rc merge_record_with_journal(const struct sl_journal *j, const struct record_file *file,
                                        const struct sl_rollback_record *old, struct sl_table *ret,
                                        bool *changed, struct sl_err *err)
@@ -299,7 +303,8 @@ static sl_rc merge_record_with_journal(const struct sl_journal *j, const struct 
     return rc;
 }
 
-/* As many of them as are remembered. The caller clears *ret, after a failure too. */
+/* Copies at most SL_ROLLBACK_SESSIONS_MAX rows to *ret. The caller clears *ret, even after a
+ * failure. */
 static sl_rc build_limited_record(const struct sl_journal *j, struct sl_table *rows,
                                   struct sl_rollback_record *ret, struct sl_err *err)
 {
@@ -317,7 +322,7 @@ static sl_rc build_limited_record(const struct sl_journal *j, struct sl_table *r
     return sl_journal_status(j, err);
 }
 
-/* ---- recalling ---- */
+/* ---- checking for rollback ---- */
 
 static void report_warning(const struct sl_reporter *reporter, const char *what,
                            const struct sl_err *cause)
@@ -330,7 +335,7 @@ static void report_warning(const struct sl_reporter *reporter, const char *what,
     reporter->report(reporter->ctx, SL_SAY_WARNING, text);
 }
 
-/* Out of the way of the next one. */
+/* Renames a damaged record, so that a new one can be saved without overwriting it. */
 static sl_rc rename_damaged_file(const struct sl_seen_folder *folder, const char *name,
                                  struct sl_err *err)
 {
@@ -341,7 +346,8 @@ static sl_rc rename_damaged_file(const struct sl_seen_folder *folder, const char
     return SL_OK;
 }
 
-/* What was remembered, or nothing. *preserve_file: whatever stands there must not be replaced. */
+/* Loads a record, or leaves *ret empty. Sets *preserve_file if an unreadable file is still there
+ * and must not be overwritten. */
 static void load_record_or_warn(const struct sl_seen_folder *folder, const char *name,
                                 const struct sl_vault *v, const struct sl_reporter *reporter,
                                 struct sl_rollback_record *ret, bool *preserve_file)
@@ -355,7 +361,7 @@ static void load_record_or_warn(const struct sl_seen_folder *folder, const char 
     report_warning(reporter,
                    _("cannot read this key folder's list of journal entries seen earlier"), &cause);
     if (rc != SL_E_BROKEN && rc != SL_E_REFUSED)
-        return; /* it may be right, and the disk is not */
+        return; /* After an I/O error, the file itself may be intact. */
     rc = folder->locked ? rename_damaged_file(folder, name, &cause) : SL_E_RETRY;
     *preserve_file = rc != SL_OK;
     if (folder->locked && rc != SL_OK)
@@ -374,7 +380,8 @@ static sl_rc count_missing_from_record(struct sl_journal *j, const struct sl_rol
     return sl_journal_count_missing(j, err);
 }
 
-/* `locked` says why the place is not. */
+/* `lock_error` is the result of locking the folder. If that failed, the record is compared but not
+ * saved. */
 static sl_rc check_and_update_record(struct sl_journal *j, const struct sl_seen_folder *folder,
                                      const struct record_file *file,
                                      const struct sl_reporter *reporter,
@@ -433,10 +440,10 @@ sl_rc sl_journal_count_rolled_back(struct sl_journal *j, struct sl_home *home, s
     return SL_OK;
 }
 
-/* ---- what need not be read again, and what has to be ---- */
+/* ---- saved state: which entries the next load can skip, and which it must fetch ---- */
 
-/* Without it the next load reads more than it needs, or trusts a name once more: no trouble is
- * told. */
+/* A failure is not reported. The next load then only fetches more than it needs, or does not check
+ * a suspect name again. */
 static void save_record_if_changed(const struct sl_seen_folder *folder, const char *name,
                                    const struct sl_journal *j,
                                    const struct sl_rollback_record *before,

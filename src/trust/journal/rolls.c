@@ -28,17 +28,19 @@ static bool has_revoked_parts(const struct sl_journal *j)
     return false;
 }
 
-struct part_link { /* a part, by its roll */
+/* a part, with the fields that place it in its roll's chain */
+struct part_link {
     struct sl_id roll;
     uint64_t number;
     uint8_t hash[SL_SHA256_BYTES], previous_part[SL_SHA256_BYTES];
     uint32_t entry, pack_count;
     uint8_t trust;
     bool last;
-    bool orphaned; /* no chain leads from the first part to it */
+    bool orphaned; /* no unbroken chain leads from the roll's first part to this one */
 };
 
-struct roll_span { /* of all links, sorted, those that have one roll's id */
+/* the range of one roll's parts in the sorted table of all parts */
+struct roll_span {
     struct sl_table *all;
     size_t from, to;
 };
@@ -64,8 +66,8 @@ static int compare_by_roll_and_number(const void *a, const void *b, void *unused
     return memcmp(x->hash, y->hash, sizeof x->hash);
 }
 
-/* Where the part stands that this one names as the one before it; s.to: nowhere. Mostly it is its
- * neighbour. */
+/* Returns the index of the part that part `i` names as its predecessor, or s.to if it is missing.
+ * The search starts at i - 1, which is usually the right one. */
 static size_t find_previous_part(struct roll_span s, size_t i)
 {
     const struct part_link l = part_link_at(s, i);
@@ -85,8 +87,8 @@ static size_t find_previous_part(struct roll_span s, size_t i)
     return s.to;
 }
 
-/* Does an unbroken chain lead from part 0 to the one at `end`? What leads nowhere is marked, so
- * that all tries together look at each part once. */
+/* Returns whether an unbroken chain leads from part 0 to the part at `end`. The parts of a broken
+ * chain are marked, so that later calls do not follow them again. */
 static bool has_chain_from_first_part(struct roll_span s, size_t end)
 {
     for (size_t i = end; i < s.to; i = find_previous_part(s, i)) {
@@ -106,8 +108,8 @@ static bool has_chain_from_first_part(struct roll_span s, size_t end)
     return false;
 }
 
-/* How many keepers had proved the roll that ends so, by the word of who offloaded it: a word that
- * counts as much as that end does. */
+/* Returns the highest number of keepers that a verdict reports as verified, for the roll whose last
+ * part is `end`. Only verdicts with the same trust status as that part count. */
 static int count_verified_keepers(const struct sl_journal *j, struct part_link end)
 {
     struct verdict v;
@@ -122,8 +124,9 @@ static int count_verified_keepers(const struct sl_journal *j, struct part_link e
     return max;
 }
 
-/* The chain that ends the roll, of several the one that most keepers had proved; else the longest;
- * s.to where there is none. Its last part is trusted, or not, as `trusted` says. */
+/* Returns the index of the last part of the best chain, or s.to if there is no chain. The best is
+ * the complete chain with the most verified keepers, or else the longest. `trusted` selects whether
+ * its last part must be trusted or untrusted. */
 static size_t choose_last_part(const struct sl_journal *j, struct roll_span s, bool trusted)
 {
     size_t best = s.to;
@@ -223,7 +226,7 @@ static sl_rc collect_readable_parts(const struct sl_journal *j, bool revoked, st
     return sl_table_sort(ret, compare_by_roll_and_number, NULL, err);
 }
 
-/* With `revoked`: only rolls of which some part is not believed. */
+/* With `revoked`, this adds only the rolls that have an untrusted part. */
 static sl_rc assemble_readable_rolls(struct sl_journal *j, bool revoked, struct sl_table *to,
                                      struct sl_err *err)
 {
@@ -246,9 +249,9 @@ static sl_rc assemble_readable_rolls(struct sl_journal *j, bool revoked, struct 
     return SL_OK;
 }
 
-/* ---- in their order ---- */
+/* ---- sorting and naming rolls ---- */
 
-/* So that "A001~2" is the second that was begun. */
+/* Rolls of one name are sorted by time, so that "A001~2" is the one that was started second. */
 static int compare_by_name_and_age(const void *a, const void *b, void *unused)
 {
     const struct sl_roll *x = a, *y = b;
@@ -257,7 +260,9 @@ static int compare_by_name_and_age(const void *a, const void *b, void *unused)
     (void)unused;
     if (order == 0)
         order = strcmp(x->name, y->name);
-    if (order == 0 && x->revoked != y->revoked) /* no thief gives another roll its number */
+    /* Untrusted rolls come last, so that a thief cannot change the suffix ("~2") of a trusted
+     * roll. */
+    if (order == 0 && x->revoked != y->revoked)
         return x->revoked ? 1 : -1;
     if (order == 0 && x->claimed_time != y->claimed_time)
         order = x->claimed_time < y->claimed_time ? -1 : 1;
@@ -271,7 +276,8 @@ sl_rc sl_journal_append_roll(struct sl_journal *j, const struct sl_roll *r, stru
     return SL_OK;
 }
 
-/* Those of one sort. A second roll of one name replaces nothing: it is called A001~2. */
+/* Appends either the trusted or the revoked rolls to the journal. A second roll named A001 does not
+ * replace the first: it is called A001~2. */
 static sl_rc name_and_append_rolls(struct sl_journal *j, const struct sl_table *sorted,
                                    bool revoked, struct sl_err *err)
 {
@@ -333,7 +339,7 @@ sl_rc sl_journal_filter_rolls(struct sl_journal *j, sl_roll_filter_fn *filter, v
     return sl_journal_status(j, err);
 }
 
-/* ---- asked for ---- */
+/* ---- looking up rolls ---- */
 
 size_t sl_journal_trusted_roll_count(const struct sl_journal *j)
 {
@@ -369,7 +375,8 @@ size_t sl_journal_seek_roll(const struct sl_journal *j, int locker, struct sl_vi
 
     while (from < to) {
         struct sl_roll r = sl_journal_roll_at(j, from + (to - from) / 2);
-        r.name[strcspn(r.name, "~")] = '\0'; /* "A001~2" stands before "A0010" */
+        /* The rolls were sorted without the suffix, so "A001~2" comes before "A0010". */
+        r.name[strcspn(r.name, "~")] = '\0';
         const int order = r.locker != locker ? r.locker - locker
                                              : strncmp(r.name, (const char *)name.at, name.len);
         if (order < 0 || (skip_matches && order == 0))

@@ -9,7 +9,8 @@
 
 #include "journal/internal.h"
 
-/* The first session with a key is indexed by that key, later ones by the hash of their block. */
+/* Several sessions can share a key. The first is indexed by that key, and later ones by the hash of
+ * their session block. */
 size_t sl_journal_first_session_by_key(const struct sl_journal *j,
                                        const uint8_t session[SL_SESSION_BYTES])
 {
@@ -87,15 +88,17 @@ static uint64_t count_trusted_entries(const struct sl_journal_session *s)
     return s->entries < s->trusted_below ? s->entries : s->trusted_below;
 }
 
-/* The first entry is signed by the session's key, so a copy cannot change the role in it. A member
- * may have been appointed since. */
+/* Returns whether the author has the role that the session's first entry states. That entry is
+ * signed by the session's key, so somebody who copies the session cannot change it. A member may
+ * have become an administrator since. */
 static bool author_has_stated_role(const struct sl_journal_session *s)
 {
     return s->role != 0 && (s->stated_role == s->role ||
                             (s->role == SL_ROLE_ADMIN && s->stated_role == SL_ROLE_MEMBER));
 }
 
-/* Whoever copies a session has a key in the wrong hands, which is revoked sooner or later. */
+/* Returns whether `a` is preferred to `b`, which has the same session key. A revoked author ranks
+ * lower, because only a misused key copies a session, and such a key is revoked sooner or later. */
 static bool session_outranks(const struct sl_journal_session *a, const struct sl_journal_session *b)
 {
     if (author_has_stated_role(a) != author_has_stated_role(b))

@@ -34,7 +34,7 @@ struct session_load_state sl_journal_session_load_state(const struct sl_journal 
     return l;
 }
 
-/* ---- new ones ---- */
+/* ---- adding sessions ---- */
 
 sl_rc sl_journal_copy_session_data(struct sl_journal *j, const struct sl_session *s,
                                    struct sl_view block, struct session_data *ret,
@@ -74,7 +74,7 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_data *s,
     return sl_journal_index_session(j, new.index, err);
 }
 
-/* ---- the entries of each ---- */
+/* ---- the index of each session's entries ---- */
 
 struct sorted_entry sl_journal_sorted_entry_at(const struct sl_journal *j, size_t position)
 {

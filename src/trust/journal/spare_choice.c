@@ -9,8 +9,9 @@
 #include "journal/internal.h"
 
 #define TRUSTED_BYTES            (8u << 20)
-#define LOWEST_RANK_BYTES        (512u << 10) /* for RANK_LAST */
-#define VOTE_SESSION_ENTRIES_MAX 40u          /* a longer session with a vote is a flood */
+#define LOWEST_RANK_BYTES        (512u << 10) /* The separate space for sessions of RANK_LAST. */
+/* A session with a vote and more entries than this is treated as a flood. */
+#define VOTE_SESSION_ENTRIES_MAX 40u
 
 void sl_spare_raise_rank(uint8_t *ranks, size_t session, enum spare_rank rank)
 {
@@ -43,7 +44,8 @@ uint8_t *sl_spare_rank_authority_sessions(const struct sl_journal *j, enum spare
     for (size_t i = 0; i < j->control.count; i++) {
         const struct sl_journal_entry *e = &j->control.at[i];
         const bool revokes = e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED;
-        /* ORDER-5: an administrator's end lasts, even if its author's key ends too. */
+        /* An untrusted revocation of an administrator is kept too: it remains valid even if its own
+         * author is revoked later (ORDER-5). */
         if (e->fields->author.role == SL_ROLE_ADMIN &&
             (e->is_setup ||
              (revokes && sl_authority_is_or_was_admin(j, e->fields->subject_key, alias))))
@@ -60,15 +62,19 @@ static enum spare_rank rank_control_entry(const struct sl_journal *j,
     if (e->kind == SL_ENTRY_GRANT ||
         !sl_spare_is_allowed_kind(j->vault, e->kind, e->fields->subject_key))
         return RANK_NONE;
-    if (e->trust != SL_TRUST_YES) /* LATER-5 and DEED-24 use cancelled entries */
+    /* An administrator's cancelled entries are still needed to list lockers (LATER-5) and to choose
+     * between keepers (DEED-24). */
+    if (e->trust != SL_TRUST_YES)
         return by_administrator ? RANK_LAST : RANK_NONE;
-    if (!by_administrator) /* a motion or vote that does not count yet */
+    /* This is a motion or vote. Those that already count get a higher rank elsewhere. */
+    if (!by_administrator)
         return RANK_LAST;
     return e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_LOCKER_NAME ? RANK_NEEDED
                                                                           : RANK_USEFUL;
 }
 
-/* The cache has no signatures, so an entry that came from there is fetched once more. */
+/* The journal cache stores no signatures, so a cached entry must be fetched from a keeper again
+ * before it can be saved as a signed copy. */
 static sl_rc fetch_spare_copy(struct sl_journal *j, const struct sl_journal_entry *e,
                               const struct sl_reporter *reporter, struct sl_err *err)
 {
@@ -85,7 +91,8 @@ static sl_rc fetch_spare_copy(struct sl_journal *j, const struct sl_journal_entr
     return rc;
 }
 
-/* After a failure, which is in *cause, no keeper is asked again. */
+/* Marks the session's entries to be saved in the key folder, until *space is used up. The first
+ * failure to fetch one is stored in *cause, and no keeper is asked after that. */
 static void select_session_entries(struct sl_journal *j, size_t session,
                                    const struct sl_reporter *reporter, size_t *space,
                                    struct sl_err *cause)

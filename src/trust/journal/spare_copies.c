@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Collects spare copies during a load, and adds those to the journal that no keeper returned.
+ * Collects spare copies of entries (from bundles and from the key folder) during a load. If no
+ * keeper returned an entry, its spare copy is added to the journal.
  */
 #include "journal/spare_copies.h"
 
@@ -12,7 +13,9 @@
 #include "journal/internal.h"
 #include "journal/remembered.h"
 
-#define READ_BYTES_MAX (1u << 20) /* beyond this, an entry is fetched again to be remembered */
+/* The limit on copies of fetched entries that are kept during a load. Any other entry is fetched
+ * again if the key folder must remember it. */
+#define READ_BYTES_MAX (1u << 20)
 
 bool sl_spare_is_allowed_kind(const struct sl_vault *v, uint32_t kind, const uint8_t *grantee)
 {
@@ -21,12 +24,15 @@ bool sl_spare_is_allowed_kind(const struct sl_vault *v, uint32_t kind, const uin
                               SL_KIND(LOCKER) | SL_KIND(LOCKER_NAME) | SL_KIND(KEEPER) |
                               SL_KIND(MOVED) | SL_KIND(MOTION) | SL_KIND(VOTE);
 
-    if (kind == SL_ENTRY_GRANT) /* without trustees, this is how a later locker's key is stored */
+    /* Without trustees, the key of a locker created after setup is stored as a grant to the
+     * administrator. */
+    if (kind == SL_ENTRY_GRANT)
         return v->quorum_bytes == 0 && sl_journal_same_key(grantee, v->admin);
     return sl_entry_kind_is_known(kind) && (kinds >> kind & 1) != 0;
 }
 
-/* SESSION-10: only its recipient can tell that an encrypted body was replaced. */
+/* Decrypts a grant if this key folder is the administrator's. Only its recipient can detect that an
+ * encrypted body was replaced (SESSION-10). */
 static sl_rc verify_grant_body(const struct sl_vault *v, const struct sl_stored_entry *stored,
                                const struct sl_entry_record *record, struct sl_err *err)
 {
@@ -66,7 +72,8 @@ sl_rc sl_spare_verify_copy(const struct sl_vault *v, const struct sl_entry_set_i
     ret->stored = copy->stored;
     memcpy(ret->hash, copy->hash, sizeof ret->hash);
     memcpy(ret->block_hash, copy->block, sizeof ret->block_hash);
-    return sl_stored_entry_verify(&ret->stored, &ret->record, &ret->session, err); /* BUNDLE-6 */
+    /* A spare copy is verified exactly like a keeper's stored entry (BUNDLE-6). */
+    return sl_stored_entry_verify(&ret->stored, &ret->record, &ret->session, err);
 }
 
 struct sl_entry_set_item *sl_spare_find_copy(const struct sl_journal *j,
@@ -102,14 +109,15 @@ uint64_t sl_remembered_count_unstored(const struct sl_journal *j)
     return count;
 }
 
-/* ---- while loading ---- */
+/* ---- collecting and importing copies during a load ---- */
 
 sl_rc sl_spare_on_entry_added(struct sl_journal *j, size_t session,
                               const struct decrypted_entry *decrypted, struct sl_err *err)
 {
     struct spare_copies *spare = &j->tables->spare;
     const size_t before = spare->set.bytes;
-    const bool from_cache = decrypted->heads != NULL; /* it has no signature */
+    /* A cached entry has no signature, so it cannot serve as a spare copy. */
+    const bool from_cache = decrypted->heads != NULL;
 
     if (j->tables->mail != NULL)
         return SL_OK;

@@ -2,7 +2,7 @@
  *
  * Spare copies: signed entries that a load has apart from the keepers' own copies, because a bundle
  * encloses them or the key folder remembers them. Those that no keeper returned join the journal,
- * and are judged like all others. This header is internal; other modules use remembered.h and
+ * and are evaluated like all others. This header is internal; other modules use remembered.h and
  * bundle.h.
  */
 #pragma once
@@ -25,13 +25,14 @@ struct unread_bundle {
 
 struct spare_copies {
     struct sl_entry_set set;
-    size_t read_bytes;      /* of those that were kept when a keeper returned them */
+    size_t read_bytes;      /* total size of the copies made from entries that keepers returned */
     bool new_bundles;       /* this load has read a bundle */
     struct sl_table unread; /* bundle_read.c: bundles that have to be fetched */
     unsigned failures;      /* bundles that were fetched in vain */
 };
 
-/* BUNDLE-5: whether there can be a spare copy of such an entry. `grantee` is for a GRANT. */
+/* Returns whether there can be a spare copy of such an entry (BUNDLE-5). `grantee` is for a
+ * GRANT. */
 bool sl_spare_is_allowed_kind(const struct sl_vault *v, uint32_t kind, const uint8_t *grantee);
 /* Adds a verified entry to a set, if there can be a spare copy of it. */
 sl_rc sl_spare_add_copy(const struct sl_vault *v, struct sl_entry_set *to,
@@ -51,7 +52,7 @@ sl_rc sl_spare_on_entry_added(struct sl_journal *j, size_t session,
 sl_rc sl_spare_import_copies(struct sl_journal *j, const struct sl_reporter *reporter,
                              struct sl_err *err);
 
-/* Read the bundle that begins in this entry, or note it for later; and fetch the noted ones
+/* Read the bundle that begins in this entry, or queue it for later; and fetch the queued ones
  * (bundle_read.c). */
 sl_rc sl_spare_read_or_queue_bundle(struct sl_journal *j, size_t session,
                                     const struct decrypted_entry *decrypted, struct sl_err *err);

@@ -11,7 +11,8 @@ static bool has_enough_votes(uint32_t trustees, const struct sl_succession_quoru
     return (unsigned)__builtin_popcount(trustees) >= q->need;
 }
 
-/* Those to whom enough trustees of a quorum in `quorums` have handed over. */
+/* Returns the quorums to which enough trustees of one of `quorums` have handed over. Both are bit
+ * sets. */
 static uint32_t successor_quorums(const struct sl_succession_args *args, uint32_t quorums)
 {
     uint32_t successors = 0;
@@ -24,7 +25,7 @@ static uint32_t successor_quorums(const struct sl_succession_args *args, uint32_
     return successors;
 }
 
-/* The makers whom these quorums began with. */
+/* Returns the administrators who were in office when these quorums took over, as a bit set. */
 static uint32_t initial_admins(const struct sl_succession_args *args, uint32_t quorums)
 {
     uint32_t admins = quorums & 1;
@@ -44,9 +45,9 @@ static bool is_passed_by_quorums(const struct sl_succession_args *args,
     return false;
 }
 
-/* ORDER-4: orders for makers by these quorums, of which those count that lead to one of
- * `known_admins`. Copies of old trustees' homes may order whom they like, for ever: nobody newer
- * names these. */
+/* Returns the motions of these quorums that appoint one of *known_admins, and adds the predecessors
+ * that they name to that set. Copies of old trustees' key folders can appoint anybody at any time,
+ * but no newer quorum names those keys, so such motions do not count (ORDER-4). */
 static uint64_t valid_admin_motions(const struct sl_succession_args *args, uint32_t quorums,
                                     uint32_t *known_admins)
 {
@@ -66,7 +67,8 @@ static uint64_t valid_admin_motions(const struct sl_succession_args *args, uint3
     return motions;
 }
 
-/* ORDER-5: for ever, whatever becomes of who took them back. */
+/* Returns the administrators whom a successor has revoked. This is permanent, whatever later
+ * happens to that successor (ORDER-5). */
 static uint32_t revoked_admins(const struct sl_succession_args *args, uint64_t motions)
 {
     uint32_t revoked = 0;
@@ -87,7 +89,9 @@ static uint32_t appointed_admins(const struct sl_succession_args *args, uint64_t
     return admins;
 }
 
-/* DEAL-7: the founding's trustees, then to whom they handed over, and so on; each set at once. */
+/* Lists the first quorum, then the quorums that it handed over to, and so on (DEAL-7). Each
+ * generation is a bit set, because cheating can produce several quorums at once. Returns the number
+ * of generations. */
 static size_t list_quorum_generations(const struct sl_succession_args *args,
                                       uint32_t ret[SL_QUORUMS_MAX])
 {
@@ -103,7 +107,7 @@ static size_t list_quorum_generations(const struct sl_succession_args *args,
 
 void sl_succession_evaluate(const struct sl_succession_args *args, struct sl_succession *ret)
 {
-    /* all orders of the newest count */
+    /* All bits are set at first, because every motion of the newest quorum counts. */
     uint32_t generations[SL_QUORUMS_MAX], known_admins = UINT32_MAX;
     size_t count = list_quorum_generations(args, generations);
 

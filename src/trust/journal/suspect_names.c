@@ -13,7 +13,8 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-/* At a time: a keeper may lie about all it lists. */
+/* The number of rows in memory is limited, because a keeper may return wrong bytes for every name
+ * that it lists. */
 #define ROWS_MAX ((size_t)2 * SL_ROLLBACK_SESSIONS_MAX)
 
 static bool find_name_at_keeper(const struct sl_journal_keeper *k,
@@ -39,7 +40,8 @@ static bool is_wrong_or_unreadable(const struct listing_row *listed)
     return listed->state == LISTED_WRONG || listed->state == LISTED_UNREADABLE;
 }
 
-/* Whoever is away may go on lying once it is back. */
+/* Such a name stays suspect, because the keeper may still return wrong bytes for it when it is
+ * reachable again. */
 static bool may_be_at_unreachable_keeper(struct sl_journal *j, const struct sl_session_head *row)
 {
     bool unreachable = false, is_listed = false;
@@ -58,7 +60,7 @@ static int compare_by_name(const void *a, const void *b)
                   ((const struct sl_session_head *)b)->session, SL_SESSION_BYTES);
 }
 
-/* Each once, and as many as are remembered. */
+/* Sorts the names, removes duplicates, and keeps only as many as the file can hold. */
 static void deduplicate_and_truncate(struct sl_rollback_record *record)
 {
     size_t kept = 0;

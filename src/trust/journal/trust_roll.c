@@ -19,7 +19,8 @@ static sl_rc fail_entries_missing(struct sl_err *err)
                      "  run the command again when the other keepers are reachable"));
 }
 
-/* Entries below `entries` of that session, by the one that is the last of them. */
+/* Adds the session's first `entries` entries to the list, identified by the hash of the last of
+ * them. */
 static sl_rc add_session_to_trust(const struct sl_journal *j, size_t session, uint64_t entries,
                                   struct sl_revocation_body *ret, struct sl_err *err)
 {
@@ -27,7 +28,7 @@ static sl_rc add_session_to_trust(const struct sl_journal *j, size_t session, ui
     size_t last = entries > 0 ? sl_journal_find_entry(j, session, entries - 1) : j->entry_count;
 
     if (entries == 0)
-        return SL_OK; /* nothing of it was gone on with */
+        return SL_OK; /* The resumed roll uses no entry of this session. */
     if (last == j->entry_count)
         return fail_entries_missing(err);
     if (ret->count == SL_REVOKED_SESSIONS_MAX)
@@ -44,7 +45,8 @@ static sl_rc add_session_to_trust(const struct sl_journal *j, size_t session, ui
     return SL_OK;
 }
 
-/* How many entries the session has up to the next part after entry `number`. */
+/* Returns the number of the first entry after `number` that is a part or does not exist. This
+ * equals the count of the session's entries before it. */
 static uint64_t count_entries_to_next_part(const struct sl_journal *j, size_t session,
                                            uint64_t number)
 {
@@ -66,7 +68,8 @@ static bool session_has_parts(const struct sl_journal *j, size_t session)
     return false;
 }
 
-/* The run that takes up this one's roll without a part of its own; or session_count. */
+/* Returns the untrusted session that resumes this session's roll without adding a part, or
+ * j->session_count if there is none. */
 static size_t find_resuming_session(const struct sl_journal *j, size_t session)
 {
     for (size_t i = 0; i < j->session_count; i++)
@@ -106,6 +109,7 @@ sl_rc sl_journal_list_sessions_to_trust(const struct sl_journal *j,
         SL_TRY(add_session_to_trust(j, at, count_entries_to_next_part(j, at, 0), ret, err));
         at = find_resuming_session(j, at);
     }
-    qsort(ret->sessions, ret->count, sizeof ret->sessions[0], compare_by_session); /* DEED-9 */
+    /* The format requires the sessions in ascending order of public key (DEED-9). */
+    qsort(ret->sessions, ret->count, sizeof ret->sessions[0], compare_by_session);
     return sl_journal_status(j, err);
 }

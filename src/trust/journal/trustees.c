@@ -31,7 +31,7 @@ bool sl_journal_is_current_trustee(const struct sl_journal *j,
     return false;
 }
 
-/* ---- named by motions ---- */
+/* ---- trustees elected by motions ---- */
 
 bool sl_authority_elects_trustees(const struct sl_quorum_chain *chain,
                                   const struct sl_motion_text *motion,
@@ -115,7 +115,7 @@ bool sl_journal_find_elected_trustee(const struct sl_journal *j,
     return sl_journal_same_key(ret->key, key);
 }
 
-/* ---- the founding's, too ---- */
+/* ---- all trustees, including those of the setup entry ---- */
 
 bool sl_authority_find_trustee(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                                struct sl_journal_trustee_info *ret)

@@ -27,14 +27,15 @@ static bool is_locked_part(const struct sl_journal_entry *e, bool revoked)
     return !e->readable && sl_journal_is_usable_part(e, revoked);
 }
 
-/* A session of which nothing is believed takes up nobody's roll, unless that roll is no more than
- * revoked itself. */
+/* A session without trusted entries cannot continue a trusted roll. It counts only when the revoked
+ * rolls are assembled. */
 static bool validly_resumes_roll(const struct sl_journal_session *s, bool revoked)
 {
     return s->resumes && (revoked ? !s->convicted : s->trusted && s->trusted_below > 0);
 }
 
-/* Append the session's parts below `below`, in their order. *revoked: one of them is. */
+/* Appends the session's parts with entry numbers less than `below` to the roll, in order. Sets
+ * *any_untrusted if one of them is untrusted. */
 static sl_rc add_session_parts_to_roll(struct sl_journal *j, size_t session, uint64_t below,
                                        struct sl_roll *roll, bool *any_untrusted,
                                        struct sl_err *err)
@@ -62,7 +63,8 @@ static void name_roll_after_session(const struct sl_journal *j, size_t first, st
                    s.session[2], s.session[3]);
 }
 
-/* The session before this one in its roll. `proxies` is from sl_journal_link_proxy_sessions(). */
+/* Returns the session before this one in its roll, or j->session_count. `proxies` is from
+ * sl_journal_link_proxy_sessions(). */
 static size_t previous_session_of_roll(const struct sl_journal *j, const struct sl_table *proxies,
                                        size_t session)
 {
@@ -71,13 +73,16 @@ static size_t previous_session_of_roll(const struct sl_journal *j, const struct 
     return link > 0 ? link - 1 : sl_journal_resumed_session(j, session);
 }
 
-/* The roll that ends in session `last_session`. A thief's chain may be a ring. */
+/* Assembles the roll that ends in `last_session`. The length of the chain is limited, because a
+ * stolen key can link sessions in a cycle. */
 static sl_rc assemble_locked_roll(struct sl_journal *j, const struct sl_table *proxies,
                                   size_t last_session, bool revoked, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) chain = sl_table_new_numbers(j->pager);
     struct sl_roll r = { .locker = -1, .revoked = revoked, .first_part = j->tables->parts.count };
-    bool include = !revoked; /* else it may stand among those that are believed */
+    /* A revoked roll needs an untrusted part. Without one, it is already listed among the trusted
+     * rolls. */
+    bool include = !revoked;
 
     for (size_t at = last_session; at < j->session_count && chain.count < j->session_count;
          at = previous_session_of_roll(j, proxies, at))
@@ -85,8 +90,9 @@ static sl_rc assemble_locked_roll(struct sl_journal *j, const struct sl_table *p
     for (size_t i = chain.count; i > 0; i--) {
         const size_t next = i > 1 ? sl_table_get_number(&chain, i - 2) : j->session_count;
         uint64_t below = UINT64_MAX;
+        /* Only a roll of proxy clips grows over several completed runs. */
         if (next < j->session_count && sl_table_get_number(proxies, next) > 0)
-            r.qualified = SL_QUALIFIED_PROXIES; /* no other roll grows so */
+            r.qualified = SL_QUALIFIED_PROXIES;
         else if (next < j->session_count)
             below = sl_journal_session_at(j, next).resumed.entries;
         SL_TRY(add_session_parts_to_roll(j, sl_table_get_number(&chain, i - 1), below, &r, &include,
@@ -105,7 +111,7 @@ static sl_rc assemble_locked_roll(struct sl_journal *j, const struct sl_table *p
     return sl_journal_append_roll(j, &r, err);
 }
 
-enum { HAS_PARTS = 1, WAS_RESUMED = 2 }; /* of a session */
+enum { HAS_PARTS = 1, WAS_RESUMED = 2 }; /* flags of a session */
 
 static void set_session_flag(struct sl_table *flags, size_t session, uint32_t flag)
 {
@@ -118,7 +124,8 @@ sl_rc sl_journal_assemble_locked_rolls(struct sl_journal *j, bool revoked, struc
     SL_AUTO_CLEAR(table) proxies = sl_table_new_numbers(j->pager);
 
     SL_TRY(sl_journal_link_proxy_sessions(j, revoked, &proxies, err));
-    SL_TRY(sl_table_grow(&flags, j->session_count + 1, err)); /* the last: where there is none */
+    /* The extra row takes the flag when a session's predecessor is not found. */
+    SL_TRY(sl_table_grow(&flags, j->session_count + 1, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         if (is_locked_part(&e, revoked))
@@ -128,7 +135,8 @@ sl_rc sl_journal_assemble_locked_rolls(struct sl_journal *j, bool revoked, struc
         const struct sl_journal_session s = sl_journal_session_at(j, i);
         if (!validly_resumes_roll(&s, revoked) && sl_table_get_number(&proxies, i) == 0)
             continue;
-        set_session_flag(&flags, i, HAS_PARTS); /* those before it may */
+        /* Even if this session has no parts, the sessions that it resumes may have some. */
+        set_session_flag(&flags, i, HAS_PARTS);
         set_session_flag(&flags, previous_session_of_roll(j, &proxies, i), WAS_RESUMED);
     }
     for (size_t i = 0; i < j->session_count; i++)

@@ -28,9 +28,9 @@ static sl_rc list_spooled_entries(struct sl_spool *spool, const struct sl_id *ke
     return SL_OK;
 }
 
-/* Strike out the names of entries that are known; how many are left. The journal is long, and what
- * waits is short: its names are made one by one, and not kept. Whoever writes chooses the key for
- * them, so two entries may have one name. */
+/* Marks the spooled names that belong to known entries, and returns how many remain. The journal is
+ * long and the spool is short, so each entry's name is derived and not stored. An author chooses
+ * the key from which names are derived, so two entries may have the same name. */
 static size_t count_unknown_names(const struct sl_journal *j, const struct sl_id *keeper,
                                   const struct sl_object_names *spooled, bool *matched)
 {
@@ -52,7 +52,7 @@ static size_t count_unknown_names(const struct sl_journal *j, const struct sl_id
     return left;
 }
 
-/* Is any entry among what waits for this keeper that nobody who answers has? */
+/* Sets *ret if this keeper's spool has an entry that no reachable keeper has. */
 static sl_rc has_unknown_spooled_entry(struct sl_spool *spool, const struct sl_journal *j,
                                        const struct sl_id *keeper, bool *ret, struct sl_err *err)
 {

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Finds the offloading machine's verdict on a roll, readable or not, by the roll's last part. Also
- * reads the qualification in the entry before the verdict.
+ * reads the verdict's "qualification": an optional entry directly before it, which says that the
+ * roll is not a card or that the user declared something.
  */
 #include <string.h>
 
@@ -54,7 +55,8 @@ bool sl_journal_get_verdict(const struct sl_journal *j, const uint8_t part[SL_SH
     return memcmp(ret->body.last_part, part, SL_SHA256_BYTES) == 0;
 }
 
-/* BODY-21 */
+/* A verdict applies to a roll only if the roll's author wrote it, and its roll id and its counts of
+ * parts and packs match (BODY-21). */
 static bool verdict_matches_roll(const struct sl_journal *j, const struct verdict *v,
                                  const struct sl_roll *roll)
 {
@@ -69,8 +71,8 @@ static bool verdict_matches_roll(const struct sl_journal *j, const struct verdic
                                sl_journal_session_at(j, last.session).brief.author);
 }
 
-/* Has a later run of this roll spoken? Each takes up the one before; clocks say nothing. Those on
- * the roll begin at `first`. */
+/* Returns whether the roll has a later verdict than `v`. The order comes from which session resumes
+ * which, because clocks are not reliable. `first` is the index of the roll's first verdict. */
 static bool is_verdict_superseded(const struct sl_journal *j, const struct sl_roll *roll,
                                   size_t first, const struct verdict *v)
 {
@@ -89,7 +91,8 @@ static bool is_verdict_superseded(const struct sl_journal *j, const struct sl_ro
     return false;
 }
 
-/* Seats of the verdict's session, as places in the vault. */
+/* Converts a bit set of keepers from their positions in the verdict's session to their indices in
+ * the vault. */
 static uint32_t slots_to_keeper_mask(const struct sl_journal *j, const struct verdict *v,
                                      uint32_t slots)
 {
@@ -104,8 +107,9 @@ static uint32_t slots_to_keeper_mask(const struct sl_journal *j, const struct ve
     return keepers;
 }
 
-/* BODY-23 to BODY-25: add the verdict's qualification to the roll. A verdict does not say whether
- * it has one, so false means that this cannot be known. */
+/* Adds the verdict's qualification, an optional entry directly before it, to the roll (BODY-23 to
+ * BODY-25). Returns false if that entry is missing or unreadable: a verdict does not say whether it
+ * has a qualification. */
 static bool apply_verdict_qualification(const struct sl_journal *j, const struct verdict *v,
                                         struct sl_roll *roll,
                                         struct sl_qualification *qualification)
@@ -127,8 +131,9 @@ static bool apply_verdict_qualification(const struct sl_journal *j, const struct
     return true;
 }
 
-/* BODY-30: for a verdict that no other supersedes. If there are several, a declaration counts only
- * where none of them contradicts it. */
+/* Records what the user declared in a guided offload. Call it for each verdict that no other
+ * supersedes. If there are several, a declaration counts only where none of them contradicts it
+ * (BODY-30). */
 static void apply_guided_offload_result(const struct sl_journal *j, const struct verdict *v,
                                         const struct sl_qualification *qualification,
                                         struct sl_roll *roll)
@@ -146,9 +151,9 @@ static void apply_guided_offload_result(const struct sl_journal *j, const struct
     roll->unplugged = true;
 }
 
-/* A later run read the card again, and may have seen more on it: its word counts, whatever an
- * earlier one said. Of several that nobody has overtaken (a home was put back), the one that knows
- * least. */
+/* The latest verdict counts, because its run read the card again and may have found more on it. A
+ * key folder that was restored from a backup can produce several latest verdicts. The one with the
+ * fewest conditions met is then chosen. */
 struct sl_verdict_body sl_journal_apply_verdicts(const struct sl_journal *j, struct sl_roll *roll)
 {
     const size_t first = sl_journal_first_verdict(j, roll->last_part_hash);

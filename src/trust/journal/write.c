@@ -17,7 +17,8 @@ static sl_rc generate_session_key(struct sl_secret **ret, struct sl_err *err)
     return sl_secret_new_random(SL_SESSION_KEY_BYTES, ret, err);
 }
 
-/* Certify the session and keep its block. The keys stand in the struct only meanwhile. */
+/* Signs the session with the author's key, and stores the encoded session block in guarded memory.
+ * The name key and the tag key are in unguarded memory only during this call. */
 static sl_rc certify_session_block(struct sl_session_writer *w, const struct sl_sign_key *author,
                                    struct sl_err *err)
 {

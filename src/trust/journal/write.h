@@ -21,13 +21,14 @@ struct sl_session_writer { /* a session that this process is writing */
     struct sl_session session; /* the session block, with its two keys zeroed */
     struct sl_secret *block;   /* the encoded session block, including the keys */
     struct sl_age_recipient journal_recipient;
-    struct sl_buf heads;  /* encoded list of the heads seen */
-    uint64_t next_number; /* of the next entry */
+    struct sl_buf heads; /* encoded list of the heads seen */
+    uint64_t next_number;
     uint8_t previous[SL_SHA256_BYTES];
     bool round_to_day; /* claimed times are rounded down to whole days (TELL-5) */
 };
 
-/* Generates a session for a production. Seat i is keeper i of the vault. The caller owns *ret. */
+/* Generates a session for a production. Keeper slot i is keeper i of the vault. The caller owns
+ * *ret. */
 sl_rc sl_session_writer_new(const struct sl_os *os, const struct sl_vault *v,
                             struct sl_session_writer **ret, struct sl_err *err);
 /* Does the same with a given name key, which is copied (BACK-3). If `name_key` is NULL, a random
