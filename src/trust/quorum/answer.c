@@ -33,8 +33,9 @@ static struct sl_answer_subject make_answer_subject(const struct sl_answer_args 
     return subject;
 }
 
-/* QUORUM-25: one s_i makes `share` from G and the answer's part from C; and the context says which
- * answer to what this is. */
+/* Builds the statement that an approval proves: the same secret share s_i gives both the public
+ * share s_i G and the partial decryption s_i C. The context binds the proof to this quorum,
+ * trustee, locker and request (QUORUM-25). */
 static struct sl_dleq_statement make_dleq_statement(const struct sl_quorum *q,
                                                     const struct sl_answer_subject *subject,
                                                     const struct sl_answer *a,
@@ -87,12 +88,13 @@ static void write_signed_fields(const struct sl_answer *a, struct sl_writer *wri
         sl_writer_bytes(writer, a->proof.challenge.bytes, SL_SCALAR_BYTES);
         sl_writer_bytes(writer, a->proof.response.bytes, SL_SCALAR_BYTES);
     } else {
-        sl_writer_bytes(writer, zeros, sizeof zeros); /* QUORUM-23 */
+        /* A refusal has zeros in place of the partial decryption and its proof (QUORUM-23). */
+        sl_writer_bytes(writer, zeros, sizeof zeros);
     }
     sl_writer_bytes(writer, a->mark, sizeof a->mark);
 }
 
-/* Write the bytes and sign them. */
+/* Encodes the answer into a->bytes, and appends the signature. */
 static void sign_answer(struct sl_answer *a, const struct sl_sign_key *key)
 {
     struct sl_buf out = sl_buf_fixed(a->bytes, sizeof a->bytes);
@@ -104,7 +106,8 @@ static void sign_answer(struct sl_answer *a, const struct sl_sign_key *key)
                     a->bytes + SIGNED_BYTES);
 }
 
-/* What holds for yes and no: who answers what. */
+/* Checks the trustee's signing key, and fills in the fields that approvals and refusals have in
+ * common. */
 static sl_rc init_answer(const struct sl_quorum *q, const struct sl_answer_subject *subject,
                          unsigned number, const struct sl_sign_key *key, const uint8_t *mark,
                          struct sl_answer *ret, struct sl_err *err)
@@ -158,7 +161,8 @@ sl_rc sl_answer_create_approval(const struct sl_answer_args *args, const struct 
 {
     struct sl_answer_subject subject = make_answer_subject(args);
 
-    /* QUORUM-13, before C is touched */
+    /* Verify the locker's proof before applying the share to its point C. A forged C could unlock
+     * another locker (QUORUM-13). */
     SL_TRY(sl_locker_key_verify(args->quorum, args->locker, err));
     SL_TRY(sl_request_check_matches_locker(args->quorum, args->locker, args->request, err));
     return sl_quorum_create_approval(args->quorum, &subject, share, key, mark, ret, err);
@@ -179,13 +183,14 @@ sl_rc sl_answer_create_refusal(const struct sl_answer_args *args, unsigned numbe
     return SL_OK;
 }
 
-/* What only a yes has; for a no it is zero. */
+/* Reads the partial decryption and its proof, which only an approval has. */
 static sl_rc read_approval_fields(struct sl_cur *c, struct sl_answer *a, struct sl_err *err)
 {
     struct sl_cur fields = sl_cur_part(c, APPROVAL_FIELDS_BYTES);
 
     if (a->decision == SL_ANSWER_REFUSAL) {
-        if (!sl_view_is_all_zero(sl_cur_take(&fields, APPROVAL_FIELDS_BYTES))) /* QUORUM-23 */
+        /* In a refusal, these fields must be zero (QUORUM-23). */
+        if (!sl_view_is_all_zero(sl_cur_take(&fields, APPROVAL_FIELDS_BYTES)))
             return sl_fail(
                 err, SL_E_BROKEN,
                 _("a trustee's answer is invalid: it is a refusal but contains approval data"));
@@ -193,27 +198,31 @@ static sl_rc read_approval_fields(struct sl_cur *c, struct sl_answer *a, struct 
     }
     bool point_valid = sl_quorum_read_point(&fields, &a->partial);
     bool proof_valid = sl_quorum_read_dleq_proof(&fields, &a->proof);
-    if (!point_valid || !proof_valid) /* QUORUM-10 */
+    /* Points and scalars must be canonical, and no point may be the identity element
+     * (QUORUM-10). */
+    if (!point_valid || !proof_valid)
         return sl_fail(
             err, SL_E_BROKEN,
             _("a trustee's answer is damaged: it contains an invalid cryptographic value"));
     return SL_OK;
 }
 
-/* Judged before what hangs on it is read. */
+/* The header is checked first, because it determines how the rest of the answer is parsed. */
 static sl_rc check_answer_header(uint16_t suite, uint16_t signing_suite, const struct sl_answer *a,
                                  bool reserved_is_zero, struct sl_err *err)
 {
-    /* QUORUM-21 */
+    /* The cipher suites must be known (QUORUM-21). */
     SL_TRY(sl_quorum_check_cipher_suites(suite, signing_suite, _("a trustee's answer"), err));
-    if (a->number < 1 || a->number > SL_TRUSTEES_MAX) /* QUORUM-22 */
+    /* The trustee's number must be 1 to 16 (QUORUM-22). */
+    if (a->number < 1 || a->number > SL_TRUSTEES_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a trustee's answer is invalid: it names trustee %u; expected 1 to %u"),
                        a->number, SL_TRUSTEES_MAX);
-    if (a->decision != SL_ANSWER_APPROVAL && a->decision != SL_ANSWER_REFUSAL) /* QUORUM-22 */
+    /* The decision must be an approval or a refusal (QUORUM-22). */
+    if (a->decision != SL_ANSWER_APPROVAL && a->decision != SL_ANSWER_REFUSAL)
         return sl_fail(err, SL_E_BROKEN,
                        _("a trustee's answer is invalid: it is neither an approval nor a refusal"));
-    if (!reserved_is_zero) /* QUORUM-21 */
+    if (!reserved_is_zero) /* The reserved bytes must be zero (QUORUM-21). */
         return sl_fail(err, SL_E_BROKEN, _("%s is invalid: its reserved bytes are not zero"),
                        _("a trustee's answer"));
     return SL_OK;
@@ -225,7 +234,8 @@ sl_rc sl_answer_read(struct sl_view in, struct sl_answer *ret, struct sl_err *er
     struct sl_cur c = sl_cur_over(in);
     struct sl_answer a = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* QUORUM-21 */
+    /* The magic and the version must be known (QUORUM-21). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     if (in.len < SL_ANSWER_BYTES)
         return sl_fail(err, SL_E_BROKEN, _("%s is incomplete"), what);
     uint16_t suite = sl_cur_u16(&c);
@@ -242,7 +252,7 @@ sl_rc sl_answer_read(struct sl_view in, struct sl_answer *ret, struct sl_err *er
     SL_TRY(read_approval_fields(&c, &a, err));
     sl_cur_copy(&c, a.mark, sizeof a.mark);
     (void)sl_cur_take(&c, SL_SIGNATURE_BYTES);
-    SL_TRY(sl_cur_end(&c, what, err)); /* QUORUM-21 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* No bytes may follow the signature (QUORUM-21). */
     memcpy(a.bytes, in.at, sizeof a.bytes);
     *ret = a;
     return SL_OK;
@@ -252,15 +262,17 @@ sl_rc sl_quorum_check_answer_signature(const struct sl_quorum *q, const struct s
                                        struct sl_err *err)
 {
     SL_TRY(sl_quorum_check_trustee_number(a->number, q->count, err));
-    if (!sl_constant_time_equal(a->production, q->production, sizeof a->production)) /* QUORUM-24 */
+    /* An answer counts only for its own production and quorum epoch (QUORUM-24). */
+    if (!sl_constant_time_equal(a->production, q->production, sizeof a->production))
         return sl_fail(err, SL_E_REFUSED, _("a trustee's answer belongs to another production"));
     if (a->quorum_epoch != q->epoch)
         return sl_fail(err, SL_E_REFUSED,
                        _("this answer does not count: it is from another set of trustees (set "
                          "number %u, not %u)"),
                        a->quorum_epoch, q->epoch);
+    /* The named trustee must have signed it (QUORUM-24). */
     if (!sl_sign_verify(q->keys[a->number - 1], PURPOSE, (struct sl_view){ a->bytes, SIGNED_BYTES },
-                        a->bytes + SIGNED_BYTES)) /* QUORUM-24 */
+                        a->bytes + SIGNED_BYTES))
         return sl_fail(
             err, SL_E_REFUSED,
             _("an answer claims to be from trustee %u, but is not signed by that trustee"),
@@ -295,7 +307,8 @@ sl_rc sl_quorum_verify_approval_proof(const struct sl_quorum *q,
 
     SL_TRY(sl_quorum_compute_public_share(q, a->number, &public_share, err));
     struct sl_dleq_statement s = make_dleq_statement(q, subject, a, &public_share, context);
-    *ret = sl_quorum_dleq_verify(&s, &a->proof); /* QUORUM-25 */
+    /* The proof shows that the approval was computed with this trustee's share (QUORUM-25). */
+    *ret = sl_quorum_dleq_verify(&s, &a->proof);
     return SL_OK;
 }
 

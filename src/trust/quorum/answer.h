@@ -24,7 +24,7 @@ struct sl_answer { /* public; no pointers */
     struct sl_id locker;
     uint32_t locker_epoch;
     uint8_t request[SL_SHA256_BYTES]; /* hash of the request being answered */
-    struct sl_point partial;          /* s_i C; meaningless in a refusal */
+    struct sl_point partial;          /* the partial decryption s_i C; meaningless in a refusal */
     struct sl_dleq_proof proof;
     uint8_t mark[SL_ANSWER_MARK_BYTES];
     uint8_t bytes[SL_ANSWER_BYTES]; /* the encoding that is signed and sent */

@@ -19,9 +19,11 @@
 #define CHECKSUM_BYTES 6u
 #define PAYLOAD_MAX    ((size_t)SL_ARMOR_TEXT_MAX / 4u * 3u)
 
-struct armor_markers {                         /* of one kind */
-    const char *begin, *end;                   /* lines as written */
-    const char *stripped_begin, *stripped_end; /* what the reader leaves of them */
+/* The BEGIN and END lines of one kind of armoured text. */
+struct armor_markers {
+    const char *begin, *end; /* the marker lines as they are written */
+    /* the same lines without spaces, dashes and newlines */
+    const char *stripped_begin, *stripped_end;
 };
 
 static const struct armor_markers MARKERS[SL_ARMOR_TEXT_KINDS] = {
@@ -39,7 +41,7 @@ static const struct armor_markers MARKERS[SL_ARMOR_TEXT_KINDS] = {
                                "ENDSAFELIGHTLOCKER" },
 };
 
-/* QUORUM-28: over kind and bytes. */
+/* The checksum covers both the kind of text and its payload (QUORUM-28). */
 static void compute_checksum(enum sl_armor_text_kind kind, struct sl_view payload,
                              uint8_t ret[CHECKSUM_BYTES])
 {
@@ -50,7 +52,8 @@ static void compute_checksum(enum sl_armor_text_kind kind, struct sl_view payloa
     memcpy(ret, hash, CHECKSUM_BYTES);
 }
 
-/* Bytes that `payload` takes as text. */
+/* Returns the length of the armoured text for a payload of this size, including the marker
+ * lines. */
 static size_t armored_length(const struct armor_markers *markers, size_t payload_bytes)
 {
     size_t columns = SL_BASE64_LEN(payload_bytes + CHECKSUM_BYTES);
@@ -81,7 +84,7 @@ sl_rc sl_armor_text_write(enum sl_armor_text_kind kind, struct sl_view payload, 
     uint8_t data[PAYLOAD_MAX + CHECKSUM_BYTES];
 
     assert(payload.len > 0);
-    /* QUORUM-27 */
+    /* An armoured text may have at most 1500 characters (QUORUM-27). */
     if (payload.len > PAYLOAD_MAX || armored_length(markers, payload.len) > SL_ARMOR_TEXT_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("the request or answer does not fit into a text of %u characters\n"
@@ -95,7 +98,8 @@ sl_rc sl_armor_text_write(enum sl_armor_text_kind kind, struct sl_view payload, 
     return sl_buf_put(out, sl_buf_view(&text), err);
 }
 
-/* Move the cursor behind `marker`; *before is what stands in front of it. */
+/* Moves the cursor past the next `marker`, and sets *before to the bytes that precede it. Returns
+ * false if there is no such marker. */
 static bool skip_past_marker(struct sl_cur *c, const char *marker, struct sl_view *before)
 {
     const uint8_t *at = c->left > 0 ? memmem(c->at, c->left, marker, strlen(marker)) : NULL;
@@ -107,7 +111,7 @@ static bool skip_past_marker(struct sl_cur *c, const char *marker, struct sl_vie
     return true;
 }
 
-/* Base64 and checksum to bytes. */
+/* Decodes the base64 body, verifies the checksum at its end, and appends the payload to *ret. */
 static sl_rc decode_and_verify_checksum(enum sl_armor_text_kind kind, struct sl_view body,
                                         struct sl_buf *ret, struct sl_err *err)
 {
@@ -120,14 +124,15 @@ static sl_rc decode_and_verify_checksum(enum sl_armor_text_kind kind, struct sl_
         compute_checksum(kind, (struct sl_view){ data, bytes - CHECKSUM_BYTES }, checksum);
         valid = sl_constant_time_equal(checksum, data + bytes - CHECKSUM_BYTES, CHECKSUM_BYTES);
     }
-    if (!valid) /* QUORUM-28 */
+    /* A wrong checksum or any character outside base64 makes the text invalid (QUORUM-28). */
+    if (!valid)
         return sl_fail(err, SL_E_BROKEN,
                        _("the text was changed in transit: characters are missing or altered\n"
                          "  ask the sender to send it again as an attached file"));
     return sl_buf_put(ret, (struct sl_view){ data, bytes - CHECKSUM_BYTES }, err);
 }
 
-/* What a text is, in a sentence. */
+/* Returns a translated phrase for this kind of text, for use inside an error message. */
 static const char *describe_text_kind(enum sl_armor_text_kind kind)
 {
     switch (kind) {
@@ -170,7 +175,9 @@ sl_rc sl_armor_text_read(enum sl_armor_text_kind kind, struct sl_view message, s
             err, SL_E_MISSING,
             _("a text may contain at most %u requests, trustees' answers or contact files"),
             SL_ARMOR_TEXTS_MAX);
-    if (message.len > SL_ARMOR_TEXT_INPUT_MAX) /* QUORUM-29 */
+    /* The whole message is stripped and searched for marker lines (QUORUM-29), so its size is
+     * limited. */
+    if (message.len > SL_ARMOR_TEXT_INPUT_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("the text is too large to search for a request, answer or contact file: "
                          "%zu bytes; the limit is %u"),
@@ -181,7 +188,9 @@ sl_rc sl_armor_text_read(enum sl_armor_text_kind kind, struct sl_view message, s
         if (!skip_past_marker(&c, MARKERS[kind].stripped_begin, &body))
             return fail_text_not_found(kind, sl_buf_view(&stripped), index, err);
         const bool has_end = skip_past_marker(&c, MARKERS[kind].stripped_end, &body);
-        if (!has_end && i < index) /* an incomplete text is the last */
+        /* A text without its END line is the last in the message, so the wanted text does not
+         * exist. */
+        if (!has_end && i < index)
             return fail_text_not_found(kind, sl_buf_view(&stripped), index, err);
         if (!has_end)
             return sl_fail(err, SL_E_BROKEN,

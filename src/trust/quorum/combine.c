@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Counts answers, and combines t partial decryptions by Lagrange interpolation in the exponent. The
- * result is r Y; the secret s is never reconstructed.
+ * Counts the trustees' answers, and combines t partial decryptions by Lagrange interpolation in the
+ * exponent. The result is the shared point r Y that decrypts one locker key; the quorum's secret s
+ * is never reconstructed.
  */
 #include "quorum/combine.h"
 
@@ -27,11 +28,11 @@ void sl_quorum_lagrange_coefficient(const uint8_t *numbers, size_t count, size_t
         sl_scalar_mul(&denominator, &factor, &denominator);
     }
     bool invertible = sl_scalar_invert(&denominator, &factor);
-    assert(invertible); /* the numbers differ: callers looked */
+    assert(invertible); /* The denominator is not zero, because callers pass distinct numbers. */
     sl_scalar_mul(&numerator, &factor, ret);
 }
 
-/* QUORUM-26 */
+/* Each trustee may count only once (QUORUM-26). */
 static sl_rc check_distinct_trustees(const uint8_t *numbers, size_t count, unsigned trustee_count,
                                      struct sl_err *err)
 {
@@ -89,13 +90,14 @@ sl_rc sl_combiner_add_answer(struct sl_combiner *combiner, const struct sl_reque
 
     SL_TRY(sl_answer_check_matches_request(&args, a, err));
     uint32_t bit = 1u << a->number;
-    /* Verified first: a false answer is named whether it comes before or after the true one. */
+    /* Verify the proof before checking for a repeat, so that a false answer is reported even if it
+     * comes after the same trustee's valid one. */
     sl_rc rc = a->decision == SL_ANSWER_REFUSAL ? SL_OK : sl_answer_verify_proof(&args, a, err);
     if (rc != SL_OK) {
         combiner->cheaters |= bit;
         return rc;
     }
-    if ((combiner->approved & bit) != 0) /* QUORUM-26 */
+    if ((combiner->approved & bit) != 0) /* Each trustee counts only once (QUORUM-26). */
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u has already approved, and is counted only once"), a->number);
     if (a->decision == SL_ANSWER_REFUSAL) {

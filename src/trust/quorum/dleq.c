@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Proofs of discrete logarithm equality (DLEQ), as in RFC 9497, section 2.2. They show that a
- * trustee's answer was computed with the right share, and that a locker's C and C' were made by
- * someone who knew r.
+ * trustee's answer was computed with the right share, and that the creator of an encrypted locker
+ * key knew the random scalar r behind its points C and C'.
  */
 #include <assert.h>
 #include <string.h>
@@ -15,7 +15,8 @@
 #define RANDOM_BYTES 32u
 #define DST_MAX      (16u + SL_DLEQ_CONTEXT_MAX)
 
-struct composites { /* M and Z of the RFC */
+/* The composite points M and Z of RFC 9497. */
+struct composites {
     struct sl_point m, z;
 };
 
@@ -24,7 +25,8 @@ static struct sl_view point_as_view(const struct sl_point *p)
     return (struct sl_view){ p->bytes, sizeof p->bytes };
 }
 
-/* A prefix and the context: a DST of the RFC. */
+/* Concatenates the prefix and the context string into a domain separation tag (DST), as RFC 9497
+ * does. */
 static struct sl_view make_domain_separation_tag(const char *prefix, struct sl_view context,
                                                  uint8_t buffer[DST_MAX])
 {
@@ -37,7 +39,8 @@ static struct sl_view make_domain_separation_tag(const char *prefix, struct sl_v
     return sl_buf_view(&out);
 }
 
-static const uint8_t LEN_POINT[] = { 0, SL_POINT_BYTES }; /* I2OSP(32, 2) */
+/* A point's length as two big-endian bytes: I2OSP(32, 2) in RFC 9497. */
+static const uint8_t LEN_POINT[] = { 0, SL_POINT_BYTES };
 static const uint8_t LEN_SEED[] = { 0, SL_WIDE_BYTES };
 
 static struct sl_view two_bytes_as_view(const uint8_t bytes[2])
@@ -56,7 +59,8 @@ static void compute_composite_seed(const struct sl_dleq_statement *s, uint8_t re
                         4, ret);
 }
 
-/* ComputeComposites; the prover goes the same way as the verifier. */
+/* Implements ComputeComposites of RFC 9497. The prover uses the same computation as the
+ * verifier. */
 static bool compute_composites(const struct sl_dleq_statement *s, struct composites *ret)
 {
     uint8_t seed[SL_WIDE_BYTES], buffer[DST_MAX];
@@ -146,7 +150,8 @@ sl_rc sl_quorum_dleq_generate_nonce(const struct sl_dleq_statement *s, const str
     sl_random_bytes(random_bytes, sizeof random_bytes);
     pieces[count++] = (struct sl_view){ random_bytes, sizeof random_bytes };
     pieces[count++] = sl_secret_expose(k);
-    pieces[count++] = s->context; /* of a fixed length for each use */
+    /* The context needs no length prefix, because its length is fixed for each kind of proof. */
+    pieces[count++] = s->context;
     pieces[count++] = point_as_view(s->key);
     for (size_t i = 0; i < s->count; i++) {
         pieces[count++] = point_as_view(&s->from[i]);
@@ -174,7 +179,8 @@ bool sl_quorum_read_point(struct sl_cur *c, struct sl_point *ret)
 {
     uint8_t bytes[SL_POINT_BYTES];
 
-    sl_cur_copy(c, bytes, sizeof bytes); /* zeroes where there is nothing: the identity */
+    /* A truncated input yields zeros, which encode the identity element and are rejected. */
+    sl_cur_copy(c, bytes, sizeof bytes);
     return sl_point_decode(bytes, ret);
 }
 

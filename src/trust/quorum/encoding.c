@@ -14,7 +14,8 @@
 #define SHARE_MAGIC    "SLSHARE\n"
 #define SUBSHARE_MAGIC "SLVALUE\n"
 
-/* QUORUM-1, QUORUM-2: numbers, the same for reader and writer. */
+/* A quorum has 1 to 16 trustees, and its threshold is 1 to that number. The reader and the writer
+ * share this check (QUORUM-1, QUORUM-2). */
 static sl_rc check_threshold_and_count(unsigned need, unsigned count, const char *what,
                                        struct sl_err *err)
 {
@@ -40,8 +41,9 @@ sl_rc sl_quorum_check_cipher_suites(unsigned suite, unsigned signing_suite, cons
 static sl_rc check_keys_distinct(const struct sl_quorum *q, struct sl_err *err)
 {
     for (unsigned i = 0; i < q->count; i++)
+        /* No two trustees may have the same key (QUORUM-4). */
         for (unsigned j = 0; j < i; j++)
-            if (sl_constant_time_equal(q->keys[i], q->keys[j], SL_SIGN_PUBLIC_BYTES)) /* QUORUM-4 */
+            if (sl_constant_time_equal(q->keys[i], q->keys[j], SL_SIGN_PUBLIC_BYTES))
                 return sl_fail(err, SL_E_BROKEN, _("trustees %u and %u have the same key"), j + 1,
                                i + 1);
     return SL_OK;
@@ -66,16 +68,18 @@ sl_rc sl_quorum_write(const struct sl_quorum *q, struct sl_buf *out, struct sl_e
     return sl_writer_finish(&writer);
 }
 
-/* Points and keys; the numbers are known to be within their limits. */
+/* The caller has already checked that q->need and q->count fit the arrays. */
 static sl_rc read_commitments_and_keys(struct sl_cur *c, struct sl_quorum *q, struct sl_err *err)
 {
     struct sl_cur points = sl_cur_part(c, q->need * (size_t)SL_POINT_BYTES);
 
     for (size_t i = 0; i < q->count; i++)
         sl_cur_copy(c, q->keys[i], SL_SIGN_PUBLIC_BYTES);
-    SL_TRY(sl_cur_end(c, _("the list of the trustees' public keys"), err)); /* QUORUM-2 */
+    /* The block must have exactly t commitments and m keys (QUORUM-2). */
+    SL_TRY(sl_cur_end(c, _("the list of the trustees' public keys"), err));
     for (unsigned i = 0; i < q->need; i++)
-        if (!sl_quorum_read_point(&points, &q->commitments[i])) /* QUORUM-3 */
+        /* A commitment must be canonical, and not the identity element (QUORUM-3). */
+        if (!sl_quorum_read_point(&points, &q->commitments[i]))
             return sl_fail(err, SL_E_BROKEN,
                            _("the list of the trustees' public keys is damaged: value %u for "
                              "verifying their shares is invalid"),
@@ -91,15 +95,18 @@ sl_rc sl_quorum_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_B
     struct sl_quorum q = { 0 };
 
     memcpy(q.production, production, sizeof q.production);
-    SL_TRY(sl_field_read_magic(&c, QUORUM_MAGIC, what, err)); /* QUORUM-1 */
+    /* The block must begin with its magic and a known version (QUORUM-1). */
+    SL_TRY(sl_field_read_magic(&c, QUORUM_MAGIC, what, err));
     uint16_t suite = sl_cur_u16(&c);
     q.need = sl_cur_u8(&c);
     q.count = sl_cur_u8(&c);
     q.epoch = sl_cur_u32(&c);
     if (c.failed)
         return sl_cur_end(&c, what, err);
-    SL_TRY(sl_quorum_check_cipher_suites(suite, SL_SUITE_ED25519, what, err)); /* QUORUM-1 */
-    SL_TRY(check_threshold_and_count(q.need, q.count, what, err));             /* QUORUM-2 */
+    /* The cipher suite must be known (QUORUM-1). */
+    SL_TRY(sl_quorum_check_cipher_suites(suite, SL_SUITE_ED25519, what, err));
+    /* The threshold and the number of trustees must be in range (QUORUM-2). */
+    SL_TRY(check_threshold_and_count(q.need, q.count, what, err));
     SL_TRY(read_commitments_and_keys(&c, &q, err));
     *ret = q;
     return SL_OK;
@@ -111,7 +118,8 @@ static sl_rc write_share(const char *magic, const struct sl_share *s, struct sl_
     SL_AUTO_FREE(secret) *encoded = NULL;
 
     SL_TRY(check_threshold_and_count(s->need, s->count, _("a trustee's share"), err));
-    if (s->number < 1 || s->number > s->count) /* QUORUM-6 */
+    /* Shares are numbered from 1 to the number of trustees (QUORUM-6). */
+    if (s->number < 1 || s->number > s->count)
         return sl_fail(err, SL_E_USAGE,
                        _("a trustee's share is invalid: it claims to be number %u of %u"),
                        s->number, s->count);
@@ -139,7 +147,8 @@ static sl_rc read_share(const char *magic, const char *what, struct sl_view in,
     struct sl_cur c = sl_cur_over(in);
     struct sl_share s = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, magic, what, err)); /* QUORUM-5 */
+    /* A share must begin with its magic and a known version (QUORUM-5). */
+    SL_TRY(sl_field_read_magic(&c, magic, what, err));
     uint16_t suite = sl_cur_u16(&c);
     s.number = sl_cur_u8(&c);
     s.need = sl_cur_u8(&c);
@@ -148,18 +157,20 @@ static sl_rc read_share(const char *magic, const char *what, struct sl_view in,
     sl_cur_copy(&c, s.production, sizeof s.production);
     s.epoch = sl_cur_u32(&c);
     struct sl_view key = sl_cur_take(&c, SL_SCALAR_BYTES);
-    SL_TRY(sl_cur_end(&c, what, err)); /* QUORUM-5 */
-    if (!sl_view_is_all_zero(zeros))   /* QUORUM-5 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* A share has a fixed length (QUORUM-5). */
+    if (!sl_view_is_all_zero(zeros))   /* The reserved bytes must be zero (QUORUM-5). */
         return sl_fail(err, SL_E_BROKEN, _("%s is invalid: its reserved bytes are not zero"), what);
     SL_TRY(sl_quorum_check_cipher_suites(suite, SL_SUITE_ED25519, what, err));
     SL_TRY(check_threshold_and_count(s.need, s.count, what, err));
-    if (s.number < 1 || s.number > s.count) /* QUORUM-6 */
+    /* Shares are numbered from 1 to the number of trustees (QUORUM-6). */
+    if (s.number < 1 || s.number > s.count)
         return sl_fail(err, SL_E_BROKEN, _("%s has an invalid number: %u of %u"), what, s.number,
                        s.count);
-    if (sl_view_is_all_zero(key)) /* QUORUM-7 */
+    if (sl_view_is_all_zero(key)) /* The secret scalar must not be zero (QUORUM-7). */
         return sl_fail(err, SL_E_BROKEN,
                        _("%s contains no secret key, only zeros, so it cannot be used"), what);
-    SL_TRY(sl_scalar_secret_decode(key, &s.key.bytes, err)); /* QUORUM-7 */
+    /* The secret must be a canonical scalar (QUORUM-7). */
+    SL_TRY(sl_scalar_secret_decode(key, &s.key.bytes, err));
     *ret = s;
     return SL_OK;
 }

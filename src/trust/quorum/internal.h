@@ -13,7 +13,7 @@
 #define SL_QUORUM_BROKEN_RNG_TEXT                                                                  \
     _("the system's random number generator is broken: do not use this machine")
 
-/* ---- secret sharing (shamir.c) ---- */
+/* ---- Secret sharing (shamir.c) ---- */
 
 struct sl_quorum_poly { /* coefficients[0] is the secret; owned */
     size_t count;
@@ -61,7 +61,7 @@ bool sl_quorum_dleq_verify(const struct sl_dleq_statement *s, const struct sl_dl
 sl_rc sl_quorum_dleq_prove(const struct sl_dleq_statement *s, const struct sl_secret *k,
                            struct sl_dleq_proof *ret, struct sl_err *err);
 
-/* ---- using a share (answer.c) ---- */
+/* ---- Using a share (answer.c) ---- */
 
 /* The subject of an answer: an encrypted locker key and a request, or their substitutes in a vote
  * on a motion (vote.c). */
@@ -86,20 +86,20 @@ sl_rc sl_quorum_verify_approval_proof(const struct sl_quorum *q,
                                       const struct sl_answer_subject *subject,
                                       const struct sl_answer *a, bool *ret, struct sl_err *err);
 
-/* ---- combining (combine.c) ---- */
+/* ---- Combining partial decryptions (combine.c) ---- */
 
-/* Computes the Lagrange coefficient at 0 for i = numbers[which]: the product of j / (j - i) over
+/* Computes the Lagrange coefficient at 0 for i = numbers[position]: the product of j / (j - i) over
  * all other numbers j. The numbers must be distinct. */
 void sl_quorum_lagrange_coefficient(const uint8_t *numbers, size_t count, size_t position,
                                     struct sl_scalar *ret);
-/* Interpolates the value at 0 from the values parts[i] at numbers[i]. Returns SL_E_REFUSED if there
- * are no parts, or a number is 0, duplicated or above `trustee_count`. It does not detect incorrect
- * parts. */
+/* Interpolates the value at 0 from the values partials[i] at numbers[i]. Returns SL_E_REFUSED if
+ * there are no values, or a number is 0, duplicated or above `trustee_count`. It does not detect
+ * incorrect values. */
 sl_rc sl_quorum_interpolate_points(const uint8_t *numbers, const struct sl_point *partials,
                                    size_t count, unsigned trustee_count, struct sl_point *ret,
                                    struct sl_err *err);
 
-/* ---- helpers ---- */
+/* ---- Helpers ---- */
 
 /* Read a point or a proof from the cursor. They return false for the identity element or a
  * non-canonical encoding, and the point must then not be used. A failed cursor yields the identity

@@ -14,8 +14,10 @@ void sl_later_locker_derive_id(const uint8_t production[SL_PRODUCTION_BYTES],
                                const struct sl_point *c, const char *recipient, const char *name,
                                struct sl_id *ret)
 {
-    static const char purpose[] = "safelight/1 locker id"; /* and its zero byte */
-    static const struct sl_point no_trustees;              /* never a valid C (QUORUM-10) */
+    static const char purpose[] = "safelight/1 locker id"; /* The terminating NUL is hashed too. */
+    /* Zeros replace the point C in a production without trustees. They cannot collide with a valid
+     * point (QUORUM-10). */
+    static const struct sl_point no_trustees;
     const size_t recipient_len = strlen(recipient), name_len = strlen(name);
     const uint8_t recipient_bytes[] = { (uint8_t)recipient_len, (uint8_t)(recipient_len >> 8) };
     const uint8_t name_bytes[] = { (uint8_t)name_len, (uint8_t)(name_len >> 8) };
@@ -50,7 +52,8 @@ bool sl_later_locker_matches_name(const struct sl_locker_key *key, const char *n
     return sl_id_equal(&id, &key->locker);
 }
 
-/* Does with the encoding what trustees and a requester will do, with r in place of the shares. */
+/* Encodes the new key, then parses, verifies and decrypts it as the trustees and a requester will.
+ * The random scalar r of the encryption takes the place of the shares. */
 static sl_rc self_test_decryption(const struct sl_quorum *at_setup, const struct sl_locker_key *key,
                                   const char *name, const struct sl_secret *r, struct sl_err *err)
 {
@@ -67,7 +70,7 @@ static sl_rc self_test_decryption(const struct sl_quorum *at_setup, const struct
         !sl_point_mul_secret(&at_setup->commitments[0], r, &shared))
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted locker key cannot be used: it belongs to another locker"));
-    /* QUORUM-15 */
+    /* This also checks that the decrypted identity matches the locker's recipient (QUORUM-15). */
     const sl_rc rc = sl_quorum_decrypt_locker_key(at_setup, &parsed, &shared, &identity, err);
     sl_wipe(&shared, sizeof shared);
     return rc;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encrypts a locker's identity to the quorum (TDH2), verifies such a ciphertext, and decrypts it
- * once enough answers have yielded r Y. See docs/format/quorum.md.
+ * Encrypts a locker's identity to the quorum with the threshold scheme TDH2, verifies such a
+ * ciphertext, and decrypts it once enough answers have yielded the shared point r Y. See
+ * docs/format/quorum.md.
  */
 #include "quorum/locker_key.h"
 
@@ -16,7 +17,7 @@
 
 #define MAGIC                "SLLOCKR\n"
 #define CONTEXT              "safelight/1 locker-"
-#define KEY_PURPOSE          "safelight/1 locker key" /* its NUL is written too */
+#define KEY_PURPOSE          "safelight/1 locker key" /* The terminating NUL is hashed too. */
 #define PROOF_PURPOSE        "safelight/1 locker proof"
 #define GENERATOR_DST        "safelight/1 hash to group"
 #define GENERATOR_NAME       "safelight/1 second generator"
@@ -33,7 +34,8 @@ void sl_quorum_second_generator(struct sl_point *ret)
     sl_group_hash_to_point(dst, &name, 1, ret);
 }
 
-/* What key and proof are bound to alike: production, Y, locker, epoch, recipient. */
+/* Writes the values that both the wrapping key and the proof are bound to: the production, the
+ * quorum's public key Y, and the locker's id, epoch and recipient. */
 static void write_locker_binding(struct sl_writer *writer, const struct sl_quorum *q,
                                  const struct sl_locker_key *l)
 {
@@ -47,7 +49,8 @@ static void write_locker_binding(struct sl_writer *writer, const struct sl_quoru
     sl_writer_bytes(writer, l->recipient, recipient_bytes);
 }
 
-/* QUORUM-14: the key of the sealed identity, from r Y. */
+/* Derives the symmetric key that encrypts the locker's identity from the shared point r Y
+ * (QUORUM-14). */
 static void derive_wrapping_key(const struct sl_quorum *q, const struct sl_locker_key *l,
                                 const struct sl_point *shared, uint8_t ret[SL_AEAD_KEY_BYTES])
 {
@@ -63,7 +66,8 @@ static void derive_wrapping_key(const struct sl_quorum *q, const struct sl_locke
                    (struct sl_view){ info, out.len }, ret, SL_AEAD_KEY_BYTES);
 }
 
-/* QUORUM-13: everything there is about this locker, C and C' included. */
+/* The proof's context hashes every other field of the encrypted key, including the points C and C',
+ * so that none can be changed (QUORUM-13). */
 static void make_proof_context(const struct sl_quorum *q, const struct sl_locker_key *l,
                                uint8_t ret[SL_LOCKER_CONTEXT_BYTES])
 {
@@ -100,7 +104,8 @@ static sl_rc encrypt_identity(const struct sl_quorum *q, const struct sl_age_ide
                               const struct sl_point *shared, struct sl_locker_key *l,
                               struct sl_err *err)
 {
-    static const uint8_t nonce[SL_AEAD_NONCE_BYTES]; /* zero: the key seals once */
+    /* A zero nonce is safe, because each key encrypts only one message. */
+    static const uint8_t nonce[SL_AEAD_NONCE_BYTES];
     uint8_t key[SL_AEAD_KEY_BYTES];
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(aead) *aead = NULL;
@@ -161,11 +166,14 @@ sl_rc sl_locker_key_verify(const struct sl_quorum *q, const struct sl_locker_key
     uint8_t context[SL_LOCKER_CONTEXT_BYTES];
     struct sl_point base2;
 
-    if (!sl_constant_time_equal(l->production, q->production, sizeof l->production)) /* QUORUM-12 */
+    /* The key must belong to the reader's production (QUORUM-12). */
+    if (!sl_constant_time_equal(l->production, q->production, sizeof l->production))
         return sl_fail(err, SL_E_REFUSED,
                        _("an encrypted locker key belongs to another production"));
     struct sl_dleq_statement s = sl_quorum_locker_dleq_statement(q, l, context, &base2);
-    if (!sl_quorum_dleq_verify(&s, &l->proof)) /* QUORUM-13 */
+    /* The proof shows that the creator knew the random scalar r, and so did not derive this key
+     * from another locker's (QUORUM-13). */
+    if (!sl_quorum_dleq_verify(&s, &l->proof))
         return sl_fail(
             err, SL_E_REFUSED,
             _("an encrypted locker key was altered, or was not made for these trustees\n"
@@ -173,7 +181,7 @@ sl_rc sl_locker_key_verify(const struct sl_quorum *q, const struct sl_locker_key
     return SL_OK;
 }
 
-/* The identity is believed when it is the recipient's. */
+/* A decrypted identity is trusted only if its public key is the locker's recipient. */
 static sl_rc parse_and_check_identity(const struct sl_locker_key *l, struct sl_view plain,
                                       struct sl_age_identity **ret, struct sl_err *err)
 {
@@ -207,11 +215,13 @@ sl_rc sl_quorum_decrypt_locker_key(const struct sl_quorum *q, const struct sl_lo
     derive_wrapping_key(q, l, shared, key);
     sl_aead_set_key(aead, key);
     sl_wipe(key, sizeof key);
+    /* The cipher uses a zero nonce and no associated data (QUORUM-14). */
     if (!sl_aead_open(aead, nonce, (struct sl_view){ 0 }, l->ciphertext, plain_bytes,
-                      l->ciphertext + plain_bytes, sl_secret_fill(plain))) /* QUORUM-14 */
+                      l->ciphertext + plain_bytes, sl_secret_fill(plain)))
         return sl_fail(err, SL_E_BROKEN,
                        _("the locker's key cannot be decrypted with the trustees' approvals"));
-    if (parse_and_check_identity(l, sl_secret_expose(plain), ret, err) != SL_OK) /* QUORUM-15 */
+    /* The identity must match the locker's recipient (QUORUM-15). */
+    if (parse_and_check_identity(l, sl_secret_expose(plain), ret, err) != SL_OK)
         return sl_fail(err, SL_E_BROKEN,
                        _("the decrypted key is not the key of this locker\n"
                          "  the locker was created incorrectly: its content cannot be read without "
@@ -222,11 +232,12 @@ sl_rc sl_quorum_decrypt_locker_key(const struct sl_quorum *q, const struct sl_lo
 static sl_rc check_field_lengths(size_t recipient_bytes, size_t ciphertext_bytes,
                                  struct sl_err *err)
 {
-    if (recipient_bytes < 1 || recipient_bytes > SL_RECIPIENT_MAX) /* QUORUM-11 */
+    /* The recipient must have 1 to 2048 bytes (QUORUM-11). */
+    if (recipient_bytes < 1 || recipient_bytes > SL_RECIPIENT_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a locker's public key is %zu bytes long; expected 1 to %u"),
                        recipient_bytes, SL_RECIPIENT_MAX);
-    /* QUORUM-11 */
+    /* The ciphertext must have 17 to 528 bytes, including its tag (QUORUM-11). */
     if (ciphertext_bytes <= SL_AEAD_TAG_BYTES || ciphertext_bytes > SL_LOCKER_KEY_CIPHERTEXT_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a locker's encrypted key is %zu bytes long; expected %u to %u"),
@@ -257,16 +268,19 @@ sl_rc sl_locker_key_write(const struct sl_locker_key *l, struct sl_buf *out, str
     return sl_writer_finish(&writer);
 }
 
-/* Points and proof: whether they are such at all. */
+/* Checks only that the points and the proof are well formed. The proof is not verified here. */
 static sl_rc read_points_and_proof(struct sl_cur *c, struct sl_locker_key *l, struct sl_err *err)
 {
     bool points_valid = sl_quorum_read_point(c, &l->c);
 
-    points_valid = sl_quorum_read_point(c, &l->c2) && points_valid; /* both are read, in any case */
+    /* Read the second point even if the first is invalid, so that the cursor advances. */
+    points_valid = sl_quorum_read_point(c, &l->c2) && points_valid;
     bool proof_valid = sl_quorum_read_dleq_proof(c, &l->proof);
     if (c->failed)
         return sl_cur_end(c, _("an encrypted locker key"), err);
-    if (!points_valid || !proof_valid) /* QUORUM-10 */
+    /* Points and scalars must be canonical, and no point may be the identity element
+     * (QUORUM-10). */
+    if (!points_valid || !proof_valid)
         return sl_fail(
             err, SL_E_BROKEN,
             _("an encrypted locker key is damaged: it contains an invalid cryptographic value"));
@@ -279,7 +293,8 @@ sl_rc sl_locker_key_read(struct sl_view in, struct sl_locker_key *ret, struct sl
     struct sl_cur c = sl_cur_over(in);
     struct sl_locker_key l = { 0 };
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* QUORUM-11 */
+    /* The magic and the version must be known (QUORUM-11). */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     uint16_t suite = sl_cur_u16(&c);
     uint16_t recipient_bytes = sl_cur_u16(&c);
     l.ciphertext_bytes = sl_cur_u16(&c);
@@ -289,7 +304,8 @@ sl_rc sl_locker_key_read(struct sl_view in, struct sl_locker_key *ret, struct sl
     sl_cur_copy(&c, l.production, sizeof l.production);
     if (c.failed)
         return sl_cur_end(&c, what, err);
-    if (suite != SL_QUORUM_SUITE || reserved != 0) /* QUORUM-11 */
+    /* The cipher suite must be known, and the reserved field zero (QUORUM-11). */
+    if (suite != SL_QUORUM_SUITE || reserved != 0)
         return sl_fail(
             err, SL_E_BROKEN,
             _("%s uses an unsupported encryption method (cipher suite %u; only %u is supported)"),
@@ -299,7 +315,7 @@ sl_rc sl_locker_key_read(struct sl_view in, struct sl_locker_key *ret, struct sl
     SL_TRY(sl_field_read_text(&c, recipient_bytes, 1, SL_RECIPIENT_MAX, l.recipient,
                               _("a locker's public key"), err));
     sl_cur_copy(&c, l.ciphertext, l.ciphertext_bytes);
-    SL_TRY(sl_cur_end(&c, what, err)); /* QUORUM-11 */
+    SL_TRY(sl_cur_end(&c, what, err)); /* No bytes may follow the last field (QUORUM-11). */
     *ret = l;
     return SL_OK;
 }

@@ -27,7 +27,8 @@ struct sl_dleq_proof { /* public proof of discrete logarithm equality (RFC 9497)
     struct sl_scalar challenge, response;
 };
 
-struct sl_locker_key { /* public; no pointers */
+/* encrypted, and so public; no pointers */
+struct sl_locker_key {
     uint8_t production[SL_PRODUCTION_BYTES];
     struct sl_id locker;
     uint32_t epoch;                       /* of the locker's key */

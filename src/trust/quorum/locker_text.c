@@ -12,11 +12,12 @@
 #include "format/testimony.h"
 #include "quorum/armor.h"
 
-#define LENGTH_FIELDS_OFFSET 14u /* of recipient and identity, in a sealed locker */
+/* Offset of the lengths of the recipient and the ciphertext in an encoded locker key. */
+#define LENGTH_FIELDS_OFFSET 14u
 #define SALT_MAGIC           "SLWROTE\n"
 #define TAG_BYTES            ((SL_SALT_BYTES - SL_MAGIC_BYTES) / 2)
 
-/* ---- layout: LTEXT-1 ---- */
+/* ---- Encoding and decoding (LTEXT-1) ---- */
 
 sl_rc sl_locker_text_write(const struct sl_locker_text *t, struct sl_buf *out, struct sl_err *err)
 {
@@ -38,7 +39,8 @@ sl_rc sl_locker_text_write(const struct sl_locker_text *t, struct sl_buf *out, s
     return sl_writer_finish(&writer);
 }
 
-/* The length of the sealed locker at the cursor. */
+/* Returns the length of the encoded locker key at the cursor, without advancing the caller's
+ * cursor. */
 static size_t peek_locker_key_length(struct sl_cur c)
 {
     (void)sl_cur_take(&c, LENGTH_FIELDS_OFFSET);
@@ -70,12 +72,13 @@ sl_rc sl_locker_text_read(struct sl_view in, struct sl_locker_text *ret, struct 
     return SL_OK;
 }
 
-/* ---- a statement: TELL-16, LTEXT-4 ---- */
+/* ---- Verifying a statement's author (TELL-16, LTEXT-4) ---- */
 
 static void compute_author_tag(const struct sl_locker_key *key, const uint8_t *author,
                                const char *name, uint8_t ret[TAG_BYTES])
 {
-    static const char purpose[] = "safelight/1 statement author"; /* and its zero byte */
+    /* The terminating NUL is hashed too. */
+    static const char purpose[] = "safelight/1 statement author";
     const struct sl_view pieces[] = { { (const uint8_t *)purpose, sizeof purpose },
                                       { key->c.bytes, sizeof key->c.bytes },
                                       { author, SL_SIGN_PUBLIC_BYTES },
@@ -122,7 +125,8 @@ int64_t sl_locker_text_claimed_day(const struct sl_locker_text *t)
                : 0;
 }
 
-/* Whether the record's body for care is this salt and this key. */
+/* Returns whether the hash of the journal body in the entry's record is the hash of this salt and
+ * this key. */
 static bool record_commits_to_key(const struct sl_entry_record *r, const struct sl_locker_text *t)
 {
     uint8_t bytes[SL_LOCKER_KEY_BYTES_MAX], hash[SL_SHA256_BYTES];
@@ -153,7 +157,7 @@ static bool is_authentic_statement(const struct sl_locker_text *t)
            (t->name[0] == '\0' || match == SL_AUTHOR_MATCH_NAME);
 }
 
-/* ---- in a letter: LTEXT-2 ---- */
+/* ---- Finding the text in a message (LTEXT-2) ---- */
 
 static sl_rc verify_locker_text(const struct sl_quorum *q, const struct sl_locker_text *t,
                                 struct sl_err *err)
@@ -175,7 +179,8 @@ sl_rc sl_locker_text_find(struct sl_view message, const struct sl_quorum *q,
 {
     bool damaged = false;
 
-    for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) { /* a mail may quote earlier requests */
+    /* Try every LOCKER text, because a mail may quote earlier requests. */
+    for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
         SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
         struct sl_locker_text t;
         sl_rc rc = sl_armor_text_read(SL_ARMOR_TEXT_LOCKER, message, i, &bytes, NULL);

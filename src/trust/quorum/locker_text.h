@@ -30,7 +30,7 @@ sl_rc sl_locker_text_find(struct sl_view message, const struct sl_quorum *q,
                           const struct sl_request *r, struct sl_locker_text *ret,
                           struct sl_err *err);
 
-/* ---- the author of a testimony ---- */
+/* ---- The author of a testimony ---- */
 
 /* Computes the salt of a testimony's key. Anyone can certify another author's session (SESSION-8),
  * so a testimony names its author in this salt, which the session signs (TELL-16). `name` is "" if

@@ -15,7 +15,7 @@
 #include "quorum/internal.h"
 
 #define FIRST_LINE     "# SAFELIGHT ORDER 1\n"
-#define VALUE_MAX      200u /* TEXT-7 */
+#define VALUE_MAX      200u /* maximum length of a field's value, in bytes (TEXT-7) */
 #define KEY_TEXT       SL_HEX_LEN(SL_SIGN_PUBLIC_BYTES)
 #define SIGNATURE_TEXT SL_BASE64_LEN(SL_SIGNATURE_BYTES)
 
@@ -27,7 +27,7 @@ bool sl_motion_text_has_header(struct sl_view text)
     return sl_field_has_prefix(text, FIRST_LINE);
 }
 
-/* ---- what can be ordered: ORDER-1 ---- */
+/* ---- Validating a motion (ORDER-1) ---- */
 
 static bool keys_equal(const uint8_t a[SL_SIGN_PUBLIC_BYTES], const uint8_t b[SL_SIGN_PUBLIC_BYTES])
 {
@@ -73,7 +73,8 @@ static sl_rc validate_admins(const struct sl_motion_text *motion, sl_rc invalid_
     return SL_OK;
 }
 
-/* PEOPLE-4 to PEOPLE-7: as if the card itself had come. */
+/* Rebuilds the trustee's contact file and parses it, so that it gets the same checks as a received
+ * file (PEOPLE-4 to PEOPLE-7). */
 static sl_rc validate_trustee_contact(const struct sl_motion_trustee *t, sl_rc invalid_rc,
                                       struct sl_err *err)
 {
@@ -133,7 +134,8 @@ static sl_rc validate_new_trustees(const struct sl_motion_text *motion, sl_rc in
     return SL_OK;
 }
 
-/* `invalid_rc`: what it is where this cannot be ordered. */
+/* Returns `invalid_rc` if the motion is invalid. The writer and the parser need different error
+ * codes. */
 static sl_rc validate_motion(const struct sl_motion_text *motion, sl_rc invalid_rc,
                              struct sl_err *err)
 {
@@ -145,7 +147,7 @@ static sl_rc validate_motion(const struct sl_motion_text *motion, sl_rc invalid_
     return motion->replaces_trustees ? validate_new_trustees(motion, invalid_rc, err) : SL_OK;
 }
 
-/* ---- writing ---- */
+/* ---- Writing ---- */
 
 static sl_rc write_field(const char *name, const char *value, struct sl_buf *out,
                          struct sl_err *err)
@@ -169,7 +171,8 @@ static sl_rc write_admin(const struct sl_motion_admin *admin, struct sl_buf *out
     return write_field("maker", value, out, err);
 }
 
-/* The one with the next greater key; NULL: there is none. */
+/* Returns the administrator with the next greater key after `last` (NULL: the smallest key), or
+ * NULL if there is none. */
 static const struct sl_motion_admin *next_admin_by_key(const struct sl_motion_text *motion,
                                                        const struct sl_motion_admin *last)
 {
@@ -232,7 +235,7 @@ static sl_rc write_trustees(const struct sl_motion_text *motion, struct sl_buf *
     return SL_OK;
 }
 
-/* An order that was judged. */
+/* The motion must have passed validate_motion(). */
 static sl_rc write_motion_text(const struct sl_motion_text *motion, struct sl_buf *out,
                                struct sl_err *err)
 {
@@ -258,7 +261,7 @@ sl_rc sl_motion_text_write(struct sl_motion_text *motion, struct sl_buf *out, st
     return SL_OK;
 }
 
-/* ---- reading: values are taken out here, judged, and compared once they are written again ---- */
+/* ---- Parsing: the values are extracted, validated, written again and compared ---- */
 
 static bool parse_number(struct sl_view text, uint64_t max, uint64_t *ret)
 {
@@ -266,7 +269,7 @@ static bool parse_number(struct sl_view text, uint64_t max, uint64_t *ret)
     return *ret <= max;
 }
 
-/* Words of a value, one after another; false where one is too long. */
+/* Copies the next space-separated token to `ret`. Returns false if it is longer than `max`. */
 static bool parse_token(struct sl_view *in, char *ret, size_t max)
 {
     struct sl_view token = sl_view_until(in, ' ');
@@ -303,7 +306,7 @@ static bool parse_replaced_admin(struct sl_view *in, struct sl_motion_admin *adm
     return parse_hex_key(&v, admin->key);
 }
 
-/* Ana's name on her card stands in quotes, for it may end with a blank. */
+/* The name from the contact file is in quotation marks, because it may end with a space. */
 static bool parse_trustee(struct sl_view *in, struct sl_motion_trustee *t)
 {
     char value[VALUE_MAX + 1], signature[SIGNATURE_TEXT + 1];
@@ -376,7 +379,8 @@ static bool parse_motion_text(struct sl_view in, struct sl_motion_text *motion)
     while (motion->admin_count < SL_MOTION_ADMINS_MAX &&
            parse_replaced_admin(&in, &motion->admins[motion->admin_count]))
         motion->admin_count++;
-    /* then the first was one of those there are */
+    /* A motion without "instead of" lines replaces the trustees. Its first administrator line then
+     * names a current administrator, not a new one. */
     motion->replaces_trustees = motion->admin_count == 0;
     if (!motion->replaces_trustees)
         return true;
@@ -398,7 +402,8 @@ sl_rc sl_motion_text_read(struct sl_view in, struct sl_motion_text *ret, struct 
         SL_TRY(validate_motion(&motion, SL_E_BROKEN, err));
         SL_TRY(write_motion_text(&motion, &reencoded, err));
     }
-    if (!parsed || !sl_field_equal(sl_buf_view(&reencoded), in)) /* ORDER-1 */
+    /* The text must be byte for byte what the writer produces from its values (ORDER-1). */
+    if (!parsed || !sl_field_equal(sl_buf_view(&reencoded), in))
         return sl_fail(err, SL_E_BROKEN,
                        _("this motion was altered, or is not a motion: it is not exactly as "
                          "Safelight writes it"));
@@ -407,7 +412,7 @@ sl_rc sl_motion_text_read(struct sl_view in, struct sl_motion_text *ret, struct 
     return SL_OK;
 }
 
-/* ---- who orders it ---- */
+/* ---- Checking a motion against the quorum that votes ---- */
 
 sl_rc sl_motion_text_check_quorum(const struct sl_motion_text *motion, const struct sl_quorum *q,
                                   struct sl_err *err)

@@ -45,7 +45,7 @@ static void write_signed_fields(const struct sl_request *r, struct sl_writer *wr
     sl_writer_bytes(writer, r->reason, reason_bytes);
 }
 
-/* What a person wrote: 1..max bytes of UTF-8. */
+/* Checks that a text from the user is 1 to `max` bytes of valid UTF-8. */
 static sl_rc check_text_field(const char *text, size_t max, const char *what, struct sl_err *err)
 {
     size_t length = strnlen(text, max + 1);
@@ -69,7 +69,8 @@ sl_rc sl_request_write(struct sl_request *r, const struct sl_sign_key *key, stru
         return sl_fail(err, SL_E_USAGE, _("a request cannot expire before 1970"));
     sl_sign_get_public_key(key, r->requester);
     write_signed_fields(r, &writer);
-    if (writer.rc == SL_OK) { /* QUORUM-19: signed as stored */
+    /* The signature covers exactly the bytes that were written before it (QUORUM-19). */
+    if (writer.rc == SL_OK) {
         sl_sign_message(key, PURPOSE,
                         (struct sl_view){ out->at + writer.begin, out->len - writer.begin },
                         signature);
@@ -85,8 +86,9 @@ static sl_rc read_recipient_and_reason(struct sl_cur *c, struct sl_request *r, s
     uint16_t recipient_bytes = sl_cur_u16(c);
     uint16_t reason_bytes = sl_cur_u16(c);
 
+    /* Both strings must be non-empty UTF-8 without NUL (QUORUM-17). */
     SL_TRY(sl_field_read_text(c, recipient_bytes, 1, SL_RECIPIENT_MAX, r->recipient,
-                              _("the public key in a request"), err)); /* QUORUM-17 */
+                              _("the public key in a request"), err));
     return sl_field_read_text(c, reason_bytes, 1, SL_REQUEST_REASON_MAX, r->reason,
                               _("the reason for a request"), err);
 }
@@ -95,7 +97,8 @@ static sl_rc read_signed_fields(struct sl_cur *c, struct sl_request *r, struct s
 {
     const char *what = _("a request");
 
-    SL_TRY(sl_field_read_magic(c, MAGIC, what, err)); /* QUORUM-16 */
+    /* The magic and the version must be known (QUORUM-16). */
+    SL_TRY(sl_field_read_magic(c, MAGIC, what, err));
     uint16_t suite = sl_cur_u16(c);
     uint16_t signing_suite = sl_cur_u16(c);
     r->quorum_epoch = sl_cur_u32(c);
@@ -107,8 +110,9 @@ static sl_rc read_signed_fields(struct sl_cur *c, struct sl_request *r, struct s
     sl_cur_copy(c, r->requester, sizeof r->requester);
     if (c->failed)
         return sl_cur_end(c, what, err);
-    SL_TRY(sl_quorum_check_cipher_suites(suite, signing_suite, what, err)); /* QUORUM-16 */
-    if (r->expires < 0)                                                     /* QUORUM-18 */
+    /* The cipher suites must be known (QUORUM-16). */
+    SL_TRY(sl_quorum_check_cipher_suites(suite, signing_suite, what, err));
+    if (r->expires < 0) /* The expiry must be below 2^63 (QUORUM-18). */
         return sl_fail(err, SL_E_BROKEN, _("a request has an invalid expiry time"));
     return read_recipient_and_reason(c, r, err);
 }
@@ -122,8 +126,10 @@ sl_rc sl_request_read(struct sl_view in, struct sl_request *ret, struct sl_err *
     SL_TRY(read_signed_fields(&c, &r, err));
     struct sl_view message = { in.at, in.len - c.left };
     sl_cur_copy(&c, signature, sizeof signature);
-    SL_TRY(sl_cur_end(&c, _("a request"), err));                   /* QUORUM-16 */
-    if (!sl_sign_verify(r.requester, PURPOSE, message, signature)) /* QUORUM-19 */
+    /* A request ends with its signature (QUORUM-16). */
+    SL_TRY(sl_cur_end(&c, _("a request"), err));
+    /* The requester must have signed all bytes before the signature (QUORUM-19). */
+    if (!sl_sign_verify(r.requester, PURPOSE, message, signature))
         return sl_fail(err, SL_E_REFUSED, _("a request is not signed by the person that it names"));
     sl_sha256_of(in, r.hash);
     *ret = r;
@@ -133,7 +139,9 @@ sl_rc sl_request_read(struct sl_view in, struct sl_request *ret, struct sl_err *
 sl_rc sl_request_check_matches_locker(const struct sl_quorum *q, const struct sl_locker_key *l,
                                       const struct sl_request *r, struct sl_err *err)
 {
-    if (!sl_constant_time_equal(r->production, q->production, sizeof r->production)) /* QUORUM-20 */
+    /* A trustee must not answer a request for another production, quorum epoch or locker
+     * (QUORUM-20). */
+    if (!sl_constant_time_equal(r->production, q->production, sizeof r->production))
         return sl_fail(err, SL_E_REFUSED, _("the request belongs to another production"));
     if (r->quorum_epoch != q->epoch)
         return sl_fail(

@@ -16,7 +16,7 @@
 #define MAGIC    "SLDEALT\n"
 #define DEAL_DST "safelight/1 deal"
 
-/* What is known of the new quorum before anything is dealt. */
+/* Returns the new quorum as far as the motion determines it: everything except the commitments. */
 static struct sl_quorum init_quorum_from_motion(const struct sl_motion_text *motion)
 {
     struct sl_quorum q = { .epoch = motion->epoch + 1,
@@ -38,10 +38,10 @@ static sl_rc check_motion_allows_reshare(const struct sl_motion_text *motion,
     return sl_motion_text_check_quorum(motion, q, err);
 }
 
-/* ---- an old trustee ---- */
+/* ---- Splitting an old trustee's share ---- */
 
-/* DEAL-2: made of the share and the order, so that a copy of this home, or a run that was killed,
- * does not deal another polynomial. */
+/* The polynomial is derived from the share and the motion, not chosen at random. A copy of this
+ * home, or a command that is repeated after a crash, then produces the same sub-shares (DEAL-2). */
 static sl_rc derive_reshare_polynomial(const struct sl_motion_text *motion,
                                        const struct sl_share *share, struct sl_quorum_poly *ret,
                                        struct sl_err *err)
@@ -117,7 +117,7 @@ sl_rc sl_reshare_dealing_write(const struct sl_motion_text *motion, const struct
     return rc == SL_OK ? sl_buf_put(out, sl_buf_view(&body), err) : rc;
 }
 
-/* ---- reading ---- */
+/* ---- Parsing a dealer's entry ---- */
 
 static sl_rc read_commitments_and_subshares(struct sl_cur *c, struct sl_reshare_dealing *d,
                                             struct sl_err *err)
@@ -163,7 +163,7 @@ sl_rc sl_reshare_dealing_read(struct sl_view in, struct sl_reshare_dealing *ret,
     return SL_OK;
 }
 
-/* ---- adding up ---- */
+/* ---- Adding up the sub-shares ---- */
 
 void sl_reshare_clear(struct sl_reshare *reshare)
 {
@@ -171,7 +171,7 @@ void sl_reshare_clear(struct sl_reshare *reshare)
     *reshare = (struct sl_reshare){ 0 };
 }
 
-/* The number of the new trustee with that identity; 0: nobody's. */
+/* Returns the number of the new trustee with this identity, or 0 if there is none. */
 static unsigned find_new_trustee_number(const struct sl_motion_text *motion,
                                         const struct sl_age_identity *person)
 {
@@ -202,7 +202,7 @@ sl_rc sl_reshare_init(const struct sl_motion_text *motion, const struct sl_quoru
     return SL_OK;
 }
 
-/* w_i of the order's dealers. */
+/* Computes the Lagrange coefficient of dealer `number` among the motion's dealers. */
 static void dealer_lagrange_coefficient(const struct sl_motion_text *motion, unsigned number,
                                         struct sl_scalar *ret)
 {
@@ -218,7 +218,8 @@ static void dealer_lagrange_coefficient(const struct sl_motion_text *motion, uns
     sl_quorum_lagrange_coefficient(numbers, count, position, ret);
 }
 
-/* DEAL-3: what everybody can judge. *ret becomes the quorum that this one dealing would make. */
+/* Does the checks of a dealer's entry that need no secret (DEAL-3). *ret receives the new quorum
+ * with only this dealer's commitments, for verifying the sub-shares. */
 static sl_rc verify_dealer_commitments(const struct sl_reshare *reshare,
                                        const struct sl_reshare_dealing *dealing,
                                        struct sl_quorum *ret, struct sl_err *err)
@@ -249,7 +250,8 @@ static sl_rc verify_dealer_commitments(const struct sl_reshare *reshare,
     return SL_OK;
 }
 
-/* DEAL-4: what only its new trustee can judge. */
+/* Checks our own sub-share against the dealer's commitments. Only the new trustee to whom it is
+ * encrypted can do that (DEAL-4). */
 static sl_rc decrypt_and_verify_subshare(const struct sl_reshare *reshare,
                                          const struct sl_reshare_dealing *dealing,
                                          const struct sl_quorum *sub_quorum, struct sl_secret **ret,
@@ -265,7 +267,7 @@ static sl_rc decrypt_and_verify_subshare(const struct sl_reshare *reshare,
     if (rc == SL_OK)
         rc = sl_quorum_verify_share(sub_quorum, &subshare, err);
     if (rc == SL_E_SYSTEM)
-        return rc; /* nobody's fault */
+        return rc; /* A local failure is not the dealer's fault. */
     if (rc != SL_OK || subshare.number != reshare->own_number)
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u sent you a false piece of your new share: it does not match "
@@ -275,8 +277,8 @@ static sl_rc decrypt_and_verify_subshare(const struct sl_reshare *reshare,
     return SL_OK;
 }
 
-/* Hold a dealing of this order against all that is known, and add it where it is the first of its
- * dealer. */
+/* Verifies a dealer's commitments and our sub-share, and adds them to the sums unless this dealer
+ * was already counted. */
 static sl_rc verify_and_add_dealing(struct sl_reshare *reshare,
                                     const struct sl_reshare_dealing *dealing, struct sl_err *err)
 {
@@ -288,7 +290,8 @@ static sl_rc verify_and_add_dealing(struct sl_reshare *reshare,
 
     SL_TRY(verify_dealer_commitments(reshare, dealing, &sub_quorum, err));
     sl_sha256_of(dealing->commitments, hash);
-    if (!first && memcmp(known_hash, hash, sizeof hash) != 0) /* DEAL-3 */
+    /* A dealer who publishes two different sets of commitments has cheated (DEAL-3). */
+    if (!first && memcmp(known_hash, hash, sizeof hash) != 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u made two different sets of shares for the new trustees, so "
                          "neither can be trusted"),
@@ -298,7 +301,8 @@ static sl_rc verify_and_add_dealing(struct sl_reshare *reshare,
     if (!first)
         return SL_OK;
     dealer_lagrange_coefficient(reshare->motion, dealing->number, &weight);
-    for (size_t i = 0; i < sub_quorum.need; i++) /* DEAL-5 */
+    /* Each new commitment is the Lagrange-weighted sum of the dealers' commitments (DEAL-5). */
+    for (size_t i = 0; i < sub_quorum.need; i++)
         sl_point_sum_add_product(&reshare->sums[i], &weight, &sub_quorum.commitments[i]);
     if (subshare != NULL)
         sl_scalar_add_product(reshare->share.bytes, &weight, subshare);
@@ -321,7 +325,8 @@ sl_rc sl_reshare_add_dealing(struct sl_reshare *reshare, unsigned author, struct
                        _("trustee %u made the new trustees' shares in the name of trustee %u, so "
                          "they are rejected"),
                        author, dealing.number);
-    if ((reshare->motion->dealers >> author & 1) == 0) /* DEAL-3 */
+    /* Only the dealers that the motion names may contribute (DEAL-3). */
+    if ((reshare->motion->dealers >> author & 1) == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("this motion did not choose trustee %u to make the new trustees' shares"),
                        author);
@@ -351,12 +356,14 @@ sl_rc sl_reshare_compute_quorum(const struct sl_reshare *reshare, struct sl_quor
         return sl_fail(err, SL_E_MISSING,
                        _("trustee %d has not made the shares for the new trustees yet"),
                        __builtin_ctz(missing));
+    /* No new commitment may be the identity element (DEAL-5). */
     for (size_t i = 0; i < q.need; i++)
-        if (!sl_point_sum_get(&reshare->sums[i], &q.commitments[i])) /* DEAL-5 */
+        if (!sl_point_sum_get(&reshare->sums[i], &q.commitments[i]))
             return sl_fail(err, SL_E_REFUSED,
                            _("the new trustees' shares are unusable: one of the trustees who made "
                              "them sabotaged them"));
-    if (!sl_point_equal(&q.commitments[0], &reshare->quorum->commitments[0])) /* DEAL-5 */
+    /* The first commitment is the quorum's public key, which resharing must not change (DEAL-5). */
+    if (!sl_point_equal(&q.commitments[0], &reshare->quorum->commitments[0]))
         return sl_fail(err, SL_E_BROKEN,
                        _("this machine made a calculation error while checking the new trustees' "
                          "shares: do not use this machine"));
@@ -380,6 +387,6 @@ sl_rc sl_reshare_compute_share(const struct sl_reshare *reshare, struct sl_quoru
     SL_TRY(sl_quorum_verify_share(&q, &share, err));
     *block = q;
     *ret = share;
-    share.key.bytes = NULL; /* the caller's now */
+    share.key.bytes = NULL; /* The caller owns the secret now. */
     return SL_OK;
 }

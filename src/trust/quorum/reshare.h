@@ -15,10 +15,12 @@
 #define SL_RESHARE_DEALING_BYTES_MAX                                                               \
     (56u + SL_TRUSTEES_MAX * (SL_POINT_BYTES + 2u + (size_t)SL_RESHARE_SUBSHARE_MAX))
 
-struct sl_reshare_dealing { /* public; views point into the input */
-    uint8_t number;         /* of the dealer */
-    uint8_t need, count;    /* t' and m' */
-    uint32_t epoch;         /* of the new quorum */
+/* One dealer's commitments and encrypted sub-shares. It is public, and the views point into the
+ * input. */
+struct sl_reshare_dealing {
+    uint8_t number;      /* of the dealer */
+    uint8_t need, count; /* t' and m' */
+    uint32_t epoch;      /* of the new quorum */
     uint8_t motion_hash[SL_SHA256_BYTES];
     struct sl_view commitments; /* `need` points, as received */
     /* one encrypted sub-share (an age file) per new trustee */

@@ -55,19 +55,21 @@ sl_rc sl_quorum_poly_evaluate(const struct sl_quorum_poly *p, uint32_t x, struct
     return SL_OK;
 }
 
-/* No coefficient is chosen or refused for its value (that is how other sharings leaked); but one
- * of zero would be published as the identity, which no reader takes, and is 2^-252 away. */
+/* Coefficients are never chosen or redrawn because of their value: that bias has leaked secrets in
+ * other implementations. A zero coefficient (probability 2^-252) is an error instead, because
+ * readers reject its commitment. */
 static sl_rc compute_commitments(const struct sl_quorum_poly *p,
                                  struct sl_point ret[SL_TRUSTEES_MAX], struct sl_err *err)
 {
+    /* A zero coefficient gives the identity element, which must not be published (QUORUM-3). */
     for (size_t i = 0; i < p->count; i++)
-        if (!sl_point_mul_base_secret(p->coefficients[i], &ret[i])) /* QUORUM-3 */
+        if (!sl_point_mul_base_secret(p->coefficients[i], &ret[i]))
             return sl_fail(err, SL_E_SYSTEM, "%s", SL_QUORUM_BROKEN_RNG_TEXT);
     return SL_OK;
 }
 
-/* Every share is held against the commitments before it leaves: a bit flipped in memory must not
- * become a trustee's worry. */
+/* Each share is verified against the commitments before it is returned, so that a bit flipped in
+ * memory cannot give a trustee a bad share. */
 static sl_rc compute_verified_share(const struct sl_quorum_poly *p, const struct sl_quorum *q,
                                     uint8_t number, struct sl_share *ret, struct sl_err *err)
 {
@@ -102,7 +104,7 @@ sl_rc sl_quorum_poly_make_shares(const struct sl_quorum_poly *p, struct sl_quoru
             return rc;
         }
     }
-    memcpy(shares, new_shares, q->count * sizeof *shares); /* the secrets are the caller's now */
+    memcpy(shares, new_shares, q->count * sizeof *shares); /* The caller owns the secrets now. */
     *q = result;
     return SL_OK;
 }
@@ -119,7 +121,9 @@ sl_rc sl_quorum_generate_shares(struct sl_quorum *q, struct sl_share shares[SL_T
 
 sl_rc sl_quorum_check_trustee_number(unsigned number, unsigned count, struct sl_err *err)
 {
-    if (number < 1 || number > count) /* QUORUM-9 */
+    /* Trustee numbers start at 1, because the polynomial's value at 0 is the secret itself
+     * (QUORUM-9). */
+    if (number < 1 || number > count)
         return sl_fail(err, SL_E_REFUSED,
                        _("there is no trustee %u: trustees are numbered 1 to %u"), number, count);
     return SL_OK;
@@ -167,7 +171,8 @@ sl_rc sl_quorum_verify_share(const struct sl_quorum *q, const struct sl_share *s
 {
     struct sl_point expected, actual;
 
-    if (!sl_constant_time_equal(s->production, q->production, sizeof s->production)) /* QUORUM-8 */
+    /* The share must match the quorum's production, epoch, size and commitments (QUORUM-8). */
+    if (!sl_constant_time_equal(s->production, q->production, sizeof s->production))
         return sl_fail(err, SL_E_REFUSED, _("share %u belongs to another production"), s->number);
     if (s->epoch != q->epoch)
         return sl_fail(err, SL_E_REFUSED,

@@ -14,7 +14,8 @@
 #define MAGIC "SLAGREE\n"
 #define DST   "safelight/1 yes"
 
-/* YES-1: no locker, and a C of which nobody knows the logarithm, nor that to any locker's. */
+/* A vote names no locker. Its point C is hashed from the subject, so nobody knows C's discrete
+ * logarithm to the generator or to any locker's point, and votes cannot unlock anything (YES-1). */
 static struct sl_answer_subject make_vote_subject(const uint8_t cited_hash[SL_SHA256_BYTES])
 {
     struct sl_answer_subject subject = { 0 };
@@ -64,7 +65,8 @@ sl_rc sl_vote_write(const struct sl_quorum *q, const struct sl_share *share,
     return sl_writer_finish(&writer);
 }
 
-/* The block, and that it is what the answer cites. */
+/* Parses the motion's hash and the new quorum that a vote carries, and checks that the trustee
+ * signed them. */
 static sl_rc read_new_quorum(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
                              struct sl_vote *vote, struct sl_err *err)
 {
@@ -75,7 +77,8 @@ static sl_rc read_new_quorum(struct sl_view in, const uint8_t production[SL_PROD
     sl_cur_copy(&c, vote->motion_hash, sizeof vote->motion_hash);
     struct sl_view block = sl_cur_take(&c, c.left);
     SL_TRY(sl_quorum_read(block, production, &vote->block, err));
-    sl_sha256_of(in, cited_hash); /* YES-1 */
+    /* The signed answer must cite the SHA-256 of exactly these bytes (YES-1). */
+    sl_sha256_of(in, cited_hash);
     if (memcmp(cited_hash, vote->answer.request, sizeof cited_hash) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("a trustee's vote is invalid: its signature is not for the motion and the "
@@ -95,8 +98,9 @@ sl_rc sl_vote_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYT
     struct sl_view block = sl_cur_take(&c, sl_cur_u16(&c));
     SL_TRY(sl_cur_end(&c, what, err));
     SL_TRY(sl_answer_read(answer, &vote.answer, err));
+    /* A vote must be an approval whose locker id and epoch are zero (YES-1). */
     if (vote.answer.decision != SL_ANSWER_APPROVAL || vote.answer.locker_epoch != 0 ||
-        !sl_view_is_all_zero((struct sl_view){ vote.answer.locker.bytes, SL_ID_BYTES })) /* YES-1 */
+        !sl_view_is_all_zero((struct sl_view){ vote.answer.locker.bytes, SL_ID_BYTES }))
         return sl_fail(err, SL_E_BROKEN,
                        _("%s is invalid: it is a refusal, or an answer about a locker, rather than "
                          "a vote in favour"),
@@ -116,7 +120,7 @@ sl_rc sl_vote_verify(const struct sl_quorum *q, const struct sl_vote *vote, stru
 
     SL_TRY(sl_quorum_check_answer_signature(q, &vote->answer, err));
     SL_TRY(sl_quorum_verify_approval_proof(q, &subject, &vote->answer, &valid, err));
-    if (!valid) /* YES-1 */
+    if (!valid) /* A vote counts only with a valid proof that the share was used (YES-1). */
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u voted without a valid share, so the vote does not count"),
                        vote->answer.number);
