@@ -22,7 +22,9 @@ static sl_rc check_release_format(struct sl_view text, struct sl_err *err)
     return sl_release_read(text, release, err);
 }
 
-/* Two special lines are allowed: a joint letter's last, and that of a translation (TEXT-6). */
+/* Refuses a letter with a line that imitates a marker of Safelight's own formats. Two such lines
+ * are allowed: the last line of a joint letter, and the line in which a translation names its
+ * original (TEXT-6). */
 static sl_rc reject_lookalike_lines(struct sl_view text, struct sl_text_class *ret,
                                     struct sl_err *err)
 {
@@ -66,7 +68,8 @@ sl_rc sl_classify_text(struct sl_view text, struct sl_text_class *ret, struct sl
     }
     if (sl_field_has_prefix(text, MOTION_FIRST_LINE))
         ret->kind = SL_KIND_MOTION;
-    SL_TRY(sl_letter_validate(text, err)); /* refuses a motion, too: TEXT-2 */
+    /* This also refuses a motion, because a letter must not begin with "# SAFELIGHT" (TEXT-2). */
+    SL_TRY(sl_letter_validate(text, err));
 
     sl_rc rc = sl_joint_list_read(text, &ret->list, err);
     if (rc != SL_E_MISSING) {
@@ -75,7 +78,9 @@ sl_rc sl_classify_text(struct sl_view text, struct sl_text_class *ret, struct sl
     }
     if (sl_joint_promise_read(text, &ret->promise))
         ret->kind = SL_KIND_JOINT_LETTER;
-    return reject_lookalike_lines(text, ret, err); /* TEXT-8 */
+    /* A letter may be signed only if none of its lines resembles a marker of Safelight's own
+     * formats (TEXT-8). */
+    return reject_lookalike_lines(text, ret, err);
 }
 
 const char *sl_classify_imitation_warning(const struct sl_text_class *class, sl_rc classify_rc)

@@ -12,8 +12,10 @@
 #include "base/confusables.h"
 #include "base/message.h"
 
-#define PHONE_DIGITS_MIN    7u /* digits of a telephone */
-#define PHONE_SUFFIX_DIGITS 9u /* ... that stay, whatever is dialled before them */
+#define PHONE_DIGITS_MIN    7u /* minimum number of digits in a telephone number */
+/* Only this many final digits of a telephone number are compared, because dialling prefixes
+ * vary. */
+#define PHONE_SUFFIX_DIGITS 9u
 #define TEXT_SIZE           (SL_JOINT_NAME_MAX + 1u)
 
 static uint64_t short_hash_of_text(const char *text)
@@ -38,25 +40,26 @@ static uint32_t next_code_point(struct sl_view *in, struct sl_view *bytes)
     return code_point;
 }
 
-/* ---- the name ---- */
+/* ---- Hashing the name ---- */
 
-/* Arabic letters that people write with their sign or without; NULL: it stays. */
+/* People write some Arabic letters with or without their hamza or other mark. Returns the base
+ * letter as UTF-8, or NULL for any other character. */
 static const char *arabic_base_letter(uint32_t code_point)
 {
     switch (code_point) {
     case 0x622:
     case 0x623:
-    case 0x625: return "\u0627"; /* alef */
-    case 0x624: return "\u0648"; /* waw */
-    case 0x626: return "\u06cc"; /* ye */
+    case 0x625: return "\u0627"; /* Arabic letter alef */
+    case 0x624: return "\u0648"; /* Arabic letter waw */
+    case 0x626: return "\u06cc"; /* Persian letter yeh */
     case 0x629:
-    case 0x6c0: return "\u0647"; /* he */
+    case 0x6c0: return "\u0647"; /* Arabic letter heh */
     default: return NULL;
     }
 }
 
-/* Words with one blank between them, no signs, and one letter for two of a kind: Mohamad is
- * Mohammad. Never longer than the name. */
+/* Replaces punctuation by single spaces and collapses doubled letters, so that "Mohammad" equals
+ * "Mohamad". The result is never longer than `name`. */
 static void normalise_name(struct sl_view name, char ret[TEXT_SIZE])
 {
     uint32_t previous = 0;
@@ -90,13 +93,14 @@ static void compute_name_hashes(struct sl_view name, struct sl_duplicate_traits 
     for (const char *token = strtok_r(normalised, " ", &rest); token != NULL;
          token = strtok_r(NULL, " ", &rest)) {
         sl_confusables_skeleton(token, skeleton);
-        ret->tokens_hash += short_hash_of_text(skeleton); /* a sum has no order */
+        /* Adding the hashes makes the order of the words irrelevant. */
+        ret->tokens_hash += short_hash_of_text(skeleton);
     }
     sl_wipe(normalised, sizeof normalised);
     sl_wipe(skeleton, sizeof skeleton);
 }
 
-/* ---- the way to reach them: "ask Ana" is that of many, and has no trait ---- */
+/* ---- Hashing the contact details ---- */
 
 static void add_contact_hash(struct sl_duplicate_traits *t, const char *full, const char *shortened)
 {
@@ -105,10 +109,11 @@ static void add_contact_hash(struct sl_duplicate_traits *t, const char *full, co
             (struct sl_contact_hash){ short_hash_of_text(full), short_hash_of_text(shortened) };
 }
 
-/* The ASCII character that a phone's keyboard means; 0 for an invisible mark. */
+/* Maps the variants of digits, spaces and punctuation that phone keyboards produce to lower-case
+ * ASCII. Returns 0 for an invisible mark. */
 static uint32_t fold_code_point(uint32_t code_point)
 {
-    if (code_point >= 0xff01 && code_point <= 0xff5e) /* full width */
+    if (code_point >= 0xff01 && code_point <= 0xff5e) /* These are the full-width forms of ASCII. */
         code_point -= 0xfee0;
     if (sl_confusables_digit_value(code_point) <= 9)
         return '0' + sl_confusables_digit_value(code_point);
@@ -117,7 +122,7 @@ static uint32_t fold_code_point(uint32_t code_point)
     if (code_point >= 0x2010 && code_point <= 0x2015)
         return '-';
     if (code_point == 0x60c || code_point == 0x61b || code_point == 0xab || code_point == 0xbb ||
-        (code_point >= 0x2018 && code_point <= 0x201f)) /* commas and quotation marks */
+        (code_point >= 0x2018 && code_point <= 0x201f)) /* These are commas and quotation marks. */
         return ',';
     if (code_point == 0x61c || (code_point >= 0x200b && code_point <= 0x200f) ||
         (code_point >= 0x202a && code_point <= 0x202e) ||
@@ -131,7 +136,8 @@ static uint32_t hex_digit_value(uint8_t digit)
     return (uint32_t)(isdigit(digit) ? digit - '0' : tolower(digit) - 'a' + 10);
 }
 
-/* Lower case, ASCII digits and punctuation, and %XX decoded. Never longer than `contact`. */
+/* Converts to lower case and to ASCII digits and punctuation, and decodes %XX escapes. The result
+ * is never longer than `contact`. */
 static void normalise_contact_text(struct sl_view contact, char ret[TEXT_SIZE])
 {
     while (contact.len > 0) {
@@ -152,7 +158,8 @@ static void normalise_contact_text(struct sl_view contact, char ret[TEXT_SIZE])
     *ret = '\0';
 }
 
-/* Every telephone number. Some countries have one digit less than PHONE_SUFFIX_DIGITS. */
+/* Adds every telephone number in the text. Each is also added without one more leading digit,
+ * because numbers in some countries are one digit shorter than PHONE_SUFFIX_DIGITS. */
 static void add_phone_numbers(const char *text, struct sl_duplicate_traits *t)
 {
     char digits[TEXT_SIZE];
@@ -184,7 +191,8 @@ static void trim_trailing_punctuation(char *token)
         token[len - 1] = '\0';
 }
 
-/* An app adds these to a link each time that it is shared. */
+/* Apps add these query parameters each time a link is shared, so two links to one account would
+ * differ. */
 static void strip_tracking_parameters(char *link)
 {
     static const char *const keys[] = { "utm_", "igsh", "fbclid=", "mibextid=", "si=",  "s=",
@@ -198,7 +206,8 @@ static void strip_tracking_parameters(char *link)
             }
 }
 
-/* `link` has no scheme. Its last segment is usually the name of the account. */
+/* The caller has removed the URL scheme from `link`. The last segment of its path is usually the
+ * account's name, and is also added as "@name". */
 static void add_link_as_contact(char *link, struct sl_duplicate_traits *t)
 {
     static const char *const hosts[][2] = { { "telegram.me/", "t.me/" },
@@ -227,7 +236,8 @@ static void add_link_as_contact(char *link, struct sl_duplicate_traits *t)
     sl_wipe(handle, sizeof handle);
 }
 
-/* Whether it begins with a host name such as t.me, and not with "p.m." or "18.30". */
+/* Returns whether the token begins with a host name such as "t.me". "p.m." and "18.30" do not
+ * count. */
 static bool starts_with_host_name(const char *token)
 {
     const size_t len = strcspn(token, "/:?#");
@@ -237,10 +247,12 @@ static bool starts_with_host_name(const char *token)
            isalpha((unsigned char)dot[1]) && isalpha((unsigned char)dot[2]);
 }
 
-/* A link, a mail address or an @name; other words are no contact. */
+/* Adds a link, a mail address or an @name. Other text is ignored, because many signers may give the
+ * same hint, such as "ask Ana". */
 static void add_token_if_contact(char *token, struct sl_duplicate_traits *t)
 {
-    const size_t label = strcspn(token, ":/.@"); /* https://, mailto:, Telegram: */
+    /* Find the end of a prefix such as "https://", "mailto:" or "Telegram:". */
+    const size_t label = strcspn(token, ":/.@");
     const bool has_scheme = starts_with(token + label, "://");
 
     if (token[label] == ':' || token[label] == '/')
@@ -253,14 +265,16 @@ static void add_token_if_contact(char *token, struct sl_duplicate_traits *t)
     const size_t len = strlen(token);
     if (len < 2 || strchr(token, '@') == NULL)
         return;
-    if (token[len - 1] == '@') { /* as @name appears in a right-to-left line */
+    /* In a right-to-left line, "@name" appears as "name@". Move the '@' to the front. */
+    if (token[len - 1] == '@') {
         memmove(token + 1, token, len - 1);
         token[0] = '@';
     }
     add_contact_hash(t, token, "");
 }
 
-/* Letters beyond ASCII end a word, except in the path of a link. */
+/* Splits the text into tokens, and adds those that are contact details. A non-ASCII character ends
+ * a token, except in the path of a link. */
 static void add_links_and_addresses(char *text, struct sl_duplicate_traits *t)
 {
     static const char separators[] = " ,;<>()[]\"'";
@@ -291,14 +305,15 @@ void sl_duplicate_traits_from_name(const struct sl_joint_name *n, struct sl_dupl
     sl_wipe(contact, sizeof contact);
 }
 
-/* ---- comparing ---- */
+/* ---- Comparing two signers ---- */
 
 static bool nonzero_hashes_equal(uint64_t a, uint64_t b)
 {
     return a != 0 && a == b;
 }
 
-/* Two shortened forms are not compared: the same account name at two services is common. */
+/* Two short forms such as "@sara" are not compared with each other, because different people often
+ * have the same account name at two services. */
 static bool contacts_match(const struct sl_contact_hash *a, const struct sl_contact_hash *b)
 {
     return nonzero_hashes_equal(a->full, b->full) || nonzero_hashes_equal(a->full, b->shortened) ||

@@ -16,7 +16,8 @@ struct sl_contact_hash {
     uint64_t shortened; /* short form: @sara for t.me/sara */
 };
 struct sl_duplicate_traits {
-    uint64_t letters_hash, tokens_hash; /* of the name */
+    /* of the name: its letters in sequence, and its words in any order */
+    uint64_t letters_hash, tokens_hash;
     struct sl_contact_hash contacts[SL_CONTACT_HASHES_MAX];
     size_t contact_count;
 };

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writes and parses the three formats of a joint letter: the promise line, a name, and the list of
- * names. Each parser extracts the values, writes them again and compares, so each format has
- * exactly one spelling.
+ * Writes and parses the three formats of a joint letter: its last line, which promises a minimum
+ * number of names; one signer's name; and the list of names. Each parser extracts the values,
+ * writes them again and compares, so each format has exactly one spelling.
  */
 #include "signing/joint_letter.h"
 
@@ -34,14 +34,15 @@ static bool is_valid_name_threshold(uint64_t names)
     return names >= SL_JOINT_PROMISE_MIN && names <= SL_JOINT_PROMISE_MAX;
 }
 
-/* ---- the letter's last line ---- */
+/* ---- The letter's last line, which promises a minimum number of names ---- */
 
 static void format_promise_line(const struct sl_joint_promise *p, char ret[LINE_SIZE])
 {
     char recipient[SL_AGE_RECIPIENT_TEXT];
 
     sl_age_recipient_to_text(&p->recipient, recipient);
-    /* LETTER-1 */
+    /* The line states the minimum number of names and the key that they are encrypted to
+     * (LETTER-1). */
     (void)snprintf(ret, LINE_SIZE, PROMISE_PREFIX "%u " PROMISE_KEY_PREFIX "%s\n", p->min_names,
                    recipient);
 }
@@ -91,9 +92,10 @@ unsigned sl_joint_promise_find_line(struct sl_view text)
     return 0;
 }
 
-/* ---- a name ---- */
+/* ---- One signer's name and contact details ---- */
 
-/* LETTER-5: what a terminal and a list show is what stands there. */
+/* A line must look on a terminal and in the list exactly as it is stored: no control or invisible
+ * characters, and no space at either end (LETTER-5). */
 static enum sl_joint_fault validate_printable_line(struct sl_view line, size_t max)
 {
     char printable[SL_JOINT_NAME_MAX + 16];
@@ -110,7 +112,7 @@ static enum sl_joint_fault validate_printable_line(struct sl_view line, size_t m
 
 enum sl_joint_fault sl_joint_validate_name(struct sl_view name)
 {
-    /* In the list it could pass for a line of ours. */
+    /* A name that begins with '#' could be mistaken for a header line in the published list. */
     return sl_field_has_prefix(name, "#") ? SL_JOINT_BAD_CHARACTER
                                           : validate_printable_line(name, SL_JOINT_NAME_MAX);
 }
@@ -135,7 +137,8 @@ bool sl_joint_name_write(const struct sl_joint_name *n, uint8_t ret[SL_JOINT_PLA
         sl_joint_validate_contact(n->contact) != SL_JOINT_VALID)
         return false;
     sl_hex_encode((struct sl_view){ n->letter_hash, sizeof n->letter_hash }, letter);
-    memset(ret, 0, SL_JOINT_PLAIN_BYTES); /* LETTER-2 */
+    /* Pad with zeros, so that every encrypted name has the same size (LETTER-2). */
+    memset(ret, 0, SL_JOINT_PLAIN_BYTES);
     (void)copy_with_newline(copy_with_newline(copy_with_newline(ret, n->name), n->contact),
                             sl_view_of(letter));
     return true;
@@ -160,13 +163,15 @@ bool sl_joint_name_read(struct sl_view plain, struct sl_joint_name *ret)
     return valid;
 }
 
-/* ---- the list ---- */
+/* ---- The published list of names ---- */
 
 sl_rc sl_joint_check_enough_names(unsigned remaining, unsigned promised, struct sl_err *err)
 {
-    if (remaining >= promised) /* LETTER-3 */
+    /* The list may be written only with at least the promised number of names (LETTER-3). */
+    if (remaining >= promised)
         return SL_OK;
-    if (remaining == 1) /* a page knows no plurals */
+    /* The singular has its own message, because the browser pages do not support plural forms. */
+    if (remaining == 1)
         return sl_fail(err, SL_E_REFUSED,
                        _("Only one name remains on the joint letter, but its signers were promised "
                          "at least %u. No name will be published. Collect names again with a new "
@@ -188,11 +193,11 @@ static int compare_views(const void *one, const void *other)
 }
 
 struct keyed_name {
-    uint8_t key[SL_SHA256_BYTES]; /* equal for names that look the same */
+    uint8_t key[SL_SHA256_BYTES]; /* a hash that is equal for names that look the same */
     struct sl_view name;
 };
 
-/* False: no letter or digit of the name is visible. */
+/* Returns false if the name has no visible letter or digit. */
 static bool make_name_comparison_key(struct sl_view name, struct keyed_name *ret)
 {
     char text[SL_JOINT_NAME_MAX + 1], skeleton[SL_JOINT_NAME_MAX + 1];
@@ -223,7 +228,8 @@ static int compare_keyed_names(const void *one, const void *other)
     return cmp != 0 ? cmp : compare_views(&a->name, &b->name);
 }
 
-/* LETTER-9: one name on many lines, or lines that show nothing, would fill any count. */
+/* Without this check, repeated names or invisible lines could pad a list to the promised number
+ * (LETTER-9). */
 static sl_rc check_names_distinct(struct sl_view lines, size_t count, struct sl_err *err)
 {
     struct keyed_name *all = calloc(count + 1, sizeof *all);
@@ -293,7 +299,8 @@ sl_rc sl_joint_list_write(const struct sl_joint_list *l, struct sl_view *names, 
     struct sl_view rest = sl_buf_view(&lines);
     for (unsigned i = 0; i < l->name_count; i++)
         names[i] = sl_view_until(&rest, '\n');
-    qsort(names, l->name_count, sizeof *names, compare_views); /* LETTER-9: nobody was first */
+    /* Sort the names, so that nobody appears to have signed first (LETTER-9). */
+    qsort(names, l->name_count, sizeof *names, compare_views);
     format_list_header(l, header);
     SL_TRY(append_list_line(out, sl_view_of(header), err));
     for (unsigned i = 0; i < l->name_count; i++)

@@ -16,7 +16,7 @@
 #define SL_JOINT_PLAIN_BYTES     2048u /* bytes of a name before and after encryption */
 #define SL_JOINT_ENCRYPTED_BYTES 2248u
 
-/* ---- the letter's last line ---- */
+/* ---- The letter's last line ---- */
 
 struct sl_joint_promise {
     unsigned min_names; /* minimum number of names for publication */
@@ -31,7 +31,7 @@ bool sl_joint_promise_read(struct sl_view letter, struct sl_joint_promise *ret);
  * does. */
 unsigned sl_joint_promise_find_line(struct sl_view text);
 
-/* ---- a name ---- */
+/* ---- One signer's name ---- */
 
 struct sl_joint_name {
     struct sl_view name, contact;         /* the name to publish; the contact details */
@@ -48,14 +48,14 @@ bool sl_joint_name_write(const struct sl_joint_name *n, uint8_t ret[SL_JOINT_PLA
  * would write. */
 bool sl_joint_name_read(struct sl_view plain, struct sl_joint_name *ret);
 
-/* ---- the list ---- */
+/* ---- The list of names ---- */
 
 struct sl_joint_list {
     unsigned name_count, promised;
     uint8_t letter_hash[SL_SHA256_BYTES];
 };
-/* Appends the list of l->names names, sorted, with identical names numbered. Overwrites `names`.
- * Returns SL_E_REFUSED if there are fewer names than were promised. */
+/* Appends the list of l->name_count names, sorted, with identical names numbered. Overwrites
+ * `names`. Returns SL_E_REFUSED if there are fewer names than were promised. */
 sl_rc sl_joint_list_write(const struct sl_joint_list *l, struct sl_view *names, struct sl_buf *out,
                           struct sl_err *err);
 /* Returns SL_E_MISSING if the text is not a list. Returns SL_E_REFUSED if it begins like a list,

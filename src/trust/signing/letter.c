@@ -19,7 +19,7 @@ _Static_assert(SL_LETTER_ORIGINAL_LINE_BYTES ==
                    sizeof ORIGINAL_PREFIX + SL_HEX_LEN(SL_SHA256_BYTES),
                "its line");
 
-/* ---- mail ---- */
+/* ---- Undoing the changes of mail programs ---- */
 
 sl_rc sl_letter_normalise(struct sl_view file, struct sl_buf *ret, bool *changed,
                           struct sl_err *err)
@@ -32,7 +32,8 @@ sl_rc sl_letter_normalise(struct sl_view file, struct sl_buf *ret, bool *changed
         return SL_OK;
     while (sl_field_skip_prefix(&in, "\xef\xbb\xbf")) {
     }
-    while (in.len > 0) { /* TEXT-2 */
+    /* Every line must end with a single LF, whatever the mail program used (TEXT-2). */
+    while (in.len > 0) {
         struct sl_view line = sl_view_until(&in, '\n');
         while (line.len > 0 && line.at[line.len - 1] == '\r')
             line.len--;
@@ -43,10 +44,10 @@ sl_rc sl_letter_normalise(struct sl_view file, struct sl_buf *ret, bool *changed
     return SL_OK;
 }
 
-/* ---- what may be signed ---- */
+/* ---- Validating a letter before it is signed ---- */
 
-/* What a terminal shows as it stands, and what a letter cannot do without: line ends, tabs, and the
- * three marks by which right-to-left scripts keep numbers and names in place. */
+/* Allows the characters that a terminal displays unchanged. A letter also needs newlines, tabs, and
+ * the three direction marks that keep numbers and names in place in right-to-left scripts. */
 static bool is_allowed_character(struct sl_view utf8, uint32_t code_point)
 {
     char printable[16];
@@ -84,22 +85,25 @@ static sl_rc validate_characters(struct sl_view letter, struct sl_err *err)
 
 sl_rc sl_letter_validate(struct sl_view letter, struct sl_err *err)
 {
-    if (letter.len > SL_LETTER_MAX) /* TEXT-1 */
+    if (letter.len > SL_LETTER_MAX) /* A signed text may have at most 49152 bytes (TEXT-1). */
         return sl_fail(err, SL_E_USAGE, _("a text can have at most %u bytes, but this one has %zu"),
                        SL_LETTER_MAX, letter.len);
     if (letter.len == 0 || letter.at[letter.len - 1] != '\n')
         return sl_fail(err, SL_E_USAGE,
                        _("the text is empty, or its last line does not end with a newline"));
-    if (sl_field_has_prefix(letter, RESERVED_PREFIX)) /* TEXT-2 */
+    /* This prefix is reserved for the texts that Safelight generates (TEXT-2). */
+    if (sl_field_has_prefix(letter, RESERVED_PREFIX))
         return sl_fail(
             err, SL_E_USAGE,
             _("a letter must not begin with '%s': such texts have a special meaning to Safelight\n"
               "  reword the first line"),
             RESERVED_PREFIX);
-    return validate_characters(letter, err); /* TEXT-5 */
+    /* Control and invisible characters are forbidden, because they could change how the text is
+     * read (TEXT-5). */
+    return validate_characters(letter, err);
 }
 
-/* ---- translations ---- */
+/* ---- The line in which a translation names its original ---- */
 
 bool sl_letter_parse_original_hash(struct sl_view letter, uint8_t ret[SL_SHA256_BYTES])
 {
@@ -114,7 +118,7 @@ bool sl_letter_parse_original_hash(struct sl_view letter, uint8_t ret[SL_SHA256_
             return false;
         count++;
     }
-    if (count != 1) /* TEXT-6 */
+    if (count != 1) /* A translation names its original in exactly one line (TEXT-6). */
         return false;
     memcpy(ret, hash, sizeof hash);
     return true;

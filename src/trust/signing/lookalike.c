@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Detects lines that imitate the marker line of a special text. A line is reduced to its letters,
- * digits and '#', and matched against a table of patterns. No table of look-alike letters is
- * complete, so a few unknown characters may replace letters of a pattern.
+ * Detects lines that imitate a marker line of Safelight's own formats, such as "# SAFELIGHT RELEASE
+ * 1". A line is reduced to its letters, digits and '#', and matched against a table of patterns. No
+ * table of look-alike letters is complete, so a few unknown characters may replace letters of a
+ * pattern.
  */
 #include "signing/lookalike.h"
 
@@ -14,11 +15,13 @@
 
 #define PATTERN_MAX 48u
 #define NO_MATCH    UINT8_MAX
-#define IGNORED     ' ' /* spaces, punctuation, invisible characters */
-#define UNKNOWN     '?' /* outside ASCII: may be invisible, or may look like any letter */
+#define IGNORED     ' ' /* the symbol for spaces, punctuation and invisible characters */
+/* The symbol for any other non-ASCII character, which may be invisible or look like any letter. */
+#define UNKNOWN     '?'
 
-/* A pattern matches from the start of a line. N: a number, X: a hex digit, *: anything, $: the end.
- * Without its '#' a marker needs more of its other parts, so that prose does not match. */
+/* A pattern matches from the start of a line. N is a number, X a hex digit, * anything, and $ the
+ * end of the line. Patterns without '#' require more of the marker, so that ordinary prose does not
+ * match. */
 static const struct {
     const char *marker;
     const char *patterns[5];
@@ -39,9 +42,10 @@ static const struct {
     { "# original: ...", { "#originalXXXXXXXXXXXXXXXX" } },
 };
 
-/* ---- one character ---- */
+/* ---- Normalising one character ---- */
 
-/* The ASCII character behind a mathematical, circled or small-capital one; any other stays. */
+/* Maps a full-width, mathematical, circled or small-capital character to ASCII. Any other character
+ * is returned unchanged. */
 static uint32_t styled_to_ascii(uint32_t p)
 {
     static const uint16_t small_capitals[26] = { 0x1d00, 0x299,  0x1d04, 0x1d05, 0x1d07, 0xa730,
@@ -50,7 +54,7 @@ static uint32_t styled_to_ascii(uint32_t p)
                                                  0xa731, 0x1d1b, 0x1d1c, 0x1d20, 0x1d21, 'x',
                                                  0x28f,  0x1d22 };
 
-    if (p >= 0xff01 && p <= 0xff5e) /* full width */
+    if (p >= 0xff01 && p <= 0xff5e) /* These are the full-width forms of ASCII. */
         return p - 0xfee0;
     if (p >= 0x1d400 && p <= 0x1d6a3)
         return 'a' + (p - 0x1d400) % 26;
@@ -58,7 +62,8 @@ static uint32_t styled_to_ascii(uint32_t p)
         return '0' + (p - 0x1d7ce) % 10;
     if (p >= 0x24b6 && p <= 0x24e9)
         return 'a' + (p - 0x24b6) % 26;
-    if (p == 0x266f || p == 0xfe5f || p == 0x2317 || p == 0x22d5) /* drawn like '#' */
+    /* These characters look like '#'. */
+    if (p == 0x266f || p == 0xfe5f || p == 0x2317 || p == 0x22d5)
         return '#';
     for (uint32_t i = 0; p >= 0x80 && i < 26; i++)
         if (p == small_capitals[i])
@@ -66,7 +71,8 @@ static uint32_t styled_to_ascii(uint32_t p)
     return p;
 }
 
-/* Takes one character from *line: a lower-case letter, a digit, '#', IGNORED or UNKNOWN. */
+/* Consumes one character of *line, and returns a lower-case letter, a digit, '#', IGNORED or
+ * UNKNOWN. */
 static char next_normalised_symbol(struct sl_view *line)
 {
     char character[5] = "", skeleton[5];
@@ -100,7 +106,7 @@ static bool symbol_matches(char symbol, char pattern_char)
     return fold_confusable_char(symbol) == fold_confusable_char(pattern_char);
 }
 
-/* ---- one pattern ---- */
+/* ---- Matching a line against one pattern ---- */
 
 static void keep_lower_cost(uint8_t *cost, unsigned candidate)
 {
@@ -108,8 +114,9 @@ static void keep_lower_cost(uint8_t *cost, unsigned candidate)
         *cost = (uint8_t)candidate;
 }
 
-/* cost[i] is the least number of stand-ins with which the line so far matches i characters of the
- * pattern. This advances it by one symbol, so the time is linear in the line. */
+/* cost[i] is the minimum number of substitutions with which the line so far matches the first i
+ * characters of the pattern. Each call updates the costs for one more symbol, so the time is linear
+ * in the line's length. */
 static void advance_fuzzy_match(const char *pattern, size_t len, char symbol,
                                 uint8_t cost[PATTERN_MAX + 1])
 {

@@ -17,7 +17,8 @@
 #include "signing/letter.h"
 
 #define FIRST_LINE        "# SAFELIGHT RELEASE 1\n"
-#define SIGNERS_FILE_STEM "VOICE." /* the text itself is one of the files */
+/* Only the signatures of VOICE.txt are left out of the list. VOICE.txt itself is a listed file. */
+#define SIGNERS_FILE_STEM "VOICE."
 
 sl_rc sl_release_new(struct sl_release **ret, struct sl_err *err)
 {
@@ -38,9 +39,9 @@ bool sl_release_has_header(struct sl_view text)
     return sl_field_has_prefix(text, FIRST_LINE);
 }
 
-/* ---- paths ---- */
+/* ---- Validating paths ---- */
 
-/* "3.sig": that of one trustee. */
+/* Returns whether `suffix` is a trustee's number followed by ".sig", such as "3.sig". */
 static bool is_trustee_signature_suffix(const char *suffix)
 {
     char expected[8];
@@ -71,7 +72,8 @@ bool sl_release_is_ignored_path(const char *path)
     return sl_release_is_metadata_path(path) || sl_system_files_match_path(path);
 }
 
-/* RELEASE-1: no list names one, so that earlier versions read it, which took each for theirs. */
+/* A release lists no file that ends in ".sig". This keeps it readable for earlier versions, which
+ * treat every such file as a signature (RELEASE-1). */
 static bool has_sig_extension(const char *path)
 {
     size_t len = strlen(path);
@@ -85,7 +87,8 @@ static bool is_portable_name_char(uint8_t c)
            c == '_' || c == '-';
 }
 
-/* RELEASE-1: names that every disk, every system and `sha256sum -c` take as they are. */
+/* Allows only names that every file system, every operating system and `sha256sum -c` accept
+ * unchanged (RELEASE-1). */
 sl_rc sl_release_path_check(struct sl_view path, struct sl_err *err)
 {
     char printable[SL_ESCAPED_BYTES(SL_RELEASE_PATH_MAX)];
@@ -117,8 +120,8 @@ static int ascii_to_lower(char c)
     return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
 }
 
-/* The two lie on one disk of any kind: where their paths part, they do so by more than case, and
- * none is a folder of the other. */
+/* Returns whether both paths can exist on any file system: their first different component differs
+ * by more than case, and neither path is a parent folder of the other. */
 static bool paths_can_coexist(const char *a, const char *b)
 {
     size_t i = 0;
@@ -169,7 +172,7 @@ const struct sl_release_file *sl_release_find_file(const struct sl_release *r, c
     return NULL;
 }
 
-/* ---- writing ---- */
+/* ---- Writing RELEASE.txt ---- */
 
 static bool is_iso_date(const char *text)
 {
@@ -215,7 +218,7 @@ sl_rc sl_release_write(const struct sl_release *r, struct sl_buf *out, struct sl
         int len = snprintf(line + 64, sizeof line - 64, "  %s\n", f->path);
         SL_TRY(sl_buf_put(&text, (struct sl_view){ (const uint8_t *)line, 64 + (size_t)len }, err));
     }
-    if (text.len > SL_LETTER_MAX) /* TEXT-1 */
+    if (text.len > SL_LETTER_MAX) /* A signed text may have at most 49152 bytes (TEXT-1). */
         return sl_fail(err, SL_E_USAGE,
                        _("the list of these files is longer than %u bytes: use shorter names, or "
                          "pack many files into one archive"),
@@ -223,7 +226,7 @@ sl_rc sl_release_write(const struct sl_release *r, struct sl_buf *out, struct sl
     return sl_buf_put(out, sl_buf_view(&text), err);
 }
 
-/* ---- reading ---- */
+/* ---- Parsing RELEASE.txt ---- */
 
 static bool parse_file_lines(struct sl_view in, struct sl_release *r)
 {
@@ -266,8 +269,9 @@ sl_rc sl_release_read(struct sl_view in, struct sl_release *ret, struct sl_err *
             err, SL_E_USAGE,
             _("this is not the release of a film: its first line is not that of a RELEASE.txt"));
     SL_TRY(sl_release_new(&r, err));
+    /* The text must be byte for byte what the writer produces from its values (RELEASE-4). */
     if (!parse_release_text(in, r) || sl_release_write(r, &reencoded, NULL) != SL_OK ||
-        !sl_field_equal(sl_buf_view(&reencoded), in)) /* RELEASE-4 */
+        !sl_field_equal(sl_buf_view(&reencoded), in))
         return sl_fail(
             err, SL_E_USAGE,
             _("this film's RELEASE.txt is not valid: it is not exactly as Safelight writes it"));

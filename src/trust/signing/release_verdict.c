@@ -10,15 +10,17 @@
 
 #include "base/message.h"
 
-#define COUNT_PHRASE_SIZE 80u /* "3 valid signatures", in any language */
+/* buffer size for a phrase such as "3 valid signatures", in any language */
+#define COUNT_PHRASE_SIZE 80u
 
-/* Too few, or nobody: nothing of the list is known then (TEXT-4). */
+/* Returns SL_OK if enough film-makers signed RELEASE.txt. Otherwise the message must show nothing
+ * from that file, which may be forged (TEXT-4). */
 static sl_rc describe_signature_failure(const struct sl_verify_result *result,
                                         char ret[SL_RELEASE_VERDICT_SIZE])
 {
     switch (result->outcome) {
     case SL_VERIFY_FILMMAKERS: return SL_OK;
-    case SL_VERIFY_PERSON: /* VOICE-7 */
+    case SL_VERIFY_PERSON: /* A personal signing key cannot release a film (VOICE-7). */
         (void)snprintf(ret, SL_RELEASE_VERDICT_SIZE, "%s",
                        _("Not released: only one person has signed, with a personal key that "
                          "cannot release a film."));
@@ -71,7 +73,8 @@ static void append_unlisted_files_note(const struct sl_release_facts *f,
                        f->first_unlisted);
 }
 
-/* WITHDRAW-1. The 14 days are the reader's own: no clock of a machine counts them. */
+/* A valid withdrawal takes effect after 14 days (WITHDRAW-1). The person who received it counts
+ * those days; no machine's clock does. */
 static sl_rc append_withdrawal_note(const struct sl_release_facts *f,
                                     char ret[SL_RELEASE_VERDICT_SIZE])
 {

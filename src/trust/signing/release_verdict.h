@@ -9,7 +9,7 @@
 #include "signing/withdrawal.h"
 
 struct sl_release_facts {
-    struct sl_verify_result signatures; /* RELEASE.txt */
+    struct sl_verify_result signatures; /* the result of verifying RELEASE.txt */
     size_t files, altered, unlisted; /* files listed; altered or missing; present but not listed */
     size_t missing;                  /* how many of `altered` are missing */
     const char *first_altered, *first_unlisted; /* safe to display; NULL if none */

@@ -21,8 +21,8 @@ struct sl_signers_file {
     uint8_t keys[SL_TRUSTEES_MAX][SL_SIGN_PUBLIC_BYTES]; /* key i at index i - 1 */
 };
 
-/* VOICE-2: returns how many of `count` trustees must sign a statement, given that `quorum` of them
- * can unlock a locker. */
+/* Returns how many of `count` trustees must sign a statement, given that `quorum` of them can
+ * unlock a locker (VOICE-2). */
 unsigned sl_signers_threshold(unsigned quorum, unsigned count);
 
 /* Appends the file. Returns SL_E_USAGE if there are fewer keys than needed, or if a key appears
@@ -33,8 +33,8 @@ sl_rc sl_signers_file_write(const struct sl_signers_file *signers, struct sl_buf
  * what Safelight writes. */
 sl_rc sl_signers_file_read(struct sl_view in, struct sl_signers_file *ret, struct sl_err *err);
 
-/* VOICE-5: writes the fingerprint of any file, for people to compare aloud. It is the beginning of
- * the file's SHA-256. */
+/* Writes the fingerprint of any file, for people to compare aloud. It is the beginning of the
+ * file's SHA-256 (VOICE-5). */
 void sl_signers_fingerprint(struct sl_view file, char ret[SL_SIGNERS_FINGERPRINT_TEXT]);
 
 /* Derives a person's key for signing texts, either for one production (32 bytes) or, if

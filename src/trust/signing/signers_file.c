@@ -18,7 +18,7 @@
 #define PERSONAL_FIRST_LINE   "# SAFELIGHT OWN VOICE "
 #define KEY_OPTIONS           " namespaces=\"" SL_SSH_NAMESPACE "\" "
 
-/* Five numbers: need, count, need, count, need. */
+/* This printf format takes five numbers: need, count, need, count, need. */
 #define FILMMAKERS_HEADER                                                                          \
     FILMMAKERS_FIRST_LINE                                                                          \
     "1\n# need: %u of %u\n"                                                                        \
@@ -38,12 +38,14 @@
 
 unsigned sl_signers_threshold(unsigned quorum, unsigned count)
 {
-    unsigned majority = count / 2 + 1; /* two such groups share a trustee */
+    /* Require at least a majority, so that any two groups that can sign have a trustee in
+     * common. */
+    unsigned majority = count / 2 + 1;
 
     return quorum > majority ? quorum : majority;
 }
 
-/* ---- writing ---- */
+/* ---- Writing the signers file ---- */
 
 static sl_rc validate_signers(const struct sl_signers_file *signers, struct sl_err *err)
 {
@@ -61,7 +63,7 @@ static sl_rc validate_signers(const struct sl_signers_file *signers, struct sl_e
                          "valid statement"),
                        key_count, signers->need);
     for (unsigned i = 1; i <= signers->count; i++)
-        /* VOICE-3 */
+        /* No key may appear twice (VOICE-3). */
         for (unsigned k = 1; k < i; k++)
             if ((signers->present >> i & signers->present >> k & 1) != 0 &&
                 memcmp(signers->keys[i - 1], signers->keys[k - 1], SL_SIGN_PUBLIC_BYTES) == 0)
@@ -90,10 +92,10 @@ sl_rc sl_signers_file_write(const struct sl_signers_file *signers, struct sl_buf
     return sl_buf_put(out, (struct sl_view){ (const uint8_t *)text, used }, err);
 }
 
-/* ---- reading ---- */
+/* ---- Parsing the signers file ---- */
 
-/* A number of one or two digits at the beginning; what is not one is 0, and the text written again
- * tells the rest. */
+/* Consumes up to two digits, and returns 0 if there is none. Malformed input is detected later,
+ * when the file is written again and compared. */
 static unsigned parse_two_digit_number(struct sl_view *in)
 {
     unsigned value = 0;
@@ -141,7 +143,8 @@ static bool parse_signers_text(struct sl_view in, struct sl_signers_file *signer
     return true;
 }
 
-/* The word behind the first line's name: "1" is what this version knows. */
+/* The first line says whether the file is personal, and ends with the format's version. Only
+ * version "1" is supported. */
 static sl_rc parse_kind_and_version(struct sl_view in, bool *is_personal, struct sl_err *err)
 {
     struct sl_view line = sl_view_until(&in, '\n');
@@ -164,9 +167,10 @@ sl_rc sl_signers_file_read(struct sl_view in, struct sl_signers_file *ret, struc
     struct sl_signers_file signers = { 0 };
 
     SL_TRY(parse_kind_and_version(in, &signers.is_personal, err));
+    /* The file must be byte for byte what the writer produces from its values (VOICE-3). */
     if (parse_signers_text(in, &signers) &&
         sl_signers_file_write(&signers, &reencoded, NULL) == SL_OK &&
-        sl_field_equal(sl_buf_view(&reencoded), in)) { /* VOICE-3 */
+        sl_field_equal(sl_buf_view(&reencoded), in)) {
         *ret = signers;
         return SL_OK;
     }

@@ -16,7 +16,8 @@ sl_rc sl_signers_derive_signing_key(const struct sl_age_identity *person, struct
                                     struct sl_sign_key *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *identity = NULL, *seed = NULL;
-    /* VOICE-1, VOICE-7 */
+    /* A trustee's key for a production (VOICE-1) and a personal key (VOICE-7) use different HKDF
+     * info strings. */
     const char *info = production.len > 0 ? FILMMAKERS_KEY_INFO : PERSONAL_KEY_INFO;
 
     SL_TRY(sl_age_identity_copy_secret(person, &identity, err));

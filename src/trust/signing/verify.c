@@ -10,7 +10,8 @@
 #include "base/fields.h"
 #include "base/message.h"
 
-/* TEXT-3: number i counts once, and only by the key of line i. */
+/* Signature number i counts only if it was made with key i of the signers file, so each signer
+ * counts once (TEXT-3). */
 static enum sl_signature_status verify_one_signature(const struct sl_signers_file *signers,
                                                      unsigned number, struct sl_view file,
                                                      struct sl_view letter)
@@ -60,7 +61,8 @@ static void count_valid_signatures(const struct sl_signers_file *signers,
     }
 }
 
-/* TEXT-2: what a text is without blanks that nobody sees, at its lines' ends and its own. */
+/* Removes what mail programs add invisibly: spaces and tabs at the end of each line, and empty
+ * lines at the end of the text (TEXT-2). */
 static sl_rc strip_trailing_whitespace(struct sl_view text, struct sl_buf *ret, struct sl_err *err)
 {
     size_t content_end = 0;
@@ -77,7 +79,8 @@ static sl_rc strip_trailing_whitespace(struct sl_view text, struct sl_buf *ret, 
     return SL_OK;
 }
 
-/* VOICE-15: what enough keys of a voice sign may be the voice after it. */
+/* If the text that enough keys have signed is itself another signers file, it is the successor of
+ * the current one (VOICE-15). */
 static void detect_successor_signers(const struct sl_signers_file *signers, struct sl_view text,
                                      struct sl_verify_result *result)
 {
@@ -149,7 +152,8 @@ sl_rc sl_verify_signed_letter(const struct sl_signers_file *signers, struct sl_v
     struct sl_verify_result result;
 
     SL_TRY(sl_verify_signed_text(signers, file, signatures, letter, &result, err));
-    if (sl_verify_result_to_rc(&result) == SL_OK) /* TEXT-4: not before */
+    /* The letter's content is examined only after enough signatures are verified (TEXT-4). */
+    if (sl_verify_result_to_rc(&result) == SL_OK)
         SL_TRY(
             sl_letter_validate((struct sl_view){ letter->at + start, letter->len - start }, err));
     *ret = result;

@@ -54,9 +54,10 @@ sl_rc sl_withdrawal_read(struct sl_view in, struct sl_withdrawal *ret, struct sl
     SL_AUTO_CLEAR(buf) reencoded = sl_buf_upto(in.len + 1);
     struct sl_withdrawal w = { 0 };
 
+    /* The text must be byte for byte what the writer produces from its values (WITHDRAW-3). */
     if (sl_withdrawal_has_header(in) && parse_withdrawal_text(in, &w) &&
         sl_withdrawal_write(&w, &reencoded, NULL) == SL_OK &&
-        sl_field_equal(sl_buf_view(&reencoded), in)) { /* WITHDRAW-3 */
+        sl_field_equal(sl_buf_view(&reencoded), in)) {
         *ret = w;
         return SL_OK;
     }
@@ -76,7 +77,7 @@ sl_rc sl_withdrawal_find_signers(const struct sl_signers_file *signers, struct s
     uint32_t signed_by = 0;
 
     SL_TRY(sl_verify_signed_text(signers, file, signatures, &text, &result, err));
-    /* it is what signers read */
+    /* The title must match too, because the signers read the title and not the hash. */
     if (result.valid_count > 0 && sl_withdrawal_read(sl_buf_view(&text), &parsed, NULL) == SL_OK &&
         parsed.is_objection == expected->is_objection &&
         memcmp(parsed.release, expected->release, sizeof parsed.release) == 0 &&

@@ -33,9 +33,9 @@ sl_rc sl_withdrawal_find_signers(const struct sl_signers_file *signers, struct s
                                  const struct sl_withdrawal *expected, uint32_t *ret,
                                  struct sl_err *err);
 
-/* WITHDRAW-1: decides whether a withdrawal is valid. `need` keys were required to release the film.
- * Bit i of `signed_by` means that key i signed the withdrawal, and bit i of `objectors` that it
- * signed an objection. */
+/* Decides whether a withdrawal is valid (WITHDRAW-1). `need` keys were required to release the
+ * film. Bit i of `signed_by` means that key i signed the withdrawal, and bit i of `objectors` that
+ * it signed an objection. */
 struct sl_withdrawal_tally {
     unsigned count, objections, need; /* signatures that count; objections; signatures needed */
     bool is_valid;
