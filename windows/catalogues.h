@@ -10,11 +10,11 @@ struct sl_translation {
 };
 
 struct sl_catalogue {
-    const char *language; /* "fa" */
+    const char *language; /* a code such as "fa" */
     unsigned (*plural_form)(uint64_t count);
     const struct sl_translation *messages; /* sorted by strcmp() */
     size_t count;
 };
 
-/* The last one has no language. */
+/* An element whose language is NULL ends the array. */
 extern const struct sl_catalogue sl_catalogues[];

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Splits the command line. The C library's own arguments will not do: it reads the quoted folder
- * names that PowerShell completes, which end in a backslash, as running to the end of the line.
+ * Splits the command line. The C library's own argv is unusable: PowerShell completes a folder name
+ * as "E:\my card\", and the library reads its last two characters as an escaped quote, so the
+ * argument runs to the end of the line.
  */
 #include "command_line.h"
 
@@ -13,14 +14,17 @@ static bool is_argument_end(char c)
     return c == '\0' || c == ' ' || c == '\t';
 }
 
-/* Judges a quote that follows a backslash. `argument` is what came before the backslash. */
+/* Decides whether a quote after a backslash closes a quoted path, instead of being escaped.
+ * `argument` is the text before the backslash. */
 static bool is_closing_quote_of_path(const char *argument, size_t len, const char *quote)
 {
     if (len == 0 || memchr(argument, '"', len) != NULL ||
         !(is_argument_end(quote[1]) || quote[1] == ','))
         return false;
     const char *next = strchr(quote + 1, '"');
-    return next == NULL || is_argument_end(next[-1]) || next[-1] == '='; /* no other closes it */
+    /* This quote closes the argument if no later quote could: there is none, or the next one opens
+     * a new value. */
+    return next == NULL || is_argument_end(next[-1]) || next[-1] == '=';
 }
 
 /* Decodes the argument at `start` in place, and returns the rest of the line. */

@@ -6,8 +6,7 @@
 
 #include <stdbool.h>
 
-/* Splits `line` (UTF-8) in place, by the rules of Microsoft's C library. If a person
- * `typed_by_user` it, the last backslash of "E:\my card\" ends a path and does not escape the
- * quote. Returns a NULL-terminated list with space for one more argument, or NULL without
- * memory. */
+/* Splits `line` (UTF-8) in place, by the rules of Microsoft's C library. If `typed_by_user` is set,
+ * the last backslash of "E:\my card\" ends a path and does not escape the quote. Returns a
+ * NULL-terminated list with space for one more argument, or NULL without memory. */
 char **sl_windows_split_command_line(char *line, bool typed_by_user, int *count);

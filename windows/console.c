@@ -19,7 +19,9 @@ static struct {
     DWORD mode;
 } original[3];
 
-static struct { /* the rest of the line that was typed last; only one thread reads the console */
+/* The unread rest of the last typed line. It needs no lock, because only one thread reads the
+ * console. */
+static struct {
     char text[3 * LINE_UNITS];
     size_t at, len;
 } pending_line;
@@ -80,12 +82,12 @@ ssize_t sl_windows_console_write(void *console, const void *from, size_t count)
     DWORD done = 0, written = 0;
 
     for (int i = 0; i < 3 && len < count && (text[len] & 0xc0) == 0x80; i++)
-        len--; /* a short write ends between two characters */
+        len--; /* A partial write must not end in the middle of a UTF-8 character. */
     const DWORD units = (DWORD)MultiByteToWideChar(CP_UTF8, 0, text, (int)len, wide, WRITE_BYTES);
     while (done < units && WriteConsoleW(console, wide + done, units - done, &written, NULL) &&
            written > 0)
         done += written;
-    SecureZeroMemory(wide, units * sizeof *wide); /* it may be a recovery phrase */
+    SecureZeroMemory(wide, units * sizeof *wide); /* The text may be a recovery phrase. */
     return done == units ? (ssize_t)len : fail_with_errno(EIO);
 }
 
@@ -148,7 +150,8 @@ int sl_windows_console_wait_input(void *console, unsigned ms)
         return 1;
     if (WaitForSingleObject(console, ms) == WAIT_TIMEOUT)
         return 0;
-    /* The mouse, the focus and a released key also end the wait. */
+    /* Mouse, focus and key release events also end the wait. They are discarded, because they are
+     * not input. */
     while (PeekConsoleInputW(console, &event, 1, &count)) {
         if (count == 0)
             return 0;
@@ -189,7 +192,8 @@ ssize_t sl_windows_console_prompt_secret(void *, const char *prompt, void *to, s
     DWORD mode = 0;
     ssize_t len = -1;
     int error = ENXIO;
-    /* A program that another one started may have a console that nobody sees. */
+    /* A program that another program started may have a hidden console. Prompt only if a standard
+     * stream is connected to the console. */
     const bool is_visible =
         original[0].handle != NULL || original[1].handle != NULL || original[2].handle != NULL;
 

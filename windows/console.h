@@ -11,7 +11,7 @@
 
 /* Turns on colours and cursor movement, and returns whether the console understands them. */
 bool sl_windows_console_enable_ansi(void);
-/* Leaves the console as it was found. */
+/* Restores the console's original modes. */
 void sl_windows_console_restore(void);
 
 bool sl_windows_is_console(void *handle);
@@ -26,5 +26,5 @@ int sl_windows_console_wait_input(void *console, unsigned ms);
 /* Makes the current read, and every later one, fail with EINTR. Any thread may call it. */
 void sl_windows_console_interrupt(void);
 
-/* The `ask` of struct sl_os. */
+/* Implements `prompt_secret` of struct sl_os. */
 ssize_t sl_windows_console_prompt_secret(void *self, const char *prompt, void *to, size_t capacity);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The disk test's probes on Windows: FILE_FLAG_NO_BUFFERING and IOCTL_DISK_PERFORMANCE. They have
- * run only under Wine, which ignores the first and lacks the second.
+ * System calls for the test of whether reads bypass the cache: FILE_FLAG_NO_BUFFERING and
+ * IOCTL_DISK_PERFORMANCE. They have run only under Wine, which ignores the first and lacks the
+ * second.
  */
 #include <windows.h>
 #include <winioctl.h>
@@ -38,7 +39,8 @@ static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t 
     return -1;
 }
 
-/* A device that is opened with no access rights answers queries without an administrator. */
+/* Opening the device with no access rights lets a user who is not a Windows administrator query
+ * it. */
 static bool query_device(const wchar_t *name, DWORD query, void *ret, DWORD bytes)
 {
     HANDLE device = CreateFileW(name, 0, SHARE_ALL, NULL, OPEN_EXISTING, 0, NULL);
@@ -53,7 +55,7 @@ static bool query_device(const wchar_t *name, DWORD query, void *ret, DWORD byte
 
 static bool get_disk_read_counter(const struct sl_os *os, int fd, uint64_t *ret)
 {
-    wchar_t name[PATH_CHARACTERS]; /* "\\?\Volume{...}\folder\file" */
+    wchar_t name[PATH_CHARACTERS]; /* The name has the form "\\?\Volume{...}\folder\file". */
     STORAGE_DEVICE_NUMBER disk = { 0 };
     DISK_PERFORMANCE counts = { 0 };
     const DWORD length = GetFinalPathNameByHandleW(sl_windows_handle_from_fd(fd), name,
@@ -85,7 +87,8 @@ static void get_file_system_name(const struct sl_os *os, int fd, char ret[SL_DIS
         ret[0] = '\0';
 }
 
-/* GetVersionEx() reports no version newer than the program's manifest names. */
+/* Uses RtlGetVersion(), because GetVersionEx() never reports a newer Windows than the executable
+ * declares that it supports. */
 static void get_windows_version(const struct sl_os *os, char ret[SL_DISK_PROBE_TEXT])
 {
     typedef LONG WINAPI get_version_fn(OSVERSIONINFOW *);

@@ -7,14 +7,15 @@
 
 #include <iphlpapi.h>
 
-/* Runs before the libraries' constructors. */
+/* The priority 101 makes this run before the libraries' constructors. */
 __attribute__((constructor(101))) static void restrict_dll_search_path(void)
 {
     if (!SetDefaultDllDirectories(LOAD_LIBRARY_SEARCH_SYSTEM32))
         abort();
 }
 
-/* Importing this function would make Windows look for its DLL beside the program. */
+/* Loads the real function from the system folder. An ordinary import would make Windows look for
+ * its DLL beside the program. */
 DWORD WINAPI GetExtendedTcpTable(void *table, DWORD *bytes, BOOL sorted, ULONG family,
                                  TCP_TABLE_CLASS kind, ULONG reserved)
 {

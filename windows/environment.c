@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads and sets the variables of the process itself, which its children inherit.
+ * Reads and sets the environment variables of the Windows process, which its children inherit.
  */
 #include "environment.h"
 
@@ -11,7 +11,7 @@
 #include "base/user_paths.h"
 #include "text.h"
 
-#define VALUE_UNITS 32768 /* the limit of Windows */
+#define VALUE_UNITS 32768 /* the longest value that Windows allows, in UTF-16 units */
 
 static const char *const PATH_VARIABLES[] = {
     "HOME",   "ROOTS",         "SAFELIGHT_HOME",  "SAFELIGHT_PASSPHRASE_FILE",

@@ -9,10 +9,10 @@
 #include "catalogues.h"
 #include "cli/cmd.h"
 
-static const struct sl_catalogue *catalogue; /* NULL: English */
-static _Thread_local locale_t thread_locale; /* NULL: the program's */
+static const struct sl_catalogue *catalogue; /* NULL: messages stay in English */
+static _Thread_local locale_t thread_locale; /* NULL: this thread uses the program's language */
 
-/* Whether a name such as "fa", "fa_IR.UTF-8" or "fa-IR" is of this language. */
+/* Returns whether a locale name such as "fa", "fa_IR.UTF-8" or "fa-IR" belongs to `language`. */
 static bool locale_has_language(const char *name, const char *language)
 {
     const size_t len = strcspn(name, "_-.@: ");
@@ -20,7 +20,8 @@ static bool locale_has_language(const char *name, const char *language)
     return len == strlen(language) && _strnicmp(name, language, len) == 0;
 }
 
-/* The first language that we have, of a list such as "de:fr". */
+/* Returns the catalogue of the first supported language in a list such as "de:fr", or NULL for
+ * English. */
 static const struct sl_catalogue *find_catalogue(const char *list)
 {
     while (*list != '\0' && !locale_has_language(list, "en") && !locale_has_language(list, "C")) {

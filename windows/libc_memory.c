@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Aligned memory that free() accepts, which msvcrt does not have, and the limit on locked memory.
+ * Provides aligned memory that free() accepts, which Windows' C library (msvcrt) lacks. Also raises
+ * the limit on locked memory.
  */
 #include <sys/mman.h>
 #include <windows.h>
 
-#define REGION_ALIGNMENT 65536u /* of VirtualAlloc() */
+#define REGION_ALIGNMENT 65536u /* VirtualAlloc() returns addresses with this alignment. */
 #define LOCKED_BYTES     (16u << 20)
 
-/* Callers ask for more than REGION_ALIGNMENT only to get Linux's huge pages. */
+/* The alignment is ignored: callers ask for more than REGION_ALIGNMENT only to get Linux's huge
+ * pages. */
 void *aligned_alloc(size_t, size_t bytes)
 {
     void *address =
@@ -21,7 +23,8 @@ void *aligned_alloc(size_t, size_t bytes)
 
 void __real_free(void *address);
 
-/* A block of the heap follows a header, so it never starts a region. */
+/* Also frees memory from aligned_alloc(), which starts a VirtualAlloc() region. A block from
+ * malloc() never starts one, because a heap header precedes it. */
 void __wrap_free(void *address)
 {
     MEMORY_BASIC_INFORMATION region;
@@ -40,7 +43,8 @@ int madvise(void *address, size_t bytes, int advice)
         errno = EINVAL;
         return -1;
     }
-    /* takes pages that are not locked out of the working set */
+    /* Unlocking pages that are not locked removes them from the process's resident memory (its
+     * working set). */
     (void)VirtualUnlock(address, bytes);
     return 0;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The C library's calls about the environment and the terminal.
+ * Replaces the C library's functions for the environment and the terminal.
  */
 #include <io.h>
 #include <sys/ioctl.h>
@@ -10,11 +10,11 @@
 
 char *__wrap_getenv(const char *name)
 {
-    /* mingw's printf() asks for this one at every call. */
+    /* mingw's printf() reads this variable at every call, so the lookup is skipped. */
     return strcmp(name, "PRINTF_EXPONENT_DIGITS") == 0 ? NULL : sl_windows_getenv(name);
 }
 
-/* msvcrt's takes NUL for a terminal. */
+/* The isatty() of Windows' C library wrongly reports the device NUL as a terminal. */
 int __wrap_isatty(int fd)
 {
     return sl_windows_is_console((void *)_get_osfhandle(fd));

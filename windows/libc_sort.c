@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * qsort_r() over msvcrt's qsort_s(), whose comparison takes the context first.
+ * Implements qsort_r() with Windows' qsort_s(), whose comparator takes the context as its first
+ * argument.
  */
 #include <stdlib.h>
 

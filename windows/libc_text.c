@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * printf() with numbered arguments, and the descriptions of errors that msvcrt does not know.
+ * Adds numbered arguments to printf(), and describes the errno values that Windows' C library
+ * (msvcrt) does not know.
  */
 #include <gpg-error.h>
 #include <stdarg.h>
@@ -8,7 +9,8 @@
 
 int __real___mingw_vsnprintf(char *to, size_t size, const char *format, va_list arguments);
 
-/* mingw's snprintf() and vsnprintf() call this. It lacks "%1$s", which libgpg-error has. */
+/* mingw's snprintf() and vsnprintf() call this. mingw lacks numbered arguments such as "%1$s", so
+ * those formats go to libgpg-error. */
 int __wrap___mingw_vsnprintf(char *to, size_t size, const char *format, va_list arguments)
 {
     if (strchr(format, '$') != NULL)

@@ -31,7 +31,7 @@ time_t timegm(struct tm *date)
     return gmtime_r(&seconds, date) != NULL ? seconds : -1;
 }
 
-/* Outside msvcrt's years, local time is UTC. */
+/* Windows' C library knows only the years 1970 to 3000. Other dates are given in UTC. */
 struct tm *localtime_r(const time_t *seconds, struct tm *ret)
 {
     if (*seconds > SECONDS_PER_DAY && *seconds < SECONDS_PER_DAY * 365 * 1000 &&
@@ -40,7 +40,8 @@ struct tm *localtime_r(const time_t *seconds, struct tm *ret)
     return gmtime_r(seconds, ret);
 }
 
-/* msvcrt's %z is the name of the time zone. */
+/* Expands %z to the numeric UTC offset, because Windows' strftime() would write the name of the
+ * time zone. */
 size_t __wrap_strftime(char *to, size_t size, const char *format, const struct tm *date)
 {
     const char *zone = strstr(format, "%z");
@@ -56,7 +57,8 @@ size_t __wrap_strftime(char *to, size_t size, const char *format, const struct t
     return __real_strftime(to, size, expanded, date);
 }
 
-/* pipeline/threads.c gives a deadline on the monotonic clock, which winpthreads does not have. */
+/* pipeline/threads.c gives a deadline on the monotonic clock. winpthreads does not support that
+ * clock, so the deadline becomes a relative timeout. */
 int __wrap_pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex,
                                   const struct timespec *deadline)
 {

@@ -45,7 +45,7 @@ static void set_default_folders(const char *program)
     free(path);
 }
 
-/* Gives the variables of Windows the names that the commands look for. */
+/* Sets the POSIX environment variables that the commands read, from their Windows equivalents. */
 static void set_posix_variables(bool colours)
 {
     (void)sl_windows_setenv("HOME", sl_windows_getenv("USERPROFILE"), true);

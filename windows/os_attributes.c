@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The type, size and date of a file on Windows. It has no permission bits: as on FAT under
- * Linux, all files have one mode, and setting another has no effect.
+ * Reads a file's type, size and date on Windows, and sets the date. Windows has no permission bits:
+ * as on FAT under Linux, all files have one mode, and setting another has no effect.
  */
 #include "os_internal.h"
 
@@ -34,7 +34,7 @@ int nt_stat(HANDLE handle, struct stat *ret)
     const NTSTATUS status =
         NtQueryInformationFile(handle, &io, &info, sizeof info, FileAllInformation);
 
-    /* only the name does not fit */
+    /* An overflow only means that the file's name does not fit, and the name is not needed. */
     if (status != NT_BUFFER_OVERFLOW && nt_check_status(status) != 0)
         return -1;
     const FILE_STANDARD_INFORMATION *standard = &info.StandardInformation;
@@ -73,10 +73,12 @@ int nt_fstat(void *, int fd, struct stat *ret)
     if (nt_stat(file->handle, ret) != 0) {
         if (file->seekable)
             return -1;
-        *ret = (struct stat){ .st_mode = S_IFIFO }; /* inherited without the right to ask */
+        /* An inherited handle may lack the right to query the file, so it is treated as a pipe. */
+        *ret = (struct stat){ .st_mode = S_IFIFO };
         return 0;
     }
-    ret->st_dev = nt_file_device_id(file); /* a deleted file may have no name to take it from */
+    /* The device ID comes from the file's path, so it may be 0 for a deleted file. */
+    ret->st_dev = nt_file_device_id(file);
     return ret->st_dev != 0 || ret->st_nlink == 0 || !file->seekable ? 0 : -1;
 }
 
@@ -104,7 +106,7 @@ int nt_fchmod(void *, int fd, mode_t)
 
 static FILETIME to_clamped_filetime(struct timespec when, int64_t first_s, int64_t last_s)
 {
-    FILETIME time = { 0 }; /* leaves the date as it is */
+    FILETIME time = { 0 }; /* A time of zero makes SetFileTime() leave the date unchanged. */
 
     if (when.tv_nsec == UTIME_NOW) {
         GetSystemTimeAsFileTime(&time);
@@ -125,7 +127,8 @@ static int set_clamped_file_times(HANDLE handle, const struct timespec times[2],
     return nt_check_win32(SetFileTime(handle, NULL, &accessed, &modified));
 }
 
-/* Linux stores the nearest date that the file system can hold; Windows refuses. */
+/* Windows refuses a date that the file system cannot hold. Store the nearest possible date instead,
+ * as Linux does. */
 static int set_file_times(HANDLE handle, const struct timespec times[2])
 {
     if (set_clamped_file_times(handle, times, 1 - SECONDS_TO_1970, NTFS_LAST_S) == 0)

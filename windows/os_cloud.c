@@ -11,7 +11,8 @@
 #define CLOUD_TAG_VARIANTS    0x0000F000u
 #define RECALL_ON_DATA_ACCESS 0x00400000u
 
-/* With links and short names resolved, and one backslash at the end. Returns 0 on failure. */
+/* Writes the path with links and short names resolved, and one backslash at the end. Returns its
+ * length, or 0 on failure. */
 static int get_canonical_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
 {
     DWORD len = GetFinalPathNameByHandleW(handle, ret, NT_PATH_MAX, 0);
@@ -49,7 +50,8 @@ static bool is_cloud_placeholder(HANDLE handle)
             (info.FileAttributes & RECALL_ON_DATA_ACCESS) != 0);
 }
 
-/* This also knows a new folder, which is not a placeholder yet. Older systems lack the library. */
+/* This also detects a new folder that the cloud service has not yet marked as a placeholder. The
+ * DLL is loaded at run time, because older Windows versions lack it. */
 static bool is_inside_cloud_sync_root(HANDLE handle)
 {
     typedef HRESULT WINAPI get_root_info_fn(HANDLE file, int kind, void *ret, DWORD size,

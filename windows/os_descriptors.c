@@ -11,7 +11,8 @@
 
 #define FILES_MAX        4096
 #define STANDARD_FILES   3
-/* A locked range cannot be read by others, so the locked byte is beyond the end of any file. */
+/* Windows forbids other processes to read a locked range, so the locked byte is beyond the end of
+ * any file. */
 #define LOCK_OFFSET_HIGH 0x7fffffffu
 
 static struct nt_file files[FILES_MAX];
@@ -23,7 +24,9 @@ struct nt_file *nt_file_from_fd(int fd)
 
     if (fd >= STANDARD_FILES && fd < FILES_MAX && files[fd].in_use)
         return &files[fd];
-    if (fd >= 0 && fd < STANDARD_FILES) { /* these change when the program leaves its console */
+    /* The standard handles are fetched each time, because they change when the program detaches
+     * from its console. */
+    if (fd >= 0 && fd < STANDARD_FILES) {
         HANDLE handle = GetStdHandle(standard[fd]);
         (void)InterlockedExchangePointer(&files[fd].handle, handle);
         if (handle != NULL && handle != INVALID_HANDLE_VALUE)
@@ -45,7 +48,9 @@ HANDLE sl_windows_handle_from_fd(int fd)
 
 static void release_file_resources(struct nt_file *file)
 {
-    if (file->locked && file->folder_lock == NULL) /* Windows may do this only some time later */
+    /* Unlock explicitly, because Windows may release the locks of a closed file only some time
+     * later. */
+    if (file->locked && file->folder_lock == NULL)
         (void)UnlockFile(file->handle, 0, LOCK_OFFSET_HIGH, 1, 0);
     if (file->writer != NULL)
         nt_pipe_writer_close(file->writer);
@@ -92,7 +97,8 @@ void nt_for_each_open_file(void (*visit)(struct nt_file *file, void *ctx), void 
 int nt_close(void *, int fd)
 {
     struct nt_file *file = nt_file_from_fd(fd);
-    const int saved_errno = errno; /* callers close files while they report an earlier failure */
+    /* errno is preserved, because callers close files while they report an earlier failure. */
+    const int saved_errno = errno;
 
     if (file == NULL)
         return -1;
@@ -108,7 +114,8 @@ int nt_close(void *, int fd)
     return rc;
 }
 
-/* A folder cannot be locked. A named object serves instead: it also ends with its process. */
+/* Windows cannot lock a folder. A named event serves as the lock; like a lock, it disappears when
+ * its process ends. */
 static int lock_folder(struct nt_file *folder, const struct stat *st)
 {
     char name[80];
@@ -118,7 +125,8 @@ static int lock_folder(struct nt_file *folder, const struct stat *st)
     SetLastError(0);
     HANDLE event = CreateEventA(NULL, TRUE, FALSE, name);
     const DWORD code = GetLastError();
-    if (code == ERROR_ALREADY_EXISTS || code == ERROR_ACCESS_DENIED) { /* denied: another user's */
+    /* Access is denied if another user's process holds the lock. */
+    if (code == ERROR_ALREADY_EXISTS || code == ERROR_ACCESS_DENIED) {
         nt_handle_clear(&event);
         return nt_fail_with_errno(EWOULDBLOCK);
     }

@@ -11,7 +11,8 @@
 
 #define MBR_EFI 0xef
 
-/* STORAGE_BUS_TYPE; the headers of mingw-w64 lack the newer ones. */
+/* These are the values of Windows' STORAGE_BUS_TYPE. The headers of mingw-w64 lack the newer
+ * ones. */
 enum {
     BUS_SCSI = 1,
     BUS_ATAPI,
@@ -72,7 +73,7 @@ struct nt_drive nt_decode_drive_properties(struct sl_view reply)
 static bool is_reserved_partition(const PARTITION_INFORMATION_EX *partition)
 {
     static const GUID types[] = {
-        /* EFI; Microsoft reserved */
+        /* These types are the EFI system partition and the Microsoft reserved partition. */
         { 0xc12a7328, 0xf81f, 0x11d2, { 0xba, 0x4b, 0x00, 0xa0, 0xc9, 0x3e, 0xc9, 0x3b } },
         { 0xe3c9e316, 0x0b5c, 0x4db8, { 0x81, 0x7d, 0xf9, 0x2d, 0xf0, 0x02, 0x15, 0xae } },
     };
@@ -117,6 +118,7 @@ ssize_t nt_decode_partition_layout(struct sl_view reply, struct nt_extent file_e
     }
     if (cur.failed || !found)
         return -1;
-    /* 0: it has no partition table */
+    /* A single volume at offset 0 means that the disk has no partition table, which is reported as
+     * 0. */
     return count == 1 && file_extent.offset == 0 ? 0 : (ssize_t)count;
 }

@@ -9,7 +9,8 @@
 
 #define NT_EXTENTS_MAX 8u
 
-struct nt_extent { /* a part of a volume */
+/* A contiguous part of a volume on one disk. */
+struct nt_extent {
     uint32_t disk;
     uint64_t offset, bytes;
 };
@@ -19,13 +20,13 @@ struct nt_drive {
     bool removable;
 };
 
-/* IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS. Returns the count, or 0 if unknown. */
+/* Decodes the reply to IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS. Returns the count, or 0 if unknown. */
 size_t nt_decode_volume_extents(struct sl_view reply, struct nt_extent ret[NT_EXTENTS_MAX]);
 
-/* IOCTL_STORAGE_QUERY_PROPERTY for StorageDeviceProperty. */
+/* Decodes the reply to IOCTL_STORAGE_QUERY_PROPERTY for StorageDeviceProperty. */
 struct nt_drive nt_decode_drive_properties(struct sl_view reply);
 
-/* IOCTL_DISK_GET_DRIVE_LAYOUT_EX for the disk of `file_extent`. Returns the same as
- * os->volumes(). */
+/* Decodes the reply to IOCTL_DISK_GET_DRIVE_LAYOUT_EX for the disk that holds `file_extent`.
+ * Returns the same as os->volumes(). */
 ssize_t nt_decode_partition_layout(struct sl_view reply, struct nt_extent file_extent,
                                    struct sl_os_volume *ret, size_t max);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Describes drives, volumes and the disks below them. A device that is opened without the right to
- * read or write answers these queries for a standard user.
+ * Describes drives, volumes and the physical disks that hold them. Devices are opened without read
+ * or write access, so the queries need no Windows administrator rights.
  */
 #include "os_internal.h"
 
@@ -17,12 +17,14 @@
 #define MOUNT_LINE_MAX 96u
 
 struct ioctl_reply {
-    _Alignas(8) uint8_t bytes[20480]; /* a layout of 128 partitions fits */
+    _Alignas(8) uint8_t bytes[20480]; /* enough for a table of 128 partitions */
 };
 
-struct backing_disks { /* the disks below a volume */
+/* The physical disks that hold a volume. */
+struct backing_disks {
     struct nt_extent extents[NT_EXTENTS_MAX];
-    size_t count; /* 0: unknown, as for a share, a virtual disk or an encrypted container */
+    /* 0: unknown, as for a network folder, a virtual disk or an encrypted container */
+    size_t count;
     bool removable;
 };
 
@@ -33,7 +35,7 @@ struct file_system {
 
 /* ---- asking the drivers ---- */
 
-/* Returns an empty view on failure. */
+/* Sends the IOCTL `code` to a device. Returns a view of the reply, which is empty on failure. */
 static struct sl_view query_device(const wchar_t *name, DWORD code, struct ioctl_reply *reply)
 {
     STORAGE_PROPERTY_QUERY property = { .PropertyId = StorageDeviceProperty,
@@ -81,7 +83,8 @@ static int find_disks_of_file(int fd, struct backing_disks *ret)
     wchar_t name[NT_PATH_MAX];
     struct stat st;
 
-    if (file == NULL || nt_stat(file->handle, &st) != 0) /* fails once the medium is gone */
+    /* nt_stat() is called because it fails once the card or disk was removed. */
+    if (file == NULL || nt_stat(file->handle, &st) != 0)
         return -1;
     const int len = nt_get_kernel_path(file->handle, name);
     if (len < 0)
@@ -127,7 +130,8 @@ static struct backing_disks find_disks_of_drive(char letter)
 
 /* ---- the volume of a file ---- */
 
-/* exFAT's allocation bitmap uses clusters but has no name. */
+/* exFAT's allocation bitmap uses clusters but is not a listed file, so it is subtracted from the
+ * used space. */
 static void compute_fat_usage(const FILE_FS_FULL_SIZE_INFORMATION *size, enum sl_os_fs_type type,
                               struct sl_os_space *ret)
 {
@@ -167,7 +171,8 @@ int nt_describe_file_system(void *, int fd, struct sl_os_space *ret)
         .windows = true,
         .cloud_synced = nt_is_cloud_synced(handle),
     };
-    if (disks.count > 0) /* some cloud drives call themselves FAT32 */
+    /* Count clusters only on a physical disk, because some cloud drives claim to be FAT32. */
+    if (disks.count > 0)
         compute_fat_usage(&size, fs.type, ret);
     return 0;
 }
@@ -191,8 +196,8 @@ int nt_disk_names(void *, int fd, char ret[SL_OS_DISK_TEXT])
     return 0;
 }
 
-/* A CFexpress card in a Thunderbolt reader looks like a built-in disk. So only the disk that holds
- * Windows counts as one that nobody formats. */
+/* Other partitions matter on any disk that the user might format. A CFexpress card in a Thunderbolt
+ * reader looks like a built-in disk, so only the disk that holds Windows is exempt. */
 ssize_t nt_list_volumes(void *, int fd, struct sl_os_volume *ret, size_t max)
 {
     const struct backing_disks system_disks = find_disks_of_drive(get_system_drive_letter());
@@ -212,7 +217,8 @@ ssize_t nt_list_volumes(void *, int fd, struct sl_os_volume *ret, size_t max)
     return count < 0 ? nt_fail_with_errno(EOPNOTSUPP) : count;
 }
 
-/* The number of the medium stays unknown, so no card is ever cleared. */
+/* The medium's identifying number is left unknown, so --clear can never overwrite a card on
+ * Windows. */
 int nt_identify_medium(void *, int fd, struct sl_os_medium *ret)
 {
     struct backing_disks disks;
@@ -226,7 +232,8 @@ int nt_identify_medium(void *, int fd, struct sl_os_medium *ret)
 
 /* ---- all drives ---- */
 
-/* A network drive is never opened here: a server that is down would hold everything up. */
+/* Network drives are listed without being opened, because a server that is down would block the
+ * listing. */
 static bool is_network_drive(char letter)
 {
     return GetDriveTypeW((const wchar_t[]){ (wchar_t)letter, ':', '\\', 0 }) == DRIVE_REMOTE;
@@ -241,7 +248,9 @@ static HANDLE open_drive_root(char letter)
 
 static void format_mount_line(char letter, uint64_t system_device, char ret[MOUNT_LINE_MAX])
 {
-    DWORD serial = 0; /* as the mount's number, it distinguishes the next card in one reader */
+    /* The volume's serial number serves as the mount ID, so that a new card in the same reader
+     * looks like a new mount. */
+    DWORD serial = 0;
 
     if (is_network_drive(letter)) {
         (void)snprintf(ret, MOUNT_LINE_MAX, "0 0 0:0 / /media/%c rw - cifs %c: rw\n", letter,
@@ -269,7 +278,8 @@ char *nt_generate_mount_table(void)
     return table;
 }
 
-/* Windows mounts every volume that it can read, so one without a letter is of no use here. */
+/* Only volumes with a drive letter are listed, because Windows mounts every volume that it can
+ * read. */
 size_t nt_list_removable(void *, struct sl_os_removable *ret, size_t max)
 {
     size_t count = 0;

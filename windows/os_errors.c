@@ -7,7 +7,7 @@
 #define SCANNER_TRIES   24u
 #define SCANNER_STEP_MS 10u
 
-/* Missing in the headers of mingw-w64. */
+/* The headers of mingw-w64 lack these error codes. */
 #define VIRUS_INFECTED      225u
 #define NO_SUCH_DEVICE      433u
 #define STOPPED_ON_SYMLINK  681u
@@ -73,7 +73,8 @@ int nt_check_win32(BOOL succeeded)
 
 int nt_check_status(NTSTATUS status)
 {
-    switch (status) { /* Windows itself calls these "access denied" or "not found" */
+    /* Windows' own translation would reduce these statuses to "access denied" or "not found". */
+    switch (status) {
     case NT_FILE_IS_A_DIRECTORY: return nt_fail_with_errno(EISDIR);
     case NT_DELETE_PENDING:
     case NT_FILE_DELETED: return nt_fail_with_errno(ENOENT);

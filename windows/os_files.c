@@ -42,7 +42,8 @@ static char *get_host_name(void)
     return strdup(name);
 }
 
-/* Every file has a name here, but Windows deletes this one even if the process is killed. */
+/* Emulates O_TMPFILE. Windows has no unnamed files, but it deletes this file even if the process is
+ * killed. */
 static HANDLE open_temporary_file(const struct nt_location *location, ACCESS_MASK access)
 {
     AUTO_HANDLE folder = nt_create_file(location->folder, location->name, SYNCHRONIZE, FILE_OPEN,
@@ -78,11 +79,12 @@ static HANDLE open_named_file(const struct nt_location *location, ACCESS_MASK ac
     const DWORD tag = handle != NULL && location->name[0] != L'\0' ? nt_get_reparse_tag(handle) : 0;
     if (tag == 0)
         return SL_TAKE(handle);
-    if (IsReparseTagNameSurrogate(tag)) { /* a symbolic link or a junction */
+    if (IsReparseTagNameSurrogate(tag)) { /* The file is a symbolic link or a junction. */
         errno = ELOOP;
         return NULL;
     }
-    /* A deduplicated file or a cloud's placeholder reads as zeros unless its driver takes part. */
+    /* Other reparse points, such as deduplicated files and cloud placeholders, are opened again in
+     * the normal way. With FILE_OPEN_REPARSE_POINT they would read as zeros. */
     return nt_create_file(location->folder, location->name, access, FILE_OPEN, options);
 }
 
@@ -100,7 +102,8 @@ int nt_open(void *self, int dir, const char *path, int flags, mode_t, uint64_t r
     const ACCESS_MASK access = access_mask_from_flags(flags);
     AUTO_LOCATION location = { 0 };
 
-    if ((flags & O_DIRECT) != 0) /* unbuffered reads have not been tested on a real Windows */
+    /* O_DIRECT is refused, because unbuffered reads have not been tested on a real Windows. */
+    if ((flags & O_DIRECT) != 0)
         return nt_fail_with_errno(EINVAL);
     if (dir == SL_OS_CWD && strcmp(path, SL_MOUNTS_TABLE_PATH) == 0)
         return allocate_fd_for_text(nt_generate_mount_table());
@@ -124,7 +127,8 @@ int nt_open(void *self, int dir, const char *path, int flags, mode_t, uint64_t r
 
 /* ---- reading and writing ---- */
 
-/* Restarts the computer's sleep timer while footage moves. An idle program lets it sleep. */
+/* Restarts the computer's sleep timer while data is read or written. The computer may still sleep
+ * when the program is idle. */
 static void keep_computer_awake(size_t bytes)
 {
     static _Atomic uint64_t total;
@@ -133,7 +137,7 @@ static void keep_computer_awake(size_t bytes)
         (void)SetThreadExecutionState(ES_SYSTEM_REQUIRED);
 }
 
-/* FAT reports a full disk when a file reaches 4 GiB. */
+/* FAT reports a full disk when a file reaches its limit of 4 GiB. That case becomes EFBIG. */
 static int set_errno_for_failed_write(const struct nt_file *file, DWORD code, off_t size)
 {
     if (code == ERROR_DISK_FULL && size > UINT32_MAX &&

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Makes changes durable on Windows. Only an administrator may flush a volume, so each changed file
- * is flushed when it is closed, at the latest. In the FAT driver, flushing a folder succeeds and
- * does nothing, except that flushing the root writes the whole volume. exFAT is assumed alike.
+ * Makes changes durable on Windows. Only a Windows administrator may flush a volume, so each
+ * changed file is flushed when it is closed, at the latest. In the FAT driver, flushing a folder
+ * succeeds and does nothing, except that flushing the root writes the whole volume. exFAT is
+ * assumed to behave the same.
  */
 #include "os_internal.h"
 
 #define FAILURES_MAX 32u
 
-static struct flush_failure { /* a failed flush that no syncfs() has reported yet */
-    uint64_t device;          /* 0: it may have been on any volume */
+static struct flush_failure { /* The failed flushes that no syncfs() has reported yet. */
+    uint64_t device;          /* 0: the failure may have been on any volume */
     int error;
 } failures[FAILURES_MAX];
 static SRWLOCK failures_lock = SRWLOCK_INIT;
@@ -39,14 +40,17 @@ static int consume_flush_failure(uint64_t device)
     return error != 0 ? nt_fail_with_errno(error) : 0;
 }
 
-/* A flush needs one of the two rights to write. In C:\ a standard user has only the first. */
+/* A flush needs the right FILE_APPEND_DATA or FILE_WRITE_DATA. In C:\ a standard user has only the
+ * first. */
 static int reopen_and_flush(HANDLE handle, ULONG options)
 {
     AUTO_HANDLE writable = nt_create_file(handle, L"", FILE_APPEND_DATA, FILE_OPEN, options);
 
     if (writable == NULL && errno == EACCES)
         writable = nt_create_file(handle, L"", FILE_WRITE_DATA, FILE_OPEN, options);
-    if (writable == NULL) /* this program cannot have changed what it may not write */
+    /* Without write access, this program cannot have changed the file, so nothing needs
+     * flushing. */
+    if (writable == NULL)
         return errno == EACCES || errno == EROFS ? 0 : -1;
     return nt_check_win32(FlushFileBuffers(writable));
 }
@@ -59,7 +63,8 @@ static int flush_folder(HANDLE folder)
         folder = root = nt_open_volume_root(folder);
     if (folder != NULL && reopen_and_flush(folder, FILE_DIRECTORY_FILE) == 0)
         return 0;
-    /* as Linux says it of a share */
+    /* Linux reports EINVAL for a network folder that cannot be flushed, so the same code is used
+     * here. */
     return nt_fail_with_errno(errno == EOPNOTSUPP ? EINVAL : errno);
 }
 

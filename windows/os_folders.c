@@ -12,11 +12,11 @@
 #include <string.h>
 #include <wchar.h>
 
-/* From Windows 10, and missing in the headers of mingw-w64. */
+/* Windows 10 added these values, and the headers of mingw-w64 lack them. */
 #define DISPOSITION_EX   ((FILE_INFORMATION_CLASS)64)
 #define RENAME_EX        ((FILE_INFORMATION_CLASS)65)
-#define DELETE_AS_POSIX  0x13u /* delete, POSIX semantics, ignore the read-only attribute */
-#define REPLACE_AS_POSIX 0x43u /* replace, POSIX semantics, ignore the read-only attribute */
+#define DELETE_AS_POSIX  0x13u /* flags: delete, POSIX semantics, ignore the read-only attribute */
+#define REPLACE_AS_POSIX 0x43u /* flags: replace, POSIX semantics, ignore the read-only attribute */
 
 /* Unlike its Win32 wrapper, this call distinguishes an empty folder from an unplugged disk. */
 NTSTATUS NTAPI NtQueryDirectoryFile(HANDLE, HANDLE, PIO_APC_ROUTINE, PVOID, PIO_STATUS_BLOCK, PVOID,
@@ -49,7 +49,8 @@ int nt_mkdirat(void *self, int dir, const char *path, mode_t)
 
     if (folder != NULL)
         return 0;
-    /* Callers create each folder of a path in turn. For a drive's root, Windows denies access. */
+    /* Callers create each folder of a path in turn, and expect EEXIST for those that exist. For a
+     * drive's root, Windows reports "access denied" instead. */
     const bool exists =
         error == EEXIST || strcmp(path, "/media") == 0 || nt_fstatat(self, dir, path, &st) == 0;
     return nt_fail_with_errno(exists ? EEXIST : error);
@@ -71,7 +72,8 @@ static bool is_read_only(HANDLE handle)
 static NTSTATUS rename_or_link(HANDLE handle, const struct nt_location *to,
                                FILE_INFORMATION_CLASS info_class, ULONG flags)
 {
-    struct { /* FILE_RENAME_INFORMATION and FILE_LINK_INFORMATION */
+    /* FILE_RENAME_INFORMATION and FILE_LINK_INFORMATION both have this layout. */
+    struct {
         ULONG flags;
         HANDLE folder;
         ULONG bytes;
@@ -93,7 +95,8 @@ int nt_linkat(void *, int dir_from, const char *from, int dir_to, const char *to
     return nt_check_status(rename_or_link(source, &target, FileLinkInformation, 0));
 }
 
-/* Windows also denies a rename if the target is open, or a file below the folder that is moved. */
+/* Finds the real cause of "access denied". Windows also reports that if the target is open, or if a
+ * file inside the moved folder is open. */
 static int errno_for_denied_rename(HANDLE source, const struct nt_location *to, bool replace)
 {
     AUTO_HANDLE target =
@@ -124,7 +127,8 @@ static int try_rename(HANDLE source, const struct nt_location *to, bool replace)
 
 int nt_renameat(void *, int dir_from, const char *from, int dir_to, const char *to, bool replace)
 {
-    /* With the right to write, so that no scanner can come between the rename and the flush. */
+    /* The flush below needs write access. Ask for it now, so that a virus scanner cannot block the
+     * file between the rename and the flush. */
     AUTO_HANDLE source =
         open_without_following(dir_from, from, DELETE | FILE_APPEND_DATA, FILE_OPEN, 0);
     AUTO_LOCATION target = { 0 };
@@ -136,7 +140,7 @@ int nt_renameat(void *, int dir_from, const char *from, int dir_to, const char *
     for (unsigned tries = 0; try_rename(source, &target, replace) != 0;)
         if (errno != EBUSY || !nt_wait_for_virus_scanner(&tries))
             return -1;
-    /* On FAT, it is the flush of the file that writes its new name. */
+    /* On FAT, the new name reaches the disk when the file itself is flushed. */
     return nt_flush(source) == 0 || errno == EINVAL ? 0 : -1;
 }
 
@@ -150,7 +154,8 @@ static int try_delete(HANDLE handle)
     if (is_unsupported(status))
         status = NtSetInformationFile(handle, &io, &should_delete, sizeof should_delete,
                                       FileDispositionInformation);
-    if (status == NT_CANNOT_DELETE && !is_read_only(handle)) /* a program has mapped it */
+    /* Another program has mapped the file into memory. */
+    if (status == NT_CANNOT_DELETE && !is_read_only(handle))
         return nt_fail_with_errno(EBUSY);
     return nt_check_status(status);
 }
@@ -163,7 +168,7 @@ int nt_unlinkat(void *, int dir, const char *path, int flags)
 
     if (handle == NULL || nt_stat(handle, &st) != 0)
         return -1;
-    if (S_ISDIR(st.st_mode) != is_folder) /* a junction counts as a link, not as a folder */
+    if (S_ISDIR(st.st_mode) != is_folder) /* A junction counts as a link, not as a folder. */
         return nt_fail_with_errno(is_folder ? ENOTDIR : EISDIR);
     for (unsigned tries = 0; try_delete(handle) != 0;)
         if (errno != EBUSY || !nt_wait_for_virus_scanner(&tries))
@@ -197,15 +202,16 @@ ssize_t nt_list_folder(void *, int fd, struct sl_os_entry *ret, size_t max)
     struct nt_listing *listing = folder->listing;
     if (listing == NULL)
         return nt_fail_with_errno(ENOMEM);
-    /* It reads only while it has nothing to return, so that an error is never taken for the end. */
+    /* The folder is read only while no entries are waiting to be returned. An error is then
+     * reported at once, and never mistaken for the end of the listing. */
     while (count < max && (count == 0 || listing->next != NULL)) {
         if (listing->next == NULL) {
             IO_STATUS_BLOCK io;
             const NTSTATUS status = NtQueryDirectoryFile(
                 folder->handle, NULL, NULL, NULL, &io, listing->entries, sizeof listing->entries,
                 FileIdBothDirectoryInformation, FALSE, NULL, FALSE);
-            if (status == NT_NO_MORE_FILES ||
-                status == NT_NO_SUCH_FILE) /* an empty root has no "." */
+            /* An empty root folder gives NT_NO_SUCH_FILE, because it does not even contain ".". */
+            if (status == NT_NO_MORE_FILES || status == NT_NO_SUCH_FILE)
                 return 0;
             if (nt_check_status(status) != 0)
                 return -1;

@@ -15,10 +15,11 @@
 
 #include "base/own.h"
 
-#define NT_PATH_MAX      (2 * PATH_MAX) /* a card's longest path, below another one */
+/* fits a card's longest path inside the longest folder path */
+#define NT_PATH_MAX      (2 * PATH_MAX)
 #define NT_NULL_DEVICE   L"\\Device\\Null"
-#define TICKS_PER_SECOND INT64_C(10000000)    /* of a FILETIME */
-#define SECONDS_TO_1970  INT64_C(11644473600) /* from 1601 */
+#define TICKS_PER_SECOND INT64_C(10000000)    /* A FILETIME counts ticks of 100 ns. */
+#define SECONDS_TO_1970  INT64_C(11644473600) /* A FILETIME counts from the year 1601. */
 
 static inline int nt_fail_with_errno(int error)
 {
@@ -83,7 +84,8 @@ int nt_lock_file(void *self, int fd);
 
 /* ---- os_paths.c ---- */
 
-struct nt_location {           /* a name as the kernel takes it */
+/* A path in the form that the kernel takes: a folder handle and a name. */
+struct nt_location {
     HANDLE folder;             /* NULL: the name is absolute */
     HANDLE owned;              /* the same as `folder`, unless that belongs to a descriptor */
     wchar_t name[NT_PATH_MAX]; /* empty: the folder itself */
@@ -93,18 +95,19 @@ void nt_location_clear(struct nt_location *location);
 
 /* Another volume can be reached only through a link, so all three flags refuse links. */
 #define NT_RESOLVE_NO_LINKS (RESOLVE_NO_SYMLINKS | RESOLVE_BENEATH | RESOLVE_NO_XDEV)
-/* In `resolve`: the name in the result is the last component only. */
+/* With this flag in `resolve`, the name in the result is the last component only. */
 #define NT_RESOLVE_PARENT   (UINT64_C(1) << 63)
 int nt_resolve_path(int dir, const char *path, uint64_t resolve, struct nt_location *ret);
-/* NtCreateFile. With an `access` of 0 the handle serves only for queries. */
+/* Opens or creates a file with NtCreateFile(). With an `access` of 0 the handle serves only for
+ * queries. */
 HANDLE nt_create_file(HANDLE folder, const wchar_t *name, ACCESS_MASK access, ULONG disposition,
                       ULONG options);
-DWORD nt_get_reparse_tag(HANDLE handle); /* 0: it has none */
+DWORD nt_get_reparse_tag(HANDLE handle); /* Returns 0 if the file is not a reparse point. */
 /* Writes the kernel's name of a file: \Device\HarddiskVolume3\film. Returns the length of the part
  * that names the volume. */
 int nt_get_kernel_path(HANDLE handle, wchar_t ret[NT_PATH_MAX]);
 HANDLE nt_open_volume_root(HANDLE handle);
-uint64_t nt_get_device_id(HANDLE handle); /* st_dev, or 0 with errno */
+uint64_t nt_get_device_id(HANDLE handle); /* Returns the value for st_dev, or 0 with errno. */
 /* Converts any path to an absolute one in the form that Windows uses. */
 int nt_to_absolute_path(const char *path, wchar_t ret[PATH_MAX]);
 
@@ -119,7 +122,7 @@ int nt_ftruncate(void *self, int fd, off_t size);
 
 /* ---- os_attributes.c ---- */
 
-int nt_stat(HANDLE handle, struct stat *ret); /* all but st_dev */
+int nt_stat(HANDLE handle, struct stat *ret); /* Fills every member except st_dev. */
 int nt_fstat(void *self, int fd, struct stat *ret);
 int nt_fstatat(void *self, int dir, const char *path, struct stat *ret);
 int nt_fchmod(void *self, int fd, mode_t mode);
@@ -145,7 +148,8 @@ ssize_t nt_list_folder(void *self, int fd, struct sl_os_entry *ret, size_t max);
 /* ---- os_disks.c, os_cloud.c ---- */
 
 enum sl_os_fs_type nt_get_fs_type(HANDLE handle);
-char *nt_generate_mount_table(void); /* as base/mounts.c reads it; the caller frees it */
+/* Returns the drives in the format that base/mounts.c reads. The caller frees the text. */
+char *nt_generate_mount_table(void);
 int nt_describe_file_system(void *self, int fd, struct sl_os_space *ret);
 int nt_disk_names(void *self, int fd, char ret[SL_OS_DISK_TEXT]);
 ssize_t nt_list_volumes(void *self, int fd, struct sl_os_volume *ret, size_t max);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Resolves the program's paths to names that NtCreateFile takes. That call can open a name relative
- * to an open folder, has no limit of 260 characters, and does not take "aux.wav" for a device.
+ * Resolves the program's paths to names that NtCreateFile() accepts. That call can open a name
+ * relative to an open folder, has no limit of 260 characters, and does not treat "aux.wav" as a
+ * device.
  */
 #include "os_internal.h"
 
@@ -39,7 +40,8 @@ HANDLE nt_create_file(HANDLE folder, const wchar_t *name, ACCESS_MASK access, UL
         if (status == NT_DELETE_PENDING && disposition != FILE_OPEN)
             errno = EBUSY;
     } while (errno == EBUSY && nt_wait_for_virus_scanner(&tries));
-    if (errno == ENODEV && folder == NULL) /* an empty card reader keeps its letter */
+    /* An empty card reader keeps its drive letter, but paths on it should count as missing. */
+    if (errno == ENODEV && folder == NULL)
         errno = ENOENT;
     return NULL;
 }
@@ -60,7 +62,7 @@ int nt_get_kernel_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
 {
     struct {
         UNICODE_STRING name;
-        wchar_t text[NT_PATH_MAX - 4]; /* callers may append a backslash */
+        wchar_t text[NT_PATH_MAX - 4]; /* The spare units let callers append a backslash. */
     } info;
     ULONG bytes = 0;
     size_t len = 0;
@@ -72,14 +74,15 @@ int nt_get_kernel_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
         return nt_fail_with_errno(ENODEV);
     memcpy(ret, info.name.Buffer, info.name.Length);
     ret[info.name.Length / sizeof *ret] = L'\0';
-    /* then host and share follow */
+    /* The name of a network volume has two more components: the host and the shared folder. */
     const bool is_network = _wcsnicmp(ret, NETWORK_PREFIX, wcslen(NETWORK_PREFIX)) == 0;
     for (unsigned parts = is_network ? 4 : 2; parts > 0 && ret[len] != L'\0'; parts--)
         len += 1 + wcscspn(ret + len + 1, L"\\");
     return (int)len;
 }
 
-/* Not the serial number of the volume: cards that one camera formatted may all have the same. */
+/* The ID is a hash of the volume's kernel name. The serial number would not do, because all cards
+ * that one camera formatted may have the same one. */
 uint64_t nt_get_device_id(HANDLE handle)
 {
     wchar_t name[NT_PATH_MAX];
@@ -103,7 +106,8 @@ HANDLE nt_open_volume_root(HANDLE handle)
     return len < 0 ? NULL : open_path_prefix(name, (size_t)len);
 }
 
-/* The kernel knows no "..". The root of a volume is its own parent. */
+/* The Windows kernel does not understand "..", so this shortens the folder's path. The root of a
+ * volume is its own parent. */
 static HANDLE open_parent_folder(HANDLE folder)
 {
     wchar_t name[NT_PATH_MAX];
@@ -119,7 +123,7 @@ static HANDLE open_parent_folder(HANDLE folder)
     return open_path_prefix(name, len);
 }
 
-/* ---- where a path starts ---- */
+/* ---- the base folder of a path ---- */
 
 static bool is_letter(char c)
 {
@@ -141,7 +145,8 @@ static int check_path_length(DWORD len)
     return len >= PATH_MAX ? nt_fail_with_errno(ENAMETOOLONG) : nt_check_win32(len > 0);
 }
 
-/* Writes the folder in which `*path` starts, as Windows spells it, and advances to the rest. */
+/* Writes the drive root, network prefix or working folder at which *path starts, in Windows'
+ * notation. Advances *path to the rest. */
 static int split_off_base_folder(const char **path, wchar_t ret[PATH_MAX])
 {
     const char *at = *path + (strncmp(*path, "\\\\?\\", 4) == 0 ? 4 : 0);
@@ -156,7 +161,8 @@ static int split_off_base_folder(const char **path, wchar_t ret[PATH_MAX])
         start[0] = (wchar_t)at[0];
         *path = at + 2;
     } else if (is_separator(at[0]) && is_separator(at[1])) {
-        if (at[2] == '.' || at[2] == '?') /* a device, not a share */
+        /* Paths that start with \\. or \\? name a device and not a network folder. */
+        if (at[2] == '.' || at[2] == '?')
             return nt_fail_with_errno(EINVAL);
         *path = at + 2;
         return nt_to_wide(sl_view_of("\\\\"), ret, PATH_MAX) < 0 ? -1 : 0;
@@ -184,7 +190,7 @@ int nt_to_absolute_path(const char *path, wchar_t ret[PATH_MAX])
     return check_path_length(GetFullPathNameW(joined, PATH_MAX, ret, NULL));
 }
 
-/* ---- walking ---- */
+/* ---- resolving a path, one component at a time ---- */
 
 void nt_location_clear(struct nt_location *location)
 {
@@ -203,7 +209,8 @@ static int append_to_path(struct nt_location *location, const wchar_t *name)
     return 0;
 }
 
-/* A backslash would lead out of the folder, and a colon would name a hidden stream. */
+/* Rejects a backslash, which could lead out of the folder, and a colon, which would name a hidden
+ * NTFS data stream. */
 static int append_component(struct nt_location *location, struct sl_view component)
 {
     wchar_t name[SL_NAME_MAX + 1];
@@ -222,7 +229,7 @@ static int set_base_folder(struct nt_location *location, HANDLE folder)
     return folder != NULL ? 0 : -1;
 }
 
-/* Opens the folder that has been named so far. */
+/* Opens the path that has been collected in location->name, and makes it the new base folder. */
 static int open_pending_folder(struct nt_location *location, bool follow_links)
 {
     const ULONG options = FILE_DIRECTORY_FILE | (follow_links ? 0 : FILE_OPEN_REPARSE_POINT);
@@ -272,7 +279,8 @@ int nt_resolve_path(int dir, const char *path, uint64_t resolve, struct nt_locat
         path += strspn(path, separators);
         if (is_parent && beneath)
             return nt_fail_with_errno(EXDEV);
-        /* The kernel walks several components at once, but follows every link on the way. */
+        /* The kernel can resolve several components in one call, but then follows every link among
+         * them. To refuse links, each folder is opened separately. */
         const bool must_open =
             is_parent || !follow_links || (*path == '\0' && (resolve & NT_RESOLVE_PARENT) != 0);
         if (must_open && open_pending_folder(ret, follow_links) != 0)

@@ -16,7 +16,8 @@
 
 struct nt_pipe_writer {
     HANDLE pipe;
-    HANDLE idle; /* an event: while it is not set, the members below belong to the background */
+    /* While this event is not set, only the background thread may use the members below. */
+    HANDLE idle;
     DWORD len, error;
     uint8_t chunk[PIPE_BYTES];
 };
@@ -28,7 +29,7 @@ static DWORD WINAPI write_pending_chunk(void *ctx)
 
     if (!WriteFile(writer->pipe, writer->chunk, writer->len, &done, NULL))
         writer->error = GetLastError();
-    explicit_bzero(writer->chunk, writer->len); /* it may have been a passphrase */
+    explicit_bzero(writer->chunk, writer->len); /* The data may be a passphrase. */
     (void)SetEvent(writer->idle);
     return 0;
 }
@@ -100,7 +101,7 @@ ssize_t nt_stream_write(struct nt_file *file, const void *from, size_t count)
     const DWORD len = (DWORD)min(count, PIPE_BYTES);
     DWORD done = 0;
 
-    if (len == 0) /* the reader would take an empty write for the end */
+    if (len == 0) /* The reader would mistake an empty write for the end of the input. */
         return 0;
     if (file->writer != NULL)
         return write_in_background(file->writer, from, len);

@@ -11,8 +11,8 @@
 #include <wchar.h>
 
 #define STREAMS        3
-#define STATUS_KILLED  137u /* as a shell reports SIGKILL */
-#define STATUS_CRASHED 139  /* and SIGSEGV */
+#define STATUS_KILLED  137u /* the exit status that a shell reports for SIGKILL */
+#define STATUS_CRASHED 139  /* the exit status that a shell reports for SIGSEGV */
 
 struct child {
     struct child *next;
@@ -25,7 +25,7 @@ struct launch_args {
     const wchar_t *program;
     wchar_t *command_line;
     DWORD flags;
-    HANDLE streams[STREAMS]; /* the child's ends */
+    HANDLE streams[STREAMS]; /* the child's standard input, output and error */
 };
 
 static struct child *children;
@@ -63,7 +63,7 @@ static void free_child(struct child *child)
     free(child);
 }
 
-/* ---- starting ---- */
+/* ---- starting a child ---- */
 
 /* Searches only PATH. Windows would first try the working folder, which may be a stranger's card.
  * Batch files are refused, because cmd.exe would interpret their arguments. */
@@ -92,9 +92,10 @@ static int open_child_streams(const struct sl_os_start_args *start_args, HANDLE 
         start_args->discard_stderr || start_args->pipe_stderr ? NULL : nt_file_from_fd(2);
     HANDLE self = GetCurrentProcess();
 
+    /* This process has detached from its console, so the child's errors go to the null device. */
     if (own_stderr != NULL && !DuplicateHandle(self, own_stderr->handle, self, &child_ends[2], 0,
                                                FALSE, DUPLICATE_SAME_ACCESS))
-        child_ends[2] = NULL; /* this process has left its console */
+        child_ends[2] = NULL;
     for (int i = 0; i < STREAMS; i++) {
         if (piped[i] && (parent_fds[i] = nt_create_child_pipe(i == 0, &child_ends[i])) < 0)
             return -1;
@@ -121,7 +122,8 @@ static int create_suspended_process(struct launch_args *launch, PROCESS_INFORMAT
                          .hStdError = launch->streams[2] },
         .lpAttributeList = (void *)attributes,
     };
-    const bool has_console = GetConsoleCP() != 0; /* otherwise each child would open a new one */
+    /* If we have no console, children are started detached, or each would open a console window. */
+    const bool has_console = GetConsoleCP() != 0;
     const DWORD flags = launch->flags | CREATE_SUSPENDED | EXTENDED_STARTUPINFO_PRESENT |
                         (has_console ? 0 : DETACHED_PROCESS);
 
@@ -144,8 +146,8 @@ static bool set_job_limits(HANDLE job, DWORD flags)
     return SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
 }
 
-/* The job and the event exist before the child runs, so that no request to stop comes too early.
- * Returns the process id. */
+/* The child starts suspended, and runs only once its job object and stop event exist, so that no
+ * request to stop is lost. Returns the process ID. */
 static int spawn_in_job_object(struct launch_args *launch)
 {
     struct child *child = calloc(1, sizeof *child);
@@ -203,7 +205,7 @@ int nt_start_child(void *, const struct sl_os_start_args *start_args, struct sl_
     if (find_program(start_args->argv[0], program) != 0 ||
         nt_build_command_line(start_args->argv, command_line) != 0)
         return -1;
-    /* only the sandbox for ffmpeg uses descriptor 3, and Windows has none */
+    /* Only the sandbox for FFmpeg passes an extra descriptor, and Windows has no such sandbox. */
     if (start_args->has_extra_fd)
         return nt_fail_with_errno(ENOSYS);
     return start_child_with_streams((struct launch_args){ .program = program,
@@ -212,7 +214,7 @@ int nt_start_child(void *, const struct sl_os_start_args *start_args, struct sl_
                                     start_args, ret);
 }
 
-/* ---- ending ---- */
+/* ---- waiting for a child, and stopping it ---- */
 
 int nt_wait_child(void *, int id, unsigned ms)
 {
@@ -225,8 +227,8 @@ int nt_wait_child(void *, int id, unsigned ms)
         return nt_fail_with_errno(EAGAIN);
     if (nt_check_win32(GetExitCodeProcess(child->process, &status)) != 0)
         return -1;
-    (void)set_job_limits(child->job,
-                         0); /* a browser or a password agent that it started lives on */
+    /* Closing the job object must not kill a browser or a password agent that the child started. */
+    (void)set_job_limits(child->job, 0);
     free_child(find_child(id, true));
     return status <= INT_MAX ? (int)status : STATUS_CRASHED;
 }
@@ -257,7 +259,7 @@ static bool capture_output(int fd, struct sl_buf *out)
 
     while ((got = nt_read(NULL, fd, piece, sizeof piece)) > 0)
         fits = fits && sl_buf_put(out, (struct sl_view){ piece, (size_t)got }, NULL) == SL_OK;
-    explicit_bzero(piece, sizeof piece); /* it may have been a passphrase */
+    explicit_bzero(piece, sizeof piece); /* The output may be a passphrase. */
     (void)nt_close(NULL, fd);
     return fits && got == 0;
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The Windows implementation of the OS abstraction: its function table, the clocks, randomness and
- * the settings of the process. It has been tested under Wine only, and claims no read as a proof.
+ * the settings of the process. It has been tested under Wine only, so it never claims that a read
+ * bypassed the cache.
  */
 #include "os_internal.h"
 
@@ -12,13 +13,15 @@
 
 #define NS_PER_TICK   100u
 #define NS_PER_MS     1000000u
-#define CLOCK_SKEW_NS (50u * NS_PER_MS) /* the tick count advances in steps of about 16 ms */
+/* GetTickCount64() advances in steps of about 16 ms, so a small difference is not a suspend. */
+#define CLOCK_SKEW_NS (50u * NS_PER_MS)
 #define RANDOM_MAX    (1u << 20)
 
-/* RtlGenRandom. BCryptGenRandom has the same source, but needs one more DLL. */
+/* This is the exported name of RtlGenRandom(). BCryptGenRandom() has the same source of randomness,
+ * but needs one more DLL. */
 BOOLEAN NTAPI SystemFunction036(void *to, ULONG count);
 
-/* Otherwise a look at an empty card reader opens a dialog that asks for a disk. */
+/* By default, accessing an empty card reader opens a dialog that asks for a disk. */
 __attribute__((constructor)) static void disable_error_dialogs(void)
 {
     (void)SetErrorMode(GetErrorMode() | SEM_FAILCRITICALERRORS | SEM_NOOPENFILEERRORBOX);
@@ -26,12 +29,14 @@ __attribute__((constructor)) static void disable_error_dialogs(void)
 
 static void nt_write_back(void *, int, off_t, size_t)
 {
-    /* The cache manager of Windows starts writing within a second, and takes no hint. */
+    /* There is nothing to do: Windows starts writing cached data within a second, and accepts no
+     * hint. */
 }
 
 static int nt_drop_cache(void *, int, off_t, size_t)
 {
-    return nt_fail_with_errno(EOPNOTSUPP); /* no call says which pages are cached */
+    /* Windows has no call that shows which pages are still cached. */
+    return nt_fail_with_errno(EOPNOTSUPP);
 }
 
 static int nt_wall_clock(void *, struct timespec *ret)
@@ -51,7 +56,8 @@ static uint64_t nt_monotonic_ns(void *)
     return ticks * NS_PER_TICK;
 }
 
-/* In this order, a delay between the two readings cannot pass for a suspend. */
+/* The total time is read before the time awake, so that a delay between the two readings cannot
+ * look like a suspend. */
 static uint64_t nt_suspended_ns(void *self)
 {
     const uint64_t since_boot = GetTickCount64() * NS_PER_MS, awake = nt_monotonic_ns(self);

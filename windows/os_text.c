@@ -26,7 +26,8 @@ int nt_to_wide(struct sl_view text, wchar_t *ret, size_t capacity)
             point = 0xd000 | (at[1] & 0x3f) << 6 | (at[2] & 0x3f);
         else
             used = utf8proc_iterate(at, (utf8proc_ssize_t)(text.len - i), &point);
-        /* Two halves in a row would be a second spelling of another name. */
+        /* A surrogate pair that is encoded as two halves is refused, because it would give one name
+         * two encodings. */
         if (used < 0 || (len > 0 && IS_SURROGATE_PAIR(ret[len - 1], point)))
             return nt_fail_with_errno(EINVAL);
         if (len + (point > 0xffff ? 2 : 1) >= capacity)
@@ -51,7 +52,8 @@ int nt_from_wide(const wchar_t *text, size_t len, char *ret, size_t capacity)
         uint8_t bytes[4];
         if (i + 1 < len && IS_SURROGATE_PAIR(text[i], text[i + 1]))
             point = 0x10000 + ((point & 0x3ff) << 10 | (text[++i] & 0x3ff));
-        const size_t count = (size_t)utf8proc_encode_char(point, bytes); /* takes surrogates */
+        /* utf8proc also encodes a lone surrogate, as WTF-8 requires. */
+        const size_t count = (size_t)utf8proc_encode_char(point, bytes);
         if (done + count >= capacity)
             return nt_fail_with_errno(ENAMETOOLONG);
         memcpy(ret + done, bytes, count);

@@ -8,7 +8,7 @@
 #include <openssl/pem.h>
 #include <stdbool.h>
 
-extern const char sl_root_certificates[]; /* PEM */
+extern const char sl_root_certificates[]; /* certificates in PEM format */
 
 int __wrap_X509_STORE_set_default_paths(X509_STORE *store)
 {

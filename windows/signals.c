@@ -16,7 +16,7 @@
 
 #define EXIT_CANCELLED 130
 #define LAST_LINE_MS   1000
-#define CLOSING_MS     3500 /* Windows ends the program five seconds after its console is closed */
+#define CLOSING_MS     3500 /* Windows ends the program five seconds after its console is closed. */
 
 static struct prepared_line {
     size_t len;
@@ -24,7 +24,8 @@ static struct prepared_line {
 } prepared_lines[SL_CLI_SIGNAL_TEXT_COUNT];
 static SRWLOCK lines_lock = SRWLOCK_INIT;
 
-static struct sl *running_context; /* both are set before the handlers are */
+/* These two pointers are set before the handlers are installed, so they need no lock. */
+static struct sl *running_context;
 static const struct sl_os *output_os;
 static atomic_bool stopping;
 static HANDLE watcher_thread, exit_event;
@@ -52,7 +53,8 @@ static DWORD WINAPI write_prepared_line(void *prepared)
     return 0;
 }
 
-/* A full pipe or a paused console must not prevent the stop. */
+/* Another thread writes the line, because a full pipe or a paused console must not prevent the
+ * stop. */
 static void print_line_with_timeout(enum sl_cli_signals_text which)
 {
     HANDLE writer = CreateThread(NULL, 0, write_prepared_line, &prepared_lines[which], 0, NULL);
@@ -66,7 +68,7 @@ static void print_line_with_timeout(enum sl_cli_signals_text which)
 static void request_stop(void)
 {
     if (!atomic_exchange(&stopping, true)) {
-        /* first, so that it cannot follow the verdict */
+        /* Print before cancelling, so that this message cannot appear after the verdict. */
         print_line_with_timeout(SL_CLI_SIGNAL_TEXT_STOPPING);
         sl_stop(running_context);
         sl_windows_console_interrupt();
@@ -81,7 +83,9 @@ static BOOL WINAPI on_console_event(DWORD event)
 {
     request_stop();
     if (event != CTRL_C_EVENT && event != CTRL_BREAK_EVENT) {
-        Sleep(CLOSING_MS); /* returning would end the program before it has cleaned up */
+        /* Windows ends the program when this handler returns, so wait while the command cleans
+         * up. */
+        Sleep(CLOSING_MS);
         request_stop();
     }
     return TRUE;
@@ -97,7 +101,8 @@ static DWORD WINAPI watch_stop_event(void *event)
     return 0;
 }
 
-/* Otherwise the thread would be killed at any point, and Wine may print that after the verdict. */
+/* At exit, a running thread would be killed at any point, and Wine may then print a message after
+ * the verdict. */
 static void stop_watcher_thread(void)
 {
     (void)SetEvent(exit_event);

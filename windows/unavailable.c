@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What safelight.exe cannot do. Each of these fails before any work begins, with one sentence that
- * names the alternative.
+ * Stubs for the features that safelight.exe lacks. Each fails before any work begins, with one
+ * sentence that names the alternative.
  */
 #include <safelight/record.h>
 #include <stdio.h>

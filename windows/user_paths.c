@@ -52,6 +52,8 @@ static size_t name_prefix_length(const char *text)
     return text[len] == '=' ? len + 1 : 0;
 }
 
+/* A keeper's folder may be followed by labels such as ",device=NAME", which are not part of the
+ * path. */
 static size_t length_before_labels(const char *path)
 {
     static const char *const labels[] = { ",device=", ",operator=", ",country=", NULL };
@@ -59,7 +61,7 @@ static size_t length_before_labels(const char *path)
     return length_before_any(path, labels);
 }
 
-/* ---- from the user ---- */
+/* ---- converting paths that the user typed ---- */
 
 static bool has_drive_letter(const char *path)
 {
@@ -93,11 +95,13 @@ static char *expand_drive_relative_path(char *path)
 /* Returns an allocated copy without what Windows adds when a path is copied. */
 static char *clean_pasted_path(const char *path, size_t len)
 {
-    if (len >= 2 && path[0] == '"' && path[len - 1] == '"') { /* Explorer's "Copy as path" */
+    /* Explorer's "Copy as path" adds quotation marks. */
+    if (len >= 2 && path[0] == '"' && path[len - 1] == '"') {
         path++;
         len -= 2;
     }
-    const size_t prefix = starts_with(path, "\xe2\x80\xaa") ? 3 /* invisible, from "Properties" */
+    /* Explorer's "Properties" adds U+202A. */
+    const size_t prefix = starts_with(path, "\xe2\x80\xaa")                            ? 3
                           : starts_with(path, "\\\\?\\") && has_drive_letter(path + 4) ? 4
                                                                                        : 0;
     return memcpy(sl_windows_text_alloc(len + 1), path + prefix, len - prefix);
@@ -139,7 +143,8 @@ bool sl_user_path_resolve(const struct sl_os *, const char *path, char *ret, siz
     return fits;
 }
 
-/* windows/main.c sets the variable. TEMP is not used, because it is in the user's profile. */
+/* windows/main.c sets TMPDIR to the program's folder. Windows' TEMP is not used, because it is in
+ * the user's profile on the laptop. */
 const char *sl_user_path_temp_folder(void)
 {
     const char *folder = sl_windows_getenv("TMPDIR");
@@ -147,14 +152,15 @@ const char *sl_user_path_temp_folder(void)
     return folder != NULL ? folder : ".";
 }
 
-/* ---- for the user ---- */
+/* ---- converting paths for display ---- */
 
 static bool is_alphanumeric(char c)
 {
     return (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
 }
 
-/* Rewrites the first `len` bytes of `text`, if they are a path on a drive. */
+/* Rewrites the first `len` bytes of `text` from "/media/E/x" to "E:\x", if they are a path on a
+ * drive. */
 static void rewrite_as_windows_path(char *text, size_t len)
 {
     if (!starts_with(text, DRIVE_PREFIX) || text[DRIVE_PREFIX_LEN] < 'A' ||
@@ -185,15 +191,18 @@ void sl_user_path_for_json(char *path)
 
 void sl_user_paths_convert_message(char *message)
 {
-    /* A path may hold spaces, so it runs until something else clearly begins. */
+    /* A path may contain spaces, so it is taken to end only at one of these strings. */
     static const char *const ends[] = { "\n", "' ", "',", ":",  "»",   "\"",       "; ",
                                         "  ", " /", " '", "=/", " --", ",device=", NULL };
 
-    /* sl_message_escape() escapes the backslashes of a path that was typed in the wrong place. */
+    /* Restore the backslashes that sl_message_escape() escaped. They occur when the user typed a
+     * Windows path where no path was expected. */
     for (char *at = message; (at = strstr(at, "\\x5c")) != NULL; at++)
         memmove(at + 1, at + 4, strlen(at + 4) + 1);
     for (char *at = message; (at = strstr(at, DRIVE_PREFIX)) != NULL; at++) {
-        const char *token = at; /* "camera/A001/media/E" is a folder of a card */
+        /* Convert only at the start of a path: in "camera/A001/media/E", "media/E" is a folder of a
+         * card. */
+        const char *token = at;
         while (token > message && strchr(" \n='(/\\", token[-1]) == NULL)
             token--;
         if (at == message ||
@@ -202,9 +211,10 @@ void sl_user_paths_convert_message(char *message)
     }
 }
 
-/* ---- quoting ---- */
+/* ---- quoting arguments for cmd and PowerShell ---- */
 
-/* PowerShell takes U+2018 to U+201B for ', and U+201C to U+201E for ". */
+/* Returns the ASCII quotation mark that the character at `at` acts as, or 0. PowerShell treats
+ * U+2018 to U+201B as ', and U+201C to U+201E as ". */
 static char classify_quote_char(const char *at)
 {
     if (!starts_with(at, "\xe2\x80"))
@@ -213,7 +223,8 @@ static char classify_quote_char(const char *at)
     return last < 0x98 || last > 0x9e ? '\0' : last < 0x9c ? '\'' : '"';
 }
 
-/* Double quotes suit both shells, unless one of them would expand something inside. */
+/* Returns the quotation mark that the argument needs, or 0. Double quotes work in both cmd and
+ * PowerShell, unless one of them would expand something inside. */
 static char choose_shell_quote(const char *argument)
 {
     char quote = argument[0] == '\0' ? '"' : '\0';
@@ -228,7 +239,8 @@ static char choose_shell_quote(const char *argument)
     return quote;
 }
 
-/* Whoever steals a kit chooses the names of rolls. Single quotes protect only in PowerShell, so
+/* Quotes an argument of a command that the user may paste into a shell. It may be hostile, because
+ * the thief of a kit chooses the names of rolls. Single quotes protect only in PowerShell, so
  * within them a character on which cmd would act becomes '?': the command may fail, but it runs
  * nothing else. */
 const char *sl_shell_quote(const char *argument, char *out, size_t capacity)

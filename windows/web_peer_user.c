@@ -10,7 +10,7 @@
 
 #include "httpd/internal.h"
 
-#define TABLE_SPARE 16384u /* bytes for connections that open between two calls */
+#define TABLE_SPARE 16384u /* extra bytes, because the TCP table may grow between two calls */
 #define TRIES       4u
 
 PSID sl_windows_get_process_user(HANDLE process, union sl_windows_user *buffer)
@@ -41,7 +41,7 @@ static DWORD find_pid_in_tcp_table(const MIB_TCPROW_OWNER_PID *rows, DWORD count
     return 0;
 }
 
-/* Returns the ID of the calling process, or 0 if it is unknown. */
+/* Returns the ID of the process that opened the connection, or 0 if it is unknown. */
 static DWORD find_client_pid(unsigned client_port, unsigned server_port)
 {
     DWORD bytes = 0, pid = 0;
@@ -105,7 +105,8 @@ bool sl_windows_peer_user_self_test(const struct sl_os *os)
         !sl_httpd_is_same_user(os, ntohs(client_address.sin_port),
                                ntohs(server_address.sin_port)) &&
         connect(client, (struct sockaddr *)&server_address, sizeof server_address) == 0 &&
-        send(client, "", 1, 0) == 1 && /* only now does Wine name the process */
+        /* Wine lists the process only after a send. */
+        send(client, "", 1, 0) == 1 &&
         sl_httpd_is_same_user(os, ntohs(client_address.sin_port), ntohs(server_address.sin_port));
     closesocket(client);
     closesocket(server);

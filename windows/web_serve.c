@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight.exe is a single file, so it serves the window itself.
+ * Runs the window's web server in this process, because safelight.exe is a single file and has no
+ * separate server program.
  */
 #include "cli/serve.h"
 

@@ -18,7 +18,7 @@
 
 #define DRIVE_PREFIX        "/media/"
 #define RUNTIME_FOLDER_NAME L"safelight-window"
-#define LABEL_MAX           32u /* UTF-16 units, on NTFS */
+#define LABEL_MAX           32u /* the longest volume label on NTFS, in UTF-16 units */
 
 struct web_system_features web_system_get_features(void)
 {
@@ -58,7 +58,7 @@ static bool create_private_folder(const wchar_t *folder, PSID user)
            (CreateDirectoryW(folder, &attributes) || GetLastError() == ERROR_ALREADY_EXISTS);
 }
 
-/* The system's own account can read everything in any case. */
+/* Windows' SYSTEM account is allowed too, because it can read everything in any case. */
 static bool acl_allows_only_user(ACL *acl, PSID user)
 {
     for (DWORD i = 0; i < acl->AceCount; i++) {
@@ -74,7 +74,8 @@ static bool acl_allows_only_user(ACL *acl, PSID user)
     return true;
 }
 
-/* The folder may have existed before, or be on FAT, which has no access lists. */
+/* Creating the folder does not prove that it is private: it may have existed before, or be on FAT,
+ * which has no access lists. */
 static bool is_folder_private(const wchar_t *folder, PSID user)
 {
     PSECURITY_DESCRIPTOR descriptor = NULL;
@@ -125,7 +126,8 @@ sl_rc web_system_prepare(const struct sl_os *os, struct sl_err *err)
                        _("the window does not start, because it cannot keep other accounts of this "
                          "computer out\n"
                          "  use the app page instead: safelight app"));
-    /* The screens pass the paths in a job's JSON back to the server. */
+    /* Commands must print internal paths (/media/E/x) in their JSON, because the window's scripts
+     * pass those paths back to the server. */
     if (!SetEnvironmentVariableW(L"SAFELIGHT_INTERNAL_PATHS", L"1"))
         return sl_fail_memory(err);
     return SL_OK;

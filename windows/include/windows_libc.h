@@ -6,9 +6,9 @@
 
 /* NOLINTBEGIN: the C library's names */
 
-#define _INO_T_DEFINED /* 16 bits in mingw */
+#define _INO_T_DEFINED /* mingw's ino_t has only 16 bits. */
 #define _DEV_T_DEFINED
-#define _STAT_DEFINED /* see sys/stat.h */
+#define _STAT_DEFINED /* Our sys/stat.h defines struct stat. */
 typedef unsigned long long ino_t, _ino_t, dev_t, _dev_t;
 typedef unsigned uid_t, gid_t;
 
@@ -19,7 +19,7 @@ typedef unsigned uid_t, gid_t;
 #include <stdlib.h>
 #include <sys/types.h>
 
-#undef PATH_MAX /* 260 */
+#undef PATH_MAX /* mingw's value is 260. */
 #define PATH_MAX 4096
 #define NAME_MAX 255
 #define IOV_MAX  1024
