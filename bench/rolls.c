@@ -19,7 +19,7 @@
 #include "format/manifest.h"
 #include "format/setup.h"
 #include "home/keys.h"
-#include "journal/write.h"
+#include "journal/session_writer.h"
 
 #define FILE_BYTES 3000u
 

@@ -18,7 +18,7 @@
 #include "crypto/derive.h"
 #include "fake/keeper_address.h"
 #include "format/manifest.h"
-#include "journal/write.h"
+#include "journal/session_writer.h"
 #include "pack/pack.h"
 
 #define HOSTILE_PACKS_MAX 8u

@@ -4,7 +4,7 @@
  * same, and status says what was too much.
  */
 #include "api/hostile_author.h"
-#include "journal/write.h"
+#include "journal/session_writer.h"
 
 #define OVER 5u
 

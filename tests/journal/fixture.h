@@ -10,7 +10,7 @@
 #include "format/part.h"
 #include "format/setup.h"
 #include "journal/load.h"
-#include "journal/write.h"
+#include "journal/session_writer.h"
 
 struct writer { /* one production with its keepers */
     char dir[FOLDER_TEXT];

@@ -41,7 +41,7 @@ DECIDING = (
     "src/programs/web/", "src/storage/home/home.c", "src/storage/home/kit.c",
     "src/storage/home/passphrase.c", "src/storage/home/state", "src/storage/transfer/spool.c",
     "src/storage/transfer/spool_batch.c", "src/storage/transfer/spool_send.c",
-    "src/storage/transfer/timeouts.c", "src/trust/signing/",
+    "src/storage/transfer/connector.c", "src/trust/signing/",
 )
 # Sentences of these are cut at so many bytes; a name in one takes up to 64.
 ROOM = {

@@ -9,8 +9,8 @@
 #include <time.h>
 
 #include "home/fixture.h"
+#include "transfer/connector.h"
 #include "transfer/ledger.h"
-#include "transfer/timeouts.h"
 
 static uint8_t roll[SL_SHA256_BYTES];
 

@@ -10,7 +10,7 @@
 
 #include "base/os.h"
 #include "check.h"
-#include "transfer/timeouts.h"
+#include "transfer/connector.h"
 
 #define KEEPERS 4u
 

@@ -8,8 +8,8 @@
 
 #include <libssh/libssh.h>
 
+#include "ssh/sftp_wire.h"
 #include "ssh/ssh.h"
-#include "ssh/wire.h"
 
 #define SL_SSH_TICK_MS 250u       /* longest wait between two checks for cancellation */
 #define SL_SSH_WINDOW  (8u << 20) /* receive window: 8 MiB per 300 ms */

@@ -7,5 +7,5 @@ sources = files(
   'login.c',
   'requests.c',
   'session.c',
-  'wire.c',
+  'sftp_wire.c',
 )

@@ -14,8 +14,8 @@
 #include "journal/bundle.h"
 #include "journal/mail.h"
 #include "journal/remembered.h"
+#include "transfer/connector.h"
 #include "transfer/put.h"
-#include "transfer/timeouts.h"
 
 /* Maximum number of stored entries in memory (16 MiB). A longer session is committed in several
  * steps, each with all copies of its entries. */

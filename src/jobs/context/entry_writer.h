@@ -9,7 +9,7 @@
 #pragma once
 
 #include "context/production.h"
-#include "journal/write.h"
+#include "journal/session_writer.h"
 
 struct sl_entry_writer;
 struct sl_entry_set;

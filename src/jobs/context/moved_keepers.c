@@ -13,7 +13,7 @@
 #include "context/follow_keepers.h"
 #include "format/control_bodies.h"
 #include "home/secret_files.h"
-#include "transfer/timeouts.h"
+#include "transfer/connector.h"
 
 /* The home records each reported move under the name "m-" followed by the keeper's id. */
 #define MOVE_RECORD_NAME_SIZE (SL_ID_TEXT + 2u)

@@ -9,7 +9,7 @@
 #include "context/library_state.h"
 #include "home/home.h"
 #include "journal/load.h"
-#include "transfer/timeouts.h"
+#include "transfer/connector.h"
 
 /* size of a warning about a locker (context/quorum.h), with NUL */
 #define SL_LOCKER_WARNING_SIZE 256u

@@ -4,5 +4,5 @@ sources = files(
   'mhl.c',
   'mhl_roll.c',
   'scrub.c',
-  'seal.c',
+  'encrypt_decrypt.c',
 )

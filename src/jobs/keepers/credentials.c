@@ -11,7 +11,7 @@
 #include "keeper/credentials.h"
 #include "keepers/credentials.h"
 #include "members/stale_credentials.h"
-#include "transfer/timeouts.h"
+#include "transfer/connector.h"
 
 /* ---- Reading new credentials ---- */
 

@@ -13,7 +13,7 @@
 #include "keeper/keeper.h"
 #include "keeper/server_test.h"
 #include "text/text.h"
-#include "transfer/timeouts.h"
+#include "transfer/connector.h"
 
 static const char *or_empty(const char *text)
 {

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
-  'case_twins.c',
+  'case_collisions.c',
   'dest.c',
   'dest_case.c',
   'dest_folders.c',

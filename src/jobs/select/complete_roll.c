@@ -4,7 +4,7 @@
  * offloaded again, and then has two rolls, A001 and A001~2. A user who types A001 means the card,
  * so this looks for the roll that has all of A001 plus the rest.
  */
-#include "select/whole_roll.h"
+#include "select/complete_roll.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -12,10 +12,10 @@
 #include "base/message.h"
 #include "home/later_lockers.h"
 #include "members/revoked_rolls.h"
+#include "select/complete_roll.h"
 #include "select/find.h"
 #include "select/misread.h"
 #include "select/proxies.h"
-#include "select/whole_roll.h"
 
 /* One match of a search term. In the resolver's `hits`, each is followed by its path. */
 struct search_hit {

@@ -79,7 +79,7 @@ struct sl_vault {
     uint32_t lost;
     struct sl_net_settings net;      /* connection settings; only the network proxy is stored */
     struct sl_net_rate_limiter pace; /* counters for the limits in `net` */
-    /* keepers that were unreachable in this command (transfer/timeouts.h); borrowed, or NULL */
+    /* keepers that were unreachable in this command (transfer/connector.h); borrowed, or NULL */
     struct sl_keeper_tracker *timeouts;
     struct sl_locker_info lockers[SL_LOCKERS_MAX];
     /* NULL for lockers that this home cannot read */

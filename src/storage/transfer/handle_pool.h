@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "transfer/timeouts.h"
+#include "transfer/connector.h"
 
 #define SL_HANDLE_POOL_SIZE 3u /* handles kept open per keeper */
 

@@ -6,8 +6,8 @@
 #pragma once
 
 #include "pipeline/threads.h"
+#include "transfer/connector.h"
 #include "transfer/ledger.h"
-#include "transfer/timeouts.h"
 
 struct keeper_outage { /* a keeper that did not respond */
     bool unreachable, timed_out;

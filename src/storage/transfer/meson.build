@@ -18,7 +18,7 @@ sources = files(
   'spool_export.c',
   'spool_queue.c',
   'spool_send.c',
-  'timeouts.c',
+  'connector.c',
   'upload.c',
   'upload_estimate.c',
   'upload_object.c',

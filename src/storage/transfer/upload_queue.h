@@ -6,8 +6,8 @@
  */
 #pragma once
 
+#include "transfer/connector.h"
 #include "transfer/put.h"
-#include "transfer/timeouts.h"
 #include "transfer/upload.h"
 #include "transfer/upload_scheduler.h"
 

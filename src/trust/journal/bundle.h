@@ -9,7 +9,7 @@
 #include "format/bundle.h"
 #include "format/entry_set.h"
 #include "journal/load.h"
-#include "journal/write.h"
+#include "journal/session_writer.h"
 
 struct sl_bundle_args {
     struct sl_home *home; /* the entries are those that it remembers (remembered.h) */

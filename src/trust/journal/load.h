@@ -26,7 +26,7 @@
 #include "home/home.h"
 #include "journal/entry.h"
 #include "keeper/keeper.h"
-#include "transfer/timeouts.h"
+#include "transfer/connector.h"
 
 /* Limits on the sessions kept after loading. The first applies to each authorised author, who can
  * flood the journal that far until the administrator revokes the key; thirty cards a day for ten

@@ -64,5 +64,5 @@ sources = files(
   'trustees.c',
   'unsent_entries.c',
   'verdicts.c',
-  'write.c',
+  'session_writer.c',
 )

@@ -22,7 +22,7 @@
 #include "base/reporter.h"
 #include "home/home.h"
 #include "journal/load.h"
-#include "transfer/timeouts.h"
+#include "transfer/connector.h"
 
 /* Beyond this limit, the oldest sessions of the authors with the most sessions are forgotten. */
 #define SL_ROLLBACK_SESSIONS_MAX 65536u

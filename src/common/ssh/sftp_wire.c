@@ -3,7 +3,7 @@
  * Encodes and decodes SFTP packets. Responses are untrusted, so every length is checked against the
  * available bytes.
  */
-#include "ssh/wire.h"
+#include "ssh/sftp_wire.h"
 
 #include <assert.h>
 #include <string.h>

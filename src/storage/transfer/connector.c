@@ -3,7 +3,7 @@
  * Applies timeouts to keeper connections, remembers which keepers were unreachable in this command,
  * and sends a request to all keepers in parallel.
  */
-#include "transfer/timeouts.h"
+#include "transfer/connector.h"
 
 #include <stdlib.h>
 #include <string.h>

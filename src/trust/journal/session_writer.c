@@ -2,7 +2,7 @@
  *
  * Generates a session's keys, and signs, chains and encrypts its entries for each keeper.
  */
-#include "journal/write.h"
+#include "journal/session_writer.h"
 
 #include <stdlib.h>
 #include <string.h>
