@@ -136,8 +136,8 @@ static sl_rc encrypt_identity(const struct sl_secret *passphrase, struct sl_err 
     SL_AUTO_CLEAR(buf) encrypted = { 0 };
 
     SL_TRY(sl_home_format_identity(current_trustee.name, current_trustee.identity, &text, err));
-    SL_TRY(sl_home_encrypt(sl_secret_expose(text), passphrase, SL_WORK_FACTOR_BROWSER, &encrypted,
-                           err));
+    SL_TRY(sl_home_passphrase_encrypt(sl_secret_expose(text), passphrase, SL_WORK_FACTOR_BROWSER,
+                                      &encrypted, err));
     current_trustee.encrypted_identity.len = 0;
     return trustee_append_armored(sl_buf_view(&encrypted), &current_trustee.encrypted_identity,
                                   err);
@@ -195,7 +195,7 @@ static const char *decrypt_identity(struct sl_view encrypted)
         return "passphrase";
     sl_rc rc = sl_secret_copy(page_get_input(1), &passphrase, NULL);
     if (rc == SL_OK)
-        rc = sl_home_decrypt(encrypted, passphrase, &text, NULL);
+        rc = sl_home_passphrase_decrypt(encrypted, passphrase, &text, NULL);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? "memory" : rc == SL_E_REFUSED ? "passphrase" : "key-cut";
     if (sl_home_parse_identity(sl_secret_expose(text), &current_trustee.identity, NULL) != SL_OK ||

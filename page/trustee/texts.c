@@ -117,11 +117,11 @@ PAGE_CALL(page_text)
 
 static sl_rc get_trustee_signing_key(struct sl_sign_key *ret)
 {
-    const struct sl_signers_state group = { .quorum = current_trustee.quorum,
-                                            .own_number = current_trustee.share.number };
+    const struct sl_signers_state signers_state = { .quorum = current_trustee.quorum,
+                                                    .own_number = current_trustee.share.number };
 
-    return sl_signers_get_own_listed_key(&group, current_trustee.vault, &signing.signers, ret,
-                                         NULL);
+    return sl_signers_get_own_listed_key(&signers_state, current_trustee.vault, &signing.signers,
+                                         ret, NULL);
 }
 
 /* Validates the signers file (VOICE.txt) in input slot 0. Of the keys in it, the page can check
@@ -129,18 +129,18 @@ static sl_rc get_trustee_signing_key(struct sl_sign_key *ret)
 PAGE_CALL(page_text_voice)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
-    const struct sl_signers_state group = { .quorum = current_trustee.quorum,
-                                            .own_number = current_trustee.share.number };
+    const struct sl_signers_state signers_state = { .quorum = current_trustee.quorum,
+                                                    .own_number = current_trustee.share.number };
     struct sl_sign_key key = { 0 };
 
     if (page_get_input(0).len == 0)
         return trustee_report_error("nothing");
-    if (sl_letter_normalize_signers(page_get_input(0), &file, NULL) != SL_OK ||
+    if (sl_letter_normalise_signers(page_get_input(0), &file, NULL) != SL_OK ||
         sl_signers_file_read(sl_buf_view(&file), &signing.signers, NULL) != SL_OK)
         return trustee_report_error("not-voice");
-    if (sl_signers_validate_file(&group, NULL, &signing.signers, NULL) != SL_OK)
+    if (sl_signers_validate_file(&signers_state, NULL, &signing.signers, NULL) != SL_OK)
         return trustee_report_error("other-voice");
-    if ((signing.signers.present >> group.own_number & 1) == 0)
+    if ((signing.signers.present >> signers_state.own_number & 1) == 0)
         return trustee_report_error("no-line");
     if (trustee_ok_or_report(get_trustee_signing_key(&key), "wrong-line"))
         sl_secret_free(key.bytes);

@@ -295,17 +295,17 @@ PAGE_CALL(page_request)
 static sl_rc write_encrypted_answer(bool approve, struct sl_buf *text, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(4096);
-    const struct sl_answer_args question = { &current_trustee.quorum, &pending.encrypted_key,
-                                             &pending.request };
+    const struct sl_answer_args args = { &current_trustee.quorum, &pending.encrypted_key,
+                                         &pending.request };
     const struct sl_sign_key *key = &current_trustee.vault->sign_key;
     const char *recipient_text = pending.request.recipient;
     struct sl_age_recipient recipient;
     struct sl_answer answer;
 
-    SL_TRY(approve ? sl_answer_create_approval(&question, &current_trustee.share, key, NULL,
-                                               &answer, err)
-                   : sl_answer_create_refusal(&question, current_trustee.share.number, key, NULL,
-                                              &answer, err));
+    SL_TRY(approve
+               ? sl_answer_create_approval(&args, &current_trustee.share, key, NULL, &answer, err)
+               : sl_answer_create_refusal(&args, current_trustee.share.number, key, NULL, &answer,
+                                          err));
     SL_TRY(sl_age_recipient_parse(
         (struct sl_view){ (const uint8_t *)recipient_text, strlen(recipient_text) }, &recipient,
         err));

@@ -95,17 +95,17 @@ struct list_context {
     void *ctx;
 };
 
-static sl_rc on_invitation(void *ctx, const struct sl_keepd_invitation_info *line,
+static sl_rc on_invitation(void *ctx, const struct sl_keepd_invitation_info *invitation,
                            struct sl_err *err)
 {
     struct list_context *list = ctx;
     struct sl_keep_line public_line = {
-        .name = line->name,
-        .quota = line->quota,
-        .bytes = line->used,
-        .objects = line->objects,
-        .begun = line->bound,
-        .revoked = line->revoked,
+        .name = invitation->name,
+        .quota = invitation->quota,
+        .bytes = invitation->used,
+        .objects = invitation->objects,
+        .begun = invitation->bound,
+        .revoked = invitation->revoked,
     };
 
     return list->callback(list->ctx, &public_line, err);

@@ -23,7 +23,7 @@ static sl_rc lock_out_other_repairs(const struct sl_production *prod, struct sl_
                                     struct sl_err *err)
 {
     if (sl_seen_folder_open(lock, prod->home, prod->vault, true, NULL) != SL_OK ||
-        !sl_seen_folder_is_busy(lock, "repairing"))
+        !sl_seen_folder_lock_or_is_busy(lock, "repairing"))
         return SL_OK;
     return sl_fail_kind(err,
                         sl_fail(err, SL_E_RETRY,

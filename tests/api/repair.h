@@ -41,7 +41,7 @@ static inline uint8_t site_shard(const struct site *s, unsigned keeper)
     uint8_t number = 0;
     bool given = false;
 
-    CHECK(sl_fetch_find_shard_number(&s->session.brief, &s->vault->keepers[keeper - 1], &number,
+    CHECK(sl_fetch_find_shard_number(&s->session.summary, &s->vault->keepers[keeper - 1], &number,
                                      &given));
     return number;
 }

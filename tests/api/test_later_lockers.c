@@ -79,9 +79,9 @@ static void no_kit_too_early(struct team *c, const char *who)
         CHECK(strcmp(lockers.names[0], "camera-2") == 0);
         inside_must(&in, sl_journal_load(sl_context_os(in.sl), v, true, NULL, &j, &in.err),
                     "journal");
-        CHECK_EQ(
-            sl_journal_later_locker_keepers(j, &v->remembered->announced.id, true, &copies, NULL),
-            SL_OK);
+        CHECK_EQ(sl_journal_later_locker_keepers(j, &v->remembered_lockers->announced.id, true,
+                                                 &copies, NULL),
+                 SL_OK);
         CHECK_EQ(copies, 3);
     }
     sl_journal_free(SL_TAKE(j));

@@ -22,7 +22,7 @@ static void look__finds_nothing_against_a_cameras_card(void)
     CHECK_EQ(scene_look(&seen), SL_OK);
     CHECK_EQ(seen.facts.files, 6);
     CHECK_EQ(seen.bytes, (FAT_CLUSTERS - 2ull) * FAT_CLUSTER);
-    CHECK(strcmp(seen.vendor.id, "sony-xavc") == 0 && seen.vendor.clips == 2);
+    CHECK(strcmp(seen.camera.id, "sony-xavc") == 0 && seen.camera.clips == 2);
     CHECK_EQ(scene_look(&again), SL_OK);
     CHECK(sl_clear_is_same_card(&seen, &again));
     CHECK_EQ(card.writes, 0);

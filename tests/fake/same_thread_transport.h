@@ -63,7 +63,7 @@ sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_settings *rul
         return sl_fail_memory(err);
     t->rules = rules;
     t->server = (struct sl_serve_state){
-        .os = os, .send = server_sends, .receive = server_receives, .context = t
+        .os = os, .send = server_sends, .receive = server_receives, .ctx = t
     };
     t->calls.bytes = t->replies.bytes = sl_buf_upto((size_t)1 << 31);
     *ret = t;

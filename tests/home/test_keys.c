@@ -334,7 +334,7 @@ static void opens(const struct lived *l, const struct sl_secret *words)
     SL_AUTO_FREE(vault) *v = NULL;
     struct sl_secret *share = NULL;
 
-    CHECK_EQ(sl_home_load_vault_with(h, "film", words, &v, NULL), SL_OK);
+    CHECK_EQ(sl_home_load_vault_no_prompt(h, "film", words, &v, NULL), SL_OK);
     CHECK(v != NULL && same_person(v->person, l->vault->person));
     CHECK_EQ(sl_home_share_load(h, l->vault, words, &share, NULL), SL_OK);
     CHECK(is_share(share, 5));
@@ -380,7 +380,7 @@ static void passphrase__is_changed_for_all_of_a_home_and_back_to_none(void)
     CHECK_EQ(files, 3);
     opens(&l, two);
     struct sl_vault *none = NULL;
-    CHECK_EQ(sl_home_load_vault_with(h, "film", one, &none, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_home_load_vault_no_prompt(h, "film", one, &none, NULL), SL_E_REFUSED);
     CHECK_EQ(reseal(sl_os_real(), &l, two, NULL, &files, &err), SL_OK);
     CHECK(!there(&l, "identity.age") && !there(&l, "productions/film/vault.age"));
     opens(&l, NULL);

@@ -71,7 +71,7 @@ static void load(void)
 {
     sl_vault_free(vault);
     vault = NULL;
-    CHECK_EQ(sl_home_load_vault_with(home, "film", NULL, &vault, NULL), SL_OK);
+    CHECK_EQ(sl_home_load_vault_no_prompt(home, "film", NULL, &vault, NULL), SL_OK);
     CHECK_EQ(sl_locker_keys_migrate_legacy(home, vault, NULL, NULL), SL_OK);
     CHECK(vault->locker_identities[0] == NULL && vault->locker_identities[1] == NULL);
     CHECK_EQ(strays(), 0);

@@ -16,7 +16,7 @@ static sl_rc opens(struct sl_view file, const char *typed)
     SL_AUTO_FREE(secret) *words = NULL, *text = NULL;
 
     CHECK_EQ(sl_secret_copy(view(typed), &words, NULL), SL_OK);
-    sl_rc rc = sl_home_decrypt(file, words, &text, NULL);
+    sl_rc rc = sl_home_passphrase_decrypt(file, words, &text, NULL);
     CHECK(rc != SL_OK || sl_secret_expose(text).len == 4);
     return rc;
 }
@@ -34,7 +34,7 @@ static void sealed__opens_however_it_is_typed(void)
         SL_AUTO_FREE(secret) *words = NULL;
         SL_AUTO_CLEAR(buf) file = { 0 };
         CHECK_EQ(sl_secret_copy(view(typed[i]), &words, NULL), SL_OK);
-        CHECK_EQ(sl_home_encrypt(view("keys"), words, 4, &file, NULL), SL_OK);
+        CHECK_EQ(sl_home_passphrase_encrypt(view("keys"), words, 4, &file, NULL), SL_OK);
         for (size_t j = 0; j < 3; j++)
             CHECK_EQ(opens(sl_buf_view(&file), typed[j]), SL_OK);
         CHECK_EQ(opens(sl_buf_view(&file), "cafe \xdb\xb1\xda\xa9"), SL_E_REFUSED);
@@ -81,9 +81,9 @@ static void sealed__with_the_bytes_of_utf_16_opens_too(void)
 
     CHECK_EQ(sl_secret_copy(bytes, &words, NULL), SL_OK);
     CHECK_EQ(sl_age_encrypt_with_passphrase(bytes, 4, view("keys"), &old, NULL), SL_OK);
-    CHECK_EQ(sl_home_decrypt(sl_buf_view(&old), words, &before, NULL), SL_OK);
-    CHECK_EQ(sl_home_encrypt(view("keys"), words, 4, &new, NULL), SL_OK);
-    CHECK_EQ(sl_home_decrypt(sl_buf_view(&new), words, &now, NULL), SL_OK);
+    CHECK_EQ(sl_home_passphrase_decrypt(sl_buf_view(&old), words, &before, NULL), SL_OK);
+    CHECK_EQ(sl_home_passphrase_encrypt(view("keys"), words, 4, &new, NULL), SL_OK);
+    CHECK_EQ(sl_home_passphrase_decrypt(sl_buf_view(&new), words, &now, NULL), SL_OK);
     CHECK_EQ(opens(sl_buf_view(&new), "ab"), SL_OK); /* as its owner types it */
 }
 

@@ -275,7 +275,7 @@ static inline void borrow_names(const struct writer *p, struct sl_journal *j,
     const struct sl_name_key names = copy_names(&c);
     sl_buf_clear(&c.plain);
     CHECK_EQ(sl_session_writer_new_with_key(sl_os_real(), as, &names, &w, NULL), SL_OK);
-    w->next_number = sl_journal_session_at(j, e->session).entries;
+    w->next_number = sl_journal_session_at(j, e->session).entry_count;
     w->previous[0] = 1;
     for (unsigned i = 0; i < count; i++)
         flood_put(p, w, &(struct sl_entry_args){ .kind = SL_ENTRY_RECOVERY_RECORD }, WRITER_ALL);

@@ -336,7 +336,7 @@ static inline const struct sl_journal_session *cast_session(const struct sl_jour
                                                             const struct sl_session_writer *w)
 {
     for (size_t i = 0; i < j->session_count; i++)
-        if (memcmp(sl_journal_session_at(j, i).brief.session, w->session.session,
+        if (memcmp(sl_journal_session_at(j, i).summary.session, w->session.session,
                    SL_SESSION_BYTES) == 0)
             return COPY(sl_journal_session_at(j, i));
     printf("Bail out! a session is not there\n");

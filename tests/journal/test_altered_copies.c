@@ -42,7 +42,7 @@ static void is_as_written(const struct scene *s, const struct sl_journal *j)
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         const size_t session = sl_journal_roll_part(j, &roll, 0).session;
         CHECK(roll.complete &&
-              sl_journal_same_key(sl_journal_session_at(j, session).brief.author, kit));
+              sl_journal_same_key(sl_journal_session_at(j, session).summary.author, kit));
         CHECK_EQ(sl_journal_entry_at(j, sl_journal_find_entry(j, session, 2)).trust, SL_TRUST_YES);
     }
 }

@@ -127,7 +127,7 @@ static const struct sl_session_head *left_out(const struct scene *s, const struc
 {
     for (size_t i = 0; i < j->session_count; i++)
         for (size_t k = 0; sl_journal_session_at(j, i).dropped && k < COUNT; k++)
-            if (memcmp(s->flood[k].session, sl_journal_session_at(j, i).brief.session,
+            if (memcmp(s->flood[k].session, sl_journal_session_at(j, i).summary.session,
                        SL_SESSION_BYTES) == 0)
                 return &s->flood[k];
     printf("Bail out! nothing was left out\n");

@@ -101,7 +101,7 @@ static void says_the_same(const struct scene *s, const struct sl_journal *j)
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         size_t session =
-            sl_journal_session_by_key(fresh, sl_journal_session_at(j, e.session).brief.session);
+            sl_journal_session_by_key(fresh, sl_journal_session_at(j, e.session).summary.session);
         size_t at = sl_journal_find_entry(fresh, session, e.number);
         CHECK(at < fresh->entry_count &&
               said_alike(j, &e, fresh, COPY(sl_journal_entry_at(fresh, at))) &&

@@ -151,14 +151,14 @@ static void sessions__keep_nothing_that_others_have(void)
             *other = COPY(
                 sl_journal_session_at(j, sl_journal_session_by_key(j, s.kits[1]->session.session)));
         CHECK(one->author[0] != '\0' && one->author == other->author);
-        CHECK(one->brief.slots == other->brief.slots);
-        CHECK(memcmp(one->brief.slots, s.kits[0]->session.slots,
-                     one->brief.slot_count * sizeof(struct sl_keeper_slot)) == 0);
+        CHECK(one->summary.slots == other->summary.slots);
+        CHECK(memcmp(one->summary.slots, s.kits[0]->session.slots,
+                     one->summary.slot_count * sizeof(struct sl_keeper_slot)) == 0);
     }
     SL_AUTO_FREE(journal) *whole = writer_read(&s.c.writer, false);
     CHECK_EQ(sl_rollback_check_and_record(whole, s.home, NULL, NULL), SL_OK);
     CHECK(whole->missing == 0 && whole->tables->expected.count == 0);
-    CHECK(whole->tables->verdicts.count == 0 && whole->tables->loading.count == 0);
+    CHECK(whole->tables->verdicts.count == 0 && whole->tables->load_states.count == 0);
     scene_end(&s);
 }
 
@@ -208,7 +208,7 @@ static void says_the_same(const struct sl_journal *j, const struct sl_journal *a
         const struct sl_journal_entry *e = COPY(sl_journal_entry_at(all, i));
         const struct sl_journal_session *s = COPY(sl_journal_session_at(all, e->session));
         size_t at =
-            sl_journal_find_entry(j, sl_journal_session_by_key(j, s->brief.session), e->number);
+            sl_journal_find_entry(j, sl_journal_session_by_key(j, s->summary.session), e->number);
         CHECK(at < j->entry_count);
         if (at == j->entry_count)
             continue;

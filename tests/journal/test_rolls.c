@@ -346,7 +346,7 @@ static void proxies__of_several_runs_are_one_roll_without_the_locker(void)
     for (size_t i = 0; i < j->locked_count; i++) {
         const struct sl_roll r = sl_journal_roll_at(j, i);
         CHECK(r.complete && r.has_verdict && r.part_count == 3);
-        CHECK_EQ(r.qualified, SL_QUALIFIED_PROXIES);
+        CHECK_EQ(r.qualification_flags, SL_QUALIFIED_PROXIES);
     }
     writer_end(&p);
 }
@@ -365,7 +365,8 @@ static void proxies__are_not_continued_by_another_author(void)
     SL_AUTO_FREE(journal) *j = read_without_locker();
     CHECK_EQ(j->locked_count, 2);
     for (size_t i = 0; i < j->locked_count; i++)
-        CHECK(!sl_journal_roll_at(j, i).complete && sl_journal_roll_at(j, i).qualified == 0);
+        CHECK(!sl_journal_roll_at(j, i).complete &&
+              sl_journal_roll_at(j, i).qualification_flags == 0);
     sl_secret_free(other.bytes);
     writer_end(&p);
 }

@@ -83,7 +83,7 @@ static void says_the_same(const struct sl_journal *j, const struct sl_journal *h
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         size_t session =
-            sl_journal_session_by_key(held, sl_journal_session_at(j, e.session).brief.session);
+            sl_journal_session_by_key(held, sl_journal_session_at(j, e.session).summary.session);
         const struct sl_journal_entry *same =
             COPY(sl_journal_entry_at(held, sl_journal_find_entry(held, session, e.number)));
         CHECK(said_alike(j, &e, held, same) && said_held_alike(&e, same));

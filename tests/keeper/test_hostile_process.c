@@ -251,7 +251,7 @@ static void progress__extends_no_deadline(void)
     for (unsigned delay_ms = 0; delay_ms <= 400; delay_ms += 400) {
         SL_AUTO_FREE(keeper) *k = open_keeper(DAV);
         script_reply(
-            (struct sl_remote_reply){ SL_REPLY_PROGRESS, SL_ACTIVITY_DATA, .acknowledged = 1000 });
+            (struct sl_remote_reply){ SL_REPLY_PROGRESS, SL_ACTIVITY_DATA, .acked_bytes = 1000 });
         script.then = THEN_REPEATS;
         script.delay_ms = delay_ms;
         CHECK_EQ(get(k), SL_E_RETRY);

@@ -99,7 +99,7 @@ static void as_manifest(struct sl_view in)
     for (uint32_t number = 1; number <= h.book.count; number++) {
         static const struct sl_digests zeroes = { .present = SL_HASH_ALL };
         const struct sl_mhl_entry e = sl_mhl_index_get_entry(&h.book, number);
-        struct sl_mhl_comparison c = sl_mhl_index_compare_file(&h.book, &e, &zeroes, NULL);
+        struct sl_mhl_comparison c = sl_mhl_index_compare_entry(&h.book, &e, &zeroes, NULL);
         if ((c.same || c.differs) != (e.hash_mask != 0))
             abort();
     }

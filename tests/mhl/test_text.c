@@ -212,7 +212,7 @@ static const char *judged(struct sl_mhl_index *b, const char *path, uint8_t md5)
     now.at[SL_HASH_MD5][0] = md5;
     if (sl_mhl_index_find(b, view(path), &e) == NULL)
         return "-";
-    c = sl_mhl_index_compare_file(b, &e, &now, NULL);
+    c = sl_mhl_index_compare_entry(b, &e, &now, NULL);
     return c.differs ? c.manifest : c.same ? "" : "?";
 }
 
@@ -329,7 +329,7 @@ static void book__knows_a_new_file_by_its_size_alone(void)
         CHECK(judges(&b, "b", 2, "1"));
         struct sl_mhl_entry a;
         CHECK(sl_mhl_index_find(&b, view("a"), &a) != NULL &&
-              sl_mhl_index_compare_file(&b, &a, &now, &other).differs);
+              sl_mhl_index_compare_entry(&b, &a, &now, &other).differs);
         sl_mhl_index_clear(&b);
     }
 }

@@ -121,7 +121,7 @@ static void proofs__are_told_of_each_keeper_by_its_place(void)
     s.o.slots[2].copy_state = SL_COPY_UNREACHABLE;
     s.o.slots[3].queue.waiting = 1;
     s.o.slots[4].reused_state = SL_COPY_MISSING;
-    struct sl_ledger_roll_record r = sl_offload_verified_keepers(&s.o);
+    struct sl_ledger_roll_record r = sl_offload_make_ledger_record(&s.o);
     CHECK_EQ(r.verified, 1u << 4);
     CHECK_EQ(r.on_card, 1u << 3);
     CHECK_EQ(r.pending, 1u << 1);

@@ -67,7 +67,7 @@ static void film_new(struct film *f)
     *f = (struct film){ .silent = -1 };
     folder_new(NULL, f->dir);
     f->vault = fake_vault(f->dir, KEEPERS, NEED);
-    CHECK_EQ(sl_keeper_tracker_new(&f->vault->timeouts, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_tracker_new(&f->vault->keeper_tracker, NULL), SL_OK);
     CHECK_EQ(sl_secret_new_random(SL_SESSION_KEY_BYTES, &f->names.bytes, NULL), SL_OK);
     CHECK_EQ(sl_secret_new_random(SL_SESSION_KEY_BYTES, &f->tags.bytes, NULL), SL_OK);
     CHECK_EQ(sl_keyring_new(&f->keys, NULL), SL_OK);
@@ -109,7 +109,7 @@ static void film_end(struct film *f)
     sl_keyring_free(f->keys);
     sl_secret_free(f->names.bytes);
     sl_secret_free(f->tags.bytes);
-    sl_keeper_tracker_free(f->vault->timeouts);
+    sl_keeper_tracker_free(f->vault->keeper_tracker);
     sl_vault_free(f->vault);
     folder_remove(f->dir);
 }

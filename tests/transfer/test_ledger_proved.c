@@ -150,7 +150,7 @@ static void roll__is_what_others_wrote_since(void)
 
     another_roll();
     note((struct sl_ledger_roll_record){ .verified = 3 }, false);
-    CHECK_EQ(sl_keeper_tracker_new(&mine.timeouts, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_tracker_new(&mine.keeper_tracker, NULL), SL_OK);
     CHECK_EQ(sl_ledger_open(home, &mine, &open, NULL), SL_OK);
     CHECK_EQ(sl_ledger_get_roll(home, &mine, roll).verified, 3);
     sl_ledger_update_roll(home, vault, roll, &lacks, true);
@@ -158,7 +158,7 @@ static void roll__is_what_others_wrote_since(void)
     CHECK_EQ(sl_ledger_get_roll(home, &mine, roll).verified, 2);
     CHECK_EQ(sl_ledger_get_roll(home, &mine, roll).failed, 1);
     sl_ledger_free(open);
-    sl_keeper_tracker_free(mine.timeouts);
+    sl_keeper_tracker_free(mine.keeper_tracker);
 }
 
 static void keeper__that_proved_all_is_remembered_with_the_time(void)

@@ -26,7 +26,7 @@ static void scene_new(struct scene *s, enum sl_timeout_policy patience)
 {
     *s = (struct scene){ .vault = { .need = 1, .keeper_count = KEEPERS }, .silent = KEEPERS };
     CHECK_EQ(sl_keeper_tracker_new(&s->fleet, NULL), SL_OK);
-    s->vault.timeouts = s->fleet;
+    s->vault.keeper_tracker = s->fleet;
     sl_connector_init(&s->way, sl_os_real(), &s->vault, patience);
 }
 

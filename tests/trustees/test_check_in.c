@@ -56,8 +56,8 @@ static void see_session(struct sight *s, uint64_t number)
     const struct sl_journal_entry newest = { .number = number };
 
     s->journal.session_count = ++s->journal.entry_count;
-    memcpy(one.brief.author, maker, sizeof maker);
-    memcpy(one.brief.session, &s->journal.session_count, sizeof s->journal.session_count);
+    memcpy(one.summary.author, maker, sizeof maker);
+    memcpy(one.summary.session, &s->journal.session_count, sizeof s->journal.session_count);
     CHECK(sl_paged_append(&s->told.sessions, &one, sizeof one, NULL) == SL_OK &&
           sl_paged_append(&s->told.entries, &newest, sizeof newest, NULL) == SL_OK);
 }

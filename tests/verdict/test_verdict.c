@@ -25,7 +25,7 @@ static struct sl_verdict_facts facts_of(unsigned need, unsigned keepers, unsigne
         (void)snprintf(info[i].alias, sizeof info[i].alias, "k%u", i + 1);
         info[i].labels[0] = '\0';
         where[i] = (struct sl_keeper_location){ .disk = { 's', 'd', (char)('a' + i) } };
-        f.keepers[i].slot = (struct sl_domain_keeper){ &info[i], &where[i] };
+        f.keepers[i].keeper = (struct sl_domain_keeper){ &info[i], &where[i] };
         f.keepers[i].state = i < proved ? SL_COPY_VERIFIED : SL_COPY_UNREACHABLE;
         f.keepers[i].reused_state = SL_COPY_VERIFIED;
     }
@@ -106,7 +106,7 @@ static void verdict__is_withheld_where_something_cannot_be_rebuilt(void)
     struct sl_verdict_facts f = facts_of(2, 3, 3);
     struct sl_verdict v;
 
-    f.collector = SL_BASIS_CHECK;
+    f.basis = SL_BASIS_CHECK;
     f.lost_packs = 2;
     f.lost_entries = 1;
     sl_verdict_decide(&f, &v);
@@ -191,7 +191,7 @@ static void keeper__counts_only_where_it_has_proved(void)
         for (unsigned others = 2; others <= 3; others++) {
             struct sl_verdict_facts f = facts_of(2, others + 1, others + 1);
             struct sl_verdict v;
-            f.collector = speaker;
+            f.basis = speaker;
             f.keepers[0].spooled = rows[row].held == SL_COPY_SPOOLED ? 3 : 0;
             f.keepers[0].state =
                 rows[row].held == SL_COPY_SPOOLED ? SL_COPY_VERIFIED : rows[row].held;
@@ -245,7 +245,7 @@ static void waits__says_how_to_go_on(void)
     CHECK_EQ(v.reason_count, 2);
     CHECK(strcmp(v.reason_kinds[0], "too-few") == 0 && strcmp(v.reason_kinds[1], "waits") == 0);
     f.keepers[1].state = SL_COPY_VERIFIED;
-    f.collector = SL_BASIS_CHECK;
+    f.basis = SL_BASIS_CHECK;
     f.kit = true;
     sl_verdict_decide(&f, &v);
     CHECK(has_reason(
@@ -278,7 +278,7 @@ static void silence__is_told_as_whoever_speaks_knows_it(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_verdict_facts f = facts_of(2, rows[i].others + 1, rows[i].others + 1);
         struct sl_verdict v;
-        f.collector = rows[i].speaker;
+        f.basis = rows[i].speaker;
         f.keepers[0].state = SL_COPY_UNREACHABLE;
         f.keepers[0].unreachable = rows[i].away;
         sl_verdict_decide(&f, &v);
@@ -293,7 +293,7 @@ static void loss__says_how_much_and_what_to_type(void)
     struct sl_verdict_facts f = facts_of(2, 3, 3);
     struct sl_verdict v;
 
-    f.collector = SL_BASIS_CHECK;
+    f.basis = SL_BASIS_CHECK;
     f.keepers[0].state = SL_COPY_MISSING;
     f.keepers[1].state = SL_COPY_ALTERED;
     f.keepers[0].shards = f.keepers[1].shards = 2;
@@ -483,7 +483,7 @@ static void sentence__is_never_to_be_misread(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_verdict_facts f = facts_of(rows[i].need, rows[i].keepers, rows[i].proved);
         struct sl_verdict v;
-        f.collector = rows[i].speaker;
+        f.basis = rows[i].speaker;
         f.bytes_per_keeper = 4000000;
         for (unsigned k = 0; k < rows[i].keepers; k++) {
             where[k].is_remote = k < rows[i].far;
@@ -503,7 +503,7 @@ static void advice__is_given_only_where_it_is_needed(void)
     struct sl_verdict_facts f = facts_of(2, 3, 3);
     struct sl_verdict v;
 
-    f.collector = SL_BASIS_PAST_RESULTS;
+    f.basis = SL_BASIS_PAST_RESULTS;
     sl_verdict_set_reason_text(&f, SL_REMARK_IF_UNSAFE, "lock the card away");
     sl_verdict_decide(&f, &v);
     CHECK(v.safe && v.remark_count == 0 && v.reason_count == 0);
@@ -549,7 +549,7 @@ static void verdict__counts_no_keeper_whose_state_was_never_set(void)
     struct sl_verdict_facts f = facts_of(1, 2, 2);
     struct sl_verdict v;
 
-    f.keepers[1] = (struct sl_keeper_facts){ .slot = f.keepers[1].slot };
+    f.keepers[1] = (struct sl_keeper_facts){ .keeper = f.keepers[1].keeper };
     sl_verdict_decide(&f, &v);
     CHECK(!v.safe && v.proved == 1 && v.reason_count > 0);
 }
@@ -559,7 +559,7 @@ static struct sl_verdict_facts any_facts(void)
 {
     struct sl_verdict_facts f = facts_of(1 + draw(3), 2 + draw(KEEPERS - 2), KEEPERS);
 
-    f.collector = (enum sl_verdict_basis)(draw(8) == 0 ? draw(5) : draw(3));
+    f.basis = (enum sl_verdict_basis)(draw(8) == 0 ? draw(5) : draw(3));
     for (unsigned i = 0; i < f.keeper_count; i++) {
         struct sl_keeper_facts *k = &f.keepers[i];
         where[i].disk[2] = (char)('a' + draw(KEEPERS));
@@ -586,7 +586,7 @@ static unsigned disks_that_proved(const struct sl_verdict_facts *f)
         const struct sl_keeper_facts *k = &f->keepers[i];
         if (!k->left_out && k->card_relation != SL_DOMAIN_ON_CARD && k->spooled == 0 &&
             k->state == SL_COPY_VERIFIED && k->reused_state == SL_COPY_VERIFIED)
-            disks |= 1u << (k->slot.location->disk[2] - 'a');
+            disks |= 1u << (k->keeper.location->disk[2] - 'a');
     }
     return (unsigned)__builtin_popcount(disks);
 }
@@ -605,14 +605,14 @@ static void verdict__is_safe_only_with_more_disks_than_suffice(void)
         safe += v.safe ? 1 : 0;
         if (v.safe) {
             CHECK(disks_that_proved(&f) > f.need && f.reasons == 0 && f.lost_packs == 0);
-            CHECK(f.collector <= SL_BASIS_PAST_RESULTS && v.may_be_lost > 0 && v.reason_count == 0);
+            CHECK(f.basis <= SL_BASIS_PAST_RESULTS && v.may_be_lost > 0 && v.reason_count == 0);
             f.keepers[f.keeper_count] = f.keepers[0]; /* one more that has not proved */
             f.keepers[f.keeper_count++].state = (enum sl_copy_state)(
                 SL_COPY_UNREACHABLE + draw(SL_COPY_VERIFIED - SL_COPY_UNREACHABLE));
             sl_verdict_decide(&f, &v);
             CHECK(v.safe);
         } else {
-            CHECK(v.reason_count > 0 || f.collector == SL_BASIS_DRY_RUN);
+            CHECK(v.reason_count > 0 || f.basis == SL_BASIS_DRY_RUN);
             CHECK(strstr(v.sentence, "do not format") != NULL);
         }
         for (unsigned i = 0; i < v.reason_count; i++)

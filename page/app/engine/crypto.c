@@ -65,7 +65,7 @@ void sl_mac_free(struct sl_mac *mac)
 /* ---- hashes by name ---- */
 
 struct sl_digest {
-    enum sl_digest_algorithm name;
+    enum sl_digest_algorithm algorithm;
     union {
         MD5_CTX md5;
         SHA1_CTX sha1;
@@ -74,12 +74,12 @@ struct sl_digest {
     };
 };
 
-sl_rc sl_digest_new(enum sl_digest_algorithm name, struct sl_digest **ret, struct sl_err *err)
+sl_rc sl_digest_new(enum sl_digest_algorithm algorithm, struct sl_digest **ret, struct sl_err *err)
 {
     struct sl_digest *digest = calloc(1, sizeof *digest);
 
     SL_TRY(sl_check_alloc(digest, err));
-    digest->name = name;
+    digest->algorithm = algorithm;
     sl_digest_restart(digest);
     *ret = digest;
     return SL_OK;
@@ -92,7 +92,7 @@ void sl_digest_free(struct sl_digest *digest)
 
 void sl_digest_restart(struct sl_digest *digest)
 {
-    switch (digest->name) {
+    switch (digest->algorithm) {
     case SL_DIGEST_MD5: MD5Init(&digest->md5); break;
     case SL_DIGEST_SHA1: SHA1Init(&digest->sha1); break;
     case SL_DIGEST_SHA256: (void)crypto_hash_sha256_init(&digest->sha256); break;
@@ -102,7 +102,7 @@ void sl_digest_restart(struct sl_digest *digest)
 
 void sl_digest_update(struct sl_digest *digest, struct sl_view in)
 {
-    switch (digest->name) {
+    switch (digest->algorithm) {
     case SL_DIGEST_MD5: MD5Update(&digest->md5, in.at, in.len); break;
     case SL_DIGEST_SHA1: SHA1Update(&digest->sha1, in.at, in.len); break;
     case SL_DIGEST_SHA256: (void)crypto_hash_sha256_update(&digest->sha256, in.at, in.len); break;
@@ -112,7 +112,7 @@ void sl_digest_update(struct sl_digest *digest, struct sl_view in)
 
 void sl_digest_finish(struct sl_digest *digest, uint8_t ret[SL_DIGEST_BYTES_MAX])
 {
-    switch (digest->name) {
+    switch (digest->algorithm) {
     case SL_DIGEST_MD5: MD5Final(ret, &digest->md5); break;
     case SL_DIGEST_SHA1: SHA1Final(ret, &digest->sha1); break;
     case SL_DIGEST_SHA256: (void)crypto_hash_sha256_final(&digest->sha256, ret); break;

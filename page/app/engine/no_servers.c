@@ -43,7 +43,7 @@ sl_rc sl_server_test_run(const struct sl_keeper_config *, struct sl_pasted_addre
     return sl_no_servers_fail(SL_E_REFUSED, err);
 }
 
-sl_rc sl_remote_shorten_ssh_key(struct sl_view, struct sl_view, struct sl_secret **,
+sl_rc sl_remote_compact_ssh_key(struct sl_view, struct sl_view, struct sl_secret **,
                                 struct sl_err *err)
 {
     return sl_no_servers_fail(SL_E_REFUSED, err);

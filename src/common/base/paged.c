@@ -35,7 +35,7 @@ struct sl_page {
 
 struct sl_frame {
     /* the index page that holds this page's slot, or NULL if the pager holds it */
-    struct sl_frame *index;
+    struct sl_frame *index_page;
     uint32_t slot;   /* the slot's position in the index page or in the pager */
     uint32_t number; /* the position in the pager's `frames` */
     /* for an index page: how many of its data pages are in memory or being loaded */
@@ -70,13 +70,13 @@ sl_rc sl_pager_status(const struct sl_pager *p, struct sl_err *err)
 
 static struct page_slot *find_frame_slot(const struct sl_pager *p, const struct sl_frame *f)
 {
-    return f->index != NULL ? &f->index->slots[f->slot] : &p->pages[f->slot].slot;
+    return f->index_page != NULL ? &f->index_page->slots[f->slot] : &p->pages[f->slot].slot;
 }
 
 static uint32_t frame_file_position(const struct sl_pager *p, const struct sl_frame *f)
 {
-    return f->index != NULL ? p->pages[f->index->slot].file_position + 1 + f->slot
-                            : p->pages[f->slot].file_position;
+    return f->index_page != NULL ? p->pages[f->index_page->slot].file_position + 1 + f->slot
+                                 : p->pages[f->slot].file_position;
 }
 
 static size_t max_cached_pages(const struct sl_pager *p)
@@ -89,8 +89,8 @@ static void detach_frame_from_page(struct sl_pager *p, const struct sl_frame *f)
     struct page_slot *s = find_frame_slot(p, f);
 
     *s = (struct page_slot){ .stamp = s->stamp };
-    if (f->index != NULL)
-        f->index->loaded_pages--;
+    if (f->index_page != NULL)
+        f->index_page->loaded_pages--;
 }
 
 static void free_frame(struct sl_pager *p, struct sl_frame *frame)
@@ -118,8 +118,8 @@ static bool spill_frame(struct sl_pager *p, const struct sl_frame *f)
         if (p->file_full)
             return false;
         s->stamp = stamp & (UINT64_MAX >> 2);
-        if (f->index != NULL)
-            find_frame_slot(p, f->index)->dirty = true;
+        if (f->index_page != NULL)
+            find_frame_slot(p, f->index_page)->dirty = true;
     }
     detach_frame_from_page(p, f);
     return true;
@@ -199,15 +199,15 @@ static sl_rc acquire_frame(struct sl_pager *p, struct sl_frame **ret, struct sl_
     return SL_OK;
 }
 
-static sl_rc load_page(struct sl_pager *p, struct sl_frame *index, uint32_t slot,
+static sl_rc load_page(struct sl_pager *p, struct sl_frame *index_page, uint32_t slot,
                        struct sl_err *err)
 {
     struct sl_frame *f = NULL;
 
-    if (index != NULL)
-        index->loaded_pages++;
+    if (index_page != NULL)
+        index_page->loaded_pages++;
     SL_TRY(acquire_frame(p, &f, err));
-    f->index = index;
+    f->index_page = index_page;
     f->slot = slot;
     f->loaded_pages = 0;
     struct page_slot *s = find_frame_slot(p, f);
@@ -232,11 +232,12 @@ static struct page_slot *get_or_load_page(const struct sl_paged *array, size_t p
         return NULL;
     if (page < INDEX_SLOTS)
         return s;
-    struct sl_frame *index = s->frame;
-    assert(index != NULL);
-    s = &index->slots[page % INDEX_SLOTS];
-    return s->frame != NULL || load_page(p, index, page % INDEX_SLOTS, &p->error) == SL_OK ? s
-                                                                                           : NULL;
+    struct sl_frame *index_page = s->frame;
+    assert(index_page != NULL);
+    s = &index_page->slots[page % INDEX_SLOTS];
+    return s->frame != NULL || load_page(p, index_page, page % INDEX_SLOTS, &p->error) == SL_OK
+               ? s
+               : NULL;
 }
 
 /* Returns a pointer to the byte at `at`, valid until the next call. Sets *ret_len to how many of

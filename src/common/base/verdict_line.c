@@ -71,13 +71,14 @@ struct name_list {
 
 static struct name_list format_name_list(const struct sl_verdict_line_names *names)
 {
-    struct name_list l;
+    struct name_list list;
 
     if (names->omitted == 0)
-        (void)snprintf(l.text, sizeof l.text, "%s", names->text);
+        (void)snprintf(list.text, sizeof list.text, "%s", names->text);
     else
-        (void)snprintf(l.text, sizeof l.text, _("%s and %u more"), names->text, names->omitted);
-    return l;
+        (void)snprintf(list.text, sizeof list.text, _("%s and %u more"), names->text,
+                       names->omitted);
+    return list;
 }
 
 /* The verdict of a guided offload states its conditions: the user really unplugged the card and the

@@ -179,7 +179,7 @@ sl_rc sl_timestamp_verify_reply(struct sl_view reply, const uint8_t hash[SL_SHA2
                                 const uint8_t *nonce, struct sl_view roots,
                                 struct sl_timestamp *ret, struct sl_err *err)
 {
-    struct sl_timestamp s = { 0 };
+    struct sl_timestamp timestamp = { 0 };
     time_t when = 0;
 
     if (reply.len > SL_TIMESTAMP_REPLY_MAX)
@@ -193,15 +193,15 @@ sl_rc sl_timestamp_verify_reply(struct sl_view reply, const uint8_t hash[SL_SHA2
     if (store == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("the timestamp authority's root certificate is not in PEM format"));
-    bool ok =
-        verify_hash_and_signature(resp, hash, nonce, store) && get_signer_name(resp, s.signer);
+    bool ok = verify_hash_and_signature(resp, hash, nonce, store) &&
+              get_signer_name(resp, timestamp.signer);
     ERR_clear_error();
     if (!ok)
         return sl_fail(err, SL_E_REFUSED,
                        _("the timestamp has no valid signature from a trusted authority: that "
                          "authority's root certificate is missing, or the timestamp is forged"));
-    s.time = when;
-    *ret = s;
+    timestamp.time = when;
+    *ret = timestamp;
     return SL_OK;
 }
 
@@ -290,18 +290,18 @@ static bool is_reply_for_hash(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES]
 sl_rc sl_timestamp_read_claimed_time(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
                                      struct sl_timestamp *ret, struct sl_err *err)
 {
-    struct sl_timestamp s = { 0 };
+    struct sl_timestamp timestamp = { 0 };
     time_t when = 0;
     AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
 
     bool ok = resp != NULL && is_reply_for_hash(resp, hash) &&
               PKCS7_verify(TS_RESP_get_token(resp), NULL, NULL, NULL, NULL, PKCS7_NOVERIFY) == 1 &&
-              get_signer_name(resp, s.signer);
+              get_signer_name(resp, timestamp.signer);
     ERR_clear_error();
     if (!ok)
         return sl_fail(err, SL_E_BROKEN, _("this is not a valid reply from a timestamp authority"));
-    s.time = when;
-    *ret = s;
+    timestamp.time = when;
+    *ret = timestamp;
     return SL_OK;
 }
 

@@ -190,7 +190,7 @@ static bool add_response_headers(struct MHD_Response *response, const struct sl_
 {
     static const char policy[] = "default-src 'none'; style-src 'unsafe-inline'; "
                                  "frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
-    const char *default_policy = reply->secure_page ? policy : "default-src 'none'";
+    const char *default_policy = reply->is_html_page ? policy : "default-src 'none'";
     char retry[16] = "";
 
     if (reply->omit_headers)

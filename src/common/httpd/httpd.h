@@ -51,7 +51,7 @@ struct sl_httpd_reply {
     char range[64];           /* Content-Range; "": none */
     struct sl_buf body;       /* the response body, which the server frees */
     uint64_t stream_bytes;    /* instead of `body`: bytes to stream through read() */
-    bool is_streamed, secure_page;
+    bool is_streamed, is_html_page;
     bool accepts_ranges; /* Range requests are accepted */
     bool omit_headers;   /* send only the status, without our headers, as many other servers do */
 };

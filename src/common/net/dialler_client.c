@@ -13,9 +13,9 @@
 
 /* Returns a descriptor, or -1 with net->attempt.dial_error set. The dialler process enforces the
  * timeout. */
-static int request_socket_from_dialler(struct sl_net *net, enum sl_dial_request_type want)
+static int request_socket_from_dialler(struct sl_net *net, enum sl_dial_request_type type)
 {
-    const struct sl_dial_request request = { want, sl_net_connect_timeout_ms(net) };
+    const struct sl_dial_request request = { type, sl_net_connect_timeout_ms(net) };
     const uint64_t start_ns = net->os->monotonic_ns(net->os->self);
     const int dialler = net->settings->sandbox->dialler;
     struct sl_dial_answer answer;

@@ -204,7 +204,7 @@ sl_rc sl_ssh_write_new_file(struct sl_ssh *ssh, const char *path, const struct s
     SL_TRY(send_file(ssh, &handle, pieces, count, &state, err));
     if (state.first_error.code != SFTP_OK)
         return remove_file_and_fail(ssh, &state.first_error, path, bytes, err);
-    if (!state.has_attrs || !state.attrs.has_bytes || state.attrs.bytes != bytes) {
+    if (!state.has_attrs || !state.attrs.has_size || state.attrs.bytes != bytes) {
         (void)sl_ssh_remove(ssh, path, NULL);
         return sl_fail(
             err, SL_E_SYSTEM,

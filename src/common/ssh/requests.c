@@ -287,7 +287,7 @@ struct sl_ssh_stat sl_ssh_stat_from_attrs(const struct sftp_attrs *attrs)
 
     if (attrs->has_mode && S_ISDIR(attrs->mode))
         st.type = SL_SSH_FOLDER;
-    else if (attrs->has_mode && S_ISREG(attrs->mode) && attrs->has_bytes)
+    else if (attrs->has_mode && S_ISREG(attrs->mode) && attrs->has_size)
         st.type = SL_SSH_FILE;
     return st;
 }

@@ -10,7 +10,7 @@
 
 #include "base/message.h"
 
-#define HAS_BYTES    0x00000001u
+#define HAS_SIZE     0x00000001u
 #define HAS_OWNER    0x00000002u
 #define HAS_MODE     0x00000004u
 #define HAS_TIMES    0x00000008u
@@ -149,10 +149,10 @@ static bool read_file_attrs(struct sl_cur *c, struct sftp_attrs *ret)
     struct sftp_attrs attrs = { 0 };
     uint32_t flags = read_be32(c);
 
-    attrs.has_bytes = (flags & HAS_BYTES) != 0;
+    attrs.has_size = (flags & HAS_SIZE) != 0;
     attrs.has_mode = (flags & HAS_MODE) != 0;
     attrs.has_times = (flags & HAS_TIMES) != 0;
-    if (attrs.has_bytes)
+    if (attrs.has_size)
         attrs.bytes = read_be64(c);
     if ((flags & HAS_OWNER) != 0)
         (void)read_be64(c);

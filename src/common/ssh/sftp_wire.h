@@ -76,7 +76,7 @@ struct sftp_response { /* views into the packet */
 };
 
 struct sftp_attrs {
-    bool has_bytes, has_mode, has_times;
+    bool has_size, has_mode, has_times;
     uint64_t bytes;
     uint32_t mode, mtime;
 };

@@ -45,7 +45,7 @@ static sl_rc call_parser(struct sl_xml_parser *p, struct sl_xml_request request,
 sl_rc sl_xml_parser_needs_decoding(struct sl_xml_parser *p, struct sl_view header, bool *ret,
                                    struct sl_err *err)
 {
-    const struct sl_xml_request request = { .operation = SL_XML_DETECT, .first = true };
+    const struct sl_xml_request request = { .operation = SL_XML_DETECT, .starts_document = true };
     struct sl_view reply = { 0 };
 
     header.len = header.len < SL_XML_HEADER_BYTES ? header.len : SL_XML_HEADER_BYTES;
@@ -67,9 +67,9 @@ static sl_rc parse_piece(struct sl_xml_document *d, uint8_t operation, struct sl
 {
     const struct sl_xml_request request = { .bytes_max = d->bytes_max,
                                             .operation = operation,
-                                            .first = d->sent == 0,
-                                            .encoded = d->encoded,
-                                            .project = d->project };
+                                            .starts_document = d->sent == 0,
+                                            .needs_decoding = d->needs_decoding,
+                                            .is_project = d->is_project };
     struct sl_view reply = { 0 };
 
     d->sent += xml.len;
@@ -83,7 +83,8 @@ sl_rc sl_xml_document_put(struct sl_xml_document *d, struct sl_view in, struct s
         size_t step = in.len < PIECE_BYTES ? in.len : PIECE_BYTES;
         /* The piece is extended to the next '<', because libxml2 would scan an unfinished tag again
          * with every piece. */
-        while (d->project && !d->encoded && step < in.len && step < INT32_MAX && in.at[step] != '<')
+        while (d->is_project && !d->needs_decoding && step < in.len && step < INT32_MAX &&
+               in.at[step] != '<')
             step++;
         SL_TRY(parse_piece(d, SL_XML_PUT, (struct sl_view){ in.at, step }, err));
         in.at += step;

@@ -36,8 +36,8 @@ struct sl_xml_document {
     struct sl_xml_parser *parser;
     struct sl_xml_callbacks callbacks;
     uint64_t bytes_max;
-    bool encoded; /* see sl_xml_reader_enable_decoding() */
-    bool project; /* see sl_xml_reader_accept_project() */
+    bool needs_decoding; /* see sl_xml_reader_enable_decoding() */
+    bool is_project;     /* see sl_xml_reader_accept_project() */
     /* The other members start as zeros. */
     uint64_t sent, received; /* bytes of XML, and of events */
     bool has_root;

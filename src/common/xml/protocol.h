@@ -24,8 +24,8 @@ struct sl_xml_request {
     uint64_t bytes_max;
     uint32_t length; /* bytes of XML that follow */
     uint8_t operation;
-    bool first; /* begins a document, and abandons the previous one */
-    bool encoded, project;
+    bool starts_document; /* begins a document, and abandons the previous one */
+    bool needs_decoding, is_project;
 };
 
 /* The reply to SL_XML_DETECT is one byte, 0 or 1. Other replies are any number of starts and ends,

@@ -27,7 +27,7 @@ struct sl_xml_reader {
     struct sl_xml_callbacks callbacks;
     bool needs_decoding;
     /* The document is an editing program's project; see sl_xml_reader_accept_project(). */
-    bool project;
+    bool is_project;
     /* While a project's tag is scanned, the character that is awaited: '>', or the quotation mark
      * that ends an attribute value. */
     uint8_t closing_char;
@@ -96,7 +96,7 @@ static void on_doctype(void *ctx, const xmlChar *name, const xmlChar *public_id,
     struct sl_xml_reader *r = ctx;
 
     (void)name, (void)public_id, (void)system_id;
-    if (r->rc == SL_OK && !(r->project && is_doctype_empty(r)))
+    if (r->rc == SL_OK && !(r->is_project && is_doctype_empty(r)))
         stop_parsing(
             r, sl_fail(r->err, SL_E_BROKEN,
                        _("an XML file with a DOCTYPE declaration is not accepted, for security")));
@@ -130,7 +130,7 @@ static void on_element_start(void *ctx, const xmlChar *name, const xmlChar *pref
     (void)prefix, (void)namespaces, (void)defaulted;
     if (r->rc != SL_OK)
         return;
-    const unsigned depth_max = r->project ? SL_XML_PROJECT_DEPTH_MAX : SL_XML_DEPTH_MAX;
+    const unsigned depth_max = r->is_project ? SL_XML_PROJECT_DEPTH_MAX : SL_XML_DEPTH_MAX;
     if (r->depth >= depth_max) {
         stop_parsing(r, sl_fail(r->err, SL_E_BROKEN,
                                 _("the XML is nested more than %u levels deep"), depth_max));
@@ -193,7 +193,7 @@ static void on_text(void *ctx, const xmlChar *text, int len)
     if (r->rc != SL_OK || r->depth == 0)
         return;
     size_t text_len = r->text.len - r->text_offsets[r->depth - 1];
-    if (r->project && (size_t)len > SL_XML_TEXT_MAX - text_len)
+    if (r->is_project && (size_t)len > SL_XML_TEXT_MAX - text_len)
         len = (int)(SL_XML_TEXT_MAX - text_len);
     if ((size_t)len > SL_XML_TEXT_MAX - text_len) {
         stop_parsing(r,
@@ -248,7 +248,7 @@ static bool check_input_limits(struct sl_xml_reader *r, struct sl_view in)
     r->bytes += in.len;
     if (r->bytes > r->bytes_max || memchr(in.at, '\0', in.len) != NULL)
         return false;
-    if (r->project)
+    if (r->is_project)
         return check_project_limits(r, in);
     for (size_t i = 0; i < in.len; i++) {
         r->bytes_since_tag++;
@@ -337,7 +337,7 @@ static sl_rc parse_utf8(struct sl_xml_reader *r, struct sl_view in, struct sl_er
         size_t step = in.len < SL_XML_TAG_MAX ? in.len : SL_XML_TAG_MAX;
         /* The piece is extended to the next '<', because libxml2 would scan an unfinished tag again
          * with every piece. */
-        while (r->project && step < in.len && step < INT32_MAX && in.at[step] != '<')
+        while (r->is_project && step < in.len && step < INT32_MAX && in.at[step] != '<')
             step++;
         SL_TRY(parse_chunk(r, (const char *)in.at, step, false, err));
         in.at += step;
@@ -367,7 +367,7 @@ static sl_rc decode_and_parse(struct sl_xml_reader *r, struct sl_view in, struct
 void sl_xml_reader_accept_project(struct sl_xml_reader *r)
 {
     assert(r->bytes == 0);
-    r->project = true;
+    r->is_project = true;
     r->text = sl_buf_upto((size_t)SL_XML_PROJECT_DEPTH_MAX * SL_XML_TEXT_MAX);
     (void)xmlCtxtUseOptions(r->parser, XML_PARSE_NONET | XML_PARSE_IGNORE_ENC | XML_PARSE_HUGE);
 }

@@ -51,7 +51,7 @@ static sl_rc dispatch_element_start(struct sl_xml_document *d, struct sl_cur *c,
 
     attrs->count = sl_cur_u8(c);
     if (name.len == 0 || attrs->count > SL_XML_ATTRIBUTES_MAX || (is_root && d->has_root) ||
-        d->depth >= (d->project ? SL_XML_PROJECT_DEPTH_MAX : SL_XML_DEPTH_MAX))
+        d->depth >= (d->is_project ? SL_XML_PROJECT_DEPTH_MAX : SL_XML_DEPTH_MAX))
         return reject_reply(d, err);
     for (unsigned i = 0; i < attrs->count; i++) {
         attrs->at[i].name = read_string(c, SL_XML_TAG_MAX);

@@ -87,9 +87,9 @@ static sl_rc begin_document(struct sl_xml_server *s, const struct sl_xml_request
     const struct sl_xml_callbacks callbacks = { s, encode_element_start, encode_element_end };
 
     SL_TRY(sl_xml_reader_new(&callbacks, request->bytes_max, &s->reader, NULL));
-    if (request->project)
+    if (request->is_project)
         sl_xml_reader_accept_project(s->reader);
-    if (request->encoded)
+    if (request->needs_decoding)
         sl_xml_reader_enable_decoding(s->reader);
     return SL_OK;
 }
@@ -102,7 +102,7 @@ static sl_rc write_reply(struct sl_xml_server *s, const struct sl_xml_request *r
 
     if (request->operation == SL_XML_DETECT)
         return put_byte(&s->reply, sl_xml_needs_decoding(xml), NULL);
-    if (request->first)
+    if (request->starts_document)
         SL_TRY(begin_document(s, request));
     const sl_rc rc = request->operation == SL_XML_PUT ? sl_xml_reader_put(s->reader, xml, &cause)
                                                       : sl_xml_reader_end(s->reader, &cause);
@@ -118,7 +118,7 @@ struct sl_view sl_xml_server_answer(struct sl_xml_server *s, const struct sl_xml
 {
     static const uint8_t no_memory = SL_XML_RESULT_NO_MEMORY;
 
-    if (request->first) {
+    if (request->starts_document) {
         sl_xml_server_clear(s);
         s->reply = sl_buf_upto(SL_XML_REPLY_MAX);
     }

@@ -126,7 +126,7 @@ sl_rc sl_xml_transport_call(struct sl_xml_parser *p, const struct sl_xml_request
     struct call c = { .parser = p, .checked_ns = now_ns() };
     uint32_t length = 0;
 
-    if (request->first)
+    if (request->starts_document)
         SL_TRY(ensure_helper_running(&c, xml, err));
     SL_TRY(send_bytes(&c, request, sizeof *request, err));
     SL_TRY(send_bytes(&c, xml.at, xml.len, err));

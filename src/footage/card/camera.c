@@ -123,17 +123,18 @@ static void set_bit(uint64_t *bits, uint32_t at)
     bits[at / 64] |= UINT64_C(1) << at % 64;
 }
 
-static struct series *find_or_add_series(struct sl_camera_scan *scan, size_t row,
+static struct series *find_or_add_series(struct sl_camera_scan *scan, size_t vendor_index,
                                          struct sl_view folder, const struct sl_camera_match *match)
 {
-    uint64_t folder_hash =
-        sl_camera_vendors[row].numbers_per_folder ? sl_camera_hash_path(folder, scan->locale) : 0;
+    uint64_t folder_hash = sl_camera_vendors[vendor_index].numbers_per_folder
+                               ? sl_camera_hash_path(folder, scan->locale)
+                               : 0;
 
     /* The newest series is the most likely to match. */
     for (size_t i = scan->series_count; i > 0; i--) {
         struct series *s = scan->series[i - 1];
-        if (s->row == row && s->folder_hash == folder_hash && s->letter[0] == match->letter[0] &&
-            s->reel_bytes == match->reel_bytes &&
+        if (s->vendor_index == vendor_index && s->folder_hash == folder_hash &&
+            s->letter[0] == match->letter[0] && s->reel_bytes == match->reel_bytes &&
             memcmp(s->reel, match->reel, match->reel_bytes) == 0)
             return s;
     }
@@ -142,7 +143,7 @@ static struct series *find_or_add_series(struct sl_camera_scan *scan, size_t row
         scan->series_overflow = true;
         return NULL;
     }
-    s->row = row;
+    s->vendor_index = vendor_index;
     s->folder_hash = folder_hash;
     s->reel_bytes = match->reel_bytes;
     memcpy(s->reel, match->reel, sizeof s->reel);
@@ -152,28 +153,29 @@ static struct series *find_or_add_series(struct sl_camera_scan *scan, size_t row
     return s;
 }
 
-static void record_empty_clip(struct sl_camera_scan *scan, size_t row,
+static void record_empty_clip(struct sl_camera_scan *scan, size_t vendor_index,
                               const struct sl_camera_match *match)
 {
     if (scan->empty_count < SL_CAMERA_LISTED_MAX) {
         scan->empty[scan->empty_count] = *match;
-        scan->empty_row[scan->empty_count] = row;
+        scan->empty_vendor_index[scan->empty_count] = vendor_index;
     }
     scan->empty_count++;
 }
 
-static void record_clip(struct sl_camera_scan *scan, size_t row, const struct sl_card_item *item,
-                        struct sl_view folder, const struct sl_camera_match *match)
+static void record_clip(struct sl_camera_scan *scan, size_t vendor_index,
+                        const struct sl_card_item *item, struct sl_view folder,
+                        const struct sl_camera_match *match)
 {
     if (item->type == SL_CARD_FILE && item->stamp.size == 0)
-        record_empty_clip(scan, row, match);
+        record_empty_clip(scan, vendor_index, match);
     if (item->stamp.mtime_s > scan->newest_s)
         scan->newest_s = item->stamp.mtime_s;
     struct series *s = match->digits > 0 && match->number < SL_CAMERA_NUMBER_LIMIT
-                           ? find_or_add_series(scan, row, folder, match)
+                           ? find_or_add_series(scan, vendor_index, folder, match)
                            : NULL;
     if (s == NULL) {
-        scan->untracked_clips[row]++;
+        scan->untracked_clips[vendor_index]++;
         return;
     }
     set_bit(s->clip_bits, match->number);
@@ -190,30 +192,30 @@ static bool match_any_pattern(const char *const *patterns, size_t count, struct 
 }
 #define MATCH(list) match_any_pattern(list, sizeof(list) / sizeof *(list), path, folder, &match)
 
-/* Records the item if it matches the patterns of the manufacturer in `row`. Returns true if no
- * other manufacturer needs to be tried. */
-static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t row,
+/* Records the item if it matches the patterns of the manufacturer in `vendor_index`. Returns true
+ * if no other manufacturer needs to be tried. */
+static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t vendor_index,
                                      const struct sl_card_item *item, struct sl_view path,
                                      struct sl_view parent)
 {
-    const struct sl_camera_vendor *vendor = &sl_camera_vendors[row];
+    const struct sl_camera_vendor *vendor = &sl_camera_vendors[vendor_index];
     bool folder = item->type == SL_CARD_FOLDER;
     struct sl_camera_match match = { 0 };
 
     if (MATCH(vendor->clip)) {
-        record_clip(scan, row, item, parent, &match);
+        record_clip(scan, vendor_index, item, parent, &match);
         return true;
     }
     if (folder) {
-        scan->has_marker[row] |= MATCH(vendor->markers);
+        scan->has_marker[vendor_index] |= MATCH(vendor->markers);
         return false; /* Several manufacturers may use the same folder name. */
     }
     bool is_sidecar = MATCH(vendor->sidecar);
     if (!is_sidecar && !MATCH(vendor->other_files))
         return false;
-    scan->untracked_sidecars[row] += is_sidecar && match.digits == 0;
+    scan->untracked_sidecars[vendor_index] += is_sidecar && match.digits == 0;
     struct series *s = match.digits > 0 && match.number < SL_CAMERA_NUMBER_LIMIT
-                           ? find_or_add_series(scan, row, parent, &match)
+                           ? find_or_add_series(scan, vendor_index, parent, &match)
                            : NULL;
     if (s != NULL)
         set_bit(is_sidecar ? s->sidecar_bits : s->used_bits, match.number);
@@ -238,8 +240,9 @@ void sl_camera_scan_item(void *ctx, const struct sl_card_item *item)
         return;
     if (item->type == SL_CARD_FILE)
         sl_clip_parts_add_file(&scan->parts, path);
-    for (size_t row = 0; row < sl_camera_vendor_count; row++)
-        if (record_if_vendor_matches(scan, row, item, path, (struct sl_view){ path.at, from }))
+    for (size_t vendor_index = 0; vendor_index < sl_camera_vendor_count; vendor_index++)
+        if (record_if_vendor_matches(scan, vendor_index, item, path,
+                                     (struct sl_view){ path.at, from }))
             return;
 }
 
@@ -249,8 +252,8 @@ bool sl_camera_is_known_name(const struct sl_card_item *item)
     bool folder = item->type == SL_CARD_FOLDER, known = false;
     struct sl_camera_match match = { 0 };
 
-    for (size_t row = 0; row < sl_camera_vendor_count && !known; row++) {
-        const struct sl_camera_vendor *vendor = &sl_camera_vendors[row];
+    for (size_t vendor_index = 0; vendor_index < sl_camera_vendor_count && !known; vendor_index++) {
+        const struct sl_camera_vendor *vendor = &sl_camera_vendors[vendor_index];
         known = MATCH(vendor->clip) || MATCH(vendor->markers) || MATCH(vendor->other_files) ||
                 MATCH(vendor->sidecar);
     }

@@ -12,7 +12,7 @@
 #define SERIES_BITMAP_LEN ((SL_CAMERA_NUMBER_LIMIT + 63u) / 64u)
 
 struct series { /* one reel or folder, with a bit for each clip number */
-    size_t row;
+    size_t vendor_index;
     uint64_t folder_hash;
     size_t reel_bytes;
     char reel[SL_CAMERA_REEL_BYTES], letter[2];
@@ -33,7 +33,7 @@ struct sl_camera_scan {
     struct sl_clip_parts parts;
     uint64_t empty_count;
     struct sl_camera_match empty[SL_CAMERA_LISTED_MAX];
-    size_t empty_row[SL_CAMERA_LISTED_MAX];
+    size_t empty_vendor_index[SL_CAMERA_LISTED_MAX];
     uint64_t bad_xml_names, bad_windows_names, case_collisions;
     uint64_t names_unchecked; /* names not checked for case collisions */
     uint64_t *name_hashes;    /* hashes of case-folded paths; open addressing, 0 is an empty slot */

@@ -47,9 +47,9 @@ static void list_clip_range(struct text_list *list, const char *letter, const ch
 
 /* Returns the letter to show before a clip number: the one from the file name, or else the
  * manufacturer's usual one. */
-static const char *clip_number_prefix(size_t row, const char *captured)
+static const char *clip_number_prefix(size_t vendor_index, const char *captured)
 {
-    const char *usual = sl_camera_vendors[row].letter;
+    const char *usual = sl_camera_vendors[vendor_index].letter;
 
     return captured[0] != '\0' || usual == NULL ? captured : usual;
 }
@@ -80,12 +80,13 @@ static bool is_bit_set(const uint64_t *bits, uint32_t at)
 
 /* ---- manufacturer and reel ---- */
 
-static uint64_t count_vendor_clips(const struct sl_camera_scan *scan, size_t row)
+static uint64_t count_vendor_clips(const struct sl_camera_scan *scan, size_t vendor_index)
 {
-    uint64_t count = scan->untracked_clips[row];
+    uint64_t count = scan->untracked_clips[vendor_index];
 
     for (size_t i = 0; i < scan->series_count; i++)
-        for (size_t w = 0; scan->series[i]->row == row && w < SERIES_BITMAP_LEN; w++)
+        for (size_t w = 0; scan->series[i]->vendor_index == vendor_index && w < SERIES_BITMAP_LEN;
+             w++)
             count += (uint64_t)__builtin_popcountll(scan->series[i]->clip_bits[w]);
     return count;
 }
@@ -94,10 +95,10 @@ static void report_mixed_vendors(const struct sl_camera_scan *scan, struct sl_ca
 {
     struct text_list list = { 0 };
 
-    for (size_t row = 0; row < sl_camera_vendor_count; row++)
-        if (count_vendor_clips(scan, row) > 0 && list.count++ < SL_CAMERA_LISTED_MAX)
+    for (size_t vendor_index = 0; vendor_index < sl_camera_vendor_count; vendor_index++)
+        if (count_vendor_clips(scan, vendor_index) > 0 && list.count++ < SL_CAMERA_LISTED_MAX)
             list_printf(&list, "%s%s", list.count > 1 ? ", " : "",
-                        sl_camera_vendors[row].display_name);
+                        sl_camera_vendors[vendor_index].display_name);
     report->id = "mixed";
     (void)snprintf(report->display_name, sizeof report->display_name, "%s", finish_list(&list));
 }
@@ -108,12 +109,12 @@ static void report_vendor(const struct sl_camera_scan *scan, struct sl_camera_re
 {
     size_t with_clips = 0, first = sl_camera_vendor_count, marked = sl_camera_vendor_count;
 
-    for (size_t row = sl_camera_vendor_count; row-- > 0;) {
-        uint64_t clips = count_vendor_clips(scan, row);
+    for (size_t vendor_index = sl_camera_vendor_count; vendor_index-- > 0;) {
+        uint64_t clips = count_vendor_clips(scan, vendor_index);
         report->clips += clips;
         with_clips += clips > 0;
-        first = clips > 0 ? row : first;
-        marked = scan->has_marker[row] ? row : marked;
+        first = clips > 0 ? vendor_index : first;
+        marked = scan->has_marker[vendor_index] ? vendor_index : marked;
     }
     if (with_clips > 1) {
         report_mixed_vendors(scan, report);
@@ -140,8 +141,8 @@ static void report_reel_name(const struct sl_camera_scan *scan, struct sl_camera
 {
     const struct series *first = NULL;
 
-    for (size_t row = 0; row < sl_camera_vendor_count; row++)
-        if (scan->untracked_clips[row] > 0)
+    for (size_t vendor_index = 0; vendor_index < sl_camera_vendor_count; vendor_index++)
+        if (scan->untracked_clips[vendor_index] > 0)
             return;
     for (size_t i = 0; i < scan->series_count; i++) {
         const struct series *s = scan->series[i];
@@ -183,7 +184,7 @@ static uint32_t find_number_wraparound(const struct series *s)
 
 static void list_missing_numbers(const struct series *s, struct text_list *list)
 {
-    const struct sl_camera_vendor *vendor = &sl_camera_vendors[s->row];
+    const struct sl_camera_vendor *vendor = &sl_camera_vendors[s->vendor_index];
     const uint32_t wrap_after =
         vendor->report_gaps ? find_number_wraparound(s) : SL_CAMERA_NUMBER_LIMIT;
     uint32_t last = SL_CAMERA_NUMBER_LIMIT; /* This value means that no number was seen yet. */
@@ -192,19 +193,20 @@ static void list_missing_numbers(const struct series *s, struct text_list *list)
         if (!is_bit_set(s->used_bits, n))
             continue;
         if (last < n && last + 1 < n && last != wrap_after)
-            list_clip_range(list, clip_number_prefix(s->row, s->letter), s->reel, s->digits,
-                            last + 1, n - 1);
+            list_clip_range(list, clip_number_prefix(s->vendor_index, s->letter), s->reel,
+                            s->digits, last + 1, n - 1);
         last = n;
     }
 }
 
 static void list_without_sidecar(const struct series *s, struct text_list *list)
 {
-    const struct sl_camera_vendor *vendor = &sl_camera_vendors[s->row];
+    const struct sl_camera_vendor *vendor = &sl_camera_vendors[s->vendor_index];
 
     for (uint32_t n = 0; vendor->sidecar[0] != NULL && n < SL_CAMERA_NUMBER_LIMIT; n++)
         if (is_bit_set(s->clip_bits, n) && !is_bit_set(s->sidecar_bits, n))
-            list_clip_range(list, clip_number_prefix(s->row, s->letter), s->reel, s->digits, n, n);
+            list_clip_range(list, clip_number_prefix(s->vendor_index, s->letter), s->reel,
+                            s->digits, n, n);
 }
 
 static void remark_on_missing_parts(const struct sl_clip_parts *parts,
@@ -258,23 +260,23 @@ static void remark_on_clips(const struct sl_camera_scan *scan, struct sl_camera_
             _("the metadata file (M01.XML) is missing beside these clips: %s; editing programs "
               "may need it"),
             no_sidecar.text);
-    for (size_t row = 0; row < sl_camera_vendor_count; row++)
-        if (sl_camera_vendors[row].sidecar_counted &&
-            scan->untracked_clips[row] > scan->untracked_sidecars[row])
+    for (size_t vendor_index = 0; vendor_index < sl_camera_vendor_count; vendor_index++)
+        if (sl_camera_vendors[vendor_index].sidecar_counted &&
+            scan->untracked_clips[vendor_index] > scan->untracked_sidecars[vendor_index])
             add_remark(
                 report,
                 N_("%" PRIu64 " of %" PRIu64
                    " clips has no description file (%s); editing programs may need that file",
                    "%" PRIu64 " of %" PRIu64
                    " clips have no description file (%s); editing programs may need those files",
-                   scan->untracked_clips[row] - scan->untracked_sidecars[row]),
-                scan->untracked_clips[row] - scan->untracked_sidecars[row],
-                scan->untracked_clips[row], sl_camera_vendors[row].sidecar[0]);
+                   scan->untracked_clips[vendor_index] - scan->untracked_sidecars[vendor_index]),
+                scan->untracked_clips[vendor_index] - scan->untracked_sidecars[vendor_index],
+                scan->untracked_clips[vendor_index], sl_camera_vendors[vendor_index].sidecar[0]);
 
     for (uint64_t i = 0; i < scan->empty_count && i < SL_CAMERA_LISTED_MAX; i++) {
         const struct sl_camera_match *match = &scan->empty[i];
         if (match->digits > 0)
-            list_clip_range(&empty, clip_number_prefix(scan->empty_row[i], match->letter),
+            list_clip_range(&empty, clip_number_prefix(scan->empty_vendor_index[i], match->letter),
                             match->reel, match->digits, match->number, match->number);
     }
     if (scan->empty_count > 0)

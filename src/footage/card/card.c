@@ -247,7 +247,7 @@ static sl_rc open_root(struct sl_card *card, const char *path, struct sl_err *er
     if (card->os->disk_names(card->os->self, card->root.fd, card->disk) != 0)
         card->disk[0] = '\0';
     card->in_memory = space.in_memory;
-    card->cached_below = space.has_lower_cache;
+    card->has_lower_cache = space.has_lower_cache;
     card->keeps_atime = space.keeps_atime;
     /* Opening the root may have set this flag before the mount options were known. */
     if (card->keeps_atime)

@@ -22,7 +22,7 @@ struct sl_digest_set {
 
 static const struct {
     enum sl_digest_kind kind;
-    enum sl_digest_algorithm name;
+    enum sl_digest_algorithm algorithm;
 } CRYPTO[] = {
     { SL_HASH_C4, SL_DIGEST_SHA512 },
     { SL_HASH_MD5, SL_DIGEST_MD5 },
@@ -82,7 +82,7 @@ sl_rc sl_digest_set_start(struct sl_digest_set *s, unsigned kinds, struct sl_err
         if ((kinds & SL_HASH_BIT(CRYPTO[i].kind)) == 0)
             continue;
         if (*digest == NULL)
-            SL_TRY(sl_digest_new(CRYPTO[i].name, digest, err));
+            SL_TRY(sl_digest_new(CRYPTO[i].algorithm, digest, err));
         else
             sl_digest_restart(*digest);
     }

@@ -25,7 +25,7 @@ struct sl_card {
     struct sl_card_exclusion *exclusions; /* set by sl_card_exclude_paths() */
     size_t exclusion_count;
     bool in_memory;               /* tmpfs: there is no medium behind the cache */
-    bool cached_below;            /* O_DIRECT alone does not reach the disk (base/os.h) */
+    bool has_lower_cache;         /* O_DIRECT alone does not reach the disk (base/os.h) */
     bool skips_bad_areas;         /* set by sl_card_allow_bad_areas() */
     bool keeps_atime;             /* the mount changes no access times */
     atomic_bool atime_may_change; /* O_NOATIME was needed but refused */

@@ -23,7 +23,7 @@ bool sl_card_is_os_file(const char *name, uint64_t size)
 
 struct folder_scan {
     struct sl_card *card;
-    bool accepts_user_files;
+    bool may_hold_user_files;
     char path[SL_PATH_MAX + 1u]; /* path of the current folder */
 };
 
@@ -41,7 +41,7 @@ static bool entry_has_user_data(struct folder_scan *scan, int folder, const char
         return errno != EACCES && errno != EPERM;
     if (S_ISREG(st.st_mode))
         return (uint64_t)st.st_size >= SL_CARD_CLIP_BYTES_MIN ||
-               (scan->accepts_user_files && !sl_card_is_os_file(name, (uint64_t)st.st_size));
+               (scan->may_hold_user_files && !sl_card_is_os_file(name, (uint64_t)st.st_size));
     if (!S_ISDIR(st.st_mode) || depth == DEPTH_MAX || len + 1 + name_len > SL_PATH_MAX)
         return true;
     scan->path[len] = '/';
@@ -77,7 +77,7 @@ enum sl_card_folder_owner sl_card_classify_top_folder(struct sl_card *card, cons
 
     if (folder == NULL)
         return SL_CARD_OWNER_USER;
-    scan.accepts_user_files = folder->may_hold_user_files;
+    scan.may_hold_user_files = folder->may_hold_user_files;
     memcpy(scan.path, name, strlen(name) + 1);
     return folder_has_user_data(&scan, 1) ? SL_CARD_OWNER_MIXED : SL_CARD_OWNER_OS;
 }

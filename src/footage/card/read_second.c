@@ -102,7 +102,7 @@ static sl_rc open_file(struct sl_second_read *s, struct sl_view path,
     s->path_bytes = path.len;
     memcpy(s->path, path.at, path.len);
     /* On these file systems, O_DIRECT alone does not reach a medium. */
-    if (s->card->in_memory || s->card->cached_below)
+    if (s->card->in_memory || s->card->has_lower_cache)
         return open_cached(s, err);
     s->direct = true;
     sl_rc rc = sl_card_open_file(s->card, path, stamp, O_DIRECT, &s->file.fd, err);

@@ -294,7 +294,7 @@ static ssize_t virtual_preadv(void *self, int fd, const struct iovec *to, int co
     return done;
 }
 
-static int virtual_forget(void *self, int fd, off_t at, size_t count)
+static int virtual_drop_cache(void *self, int fd, off_t at, size_t count)
 {
     struct sl_virtual_card *card = self;
 
@@ -323,7 +323,7 @@ static int virtual_space(void *self, int fd, struct sl_os_space *ret)
     return 0;
 }
 
-static int virtual_disk(void *self, int fd, char ret[SL_OS_DISK_TEXT])
+static int virtual_disk_names(void *self, int fd, char ret[SL_OS_DISK_TEXT])
 {
     struct sl_virtual_card *card = self;
 
@@ -363,8 +363,8 @@ sl_rc sl_virtual_card_new(const struct sl_os *os, const char *root,
                                .fstatat = virtual_fstatat,
                                .list = virtual_list,
                                .space = virtual_space,
-                               .drop_cache = virtual_forget,
-                               .disk_names = virtual_disk,
+                               .drop_cache = virtual_drop_cache,
+                               .disk_names = virtual_disk_names,
                                .monotonic_ns = virtual_monotonic_ns,
                                .sleep_ms = virtual_sleep_ms };
     card->real = os;

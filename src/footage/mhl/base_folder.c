@@ -78,7 +78,7 @@ static sl_rc on_sample_record(void *ctx, const struct sl_mhl_record *r, struct s
 
 /* Collects sample paths from the manifest, and stops as soon as a listed file exists in the
  * manifest's own folder. Parse errors are ignored here, because history.c reports them later. */
-static sl_rc sample_manifest_paths(struct folder_search *s, int fd, bool encoded,
+static sl_rc sample_manifest_paths(struct folder_search *s, int fd, bool needs_decoding,
                                    struct sl_err *err)
 {
     struct sl_mhl_manifest_callbacks callbacks = { .ctx = s, .on_record = on_sample_record };
@@ -88,7 +88,7 @@ static sl_rc sample_manifest_paths(struct folder_search *s, int fd, bool encoded
     ssize_t got = 1;
 
     SL_TRY(sl_mhl_manifest_new(s->env->xml, &callbacks, &m, err));
-    if (encoded)
+    if (needs_decoding)
         sl_mhl_manifest_enable_decoding(m);
     for (uint64_t at = 0; got > 0 && at < SL_MHL_MANIFEST_BYTES_MAX; at += (uint64_t)got) {
         got = sl_os_pread_all(s->env->os, fd, piece, sizeof piece, (off_t)at);
@@ -169,7 +169,8 @@ static sl_rc try_stripping_path_prefix(struct folder_search *s, struct sl_mhl_ba
 }
 
 sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view manifest, int fd,
-                              bool encoded, struct sl_mhl_base_folder *ret, struct sl_err *err)
+                              bool needs_decoding, struct sl_mhl_base_folder *ret,
+                              struct sl_err *err)
 {
     const struct sl_view name = sl_mhl_path_basename(manifest);
     const size_t dir_len = manifest.len - name.len;
@@ -181,7 +182,7 @@ sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view
     ret->folder.len = 0;
     ret->is_path_prefix = false;
     s.root = (struct sl_view){ manifest.at, dir_len > 0 ? dir_len - 1 : 0 };
-    sl_rc rc = sample_manifest_paths(&s, fd, encoded, err);
+    sl_rc rc = sample_manifest_paths(&s, fd, needs_decoding, err);
     if (rc == SL_OK && !s.in_own_folder && s.sample_count > 0)
         rc = try_sibling_folders(&s, err);
     if (!s.chosen_by_name && (s.matches != 1 || s.folders_seen > FOLDERS_MAX))

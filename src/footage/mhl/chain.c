@@ -118,7 +118,7 @@ sl_rc sl_mhl_chain_read(struct sl_xml_parser *parser, struct sl_view in, struct 
 
     xml.callbacks = (struct sl_xml_callbacks){ &r, on_element_start, on_element_end };
     if (!sl_mhl_is_valid_xml_text(in))
-        SL_TRY(sl_xml_parser_needs_decoding(parser, in, &xml.encoded, err));
+        SL_TRY(sl_xml_parser_needs_decoding(parser, in, &xml.needs_decoding, err));
     sl_rc rc = sl_xml_document_put(&xml, in, err);
     if (rc == SL_OK)
         rc = sl_xml_document_end(&xml, err);

@@ -349,7 +349,7 @@ static struct file_outcome compare_file_with_entry(const struct sl_mhl_index *id
                                                    const struct sl_digests *d)
 {
     struct file_outcome outcome = { SL_MHL_FILE_UNCOMPARED,
-                                    sl_mhl_index_compare_file(idx, entry, d, &size), "" };
+                                    sl_mhl_index_compare_entry(idx, entry, d, &size), "" };
 
     if (outcome.comparison.differs)
         outcome.result = SL_MHL_FILE_ALTERED;
@@ -363,7 +363,7 @@ static struct file_outcome compare_file_with_entry(const struct sl_mhl_index *id
         outcome.reason =
             _("the manifest (MHL) records that this file failed an earlier checksum check");
     else
-        outcome.result = entry->exists ? SL_MHL_FILE_EXISTS : SL_MHL_FILE_UNHASHED;
+        outcome.result = entry->existence_only ? SL_MHL_FILE_EXISTS : SL_MHL_FILE_UNHASHED;
     return outcome;
 }
 

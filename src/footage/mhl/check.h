@@ -66,7 +66,7 @@ bool sl_mhl_finding_is_about_file(enum sl_mhl_finding finding);
 /* ---- locations of manifests ---- */
 
 struct sl_mhl_location { /* one manifest, or the "ascmhl" folder itself */
-    size_t path, root;
+    size_t path_offset, root_offset;
     uint32_t path_bytes, root_bytes; /* an empty root means the card's root */
     bool standalone;                 /* not in an ascmhl folder */
 };

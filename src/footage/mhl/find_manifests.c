@@ -88,11 +88,12 @@ static struct sl_view normalized_path_key(const struct path_hashes *hashes)
 static struct spelling_group get_spelling_group(struct sl_mhl_locations *locations,
                                                 const struct path_hashes *hashes)
 {
-    struct spelling_group s = { .exact = hashes->exact };
+    struct spelling_group group = { .exact = hashes->exact };
 
-    (void)sl_mhl_hash_table_get(&locations->names, normalized_path_key(hashes), &s, sizeof s);
-    s.has_others |= s.exact != hashes->exact;
-    return s;
+    (void)sl_mhl_hash_table_get(&locations->names, normalized_path_key(hashes), &group,
+                                sizeof group);
+    group.has_others |= group.exact != hashes->exact;
+    return group;
 }
 
 static sl_rc record_path_spelling(struct sl_mhl_locations *locations, struct sl_view path,
@@ -103,9 +104,9 @@ static sl_rc record_path_spelling(struct sl_mhl_locations *locations, struct sl_
     if (sl_mhl_path_is_plain_ascii(path))
         return SL_OK;
     SL_TRY(hash_path(path, &hashes, err));
-    const struct spelling_group s = get_spelling_group(locations, &hashes);
-    return sl_mhl_hash_table_set(&locations->names, normalized_path_key(&hashes), &s, sizeof s,
-                                 NULL, err);
+    const struct spelling_group group = get_spelling_group(locations, &hashes);
+    return sl_mhl_hash_table_set(&locations->names, normalized_path_key(&hashes), &group,
+                                 sizeof group, NULL, err);
 }
 
 sl_rc sl_mhl_locations_add_item(struct sl_mhl_locations *locations, const struct sl_card_item *item,
@@ -113,7 +114,7 @@ sl_rc sl_mhl_locations_add_item(struct sl_mhl_locations *locations, const struct
 {
     struct sl_view path = sl_card_item_path(item), parent = parent_folder(path);
     bool is_folder = item->type == SL_CARD_FOLDER;
-    struct sl_mhl_location location = { .path = locations->bytes.len,
+    struct sl_mhl_location location = { .path_offset = locations->bytes.len,
                                         .path_bytes = (uint32_t)path.len };
     void *at = locations->at;
 
@@ -124,7 +125,7 @@ sl_rc sl_mhl_locations_add_item(struct sl_mhl_locations *locations, const struct
     if (!is_folder && !location.standalone)
         parent = parent_folder(parent);
     /* The root folder is a prefix of the path, so both have the same offset. */
-    location.root = locations->bytes.len;
+    location.root_offset = locations->bytes.len;
     location.root_bytes = (uint32_t)parent.len;
     if (path.len > locations->bytes.limit - locations->bytes.len)
         return sl_fail(err, SL_E_USAGE,
@@ -167,13 +168,13 @@ static int compare_bytes(struct sl_view a, struct sl_view b)
 static struct sl_view location_root(const struct sl_mhl_locations *locations,
                                     const struct sl_mhl_location *location)
 {
-    return (struct sl_view){ locations->bytes.at + location->root, location->root_bytes };
+    return (struct sl_view){ locations->bytes.at + location->root_offset, location->root_bytes };
 }
 
 struct sl_view sl_mhl_location_path(const struct sl_mhl_locations *locations,
                                     const struct sl_mhl_location *location)
 {
-    return (struct sl_view){ locations->bytes.at + location->path, location->path_bytes };
+    return (struct sl_view){ locations->bytes.at + location->path_offset, location->path_bytes };
 }
 
 static int compare_root_then_path(const void *a, const void *b, void *locations)

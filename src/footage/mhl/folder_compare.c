@@ -119,9 +119,9 @@ static bool differs_from_any_history(struct sl_mhl_check *c, struct sl_view path
             sl_mhl_index_find(&h->structures, relative, &structure) == NULL)
             continue;
         struct sl_mhl_comparison by_content =
-            sl_mhl_index_compare_file(&h->contents, &content, &actual->content, NULL);
+            sl_mhl_index_compare_entry(&h->contents, &content, &actual->content, NULL);
         struct sl_mhl_comparison by_structure =
-            sl_mhl_index_compare_file(&h->structures, &structure, &actual->structure, NULL);
+            sl_mhl_index_compare_entry(&h->structures, &structure, &actual->structure, NULL);
         content.failed = by_content.differs || by_structure.differs;
         content.matches = !content.failed && (by_content.same || by_structure.same);
         sl_mhl_index_store_entry(&h->contents, &content);

@@ -283,7 +283,7 @@ static bool differs_from_parent_hash(struct history_loader *loader, const struct
             continue;
         entry.seen = true;
         sl_mhl_index_store_entry(&parent->references, &entry);
-        differs |= sl_mhl_index_compare_file(&parent->references, &entry, actual, NULL).differs;
+        differs |= sl_mhl_index_compare_entry(&parent->references, &entry, actual, NULL).differs;
     }
     return differs;
 }
@@ -336,7 +336,7 @@ static sl_rc read_manifest(struct history_loader *loader, int fd, struct sl_mhl_
     struct sl_digests digests;
     struct sl_err parse_err = { 0 };
     unsigned hash_kinds = 0;
-    bool encoded = false;
+    bool needs_decoding = false;
 
     if (!loader->standalone) {
         loader->history->generations++;
@@ -346,14 +346,14 @@ static sl_rc read_manifest(struct history_loader *loader, int fd, struct sl_mhl_
     SL_TRY(get_parent_hash_kinds(loader, &hash_kinds, err));
     hash_kinds |= link != NULL ? SL_HASH_BIT(link->hash_kind) : 0;
     SL_TRY(sl_mhl_manifest_new(loader->env->xml, &callbacks, &m, err));
-    SL_TRY(manifest_needs_decoding(loader, fd, &encoded, err));
-    if (encoded)
+    SL_TRY(manifest_needs_decoding(loader, fd, &needs_decoding, err));
+    if (needs_decoding)
         sl_mhl_manifest_enable_decoding(m);
     loader->base.folder.len = 0;
     loader->manifest_dir = manifest_subfolder(loader);
     if (loader->standalone && loader->manifest_dir.len == 0)
-        SL_TRY(sl_mhl_find_base_folder(loader->env, loader->manifest, fd, encoded, &loader->base,
-                                       err));
+        SL_TRY(sl_mhl_find_base_folder(loader->env, loader->manifest, fd, needs_decoding,
+                                       &loader->base, err));
     SL_TRY(sl_digest_set_start(loader->env->hashes, SL_HASH_BIT(SL_HASH_C4) | hash_kinds, err));
     SL_TRY(hash_and_parse_manifest(loader, fd, hash_kinds != 0, m, &parse_err, err));
     SL_TRY(sl_xml_parser_status(loader->env->xml, err));

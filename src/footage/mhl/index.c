@@ -60,7 +60,7 @@ sl_rc sl_mhl_index_read_bytes(const struct sl_mhl_index *idx, uint32_t at, size_
 sl_rc sl_mhl_index_get_path(const struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
                             struct sl_buf *ret, struct sl_err *err)
 {
-    return sl_mhl_index_read_bytes(idx, entry->path, entry->path_bytes, ret, err);
+    return sl_mhl_index_read_bytes(idx, entry->path_offset, entry->path_bytes, ret, err);
 }
 
 /* ---- looking up and storing entries ---- */
@@ -115,8 +115,8 @@ static sl_rc find_or_append_entry(struct sl_mhl_index *idx, struct sl_view path,
     *ret = (struct sl_mhl_entry){ .number = idx->count + 1, .path_bytes = (uint16_t)path.len };
     if (idx->count == ENTRIES_MAX || idx->paths.bytes.len + path.len > BYTES_MAX)
         return sl_mhl_index_fail_too_large(err);
-    SL_TRY(sl_mhl_hash_table_set(&idx->paths, path, &ret->number, sizeof ret->number, &ret->path,
-                                 err));
+    SL_TRY(sl_mhl_hash_table_set(&idx->paths, path, &ret->number, sizeof ret->number,
+                                 &ret->path_offset, err));
     SL_TRY(sl_paged_append(&idx->entries, ret, sizeof *ret, err));
     idx->count++;
     return SL_OK;
@@ -174,7 +174,7 @@ sl_rc sl_mhl_index_find_or_add(struct sl_mhl_index *idx, struct sl_view path,
     SL_TRY(find_or_append_entry(idx, path, ret, err));
     if (ret->obsolete)
         *ret = (struct sl_mhl_entry){ .number = ret->number,
-                                      .path = ret->path,
+                                      .path_offset = ret->path_offset,
                                       .path_bytes = ret->path_bytes,
                                       .next_spelling = ret->next_spelling };
     return idx->count == old_count || sl_mhl_path_is_plain_ascii(path)
@@ -252,7 +252,7 @@ static sl_rc merge_entry_from(struct sl_mhl_index *idx, struct sl_mhl_entry *ent
     entry->manifest = from->manifest;
     entry->hash_manifest = from->hash_manifest;
     entry->generation = from->generation;
-    entry->spelling = from->spelling_bytes > 0 ? from->spelling : from->path;
+    entry->spelling_offset = from->spelling_bytes > 0 ? from->spelling_offset : from->path_offset;
     entry->spelling_bytes = from->spelling_bytes > 0 ? from->spelling_bytes : from->path_bytes;
     return SL_OK;
 }
@@ -292,7 +292,7 @@ sl_rc sl_mhl_index_merge_spellings(struct sl_mhl_index *idx, struct sl_view path
     for (uint32_t next = group.next_spelling; next != 0; next = entry.next_spelling) {
         entry = sl_mhl_index_get_entry(idx, next);
         if (!entry.obsolete && (entry.path_bytes != path.len ||
-                                sl_paged_compare(&idx->paths.bytes, entry.path, path) != 0))
+                                sl_paged_compare(&idx->paths.bytes, entry.path_offset, path) != 0))
             SL_TRY(sl_mhl_index_move_entry(idx, next, path, err));
     }
     return SL_OK;
@@ -306,7 +306,8 @@ sl_rc sl_mhl_index_get_listed_name(struct sl_mhl_index *idx, struct sl_view path
     struct sl_mhl_entry entry;
 
     if (sl_mhl_index_find(idx, path, &entry) != NULL && entry.spelling_bytes > 0) {
-        SL_TRY(sl_mhl_index_read_bytes(idx, entry.spelling, entry.spelling_bytes, &spelling, err));
+        SL_TRY(sl_mhl_index_read_bytes(idx, entry.spelling_offset, entry.spelling_bytes, &spelling,
+                                       err));
         name = sl_mhl_path_basename_any_slash(sl_buf_view(&spelling));
     }
     sl_buf_clear(ret);

@@ -17,13 +17,14 @@
 #define SL_MHL_INDEX_BYTES_MAX ((size_t)192 << 20)
 
 struct sl_mhl_entry {
-    uint32_t number;             /* starts at 1 */
-    uint32_t path, newest_value; /* offsets in the index; `newest_value` is 0 if there is none */
+    uint32_t number; /* starts at 1 */
+    /* offsets in the index; `newest_value` is 0 if there is none */
+    uint32_t path_offset, newest_value;
     uint16_t path_bytes;
     bool seen, obsolete; /* obsolete: it was renamed */
     bool failed;         /* one of its digests was recorded as failed */
     bool has_unparsed_hash;
-    bool exists;            /* a manifest requires only that it exists */
+    bool existence_only;    /* a manifest requires only that it exists */
     bool matches;           /* for a folder: its hashes match */
     bool explained;         /* for a folder: the cause of a mismatch was already reported */
     unsigned hash_mask;     /* SL_HASH_BIT mask of its digests */
@@ -32,8 +33,8 @@ struct sl_mhl_entry {
     uint32_t generation;    /* the newest generation that lists it; 0 for a standalone manifest */
     /* the oldest generation that lists it; 0 for a standalone manifest */
     uint32_t first_generation;
-    uint32_t next_spelling; /* number of the next entry with another spelling of its path */
-    uint32_t spelling;      /* the newest manifest's spelling of the path, if it differs */
+    uint32_t next_spelling;   /* number of the next entry with another spelling of its path */
+    uint32_t spelling_offset; /* the newest manifest's spelling of the path, if it differs */
     uint16_t spelling_bytes;
     /* for an entry that groups spellings (index.c): one manifest lists two of them */
     bool distinct_files;
@@ -125,7 +126,7 @@ struct sl_mhl_comparison {
 };
 /* Compares a file with everything recorded for it. `size` may be NULL. Digests that `actual` lacks
  * are not compared. */
-struct sl_mhl_comparison sl_mhl_index_compare_file(const struct sl_mhl_index *idx,
-                                                   const struct sl_mhl_entry *entry,
-                                                   const struct sl_digests *actual,
-                                                   const uint64_t *size);
+struct sl_mhl_comparison sl_mhl_index_compare_entry(const struct sl_mhl_index *idx,
+                                                    const struct sl_mhl_entry *entry,
+                                                    const struct sl_digests *actual,
+                                                    const uint64_t *size);

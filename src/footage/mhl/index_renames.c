@@ -23,7 +23,7 @@ sl_rc sl_mhl_index_queue_rename(struct sl_mhl_index *idx, const struct sl_mhl_re
     struct pending_rename pending = { .to.path_bytes = (uint16_t)r->path.len,
                                       .previous_bytes = (uint32_t)r->previous.len };
 
-    SL_TRY(sl_mhl_index_append_bytes(idx, r->path, &pending.to.path, err));
+    SL_TRY(sl_mhl_index_append_bytes(idx, r->path, &pending.to.path_offset, err));
     SL_TRY(sl_mhl_index_append_bytes(idx, r->previous, &pending.previous, err));
     SL_TRY(sl_mhl_index_merge_record(idx, &pending.to, r, err));
     if (idx->renames.len + sizeof pending > SL_MHL_INDEX_BYTES_MAX / 4)
@@ -105,7 +105,7 @@ sl_rc sl_mhl_index_rename_folder(struct sl_mhl_index *idx, struct sl_view path,
     SL_TRY(sl_mhl_path_normalize(path, &from, err));
     SL_TRY(sl_mhl_path_normalize(new_path, &to, err));
     SL_TRY(sl_mhl_index_find_or_add(idx, sl_buf_view(&from), &entry, err));
-    SL_TRY(sl_mhl_index_append_bytes(idx, sl_buf_view(&to), &entry.spelling, err));
+    SL_TRY(sl_mhl_index_append_bytes(idx, sl_buf_view(&to), &entry.spelling_offset, err));
     entry.spelling_bytes = (uint16_t)to.len;
     entry.generation = idx->generation;
     sl_mhl_index_store_entry(idx, &entry);
@@ -137,7 +137,7 @@ static sl_rc apply_renames_to_path(struct sl_mhl_index *folder_renames, uint32_t
         if (!find_parent_renamed_since(folder_renames, sl_buf_view(path), generation, &entry) ||
             path->len - entry.path_bytes + entry.spelling_bytes > path->limit)
             return SL_OK;
-        SL_TRY(sl_paged_copy_to_buf(&folder_renames->paths.bytes, entry.spelling,
+        SL_TRY(sl_paged_copy_to_buf(&folder_renames->paths.bytes, entry.spelling_offset,
                                     entry.spelling_bytes, &next, err));
         SL_TRY(sl_buf_put(
             &next, (struct sl_view){ path->at + entry.path_bytes, path->len - entry.path_bytes },

@@ -70,10 +70,10 @@ static void read_manifest_name(const struct sl_mhl_index *idx, uint32_t manifest
     sl_paged_read(&idx->paths.bytes, manifest, ret, left < SL_NAME_MAX ? left : SL_NAME_MAX);
 }
 
-struct sl_mhl_comparison sl_mhl_index_compare_file(const struct sl_mhl_index *idx,
-                                                   const struct sl_mhl_entry *entry,
-                                                   const struct sl_digests *actual,
-                                                   const uint64_t *size)
+struct sl_mhl_comparison sl_mhl_index_compare_entry(const struct sl_mhl_index *idx,
+                                                    const struct sl_mhl_entry *entry,
+                                                    const struct sl_digests *actual,
+                                                    const uint64_t *size)
 {
     struct sl_mhl_comparison ret = { 0 };
     struct value_node node;
@@ -207,7 +207,7 @@ sl_rc sl_mhl_index_merge_record(struct sl_mhl_index *idx, struct sl_mhl_entry *e
         entry->first_generation = idx->generation;
     entry->failed |= failed;
     entry->has_unparsed_hash |= r->unparsed_hashes != 0;
-    entry->exists |= r->exists;
+    entry->existence_only |= r->existence_only;
     entry->manifest = idx->manifest;
     if (r->digests.present != 0 && !failed)
         entry->hash_manifest = idx->manifest;
@@ -227,7 +227,7 @@ sl_rc sl_mhl_index_copy_values(struct sl_mhl_index *idx, struct sl_mhl_entry *en
     }
     entry->failed |= from->failed;
     entry->has_unparsed_hash |= from->has_unparsed_hash;
-    entry->exists |= from->exists;
+    entry->existence_only |= from->existence_only;
     return SL_OK;
 }
 
@@ -244,7 +244,7 @@ static sl_rc keep_only_size_if_unhashed(struct sl_mhl_index *idx, struct sl_mhl_
     uint32_t next = entry->newest_value;
     entry->newest_value = 0;
     entry->hash_mask = 0;
-    entry->exists = false;
+    entry->existence_only = false;
     for (; next != 0; next = node.next) {
         read_value_node(idx, next, &node);
         if (node.kind == KIND_SIZE)

@@ -67,10 +67,11 @@ struct sl_mhl_base_folder {
     bool is_path_prefix;
 };
 /* Finds the base folder and fills *ret. Chooses none if no folder fits, or if several fit and none
- * is named like the manifest. `encoded` says whether sl_mhl_manifest_enable_decoding() is
+ * is named like the manifest. `needs_decoding` says whether sl_mhl_manifest_enable_decoding() is
  * needed. */
 sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view manifest, int fd,
-                              bool encoded, struct sl_mhl_base_folder *ret, struct sl_err *err);
+                              bool needs_decoding, struct sl_mhl_base_folder *ret,
+                              struct sl_err *err);
 /* Converts a path from the manifest to one relative to the manifest's own folder. */
 sl_rc sl_mhl_apply_base_folder(const struct sl_mhl_base_folder *base, struct sl_view path,
                                struct sl_buf *ret, struct sl_err *err);

@@ -68,7 +68,7 @@ static void begin_file_record(struct sl_mhl_manifest *m)
 {
     m->state = IN_HASH;
     m->path.len = m->previous.len = 0;
-    m->record.has_size = m->record.exists = false;
+    m->record.has_size = m->record.existence_only = false;
     m->record.digests.present = m->record.unparsed_hashes = 0;
     m->second.digests.present = 0;
 }
@@ -176,7 +176,7 @@ static sl_rc parse_file_field(struct sl_mhl_manifest *m, const char *name, struc
     if (m->is_classic && strcmp(name, "size") == 0)
         m->record.has_size = parse_file_size(sl_xml_trim(text), &m->record.size);
     else if (m->is_classic && strcmp(name, "null") == 0)
-        m->record.exists = true;
+        m->record.existence_only = true;
     else
         parse_file_digest(m, name, text);
     return SL_OK;
@@ -302,7 +302,7 @@ void sl_mhl_manifest_free(struct sl_mhl_manifest *m)
 
 void sl_mhl_manifest_enable_decoding(struct sl_mhl_manifest *m)
 {
-    m->xml.encoded = true;
+    m->xml.needs_decoding = true;
 }
 
 sl_rc sl_mhl_manifest_parse(struct sl_mhl_manifest *m, struct sl_view in, struct sl_err *err)

@@ -22,7 +22,7 @@ struct sl_mhl_record { /* a file's record; its views are valid only during the c
     struct sl_view path, previous; /* previous.len is 0 unless the file was renamed */
     bool has_size;
     uint64_t size;
-    bool exists; /* the record requires only that the file exists */
+    bool existence_only; /* the record requires only that the file exists */
     struct sl_digests digests;
     bool any_byte_order;                      /* the XXH64 is an SL_MHL_XXH64_ANY_ORDER */
     enum sl_mhl_action action[SL_HASH_COUNT]; /* for each digest that is present */

@@ -37,7 +37,7 @@ static sl_rc put_markup(struct sl_mhl_writer *w, const char *text, struct sl_err
     return sl_mhl_put_text(&w->pending, text, err);
 }
 
-static sl_rc flush_if_over(struct sl_mhl_writer *w, size_t threshold, struct sl_err *err)
+static sl_rc flush_if_above_threshold(struct sl_mhl_writer *w, size_t threshold, struct sl_err *err)
 {
     if (w->pending.len <= threshold)
         return SL_OK;
@@ -106,7 +106,7 @@ static sl_rc put_folder_record(struct sl_mhl_writer *w, struct sl_view path, int
     SL_TRY(put_mtime_and_path(w, path, mtime_s, err));
     SL_TRY(put_folder_hashes(w, hashes, err));
     SL_TRY(put_markup(w, "    </directoryhash>\n", err));
-    SL_TRY(flush_if_over(w, PIECE_BYTES, err));
+    SL_TRY(flush_if_above_threshold(w, PIECE_BYTES, err));
     return sl_mhl_folders_add_child(&w->folders, sl_mhl_path_basename(path), &hashes->content,
                                     &hashes->structure, err);
 }
@@ -223,7 +223,7 @@ sl_rc sl_mhl_writer_new(const struct sl_mhl_writer_args *args, const struct sl_m
     SL_TRY(sl_digest_set_new(&w->folders.set, err));
     SL_TRY(put_header(w, &placeholder, err));
     w->header_bytes = w->pending.len;
-    SL_TRY(flush_if_over(w, 0, err));
+    SL_TRY(flush_if_above_threshold(w, 0, err));
     *ret = SL_TAKE(w);
     return SL_OK;
 }
@@ -326,7 +326,7 @@ sl_rc sl_mhl_writer_add_file(struct sl_mhl_writer *w, const struct sl_mhl_file_i
     SL_TRY(put_markup(w, "    </hash>\n", err));
     SL_TRY(sl_mhl_folders_add_child(&w->folders, sl_mhl_path_basename(file->path), file->digests,
                                     file->digests, err));
-    return flush_if_over(w, PIECE_BYTES, err);
+    return flush_if_above_threshold(w, PIECE_BYTES, err);
 }
 
 sl_rc sl_mhl_writer_add_nested_history(struct sl_mhl_writer *w, struct sl_view path,
@@ -362,12 +362,12 @@ sl_rc sl_mhl_writer_end(struct sl_mhl_writer *w, struct sl_mhl_folder_hashes *re
         SL_TRY(put_markup(w, "  </hashes>\n", err));
     if (w->references.len > 0) {
         SL_TRY(put_markup(w, "  <references>\n", err));
-        SL_TRY(flush_if_over(w, 0, err));
+        SL_TRY(flush_if_above_threshold(w, 0, err));
         SL_TRY(w->sink.put(w->sink.ctx, sl_buf_view(&w->references), err));
         SL_TRY(put_markup(w, "  </references>\n", err));
     }
     SL_TRY(put_markup(w, "</hashlist>\n", err));
-    SL_TRY(flush_if_over(w, 0, err));
+    SL_TRY(flush_if_above_threshold(w, 0, err));
     SL_TRY(put_header(w, &hashes, err));
     assert(w->pending.len == w->header_bytes);
     SL_TRY(w->sink.patch(w->sink.ctx, sl_buf_view(&w->pending), err));

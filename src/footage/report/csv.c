@@ -264,7 +264,7 @@ static void put_verdict_rows(struct table t, const struct sl_report_verdict *ver
         if (!report_already_has_remark(verdict_info, v->remarks[i]))
             put_text_row(&t, "remark", v->remarks[i]);
     for (size_t i = 0; i < verdict_info->verified_count; i++)
-        put_text_row(&t, "proved", verdict_info->verified[i]);
+        put_text_row(&t, "proved", verdict_info->verified_keepers[i]);
     put_count_row(&t, "may_be_lost", v->may_be_lost);
     put_count_row(&t, "far", v->far);
 }

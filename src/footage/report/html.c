@@ -317,7 +317,7 @@ static void put_verdict(struct report_writer *w, struct sl_view header,
     report_put_raw(w, has_remarks ? "</ul>\n" : "");
     if (verdict_info->verified_count > 0) {
         report_html_put_between(w, "<p>", _("Verified at"), ": ");
-        put_keeper_names(w, verdict_info->verified, verdict_info->verified_count);
+        put_keeper_names(w, verdict_info->verified_keepers, verdict_info->verified_count);
         report_put_raw(w, "</p>\n");
     }
     report_put_raw(w, "</section>\n");

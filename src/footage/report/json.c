@@ -166,7 +166,8 @@ static void put_verdict(struct report_writer *w, struct sl_view header,
     sl_json_put_u64(&j, "may_be_lost", v->may_be_lost);
     sl_json_put_u64(&j, "far", v->far);
     sl_json_put_u64(&j, "proved", verdict_info->verified_count);
-    put_keeper_array(&j, "proved_keepers", verdict_info->verified, verdict_info->verified_count);
+    put_keeper_array(&j, "proved_keepers", verdict_info->verified_keepers,
+                     verdict_info->verified_count);
     sl_json_end(&j);
     sl_json_end(&j);
     w->rc = sl_json_finish(&j);

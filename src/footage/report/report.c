@@ -88,8 +88,8 @@ struct report_time_text report_format_time(int64_t seconds)
 
 /* ---- writing a report ---- */
 
-static sl_rc flush_if_over(struct sl_report *r, unsigned format, size_t threshold,
-                           struct sl_err *err)
+static sl_rc flush_if_above_threshold(struct sl_report *r, unsigned format, size_t threshold,
+                                      struct sl_err *err)
 {
     struct sl_buf *pending = &r->pending[format];
 
@@ -118,7 +118,7 @@ sl_rc sl_report_new(const struct sl_report_facts *facts,
             continue;
         get_format_ops(k)->put_header(&w, facts);
         SL_TRY(w.rc);
-        SL_TRY(flush_if_over(r, k, 0, err));
+        SL_TRY(flush_if_above_threshold(r, k, 0, err));
     }
     *ret = SL_TAKE(r);
     return SL_OK;
@@ -145,7 +145,7 @@ sl_rc sl_report_add_clip(struct sl_report *r, const struct sl_report_clip *clip,
         return SL_OK;
     report_html_put_clip(&w, &r->states[SL_REPORT_HTML], clip, jpeg);
     SL_TRY(w.rc);
-    return flush_if_over(r, SL_REPORT_HTML, PIECE_BYTES, err);
+    return flush_if_above_threshold(r, SL_REPORT_HTML, PIECE_BYTES, err);
 }
 
 sl_rc sl_report_add_item(struct sl_report *r, const struct sl_report_item *item, struct sl_err *err)
@@ -158,7 +158,7 @@ sl_rc sl_report_add_item(struct sl_report *r, const struct sl_report_item *item,
         get_format_ops(k)->put_item(&w, &r->states[k], item);
         r->states[k].items++;
         SL_TRY(w.rc);
-        SL_TRY(flush_if_over(r, k, PIECE_BYTES, err));
+        SL_TRY(flush_if_above_threshold(r, k, PIECE_BYTES, err));
     }
     return SL_OK;
 }
@@ -171,7 +171,7 @@ sl_rc sl_report_end(struct sl_report *r, struct sl_err *err)
             continue;
         get_format_ops(k)->put_footer(&w, &r->states[k]);
         SL_TRY(w.rc);
-        SL_TRY(flush_if_over(r, k, 0, err));
+        SL_TRY(flush_if_above_threshold(r, k, 0, err));
     }
     return SL_OK;
 }

@@ -105,7 +105,8 @@ sl_rc sl_report_end(struct sl_report *r, struct sl_err *err);
 
 struct sl_report_verdict {
     const struct sl_verdict *verdict;
-    const char *const *verified; /* aliases of the keepers whose copies are fully verified */
+    /* aliases of the keepers whose copies are fully verified */
+    const char *const *verified_keepers;
     size_t verified_count;
     /* Used to avoid repeating remarks that the report already shows. May be NULL. */
     const struct sl_report_facts *facts;

@@ -47,14 +47,15 @@ struct needed_entries {
 static sl_rc add_author_entry(const struct sl_journal *j, size_t session,
                               struct needed_entries *needed, struct sl_err *err)
 {
-    const size_t naming_entry = sl_journal_authorising_entry(j, session);
+    const size_t authorising_entry = sl_journal_authorising_entry(j, session);
     const size_t first = sl_journal_entry_index(j, session, 0);
 
     /* The session's first entry has a bundle, which names the author. */
     if (first < j->entry_count && sl_journal_entry_at(j, first).has_body)
         return sl_table_add_number(&needed->entries, first, err);
-    return naming_entry < j->entry_count ? sl_table_add_number(&needed->entries, naming_entry, err)
-                                         : SL_OK;
+    return authorising_entry < j->entry_count
+               ? sl_table_add_number(&needed->entries, authorising_entry, err)
+               : SL_OK;
 }
 
 static sl_rc add_session_entries(const struct sl_journal *j, size_t session,
@@ -99,7 +100,7 @@ static bool was_assigned_to_keeper(const struct audit *audit, const struct sl_jo
                                    size_t keeper_index)
 {
     const struct sl_session_summary s =
-        sl_journal_session_at(audit->args->journal, e->session).brief;
+        sl_journal_session_at(audit->args->journal, e->session).summary;
     uint8_t number = 0;
     bool assigned = false;
 
@@ -131,7 +132,7 @@ static sl_rc check_entries(struct audit *audit, const struct sl_table *entries, 
     audit->entry_found = sl_table_new_numbers(audit->args->journal->pager);
     sl_rc rc = sl_table_grow(&audit->entry_found, entries->count, err);
     if (rc == SL_OK && audit->uses_listings)
-        sl_audit_report_listed_copies(audit, entries, count_entry_result);
+        sl_audit_visit_listed_copies(audit, entries, count_entry_result);
     else if (rc == SL_OK)
         rc = sl_audit_verify_entry_copies(audit, entries, count_entry_result, err);
     audit->checked->entries = entries->count;

@@ -53,13 +53,13 @@ static void record_entry_damage(const struct sl_journal *j, const struct sl_jour
 
 enum sl_copy_state sl_audit_verify_entry_copy(struct audit *audit, const struct sl_journal_entry *e,
                                               size_t keeper_index,
-                                              struct sl_journal_buffers *buffer,
+                                              struct sl_journal_buffers *buffers,
                                               struct sl_entry_copy *copy)
 {
     struct sl_err cause = { 0 };
     enum sl_copy_state state = SL_COPY_MISSING;
 
-    switch (sl_entry_copy_fetch(audit->args->journal, keeper_index, e, buffer, copy, &cause)) {
+    switch (sl_entry_copy_fetch(audit->args->journal, keeper_index, e, buffers, copy, &cause)) {
     case SL_OK:
         state = audit->locations[keeper_index].is_remote
                     ? SL_COPY_VERIFIED
@@ -81,22 +81,22 @@ enum sl_copy_state sl_audit_verify_entry_copy(struct audit *audit, const struct 
 static void verify_entries_at_keeper(void *ctx, size_t keeper_index)
 {
     struct entry_check *check = ctx;
-    struct sl_journal_buffers buffer = { 0 };
+    struct sl_journal_buffers buffers = { 0 };
     const struct sl_journal *j = check->audit->args->journal;
 
-    bool has_buffer = sl_journal_buffers_init(&buffer, NULL) == SL_OK;
+    bool has_buffers = sl_journal_buffers_init(&buffers, NULL) == SL_OK;
     for (size_t i = 0; i < check->entries->count &&
                        sl_reporter_check_cancelled(check->audit->args->reporter, NULL) == SL_OK;
          i++) {
         const struct sl_journal_entry e =
             sl_journal_entry_at(j, sl_table_get_number(check->entries, i));
         struct sl_entry_copy copy;
-        check->on_result(
-            check->audit, i, &e, keeper_index,
-            has_buffer ? sl_audit_verify_entry_copy(check->audit, &e, keeper_index, &buffer, &copy)
-                       : SL_COPY_UNREACHABLE);
+        check->on_result(check->audit, i, &e, keeper_index,
+                         has_buffers ? sl_audit_verify_entry_copy(check->audit, &e, keeper_index,
+                                                                  &buffers, &copy)
+                                     : SL_COPY_UNREACHABLE);
     }
-    sl_journal_buffers_clear(&buffer);
+    sl_journal_buffers_clear(&buffers);
 }
 
 sl_rc sl_audit_verify_entry_copies(struct audit *audit, const struct sl_table *entries,

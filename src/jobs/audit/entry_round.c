@@ -80,28 +80,28 @@ static sl_rc list_round_entries(const struct sl_journal *j, const struct sl_entr
 static void read_batch_at_keeper(void *ctx, size_t keeper_index)
 {
     struct batch *b = ctx;
-    struct sl_journal_buffers buffer = { 0 };
+    struct sl_journal_buffers buffers = { 0 };
     bool *unreachable = &b->keepers[keeper_index].unreachable;
 
-    *unreachable |= sl_journal_buffers_init(&buffer, NULL) != SL_OK;
+    *unreachable |= sl_journal_buffers_init(&buffers, NULL) != SL_OK;
     for (size_t i = 0; i < b->count; i++) {
         struct sl_entry_copy copy = { 0 };
         const enum sl_copy_state state =
             *unreachable || sl_reporter_check_cancelled(b->audit->args->reporter, NULL) != SL_OK
                 ? SL_COPY_UNREACHABLE
-                : sl_audit_verify_entry_copy(b->audit, &b->copies[i].entry, keeper_index, &buffer,
+                : sl_audit_verify_entry_copy(b->audit, &b->copies[i].entry, keeper_index, &buffers,
                                              &copy);
         *unreachable = state == SL_COPY_UNREACHABLE;
         b->keepers[keeper_index].state[i] = state;
         memcpy(b->keepers[keeper_index].body_hash[i], copy.body_hash, sizeof copy.body_hash);
     }
-    sl_journal_buffers_clear(&buffer);
+    sl_journal_buffers_clear(&buffers);
 }
 
 static bool keeper_should_have_entry(const struct sl_audit_args *args,
                                      const struct sl_journal_entry *e, size_t keeper_index)
 {
-    const struct sl_session_summary s = sl_journal_session_at(args->journal, e->session).brief;
+    const struct sl_session_summary s = sl_journal_session_at(args->journal, e->session).summary;
     uint8_t number = 0;
     bool assigned = false;
 

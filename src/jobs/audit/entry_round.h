@@ -58,5 +58,5 @@ sl_rc sl_entry_round_verify(struct audit *audit, struct sl_entry_round *round, s
  * thread at a time may call it for a keeper. */
 enum sl_copy_state sl_audit_verify_entry_copy(struct audit *audit, const struct sl_journal_entry *e,
                                               size_t keeper_index,
-                                              struct sl_journal_buffers *buffer,
+                                              struct sl_journal_buffers *buffers,
                                               struct sl_entry_copy *copy);

@@ -22,17 +22,18 @@ static enum sl_copy_state keeper_copy_state(const struct sl_check_keeper *k)
 static void add_keeper_facts(const struct audit *audit, const struct sl_roll *roll,
                              const struct sl_checked *checked, struct sl_verdict_facts *f)
 {
-    f->collector = audit->uses_past_results ? SL_BASIS_PAST_RESULTS : SL_BASIS_CHECK;
+    f->basis = audit->uses_past_results ? SL_BASIS_PAST_RESULTS : SL_BASIS_CHECK;
     for (size_t i = 0; i < checked->keeper_count; i++) {
         const struct sl_check_keeper *k = &checked->keepers[i];
         bool lied = k->lied_shards + k->lied_slips > 0;
-        const enum sl_domain_overlap overlap =
-            (roll->declared_apart >> i & 1) != 0 ? SL_DOMAIN_DECLARED_SEPARATE : SL_DOMAIN_SEPARATE;
+        const enum sl_domain_overlap overlap = (roll->declared_separate >> i & 1) != 0
+                                                   ? SL_DOMAIN_DECLARED_SEPARATE
+                                                   : SL_DOMAIN_SEPARATE;
         if (k->lost)
             continue;
         f->keepers[f->keeper_count++] =
-            (struct sl_keeper_facts){ .slot = { &audit->args->vault->keepers[i],
-                                                &audit->locations[i] },
+            (struct sl_keeper_facts){ .keeper = { &audit->args->vault->keepers[i],
+                                                  &audit->locations[i] },
                                       .card_relation = k->on_card ? SL_DOMAIN_ON_CARD : overlap,
                                       .state = keeper_copy_state(k),
                                       /* `state` covers reused packs too. */
@@ -51,7 +52,7 @@ static unsigned max_shards_needed(const struct audit *audit)
     /* Each session can need a different number of shards. */
     for (size_t i = 0; i < audit->packs.at.count; i++) {
         unsigned session_need =
-            sl_journal_session_at(j, sl_pack_run_at(&audit->packs, i).session).brief.need;
+            sl_journal_session_at(j, sl_pack_run_at(&audit->packs, i).session).summary.need;
         need = session_need > need ? session_need : need;
     }
     return need;
@@ -67,16 +68,17 @@ static bool has_locker_key(const struct sl_vault *v, const struct sl_roll *roll)
  * verdict of such a roll says that part of the card was left out. */
 static bool may_be_unmarked_proxies(const struct sl_roll *roll)
 {
-    return roll->has_verdict && roll->qualified == 0 &&
+    return roll->has_verdict && roll->qualification_flags == 0 &&
            (roll->verdict_flags & SL_VERDICT_NOTHING_SKIPPED) == 0;
 }
 
 static enum sl_verdict_source roll_source_kind(const struct sl_roll *roll)
 {
-    if ((roll->qualified & SL_QUALIFIED_PROXIES) != 0 ||
+    if ((roll->qualification_flags & SL_QUALIFIED_PROXIES) != 0 ||
         (may_be_unmarked_proxies(roll) && sl_is_proxy_roll_name(roll->name)))
         return SL_SOURCE_PROXIES;
-    return (roll->qualified & SL_QUALIFIED_FOLDER) != 0 ? SL_SOURCE_FOLDER : SL_SOURCE_CARD;
+    return (roll->qualification_flags & SL_QUALIFIED_FOLDER) != 0 ? SL_SOURCE_FOLDER
+                                                                  : SL_SOURCE_CARD;
 }
 
 /* A roll of proxy clips always leaves out the card's original clips. Report that in its own
@@ -93,7 +95,7 @@ static void add_qualification_facts(const struct sl_roll *roll, struct sl_verdic
 {
     if (roll->qualification_unknown)
         sl_verdict_set_reason(f, SL_UNSAFE_QUALIFICATION);
-    if ((roll->qualified & SL_QUALIFIED_DELETED) != 0)
+    if ((roll->qualification_flags & SL_QUALIFIED_DELETED) != 0)
         sl_verdict_set_reason_text(
             f, SL_REMARK,
             _("the card's checksum manifest (MHL) lists missing files: the person who "
@@ -127,8 +129,8 @@ static void add_roll_facts(const struct audit *audit, const struct sl_roll *roll
         sl_verdict_reasons_from_flags(f, roll->verdict_flags |
                                              (roll->unplugged ? roll->declared_flags : 0));
     f->was_guided = roll->unplugged;
-    f->pulled_disks = roll->pulled_disks;
-    f->unplugged_together = roll->pulled_disks < (unsigned)__builtin_popcount(roll->read_back);
+    f->unplugged_disks = roll->unplugged_disks;
+    f->unplugged_together = roll->unplugged_disks < (unsigned)__builtin_popcount(roll->read_back);
     if (!roll->has_verdict && roll->locker >= 0 && !roll->complete)
         sl_verdict_set_reason(f, SL_UNSAFE_UNFINISHED);
     if (roll->part_count == 0)

@@ -125,7 +125,7 @@ static void count_filled_pack(struct audit *audit, const struct pack_check *chec
 
     /* A roll that the user gave up as lost does not make the fill fail (REPAIR-12). */
     if (check->too_few_shards && sl_survey_runs_overlap(&audit->given_up, pack)) {
-        audit->left_out++;
+        audit->given_up_unbuilt++;
         return;
     }
     audit->filled->unbuilt += check->too_few_shards ? 1 : 0;
@@ -258,14 +258,14 @@ static void record_verified_rolls(const struct audit *audit)
         return;
     for (size_t i = 0; i < sl_journal_trusted_roll_count(audit->args->journal); i++) {
         const struct sl_roll roll = sl_journal_roll_at(audit->args->journal, i);
-        if (audit->left_out == 0 || !sl_given_up_has_roll(audit->args->journal, &roll))
+        if (audit->given_up_unbuilt == 0 || !sl_given_up_has_roll(audit->args->journal, &roll))
             sl_roll_coverage_add(audit->args->home, audit->args->vault, &roll, added);
     }
 }
 
 static void warn_given_up_rolls(const struct audit *audit)
 {
-    if (audit->left_out > 0 && audit->args->reporter->report != NULL)
+    if (audit->given_up_unbuilt > 0 && audit->args->reporter->report != NULL)
         audit->args->reporter->report(
             audit->args->reporter->ctx, SL_SAY_WARNING,
             _("rolls that were given up as lost could not be copied in full"));
@@ -283,7 +283,7 @@ static sl_rc fill_keeper(struct audit *audit, struct sl_err *err)
     SL_TRY(copy_missing_entries(audit, err));
     SL_TRY(sl_audit_list_trusted_packs(audit, err));
     SL_TRY(sl_given_up_list_packs(audit->args->journal, &audit->given_up, err));
-    audit->left_out = audit->given_up.lost;
+    audit->given_up_unbuilt = audit->given_up.lost;
     f->unbuilt += audit->given_up.lost == 0 ? audit->packs.lost : 0;
     SL_TRY(sl_fill_plan_order_packs(audit, &skipped, err));
     f->had_shards += skipped;

@@ -129,10 +129,10 @@ static uint32_t keepers_with_spooled_shard(const struct sl_survey *s, uint32_t k
         struct sl_object name;
         if (((keepers & s->waiting) >> i & 1) == 0)
             continue;
-        const struct sl_wrapped_key names =
+        const struct sl_wrapped_key name_key =
             sl_journal_session_at(s->journal, pack.session).name_key;
-        sl_object_derive_name_wrapped(&names, SL_OBJECT_SHARD, keeper, pack.first, copies->shard[i],
-                                      0, &name);
+        sl_object_derive_name_wrapped(&name_key, SL_OBJECT_SHARD, keeper, pack.first,
+                                      copies->shard[i], 0, &name);
         if (sl_spool_has(s->spool, keeper, false, &name) ||
             sl_spool_has(s->spool, keeper, true, &name))
             found |= 1u << i;
@@ -144,7 +144,8 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
 {
     const struct sl_survey *s = c->survey;
     struct sl_findings *f = s->journal->findings;
-    const struct sl_session_summary session = sl_journal_session_at(s->journal, run.session).brief;
+    const struct sl_session_summary session =
+        sl_journal_session_at(s->journal, run.session).summary;
     struct sl_item_id item = sl_item_id_make(session.session, run.first);
     struct sl_health_copies copies = { .need = session.need, .unverified = ~c->verified };
     uint32_t assigned_keepers = 0;
@@ -195,9 +196,9 @@ static void grade_session_entries(struct grade_counter *c, size_t index)
 {
     const struct sl_journal *j = c->survey->journal;
     const struct sl_journal_session session = sl_journal_session_at(j, index);
-    const struct sl_item_id first = sl_item_id_make(session.brief.session, 0);
+    const struct sl_item_id first = sl_item_id_make(session.summary.session, 0);
     const bool damage = sl_findings_keepers_in_range(j->findings, SL_FOUND_DAMAGED_ENTRY, first,
-                                                     session.entries) != 0;
+                                                     session.entry_count) != 0;
     struct sl_health_copies copies = entry_without_copies(c->survey);
     struct sl_journal_entry e;
 
@@ -225,7 +226,7 @@ static void grade_session_entries(struct grade_counter *c, size_t index)
 struct sl_item_id sl_survey_entry_item_id(const struct sl_journal *j,
                                           const struct sl_journal_entry *e)
 {
-    return sl_item_id_make(sl_journal_session_at(j, e->session).brief.session, e->number);
+    return sl_item_id_make(sl_journal_session_at(j, e->session).summary.session, e->number);
 }
 
 struct sl_item_id sl_survey_roll_item_id(const struct sl_journal *j, const struct sl_roll *roll)

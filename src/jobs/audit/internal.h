@@ -80,7 +80,7 @@ struct audit { /* one run */
          * has; an offload that the journal does not know. */
     } pending;
     struct sl_pack_runs given_up; /* fill.c: packs that need not be rebuilt */
-    uint64_t left_out;            /* fill.c: how many of these could not be rebuilt */
+    uint64_t given_up_unbuilt;    /* fill.c: how many of these could not be rebuilt */
 
     struct sl_filled *filled; /* fill.c */
     size_t fill_index;
@@ -139,8 +139,8 @@ sl_rc sl_audit_verify_entry_copies(struct audit *audit, const struct sl_table *e
                                    entry_result_fn *on_result, struct sl_err *err);
 /* overview.c: like sl_audit_verify_entry_copies(), but from the keepers' lists and in this
  * thread. */
-void sl_audit_report_listed_copies(struct audit *audit, const struct sl_table *entries,
-                                   entry_result_fn *on_result);
+void sl_audit_visit_listed_copies(struct audit *audit, const struct sl_table *entries,
+                                  entry_result_fn *on_result);
 /* Verifies that the keeper holds these bytes under this name. Only one thread at a time may call it
  * for a keeper. */
 enum sl_copy_state sl_audit_verify_object(struct audit *audit, struct audit_worker *worker,

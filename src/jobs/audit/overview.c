@@ -19,8 +19,8 @@ static enum sl_copy_state copy_state_from_listing(const struct sl_journal *j,
                                                       : SL_COPY_MISSING;
 }
 
-void sl_audit_report_listed_copies(struct audit *audit, const struct sl_table *entries,
-                                   entry_result_fn *on_result)
+void sl_audit_visit_listed_copies(struct audit *audit, const struct sl_table *entries,
+                                  entry_result_fn *on_result)
 {
     const struct sl_journal *j = audit->args->journal;
 

@@ -68,7 +68,7 @@ static uint32_t keepers_with_damage(const struct sl_journal *j, const struct sl_
     for (size_t i = 0; i < packs->at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(packs, i);
         struct sl_item_id pack =
-            sl_item_id_make(sl_journal_session_at(j, run.session).brief.session, run.first);
+            sl_item_id_make(sl_journal_session_at(j, run.session).summary.session, run.first);
         keepers |= sl_findings_keepers_in_range(f, SL_FOUND_DAMAGED_SHARD, pack, run.count);
         if (!sl_findings_has_disputed_pack(f, pack, run.count))
             continue;

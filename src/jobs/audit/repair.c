@@ -72,7 +72,7 @@ static sl_rc filter_verified_keepers(const struct repair *r, const struct sl_rol
         const struct sl_pack_run run = sl_pack_run_at(&packs, i);
         const struct sl_journal_session s = sl_journal_session_at(j, run.session);
         const size_t first =
-            sl_repair_map_find_row(&r->map, sl_item_id_make(s.brief.session, run.first));
+            sl_repair_map_find_row(&r->map, sl_item_id_make(s.summary.session, run.first));
         for (size_t row = first; row < first + run.count && *keepers != 0; row++)
             *keepers &= row < r->map.rows.count ? sl_repair_map_row(&r->map, row).verified : 0;
     }
@@ -135,9 +135,9 @@ static void summarize_repair(const struct repair *r)
         struct sl_repaired_keeper *k = &ret->keepers[i];
         const uint64_t faults =
             k->missing_shards + k->damaged_shards + k->missing_entries + k->damaged_entries;
-        const bool copied = sl_journal_keeper_has_second_copy(r->audit.args->journal, i);
-        k->away = sl_keeper_in_set(r->unreachable & r->active, i) && !copied;
-        k->cached = sl_keeper_in_set(r->cached, i) && !copied;
+        const bool has_second_copy = sl_journal_keeper_has_second_copy(r->audit.args->journal, i);
+        k->away = sl_keeper_in_set(r->unreachable & r->active, i) && !has_second_copy;
+        k->cached = sl_keeper_in_set(r->cached, i) && !has_second_copy;
         k->reached = r->cursors[i].round.reached;
         if (k->away)
             sl_keep_first_error_line(k->trouble, sizeof k->trouble, r->audit.first_error[i]);

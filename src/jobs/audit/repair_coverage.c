@@ -17,7 +17,7 @@ static size_t first_map_row(const struct repair *r, struct sl_pack_run run)
 {
     const struct sl_journal_session s = sl_journal_session_at(r->audit.args->journal, run.session);
 
-    return sl_repair_map_find_row(&r->map, sl_item_id_make(s.brief.session, run.first));
+    return sl_repair_map_find_row(&r->map, sl_item_id_make(s.summary.session, run.first));
 }
 
 /* If `queue` is not NULL, the packs that this run has not read are appended to it. */

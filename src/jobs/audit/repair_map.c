@@ -109,7 +109,7 @@ static sl_rc build_sorted_spans(struct repair *r, struct sl_err *err)
         const struct sl_pack_run run = sl_pack_run_at(&audit->packs, i);
         const struct sl_journal_session s =
             sl_journal_session_at(audit->args->journal, run.session);
-        const struct pack_span span = { .first = sl_item_id_make(s.brief.session, run.first),
+        const struct pack_span span = { .first = sl_item_id_make(s.summary.session, run.first),
                                         .count = run.count,
                                         .session = run.session };
         SL_TRY(sl_table_add(&m->spans, &span, err));
@@ -161,17 +161,17 @@ static sl_rc add_pack_row(struct repair *r, const struct listings *l,
                           const struct sl_journal_session *s, uint64_t number, struct sl_err *err)
 {
     const struct sl_vault *v = r->audit.args->vault;
-    const struct sl_item_id pack = sl_item_id_make(s->brief.session, number);
+    const struct sl_item_id pack = sl_item_id_make(s->summary.session, number);
     const uint32_t damaged =
         sl_findings_affected_keepers(r->findings, SL_FOUND_DAMAGED_SHARD, pack);
-    struct pack_row row = { .need = (uint8_t)s->brief.need };
+    struct pack_row row = { .need = (uint8_t)s->summary.need };
 
     for (size_t i = 0; i < v->keeper_count; i++) {
         enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
         uint8_t shard = 0;
         bool assigned = false;
         if (!sl_keeper_in_set(sl_repair_reachable_mask(r), i) ||
-            !sl_fetch_find_shard_number(&s->brief, &v->keepers[i], &shard, &assigned))
+            !sl_fetch_find_shard_number(&s->summary, &v->keepers[i], &shard, &assigned))
             continue;
         for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && presence != SL_INVENTORY_PRESENT;
              attempt++) {

@@ -127,7 +127,7 @@ static sl_rc report_entry(const struct sl_journal *j, size_t entry, sl_entry_eac
                                   .belief = PUBLIC_TRUST[e.trust] };
 
     SL_TRY(format_entry_id(j, &e, line.id, err));
-    memcpy(line.session, s.brief.session, sizeof line.session);
+    memcpy(line.session, s.summary.session, sizeof line.session);
     return callback(ctx, &line, err);
 }
 
@@ -140,7 +140,8 @@ static sl_rc list_entries_by_time(const struct sl_journal *j, sl_entry_each *cal
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         key = (struct sort_key){ .claimed_time = e.claimed_time, .number = e.number, .entry = i };
-        memcpy(key.session, sl_journal_session_at(j, e.session).brief.session, sizeof key.session);
+        memcpy(key.session, sl_journal_session_at(j, e.session).summary.session,
+               sizeof key.session);
         SL_TRY(sl_table_add(&keys, &key, err));
     }
     SL_TRY(sl_table_sort(&keys, compare_sort_keys, NULL, err));

@@ -31,31 +31,31 @@ struct listing_state {
 };
 
 /* Writes a path such as "camera/A001", and returns its length. */
-static int format_roll_path(const struct listing_state *job, const struct sl_roll *roll, char *ret,
-                            size_t capacity)
+static int format_roll_path(const struct listing_state *listing, const struct sl_roll *roll,
+                            char *ret, size_t capacity)
 {
     char proxy_name[SL_ALIAS_MAX + 32];
 
     sl_proxies_roll_name_for(roll->name, proxy_name);
-    return snprintf(ret, capacity, "%s/%s", job->prod->vault->lockers[roll->locker].alias,
-                    job->proxies ? proxy_name : roll->name);
+    return snprintf(ret, capacity, "%s/%s", listing->prod->vault->lockers[roll->locker].alias,
+                    listing->proxies ? proxy_name : roll->name);
 }
 
 static sl_rc list_manifest_line(void *ctx, const struct sl_manifest_line *l, struct sl_err *err)
 {
-    struct listing_state *job = ctx;
+    struct listing_state *listing = ctx;
     char path[SL_PATH_MAX + 2 * SL_ALIAS_MAX + 32];
     struct sl_view relative = { l->path, l->path_bytes };
     /* The prefix is the folder that is being listed, or this file's own path. */
-    size_t prefix_len = job->path_in_roll.len;
+    size_t prefix_len = listing->path_in_roll.len;
     size_t skip = prefix_len == 0 ? 0 : relative.len > prefix_len ? prefix_len + 1 : relative.len;
 
     if ((relative.len == 1 && relative.at[0] == '.') ||
-        (l->type == SL_MANIFEST_FOLDER && relative.len == job->path_in_roll.len))
+        (l->type == SL_MANIFEST_FOLDER && relative.len == listing->path_in_roll.len))
         return SL_OK;
-    if (!job->recursive && memchr(relative.at + skip, '/', relative.len - skip) != NULL)
+    if (!listing->recursive && memchr(relative.at + skip, '/', relative.len - skip) != NULL)
         return SL_OK;
-    int len = format_roll_path(job, job->roll, path, sizeof path);
+    int len = format_roll_path(listing, listing->roll, path, sizeof path);
     len += snprintf(path + len, sizeof path - (size_t)len, "/%.*s", (int)relative.len,
                     (const char *)relative.at);
     struct sl_list_line line = {
@@ -69,26 +69,26 @@ static sl_rc list_manifest_line(void *ctx, const struct sl_manifest_line *l, str
         .whole = true,
         .readable = true,
         .made = l->generated_kind,
-        .misread = job->misread.is_misread,
+        .misread = listing->misread.is_misread,
     };
     memcpy(line.sha256, l->sha256, sizeof line.sha256);
-    return job->callback(job->ctx, &line, err);
+    return listing->callback(listing->ctx, &line, err);
 }
 
-static sl_rc list_roll_files(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+static sl_rc list_roll_files(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
                              struct sl_err *err)
 {
-    struct sl_restore_args args = sl_restore_setup_args(sl, job->prod, j, job->roll);
+    struct sl_restore_args args = sl_restore_setup_args(sl, listing->prod, j, listing->roll);
 
-    args.path = job->path_in_roll;
-    return sl_restore_list_files(&args, list_manifest_line, job, err);
+    args.path = listing->path_in_roll;
+    return sl_restore_list_files(&args, list_manifest_line, listing, err);
 }
 
-static sl_rc list_roll(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
                        const struct sl_roll *roll, struct sl_err *err)
 {
     char path[2 * SL_ALIAS_MAX + 48];
-    int len = format_roll_path(job, roll, path, sizeof path);
+    int len = format_roll_path(listing, roll, path, sizeof path);
     struct sl_list_line line = { .what = SL_LISTED_ROLL,
                                  .path = path,
                                  .path_bytes = (size_t)len,
@@ -102,19 +102,19 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *job, struct sl_journ
                                  .number = roll->number };
     struct sl_err cause = { 0 };
 
-    SL_TRY(sl_misread_assess(sl, job->prod, j, roll, &job->misread, err));
-    line.misread = job->misread.is_misread;
-    line.good_roll = job->misread.good_path;
-    SL_TRY(job->callback(job->ctx, &line, err));
-    if (!job->recursive)
+    SL_TRY(sl_misread_assess(sl, listing->prod, j, roll, &listing->misread, err));
+    line.misread = listing->misread.is_misread;
+    line.good_roll = listing->misread.good_path;
+    SL_TRY(listing->callback(listing->ctx, &line, err));
+    if (!listing->recursive)
         return SL_OK;
-    job->roll = roll;
-    job->path_in_roll = (struct sl_view){ 0 };
+    listing->roll = roll;
+    listing->path_in_roll = (struct sl_view){ 0 };
     if (!roll->revoked)
-        return list_roll_files(sl, job, j, err);
+        return list_roll_files(sl, listing, j, err);
     /* A broken roll from a revoked key only causes a warning. Otherwise a thief could write such a
      * roll to hide all later rolls from the listing. */
-    sl_rc rc = list_roll_files(sl, job, j, &cause);
+    sl_rc rc = list_roll_files(sl, listing, j, &cause);
     if (rc != SL_E_BROKEN && rc != SL_E_MISSING && rc != SL_OK)
         return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK)
@@ -122,10 +122,10 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *job, struct sl_journ
     return SL_OK;
 }
 
-static sl_rc list_locker(struct sl *sl, struct listing_state *job, struct sl_journal *j, int locker,
-                         bool include_locker, struct sl_err *err)
+static sl_rc list_locker(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
+                         int locker, bool include_locker, struct sl_err *err)
 {
-    const struct sl_vault *v = job->prod->vault;
+    const struct sl_vault *v = listing->prod->vault;
     struct sl_list_line line = { .what = SL_LISTED_LOCKER,
                                  .path = v->lockers[locker].alias,
                                  .path_bytes = strlen(v->lockers[locker].alias),
@@ -133,11 +133,11 @@ static sl_rc list_locker(struct sl *sl, struct listing_state *job, struct sl_jou
                                  .whole = true };
 
     if (include_locker)
-        SL_TRY(job->callback(job->ctx, &line, err));
+        SL_TRY(listing->callback(listing->ctx, &line, err));
     for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         if (roll.locker == locker)
-            SL_TRY(list_roll(sl, job, j, &roll, err));
+            SL_TRY(list_roll(sl, listing, j, &roll, err));
     }
     return SL_OK;
 }
@@ -169,63 +169,64 @@ static sl_rc on_name_match(void *ctx, const struct sl_find_match *match, struct 
 }
 
 /* Lists the rolls that match a pattern such as "camera/A00?", and adds their number to *count. */
-static sl_rc list_matching_rolls(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+static sl_rc list_matching_rolls(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
                                  const char *query, bool without_locker, size_t *count,
                                  struct sl_err *err)
 {
     for (size_t i = 0; i < j->roll_count; i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (!sl_find_pattern_matches_roll(job->prod->vault, &roll, query, without_locker))
+        if (!sl_find_pattern_matches_roll(listing->prod->vault, &roll, query, without_locker))
             continue;
         ++*count;
-        SL_TRY(list_roll(sl, job, j, &roll, err));
+        SL_TRY(list_roll(sl, listing, j, &roll, err));
     }
     return SL_OK;
 }
 
 /* Searches for `query` as a name when no such path exists, so that a user who knows only a clip's
  * name learns where it is. It finds the same files that `safelight restore` would restore. */
-static sl_rc list_by_name(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+static sl_rc list_by_name(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
                           const struct sl_roll *roll, const char *query, const struct sl_err *cause,
                           struct sl_err *err)
 {
     const struct sl_find_term request = { .text = query, .roll = roll };
-    struct name_search search = { .listing = { .prod = job->prod,
+    struct name_search search = { .listing = { .prod = listing->prod,
                                                .recursive = true,
-                                               .proxies = job->proxies,
-                                               .callback = job->callback,
-                                               .ctx = job->ctx },
+                                               .proxies = listing->proxies,
+                                               .callback = listing->callback,
+                                               .ctx = listing->ctx },
                                   .sl = sl,
                                   .journal = j };
 
     if (roll == NULL)
-        SL_TRY(list_matching_rolls(sl, job, j, query, false, &search.count, err));
+        SL_TRY(list_matching_rolls(sl, listing, j, query, false, &search.count, err));
     for (int i = 0; i < 2 && search.count == 0; i++) {
         search.wants_folders = i == 1;
-        SL_TRY(sl_find_files_by_name(sl, job->prod, j, &request, 1, on_name_match, &search, err));
+        SL_TRY(
+            sl_find_files_by_name(sl, listing->prod, j, &request, 1, on_name_match, &search, err));
     }
     if (roll == NULL && search.count == 0)
-        SL_TRY(list_matching_rolls(sl, job, j, query, true, &search.count, err));
+        SL_TRY(list_matching_rolls(sl, listing, j, query, true, &search.count, err));
     return search.count > 0
                ? SL_OK
-               : sl_find_fail_with_suggestions(sl, job->prod, j, roll, query, cause, err);
+               : sl_find_fail_with_suggestions(sl, listing->prod, j, roll, query, cause, err);
 }
 
 /* ---- listing each argument ---- */
 
-static sl_rc list_all_lockers(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+static sl_rc list_all_lockers(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
                               struct sl_err *err)
 {
-    for (size_t i = 0; i < job->prod->vault->locker_count; i++)
-        SL_TRY(list_locker(sl, job, j, (int)i, true, err));
+    for (size_t i = 0; i < listing->prod->vault->locker_count; i++)
+        SL_TRY(list_locker(sl, listing, j, (int)i, true, err));
     for (size_t i = 0; i < j->later_lockers.count; i++) {
         const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
         const struct sl_list_line locked = { .what = SL_LISTED_LOCKER,
                                              .path = l->local_name,
                                              .path_bytes = strlen(l->local_name),
                                              .whole = true };
-        if (sl_vault_find_locker_by_id(job->prod->vault, &l->announced.id, 0) < 0)
-            SL_TRY(job->callback(job->ctx, &locked, err));
+        if (sl_vault_find_locker_by_id(listing->prod->vault, &l->announced.id, 0) < 0)
+            SL_TRY(listing->callback(listing->ctx, &locked, err));
     }
     if (sl_production_count_locked_parts(j) > 0)
         sl_log(sl, SL_SAY_INFO,
@@ -235,40 +236,40 @@ static sl_rc list_all_lockers(struct sl *sl, struct listing_state *job, struct s
     return SL_OK;
 }
 
-static sl_rc list_path_or_name(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+static sl_rc list_path_or_name(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
                                const char *query, struct sl_err *err)
 {
     struct sl_production_path path;
     struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_production_resolve_path(job->prod, j, query, &path, &cause);
+    sl_rc rc = sl_production_resolve_path(listing->prod, j, query, &path, &cause);
     if (rc == SL_E_MISSING)
-        return list_by_name(sl, job, j, NULL, query, &cause, err);
+        return list_by_name(sl, listing, j, NULL, query, &cause, err);
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", cause.text);
     if (path.locker < 0)
-        return list_all_lockers(sl, job, j, err);
+        return list_all_lockers(sl, listing, j, err);
     sl_revoked_roll_warn(sl, path.roll);
     if (path.roll == NULL)
-        return list_locker(sl, job, j, path.locker, false, err);
-    SL_TRY(sl_misread_assess(sl, job->prod, j, path.roll, &job->misread, err));
-    if (job->misread.is_misread)
-        sl_misread_warn(sl, path.roll, &job->misread);
-    job->roll = path.roll;
-    job->path_in_roll = path.subpath;
-    rc = list_roll_files(sl, job, j, &cause);
+        return list_locker(sl, listing, j, path.locker, false, err);
+    SL_TRY(sl_misread_assess(sl, listing->prod, j, path.roll, &listing->misread, err));
+    if (listing->misread.is_misread)
+        sl_misread_warn(sl, path.roll, &listing->misread);
+    listing->roll = path.roll;
+    listing->path_in_roll = path.subpath;
+    rc = list_roll_files(sl, listing, j, &cause);
     if (rc == SL_E_MISSING && path.subpath.len > 0)
-        return list_by_name(sl, job, j, path.roll, (const char *)path.subpath.at, &cause, err);
+        return list_by_name(sl, listing, j, path.roll, (const char *)path.subpath.at, &cause, err);
     return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }
 
-static sl_rc list_proxy_clips(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+static sl_rc list_proxy_clips(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
                               const char *query, struct sl_err *err)
 {
     char *proxy_query = sl_proxies_strip_roll_suffix(query != NULL ? query : "");
 
     SL_TRY(sl_check_alloc(proxy_query, err));
-    sl_rc rc = list_path_or_name(sl, job, j, proxy_query, err);
+    sl_rc rc = list_path_or_name(sl, listing, j, proxy_query, err);
     free(proxy_query);
     return rc;
 }
@@ -285,10 +286,10 @@ static sl_rc list_queries(struct sl *sl, const struct sl_home_at *at, const char
     if (options->proxies)
         SL_TRY(sl_proxies_hide_other_rolls(j, err));
     for (size_t i = 0; i < count; i++) {
-        struct listing_state job = *options;
+        struct listing_state listing = *options;
         struct sl_err cause = { 0 };
-        job.prod = &prod;
-        sl_rc rc = (options->proxies ? list_proxy_clips : list_path_or_name)(sl, &job, j,
+        listing.prod = &prod;
+        sl_rc rc = (options->proxies ? list_proxy_clips : list_path_or_name)(sl, &listing, j,
                                                                              queries[i], &cause);
         sl_later_lockers_warn_replaced(sl, j, queries[i], false);
         SL_TRY(sl_journal_status(j, err));

@@ -34,7 +34,7 @@ struct sl_clear_snapshot {       /* a snapshot of a card */
     /* hash of names, sizes and times, from sl_card_walk_get_summary() */
     uint8_t listing_hash[SL_SHA256_BYTES];
     char device[64]; /* "/dev/sdb1" */
-    struct sl_camera_report vendor;
+    struct sl_camera_report camera;
 };
 
 /* Takes a snapshot of the card: walks it, and opens small files to check whether any is a key.

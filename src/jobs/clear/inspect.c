@@ -19,7 +19,7 @@
 struct card_scan {
     const struct sl_clear_args *args;
     struct sl_card *card;
-    struct sl_camera_scan *vendor;
+    struct sl_camera_scan *camera_scan;
     struct sl_clear_facts *facts;
     /* These members describe the file or folder in the card's root that is being scanned. */
     size_t top_name_len;
@@ -144,7 +144,7 @@ static void inspect_item(struct card_scan *scan, const struct sl_card_item *item
 
     if (strcmp(item->path, ".") == 0)
         return;
-    sl_camera_scan_item(scan->vendor, item);
+    sl_camera_scan_item(scan->camera_scan, item);
     f->whole_card &=
         !item->listing_failed && (item->type == SL_CARD_FILE || item->type == SL_CARD_FOLDER ||
                                   item->type == SL_CARD_FILLER);
@@ -162,9 +162,9 @@ static void inspect_item(struct card_scan *scan, const struct sl_card_item *item
  * a camera's card. */
 static void check_camera_vendor(struct card_scan *scan, struct sl_clear_snapshot *ret)
 {
-    sl_camera_make_report(scan->vendor, &ret->vendor);
+    sl_camera_make_report(scan->camera_scan, &ret->camera);
     finish_top_level_item(scan);
-    scan->facts->from_camera &= scan->facts->marked || strcmp(ret->vendor.id, "unknown") != 0;
+    scan->facts->from_camera &= scan->facts->marked || strcmp(ret->camera.id, "unknown") != 0;
 }
 
 /* The used space may be a little larger than the files. A recorder that lost power leaves extra
@@ -235,13 +235,13 @@ sl_rc sl_clear_inspect_card(const struct sl_clear_args *args, struct sl_clear_sn
                             struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(camera_scan) *vendor = NULL;
+    SL_AUTO_FREE(camera_scan) *camera_scan = NULL;
     struct sl_clear_snapshot snapshot = { 0 };
 
     SL_TRY(sl_card_open(args->os, args->card, &card, err));
-    SL_TRY(sl_camera_scan_new(&vendor, err));
+    SL_TRY(sl_camera_scan_new(&camera_scan, err));
     struct card_scan scan = {
-        .args = args, .card = card, .vendor = vendor, .facts = &snapshot.facts
+        .args = args, .card = card, .camera_scan = camera_scan, .facts = &snapshot.facts
     };
     SL_TRY(inspect_device(&scan, &snapshot, err));
     SL_TRY(inspect_files(&scan, &snapshot, err));

@@ -13,11 +13,11 @@
 #include "keeper/credentials.h"
 #include "transfer/handle_pool.h"
 
-#define RIGHT_BODY_MAX ((size_t)128) /* maximum size of a RIGHT entry's body, in bytes */
+#define TOKEN_BODY_MAX ((size_t)128) /* maximum size of a RIGHT entry's body, in bytes */
 
 /* Returns whether this kind of keeper issues tokens for adding entries, and the vault has no such
  * token yet. */
-static bool needs_append_token(const struct sl_vault *v, size_t keeper_index)
+static bool needs_entry_token(const struct sl_vault *v, size_t keeper_index)
 {
     const struct sl_keeper_kind *kind = NULL;
     struct sl_view credential;
@@ -27,8 +27,8 @@ static bool needs_append_token(const struct sl_vault *v, size_t keeper_index)
            !sl_credentials_get(v->credentials[keeper_index], SL_ACCESS_ENTRY, "entry", &credential);
 }
 
-static sl_rc add_append_token(struct sl_vault *v, size_t keeper_index, struct sl_view token,
-                              struct sl_err *err)
+static sl_rc add_entry_token(struct sl_vault *v, size_t keeper_index, struct sl_view token,
+                             struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *credentials = NULL;
 
@@ -39,8 +39,8 @@ static sl_rc add_append_token(struct sl_vault *v, size_t keeper_index, struct sl
 }
 
 /* Returns false if the vault has no token for this keeper. The caller wipes `ret`. */
-static bool get_append_token(const struct sl_vault *v, size_t keeper_index,
-                             uint8_t ret[SL_KEEP_TOKEN_BYTES])
+static bool get_entry_token(const struct sl_vault *v, size_t keeper_index,
+                            uint8_t ret[SL_KEEP_TOKEN_BYTES])
 {
     struct sl_view credential;
 
@@ -53,9 +53,9 @@ bool sl_append_rights_request(struct sl_vault *v, size_t keeper_index, struct sl
 {
     SL_AUTO_FREE(secret) *token = NULL;
 
-    return needs_append_token(v, keeper_index) && !k->read_only &&
+    return needs_entry_token(v, keeper_index) && !k->read_only &&
            sl_keeper_enable_entry_token(k, &token, NULL) == SL_OK &&
-           add_append_token(v, keeper_index, sl_secret_expose(token), NULL) == SL_OK;
+           add_entry_token(v, keeper_index, sl_secret_expose(token), NULL) == SL_OK;
 }
 
 /* ---- Adopting tokens from the journal ---- */
@@ -65,18 +65,18 @@ static sl_rc adopt_token_from_entry(struct sl_vault *v, struct sl_journal *j,
                                     struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *buffer = NULL;
-    struct sl_entry_token_body right;
+    struct sl_entry_token_body token_body;
 
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &buffer, err));
     struct sl_buf body = sl_buf_fixed(sl_secret_fill(buffer), SL_STORED_ENTRY_BYTES);
     SL_TRY(sl_journal_read_journal_body(j, e, &body, err));
-    SL_TRY(sl_entry_token_body_read(sl_buf_view(&body), &right, err));
+    SL_TRY(sl_entry_token_body_read(sl_buf_view(&body), &token_body, err));
     for (size_t i = 0; i < v->keeper_count; i++) {
         /* A token is used only for the keeper that the entry names, and only if that is a keep://
          * keeper (DEED-19). */
-        if (!sl_id_equal(&v->keepers[i].id, &right.keeper) || !needs_append_token(v, i))
+        if (!sl_id_equal(&v->keepers[i].id, &token_body.keeper) || !needs_entry_token(v, i))
             continue;
-        SL_TRY(add_append_token(v, i, right.token, err));
+        SL_TRY(add_entry_token(v, i, token_body.token, err));
         *changed = true;
     }
     return SL_OK;
@@ -87,7 +87,7 @@ static bool any_keeper_needs_token(const struct sl_vault *v)
     bool any = false;
 
     for (size_t i = 0; i < v->keeper_count; i++)
-        any |= needs_append_token(v, i);
+        any |= needs_entry_token(v, i);
     return any;
 }
 
@@ -99,10 +99,10 @@ static sl_rc copy_missing_tokens(const struct sl_vault *from, struct sl_vault *t
         size_t at = 0;
         while (at < from->keeper_count && !sl_id_equal(&from->keepers[at].id, &to->keepers[i].id))
             at++;
-        if (at == from->keeper_count || !needs_append_token(to, i) ||
-            !get_append_token(from, at, token))
+        if (at == from->keeper_count || !needs_entry_token(to, i) ||
+            !get_entry_token(from, at, token))
             continue;
-        sl_rc rc = add_append_token(to, i, (struct sl_view){ token, sizeof token }, err);
+        sl_rc rc = add_entry_token(to, i, (struct sl_view){ token, sizeof token }, err);
         sl_wipe(token, sizeof token);
         SL_TRY(rc);
     }
@@ -116,8 +116,8 @@ static void save_tokens_in_home(struct sl *sl, struct sl_production *prod)
     SL_AUTO_FREE(vault) *saved = NULL;
     struct sl_err cause = { 0 };
 
-    sl_rc rc =
-        sl_home_load_vault_with(prod->home, prod->vault->alias, prod->passphrase, &saved, &cause);
+    sl_rc rc = sl_home_load_vault_no_prompt(prod->home, prod->vault->alias, prod->passphrase,
+                                            &saved, &cause);
     if (rc == SL_OK)
         rc = copy_missing_tokens(prod->vault, saved, &cause);
     if (rc == SL_OK)
@@ -153,22 +153,23 @@ sl_rc sl_append_rights_adopt(struct sl *sl, struct sl_production *prod, struct s
 
 /* ---- Publishing tokens (administrator only) ---- */
 
-static sl_rc publish_right_entries(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+static sl_rc publish_token_entries(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                    uint32_t keeper_mask, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *buffer = NULL;
     struct sl_entry_content entries[SL_KEEPERS_MAX];
     size_t count = 0;
 
-    SL_TRY(sl_secret_new_zeroed(SL_KEEPERS_MAX * RIGHT_BODY_MAX, &buffer, err));
+    SL_TRY(sl_secret_new_zeroed(SL_KEEPERS_MAX * TOKEN_BODY_MAX, &buffer, err));
     for (size_t i = 0; i < prod->vault->keeper_count; i++) {
         struct sl_buf body =
-            sl_buf_fixed(sl_secret_fill(buffer) + count * RIGHT_BODY_MAX, RIGHT_BODY_MAX);
+            sl_buf_fixed(sl_secret_fill(buffer) + count * TOKEN_BODY_MAX, TOKEN_BODY_MAX);
         uint8_t token[SL_KEEP_TOKEN_BYTES];
-        struct sl_entry_token_body right = { prod->vault->keepers[i].id, { token, sizeof token } };
-        if ((keeper_mask >> i & 1) == 0 || !get_append_token(prod->vault, i, token))
+        struct sl_entry_token_body token_body = { prod->vault->keepers[i].id,
+                                                  { token, sizeof token } };
+        if ((keeper_mask >> i & 1) == 0 || !get_entry_token(prod->vault, i, token))
             continue;
-        sl_rc rc = sl_entry_token_body_write(&right, &body, err);
+        sl_rc rc = sl_entry_token_body_write(&token_body, &body, err);
         sl_wipe(token, sizeof token);
         SL_TRY(rc);
         entries[count++] =
@@ -194,7 +195,7 @@ void sl_append_rights_publish(struct sl *sl, struct sl_production *prod, struct 
         return;
     /* Publish the tokens before saving them. If the process is killed in between, the next command
      * only publishes them again. */
-    sl_rc rc = publish_right_entries(sl, prod, j, keeper_mask, &cause);
+    sl_rc rc = publish_token_entries(sl, prod, j, keeper_mask, &cause);
     if (rc == SL_OK || rc == SL_E_RETRY)
         save_tokens_in_home(sl, prod);
     else

@@ -38,7 +38,7 @@ bool sl_entry_order_has_seen(const struct sl_journal *j, const struct sl_entry_o
     const struct sl_journal_session s = sl_journal_session_at(j, session);
 
     for (size_t i = 0; i < order->head_count; i++)
-        if (memcmp(order->heads[i].session, s.brief.session, SL_SESSION_BYTES) == 0)
+        if (memcmp(order->heads[i].session, s.summary.session, SL_SESSION_BYTES) == 0)
             return order->heads[i].number >= number;
     return false;
 }

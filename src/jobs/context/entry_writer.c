@@ -148,7 +148,7 @@ sl_rc sl_entry_writer_open(struct sl *sl, struct sl_home *home, const struct sl_
     return SL_OK;
 }
 
-sl_rc sl_entry_writer_open_name_key(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
+sl_rc sl_entry_writer_open_with_key(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
                                     const struct sl_journal *j, const struct sl_name_key *name_key,
                                     struct sl_entry_writer **ret, struct sl_err *err)
 {
@@ -348,20 +348,20 @@ void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault
 static bool send_to_all_keepers(struct sl_entry_writer *writer)
 {
     bool any_spooled = false, stored = false;
-    struct sl_connector_query fan_out = { .workers_per_keeper = 1,
-                                          .max_threads = 1,
-                                          .query_keeper = send_entries_to_keeper,
-                                          .ctx = writer };
+    struct sl_connector_query query = { .workers_per_keeper = 1,
+                                        .max_threads = 1,
+                                        .query_keeper = send_entries_to_keeper,
+                                        .ctx = writer };
     struct sl_connector_results results;
 
     for (size_t i = 0; i < writer->vault->keeper_count; i++) {
         if (sl_vault_keeper_is_lost(writer->vault, i))
             continue;
-        fan_out.keepers |= 1u << i;
+        query.keepers |= 1u << i;
         if (sl_keeper_is_server_url(writer->vault->keepers[i].url))
-            fan_out.max_threads = SL_KEEPERS_MAX;
+            query.max_threads = SL_KEEPERS_MAX;
     }
-    sl_connector_query_keepers(&writer->connector, &fan_out, &results);
+    sl_connector_query_keepers(&writer->connector, &query, &results);
     for (size_t i = 0; i < writer->vault->keeper_count; i++) {
         sl_rc rc = results.rc[i];
         stored |= rc == SL_OK && !sl_vault_keeper_is_lost(writer->vault, i);
@@ -403,7 +403,8 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
 
 /* Returns whether at least one keeper has the entry. If so, the entry is removed from the spool for
  * the keepers that refused it. */
-static bool settle_if_delivered(struct sl_entry_writer *writer, const struct queued_entry *queued)
+static bool unspool_refused_if_delivered(struct sl_entry_writer *writer,
+                                         const struct queued_entry *queued)
 {
     const struct sl_keeper_info *keepers = writer->vault->keepers;
     const struct sl_id no_group = { { 0 } };
@@ -440,7 +441,7 @@ sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_
         return sl_fail_kind(err, SL_E_RETRY, "mail-reply-due");
     }
     for (size_t i = 0; i < writer->count; i++) {
-        if (settle_if_delivered(writer, &writer->entries[i]))
+        if (unspool_refused_if_delivered(writer, &writer->entries[i]))
             continue;
         return sl_entry_writer_fail_unsent(writer->refusal.text, err);
     }

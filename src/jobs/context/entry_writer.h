@@ -20,7 +20,7 @@ sl_rc sl_entry_writer_open(struct sl *sl, struct sl_home *home, const struct sl_
                            const struct sl_journal *j, bool is_setup, struct sl_entry_writer **ret,
                            struct sl_err *err);
 /* Does the same with a given name key (BACK-3). */
-sl_rc sl_entry_writer_open_name_key(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
+sl_rc sl_entry_writer_open_with_key(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
                                     const struct sl_journal *j, const struct sl_name_key *name_key,
                                     struct sl_entry_writer **ret, struct sl_err *err);
 /* Does the same, but the entries claim only the day (TELL-5), because the hour of a testimony could

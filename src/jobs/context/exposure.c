@@ -159,7 +159,8 @@ sl_rc sl_exposure_find_replacement(struct sl_journal *j, const struct sl_id *loc
     for (size_t i = 0; own != NULL && *ret == NULL && i < j->later_lockers.count; i++) {
         const struct sl_journal_later_locker *other = &j->later_lockers.at[i];
         bool newer = false;
-        if (other != own && other->depth == own->depth && sl_id_equal(&other->family, &own->family))
+        if (other != own && other->depth == own->depth &&
+            sl_id_equal(&other->chain_root, &own->chain_root))
             SL_TRY(covers_more_revocations(j, &other->announced.id, locker, &newer, err));
         if (newer)
             *ret = other;

@@ -65,8 +65,8 @@ sl_rc sl_file_read_secret(struct sl *sl, const char *path, size_t max, struct sl
 
 /* Files that people exchange are never overwritten. Their commands have no --force option, so the
  * message suggests only another name. */
-static sl_rc plan_new_file(struct sl *sl, const char *path, struct sl_stream_out *out,
-                           struct sl_err *err)
+static sl_rc prepare_new_file(struct sl *sl, const char *path, struct sl_stream_out *out,
+                              struct sl_err *err)
 {
     sl_rc rc = sl_stream_out_prepare(sl, path, false, out, err);
 
@@ -82,7 +82,7 @@ sl_rc sl_file_must_be_new(struct sl *sl, const char *path, struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(plan_new_file(sl, path, &out, err));
+    SL_TRY(prepare_new_file(sl, path, &out, err));
     if (!out.uses_part_file)
         return SL_OK;
     SL_AUTO_FD folder = { out.os, sl_stream_open_parent_dir(out.os, path) };
@@ -96,7 +96,7 @@ static sl_rc write_new_file(struct sl *sl, const char *path, bool private, struc
 {
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(plan_new_file(sl, path, &out, err));
+    SL_TRY(prepare_new_file(sl, path, &out, err));
     out.private = private;
     SL_TRY(sl_stream_out_open(sl, &out, err));
     SL_TRY(sl_stream_out_write(sl, &out, bytes, err));

@@ -64,7 +64,7 @@ static void unspool_entries_held_elsewhere(struct forwarder *fwd, size_t keeper_
         const struct sl_journal_session s = sl_journal_session_at(fwd->journal, e.session);
         struct sl_object name;
         if (!s.needs_replication || e.held_by == 0 ||
-            memcmp(s.brief.author, own_key, sizeof own_key) != 0)
+            memcmp(s.summary.author, own_key, sizeof own_key) != 0)
             continue;
         sl_object_derive_name_wrapped(&s.name_key, SL_OBJECT_ENTRY, keeper, e.number, 0, 0, &name);
         if (sl_spool_has(fwd->spool, keeper, false, &name))

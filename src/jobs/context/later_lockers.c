@@ -23,13 +23,14 @@ static void copy_replacement_chain(const struct sl_journal *j,
                                    const struct sl_journal_later_locker *l,
                                    struct sl_later_locker *to)
 {
-    const struct sl_journal_later_locker *first = sl_journal_later_locker_by_id(j, &l->family);
+    const struct sl_journal_later_locker *first = sl_journal_later_locker_by_id(j, &l->chain_root);
 
     to->announced.replaces = l->announced.replaces;
-    to->chain_root = l->family;
+    to->chain_root = l->chain_root;
     to->depth = l->depth;
     (void)snprintf(to->root_name, sizeof to->root_name, "%s",
-                   first != NULL ? first->announced.name : sl_journal_locker_name(j, &l->family));
+                   first != NULL ? first->announced.name
+                                 : sl_journal_locker_name(j, &l->chain_root));
 }
 
 /* Sets the locker index in the requests and grants that were parsed before the vault had this
@@ -189,8 +190,8 @@ static const struct sl_id *find_locker_id_by_name(const struct sl_vault *v,
                                                   const struct sl_journal *j, const char *name)
 {
     for (size_t i = 0; i < v->remembered_count; i++)
-        if (strcmp(v->remembered[i].local_name, name) == 0)
-            return &v->remembered[i].announced.id;
+        if (strcmp(v->remembered_lockers[i].local_name, name) == 0)
+            return &v->remembered_lockers[i].announced.id;
     const struct sl_journal_later_locker *l = sl_journal_later_locker_by_name(j, name);
     return l != NULL ? &l->announced.id : NULL;
 }
@@ -296,7 +297,7 @@ static void report_replacements(struct sl *sl, const struct sl_journal *j, int o
 
     for (size_t i = 0; i < j->later_lockers.count && reported < REPORTED_MAX; i++) {
         const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
-        if (!sl_id_equal(&l->family, sl_later_locker_chain_root(j->vault, old)) ||
+        if (!sl_id_equal(&l->chain_root, sl_later_locker_chain_root(j->vault, old)) ||
             l->depth <= j->vault->later[old].depth)
             continue;
         report_replacement(sl, j, j->vault->lockers[old].alias, l, readable_too);

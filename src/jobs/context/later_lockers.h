@@ -42,7 +42,7 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
 bool sl_later_locker_is_writable(const struct sl_vault *v, int locker);
 /* Returns the deepest locker that this home may write to and that replaces one of this family at
  * `depth` or deeper, or -1. With `ready`, only one that has reached enough keepers. */
-int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_id *family,
+int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_id *chain_root,
                                      uint32_t depth, bool ready);
 
 struct sl_later_locker_copies {

@@ -34,14 +34,14 @@ static bool is_newer_replacement(const struct sl_later_locker *a, const struct s
     return memcmp(&a->announced.id, &b->announced.id, sizeof a->announced.id) < 0;
 }
 
-int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_id *family,
+int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_id *chain_root,
                                      uint32_t depth, bool ready)
 {
     int newest = -1;
 
     for (int i = 0; i < (int)v->locker_count; i++) {
         const struct sl_later_locker *l = &v->later[i];
-        if (l->is_later && sl_id_equal(&l->chain_root, family) && l->depth > depth &&
+        if (l->is_later && sl_id_equal(&l->chain_root, chain_root) && l->depth > depth &&
             sl_later_locker_is_writable(v, i) && (l->ready || !ready) &&
             (newest < 0 || is_newer_replacement(l, &v->later[newest])))
             newest = i;
@@ -102,7 +102,7 @@ static sl_rc fail_not_writable(const char *name, struct sl_err *err)
 /* A family is a locker with all its replacements. Returns whether this is the first locker of its
  * family that this home has and can write to; sl_recipient_choose_locker() resolves it to the
  * newest. */
-static bool is_first_writable_in_family(const struct sl_vault *v, int locker)
+static bool is_first_writable_in_chain(const struct sl_vault *v, int locker)
 {
     if (!v->later[locker].is_later)
         return sl_vault_find_locker(v, v->lockers[locker].alias) == locker;
@@ -116,7 +116,7 @@ static bool is_first_writable_in_family(const struct sl_vault *v, int locker)
 const char *sl_recipient_only_locker_name(const struct sl_vault *v)
 {
     for (int i = 1; i < (int)v->locker_count; i++)
-        if (is_first_writable_in_family(v, i))
+        if (is_first_writable_in_chain(v, i))
             return NULL;
     return v->lockers[0].alias;
 }
@@ -167,7 +167,7 @@ static sl_rc follow_replacements_by_name(const struct sl_production_state *s, co
 
     SL_TRY(sl_setup_hold_check(s->prod->home, v, err));
     if (named < 0 && l != NULL) {
-        *ret = sl_later_lockers_newest_writable(v, &l->family, l->depth, ready);
+        *ret = sl_later_lockers_newest_writable(v, &l->chain_root, l->depth, ready);
         return *ret >= 0 ? SL_OK : fail_not_writable(l->local_name, err);
     }
     SL_TRY(sl_production_find_locker(v, name, &named, err));
@@ -276,7 +276,7 @@ sl_rc sl_recipient_lockers_for_kit(struct sl *sl, const struct sl_production_sta
     for (size_t i = 0; i < count; i++)
         SL_TRY(add_kit_locker(sl, s, names[i], ret, err));
     for (int i = 0; count == 0 && i < (int)v->locker_count; i++)
-        if (is_first_writable_in_family(v, i))
+        if (is_first_writable_in_chain(v, i))
             SL_TRY(add_kit_locker(sl, s, v->lockers[i].alias, ret, err));
     sl_production_warn_unreachable(sl, s);
     return SL_OK;

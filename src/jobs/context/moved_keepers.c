@@ -78,7 +78,7 @@ sl_rc sl_moved_keeper_probe_address(struct sl *sl, const struct sl_vault *v, siz
     bool any = false;
 
     sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
-    sl_vault_keeper_open_args(sl_context_os(sl), v, keeper_index, &config);
+    sl_vault_keeper_config(sl_context_os(sl), v, keeper_index, &config);
     config.net = &connector.net;
     config.folder = folder_id;
     /* Test only this exact address, without searching for the disk at other paths. */
@@ -153,8 +153,8 @@ sl_rc sl_moved_keeper_save_address(struct sl_production *prod, size_t keeper_ind
     const struct sl_keeper_info *to = &prod->vault->keepers[keeper_index];
     SL_AUTO_FREE(vault) *saved_vault = NULL;
 
-    SL_TRY(sl_home_load_vault_with(prod->home, prod->vault->alias, prod->passphrase, &saved_vault,
-                                   err));
+    SL_TRY(sl_home_load_vault_no_prompt(prod->home, prod->vault->alias, prod->passphrase,
+                                        &saved_vault, err));
     const size_t saved_index = sl_keepers_index_of(saved_vault, &to->id);
     if (saved_index == saved_vault->keeper_count)
         return sl_fail(err, SL_E_SYSTEM, _("keeper '%s' could not be saved in this key folder"),

@@ -42,7 +42,7 @@ static sl_rc add_to_sample(void *ctx, const struct sl_object *name, uint64_t byt
 /* An entry's object name is derived from its keeper's id, so this test rejects another keeper's
  * folder that was renamed. */
 static bool is_entry_of_keeper(const struct sl_vault *v, const struct sl_id *keeper,
-                               const struct sl_object *name, struct sl_journal_buffers *buffer)
+                               const struct sl_object *name, struct sl_journal_buffers *buffers)
 {
     SL_AUTO_FREE(secret) *key = NULL;
     struct sl_age_identity *const journal_key[] = { v->journal_identity };
@@ -50,10 +50,10 @@ static bool is_entry_of_keeper(const struct sl_vault *v, const struct sl_id *kee
     struct sl_entry_record record = { 0 };
     struct sl_stored_entry stored_entry;
 
-    buffer->plain.len = 0;
+    buffers->plain.len = 0;
     const bool ours =
-        sl_stored_entry_decrypt((struct sl_view){ buffer->stored, SL_STORED_ENTRY_BYTES },
-                                journal_key, 1, &buffer->plain, &stored_entry, NULL) == SL_OK &&
+        sl_stored_entry_decrypt((struct sl_view){ buffers->stored, SL_STORED_ENTRY_BYTES },
+                                journal_key, 1, &buffers->plain, &stored_entry, NULL) == SL_OK &&
         sl_stored_entry_verify(&stored_entry, &record, &session, NULL) == SL_OK &&
         memcmp(record.production, v->production, sizeof v->production) == 0 &&
         sl_secret_copy((struct sl_view){ session.name_key, sizeof session.name_key }, &key, NULL) ==
@@ -75,20 +75,20 @@ static sl_rc add_keeper_if_ours(struct sl *sl, const struct sl_vault *v, const s
     const struct sl_keeper_config config = {
         .os = sl_context_os(sl), .url = f->root, .labels = "", .folder = id
     };
-    SL_AUTO_CLEAR(journal_buffers) buffer = { 0 };
+    SL_AUTO_CLEAR(journal_buffers) buffers = { 0 };
     SL_AUTO_FREE(keeper) *k = NULL;
     struct entry_sample sample = { 0 };
 
-    SL_TRY(sl_journal_buffers_init(&buffer, err));
+    SL_TRY(sl_journal_buffers_init(&buffers, err));
     if (sl_keeper_open(&config, &k, &f->read_error) == SL_OK)
         (void)sl_keeper_list(k, SL_OBJECT_ENTRY, add_to_sample, &sample, NULL, &f->read_error);
     /* An on-set key folder has no journal key, so it can only compare the keeper's id. */
     const bool can_decrypt = v->journal_identity != NULL;
     bool ours = !can_decrypt && sample.count > 0 && sl_keepers_index_of(v, id) < v->keeper_count;
     for (size_t i = 0; can_decrypt && !ours && i < sample.count; i++)
-        ours = sl_keeper_get(k, &sample.at[i], 0, SL_STORED_ENTRY_BYTES, buffer.stored, NULL) ==
+        ours = sl_keeper_get(k, &sample.at[i], 0, SL_STORED_ENTRY_BYTES, buffers.stored, NULL) ==
                    SL_OK &&
-               is_entry_of_keeper(v, id, &sample.at[i], &buffer);
+               is_entry_of_keeper(v, id, &sample.at[i], &buffers);
     if (ours && f->count < SL_KEEPERS_MAX)
         f->ids[f->count++] = *id;
     else

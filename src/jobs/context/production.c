@@ -70,7 +70,7 @@ void sl_production_set_net_options(struct sl *sl, const struct sl_home_at *at, s
 {
     v->net.up_bytes_s = at->up_bytes_s;
     v->net.down_bytes_s = at->down_bytes_s;
-    v->net.rate_limiter = &v->pace;
+    v->net.rate_limiter = &v->rate_limiter;
     v->net.sleep_record = &sl->sleep;
     if (!sl->watches_sleep)
         sl_net_init_sleep_record(sl_context_os(sl), &sl->sleep);
@@ -156,7 +156,8 @@ static sl_rc load_vault_from_home(const struct sl_home_at *at, const struct sl_s
                                   struct sl_production *ret, struct sl_err *err)
 {
     if (passphrase != NULL && at->production != NULL &&
-        sl_home_load_vault_with(ret->home, at->production, passphrase, &ret->vault, NULL) == SL_OK)
+        sl_home_load_vault_no_prompt(ret->home, at->production, passphrase, &ret->vault, NULL) ==
+            SL_OK)
         return sl_secret_copy(sl_secret_expose(passphrase), &ret->passphrase, err);
     return sl_home_load_vault(ret->home, at->production, &at->from, &ret->passphrase, &ret->vault,
                               err);
@@ -189,8 +190,8 @@ sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at 
                                  at, passphrase != NULL ? passphrase : sl->passphrase, ret, err));
     if (!ret->is_kit)
         sl_library_cache_passphrase(sl, ret->passphrase);
-    SL_TRY(sl_keeper_tracker_new(&ret->reachability, err));
-    ret->vault->timeouts = ret->reachability;
+    SL_TRY(sl_keeper_tracker_new(&ret->keeper_tracker, err));
+    ret->vault->keeper_tracker = ret->keeper_tracker;
     sl_warn_unlocked(sl);
     ret->low_memory = at->low_memory;
     sl_production_set_net_options(sl, at, ret->vault);
@@ -261,7 +262,7 @@ void sl_production_clear(struct sl_production *prod)
     sl_journal_free(prod->journal);
     sl_secret_free(prod->passphrase);
     sl_vault_free(prod->vault);
-    sl_keeper_tracker_free(prod->reachability);
+    sl_keeper_tracker_free(prod->keeper_tracker);
     sl_home_free(prod->home);
     *prod = (struct sl_production){ 0 };
 }

@@ -17,8 +17,8 @@
 struct sl_production { /* an unlocked production in its home */
     struct sl_home *home;
     struct sl_vault *vault;
-    struct sl_keeper_tracker *reachability; /* tracks which keepers were unreachable */
-    struct sl_secret *passphrase;           /* the passphrase; NULL if there is none */
+    struct sl_keeper_tracker *keeper_tracker; /* tracks which keepers were unreachable */
+    struct sl_secret *passphrase;             /* the passphrase; NULL if there is none */
     struct sl_reporter reporter;
     bool low_memory;   /* the user's setting; applies when encrypting under the passphrase again */
     bool is_kit;       /* opened from a kit, not from a production in the home */

@@ -77,12 +77,12 @@ static sl_rc load_journal_if_no_changes(struct sl *sl, struct sl_production *pro
 
     if (local_only) {
         SL_TRY(sl_keeper_tracker_new(&without_servers, err));
-        prod->vault->timeouts = without_servers;
+        prod->vault->keeper_tracker = without_servers;
         skipped = mark_servers_unreachable(sl_context_os(sl), prod->vault);
     }
     const sl_rc rc = sl_journal_load_control_entries(prod->home, prod->vault, SL_TIMEOUT_SKIP_SLOW,
                                                      &quiet, &j, err);
-    prod->vault->timeouts = prod->reachability;
+    prod->vault->keeper_tracker = prod->keeper_tracker;
     if (rc == SL_OK && !has_new_locker(j) && (skipped || !has_keeper_change(j)))
         *ret = SL_TAKE(j);
     /* If no keeper answered, the keepers may have moved, so let the caller load the journal fully.

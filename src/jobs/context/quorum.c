@@ -200,12 +200,12 @@ static void count_acceptance(struct sl_combiner *combiner, const struct acceptan
 static sl_rc count_successor_acceptances(const struct sl_vault *v, const struct sl_journal *j,
                                          struct sl_acceptances *ret, struct sl_err *err)
 {
-    const struct sl_quorum_chain *motions = sl_journal_quorum_chain(j);
+    const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
 
     SL_TRY(sl_quorum_load_current(v, &ret->quorum, err));
-    for (size_t i = 0; i < motions->quorum_count; i++)
-        if (sl_quorum_equal(&motions->quorums[i].block, &ret->quorum))
-            ret->accepted = motions->quorums[i].accepted;
+    for (size_t i = 0; i < chain->quorum_count; i++)
+        if (sl_quorum_equal(&chain->quorums[i].block, &ret->quorum))
+            ret->accepted = chain->quorums[i].accepted;
     ret->count = (unsigned)__builtin_popcount(ret->accepted);
     ret->unlocked = ret->count >= ret->quorum.need;
     return SL_OK;

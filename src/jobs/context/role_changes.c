@@ -75,29 +75,29 @@ static void adopt_newer_trustees(struct sl *sl, struct sl_production *prod,
 }
 
 /* Returns whether a quorum of this epoch was once in force, and none is any more. */
-static bool is_epoch_superseded(const struct sl_quorum_chain *motions, uint32_t epoch)
+static bool is_epoch_superseded(const struct sl_quorum_chain *chain, uint32_t epoch)
 {
     bool was_in_force = false;
 
-    for (size_t i = 0; i < motions->quorum_count; i++) {
-        if (motions->quorums[i].block.epoch != epoch)
+    for (size_t i = 0; i < chain->quorum_count; i++) {
+        if (chain->quorums[i].block.epoch != epoch)
             continue;
-        if ((motions->current.quorums >> i & 1) != 0)
+        if ((chain->current.quorums >> i & 1) != 0)
             return false;
-        was_in_force |= (motions->current.quorums_ever >> i & 1) != 0;
+        was_in_force |= (chain->current.quorums_ever >> i & 1) != 0;
     }
     return was_in_force;
 }
 
 /* Returns the index of the quorum that the share belongs to, or the number of quorums if there is
  * none. */
-static size_t find_quorum_of_share(const struct sl_quorum_chain *motions,
+static size_t find_quorum_of_share(const struct sl_quorum_chain *chain,
                                    const struct sl_share *share)
 {
     size_t i = 0;
 
-    while (i < motions->quorum_count &&
-           sl_quorum_verify_share(&motions->quorums[i].block, share, NULL) != SL_OK)
+    while (i < chain->quorum_count &&
+           sl_quorum_verify_share(&chain->quorums[i].block, share, NULL) != SL_OK)
         i++;
     return i;
 }
@@ -107,13 +107,13 @@ static size_t find_quorum_of_share(const struct sl_quorum_chain *motions,
  * quorum. */
 static bool is_share_obsolete(const struct sl_journal *j, const struct sl_share *share)
 {
-    const struct sl_quorum_chain *motions = sl_journal_quorum_chain(j);
-    const size_t quorum = find_quorum_of_share(motions, share);
+    const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
+    const size_t quorum = find_quorum_of_share(chain, share);
     bool handover_started = false;
 
-    if (quorum < motions->quorum_count)
-        return (motions->current.quorums >> quorum & 1) == 0;
-    return share->epoch > 0 && is_epoch_superseded(motions, share->epoch - 1) &&
+    if (quorum < chain->quorum_count)
+        return (chain->current.quorums >> quorum & 1) == 0;
+    return share->epoch > 0 && is_epoch_superseded(chain, share->epoch - 1) &&
            sl_motions_is_handover_started(j, share, &handover_started, NULL) == SL_OK &&
            !handover_started;
 }

@@ -85,7 +85,7 @@ sl_rc sl_testimony_author_find(struct sl_journal *j, const struct sl_id *id,
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
         struct sl_id key_id;
-        sl_testimony_key_id(s.brief.session, &key_id);
+        sl_testimony_key_id(s.summary.session, &key_id);
         if (s.role == 0 || !sl_id_equal(&key_id, id))
             continue;
         ret->author_count++;

@@ -49,7 +49,7 @@ bool sl_testimony_key_find(struct sl_journal *j, const struct sl_id *id, struct 
     struct sl_id key_id;
 
     for (size_t i = 0; i < j->session_count; i++) {
-        sl_testimony_key_id(sl_journal_session_at(j, i).brief.session, &key_id);
+        sl_testimony_key_id(sl_journal_session_at(j, i).summary.session, &key_id);
         if (!sl_id_equal(&key_id, id))
             continue;
         for (struct sl_journal_walk w = sl_journal_walk_session(j, i);

@@ -209,10 +209,12 @@ static sl_rc on_element_end(void *ctx, const char *xml_namespace, const char *na
 static sl_rc build_tree(struct builder *b, struct sl_xml_parser *parser, struct sl_view text,
                         bool encoded, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(xml_document) xml = { .parser = parser, .bytes_max = INT32_MAX, .project = true };
+    SL_AUTO_CLEAR(xml_document) xml = { .parser = parser,
+                                        .bytes_max = INT32_MAX,
+                                        .is_project = true };
 
     xml.callbacks = (struct sl_xml_callbacks){ b, on_element_start, on_element_end };
-    xml.encoded = encoded;
+    xml.needs_decoding = encoded;
     SL_TRY(add_element(b, "", NULL, err));
     SL_TRY(sl_xml_document_put(&xml, text, err));
     SL_TRY(sl_xml_document_end(&xml, err));

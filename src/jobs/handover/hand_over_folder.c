@@ -265,11 +265,11 @@ struct file_sink {
 
 static sl_rc write_zeros(struct archive *archive, size_t count, struct sl_err *err)
 {
-    static const uint8_t zeroes[SL_TAR_END_BYTES];
+    static const uint8_t zeros[SL_TAR_END_BYTES];
 
     return count == 0
                ? SL_OK
-               : sl_hand_over_output_write(archive->output, (struct sl_view){ zeroes, count }, err);
+               : sl_hand_over_output_write(archive->output, (struct sl_view){ zeros, count }, err);
 }
 
 static sl_rc on_file_begin(void *ctx, const struct sl_restore_file *file, struct sl_err *err)
@@ -374,7 +374,7 @@ static sl_rc create_volume_files(struct archive *archive, struct sl_err *err)
     struct sl_hand_over_output *output = archive->output;
     struct sl_stream_out *first = output->file,
                          *outs = calloc(archive->volume_count + 1, sizeof *outs);
-    size_t planned = 0;
+    size_t prepared = 0;
     sl_rc rc = SL_OK;
 
     SL_TRY(sl_check_alloc(outs, err));
@@ -382,14 +382,14 @@ static sl_rc create_volume_files(struct archive *archive, struct sl_err *err)
         char name[SL_PATH_MAX + 1];
         sl_handed_name(output->job->out, (unsigned)i, name, sizeof name);
         outs[i - 1].fd = -1;
-        rc = sl_stream_out_prepare(output->sl, name, false, &outs[planned++], err);
+        rc = sl_stream_out_prepare(output->sl, name, false, &outs[prepared++], err);
     }
     if (rc == SL_OK)
         rc = write_all_volumes(archive, outs, err);
     output->file = first;
     if (rc == SL_OK)
         rc = sl_stream_out_finish(first, err);
-    for (size_t i = 0; i < planned; i++) {
+    for (size_t i = 0; i < prepared; i++) {
         if (rc == SL_OK)
             rc = sl_stream_out_finish(&outs[i], err);
         sl_stream_out_clear(&outs[i]);

@@ -45,8 +45,8 @@ struct acceptance {
     struct sl_invitation invitation;
     struct sl_setup_entry setup;
     struct sl_vault *vault;
-    struct sl_keeper_tracker *reachability; /* which of the vault's keepers were unreachable */
-    struct sl_share share;                  /* its number is 0 if the invitation has no share */
+    struct sl_keeper_tracker *keeper_tracker; /* which of the vault's keepers were unreachable */
+    struct sl_share share;                    /* its number is 0 if the invitation has no share */
     /* a recovery record; NULL if the invitation is a file */
     const struct sl_recovery_record *record;
     bool self_written;     /* the person who accepts the invitation also wrote it */
@@ -60,7 +60,7 @@ static void acceptance_free(struct acceptance *a)
     sl_mail_clear(&a->mail);
     sl_share_clear(&a->share);
     sl_vault_free(a->vault);
-    sl_keeper_tracker_free(a->reachability);
+    sl_keeper_tracker_free(a->keeper_tracker);
     sl_secret_free(a->plain);
     sl_identity_clear(&a->me);
     sl_buf_clear(&a->encrypted_identity);
@@ -188,9 +188,9 @@ static sl_rc copy_locker_keys_to_vault(struct acceptance *a, struct sl_err *err)
 static sl_rc build_vault(struct acceptance *a, struct sl_err *err)
 {
     SL_TRY(sl_vault_new(&a->vault, err));
-    SL_TRY(sl_keeper_tracker_new(&a->reachability, err));
+    SL_TRY(sl_keeper_tracker_new(&a->keeper_tracker, err));
     struct sl_vault *v = a->vault;
-    v->timeouts = a->reachability;
+    v->keeper_tracker = a->keeper_tracker;
     SL_TRY(sl_invitation_fill_vault(&a->invitation, &a->setup, a->me.person, v, err));
     /* The invitation's keepers replace those of the setup entry, which may be out of date. */
     for (size_t i = 0; i < a->invitation.keeper_count; i++) {
@@ -384,8 +384,8 @@ static sl_rc match_existing_production(void *ctx, const char *alias, struct sl_e
     SL_AUTO_FREE(vault) *v = NULL;
 
     (void)err;
-    if (sl_home_load_vault_with(existing->acceptance->home, alias,
-                                existing->acceptance->me.passphrase, &v, NULL) != SL_OK ||
+    if (sl_home_load_vault_no_prompt(existing->acceptance->home, alias,
+                                     existing->acceptance->me.passphrase, &v, NULL) != SL_OK ||
         memcmp(v->production, existing->acceptance->vault->production, sizeof v->production) != 0)
         return SL_OK;
     (void)snprintf(existing->alias, sizeof existing->alias, "%s", alias);
@@ -475,7 +475,7 @@ static sl_rc update_existing_production(struct acceptance *a, const char *alias,
     SL_AUTO_FREE(secret) *share = NULL;
 
     (void)snprintf(a->vault->alias, sizeof a->vault->alias, "%s", alias);
-    SL_TRY(sl_home_load_vault_with(a->home, alias, a->me.passphrase, &existing, err));
+    SL_TRY(sl_home_load_vault_no_prompt(a->home, alias, a->me.passphrase, &existing, err));
     /* Move locker keys out of a vault file in the older format, so that a locked locker stays
      * locked. */
     SL_TRY(sl_locker_keys_migrate_legacy(a->home, existing, a->me.passphrase, err));

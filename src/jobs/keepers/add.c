@@ -54,9 +54,9 @@ static sl_rc pick_shard_number(const struct sl_vault *v, const struct sl_journal
         const uint8_t level = e.trust != SL_TRUST_YES   ? IN_A_SESSION
                               : e.kind != SL_ENTRY_PART ? IN_A_TRUSTED_SESSION
                                                         : WITH_FOOTAGE;
-        for (size_t i = 0; i < s.brief.slot_count && s.role != 0; i++)
-            if (use[s.brief.slots[i].shard] < level)
-                use[s.brief.slots[i].shard] = level;
+        for (size_t i = 0; i < s.summary.slot_count && s.role != 0; i++)
+            if (use[s.summary.slots[i].shard] < level)
+                use[s.summary.slots[i].shard] = level;
     }
     SL_TRY(sl_journal_status(j, err));
     for (size_t i = 0; i < v->keeper_count; i++)
@@ -221,8 +221,8 @@ static sl_rc check_same_address(const struct sl_vault *v, size_t keeper_index,
 
 /* A blank disk must not get the name of the keeper that it replaces: the journal records what was
  * verified at that keeper, and the old disk may be found again. `typed` is "NAME=PLACE". */
-static sl_rc check_not_replacement(struct sl *sl, const struct sl_journal *j, size_t keeper_index,
-                                   const char *typed, struct sl_err *err)
+static sl_rc check_not_reusing_lost_name(struct sl *sl, const struct sl_journal *j,
+                                         size_t keeper_index, const char *typed, struct sl_err *err)
 {
     const struct sl_vault *v = j->vault;
     const char *alias = v->keepers[keeper_index].alias;
@@ -282,7 +282,7 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
     bool known = sl_production_find_keeper(prod.vault, spec.alias, &keeper_index, NULL) == SL_OK;
     if (known) {
-        SL_TRY(check_not_replacement(sl, j, keeper_index, job->keeper, err));
+        SL_TRY(check_not_reusing_lost_name(sl, j, keeper_index, job->keeper, err));
         SL_TRY(check_same_address(prod.vault, keeper_index, &spec, err));
     } else {
         warn_if_half_unreachable(sl, j);

@@ -93,11 +93,11 @@ static sl_rc copy_if_missing(void *ctx, const struct sl_object *name, uint64_t, 
 /* Copies to the chosen disk every object that only another copy of the keeper has. The other copies
  * are about to be renamed and no longer read, but one of them may have been the only disk on set on
  * some days. */
-static sl_rc merge_into_chosen_copy(struct sl *sl, const struct sl_keeper_config *keeper_args,
+static sl_rc merge_into_chosen_copy(struct sl *sl, const struct sl_keeper_config *config,
                                     const char *root, struct sl_err *err)
 {
-    const struct sl_keeper_config chosen_args = {
-        .os = keeper_args->os, .url = root, .labels = "", .folder = keeper_args->folder
+    const struct sl_keeper_config chosen_config = {
+        .os = config->os, .url = root, .labels = "", .folder = config->folder
     };
     /* Listing needs its own handle, because a read would change the handle's list of misplaced
      * files. */
@@ -105,9 +105,9 @@ static sl_rc merge_into_chosen_copy(struct sl *sl, const struct sl_keeper_config
     SL_AUTO_FREE(keeper) *all = NULL;
     SL_AUTO_FREE(keeper) *chosen = NULL;
 
-    SL_TRY(sl_keeper_open(keeper_args, &listed, err));
-    SL_TRY(sl_keeper_open(keeper_args, &all, err));
-    SL_TRY(sl_keeper_open(&chosen_args, &chosen, err));
+    SL_TRY(sl_keeper_open(config, &listed, err));
+    SL_TRY(sl_keeper_open(config, &all, err));
+    SL_TRY(sl_keeper_open(&chosen_config, &chosen, err));
     struct copy_merge merge = {
         .sl = sl, .all = all, .chosen = chosen, .buffer = malloc(SL_SHARD_BYTES)
     };
@@ -122,13 +122,13 @@ static sl_rc merge_into_chosen_copy(struct sl *sl, const struct sl_keeper_config
 static sl_rc merge_and_rename_copies(struct sl *sl, struct sl_production *prod, size_t keeper_index,
                                      const char *root, unsigned *other_copies, struct sl_err *err)
 {
-    struct sl_keeper_config keeper_args;
+    struct sl_keeper_config config;
 
-    sl_vault_keeper_open_args(sl_context_os(sl), prod->vault, keeper_index, &keeper_args);
+    sl_vault_keeper_config(sl_context_os(sl), prod->vault, keeper_index, &config);
     SL_TRY(sl_named_folder_reset_repair_round(prod, keeper_index, err));
-    SL_TRY(sl_note(err, merge_into_chosen_copy(sl, &keeper_args, root, err),
+    SL_TRY(sl_note(err, merge_into_chosen_copy(sl, &config, root, err),
                    _("completing the chosen copy; nothing was renamed")));
-    SL_TRY(sl_keeper_choose_copy(&keeper_args, root, other_copies, err));
+    SL_TRY(sl_keeper_choose_copy(&config, root, other_copies, err));
     sl_log(sl, SL_SAY_INFO, "%s",
            _("keep the renamed copy until a member has verified the chosen one: safelight repair"));
     return SL_OK;
@@ -141,11 +141,11 @@ static sl_rc choose_keeper_folder(struct sl *sl, struct sl_production *prod, siz
 {
     const struct sl_keeper_info k = prod->vault->keepers[keeper_index];
     struct sl_err cause = { 0 };
-    struct sl_keeper_config keeper_args;
+    struct sl_keeper_config config;
 
     if (!sl_keeper_is_server_url(k.url)) {
-        sl_vault_keeper_open_args(sl_context_os(sl), prod->vault, keeper_index, &keeper_args);
-        const sl_rc rc = sl_keeper_count_other_copies(&keeper_args, root, other_copies, &cause);
+        sl_vault_keeper_config(sl_context_os(sl), prod->vault, keeper_index, &config);
+        const sl_rc rc = sl_keeper_count_other_copies(&config, root, other_copies, &cause);
         if (rc == SL_OK && *other_copies > 0)
             return merge_and_rename_copies(sl, prod, keeper_index, root, other_copies, err);
         if (rc != SL_E_MISSING)

@@ -122,8 +122,8 @@ sl_rc sl_keepers_credentials_save(struct sl *sl, const struct sl_production *pro
     const struct sl_secret *credentials = prod->vault->credentials[keeper_index];
     SL_AUTO_FREE(vault) *current = NULL;
 
-    SL_TRY(
-        sl_home_load_vault_with(prod->home, prod->vault->alias, prod->passphrase, &current, err));
+    SL_TRY(sl_home_load_vault_no_prompt(prod->home, prod->vault->alias, prod->passphrase, &current,
+                                        err));
     for (size_t i = 0; i < current->keeper_count; i++) {
         if (!sl_id_equal(&current->keepers[i].id, &prod->vault->keepers[keeper_index].id))
             continue;

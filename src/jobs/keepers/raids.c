@@ -52,11 +52,11 @@ static void find_failure_domains(const struct sl_vault *v,
                                  const struct sl_keeper_location *locations,
                                  uint32_t ret[SL_KEEPERS_MAX])
 {
-    struct sl_domain_keeper slots[SL_KEEPERS_MAX] = { 0 };
+    struct sl_domain_keeper keepers[SL_KEEPERS_MAX] = { 0 };
 
     for (size_t i = 0; i < v->keeper_count; i++)
-        slots[i] = (struct sl_domain_keeper){ &v->keepers[i], &locations[i] };
-    sl_domain_find_shared(slots, v->keeper_count, ret);
+        keepers[i] = (struct sl_domain_keeper){ &v->keepers[i], &locations[i] };
+    sl_domain_find_shared(keepers, v->keeper_count, ret);
 }
 
 void sl_keepers_list_raids(const struct sl_vault *v, const struct sl_keeper_line *lines,

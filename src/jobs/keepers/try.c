@@ -126,10 +126,10 @@ static sl_rc test_server(struct sl *sl, const struct sl_keeper_trial *job, struc
         SL_TRY(rc);
     memcpy(address->labels, v->keepers[0].labels, sizeof address->labels);
     sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
-    const struct sl_keeper_config keeper_args = { .os = connector.os,
-                                                  .net = &connector.net,
-                                                  .credentials = v->credentials[0] };
-    rc = sl_server_test_run(&keeper_args, address, &test, err);
+    const struct sl_keeper_config config = { .os = connector.os,
+                                             .net = &connector.net,
+                                             .credentials = v->credentials[0] };
+    rc = sl_server_test_run(&config, address, &test, err);
     sl_connector_clear(&connector);
     SL_TRY(describe_address(address, v->credentials[0], ret, err));
     ret->tested = rc == SL_OK;

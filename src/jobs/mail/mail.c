@@ -67,7 +67,7 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
     struct sl_mail_header header = { .kind = SL_MAIL_JOURNAL,
                                      .created_at = sl_members_unix_time(sl) };
     struct sl_mail_report report = { .made = header.created_at };
-    struct sl_journal_mail_counts chosen = { 0 };
+    struct sl_journal_mail_counts counts = { 0 };
 
     SL_TRY(sl_file_must_be_new(sl, out, err));
     SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
@@ -82,12 +82,12 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
     report.newest = sl_journal_newest_entry_time(j, NULL, header.created_at);
     count_reachable_keepers(sl, j, &report);
     SL_TRY(sl_mail_writer_begin(&w, &header, err));
-    SL_TRY(sl_journal_export_to_mail(j, &prod.reporter, &w, &chosen, err));
-    report.entries = chosen.entries;
-    if (chosen.omitted > 0)
+    SL_TRY(sl_journal_export_to_mail(j, &prod.reporter, &w, &counts, err));
+    report.entries = counts.entries;
+    if (counts.omitted > 0)
         sl_log(sl, SL_SAY_WARNING,
                _("untrusted entries that were left out to keep the file small: %ju"),
-               (uintmax_t)chosen.omitted);
+               (uintmax_t)counts.omitted);
     SL_TRY(write_mail_file(sl, prod.vault, out, &w.content, &report, err));
     *ret = report;
     return SL_OK;

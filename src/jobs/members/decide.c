@@ -113,7 +113,7 @@ static sl_rc publish_decision(struct sl *sl, const struct sl_home_at *at, const 
         ret->withdrawal = e.kind == SL_ENTRY_TESTIMONY;
         SL_TRY(ret->withdrawal ? check_withdrawal_decidable(j, &e, d.entry, err)
                                : check_roll_decidable(&e, err));
-        memcpy(d.key, s.brief.author, sizeof d.key);
+        memcpy(d.key, s.summary.author, sizeof d.key);
         (void)snprintf(ret->work.author, sizeof ret->work.author, "%s", s.author);
         ret->work.claimed = e.claimed_time;
     }

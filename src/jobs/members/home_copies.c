@@ -24,7 +24,7 @@
 
 /* ---- Notes about copies ---- */
 
-static void select_copy_note(struct sl_resume *resume)
+static void hash_copy_note_args(struct sl_resume *resume)
 {
     sl_resume_hash_text_arg(resume, "copy");
     sl_resume_hash_arg(
@@ -94,14 +94,15 @@ sl_rc sl_copies_note_restored(struct sl_home *h, const struct sl_vault *v, struc
     return mark_step_done(h, v, "paper", err);
 }
 
-sl_rc sl_copies_record(struct sl_home *h, const struct sl_vault *v, bool made, struct sl_err *err)
+sl_rc sl_copies_note_home_copy(struct sl_home *h, const struct sl_vault *v, bool made,
+                               struct sl_err *err)
 {
     SL_AUTO_CLEAR(resume) resume = { .home = h, .vault = v };
 
     /* A home from an older version has no identity to encrypt the note to. */
     if (v->person == NULL)
         return SL_OK;
-    select_copy_note(&resume);
+    hash_copy_note_args(&resume);
     SL_TRY(sl_resume_load_note(&resume, err));
     if (resume.finished || (resume.interrupted && !made))
         return SL_OK;
@@ -115,7 +116,7 @@ bool sl_copies_was_home_copied(struct sl_home *h, const struct sl_vault *v)
 
     if (v->person == NULL)
         return false;
-    select_copy_note(&resume);
+    hash_copy_note_args(&resume);
     return sl_resume_load_note(&resume, NULL) == SL_OK && resume.finished;
 }
 
@@ -134,7 +135,7 @@ enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_va
         return SL_KEY_HERE;
     if (sl_copies_can_recover_by_phrase(h, v))
         return SL_KEY_ELSEWHERE;
-    select_copy_note(&resume);
+    hash_copy_note_args(&resume);
     (void)sl_resume_load_note(&resume, NULL); /* An unreadable note is treated as no note. */
     return resume.finished ? SL_KEY_ELSEWHERE : resume.interrupted ? SL_KEY_PERHAPS : SL_KEY_HERE;
 }
@@ -227,7 +228,7 @@ sl_rc sl_copies_write_initial_notes(struct sl_home *home, struct sl_vault *copy,
     for (size_t i = 0; i < copy->keeper_count; i++)
         if (sl_vault_keeper_is_lost(copy, i))
             SL_TRY(sl_lost_keepers_mark(home, copy, i, true, err));
-    return from_memory ? SL_OK : sl_copies_record(home, copy, true, err);
+    return from_memory ? SL_OK : sl_copies_note_home_copy(home, copy, true, err);
 }
 
 struct sl_home_held {
@@ -282,10 +283,10 @@ static sl_rc load_home_for_copy(struct sl_home_held *h, const struct sl_home_at 
         SL_TRY(sl_home_choose_work_factor(prod.home, prod.low_memory, &h->work_factor, err));
     h->passphrase = SL_TAKE(prod.passphrase);
     if (h->key_status == SL_KEY_HERE)
-        SL_TRY(sl_copies_record(prod.home, prod.vault, false, err));
+        SL_TRY(sl_copies_note_home_copy(prod.home, prod.vault, false, err));
     h->original = SL_TAKE(prod.vault);
     /* The keepers' reachability state is freed when this function closes the production. */
-    h->original->timeouts = NULL;
+    h->original->keeper_tracker = NULL;
     return SL_OK;
 }
 
@@ -313,7 +314,8 @@ static sl_rc detect_existing_copy(const struct sl_home_held *h, struct sl_home *
 {
     SL_AUTO_FREE(vault) *existing = NULL;
 
-    if (sl_home_load_vault_with(home, h->copy->alias, h->passphrase, &existing, NULL) != SL_OK ||
+    if (sl_home_load_vault_no_prompt(home, h->copy->alias, h->passphrase, &existing, NULL) !=
+            SL_OK ||
         memcmp(existing->production, h->copy->production, sizeof existing->production) != 0)
         return SL_OK;
     *ret = !sl_secret_equal(existing->state_key.bytes, h->original->state_key.bytes);
@@ -365,7 +367,7 @@ sl_rc sl_home_held_copy(struct sl_home_held *h, const char *disk, char ret[SL_KI
     /* Record the copy in the original home too, unless its disk is unplugged. */
     if (sl_home_open(sl_context_os(h->sl), h->path, false, &original, NULL) == SL_OK &&
         sl_home_has_production(original, h->original->alias))
-        (void)sl_copies_record(original, h->original, true, NULL);
+        (void)sl_copies_note_home_copy(original, h->original, true, NULL);
     h->key_status = SL_KEY_ELSEWHERE;
     h->in_memory = false;
     return SL_OK;

@@ -12,7 +12,8 @@
 #include "home/home.h"
 
 /* Notes in this home that a copy is about to be made or, with `made`, has been made. */
-sl_rc sl_copies_record(struct sl_home *h, const struct sl_vault *v, bool made, struct sl_err *err);
+sl_rc sl_copies_note_home_copy(struct sl_home *h, const struct sl_vault *v, bool made,
+                               struct sl_err *err);
 /* Returns true if a copy was made, as far as this home knows. */
 bool sl_copies_was_home_copied(struct sl_home *h, const struct sl_vault *v);
 /* These note that a recovery record was stored, and that this person's recovery phrase is written

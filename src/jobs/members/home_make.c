@@ -125,7 +125,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     sl_identity_warn_weak_home_kdf(sl, passphrase, home);
     /* Without this note, the original home would keep reporting that it is the only key. */
     if (!on_set && sl_copies_check_on_disk(sl, home, to))
-        (void)sl_copies_record(prod.home, prod.vault, true, NULL);
+        (void)sl_copies_note_home_copy(prod.home, prod.vault, true, NULL);
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     return SL_OK;
 }

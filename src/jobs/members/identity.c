@@ -192,7 +192,7 @@ sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const stru
     if (sl_home_has_identity(home)) {
         ret->existed = true;
         if (sl->passphrase != NULL &&
-            sl_home_identity_load_with(home, sl->passphrase, &ret->person, NULL) == SL_OK)
+            sl_home_identity_load_no_prompt(home, sl->passphrase, &ret->person, NULL) == SL_OK)
             return sl_secret_copy(sl_secret_expose(sl->passphrase), &ret->passphrase, err);
         SL_TRY(sl_home_identity_load(home, &at->from, &ret->passphrase, &ret->person, err));
         sl_library_cache_passphrase(sl, ret->passphrase);
@@ -208,11 +208,11 @@ sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const stru
     return SL_OK;
 }
 
-void sl_identity_clear(struct sl_identity *p)
+void sl_identity_clear(struct sl_identity *identity)
 {
-    sl_secret_free(p->passphrase);
-    sl_age_identity_free(p->person);
-    *p = (struct sl_identity){ 0 };
+    sl_secret_free(identity->passphrase);
+    sl_age_identity_free(identity->person);
+    *identity = (struct sl_identity){ 0 };
 }
 
 static void describe_contact(const struct sl_contact_info *contact, struct sl_view bytes,

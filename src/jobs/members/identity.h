@@ -16,7 +16,7 @@ struct sl_identity {              /* the owner of a home, with the key decrypted
     struct sl_secret *passphrase; /* the home's passphrase; NULL if it has none */
     struct sl_age_identity *person;
 };
-void sl_identity_clear(struct sl_identity *p);
+void sl_identity_clear(struct sl_identity *identity);
 
 /* Returns the seconds since 1970 by this machine's clock, or 0 if there is no clock. */
 int64_t sl_members_unix_time(const struct sl *sl);
@@ -65,6 +65,6 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
 
 /* Fills an empty vault for a write-only machine with these lockers. The caller adds the machine's
  * own keys. Defined in kit.c. */
-sl_rc sl_members_build_capture_vault(const struct sl_vault *bundle_args, const char *alias,
+sl_rc sl_members_build_capture_vault(const struct sl_vault *from, const char *alias,
                                      const char *const *lockers, size_t count, struct sl_vault *to,
                                      struct sl_err *err);

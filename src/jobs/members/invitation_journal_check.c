@@ -165,7 +165,7 @@ static sl_rc query_original_keepers(struct journal_check *check, struct sl_err *
 {
     struct sl_vault *v = check->vault;
     struct saved_keepers *saved = calloc(1, sizeof *saved);
-    struct sl_keeper_tracker *reachability = v->timeouts;
+    struct sl_keeper_tracker *keeper_tracker = v->keeper_tracker;
     sl_rc rc = SL_OK;
 
     SL_TRY(sl_check_alloc(saved, err));
@@ -174,14 +174,14 @@ static sl_rc query_original_keepers(struct journal_check *check, struct sl_err *
     saved->count = v->keeper_count;
     /* The reachability state is stored by keeper index, so it does not apply to the temporary
      * list. */
-    v->timeouts = NULL;
+    v->keeper_tracker = NULL;
     switch_to_original_keepers(v, check->setup, saved);
     if (v->keeper_count > 0)
         rc = load_and_check_journal(check, err);
     memcpy(v->keepers, saved->keepers, sizeof saved->keepers);
     memcpy(v->credentials, saved->credentials, sizeof saved->credentials);
     v->keeper_count = saved->count;
-    v->timeouts = reachability;
+    v->keeper_tracker = keeper_tracker;
     free(saved);
     return rc;
 }

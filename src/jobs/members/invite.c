@@ -179,15 +179,15 @@ static bool is_own_key(const struct sl_vault *v, const uint8_t key[SL_SIGN_PUBLI
 static sl_rc is_alias_taken(const struct sl_journal *j, const char *alias, bool *ret,
                             struct sl_err *err)
 {
-    char skeleton[SL_ALIAS_MAX + 1];
+    char normalised[SL_ALIAS_MAX + 1];
     struct sl_journal_author *all = NULL;
     size_t count = 0;
 
     SL_TRY(sl_journal_list_authors(j, &all, &count, err));
-    sl_journal_normalise_alias(alias, SL_ROLE_MEMBER, skeleton);
+    sl_journal_normalise_alias(alias, SL_ROLE_MEMBER, normalised);
     *ret = sl_journal_is_alias_taken(j, alias, SL_ROLE_MEMBER);
     for (size_t i = 0; i < count; i++)
-        *ret |= strcmp(all[i].normalised, skeleton) == 0;
+        *ret |= strcmp(all[i].normalised, normalised) == 0;
     free(all);
     return SL_OK;
 }

@@ -68,18 +68,18 @@ static sl_rc restore_or_generate_keys(const struct sl_secret *saved_keys, struct
     return sl_secret_copy(sign, &to->sign_key.bytes, err);
 }
 
-sl_rc sl_members_build_capture_vault(const struct sl_vault *bundle_args, const char *alias,
+sl_rc sl_members_build_capture_vault(const struct sl_vault *from, const char *alias,
                                      const char *const *lockers, size_t count, struct sl_vault *to,
                                      struct sl_err *err)
 {
     (void)snprintf(to->alias, sizeof to->alias, "%s", alias);
-    memcpy(to->production, bundle_args->production, sizeof to->production);
+    memcpy(to->production, from->production, sizeof to->production);
     to->role = SL_ROLE_CAPTURE;
-    to->need = bundle_args->need;
-    to->journal_recipient = bundle_args->journal_recipient;
-    for (size_t i = 0; i < bundle_args->keeper_count; i++)
-        if (!sl_vault_keeper_is_lost(bundle_args, i))
-            to->keepers[to->keeper_count++] = bundle_args->keepers[i];
+    to->need = from->need;
+    to->journal_recipient = from->journal_recipient;
+    for (size_t i = 0; i < from->keeper_count; i++)
+        if (!sl_vault_keeper_is_lost(from, i))
+            to->keepers[to->keeper_count++] = from->keepers[i];
     if (to->keeper_count <= to->need)
         return sl_fail(err, SL_E_REFUSED,
                        _("too few keepers for a kit: %zu remain, but restoring needs %u, so at "
@@ -88,17 +88,17 @@ sl_rc sl_members_build_capture_vault(const struct sl_vault *bundle_args, const c
                        to->keeper_count, to->need, to->need + 1u);
     for (size_t i = 0; i < count; i++) {
         int index = -1;
-        SL_TRY(sl_production_find_locker(bundle_args, lockers[i], &index, err));
-        struct sl_locker_info l = bundle_args->lockers[index];
+        SL_TRY(sl_production_find_locker(from, lockers[i], &index, err));
+        struct sl_locker_info l = from->lockers[index];
         /* A replacement gets the name of the original locker, so that the crew can keep typing that
          * name (LOCKER-9). */
-        if (bundle_args->later[index].is_later)
-            memcpy(l.alias, bundle_args->later[index].root_name, sizeof l.alias);
+        if (from->later[index].is_later)
+            memcpy(l.alias, from->later[index].root_name, sizeof l.alias);
         if (sl_vault_find_locker(to, l.alias) >= 0)
             return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), l.alias);
         to->lockers[to->locker_count++] = l;
     }
-    return sl_credentials_copy_write_only(bundle_args, to, err);
+    return sl_credentials_copy_write_only(from, to, err);
 }
 
 /* Footage must not be encrypted to a locker until the trustees have shown that their shares can
@@ -384,7 +384,7 @@ static sl_rc add_trusted_session(struct revocation *r, const struct sl_journal *
     if (trusted_count == 0)
         return SL_OK;
     struct sl_revoked_session *s = &r->body->sessions[r->body->count++];
-    memcpy(s->session, sl_journal_session_at(j, session).brief.session, sizeof s->session);
+    memcpy(s->session, sl_journal_session_at(j, session).summary.session, sizeof s->session);
     s->entries = trusted_count;
     struct sl_journal_entry e =
         sl_journal_entry_at(j, sl_journal_entry_index(j, session, trusted_count - 1));
@@ -403,7 +403,7 @@ static sl_rc publish_revocation(struct sl *sl, struct sl_production *prod, struc
     memcpy(r->body->key, key, sizeof r->body->key);
     SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &r->writer, err));
     for (size_t i = 0; i < j->session_count; i++)
-        if (sl_constant_time_equal(sl_journal_session_at(j, i).brief.author, key,
+        if (sl_constant_time_equal(sl_journal_session_at(j, i).summary.author, key,
                                    SL_SIGN_PUBLIC_BYTES) &&
             sl_journal_session_at(j, i).trusted)
             SL_TRY(add_trusted_session(r, j, i, ret, err));

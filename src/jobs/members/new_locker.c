@@ -41,7 +41,7 @@ static bool describe_locker(const struct sl_journal *j, const struct sl_id *id,
         return true;
     }
     *ret = (struct sl_later_locker){ .announced.id = *id,
-                                     .chain_root = l != NULL ? l->family : *id,
+                                     .chain_root = l != NULL ? l->chain_root : *id,
                                      .depth = l != NULL ? l->depth : 0 };
     const struct sl_journal_later_locker *first =
         sl_journal_later_locker_by_id(j, &ret->chain_root);
@@ -80,7 +80,7 @@ static bool is_locker_name_taken(const struct sl_journal *j, const char *name)
         if (strcmp(j->later_lockers.at[i].announced.name, name) == 0)
             return true;
     for (size_t i = 0; i < v->remembered_count; i++)
-        if (strcmp(v->remembered[i].announced.name, name) == 0)
+        if (strcmp(v->remembered_lockers[i].announced.name, name) == 0)
             return true;
     return sl_vault_find_locker(v, name) >= 0;
 }

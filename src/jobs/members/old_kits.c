@@ -30,9 +30,9 @@ static bool is_old_kit(const struct sl_journal *j, const struct sl_journal_autho
 
 /* A kit that was made after the replacement still has the old key, if the home that made it had not
  * seen the replacement. */
-static sl_rc kit_missed_replacement(struct sl_journal *j, const struct sl_journal_author *author,
-                                    const struct sl_journal_later_locker *replacement, bool *ret,
-                                    struct sl_err *err)
+static sl_rc did_kit_miss_replacement(struct sl_journal *j, const struct sl_journal_author *author,
+                                      const struct sl_journal_later_locker *replacement, bool *ret,
+                                      struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
     struct sl_entry_order kit_created;
@@ -64,8 +64,8 @@ static bool is_kit_listed(const struct sl_old_key_use *use, const char *alias)
     return false;
 }
 
-static bool is_name_free(const struct sl_journal *j, const struct sl_old_key_use *use,
-                         const char *name)
+static bool is_kit_name_free(const struct sl_journal *j, const struct sl_old_key_use *use,
+                             const char *name)
 {
     for (size_t i = 0; i < use->kit_count; i++)
         if (strcmp(use->kits[i].new_alias, name) == 0)
@@ -90,7 +90,7 @@ static void suggest_new_kit_name(const struct sl_journal *j, const struct sl_old
     unsigned number = 2;
     do
         (void)snprintf(ret, SL_ALIAS_MAX + 1, "%s-%u", stem, number++);
-    while (!is_name_free(j, use, ret));
+    while (!is_kit_name_free(j, use, ret));
 }
 
 static sl_rc append_old_kit(const struct sl_journal *j, struct sl_old_kit kit,
@@ -125,7 +125,7 @@ static sl_rc collect_old_kits(struct sl_journal *j, const char *replaced,
             continue;
         bool old = is_old_kit(j, &all[i], replaced_at);
         if (!old && replacement != NULL)
-            rc = kit_missed_replacement(j, &all[i], replacement, &old, err);
+            rc = did_kit_miss_replacement(j, &all[i], replacement, &old, err);
         if (old && rc == SL_OK)
             rc = append_old_kit(j, kit, use, err);
     }

@@ -50,7 +50,7 @@ static bool is_trusted_entry_by(const struct sl_journal *j, struct sl_journal_en
                                 const uint8_t *key)
 {
     return e.trust == SL_TRUST_YES &&
-           sl_constant_time_equal(sl_journal_session_at(j, e.session).brief.author, key,
+           sl_constant_time_equal(sl_journal_session_at(j, e.session).summary.author, key,
                                   SL_SIGN_PUBLIC_BYTES);
 }
 
@@ -64,7 +64,7 @@ static void add_last_write_and_roll_count(const struct sl_journal *j, const uint
 {
     for (size_t i = 0; i < j->session_count; i++) {
         struct sl_journal_entry e;
-        if (!sl_constant_time_equal(sl_journal_session_at(j, i).brief.author, key,
+        if (!sl_constant_time_equal(sl_journal_session_at(j, i).summary.author, key,
                                     SL_SIGN_PUBLIC_BYTES))
             continue;
         for (struct sl_journal_walk w = sl_journal_walk_session(j, i);
@@ -132,7 +132,7 @@ static bool kit_knows_keeper(const struct sl_journal *j, const struct sl_journal
                              const struct sl_id *keeper)
 {
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_session_summary s = sl_journal_session_at(j, i).brief;
+        const struct sl_session_summary s = sl_journal_session_at(j, i).summary;
         if ((i == kit->session || sl_constant_time_equal(s.author, kit->key, sizeof s.author)) &&
             session_writes_to_keeper(&s, keeper))
             return true;

@@ -356,7 +356,7 @@ static sl_rc unlock_identity(struct sl *sl, const struct sl_home_at *at, struct 
 {
     SL_TRY(sl_identity_open_home(sl, at, false, home, err));
     if (sl->passphrase != NULL &&
-        sl_home_identity_load_with(*home, sl->passphrase, &me->person, NULL) == SL_OK)
+        sl_home_identity_load_no_prompt(*home, sl->passphrase, &me->person, NULL) == SL_OK)
         return SL_OK;
     return sl_home_identity_load(*home, &at->from, &me->passphrase, &me->person, err);
 }
@@ -399,7 +399,7 @@ static sl_rc note_if_trustee(void *ctx, const char *alias, struct sl_err *err)
     /* If a production cannot be decrypted, assume that the person may be a trustee in it. */
     scan->is_trustee =
         scan->is_trustee ||
-        sl_home_load_vault_with(scan->home, alias, scan->passphrase, &v, NULL) != SL_OK ||
+        sl_home_load_vault_no_prompt(scan->home, alias, scan->passphrase, &v, NULL) != SL_OK ||
         v->role == SL_ROLE_TRUSTEE;
     return SL_OK;
 }

@@ -132,7 +132,7 @@ static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
                                               .file_key = &keys->file_key };
 
     sl_age_identity_to_recipient(prod->vault->person, &me);
-    SL_TRY(sl_entry_writer_open_name_key(sl, prod->home, prod->vault, j, &keys->name_key, &writer,
+    SL_TRY(sl_entry_writer_open_with_key(sl, prod->home, prod->vault, j, &keys->name_key, &writer,
                                          err));
     /* Recovery expects the record to be entry 1 of its session, after the entry that opens the
      * session. */

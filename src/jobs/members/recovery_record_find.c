@@ -132,14 +132,14 @@ static sl_rc search_keeper_folder(struct record_search *search, const char *root
                                   const struct sl_id *id, struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
-    const struct sl_keeper_config keeper_args = {
+    const struct sl_keeper_config config = {
         .os = sl_context_os(search->sl), .url = search->record.root, .labels = "", .folder = id
     };
 
     search->folder_count++;
     search->record.keeper = *id;
     (void)snprintf(search->record.root, sizeof search->record.root, "%s", root);
-    if (sl_keeper_open(&keeper_args, &k, &search->last_error) != SL_OK)
+    if (sl_keeper_open(&config, &k, &search->last_error) != SL_OK)
         return SL_OK; /* The error is reported only if no record is found anywhere. */
     sl_rc rc = find_newest_record(search, k, err);
     sl_secret_free(SL_TAKE(search->record.plain));

@@ -113,12 +113,12 @@ static sl_rc revoke_key(struct seizure *s, struct sl_err *err)
 
 /* Records the replacement for every exposed locker in the same chain of replacements, since one new
  * locker replaces them all. */
-static void note_replacement(struct seizure *s, const struct sl_id *chain,
+static void note_replacement(struct seizure *s, const struct sl_id *chain_root,
                              const struct sl_locker_made *made)
 {
     for (size_t i = 0; i < s->exposed.count; i++) {
         struct sl_seized_locker *l = &s->result->lockers[i];
-        if (l->state != SL_SEIZED_PLANNED || !sl_id_equal(&s->exposed.at[i].chain, chain))
+        if (l->state != SL_SEIZED_PLANNED || !sl_id_equal(&s->exposed.at[i].chain_root, chain_root))
             continue;
         (void)snprintf(l->replacement, sizeof l->replacement, "%s", made->name);
         (void)snprintf(l->kit_name, sizeof l->kit_name, "%s", made->first);
@@ -159,7 +159,7 @@ static sl_rc replace_locker(struct seizure *s, size_t index, struct sl_err *err)
     if (rc != SL_OK && (rc != SL_E_RETRY || made.name[0] == '\0'))
         return sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
     if (made.name[0] != '\0')
-        note_replacement(s, &e->chain, &made);
+        note_replacement(s, &e->chain_root, &made);
     SL_TRY(sl_old_kits_add(s->journal, name, sl_journal_later_locker_by_name(s->journal, made.name),
                            &s->result->old, err));
     return SL_OK;
@@ -171,7 +171,7 @@ static bool is_newest_planned_in_chain(const struct seizure *s, size_t index)
 {
     for (size_t i = index + 1; i < s->exposed.count; i++)
         if (s->exposed.at[i].state == SL_SEIZED_PLANNED &&
-            sl_id_equal(&s->exposed.at[i].chain, &s->exposed.at[index].chain))
+            sl_id_equal(&s->exposed.at[i].chain_root, &s->exposed.at[index].chain_root))
             return false;
     return s->exposed.at[index].state == SL_SEIZED_PLANNED;
 }

@@ -19,7 +19,7 @@ sl_rc sl_seized_check_revocable(const struct sl_seized_done *done, struct sl_err
 
 struct sl_exposed_locker {
     struct sl_id id;
-    struct sl_id chain;         /* the first locker in its chain of replacements */
+    struct sl_id chain_root;    /* the first locker in its chain of replacements */
     unsigned depth;             /* its position in that chain */
     enum sl_seized_state state; /* planned, doubtful or left out */
     bool certain;

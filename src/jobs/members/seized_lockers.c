@@ -19,10 +19,10 @@ static struct sl_exposed_locker describe_locker(const struct sl_journal *j, cons
 {
     const struct sl_journal_later_locker *later = sl_journal_later_locker_by_id(j, id);
     const struct sl_later_locker *known = sl_later_locker_find_saved(j->vault, id);
-    struct sl_exposed_locker l = { .id = *id, .chain = *id, .state = SL_SEIZED_PLANNED };
+    struct sl_exposed_locker l = { .id = *id, .chain_root = *id, .state = SL_SEIZED_PLANNED };
 
     if (later != NULL || known != NULL) {
-        l.chain = later != NULL ? later->family : known->chain_root;
+        l.chain_root = later != NULL ? later->chain_root : known->chain_root;
         l.depth = later != NULL ? later->depth : known->depth;
     }
     return l;
@@ -107,7 +107,7 @@ static sl_rc add_locker_by_name(const struct sl_journal *j, const char *name,
     named.certain = true;
     for (size_t i = 0; i < list->count; i++)
         if (list->at[i].state == SL_SEIZED_LEFT_OUT &&
-            sl_id_equal(&list->at[i].chain, &named.chain))
+            sl_id_equal(&list->at[i].chain_root, &named.chain_root))
             list->at[i].state = SL_SEIZED_PLANNED;
     return insert_or_update_locker(named, list, err);
 }

@@ -18,31 +18,33 @@
 
 /* ---- facts about the keepers ---- */
 
-static struct sl_keeper_facts get_keeper_facts(const struct offload *o, const struct keeper_slot *k)
+static struct sl_keeper_facts get_keeper_facts(const struct offload *o,
+                                               const struct keeper_slot *slot)
 {
-    const struct sl_upload_status *queue = &k->queue;
-    const struct sl_domain_keeper slot = { k->info, &queue->location };
-    const bool from_memory = k->copy_state == SL_COPY_CACHED;
+    const struct sl_upload_status *queue = &slot->queue;
+    const struct sl_domain_keeper domain_keeper = { slot->info, &queue->location };
+    const bool from_cache = slot->copy_state == SL_COPY_CACHED;
     const enum sl_domain_overlap to_this_card =
-                                     sl_domain_overlap_with_card(&slot, &o->card_location),
-                                 to_any_card = sl_domain_overlap_with_cards(&slot, o->args->cards,
-                                                                            o->args->card_count);
+                                     sl_domain_overlap_with_card(&domain_keeper, &o->card_location),
+                                 to_any_card = sl_domain_overlap_with_cards(
+                                     &domain_keeper, o->args->cards, o->args->card_count);
 
     struct sl_keeper_facts ret = {
-        .slot = slot,
+        .keeper = domain_keeper,
         .card_relation = to_any_card > to_this_card ? to_any_card : to_this_card,
-        .state = k->copy_state,
-        .reused_state = k->reused_state,
+        .state = slot->copy_state,
+        .reused_state = slot->reused_state,
         .spooled = queue->waiting,
-        .has_local_copy = k->copy_state == SL_COPY_ACCEPTED ||
-                          (queue->waiting > 0 && k->copy_state != SL_COPY_MISSING && !from_memory),
+        .has_local_copy =
+            slot->copy_state == SL_COPY_ACCEPTED ||
+            (queue->waiting > 0 && slot->copy_state != SL_COPY_MISSING && !from_cache),
         .unreachable = queue->state == SL_UPLOAD_UNREACHABLE,
         .from_earlier_run =
-            from_memory && queue->worst_result != SL_COPY_CACHED && !queue->read_from_cache,
+            from_cache && queue->worst_result != SL_COPY_CACHED && !queue->read_from_cache,
     };
 
     if (o->unplug != NULL)
-        sl_unplug_set_keeper_facts(o->unplug, (size_t)(k - o->slots), &ret);
+        sl_unplug_set_keeper_facts(o->unplug, (size_t)(slot - o->slots), &ret);
     return ret;
 }
 
@@ -51,7 +53,7 @@ static void add_keeper_facts(const struct offload *o, struct sl_verdict_facts *f
 {
     const struct sl_vault *v = o->args->vault;
 
-    f->collector = SL_BASIS_OFFLOAD;
+    f->basis = SL_BASIS_OFFLOAD;
     f->kit = o->args->kit;
     f->guided = o->unplug != NULL;
     f->cannot_bypass_cache = o->os->cannot_bypass_cache;
@@ -61,7 +63,7 @@ static void add_keeper_facts(const struct offload *o, struct sl_verdict_facts *f
     for (size_t i = 0; i < v->keeper_count; i++)
         if ((o->args->without >> i & 1) != 0 && !sl_vault_keeper_is_lost(v, i))
             f->keepers[f->keeper_count++] =
-                (struct sl_keeper_facts){ .slot.info = &v->keepers[i], .left_out = true };
+                (struct sl_keeper_facts){ .keeper.info = &v->keepers[i], .left_out = true };
     if (o->home_unavailable)
         sl_verdict_set_reason(f, SL_UNSAFE_HOME_UNAVAILABLE);
 }
@@ -435,7 +437,7 @@ bool sl_offload_has_too_few_copies(const struct offload *o)
     return false;
 }
 
-struct sl_ledger_roll_record sl_offload_verified_keepers(const struct offload *o)
+struct sl_ledger_roll_record sl_offload_make_ledger_record(const struct offload *o)
 {
     struct sl_ledger_roll_record ret = { 0 };
     struct sl_verdict_facts f = { 0 };
@@ -497,7 +499,7 @@ void sl_offload_make_dry_run_verdict(const struct offload *o, uint64_t bytes_eac
     struct sl_verdict_facts f = { 0 };
 
     add_keeper_facts(o, &f);
-    f.collector = SL_BASIS_DRY_RUN;
+    f.basis = SL_BASIS_DRY_RUN;
     f.bytes_per_keeper = bytes_each;
     f.is_upper_bound = sl_offload_can_reuse(o);
     for (size_t i = 0; i < f.keeper_count; i++)

@@ -13,11 +13,11 @@
 
 #include "offload/internal.h"
 
-static void hash_file_data(struct offload *o, const struct iovec *slots, size_t bytes)
+static void hash_file_data(struct offload *o, const struct iovec *iovecs, size_t bytes)
 {
     for (size_t done = 0, i = 0; done < bytes; i++) {
-        size_t len = slots[i].iov_len < bytes - done ? slots[i].iov_len : bytes - done;
-        struct sl_view piece = { slots[i].iov_base, len };
+        size_t len = iovecs[i].iov_len < bytes - done ? iovecs[i].iov_len : bytes - done;
+        struct sl_view piece = { iovecs[i].iov_base, len };
         sl_content_hash_update(o->reader.hash, piece);
         sl_offload_mhl_hash_bytes(o, piece);
         done += len;
@@ -26,20 +26,20 @@ static void hash_file_data(struct offload *o, const struct iovec *slots, size_t 
 
 static bool has_work_or_must_quit(const void *ctx)
 {
-    const struct hash_worker *h = ctx;
+    const struct hash_worker *worker = ctx;
 
-    return h->done < h->posted || h->quit;
+    return worker->done < worker->posted || worker->quit;
 }
 
 static bool has_queue_space(const void *ctx)
 {
-    const struct hash_worker *h = ctx;
+    const struct hash_worker *worker = ctx;
 
-    return h->posted - h->done < HASHING_PIECES;
+    return worker->posted - worker->done < HASHING_PIECES;
 }
 
 struct wait_target {
-    const struct hash_worker *h;
+    const struct hash_worker *worker;
     uint64_t count;
 };
 
@@ -47,29 +47,29 @@ static bool is_target_hashed(const void *ctx)
 {
     const struct wait_target *target = ctx;
 
-    return target->h->done == target->h->posted || target->h->done >= target->count;
+    return target->worker->done == target->worker->posted || target->worker->done >= target->count;
 }
 
 static void hash_worker_thread(void *ctx, size_t number)
 {
     struct offload *o = ctx;
-    struct hash_worker *h = &o->hashing;
+    struct hash_worker *worker = &o->hashing;
 
     (void)number;
     sl_threads_mark_cpu_bound();
-    sl_mutex_lock(h->mutex);
+    sl_mutex_lock(worker->mutex);
     for (;;) {
-        while (!has_work_or_must_quit(h))
-            sl_mutex_wait_until(h->mutex, has_work_or_must_quit, h, 0);
-        if (h->done == h->posted)
+        while (!has_work_or_must_quit(worker))
+            sl_mutex_wait_until(worker->mutex, has_work_or_must_quit, worker, 0);
+        if (worker->done == worker->posted)
             break;
-        size_t at = h->done % HASHING_PIECES;
-        sl_mutex_unlock(h->mutex);
-        hash_file_data(o, h->pieces[at].slots, h->pieces[at].bytes);
-        sl_mutex_lock(h->mutex);
-        h->done++;
+        size_t at = worker->done % HASHING_PIECES;
+        sl_mutex_unlock(worker->mutex);
+        hash_file_data(o, worker->pieces[at].iovecs, worker->pieces[at].bytes);
+        sl_mutex_lock(worker->mutex);
+        worker->done++;
     }
-    sl_mutex_unlock(h->mutex);
+    sl_mutex_unlock(worker->mutex);
 }
 
 static void signal_worker_quit(void *ctx)
@@ -81,59 +81,60 @@ static void signal_worker_quit(void *ctx)
     sl_mutex_unlock(o->hashing.mutex);
 }
 
-static sl_rc queue_for_hashing(struct offload *o, const struct iovec *slots, size_t bytes,
+static sl_rc queue_for_hashing(struct offload *o, const struct iovec *iovecs, size_t bytes,
                                struct sl_err *err)
 {
-    struct hash_worker *h = &o->hashing;
+    struct hash_worker *worker = &o->hashing;
 
-    if (h->mutex == NULL)
-        SL_TRY(sl_mutex_new(&h->mutex, err));
-    if (h->thread == NULL)
-        SL_TRY(sl_threads_start(1, hash_worker_thread, signal_worker_quit, o, &h->thread, err));
-    sl_mutex_lock(h->mutex);
-    while (!has_queue_space(h))
-        sl_mutex_wait_until(h->mutex, has_queue_space, h, 0);
-    size_t at = h->posted % HASHING_PIECES, count = 0;
+    if (worker->mutex == NULL)
+        SL_TRY(sl_mutex_new(&worker->mutex, err));
+    if (worker->thread == NULL)
+        SL_TRY(
+            sl_threads_start(1, hash_worker_thread, signal_worker_quit, o, &worker->thread, err));
+    sl_mutex_lock(worker->mutex);
+    while (!has_queue_space(worker))
+        sl_mutex_wait_until(worker->mutex, has_queue_space, worker, 0);
+    size_t at = worker->posted % HASHING_PIECES, count = 0;
     for (size_t left = bytes; left > 0; count++) {
-        h->pieces[at].slots[count] = slots[count];
-        left -= slots[count].iov_len < left ? slots[count].iov_len : left;
+        worker->pieces[at].iovecs[count] = iovecs[count];
+        left -= iovecs[count].iov_len < left ? iovecs[count].iov_len : left;
     }
-    h->pieces[at].bytes = bytes;
-    h->posted++;
-    sl_mutex_unlock(h->mutex);
+    worker->pieces[at].bytes = bytes;
+    worker->posted++;
+    sl_mutex_unlock(worker->mutex);
     return SL_OK;
 }
 
-sl_rc sl_hashing_submit(struct offload *o, const struct iovec *slots, size_t bytes,
+sl_rc sl_hashing_submit(struct offload *o, const struct iovec *iovecs, size_t bytes,
                         struct sl_err *err)
 {
     if (bytes >= HASHING_BYTES_MIN && !o->args->one_thread)
-        return queue_for_hashing(o, slots, bytes, err);
+        return queue_for_hashing(o, iovecs, bytes, err);
     sl_hashing_wait(o, UINT64_MAX);
-    hash_file_data(o, slots, bytes);
+    hash_file_data(o, iovecs, bytes);
     return SL_OK;
 }
 
 void sl_hashing_wait(struct offload *o, uint64_t count)
 {
-    struct hash_worker *h = &o->hashing;
-    const struct wait_target target = { h, count };
+    struct hash_worker *worker = &o->hashing;
+    const struct wait_target target = { worker, count };
 
-    if (h->mutex == NULL)
+    if (worker->mutex == NULL)
         return;
-    sl_mutex_lock(h->mutex);
+    sl_mutex_lock(worker->mutex);
     while (!is_target_hashed(&target))
-        sl_mutex_wait_until(h->mutex, is_target_hashed, &target, 0);
-    sl_mutex_unlock(h->mutex);
+        sl_mutex_wait_until(worker->mutex, is_target_hashed, &target, 0);
+    sl_mutex_unlock(worker->mutex);
 }
 
 void sl_hashing_stop_worker(struct offload *o)
 {
-    struct hash_worker *h = &o->hashing;
+    struct hash_worker *worker = &o->hashing;
 
-    if (h->thread != NULL)
+    if (worker->thread != NULL)
         signal_worker_quit(o);
-    sl_threads_join(h->thread);
-    sl_mutex_free(h->mutex);
-    *h = (struct hash_worker){ 0 };
+    sl_threads_join(worker->thread);
+    sl_mutex_free(worker->mutex);
+    *worker = (struct hash_worker){ 0 };
 }

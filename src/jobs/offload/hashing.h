@@ -21,14 +21,14 @@ struct hash_worker {
     bool quit;
     uint64_t posted, done; /* piece counts, guarded by `mutex`; only the reader posts */
     struct {
-        struct iovec slots[SL_PACK_IOVECS_MAX];
+        struct iovec iovecs[SL_PACK_IOVECS_MAX];
         size_t bytes; /* length, starting at the first slot */
     } pieces[HASHING_PIECES];
 };
 
-/* Hashes `bytes` bytes of the current file, which fill `slots` in order. The memory must not change
- * until sl_hashing_wait(). Returns SL_E_SYSTEM if the thread cannot be started. */
-sl_rc sl_hashing_submit(struct offload *o, const struct iovec *slots, size_t bytes,
+/* Hashes `bytes` bytes of the current file, which fill `iovecs` in order. The memory must not
+ * change until sl_hashing_wait(). Returns SL_E_SYSTEM if the thread cannot be started. */
+sl_rc sl_hashing_submit(struct offload *o, const struct iovec *iovecs, size_t bytes,
                         struct sl_err *err);
 /* Waits until the first `count` pieces are hashed. The reader passes UINT64_MAX to wait for all. */
 void sl_hashing_wait(struct offload *o, uint64_t count);

@@ -161,7 +161,8 @@ struct offload {
     const struct sl_spill *spill;
     struct sl_domain_card card_location; /* the card's location */
     struct sl_card_identity identity;
-    uint64_t short_line_bytes; /* manifest bytes needed for the card's folders and small files */
+    /* manifest bytes needed for the card's folders and small files */
+    uint64_t small_item_line_bytes;
     struct sl_camera_report camera; /* the detected camera type */
     /* the card when it was read; only `medium` and `walk` are set */
     struct sl_clear_snapshot initial_card;
@@ -464,7 +465,7 @@ uint32_t sl_offload_verified_slots(const struct offload *o);
 /* Returns whether too few keepers have verified copies at present for "safe to format". */
 bool sl_offload_has_too_few_copies(const struct offload *o);
 /* recorded for later queries */
-struct sl_ledger_roll_record sl_offload_verified_keepers(const struct offload *o);
+struct sl_ledger_roll_record sl_offload_make_ledger_record(const struct offload *o);
 /* Sets the kind of the error *err to "disk-full" if the home's disk has no space for another
  * object. */
 void sl_offload_detect_disk_full(const struct offload *o, struct sl_err *err);

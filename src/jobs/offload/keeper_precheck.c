@@ -39,10 +39,10 @@ static sl_rc probe_keeper(void *ctx, size_t keeper_index, unsigned worker, struc
     return SL_OK;
 }
 
-static void record_probe_result(struct offload *o, struct keeper_slot *k, sl_rc rc,
+static void record_probe_result(struct offload *o, struct keeper_slot *slot, sl_rc rc,
                                 const struct sl_err *cause)
 {
-    struct sl_upload_status *queue = &k->queue;
+    struct sl_upload_status *queue = &slot->queue;
     char text[300];
 
     /* The upload queue tries an unreachable keeper again later. */
@@ -52,7 +52,7 @@ static void record_probe_result(struct offload *o, struct keeper_slot *k, sl_rc 
         return;
     (void)snprintf(queue->first_error, sizeof queue->first_error, "%.*s",
                    (int)strcspn(cause->text, "\n"), cause->text);
-    (void)snprintf(text, sizeof text, _("keeper '%s': %s"), k->info->alias, queue->first_error);
+    (void)snprintf(text, sizeof text, _("keeper '%s': %s"), slot->info->alias, queue->first_error);
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
     queue->error_reported = true;
 }

@@ -94,7 +94,7 @@ size_t sl_offload_max_manifest_bytes(const struct offload *o)
 void sl_offload_estimate_item_memory(struct offload *o, const struct sl_card_item *item)
 {
     if (item->type != SL_CARD_FILE || item->stamp.size < SMALL_FILE_BYTES)
-        o->short_line_bytes += LINE_BYTES + sl_card_item_path(item).len;
+        o->small_item_line_bytes += LINE_BYTES + sl_card_item_path(item).len;
 }
 
 static size_t card_metadata_memory(const struct offload *o)
@@ -103,7 +103,8 @@ static size_t card_metadata_memory(const struct offload *o)
         o->args->low_memory ? SL_CARD_REQUEST_BYTES_LOW : SL_CARD_REQUEST_BYTES;
 
     return min_size(o->identity.totals.files * NAME_BYTES, FOLDER_BYTES) +
-           min_size(o->short_line_bytes, sl_offload_max_manifest_bytes(o)) * LINE_MEMORY_FACTOR +
+           min_size(o->small_item_line_bytes, sl_offload_max_manifest_bytes(o)) *
+               LINE_MEMORY_FACTOR +
            min_size(o->mhl.bytes, SL_PAGER_CACHE_BYTES) +
            sl_thumbnails_memory_bytes(o->reports.thumbnails) + sl_offload_reuse_memory_bytes(o) +
            (o->second_reads[CHECK_WORKERS] != NULL ? request_bytes : 0);

@@ -132,7 +132,7 @@ static sl_rc handle_check_failure(struct offload_mhl *mhl, const struct sl_err *
         return SL_FAIL_AS(cause->kind, err, cause->rc, "%s", cause->text);
     mhl->parser_failure = *cause;
     /* A generation is still completed if it was begun, but no new one is started. */
-    mhl->writes = mhl->writer != NULL;
+    mhl->writes_generation = mhl->writer != NULL;
     mhl->offload->args->reporter->report(mhl->offload->args->reporter->ctx, SL_SAY_WARNING,
                                          cause->text);
     return SL_OK;
@@ -159,7 +159,7 @@ sl_rc sl_offload_mhl_begin(struct offload *o, bool writes, struct sl_err *err)
     if (mhl->scan_error.rc != SL_OK)
         return sl_fail(err, mhl->scan_error.rc, "%s", mhl->scan_error.text);
     mhl->offload = o;
-    mhl->writes = writes && !mhl->folder_name_taken && o->args->proxy_run == NULL;
+    mhl->writes_generation = writes && !mhl->folder_name_taken && o->args->proxy_run == NULL;
     if (mhl->locations.count > 0 && sl_mhl_check_new(&args, &mhl->check, &cause) != SL_OK)
         SL_TRY(handle_check_failure(mhl, &cause, err));
     return sl_digest_set_new(&mhl->hashes, err);
@@ -189,13 +189,13 @@ static sl_rc register_generation_files(struct offload *o, uint32_t number, struc
 {
     struct offload_mhl *mhl = &o->mhl;
     struct sl_view roll = sl_view_of(o->args->roll);
-    const char *chain = mhl->extends ? mhl->chain_path : CHAIN;
+    const char *chain = mhl->extends_history ? mhl->chain_path : CHAIN;
     char name[SL_NAME_MAX + 1], path[SL_NAME_MAX + sizeof CHAIN];
     struct generated_file *folder = NULL;
 
     SL_TRY(sl_mhl_make_manifest_name(number, roll, o->state.started_s, name, err));
     (void)snprintf(path, sizeof path, "%.*s/%s", (int)strlen(FOLDER), chain, name);
-    if (!mhl->extends)
+    if (!mhl->extends_history)
         SL_TRY(sl_generated_files_add(o, "mhl", FOLDER, true, &folder, err));
     SL_TRY(sl_generated_files_add(o, "mhl", path, false, &mhl->manifest, err));
     return sl_generated_files_add(o, "mhl", chain, false, &mhl->chain, err);
@@ -210,14 +210,15 @@ static sl_rc begin_mhl_generation(struct offload *o, struct sl_err *err)
     struct sl_mhl_history_view h = { 0 };
     uint32_t number = 1;
 
-    mhl->extends = mhl->check != NULL && sl_mhl_check_get_history(mhl->check, root, &h);
-    mhl->writes = mhl->extends ? h.intact && h.chain->count < SL_MHL_GENERATIONS_MAX &&
-                                     mhl->chain_path[0] != '\0'
-                               : !mhl->has_history;
-    mhl->extends = mhl->extends && mhl->writes;
-    if (!mhl->writes)
+    mhl->extends_history = mhl->check != NULL && sl_mhl_check_get_history(mhl->check, root, &h);
+    mhl->writes_generation =
+        mhl->extends_history
+            ? h.intact && h.chain->count < SL_MHL_GENERATIONS_MAX && mhl->chain_path[0] != '\0'
+            : !mhl->has_history;
+    mhl->extends_history = mhl->extends_history && mhl->writes_generation;
+    if (!mhl->writes_generation)
         return SL_OK;
-    if (mhl->extends && h.chain->count > 0)
+    if (mhl->extends_history && h.chain->count > 0)
         number = h.chain->links[h.chain->count - 1].number + 1;
     SL_TRY(register_generation_files(o, number, err));
     struct sl_mhl_writer_args args = { .now_s = o->state.started_s,
@@ -248,7 +249,7 @@ sl_rc sl_offload_mhl_add_folder(struct offload *o, struct sl_err *err)
         return SL_OK;
     if (is_mhl_check_active(mhl) && sl_mhl_check_folder(mhl->check, path, &cause) != SL_OK)
         SL_TRY(handle_check_failure(mhl, &cause, err));
-    if (mhl->writes && mhl->writer == NULL)
+    if (mhl->writes_generation && mhl->writer == NULL)
         SL_TRY(begin_mhl_generation(o, err));
     return mhl->writer != NULL
                ? sl_mhl_writer_add_folder(mhl->writer, path, item->stamp.mtime_s, err)
@@ -292,7 +293,7 @@ void sl_offload_mhl_hash_bytes(struct offload *o, struct sl_view bytes)
 
 bool sl_offload_mhl_replaces_item(const struct offload *o)
 {
-    return o->reader.generated_item == NULL && o->mhl.extends &&
+    return o->reader.generated_item == NULL && o->mhl.extends_history &&
            strcmp(o->reader.item->path, o->mhl.chain_path) == 0;
 }
 
@@ -376,7 +377,7 @@ static sl_rc build_extended_chain(struct offload *o, struct sl_mhl_chain *chain,
     struct sl_mhl_history_view h = { 0 };
     struct sl_mhl_chain_link new_link = { .number = 1 };
 
-    if (mhl->extends && sl_mhl_check_get_history(mhl->check, root, &h))
+    if (mhl->extends_history && sl_mhl_check_get_history(mhl->check, root, &h))
         for (size_t i = 0; i < h.chain->count; i++)
             SL_TRY(sl_mhl_chain_add(chain, &h.chain->links[i], err));
     if (chain->count > 0)
@@ -401,7 +402,7 @@ static sl_rc end_mhl_generation(struct offload *o, struct sl_err *err)
         return sl_fail_memory(err);
     mhl->chain->chain_head.generations = chain_head.generations;
     memcpy(mhl->chain->chain_head.sha256, chain_head.sha256, sizeof chain_head.sha256);
-    mhl->chain->replaces = mhl->extends;
+    mhl->chain->replaces = mhl->extends_history;
     memcpy(mhl->chain->replaced_hash, mhl->old_chain_hash, sizeof mhl->old_chain_hash);
     return sl_scratch_append(mhl->chain->content, sl_buf_view(&text), err);
 }
@@ -430,7 +431,7 @@ void sl_offload_mhl_reset(struct offload *o)
     sl_digest_set_free(SL_TAKE(mhl->hashes));
     mhl->extra_hashes = 0;
     mhl->differing = mhl->deleted = mhl->rewritten = mhl->older_indexes = 0;
-    mhl->has_new_clips = mhl->writes = mhl->extends = false;
+    mhl->has_new_clips = mhl->writes_generation = mhl->extends_history = false;
     mhl->manifest = mhl->chain = NULL;
     mhl->parser_failure = (struct sl_err){ 0 };
     mhl->counts = (struct sl_mhl_counts){ 0 };
@@ -462,7 +463,7 @@ struct sl_verdict_mhl sl_offload_mhl_get_counts(const struct offload *o)
 void sl_offload_mhl_add_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
     const struct offload_mhl *mhl = &o->mhl;
-    uint64_t agreed = mhl->counts.matched + mhl->counts.existed,
+    uint64_t matched = mhl->counts.matched + mhl->counts.existed,
              unlisted = mhl->counts.found[SL_MHL_NEW];
     uint64_t unhashed = mhl->counts.found[SL_MHL_UNHASHED], moved = mhl->counts.found[SL_MHL_MOVED];
 
@@ -478,10 +479,10 @@ void sl_offload_mhl_add_facts(const struct offload *o, struct sl_verdict_facts *
             f, SL_UNSAFE_MHL_MISMATCH,
             _("%" PRIu64 " more items do not match the checksum manifests (MHL) on the card"),
             mhl->differing - SL_OFFLOAD_MHL_SHOWN);
-    if (is_mhl_check_active(mhl) && mhl->differing == 0 && (agreed > 0 || unhashed == 0))
+    if (is_mhl_check_active(mhl) && mhl->differing == 0 && (matched > 0 || unhashed == 0))
         sl_verdict_set_reason_text(
             f, SL_REMARK, _("files that match the checksum manifest (MHL) on the card: %" PRIu64),
-            agreed);
+            matched);
     if (mhl->folder_name_taken)
         sl_verdict_set_reason_text(
             f, SL_REMARK,

@@ -43,10 +43,10 @@ struct offload_mhl {
     uint64_t differing;            /* findings that prevent "safe to format" */
     char shown[SL_OFFLOAD_MHL_SHOWN][230];
     /* The generation that this offload writes. */
-    bool writes;
+    bool writes_generation;
     struct sl_mhl_writer *writer; /* NULL if none is written */
     struct generated_file *manifest, *chain;
-    bool extends; /* it extends the card's history, whose chain file is replaced */
+    bool extends_history; /* it extends the card's history, whose chain file is replaced */
     uint8_t old_chain_hash[SL_SHA256_BYTES];
 };
 

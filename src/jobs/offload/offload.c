@@ -157,13 +157,13 @@ void sl_offload_update_keeper_states(struct offload *o)
     o->home_unavailable |= !sl_state_is_unchanged_on_disk(o->state_file);
     sl_offload_detect_spool_losses(o);
     for (size_t i = 0; i < o->slot_count; i++) {
-        struct keeper_slot *k = &o->slots[i];
+        struct keeper_slot *slot = &o->slots[i];
         sl_mutex_lock(o->mutex);
-        k->queue = *sl_uploader_queue_status(o->uploader, i);
+        slot->queue = *sl_uploader_queue_status(o->uploader, i);
         sl_mutex_unlock(o->mutex);
-        k->copy_state = keeper_copy_state(o, i);
-        k->reused_state =
-            ((o->state.reused_unverified | o->not_reverified) >> k->queue.keeper_index & 1) != 0
+        slot->copy_state = keeper_copy_state(o, i);
+        slot->reused_state =
+            ((o->state.reused_unverified | o->not_reverified) >> slot->queue.keeper_index & 1) != 0
                 ? SL_COPY_UNREACHABLE
                 : SL_COPY_VERIFIED;
     }
@@ -357,7 +357,7 @@ static void record_verified_keepers(const struct offload *o)
 
     if (v->journal_identity == NULL)
         return;
-    const struct sl_ledger_roll_record roll = sl_offload_verified_keepers(o);
+    const struct sl_ledger_roll_record roll = sl_offload_make_ledger_record(o);
     for (size_t i = 0; i < v->keeper_count; i++)
         if ((roll.verified >> i & 1) != 0)
             sl_ledger_mark_keeper_verified(o->args->home, v, &v->keepers[i].id);

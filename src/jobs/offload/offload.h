@@ -32,8 +32,8 @@ struct sl_offload_roll_chain {
     uint8_t last_part[SL_SHA256_BYTES];
     uint64_t files, bytes;
     /* as in struct sl_roll_state */
-    uint32_t held_or_spooled, read_from_cache, unverified, accepted_unverified;
-    int64_t start_s;
+    uint32_t held_or_spooled, read_from_cache, reused_unverified, accepted_unverified;
+    int64_t started_s;
 };
 
 /* Settings for a run that stores proxy clips from a virtual card (card/virtual.h). Nobody formats

@@ -28,10 +28,10 @@ struct saved_progress {
     struct sl_offload_roll_chain chain;
 };
 
-static uint64_t hash_clip_path_and_size(const struct sl_proxy_pair *c)
+static uint64_t hash_clip_path_and_size(const struct sl_proxy_pair *clip)
 {
-    const struct sl_view both[] = { sl_view_of(c->path),
-                                    { (const uint8_t *)&c->bytes, sizeof c->bytes } };
+    const struct sl_view both[] = { sl_view_of(clip->path),
+                                    { (const uint8_t *)&clip->bytes, sizeof clip->bytes } };
     uint8_t hash[SL_SHA256_BYTES];
     uint64_t ret = 0;
 
@@ -154,9 +154,9 @@ static sl_rc scan_card_for_clips(struct sl_proxy_roll *proxies, const struct sl_
 static void count_proxies(struct sl_proxy_roll *proxies)
 {
     for (size_t i = 0; i < proxies->clips.count; i++) {
-        const struct sl_proxy_pair *c = &proxies->clips.at[i];
-        proxies->camera_proxies += c->proxy != NULL && c->roll_path != NULL ? 1 : 0;
-        proxies->missing += c->proxy == NULL && !proxies->is_stored[i] ? 1 : 0;
+        const struct sl_proxy_pair *clip = &proxies->clips.at[i];
+        proxies->camera_proxies += clip->proxy != NULL && clip->roll_path != NULL ? 1 : 0;
+        proxies->missing += clip->proxy == NULL && !proxies->is_stored[i] ? 1 : 0;
     }
 }
 
@@ -348,10 +348,10 @@ static sl_rc store_camera_proxies(struct sl_proxy_roll *proxies, struct sl_err *
 
     SL_TRY(sl_check_alloc(files, err));
     for (size_t i = 0; i < proxies->clips.count; i++) {
-        const struct sl_proxy_pair *c = &proxies->clips.at[i];
-        if (c->proxy != NULL && c->roll_path != NULL)
+        const struct sl_proxy_pair *clip = &proxies->clips.at[i];
+        if (clip->proxy != NULL && clip->roll_path != NULL)
             files[count++] =
-                (struct sl_virtual_file){ .path = c->roll_path, .real_path = c->proxy };
+                (struct sl_virtual_file){ .path = clip->roll_path, .real_path = clip->proxy };
     }
     sl_rc rc = sl_proxy_roll_write_files(proxies, files, count,
                                          proxies->generate && proxies->missing > 0, err);

@@ -28,9 +28,9 @@ void sl_offload_continue_proxy_roll(struct offload *o)
     s->total_parts = c->parts;
     s->held_or_spooled = c->held_or_spooled;
     s->read_from_cache = c->read_from_cache;
-    s->reused_unverified = c->unverified;
+    s->reused_unverified = c->reused_unverified;
     s->accepted_unverified = c->accepted_unverified;
-    s->started_s = c->start_s;
+    s->started_s = c->started_s;
     sl_offload_count_earlier_proxies(o);
 }
 
@@ -72,9 +72,9 @@ static void copy_state_to_chain(const struct offload *o, struct sl_offload_roll_
                                            .bytes = o->reader.bytes,
                                            .held_or_spooled = s->held_or_spooled,
                                            .read_from_cache = s->read_from_cache,
-                                           .unverified = s->reused_unverified,
+                                           .reused_unverified = s->reused_unverified,
                                            .accepted_unverified = s->accepted_unverified,
-                                           .start_s = s->started_s };
+                                           .started_s = s->started_s };
     memcpy(ret->last_part, s->last_part, sizeof ret->last_part);
 }
 

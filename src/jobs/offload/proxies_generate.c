@@ -78,7 +78,7 @@ static void warn_card_removed(const struct generator *gen)
 }
 
 /* Only the first few failures are reported by name. The summary at the end gives the total. */
-static void report_failed_clip(struct generator *gen, const struct sl_proxy_pair *c,
+static void report_failed_clip(struct generator *gen, const struct sl_proxy_pair *pair,
                                const char *reason)
 {
     char shown[300], text[600];
@@ -86,7 +86,7 @@ static void report_failed_clip(struct generator *gen, const struct sl_proxy_pair
     if (++gen->failed > FAILURES_SHOWN)
         return;
     (void)snprintf(text, sizeof text, _("no proxy clip for '%s': %s"),
-                   sl_message_escape(sl_view_of(c->path), shown, sizeof shown), reason);
+                   sl_message_escape(sl_view_of(pair->path), shown, sizeof shown), reason);
     report_message(gen, SL_SAY_WARNING, text);
 }
 
@@ -171,14 +171,14 @@ static sl_rc generate_proxy(struct generator *gen, size_t clip_index, struct sl_
 {
     struct sl_proxy_roll *proxies = gen->proxies;
     const struct sl_os *os = proxies->args.os;
-    const struct sl_proxy_pair *c = &proxies->clips.at[clip_index];
+    const struct sl_proxy_pair *pair = &proxies->clips.at[clip_index];
     SL_AUTO_FREE(scratch) *content = NULL;
-    SL_AUTO_FD clip = { os, sl_card_open_path(proxies->card, sl_view_of(c->path), O_NONBLOCK) };
+    SL_AUTO_FD clip = { os, sl_card_open_path(proxies->card, sl_view_of(pair->path), O_NONBLOCK) };
     struct sl_media_info info;
 
     if (clip.fd < 0)
         return sl_fail_errno(err, _("the clip cannot be opened"));
-    if (c->roll_path == NULL)
+    if (pair->roll_path == NULL)
         return sl_fail(err, SL_E_BROKEN,
                        _("another clip in the same folder would get the same proxy name"));
     SL_TRY(sl_media_probe(os, proxies->reporter, clip.fd, &info, err));
@@ -256,12 +256,12 @@ void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies)
     const char *sandbox_problem =
         sl_media_sandbox_status_text(sl_media_sandbox_check(proxies->args.os));
     for (size_t i = 0; i < proxies->clips.count; i++) {
-        const struct sl_proxy_pair *c = &proxies->clips.at[i];
-        if (proxies->is_stored[i] || c->proxy != NULL)
+        const struct sl_proxy_pair *pair = &proxies->clips.at[i];
+        if (proxies->is_stored[i] || pair->proxy != NULL)
             continue;
-        gen.all_bytes += c->bytes;
+        gen.all_bytes += pair->bytes;
         if (sandbox_problem != NULL)
-            report_failed_clip(&gen, c, sandbox_problem);
+            report_failed_clip(&gen, pair, sandbox_problem);
     }
     if (sandbox_problem == NULL) {
         (void)snprintf(text, sizeof text,

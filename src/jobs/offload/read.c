@@ -276,19 +276,19 @@ static sl_rc process_next_item(struct offload *o, struct sl_err *err)
 static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
 {
     struct reader *r = &o->reader;
-    struct iovec slots[SL_PACK_IOVECS_MAX];
+    struct iovec iovecs[SL_PACK_IOVECS_MAX];
     uint64_t left = r->item->stamp.size - r->file_offset,
              offset = sl_pack_used_bytes(r->buffer->pack);
     size_t got = 0;
 
     int count = sl_pack_next_iovecs(r->buffer->pack,
-                                    left < READ_PIECE_BYTES ? left : READ_PIECE_BYTES, slots);
+                                    left < READ_PIECE_BYTES ? left : READ_PIECE_BYTES, iovecs);
     SL_TRY(r->generated_item != NULL
-               ? sl_generated_file_read(r->generated_item, r->file_offset, slots, count, &got, err)
-               : sl_first_read_next(r->first_read, slots, count, &got, err));
+               ? sl_generated_file_read(r->generated_item, r->file_offset, iovecs, count, &got, err)
+               : sl_first_read_next(r->first_read, iovecs, count, &got, err));
     if (got == 0)
         return SL_OK;
-    SL_TRY(sl_hashing_submit(o, slots, got, err));
+    SL_TRY(sl_hashing_submit(o, iovecs, got, err));
     sl_pack_mark_filled(r->buffer->pack, got);
     struct pack_range range = { .stamp = r->item->stamp,
                                 .generated = r->generated_item,
@@ -306,12 +306,12 @@ static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
 static sl_rc check_file_unchanged(struct offload *o, struct sl_err *err)
 {
     uint8_t none[1];
-    struct iovec slot = { none, sizeof none };
+    struct iovec iovec = { none, sizeof none };
     size_t got = 0;
 
     return o->reader.generated_item != NULL
                ? SL_OK
-               : sl_first_read_next(o->reader.first_read, &slot, 1, &got, err);
+               : sl_first_read_next(o->reader.first_read, &iovec, 1, &got, err);
 }
 
 /* ---- deciding when a part ends ---- */

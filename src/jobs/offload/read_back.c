@@ -21,7 +21,7 @@ struct checksum {
 };
 
 struct object_ref { /* one object at one keeper */
-    const struct sl_name_key *names;
+    const struct sl_name_key *name_key;
     const struct sl_keeper_info *keeper;
     enum sl_object_kind kind;
     uint64_t number;
@@ -31,7 +31,7 @@ static struct sl_object derive_object_name(const struct object_ref *object, uint
 {
     struct sl_object name;
 
-    sl_object_derive_name(object->names, object->kind, &object->keeper->id, object->number,
+    sl_object_derive_name(object->name_key, object->kind, &object->keeper->id, object->number,
                           object->kind == SL_OBJECT_SHARD ? object->keeper->shard : 0, attempt,
                           &name);
     return name;
@@ -62,12 +62,12 @@ static sl_rc compute_object_checksum(const struct object_ref *object, const stru
 
 /* Returns a special checksum, for no keeper, which records that all of a session's objects have
  * checksums. */
-static struct checksum make_session_marker(const struct sl_name_key *names)
+static struct checksum make_session_marker(const struct sl_name_key *name_key)
 {
     struct checksum mark = { 0 };
     struct sl_object name;
 
-    sl_object_derive_name(names, SL_OBJECT_ENTRY, &mark.keeper, 0, 0, 0, &name);
+    sl_object_derive_name(name_key, SL_OBJECT_ENTRY, &mark.keeper, 0, 0, 0, &name);
     memcpy(mark.id.bytes, name.name, sizeof mark.id.bytes);
     return mark;
 }
@@ -143,12 +143,12 @@ bool sl_unplug_are_checksums_missing(const struct offload *o)
 
     for (size_t i = 0; o->unplug != NULL && i < sl_state_session_count(&o->state) && !missing;
          i++) {
-        struct sl_name_key names = { NULL };
+        struct sl_name_key name_key = { NULL };
         uint64_t packs = 0, entries = 0;
-        if (sl_state_get_session(&o->state, i, &names, &packs, &entries, NULL) != SL_OK)
+        if (sl_state_get_session(&o->state, i, &name_key, &packs, &entries, NULL) != SL_OK)
             return true;
-        const struct checksum mark = make_session_marker(&names);
-        sl_secret_free(names.bytes);
+        const struct checksum mark = make_session_marker(&name_key);
+        sl_secret_free(name_key.bytes);
         missing = entries > 0 && !is_checksum_recorded(o, &mark);
     }
     return missing;
@@ -228,12 +228,12 @@ static enum sl_copy_state verify_object(struct keeper_reader *r, const struct ob
  * parts. */
 static enum sl_copy_state verify_session_objects(struct keeper_reader *r, size_t session)
 {
-    struct sl_name_key names = { NULL };
-    struct object_ref object = { .names = &names, .keeper = r->o->slots[r->slot].info };
+    struct sl_name_key name_key = { NULL };
+    struct object_ref object = { .name_key = &name_key, .keeper = r->o->slots[r->slot].info };
     enum sl_copy_state state = SL_COPY_VERIFIED;
     uint64_t packs = 0, entries = 0;
 
-    if (sl_state_get_session(&r->o->state, session, &names, &packs, &entries, NULL) != SL_OK)
+    if (sl_state_get_session(&r->o->state, session, &name_key, &packs, &entries, NULL) != SL_OK)
         return SL_COPY_UNREACHABLE;
     object.kind = SL_OBJECT_ENTRY;
     for (object.number = 0; object.number < entries && state == SL_COPY_VERIFIED; object.number++)
@@ -241,7 +241,7 @@ static enum sl_copy_state verify_session_objects(struct keeper_reader *r, size_t
     object.kind = SL_OBJECT_SHARD;
     for (object.number = 0; object.number < packs && state == SL_COPY_VERIFIED; object.number++)
         state = verify_object(r, &object);
-    sl_secret_free(names.bytes);
+    sl_secret_free(name_key.bytes);
     return state;
 }
 

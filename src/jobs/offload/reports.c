@@ -286,11 +286,11 @@ void sl_reports_reset(struct offload *o)
 
 /* ---- the user's local copy ---- */
 
-static sl_rc copy_report_with_verdict(const struct offload *o, unsigned kind,
+static sl_rc copy_report_with_verdict(const struct offload *o, unsigned format,
                                       const struct sl_report_verdict *verdict, struct sl_err *err)
 {
-    const struct sl_scratch *text = o->reports.files[kind]->content;
-    struct sl_report_copy copy = sl_report_copy_init(kind, verdict, o->args->report_output);
+    const struct sl_scratch *text = o->reports.files[format]->content;
+    struct sl_report_copy copy = sl_report_copy_init(format, verdict, o->args->report_output);
     uint8_t piece[PIECE_BYTES];
     sl_rc rc = SL_OK;
 
@@ -316,7 +316,7 @@ void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdic
     struct sl_report_facts facts = { .remarks = remarks, .remark_count = o->camera.remark_count };
     struct sl_report_verdict verdict = { .verdict = v,
                                          .roll = o->args->roll,
-                                         .verified = verified,
+                                         .verified_keepers = verified,
                                          .facts = &facts,
                                          .unplugged = *unplugged };
     struct sl_err cause = { 0 };
@@ -341,11 +341,11 @@ void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdic
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-void sl_reports_remark_if_missing(const struct offload *o, struct sl_verdict_facts *record)
+void sl_reports_remark_if_missing(const struct offload *o, struct sl_verdict_facts *facts)
 {
     if (o->reports.names_taken == UINT64_MAX)
         sl_verdict_set_reason_text(
-            record, SL_REMARK,
+            facts, SL_REMARK,
             _("the roll has no report: the report's folder needs a name, and the card "
               "already uses the name '%s' and all its alternatives"),
             FOLDER);

@@ -49,7 +49,7 @@ void sl_reports_reset(struct offload *o);
 void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdict *v,
                                  const struct sl_unplugged *unplugged);
 /* Adds a remark to the verdict if the roll has no report. */
-void sl_reports_remark_if_missing(const struct offload *o, struct sl_verdict_facts *record);
+void sl_reports_remark_if_missing(const struct offload *o, struct sl_verdict_facts *facts);
 
 /* reports_clips.c: call these after sl_thumbnails_finish() */
 struct sl_report_clip sl_reports_describe_clip(const struct offload *o,

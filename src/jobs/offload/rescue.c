@@ -52,9 +52,9 @@ static sl_rc flush_gap_to_list(struct rescue *r, struct sl_err *err)
     if (r->gap_until == r->gap_from)
         return SL_OK;
     (void)snprintf(row, sizeof row, "    %" PRIu64 " - %" PRIu64 "\n", r->gap_from, r->gap_until);
-    r->missing += r->gap_until - r->gap_from;
+    r->missing_bytes += r->gap_until - r->gap_from;
     r->gap_from = r->gap_until;
-    return r->gaps++ < GAPS_LISTED ? append_to_gap_list(r, row, err) : SL_OK;
+    return r->gap_count++ < GAPS_LISTED ? append_to_gap_list(r, row, err) : SL_OK;
 }
 
 static sl_rc record_gap(struct rescue *r, uint64_t from, uint64_t bytes, struct sl_err *err)
@@ -88,7 +88,7 @@ static sl_rc try_read_range(struct rescue *r, uint64_t at, size_t bytes, bool *r
         if (rc != SL_OK && !sl_card_is_bad_area(&cause))
             return sl_fail(err, rc, "%s", cause.text);
         if (rc != SL_OK) {
-            r->failed++;
+            r->failed_reads++;
             r->lost_ns += o->os->monotonic_ns(o->os->self) - start_ns;
             memset(r->window + (at - r->window_at), 0, bytes);
             return SL_OK;
@@ -102,14 +102,15 @@ static sl_rc try_read_range(struct rescue *r, uint64_t at, size_t bytes, bool *r
 
 static bool is_worth_halving(const struct rescue *r, size_t bytes)
 {
-    return bytes > SL_PAGE_BYTES && r->failed < WINDOW_FAILURES_MAX && r->lost_ns < STOP_HALVING_NS;
+    return bytes > SL_PAGE_BYTES && r->failed_reads < WINDOW_FAILURES_MAX &&
+           r->lost_ns < STOP_HALVING_NS;
 }
 
 static sl_rc read_range_by_halving(struct rescue *r, uint64_t at, size_t bytes, struct sl_err *err)
 {
     bool readable = false;
 
-    if (r->failed < WINDOW_FAILURES_MAX)
+    if (r->failed_reads < WINDOW_FAILURES_MAX)
         SL_TRY(try_read_range(r, at, bytes, &readable, err));
     if (readable)
         return SL_OK;
@@ -128,7 +129,7 @@ static sl_rc fill_window(struct rescue *r, uint64_t at, struct sl_err *err)
 
     memset(r->window, 0, SL_RESCUE_WINDOW_BYTES);
     r->window_at = at;
-    r->failed = 0;
+    r->failed_reads = 0;
     r->got_data = false;
     if (at < r->skip_to || r->lost_ns >= GIVE_UP_NS)
         return record_gap(r, at, bytes, err);
@@ -223,7 +224,7 @@ static sl_rc probe_for_readable_data(struct rescue *r, bool *ret, struct sl_err 
         if (r->lost_ns >= GIVE_UP_NS)
             break;
         r->window_at = at;
-        r->failed = 0;
+        r->failed_reads = 0;
         r->got_data = false;
         for (unsigned k = 0; k < 3 && !r->got_data; k++) {
             uint64_t left = size - at, from = (uint64_t)k * (SL_RESCUE_WINDOW_BYTES / 4);
@@ -275,14 +276,14 @@ static sl_rc finish_recovered_file(struct offload *o, struct sl_err *err)
     if (r->roll_path[0] == '\0')
         return SL_OK;
     SL_TRY(flush_gap_to_list(r, err));
-    if (r->gaps > GAPS_LISTED)
+    if (r->gap_count > GAPS_LISTED)
         SL_TRY(append_to_gap_list(r, "    and more\n", err));
     (void)snprintf(text, sizeof text,
                    _("'%s' is stored, but %s of it could not be read (gaps: %" PRIu64 ")"),
                    sl_message_escape(sl_view_of(r->roll_path), shown, sizeof shown),
-                   sl_amount_format(r->missing).text, r->gaps);
+                   sl_amount_format(r->missing_bytes).text, r->gap_count);
     r->roll_path[0] = '\0';
-    if (r->missing == 0) {
+    if (r->missing_bytes == 0) {
         sl_unreadable_mark_recovered(o, r->next - 1);
         return append_to_gap_list(r, "    nothing is missing\n\n", err);
     }
@@ -316,7 +317,7 @@ static sl_rc begin_next_recovery(struct offload *o, bool *recoverable, struct sl
                                       : "  nothing of it\n\n",
                                   err);
     r->skip_to = r->bad_windows = 0;
-    r->gap_from = r->gap_until = r->missing = r->gaps = 0;
+    r->gap_from = r->gap_until = r->missing_bytes = r->gap_count = 0;
     (void)snprintf(r->roll_path, sizeof r->roll_path, "%s", path);
     set_reader_item(o, &r->clip, path, &r->item.stamp, r->item.mode);
     return append_path_to_gap_list(r, "  kept as ", sl_view_of(path), err);

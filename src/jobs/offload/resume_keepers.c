@@ -22,7 +22,7 @@
 #define QUERY_WORKERS   8u
 /* Each request gets a second try, because some among thousands fail by chance. */
 #define TRIES           2u
-#define SILENCE_MS      10000u
+#define STALL_MS        10000u
 
 /* shared by the threads that each check one keeper */
 struct recheck {
@@ -43,7 +43,7 @@ struct holdings {
 
 /* the shards or entries that one run sent to a keeper, numbered 0 to count - 1 */
 struct sent_objects {
-    struct sl_name_key names;
+    struct sl_name_key name_key;
     enum sl_object_kind kind;
     uint64_t count;
 };
@@ -54,7 +54,7 @@ static void derive_attempt_names(const struct holdings *h, const struct sent_obj
     uint8_t shard = sent->kind == SL_OBJECT_SHARD ? h->info->shard : 0;
 
     for (uint32_t i = 0; i < SL_ATTEMPTS_MAX; i++)
-        sl_object_derive_name(&sent->names, sent->kind, &h->info->id, number, shard, i, &ret[i]);
+        sl_object_derive_name(&sent->name_key, sent->kind, &h->info->id, number, shard, i, &ret[i]);
 }
 
 static bool is_object_listed(const struct holdings *h,
@@ -181,7 +181,7 @@ static sl_rc check_objects_by_query(const struct offload *o, size_t slot, const 
     job->vault = *o->args->vault;
     job->vault.net.tries = TRIES;
     job->vault.net.optional = h->optional;
-    job->vault.net.stall_ms = SILENCE_MS;
+    job->vault.net.stall_ms = STALL_MS;
     job->keeper_index = o->slots[slot].queue.keeper_index;
     job->workers = must_query_serially(o)        ? 1
                    : sent->count < QUERY_WORKERS ? (size_t)sent->count
@@ -211,13 +211,13 @@ static sl_rc check_all_sessions(const struct offload *o, size_t slot, const stru
     for (size_t i = 0; i < sl_state_session_count(&o->state); i++) {
         struct sent_objects shards = { .kind = SL_OBJECT_SHARD },
                             entries = { .kind = SL_OBJECT_ENTRY };
-        SL_TRY(
-            sl_state_get_session(&o->state, i, &shards.names, &shards.count, &entries.count, err));
-        entries.names = shards.names;
+        SL_TRY(sl_state_get_session(&o->state, i, &shards.name_key, &shards.count, &entries.count,
+                                    err));
+        entries.name_key = shards.name_key;
         sl_rc rc = check_sent_objects(o, slot, h, &shards, err);
         if (rc == SL_OK)
             rc = check_sent_objects(o, slot, h, &entries, err);
-        sl_secret_free(shards.names.bytes);
+        sl_secret_free(shards.name_key.bytes);
         SL_TRY(rc);
     }
     return SL_OK;

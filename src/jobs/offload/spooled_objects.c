@@ -55,7 +55,7 @@ sl_rc sl_offload_save_spooled_list(struct offload *o, struct sl_err *err)
 }
 
 /* Finds in the ledger which of one session's shards or entries went into the spool. */
-static sl_rc load_spooled_of_kind(struct offload *o, const struct sl_name_key *names,
+static sl_rc load_spooled_of_kind(struct offload *o, const struct sl_name_key *name_key,
                                   enum sl_object_kind kind, uint64_t count, struct sl_err *err)
 {
     for (size_t i = 0; i < o->slot_count; i++) {
@@ -64,7 +64,7 @@ static sl_rc load_spooled_of_kind(struct offload *o, const struct sl_name_key *n
         for (uint64_t n = 0; n < count * SL_ATTEMPTS_MAX; n++) {
             enum sl_copy_state state;
             struct sl_object name;
-            sl_object_derive_name(names, kind, &info->id, n / SL_ATTEMPTS_MAX, shard,
+            sl_object_derive_name(name_key, kind, &info->id, n / SL_ATTEMPTS_MAX, shard,
                                   (uint32_t)(n % SL_ATTEMPTS_MAX), &name);
             if (sl_ledger_find_state(o->ledger, SL_STATE_BIT(SL_COPY_SPOOLED), &info->id,
                                      SL_SUBJECT_OBJECT, name.name, &state, NULL) &&
@@ -82,14 +82,14 @@ static sl_rc load_spooled_of_all_sessions(struct offload *o, struct sl_err *err)
     size_t sessions = sl_state_session_count(&o->state);
 
     for (size_t i = 0; i < sessions; i++) {
-        struct sl_name_key names = { NULL };
+        struct sl_name_key name_key = { NULL };
         uint64_t packs = 0, entries = 0;
-        SL_TRY(sl_state_get_session(&o->state, i, &names, &packs, &entries, err));
+        SL_TRY(sl_state_get_session(&o->state, i, &name_key, &packs, &entries, err));
         entries = i + 1 == sessions ? o->state.entries : entries;
-        sl_rc rc = load_spooled_of_kind(o, &names, SL_OBJECT_SHARD, packs, err);
+        sl_rc rc = load_spooled_of_kind(o, &name_key, SL_OBJECT_SHARD, packs, err);
         if (rc == SL_OK)
-            rc = load_spooled_of_kind(o, &names, SL_OBJECT_ENTRY, entries, err);
-        sl_secret_free(names.bytes);
+            rc = load_spooled_of_kind(o, &name_key, SL_OBJECT_ENTRY, entries, err);
+        sl_secret_free(name_key.bytes);
         SL_TRY(rc);
     }
     return SL_OK;

@@ -235,10 +235,10 @@ void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_k
 {
     const struct unplug_slot *s = &u->slots[slot];
 
-    ret->slot.location = &s->location;
+    ret->keeper.location = &s->location;
     ret->card_relation = s->overlap;
     ret->pull = s->pull;
-    ret->unplugged_with = s->went_with;
+    ret->unplugged_with = s->unplugged_with;
     if (s->pull != SL_PULL_RETURNED)
         return;
     ret->state = s->read_back;

@@ -24,7 +24,7 @@ struct unplug_slot {
     struct sl_keeper_location location;
     enum sl_domain_overlap overlap;
     enum sl_pull_state pull;
-    uint32_t went_with; /* the slots that disappeared together with it */
+    uint32_t unplugged_with; /* the slots that disappeared together with it */
     /* result of the read-back; SL_COPY_UNREACHABLE until there is one */
     enum sl_copy_state read_back;
 };

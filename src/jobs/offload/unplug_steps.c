@@ -84,9 +84,9 @@ static uint32_t usable_slots_in_state(const struct offload *o, enum sl_pull_stat
 
     for (size_t i = 0; i < o->slot_count; i++) {
         const struct unplug_slot *s = &o->unplug->slots[i];
-        const struct keeper_slot *k = &o->slots[i];
-        if (s->pull == pull && s->overlap != SL_DOMAIN_ON_CARD && k->queue.waiting == 0 &&
-            !sl_copy_is_lost(k->copy_state))
+        const struct keeper_slot *slot = &o->slots[i];
+        if (s->pull == pull && s->overlap != SL_DOMAIN_ON_CARD && slot->queue.waiting == 0 &&
+            !sl_copy_is_lost(slot->copy_state))
             slots |= 1u << i;
     }
     return slots;
@@ -186,7 +186,7 @@ static void guide_disk_removals(struct offload *o)
         if (gone == 0)
             continue;
         for (size_t i = 0; i < o->slot_count; i++)
-            u->slots[i].went_with |= (gone >> i & 1) != 0 ? gone : 0;
+            u->slots[i].unplugged_with |= (gone >> i & 1) != 0 ? gone : 0;
         test_keepers_writable(o, before & ~gone);
         set_pull_state(u, gone, SL_PULL_RETURNED);
         ask_to_reconnect_disks(o, gone);
@@ -275,7 +275,7 @@ void sl_unplug_prompt_to_eject(struct offload *o)
 
     /* Ask only about disks that were unplugged before. The others may be internal disks. */
     for (size_t i = 0; i < o->slot_count; i++)
-        slots |= o->unplug->slots[i].went_with != 0 ? 1u << i : 0;
+        slots |= o->unplug->slots[i].unplugged_with != 0 ? 1u << i : 0;
     for (bool again = false; (slots = connected_slots(o, slots)) != 0; again = true)
         if (sl_unplug_prompt_step(o, SL_UNPLUG_EJECT, slots, again).reply != SL_UNPLUG_YES)
             break;

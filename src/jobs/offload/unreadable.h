@@ -49,10 +49,10 @@ struct rescue { /* used by the reader only: recovers files one at a time, front 
     uint64_t window_at;              /* file offset of `window`; UINT64_MAX if it is empty */
     uint64_t skip_to;                /* skip up to this offset without trying */
     unsigned bad_windows;            /* consecutive windows that were entirely unreadable */
-    unsigned failed;                 /* failed reads in the current window */
+    unsigned failed_reads;           /* failed reads in the current window */
     bool got_data;                   /* some of the current window was readable */
     uint64_t lost_ns;                /* total time spent on failed reads */
-    uint64_t gap_from, gap_until, missing, gaps;
+    uint64_t gap_from, gap_until, missing_bytes, gap_count;
     uint64_t seen_until; /* gaps before this offset are in the list */
 };
 

@@ -212,7 +212,7 @@ sl_rc sl_joint_letter_file_read(struct sl *sl, const char *folder, const char *l
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     struct sl_joint_letter_file letter;
-    bool normalized = false;
+    bool normalised = false;
 
     SL_TRY(require_folder(sl, folder, err));
     int len = letter_path != NULL
@@ -220,7 +220,7 @@ sl_rc sl_joint_letter_file_read(struct sl *sl, const char *folder, const char *l
                   : snprintf(letter.path, sizeof letter.path, "%s/" SL_JOINT_LETTER_FILE, folder);
     if (len < 0 || (size_t)len >= sizeof letter.path)
         return sl_fail(err, SL_E_USAGE, _("the path of the text file is too long"));
-    sl_rc rc = sl_letter_read_normalized(sl, letter.path, &text, &normalized, err);
+    sl_rc rc = sl_letter_read_normalised(sl, letter.path, &text, &normalised, err);
     if (rc == SL_E_MISSING && letter_path == NULL)
         return sl_fail(err, rc,
                        _("there is no LETTER.txt in '%s'; that file says how many signers the "

@@ -53,9 +53,9 @@ static sl_rc join_path(const char *folder, const char *name, char ret[SL_PATH_MA
 static sl_rc read_letter_text(struct sl *sl, struct sl_letter_builder *builder, struct sl_err *err)
 {
     const char *path = builder->job->text;
-    bool normalized = false;
+    bool normalised = false;
 
-    SL_TRY(sl_letter_read_normalized(sl, path, &builder->letter, &normalized, err));
+    SL_TRY(sl_letter_read_normalised(sl, path, &builder->letter, &normalised, err));
     sl_rc rc = sl_letter_check_signable(sl_buf_view(&builder->letter), err);
     unsigned line = sl_joint_promise_find_line(sl_buf_view(&builder->letter));
     /* LETTER-1: the text must not already have the line with the minimum number of signers and the

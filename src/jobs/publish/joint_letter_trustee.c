@@ -67,8 +67,8 @@ sl_rc sl_joint_list_check(const struct sl_vault *v, const struct sl_joint_list *
 
 /* ---- the promised minimum of signers: the highest in any letter for the locker ---- */
 
-static void raise_minimum_from_text(const struct sl_vault *v, struct sl_view text, int locker,
-                                    unsigned *min_names)
+static void raise_min_names_from_text(const struct sl_vault *v, struct sl_view text, int locker,
+                                      unsigned *min_names)
 {
     struct sl_joint_promise promise;
 
@@ -77,8 +77,8 @@ static void raise_minimum_from_text(const struct sl_vault *v, struct sl_view tex
         *min_names = promise.min_names;
 }
 
-static sl_rc raise_minimum_from_home(const struct sl_production *prod, int locker,
-                                     unsigned *min_names, struct sl_err *err)
+static sl_rc raise_min_names_from_home(const struct sl_production *prod, int locker,
+                                       unsigned *min_names, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *stored = NULL;
     struct sl_err cause = { 0 };
@@ -86,7 +86,7 @@ static sl_rc raise_minimum_from_home(const struct sl_production *prod, int locke
     sl_rc rc = sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, PROMISE_FILE,
                                    &stored, &cause);
     if (rc == SL_OK)
-        raise_minimum_from_text(prod->vault, sl_secret_expose(stored), locker, min_names);
+        raise_min_names_from_text(prod->vault, sl_secret_expose(stored), locker, min_names);
     return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }
 
@@ -114,8 +114,8 @@ sl_rc sl_joint_save_promise(const struct sl_production *prod,
     char name[SL_SECRET_FILE_NAME_MAX + 1];
     struct sl_joint_promise highest = *promise;
 
-    SL_TRY(raise_minimum_from_home(prod, sl_joint_find_locker(prod->vault, &promise->recipient),
-                                   &highest.min_names, err));
+    SL_TRY(raise_min_names_from_home(prod, sl_joint_find_locker(prod->vault, &promise->recipient),
+                                     &highest.min_names, err));
     SL_TRY(write_promise_file(prod, PROMISE_FILE, &highest, err));
     SL_TRY(promise_file_name(prod->vault, letter_hash, name, err));
     return write_promise_file(prod, name, promise, err);
@@ -123,28 +123,28 @@ sl_rc sl_joint_save_promise(const struct sl_production *prod,
 
 /* A letter in the journal counts only if enough trustees have signed it. Otherwise anybody who can
  * request a signature could keep any locker locked. */
-static sl_rc raise_minimum_from_entry(struct sl *sl, struct sl_production *prod,
-                                      struct sl_journal *j, const struct sl_journal_entry *e,
-                                      int locker, unsigned *min_names, struct sl_err *err)
+static sl_rc raise_min_names_from_entry(struct sl *sl, struct sl_production *prod,
+                                        struct sl_journal *j, const struct sl_journal_entry *e,
+                                        int locker, unsigned *min_names, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_AUTO_CLEAR(signers_state) signers_state = { 0 };
-    struct sl_signers_tally signers = { 0 };
+    struct sl_signers_tally tally = { 0 };
     struct sl_text_body text;
     unsigned raised = *min_names;
 
     if (e->fields->is_signers_file || sl_journal_decrypt_body(j, e, &body, NULL) != SL_OK ||
         sl_text_body_read(sl_buf_view(&body), &text, NULL) != SL_OK)
         return SL_OK;
-    raise_minimum_from_text(prod->vault, text.text, locker, &raised);
+    raise_min_names_from_text(prod->vault, text.text, locker, &raised);
     if (raised == *min_names)
         return SL_OK;
     SL_TRY(sl_signers_load(sl, prod, j, &signers_state, err));
     if (signers_state.parsed.count == 0)
         return SL_OK;
     SL_TRY(sl_signers_collect_signatures(j, &signers_state.quorum, &signers_state.parsed, text.text,
-                                         &signers, err));
-    if ((unsigned)__builtin_popcount(signers.signed_mask) >= signers_state.parsed.need)
+                                         &tally, err));
+    if ((unsigned)__builtin_popcount(tally.signed_mask) >= signers_state.parsed.need)
         *min_names = raised;
     return SL_OK;
 }
@@ -177,7 +177,7 @@ static sl_rc find_promise_in_journal(struct sl_journal *j,
     while (j != NULL && signers_state->parsed.count > 0 &&
            (e = sl_trusted_next_entry_about(j, SL_ENTRY_TEXT, letter_hash, e)) != NULL) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
-        struct sl_signers_tally signers = { 0 };
+        struct sl_signers_tally tally = { 0 };
         uint8_t hash[SL_SHA256_BYTES];
         struct sl_text_body text;
         if (sl_journal_decrypt_body(j, e, &body, NULL) != SL_OK ||
@@ -188,10 +188,10 @@ static sl_rc find_promise_in_journal(struct sl_journal *j,
         if (!sl_constant_time_equal(hash, letter_hash, sizeof hash))
             continue;
         SL_TRY(sl_signers_collect_signatures(j, &signers_state->quorum, &signers_state->parsed,
-                                             text.text, &signers, err));
+                                             text.text, &tally, err));
         bool is_signed =
-            (signers.signed_mask >> signers_state->own_number & 1) != 0 ||
-            (unsigned)__builtin_popcount(signers.signed_mask) >= signers_state->parsed.need;
+            (tally.signed_mask >> signers_state->own_number & 1) != 0 ||
+            (unsigned)__builtin_popcount(tally.signed_mask) >= signers_state->parsed.need;
         return is_signed && sl_joint_promise_read(text.text, ret) ? SL_OK : SL_E_MISSING;
     }
     return SL_E_MISSING;
@@ -220,7 +220,7 @@ sl_rc sl_joint_list_check_in_home(const struct sl_production *prod, struct sl_jo
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", cause.text);
     SL_TRY(sl_joint_list_check(prod->vault, list, &promise, err));
-    SL_TRY(raise_minimum_from_home(prod, 0, &highest, err));
+    SL_TRY(raise_min_names_from_home(prod, 0, &highest, err));
     /* LETTER-9: the list must also reach the highest minimum in any letter that this trustee
      * signed. */
     return sl_joint_check_enough_names(list->name_count, highest, err);
@@ -254,10 +254,10 @@ sl_rc sl_joint_check_before_unlock(struct sl *sl, struct sl_production *prod, st
     /* LETTER-7: the minimum number of names comes from the letters that were signed, whatever the
      * letter in the folder says. */
     if (locker >= 0)
-        SL_TRY(raise_minimum_from_home(prod, locker, &promised, err));
+        SL_TRY(raise_min_names_from_home(prod, locker, &promised, err));
     while (locker >= 0 && prod->vault->locker_count == 1 &&
            (e = sl_trusted_next_entry(j, SL_ENTRY_TEXT, e)) != NULL)
-        SL_TRY(raise_minimum_from_entry(sl, prod, j, e, locker, &promised, err));
+        SL_TRY(raise_min_names_from_entry(sl, prod, j, e, locker, &promised, err));
     if (folder == NULL && promised == 0)
         return SL_OK;
     if (folder == NULL)

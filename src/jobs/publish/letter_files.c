@@ -49,16 +49,16 @@ sl_rc sl_letter_read_as_utf8(struct sl *sl, const char *path, struct sl_buf *ret
     return sl_text_to_utf8(sl_buf_view(&file), ret, err);
 }
 
-sl_rc sl_letter_read_normalized(struct sl *sl, const char *path, struct sl_buf *ret,
-                                bool *normalized, struct sl_err *err)
+sl_rc sl_letter_read_normalised(struct sl *sl, const char *path, struct sl_buf *ret,
+                                bool *normalised, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
 
     SL_TRY(sl_letter_read_as_utf8(sl, path, &file, err));
-    return sl_letter_normalise(sl_buf_view(&file), ret, normalized, err);
+    return sl_letter_normalise(sl_buf_view(&file), ret, normalised, err);
 }
 
-sl_rc sl_letter_normalize_signers(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_letter_normalise_signers(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
@@ -80,7 +80,7 @@ sl_rc sl_letter_read_signers_file(struct sl *sl, const char *path, struct sl_buf
     SL_AUTO_CLEAR(buf) file = sl_buf_upto((size_t)4 * SL_SIGNERS_FILE_MAX);
 
     SL_TRY(read_user_file(sl, path, _("signers file"), &file, err));
-    return sl_letter_normalize_signers(sl_buf_view(&file), ret, err);
+    return sl_letter_normalise_signers(sl_buf_view(&file), ret, err);
 }
 
 sl_rc sl_letter_classify_for_signing(struct sl_view text, struct sl_text_class *class,
@@ -113,9 +113,9 @@ static sl_rc hash_original_letter(struct sl *sl, const char *path, uint8_t ret[S
                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
-    bool normalized = false;
+    bool normalised = false;
 
-    SL_TRY(sl_letter_read_normalized(sl, path, &text, &normalized, err));
+    SL_TRY(sl_letter_read_normalised(sl, path, &text, &normalised, err));
     sl_rc rc = sl_letter_validate(sl_buf_view(&text), err);
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading the original '%s'"), sl_printable(path).text);
@@ -178,19 +178,19 @@ static sl_rc check_sign_args(const struct sl_say *job, struct sl_err *err)
 sl_rc sl_letter_read_for_signing(struct sl *sl, const struct sl_say *job, struct sl_buf *letter,
                                  char path[SL_PATH_MAX + 1], struct sl_err *err)
 {
-    bool normalized = false;
+    bool normalised = false;
 
     SL_TRY(check_sign_args(job, err));
     const char *final_path = job->out != NULL ? job->out : job->text;
     if (strlen(final_path) > SL_PATH_MAX)
         return sl_fail(err, SL_E_USAGE, _("the path of the text file is too long"));
-    SL_TRY(sl_letter_read_normalized(sl, job->text, letter, &normalized, err));
+    SL_TRY(sl_letter_read_normalised(sl, job->text, letter, &normalised, err));
     if (job->original != NULL)
         SL_TRY(ensure_original_hash_line(sl, job, letter, err));
     sl_rc rc = sl_letter_check_signable(sl_buf_view(letter), err);
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading '%s'"), sl_printable(job->text).text);
-    if (normalized && job->out == NULL)
+    if (normalised && job->out == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' has another system's line endings, a byte order mark, or no final "
                          "newline: other programs could not verify its signatures\n"

@@ -29,13 +29,13 @@ sl_rc sl_letter_check_signable(struct sl_view letter, struct sl_err *err);
 sl_rc sl_letter_read_as_utf8(struct sl *sl, const char *path, struct sl_buf *ret,
                              struct sl_err *err);
 /* Reads a letter and undoes the changes that mail programs make. */
-sl_rc sl_letter_read_normalized(struct sl *sl, const char *path, struct sl_buf *ret,
-                                bool *normalized, struct sl_err *err);
+sl_rc sl_letter_read_normalised(struct sl *sl, const char *path, struct sl_buf *ret,
+                                bool *normalised, struct sl_err *err);
 /* Reads a signers file and undoes the changes made by programs that saved or sent it, because
  * sl_signers_file_read() checks every byte. */
 sl_rc sl_letter_read_signers_file(struct sl *sl, const char *path, struct sl_buf *ret,
                                   struct sl_err *err);
-sl_rc sl_letter_normalize_signers(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_letter_normalise_signers(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
 /* Builds the path of a letter's signature `number`. */
 sl_rc sl_letter_signature_path(const char *text_path, unsigned number, char ret[SL_PATH_MAX + 1],

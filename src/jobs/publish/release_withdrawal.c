@@ -36,13 +36,13 @@ static sl_rc match_withdrawal_file(void *ctx, const char *path, const struct sta
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     char full_path[SL_PATH_MAX + 1];
     struct sl_withdrawal fields;
-    bool normalized = false;
+    bool normalised = false;
 
     (void)err;
     if (s->found_path[0] != '\0' || strchr(path, '/') != NULL || !S_ISREG(st->st_mode) ||
         st->st_size == 0 || st->st_size > (off_t)SL_LETTER_FILE_MAX ||
         sl_release_folder_path(s->folder, path, full_path, NULL) != SL_OK ||
-        sl_letter_read_normalized(s->folder->sl, full_path, &text, &normalized, NULL) != SL_OK ||
+        sl_letter_read_normalised(s->folder->sl, full_path, &text, &normalised, NULL) != SL_OK ||
         sl_withdrawal_read(sl_buf_view(&text), &fields, NULL) != SL_OK || fields.is_objection ||
         !sl_constant_time_equal(fields.release, s->release_hash, sizeof fields.release))
         return SL_OK;
@@ -128,7 +128,7 @@ static sl_rc read_release_list(struct withdrawal_run *run, struct sl_err *err)
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_FREE(release) *list = NULL;
     char path[SL_PATH_MAX + 1];
-    bool normalized = false;
+    bool normalised = false;
 
     if (!sl_release_folder_has_file(&run->folder, SL_RELEASE_LIST_FILE))
         return sl_fail(
@@ -136,7 +136,7 @@ static sl_rc read_release_list(struct withdrawal_run *run, struct sl_err *err)
             _("'%s' is not a released film: it has no signed list of files, RELEASE.txt"),
             sl_printable(run->job->folder).text);
     SL_TRY(sl_release_folder_path(&run->folder, SL_RELEASE_LIST_FILE, path, err));
-    SL_TRY(sl_letter_read_normalized(run->folder.sl, path, &text, &normalized, err));
+    SL_TRY(sl_letter_read_normalised(run->folder.sl, path, &text, &normalised, err));
     SL_TRY(sl_release_new(&list, err));
     SL_TRY(sl_release_read(sl_buf_view(&text), list, err));
     sl_sha256_of(sl_buf_view(&text), run->fields.release);
@@ -146,8 +146,8 @@ static sl_rc read_release_list(struct withdrawal_run *run, struct sl_err *err)
 
 /* WITHDRAW-2: a withdrawal needs the signers file that released the film. Sets *ret if enough keys
  * of this signers file signed RELEASE.txt. */
-static sl_rc have_signed_release(void *ctx, const struct sl_signers_state *signers_state, bool *ret,
-                                 struct sl_err *err)
+static sl_rc is_release_signed_by(void *ctx, const struct sl_signers_state *signers_state,
+                                  bool *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX),
                        text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
@@ -296,7 +296,7 @@ static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_agains
     if (rc == SL_OK)
         rc = sl_sign_collector_open(sl, &job->at, &run.collector, err);
     if (rc == SL_OK)
-        rc = sl_sign_select_signers_file(&run.collector, have_signed_release, &run, err);
+        rc = sl_sign_select_signers_file(&run.collector, is_release_signed_by, &run, err);
     if (rc == SL_OK)
         rc = action(&run, ret, err);
     sl_buf_clear(&run.text);

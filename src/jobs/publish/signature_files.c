@@ -170,16 +170,16 @@ sl_rc sl_signature_files_scan_folder(struct sl *sl, const char *text_path, size_
 }
 
 /* Copies each signature that was found by its content into *ret, at its trustee's number. */
-static sl_rc copy_found_signatures(const struct sl_signature_search *f,
+static sl_rc copy_found_signatures(const struct sl_signature_search *search,
                                    struct sl_signature_files *ret, struct sl_err *err)
 {
-    ret->for_other_texts = f->for_other_texts;
+    ret->for_other_texts = search->for_other_texts;
     for (size_t i = 0; i < SL_TRUSTEES_MAX; i++) {
-        if ((f->found_by_content >> (i + 1) & 1) == 0)
+        if ((search->found_by_content >> (i + 1) & 1) == 0)
             continue;
         ret->count += ret->view[i].len == 0 ? 1 : 0;
         ret->file[i].len = 0;
-        SL_TRY(sl_buf_put(&ret->file[i], f->signatures[i], err));
+        SL_TRY(sl_buf_put(&ret->file[i], search->signatures[i], err));
         ret->view[i] = sl_buf_view(&ret->file[i]);
     }
     return SL_OK;

@@ -24,9 +24,9 @@ static sl_rc check_successor_candidate(void *ctx, const char *path, struct sl_er
     struct sl_signature_files signatures = { 0 };
     struct sl_signers_file candidate;
     struct sl_verify_result candidate_result = { 0 };
-    bool normalized = false;
+    bool normalised = false;
 
-    if (sl_letter_read_normalized(search->sl, path, &file, &normalized, NULL) != SL_OK ||
+    if (sl_letter_read_normalised(search->sl, path, &file, &normalised, NULL) != SL_OK ||
         sl_signers_file_read(sl_buf_view(&file), &candidate, NULL) != SL_OK)
         return SL_OK;
     sl_rc rc = sl_signature_files_find(search->sl, path, sl_buf_view(&file), search->trusted,

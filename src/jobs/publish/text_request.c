@@ -46,13 +46,13 @@ static sl_rc parse_request_body(struct sl_text_request *request, struct sl_err *
  * unreadable, the author is at fault and not the keepers. */
 static bool can_fetch_entry(struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_stored_entry stored_entry;
     struct sl_entry_record record;
     struct sl_session session;
 
-    return sl_journal_fetch_full_entry(j, e, &journal_body, &stored_entry, &record, &session,
-                                       NULL) == SL_OK;
+    return sl_journal_fetch_full_entry(j, e, &plain, &stored_entry, &record, &session, NULL) ==
+           SL_OK;
 }
 
 /* A request to sign a signers file is encrypted to the trustees in that file. The previous trustees
@@ -196,11 +196,11 @@ static sl_rc read_request_from_file(struct sl *sl, const char *path,
 {
     SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     struct sl_text_body body = { .purpose = SL_TEXT_LETTER };
-    bool normalized = false;
+    bool normalised = false;
 
     request->body = sl_buf_upto(SL_LETTER_BUFFER_SIZE + 32u);
-    SL_TRY(sl_letter_read_normalized(sl, path, &letter, &normalized, err));
-    if (normalized)
+    SL_TRY(sl_letter_read_normalised(sl, path, &letter, &normalised, err));
+    if (normalised)
         sl_log(sl, SL_SAY_INFO,
                _("a mail program had changed the text's line endings; they have been restored"));
     body.text = sl_buf_view(&letter);

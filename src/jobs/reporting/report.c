@@ -213,7 +213,7 @@ struct report_fetch {
     struct sl_report_roll_status status;
 };
 
-unsigned sl_report_kind_from_path(struct sl_view path)
+unsigned sl_report_format_from_path(struct sl_view path)
 {
     unsigned kind = 0;
 
@@ -231,7 +231,7 @@ static sl_rc on_stored_report_bytes(void *ctx, struct sl_view path, struct sl_vi
                                     struct sl_err *err)
 {
     struct report_fetch *fetch = ctx;
-    unsigned kind = sl_report_kind_from_path(path);
+    unsigned kind = sl_report_format_from_path(path);
 
     return kind < SL_REPORT_FORMATS ? sl_report_copy_put(&fetch->copies[kind], bytes, err) : SL_OK;
 }
@@ -239,7 +239,7 @@ static sl_rc on_stored_report_bytes(void *ctx, struct sl_view path, struct sl_vi
 static sl_rc on_stored_report_end(void *ctx, struct sl_view path, struct sl_err *err)
 {
     struct report_fetch *fetch = ctx;
-    unsigned kind = sl_report_kind_from_path(path);
+    unsigned kind = sl_report_format_from_path(path);
 
     return kind < SL_REPORT_FORMATS ? sl_report_copy_end(&fetch->copies[kind], err) : SL_OK;
 }
@@ -298,7 +298,7 @@ sl_rc sl_report_get_roll_status(const struct sl_audit_args *args, const struct s
     SL_TRY(rc);
     ret->verdict = (struct sl_report_verdict){ .verdict = &checked->verdict,
                                                .roll = roll->name,
-                                               .verified = ret->verified_keepers,
+                                               .verified_keepers = ret->verified_keepers,
                                                .unplugged = checked->unplugged };
     for (unsigned i = 0; i < checked->keeper_count; i++)
         if (checked->keepers[i].proved)
@@ -375,11 +375,11 @@ sl_rc sl_report_export(struct sl *sl, const struct sl_report_get *job, const cha
 struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_production *prod,
                                                struct sl_journal *j,
                                                const struct sl_report_get *job,
-                                               char doubt[SL_LOCKER_WARNING_SIZE])
+                                               char unlock_problem[SL_LOCKER_WARNING_SIZE])
 {
-    sl_quorum_acceptance_warning(prod->vault, j, doubt);
+    sl_quorum_acceptance_warning(prod->vault, j, unlock_problem);
     return (struct sl_audit_args){ .os = sl_context_os(sl),
-                                   .unlock_problem = doubt,
+                                   .unlock_problem = unlock_problem,
                                    .key_in_memory =
                                        sl_copies_is_only_key_in_ram(prod->home, prod->vault),
                                    .reporter = &prod->reporter,
@@ -411,14 +411,15 @@ sl_rc sl_report_fetch_by_path(struct sl *sl, const struct sl_production *prod, s
                               const struct sl_production_path *path, struct sl_report_got *ret,
                               struct sl_err *err)
 {
-    char doubt[SL_LOCKER_WARNING_SIZE];
+    char unlock_problem[SL_LOCKER_WARNING_SIZE];
 
     if (path->roll == NULL || path->subpath.len > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("a report needs a locker and a roll, such as camera/A001"));
     SL_TRY(sl_production_require_unlocked(prod, path->locker, err));
     sl_revoked_roll_warn(sl, path->roll);
-    const struct sl_audit_args audit_args = sl_report_make_audit_args(sl, prod, j, job, doubt);
+    const struct sl_audit_args audit_args =
+        sl_report_make_audit_args(sl, prod, j, job, unlock_problem);
     struct report_fetch *fetch = calloc(1, sizeof *fetch);
     SL_TRY(sl_check_alloc(fetch, err));
     fetch->args = sl_restore_setup_args(sl, prod, j, path->roll);

@@ -22,7 +22,7 @@ sl_rc sl_report_run_offload(struct sl *sl, struct sl_offload_args *args, struct 
 sl_rc sl_report_check_options(struct sl *sl, const struct sl_report_get *job,
                               bool wanted[SL_REPORT_FORMATS], struct sl_err *err);
 /* Returns a stored file's format, or SL_REPORT_FORMATS for one that only a later version knows. */
-unsigned sl_report_kind_from_path(struct sl_view path);
+unsigned sl_report_format_from_path(struct sl_view path);
 
 /* This struct must not be moved, because `verdict` points into it. */
 struct sl_report_roll_status {
@@ -30,12 +30,12 @@ struct sl_report_roll_status {
     struct sl_checked checked;
     const char *verified_keepers[SL_KEEPERS_MAX];
 };
-/* Returns the input for sl_report_get_roll_status(). `doubt` is filled in, and must outlive the
- * result. */
+/* Returns the input for sl_report_get_roll_status(). `unlock_problem` is filled in, and must
+ * outlive the result. */
 struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_production *prod,
                                                struct sl_journal *j,
                                                const struct sl_report_get *job,
-                                               char doubt[SL_LOCKER_WARNING_SIZE]);
+                                               char unlock_problem[SL_LOCKER_WARNING_SIZE]);
 /* Gets the verdict as `status ROLL` would give it now. */
 sl_rc sl_report_get_roll_status(const struct sl_audit_args *args, const struct sl_roll *roll,
                                 struct sl_report_roll_status *ret, struct sl_err *err);

@@ -35,7 +35,7 @@ struct set_report {
     struct sl_report_set_heading heading;
     struct sl_audit_args audit_args;
     struct sl_report_roll_status status;
-    char doubt[SL_LOCKER_WARNING_SIZE], selection[1024], warning[512];
+    char unlock_problem[SL_LOCKER_WARNING_SIZE], selection[1024], warning[512];
 };
 
 /* ---- Selecting the rolls ---- */
@@ -204,7 +204,7 @@ static void make_heading(struct set_report *r)
 static sl_rc on_stored_report_bytes(void *ctx, struct sl_view path, struct sl_view bytes,
                                     struct sl_err *err)
 {
-    const unsigned kind = sl_report_kind_from_path(path);
+    const unsigned kind = sl_report_format_from_path(path);
 
     return kind < SL_REPORT_FORMATS ? sl_report_set_put_stored_text(ctx, kind, bytes, err) : SL_OK;
 }
@@ -362,7 +362,8 @@ static sl_rc report_rolls(struct set_report *r, struct sl_err *err)
     make_heading(r);
     if (r->rolls.count == 0)
         return fail_empty_selection(r, err);
-    r->audit_args = sl_report_make_audit_args(r->sl, &r->prod, r->journal, &job->get, r->doubt);
+    r->audit_args =
+        sl_report_make_audit_args(r->sl, &r->prod, r->journal, &job->get, r->unlock_problem);
     SL_TRY(sl_report_set_new(r->journal->pager, wanted, job->get.pictures, &r->set, err));
     SL_TRY(sl_report_export(r->sl, &job->get, job->day != NULL ? r->result->day : "rolls",
                             write_set_report, r, &r->result->got, err));

@@ -70,8 +70,8 @@ sl_rc sl_requests_verify(struct trustee_context *trustee, struct loaded_request 
             sl_fail(err, SL_E_REFUSED,
                     _("this request to the trustees belongs to another production")),
             "not-for-me");
-    SL_TRY(sl_subject_of_request(&trustee->sources, &loaded->request, file_text, &loaded->subject,
-                                 err));
+    SL_TRY(sl_subject_find_for_request(&trustee->sources, &loaded->request, file_text,
+                                       &loaded->subject, err));
     return sl_request_check_matches_locker(&trustee->quorum, &loaded->subject.key, &loaded->request,
                                            err);
 }

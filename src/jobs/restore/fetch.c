@@ -475,7 +475,7 @@ sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline
         return sl_fail(err, rc, "%s", cause.text);
     pack_job->failed = rc != SL_OK;
     if (pack_job->failed)
-        (void)snprintf(pack_job->reason, sizeof pack_job->reason, "%.*s",
-                       (int)sizeof pack_job->reason - 1, cause.text);
+        (void)snprintf(pack_job->failure_reason, sizeof pack_job->failure_reason, "%.*s",
+                       (int)sizeof pack_job->failure_reason - 1, cause.text);
     return sl_pipeline_push(pipeline, pack_job, err);
 }

@@ -72,7 +72,7 @@ struct plan_extra { /* extra fields of the few lines for generated or replaced f
     char generated_kind[SL_MANIFEST_GENERATED_KIND_MAX + 1];
     bool replaced, replaces;
     uint8_t replaced_hash[SL_SHA256_BYTES];
-    struct sl_manifest_chain head;
+    struct sl_manifest_chain chain_head;
 };
 
 struct plan_extent { /* like struct sl_extent */
@@ -129,7 +129,7 @@ struct pack_job {
     size_t step;      /* index in the plan's steps */
     uint8_t *content; /* plaintext, at the same offsets as in the pack's content */
     bool failed;
-    char reason[200];
+    char failure_reason[200];
     struct sl_fetched_shards fetched; /* the keepers' results are kept until they are reported */
     /* keepers (bit i: keeper i) whose authenticated shard does not belong to the pack */
     uint32_t forged_mask;
@@ -309,7 +309,7 @@ void sl_restore_mark_pack_done(struct restore *r);
 sl_rc sl_restore_start_shard_count(struct restore *r, struct sl_err *err);
 void sl_restore_await_shard_count(struct restore *r);
 /* Copies the journal's findings about each keeper into the report. */
-void sl_restore_report_bad_entries(struct restore *r);
+void sl_restore_copy_journal_findings(struct restore *r);
 /* Adds the missing and withheld shards to the report. Call it once, after the count has ended. */
 void sl_restore_report_missing_shards(struct restore *r);
 

@@ -52,7 +52,7 @@ void sl_restore_await_shard_count(struct restore *r)
     sl_threads_join(SL_TAKE(r->count_threads));
 }
 
-void sl_restore_report_bad_entries(struct restore *r)
+void sl_restore_copy_journal_findings(struct restore *r)
 {
     const struct sl_journal *j = r->args->journal;
 

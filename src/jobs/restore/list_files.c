@@ -54,7 +54,7 @@ static sl_rc walk_part_lines(struct restore *r, const struct file_walk *walk, st
         memcpy(line->sha256, l->sha256, sizeof line->sha256);
         memcpy(line->generated_kind, sl_restore_line_extra(p, l)->generated_kind,
                sizeof line->generated_kind);
-        line->chain = sl_restore_line_extra(p, l)->head;
+        line->chain = sl_restore_line_extra(p, l)->chain_head;
         line->replaced = sl_restore_line_extra(p, l)->replaced;
         if (walk->with_extents)
             copy_line_extents(walk, p, l);

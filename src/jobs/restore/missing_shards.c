@@ -127,7 +127,7 @@ static sl_rc count_missing_in_roll(const struct sl_journal *j, struct shard_look
         const struct sl_journal_session s = sl_journal_session_at(j, r.session);
         uint8_t shard = 0;
         bool assigned = false,
-             has_shard = sl_fetch_find_shard_number(&s.brief, keeper, &shard, &assigned);
+             has_shard = sl_fetch_find_shard_number(&s.summary, keeper, &shard, &assigned);
         SL_TRY(sl_journal_status(j, err));
         sl_keyring_set_mac_key(lookup->name_mac, &s.name_key);
         for (uint64_t p = 0; p < r.count; p++) {
@@ -234,7 +234,7 @@ sl_rc sl_restore_probe_random_shard(const struct sl_journal *j, size_t keeper_in
     }
     const struct sl_journal_session s = sl_journal_session_at(j, r.session);
     SL_TRY(sl_journal_status(j, err));
-    (void)sl_fetch_find_shard_number(&s.brief, keeper, &shard, &assigned);
+    (void)sl_fetch_find_shard_number(&s.summary, keeper, &shard, &assigned);
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && !*ret; attempt++) {
         struct sl_object o;
         sl_object_derive_name_wrapped(&s.name_key, SL_OBJECT_SHARD, &keeper->id,

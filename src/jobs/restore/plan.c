@@ -74,7 +74,7 @@ static sl_rc add_extra_fields(struct plan *p, const struct sl_manifest_line *sou
 {
     struct plan_extra extra = { .replaced = source->replaced,
                                 .replaces = source->replaces,
-                                .head = source->chain };
+                                .chain_head = source->chain };
 
     if (source->generated_kind[0] == '\0' && !source->replaced)
         return SL_OK;
@@ -260,7 +260,7 @@ sl_rc sl_restore_plan_from_entry(struct restore *r, const struct sl_journal_entr
     p->paths = sl_buf_upto(SL_MANIFEST_RAW_MAX);
     p->body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     p->session = sl_journal_session_at(r->args->journal, e->session);
-    p->need = p->session.brief.need;
+    p->need = p->session.summary.need;
     SL_TRY(sl_journal_decrypt_part(r->args->journal, e, &p->body, err));
     SL_TRY(sl_part_read(sl_buf_view(&p->body), p->need, &p->part, err));
     *ret = SL_TAKE(p);

@@ -19,7 +19,7 @@ static struct cache_slot *cache_set_for_leaf(const struct sl_reader *reader,
                                              const struct reader_pack *p, unsigned slice,
                                              unsigned leaf)
 {
-    uint64_t h = p->location.number * SL_NEED_MAX * SL_LEAVES + (uint64_t)slice * SL_LEAVES + leaf;
+    uint64_t h = p->ref.number * SL_NEED_MAX * SL_LEAVES + (uint64_t)slice * SL_LEAVES + leaf;
 
     h = (h ^ (uint64_t)p->session << 32) * UINT64_C(0x9e3779b97f4a7c15);
     return reader->leaves + (h >> 32) % (reader->leaf_count / CACHE_SET_SLOTS) * CACHE_SET_SLOTS;
@@ -27,8 +27,7 @@ static struct cache_slot *cache_set_for_leaf(const struct sl_reader *reader,
 
 static bool slot_belongs_to_pack(const struct cache_slot *slot, const struct reader_pack *p)
 {
-    return slot->state != LEAF_EMPTY && slot->session == p->session &&
-           slot->pack == p->location.number;
+    return slot->state != LEAF_EMPTY && slot->session == p->session && slot->pack == p->ref.number;
 }
 
 static struct cache_slot *find_leaf_slot(const struct sl_reader *reader,
@@ -87,7 +86,7 @@ static bool reserve_leaf_slot(struct sl_reader *reader, struct reader_pack *p, u
     if (slot == NULL)
         return false;
     *slot = (struct cache_slot){ .session = p->session,
-                                 .pack = p->location.number,
+                                 .pack = p->ref.number,
                                  .slice = (uint8_t)slice,
                                  .leaf = (uint8_t)leaf,
                                  .state = LEAF_LOADING,

@@ -19,7 +19,7 @@
 
 struct worker {
     struct sl_keeper *keeper;
-    struct sl_aead *tags;
+    struct sl_aead *tag_cipher;
     struct sl_tag_key key;  /* verifies the authentication tags of the current pack */
     bool is_new_connection; /* no request has used this connection yet */
 };
@@ -84,7 +84,7 @@ static bool choose_next_keeper(const struct sl_reader *reader, struct leaf_load 
         uint8_t number = 0;
         if (((load->asked_mask | load->pack->excluded_mask) >> i & 1) != 0 ||
             sl_vault_keeper_is_lost(v, i) ||
-            !sl_fetch_find_shard_number(&load->pack->location.session, &v->keepers[i], &number,
+            !sl_fetch_find_shard_number(&load->pack->ref.session, &v->keepers[i], &number,
                                         &assigned) ||
             is_shard_requested(load, number) || (direct_only && (number != load->slice || avoid)))
             continue;
@@ -144,7 +144,7 @@ static void request_other_shards(struct sl_reader *reader, struct leaf_load *loa
 
     load->asked_others = true;
     while (!reader->quit &&
-           load->response_count + load->pending_others < load->pack->location.session.need &&
+           load->response_count + load->pending_others < load->pack->ref.session.need &&
            choose_next_keeper(reader, load, false, &keeper_index))
         enqueue_request(reader, load, keeper_index);
 }
@@ -229,7 +229,7 @@ void sl_reader_report_forged_shard(struct sl_reader *reader, unsigned keeper_ind
 static void decode_leaves(struct sl_reader *reader, struct leaf_load *load)
 {
     SL_AUTO_FREE(shard_coder) *coder = NULL;
-    unsigned need = load->pack->location.session.need;
+    unsigned need = load->pack->ref.session.need;
     uint8_t shard_numbers[SL_NEED_MAX], want = (uint8_t)load->slice, *to = acquire_buffer(reader);
     const uint8_t *from[SL_NEED_MAX];
 
@@ -270,7 +270,7 @@ static void on_request_succeeded(struct sl_reader *reader, struct leaf_request *
     uint64_t ns = sl_reader_now_ns(reader) - request->start_ns;
 
     queue->latency_ns = queue->latency_ns == 0 ? ns : (7 * queue->latency_ns + ns) / 8;
-    if (load->finished || load->response_count == load->pack->location.session.need) {
+    if (load->finished || load->response_count == load->pack->ref.session.need) {
         free_request(reader, request);
         return;
     }
@@ -280,7 +280,7 @@ static void on_request_succeeded(struct sl_reader *reader, struct leaf_request *
         return;
     }
     load->responses[load->response_count++] = request;
-    if (load->response_count < load->pack->location.session.need)
+    if (load->response_count < load->pack->ref.session.need)
         return;
     back_off_slow_keeper(reader, load);
     decode_leaves(reader, load);
@@ -316,17 +316,17 @@ static sl_rc read_and_verify_leaves(struct worker *worker, const struct leaf_req
                                     struct reader_shard_header *ret, struct sl_err *err)
 {
     const struct leaf_load *load = request->load;
-    const struct sl_pack_ref *location = &load->pack->location;
-    struct sl_shard_id id = { &worker->key, location->number,
+    const struct sl_pack_ref *ref = &load->pack->ref;
+    struct sl_shard_id id = { &worker->key, ref->number,
                               load->shard_numbers[request->keeper_index] };
     size_t len = load_size_bytes(load);
 
-    sl_keyring_unwrap(&location->tag_key, sl_secret_fill(worker->key.bytes));
+    sl_keyring_unwrap(&ref->tag_key, sl_secret_fill(worker->key.bytes));
     bool single_read = cached_header == NULL && load->first == 0;
     if (cached_header == NULL) {
         SL_TRY(sl_keeper_get(worker->keeper, name, 0,
                              SL_SHARD_HEADER_BYTES + (single_read ? len : 0), request->bytes, err));
-        SL_TRY(sl_shard_header_verify(worker->tags, &id,
+        SL_TRY(sl_shard_header_verify(worker->tag_cipher, &id,
                                       (struct sl_view){ request->bytes, SL_SHARD_HEADER_BYTES },
                                       &ret->header, err));
     }
@@ -335,7 +335,7 @@ static sl_rc read_and_verify_leaves(struct worker *worker, const struct leaf_req
                              request->bytes + SL_SHARD_HEADER_BYTES, err));
     for (unsigned i = 0; i < load->count; i++) {
         const uint8_t *leaf = request->bytes + SL_SHARD_HEADER_BYTES + (size_t)i * SL_LEAF_BYTES;
-        SL_TRY(sl_shard_verify_leaf(worker->tags, &id, &ret->header, load->first + i,
+        SL_TRY(sl_shard_verify_leaf(worker->tag_cipher, &id, &ret->header, load->first + i,
                                     (struct sl_view){ leaf, sl_shard_leaf_bytes(load->first + i) },
                                     err));
     }
@@ -347,16 +347,15 @@ static sl_rc read_leaves_from_any_copy(struct sl_reader *reader, struct worker *
                                        const struct reader_shard_header *cached_header,
                                        struct reader_shard_header *ret, struct sl_err *err)
 {
-    const struct sl_pack_ref *location = &request->load->pack->location;
+    const struct sl_pack_ref *ref = &request->load->pack->ref;
     struct sl_object name;
     sl_rc rc = SL_OK;
 
     if (cached_header != NULL)
         *ret = *cached_header;
     sl_object_derive_name_wrapped(
-        &location->name_key, SL_OBJECT_SHARD,
-        &reader->args.vault->keepers[request->keeper_index].id, location->number,
-        request->load->shard_numbers[request->keeper_index], ret->attempt, &name);
+        &ref->name_key, SL_OBJECT_SHARD, &reader->args.vault->keepers[request->keeper_index].id,
+        ref->number, request->load->shard_numbers[request->keeper_index], ret->attempt, &name);
     do {
         rc = read_and_verify_leaves(worker, request, &name, cached_header, ret, err);
     } while ((rc == SL_E_BROKEN || rc == SL_E_SYSTEM) &&
@@ -402,8 +401,8 @@ static void close_connection(struct worker *worker)
 static sl_rc ensure_connected(struct sl_reader *reader, struct worker *worker,
                               unsigned keeper_index, struct sl_err *err)
 {
-    if (worker->tags == NULL)
-        SL_TRY(sl_aead_new(&worker->tags, err));
+    if (worker->tag_cipher == NULL)
+        SL_TRY(sl_aead_new(&worker->tag_cipher, err));
     if (worker->key.bytes == NULL)
         SL_TRY(sl_secret_new_zeroed(SL_WRAPPED_KEY_BYTES, &worker->key.bytes, err));
     if (worker->keeper != NULL)
@@ -464,7 +463,7 @@ static void process_request(struct sl_reader *reader, struct worker *worker,
     if (wanted)
         rc = fetch_with_reconnect(reader, worker, request, cached_header, &header, &cause);
     if (rc != SL_OK && sl_copy_state_from_error(rc) == SL_COPY_ALTERED)
-        sl_restore_record_damaged(reader->args.journal, &load->pack->location, keeper_index);
+        sl_restore_record_damaged(reader->args.journal, &load->pack->ref, keeper_index);
     /* The number of connections is limited, so free this one for another worker. */
     if (max_connections > 0)
         sl_keeper_disconnect(worker->keeper);
@@ -513,7 +512,7 @@ static void run_fetch_worker(void *ctx, size_t number)
     while ((request = wait_for_request(&reader->queues[keeper_index], &reader->quit)) != NULL)
         process_request(reader, &worker, request);
     close_connection(&worker);
-    sl_aead_free(worker.tags);
+    sl_aead_free(worker.tag_cipher);
     sl_secret_free(worker.key.bytes);
 }
 

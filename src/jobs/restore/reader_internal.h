@@ -88,7 +88,7 @@ struct reader_shard_header {
 struct reader_pack {
     struct sl_reader *reader;
     size_t session; /* index in the journal + 1; 0: this slot is empty */
-    struct sl_pack_ref location;
+    struct sl_pack_ref ref;
     /* from the part that names it: locker, epoch, and this pack as the first */
     struct sl_part part;
     struct sl_buf header;

@@ -61,7 +61,7 @@ static sl_rc fetch_part_entry(struct sl_reader *reader, struct reader_part *p, s
     p->session = sl_journal_session_at(reader->args.journal, e.session);
     p->body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_TRY(sl_journal_decrypt_part(reader->args.journal, &e, &p->body, err));
-    return sl_part_read(sl_buf_view(&p->body), p->session.brief.need, &p->part, err);
+    return sl_part_read(sl_buf_view(&p->body), p->session.summary.need, &p->part, err);
 }
 
 static sl_rc load_part_into_cache(struct sl_reader *reader, const uint8_t entry[SL_SHA256_BYTES],
@@ -102,7 +102,7 @@ static struct reader_pack *find_cached_pack(struct sl_reader *reader, size_t ses
                                             uint64_t number)
 {
     for (size_t i = 0; i < reader->pack_count; i++)
-        if (reader->packs[i].session == session && reader->packs[i].location.number == number)
+        if (reader->packs[i].session == session && reader->packs[i].ref.number == number)
             return &reader->packs[i];
     return NULL;
 }
@@ -133,7 +133,8 @@ static sl_rc init_pack_slot(struct reader_pack *p, const struct reader_part *fro
                        _("the roll's file list is invalid: it refers to a pack that does not match "
                          "its description"));
     bool holds_manifest = part->inline_manifest.len == 0 && i + 1 == part->pack_count;
-    p->usable_bytes = holds_manifest ? part->manifest_offset : sl_pack_content_bytes(s->brief.need);
+    p->usable_bytes =
+        holds_manifest ? part->manifest_offset : sl_pack_content_bytes(s->summary.need);
     p->header = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
     SL_TRY(sl_buf_put(&p->header, part->packs[i].header, err));
     p->part.locker = part->locker;
@@ -141,7 +142,7 @@ static sl_rc init_pack_slot(struct reader_pack *p, const struct reader_part *fro
     p->part.packs[0] = part->packs[i];
     p->part.packs[0].header = sl_buf_view(&p->header);
     p->session = s->index + 1;
-    p->location = sl_journal_locate_pack(s, number);
+    p->ref = sl_journal_locate_pack(s, number);
     return SL_OK;
 }
 
@@ -168,7 +169,7 @@ static sl_rc try_acquire_pack(struct sl_reader *reader, const struct reader_tree
         if (part == NULL)
             return SL_OK;
     }
-    if (pack->session != session || pack->location.number != extent->pack) {
+    if (pack->session != session || pack->ref.number != extent->pack) {
         reset_pack_slot(pack);
         sl_rc rc = init_pack_slot(pack, part, extent->pack, err);
         if (rc != SL_OK) {
@@ -229,7 +230,7 @@ void sl_reader_prefetch_range(struct sl_reader *reader, struct reader_pack *p, u
 {
     uint64_t first = (from + SL_PACK_HEADER_BYTES) / SL_AGE_CHUNK_BYTES;
     uint64_t end = (until + SL_PACK_HEADER_BYTES - 1) / SL_AGE_CHUNK_BYTES + 1;
-    uint64_t payload_bytes = p->location.session.need * (uint64_t)SL_SLICE_BYTES;
+    uint64_t payload_bytes = p->ref.session.need * (uint64_t)SL_SLICE_BYTES;
 
     sl_mutex_lock(reader->mutex);
     /* The first encrypted chunk is needed once, because its header identifies the pack. */
@@ -255,7 +256,7 @@ static sl_rc read_payload_from_cache(void *ctx, uint64_t at, size_t len, uint8_t
 static sl_rc decrypt_pack_range(struct sl_reader *reader, struct reader_pack *p, uint64_t offset,
                                 size_t bytes, uint8_t *to, struct sl_err *err)
 {
-    const struct sl_restore_pack description = { reader->args.vault, &p->location.session, &p->part,
+    const struct sl_restore_pack description = { reader->args.vault, &p->ref.session, &p->part,
                                                  &p->part.packs[0] };
 
     p->fetch_failed = false;
@@ -295,7 +296,7 @@ static sl_rc retry_excluding_keepers(struct sl_reader *reader, struct reader_pac
             sl_mutex_unlock(reader->mutex);
             /* Success without a keeper does not prove that it lied. So the pack is recorded as
              * disputed, and no keeper is recorded as a forger. */
-            sl_restore_record_disputed(reader->args.journal, &p->location);
+            sl_restore_record_disputed(reader->args.journal, &p->ref);
             return SL_OK;
         }
     }
@@ -304,7 +305,7 @@ static sl_rc retry_excluding_keepers(struct sl_reader *reader, struct reader_pac
     return sl_fail(err, SL_E_BROKEN,
                    _("pack %ju of the footage is damaged: it cannot be decrypted from any "
                      "combination of its shards; run: safelight repair"),
-                   (uintmax_t)p->location.number);
+                   (uintmax_t)p->ref.number);
 }
 
 sl_rc sl_reader_read_pack(struct sl_reader *reader, struct reader_pack *p, uint64_t offset,

@@ -154,7 +154,7 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
      * keeper. */
     SL_TRY(sl_journal_status(args->journal, err));
     /* Update the report, because fetching the parts may have shown that keepers altered entries. */
-    sl_restore_report_bad_entries(r);
+    sl_restore_copy_journal_findings(r);
     sl_restore_report_missing_shards(r);
     return sl_journal_error_or(args->journal, decide_restore_result(r, err), err);
 }

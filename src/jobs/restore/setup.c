@@ -80,7 +80,7 @@ static sl_rc find_max_shards_needed(const struct sl_restore_args *args, unsigned
         size_t session = i < args->roll->part_count
                              ? sl_journal_roll_part(j, args->roll, i).session
                              : sl_pack_run_at(&packs, i - args->roll->part_count).session;
-        unsigned need = sl_journal_session_at(j, session).brief.need;
+        unsigned need = sl_journal_session_at(j, session).summary.need;
         *ret = need > *ret ? need : *ret;
     }
     *pack_count = packs.packs;
@@ -108,7 +108,7 @@ sl_rc sl_restore_new_state(const struct sl_restore_args *args, bool fetches_cont
     SL_TRY(sl_mutex_new(&r->mutex, err));
     SL_TRY(find_max_shards_needed(args, &r->need_max, &packs, err));
     SL_TRY(sl_sha256_new(&r->hash, err));
-    sl_restore_report_bad_entries(r);
+    sl_restore_copy_journal_findings(r);
     sl_restore_budget_memory(r, packs, &shard_buffers);
     if (fetches_content)
         SL_TRY(sl_restore_alloc_pack_buffers(r, err));

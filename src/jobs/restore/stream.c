@@ -82,7 +82,7 @@ static sl_rc stream_pack(struct restore *r, const struct pack_job *pack_job, str
             if (pack_job == NULL || e->step > pack_job->step)
                 return SL_OK;
             if (pack_job->failed)
-                return sl_restore_fail_missing_data(r, pack_job->reason, err);
+                return sl_restore_fail_missing_data(r, pack_job->failure_reason, err);
             struct sl_view bytes = { pack_job->content + e->offset, e->bytes };
             sl_sha256_update(r->hash, bytes);
             SL_TRY(r->sink->put(r->sink->ctx, bytes, err));

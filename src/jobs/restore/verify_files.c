@@ -184,7 +184,7 @@ static void hash_extent(struct restore *r, struct plan_line *l, const struct pac
     }
     if (!sl_restore_is_in_one_pack(r->plan, l))
         return;
-    (void)sl_fail(&cause, SL_E_BROKEN, "%s", pack_job->reason);
+    (void)sl_fail(&cause, SL_E_BROKEN, "%s", pack_job->failure_reason);
     sl_restore_report_failed_file(r, l, &cause);
     l->wanted = false;
 }

@@ -43,7 +43,7 @@ static sl_rc open_pack(const struct part_check *check, const struct sl_verified_
                        struct sl_err *err)
 {
     struct sl_restore_pack pack = { .vault = check->search->args->vault,
-                                    .session = &check->session.brief,
+                                    .session = &check->session.summary,
                                     .part = &check->part };
 
     for (size_t i = 0; i < check->part.pack_count; i++)
@@ -141,7 +141,7 @@ static sl_rc verify_part(struct part_check *check, struct sl_verifier *verifier,
     sl_rc rc = sl_journal_decrypt_part(search->journal, &e, &body, NULL);
     check->session = sl_journal_session_at(search->journal, e.session);
     SL_TRY(sl_journal_status(search->journal, err));
-    unsigned need = check->session.brief.need;
+    unsigned need = check->session.summary.need;
     /* The verdict assumes that the production's k keepers are enough to restore, so packs that need
      * more cannot be reused. */
     if (rc != SL_OK || sl_part_read(sl_buf_view(&body), need, &check->part, NULL) != SL_OK ||

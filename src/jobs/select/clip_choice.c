@@ -60,7 +60,7 @@ static enum sl_other_card reject_candidates_on_other_cards(struct sl_clip_match 
                                                            enum sl_used_kind kind, unsigned best)
 {
     char key[SL_NAME_INDEX_NAME_MAX + 1], card[SL_PATH_MAX + 1], folder[SL_PATH_MAX + 1];
-    enum sl_other_card doubt = SL_OTHER_CARD_NO;
+    enum sl_other_card other_card = SL_OTHER_CARD_NO;
 
     for (size_t i = 0; i < m->count; i++) {
         struct sl_clip_candidate *c = &m->candidates[i];
@@ -76,10 +76,10 @@ static enum sl_other_card reject_candidates_on_other_cards(struct sl_clip_match 
          * after the video's card. */
         if (other == SL_OTHER_CARD_YES && kind == SL_USED_VIDEO && !is_name_probably_unique(key))
             c->rank = 0;
-        if (other > doubt)
-            doubt = other;
+        if (other > other_card)
+            other_card = other;
     }
-    return doubt;
+    return other_card;
 }
 
 static bool is_other_span_of_clip(const struct sl_clip_index_entry *primary,
@@ -199,7 +199,7 @@ enum sl_used_reason sl_clip_match_choose_files(struct sl_clip_match *m, enum sl_
 {
     const struct sl_clip_candidate *candidates = m->candidates;
     const unsigned best = score_candidates(m);
-    const enum sl_other_card doubt = reject_candidates_on_other_cards(m, kind, best);
+    const enum sl_other_card other_card = reject_candidates_on_other_cards(m, kind, best);
     bool has_video = false;
     size_t clips = 0;
 
@@ -224,8 +224,8 @@ enum sl_used_reason sl_clip_match_choose_files(struct sl_clip_match *m, enum sl_
     if (clips > 1)
         return SL_USED_SEVERAL;
     if (clips == 1)
-        return doubt == SL_OTHER_CARD_NO ? SL_USED_CERTAIN : SL_USED_SIMILAR;
-    if (doubt == SL_OTHER_CARD_YES)
+        return other_card == SL_OTHER_CARD_NO ? SL_USED_CERTAIN : SL_USED_SIMILAR;
+    if (other_card == SL_OTHER_CARD_YES)
         return SL_USED_OTHER_CARD;
     return m->count > 0 && kind == SL_USED_VIDEO && !has_video ? SL_USED_NO_ORIGINAL
                                                                : SL_USED_NOT_STORED;

@@ -72,26 +72,26 @@ struct name_builder {
 static sl_rc append_word(void *ctx, const char *word, const char *written, unsigned gap,
                          struct sl_err *err)
 {
-    struct name_builder *f = ctx;
+    struct name_builder *builder = ctx;
     const size_t len = strlen(word);
 
     (void)written;
     (void)err;
-    if (len == 0 || f->len + len + 2 > f->capacity)
+    if (len == 0 || builder->len + len + 2 > builder->capacity)
         return SL_OK;
-    if (f->len > 0)
-        f->text[f->len++] = (gap & SL_GAP_PATH) != 0 ? '/' : ' ';
-    memcpy(f->text + f->len, word, len + 1);
-    f->len += len;
+    if (builder->len > 0)
+        builder->text[builder->len++] = (gap & SL_GAP_PATH) != 0 ? '/' : ' ';
+    memcpy(builder->text + builder->len, word, len + 1);
+    builder->len += len;
     return SL_OK;
 }
 
 sl_rc sl_clip_name_normalise(const char *text, char *ret, size_t capacity, struct sl_err *err)
 {
-    struct name_builder f = { .text = ret, .capacity = capacity };
+    struct name_builder builder = { .text = ret, .capacity = capacity };
 
     ret[0] = '\0';
-    return sl_text_for_each_word_in_name(sl_view_of(text), append_word, &f, err);
+    return sl_text_for_each_word_in_name(sl_view_of(text), append_word, &builder, err);
 }
 
 /* Leaves one byte free, because truncate_to_series_key() may append a '#'. */

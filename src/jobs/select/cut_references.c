@@ -80,17 +80,18 @@ static enum sl_used_kind media_kind_of_role(enum sl_clip_role role)
 
 /* A word without an extension or a label counts only if it is unlikely to be anything but a clip's
  * name. */
-static bool is_plausible_clip_name(const struct sl_scanned_name *m)
+static bool is_plausible_clip_name(const struct sl_scanned_name *scanned)
 {
-    size_t len = strlen(m->name), digits = 0;
+    size_t len = strlen(scanned->name), digits = 0;
 
-    while (len > 0 && m->name[len - 1] == '.')
+    while (len > 0 && scanned->name[len - 1] == '.')
         len--;
-    if (m->labelled || memchr(m->name, '.', len) != NULL)
+    if (scanned->labelled || memchr(scanned->name, '.', len) != NULL)
         return true;
     for (size_t i = 0; i < len; i++)
-        digits += m->name[i] >= '0' && m->name[i] <= '9' ? 1 : 0;
-    return !m->is_markup && len >= 4 && digits < len && (digits > 0 || m->is_whole_value);
+        digits += scanned->name[i] >= '0' && scanned->name[i] <= '9' ? 1 : 0;
+    return !scanned->is_markup && len >= 4 && digits < len &&
+           (digits > 0 || scanned->is_whole_value);
 }
 
 /* Returns whether a stored file matches r->keys. *kind is the most important kind of media among
@@ -125,49 +126,51 @@ static sl_rc flush_unmatched_name(struct cut_reader *r, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc add_scanned_reference(struct cut_reader *r, const struct sl_scanned_name *m,
+static sl_rc add_scanned_reference(struct cut_reader *r, const struct sl_scanned_name *scanned,
                                    enum sl_used_kind kind, struct sl_err *err)
 {
     char path[2 * SL_SCANNED_NAME_BYTES], reel[SL_SCANNED_NAME_BYTES];
-    const bool has_folders = strlen(m->folders) > 1, has_reel = strlen(m->reels) > 2;
+    const bool has_folders = strlen(scanned->folders) > 1, has_reel = strlen(scanned->reels) > 2;
 
     path[0] = reel[0] = '\0';
     if (has_folders)
-        (void)snprintf(path, sizeof path, "%s%s", m->folders, m->written);
+        (void)snprintf(path, sizeof path, "%s%s", scanned->folders, scanned->written);
     if (r->file->format != NULL)
-        return add_reference(r, SL_FROM_EXTRA_SCAN, kind, path, "", m->written, err);
+        return add_reference(r, SL_FROM_EXTRA_SCAN, kind, path, "", scanned->written, err);
     if (has_reel)
-        (void)snprintf(reel, sizeof reel, "%.*s", (int)strlen(m->reels) - 2, m->reels + 1);
+        (void)snprintf(reel, sizeof reel, "%.*s", (int)strlen(scanned->reels) - 2,
+                       scanned->reels + 1);
     return add_reference(r, has_folders || has_reel ? SL_FROM_SCAN_WITH_HINTS : SL_FROM_SCAN, kind,
-                         path, reel, m->written, err);
+                         path, reel, scanned->written, err);
 }
 
-static sl_rc on_scanned_name(void *ctx, const struct sl_scanned_name *m, bool *matched,
+static sl_rc on_scanned_name(void *ctx, const struct sl_scanned_name *scanned, bool *matched,
                              struct sl_err *err)
 {
     struct cut_reader *r = ctx;
-    const size_t len = strlen(m->written), unmatched_len = strlen(r->unmatched);
-    enum sl_used_kind stored;
+    const size_t len = strlen(scanned->written), unmatched_len = strlen(r->unmatched);
+    enum sl_used_kind stored_kind;
 
-    if ((m->is_whole_value && !m->labelled) || len >= unmatched_len ||
-        strcmp(r->unmatched + unmatched_len - len, m->written) != 0)
+    if ((scanned->is_whole_value && !scanned->labelled) || len >= unmatched_len ||
+        strcmp(r->unmatched + unmatched_len - len, scanned->written) != 0)
         SL_TRY(flush_unmatched_name(r, err));
-    if (m->is_reel)
-        return r->file->format != NULL
-                   ? SL_OK
-                   : add_reference(r, SL_FROM_EXTRA_SCAN, SL_USED_VIDEO, "", m->written, "", err);
-    if (!is_plausible_clip_name(m))
+    if (scanned->is_reel)
+        return r->file->format != NULL ? SL_OK
+                                       : add_reference(r, SL_FROM_EXTRA_SCAN, SL_USED_VIDEO, "",
+                                                       scanned->written, "", err);
+    if (!is_plausible_clip_name(scanned))
         return SL_OK;
-    SL_TRY(sl_clip_name_lookup_keys(m->name, &r->keys, err));
-    const enum sl_used_kind written = media_kind_of_role(r->keys.at[0].traits.role);
-    *matched = matches_stored_file(r, &stored);
+    SL_TRY(sl_clip_name_lookup_keys(scanned->name, &r->keys, err));
+    const enum sl_used_kind written_kind = media_kind_of_role(r->keys.at[0].traits.role);
+    *matched = matches_stored_file(r, &stored_kind);
     if (*matched) {
         r->unmatched[0] = '\0';
-        return add_scanned_reference(r, m, written <= SL_USED_SOUND ? written : stored, err);
+        return add_scanned_reference(
+            r, scanned, written_kind <= SL_USED_SOUND ? written_kind : stored_kind, err);
     }
-    if (r->file->format == NULL && m->is_whole_value && written != SL_USED_OTHER) {
-        (void)snprintf(r->unmatched, sizeof r->unmatched, "%s", m->written);
-        r->unmatched_kind = written;
+    if (r->file->format == NULL && scanned->is_whole_value && written_kind != SL_USED_OTHER) {
+        (void)snprintf(r->unmatched, sizeof r->unmatched, "%s", scanned->written);
+        r->unmatched_kind = written_kind;
     }
     return SL_OK;
 }

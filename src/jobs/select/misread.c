@@ -33,7 +33,7 @@ static enum verification_level verification_level_of(const struct sl_journal *j,
 /* ---- comparing two rolls ---- */
 
 struct file_summary {
-    uint64_t path, size, content; /* `path` and `content` are prefixes of hashes */
+    uint64_t path_hash, size, content_hash; /* `path` and `content_hash` are prefixes of hashes */
     int64_t mtime_s;
     uint32_t mtime_ns;
 };
@@ -42,7 +42,7 @@ static int compare_path_hashes(const void *a, const void *b, void *)
 {
     const struct file_summary *x = a, *y = b;
 
-    return (x->path > y->path) - (x->path < y->path);
+    return (x->path_hash > y->path_hash) - (x->path_hash < y->path_hash);
 }
 
 /* An operating system may add or change small hidden files whenever the card is inserted, so they
@@ -67,8 +67,8 @@ static sl_rc add_file_summary(void *files, const struct sl_manifest_line *l, str
     if (l->type != SL_MANIFEST_FILE || l->generated_kind[0] != '\0' || is_os_metadata_file(l))
         return SL_OK;
     sl_sha256_of((struct sl_view){ l->path, l->path_bytes }, hash);
-    memcpy(&f.path, hash, sizeof f.path);
-    memcpy(&f.content, l->sha256, sizeof f.content);
+    memcpy(&f.path_hash, hash, sizeof f.path_hash);
+    memcpy(&f.content_hash, l->sha256, sizeof f.content_hash);
     return sl_table_add(files, &f, err);
 }
 
@@ -102,13 +102,13 @@ static enum match_level compare_file_lists(const struct sl_table *own, const str
         const size_t row = sl_table_lower_bound(other, &a, compare_path_hashes, NULL);
         if (row < other->count)
             sl_table_get(other, row, &b);
-        if (a.path != b.path || a.size != b.size)
+        if (a.path_hash != b.path_hash || a.size != b.size)
             return NO_MATCH;
         const enum match_level level = a.mtime_s != b.mtime_s     ? SAME_SIZES
                                        : a.mtime_ns != b.mtime_ns ? SAME_SECONDS
                                                                   : SAME_TIMES;
         overall = level < overall ? level : overall;
-        *differs |= a.content != b.content;
+        *differs |= a.content_hash != b.content_hash;
     }
     return overall == SAME_TIMES || own->count == other->count ? overall : NO_MATCH;
 }
@@ -165,7 +165,7 @@ static sl_rc find_good_copy_by_name(struct sl_restore_args args, struct sl_misre
                                     struct sl_err *err)
 {
     const struct sl_roll *roll = args.roll;
-    const struct sl_id *family = sl_later_locker_chain_root(args.vault, roll->locker);
+    const struct sl_id *root_locker = sl_later_locker_chain_root(args.vault, roll->locker);
     struct good_roll_search s = {
         .args = args, .files = sl_table_new(args.journal->pager, sizeof(struct file_summary))
     };
@@ -175,7 +175,7 @@ static sl_rc find_good_copy_by_name(struct sl_restore_args args, struct sl_misre
                  : verification_level_of(args.journal, roll) == UNVERIFIED ? SAME_SIZES
                                                                            : SAME_TIMES;
     for (int i = 0; i < (int)args.vault->locker_count && rc == SL_OK; i++)
-        if (sl_id_equal(sl_later_locker_chain_root(args.vault, i), family))
+        if (sl_id_equal(sl_later_locker_chain_root(args.vault, i), root_locker))
             rc = find_good_copy_in_locker(&s, i, err);
     sl_table_clear(&s.files);
     if (s.best != NO_MATCH && (roll->misread || !s.confirmed))
@@ -213,7 +213,7 @@ sl_rc sl_misread_assess(struct sl *sl, const struct sl_production *prod, struct 
 
     m.same_card = m.good_index != SIZE_MAX;
     if (!m.same_card && roll->locker >= 0 && verification_level_of(j, roll) != SAFE &&
-        (roll->qualified & SL_QUALIFIED_PROXIES) == 0)
+        (roll->qualification_flags & SL_QUALIFIED_PROXIES) == 0)
         SL_TRY(find_good_copy_by_name(sl_restore_setup_args(sl, prod, j, roll), &m, err));
     if (m.good_index != SIZE_MAX) {
         const struct sl_roll good = sl_journal_roll_at(j, m.good_index);

@@ -85,17 +85,17 @@ static sl_rc report_names_ending_here(struct name_scanner *scanner, unsigned gap
     for (size_t i = scanner->name_start > earliest ? scanner->name_start : earliest;
          i < scanner->count && !matched; i++) {
         bool ends = (gap & SL_GAP_END) != 0, label = follows_name_label(scanner, i);
-        const struct sl_scanned_name m = { .name = scanner->name,
-                                           .written = scanner->written,
-                                           .folders = scanner->folders,
-                                           .reels = scanner->reels,
-                                           .is_whole_value =
-                                               ends && (i == scanner->name_start || label),
-                                           .labelled = ends && label,
-                                           .is_markup =
-                                               (word_at(scanner, i)->gap & SL_GAP_TAG) != 0 };
+        const struct sl_scanned_name scanned = { .name = scanner->name,
+                                                 .written = scanner->written,
+                                                 .folders = scanner->folders,
+                                                 .reels = scanner->reels,
+                                                 .is_whole_value =
+                                                     ends && (i == scanner->name_start || label),
+                                                 .labelled = ends && label,
+                                                 .is_markup =
+                                                     (word_at(scanner, i)->gap & SL_GAP_TAG) != 0 };
         join_words_from(scanner, i);
-        SL_TRY(scanner->callback(scanner->ctx, &m, &matched, err));
+        SL_TRY(scanner->callback(scanner->ctx, &scanned, &matched, err));
     }
     return SL_OK;
 }
@@ -150,14 +150,14 @@ static sl_rc report_event_reel(struct name_scanner *scanner, struct sl_err *err)
 {
     const char *reel = scanner->line[1];
     bool same = strcmp(scanner->event, scanner->line[0]) == 0, matched = false;
-    const struct sl_scanned_name m = { .name = reel,
-                                       .written = reel,
-                                       .folders = "/",
-                                       .reels = "/",
-                                       .is_whole_value = true,
-                                       .labelled = true,
-                                       .is_reel = true,
-                                       .starts_event = !same };
+    const struct sl_scanned_name scanned = { .name = reel,
+                                             .written = reel,
+                                             .folders = "/",
+                                             .reels = "/",
+                                             .is_whole_value = true,
+                                             .labelled = true,
+                                             .is_reel = true,
+                                             .starts_event = !same };
     size_t used = same ? strlen(scanner->reels) : 0;
 
     if (used + strlen(reel) + 3 > sizeof scanner->reels)
@@ -165,7 +165,7 @@ static sl_rc report_event_reel(struct name_scanner *scanner, struct sl_err *err)
     (void)snprintf(scanner->reels + used, sizeof scanner->reels - used, "%s%s/",
                    used > 0 ? "" : "/", reel);
     (void)snprintf(scanner->event, sizeof scanner->event, "%s", scanner->line[0]);
-    return scanner->callback(scanner->ctx, &m, &matched, err);
+    return scanner->callback(scanner->ctx, &scanned, &matched, err);
 }
 
 static sl_rc detect_edl_event(struct name_scanner *scanner, const char *word, unsigned gap,

@@ -24,7 +24,7 @@ struct sl_scanned_name {
 };
 /* The callback sets *matched if the name matches a clip. Shorter candidates that end at the same
  * word are then skipped. */
-typedef sl_rc sl_scanned_name_fn(void *ctx, const struct sl_scanned_name *m, bool *matched,
+typedef sl_rc sl_scanned_name_fn(void *ctx, const struct sl_scanned_name *scanned, bool *matched,
                                  struct sl_err *err);
 /* Calls `callback` for every candidate of up to `max_words` words. Fails if it fails or memory runs
  * out. */

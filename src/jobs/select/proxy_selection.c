@@ -32,7 +32,7 @@ struct proxy_search {
     struct sl_roll roll;
     size_t listed_roll;         /* the roll whose files are being listed */
     struct sl_name_index files; /* struct stored_file by path, grouped by enum file_group */
-    struct sl_proxy_scan *seen;
+    struct sl_proxy_scan *scan;
     struct sl_card_item item;           /* the file, or folder of frames, that was listed last */
     struct sl_name_index without_proxy; /* paths of clips without a proxy */
     bool found;
@@ -92,7 +92,7 @@ static sl_rc collect_file(void *search, const struct sl_manifest_line *line, str
     s->item.path_bytes = path.len;
     memcpy(s->item.path, path.at, path.len);
     s->item.path[path.len] = '\0';
-    sl_proxy_scan_item(s->seen, &s->item);
+    sl_proxy_scan_item(s->scan, &s->item);
     return sl_name_index_add(&s->files, frame ? FRAME_FOLDERS : ORIGINAL_FILES, path, &file, err);
 }
 
@@ -271,9 +271,9 @@ static sl_rc warn_of_missing_proxies(struct proxy_search *s, struct sl_err *err)
 static sl_rc select_proxies_for_roll(struct proxy_search *s, struct sl_proxy_pairs *clips,
                                      struct sl_err *err)
 {
-    SL_TRY(sl_proxy_scan_new(&s->seen, err));
+    SL_TRY(sl_proxy_scan_new(&s->scan, err));
     SL_TRY(collect_originals_and_proxies(s, err));
-    SL_TRY(sl_proxy_pairs_find(s->seen, clips, err));
+    SL_TRY(sl_proxy_pairs_find(s->scan, clips, err));
     for (size_t i = 0; i < clips->count; i++)
         SL_TRY(select_proxy_for_clip(s, &clips->at[i], err));
     SL_TRY(select_unpaired_files(s, err));
@@ -322,7 +322,7 @@ sl_rc sl_proxy_selection_apply(struct sl *sl, const struct sl_production *prod,
         const sl_rc rc = is_proxy_roll(selection, &s.roll)
                              ? copy_proxy_roll_selection(&s, err)
                              : select_proxies_for_roll(&s, &clips, err);
-        sl_proxy_scan_free(s.seen);
+        sl_proxy_scan_free(s.scan);
         sl_name_index_clear(&s.files);
         sl_name_index_clear(&s.without_proxy);
         SL_TRY(rc);

@@ -135,10 +135,10 @@ struct roll_name_row {
 
 static struct roll_name_row roll_name_row_at(const struct sl_table *rows, size_t row)
 {
-    struct roll_name_row c;
+    struct roll_name_row name_row;
 
-    sl_table_get(rows, row, &c);
-    return c;
+    sl_table_get(rows, row, &name_row);
+    return name_row;
 }
 
 static int compare_roll_names(const void *a, const void *b, void *unused)
@@ -160,10 +160,10 @@ static sl_rc sort_rolls_by_name(const struct sl_selection *selection, bool by_ca
     *ret = sl_table_new(selection->pager, sizeof(struct roll_name_row));
     for (size_t i = 0; i < selection->rolls.count; i++) {
         const struct sl_roll roll = sl_selection_journal_roll(selection, i);
-        struct roll_name_row c = { .locker = roll.locker, .index = i };
-        memcpy(c.name, roll.name, strcspn(roll.name, by_card ? "~" : ""));
+        struct roll_name_row name_row = { .locker = roll.locker, .index = i };
+        memcpy(name_row.name, roll.name, strcspn(roll.name, by_card ? "~" : ""));
         if (!by_card || sl_selection_roll_at(selection, i).count > 0)
-            SL_TRY(sl_table_add(ret, &c, err));
+            SL_TRY(sl_table_add(ret, &name_row, err));
     }
     return sl_table_sort(ret, compare_roll_names, NULL, err);
 }

@@ -323,10 +323,10 @@ static sl_rc collect_spool_facts(const struct sl_production *prod, struct sl_ver
     SL_TRY(sl_spool_open(prod->home, prod->vault, &spool, err));
     for (size_t i = 0; i < prod->vault->keeper_count; i++) {
         struct sl_keeper_facts *keeper = &facts->keepers[facts->keeper_count++];
-        *keeper = (struct sl_keeper_facts){ .slot.info = &prod->vault->keepers[i],
+        *keeper = (struct sl_keeper_facts){ .keeper.info = &prod->vault->keepers[i],
                                             .state = SL_COPY_UNREACHABLE,
                                             .reused_state = SL_COPY_VERIFIED };
-        SL_TRY(sl_spool_count_waiting(spool, &keeper->slot.info->id, &keeper->spooled, err));
+        SL_TRY(sl_spool_count_waiting(spool, &keeper->keeper.info->id, &keeper->spooled, err));
     }
     return SL_OK;
 }
@@ -337,7 +337,7 @@ static sl_rc report_from_local_state(const struct sl_production *prod, const cha
                                      sl_check_each *callback, void *ctx, struct sl_err *err)
 {
     const char *slash = strrchr(query, '/'), *name = slash != NULL ? slash + 1 : query;
-    struct sl_verdict_facts facts = { .collector = SL_BASIS_WRITE_ONLY,
+    struct sl_verdict_facts facts = { .basis = SL_BASIS_WRITE_ONLY,
                                       .kit = prod->is_kit,
                                       .need = prod->vault->need };
     struct sl_view roll = sl_view_of(name);
@@ -369,13 +369,13 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
         .query = job->roll, .use_known_results = job->recall, .callback = callback, .ctx = ctx
     };
     struct sl_checked_journal journal_result = { 0 };
-    char doubt[SL_LOCKER_WARNING_SIZE];
+    char unlock_problem[SL_LOCKER_WARNING_SIZE];
 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (job->recall && job->roll != NULL && prod.vault->journal_identity == NULL)
         return report_from_local_state(&prod, job->roll, callback, ctx, err);
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
-    sl_quorum_acceptance_warning(prod.vault, j, doubt);
+    sl_quorum_acceptance_warning(prod.vault, j, unlock_problem);
     if (!job->recall)
         sl_misplaced_files_warn(sl, j);
     if (job->roll == NULL && j->revoked_count > 0)
@@ -387,7 +387,7 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
                   j->revoked_count),
                j->revoked_count);
     struct sl_audit_args args = { .os = sl_context_os(sl),
-                                  .unlock_problem = doubt,
+                                  .unlock_problem = unlock_problem,
                                   .key_in_memory =
                                       sl_copies_is_only_key_in_ram(prod.home, prod.vault),
                                   .reporter = &prod.reporter,

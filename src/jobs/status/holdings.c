@@ -46,9 +46,9 @@ struct recent_checkpoints {
     size_t count;
 };
 
-static int compare_by_start_time(const void *query, const void *b, void *unused)
+static int compare_by_start_time(const void *a, const void *b, void *unused)
 {
-    const struct roll_summary *x = query, *y = b;
+    const struct roll_summary *x = a, *y = b;
 
     (void)unused;
     if (x->claimed_time != y->claimed_time)

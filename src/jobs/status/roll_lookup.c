@@ -76,13 +76,13 @@ sl_rc sl_roll_lookup_known_verdict(const struct sl_audit_args *args, const struc
 {
     const struct sl_inventory_args inventory_args = { .home = args->home, .vault = args->vault };
     struct sl_audit_args updated_args = *args;
-    struct sl_restore_missing gap;
+    struct sl_restore_missing missing;
 
     for (size_t i = 0; i < args->journal->keeper_count; i++)
         if (!args->journal->keepers[i].unreachable &&
-            (sl_restore_count_missing_shards(args->journal, i, &inventory_args, roll, &gap, NULL) !=
-                 SL_OK ||
-             gap.missing + gap.unfilled + gap.wrong_length > 0))
+            (sl_restore_count_missing_shards(args->journal, i, &inventory_args, roll, &missing,
+                                             NULL) != SL_OK ||
+             missing.missing + missing.unfilled + missing.wrong_length > 0))
             updated_args.incomplete_keepers |= 1u << i;
     return sl_audit_check_from_records(&updated_args, roll, ret, err);
 }

@@ -72,8 +72,8 @@ static sl_rc estimate_max_roll_size(const struct sl_journal *j, const struct sl_
     SL_TRY(sl_journal_list_roll_packs(j, roll, &packs, err));
     for (size_t i = 0; i < packs.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&packs, i);
-        *max_bytes +=
-            run.count * sl_journal_session_at(j, run.session).brief.need * (uint64_t)SL_SLICE_BYTES;
+        *max_bytes += run.count * sl_journal_session_at(j, run.session).summary.need *
+                      (uint64_t)SL_SLICE_BYTES;
     }
     return SL_OK;
 }
@@ -82,9 +82,9 @@ static sl_rc assess_rolls(struct sl *sl, const struct sl_production *prod,
                           struct sl_status_rolls *rolls, struct sl_err *err)
 {
     struct sl_journal *j = rolls->journal;
-    char doubt[SL_LOCKER_WARNING_SIZE];
+    char unlock_problem[SL_LOCKER_WARNING_SIZE];
     const struct sl_audit_args args = { .os = sl_context_os(sl),
-                                        .unlock_problem = doubt,
+                                        .unlock_problem = unlock_problem,
                                         .key_in_memory =
                                             sl_copies_is_only_key_in_ram(prod->home, prod->vault),
                                         .reporter = &prod->reporter,
@@ -94,7 +94,7 @@ static sl_rc assess_rolls(struct sl *sl, const struct sl_production *prod,
                                         .find_keepers_on_cards = sl_roll_lookup_keepers_on_cards };
     SL_AUTO_FREE(audit_overview) *overview = NULL;
 
-    sl_quorum_acceptance_warning(prod->vault, j, doubt);
+    sl_quorum_acceptance_warning(prod->vault, j, unlock_problem);
     SL_TRY(sl_audit_overview_new(&args, &overview, err));
     rolls->assessments = sl_table_new(j->pager, sizeof(struct roll_assessment));
     for (size_t i = 0; i < rolls->complete_masks.count; i++) {

@@ -62,8 +62,9 @@ sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
 
 /* Several rolls may have the same name ("told-...~2"). The caller finds the right one by fetching
  * the attachment and comparing its hash. */
-bool sl_testimony_attachment_roll(const struct sl_journal *j, const struct sl_testimony_entry *file,
-                                  size_t nth, struct sl_roll *ret)
+bool sl_testimony_find_attachment_roll(const struct sl_journal *j,
+                                       const struct sl_testimony_entry *file, size_t nth,
+                                       struct sl_roll *ret)
 {
     struct sl_view name = sl_testimony_get_field(&file->content, "roll");
     /* An attachment with its own encryption belongs to a testimony for a person or the trustees,

@@ -154,10 +154,11 @@ sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
                                     struct sl_err *err)
 {
     struct sl_roll roll, next;
-    const bool found = sl_testimony_attachment_roll(record->journal, file, 0, &roll);
+    const bool found = sl_testimony_find_attachment_roll(record->journal, file, 0, &roll);
 
-    for (size_t nth = 1; found && sl_testimony_attachment_roll(record->journal, file, nth, &next) &&
-                         fetch_from_roll(record, file, &roll, NULL, name, NULL) != SL_OK;
+    for (size_t nth = 1;
+         found && sl_testimony_find_attachment_roll(record->journal, file, nth, &next) &&
+         fetch_from_roll(record, file, &roll, NULL, name, NULL) != SL_OK;
          nth++)
         roll = next;
     SL_TRY(sl_journal_status(record->journal, err));

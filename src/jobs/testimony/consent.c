@@ -76,17 +76,17 @@ static unsigned get_allowed_consent(const struct sl_testimony_entry *review)
 
 /* This test ignores whether the review's author is trusted. */
 static bool is_review_of(const struct sl_testimony_entry *item,
-                         const struct sl_testimony_entry *text)
+                         const struct sl_testimony_entry *submission)
 {
     if (!sl_view_is(item->kind, "sorted") || item->entry->fields->author.role == SL_ROLE_CAPTURE)
         return false;
     if (!is_withdrawal_by_prefix(item))
-        return item->locker == text->locker && item->about.len == text->id.len &&
-               memcmp(item->about.at, text->id.at, text->id.len) == 0;
+        return item->locker == submission->locker && item->about.len == submission->id.len &&
+               memcmp(item->about.at, submission->id.at, submission->id.len) == 0;
     const struct sl_view prefix = sl_testimony_get_field(&item->content, "prefix");
-    return (item->locker == text->locker || (item->locker < 0 && text->has_own_key)) &&
-           prefix.len >= SL_ID_DIGITS_MIN && prefix.len <= text->id.len &&
-           memcmp(prefix.at, text->id.at, prefix.len) == 0;
+    return (item->locker == submission->locker || (item->locker < 0 && submission->has_own_key)) &&
+           prefix.len >= SL_ID_DIGITS_MIN && prefix.len <= submission->id.len &&
+           memcmp(prefix.at, submission->id.at, prefix.len) == 0;
 }
 
 /* Such a review has neither the fingerprint of its testimony nor a list of the reviews that it
@@ -108,14 +108,14 @@ static int compare_by_sequence(const void *a, const void *b)
 }
 
 static sl_rc collect_reviews(const struct sl_testimony_entries *entries,
-                             const struct sl_testimony_entry *text, struct sl_consent_reviews *ret,
-                             struct sl_err *err)
+                             const struct sl_testimony_entry *submission,
+                             struct sl_consent_reviews *ret, struct sl_err *err)
 {
     for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
          item++) {
         void *array = ret->at;
         if ((item->entry->trust != SL_TRUST_YES && item->decision != SL_ACCEPTED) ||
-            !is_review_of(item, text))
+            !is_review_of(item, submission))
             continue;
         SL_TRY(sl_array_grow(&array, ret->count, &ret->capacity, sizeof *ret->at, err));
         ret->at = array;
@@ -175,12 +175,12 @@ static void replace_earlier_reviews(struct sl_consent_reviews *reviews,
 }
 
 sl_rc sl_consent_get_current_reviews(const struct sl_testimony_entries *entries,
-                                     const struct sl_testimony_entry *text,
+                                     const struct sl_testimony_entry *submission,
                                      struct sl_consent_reviews *ret, struct sl_err *err)
 {
     size_t current = 0;
 
-    SL_TRY(collect_reviews(entries, text, ret, err));
+    SL_TRY(collect_reviews(entries, submission, ret, err));
     for (struct sl_consent_review *review = ret->at; review < ret->at + ret->count; review++) {
         if (can_only_restrict_consent(review->item))
             review->withdraws = true;
@@ -244,12 +244,12 @@ bool sl_consent_is_withdrawal(const struct sl_testimony_item *testimony, unsigne
 
 /* A colleague may have reviewed the testimony again while this review was still trusted. */
 static bool is_superseded(const struct sl_testimony_entries *entries,
-                          const struct sl_testimony_entry *text,
+                          const struct sl_testimony_entry *submission,
                           const struct sl_testimony_entry *review)
 {
     for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
          item++)
-        if (item->entry->trust == SL_TRUST_YES && is_review_of(item, text) &&
+        if (item->entry->trust == SL_TRUST_YES && is_review_of(item, submission) &&
             id_list_contains_review(sl_testimony_get_field(&item->content, "after"),
                                     &(struct sl_consent_review){ .item = review }))
             return true;

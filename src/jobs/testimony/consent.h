@@ -26,10 +26,10 @@ struct sl_consent_reviews {
     size_t count, capacity;
 };
 
-/* Get the current reviews for the id of `text`, in its locker. The caller clears *ret, even after a
- * failure. */
+/* Get the current reviews for the id of `submission`, in its locker. The caller clears *ret, even
+ * after a failure. */
 sl_rc sl_consent_get_current_reviews(const struct sl_testimony_entries *entries,
-                                     const struct sl_testimony_entry *text,
+                                     const struct sl_testimony_entry *submission,
                                      struct sl_consent_reviews *ret, struct sl_err *err);
 void sl_consent_reviews_clear(struct sl_consent_reviews *reviews);
 

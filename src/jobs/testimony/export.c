@@ -162,10 +162,11 @@ static sl_rc select_testimonies(struct exporter *e, struct sl_err *err)
 /* Returns true if an unreviewed testimony adds to this one, and so may correct it. A reviewed
  * addition that is left out only causes a warning and is not mentioned in the export, because its
  * author may have refused consent. */
-static bool has_unreviewed_addition(const struct exporter *e, const struct sl_testimony_item *text)
+static bool has_unreviewed_addition(const struct exporter *e,
+                                    const struct sl_testimony_item *original)
 {
     const struct sl_testimony_list *list = &e->record.testimonies;
-    const struct sl_view id = text->submission->id;
+    const struct sl_view id = original->submission->id;
     bool found = false;
 
     for (const struct sl_testimony_item *testimony = list->at; testimony < list->at + list->count;

@@ -123,9 +123,9 @@ struct sl_testimony_entry {
     /* Unlike the id, the fingerprint cannot be copied to another text (TELL-10). */
     char fingerprint[SL_RECORD_ID_TEXT];
 };
-/* Whether `item` is trusted, and refers to the id of `text` from the same locker. */
+/* Whether `item` is trusted, and refers to the id of `submission` from the same locker. */
 bool sl_testimony_entry_is_about(const struct sl_testimony_entry *item,
-                                 const struct sl_testimony_entry *text);
+                                 const struct sl_testimony_entry *submission);
 struct sl_testimony_entries {
     struct sl_journal_entries journal_entries; /* the journal entries of all testimonies */
     struct sl_testimony_entry *at;
@@ -180,8 +180,9 @@ sl_rc sl_testimony_parse_id_prefix(const char *name, struct sl_view *ret, struct
 sl_rc sl_testimony_fail_ambiguous_id(const char *name, size_t count, struct sl_err *err);
 /* Get number `nth` (from 0) of the complete rolls with the name that an attachment's entry gives.
  * Returns false if there is none. */
-bool sl_testimony_attachment_roll(const struct sl_journal *j, const struct sl_testimony_entry *file,
-                                  size_t nth, struct sl_roll *ret);
+bool sl_testimony_find_attachment_roll(const struct sl_journal *j,
+                                       const struct sl_testimony_entry *file, size_t nth,
+                                       struct sl_roll *ret);
 
 /* A testimony in the form of the public API, with its own NUL-terminated copies of the strings. */
 struct sl_testimony_view {

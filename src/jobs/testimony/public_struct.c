@@ -74,7 +74,7 @@ static void describe_attachments(const struct sl_testimony_record *record,
     for (size_t i = 0; i < testimony->file_count; i++) {
         struct sl_roll roll;
         const bool found =
-            sl_testimony_attachment_roll(record->journal, testimony->files[i], 0, &roll);
+            sl_testimony_find_attachment_roll(record->journal, testimony->files[i], 0, &roll);
         view->files[i] = (struct sl_record_file){
             .name = copy_field(view, testimony->files[i], "name"),
             .sha256 = copy_field(view, testimony->files[i], "sha256"),

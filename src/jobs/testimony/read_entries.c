@@ -35,16 +35,16 @@ static bool has_own_key(const struct sl_journal *j, const struct sl_journal_entr
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
     struct sl_id id;
 
-    sl_testimony_key_id(s.brief.session, &id);
+    sl_testimony_key_id(s.summary.session, &id);
     return locker >= 0 && sl_id_equal(&id, &j->vault->lockers[locker].id);
 }
 
 bool sl_testimony_entry_is_about(const struct sl_testimony_entry *item,
-                                 const struct sl_testimony_entry *text)
+                                 const struct sl_testimony_entry *submission)
 {
-    return item->locker == text->locker && item->entry->trust == SL_TRUST_YES &&
-           item->about.len == text->id.len &&
-           memcmp(item->about.at, text->id.at, text->id.len) == 0;
+    return item->locker == submission->locker && item->entry->trust == SL_TRUST_YES &&
+           item->about.len == submission->id.len &&
+           memcmp(item->about.at, submission->id.at, submission->id.len) == 0;
 }
 
 /* The fingerprint distinguishes testimonies with the same id (TELL-10). It is a keyed hash, because

@@ -107,7 +107,7 @@ sl_rc sl_review_write(struct sl *sl, struct sl_testimony_record *record,
     return rc;
 }
 
-static sl_rc write_limit_to_locker(struct sl *sl, struct sl_production *prod, int locker,
+static sl_rc publish_consent_limit(struct sl *sl, struct sl_production *prod, int locker,
                                    struct sl_view prefix, const char *consent, struct sl_err *err)
 {
     char id[SL_RECORD_ID_TEXT];
@@ -131,7 +131,7 @@ sl_rc sl_review_write_consent_limit(struct sl *sl, struct sl_production *prod,
 {
     for (size_t i = 0; i < prod->vault->locker_count; i++)
         if (prod->vault->locker_identities[i] != NULL)
-            SL_TRY(write_limit_to_locker(sl, prod, (int)i, prefix, consent, err));
-    return prod->vault->person != NULL ? write_limit_to_locker(sl, prod, -1, prefix, consent, err)
+            SL_TRY(publish_consent_limit(sl, prod, (int)i, prefix, consent, err));
+    return prod->vault->person != NULL ? publish_consent_limit(sl, prod, -1, prefix, consent, err)
                                        : SL_OK;
 }

@@ -245,7 +245,7 @@ static sl_rc verify_statement_folder(struct sl_verify_state *v, struct statement
     if (s->id[0] == '\0')
         return SL_OK;
     if (!s->has_text)
-        SL_TRY(sl_verify_report_unproved(
+        SL_TRY(sl_verify_report_unverified(
             v, path, _("it has files only; a text may have been removed"), err));
     return is_duplicate_statement(all, s)
                ? sl_verify_report_wrong(v, path, _("this statement is also under another number"),

@@ -91,8 +91,8 @@ sl_rc sl_verify_read_file(const struct sl_verify_state *v, const char *path, str
                           struct sl_err *err);
 sl_rc sl_verify_report_wrong(struct sl_verify_state *v, const char *path, const char *reason,
                              struct sl_err *err);
-sl_rc sl_verify_report_unproved(struct sl_verify_state *v, const char *path, const char *reason,
-                                struct sl_err *err);
+sl_rc sl_verify_report_unverified(struct sl_verify_state *v, const char *path, const char *reason,
+                                  struct sl_err *err);
 /* Report a gap between *last and `number`, and advance *last. */
 sl_rc sl_verify_check_numbering(struct sl_verify_state *v, unsigned *last, unsigned number,
                                 const char *path, struct sl_err *err);

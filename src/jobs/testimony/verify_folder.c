@@ -42,8 +42,8 @@ sl_rc sl_verify_report_wrong(struct sl_verify_state *v, const char *path, const 
     return report_finding(v, path, SL_RECORD_WRONG, reason, err);
 }
 
-sl_rc sl_verify_report_unproved(struct sl_verify_state *v, const char *path, const char *reason,
-                                struct sl_err *err)
+sl_rc sl_verify_report_unverified(struct sl_verify_state *v, const char *path, const char *reason,
+                                  struct sl_err *err)
 {
     v->result->unproved++;
     return report_finding(v, path, SL_RECORD_UNPROVED, reason, err);
@@ -128,18 +128,18 @@ static sl_rc check_file_name(struct sl_verify_state *v, const struct sl_fd *fold
     const struct sl_verify_name name = sl_verify_classify_path(path, false);
 
     if (name.kind == SL_VERIFY_PATH_UNSIGNED)
-        return sl_verify_report_unproved(v, path, _("nobody has signed it"), err);
+        return sl_verify_report_unverified(v, path, _("nobody has signed it"), err);
     if (name.kind == SL_VERIFY_PATH_ROOT)
-        return sl_verify_report_unproved(
+        return sl_verify_report_unverified(
             v, path, _("a root certificate inside an export is never trusted"), err);
     if (name.kind == SL_VERIFY_PATH_INCOMPLETE) {
         v->result->incomplete = true;
-        return sl_verify_report_unproved(v, path, _("the export calls itself incomplete"), err);
+        return sl_verify_report_unverified(v, path, _("the export calls itself incomplete"), err);
     }
     if (name.kind != SL_VERIFY_PATH_UNKNOWN)
         return add_export_name(v, &name, err);
     if (is_file_manager_metadata(folder, base_name))
-        return sl_verify_report_unproved(
+        return sl_verify_report_unverified(
             v, path, _("not part of the export; macOS and Windows add files of this name"), err);
     return sl_verify_report_wrong(v, path, _("no export has a file of this name"), err);
 }

@@ -45,7 +45,7 @@ static sl_rc verify_timestamp_reply(struct sl_verify_state *v, struct sl_verify_
     sl_sha256_of(sl_buf_view(&page->lines), hash);
     rc = sl_timestamp_verify_reply(reply, hash, NULL, sl_buf_view(&v->roots), &stamp, &cause);
     if (rc == SL_E_REFUSED && sl_timestamp_read_claimed_time(reply, hash, &stamp, NULL) == SL_OK)
-        return sl_verify_report_unproved(
+        return sl_verify_report_unverified(
             v, path, _("its signer has no root certificate on this machine or in ROOTS"), err);
     if (rc == SL_E_REFUSED || rc == SL_E_BROKEN)
         return sl_verify_report_wrong(v, path, invalid, err);
@@ -57,7 +57,8 @@ static sl_rc verify_timestamp_reply(struct sl_verify_state *v, struct sl_verify_
         counted = counted || sl_timestamp_is_same_authority(&seen->items[i], &signer);
     seen->items[seen->count++] = signer;
     if (counted)
-        return sl_verify_report_unproved(v, path, _("its authority has been counted already"), err);
+        return sl_verify_report_unverified(v, path, _("its authority has been counted already"),
+                                           err);
     struct sl_record_timestamp *timestamp = &page->timestamps[page->count++];
     timestamp->time = stamp.time;
     (void)snprintf(timestamp->signer, sizeof timestamp->signer, "%s", signer.subject);

@@ -82,7 +82,7 @@ static sl_rc list_journal_locker(const struct sl_journal *j,
         .quorum = j->vault->quorum_bytes > 0,
         .later = true,
         .untrusted = !l->trusted,
-        .first = l->depth > 0 ? sl_journal_locker_name(j, &l->family) : NULL,
+        .first = l->depth > 0 ? sl_journal_locker_name(j, &l->chain_root) : NULL,
         .replaced_by = replacement != NULL ? replacement->local_name : NULL,
     };
     return each(ctx, &line, err);
@@ -154,9 +154,9 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
     sl_rc rc = sl_locker_keys_lock(prod.home, prod.vault, index, err);
     if (rc == SL_OK)
         rc = sl_cache_parts_delete(prod.home, prod.vault, index, err);
-    sl_rc forget_rc =
+    sl_rc delete_rc =
         sl_unlock_delete_requests(&prod, index, &ret->requests, rc == SL_OK ? err : NULL);
-    SL_TRY(rc != SL_OK ? rc : forget_rc);
+    SL_TRY(rc != SL_OK ? rc : delete_rc);
     find_remaining_access(sl, &prod, index, ret);
     return SL_OK;
 }

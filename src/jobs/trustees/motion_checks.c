@@ -60,12 +60,12 @@ static bool has_role_from_quorum(const struct sl_journal *j,
 }
 
 static sl_rc check_new_admin_key(const struct sl_journal *j, const struct sl_motion_admin *admin,
-                                 bool backed, struct sl_err *err)
+                                 bool has_trustee_support, struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];
     enum sl_role role = sl_journal_role_of(j, admin->key, alias);
 
-    if (backed && !has_role_from_quorum(j, admin->key, role))
+    if (has_trustee_support && !has_role_from_quorum(j, admin->key, role))
         return SL_OK;
     if (role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
@@ -88,14 +88,14 @@ static sl_rc check_new_admin_key(const struct sl_journal *j, const struct sl_mot
 
 /* ORDER-1, ORDER-6: a new trustee's key must not be used in another quorum or for another role. */
 static sl_rc check_new_trustee_keys(const struct sl_journal *j, const struct sl_motion_text *motion,
-                                    bool backed, struct sl_err *err)
+                                    bool has_trustee_support, struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];
 
     for (unsigned i = 0; i < motion->count; i++) {
         const uint8_t *key = motion->trustees[i].contact.sign_key;
         const enum sl_role role = sl_journal_role_of(j, key, alias);
-        if (backed ? has_role_from_quorum(j, key, role) : role != 0)
+        if (has_trustee_support ? has_role_from_quorum(j, key, role) : role != 0)
             return sl_fail(
                 err, SL_E_REFUSED,
                 _("the key in the contact file of '%s' is already in this production, as '%s'\n"
@@ -107,14 +107,15 @@ static sl_rc check_new_trustee_keys(const struct sl_journal *j, const struct sl_
 }
 
 static sl_rc check_appointed_keys(const struct sl_journal *j, const struct sl_motion_text *motion,
-                                  bool backed, struct sl_err *err)
+                                  bool has_trustee_support, struct sl_err *err)
 {
-    return motion->replaces_trustees ? check_new_trustee_keys(j, motion, backed, err)
-                                     : check_new_admin_key(j, &motion->new_admin, backed, err);
+    return motion->replaces_trustees
+               ? check_new_trustee_keys(j, motion, has_trustee_support, err)
+               : check_new_admin_key(j, &motion->new_admin, has_trustee_support, err);
 }
 
 sl_rc sl_motion_check_approvable(const struct sl_journal *j, const struct sl_motion_text *motion,
-                                 bool backed, struct sl_err *err)
+                                 bool has_trustee_support, struct sl_err *err)
 {
     const struct sl_journal_quorum *q = sl_journal_current_quorum(j);
 
@@ -125,7 +126,7 @@ sl_rc sl_motion_check_approvable(const struct sl_journal *j, const struct sl_mot
         return sl_fail(
             err, SL_E_REFUSED,
             _("the administrators have changed since this motion was proposed: propose it again"));
-    return check_appointed_keys(j, motion, backed, err);
+    return check_appointed_keys(j, motion, has_trustee_support, err);
 }
 
 void sl_motion_warn_before_vote(struct sl *sl, const struct sl_journal *j,

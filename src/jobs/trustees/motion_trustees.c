@@ -38,7 +38,7 @@ static int64_t last_activity_time(const struct sl_journal *j,
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
         if (s.newest != SIZE_MAX && sl_journal_entry_at(j, s.newest).claimed_time > last &&
-            sl_constant_time_equal(s.brief.author, key, SL_SIGN_PUBLIC_BYTES))
+            sl_constant_time_equal(s.summary.author, key, SL_SIGN_PUBLIC_BYTES))
             last = sl_journal_entry_at(j, s.newest).claimed_time;
     }
     return last;

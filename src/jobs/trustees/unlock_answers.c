@@ -306,15 +306,15 @@ static sl_rc attach_encrypted_locker_key(struct sl_unlock_state *unlock, struct 
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     struct sl_testimony_author_result found = { 0 };
-    struct sl_locker_text *t = &found.text;
+    struct sl_locker_text *locker_text = &found.text;
     const char *alias = unlock->prod->vault->lockers[unlock->locker].alias;
     const struct sl_later_locker *later = &unlock->prod->vault->later[unlock->locker];
 
     /* The locker's id is bound to the name that its creator chose, not to the local alias
      * NAME~DIGITS. */
     if (later->is_later) {
-        t->key = unlock->encrypted_key;
-        (void)snprintf(t->name, sizeof t->name, "%s", later->announced.name);
+        locker_text->key = unlock->encrypted_key;
+        (void)snprintf(locker_text->name, sizeof locker_text->name, "%s", later->announced.name);
     } else {
         if (unlock->journal != NULL && unlock->prod->vault->encrypted_keys[unlock->locker].len == 0)
             SL_TRY(sl_testimony_author_find(unlock->journal, &unlock->encrypted_key.locker, &found,
@@ -327,10 +327,10 @@ static sl_rc attach_encrypted_locker_key(struct sl_unlock_state *unlock, struct 
                              "written by somebody other than its author"),
                            alias);
         /* LTEXT-4: the author's name is sent only if the statement itself commits to it. */
-        if (sl_locker_text_match_author(t) != SL_AUTHOR_MATCH_NAME)
-            t->name[0] = '\0';
+        if (sl_locker_text_match_author(locker_text) != SL_AUTHOR_MATCH_NAME)
+            locker_text->name[0] = '\0';
     }
-    SL_TRY(sl_locker_text_write(t, &bytes, err));
+    SL_TRY(sl_locker_text_write(locker_text, &bytes, err));
     return sl_armor_text_write(SL_ARMOR_TEXT_LOCKER, sl_buf_view(&bytes), file_text, err);
 }
 

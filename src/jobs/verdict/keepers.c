@@ -85,12 +85,13 @@ static unsigned count_declared_disks(const struct sl_verdict_facts *f)
         char label[SL_DOMAIN_LABEL_TEXT];
         if (!counts_as_verified(f, k))
             continue;
-        sl_keeper_get_label(k->slot.info->labels, "device", label, sizeof label);
-        if (label[0] != '\0' || k->slot.location->declared_uncached)
-            declared[declared_count++] = k->slot;
-        if (k->card_relation != SL_DOMAIN_DECLARED_SEPARATE && !k->slot.location->declared_uncached)
+        sl_keeper_get_label(k->keeper.info->labels, "device", label, sizeof label);
+        if (label[0] != '\0' || k->keeper.location->declared_uncached)
+            declared[declared_count++] = k->keeper;
+        if (k->card_relation != SL_DOMAIN_DECLARED_SEPARATE &&
+            !k->keeper.location->declared_uncached)
             detected[detected_count++] =
-                (struct sl_domain_keeper){ &unlabelled_keeper, k->slot.location };
+                (struct sl_domain_keeper){ &unlabelled_keeper, k->keeper.location };
     }
     return sl_domain_count_independent(detected, detected_count, &c) > f->need
                ? 0
@@ -131,10 +132,10 @@ static unsigned count_verified_disks(const struct sl_verdict_facts *f, struct sl
             continue;
         domain_keepers[v->proved++] =
             f->unplugged_together
-                ? (struct sl_domain_keeper){ &unlabelled_keeper, k->slot.location }
-                : k->slot;
-        v->far += k->slot.location->is_remote ? 1 : 0;
-        declared_uncached += k->slot.location->declared_uncached ? 1 : 0;
+                ? (struct sl_domain_keeper){ &unlabelled_keeper, k->keeper.location }
+                : k->keeper;
+        v->far += k->keeper.location->is_remote ? 1 : 0;
+        declared_uncached += k->keeper.location->declared_uncached ? 1 : 0;
         declared_off_card += k->card_relation == SL_DOMAIN_DECLARED_SEPARATE ? 1 : 0;
     }
     if (f->guided)
@@ -155,7 +156,7 @@ static unsigned count_verified_disks(const struct sl_verdict_facts *f, struct sl
                "in memory, as you declared with primarycache=",
                declared_uncached),
             declared_uncached);
-    if (declared_off_card > 0 && f->collector != SL_BASIS_OFFLOAD)
+    if (declared_off_card > 0 && f->basis != SL_BASIS_OFFLOAD)
         sl_verdict_add_message(
             v, NULL,
             _("the machine that offloaded the card detected keepers on the card's own "
@@ -215,7 +216,7 @@ static const char *blocking_reason_code(const struct sl_verdict_facts *f,
                                         const struct sl_keeper_facts *k, enum sl_copy_state state,
                                         bool enough)
 {
-    bool can_resend = f->collector == SL_BASIS_OFFLOAD && sl_copy_is_lost(state);
+    bool can_resend = f->basis == SL_BASIS_OFFLOAD && sl_copy_is_lost(state);
 
     return !enough || can_resend ? reason_code_for_state(state, k->unreachable) : NULL;
 }
@@ -224,30 +225,30 @@ static void explain_unverified_copy(const struct sl_verdict_facts *f,
                                     const struct sl_keeper_facts *k, const char *code,
                                     struct sl_verdict *v)
 {
-    if (f->collector == SL_BASIS_OFFLOAD)
+    if (f->basis == SL_BASIS_OFFLOAD)
         sl_verdict_add_message(
             v, code,
             code == NULL ? _("keeper '%s' did not confirm that it still has the data from an "
                              "earlier run; to verify it, run: safelight check ROLL")
                          : _("keeper '%s' did not confirm that it still has the data from an "
                              "earlier run: run the same offload again"),
-            k->slot.info->alias);
-    else if (f->collector != SL_BASIS_WRITE_ONLY)
+            k->keeper.info->alias);
+    else if (f->basis != SL_BASIS_WRITE_ONLY)
         /* A write-only machine asks no keeper, so it has nothing to report. */
         sl_verdict_add_message(
             v, code,
             k->unreachable
                 ? _("keeper '%s' is unreachable, so its copy could not be verified")
                 : _("the copy at keeper '%s' has not been verified, as far as this machine knows"),
-            k->slot.info->alias);
+            k->keeper.info->alias);
 }
 
 static void explain_missing_data(const struct sl_verdict_facts *f, const struct sl_keeper_facts *k,
                                  const char *code, struct sl_verdict *v)
 {
-    const char *alias = k->slot.info->alias;
+    const char *alias = k->keeper.info->alias;
 
-    if (f->collector == SL_BASIS_OFFLOAD)
+    if (f->basis == SL_BASIS_OFFLOAD)
         sl_verdict_add_message(
             v, code,
             _("keeper '%s' is missing part of this roll: it lost data, an earlier run left it out, "
@@ -272,7 +273,7 @@ static void explain_missing_data(const struct sl_verdict_facts *f, const struct 
 static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl_keeper_facts *k,
                                const char *code, struct sl_verdict *v)
 {
-    const char *alias = k->slot.info->alias;
+    const char *alias = k->keeper.info->alias;
 
     switch (k->state) {
     case SL_COPY_VERIFIED:
@@ -287,7 +288,7 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
                 ? _("an earlier run could not verify the copy at keeper '%s', because it was "
                     "on a RAM disk or was read from a cache: verify it with `safelight check "
                     "ROLL`, or leave the keeper out with --without")
-            : k->slot.location->zfs
+            : k->keeper.location->zfs
                 ? _("keeper '%s' is on ZFS, which reads from its own cache, so its copy cannot be "
                     "verified; it counts if you run 'zfs set primarycache=metadata' on its dataset "
                     "and declare primarycache=metadata when you add the keeper")
@@ -317,7 +318,7 @@ static void explain_spooled_objects(const struct sl_verdict_facts *f,
                                     const struct sl_keeper_facts *k, const char *code,
                                     struct sl_verdict *v)
 {
-    bool suggest_repeat = code != NULL && f->collector == SL_BASIS_OFFLOAD;
+    bool suggest_repeat = code != NULL && f->basis == SL_BASIS_OFFLOAD;
 
     sl_verdict_add_message(
         v, code,
@@ -326,7 +327,7 @@ static void explain_spooled_objects(const struct sl_verdict_facts *f,
            "%" PRIu64 " objects wait in the spool until their copies at keeper '%s' are "
            "verified; when the keeper works again,%s run: safelight send%s",
            k->spooled),
-        k->spooled, k->slot.info->alias, suggest_repeat ? _(" repeat this offload, or") : "",
+        k->spooled, k->keeper.info->alias, suggest_repeat ? _(" repeat this offload, or") : "",
         f->kit ? _(" --kit FILE") : "");
 }
 
@@ -334,7 +335,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
                                     const struct sl_keeper_facts *k, bool enough,
                                     struct sl_verdict *v)
 {
-    const char *alias = k->slot.info->alias;
+    const char *alias = k->keeper.info->alias;
 
     if (k->left_out || k->card_relation == SL_DOMAIN_ON_CARD) {
         sl_verdict_add_message(v, NULL,
@@ -387,9 +388,9 @@ unsigned sl_verdict_evaluate_keepers(const struct sl_verdict_facts *f, struct sl
     unsigned disks = count_verified_disks(f, v);
     const bool copied = has_enough_cached_copies(f);
 
-    if (f->collector <= SL_BASIS_PAST_RESULTS && !copied)
+    if (f->basis <= SL_BASIS_PAST_RESULTS && !copied)
         require_enough_disks(disks, v);
-    for (size_t i = 0; i < f->keeper_count && f->collector != SL_BASIS_DRY_RUN; i++)
+    for (size_t i = 0; i < f->keeper_count && f->basis != SL_BASIS_DRY_RUN; i++)
         explain_keeper_problems(f, &f->keepers[i], copied || disks > f->need, v);
     return disks;
 }

@@ -20,7 +20,7 @@ unsigned sl_verdict_count_unplugged_disks(const struct sl_verdict_facts *f, uint
     unsigned disks = 0;
 
     for (; count < f->keeper_count && !f->keepers[count].left_out; count++)
-        domain_keepers[count] = f->keepers[count].slot;
+        domain_keepers[count] = f->keepers[count].keeper;
     sl_domain_find_shared(domain_keepers, count, lost_with);
     for (size_t i = 0; i < count; i++)
         lost_with[i] |= f->keepers[i].unplugged_with;
@@ -45,19 +45,19 @@ static void explain_read_back_result(const struct sl_keeper_facts *k, bool enoug
             v, k->state == SL_COPY_ALTERED ? "keeper-lies" : "keeper-lacks",
             _("the disk of keeper '%s' lost or altered data while it was unplugged: run "
               "the same offload again, and replace the disk if this happens twice"),
-            k->slot.info->alias);
+            k->keeper.info->alias);
     else if (k->state != SL_COPY_VERIFIED)
         sl_verdict_add_message(
             v, enough ? NULL : "not-read-back",
             _("keeper '%s' does not count: its disk was not read back to the end"),
-            k->slot.info->alias);
+            k->keeper.info->alias);
 }
 
 void sl_verdict_explain_unplug_state(const struct sl_verdict_facts *f,
                                      const struct sl_keeper_facts *k, bool enough,
                                      struct sl_verdict *v)
 {
-    const char *alias = k->slot.info->alias;
+    const char *alias = k->keeper.info->alias;
 
     /* The card was never pulled out, so the user was not asked to unplug the disks. */
     if ((f->reasons >> SL_UNSAFE_CARD_NOT_PULLED & 1) != 0)
@@ -89,9 +89,9 @@ void sl_verdict_require_uncached_read(const struct sl_verdict_facts *f, struct s
 
     for (size_t i = 0; i < f->keeper_count; i++)
         cached |= f->keepers[i].state == SL_COPY_CACHED;
-    if (!f->cannot_bypass_cache || f->guided || f->collector > SL_BASIS_PAST_RESULTS)
+    if (!f->cannot_bypass_cache || f->guided || f->basis > SL_BASIS_PAST_RESULTS)
         return;
-    if (f->collector == SL_BASIS_OFFLOAD)
+    if (f->basis == SL_BASIS_OFFLOAD)
         sl_verdict_add_message(
             v, "no-proof",
             _("on Windows, a copy is proved only after the card and the disks were "
@@ -107,7 +107,7 @@ void sl_verdict_require_uncached_read(const struct sl_verdict_facts *f, struct s
 
 static bool only_proof_is_missing(const struct sl_verdict_facts *f, const struct sl_verdict *v)
 {
-    return f->collector == SL_BASIS_OFFLOAD && v->reason_count == 1 &&
+    return f->basis == SL_BASIS_OFFLOAD && v->reason_count == 1 &&
            strcmp(v->reason_kinds[0], "no-proof") == 0;
 }
 
@@ -133,7 +133,7 @@ struct sl_unplugged sl_verdict_add_unplug_condition(const struct sl_verdict_fact
         return (struct sl_unplugged){ .copied = f->guided ? only_unplug_steps_are_missing(v)
                                                           : only_proof_is_missing(f, v) };
     const struct sl_unplugged ret = { .card = true,
-                                      .disks = f->guided ? disks : f->pulled_disks,
+                                      .disks = f->guided ? disks : f->unplugged_disks,
                                       .labelled_disks = v->said_disks };
     /* Some programs read only `said_disks` to learn whether a verdict depends on the user's claims,
      * so it must not be 0 here. */

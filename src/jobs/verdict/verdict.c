@@ -138,8 +138,8 @@ uint32_t sl_verdict_flags_from_facts(const struct sl_verdict_facts *f)
      * roll safe either (SAFE-25). */
     if (f->cannot_bypass_cache && !f->guided)
         flags &= ~SL_VERDICT_READS_AGREE;
-    for (unsigned why = 0; why < SL_UNSAFE_COUNT; why++)
-        flags &= (f->reasons >> why & 1) != 0 ? ~lookup_reason(why).flag : SL_VERDICT_ALL;
+    for (unsigned reason = 0; reason < SL_UNSAFE_COUNT; reason++)
+        flags &= (f->reasons >> reason & 1) != 0 ? ~lookup_reason(reason).flag : SL_VERDICT_ALL;
     return flags;
 }
 
@@ -241,14 +241,14 @@ static void write_summary(const struct sl_verdict_facts *f, struct sl_verdict *v
     char *to = v->margin;
     const size_t capacity = sizeof v->margin;
 
-    if (f->collector == SL_BASIS_DRY_RUN)
+    if (f->basis == SL_BASIS_DRY_RUN)
         (void)snprintf(
             to, capacity,
             f->is_upper_bound
                 ? _("nothing was offloaded: each of the %u keepers would receive up to about %s")
                 : _("nothing was offloaded: each of the %u keepers would receive about %s"),
             v->keepers, sl_amount_format(f->bytes_per_keeper).text);
-    else if (f->collector == SL_BASIS_WRITE_ONLY)
+    else if (f->basis == SL_BASIS_WRITE_ONLY)
         (void)snprintf(
             to, capacity, "%s",
             _("this machine can only encrypt, so it cannot check the backup without the card"));
@@ -295,9 +295,9 @@ void sl_verdict_withdraw(struct sl_verdict *v, const char *code, const char *sum
 
 static void add_card_and_roll_reasons(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
-    for (unsigned why = 0; why < SL_UNSAFE_COUNT; why++)
-        if ((f->reasons >> why & 1) != 0)
-            add_reason_messages(f, why, v);
+    for (unsigned reason = 0; reason < SL_UNSAFE_COUNT; reason++)
+        if ((f->reasons >> reason & 1) != 0)
+            add_reason_messages(f, reason, v);
     if (f->lost_packs > 0)
         sl_verdict_add_message(v, "damaged", _("%s cannot be rebuilt from the reachable keepers"),
                                sl_amount_format_packs(f->lost_packs, 0).text);
@@ -319,22 +319,22 @@ static bool only_originals_are_missing(const struct sl_verdict *v)
 
 struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
-    const bool can_be_safe = f->collector <= SL_BASIS_PAST_RESULTS;
+    const bool can_be_safe = f->basis <= SL_BASIS_PAST_RESULTS;
 
     v->reason_count = v->more_reasons = v->remark_count = v->more_remarks = 0;
     v->need = f->need;
-    v->left_out = f->collector == SL_BASIS_DRY_RUN;
+    v->left_out = f->basis == SL_BASIS_DRY_RUN;
     add_card_and_roll_reasons(f, v);
     sl_verdict_require_uncached_read(f, v);
     add_reason_messages(f, SL_REMARK, v);
     const unsigned disks = sl_verdict_evaluate_keepers(f, v);
     const bool enough = disks > f->need;
-    if (f->collector == SL_BASIS_WRITE_ONLY)
+    if (f->basis == SL_BASIS_WRITE_ONLY)
         sl_verdict_add_message(
             v, "cannot-prove",
             _("to learn whether the card may be formatted, run the same offload again "
               "with the card, or ask a member to run: safelight check"));
-    if (f->collector == SL_BASIS_PAST_RESULTS && v->reason_count > 0 && !f->cannot_bypass_cache)
+    if (f->basis == SL_BASIS_PAST_RESULTS && v->reason_count > 0 && !f->cannot_bypass_cache)
         sl_verdict_add_message(
             v, "repeated",
             _("this result is based on earlier verification; to verify what the keepers "

@@ -72,7 +72,7 @@ enum sl_pull_state {
 };
 
 struct sl_keeper_facts {                  /* one keeper's status for this roll */
-    struct sl_domain_keeper slot;         /* the keeper and its location; both borrowed */
+    struct sl_domain_keeper keeper;       /* the keeper and its location; both borrowed */
     enum sl_domain_overlap card_relation; /* how its disk relates to the card's */
     bool left_out;                   /* excluded by the user; nothing else is reported about it */
     enum sl_copy_state state;        /* worst status of this roll's objects, except spooled ones */
@@ -89,14 +89,14 @@ struct sl_keeper_facts {                  /* one keeper's status for this roll *
 #define SL_VERDICT_MESSAGES_MAX 64u
 
 struct sl_verdict_facts {
-    enum sl_verdict_basis collector;
+    enum sl_verdict_basis basis;
     enum sl_verdict_source source;
     bool kit; /* suggested commands need --kit */
     /* `guided`: this is a guided offload, in which only what was read after unplugging counts.
-     * `was_guided`: the roll's offload was one, and its user unplugged `pulled_disks` disks. */
+     * `was_guided`: the roll's offload was one, and its user unplugged `unplugged_disks` disks. */
     bool guided, was_guided;
     bool cannot_bypass_cache; /* as in struct sl_os (SAFE-25) */
-    unsigned pulled_disks;
+    unsigned unplugged_disks;
     /* that offload saw keepers disappear together, so device= labels are ignored */
     bool unplugged_together;
     unsigned need; /* shards needed to rebuild a pack */

@@ -16,7 +16,7 @@ static sl_rc find_invited_person(struct sl_checklist_cmd *cmd, struct sl_checkli
                                  struct sl_err *err)
 {
     *ret = sl_checklist_find_person(cmd->list, cmd->job->subject);
-    if (*ret == NULL || (*ret)->role == SL_CHECKLIST_THREADS)
+    if (*ret == NULL || (*ret)->role == SL_CHECKLIST_KIT_USER)
         return sl_checklist_fail_no_row(cmd->job->subject, err);
     if ((*ret)->progress.invitation_code[0] != '\0')
         return SL_OK;

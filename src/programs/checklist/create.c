@@ -29,12 +29,12 @@ sl_rc sl_checklist_encode_contact(const struct sl_checklist_person *person, stru
  * codes survive an interruption. */
 static sl_rc load_invitation_codes(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    const struct sl_resume notes = { .sl = cmd->sl, .home = cmd->home, .vault = cmd->prod.vault };
+    const struct sl_resume resume = { .sl = cmd->sl, .home = cmd->home, .vault = cmd->prod.vault };
 
     for (size_t i = 0; i < cmd->list->person_count; i++) {
         struct sl_checklist_person *person = &cmd->list->people[i];
         if (person->role == SL_CHECKLIST_TRUSTEE)
-            SL_TRY(sl_resume_code_of_file(&notes, sl_checklist_file_names_of(cmd, person).path,
+            SL_TRY(sl_resume_code_of_file(&resume, sl_checklist_file_names_of(cmd, person).path,
                                           person->progress.invitation_code, err));
     }
     return SL_OK;
@@ -148,8 +148,8 @@ static sl_rc run_init(struct sl_checklist_cmd *cmd, struct init_args *args, stru
     for (size_t i = 0; i < list->person_count; i++)
         if (list->people[i].role == SL_CHECKLIST_TRUSTEE)
             SL_TRY(add_trustee_argument(cmd, args, &list->people[i], err));
-    SL_AUTO_CLEAR(memory_files) lent = sl_memory_files_register(cmd->sl, args->files);
-    return sl_init_production(lent.sl, &args->job, NULL, err);
+    SL_AUTO_CLEAR(memory_files) registered = sl_memory_files_register(cmd->sl, args->files);
+    return sl_init_production(registered.sl, &args->job, NULL, err);
 }
 
 static sl_rc check_ready_to_create(struct sl_checklist_cmd *cmd, struct sl_err *err)

@@ -36,7 +36,7 @@ static sl_rc update_kit_progress(struct sl_checklist_cmd *cmd, struct sl_err *er
     SL_TRY(sl_journal_list_authors(cmd->journal, &all, &count, err));
     for (size_t i = 0; i < cmd->list->person_count; i++) {
         struct sl_checklist_person *person = &cmd->list->people[i];
-        if (person->role != SL_CHECKLIST_THREADS)
+        if (person->role != SL_CHECKLIST_KIT_USER)
             continue;
         person->progress.equipped = false;
         for (size_t k = 0; k < count; k++)
@@ -154,7 +154,7 @@ static sl_rc invite_or_grant_editor(struct sl_checklist_cmd *cmd,
     (void)snprintf(contact, sizeof contact, "%s=%s", name, file.contact);
     const struct sl_memory_file files[] = { { .path = file.contact, .bytes = sl_buf_view(&text) },
                                             { 0 } };
-    __attribute__((unused)) SL_AUTO_CLEAR(memory_files) lent =
+    __attribute__((unused)) SL_AUTO_CLEAR(memory_files) registered =
         sl_memory_files_register(cmd->sl, files);
     SL_TRY(person->progress.confirmed ? grant_footage_lockers(cmd, person, contact, err)
                                       : invite_editor(cmd, person, contact, err));

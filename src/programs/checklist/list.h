@@ -17,7 +17,7 @@ enum sl_situation { SL_SITUATION_ALONE, SL_SITUATION_ABROAD, SL_SITUATION_TRUSTE
 enum sl_checklist_role {
     SL_CHECKLIST_TRUSTEE,
     SL_CHECKLIST_EDITOR,
-    SL_CHECKLIST_THREADS,
+    SL_CHECKLIST_KIT_USER,
     SL_CHECKLIST_ROLES
 };
 enum sl_checklist_language {

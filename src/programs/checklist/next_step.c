@@ -118,7 +118,7 @@ const char *sl_checklist_person_next_step(const struct sl_checklist_cmd *cmd,
 
     if (cmd->list->compromised)
         return "restart";
-    if (person->role == SL_CHECKLIST_THREADS)
+    if (person->role == SL_CHECKLIST_KIT_USER)
         return next_step_for_kit_user(cmd->list, progress);
     if (progress->revoked)
         return "revoked";
@@ -148,7 +148,7 @@ enum sl_outgoing_file sl_checklist_file_to_send(const struct sl_checklist_cmd *c
 
     if (cmd->list->compromised || progress->revoked)
         return SL_OUTGOING_NONE;
-    if (person->role == SL_CHECKLIST_THREADS)
+    if (person->role == SL_CHECKLIST_KIT_USER)
         return progress->equipped ? SL_OUTGOING_KIT : SL_OUTGOING_NONE;
     if (!person->has_contact)
         return trustee ? SL_OUTGOING_TRUSTEE_PAGE : SL_OUTGOING_APP;

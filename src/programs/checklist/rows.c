@@ -246,7 +246,7 @@ sl_rc sl_checklist_remove_row(struct sl_checklist_cmd *cmd, struct sl_err *err)
     }
     if (person->role == SL_CHECKLIST_EDITOR)
         SL_TRY(sl_checklist_revoke_editor(cmd, person, err));
-    if (person->role == SL_CHECKLIST_THREADS && person->progress.equipped)
+    if (person->role == SL_CHECKLIST_KIT_USER && person->progress.equipped)
         sl_log(cmd->sl, SL_SAY_WARNING,
                _("the kit of '%s' still works; to revoke it, use: safelight kit revoke"),
                person->name);

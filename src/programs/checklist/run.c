@@ -74,7 +74,7 @@ static bool action_needs_journal(const struct sl_checklist_cmd *cmd)
         return a == SL_CHECKLIST_SHOW || a == SL_CHECKLIST_TAKE || a == SL_CHECKLIST_CREATE ||
                a == SL_CHECKLIST_CONFIRM || a == SL_CHECKLIST_RESTART || a == SL_CHECKLIST_CLOSE;
     const struct sl_checklist_person *to = sl_checklist_find_person(cmd->list, cmd->job->subject);
-    return to != NULL && (to->role == SL_CHECKLIST_THREADS || cmd->job->out != NULL);
+    return to != NULL && (to->role == SL_CHECKLIST_KIT_USER || cmd->job->out != NULL);
 }
 
 /* If an editor cannot be invited yet, only `setup create` fails. Other actions just warn, so that

@@ -56,7 +56,7 @@ sl_rc sl_checklist_load(struct sl_checklist_cmd *cmd, struct sl_err *err)
     return sl_checklist_decode(list, &cmd->list, err);
 }
 
-static sl_rc write_if_changed(struct sl_checklist_cmd *cmd, struct sl_err *err)
+static sl_rc write_checklist_if_changed(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX);
     SL_AUTO_FREE(secret) *memory = NULL;
@@ -113,7 +113,7 @@ static sl_rc delete_abandoned_production(struct sl_checklist_cmd *cmd, struct sl
     if (hold != SL_SETUP_HOLD_NONE)
         SL_TRY(sl_setup_discard_production(cmd->home, cmd->list->production, err));
     cmd->list->discarding = false;
-    return write_if_changed(cmd, err);
+    return write_checklist_if_changed(cmd, err);
 }
 
 sl_rc sl_checklist_save(struct sl_checklist_cmd *cmd, struct sl_err *err)
@@ -121,7 +121,7 @@ sl_rc sl_checklist_save(struct sl_checklist_cmd *cmd, struct sl_err *err)
     struct sl_checklist *list = cmd->list;
 
     list->hold_lifted |= list->created && !list->compromised && sl_checklist_enough_confirmed(list);
-    SL_TRY(write_if_changed(cmd, err));
+    SL_TRY(write_checklist_if_changed(cmd, err));
     if (list->discarding)
         SL_TRY(delete_abandoned_production(cmd, err));
     if (list->creating || list->created)

@@ -140,8 +140,8 @@ static sl_rc import_reply_file(void *ctx, struct sl_view part, struct sl_err *er
 
     if (!cmd->list->created || !sl_text_is_binary_age_file(part))
         return SL_OK;
-    SL_AUTO_CLEAR(memory_files) lent = sl_memory_files_register(cmd->sl, files);
-    SL_TRY(sl_mail_carry(lent.sl, &cmd->at, files[0].path, &result, err));
+    SL_AUTO_CLEAR(memory_files) registered = sl_memory_files_register(cmd->sl, files);
+    SL_TRY(sl_mail_carry(registered.sl, &cmd->at, files[0].path, &result, err));
     sl_checklist_note_imported(cmd, "reply", result.sender, result.added == 0);
     return sl_checklist_read_journal(cmd, err);
 }

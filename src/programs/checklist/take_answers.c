@@ -79,7 +79,7 @@ static bool is_for_administrator(const struct sl_vault *v, struct sl_view text)
 }
 
 /* The arguments for `acks`: one in-memory file for each text that the administrator can decrypt. */
-struct replies {
+struct acceptance_files {
     size_t count;
     char paths[SL_ARMOR_TEXTS_MAX][16];
     const char *path_list[SL_ARMOR_TEXTS_MAX];
@@ -89,29 +89,31 @@ struct replies {
     bool for_admin[SL_ARMOR_TEXTS_MAX]; /* indexed by the text's position in the imported file */
 };
 
-static void replies_clear(struct replies *r)
+static void acceptance_files_clear(struct acceptance_files *acks)
 {
-    for (size_t i = 0; i < r->count; i++)
-        sl_buf_clear(&r->texts[i]);
+    for (size_t i = 0; i < acks->count; i++)
+        sl_buf_clear(&acks->texts[i]);
 }
 
-static sl_rc add_acceptance(struct replies *r, struct sl_view text, struct sl_err *err)
+static sl_rc add_acceptance(struct acceptance_files *acks, struct sl_view text, struct sl_err *err)
 {
-    const size_t i = r->count++;
+    const size_t i = acks->count++;
 
-    r->texts[i] = sl_buf_upto(SL_ARMOR_TEXT_MAX);
-    SL_TRY(sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, text, &r->texts[i], err));
-    (void)snprintf(r->paths[i], sizeof r->paths[i], "text %u", (unsigned)i + 1);
-    r->path_list[i] = r->paths[i];
-    r->files[i] =
-        (struct sl_memory_file){ .path = r->paths[i], .bytes = sl_buf_view(&r->texts[i]) };
+    acks->texts[i] = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    SL_TRY(sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, text, &acks->texts[i], err));
+    (void)snprintf(acks->paths[i], sizeof acks->paths[i], "text %u", (unsigned)i + 1);
+    acks->path_list[i] = acks->paths[i];
+    acks->files[i] =
+        (struct sl_memory_file){ .path = acks->paths[i], .bytes = sl_buf_view(&acks->texts[i]) };
     return SL_OK;
 }
 
-static sl_rc record_acceptances(struct sl_checklist_cmd *cmd, struct replies *r, struct sl_err *err)
+static sl_rc record_acceptances(struct sl_checklist_cmd *cmd, struct acceptance_files *acks,
+                                struct sl_err *err)
 {
-    SL_AUTO_CLEAR(memory_files) lent = sl_memory_files_register(cmd->sl, r->files);
-    const sl_rc rc = sl_acks_take(lent.sl, &cmd->at, r->path_list, r->count, r->results, err);
+    SL_AUTO_CLEAR(memory_files) registered = sl_memory_files_register(cmd->sl, acks->files);
+    const sl_rc rc =
+        sl_acks_take(registered.sl, &cmd->at, acks->path_list, acks->count, acks->results, err);
 
     return rc == SL_E_REFUSED && cmd->journal != NULL ? sl_checklist_fail_foreign_file(err) : rc;
 }
@@ -156,28 +158,28 @@ static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view t
 sl_rc sl_checklist_import_answers(struct sl_checklist_cmd *cmd, const struct sl_buf *texts,
                                   size_t count, struct sl_err *err)
 {
-    __attribute__((cleanup(replies_clear))) struct replies r = { 0 };
+    __attribute__((cleanup(acceptance_files_clear))) struct acceptance_files acks = { 0 };
     struct sl_checklist_person *from = NULL;
 
     if (!cmd->list->created)
         return sl_checklist_fail_foreign_file(err);
     for (size_t i = 0; i < count; i++) {
-        r.for_admin[i] = is_for_administrator(cmd->prod.vault, sl_buf_view(&texts[i]));
-        if (r.for_admin[i])
-            SL_TRY(add_acceptance(&r, sl_buf_view(&texts[i]), err));
+        acks.for_admin[i] = is_for_administrator(cmd->prod.vault, sl_buf_view(&texts[i]));
+        if (acks.for_admin[i])
+            SL_TRY(add_acceptance(&acks, sl_buf_view(&texts[i]), err));
         else if (texts[i].len != SL_CHECKLIST_ANSWER_BYTES)
             /* A text of another size is no answer, but part of an acceptance for another
              * administrator. */
             return sl_checklist_fail_foreign_file(err);
     }
-    if (r.count > 0)
-        SL_TRY(record_acceptances(cmd, &r, err));
+    if (acks.count > 0)
+        SL_TRY(record_acceptances(cmd, &acks, err));
     for (size_t i = 0, next = 0; i < count; i++) {
-        if (!r.for_admin[i]) {
+        if (!acks.for_admin[i]) {
             SL_TRY(store_trustee_answer(cmd, sl_buf_view(&texts[i]), from, err));
             continue;
         }
-        const struct sl_ack_taken *ack = &r.results[next++];
+        const struct sl_ack_taken *ack = &acks.results[next++];
         from = sl_checklist_find_person(cmd->list, ack->alias);
         if (from != NULL)
             from->progress.accepted |= ack->accepted;

@@ -17,7 +17,7 @@ static struct sl_checklist_person *find_person_by_similar_name(struct sl_checkli
 
     for (size_t i = 0; i < list->person_count; i++) {
         struct sl_checklist_person *person = &list->people[i];
-        if (person->role == SL_CHECKLIST_THREADS ||
+        if (person->role == SL_CHECKLIST_KIT_USER ||
             (!sl_checklist_names_alike(person->name, name) &&
              (!person->has_contact || !sl_checklist_names_alike(person->contact.name, name))))
             continue;
@@ -111,7 +111,7 @@ sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view b
         memcpy(cmd->report->contact_name, contact.name, sizeof contact.name);
     person = owner != NULL ? sl_checklist_find_person(cmd->list, owner)
                            : find_person_by_similar_name(cmd->list, contact.name);
-    if (owner != NULL && (person == NULL || person->role == SL_CHECKLIST_THREADS))
+    if (owner != NULL && (person == NULL || person->role == SL_CHECKLIST_KIT_USER))
         return sl_checklist_fail_no_row(owner, err);
     /* If a mail has several new contact files, --for applies only to the first. */
     if (person == NULL || was_just_imported(cmd->report, person->name))

@@ -143,7 +143,7 @@ static sl_rc preview_motion(void *ctx, const struct sl_order_shown *motion, stru
     return end_preview(writer, err);
 }
 
-static sl_rc run_dry_run(struct sl_cli *c, struct sl_answer_job job, struct sl_err *err)
+static sl_rc preview_approval(struct sl_cli *c, struct sl_answer_job job, struct sl_err *err)
 {
     struct preview preview = { .c = c };
     struct sl_answered result = { 0 };
@@ -172,11 +172,12 @@ static void report_motion_answer(struct sl_cli *c, const char *command,
                                  const struct sl_answered *result, bool delivered)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, command);
-    bool dealt = strcmp(result->did, "dealt") == 0,
+    bool share_passed_on = strcmp(result->did, "dealt") == 0,
          handed_over = strcmp(result->did, "handed-over") == 0;
 
     sl_cli_print(&c->out,
-                 dealt ? _("motion %.*s: your share has been passed on to the new trustees\n")
+                 share_passed_on
+                     ? _("motion %.*s: your share has been passed on to the new trustees\n")
                  : handed_over ? _("motion %.*s: you have handed over to the new trustees\n")
                  : strcmp(result->did, "yes") == 0
                      ? _("you voted for motion %.*s\n")
@@ -239,7 +240,7 @@ sl_rc sl_cli_run_approve_or_refuse(struct sl_cli *c, bool approve, struct sl_err
 
     SL_TRY(parse_answer_args(c, &args, &job, err));
     if (args.dry_run)
-        return run_dry_run(c, job, err);
+        return preview_approval(c, job, err);
     job.confirm_subject = args.skip_confirmation ? NULL : confirm_unlock_request;
     job.confirm_text = args.skip_confirmation ? NULL : confirm_text_to_sign;
     job.confirm_order = args.skip_confirmation ? NULL : confirm_motion;

@@ -65,13 +65,13 @@ static void print_story_row(void *ctx, const char *label, const char *text)
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(WRAPPED_ROW_BYTES);
     const struct story_output *story = ctx;
     struct sl_cli_out *out = story->out;
-    const struct sl_cli_wrap_layout wrap = { out->stderr_is_tty ? out->columns : 0,
-                                             label[0] != '\0' ? LABEL_COLUMNS : 0 };
+    const struct sl_cli_wrap_layout layout = { out->stderr_is_tty ? out->columns : 0,
+                                               label[0] != '\0' ? LABEL_COLUMNS : 0 };
     char row[ROW_BYTES];
 
     (void)snprintf(row, sizeof row, "  %-*s %s\n", (int)LABEL_COLUMNS - 1, label, text);
     sl_user_paths_convert_message(row);
-    (void)sl_cli_wrap_text(row, &wrap, &lines, NULL);
+    (void)sl_cli_wrap_text(row, &layout, &lines, NULL);
     sl_cli_erase_progress(out);
     sl_cli_write_stderr(out, (const char *)lines.at, lines.len);
 }

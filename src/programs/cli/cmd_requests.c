@@ -81,17 +81,17 @@ static void advance_to_json_array(struct listing *listing, unsigned array_index)
     }
 }
 
-static sl_rc show_text_to_sign(void *ctx, const struct sl_text_line *line, struct sl_err *err)
+static sl_rc show_text_to_sign(void *ctx, const struct sl_text_line *request, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_CLI_TEXT_TO_SIGN_MAX);
     struct listing *listing = ctx;
 
     listing->count++;
     advance_to_json_array(listing, 1);
-    SL_TRY(sl_cli_describe_text_to_sign(line, &text, err));
+    SL_TRY(sl_cli_describe_text_to_sign(request, &text, err));
     sl_cli_print(listing->out, "%s", (const char *)text.at);
     sl_json_begin_object(listing->writer, NULL);
-    sl_cli_text_to_sign_json(listing->writer, line);
+    sl_cli_text_to_sign_json(listing->writer, request);
     sl_json_end(listing->writer);
     return sl_cli_flush_if_full(listing->out, err);
 }

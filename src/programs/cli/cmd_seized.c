@@ -145,16 +145,16 @@ static void print_exposed_lockers(struct sl_cli_out *o, const struct sl_seized_d
 struct step_list {
     struct sl_cli *c;
     struct sl_json_writer *writer;
-    const char *code; /* The name of the current step in the JSON output. */
+    const char *step_name; /* The name of the current step in the JSON output. */
     unsigned count;
 };
 
-static void print_step_heading(struct step_list *steps, const char *code, const char *text)
+static void print_step_heading(struct step_list *steps, const char *step_name, const char *text)
 {
     if (steps->count == 0)
         sl_cli_print(&steps->c->out, "%s", _("\nWhat to do next:\n"));
     sl_cli_print_wrapped(&steps->c->out, "%u. %s\n", ++steps->count, text);
-    steps->code = code;
+    steps->step_name = step_name;
 }
 
 /* `in_this_home` is true if this user runs the command, which then includes the options that select
@@ -170,7 +170,7 @@ static void show_step_command(const struct step_list *steps, bool in_this_home,
         (void)snprintf(command, sizeof command, "safelight %s", arguments);
     sl_cli_print(&steps->c->out, "     %s\n", command);
     sl_json_begin_object(steps->writer, NULL);
-    sl_json_put_string(steps->writer, "step", steps->code);
+    sl_json_put_string(steps->writer, "step", steps->step_name);
     sl_cli_json_name(steps->writer, "command", "command64", command);
     sl_json_end(steps->writer);
 }

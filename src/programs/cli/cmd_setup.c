@@ -57,48 +57,49 @@ static const char *const ACTIONS[] = { "show",    "start",  "set",     "person",
 
 static sl_rc check_options(const struct sl_checklist_job *job, struct sl_err *err)
 {
-    const enum sl_checklist_action a = job->action;
+    const enum sl_checklist_action action = job->action;
     const struct {
         const char *name;
         bool given, allowed;
     } options[] = {
-        { "--situation", job->situation != NULL, a == SL_CHECKLIST_START },
-        { "--need", job->need != NULL, a == SL_CHECKLIST_SET },
-        { "--quorum", job->quorum != NULL, a == SL_CHECKLIST_SET },
-        { "--lockers", job->lockers != NULL, a == SL_CHECKLIST_SET },
-        { "--role", job->role != NULL, a == SL_CHECKLIST_PERSON },
+        { "--situation", job->situation != NULL, action == SL_CHECKLIST_START },
+        { "--need", job->need != NULL, action == SL_CHECKLIST_SET },
+        { "--quorum", job->quorum != NULL, action == SL_CHECKLIST_SET },
+        { "--lockers", job->lockers != NULL, action == SL_CHECKLIST_SET },
+        { "--role", job->role != NULL, action == SL_CHECKLIST_PERSON },
         { "--language", job->language != NULL,
-          a == SL_CHECKLIST_PERSON || a == SL_CHECKLIST_KEEPER },
-        { "--access", job->access != NULL, a == SL_CHECKLIST_KEEPER },
-        { "--labels", job->labels != NULL, a == SL_CHECKLIST_KEEPER },
-        { "--out", job->out != NULL, a == SL_CHECKLIST_MESSAGE },
-        { "--for", job->owner != NULL, a == SL_CHECKLIST_TAKE },
-        { "--replace", job->replace, a == SL_CHECKLIST_TAKE },
-        { "--proxy", job->proxy != NULL, a == SL_CHECKLIST_CREATE },
-        { "--code", job->code != NULL, a == SL_CHECKLIST_CONFIRM },
-        { "--no-passphrase", job->at.no_passphrase, a == SL_CHECKLIST_START },
+          action == SL_CHECKLIST_PERSON || action == SL_CHECKLIST_KEEPER },
+        { "--access", job->access != NULL, action == SL_CHECKLIST_KEEPER },
+        { "--labels", job->labels != NULL, action == SL_CHECKLIST_KEEPER },
+        { "--out", job->out != NULL, action == SL_CHECKLIST_MESSAGE },
+        { "--for", job->owner != NULL, action == SL_CHECKLIST_TAKE },
+        { "--replace", job->replace, action == SL_CHECKLIST_TAKE },
+        { "--proxy", job->proxy != NULL, action == SL_CHECKLIST_CREATE },
+        { "--code", job->code != NULL, action == SL_CHECKLIST_CONFIRM },
+        { "--no-passphrase", job->at.no_passphrase, action == SL_CHECKLIST_START },
     };
 
     for (size_t i = 0; i < sizeof options / sizeof *options; i++)
         SL_TRY(sl_cli_check_option_allowed(options[i].given, options[i].allowed, options[i].name,
-                                           ACTIONS[a], err));
+                                           ACTIONS[action], err));
     return SL_OK;
 }
 
 static sl_rc parse_subcommand(struct sl_cli *c, struct sl_checklist_job *job, struct sl_err *err)
 {
-    unsigned a = SL_CHECKLIST_SHOW;
+    unsigned action = SL_CHECKLIST_SHOW;
 
     if (optind < c->argc)
-        SL_TRY(sl_cli_parse_subcommand(c, ACTIONS, &a, err));
-    job->action = a;
-    if (a == SL_CHECKLIST_SHOW || a == SL_CHECKLIST_SET || a == SL_CHECKLIST_CREATE ||
-        a == SL_CHECKLIST_RESTART || a == SL_CHECKLIST_CLOSE)
+        SL_TRY(sl_cli_parse_subcommand(c, ACTIONS, &action, err));
+    job->action = action;
+    if (action == SL_CHECKLIST_SHOW || action == SL_CHECKLIST_SET ||
+        action == SL_CHECKLIST_CREATE || action == SL_CHECKLIST_RESTART ||
+        action == SL_CHECKLIST_CLOSE)
         return sl_cli_get_args(c, 0, 0, "", NULL, err);
     return sl_cli_get_args(c, 1, 1,
-                           a == SL_CHECKLIST_TAKE     ? "FILE"
-                           : a == SL_CHECKLIST_KEEPER ? "NAME[=PLACE]"
-                                                      : "NAME",
+                           action == SL_CHECKLIST_TAKE     ? "FILE"
+                           : action == SL_CHECKLIST_KEEPER ? "NAME[=PLACE]"
+                                                           : "NAME",
                            &job->subject, err);
 }
 

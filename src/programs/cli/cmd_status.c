@@ -75,7 +75,7 @@ static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_li
         sl_cli_print(o, "    %s\n", l->note);
 }
 
-static bool lacks_landlock(const struct sl_status *s)
+static bool needs_landlock_warning(const struct sl_status *s)
 {
     for (unsigned i = 0; i < s->keeper_count; i++)
         if (strcmp(s->lines[i].kind, "folder") != 0)
@@ -244,7 +244,8 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
                        const struct roll_details *roll)
 {
     const struct sl_status_roll *r = &roll->summary;
-    const unsigned labelled = roll->unplugged.card ? roll->unplugged.labelled_disks : r->said_disks;
+    const unsigned labelled_disks =
+        roll->unplugged.card ? roll->unplugged.labelled_disks : r->said_disks;
     char name[2 * sizeof(struct sl_cli_safe_text)];
 
     sl_cli_print_wrapped(
@@ -261,14 +262,14 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
             o, "%s",
             _("    only if its card and disks were really unplugged, and the card is "
               "one drive; Safelight has not checked that\n"));
-    if (labelled > 0)
+    if (labelled_disks > 0)
         sl_cli_print(o,
                      N_("    only if %u disk is what you said in the keeper's settings\n"
                         "    (device=, primarycache=); Safelight has not checked that\n",
                         "    only if %u disks are what you said in the keepers' settings\n"
                         "    (device=, primarycache=); Safelight has not checked that\n",
-                        labelled),
-                     labelled);
+                        labelled_disks),
+                     labelled_disks);
     (void)snprintf(name, sizeof name, "%s/%s", sl_cli_escape(r->locker).text,
                    sl_cli_escape(r->roll).text);
     sl_cli_print_wrapped(o, _("    %s: %s; %u of %u keepers list all of this roll; %s\n"),
@@ -383,7 +384,7 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
     sl_cli_print_raids(c, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view));
     print_trustees(o, s);
     sl_cli_warn_if_only_key(c, s->only_key);
-    if (lacks_landlock(s))
+    if (needs_landlock_warning(s))
         sl_cli_print_wrapped(
             o, "%s",
             _("this system lacks Landlock, so server names are looked up outside the sandbox\n"
@@ -509,7 +510,7 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_cli_json_name(writer, "production", "production64", s->production);
     sl_json_put_bool(writer, "can_read", s->can_read);
     sl_json_put_string(writer, "only_key", sl_cli_only_key_json_value(s->only_key));
-    if (lacks_landlock(s))
+    if (needs_landlock_warning(s))
         sl_json_put_bool(writer, "no_landlock", true);
     sl_json_put_u64(writer, "need", s->need);
     sl_json_put_u64(writer, "lockers", s->locker_count);

@@ -11,7 +11,7 @@
 struct member_printer {
     struct sl_cli_out *out;
     struct sl_json_writer *writer;
-    bool kits;
+    bool lists_kits;
     unsigned count;
 };
 
@@ -142,7 +142,7 @@ static sl_rc report_member(void *ctx, const struct sl_person_line *member, struc
 {
     struct member_printer *printer = ctx;
 
-    if ((member->role == SL_PERSON_KIT) != printer->kits)
+    if ((member->role == SL_PERSON_KIT) != printer->lists_kits)
         return SL_OK;
     printer->count++;
     print_member(printer->out, member);
@@ -153,7 +153,7 @@ static sl_rc report_member(void *ctx, const struct sl_person_line *member, struc
 sl_rc sl_cli_list_members_or_kits(struct sl_cli *c, struct sl_json_writer *writer, bool kits,
                                   struct sl_err *err)
 {
-    struct member_printer printer = { .out = &c->out, .writer = writer, .kits = kits };
+    struct member_printer printer = { .out = &c->out, .writer = writer, .lists_kits = kits };
 
     sl_json_begin_array(writer, kits ? "kits" : "people");
     sl_rc rc = sl_person_list(c->sl, &c->at, report_member, &printer, err);

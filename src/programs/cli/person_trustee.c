@@ -31,15 +31,15 @@ static const char *const PERSON_SUBCOMMANDS[] = { "new",  "accept", "show",    "
 
 struct person_args {
     const char *command;
-    bool trustee, codes_compared, again, dry_run;
+    bool is_trustee, codes_compared, again, dry_run;
     const char *name, *out, *proxy, *keeper, *mail;
-    struct sl_cli_recovery_args phrase;
+    struct sl_cli_recovery_args recovery;
     struct sl_json_writer *writer;
 };
 
 static const char *const *subcommand_names(const struct person_args *args)
 {
-    return args->trustee ? TRUSTEE_SUBCOMMANDS : PERSON_SUBCOMMANDS;
+    return args->is_trustee ? TRUSTEE_SUBCOMMANDS : PERSON_SUBCOMMANDS;
 }
 
 static void report_contact(struct sl_cli *c, const struct person_args *args, const char *file,
@@ -51,7 +51,7 @@ static void report_contact(struct sl_cli *c, const struct person_args *args, con
     sl_cli_print(&c->out, _("contact file of '%s': '%s'\n"), name.text, shown.text);
     sl_cli_print_verification_code(&c->out, _("verification code:"), person->words);
     sl_cli_print(&c->out, _("  public encryption key (age recipient): %s\n"), person->recipient);
-    if (!args->trustee)
+    if (!args->is_trustee)
         sl_cli_print_verification_code(&c->out,
                                        _("only for a vote on a new administrator, the key's code:"),
                                        contact->key_words);
@@ -125,7 +125,7 @@ static void report_membership(struct sl_cli *c, const struct person_args *args,
 static void print_acknowledgement_status(struct sl_cli *c, const struct person_args *args,
                                          bool delivered)
 {
-    if (!args->trustee)
+    if (!args->is_trustee)
         return;
     if (args->out == NULL)
         sl_cli_print_wrapped(&c->out, "%s",
@@ -225,7 +225,7 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
                                    struct sl_err *err)
 {
     struct sl_accept job = {
-        .at = c->at, .trustee = args->trustee, .out = args->out, .proxy = args->proxy
+        .at = c->at, .trustee = args->is_trustee, .out = args->out, .proxy = args->proxy
     };
     struct sl_accepted result = { 0 };
 
@@ -233,7 +233,7 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
     job.who = c;
     /* The passphrase is needed again if a recovery record is stored afterwards. */
     sl_keep_passphrase(c->sl);
-    SL_TRY(sl_cli_get_args(c, args->trustee ? 0 : 1, 1, "INVITATION", &job.invitation, err));
+    SL_TRY(sl_cli_get_args(c, args->is_trustee ? 0 : 1, 1, "INVITATION", &job.invitation, err));
     SL_TRY(sl_cli_reserve_stdout(&c->out, args->out, err));
     if (args->dry_run)
         return preview_invitation(c, args, job, err);
@@ -277,7 +277,7 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
     if (rc != SL_OK || args->out != NULL || args->mail != NULL)
         return rc;
     c->at.production = result.production;
-    return sl_cli_recovery_offer_record(c, args->phrase.store_record, !args->codes_compared,
+    return sl_cli_recovery_offer_record(c, args->recovery.store_record, !args->codes_compared,
                                         args->writer, err);
 }
 
@@ -385,28 +385,28 @@ static sl_rc run_revoke_member(struct sl_cli *c, const struct person_args *args,
 static sl_rc check_subcommand_options(const struct sl_cli *c, const struct person_args *args,
                                       unsigned subcommand, struct sl_err *err)
 {
-    bool is_phrase = subcommand == SUB_PHRASE && !args->trustee,
+    bool is_phrase = subcommand == SUB_PHRASE && !args->is_trustee,
          is_restore = subcommand == SUB_RESTORE;
     bool creates_keys = subcommand == SUB_NEW || is_restore, is_accept = subcommand == SUB_ACCEPT;
-    bool has_out =
-        creates_keys || (args->trustee && (is_accept || subcommand >= SUB_SIGNING_KEY_OR_LIST));
+    bool accepts_out =
+        creates_keys || (args->is_trustee && (is_accept || subcommand >= SUB_SIGNING_KEY_OR_LIST));
     const struct {
         const char *name;
         bool given, allowed;
     } options[] = {
         { "--proxy", args->proxy != NULL, is_accept || is_restore },
-        { "--again", args->again, subcommand == SUB_VERIFY_OR_REVOKE && !args->trustee },
+        { "--again", args->again, subcommand == SUB_VERIFY_OR_REVOKE && !args->is_trustee },
         { "--yes", args->codes_compared, is_accept },
         { "--dry-run", args->dry_run, is_accept },
         { "--mail", args->mail != NULL, is_accept },
         { "--name", args->name != NULL, creates_keys },
-        { "--out", args->out != NULL, has_out },
+        { "--out", args->out != NULL, accepts_out },
         { "--no-passphrase", c->at.no_passphrase, creates_keys },
-        { "--test", args->phrase.test, is_phrase },
-        { "--words-fd", args->phrase.fd >= 0, is_restore || (is_phrase && args->phrase.test) },
-        { "--card", args->phrase.contact_file != NULL, is_restore },
+        { "--test", args->recovery.test, is_phrase },
+        { "--words-fd", args->recovery.fd >= 0, is_restore || (is_phrase && args->recovery.test) },
+        { "--card", args->recovery.contact_file != NULL, is_restore },
         { "--keeper", args->keeper != NULL, is_restore },
-        { "--way-back", args->phrase.store_record,
+        { "--way-back", args->recovery.store_record,
           is_phrase || (is_accept && args->out == NULL && !args->mail) },
     };
 
@@ -429,11 +429,11 @@ static sl_rc parse_person_args(struct sl_cli *c, struct person_args *args, unsig
         { "dry-run", .flag = &args->dry_run },
         { "mail", .text = &args->mail },
         { "again", .flag = &args->again },
-        { "test", .flag = &args->phrase.test },
-        { "words-fd", .fd = &args->phrase.fd },
-        { "card", .text = &args->phrase.contact_file },
+        { "test", .flag = &args->recovery.test },
+        { "words-fd", .fd = &args->recovery.fd },
+        { "card", .text = &args->recovery.contact_file },
         { "keeper", .text = &args->keeper },
-        { "way-back", .flag = &args->phrase.store_record },
+        { "way-back", .flag = &args->recovery.store_record },
         { 0 },
     };
 
@@ -448,7 +448,7 @@ sl_rc sl_cli_run_person_or_trustee(struct sl_cli *c, bool trustee, struct sl_err
     static sl_rc (*const handlers[])(struct sl_cli *, const struct person_args *,
                                      struct sl_err *) = { run_new_contact, run_accept_invitation,
                                                           run_show_contact };
-    struct person_args args = { .trustee = trustee, .phrase.fd = -1 };
+    struct person_args args = { .is_trustee = trustee, .recovery.fd = -1 };
     unsigned subcommand = SUB_NEW;
 
     args.command = trustee ? "trustee" : "person";
@@ -457,8 +457,8 @@ sl_rc sl_cli_run_person_or_trustee(struct sl_cli *c, bool trustee, struct sl_err
         sl_cli_json_begin_subcommand(&c->out, args.command, subcommand_names(&args)[subcommand]);
     if (subcommand == SUB_RESTORE) {
         const struct sl_back job = { .at = c->at,
-                                     .words = { .fd = args.phrase.fd,
-                                                .card = args.phrase.contact_file },
+                                     .words = { .fd = args.recovery.fd,
+                                                .card = args.recovery.contact_file },
                                      .name = args.name,
                                      .out = args.out,
                                      .keeper = args.keeper,
@@ -467,7 +467,7 @@ sl_rc sl_cli_run_person_or_trustee(struct sl_cli *c, bool trustee, struct sl_err
     }
     if (subcommand == SUB_PAGE)
         return trustee ? run_write_trustee_page(c, &args, err)
-                       : sl_cli_recovery_run_phrase_command(c, &args.phrase, args.writer, err);
+                       : sl_cli_recovery_run_phrase_command(c, &args.recovery, args.writer, err);
     if (subcommand == SUB_SIGNING_KEY_OR_LIST)
         return trustee ? run_export_signing_key(c, &args, err) : run_list_members(c, &args, err);
     if (subcommand == SUB_VERIFY_OR_REVOKE)

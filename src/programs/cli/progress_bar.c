@@ -26,29 +26,29 @@
 
 struct sl_cli_time_text sl_cli_format_duration(uint64_t seconds)
 {
-    struct sl_cli_time_text s;
+    struct sl_cli_time_text ret;
     uint64_t hours = seconds / 3600, minutes = seconds / 60 % 60;
 
     if (hours > 999)
-        (void)snprintf(s.text, sizeof s.text, "%s", _("over 999 h"));
+        (void)snprintf(ret.text, sizeof ret.text, "%s", _("over 999 h"));
     else if (hours > 0)
-        (void)snprintf(s.text, sizeof s.text, "%" PRIu64 ":%02" PRIu64 ":%02" PRIu64, hours,
+        (void)snprintf(ret.text, sizeof ret.text, "%" PRIu64 ":%02" PRIu64 ":%02" PRIu64, hours,
                        minutes, seconds % 60);
     else
-        (void)snprintf(s.text, sizeof s.text, "%" PRIu64 ":%02" PRIu64, minutes, seconds % 60);
-    return s;
+        (void)snprintf(ret.text, sizeof ret.text, "%" PRIu64 ":%02" PRIu64, minutes, seconds % 60);
+    return ret;
 }
 
 struct sl_cli_time_text sl_cli_format_date(int64_t seconds)
 {
-    struct sl_cli_time_text s = { "-" };
+    struct sl_cli_time_text ret = { "-" };
     time_t t = (time_t)seconds;
     struct tm tm;
 
     if (localtime_r(&t, &tm) == NULL ||
-        strftime(s.text, sizeof s.text, "%Y-%m-%d %H:%M %z", &tm) == 0)
-        memcpy(s.text, "?", 2);
-    return s;
+        strftime(ret.text, sizeof ret.text, "%Y-%m-%d %H:%M %z", &tm) == 0)
+        memcpy(ret.text, "?", 2);
+    return ret;
 }
 
 /* ---- estimating the rate and the remaining time ---- */

@@ -243,23 +243,23 @@ static sl_rc withdraw_asking_reason(struct sl_cli *c, const struct sl_release_ag
 }
 
 sl_rc sl_cli_release_withdraw_or_object(struct sl_cli *c, const struct sl_release_against *job,
-                                        bool object, struct sl_err *err)
+                                        bool is_objection, struct sl_err *err)
 {
     struct sl_said_letter result = { 0 };
-    sl_rc rc = object ? sl_object_release(c->sl, job, &result, err)
-                      : withdraw_asking_reason(c, job, &result, err);
+    sl_rc rc = is_objection ? sl_object_release(c->sl, job, &result, err)
+                            : withdraw_asking_reason(c, job, &result, err);
 
     if (rc != SL_OK && (rc != SL_E_RETRY || result.trustees == 0))
         return rc;
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "release");
-    if (object)
+    if (is_objection)
         print_objection(c, job, &result);
     else
         report_withdrawal(c, job, &result, writer);
     sl_json_put_bool(writer, "dry_run", job->dry_run);
     sl_cli_json_name(writer, "text", "text64", result.text);
     sl_json_put_string(writer, "sha256", result.sha256);
-    if (object) {
+    if (is_objection) {
         sl_cli_json_name(writer, "signature", "signature64", result.signature);
         sl_json_put_bool(writer, "known", result.known);
     }

@@ -26,14 +26,14 @@ static void append_text(struct sl_cli_request_text *out, const char *fmt, ...)
     va_end(ap);
 }
 
-static void append_reason(struct sl_cli_request_text *out, const char *reason, bool statement)
+static void append_reason(struct sl_cli_request_text *out, const char *reason, bool is_statement)
 {
     char escaped[ESCAPED_REASON_BYTES];
 
     (void)sl_message_escape(sl_view_of(reason), escaped, sizeof escaped);
     append_text(out,
-                statement ? _("  reason (the requester's claim; nobody has checked it): %s\n")
-                          : _("  reason: %s\n"),
+                is_statement ? _("  reason (the requester's claim; nobody has checked it): %s\n")
+                             : _("  reason: %s\n"),
                 escaped);
 }
 

@@ -21,9 +21,9 @@ static struct sl_view skip_bytes(struct sl_view text, size_t bytes)
     return (struct sl_view){ text.at + bytes, text.len - bytes };
 }
 
-static bool is_char_in_set(uint8_t letter, const char *set)
+static bool is_char_in_set(uint8_t byte, const char *set)
 {
-    return letter != '\0' && strchr(set, letter) != NULL;
+    return byte != '\0' && strchr(set, byte) != NULL;
 }
 
 /* Messages show these commands without quotes. A command extends to the end of its line or

@@ -104,8 +104,8 @@ static sl_rc test_disk_read_only(struct sl_disktest_work *work,
 
 /* The disk is inspected again after the question, because the user may swap the USB stick or copy
  * files to it before answering. */
-static sl_rc offer_unplug_test(struct sl_disktest_work *work, char devices[SL_OS_DISK_TEXT],
-                               struct sl_err *err)
+static sl_rc offer_pull_test(struct sl_disktest_work *work, char devices[SL_OS_DISK_TEXT],
+                             struct sl_err *err)
 {
     struct sl_disktest_contents contents;
     bool agreed = false;
@@ -119,7 +119,7 @@ static sl_rc offer_unplug_test(struct sl_disktest_work *work, char devices[SL_OS
     if (!work->facts->spare || !sl_disktest_create_work_dir(work))
         return SL_OK;
     const sl_rc rc = work->os->fsync(work->os->self, work->parent.fd) == 0
-                         ? sl_disktest_check_sudden_unplug(work, err)
+                         ? sl_disktest_run_pull_test(work, err)
                          : SL_OK;
     sl_disktest_remove_work_dir(work);
     return rc;
@@ -164,16 +164,16 @@ static sl_rc test_disk(struct sl *sl, const struct sl_disktest *test, struct sl_
     if (!disk->facts.spare || test->may_pull == NULL ||
         disk->facts.results[SL_DISK_REMOVE] != SL_DISK_PASSED)
         return SL_OK;
-    return offer_unplug_test(&work, disk->devices, err);
+    return offer_pull_test(&work, disk->devices, err);
 }
 
 /* Each argument is a list of device names, such as "sda+sdb". */
-static bool have_common_device(const char *one, const char *other)
+static bool have_common_device(const char *first, const char *second)
 {
-    for (struct sl_view ones = sl_view_of(one); ones.len > 0;) {
-        const struct sl_view a = sl_view_until(&ones, '+');
-        for (struct sl_view others = sl_view_of(other); others.len > 0;) {
-            const struct sl_view b = sl_view_until(&others, '+');
+    for (struct sl_view first_rest = sl_view_of(first); first_rest.len > 0;) {
+        const struct sl_view a = sl_view_until(&first_rest, '+');
+        for (struct sl_view second_rest = sl_view_of(second); second_rest.len > 0;) {
+            const struct sl_view b = sl_view_until(&second_rest, '+');
             if (a.len == b.len && memcmp(a.at, b.at, a.len) == 0)
                 return true;
         }

@@ -68,4 +68,4 @@ sl_rc sl_disktest_check_file_calls(struct sl_disktest_work *work, uint64_t bytes
  * writes nothing. `fd` is -1 if there is no file to read. */
 sl_rc sl_disktest_check_cache_bypass(struct sl_disktest_work *work, int fd, uint64_t bytes,
                                      struct sl_err *err);
-sl_rc sl_disktest_check_sudden_unplug(struct sl_disktest_work *work, struct sl_err *err);
+sl_rc sl_disktest_run_pull_test(struct sl_disktest_work *work, struct sl_err *err);

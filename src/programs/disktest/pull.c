@@ -121,7 +121,7 @@ static sl_rc wait_for_stick(struct sl_disktest_work *work, bool present, unsigne
     return SL_OK;
 }
 
-sl_rc sl_disktest_check_sudden_unplug(struct sl_disktest_work *work, struct sl_err *err)
+sl_rc sl_disktest_run_pull_test(struct sl_disktest_work *work, struct sl_err *err)
 {
     struct sl_disktest_facts *f = work->facts;
     bool interrupted = false;

@@ -101,14 +101,14 @@ static sl_rc begin_folder_copy(struct copier *c, struct sl_err *err)
 
 static sl_rc copy_file_contents(struct copier *c, int to, struct sl_err *err)
 {
-    SL_AUTO_FREE(first_read) *r = NULL;
+    SL_AUTO_FREE(first_read) *reader = NULL;
     struct iovec chunk = { c->chunk, sizeof c->chunk };
     size_t got = 0;
     off_t offset = 0;
 
-    SL_TRY(sl_first_read_open(c->card, sl_card_item_path(&c->item), &c->item.stamp, &r, err));
+    SL_TRY(sl_first_read_open(c->card, sl_card_item_path(&c->item), &c->item.stamp, &reader, err));
     do {
-        SL_TRY(sl_first_read_next(r, &chunk, 1, &got, err));
+        SL_TRY(sl_first_read_next(reader, &chunk, 1, &got, err));
         if (sl_os_pwrite_all(c->os, to, c->chunk, got, offset) != 0)
             return sl_fail_errno(err, _("the copy of the card cannot be written"));
         offset += (off_t)got;

@@ -163,12 +163,12 @@ sl_rc sl_tree_copy_file_contents(const struct sl_os *os, int from, int to, struc
 }
 
 static sl_rc copy_file(const struct sl_os *os, int from_dir, int to_dir, const char *name,
-                       bool link, struct sl_err *err)
+                       bool use_hard_links, struct sl_err *err)
 {
     SL_AUTO_FD from = { os, -1 };
     SL_AUTO_FD to = { os, -1 };
 
-    if (link && os->linkat(os->self, from_dir, name, to_dir, name) == 0)
+    if (use_hard_links && os->linkat(os->self, from_dir, name, to_dir, name) == 0)
         return SL_OK;
     from.fd = os->open(os->self, from_dir, name, O_RDONLY | O_NOFOLLOW, 0, RESOLVE_FLAGS);
     if (from.fd < 0)
@@ -181,7 +181,7 @@ static sl_rc copy_file(const struct sl_os *os, int from_dir, int to_dir, const c
 
 /* Recursively copies the folder `from` in `from_dir` to a new folder `to` in `to_dir`. */
 static sl_rc copy_folder(const struct sl_os *os, int from_dir, const char *from, int to_dir,
-                         const char *to, bool link, unsigned depth, struct sl_err *err)
+                         const char *to, bool use_hard_links, unsigned depth, struct sl_err *err)
 {
     SL_AUTO_FD in = { os, -1 };
     SL_AUTO_FD out = { os, -1 };
@@ -201,18 +201,18 @@ static sl_rc copy_folder(const struct sl_os *os, int from_dir, const char *from,
             if (os->fstatat(os->self, in.fd, name, &st) != 0)
                 return sl_fail_errno(err, _("cannot read '%s'"), name);
             if (S_ISDIR(st.st_mode))
-                SL_TRY(copy_folder(os, in.fd, name, out.fd, name, link, depth + 1, err));
+                SL_TRY(copy_folder(os, in.fd, name, out.fd, name, use_hard_links, depth + 1, err));
             else
-                SL_TRY(copy_file(os, in.fd, out.fd, name, link, err));
+                SL_TRY(copy_file(os, in.fd, out.fd, name, use_hard_links, err));
         }
     }
     return count < 0 ? sl_fail_errno(err, _("a folder cannot be listed")) : SL_OK;
 }
 
-sl_rc sl_tree_copy(const struct sl_os *os, int dir, const char *from, const char *to, bool link,
-                   struct sl_err *err)
+sl_rc sl_tree_copy(const struct sl_os *os, int dir, const char *from, const char *to,
+                   bool use_hard_links, struct sl_err *err)
 {
-    return copy_folder(os, dir, from, dir, to, link, 0, err);
+    return copy_folder(os, dir, from, dir, to, use_hard_links, 0, err);
 }
 
 /* ---- walking a tree ---- */

@@ -26,10 +26,10 @@ sl_rc sl_tree_remove(const struct sl_os *os, int dir, const char *name, bool kee
                      struct sl_err *err);
 
 /* Copy the folder `from` to `to`, which must not exist; both are in `dir`. Files are hard-linked if
- * `link` is set and the file system allows it, and copied otherwise. Copies do not keep modes and
- * times. The depth is limited to SL_TREE_DEPTH_MAX. */
-sl_rc sl_tree_copy(const struct sl_os *os, int dir, const char *from, const char *to, bool link,
-                   struct sl_err *err);
+ * `use_hard_links` is set and the file system allows it, and copied otherwise. Copies do not keep
+ * modes and times. The depth is limited to SL_TREE_DEPTH_MAX. */
+sl_rc sl_tree_copy(const struct sl_os *os, int dir, const char *from, const char *to,
+                   bool use_hard_links, struct sl_err *err);
 
 /* Copy the whole open file `from` to the open, empty file `to`. */
 sl_rc sl_tree_copy_file_contents(const struct sl_os *os, int from, int to, struct sl_err *err);

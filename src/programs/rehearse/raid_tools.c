@@ -67,14 +67,15 @@ struct tamper_state {
     char last_intact[2][SL_PATH_MAX];
 };
 
-static sl_rc flip_random_bit(struct tamper_state *state, int fd, uint64_t bytes, struct sl_err *err)
+static sl_rc flip_random_bit(struct tamper_state *state, int fd, uint64_t file_size,
+                             struct sl_err *err)
 {
     uint32_t random_bits = 0;
     uint8_t byte = 0;
 
     if (state->os->random(state->os->self, &random_bits, sizeof random_bits) != 0)
         return sl_fail_errno(err, _("cannot get random numbers"));
-    off_t offset = (off_t)((random_bits >> 3) % bytes);
+    off_t offset = (off_t)((random_bits >> 3) % file_size);
     if (sl_os_pread_all(state->os, fd, &byte, 1, offset) != 1)
         return sl_fail(err, SL_E_SYSTEM, _("a keeper's file cannot be read to simulate tampering"));
     byte ^= (uint8_t)(1u << (random_bits & 7u));
@@ -110,11 +111,11 @@ static sl_rc overwrite_with_other_object(struct tamper_state *state, int fd, con
                : SL_OK;
 }
 
-static sl_rc append_zeros(struct tamper_state *state, int fd, uint64_t bytes, struct sl_err *err)
+static sl_rc append_zeros(struct tamper_state *state, int fd, uint64_t offset, struct sl_err *err)
 {
     static const uint8_t zeros[4096];
 
-    if (sl_os_pwrite_all(state->os, fd, zeros, sizeof zeros, (off_t)bytes) != 0)
+    if (sl_os_pwrite_all(state->os, fd, zeros, sizeof zeros, (off_t)offset) != 0)
         return sl_fail_errno(err, _("a keeper's file cannot be altered to simulate tampering"));
     return SL_OK;
 }

@@ -176,71 +176,71 @@ struct tree_scanner {
     uint8_t chunk[CHUNK_BYTES];
 };
 
-static void tree_scanner_free(struct tree_scanner **pending)
+static void tree_scanner_free(struct tree_scanner **scanner)
 {
-    if (*pending != NULL) {
-        sl_card_walk_free((*pending)->walk);
-        sl_card_free((*pending)->card);
-        sl_sha256_free((*pending)->hash);
+    if (*scanner != NULL) {
+        sl_card_walk_free((*scanner)->walk);
+        sl_card_free((*scanner)->card);
+        sl_sha256_free((*scanner)->hash);
     }
-    free(*pending);
+    free(*scanner);
 }
 #define AUTO_SCANNER __attribute__((cleanup(tree_scanner_free))) struct tree_scanner
 
 static sl_rc open_tree_scanner(const struct sl_snapshot_job *job, const char *path,
                                struct tree_scanner **ret, struct sl_err *err)
 {
-    AUTO_SCANNER *pending = calloc(1, sizeof *pending);
+    AUTO_SCANNER *scanner = calloc(1, sizeof *scanner);
 
-    if (pending == NULL)
+    if (scanner == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("not enough memory for the rehearsal"));
-    pending->job = job;
-    SL_TRY(sl_card_open(job->os, path, &pending->card, err));
-    SL_TRY(sl_card_walk_new(pending->card, &pending->walk, err));
-    SL_TRY(sl_sha256_new(&pending->hash, err));
-    *ret = SL_TAKE(pending);
+    scanner->job = job;
+    SL_TRY(sl_card_open(job->os, path, &scanner->card, err));
+    SL_TRY(sl_card_walk_new(scanner->card, &scanner->walk, err));
+    SL_TRY(sl_sha256_new(&scanner->hash, err));
+    *ret = SL_TAKE(scanner);
     return SL_OK;
 }
 
-static sl_rc hash_file(struct tree_scanner *pending, uint8_t ret[SL_SHA256_BYTES],
+static sl_rc hash_file(struct tree_scanner *scanner, uint8_t ret[SL_SHA256_BYTES],
                        struct sl_err *err)
 {
-    SL_AUTO_FREE(first_read) *r = NULL;
-    struct iovec to = { pending->chunk, sizeof pending->chunk };
+    SL_AUTO_FREE(first_read) *reader = NULL;
+    struct iovec to = { scanner->chunk, sizeof scanner->chunk };
     size_t got = 0;
 
-    SL_TRY(sl_first_read_open(pending->card, sl_card_item_path(&pending->item),
-                              &pending->item.stamp, &r, err));
-    sl_sha256_restart(pending->hash);
+    SL_TRY(sl_first_read_open(scanner->card, sl_card_item_path(&scanner->item),
+                              &scanner->item.stamp, &reader, err));
+    sl_sha256_restart(scanner->hash);
     do {
-        SL_TRY(sl_first_read_next(r, &to, 1, &got, err));
-        sl_sha256_update(pending->hash, (struct sl_view){ pending->chunk, got });
-        if (pending->job->on_progress != NULL)
-            SL_TRY(pending->job->on_progress(pending->job->ctx, got, pending->item.path, err));
+        SL_TRY(sl_first_read_next(reader, &to, 1, &got, err));
+        sl_sha256_update(scanner->hash, (struct sl_view){ scanner->chunk, got });
+        if (scanner->job->on_progress != NULL)
+            SL_TRY(scanner->job->on_progress(scanner->job->ctx, got, scanner->item.path, err));
     } while (got > 0);
-    sl_sha256_get_digest(pending->hash, ret);
+    sl_sha256_get_digest(scanner->hash, ret);
     return SL_OK;
 }
 
-static sl_rc scan_next_item(struct tree_scanner *pending, struct sl_snapshot_record *ret,
+static sl_rc scan_next_item(struct tree_scanner *scanner, struct sl_snapshot_record *ret,
                             bool *more, struct sl_err *err)
 {
     do {
-        SL_TRY(sl_card_walk_next(pending->walk, &pending->item, more, err));
-        pending->left_out += *more && sl_card_type_is_skipped(pending->item.type);
-    } while (*more && sl_card_type_is_skipped(pending->item.type));
+        SL_TRY(sl_card_walk_next(scanner->walk, &scanner->item, more, err));
+        scanner->left_out += *more && sl_card_type_is_skipped(scanner->item.type);
+    } while (*more && sl_card_type_is_skipped(scanner->item.type));
     if (!*more)
         return SL_OK;
     *ret = (struct sl_snapshot_record){
-        .type = pending->item.type == SL_CARD_FILE ? 'f' : 'd',
-        .mode = pending->item.mode & MODE_BITS,
-        .mtime_s = pending->item.stamp.mtime_s,
-        .mtime_ns = pending->item.stamp.mtime_ns,
-        .size = pending->item.stamp.size,
-        .path_bytes = (uint16_t)pending->item.path_bytes,
+        .type = scanner->item.type == SL_CARD_FILE ? 'f' : 'd',
+        .mode = scanner->item.mode & MODE_BITS,
+        .mtime_s = scanner->item.stamp.mtime_s,
+        .mtime_ns = scanner->item.stamp.mtime_ns,
+        .size = scanner->item.stamp.size,
+        .path_bytes = (uint16_t)scanner->item.path_bytes,
     };
-    memcpy(ret->path, pending->item.path, pending->item.path_bytes + 1);
-    return ret->type == 'f' ? hash_file(pending, ret->sha256, err) : SL_OK;
+    memcpy(ret->path, scanner->item.path, scanner->item.path_bytes + 1);
+    return ret->type == 'f' ? hash_file(scanner, ret->sha256, err) : SL_OK;
 }
 
 static void add_to_totals(struct sl_snapshot_totals *totals,
@@ -299,10 +299,10 @@ static void add_diff_message(struct sl_snapshot_diff *diff, const struct sl_snap
 /* Compares two paths in the order in which a card is walked: names byte by byte, and a folder
  * before its contents. The caller handles ".", which comes first. */
 static int compare_in_walk_order(const struct sl_snapshot_record *a,
-                                 const struct sl_snapshot_record *file)
+                                 const struct sl_snapshot_record *b)
 {
     for (size_t i = 0;; i++) {
-        int left = (unsigned char)a->path[i], right = (unsigned char)file->path[i];
+        int left = (unsigned char)a->path[i], right = (unsigned char)b->path[i];
         if (left == right && left != '\0')
             continue;
         if (left == right || left == '\0' || right == '\0')

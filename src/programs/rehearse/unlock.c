@@ -204,8 +204,8 @@ struct locker_counts {
     unsigned unlocked, locked;
 };
 
-static sl_rc count_locker_by_state(void *ctx, const struct sl_locker_line *locker,
-                                   struct sl_err *err)
+static sl_rc count_locker_if_as_expected(void *ctx, const struct sl_locker_line *locker,
+                                         struct sl_err *err)
 {
     struct locker_counts *counts = ctx;
 
@@ -227,7 +227,8 @@ sl_rc sl_rehearse_expect_audio_locked(struct sl_rehearsal *r, struct sl_err *err
     struct sl_opening state = { 0 };
     struct sl_err cause = { 0 };
 
-    SL_TRY(sl_locker_list(r->quiet, &r->at[SL_ACTOR_EDITOR], count_locker_by_state, &counts, err));
+    SL_TRY(sl_locker_list(r->quiet, &r->at[SL_ACTOR_EDITOR], count_locker_if_as_expected, &counts,
+                          err));
     if (counts.unlocked != 1 || counts.locked != 1)
         return sl_fail(err, SL_E_BROKEN,
                        _("in the rehearsal, the editor's key folder should list only locker '%s' "

@@ -20,7 +20,7 @@ struct sl_client {
     /* Reads the whole object past any cache, or succeeds with *forbidden set. */
     sl_rc (*read_back)(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
                        bool *forbidden, struct sl_err *err);
-    sl_rc (*allow_entries)(struct sl_keeper *k, struct sl_err *err);
+    sl_rc (*enable_entry_token)(struct sl_keeper *k, struct sl_err *err);
     void (*remove_folder)(struct sl_keeper *k); /* NULL: this kind has no folders to remove */
 };
 

@@ -41,23 +41,23 @@ sl_rc sl_dav_send_request(struct dav_keeper *d, const struct dav_request *reques
     char url[SL_DAV_BASE_MAX + SL_DAV_PATH_TEXT];
     size_t headers = 0;
 
-    while (headers < sizeof request->header / sizeof *request->header &&
-           request->header[headers] != NULL)
+    while (headers < sizeof request->headers / sizeof *request->headers &&
+           request->headers[headers] != NULL)
         headers++;
     (void)snprintf(url, sizeof url, "%s%s", d->base_url, request->path);
     const struct sl_net_request http = { .method = request->method,
                                          .url = url,
-                                         .headers = request->header,
+                                         .headers = request->headers,
                                          .header_count = headers,
                                          .body = request->pieces,
                                          .body_count = request->count,
                                          .user = login->user,
                                          .password = login->password,
-                                         .buffer = request->to,
-                                         .on_data = request->on_chunk,
+                                         .buffer = request->buffer,
+                                         .on_data = request->on_data,
                                          .ctx = request->ctx,
                                          .capacity = request->capacity,
-                                         .append_to = request->out_buf,
+                                         .append_to = request->append_to,
                                          .is_idempotent = request->retry };
     sl_rc rc = sl_net_send_request(d->net, &http, ret, err);
     d->unreachable = rc != SL_OK;
@@ -70,7 +70,7 @@ sl_rc sl_dav_write_file(struct dav_keeper *d, const char *path, const struct sl_
     const struct dav_request request = { .method = "PUT",
                                          .path = path,
                                          .role = SL_ACCESS_WRITE,
-                                         .header = { "Content-Type: application/octet-stream" },
+                                         .headers = { "Content-Type: application/octet-stream" },
                                          .pieces = pieces,
                                          .count = count };
 
@@ -84,8 +84,8 @@ sl_rc sl_dav_read_file(struct dav_keeper *d, enum sl_access_role role, const cha
     const struct dav_request request = { .method = "GET",
                                          .path = path,
                                          .role = role,
-                                         .header = { SL_DAV_NO_CACHE },
-                                         .to = to,
+                                         .headers = { SL_DAV_NO_CACHE },
+                                         .buffer = to,
                                          .capacity = capacity,
                                          .retry = true };
 
@@ -175,16 +175,17 @@ sl_rc sl_dav_propfind(struct dav_keeper *d, enum sl_access_role role, const char
     SL_AUTO_CLEAR(buf) xml = sl_buf_upto(SL_XML_BYTES_MAX);
     struct sl_view body = { query, sizeof query - 1 };
     struct sl_net_response response = { 0 };
-    const struct dav_request request = { .method = "PROPFIND",
-                                         .path = path,
-                                         .role = role,
-                                         .header = { with_children ? "Depth: 1" : "Depth: 0",
-                                                     "Content-Type: application/xml; charset=utf-8",
-                                                     SL_DAV_NO_CACHE },
-                                         .pieces = &body,
-                                         .count = 1,
-                                         .out_buf = &xml,
-                                         .retry = true };
+    const struct dav_request request = {
+        .method = "PROPFIND",
+        .path = path,
+        .role = role,
+        .headers = { with_children ? "Depth: 1" : "Depth: 0",
+                     "Content-Type: application/xml; charset=utf-8", SL_DAV_NO_CACHE },
+        .pieces = &body,
+        .count = 1,
+        .append_to = &xml,
+        .retry = true
+    };
 
     SL_TRY(sl_dav_send_request(d, &request, &response, err));
     if (response.status >= 200 && response.status < 300 && response.status != 207)
@@ -200,7 +201,7 @@ sl_rc sl_dav_propfind(struct dav_keeper *d, enum sl_access_role role, const char
 }
 
 struct stat_query {
-    const struct dav_keeper *d;
+    const struct dav_keeper *dav;
     /* the requested path, ending in '/' */
     char path[SL_DAV_PATH_TEXT + sizeof((struct dav_keeper *)0)->path];
     struct sl_dav_resource resource;
@@ -213,7 +214,8 @@ static sl_rc on_stat_resource(void *ctx, const struct sl_dav_resource *resource,
     char name[2];
 
     (void)err;
-    if (!sl_dav_child_name(resource->href, query->d->keeper.host, query->path, name, sizeof name) ||
+    if (!sl_dav_child_name(resource->href, query->dav->keeper.host, query->path, name,
+                           sizeof name) ||
         name[0] != '\0')
         return SL_OK;
     query->resource = *resource;
@@ -243,7 +245,7 @@ static sl_rc fetch_content_length(struct dav_keeper *d, enum sl_access_role role
 sl_rc sl_dav_stat(struct dav_keeper *d, enum sl_access_role role, const char *path,
                   struct sl_dav_resource *ret, struct sl_err *err)
 {
-    struct stat_query query = { .d = d };
+    struct stat_query query = { .dav = d };
     size_t len = strlen(path);
 
     (void)snprintf(query.path, sizeof query.path, "%s%s%s", d->path, path,
@@ -287,7 +289,7 @@ static sl_rc send_move(struct dav_keeper *d, const char *from, const char *to, b
     const struct dav_request request = { .method = "MOVE",
                                          .path = from,
                                          .role = SL_ACCESS_WRITE,
-                                         .header = { destination, "Overwrite: F" },
+                                         .headers = { destination, "Overwrite: F" },
                                          .retry = retry };
 
     (void)snprintf(destination, sizeof destination, "Destination: %s%s%s",
@@ -359,7 +361,7 @@ static bool find_credential(const struct sl_secret *credentials, enum sl_access_
     return false;
 }
 
-static sl_rc read_login(struct dav_login *l, const struct sl_secret *credentials,
+static sl_rc read_login(struct dav_login *login, const struct sl_secret *credentials,
                         enum sl_access_role role, const char *user, struct sl_err *err)
 {
     struct sl_view name = { 0 }, password = { 0 };
@@ -378,8 +380,8 @@ static sl_rc read_login(struct dav_login *l, const struct sl_secret *credentials
                          "  put password=... in a file, and name the file with --access"));
     if (name.len == 0)
         return SL_OK;
-    SL_TRY(sl_secret_copy(name, &l->user, err));
-    return sl_secret_copy(password, &l->password, err);
+    SL_TRY(sl_secret_copy(name, &login->user, err));
+    return sl_secret_copy(password, &login->password, err);
 }
 
 /* Rejects contradictory TLS settings. Plain HTTP is allowed only to this machine, or with the label

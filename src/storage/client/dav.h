@@ -48,14 +48,14 @@ struct dav_keeper { /* a keeper in a folder on a WebDAV server */
 struct dav_request {
     const char *method, *path; /* "/<folder>/t/..", or "/" */
     enum sl_access_role role;
-    const char *header[3]; /* unused ones are NULL */
+    const char *headers[3]; /* unused ones are NULL */
     const struct sl_view *pieces;
     size_t count;
-    uint8_t *to;
-    sl_net_data_fn *on_chunk;
+    uint8_t *buffer;
+    sl_net_data_fn *on_data;
     void *ctx;
     size_t capacity;
-    struct sl_buf *out_buf;
+    struct sl_buf *append_to;
     bool retry;
 };
 

@@ -27,7 +27,7 @@ static void build_server_path(const struct dav_keeper *d, const char *path,
 /* ---- objects ---- */
 
 struct listing {
-    const struct dav_keeper *d;
+    const struct dav_keeper *dav;
     enum sl_object_kind kind;
     char server_path[SERVER_PATH_TEXT]; /* the folder being listed, ending in '/' */
     unsigned prefix;                    /* number of the current subfolder, 00 to ff */
@@ -43,7 +43,7 @@ struct listing {
 static bool get_child_name(struct listing *l, const struct sl_dav_resource *resource, char *name,
                            size_t capacity)
 {
-    if (!sl_dav_child_name(resource->href, l->d->keeper.host, l->server_path, name, capacity)) {
+    if (!sl_dav_child_name(resource->href, l->dav->keeper.host, l->server_path, name, capacity)) {
         l->foreign_count++;
         return false;
     }
@@ -126,7 +126,7 @@ sl_rc sl_dav_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_objec
                   void *ctx, uint64_t *foreign_count, struct sl_err *err)
 {
     struct dav_keeper *d = (struct dav_keeper *)k;
-    struct listing l = { .d = d, .kind = kind, .each = each, .ctx = ctx };
+    struct listing l = { .dav = d, .kind = kind, .each = each, .ctx = ctx };
 
     sl_rc rc = list_objects(d, &l, err);
     if (rc != SL_OK)
@@ -146,7 +146,7 @@ void sl_dav_random_temp_path(const struct dav_keeper *d, char ret[SL_DAV_PATH_TE
 }
 
 struct temp_scan {
-    const struct dav_keeper *d;
+    const struct dav_keeper *dav;
     char server_path[SERVER_PATH_TEXT];
     struct {
         char name[SL_ID_TEXT + 4]; /* a temporary file, or a lock folder "f-<32 hex>/" */
@@ -163,7 +163,7 @@ static sl_rc on_temp_file(void *ctx, const struct sl_dav_resource *resource, str
 
     (void)err;
     if (scan->count == TEMP_CLEANUP_MAX || resource->modified_s < 0 ||
-        !sl_dav_child_name(resource->href, scan->d->keeper.host, scan->server_path, name,
+        !sl_dav_child_name(resource->href, scan->dav->keeper.host, scan->server_path, name,
                            sizeof name))
         return SL_OK;
     const char *hex = resource->is_folder && name[0] != '\0' && name[1] == '-' ? name + 2 : name;
@@ -180,7 +180,7 @@ static sl_rc on_temp_file(void *ctx, const struct sl_dav_resource *resource, str
  * listed or deleted remain. */
 void sl_dav_remove_stale_temps(struct dav_keeper *d)
 {
-    struct temp_scan scan = { .d = d };
+    struct temp_scan scan = { .dav = d };
     char path[SL_DAV_PATH_TEXT], rest[SL_ID_TEXT + 8];
     int64_t now_s = -1;
 

@@ -111,8 +111,8 @@ static sl_rc download_and_compare(struct dav_keeper *d, const struct sl_object *
     const struct dav_request request = { .method = "GET",
                                          .path = path,
                                          .role = SL_ACCESS_WRITE,
-                                         .header = { SL_DAV_NO_CACHE },
-                                         .on_chunk = compare_chunk,
+                                         .headers = { SL_DAV_NO_CACHE },
+                                         .on_data = compare_chunk,
                                          .ctx = c,
                                          .capacity = bytes,
                                          .retry = true };
@@ -165,8 +165,8 @@ static sl_rc fetch_range(struct dav_keeper *d, const struct sl_object *o, uint64
     const struct dav_request request = { .method = "GET",
                                          .path = path,
                                          .role = SL_ACCESS_READ,
-                                         .header = { range, "Accept-Encoding: identity" },
-                                         .on_chunk = copy_chunk_in_range,
+                                         .headers = { range, "Accept-Encoding: identity" },
+                                         .on_data = copy_chunk_in_range,
                                          .ctx = &part,
                                          .capacity = bytes,
                                          .retry = true };

@@ -55,9 +55,9 @@ struct keep_request {
     const struct sl_view *body;
     size_t body_count;
     const char *header; /* an additional HTTP header, or NULL */
-    uint8_t *to;
+    uint8_t *buffer;
     size_t capacity;
-    struct sl_buf *out_buf;
+    struct sl_buf *append_to;
 };
 
 static sl_rc send_request(struct keep_keeper *k, const struct keep_request *request,
@@ -78,9 +78,9 @@ static sl_rc send_request(struct keep_keeper *k, const struct keep_request *requ
         .header_count = request->header != NULL ? 2 : 1,
         .body = request->body,
         .body_count = request->body_count,
-        .buffer = request->to,
+        .buffer = request->buffer,
         .capacity = request->capacity,
-        .append_to = request->out_buf,
+        .append_to = request->append_to,
         .is_idempotent = true, /* Every request of this protocol is idempotent. */
     };
     sl_rc rc = sl_net_send_request(k->net, &http, ret, err);
@@ -206,7 +206,7 @@ static sl_rc load_tokens(struct keep_keeper *k, const struct sl_secret *credenti
 static sl_rc fetch_free_space(struct keep_keeper *k, uint64_t *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEEP_ANSWER_MAX);
-    struct keep_request request = { .method = "GET", .out_buf = &text };
+    struct keep_request request = { .method = "GET", .append_to = &text };
     struct sl_net_response response = { 0 };
 
     SL_TRY(
@@ -291,7 +291,7 @@ static sl_rc keep_get_digest(struct sl_keeper *keeper, const struct sl_object *n
                                     .target = target_for_object(k, name),
                                     .body = &body,
                                     .body_count = 1,
-                                    .out_buf = &text };
+                                    .append_to = &text };
     struct sl_net_response response = { 0 };
 
     SL_TRY(choose_token(k, FOOTAGE_TOKENS, _("verify stored files"), &request.token, err));
@@ -312,7 +312,7 @@ static sl_rc keep_has_object(struct sl_keeper *keeper, const struct sl_object *n
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEEP_ANSWER_MAX);
     struct keep_request request = { .method = "POST",
                                     .target = target_for_object(k, name),
-                                    .out_buf = &text };
+                                    .append_to = &text };
     struct sl_net_response response = { 0 };
 
     SL_TRY(choose_token(k, FOOTAGE_TOKENS, _("verify stored files"), &request.token, err));
@@ -332,7 +332,7 @@ static sl_rc fetch_range(struct keep_keeper *k, const struct sl_object *name, ui
     struct keep_request request = { .method = "GET",
                                     .target = target_for_object(k, name),
                                     .header = header,
-                                    .to = to,
+                                    .buffer = to,
                                     .capacity = count };
     struct sl_net_response response = { 0 };
 
@@ -399,7 +399,7 @@ static sl_rc list_page(struct keep_keeper *k, struct sl_keep_target *target, str
                        bool *more, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_KEEP_PAGE_BYTES);
-    struct keep_request request = { .method = "GET", .target = *target, .out_buf = &page };
+    struct keep_request request = { .method = "GET", .target = *target, .append_to = &page };
     struct sl_net_response response = { 0 };
 
     SL_TRY(choose_token(k, TOKEN_BIT(TOKEN_AUDIT) | TOKEN_BIT(TOKEN_READ), _("list stored files"),
@@ -442,7 +442,7 @@ static sl_rc keep_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, stru
 
 /* Enables the entry token at the server. The request has the write token in its header, and the
  * read token as its body (KEEP-22). */
-static sl_rc keep_allow_entries(struct sl_keeper *keeper, struct sl_err *err)
+static sl_rc keep_enable_entry_token(struct sl_keeper *keeper, struct sl_err *err)
 {
     struct keep_keeper *k = as_keep_keeper(keeper);
     uint8_t read_token[SL_KEEP_TOKEN_BYTES];
@@ -481,7 +481,7 @@ test_with_all_tokens(struct keep_keeper *k, struct keep_request *request, unsign
     for (size_t i = 0; i < TOKEN_ENTRY; i++) {
         struct sl_net_response response = { 0 };
         sl_buf_clear(&text);
-        request->out_buf = &text;
+        request->append_to = &text;
         request->token = (enum token)i;
         if (k->token[i] == NULL || send_request(k, request, &response, NULL) != SL_OK)
             continue;
@@ -494,7 +494,7 @@ test_with_all_tokens(struct keep_keeper *k, struct keep_request *request, unsign
         if (permission == SL_PERMISSION_YES)
             break;
     }
-    request->out_buf = NULL; /* The buffer `text` does not outlive this function. */
+    request->append_to = NULL; /* The buffer `text` does not outlive this function. */
     return permission;
 }
 
@@ -549,7 +549,7 @@ static sl_rc keep_measure_speed(struct sl_keeper *keeper, struct sl_view bytes,
     struct sl_object probe = probe_object_name(k, SL_OBJECT_SHARD);
     struct keep_request request = { .method = "GET",
                                     .target = target_for_object(k, &probe),
-                                    .to = read_buffer,
+                                    .buffer = read_buffer,
                                     .capacity = SL_SHARD_BYTES };
     struct sl_net_response response = { 0 };
     uint64_t start_ns = k->os->monotonic_ns(k->os->self);
@@ -581,5 +581,5 @@ const struct sl_client sl_keep_client = {
     .kind.test_permissions = keep_test_permissions,
     .kind.measure_speed = keep_measure_speed,
     .get_digest = keep_get_digest,
-    .allow_entries = keep_allow_entries,
+    .enable_entry_token = keep_enable_entry_token,
 };

@@ -145,7 +145,7 @@ sl_rc sl_s3_list_first_key(struct s3_keeper *k, struct s3_response *ret, struct 
         .role = S3_ROLE_ANY,
         .query = { { "list-type", "2" }, { "max-keys", "1" }, { "prefix", k->root } },
         .query_count = 3,
-        .out_buf = &page
+        .append_to = &page
     };
 
     SL_TRY(sl_s3_send_request(k, &call, ret, err));

@@ -62,9 +62,9 @@ struct s3_call {
     size_t query_count, header_count;
     const struct sl_view *body;
     size_t body_count;
-    uint8_t *to; /* as in sl_net_request */
+    uint8_t *buffer; /* as in sl_net_request */
     size_t capacity;
-    struct sl_buf *out_buf;
+    struct sl_buf *append_to;
 };
 
 struct s3_response {

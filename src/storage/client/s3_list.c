@@ -201,7 +201,7 @@ static sl_rc fetch_page(struct listing *l, struct s3_page *ret, struct sl_err *e
                                        { "max-keys", max_keys },
                                        { "prefix", l->prefix } },
                             .query_count = 4,
-                            .out_buf = &body };
+                            .append_to = &body };
 
     (void)snprintf(max_keys, sizeof max_keys, "%u", S3_PAGE_NAMES);
     if (l->token[0] != '\0')

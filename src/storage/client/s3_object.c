@@ -91,7 +91,7 @@ static sl_rc read_range(struct s3_keeper *k, const struct sl_object *name, uint6
                             .key = key,
                             .headers = { { "range", r.request } },
                             .header_count = 1,
-                            .to = count < MIN_RESPONSE_BYTES ? min_buffer : to,
+                            .buffer = count < MIN_RESPONSE_BYTES ? min_buffer : to,
                             .capacity = count < MIN_RESPONSE_BYTES ? MIN_RESPONSE_BYTES : count };
 
     build_object_key(k, name, key);

@@ -93,7 +93,7 @@ static sl_rc test_read_permission(struct probe *p, struct sl_keeper_permissions 
     struct s3_call call = { .method = "GET",
                             .role = S3_ROLE_ANY,
                             .key = p->key,
-                            .to = read_buffer,
+                            .buffer = read_buffer,
                             .capacity = sizeof read_buffer };
 
     /* No test object was stored, so the read permission remains unknown. */
@@ -169,7 +169,7 @@ static sl_rc find_probe_version(struct probe *p, struct version *ret, struct sl_
                             .role = S3_ROLE_ANY,
                             .query = { { "versions", "" }, { "prefix", p->key } },
                             .query_count = 2,
-                            .out_buf = &body };
+                            .append_to = &body };
 
     SL_TRY(sl_s3_send_request(p->keeper, &call, &response, err));
     if (!s3_is_success(&response))
@@ -252,7 +252,7 @@ sl_rc sl_s3_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, uint8_
     struct s3_call call = { .method = "GET",
                             .role = S3_ROLE_ANY,
                             .key = p.key,
-                            .to = read_buffer,
+                            .buffer = read_buffer,
                             .capacity = SL_SHARD_BYTES };
 
     init_random_probe(k, &p);
@@ -307,7 +307,7 @@ static sl_rc fetch_bucket_setting(struct s3_keeper *k, const char *setting, bool
                             .role = S3_ROLE_ANY,
                             .query = { { setting, "" } },
                             .query_count = 1,
-                            .out_buf = &body };
+                            .append_to = &body };
 
     SL_TRY(sl_s3_send_request(k, &call, &response, err));
     *known = s3_is_success(&response) ||

@@ -256,12 +256,12 @@ static sl_rc sign_request(const struct s3_keeper *k, const struct s3_call *call,
 static void parse_error_body(const struct s3_call *call, size_t out_start,
                              const struct sl_buf *error_buf, struct s3_response *ret)
 {
-    struct sl_view xml = { call->to, ret->http.bytes };
+    struct sl_view xml = { call->buffer, ret->http.bytes };
     struct sl_err ignored = { 0 };
 
-    if (call->to == NULL) {
-        const struct sl_buf *b = call->out_buf != NULL ? call->out_buf : error_buf;
-        size_t from = call->out_buf != NULL ? out_start : 0;
+    if (call->buffer == NULL) {
+        const struct sl_buf *b = call->append_to != NULL ? call->append_to : error_buf;
+        size_t from = call->append_to != NULL ? out_start : 0;
         xml =
             b->len > from ? (struct sl_view){ b->at + from, b->len - from } : (struct sl_view){ 0 };
     }
@@ -281,7 +281,7 @@ static sl_rc send_signed_request(struct s3_keeper *k, const struct s3_call *call
 {
     SL_AUTO_CLEAR(buf) error_buf = sl_buf_upto(S3_ERROR_MAX);
     char url[sizeof k->host + sizeof s->target + 16];
-    size_t start = call->out_buf != NULL ? call->out_buf->len : 0;
+    size_t start = call->append_to != NULL ? call->append_to->len : 0;
     struct sl_net_request request = {
         .method = call->method,
         .url = url,
@@ -289,9 +289,9 @@ static sl_rc send_signed_request(struct s3_keeper *k, const struct s3_call *call
         .header_count = call->header_count + (s->token[0] != '\0' ? 4 : 3),
         .body = call->body,
         .body_count = call->body_count,
-        .buffer = call->to,
+        .buffer = call->buffer,
         .capacity = call->capacity,
-        .append_to = call->to == NULL && call->out_buf == NULL ? &error_buf : call->out_buf,
+        .append_to = call->buffer == NULL && call->append_to == NULL ? &error_buf : call->append_to,
         .is_idempotent = true
     };
     struct sl_net_peer peer;
@@ -342,13 +342,13 @@ static sl_rc sign_and_send(struct s3_keeper *k, const struct s3_call *call, stru
 sl_rc sl_s3_send_request(struct s3_keeper *k, const struct s3_call *call, struct s3_response *ret,
                          struct sl_err *err)
 {
-    size_t start = call->out_buf != NULL ? call->out_buf->len : 0;
+    size_t start = call->append_to != NULL ? call->append_to->len : 0;
     struct s3_response response = { 0 };
     uint64_t woke_ns = 0;
 
     do {
-        if (call->out_buf != NULL)
-            call->out_buf->len = start;
+        if (call->append_to != NULL)
+            call->append_to->len = start;
         woke_ns = sl_net_last_wake_ns(k->os, k->settings);
         SL_TRY(sign_and_send(k, call, &response, err));
     } while ((response.http.status == 400 || response.http.status == 403) &&

@@ -61,17 +61,17 @@ static sl_rc write_canonical_query(const struct sl_s3_request *request, struct s
     for (size_t n = 0; n < request->query_count; n++) {
         bool found = false;
         for (size_t i = 0; i < request->query_count; i++) {
-            struct query_param e = { 0 };
-            if (!sl_net_url_escape(sl_view_of(request->query[i].name), false, e.name,
-                                   sizeof e.name))
+            struct query_param param = { 0 };
+            if (!sl_net_url_escape(sl_view_of(request->query[i].name), false, param.name,
+                                   sizeof param.name))
                 return fail_too_long(err);
-            size_t at = (size_t)snprintf(e.text, sizeof e.text, "%s=", e.name);
-            if (!sl_net_url_escape(sl_view_of(request->query[i].value), false, e.text + at,
-                                   sizeof e.text - at))
+            size_t at = (size_t)snprintf(param.text, sizeof param.text, "%s=", param.name);
+            if (!sl_net_url_escape(sl_view_of(request->query[i].value), false, param.text + at,
+                                   sizeof param.text - at))
                 return fail_too_long(err);
-            if ((n == 0 || compare_params(&e, &last) > 0) &&
-                (!found || compare_params(&e, &next) < 0)) {
-                next = e;
+            if ((n == 0 || compare_params(&param, &last) > 0) &&
+                (!found || compare_params(&param, &next) < 0)) {
+                next = param;
                 found = true;
             }
         }

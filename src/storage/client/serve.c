@@ -32,16 +32,16 @@ static bool receive_job(struct sl_serve_state *s, struct sl_serve_job *job)
 {
     const struct sl_remote_call_header *call = &job->call;
 
-    if (!s->receive(s->context, (uint8_t *)&job->call, sizeof job->call))
+    if (!s->receive(s->ctx, (uint8_t *)&job->call, sizeof job->call))
         return false;
     for (size_t i = 0; i < SL_TEXT_COUNT; i++)
         if (call->text_bytes[i] > 0 &&
             (sl_secret_new_zeroed(call->text_bytes[i], &job->texts[i], NULL) != SL_OK ||
-             !s->receive(s->context, sl_secret_fill(job->texts[i]), call->text_bytes[i])))
+             !s->receive(s->ctx, sl_secret_fill(job->texts[i]), call->text_bytes[i])))
             return false;
     const size_t bytes = (size_t)call->body_bytes + call->result_bytes;
     job->buffer = sl_aligned_alloc(bytes > 0 ? bytes : 1);
-    if (job->buffer == NULL || !s->receive(s->context, job->buffer, call->body_bytes))
+    if (job->buffer == NULL || !s->receive(s->ctx, job->buffer, call->body_bytes))
         return false;
     job->body = (struct sl_view){ job->buffer, call->body_bytes };
     job->result = job->buffer + call->body_bytes;
@@ -79,5 +79,5 @@ bool sl_serve_next_call(struct sl_serve_state *s)
         memcpy(reply->key, s->keeper->key, sizeof reply->key);
     }
     return sl_serve_send_reply(s, reply) &&
-           s->send(s->context, (struct sl_view){ job.result, reply->payload_bytes });
+           s->send(s->ctx, (struct sl_view){ job.result, reply->payload_bytes });
 }

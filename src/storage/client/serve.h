@@ -10,15 +10,15 @@ struct sl_serve_state { /* set the first five members, and leave the others zero
     const struct sl_os *os;
     const struct sl_net_sandbox *sandbox;
     /* These move all bytes to or from the main process, or return false. */
-    bool (*send)(void *context, struct sl_view bytes);
-    bool (*receive)(void *context, uint8_t *to, size_t count);
-    void *context;
+    bool (*send)(void *ctx, struct sl_view bytes);
+    bool (*receive)(void *ctx, uint8_t *to, size_t count);
+    void *ctx;
 
     bool disconnected; /* from the main process */
     struct sl_net_settings settings;
-    struct sl_net_sleep_record sleep;
+    struct sl_net_sleep_record sleep_record;
     /* progress since the last report */
-    uint64_t reported_ns, reported_moved_ns, moved_ns, acknowledged;
+    uint64_t reported_ns, reported_progress_ns, progress_ns, acked_bytes;
     unsigned stalled_s;
     /* the open keeper, or NULL */
     const struct sl_client *client;

@@ -66,10 +66,10 @@ static sl_rc send_batch(struct batch *b, struct sl_err *err)
                : sl_fail(err, SL_E_CANCELLED, _("stopped"));
 }
 
-static sl_rc add_to_batch(void *context, const struct sl_object *name, uint64_t bytes,
+static sl_rc add_to_batch(void *ctx, const struct sl_object *name, uint64_t bytes,
                           struct sl_err *err)
 {
-    struct batch *b = context;
+    struct batch *b = ctx;
 
     sl_remote_encode_list_item(name, bytes, b->names + b->len);
     b->len += SL_LIST_ITEM_BYTES;
@@ -127,7 +127,7 @@ sl_rc sl_serve_keeper_job(struct sl_serve_state *s, struct sl_serve_job *job, st
     case SL_OP_TEST_PERMISSIONS: return k->kind->test_permissions(k, &reply->permissions, err);
     case SL_OP_MEASURE_SPEED: return measure_speed(k, job, err);
     case SL_OP_STATUS_NOTE: return k->kind->get_status_note(k, job->text, err);
-    case SL_OP_ALLOW_ENTRIES: return s->client->allow_entries(k, err);
+    case SL_OP_ENABLE_ENTRY_TOKEN: return s->client->enable_entry_token(k, err);
     case SL_OP_PING: k->kind->ping(k); return SL_OK;
     case SL_OP_REMOVE_FOLDER:
         if (s->client->remove_folder != NULL)

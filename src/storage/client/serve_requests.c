@@ -100,7 +100,7 @@ static struct sl_view get_job_text(const struct sl_serve_job *job, enum sl_remot
     return job->texts[which] != NULL ? sl_secret_expose(job->texts[which]) : sl_view_of("");
 }
 
-static sl_rc shorten_ssh_key(struct sl_serve_job *job, struct sl_err *err)
+static sl_rc compact_ssh_key(struct sl_serve_job *job, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *key = NULL;
 
@@ -116,6 +116,6 @@ sl_rc sl_serve_standalone_job(struct sl_serve_job *job, struct sl_err *err)
     case SL_OP_FINGERPRINT:
     case SL_OP_KNOWN_KEY: return find_fingerprint(job, err);
     case SL_OP_SFTP_HOME: return find_sftp_home(job, err);
-    default: assert(job->call.operation == SL_OP_SHORTEN_KEY); return shorten_ssh_key(job, err);
+    default: assert(job->call.operation == SL_OP_COMPACT_KEY); return compact_ssh_key(job, err);
     }
 }

@@ -325,12 +325,13 @@ static sl_rc sftp_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, stru
     return sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, fetch_free_space, free_bytes, err);
 }
 
-static sl_rc match_probe_name(void *ctx, const struct sl_ssh_dir_entry *n, struct sl_err *err)
+static sl_rc match_probe_name(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
+                              struct sl_err *err)
 {
     const char **name = ctx;
 
     (void)err;
-    if (*name != NULL && strcmp(n->name, *name) == 0)
+    if (*name != NULL && strcmp(dir_entry->name, *name) == 0)
         *name = NULL;
     return SL_OK;
 }

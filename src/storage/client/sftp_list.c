@@ -32,35 +32,36 @@ struct listing {
 
 /* Records that a subfolder exists. A link or a file in its position holds none of our objects, and
  * is counted as foreign. */
-static sl_rc on_prefix_folder(void *ctx, const struct sl_ssh_dir_entry *n, struct sl_err *err)
+static sl_rc on_prefix_folder(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
+                              struct sl_err *err)
 {
     struct listing *listing = ctx;
-    struct sl_view hex = sl_view_of(n->name);
+    struct sl_view hex = sl_view_of(dir_entry->name);
     uint8_t folder = 0;
 
     (void)err;
-    if (n->stat.type == SL_SSH_FOLDER && sl_hex_decode(hex, &folder, 1))
+    if (dir_entry->stat.type == SL_SSH_FOLDER && sl_hex_decode(hex, &folder, 1))
         listing->has_prefix[folder] = true;
     else
         listing->foreign_in_job++;
     return SL_OK;
 }
 
-static sl_rc on_object_file(void *ctx, const struct sl_ssh_dir_entry *n, struct sl_err *err)
+static sl_rc on_object_file(void *ctx, const struct sl_ssh_dir_entry *dir_entry, struct sl_err *err)
 {
     struct listing *listing = ctx;
     struct sl_object name;
 
-    if (n->stat.type != SL_SSH_FILE ||
-        !sl_keeper_parse_object_name(listing->kind, listing->group[n->folder_index], n->name,
-                                     &name)) {
+    if (dir_entry->stat.type != SL_SSH_FILE ||
+        !sl_keeper_parse_object_name(listing->kind, listing->group[dir_entry->folder_index],
+                                     dir_entry->name, &name)) {
         listing->foreign_in_job++;
         return SL_OK;
     }
     SL_TRY(sl_array_grow(&listing->found, listing->found_count, &listing->found_capacity,
                          sizeof(struct listed_object), err));
     ((struct listed_object *)listing->found)[listing->found_count++] =
-        (struct listed_object){ name, n->stat.bytes };
+        (struct listed_object){ name, dir_entry->stat.bytes };
     return SL_OK;
 }
 

@@ -30,16 +30,18 @@ struct stale_temps {
     char names[TEMP_CLEANUP_MAX][SL_KEEPER_TEMP_TEXT];
 };
 
-static sl_rc collect_stale_temp(void *ctx, const struct sl_ssh_dir_entry *n, struct sl_err *err)
+static sl_rc collect_stale_temp(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
+                                struct sl_err *err)
 {
     struct stale_temps *stale = ctx;
 
     (void)err;
-    if (stale->count < TEMP_CLEANUP_MAX && n->stat.type == SL_SSH_FILE &&
-        strlen(n->name) == SL_ID_TEXT - 1 &&
-        strspn(n->name, "0123456789abcdef") == SL_ID_TEXT - 1 && stale->now > TEMP_MAX_AGE_S &&
-        n->stat.mtime < stale->now - TEMP_MAX_AGE_S)
-        (void)snprintf(stale->names[stale->count++], SL_KEEPER_TEMP_TEXT, "t/%.32s", n->name);
+    if (stale->count < TEMP_CLEANUP_MAX && dir_entry->stat.type == SL_SSH_FILE &&
+        strlen(dir_entry->name) == SL_ID_TEXT - 1 &&
+        strspn(dir_entry->name, "0123456789abcdef") == SL_ID_TEXT - 1 &&
+        stale->now > TEMP_MAX_AGE_S && dir_entry->stat.mtime < stale->now - TEMP_MAX_AGE_S)
+        (void)snprintf(stale->names[stale->count++], SL_KEEPER_TEMP_TEXT, "t/%.32s",
+                       dir_entry->name);
     return SL_OK;
 }
 

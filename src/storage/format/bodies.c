@@ -38,34 +38,35 @@ static sl_rc validate_author_role(uint32_t role, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc validate_opened_body(const struct sl_session_start_body *o, struct sl_err *err)
+static sl_rc validate_session_start_body(const struct sl_session_start_body *body,
+                                         struct sl_err *err)
 {
-    bool resume_fields_zero =
-        o->resumed_entries == 0 && o->resumed_packs == 0 &&
-        sl_view_is_all_zero((struct sl_view){ o->resumed_session, sizeof o->resumed_session });
+    bool resume_fields_zero = body->resumed_entries == 0 && body->resumed_packs == 0 &&
+                              sl_view_is_all_zero((struct sl_view){ body->resumed_session,
+                                                                    sizeof body->resumed_session });
 
-    SL_TRY(validate_role(o->role, err));
+    SL_TRY(validate_role(body->role, err));
     /* A session that resumes no roll must leave the fields about the interrupted session zero
      * (BODY-7). */
-    if (!o->resumes && !resume_fields_zero)
+    if (!body->resumes && !resume_fields_zero)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it says that it does not resume an "
                          "interrupted offload, but has the details of one"));
     return SL_OK;
 }
 
-sl_rc sl_session_start_body_write(const struct sl_session_start_body *o, struct sl_buf *out,
+sl_rc sl_session_start_body_write(const struct sl_session_start_body *body, struct sl_buf *out,
                                   struct sl_err *err)
 {
     struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(validate_opened_body(o, err));
+    SL_TRY(validate_session_start_body(body, err));
     sl_writer_magic(&writer, OPENED_MAGIC);
-    sl_writer_u32(&writer, o->role);
-    sl_writer_u32(&writer, o->resumes ? 1 : 0);
-    sl_writer_bytes(&writer, o->resumed_session, sizeof o->resumed_session);
-    sl_writer_u64(&writer, o->resumed_entries);
-    sl_writer_u64(&writer, o->resumed_packs);
+    sl_writer_u32(&writer, body->role);
+    sl_writer_u32(&writer, body->resumes ? 1 : 0);
+    sl_writer_bytes(&writer, body->resumed_session, sizeof body->resumed_session);
+    sl_writer_u64(&writer, body->resumed_entries);
+    sl_writer_u64(&writer, body->resumed_packs);
     return sl_writer_finish(&writer);
 }
 
@@ -74,35 +75,35 @@ sl_rc sl_session_start_body_read(struct sl_view in, struct sl_session_start_body
 {
     const char *what = _("the journal entry that records the start of a Safelight command");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_session_start_body o = { 0 };
+    struct sl_session_start_body body = { 0 };
 
     /* The body must begin with its magic and a known version (BODY-1). */
     SL_TRY(sl_field_read_magic(&c, OPENED_MAGIC, what, err));
-    o.role = sl_cur_u32(&c);
+    body.role = sl_cur_u32(&c);
     uint32_t resumes = sl_cur_u32(&c);
-    sl_cur_copy(&c, o.resumed_session, sizeof o.resumed_session);
-    o.resumed_entries = sl_cur_u64(&c);
-    o.resumed_packs = sl_cur_u64(&c);
+    sl_cur_copy(&c, body.resumed_session, sizeof body.resumed_session);
+    body.resumed_entries = sl_cur_u64(&c);
+    body.resumed_packs = sl_cur_u64(&c);
     /* After its magic and version (BODY-1), the body must have exactly these fields (BODY-2). */
     SL_TRY(sl_cur_end(&c, what, err));
     if (resumes > 1) /* The field must be 0 or 1 (BODY-7). */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: the field that says whether it resumes an "
                          "interrupted offload is neither yes nor no"));
-    o.resumes = resumes == 1;
-    SL_TRY(validate_opened_body(&o, err));
-    *ret = o;
+    body.resumes = resumes == 1;
+    SL_TRY(validate_session_start_body(&body, err));
+    *ret = body;
     return SL_OK;
 }
 
-sl_rc sl_session_end_body_write(const struct sl_session_end_body *closed, struct sl_buf *out,
+sl_rc sl_session_end_body_write(const struct sl_session_end_body *body, struct sl_buf *out,
                                 struct sl_err *err)
 {
     struct sl_writer writer = sl_writer_to(out, err);
 
     sl_writer_magic(&writer, CLOSED_MAGIC);
     sl_writer_u32(&writer, 0);
-    sl_writer_u64(&writer, closed->packs);
+    sl_writer_u64(&writer, body->packs);
     return sl_writer_finish(&writer);
 }
 
@@ -111,15 +112,15 @@ sl_rc sl_session_end_body_read(struct sl_view in, struct sl_session_end_body *re
 {
     const char *what = _("the journal entry that records the end of a Safelight command");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_session_end_body closed = { 0 };
+    struct sl_session_end_body body = { 0 };
 
     /* The body must begin with its magic and a known version (BODY-1). */
     SL_TRY(sl_field_read_magic(&c, CLOSED_MAGIC, what, err));
     SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* Bytes 12 to 15 must be zero (BODY-8). */
-    closed.packs = sl_cur_u64(&c);
+    body.packs = sl_cur_u64(&c);
     /* After its magic and version (BODY-1), the body must have exactly these fields (BODY-2). */
     SL_TRY(sl_cur_end(&c, what, err));
-    *ret = closed;
+    *ret = body;
     return SL_OK;
 }
 

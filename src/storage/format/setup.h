@@ -81,7 +81,7 @@ struct sl_session_start_body { /* body of OPENED */
     uint64_t resumed_entries; /* number of its entries that are known to be durable */
     uint64_t resumed_packs;   /* its packs from this number on were abandoned */
 };
-sl_rc sl_session_start_body_write(const struct sl_session_start_body *o, struct sl_buf *out,
+sl_rc sl_session_start_body_write(const struct sl_session_start_body *body, struct sl_buf *out,
                                   struct sl_err *err);
 sl_rc sl_session_start_body_read(struct sl_view in, struct sl_session_start_body *ret,
                                  struct sl_err *err);

@@ -68,7 +68,7 @@ static sl_rc reencrypt_file(const struct reencryption *job, const char *encrypte
     if (c->new != NULL) {
         unsigned work_factor = 0;
         SL_TRY(sl_home_choose_work_factor(job->home, c->low_memory, &work_factor, err));
-        SL_TRY(sl_home_encrypt(bytes, c->new, work_factor, &encrypted, err));
+        SL_TRY(sl_home_passphrase_encrypt(bytes, c->new, work_factor, &encrypted, err));
         bytes = sl_buf_view(&encrypted);
     }
     SL_TRY(sl_filestore_replace(job->home->store, c->new != NULL ? encrypted_path : plain_path,

@@ -273,7 +273,7 @@ sl_rc sl_home_read_encrypted(struct sl_home *h, const char *path,
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_HOME_FILE_BYTES_MAX);
 
     SL_TRY(sl_filestore_read(h->store, path, &file, err));
-    return sl_home_decrypt(sl_buf_view(&file), passphrase, ret, err);
+    return sl_home_passphrase_decrypt(sl_buf_view(&file), passphrase, ret, err);
 }
 
 sl_rc sl_home_prompt_and_read(struct sl_home *h, const char *path,
@@ -346,9 +346,9 @@ sl_rc sl_home_load_vault(struct sl_home *h, const char *alias,
     return SL_OK;
 }
 
-sl_rc sl_home_load_vault_with(struct sl_home *h, const char *alias,
-                              const struct sl_secret *passphrase, struct sl_vault **ret,
-                              struct sl_err *err)
+sl_rc sl_home_load_vault_no_prompt(struct sl_home *h, const char *alias,
+                                   const struct sl_secret *passphrase, struct sl_vault **ret,
+                                   struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
     char path[SL_HOME_SUBPATH_MAX];
@@ -398,7 +398,7 @@ sl_rc sl_home_verify_stored_vault(struct sl_home *h, const struct sl_vault *v,
                                            O_RDONLY, 0, 0) };
     if (file.fd >= 0 && h->os->fstat(h->os->self, file.fd, &st) == 0)
         (void)sl_os_drop_file_cache(h->os, file.fd, (size_t)st.st_size);
-    sl_rc rc = sl_home_load_vault_with(h, v->alias, passphrase, &stored, err);
+    sl_rc rc = sl_home_load_vault_no_prompt(h, v->alias, passphrase, &stored, err);
     SL_TRY(sl_note(err, rc, _("reading back what was written to '%s'"), h->display_path));
     SL_TRY(sl_vault_encode(stored, &actual, err));
     SL_TRY(sl_vault_encode(v, &expected, err));
@@ -424,7 +424,7 @@ sl_rc sl_home_save_vault(struct sl_home *h, const struct sl_vault *v,
      * folder, so raising one file's factor would slow down only the owner. */
     unsigned work_factor = 0;
     if (passphrase != NULL)
-        SL_TRY(sl_home_raise_work_factor(h, path, &work_factor, err));
+        SL_TRY(sl_home_read_max_work_factor(h, path, &work_factor, err));
     SL_TRY(sl_home_encode_vault_file(
         v, passphrase, work_factor != 0 ? work_factor : SL_AGE_WORK_DEFAULT, &file, err));
     struct sl_view bytes = sl_secret_expose(file);

@@ -77,15 +77,16 @@ struct sl_vault {
     struct sl_secret *credentials[SL_KEEPERS_MAX];
     /* bit i: this home's user declared keeper i lost (lost_keepers.h); not in the vault file */
     uint32_t lost;
-    struct sl_net_settings net;      /* connection settings; only the network proxy is stored */
-    struct sl_net_rate_limiter pace; /* counters for the limits in `net` */
+    struct sl_net_settings net; /* connection settings; only the network proxy is stored */
+    struct sl_net_rate_limiter rate_limiter; /* counters for the limits in `net` */
     /* keepers that were unreachable in this command (transfer/connector.h); borrowed, or NULL */
-    struct sl_keeper_tracker *timeouts;
+    struct sl_keeper_tracker *keeper_tracker;
     struct sl_locker_info lockers[SL_LOCKERS_MAX];
     /* NULL for lockers that this home cannot read */
     struct sl_age_identity *locker_identities[SL_LOCKERS_MAX];
     struct sl_later_locker later[SL_LOCKERS_MAX]; /* by index; these are not in the vault file */
-    struct sl_later_locker *remembered; /* all that the home has, even if not in `lockers` */
+    /* all that the home has, even if not in `lockers` */
+    struct sl_later_locker *remembered_lockers;
     size_t remembered_count, remembered_capacity;
     struct sl_age_identity *person; /* the owner's key; NULL in kits and in homes on set */
     /* The key that signed texts, for a former trustee whose contact file's identity was wiped and
@@ -157,9 +158,9 @@ sl_rc sl_home_load_vault(struct sl_home *h, const char *alias,
                          struct sl_vault **ret, struct sl_err *err);
 
 /* Like sl_home_load_vault(), with a passphrase that is already known (NULL: none). */
-sl_rc sl_home_load_vault_with(struct sl_home *h, const char *alias,
-                              const struct sl_secret *passphrase, struct sl_vault **ret,
-                              struct sl_err *err);
+sl_rc sl_home_load_vault_no_prompt(struct sl_home *h, const char *alias,
+                                   const struct sl_secret *passphrase, struct sl_vault **ret,
+                                   struct sl_err *err);
 
 /* Returns true if the home has a production with this alias. */
 bool sl_home_has_production(struct sl_home *h, const char *alias);
@@ -204,8 +205,8 @@ bool sl_home_is_on_ram_disk(struct sl_home *h, const struct sl_vault *v, const c
 /* Fills in the arguments of sl_keeper_open() for one keeper of the vault. They borrow from `v`. */
 struct sl_keeper;
 struct sl_keeper_config;
-void sl_vault_keeper_open_args(const struct sl_os *os, const struct sl_vault *v,
-                               size_t keeper_index, struct sl_keeper_config *ret);
+void sl_vault_keeper_config(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
+                            struct sl_keeper_config *ret);
 /* Opens one keeper. The caller owns *ret, and the vault must outlive it. */
 sl_rc sl_vault_open_keeper(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
                            bool create, struct sl_keeper **ret, struct sl_err *err);

@@ -55,8 +55,8 @@ sl_rc sl_home_identity_load(struct sl_home *h, const struct sl_passphrase_from *
     return SL_OK;
 }
 
-sl_rc sl_home_identity_load_with(struct sl_home *h, const struct sl_secret *passphrase,
-                                 struct sl_age_identity **ret, struct sl_err *err)
+sl_rc sl_home_identity_load_no_prompt(struct sl_home *h, const struct sl_secret *passphrase,
+                                      struct sl_age_identity **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
 
@@ -91,7 +91,8 @@ static sl_rc write_encrypted_identity(struct sl_home *h, const struct sl_secret 
 {
     SL_AUTO_CLEAR(buf) encrypted = { 0 };
 
-    SL_TRY(sl_home_encrypt(sl_secret_expose(text), passphrase, work_factor, &encrypted, err));
+    SL_TRY(sl_home_passphrase_encrypt(sl_secret_expose(text), passphrase, work_factor, &encrypted,
+                                      err));
     return write_identity_file(h, SL_HOME_IDENTITY_ENCRYPTED, sl_buf_view(&encrypted), err);
 }
 
@@ -105,7 +106,7 @@ sl_rc sl_home_identity_import(struct sl_home *h, struct sl_view encrypted,
     SL_TRY(sl_home_choose_work_factor(h, low_memory, &work_factor, err));
     if (sl_age_read_work_factor(encrypted) >= work_factor)
         return write_identity_file(h, SL_HOME_IDENTITY_ENCRYPTED, encrypted, err);
-    SL_TRY(sl_home_decrypt(encrypted, passphrase, &text, err));
+    SL_TRY(sl_home_passphrase_decrypt(encrypted, passphrase, &text, err));
     return write_encrypted_identity(h, text, passphrase, work_factor, err);
 }
 

@@ -43,17 +43,17 @@ sl_rc sl_home_prompt_and_read(struct sl_home *h, const char *path,
 sl_rc sl_home_read_plaintext(struct sl_home *h, const char *path, struct sl_secret **ret,
                              struct sl_err *err);
 /* Raises *work_factor to the work factor of this file, if the file exists and has a higher one. */
-sl_rc sl_home_raise_work_factor(struct sl_home *h, const char *path, unsigned *work_factor,
-                                struct sl_err *err);
+sl_rc sl_home_read_max_work_factor(struct sl_home *h, const char *path, unsigned *work_factor,
+                                   struct sl_err *err);
 /* Encrypts with a passphrase. This initialises *ret; the caller clears it. */
-sl_rc sl_home_encrypt(struct sl_view plain, const struct sl_secret *passphrase,
-                      unsigned work_factor, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_home_passphrase_encrypt(struct sl_view plain, const struct sl_secret *passphrase,
+                                 unsigned work_factor, struct sl_buf *ret, struct sl_err *err);
 /* Decrypts with a passphrase, trying each of its Unicode spellings. SL_E_REFUSED: wrong
  * passphrase. */
-sl_rc sl_home_decrypt(struct sl_view file, const struct sl_secret *passphrase,
-                      struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_home_passphrase_decrypt(struct sl_view file, const struct sl_secret *passphrase,
+                                 struct sl_secret **ret, struct sl_err *err);
 
-/* Like sl_home_decrypt(), but asks for the passphrase, and returns the correct one in
+/* Like sl_home_passphrase_decrypt(), but asks for the passphrase, and returns the correct one in
  * *passphrase. */
 sl_rc sl_home_prompt_and_decrypt(const struct sl_os *os, struct sl_view file,
                                  const struct sl_passphrase_from *from, const char *prompt,

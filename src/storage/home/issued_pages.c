@@ -16,7 +16,7 @@
 
 /* Deriving the path needs the person's key. Many people have the signers file, and they must not be
  * able to link it to a seized key folder. */
-static sl_rc derive_page_path(const struct sl_age_identity *person, struct sl_view signers_file,
+static sl_rc derive_page_path(const struct sl_age_identity *person, struct sl_view document,
                               char ret[SL_HOME_SUBPATH_MAX], struct sl_err *err)
 {
     static const char info[] = "safelight/1 page";
@@ -26,7 +26,7 @@ static sl_rc derive_page_path(const struct sl_age_identity *person, struct sl_vi
     struct sl_id id;
 
     SL_TRY(sl_age_identity_to_text(person, &key, err));
-    sl_sha256_of(signers_file, hash);
+    sl_sha256_of(document, hash);
     sl_hkdf_sha256(sl_secret_expose(key), (struct sl_view){ hash, sizeof hash },
                    (struct sl_view){ (const uint8_t *)info, sizeof info - 1 }, id.bytes,
                    sizeof id.bytes);
@@ -36,13 +36,13 @@ static sl_rc derive_page_path(const struct sl_age_identity *person, struct sl_vi
 }
 
 sl_rc sl_issued_page_store(struct sl_home *h, const struct sl_age_identity *person,
-                           struct sl_view signers_file, struct sl_view page, struct sl_err *err)
+                           struct sl_view document, struct sl_view page, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(ENCRYPTED_BYTES_MAX);
     struct sl_age_recipient recipient;
     char path[SL_HOME_SUBPATH_MAX];
 
-    SL_TRY(derive_page_path(person, signers_file, path, err));
+    SL_TRY(derive_page_path(person, document, path, err));
     sl_age_identity_to_recipient(person, &recipient);
     SL_TRY(sl_age_encrypt(&recipient, 1, page, &encrypted, err));
     struct sl_view bytes = sl_buf_view(&encrypted);
@@ -51,12 +51,12 @@ sl_rc sl_issued_page_store(struct sl_home *h, const struct sl_age_identity *pers
 }
 
 sl_rc sl_issued_page_load(struct sl_home *h, struct sl_age_identity *person,
-                          struct sl_view signers_file, struct sl_buf *ret, struct sl_err *err)
+                          struct sl_view document, struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(ENCRYPTED_BYTES_MAX);
     char path[SL_HOME_SUBPATH_MAX];
 
-    SL_TRY(derive_page_path(person, signers_file, path, err));
+    SL_TRY(derive_page_path(person, document, path, err));
     SL_TRY(sl_filestore_read(h->store, path, &encrypted, err));
     return sl_note(err, sl_age_decrypt(sl_buf_view(&encrypted), &person, 1, ret, err),
                    _("reading '%s' in the key folder"), path);

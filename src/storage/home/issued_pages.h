@@ -13,7 +13,7 @@
 /* Stores the page that accompanies this signers file, encrypted to the person. It replaces any page
  * stored for the same signers file. */
 sl_rc sl_issued_page_store(struct sl_home *h, const struct sl_age_identity *person,
-                           struct sl_view signers_file, struct sl_view page, struct sl_err *err);
+                           struct sl_view document, struct sl_view page, struct sl_err *err);
 /* Appends the stored page to *ret. SL_E_MISSING: none was handed out. */
 sl_rc sl_issued_page_load(struct sl_home *h, struct sl_age_identity *person,
-                          struct sl_view signers_file, struct sl_buf *ret, struct sl_err *err);
+                          struct sl_view document, struct sl_buf *ret, struct sl_err *err);

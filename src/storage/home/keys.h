@@ -18,8 +18,8 @@ sl_rc sl_home_identity_load(struct sl_home *h, const struct sl_passphrase_from *
                             struct sl_secret **passphrase, struct sl_age_identity **ret,
                             struct sl_err *err);
 /* Like sl_home_identity_load(), with a passphrase that is already known. */
-sl_rc sl_home_identity_load_with(struct sl_home *h, const struct sl_secret *passphrase,
-                                 struct sl_age_identity **ret, struct sl_err *err);
+sl_rc sl_home_identity_load_no_prompt(struct sl_home *h, const struct sl_secret *passphrase,
+                                      struct sl_age_identity **ret, struct sl_err *err);
 /* sl_home_identity_decrypt() decrypts an identity from elsewhere (a page's key file,
  * docs/format/people.md). sl_home_identity_import() stores it in a home that has
  * none, under the same passphrase and at least the same work factor. */

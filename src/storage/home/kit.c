@@ -24,7 +24,8 @@ sl_rc sl_home_encode_vault_file(const struct sl_vault *v, const struct sl_secret
         *ret = SL_TAKE(text);
         return SL_OK;
     }
-    SL_TRY(sl_home_encrypt(sl_secret_expose(text), passphrase, work_factor, &encrypted, err));
+    SL_TRY(sl_home_passphrase_encrypt(sl_secret_expose(text), passphrase, work_factor, &encrypted,
+                                      err));
     return sl_secret_copy(sl_buf_view(&encrypted), ret, err);
 }
 

@@ -107,8 +107,8 @@ const struct sl_later_locker *sl_later_locker_find_saved(const struct sl_vault *
                                                          const struct sl_id *id)
 {
     for (size_t i = 0; i < v->remembered_count; i++)
-        if (sl_id_equal(&v->remembered[i].announced.id, id))
-            return &v->remembered[i];
+        if (sl_id_equal(&v->remembered_lockers[i].announced.id, id))
+            return &v->remembered_lockers[i];
     return NULL;
 }
 
@@ -116,15 +116,15 @@ static sl_rc remember_locker(struct sl_vault *v, const struct sl_later_locker *l
                              struct sl_err *err)
 {
     const struct sl_later_locker *existing = sl_later_locker_find_saved(v, &l->announced.id);
-    void *at = v->remembered;
+    void *at = v->remembered_lockers;
 
     if (existing != NULL) {
-        v->remembered[existing - v->remembered] = *l;
+        v->remembered_lockers[existing - v->remembered_lockers] = *l;
         return SL_OK;
     }
     SL_TRY(sl_array_grow(&at, v->remembered_count, &v->remembered_capacity, sizeof *l, err));
-    v->remembered = at;
-    v->remembered[v->remembered_count++] = *l;
+    v->remembered_lockers = at;
+    v->remembered_lockers[v->remembered_count++] = *l;
     return SL_OK;
 }
 
@@ -265,9 +265,10 @@ sl_rc sl_later_locker_load_all(struct sl_home *h, struct sl_vault *v, struct sl_
         return SL_OK;
     SL_TRY(sl_secret_files_list(h, v, SL_SECRET_DIR_LOCKERS, on_locker_file, &scan, err));
     if (v->remembered_count > 0)
-        qsort(v->remembered, v->remembered_count, sizeof *v->remembered, compare_load_order);
+        qsort(v->remembered_lockers, v->remembered_count, sizeof *v->remembered_lockers,
+              compare_load_order);
     for (size_t i = 0; i < v->remembered_count; i++) {
-        const struct sl_later_locker *l = &v->remembered[i];
+        const struct sl_later_locker *l = &v->remembered_lockers[i];
         int index = -1;
         if (l->created_here || l->requested ||
             (sl_later_locker_can_add_grant(v) && sl_locker_keys_has_key(h, v, &l->announced.id, 0)))

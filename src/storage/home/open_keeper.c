@@ -7,8 +7,8 @@
 #include "home/lost_keepers.h"
 #include "keeper/keeper.h"
 
-void sl_vault_keeper_open_args(const struct sl_os *os, const struct sl_vault *v,
-                               size_t keeper_index, struct sl_keeper_config *ret)
+void sl_vault_keeper_config(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
+                            struct sl_keeper_config *ret)
 {
     const struct sl_keeper_info *info = &v->keepers[keeper_index];
 
@@ -25,11 +25,11 @@ void sl_vault_keeper_open_args(const struct sl_os *os, const struct sl_vault *v,
 sl_rc sl_vault_open_keeper(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
                            bool create, struct sl_keeper **ret, struct sl_err *err)
 {
-    struct sl_keeper_config args;
+    struct sl_keeper_config config;
 
-    sl_vault_keeper_open_args(os, v, keeper_index, &args);
-    args.create = create;
-    const sl_rc rc = sl_keeper_open(&args, ret, err);
+    sl_vault_keeper_config(os, v, keeper_index, &config);
+    config.create = create;
+    const sl_rc rc = sl_keeper_open(&config, ret, err);
     sl_lost_keepers_reword_error(v, keeper_index, rc, err);
     return rc;
 }

@@ -9,8 +9,8 @@
 #include "home/passphrase.h"
 #include "text/text.h"
 
-sl_rc sl_home_encrypt(struct sl_view plain, const struct sl_secret *passphrase,
-                      unsigned work_factor, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_home_passphrase_encrypt(struct sl_view plain, const struct sl_secret *passphrase,
+                                 unsigned work_factor, struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *normalised = NULL;
 
@@ -20,8 +20,8 @@ sl_rc sl_home_encrypt(struct sl_view plain, const struct sl_secret *passphrase,
                                           err);
 }
 
-sl_rc sl_home_decrypt(struct sl_view file, const struct sl_secret *passphrase,
-                      struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_home_passphrase_decrypt(struct sl_view file, const struct sl_secret *passphrase,
+                                 struct sl_secret **ret, struct sl_err *err)
 {
     struct sl_secret *tried[SL_TEXT_FORM_COUNT] = { 0 };
     sl_rc rc = SL_E_REFUSED;
@@ -50,7 +50,7 @@ static sl_rc try_passphrase(void *ctx, const struct sl_secret *passphrase, struc
 {
     const struct decrypt_args *args = ctx;
 
-    return sl_home_decrypt(args->file, passphrase, args->text, err);
+    return sl_home_passphrase_decrypt(args->file, passphrase, args->text, err);
 }
 
 sl_rc sl_home_prompt_and_decrypt(const struct sl_os *os, struct sl_view file,

@@ -31,7 +31,7 @@ static const uint8_t NONCE[SL_AEAD_NONCE_BYTES];
 struct state_file {
     struct sl_filestore *store;
     const struct sl_secret *key;
-    const uint8_t *card;
+    const uint8_t *card_identity;
     char name[NAME_SIZE], retired_name[NAME_SIZE];
 };
 
@@ -43,8 +43,8 @@ static void state_file_clear(struct state_file *state)
 static void derive_from_state_key(const struct state_file *state, struct sl_view info, uint8_t *ret,
                                   size_t count)
 {
-    sl_hkdf_sha256(sl_secret_expose(state->key), (struct sl_view){ state->card, SL_SHA256_BYTES },
-                   info, ret, count);
+    sl_hkdf_sha256(sl_secret_expose(state->key),
+                   (struct sl_view){ state->card_identity, SL_SHA256_BYTES }, info, ret, count);
 }
 
 static sl_rc locate_state_file(struct sl_home *h, const struct sl_vault *v, const uint8_t *card,
@@ -55,7 +55,7 @@ static sl_rc locate_state_file(struct sl_home *h, const struct sl_vault *v, cons
     uint8_t name[NAME_BYTES];
     int dir = -1;
 
-    *ret = (struct state_file){ .key = v->state_key.bytes, .card = card };
+    *ret = (struct state_file){ .key = v->state_key.bytes, .card_identity = card };
     SL_TRY(sl_buf_put(&info, sl_view_of("safelight/1 grown name"), err));
     SL_TRY(sl_buf_put(&info, (struct sl_view){ locker->bytes, sizeof locker->bytes }, err));
     SL_TRY(sl_buf_put(&info, sl_view_of(roll), err));

@@ -46,7 +46,7 @@ static int open_lock_file(struct sl_seen_folder *f, const char *name)
     return fd;
 }
 
-bool sl_seen_folder_is_busy(struct sl_seen_folder *f, const char *name)
+bool sl_seen_folder_lock_or_is_busy(struct sl_seen_folder *f, const char *name)
 {
     const int fd = open_lock_file(f, name);
 

@@ -27,7 +27,7 @@ sl_rc sl_seen_folder_lock(struct sl_seen_folder *f, struct sl_err *err);
 
 /* Takes a separate lock, for a long command that must not run twice at once. Returns true if
  * another command holds it. Do not call sl_seen_folder_lock() on the same `f`. */
-bool sl_seen_folder_is_busy(struct sl_seen_folder *f, const char *name);
+bool sl_seen_folder_lock_or_is_busy(struct sl_seen_folder *f, const char *name);
 
 /* Decrypts a file into `plain`, whose limit also limits the file. SL_E_MISSING: there is none. */
 sl_rc sl_seen_folder_read_file(const struct sl_seen_folder *f, const char *name,

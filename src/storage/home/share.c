@@ -23,7 +23,7 @@ static sl_rc encrypt_share(struct sl_home *h, const struct sl_vault *v, struct s
     if (c->new != NULL) {
         unsigned work_factor = 0;
         SL_TRY(sl_home_choose_work_factor(h, c->low_memory, &work_factor, err));
-        return sl_home_encrypt(share, c->new, work_factor, ret, err);
+        return sl_home_passphrase_encrypt(share, c->new, work_factor, ret, err);
     }
     sl_age_identity_to_recipient(v->person, &recipient);
     *ret = sl_buf_upto(ENCRYPTED_SHARE_MAX);

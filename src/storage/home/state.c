@@ -44,7 +44,7 @@ void sl_state_slot_free(struct sl_state_slot *slot)
         return;
     sl_state_slot_unlock(slot);
     sl_filestore_free(slot->store);
-    sl_wipe(slot->card, sizeof slot->card);
+    sl_wipe(slot->card_identity, sizeof slot->card_identity);
     free(slot);
 }
 
@@ -79,8 +79,8 @@ static sl_rc derive_slot_file_names(struct sl_state_slot *slot, const struct sl_
     SL_TRY(sl_buf_put(&info, (struct sl_view){ locker->bytes, sizeof locker->bytes }, err));
     SL_TRY(sl_buf_put(&info, sl_view_of(roll), err));
     sl_hkdf_sha256(sl_secret_expose(slot->key.bytes),
-                   (struct sl_view){ slot->card, sizeof slot->card }, sl_buf_view(&info),
-                   name.bytes, sizeof name.bytes);
+                   (struct sl_view){ slot->card_identity, sizeof slot->card_identity },
+                   sl_buf_view(&info), name.bytes, sizeof name.bytes);
     char hex[SL_ID_TEXT], prefix[NAME_PREFIX_HEX];
     sl_id_text(&name, hex);
     sl_state_derive_name_prefix(&slot->key, roll, prefix);
@@ -115,7 +115,7 @@ static sl_rc create_file_cipher(const struct sl_state_slot *slot,
     SL_TRY(sl_aead_new(ret, err));
     memcpy(info + 18, header + MAGIC_BYTES, UNIQUE_BYTES);
     sl_hkdf_sha256(sl_secret_expose(slot->key.bytes),
-                   (struct sl_view){ slot->card, sizeof slot->card },
+                   (struct sl_view){ slot->card_identity, sizeof slot->card_identity },
                    (struct sl_view){ info, sizeof info }, key, sizeof key);
     sl_aead_set_key(*ret, key);
     sl_wipe(key, sizeof key);
@@ -304,7 +304,7 @@ sl_rc sl_state_slot_new(struct sl_home *h, const struct sl_vault *v, const uint8
     *slot =
         (struct sl_state_slot){ .os = sl_home_os(h), .lock = { NULL, -1 }, .key = v->state_key };
     if (card != NULL)
-        memcpy(slot->card, card, sizeof slot->card);
+        memcpy(slot->card_identity, card, sizeof slot->card_identity);
     SL_TRY(sl_state_open_folder(h, v, &slot->store, err));
     *ret = SL_TAKE(slot);
     return SL_OK;
@@ -381,11 +381,11 @@ bool sl_state_exists_for_card(const struct sl_state_slot *slot, const uint8_t ca
     uint64_t bytes = 0;
     bool exists = false;
 
-    memcpy(other.card, card, sizeof other.card);
+    memcpy(other.card_identity, card, sizeof other.card_identity);
     for (unsigned slot_number = 0; slot_number < SL_STATE_SLOTS_MAX && !exists; slot_number++)
         exists = derive_slot_file_names(&other, locker, roll, slot_number, NULL) == SL_OK &&
                  sl_filestore_file_size(slot->store, other.file, &bytes, NULL) == SL_OK;
-    sl_wipe(other.card, sizeof other.card);
+    sl_wipe(other.card_identity, sizeof other.card_identity);
     return exists;
 }
 

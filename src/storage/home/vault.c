@@ -43,7 +43,7 @@ void sl_vault_free(struct sl_vault *v)
         sl_age_identity_free(v->locker_identities[i]);
         sl_buf_clear(&v->encrypted_keys[i]);
     }
-    free(v->remembered);
+    free(v->remembered_lockers);
     sl_buf_clear(&v->test_locker);
     sl_buf_clear(&v->test_request);
     sl_buf_clear(&v->bundle);
@@ -125,11 +125,11 @@ static void write_number(struct sl_writer *writer, const char *prefix, uint64_t 
 }
 
 static sl_rc write_identity(struct sl_writer *writer, const char *prefix,
-                            const struct sl_age_identity *id, struct sl_err *err)
+                            const struct sl_age_identity *identity, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
 
-    SL_TRY(sl_age_identity_to_text(id, &text, err));
+    SL_TRY(sl_age_identity_to_text(identity, &text, err));
     write_text(writer, prefix, "");
     sl_writer_bytes(writer, sl_secret_expose(text).at, SL_AGE_IDENTITY_TEXT - 1);
     return SL_OK;

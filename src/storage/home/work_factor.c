@@ -21,8 +21,8 @@ unsigned sl_work_factor_choose(bool low_memory, unsigned at_least)
     return work_factor > at_least ? work_factor : at_least;
 }
 
-sl_rc sl_home_raise_work_factor(struct sl_home *h, const char *path, unsigned *work_factor,
-                                struct sl_err *err)
+sl_rc sl_home_read_max_work_factor(struct sl_home *h, const char *path, unsigned *work_factor,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_HOME_FILE_BYTES_MAX);
 
@@ -39,7 +39,7 @@ struct work_factor_scan {
     unsigned work_factor;
 };
 
-static sl_rc raise_to_production_factor(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc scan_production_work_factors(void *ctx, const char *alias, struct sl_err *err)
 {
     static const char *const names[] = { "vault.age", "share-1.age", "share-2.age" };
     struct work_factor_scan *scan = ctx;
@@ -47,7 +47,7 @@ static sl_rc raise_to_production_factor(void *ctx, const char *alias, struct sl_
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         char path[SL_HOME_SUBPATH_MAX];
         (void)snprintf(path, sizeof path, "productions/%s/%s", alias, names[i]);
-        SL_TRY(sl_home_raise_work_factor(scan->home, path, &scan->work_factor, err));
+        SL_TRY(sl_home_read_max_work_factor(scan->home, path, &scan->work_factor, err));
     }
     return SL_OK;
 }
@@ -58,8 +58,8 @@ sl_rc sl_home_choose_work_factor(struct sl_home *h, bool low_memory, unsigned *r
     struct work_factor_scan scan = { h,
                                      sl_work_factor_choose(low_memory, h->inherited_work_factor) };
 
-    SL_TRY(sl_home_raise_work_factor(h, SL_HOME_IDENTITY_ENCRYPTED, &scan.work_factor, err));
-    SL_TRY(sl_home_list_productions(h, raise_to_production_factor, &scan, err));
+    SL_TRY(sl_home_read_max_work_factor(h, SL_HOME_IDENTITY_ENCRYPTED, &scan.work_factor, err));
+    SL_TRY(sl_home_list_productions(h, scan_production_work_factors, &scan, err));
     *ret = scan.work_factor;
     return SL_OK;
 }

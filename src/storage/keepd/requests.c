@@ -13,19 +13,28 @@
 
 #define METHODS "GET, PUT, POST"
 
-enum command { CMD_SPACE, CMD_OPEN, CMD_LIST, CMD_PUT, CMD_GET, CMD_PROVE, CMD_ENTRY, CMD_COUNT };
+enum command {
+    CMD_SPACE,
+    CMD_BIND,
+    CMD_LIST,
+    CMD_PUT,
+    CMD_GET,
+    CMD_PROVE,
+    CMD_ENTRY_TOKEN,
+    CMD_COUNT
+};
 
 /* The commands that each kind of token may use (KEEP-5). */
 static const bool ALLOWED[CMD_COUNT][KEEPD_ROLES] = {
     /* The columns are the write, read, audit and entry tokens. */
     [CMD_SPACE] = { true, true, true, false },
-    [CMD_OPEN] = { true, false, false, false },
+    [CMD_BIND] = { true, false, false, false },
     [CMD_LIST] = { false, true, true, false },
     [CMD_PUT] = { true, false, false, true },
     [CMD_GET] = { false, true, false, false },
     [CMD_PROVE] = { true, true, true, false },
-    /* CMD_ENTRY also needs the read token, as the request's body. */
-    [CMD_ENTRY] = { true, false, false, false },
+    /* CMD_ENTRY_TOKEN also needs the read token, as the request's body. */
+    [CMD_ENTRY_TOKEN] = { true, false, false, false },
 };
 
 struct request_state {
@@ -34,7 +43,7 @@ struct request_state {
     enum command command;
     enum keepd_role role;
     uint8_t nonce[SL_KEEP_NONCE_BYTES];
-    /* The tokens that the client presented for CMD_ENTRY. */
+    /* The tokens that the client presented for CMD_ENTRY_TOKEN. */
     uint8_t write_token[SL_KEEP_TOKEN_BYTES], read_token[SL_KEEP_TOKEN_BYTES];
 };
 
@@ -82,11 +91,11 @@ static unsigned identify_command(const struct sl_httpd_request *http,
     if (!get && !put && !post)
         return 405; /* No other method exists, so nothing can be deleted (KEEP-4). */
     if (t->kind == SL_KEEP_FOLDER && !post)
-        *ret = get ? CMD_SPACE : CMD_OPEN;
+        *ret = get ? CMD_SPACE : CMD_BIND;
     else if (t->kind == SL_KEEP_LIST && get)
         *ret = CMD_LIST;
     else if (t->kind == SL_KEEP_ENTRY_TOKEN && put)
-        *ret = CMD_ENTRY;
+        *ret = CMD_ENTRY_TOKEN;
     else if (t->kind == SL_KEEP_OBJECT)
         *ret = get ? CMD_GET : put ? CMD_PUT : CMD_PROVE;
     else
@@ -111,7 +120,7 @@ static unsigned serve_status_page(struct sl_keepd *k, const struct sl_httpd_requ
     }
     reply->body = page;
     reply->content_type = "text/html; charset=utf-8";
-    reply->secure_page = true;
+    reply->is_html_page = true;
     reply->status = 200;
     return 0;
 }
@@ -171,7 +180,7 @@ static unsigned start_download(struct request_state *req, const struct sl_httpd_
 static unsigned prepare_for_body(struct request_state *req, const struct sl_httpd_request *http,
                                  struct sl_httpd_reply *reply)
 {
-    bool put = req->command == CMD_PUT, entry = req->command == CMD_ENTRY;
+    bool put = req->command == CMD_PUT, entry = req->command == CMD_ENTRY_TOKEN;
     size_t size = put ? sl_object_bytes(req->target.object.kind) : sizeof req->nonce;
 
     /* A POST without a body only asks whether the object exists (KEEP-19). */
@@ -227,7 +236,7 @@ static unsigned authorise_and_dispatch(struct sl_keepd *k, struct request_state 
         (req->op.uses_entry_token && req->target.object.kind != SL_OBJECT_ENTRY))
         return 403;
     req->op.tenant = t;
-    if (req->command == CMD_OPEN)
+    if (req->command == CMD_BIND)
         return http->has_body && (!http->has_length || http->length != 0) ? 413 : bind_folder(req);
     if (!atomic_load(&t->bound) || !sl_id_equal(&t->folder, &req->target.folder))
         return 404; /* A token gives access only to its own invitation's folder (KEEP-7). */
@@ -236,9 +245,9 @@ static unsigned authorise_and_dispatch(struct sl_keepd *k, struct request_state 
     case CMD_LIST: return serve_listing(req, reply);
     case CMD_GET: return start_download(req, http, reply);
     case CMD_PUT:
-    case CMD_ENTRY:
+    case CMD_ENTRY_TOKEN:
     case CMD_PROVE: return prepare_for_body(req, http, reply);
-    case CMD_OPEN:
+    case CMD_BIND:
     case CMD_COUNT: break;
     }
     return 500;
@@ -276,7 +285,7 @@ static void on_request_body(void *ctx, void *state, struct sl_httpd_reply *reply
     (void)ctx;
     if (req->command == CMD_PUT) {
         status = sl_keepd_put_object(&req->op, &req->target.object);
-    } else if (req->command == CMD_ENTRY) {
+    } else if (req->command == CMD_ENTRY_TOKEN) {
         status = sl_keepd_enable_entry_token(req->op.keepd, req->op.tenant, req->write_token,
                                              req->read_token);
     } else {

@@ -349,7 +349,7 @@ static sl_rc append_deferred_keys(struct parser *parser, struct sl_err *err)
         (void)sl_credentials_find_value((struct sl_view){ parser->buffer, from },
                                         sl_credentials_role_of_name(name, &prefix), "key-words",
                                         &passphrase);
-        sl_rc rc = sl_remote_shorten_ssh_key(sl_secret_expose(parser->deferred[i].key), passphrase,
+        sl_rc rc = sl_remote_compact_ssh_key(sl_secret_expose(parser->deferred[i].key), passphrase,
                                              &key, err);
         /* The key is small already, so the other credentials take too much space. */
         if (rc == SL_E_USAGE &&

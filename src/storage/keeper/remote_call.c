@@ -131,10 +131,10 @@ static void copy_network_settings(const struct sl_net_settings *settings,
                                   struct sl_remote_call_header *call)
 {
     call->optional = settings->optional;
-    call->close_when_done = settings->no_keep_alive;
+    call->no_keep_alive = settings->no_keep_alive;
     call->low_memory = settings->low_memory;
     call->tries = settings->tries;
-    call->idle_timeout_ms = settings->stall_ms;
+    call->stall_ms = settings->stall_ms;
     call->up_bytes_s = settings->up_bytes_s;
     call->down_bytes_s = settings->down_bytes_s;
     if (settings->sleep_record == NULL)

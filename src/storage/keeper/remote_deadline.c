@@ -26,7 +26,7 @@ static uint64_t now_ns(const struct sl_remote *r)
     return r->os->monotonic_ns(r->os->self);
 }
 
-static uint64_t idle_timeout_ms(const struct sl_net_settings *settings)
+static uint64_t stall_timeout_ms(const struct sl_net_settings *settings)
 {
     return settings->stall_ms != 0 ? settings->stall_ms : SL_NET_STALL_MS;
 }
@@ -42,7 +42,7 @@ struct sl_remote_deadline sl_remote_deadline_begin(const struct sl_remote *r, ui
 {
     const struct sl_net_settings *settings = r->settings;
     const uint64_t total_bytes = bytes + UINT64_C(2) * SL_NET_SLOW_BYTES;
-    const uint64_t period_ms = idle_timeout_ms(settings) * SL_NET_SLOW_MS / SL_NET_STALL_MS;
+    const uint64_t period_ms = stall_timeout_ms(settings) * SL_NET_SLOW_MS / SL_NET_STALL_MS;
     const uint64_t attempt_ms = total_bytes * period_ms / SL_NET_SLOW_BYTES + BACK_OFF_MS +
                                 rate_limit_delay_ms(total_bytes, settings->up_bytes_s) +
                                 rate_limit_delay_ms(total_bytes, settings->down_bytes_s);
@@ -115,7 +115,7 @@ sl_rc sl_remote_deadline_check(struct sl_remote_deadline *d, struct sl_err *err)
      * confirm. */
     const uint64_t grace_ms = r->endpoint.uses_agent ? SL_DIAL_LOGIN_MS : GRACE_MS;
     const uint64_t silent_ms = (d->spent_ns - d->last_reply_ns) / NS_PER_MS;
-    if (elapsed_ns(d) > d->limit_ns || silent_ms > idle_timeout_ms(r->settings) + grace_ms)
+    if (elapsed_ns(d) > d->limit_ns || silent_ms > stall_timeout_ms(r->settings) + grace_ms)
         return sl_fail(err, SL_E_RETRY,
                        _("Safelight's network process took too long, and was stopped"));
     if (silent_ms >= SL_NET_STALL_REPORT_MS)
@@ -148,7 +148,7 @@ void sl_remote_deadline_on_progress(struct sl_remote_deadline *d,
                          __ATOMIC_RELAXED);
     if (settings->acked_bytes != NULL)
         (void)__atomic_fetch_add(settings->acked_bytes,
-                                 min_u64(report->acknowledged, UINT64_C(4) * SL_SHARD_BYTES),
+                                 min_u64(report->acked_bytes, UINT64_C(4) * SL_SHARD_BYTES),
                                  __ATOMIC_RELAXED);
     if (report->stalled_s > 0)
         warn_of_stall(d, report->stalled_s);

@@ -80,7 +80,7 @@ static sl_rc parse_s3_endpoint(const char *labels, bool has_tls_settings, struct
     SL_TRY(sl_tls_is_disabled(labels, &tls_off, err));
     sl_keeper_get_label(labels, "tls", tls, sizeof tls);
     sl_keeper_get_label(labels, "style", style, sizeof style);
-    e->tls = !tls_off && (strcmp(tls, "yes") == 0 || has_tls_settings || e->remote);
+    e->tls = !tls_off && (strcmp(tls, "yes") == 0 || has_tls_settings || e->is_remote);
     if (strcmp(style, "virtual") == 0 &&
         (size_t)snprintf(e->host, sizeof e->host, "%.*s.%s", (int)strcspn(bucket, "/"), bucket,
                          e->url.host) >= sizeof e->host)
@@ -96,7 +96,7 @@ static sl_rc parse_http_endpoint(const struct sl_keeper_config *config, struct s
 
     SL_TRY(sl_tls_trust_parse(config->labels, config->credentials, &trust, err));
     /* Through a network proxy, 127.0.0.1 is another machine. */
-    e->remote |= config->net != NULL && config->net->proxy[0] != '\0';
+    e->is_remote |= config->net != NULL && config->net->proxy[0] != '\0';
     e->tls = strcasecmp(e->url.scheme, "davs") == 0 || strcasecmp(e->url.scheme, "https") == 0;
     if (strcmp(e->url.scheme, "s3") == 0)
         SL_TRY(parse_s3_endpoint(config->labels, t->has_pin || t->has_key_pin || t->ca.len > 0, e,
@@ -114,7 +114,7 @@ sl_rc sl_endpoint_from_config(const struct sl_keeper_config *config, struct sl_e
 
     SL_TRY(sl_net_url_parse(config->url, &e.url, err));
     memcpy(e.host, e.url.host, sizeof e.host);
-    e.remote = !sl_net_url_is_loopback(&e.url);
+    e.is_remote = !sl_net_url_is_loopback(&e.url);
     (void)sl_message_escape(sl_view_of(config->url), e.display_name, sizeof e.display_name);
     if (strcmp(e.url.scheme, "keep") == 0)
         SL_TRY(parse_keep_endpoint(&e, err));

@@ -12,7 +12,7 @@ struct sl_endpoint {
     struct sl_net_url url; /* with the default port filled in */
     char host[256];        /* to connect to: url.host, or BUCKET.HOST for S3 with style=virtual */
     bool tls;
-    bool remote;     /* not this machine, as far as the address shows */
+    bool is_remote;  /* not this machine, as far as the address shows */
     bool uses_agent; /* SFTP with neither a key nor a password */
     enum { SL_PIN_NONE, SL_PIN_CERTIFICATE, SL_PIN_KEY } pinned;
     uint8_t pin[SL_NET_FINGERPRINT];

@@ -139,7 +139,7 @@ static sl_rc remote_open(struct sl_keeper *keeper, const struct sl_keeper_config
                                            .folder = &k->folder };
     memcpy(keeper->display_name, e->display_name, sizeof e->display_name);
     memcpy(keeper->host, e->url.host, sizeof e->url.host);
-    keeper->is_remote = e->remote;
+    keeper->is_remote = e->is_remote;
     return sl_keeper_annotate_error(
         keeper,
         sl_remote_keeper_call(keeper, sl_remote_request_for_keeper(SL_OP_OPEN, config), &result,
@@ -336,7 +336,7 @@ static sl_rc keep_enable_entry_token(struct sl_keeper *k, struct sl_secret **ret
     SL_AUTO_FREE(secret) *entry = NULL;
     struct sl_remote_result result;
 
-    SL_TRY(call_without_args(k, SL_OP_ALLOW_ENTRIES, &result, err));
+    SL_TRY(call_without_args(k, SL_OP_ENABLE_ENTRY_TOKEN, &result, err));
     SL_TRY(sl_secret_new_zeroed(SL_KEEP_TOKEN_BYTES, &entry, err));
     const bool has_both = sl_keep_token_read(token_for_role(config, SL_ACCESS_WRITE), tokens[0]) &&
                           sl_keep_token_read(token_for_role(config, SL_ACCESS_READ), tokens[1]);

@@ -75,7 +75,7 @@ struct sl_view sl_remote_reply_encode(const struct sl_remote_reply *r, uint8_t t
         put_uint_le(&at, r->requested_bytes, 4);
     } else {
         put_uint_le(&at, r->activity, 1);
-        put_uint_le(&at, r->acknowledged, 4);
+        put_uint_le(&at, r->acked_bytes, 4);
         put_uint_le(&at, r->stalled_s, 2);
     }
     if (r->type == SL_REPLY_DONE)
@@ -141,7 +141,7 @@ bool sl_remote_reply_decode(struct sl_view in, struct sl_remote_reply *ret)
         r.requested_bytes = sl_cur_u32(&c);
     } else {
         r.activity = read_bounded_u8(&c, SL_ACTIVITY_RESET);
-        r.acknowledged = sl_cur_u32(&c);
+        r.acked_bytes = sl_cur_u32(&c);
         r.stalled_s = sl_cur_u16(&c);
     }
     if (r.type == SL_REPLY_DONE)

@@ -27,14 +27,14 @@ enum sl_remote_operation {
      * refused. The bytes follow if they were read. */
     SL_OP_MEASURE_SPEED,
     SL_OP_STATUS_NOTE, /* `text` */
-    SL_OP_ALLOW_ENTRIES,
+    SL_OP_ENABLE_ENTRY_TOKEN,
     SL_OP_REMOVE_FOLDER,
     /* These need no open keeper. Their result follows; remote_requests.h describes them. */
     SL_OP_TIMESTAMP,
     SL_OP_FINGERPRINT,
     SL_OP_SFTP_HOME,
     SL_OP_KNOWN_KEY,
-    SL_OP_SHORTEN_KEY,
+    SL_OP_COMPACT_KEY,
 };
 
 enum sl_remote_call_text {
@@ -55,8 +55,8 @@ struct sl_remote_call_header {
     /* see struct sl_keeper_config and struct sl_keeper */
     bool create, may_use_entry_token, etag_is_md5;
     /* These are from struct sl_net_settings, which callers may change between two calls. */
-    bool optional, close_when_done, low_memory;
-    uint32_t tries, idle_timeout_ms, detects_sleep, sleep_repeats;
+    bool optional, no_keep_alive, low_memory;
+    uint32_t tries, stall_ms, detects_sleep, sleep_repeats;
     uint64_t woke_ns, suspended_ns, up_bytes_s, down_bytes_s;
 
     uint8_t object_name[SL_NAME_BYTES], nonce[SL_KEEP_NONCE_BYTES];
@@ -96,8 +96,8 @@ struct sl_remote_reply {
     enum sl_remote_reply_type type;
     /* SL_REPLY_PROGRESS and SL_REPLY_DONE */
     enum sl_remote_activity activity;
-    uint32_t acknowledged; /* bytes, since the last reply */
-    uint16_t stalled_s;    /* 0, or the length of a stall that the user should hear of */
+    uint32_t acked_bytes; /* bytes, since the last reply */
+    uint16_t stalled_s;   /* 0, or the length of a stall that the user should hear of */
     /* SL_REPLY_BANDWIDTH */
     bool is_upload;
     uint32_t requested_bytes;

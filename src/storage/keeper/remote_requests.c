@@ -10,7 +10,7 @@
 
 #include "keeper/remote_call.h"
 
-#define SHORT_KEY_MAX 8192u
+#define COMPACT_KEY_MAX 8192u
 
 /* If `server` is NULL, the network process cannot connect anywhere. *len is the size of `to` on
  * entry, and the size of the result on return. */
@@ -120,15 +120,15 @@ sl_rc sl_remote_find_known_host_key(struct sl_view known_hosts, const char *url,
     return call_for_fingerprint(NULL, request, ret, err);
 }
 
-sl_rc sl_remote_shorten_ssh_key(struct sl_view key, struct sl_view passphrase,
+sl_rc sl_remote_compact_ssh_key(struct sl_view key, struct sl_view passphrase,
                                 struct sl_secret **ret, struct sl_err *err)
 {
     const struct sl_remote_request request = {
-        .call.operation = SL_OP_SHORTEN_KEY,
+        .call.operation = SL_OP_COMPACT_KEY,
         .texts = { [SL_TEXT_CREDENTIALS] = key, [SL_TEXT_KEY_PASSPHRASE] = passphrase },
     };
     SL_AUTO_FREE(secret) *buffer = NULL;
-    size_t len = SHORT_KEY_MAX;
+    size_t len = COMPACT_KEY_MAX;
 
     SL_TRY(sl_secret_new_zeroed(len, &buffer, err));
     SL_TRY(call_in_new_process(NULL, request, sl_secret_fill(buffer), &len, err));

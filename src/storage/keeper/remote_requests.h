@@ -26,5 +26,5 @@ sl_rc sl_remote_find_sftp_home_dir(const struct sl_keeper_config *config, struct
  * connect. */
 sl_rc sl_remote_find_known_host_key(struct sl_view known_hosts, const char *url,
                                     char ret[SL_FINGERPRINT_TEXT], struct sl_err *err);
-sl_rc sl_remote_shorten_ssh_key(struct sl_view key, struct sl_view passphrase,
+sl_rc sl_remote_compact_ssh_key(struct sl_view key, struct sl_view passphrase,
                                 struct sl_secret **ret, struct sl_err *err);

@@ -364,32 +364,34 @@ sl_rc sl_shard_verify_leaf(struct sl_aead *aead, const struct sl_shard_id *id,
 static uint64_t find_altered_leaves(struct sl_aead *aead, const struct sl_shard_header *header,
                                     struct sl_view object)
 {
-    uint64_t bad = 0;
+    uint64_t altered_leaves = 0;
 
     for (unsigned i = 0; i < SL_LEAVES; i++) {
         struct sl_view leaf = { object.at + sl_shard_leaf_offset(i), sl_shard_leaf_bytes(i) };
         if (!is_tag_valid(aead, i, leaf, header->tags[i]))
-            bad |= UINT64_C(1) << i;
+            altered_leaves |= UINT64_C(1) << i;
     }
-    return bad;
+    return altered_leaves;
 }
 
 sl_rc sl_shard_verify(struct sl_aead *aead, const struct sl_shard_id *id, struct sl_view object,
-                      uint64_t *bad, struct sl_err *err)
+                      uint64_t *altered_leaves, struct sl_err *err)
 {
     struct sl_shard_header header;
     uint64_t unused;
 
-    bad = bad != NULL ? bad : &unused;
-    *bad = UINT64_MAX; /* All leaves count as altered until the header is verified. */
+    altered_leaves = altered_leaves != NULL ? altered_leaves : &unused;
+    *altered_leaves = UINT64_MAX; /* All leaves count as altered until the header is verified. */
     if (object.len != SL_SHARD_BYTES) /* A stored shard has exactly 4 MiB (SHARD-4). */
         return sl_fail(err, SL_E_BROKEN, _("shard %u of pack %llu is %zu bytes, not %u"),
                        id->number, (unsigned long long)id->pack, object.len, SL_SHARD_BYTES);
     set_tag_key(aead, id);
     SL_TRY(parse_and_verify_header(aead, id, (struct sl_view){ object.at, SL_SHARD_HEADER_BYTES },
                                    &header, err));
-    *bad = find_altered_leaves(aead, &header, object);
-    return *bad == 0 ? SL_OK : fail_altered_leaf(id, (unsigned)__builtin_ctzll(*bad), err);
+    *altered_leaves = find_altered_leaves(aead, &header, object);
+    return *altered_leaves == 0
+               ? SL_OK
+               : fail_altered_leaf(id, (unsigned)__builtin_ctzll(*altered_leaves), err);
 }
 
 uint64_t sl_shard_valid_leaves(struct sl_aead *aead, const struct sl_shard_id *id,

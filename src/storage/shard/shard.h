@@ -146,10 +146,10 @@ sl_rc sl_shard_verify_leaf(struct sl_aead *aead, const struct sl_shard_id *id,
                            struct sl_err *err);
 
 /* Verifies a complete shard: its length (exactly SL_SHARD_BYTES), its header and every leaf.
- * SL_E_BROKEN describes the first defect. In *bad (may be NULL), bit i is set for each altered leaf
- * i, and all bits are set if the length or header is wrong. It is 0 on success. */
+ * SL_E_BROKEN describes the first defect. In *altered_leaves (may be NULL), bit i is set for each
+ * altered leaf i, and all bits are set if the length or header is wrong. It is 0 on success. */
 sl_rc sl_shard_verify(struct sl_aead *aead, const struct sl_shard_id *id, struct sl_view object,
-                      uint64_t *bad, struct sl_err *err);
+                      uint64_t *altered_leaves, struct sl_err *err);
 
 /* Returns those of `leaves` (bit i: leaf i) that match their tags in `object` (SL_SHARD_BYTES),
  * whether or not its header is valid. Only for SHARD-12. */

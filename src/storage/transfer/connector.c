@@ -82,7 +82,7 @@ void sl_connector_set_cancelled(struct sl_connector *connector, bool cancelled)
 static sl_rc fail_if_known_unreachable(const struct sl_connector *connector, size_t keeper_index,
                                        struct sl_err *err)
 {
-    struct sl_keeper_tracker *tracker = connector->vault->timeouts;
+    struct sl_keeper_tracker *tracker = connector->vault->keeper_tracker;
     sl_rc rc = SL_OK;
 
     if (tracker == NULL || connector->retry_unreachable || connector->policy == SL_TIMEOUT_TRANSFER)
@@ -111,7 +111,7 @@ bool sl_connector_counts_as_timeout(const struct sl_connector *connector, uint64
 
 bool sl_connector_keeper_timed_out(const struct sl_connector *connector, size_t keeper_index)
 {
-    struct sl_keeper_tracker *tracker = connector->vault->timeouts;
+    struct sl_keeper_tracker *tracker = connector->vault->keeper_tracker;
 
     if (tracker == NULL)
         return false;
@@ -125,7 +125,7 @@ bool sl_connector_keeper_timed_out(const struct sl_connector *connector, size_t 
 void sl_connector_record_timed_result(const struct sl_connector *connector, size_t keeper_index,
                                       uint64_t ns, sl_rc rc, const struct sl_err *cause)
 {
-    struct sl_keeper_tracker *tracker = connector->vault->timeouts;
+    struct sl_keeper_tracker *tracker = connector->vault->keeper_tracker;
 
     if (tracker == NULL || rc == SL_E_CANCELLED)
         return;
@@ -147,13 +147,13 @@ void sl_connector_record_timed_result(const struct sl_connector *connector, size
 sl_rc sl_connector_open_keeper(const struct sl_connector *connector, size_t keeper_index,
                                struct sl_keeper **ret, struct sl_err *err)
 {
-    struct sl_keeper_config open_args;
+    struct sl_keeper_config config;
     struct sl_err cause = { 0 };
 
-    sl_vault_keeper_open_args(connector->os, connector->vault, keeper_index, &open_args);
-    open_args.net = &connector->net;
+    sl_vault_keeper_config(connector->os, connector->vault, keeper_index, &config);
+    config.net = &connector->net;
     SL_TRY(fail_if_known_unreachable(connector, keeper_index, err));
-    sl_rc rc = sl_keeper_open(&open_args, ret, &cause);
+    sl_rc rc = sl_keeper_open(&config, ret, &cause);
     if (rc == SL_OK)
         return SL_OK;
     sl_lost_keepers_reword_error(connector->vault, keeper_index, rc, &cause);

@@ -69,10 +69,10 @@ void sl_inventory_free(struct sl_inventory *inv)
     free(inv);
 }
 
-static void hash_name(const struct sl_inventory *inv, const struct sl_object *name, bool complete,
-                      uint8_t ret[HASH_BYTES])
+static void hash_name(const struct sl_inventory *inv, const struct sl_object *name,
+                      bool has_right_size, uint8_t ret[HASH_BYTES])
 {
-    uint8_t input[SL_NAME_BYTES + 2] = { (uint8_t)name->kind, complete ? 1 : 0 };
+    uint8_t input[SL_NAME_BYTES + 2] = { (uint8_t)name->kind, has_right_size ? 1 : 0 };
 
     static_assert(HASH_BYTES == SL_SIPHASH128_BYTES);
     memcpy(input + 2, name->name, SL_NAME_BYTES);
@@ -157,17 +157,17 @@ static bool spill_sorted_run(struct sl_inventory *inv)
     return true;
 }
 
-sl_rc sl_inventory_add(struct sl_inventory *inv, const struct sl_object *name, bool complete,
+sl_rc sl_inventory_add(struct sl_inventory *inv, const struct sl_object *name, bool has_right_size,
                        struct sl_err *err)
 {
     uint8_t hash[HASH_BYTES];
 
     if (inv->in_memory.count == inv->args.max_names && !inv->cannot_spill)
         inv->cannot_spill = !spill_sorted_run(inv);
-    hash_name(inv, name, complete, hash);
+    hash_name(inv, name, has_right_size, hash);
     SL_TRY(sl_object_names_add(&inv->in_memory, hash, err));
     inv->count++;
-    inv->wrong_size += complete ? 0 : 1;
+    inv->wrong_size += has_right_size ? 0 : 1;
     return SL_OK;
 }
 
@@ -225,10 +225,10 @@ sl_rc sl_inventory_finish(struct sl_inventory *inv, struct sl_err *err)
     return rc;
 }
 
-static sl_rc on_listed_object(void *ctx, const struct sl_object *name, bool complete,
+static sl_rc on_listed_object(void *ctx, const struct sl_object *name, bool has_right_size,
                               struct sl_err *err)
 {
-    return sl_inventory_add(ctx, name, complete, err);
+    return sl_inventory_add(ctx, name, has_right_size, err);
 }
 
 sl_rc sl_inventory_list_keeper(struct sl_inventory *inv, struct sl_keeper *k,
@@ -248,11 +248,11 @@ uint64_t sl_inventory_count(const struct sl_inventory *inv)
 }
 
 static sl_rc contains_name(const struct sl_inventory *inv, const struct sl_object *name,
-                           bool complete, bool *ret, struct sl_err *err)
+                           bool has_right_size, bool *ret, struct sl_err *err)
 {
     uint8_t hash[HASH_BYTES], chunk[HASHES_PER_READ][HASH_BYTES];
 
-    hash_name(inv, name, complete, hash);
+    hash_name(inv, name, has_right_size, hash);
     *ret = sl_object_names_contain(&inv->in_memory, hash);
     if (inv->bucket_starts == NULL)
         return SL_OK;
@@ -269,13 +269,13 @@ static sl_rc contains_name(const struct sl_inventory *inv, const struct sl_objec
 sl_rc sl_inventory_find(const struct sl_inventory *inv, const struct sl_object *name,
                         enum sl_inventory_presence *ret, struct sl_err *err)
 {
-    bool complete = false, wrong_size = false;
+    bool has_right_size = false, wrong_size = false;
 
-    SL_TRY(contains_name(inv, name, true, &complete, err));
-    if (!complete && inv->wrong_size > 0)
+    SL_TRY(contains_name(inv, name, true, &has_right_size, err));
+    if (!has_right_size && inv->wrong_size > 0)
         SL_TRY(contains_name(inv, name, false, &wrong_size, err));
-    *ret = complete     ? SL_INVENTORY_PRESENT
-           : wrong_size ? SL_INVENTORY_WRONG_SIZE
-                        : SL_INVENTORY_ABSENT;
+    *ret = has_right_size ? SL_INVENTORY_PRESENT
+           : wrong_size   ? SL_INVENTORY_WRONG_SIZE
+                          : SL_INVENTORY_ABSENT;
     return SL_OK;
 }

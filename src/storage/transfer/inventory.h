@@ -38,7 +38,7 @@ sl_rc sl_inventory_list_keeper(struct sl_inventory *inv, struct sl_keeper *k,
                                enum sl_object_kind kind, struct sl_err *err);
 /* Fills it from the caller's names instead: add them all, then finish it once. SL_E_SYSTEM: out of
  * memory, or the temporary file cannot be read back. */
-sl_rc sl_inventory_add(struct sl_inventory *inv, const struct sl_object *name, bool complete,
+sl_rc sl_inventory_add(struct sl_inventory *inv, const struct sl_object *name, bool has_right_size,
                        struct sl_err *err);
 sl_rc sl_inventory_finish(struct sl_inventory *inv, struct sl_err *err);
 

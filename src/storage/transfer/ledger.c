@@ -404,7 +404,7 @@ static sl_rc load_ledger(struct sl_home *h, const struct sl_vault *v, struct sl_
 sl_rc sl_ledger_open(struct sl_home *h, const struct sl_vault *v, struct sl_ledger **ret,
                      struct sl_err *err)
 {
-    struct sl_keeper_tracker *tracker = v->timeouts;
+    struct sl_keeper_tracker *tracker = v->keeper_tracker;
     sl_rc rc = SL_OK;
 
     if (tracker == NULL)

@@ -242,9 +242,9 @@ bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spoo
  * that let the spool delete its own. */
 static bool is_keeper_on_card(const struct sl_uploader *up, const struct upload_queue *queue)
 {
-    struct sl_domain_keeper slot = { queue->info, &queue->status.location };
+    struct sl_domain_keeper keeper = { queue->info, &queue->status.location };
 
-    return sl_domain_overlap_with_cards(&slot, up->args.cards, up->args.card_count) ==
+    return sl_domain_overlap_with_cards(&keeper, up->args.cards, up->args.card_count) ==
            SL_DOMAIN_ON_CARD;
 }
 

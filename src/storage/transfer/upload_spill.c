@@ -92,7 +92,7 @@ static void spill_queue(struct sl_uploader *up, struct upload_queue *queue)
 
 /* A local folder never counts as stalled: its traffic is not measured, and its disk may just be
  * slow. */
-static bool is_queue_stalled(const struct upload_queue *queue, uint64_t woke, uint64_t now)
+static bool is_queue_stalled(const struct upload_queue *queue, uint64_t wake_ns, uint64_t now)
 {
     uint64_t since = __atomic_load_n(&queue->busy_since_ns, __ATOMIC_RELAXED);
     uint64_t last_transfer = __atomic_load_n(&queue->last_transfer_ns, __ATOMIC_RELAXED);
@@ -101,21 +101,21 @@ static bool is_queue_stalled(const struct upload_queue *queue, uint64_t woke, ui
         !sl_keeper_is_server_url(queue->info->url))
         return false;
     since = last_transfer > since ? last_transfer : since;
-    since = woke > since ? woke : since;
+    since = wake_ns > since ? wake_ns : since;
     return now > since && now - since >= STALL_MS * UINT64_C(1000000);
 }
 
 /* Returns true if a queue was marked as stalled, or its items were moved to the spool. */
 static bool spill_stalled_queues(struct sl_uploader *up, uint64_t now)
 {
-    uint64_t woke = sl_net_last_wake_ns(up->args.os, &up->args.vault->net);
+    uint64_t wake_ns = sl_net_last_wake_ns(up->args.os, &up->args.vault->net);
     bool changed = false;
 
     for (size_t i = 0; i < up->args.queue_count; i++) {
         struct upload_queue *queue = &up->queues[i];
         struct sl_err cause = { 0 };
         if (!queue->stalled &&
-            (!is_queue_stalled(queue, woke, now) || sl_uploader_is_network_down(up)))
+            (!is_queue_stalled(queue, wake_ns, now) || sl_uploader_is_network_down(up)))
             continue;
         if (!queue->stalled) {
             (void)sl_fail(&cause, SL_E_RETRY,

@@ -108,8 +108,8 @@ static bool has_revoked_key(const struct sl_journal *j, const uint8_t revoker[SL
     for (size_t i = 0; i < j->tables->revocation_count; i++) {
         const struct revocation *revocation = &j->tables->revocations[i];
         if (sl_journal_same_key(revocation->key, revoked) &&
-            sl_journal_same_key(sl_journal_session_at(j, revocation->position.session).brief.author,
-                                revoker))
+            sl_journal_same_key(
+                sl_journal_session_at(j, revocation->position.session).summary.author, revoker))
             return true;
     }
     return false;
@@ -191,7 +191,7 @@ static void add_admin_revocations(const struct sl_journal *j, struct sl_quorum_c
         if (revoked == SL_ADMINS_MAX)
             continue;
         size_t revoker = sl_authority_admin_index(
-            chain, sl_journal_session_at(j, revocation->position.session).brief.author);
+            chain, sl_journal_session_at(j, revocation->position.session).summary.author);
         if (revoker < SL_ADMINS_MAX)
             chain->approved.revocations[revoker] |= 1u << revoked;
     }
@@ -233,7 +233,7 @@ static sl_rc parse_entries_of_new_admin(struct sl_journal *j,
     memcpy(a->parsed_admins[a->parsed_admin_count++], key, sizeof *a->parsed_admins);
     for (size_t i = 0; i < a->ballots.pending_admin.count; i++) {
         const struct sl_ballot row = sl_ballots_row_at(&a->ballots.pending_admin, i);
-        if (!sl_journal_same_key(sl_journal_session_at(j, row.session).brief.author, key))
+        if (!sl_journal_same_key(sl_journal_session_at(j, row.session).summary.author, key))
             continue;
         const size_t entry = sl_journal_find_entry(j, row.session, row.number);
         SL_TRY(sl_ballots_read_body(&a->ballots, &row, &journal_body, err));

@@ -52,12 +52,12 @@ sl_rc sl_ballots_read_body(const struct sl_ballots *b, const struct sl_ballot *r
 static int compare_by_hashes(const void *a, const void *b, void *unused)
 {
     const struct sl_ballot *x = a, *y = b;
-    int order = memcmp(x->motion, y->motion, sizeof x->motion);
+    int cmp = memcmp(x->motion, y->motion, sizeof x->motion);
 
     (void)unused;
-    if (order == 0)
-        order = memcmp(x->cited, y->cited, sizeof x->cited);
-    return order != 0 ? order : memcmp(x->entry, y->entry, sizeof x->entry);
+    if (cmp == 0)
+        cmp = memcmp(x->cited, y->cited, sizeof x->cited);
+    return cmp != 0 ? cmp : memcmp(x->entry, y->entry, sizeof x->entry);
 }
 
 sl_rc sl_ballots_sort(struct sl_ballots *b, struct sl_err *err)

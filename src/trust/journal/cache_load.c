@@ -28,7 +28,7 @@ struct cache_reader {
     bool thorough;
     /* This MAC derives the object names of the session `current`, which is row `current_row` of
      * `sessions`. */
-    struct sl_mac *names;
+    struct sl_mac *name_mac;
     size_t current_row;
     struct cached_session current;
     struct sl_table sessions, heads; /* rows: struct cached_session; struct cached_heads */
@@ -67,7 +67,7 @@ static bool is_listed_by_any_keeper(struct cache_reader *r, uint32_t session, ui
 
     if (r->current_row != session) {
         sl_table_get(&r->sessions, session, &r->current);
-        sl_keyring_set_mac_key(r->names, &r->current.data.name_key);
+        sl_keyring_set_mac_key(r->name_mac, &r->current.data.name_key);
     }
     r->current_row = session;
     for (size_t i = 0; i < j->keeper_count; i++)
@@ -75,7 +75,7 @@ static bool is_listed_by_any_keeper(struct cache_reader *r, uint32_t session, ui
              attempt++) {
             struct sl_object o;
             struct listing_row listed;
-            sl_object_derive_name_with_mac(r->names, SL_OBJECT_ENTRY, &j->keepers[i].info->id,
+            sl_object_derive_name_with_mac(r->name_mac, SL_OBJECT_ENTRY, &j->keepers[i].info->id,
                                            number, 0, attempt, &o);
             if (sl_listing_find(j->keepers[i].listing, o.name, &listed) &&
                 listed.state == LISTED_UNKNOWN && !listed.wrong_size && !listed.suspect)
@@ -91,7 +91,7 @@ static sl_rc import_current_session(struct cache_reader *r, struct sl_err *err)
 
     if (session->index > 0)
         return SL_OK;
-    session->index = 1 + sl_journal_session_by_block(r->j, session->data.brief.session,
+    session->index = 1 + sl_journal_session_by_block(r->j, session->data.summary.session,
                                                      session->data.block_hash);
     sl_table_set(&r->sessions, r->current_row, session);
     return session->index > r->j->session_count ? sl_journal_add_session(r->j, &session->data, err)
@@ -101,11 +101,11 @@ static sl_rc import_current_session(struct cache_reader *r, struct sl_err *err)
 static sl_rc import_cached_entry(struct cache_reader *r, const struct sl_cache_row *row,
                                  const struct sl_cache_range *at, struct sl_err *err)
 {
-    const struct sl_session_summary *brief = &r->current.data.brief;
+    const struct sl_session_summary *summary = &r->current.data.summary;
     struct cached_heads h = { 0 };
     struct decrypted_entry decrypted = { .record = row->record,
-                                         .session = { .need = brief->need,
-                                                      .slot_count = brief->slot_count },
+                                         .session = { .need = summary->need,
+                                                      .slot_count = summary->slot_count },
                                          .heads = &h.range };
     struct sl_cached_part cached_part;
 
@@ -124,8 +124,8 @@ static sl_rc import_cached_entry(struct cache_reader *r, const struct sl_cache_r
     decrypted.stored.journal_body = row->bytes;
     memcpy(decrypted.hash, row->key, sizeof decrypted.hash);
     memcpy(decrypted.record.heads, h.hash, sizeof decrypted.record.heads);
-    memcpy(decrypted.session.session, brief->session, sizeof brief->session);
-    memcpy(decrypted.session.author, brief->author, sizeof brief->author);
+    memcpy(decrypted.session.session, summary->session, sizeof summary->session);
+    memcpy(decrypted.session.author, summary->author, sizeof summary->author);
     SL_TRY(import_current_session(r, err));
     return sl_journal_import_entry(r->j, r->current.index - 1, &decrypted, err);
 }
@@ -175,7 +175,7 @@ sl_rc sl_journal_import_cache(struct sl_journal *j, bool thorough, struct sl_err
                               .thorough = thorough,
                               .sessions = sl_table_new(j->pager, sizeof(struct cached_session)),
                               .heads = sl_table_new(j->pager, sizeof(struct cached_heads)) };
-    sl_rc rc = sl_mac_new(&r.names, err);
+    sl_rc rc = sl_mac_new(&r.name_mac, err);
 
     for (size_t i = 0; i < j->vault->locker_count; i++)
         r.has_locker_key |= j->vault->locker_identities[i] != NULL;
@@ -184,7 +184,7 @@ sl_rc sl_journal_import_cache(struct sl_journal *j, bool thorough, struct sl_err
         rc = load_cache_file(&r, err);
         r.file_number++;
     }
-    sl_mac_free(r.names);
+    sl_mac_free(r.name_mac);
     sl_table_clear(&r.sessions);
     sl_table_clear(&r.heads);
     return rc;

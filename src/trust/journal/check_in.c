@@ -104,13 +104,13 @@ static bool detect_new_activity(struct sl_check_in_timer *timer, const struct sl
 
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session session = sl_journal_session_at(j, i);
-        if (session.newest == SIZE_MAX || !is_awaited_author(w, session.brief.author))
+        if (session.newest == SIZE_MAX || !is_awaited_author(w, session.summary.author))
             continue;
         uint64_t number = sl_journal_entry_at(j, session.newest).number;
         uint32_t entries = number < UINT32_MAX ? (uint32_t)number + 1 : UINT32_MAX;
-        struct sl_check_in_session *tracked = find_or_add_session(timer, session.brief.session);
+        struct sl_check_in_session *tracked = find_or_add_session(timer, session.summary.session);
         if (tracked == NULL) {
-            overflow_hash += hash_session_progress(session.brief.session, entries);
+            overflow_hash += hash_session_progress(session.summary.session, entries);
         } else if (tracked->entries < entries) {
             tracked->entries = entries;
             ret = true;

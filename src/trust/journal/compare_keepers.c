@@ -45,7 +45,7 @@ static void classify_keeper_copy(struct sl_journal *j, size_t keeper_index,
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
     /* An entry by an unauthorised key is no evidence against a keeper. */
     const bool known_author = s.role != 0;
-    if (listed == NULL && !session_uses_keeper(&s.brief, &k->info->id))
+    if (listed == NULL && !session_uses_keeper(&s.summary, &k->info->id))
         /* The keeper was added after this session, so it has the entry only if a repair copied it
          * there. */
         return;
@@ -59,7 +59,7 @@ static void classify_keeper_copy(struct sl_journal *j, size_t keeper_index,
 }
 
 static sl_rc check_entries_at_keeper(struct sl_journal *j, size_t keeper_index,
-                                     struct sl_mac *names, struct sl_err *err)
+                                     struct sl_mac *name_mac, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) found = sl_table_new_numbers(j->pager);
     struct sl_journal_keeper *k = &j->keepers[keeper_index];
@@ -73,9 +73,9 @@ static sl_rc check_entries_at_keeper(struct sl_journal *j, size_t keeper_index,
             request.listed = sl_listing_row_at(k->listing, row - 1);
         } else {
             const struct sl_wrapped_key key = sl_journal_session_at(j, e.session).name_key;
-            sl_keyring_set_mac_key(names, &key);
+            sl_keyring_set_mac_key(name_mac, &key);
         }
-        const bool listed = row > 0 || sl_journal_find_in_listing(j, k, &e, names, &request);
+        const bool listed = row > 0 || sl_journal_find_in_listing(j, k, &e, name_mac, &request);
         classify_keeper_copy(j, keeper_index, &e, listed ? &request.listed : NULL);
         sl_journal_update_entry(j, &e);
     }
@@ -95,13 +95,13 @@ static void count_unrecognised_entries(struct sl_journal_keeper *k)
 
 sl_rc sl_journal_compare_keepers(struct sl_journal *j, struct sl_err *err)
 {
-    SL_AUTO_FREE(mac) *names = NULL;
+    SL_AUTO_FREE(mac) *name_mac = NULL;
 
-    SL_TRY(sl_mac_new(&names, err));
+    SL_TRY(sl_mac_new(&name_mac, err));
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_journal_keeper *k = &j->keepers[i];
         if (!k->unreachable)
-            SL_TRY(check_entries_at_keeper(j, i, names, err));
+            SL_TRY(check_entries_at_keeper(j, i, name_mac, err));
         sl_journal_note_still_deferred(j, i);
         if (k->listing != NULL)
             SL_TRY(sl_listing_compact(k->listing, j->entry_count, err));

@@ -21,7 +21,7 @@ static void append_entry_to_list(const struct sl_journal *j, struct sl_journal_e
     struct sl_entry_fields *fields = &to->fields[to->count];
 
     *fields = sl_journal_entry_row(j, &e).other;
-    memcpy(fields->author.key, s.brief.author, sizeof fields->author.key);
+    memcpy(fields->author.key, s.summary.author, sizeof fields->author.key);
     fields->author.alias = s.author;
     fields->author.role = s.role;
     fields->author.revoked = s.revoked;

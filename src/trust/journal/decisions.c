@@ -32,7 +32,7 @@ enum sl_decision_outcome sl_decision_on_entry(const struct sl_journal *j,
             return SL_ACCEPTED;
         rejected |= decision == SL_DECISION_REJECT && names_entry;
         rejected |= decision == SL_DECISION_REJECT_KEY &&
-                    sl_journal_same_key(d->fields->subject_key, s.brief.author);
+                    sl_journal_same_key(d->fields->subject_key, s.summary.author);
         rejected |= decision == SL_DECISION_REJECT_UNKNOWN && s.role == 0;
     }
     return rejected ? SL_REJECTED : SL_UNDECIDED;

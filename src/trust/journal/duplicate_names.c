@@ -100,10 +100,10 @@ static void add_authorised_authors(const struct sl_journal *j, struct sl_journal
 static int compare_by_normalised_alias(const void *a, const void *b)
 {
     const struct sl_journal_author *x = a, *y = b;
-    int order = strcmp(x->normalised, y->normalised);
+    int cmp = strcmp(x->normalised, y->normalised);
 
-    if (order != 0 || x->added_time == y->added_time)
-        return order != 0 ? order : memcmp(x->key, y->key, sizeof x->key);
+    if (cmp != 0 || x->added_time == y->added_time)
+        return cmp != 0 ? cmp : memcmp(x->key, y->key, sizeof x->key);
     return x->added_time < y->added_time ? -1 : 1;
 }
 

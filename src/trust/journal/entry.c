@@ -114,9 +114,9 @@ sl_rc sl_journal_append_entry(struct sl_journal *j, const struct parsed_entry *p
         SL_TRY(sl_journal_store_entry_row(j, &e, &parsed->row, err));
     SL_TRY(sl_paged_append(&j->tables->entries, &e, sizeof e, err));
     j->entry_count++;
-    if (s.entries <= e.number || e.kind == SL_ENTRY_CLOSED) {
-        if (s.entries <= e.number)
-            s.entries = e.number + (e.number < UINT64_MAX ? 1 : 0);
+    if (s.entry_count <= e.number || e.kind == SL_ENTRY_CLOSED) {
+        if (s.entry_count <= e.number)
+            s.entry_count = e.number + (e.number < UINT64_MAX ? 1 : 0);
         s.closed |= e.kind == SL_ENTRY_CLOSED;
         sl_journal_update_session(j, &s);
     }

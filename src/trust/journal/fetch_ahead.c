@@ -227,20 +227,21 @@ size_t sl_journal_max_parallel_keepers(const struct sl_journal *j)
 static void assign_workers(struct prefetcher *p)
 {
     size_t max = p->j->vault->net.connections, longest = 0;
-    bool ready = false;
+    bool has_idle_handles = false;
 
     for (size_t keeper_index = 0; keeper_index < p->j->keeper_count; keeper_index++) {
         size_t first = next_request_for_keeper(p, keeper_index, 0), request_count = 0;
         for (size_t i = first; i < p->count; i = next_request_for_keeper(p, keeper_index, i + 1))
             request_count++;
         longest = request_count > longest ? request_count : longest;
-        ready |= request_count > 1 && sl_handle_pool_has_idle(p->j->handle_pool, keeper_index);
+        has_idle_handles |=
+            request_count > 1 && sl_handle_pool_has_idle(p->j->handle_pool, keeper_index);
         if (request_count > 0)
             p->sources[p->source_count++] =
                 (struct source){ .keeper_index = keeper_index, .next = first };
     }
     p->worker_count = max == 0 || max > p->source_count ? p->source_count : max;
-    p->per_keeper = longest >= MANY_REQUESTS || ready ? WORKERS_PER_KEEPER : 1;
+    p->per_keeper = longest >= MANY_REQUESTS || has_idle_handles ? WORKERS_PER_KEEPER : 1;
     if (p->per_keeper * p->source_count > (max > 0 ? max : WORKERS_MAX))
         p->per_keeper = 1;
     p->worker_count *= p->per_keeper;

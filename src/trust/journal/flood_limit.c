@@ -50,11 +50,11 @@ static int compare_by_author(const struct session_rank *a, const struct session_
 static int compare_by_priority(const void *x, const void *y, void *unused)
 {
     const struct session_rank *a = x, *b = y;
-    int order = compare_by_author(a, b);
+    int cmp = compare_by_author(a, b);
 
     (void)unused;
-    if (order != 0)
-        return order;
+    if (cmp != 0)
+        return cmp;
     if (a->must_keep != b->must_keep)
         return a->must_keep ? -1 : 1;
     if (a->copies != b->copies)
@@ -113,8 +113,8 @@ static sl_rc rank_all_sessions(struct limiter *limiter, struct sl_err *err)
         struct session_rank r = { .session = i,
                                   .status = get_author_status(&x),
                                   .claimed_time = INT64_MAX };
-        memcpy(r.author, x.brief.author, sizeof r.author);
-        memcpy(r.session_key, x.brief.session, sizeof r.session_key);
+        memcpy(r.author, x.summary.author, sizeof r.author);
+        memcpy(r.session_key, x.summary.session, sizeof r.session_key);
         SL_TRY(sl_table_add(&limiter->ranks, &r, err));
     }
     for (size_t i = 0; i < j->entry_count; i++) {

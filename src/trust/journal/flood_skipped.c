@@ -28,11 +28,11 @@ static const uint8_t *session_key_prefix(const struct deferred_entry *deferred)
 static int compare_by_session(const void *a, const void *b)
 {
     const struct deferred_entry *x = a, *y = b;
-    int order = memcmp(session_key_prefix(x), session_key_prefix(y), SESSION_PREFIX_BYTES);
+    int cmp = memcmp(session_key_prefix(x), session_key_prefix(y), SESSION_PREFIX_BYTES);
 
-    if (order == 0 && x->row.number != y->row.number)
-        order = x->row.number < y->row.number ? -1 : 1;
-    return order;
+    if (cmp == 0 && x->row.number != y->row.number)
+        cmp = x->row.number < y->row.number ? -1 : 1;
+    return cmp;
 }
 
 static struct listing_row get_listing_row(const struct sl_journal *j,
@@ -117,7 +117,7 @@ static void mark_seen_session_for_reading(void *ctx, const struct sl_journal *j,
          memcmp(session_key_prefix(&t->deferred[i]), session, SESSION_PREFIX_BYTES) == 0;
          i++)
         t->deferred[i].must_read |= !sl_journal_same_key(
-            t->deferred[i].row.hash, sl_journal_session_at(j, seen_by).brief.author);
+            t->deferred[i].row.hash, sl_journal_session_at(j, seen_by).summary.author);
 }
 
 /* Sets *ret if a trusted part refers to an earlier part that was not loaded. Any of the deferred
@@ -216,7 +216,7 @@ void sl_journal_note_still_deferred(struct sl_journal *j, size_t keeper)
 sl_rc sl_journal_record_dropped_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                       struct sl_err *err)
 {
-    const struct sl_session_summary s = sl_journal_session_at(j, e->session).brief;
+    const struct sl_session_summary s = sl_journal_session_at(j, e->session).summary;
     struct journal_tables *t = j->tables;
 
     for (size_t i = 0; i < j->keeper_count && t->dropped_count < SL_ROLLBACK_SESSIONS_MAX; i++) {

@@ -163,7 +163,7 @@ static sl_rc emit_motion_or_vote(const struct evidence_walk *walk, uint32_t kind
             ((row.verified >> walk->quorum & 1) == 0 || row.trustee != wanted->trustee ||
              memcmp(row.cited, wanted->cited, sizeof row.cited) != 0))
             continue;
-        if (sl_journal_same_key(sl_journal_session_at(walk->j, row.session).brief.author,
+        if (sl_journal_same_key(sl_journal_session_at(walk->j, row.session).summary.author,
                                 walk->except))
             return SL_OK;
         chosen = row;

@@ -22,7 +22,7 @@ static struct heads_list heads_list_at(const struct journal_tables *t, size_t in
 {
     struct heads_list l;
 
-    sl_table_get(&t->lists, index, &l);
+    sl_table_get(&t->heads_lists, index, &l);
     return l;
 }
 
@@ -46,7 +46,7 @@ static bool reuse_equal_heads_list(struct sl_journal *j, const struct decrypted_
         if (l.kind == e->kind && l.malformed == e->malformed &&
             memcmp(l.hash, decrypted->record.heads, sizeof l.hash) == 0) {
             l.number = e->number < l.number ? e->number : l.number;
-            sl_table_set(&j->tables->lists, at - 1, &l);
+            sl_table_set(&j->tables->heads_lists, at - 1, &l);
             return true;
         }
         at = l.older;
@@ -98,19 +98,19 @@ static sl_rc add_heads_list(struct sl_journal *j, const struct decrypted_entry *
                             const struct sl_journal_entry *e, const struct heads_range *heads,
                             struct sl_err *err)
 {
-    struct session_load_state loading = sl_journal_session_load_state(j, e->session);
+    struct session_load_state load_state = sl_journal_session_load_state(j, e->session);
     struct heads_list new = { .session = e->session,
                               .number = e->number,
                               .kind = e->kind,
                               .malformed = e->malformed,
                               .from = heads->from,
                               .count = heads->count,
-                              .older = loading.newest_heads };
+                              .older = load_state.newest_heads };
 
     memcpy(new.hash, decrypted->record.heads, sizeof new.hash);
-    SL_TRY(sl_table_add(&j->tables->lists, &new, err));
-    loading.newest_heads = (uint32_t)j->tables->lists.count;
-    sl_table_set(&j->tables->loading, e->session, &loading);
+    SL_TRY(sl_table_add(&j->tables->heads_lists, &new, err));
+    load_state.newest_heads = (uint32_t)j->tables->heads_lists.count;
+    sl_table_set(&j->tables->load_states, e->session, &load_state);
     return SL_OK;
 }
 
@@ -154,7 +154,7 @@ sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err)
 {
     struct journal_tables *t = j->tables;
 
-    for (size_t i = 0; i < t->lists.count; i++) {
+    for (size_t i = 0; i < t->heads_lists.count; i++) {
         const struct heads_list l = heads_list_at(t, i);
         for (size_t k = is_heads_list_trusted(j, &l) ? 0 : l.count; k < l.count; k++) {
             const size_t index = sl_table_get_number(&t->seen, l.from + k);
@@ -187,7 +187,7 @@ static struct sl_session_head get_head_of_list(const struct journal_tables *t,
 
 void sl_journal_each_seen_session(const struct sl_journal *j, seen_session_fn *each, void *ctx)
 {
-    for (size_t i = 0; i < j->tables->lists.count; i++) {
+    for (size_t i = 0; i < j->tables->heads_lists.count; i++) {
         const struct heads_list l = heads_list_at(j->tables, i);
         for (size_t k = is_heads_list_trusted(j, &l) ? 0 : l.count; k < l.count; k++)
             each(ctx, j, get_head_of_list(j->tables, &l, k).session, l.session);
@@ -226,7 +226,7 @@ sl_rc sl_journal_list_heads(const struct sl_journal *j, struct sl_session_head r
         if (s.newest == SIZE_MAX || s.outranked)
             continue;
         struct newest_entry new = { .entry = sl_journal_entry_at(j, s.newest) };
-        memcpy(new.session, s.brief.session, sizeof new.session);
+        memcpy(new.session, s.summary.session, sizeof new.session);
         size_t at = found;
         for (; at > 0 && is_newer_entry(&new, &top[at - 1]); at--)
             top[at] = top[at - 1];
@@ -262,7 +262,8 @@ static int64_t credible_time_of_list(const struct sl_journal *j, const struct he
 
     if (!sl_journal_session_at(j, l->session).trusted || entry == j->entry_count)
         return INT64_MAX;
-    return sl_authority_is_or_was_admin(j, sl_journal_session_at(j, l->session).brief.author, alias)
+    return sl_authority_is_or_was_admin(j, sl_journal_session_at(j, l->session).summary.author,
+                                        alias)
                ? sl_journal_first_seen_time_of(since, l->session)
                : sl_journal_entry_at(j, entry).claimed_time;
 }
@@ -279,7 +280,7 @@ sl_rc sl_journal_first_seen_times(const struct sl_journal *j, struct sl_table *r
         SL_TRY(sl_table_add(ret, &(int64_t){ INT64_MAX }, err));
     while (changed) {
         changed = false;
-        for (size_t i = 0; i < t->lists.count; i++) {
+        for (size_t i = 0; i < t->heads_lists.count; i++) {
             const struct heads_list l = heads_list_at(t, i);
             const int64_t when = credible_time_of_list(j, &l, ret);
             for (size_t k = 0; when < INT64_MAX && k < l.count; k++) {
@@ -297,7 +298,7 @@ sl_rc sl_journal_first_seen_times(const struct sl_journal *j, struct sl_table *r
 
 void sl_journal_free_heads(struct journal_tables *t)
 {
-    sl_table_clear(&t->lists);
+    sl_table_clear(&t->heads_lists);
     sl_table_clear(&t->heads);
     sl_table_clear(&t->seen);
     sl_hash_index_clear(&t->head_index);

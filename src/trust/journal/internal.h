@@ -117,7 +117,7 @@ struct journal_tables {
     struct sl_table by_session;       /* sorted_entry rows, sorted */
     /* numbers: where each session begins in by_session, then the end */
     struct sl_table session_starts;
-    struct sl_table loading; /* session_load_state rows; emptied once keepers are compared */
+    struct sl_table load_states; /* session_load_state rows; emptied once keepers are compared */
     bool index_final;
     /* parse.c: administrators' authorisations and revocations */
     struct authorisation *authors;
@@ -127,15 +127,15 @@ struct journal_tables {
         range_capacity;
     struct authority authority; /* quorum_chain.c */
     /* heads.c */
-    struct sl_table lists, heads; /* heads_list; seen_head */
-    struct sl_table seen;         /* numbers: all lists concatenated, as indices into `heads` */
+    struct sl_table heads_lists, heads; /* heads_list; seen_head */
+    struct sl_table seen; /* numbers: all lists concatenated, as indices into `heads` */
     struct sl_hash_index head_index;
     bool heads_freed;
     /* missing_entries.c: after counting, sorted by session without duplicates */
     struct sl_table expected;
     /* rolls.c: the rolls, and the concatenated indices of their parts */
     struct sl_table rolls, parts;
-    struct sl_table earlier;         /* sl_part_pack_range rows: references to earlier parts */
+    struct sl_table pack_references; /* sl_part_pack_range rows: references to earlier parts */
     struct sl_hash_index part_index; /* roll_packs.c: entries of parts, by their hash */
     /* sorted by the last part that they name; kept until rolls are built */
     struct sl_table verdicts;
@@ -241,7 +241,7 @@ sl_rc sl_journal_index_session(struct sl_journal *j, size_t session, struct sl_e
 void sl_journal_rank_same_key_sessions(struct sl_journal *j);
 /* The data of a session that the journal keeps for its whole lifetime (sessions.c). */
 struct session_data {
-    struct sl_session_summary brief;
+    struct sl_session_summary summary;
     struct sl_wrapped_key name_key, tag_key;
     uint8_t block_hash[SL_SHA256_BYTES];
 };
@@ -257,8 +257,8 @@ sl_rc sl_journal_import_entry(struct sl_journal *j, size_t session,
                               const struct decrypted_entry *decrypted, struct sl_err *err);
 /* Reads up to `max` unidentified stored entries from keepers `first` to `last` - 1, taking one from
  * each in turn. */
-sl_rc sl_journal_fetch_unknown(struct sl_journal *j, size_t first, size_t last, size_t max,
-                               const struct sl_reporter *reporter, struct sl_err *err);
+sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first, size_t last, size_t max,
+                                       const struct sl_reporter *reporter, struct sl_err *err);
 /* Reads one copy of each unknown entry, asking one keeper after another. */
 sl_rc sl_journal_fetch_each_entry_once(struct sl_journal *j, const struct sl_reporter *reporter,
                                        struct sl_err *err);
@@ -408,17 +408,17 @@ struct sl_journal_state {              /* what a home knows from earlier loads *
 /* sl_journal_state_read() reads the home's saved state; set `control_only` first. Unreadable state
  * is treated as absent. sl_journal_state_save() saves what the load found; a failure only means
  * reading it again next time (rollback_check.c). */
-void sl_journal_state_read(struct sl_journal_state *bypass, struct sl_home *home,
+void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
                            const struct sl_vault *v, bool thorough,
                            const struct sl_reporter *reporter);
 /* Moves the caches and the remembered entries to the journal, which must have its pager. */
-void sl_journal_state_attach(struct sl_journal_state *bypass, struct sl_journal *j);
-void sl_journal_state_save(const struct sl_journal_state *bypass, struct sl_home *home,
+void sl_journal_state_attach(struct sl_journal_state *state, struct sl_journal *j);
+void sl_journal_state_save(const struct sl_journal_state *state, struct sl_home *home,
                            struct sl_journal *j, const struct sl_reporter *reporter);
-void sl_journal_state_clear(struct sl_journal_state *bypass);
+void sl_journal_state_clear(struct sl_journal_state *state);
 /* Works like sl_journal_load(), using the state saved by earlier loads. */
 sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *v,
-                                 struct sl_journal_state *bypass, bool thorough,
+                                 struct sl_journal_state *state, bool thorough,
                                  enum sl_timeout_policy policy, const struct sl_reporter *reporter,
                                  struct sl_journal **ret, struct sl_err *err);
 /* In order: defer the entries that an earlier load dropped; reinstate those that there is reason to
@@ -497,9 +497,9 @@ sl_rc sl_journal_apply_flood_limit(struct sl_journal *j, struct sl_err *err);
 void sl_journal_set_flood_author(struct sl_journal *j, const char *alias);
 
 /* Finds an entry in the listing of keeper `k`, under the name of any attempt. Returns false if it
- * is not listed. `names` is keyed with the session's name key, or is NULL (lookup.c). */
+ * is not listed. `name_mac` is keyed with the session's name key, or is NULL (lookup.c). */
 bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_keeper *k,
-                                const struct sl_journal_entry *e, struct sl_mac *names,
+                                const struct sl_journal_entry *e, struct sl_mac *name_mac,
                                 struct entry_request *ret);
 /* Returns whether `request` has the name under which its keeper lists this entry. */
 bool sl_journal_request_matches(const struct sl_journal *j, const struct entry_request *request,

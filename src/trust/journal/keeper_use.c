@@ -15,9 +15,9 @@ static int compare_by_keeper_slot(const void *a, const void *b)
 {
     const struct sl_keeper_use *x = *(struct sl_keeper_use *const *)a,
                                *y = *(struct sl_keeper_use *const *)b;
-    const int order = memcmp(x->slot.keeper.bytes, y->slot.keeper.bytes, SL_ID_BYTES);
+    const int cmp = memcmp(x->slot.keeper.bytes, y->slot.keeper.bytes, SL_ID_BYTES);
 
-    return order != 0 ? order : x->slot.shard - y->slot.shard;
+    return cmp != 0 ? cmp : x->slot.shard - y->slot.shard;
 }
 
 /* Adds the evidence in `seen` to each element of `sorted` with the same keeper and shard number.
@@ -49,10 +49,10 @@ sl_rc sl_keeper_use_find_evidence(const struct sl_journal *j, struct sl_keeper_u
         const struct sl_journal_session s = sl_journal_session_at(j, e.session);
         const uint32_t verified =
             e.kind == SL_ENTRY_VERDICT ? sl_journal_entry_row(j, &e).verdict.body.verified : 0;
-        for (size_t slot = 0; slot < s.brief.slot_count; slot++)
+        for (size_t slot = 0; slot < s.summary.slot_count; slot++)
             record_keeper_use(
                 uses, count,
-                &(struct sl_keeper_use){ .slot = s.brief.slots[slot],
+                &(struct sl_keeper_use){ .slot = s.summary.slots[slot],
                                          .has_verified_footage = (verified >> slot & 1) != 0,
                                          .used_by_trustee = s.role == SL_ROLE_TRUSTEE,
                                          .used = true });

@@ -127,7 +127,7 @@ static void trace_replacement_chain(const struct sl_journal *j, struct sl_journa
         depth = 0;
     }
     const bool from_setup = is_locker_from_setup(j->vault, &at->announced.replaces);
-    l->family = from_setup ? at->announced.replaces : at->announced.id;
+    l->chain_root = from_setup ? at->announced.replaces : at->announced.id;
     l->depth = depth + (from_setup ? 1 : 0);
 }
 
@@ -136,7 +136,7 @@ static void trace_replacement_chain(const struct sl_journal *j, struct sl_journa
 static bool is_locker_name_in_use(const struct sl_vault *v, const char *name)
 {
     for (size_t i = 0; i < v->remembered_count; i++)
-        if (strcmp(v->remembered[i].local_name, name) == 0)
+        if (strcmp(v->remembered_lockers[i].local_name, name) == 0)
             return true;
     return sl_vault_find_locker(v, name) >= 0 || strncmp(name, "text-", strlen("text-")) == 0;
 }
@@ -144,9 +144,9 @@ static bool is_locker_name_in_use(const struct sl_vault *v, const char *name)
 static int compare_by_name(const void *a, const void *b)
 {
     const struct sl_journal_later_locker *x = a, *y = b;
-    const int order = strcmp(x->announced.name, y->announced.name);
+    const int cmp = strcmp(x->announced.name, y->announced.name);
 
-    return order != 0 ? order : compare_by_id(x, y);
+    return cmp != 0 ? cmp : compare_by_id(x, y);
 }
 
 static size_t common_id_prefix_length(const struct sl_journal_later_locker *a,
@@ -272,7 +272,7 @@ const struct sl_journal_later_locker *sl_journal_replacement_locker(const struct
 
     for (size_t i = 0; j != NULL && i < j->later_lockers.count; i++) {
         const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
-        if (!sl_id_equal(&l->family, old != NULL ? &old->family : id) ||
+        if (!sl_id_equal(&l->chain_root, old != NULL ? &old->chain_root : id) ||
             l->depth <= (old != NULL ? old->depth : 0))
             continue;
         if (newest == NULL || l->depth > newest->depth ||
@@ -395,7 +395,7 @@ sl_rc sl_journal_later_locker_keepers(struct sl_journal *j, const struct sl_id *
 static sl_rc copy_and_verify_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                    size_t keeper_index, struct sl_journal_buffers *buffers)
 {
-    const struct sl_wrapped_key names = sl_journal_session_at(j, e->session).name_key;
+    const struct sl_wrapped_key name_key = sl_journal_session_at(j, e->session).name_key;
     const struct sl_journal_keeper *k = &j->keepers[keeper_index];
     struct sl_view bytes = { buffers->stored, SL_STORED_ENTRY_BYTES };
     struct sl_object name;
@@ -403,7 +403,7 @@ static sl_rc copy_and_verify_entry(struct sl_journal *j, const struct sl_journal
     if ((e->held_by >> keeper_index & 1) != 0)
         return sl_journal_fetch_from_keeper(j, keeper_index, e, buffers, &name, &bytes, NULL);
     SL_TRY(sl_journal_reencrypt_entry(j, e, buffers->stored, NULL));
-    sl_object_derive_name_wrapped(&names, SL_OBJECT_ENTRY, &k->info->id, e->number, 0, 1, &name);
+    sl_object_derive_name_wrapped(&name_key, SL_OBJECT_ENTRY, &k->info->id, e->number, 0, 1, &name);
     SL_TRY(sl_keeper_put(k->handle, &name, &bytes, 1, NULL));
     SL_TRY(sl_keeper_get(k->handle, &name, 0, SL_STORED_ENTRY_BYTES, j->buffers.stored, NULL));
     return memcmp(buffers->stored, j->buffers.stored, SL_STORED_ENTRY_BYTES) == 0 ? SL_OK

@@ -13,8 +13,8 @@ struct sl_journal_later_locker {
     struct sl_locker_name announced; /* `replaces` is zero unless the entry is trusted */
     /* its name in this home: announced.name, or NAME~DIGITS (LOCKER-8) */
     char local_name[SL_ALIAS_MAX + 1];
-    struct sl_id family; /* the first locker of its chain of replacements; its own id if none */
-    uint32_t depth;      /* 0: it replaces no locker; 1: it replaces the first; and so on */
+    struct sl_id chain_root; /* the first locker of its chain of replacements; its own id if none */
+    uint32_t depth;          /* 0: it replaces no locker; 1: it replaces the first; and so on */
     int64_t claimed_time;
     const struct sl_journal_entry *entry; /* its LOCKER_NAME entry, in the journal's `control` */
     const char *author;                   /* alias; owned by the journal */

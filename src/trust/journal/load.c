@@ -91,7 +91,8 @@ static sl_rc fetch_reinstated_entries(struct sl_journal *j, const struct sl_repo
     bool more = false;
 
     SL_TRY(sl_journal_reinstate_deferred(j, &more, err));
-    return more ? sl_journal_fetch_unknown(j, 0, j->keeper_count, SIZE_MAX, reporter, err) : SL_OK;
+    return more ? sl_journal_fetch_unknown_entries(j, 0, j->keeper_count, SIZE_MAX, reporter, err)
+                : SL_OK;
 }
 
 /* Warns about each keeper with a folder that could not be listed. The entries in that folder may be
@@ -112,7 +113,7 @@ static void warn_unlistable_folders(struct sl_journal *j, const struct sl_report
     }
 }
 
-static sl_rc fetch_from_keepers(struct sl_journal *j, const struct sl_journal_state *bypass,
+static sl_rc fetch_from_keepers(struct sl_journal *j, const struct sl_journal_state *state,
                                 bool thorough, const struct sl_reporter *reporter,
                                 struct sl_err *err)
 {
@@ -122,11 +123,11 @@ static sl_rc fetch_from_keepers(struct sl_journal *j, const struct sl_journal_st
     warn_unlistable_folders(j, reporter);
     if (reporter != NULL)
         SL_TRY(sl_reporter_check_cancelled(reporter, err));
-    SL_TRY(sl_journal_defer_dropped(j, &bypass->dropped, err));
-    sl_journal_mark_suspect_names(j, &bypass->suspect);
+    SL_TRY(sl_journal_defer_dropped(j, &state->dropped, err));
+    sl_journal_mark_suspect_names(j, &state->suspect);
     SL_TRY(sl_journal_import_cache(j, thorough, err));
     if (thorough)
-        SL_TRY(sl_journal_fetch_unknown(j, 0, j->keeper_count, SIZE_MAX, reporter, err));
+        SL_TRY(sl_journal_fetch_unknown_entries(j, 0, j->keeper_count, SIZE_MAX, reporter, err));
     else if (j->control_only)
         SL_TRY(sl_journal_fetch_control_entries(j, reporter, err));
     else
@@ -164,15 +165,15 @@ sl_rc sl_journal_evaluate_offline(struct sl_journal *j, struct sl_err *err)
     return sl_journal_compare_heads(j, err);
 }
 
-static sl_rc read_and_evaluate_entries(struct sl_journal *j, const struct sl_journal_state *bypass,
+static sl_rc read_and_evaluate_entries(struct sl_journal *j, const struct sl_journal_state *state,
                                        bool thorough, const struct sl_reporter *reporter,
                                        struct sl_err *err)
 {
-    if (bypass->mail != NULL)
-        return sl_journal_import_mail(j, bypass->mail, err);
-    if (bypass->offline)
+    if (state->mail != NULL)
+        return sl_journal_import_mail(j, state->mail, err);
+    if (state->offline)
         return sl_journal_evaluate_offline(j, err);
-    SL_TRY(fetch_from_keepers(j, bypass, thorough, reporter, err));
+    SL_TRY(fetch_from_keepers(j, state, thorough, reporter, err));
     sl_clip_parts_free(SL_TAKE(j->part_cache));
     SL_TRY(sl_journal_evaluate_trust(j, err));
     sl_journal_count_deferred(j);
@@ -194,7 +195,7 @@ sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool tho
  * compared. */
 static sl_rc build_rolls_and_indexes(struct sl_journal *j, bool thorough, struct sl_err *err)
 {
-    sl_table_clear(&j->tables->loading);
+    sl_table_clear(&j->tables->load_states);
     sl_journal_mark_unreplicated(j);
     SL_TRY(sl_journal_apply_flood_limit(j, err));
     if (!thorough)
@@ -210,7 +211,7 @@ static sl_rc build_rolls_and_indexes(struct sl_journal *j, bool thorough, struct
 }
 
 sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *v,
-                                 struct sl_journal_state *bypass, bool thorough,
+                                 struct sl_journal_state *state, bool thorough,
                                  enum sl_timeout_policy policy, const struct sl_reporter *reporter,
                                  struct sl_journal **ret, struct sl_err *err)
 {
@@ -223,11 +224,11 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
     SL_TRY(sl_check_alloc(j, err));
     j->os = os;
     j->vault = v;
-    j->control_only = bypass->control_only && !thorough;
+    j->control_only = state->control_only && !thorough;
     SL_TRY(sl_journal_buffers_init(&j->buffers, err));
-    SL_TRY(sl_journal_create_tables(j, bypass->home, err));
+    SL_TRY(sl_journal_create_tables(j, state->home, err));
     j->later_lockers.parsed = sl_table_new(j->pager, sizeof(struct sl_locker_name));
-    sl_journal_state_attach(bypass, j);
+    sl_journal_state_attach(state, j);
     j->keeper_count = v->keeper_count;
     for (size_t i = 0; i < v->keeper_count; i++)
         j->keepers[i].info = &v->keepers[i];
@@ -235,10 +236,10 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
     /* An error in the local temporary file can make a name seem absent. The load then fails with
      * that error, and blames no keeper. */
     SL_TRY(
-        sl_journal_error_or(j, read_and_evaluate_entries(j, bypass, thorough, reporter, err), err));
+        sl_journal_error_or(j, read_and_evaluate_entries(j, state, thorough, reporter, err), err));
     SL_TRY(build_rolls_and_indexes(j, thorough, err));
-    if (bypass->home != NULL && bypass->mail == NULL && !bypass->offline)
-        sl_remembered_save_journal(j, bypass->home, reporter);
+    if (state->home != NULL && state->mail == NULL && !state->offline)
+        sl_remembered_save_journal(j, state->home, reporter);
     /* Close the extra connections, which would occupy memory that packs need. */
     if (v->net.low_memory)
         sl_handle_pool_close_all(j->handle_pool);
@@ -254,16 +255,16 @@ static sl_rc load_with_home(struct sl_home *home, const struct sl_vault *v, bool
                             struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) remembered = { 0 };
-    struct sl_journal_state bypass = { .control_only = control_only, .spare = &remembered };
+    struct sl_journal_state state = { .control_only = control_only, .spare = &remembered };
     SL_AUTO_FREE(journal) *j = NULL;
 
-    sl_journal_state_read(&bypass, home, v, thorough, reporter);
+    sl_journal_state_read(&state, home, v, thorough, reporter);
     sl_remembered_read_or_warn(home, v, reporter, &remembered);
-    sl_rc rc = sl_journal_load_with_state(sl_home_os(home), v, &bypass, thorough, policy, reporter,
+    sl_rc rc = sl_journal_load_with_state(sl_home_os(home), v, &state, thorough, policy, reporter,
                                           &j, err);
     if (rc == SL_OK)
-        sl_journal_state_save(&bypass, home, j, reporter);
-    sl_journal_state_clear(&bypass);
+        sl_journal_state_save(&state, home, j, reporter);
+    sl_journal_state_clear(&state);
     sl_memory_trim_heap();
     SL_TRY(sl_journal_error_or(j, rc, err));
     SL_TRY(sl_findings_new(home, v, reporter, &j->findings, err));

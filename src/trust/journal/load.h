@@ -42,7 +42,7 @@ struct sl_resumed_session { /* an interrupted session whose roll another session
 };
 
 struct sl_journal_session {
-    struct sl_session_summary brief;
+    struct sl_session_summary summary;
     struct sl_wrapped_key name_key, tag_key;
     uint8_t block_hash[SL_SHA256_BYTES]; /* hash of the session block */
     /* Links between sessions with the same key but different blocks (session_by_key.c): the next
@@ -52,7 +52,7 @@ struct sl_journal_session {
     const char *author;                /* alias; owned by the journal */
     struct sl_resumed_session resumed; /* valid if `resumes` */
     size_t index;                      /* index of this session */
-    uint64_t entries;                  /* highest entry number seen + 1 */
+    uint64_t entry_count;              /* highest entry number seen + 1 */
     /* only entries below this number are trusted; UINT64_MAX unless revoked */
     uint64_t trusted_below;
     size_t newest;     /* its newest entry if the author is trusted; otherwise SIZE_MAX */
@@ -92,10 +92,10 @@ struct sl_roll {     /* one offload, assembled from its parts */
     uint32_t verified_keepers;
     /* The qualification of these verdicts (BODY-24): SL_QUALIFIED_... flags, or 0; and the keepers
      * (by index) that are separate from the card's disk only according to their device= label. */
-    uint32_t qualified, declared_apart;
+    uint32_t qualification_flags, declared_separate;
     /* If `unplugged`, its latest verdict is of a guided offload (BODY-30), and these are as in
      * struct sl_qualification, with keepers by index. Otherwise the last three are zero. */
-    uint32_t declared_flags, read_back, on_card, pulled_disks;
+    uint32_t declared_flags, read_back, on_card, unplugged_disks;
     bool unplugged;
     bool qualification_unknown;       /* the entry before its verdict is missing or unreadable */
     int locker;                       /* index in the vault; -1: one that this home cannot read */

@@ -44,7 +44,7 @@ static void force_fetch_of_row(struct sl_journal_keeper *k, struct listing_row *
 /* Derives the entry's name at each keeper, and marks the matching rows so that they need not be
  * fetched. Sets *is_listed if any keeper lists it. Names of retried uploads are not matched, so
  * those copies are always fetched. */
-static sl_rc match_entry_in_listings(struct sl_journal *j, struct sl_mac *names, size_t session,
+static sl_rc match_entry_in_listings(struct sl_journal *j, struct sl_mac *name_mac, size_t session,
                                      uint64_t number, bool *is_listed, struct sl_err *err)
 {
     struct sl_table *unread = &j->tables->unread;
@@ -57,7 +57,7 @@ static sl_rc match_entry_in_listings(struct sl_journal *j, struct sl_mac *names,
         struct listing_row listed;
         if (k->unreachable)
             continue;
-        sl_object_derive_name_with_mac(names, SL_OBJECT_ENTRY, &k->info->id, number, 0, 0, &o);
+        sl_object_derive_name_with_mac(name_mac, SL_OBJECT_ENTRY, &k->info->id, number, 0, 0, &o);
         if (!sl_listing_find(k->listing, o.name, &listed) || !sl_listing_row_may_be_valid(&listed))
             continue;
         *is_listed = true;
@@ -78,8 +78,8 @@ static sl_rc match_entry_in_listings(struct sl_journal *j, struct sl_mac *names,
 /* Matches the names of the session's entries before and after `number`, in each direction until no
  * keeper lists one. Names beyond such a gap stay unmatched. One of them is then fetched, which
  * proves that an entry is missing. */
-static sl_rc match_neighbouring_entries(struct sl_journal *j, struct sl_mac *names, size_t session,
-                                        uint64_t number, struct sl_err *err)
+static sl_rc match_neighbouring_entries(struct sl_journal *j, struct sl_mac *name_mac,
+                                        size_t session, uint64_t number, struct sl_err *err)
 {
     struct session_load_state s = sl_journal_session_load_state(j, session);
     uint64_t from = number, to = number;
@@ -88,15 +88,15 @@ static sl_rc match_neighbouring_entries(struct sl_journal *j, struct sl_mac *nam
     if ((number >= s.matched_from && number < s.matched_to) || number >= UINT32_MAX)
         return SL_OK;
     const struct sl_wrapped_key key = sl_journal_session_at(j, session).name_key;
-    sl_keyring_set_mac_key(names, &key);
-    SL_TRY(match_entry_in_listings(j, names, session, to++, &is_listed, err));
+    sl_keyring_set_mac_key(name_mac, &key);
+    SL_TRY(match_entry_in_listings(j, name_mac, session, to++, &is_listed, err));
     for (is_listed = true; is_listed && to < UINT32_MAX; to += is_listed ? 1 : 0)
-        SL_TRY(match_entry_in_listings(j, names, session, to, &is_listed, err));
+        SL_TRY(match_entry_in_listings(j, name_mac, session, to, &is_listed, err));
     for (is_listed = true; is_listed && from > 0; from -= is_listed ? 1 : 0)
-        SL_TRY(match_entry_in_listings(j, names, session, from - 1, &is_listed, err));
+        SL_TRY(match_entry_in_listings(j, name_mac, session, from - 1, &is_listed, err));
     s.matched_from = (uint32_t)from;
     s.matched_to = (uint32_t)to;
-    sl_table_set(&j->tables->loading, session, &s);
+    sl_table_set(&j->tables->load_states, session, &s);
     return SL_OK;
 }
 
@@ -124,19 +124,20 @@ static size_t choose_batch_size(const struct sl_journal *j)
 static sl_rc discover_sessions(struct sl_journal *j, size_t *matched_count,
                                const struct sl_reporter *reporter, struct sl_err *err)
 {
-    SL_AUTO_FREE(mac) *names = NULL;
+    SL_AUTO_FREE(mac) *name_mac = NULL;
     size_t batch_size = 0;
 
-    SL_TRY(sl_mac_new(&names, err));
+    SL_TRY(sl_mac_new(&name_mac, err));
     do {
         for (; *matched_count < j->entry_count; ++*matched_count)
-            SL_TRY(match_neighbouring_entries(j, names,
+            SL_TRY(match_neighbouring_entries(j, name_mac,
                                               sl_journal_entry_at(j, *matched_count).session,
                                               sl_journal_entry_at(j, *matched_count).number, err));
         SL_TRY(sl_journal_status(j, err));
         batch_size = choose_batch_size(j);
         if (batch_size > 0)
-            SL_TRY(sl_journal_fetch_unknown(j, 0, j->keeper_count, batch_size, reporter, err));
+            SL_TRY(
+                sl_journal_fetch_unknown_entries(j, 0, j->keeper_count, batch_size, reporter, err));
     } while (batch_size > 0);
     return SL_OK;
 }
@@ -186,7 +187,7 @@ static sl_rc fetch_needed_entries(struct sl_journal *j, bool all,
     for (size_t round = 0; round < j->keeper_count; round++) {
         if (!mark_entries_to_fetch(j, round, all))
             continue;
-        SL_TRY(sl_journal_fetch_unknown(j, 0, j->keeper_count, SIZE_MAX, reporter, err));
+        SL_TRY(sl_journal_fetch_unknown_entries(j, 0, j->keeper_count, SIZE_MAX, reporter, err));
         *more = true;
     }
     return SL_OK;
@@ -305,7 +306,7 @@ static sl_rc fetch_newest_entries_round(struct sl_journal *j, size_t round,
         size_t session = sl_journal_session_by_key(j, heads[i].session);
         SL_TRY(sl_journal_status(j, err));
         const struct sl_journal_session s = sl_journal_session_at(j, session);
-        uint64_t entries = s.entries < s.trusted_below ? s.entries : s.trusted_below;
+        uint64_t entries = s.entry_count < s.trusted_below ? s.entry_count : s.trusted_below;
         size_t newest = sl_journal_find_entry(j, session, entries - 1);
         if (k->unreachable || newest == j->entry_count || newest == s.newest)
             continue;

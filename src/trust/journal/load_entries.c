@@ -130,23 +130,23 @@ static sl_rc on_unknown_entry_fetched(struct sl_journal *j, const struct entry_r
     return rc;
 }
 
-/* Marks the row under which the keeper lists a known entry. `names` must have the name key of the
- * entry's session. The first upload attempt's name is tried first, because nearly all entries have
- * it. */
+/* Marks the row under which the keeper lists a known entry. `name_mac` must have the name key of
+ * the entry's session. The first upload attempt's name is tried first, because nearly all entries
+ * have it. */
 static void match_entry_in_listing(struct sl_journal *j, struct sl_journal_keeper *k,
-                                   struct sorted_entry sorted, struct sl_mac *names)
+                                   struct sorted_entry sorted, struct sl_mac *name_mac)
 {
     struct sl_object first;
     struct entry_request request;
 
-    sl_object_derive_name_with_mac(names, SL_OBJECT_ENTRY, &k->info->id, sorted.number, 0, 0,
+    sl_object_derive_name_with_mac(name_mac, SL_OBJECT_ENTRY, &k->info->id, sorted.number, 0, 0,
                                    &first);
     if (sl_listing_find(k->listing, first.name, &request.listed) &&
         sl_listing_row_may_be_valid(&request.listed)) {
         request.listed.first_attempt = true;
     } else {
         const struct sl_journal_entry e = sl_journal_entry_at(j, sorted.entry);
-        if (!sl_journal_find_in_listing(j, k, &e, names, &request))
+        if (!sl_journal_find_in_listing(j, k, &e, name_mac, &request))
             return;
     }
     sl_listing_row_set_entry(&request.listed, sorted.entry);
@@ -160,19 +160,19 @@ static void match_entry_in_listing(struct sl_journal *j, struct sl_journal_keepe
 static sl_rc match_known_entries(struct sl_journal *j, struct sl_journal_keeper *k,
                                  struct sl_err *err)
 {
-    SL_AUTO_FREE(mac) *names = NULL;
+    SL_AUTO_FREE(mac) *name_mac = NULL;
     size_t session = SIZE_MAX;
 
-    SL_TRY(sl_mac_new(&names, err));
+    SL_TRY(sl_mac_new(&name_mac, err));
     SL_TRY(sl_journal_sort_entries(j, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sorted_entry sorted = sl_journal_sorted_entry_at(j, i);
         if (sorted.session != session) {
             const struct sl_wrapped_key key = sl_journal_session_at(j, sorted.session).name_key;
-            sl_keyring_set_mac_key(names, &key);
+            sl_keyring_set_mac_key(name_mac, &key);
             session = sorted.session;
         }
-        match_entry_in_listing(j, k, sorted, names);
+        match_entry_in_listing(j, k, sorted, name_mac);
     }
     return sl_journal_status(j, err);
 }
@@ -191,8 +191,8 @@ static bool make_request_if_unknown(struct sl_journal_keeper *k, size_t row,
     return ret->listed.state == LISTED_UNKNOWN;
 }
 
-sl_rc sl_journal_fetch_unknown(struct sl_journal *j, size_t first, size_t last, size_t max,
-                               const struct sl_reporter *reporter, struct sl_err *err)
+sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first, size_t last, size_t max,
+                                       const struct sl_reporter *reporter, struct sl_err *err)
 {
     struct entry_request *requests = calloc(REQUEST_BATCH + SL_KEEPERS_MAX, sizeof *requests);
     size_t count = 0, from = SIZE_MAX, longest = 0;
@@ -225,7 +225,7 @@ sl_rc sl_journal_fetch_each_entry_once(struct sl_journal *j, const struct sl_rep
     for (size_t i = 0; i < j->keeper_count; i++) {
         if (!j->keepers[i].unreachable)
             SL_TRY(match_known_entries(j, &j->keepers[i], err));
-        SL_TRY(sl_journal_fetch_unknown(j, i, i + 1, SIZE_MAX, reporter, err));
+        SL_TRY(sl_journal_fetch_unknown_entries(j, i, i + 1, SIZE_MAX, reporter, err));
     }
     return SL_OK;
 }

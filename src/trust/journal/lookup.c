@@ -20,7 +20,7 @@ uint64_t sl_journal_count_listed_entries(const struct sl_journal *j, size_t keep
 /* An entry can be listed under the names of several upload attempts. This chooses the first that is
  * not known to be wrong, or else the first that is listed. */
 bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_keeper *k,
-                                const struct sl_journal_entry *e, struct sl_mac *names,
+                                const struct sl_journal_entry *e, struct sl_mac *name_mac,
                                 struct entry_request *ret)
 {
     const struct sl_wrapped_key key = sl_journal_session_at(j, e->session).name_key;
@@ -30,8 +30,8 @@ bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_ke
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         struct sl_object o;
         struct listing_row listed;
-        if (names != NULL)
-            sl_object_derive_name_with_mac(names, SL_OBJECT_ENTRY, &k->info->id, e->number, 0,
+        if (name_mac != NULL)
+            sl_object_derive_name_with_mac(name_mac, SL_OBJECT_ENTRY, &k->info->id, e->number, 0,
                                            attempt, &o);
         else
             sl_object_derive_name_wrapped(&key, SL_OBJECT_ENTRY, &k->info->id, e->number, 0,

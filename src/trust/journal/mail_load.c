@@ -138,7 +138,7 @@ static void find_hijacked_sessions(const struct sl_journal *j, bool *hijacked)
     for (size_t i = 0; i < j->tables->revocation_count; i++) {
         const struct revocation *revocation = &j->tables->revocations[i];
         hijacked[revocation->position.session] |= sl_journal_same_key(
-            revocation->key, sl_journal_session_at(j, revocation->position.session).brief.author);
+            revocation->key, sl_journal_session_at(j, revocation->position.session).summary.author);
     }
 }
 
@@ -178,7 +178,7 @@ static sl_rc load_journal_from_mail(const struct sl_os *os, struct sl_home *home
                                     struct sl_journal **ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) remembered = { 0 };
-    struct sl_journal_state bypass = {
+    struct sl_journal_state state = {
         .home = home, .control_only = true, .mail = mail, .spare = &remembered
     };
     struct sl_err cause = { 0 };
@@ -187,8 +187,7 @@ static sl_rc load_journal_from_mail(const struct sl_os *os, struct sl_home *home
      * (MAIL-8). */
     if (home != NULL && sl_remembered_read(home, v, &remembered, &cause) == SL_E_SYSTEM)
         return sl_fail(err, SL_E_SYSTEM, "%s", cause.text);
-    return sl_journal_load_with_state(os, v, &bypass, false, SL_TIMEOUT_INTERACTIVE, NULL, ret,
-                                      err);
+    return sl_journal_load_with_state(os, v, &state, false, SL_TIMEOUT_INTERACTIVE, NULL, ret, err);
 }
 
 sl_rc sl_journal_load_mail(const struct sl_os *os, struct sl_home *home, const struct sl_vault *v,
@@ -220,7 +219,8 @@ int64_t sl_journal_newest_entry_time(const struct sl_journal *j, const uint8_t *
 
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
-        if (s.newest == SIZE_MAX || (except != NULL && sl_journal_same_key(s.brief.author, except)))
+        if (s.newest == SIZE_MAX ||
+            (except != NULL && sl_journal_same_key(s.summary.author, except)))
             continue;
         const int64_t claimed_time = sl_journal_entry_at(j, s.newest).claimed_time;
         if (claimed_time > newest && claimed_time - DAY_S <= now)

@@ -30,18 +30,18 @@ static void init_tables(struct journal_tables *t, struct sl_pager *p)
     t->entry_index = sl_hash_index_new(p);
     t->by_session = sl_table_new(p, sizeof(struct sorted_entry));
     t->session_starts = sl_table_new_numbers(p);
-    t->loading = sl_table_new(p, sizeof(struct session_load_state));
+    t->load_states = sl_table_new(p, sizeof(struct session_load_state));
     t->authority.ballots = sl_ballots_new(p);
     t->authority.trustees = sl_table_new(p, sizeof(struct sl_journal_trustee_info));
     t->retried = sl_table_new(p, sizeof(struct retried_entry));
-    t->lists = sl_table_new(p, sizeof(struct heads_list));
+    t->heads_lists = sl_table_new(p, sizeof(struct heads_list));
     t->heads = sl_table_new(p, sizeof(struct seen_head));
     t->seen = sl_table_new_numbers(p);
     t->head_index = sl_hash_index_new(p);
     t->expected = sl_table_new(p, sizeof(struct expected_head));
     t->rolls = sl_table_new(p, sizeof(struct sl_roll));
     t->parts = sl_table_new_numbers(p);
-    t->earlier = sl_table_new(p, sizeof(struct sl_part_pack_range));
+    t->pack_references = sl_table_new(p, sizeof(struct sl_part_pack_range));
     t->part_index = sl_hash_index_new(p);
     t->verdicts = sl_table_new(p, sizeof(struct verdict));
     t->unread = sl_table_new(p, sizeof(struct unread_entry));
@@ -75,9 +75,9 @@ void sl_journal_free_tables(struct journal_tables *t)
 {
     if (t == NULL)
         return;
-    struct sl_table *const tables[] = { &t->by_session, &t->session_starts, &t->loading,
-                                        &t->expected,   &t->rolls,          &t->parts,
-                                        &t->earlier,    &t->verdicts,       &t->unread,
+    struct sl_table *const tables[] = { &t->by_session,      &t->session_starts, &t->load_states,
+                                        &t->expected,        &t->rolls,          &t->parts,
+                                        &t->pack_references, &t->verdicts,       &t->unread,
                                         &t->retried };
     for (size_t i = 0; i < sizeof tables / sizeof(struct sl_table *); i++)
         sl_table_clear(tables[i]);

@@ -44,8 +44,8 @@ static sl_rc index_misread_marks(const struct sl_journal *j, struct sl_table *re
 
 static bool is_same_author(const struct sl_journal *j, size_t session, size_t other)
 {
-    return sl_journal_same_key(sl_journal_session_at(j, session).brief.author,
-                               sl_journal_session_at(j, other).brief.author);
+    return sl_journal_same_key(sl_journal_session_at(j, session).summary.author,
+                               sl_journal_session_at(j, other).summary.author);
 }
 
 /* A revoked key's "misread" mark applies while one of that key's rolls is undecided, because the

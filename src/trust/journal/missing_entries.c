@@ -141,13 +141,13 @@ static int compare_by_session(const void *a, const void *b, void *unused)
 static int compare_by_session_longest_first(const void *a, const void *b, void *unused)
 {
     const struct expected_head *x = a, *y = b;
-    int order = compare_by_session(a, b, unused);
+    int cmp = compare_by_session(a, b, unused);
 
-    if (order == 0 && x->head.number != y->head.number)
-        order = x->head.number > y->head.number ? -1 : 1;
-    if (order == 0 && x->seen_by != y->seen_by)
-        order = x->seen_by < y->seen_by ? -1 : 1;
-    return order;
+    if (cmp == 0 && x->head.number != y->head.number)
+        cmp = x->head.number > y->head.number ? -1 : 1;
+    if (cmp == 0 && x->seen_by != y->seen_by)
+        cmp = x->seen_by < y->seen_by ? -1 : 1;
+    return cmp;
 }
 
 /* ---- counting missing entries ---- */

@@ -47,7 +47,7 @@ static bool is_proposal_trusted(const struct sl_journal *j, const struct sl_jour
 {
     return s->trusted && number < s->trusted_below &&
            sl_journal_role_may_write(s->role, SL_ENTRY_MOTION) &&
-           !sl_journal_is_former_trustee(j, s->brief.author);
+           !sl_journal_is_former_trustee(j, s->summary.author);
 }
 
 /* Several entries can have the motion's text. The proposer is the author of the most trusted one,
@@ -64,13 +64,13 @@ static bool find_proposer(const struct sl_journal *j, struct sl_journal_motion *
         const struct sl_journal_session s = sl_journal_session_at(j, row.session);
         const bool trusted = is_proposal_trusted(j, &s, row.number);
         const int rank = !trusted ? 0 : s.revoked ? 1 : 2;
-        m->has_trustee_support |= trusted && sl_journal_is_current_trustee(j, s.brief.author);
+        m->has_trustee_support |= trusted && sl_journal_is_current_trustee(j, s.summary.author);
         if (rank < best || (rank == best && row.claimed_time >= m->claimed_time))
             continue;
         best = rank;
         m->claimed_time = row.claimed_time;
         m->proposer_revoked = s.revoked;
-        memcpy(m->proposer, s.brief.author, sizeof m->proposer);
+        memcpy(m->proposer, s.summary.author, sizeof m->proposer);
     }
     return best > 0;
 }

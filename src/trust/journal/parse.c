@@ -46,26 +46,26 @@ static sl_rc parse_setup_entry(struct entry_parser *p, struct sl_err *err)
 static sl_rc parse_session_opened(struct entry_parser *p, struct sl_err *err)
 {
 
-    struct sl_session_start_body o;
+    struct sl_session_start_body body;
 
-    SL_TRY(sl_session_start_body_read(p->journal_body, &o, err));
+    SL_TRY(sl_session_start_body_read(p->journal_body, &body, err));
     /* Only a session's first entry can state its role and the session that it resumes. */
     if (p->entry->number != 0)
         return SL_OK;
     struct sl_journal_session s = sl_journal_session_at(p->j, p->entry->session);
-    s.stated_role = (enum sl_role)o.role;
-    s.resumes = o.resumes;
-    memcpy(s.resumed.session, o.resumed_session, sizeof s.resumed.session);
-    s.resumed.entries = o.resumed_entries;
+    s.stated_role = (enum sl_role)body.role;
+    s.resumes = body.resumes;
+    memcpy(s.resumed.session, body.resumed_session, sizeof s.resumed.session);
+    s.resumed.entries = body.resumed_entries;
     sl_journal_update_session(p->j, &s);
     return SL_OK;
 }
 
 static sl_rc parse_session_closed(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_session_end_body c;
+    struct sl_session_end_body body;
 
-    return sl_session_end_body_read(p->journal_body, &c, err);
+    return sl_session_end_body_read(p->journal_body, &body, err);
 }
 
 static sl_rc parse_checkpoint(struct entry_parser *p, struct sl_err *err)
@@ -81,7 +81,7 @@ static sl_rc parse_checkpoint(struct entry_parser *p, struct sl_err *err)
 static bool author_may_be_admin(const struct entry_parser *p)
 {
     return sl_authority_may_be_admin(p->j,
-                                     sl_journal_session_at(p->j, p->entry->session).brief.author);
+                                     sl_journal_session_at(p->j, p->entry->session).summary.author);
 }
 
 static struct entry_position get_entry_position(const struct entry_parser *p)
@@ -166,7 +166,7 @@ static sl_rc record_part_references(struct entry_parser *p,
                                     const struct sl_part_journal_body *journal_body,
                                     struct sl_err *err)
 {
-    struct sl_table *all = &p->j->tables->earlier;
+    struct sl_table *all = &p->j->tables->pack_references;
 
     p->row->part.first_earlier = all->count;
     p->row->part.earlier_count = journal_body->earlier_count;

@@ -72,7 +72,7 @@ static sl_rc apply_trusted_range(struct sl_journal *j, const struct trusted_rang
         s.trusted = !s.convicted;
         s.trusted_below = 0;
     }
-    if (s.revoked && sl_journal_same_key(range->key, s.brief.author) &&
+    if (s.revoked && sl_journal_same_key(range->key, s.summary.author) &&
         range->head.number > s.trusted_below)
         SL_TRY(session_matches_head(j, s.index, &range->head, &matches, err));
     if (!matches)
@@ -104,8 +104,8 @@ static sl_rc evaluate_session_trust(struct sl_journal *j, size_t session, struct
     struct sl_journal_session s = sl_journal_session_at(j, session);
     char alias[SL_ALIAS_MAX + 1];
 
-    s.role = sl_journal_role_of(j, s.brief.author, alias);
-    s.revoked = s.role != 0 && sl_journal_is_key_revoked(j, s.brief.author);
+    s.role = sl_journal_role_of(j, s.summary.author, alias);
+    s.revoked = s.role != 0 && sl_journal_is_key_revoked(j, s.summary.author);
     s.trusted_below = s.revoked ? 0 : UINT64_MAX;
     s.trusted = s.role != 0 && !s.convicted;
     SL_TRY(sl_intern_string(&j->tables->interned, sl_view_of(alias), &s.author, err));
@@ -128,7 +128,7 @@ static bool has_wrong_trustee_number(const struct sl_journal *j, const struct sl
     const struct sl_entry_fields fields = sl_journal_entry_row(j, e).other;
     if (e->kind == SL_ENTRY_SIGNING_KEY && fields.epoch == 0)
         return false;
-    unsigned number = sl_journal_trustee_number(j, s->brief.author, &epoch);
+    unsigned number = sl_journal_trustee_number(j, s->summary.author, &epoch);
     return number != fields.trustee || (e->kind == SL_ENTRY_SIGNING_KEY && epoch != fields.epoch);
 }
 
@@ -218,12 +218,12 @@ sl_rc sl_journal_evaluate_sessions(struct sl_journal *j, struct sl_err *err)
 
     SL_TRY(sl_authority_apply_motions(j, err));
     for (size_t i = 0; i < j->session_count; i++)
-        if (sl_authority_is_or_was_admin(j, sl_journal_session_at(j, i).brief.author, alias))
+        if (sl_authority_is_or_was_admin(j, sl_journal_session_at(j, i).summary.author, alias))
             SL_TRY(evaluate_session_trust(j, i, err));
     while (changed)
         SL_TRY(apply_all_trusted_ranges(j, &changed, err));
     for (size_t i = 0; i < j->session_count; i++)
-        if (!sl_authority_is_or_was_admin(j, sl_journal_session_at(j, i).brief.author, alias))
+        if (!sl_authority_is_or_was_admin(j, sl_journal_session_at(j, i).summary.author, alias))
             SL_TRY(evaluate_session_trust(j, i, err));
     SL_TRY(apply_all_trusted_ranges(j, &changed, err));
     sl_journal_rank_same_key_sessions(j);

@@ -75,11 +75,11 @@ sl_rc sl_journal_load_from_set(struct sl_home *home, const struct sl_vault *v,
                                struct sl_entry_set *entries, struct sl_journal **ret,
                                struct sl_err *err)
 {
-    struct sl_journal_state bypass = {
+    struct sl_journal_state state = {
         .home = home, .control_only = true, .offline = true, .spare = entries
     };
 
-    return sl_journal_load_with_state(sl_home_os(home), v, &bypass, false, SL_TIMEOUT_SKIP_SLOW,
+    return sl_journal_load_with_state(sl_home_os(home), v, &state, false, SL_TIMEOUT_SKIP_SLOW,
                                       NULL, ret, err);
 }
 

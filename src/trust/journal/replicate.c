@@ -57,7 +57,7 @@ static void mark_keeper_behind(struct sl_journal *j, size_t keeper_index,
         was_written_to_keeper(keeper_index, e, folder_keepers) ||
         sl_journal_find_in_listing(j, k, e, NULL, &request))
         return;
-    const struct sl_session_summary s = sl_journal_session_at(j, e->session).brief;
+    const struct sl_session_summary s = sl_journal_session_at(j, e->session).summary;
     (void)sl_fetch_find_shard_number(&s, k->info, &shard, &has_slot);
     if (!has_slot)
         return;
@@ -133,14 +133,15 @@ static sl_rc store_under_free_name(struct sl_journal *j, size_t keeper_index,
     struct sl_view bytes = { j->buffers.stored, SL_STORED_ENTRY_BYTES };
     sl_rc rc = SL_E_REFUSED;
     bool name_taken = true;
-    const struct sl_wrapped_key names = sl_journal_session_at(j, e->session).name_key;
+    const struct sl_wrapped_key name_key = sl_journal_session_at(j, e->session).name_key;
 
     SL_TRY(sl_journal_status(j, err));
     for (uint32_t attempt = 0; rc == SL_E_REFUSED && name_taken && attempt < SL_ATTEMPTS_MAX;
          attempt++) {
         struct sl_object name;
-        sl_object_derive_name_wrapped(&names, SL_OBJECT_ENTRY, &j->vault->keepers[keeper_index].id,
-                                      e->number, 0, attempt, &name);
+        sl_object_derive_name_wrapped(&name_key, SL_OBJECT_ENTRY,
+                                      &j->vault->keepers[keeper_index].id, e->number, 0, attempt,
+                                      &name);
         rc = sl_keeper_put(k, &name, &bytes, 1, err);
         if (rc == SL_E_REFUSED && sl_keeper_has_object(k, &name, &name_taken, NULL) != SL_OK)
             name_taken = false;

@@ -11,12 +11,12 @@ sl_rc sl_journal_note_retried_entry(struct sl_journal *j, const struct entry_req
                                     size_t session, const struct decrypted_entry *decrypted,
                                     uint32_t attempt, bool *deferred, struct sl_err *err)
 {
-    struct session_load_state loading = sl_journal_session_load_state(j, session);
+    struct session_load_state load_state = sl_journal_session_load_state(j, session);
     const struct retried_entry retried = { (uint32_t)(request->keeper - j->keepers),
                                            request->listed.row };
 
-    loading.has_retried_entry = j->tables->has_retried_entries = true;
-    sl_table_set(&j->tables->loading, session, &loading);
+    load_state.has_retried_entry = j->tables->has_retried_entries = true;
+    sl_table_set(&j->tables->load_states, session, &load_state);
     /* A session's opening entry is not deferred. Its body is a bundle, which every reader can
      * verify, and fetch again from elsewhere if it is forged. */
     *deferred = attempt > j->tables->max_attempt && decrypted->stored.body.len > 0 &&
@@ -41,7 +41,7 @@ sl_rc sl_journal_fetch_retried_entries(struct sl_journal *j, const struct sl_rep
         }
         sl_table_clear(&t->retried);
         t->max_attempt++;
-        SL_TRY(sl_journal_fetch_unknown(j, 0, j->keeper_count, SIZE_MAX, reporter, err));
+        SL_TRY(sl_journal_fetch_unknown_entries(j, 0, j->keeper_count, SIZE_MAX, reporter, err));
     }
     return SL_OK;
 }

@@ -24,9 +24,9 @@ bool sl_journal_is_by_valid_admin(const struct sl_journal *j, const struct entry
     const struct sl_journal_session s = sl_journal_session_at(j, position->session);
     char alias[SL_ALIAS_MAX + 1];
 
-    if (s.convicted || !sl_authority_is_or_was_admin(j, s.brief.author, alias))
+    if (s.convicted || !sl_authority_is_or_was_admin(j, s.summary.author, alias))
         return false;
-    return !sl_journal_is_former_admin(j, s.brief.author) || position->number < s.trusted_below;
+    return !sl_journal_is_former_admin(j, s.summary.author) || position->number < s.trusted_below;
 }
 
 /* If a key was authorised twice, the earlier entry counts. The result must not depend on which
@@ -74,7 +74,7 @@ enum sl_role sl_journal_role_of(const struct sl_journal *j, const uint8_t key[SL
 size_t sl_journal_authorising_entry(const struct sl_journal *j, size_t session)
 {
     const struct authorisation *a =
-        find_authorisation(j, sl_journal_session_at(j, session).brief.author);
+        find_authorisation(j, sl_journal_session_at(j, session).summary.author);
 
     return a != NULL ? sl_journal_find_entry(j, a->position.session, a->position.number)
                      : j->entry_count;

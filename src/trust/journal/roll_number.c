@@ -22,7 +22,7 @@ void sl_journal_roll_number(const struct sl_journal *j, size_t session,
      * resuming session records that key. */
     bool is_first =
         !s.resumes || sl_journal_session_by_key(j, s.resumed.session) < j->session_count;
-    sl_session_roll_number(is_first ? s.brief.session : s.resumed.session, ret);
+    sl_session_roll_number(is_first ? s.summary.session : s.resumed.session, ret);
 }
 
 bool sl_journal_same_roll_name(const struct sl_roll *a, const struct sl_roll *b)

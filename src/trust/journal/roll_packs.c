@@ -50,7 +50,7 @@ struct sl_part_pack_range sl_journal_part_reference_at(const struct sl_journal *
 {
     struct sl_part_pack_range reference;
 
-    sl_table_get(&j->tables->earlier, part->first_earlier + number, &reference);
+    sl_table_get(&j->tables->pack_references, part->first_earlier + number, &reference);
     return reference;
 }
 
@@ -60,7 +60,7 @@ sl_rc sl_journal_each_referenced_part(const struct sl_journal *j, const struct s
 {
     struct sl_part_fields fields;
 
-    if (e->kind != SL_ENTRY_PART || j->tables->earlier.count == 0)
+    if (e->kind != SL_ENTRY_PART || j->tables->pack_references.count == 0)
         return SL_OK;
     SL_TRY(sl_journal_part_fields(j, e, &fields, err));
     for (size_t i = 0; i < fields.earlier_count; i++) {
@@ -81,7 +81,7 @@ sl_rc sl_journal_each_referenced_part(const struct sl_journal *j, const struct s
 struct sl_pack_ref sl_journal_locate_pack(const struct sl_journal_session *s, uint64_t number)
 {
     return (struct sl_pack_ref){
-        .session = s->brief, .name_key = s->name_key, .tag_key = s->tag_key, .number = number
+        .session = s->summary, .name_key = s->name_key, .tag_key = s->tag_key, .number = number
     };
 }
 

@@ -35,7 +35,7 @@ static struct roll_progress progress_from_verdict(const struct sl_journal *j,
         .session = v->entry.session
     };
 
-    memcpy(p.key.author, sl_journal_session_at(j, p.session).brief.author, sizeof p.key.author);
+    memcpy(p.key.author, sl_journal_session_at(j, p.session).summary.author, sizeof p.key.author);
     return p;
 }
 

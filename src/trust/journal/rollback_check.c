@@ -187,7 +187,7 @@ static sl_rc make_listed_count_row(const struct sl_journal *j, size_t session,
                                    struct sl_session_head *ret, struct sl_err *err)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, session);
-    uint64_t entries = s.entries < s.trusted_below ? s.entries : s.trusted_below;
+    uint64_t entries = s.entry_count < s.trusted_below ? s.entry_count : s.trusted_below;
 
     (void)err;
     if (j->control_only && s.trusted &&
@@ -219,10 +219,10 @@ static int compare_by_author(const struct row_owner *a, const struct row_owner *
 static int compare_by_author_newest_first(const void *x, const void *y, void *unused)
 {
     const struct row_owner *a = x, *b = y;
-    const int order = compare_by_author(a, b);
+    const int cmp = compare_by_author(a, b);
 
     (void)unused;
-    return order != 0 ? order : a->row > b->row ? -1 : 1;
+    return cmp != 0 ? cmp : a->row > b->row ? -1 : 1;
 }
 
 /* Returns how many rows remain if each author keeps at most `per_author`. If `rows` is not NULL,
@@ -258,7 +258,7 @@ static sl_rc evict_oldest_rows(const struct sl_journal *j, struct sl_table *rows
         const size_t session = sl_journal_session_by_key(j, row.session);
         struct row_owner owner = { .author_known = session < j->session_count, .row = i };
         if (owner.author_known)
-            memcpy(owner.author, sl_journal_session_at(j, session).brief.author,
+            memcpy(owner.author, sl_journal_session_at(j, session).summary.author,
                    sizeof owner.author);
         SL_TRY(sl_table_add(&owners, &owner, err));
     }
@@ -288,7 +288,8 @@ static sl_rc merge_record_with_journal(const struct sl_journal *j, const struct 
         struct sl_session_head current = { 0 };
         if (sl_journal_session_at(j, i).outranked)
             continue;
-        memcpy(current.session, sl_journal_session_at(j, i).brief.session, sizeof current.session);
+        memcpy(current.session, sl_journal_session_at(j, i).summary.session,
+               sizeof current.session);
         rc = file->make_row(j, i, &current, err);
         if (rc != SL_OK || current.number == 0)
             continue;
@@ -456,22 +457,22 @@ static void save_record_if_changed(const struct sl_seen_folder *folder, const ch
 }
 
 static bool save_lists_and_cache(const struct sl_seen_folder *folder, struct sl_journal *j,
-                                 const struct sl_journal_state *bypass)
+                                 const struct sl_journal_state *state)
 {
     struct sl_rollback_record current = { 0 };
 
     if (sl_journal_list_dropped(j, &current, NULL) == SL_OK &&
-        (j->tables->dropped_count > 0 || current.count != bypass->dropped.count))
+        (j->tables->dropped_count > 0 || current.count != state->dropped.count))
         (void)save_record_file(folder, DROPPED_FILE, j->vault, &current, NULL);
     sl_rollback_record_clear(&current);
-    if (sl_journal_list_suspect_names(j, &bypass->suspect, &current, NULL) == SL_OK &&
+    if (sl_journal_list_suspect_names(j, &state->suspect, &current, NULL) == SL_OK &&
         sl_journal_status(j, NULL) == SL_OK)
-        save_record_if_changed(folder, SUSPECT_FILE, j, &bypass->suspect, &current);
+        save_record_if_changed(folder, SUSPECT_FILE, j, &state->suspect, &current);
     sl_rollback_record_clear(&current);
     return j->cache == NULL || sl_cache_commit(j->cache, j);
 }
 
-void sl_journal_state_read(struct sl_journal_state *bypass, struct sl_home *home,
+void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
                            const struct sl_vault *v, bool thorough,
                            const struct sl_reporter *reporter)
 {
@@ -479,29 +480,29 @@ void sl_journal_state_read(struct sl_journal_state *bypass, struct sl_home *home
 
     if (v->journal_identity == NULL || sl_seen_folder_open(&folder, home, v, true, NULL) != SL_OK)
         return;
-    bypass->home = home;
+    state->home = home;
     if (!thorough)
-        (void)load_record_file(&folder, DROPPED_FILE, v, &bypass->dropped, NULL);
-    (void)load_record_file(&folder, SUSPECT_FILE, v, &bypass->suspect, NULL);
-    (void)sl_cache_open(home, v, reporter, &bypass->cache, NULL);
-    bypass->use_part_cache = !thorough && !bypass->control_only;
+        (void)load_record_file(&folder, DROPPED_FILE, v, &state->dropped, NULL);
+    (void)load_record_file(&folder, SUSPECT_FILE, v, &state->suspect, NULL);
+    (void)sl_cache_open(home, v, reporter, &state->cache, NULL);
+    state->use_part_cache = !thorough && !state->control_only;
 }
 
-void sl_journal_state_attach(struct sl_journal_state *bypass, struct sl_journal *j)
+void sl_journal_state_attach(struct sl_journal_state *state, struct sl_journal *j)
 {
-    if (bypass->spare != NULL) {
-        j->tables->spare.set = *bypass->spare;
-        *bypass->spare = (struct sl_entry_set){ 0 };
+    if (state->spare != NULL) {
+        j->tables->spare.set = *state->spare;
+        *state->spare = (struct sl_entry_set){ 0 };
     }
-    j->cache = SL_TAKE(bypass->cache);
+    j->cache = SL_TAKE(state->cache);
     if (j->cache != NULL)
         sl_cache_set_pager(j->cache, j->pager);
-    bypass->use_part_cache =
-        bypass->use_part_cache &&
-        sl_cache_parts_open(bypass->home, j->vault, j->pager, &j->part_cache, NULL) == SL_OK;
+    state->use_part_cache =
+        state->use_part_cache &&
+        sl_cache_parts_open(state->home, j->vault, j->pager, &j->part_cache, NULL) == SL_OK;
 }
 
-void sl_journal_state_save(const struct sl_journal_state *bypass, struct sl_home *home,
+void sl_journal_state_save(const struct sl_journal_state *state, struct sl_home *home,
                            struct sl_journal *j, const struct sl_reporter *reporter)
 {
     SL_AUTO_CLEAR(seen_folder) folder = { 0 };
@@ -510,17 +511,17 @@ void sl_journal_state_save(const struct sl_journal_state *bypass, struct sl_home
     if (j->vault->journal_identity == NULL ||
         sl_seen_folder_open(&folder, home, j->vault, true, NULL) != SL_OK)
         return;
-    if (save_lists_and_cache(&folder, j, bypass) && bypass->use_part_cache &&
+    if (save_lists_and_cache(&folder, j, state) && state->use_part_cache &&
         sl_cache_parts_save(home, j, &cause) != SL_OK)
         report_warning(reporter,
                        _("cannot save the journal cache, so the entries will be fetched again"),
                        &cause);
 }
 
-void sl_journal_state_clear(struct sl_journal_state *bypass)
+void sl_journal_state_clear(struct sl_journal_state *state)
 {
 
-    sl_cache_free(bypass->cache);
-    sl_rollback_record_clear(&bypass->dropped);
-    sl_rollback_record_clear(&bypass->suspect);
+    sl_cache_free(state->cache);
+    sl_rollback_record_clear(&state->dropped);
+    sl_rollback_record_clear(&state->suspect);
 }

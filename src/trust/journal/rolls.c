@@ -56,11 +56,11 @@ static struct part_link part_link_at(struct roll_span s, size_t i)
 static int compare_by_roll_and_number(const void *a, const void *b, void *unused)
 {
     const struct part_link *x = a, *y = b;
-    const int order = memcmp(x->roll.bytes, y->roll.bytes, sizeof x->roll.bytes);
+    const int cmp = memcmp(x->roll.bytes, y->roll.bytes, sizeof x->roll.bytes);
 
     (void)unused;
-    if (order != 0)
-        return order;
+    if (cmp != 0)
+        return cmp;
     if (x->number != y->number)
         return x->number < y->number ? -1 : 1;
     return memcmp(x->hash, y->hash, sizeof x->hash);
@@ -76,10 +76,10 @@ static size_t find_previous_part(struct roll_span s, size_t i)
     memcpy(wanted.hash, l.previous_part, sizeof wanted.hash);
     for (size_t from = s.from, to = i, middle = i - 1; from < to; middle = from + (to - from) / 2) {
         const struct part_link candidate = part_link_at(s, middle);
-        const int order = compare_by_roll_and_number(&candidate, &wanted, NULL);
-        if (order == 0)
+        const int cmp = compare_by_roll_and_number(&candidate, &wanted, NULL);
+        if (cmp == 0)
             return middle;
-        if (order < 0)
+        if (cmp < 0)
             from = middle + 1;
         else
             to = middle;
@@ -255,18 +255,18 @@ static sl_rc assemble_readable_rolls(struct sl_journal *j, bool revoked, struct 
 static int compare_by_name_and_age(const void *a, const void *b, void *unused)
 {
     const struct sl_roll *x = a, *y = b;
-    int order = x->locker - y->locker;
+    int cmp = x->locker - y->locker;
 
     (void)unused;
-    if (order == 0)
-        order = strcmp(x->name, y->name);
+    if (cmp == 0)
+        cmp = strcmp(x->name, y->name);
     /* Untrusted rolls come last, so that a thief cannot change the suffix ("~2") of a trusted
      * roll. */
-    if (order == 0 && x->revoked != y->revoked)
+    if (cmp == 0 && x->revoked != y->revoked)
         return x->revoked ? 1 : -1;
-    if (order == 0 && x->claimed_time != y->claimed_time)
-        order = x->claimed_time < y->claimed_time ? -1 : 1;
-    return order != 0 ? order : memcmp(x->id.bytes, y->id.bytes, sizeof x->id.bytes);
+    if (cmp == 0 && x->claimed_time != y->claimed_time)
+        cmp = x->claimed_time < y->claimed_time ? -1 : 1;
+    return cmp != 0 ? cmp : memcmp(x->id.bytes, y->id.bytes, sizeof x->id.bytes);
 }
 
 sl_rc sl_journal_append_roll(struct sl_journal *j, const struct sl_roll *r, struct sl_err *err)
@@ -377,9 +377,9 @@ size_t sl_journal_seek_roll(const struct sl_journal *j, int locker, struct sl_vi
         struct sl_roll r = sl_journal_roll_at(j, from + (to - from) / 2);
         /* The rolls were sorted without the suffix, so "A001~2" comes before "A0010". */
         r.name[strcspn(r.name, "~")] = '\0';
-        const int order = r.locker != locker ? r.locker - locker
-                                             : strncmp(r.name, (const char *)name.at, name.len);
-        if (order < 0 || (skip_matches && order == 0))
+        const int cmp = r.locker != locker ? r.locker - locker
+                                           : strncmp(r.name, (const char *)name.at, name.len);
+        if (cmp < 0 || (skip_matches && cmp == 0))
             from = r.index + 1;
         else
             to = r.index;

@@ -20,7 +20,7 @@ size_t sl_journal_first_session_by_key(const struct sl_journal *j,
 
     for (size_t at = 0; sl_hash_index_next_candidate(&lookup, &at);) {
         const struct sl_journal_session s = sl_journal_session_at(j, at);
-        if (at < first && memcmp(s.brief.session, session, SL_SESSION_BYTES) == 0)
+        if (at < first && memcmp(s.summary.session, session, SL_SESSION_BYTES) == 0)
             first = at;
     }
     return first;
@@ -32,7 +32,7 @@ static bool session_has_key_and_block(const struct sl_journal *j, size_t at,
 {
     const struct sl_journal_session s = sl_journal_session_at(j, at);
 
-    return memcmp(s.brief.session, session, SL_SESSION_BYTES) == 0 &&
+    return memcmp(s.summary.session, session, SL_SESSION_BYTES) == 0 &&
            memcmp(s.block_hash, block_hash, sizeof s.block_hash) == 0;
 }
 
@@ -67,10 +67,10 @@ sl_rc sl_journal_index_session(struct sl_journal *j, size_t session, struct sl_e
 {
     struct sl_hash_index *index = &j->tables->session_index;
     struct sl_journal_session new = sl_journal_session_at(j, session);
-    const size_t at = sl_journal_first_session_by_key(j, new.brief.session);
+    const size_t at = sl_journal_first_session_by_key(j, new.summary.session);
 
     if (at == j->session_count)
-        return sl_hash_index_add(index, sl_hash_index_make_key(new.brief.session), session, err);
+        return sl_hash_index_add(index, sl_hash_index_make_key(new.summary.session), session, err);
     struct sl_journal_session first = sl_journal_session_at(j, at);
     new.next_same_key = first.next_same_key;
     new.outranked = true;
@@ -85,7 +85,7 @@ static uint64_t count_trusted_entries(const struct sl_journal_session *s)
 {
     if (!s->trusted)
         return 0;
-    return s->entries < s->trusted_below ? s->entries : s->trusted_below;
+    return s->entry_count < s->trusted_below ? s->entry_count : s->trusted_below;
 }
 
 /* Returns whether the author has the role that the session's first entry states. That entry is
@@ -132,7 +132,7 @@ void sl_journal_rank_same_key_sessions(struct sl_journal *j)
 {
     for (size_t i = 0; j->tables->has_shared_keys && i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
-        if (s.next_same_key > 0 && sl_journal_first_session_by_key(j, s.brief.session) == i)
+        if (s.next_same_key > 0 && sl_journal_first_session_by_key(j, s.summary.session) == i)
             choose_preferred_session(j, i);
     }
 }

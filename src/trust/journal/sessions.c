@@ -29,8 +29,8 @@ struct session_load_state sl_journal_session_load_state(const struct sl_journal 
 {
     struct session_load_state l = { 0 };
 
-    if (session < j->tables->loading.count)
-        sl_table_get(&j->tables->loading, session, &l);
+    if (session < j->tables->load_states.count)
+        sl_table_get(&j->tables->load_states, session, &l);
     return l;
 }
 
@@ -46,11 +46,11 @@ sl_rc sl_journal_copy_session_data(struct sl_journal *j, const struct sl_session
 
     static_assert(alignof(struct sl_keeper_slot) == 1, "seats are kept as bytes");
     SL_TRY(sl_intern_string(&t->interned, slots, &interned, err));
-    ret->brief = (struct sl_session_summary){ .need = s->need,
-                                              .slot_count = s->slot_count,
-                                              .slots = (const struct sl_keeper_slot *)interned };
-    memcpy(ret->brief.session, s->session, sizeof s->session);
-    memcpy(ret->brief.author, s->author, sizeof s->author);
+    ret->summary = (struct sl_session_summary){ .need = s->need,
+                                                .slot_count = s->slot_count,
+                                                .slots = (const struct sl_keeper_slot *)interned };
+    memcpy(ret->summary.session, s->session, sizeof s->session);
+    memcpy(ret->summary.author, s->author, sizeof s->author);
     ret->name_key = sl_keyring_wrap(t->keys, s->name_key);
     ret->tag_key = sl_keyring_wrap(t->keys, s->tag_key);
     sl_sha256_of(block, ret->block_hash);
@@ -59,7 +59,7 @@ sl_rc sl_journal_copy_session_data(struct sl_journal *j, const struct sl_session
 
 sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_data *s, struct sl_err *err)
 {
-    struct sl_journal_session new = { .brief = s->brief,
+    struct sl_journal_session new = { .summary = s->summary,
                                       .name_key = s->name_key,
                                       .tag_key = s->tag_key,
                                       .index = j->session_count,
@@ -69,8 +69,8 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_data *s,
 
     memcpy(new.block_hash, s->block_hash, sizeof new.block_hash);
     SL_TRY(sl_paged_append(&t->sessions, &new, sizeof new, err));
-    SL_TRY(sl_table_grow(&t->loading, ++j->session_count, err));
-    j->max_need = s->brief.need > j->max_need ? s->brief.need : j->max_need;
+    SL_TRY(sl_table_grow(&t->load_states, ++j->session_count, err));
+    j->max_need = s->summary.need > j->max_need ? s->summary.need : j->max_need;
     return sl_journal_index_session(j, new.index, err);
 }
 

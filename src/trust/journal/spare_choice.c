@@ -28,7 +28,7 @@ struct rank_context {
 static void rank_vote_session(void *ctx, size_t session)
 {
     const struct rank_context *r = ctx;
-    const bool flood = sl_journal_session_at(r->j, session).entries > VOTE_SESSION_ENTRIES_MAX;
+    const bool flood = sl_journal_session_at(r->j, session).entry_count > VOTE_SESSION_ENTRIES_MAX;
 
     sl_spare_raise_rank(r->ranks, session, flood ? RANK_LAST : r->rank);
 }

@@ -36,9 +36,9 @@ static sl_rc add_session_to_trust(const struct sl_journal *j, size_t session, ui
                        _("this roll was interrupted and resumed more than %u times, which is "
                          "Safelight's limit"),
                        SL_REVOKED_SESSIONS_MAX);
-    const struct sl_session_summary brief = sl_journal_session_at(j, session).brief;
+    const struct sl_session_summary summary = sl_journal_session_at(j, session).summary;
     const struct sl_journal_entry e = sl_journal_entry_at(j, last);
-    memcpy(s->session, brief.session, sizeof s->session);
+    memcpy(s->session, summary.session, sizeof s->session);
     SL_TRY(sl_journal_entry_hash(j, &e, s->hash, err));
     s->entries = entries;
     ret->count++;
@@ -95,7 +95,7 @@ sl_rc sl_journal_list_sessions_to_trust(const struct sl_journal *j,
     size_t at = last->session;
 
     ret->count = 0;
-    memcpy(ret->key, sl_journal_session_at(j, at).brief.author, sizeof ret->key);
+    memcpy(ret->key, sl_journal_session_at(j, at).summary.author, sizeof ret->key);
     for (size_t steps = 0; at < j->session_count && steps < j->session_count; steps++) {
         SL_TRY(add_session_to_trust(j, at, entries, ret, err));
         const struct sl_journal_session s = sl_journal_session_at(j, at);

@@ -56,11 +56,11 @@ bool sl_authority_elects_trustees(const struct sl_quorum_chain *chain,
 static int compare_by_key(const void *a, const void *b, void *unused)
 {
     const struct sl_journal_trustee_info *x = a, *y = b;
-    const int order = memcmp(x->key, y->key, sizeof x->key);
+    const int cmp = memcmp(x->key, y->key, sizeof x->key);
 
     (void)unused;
-    if (order != 0)
-        return order;
+    if (cmp != 0)
+        return cmp;
     if (x->status != y->status)
         return x->status < y->status ? -1 : 1;
     return memcmp(x->motion, y->motion, sizeof x->motion);

@@ -17,7 +17,7 @@ size_t sl_journal_resumed_session(const struct sl_journal *j, size_t session)
     size_t resumed = s.resumes ? sl_journal_session_by_key(j, s.resumed.session) : j->session_count;
 
     if (resumed < j->session_count && resumed != session &&
-        sl_journal_same_key(sl_journal_session_at(j, resumed).brief.author, s.brief.author))
+        sl_journal_same_key(sl_journal_session_at(j, resumed).summary.author, s.summary.author))
         return resumed;
     return j->session_count;
 }
@@ -56,7 +56,7 @@ static sl_rc add_session_parts_to_roll(struct sl_journal *j, size_t session, uin
 
 static void name_roll_after_session(const struct sl_journal *j, size_t first, struct sl_roll *r)
 {
-    const struct sl_session_summary s = sl_journal_session_at(j, first).brief;
+    const struct sl_session_summary s = sl_journal_session_at(j, first).summary;
 
     sl_journal_roll_number(j, first, r->number);
     (void)snprintf(r->name, sizeof r->name, "%02x%02x%02x%02x", s.session[0], s.session[1],
@@ -92,7 +92,7 @@ static sl_rc assemble_locked_roll(struct sl_journal *j, const struct sl_table *p
         uint64_t below = UINT64_MAX;
         /* Only a roll of proxy clips grows over several completed runs. */
         if (next < j->session_count && sl_table_get_number(proxies, next) > 0)
-            r.qualified = SL_QUALIFIED_PROXIES;
+            r.qualification_flags = SL_QUALIFIED_PROXIES;
         else if (next < j->session_count)
             below = sl_journal_session_at(j, next).resumed.entries;
         SL_TRY(add_session_parts_to_roll(j, sl_table_get_number(&chain, i - 1), below, &r, &include,

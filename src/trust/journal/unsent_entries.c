@@ -40,8 +40,8 @@ static size_t count_unknown_names(const struct sl_journal *j, const struct sl_id
         for (size_t i = 0; i < j->entry_count && left > 0; i++) {
             const struct sl_journal_entry e = sl_journal_entry_at(j, i);
             struct sl_object o;
-            const struct sl_wrapped_key names = sl_journal_session_at(j, e.session).name_key;
-            sl_object_derive_name_wrapped(&names, SL_OBJECT_ENTRY, keeper, e.number, 0, attempt,
+            const struct sl_wrapped_key name_key = sl_journal_session_at(j, e.session).name_key;
+            sl_object_derive_name_wrapped(&name_key, SL_OBJECT_ENTRY, keeper, e.number, 0, attempt,
                                           &o);
             size_t at = sl_object_names_index_of(spooled, o.name);
             if (at == spooled->count || matched[at])

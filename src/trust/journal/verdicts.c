@@ -19,11 +19,10 @@ static bool is_usable_verdict(const struct sl_journal_entry *e)
 static int compare_by_last_part(const void *a, const void *b, void *unused)
 {
     const struct verdict *x = a, *y = b;
-    int order = memcmp(x->body.last_part, y->body.last_part, SL_SHA256_BYTES);
+    int cmp = memcmp(x->body.last_part, y->body.last_part, SL_SHA256_BYTES);
 
     (void)unused;
-    return order != 0 ? order
-                      : (x->entry.index > y->entry.index) - (x->entry.index < y->entry.index);
+    return cmp != 0 ? cmp : (x->entry.index > y->entry.index) - (x->entry.index < y->entry.index);
 }
 
 sl_rc sl_journal_sort_verdicts(struct sl_journal *j, struct sl_err *err)
@@ -67,8 +66,8 @@ static bool verdict_matches_roll(const struct sl_journal *j, const struct verdic
             (roll->revoked && sl_decision_is_applicable(&v->entry))) &&
            body->parts == roll->part_count && body->packs == roll->packs &&
            (roll->locker < 0 || sl_id_equal(&body->roll, &roll->id)) &&
-           sl_journal_same_key(sl_journal_session_at(j, v->entry.session).brief.author,
-                               sl_journal_session_at(j, last.session).brief.author);
+           sl_journal_same_key(sl_journal_session_at(j, v->entry.session).summary.author,
+                               sl_journal_session_at(j, last.session).summary.author);
 }
 
 /* Returns whether the roll has a later verdict than `v`. The order comes from which session resumes
@@ -96,7 +95,7 @@ static bool is_verdict_superseded(const struct sl_journal *j, const struct sl_ro
 static uint32_t slots_to_keeper_mask(const struct sl_journal *j, const struct verdict *v,
                                      uint32_t slots)
 {
-    const struct sl_session_summary s = sl_journal_session_at(j, v->entry.session).brief;
+    const struct sl_session_summary s = sl_journal_session_at(j, v->entry.session).summary;
     uint32_t keepers = 0;
 
     for (size_t slot = 0; slot < s.slot_count; slot++)
@@ -126,8 +125,8 @@ static bool apply_verdict_qualification(const struct sl_journal *j, const struct
     if (before.malformed)
         return false;
     *qualification = sl_journal_entry_row(j, &before).qualification.body;
-    roll->qualified |= qualification->flags;
-    roll->declared_apart |= slots_to_keeper_mask(j, v, qualification->declared_separate);
+    roll->qualification_flags |= qualification->flags;
+    roll->declared_separate |= slots_to_keeper_mask(j, v, qualification->declared_separate);
     return true;
 }
 
@@ -146,8 +145,8 @@ static void apply_guided_offload_result(const struct sl_journal *j, const struct
     const uint32_t read_back = slots_to_keeper_mask(j, v, qualification->read_back);
     roll->read_back = roll->unplugged ? roll->read_back & read_back : read_back;
     roll->on_card |= slots_to_keeper_mask(j, v, qualification->on_card);
-    if (qualification->unplugged_disks > roll->pulled_disks)
-        roll->pulled_disks = qualification->unplugged_disks;
+    if (qualification->unplugged_disks > roll->unplugged_disks)
+        roll->unplugged_disks = qualification->unplugged_disks;
     roll->unplugged = true;
 }
 

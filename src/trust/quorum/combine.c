@@ -73,11 +73,11 @@ sl_rc sl_quorum_interpolate_points(const uint8_t *numbers, const struct sl_point
     return SL_OK;
 }
 
-sl_rc sl_combiner_init(const struct sl_quorum *q, const struct sl_locker_key *l,
+sl_rc sl_combiner_init(const struct sl_quorum *q, const struct sl_locker_key *locker_key,
                        struct sl_combiner *ret, struct sl_err *err)
 {
-    SL_TRY(sl_locker_key_verify(q, l, err));
-    *ret = (struct sl_combiner){ .quorum = q, .locker = l };
+    SL_TRY(sl_locker_key_verify(q, locker_key, err));
+    *ret = (struct sl_combiner){ .quorum = q, .locker = locker_key };
     return SL_OK;
 }
 

@@ -22,7 +22,7 @@ struct sl_combiner {
 
 /* Starts collecting, and checks the locker's proof. Returns SL_E_REFUSED if its key is not
  * encrypted to this quorum. */
-sl_rc sl_combiner_init(const struct sl_quorum *q, const struct sl_locker_key *l,
+sl_rc sl_combiner_init(const struct sl_quorum *q, const struct sl_locker_key *locker_key,
                        struct sl_combiner *ret, struct sl_err *err);
 /* Counts an answer to `request`. Returns SL_E_REFUSED if the answer is false (its author is added
  * to `cheaters`), is for something else, is not signed, or was already counted. Collecting can

@@ -118,17 +118,18 @@ void sl_quorum_second_generator(struct sl_point *ret);
  * `context` and `base2`, and the result borrows them. */
 #define SL_LOCKER_CONTEXT_BYTES 51u
 struct sl_dleq_statement sl_quorum_locker_dleq_statement(const struct sl_quorum *q,
-                                                         const struct sl_locker_key *l,
+                                                         const struct sl_locker_key *locker_key,
                                                          uint8_t context[SL_LOCKER_CONTEXT_BYTES],
                                                          struct sl_point *base2);
-/* Encrypts `identity` under the production, locker, epoch and recipient in *l, even if they do not
- * belong to it. This is how a dishonest administrator could cheat. */
+/* Encrypts `identity` under the production, locker, epoch and recipient in *locker_key, even if
+ * they do not belong to it. This is how a dishonest administrator could cheat. */
 sl_rc sl_quorum_encrypt_key_unchecked(const struct sl_quorum *q,
                                       const struct sl_age_identity *identity,
-                                      const struct sl_secret *r, struct sl_locker_key *l,
+                                      const struct sl_secret *r, struct sl_locker_key *locker_key,
                                       struct sl_err *err);
 /* Decrypts a locker's key with r Y. The locker's proof must have been checked. Returns SL_E_BROKEN
  * if its creator encrypted something else. */
-sl_rc sl_quorum_decrypt_locker_key(const struct sl_quorum *q, const struct sl_locker_key *l,
+sl_rc sl_quorum_decrypt_locker_key(const struct sl_quorum *q,
+                                   const struct sl_locker_key *locker_key,
                                    const struct sl_point *shared, struct sl_age_identity **ret,
                                    struct sl_err *err);

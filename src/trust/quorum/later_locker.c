@@ -81,20 +81,20 @@ sl_rc sl_later_locker_generate_key(const struct sl_quorum *q, const struct sl_qu
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
     SL_AUTO_FREE(secret) *r = NULL;
-    struct sl_locker_key l = { 0 };
+    struct sl_locker_key locker_key = { 0 };
     struct sl_age_recipient recipient;
 
     SL_TRY(sl_alias_check(sl_view_of(name), _("locker"), err));
     SL_TRY(sl_age_identity_new(&identity, err));
     SL_TRY(sl_scalar_generate(&r, err));
-    if (!sl_point_mul_base_secret(r, &l.c))
+    if (!sl_point_mul_base_secret(r, &locker_key.c))
         return sl_fail(err, SL_E_SYSTEM, "%s", SL_QUORUM_BROKEN_RNG_TEXT);
-    memcpy(l.production, q->production, sizeof l.production);
+    memcpy(locker_key.production, q->production, sizeof locker_key.production);
     sl_age_identity_to_recipient(identity, &recipient);
-    sl_age_recipient_to_text(&recipient, l.recipient);
-    sl_later_locker_id_from_key(&l, name, &l.locker);
-    SL_TRY(sl_quorum_encrypt_key_unchecked(q, identity, r, &l, err));
-    SL_TRY(self_test_decryption(at_setup, &l, name, r, err));
-    *ret = l;
+    sl_age_recipient_to_text(&recipient, locker_key.recipient);
+    sl_later_locker_id_from_key(&locker_key, name, &locker_key.locker);
+    SL_TRY(sl_quorum_encrypt_key_unchecked(q, identity, r, &locker_key, err));
+    SL_TRY(self_test_decryption(at_setup, &locker_key, name, r, err));
+    *ret = locker_key;
     return SL_OK;
 }

@@ -37,21 +37,21 @@ void sl_quorum_second_generator(struct sl_point *ret)
 /* Writes the values that both the wrapping key and the proof are bound to: the production, the
  * quorum's public key Y, and the locker's id, epoch and recipient. */
 static void write_locker_binding(struct sl_writer *writer, const struct sl_quorum *q,
-                                 const struct sl_locker_key *l)
+                                 const struct sl_locker_key *locker_key)
 {
-    size_t recipient_bytes = strlen(l->recipient);
+    size_t recipient_bytes = strlen(locker_key->recipient);
 
     sl_writer_bytes(writer, q->production, sizeof q->production);
     sl_writer_bytes(writer, q->commitments[0].bytes, SL_POINT_BYTES);
-    sl_writer_bytes(writer, l->locker.bytes, SL_ID_BYTES);
-    sl_writer_u32(writer, l->epoch);
+    sl_writer_bytes(writer, locker_key->locker.bytes, SL_ID_BYTES);
+    sl_writer_u32(writer, locker_key->epoch);
     sl_writer_u16(writer, (uint16_t)recipient_bytes);
-    sl_writer_bytes(writer, l->recipient, recipient_bytes);
+    sl_writer_bytes(writer, locker_key->recipient, recipient_bytes);
 }
 
 /* Derives the symmetric key that encrypts the locker's identity from the shared point r Y
  * (QUORUM-14). */
-static void derive_wrapping_key(const struct sl_quorum *q, const struct sl_locker_key *l,
+static void derive_wrapping_key(const struct sl_quorum *q, const struct sl_locker_key *locker_key,
                                 const struct sl_point *shared, uint8_t ret[SL_AEAD_KEY_BYTES])
 {
     uint8_t info[TRANSCRIPT_BYTES_MAX];
@@ -59,16 +59,16 @@ static void derive_wrapping_key(const struct sl_quorum *q, const struct sl_locke
     struct sl_writer writer = sl_writer_to(&out, NULL);
 
     sl_writer_bytes(&writer, KEY_PURPOSE, sizeof KEY_PURPOSE);
-    write_locker_binding(&writer, q, l);
+    write_locker_binding(&writer, q, locker_key);
     assert(writer.rc == SL_OK);
     sl_hkdf_sha256((struct sl_view){ shared->bytes, sizeof shared->bytes },
-                   (struct sl_view){ l->c.bytes, sizeof l->c.bytes },
+                   (struct sl_view){ locker_key->c.bytes, sizeof locker_key->c.bytes },
                    (struct sl_view){ info, out.len }, ret, SL_AEAD_KEY_BYTES);
 }
 
 /* The proof's context hashes every other field of the encrypted key, including the points C and C',
  * so that none can be changed (QUORUM-13). */
-static void make_proof_context(const struct sl_quorum *q, const struct sl_locker_key *l,
+static void make_proof_context(const struct sl_quorum *q, const struct sl_locker_key *locker_key,
                                uint8_t ret[SL_LOCKER_CONTEXT_BYTES])
 {
     uint8_t transcript[TRANSCRIPT_BYTES_MAX];
@@ -76,32 +76,32 @@ static void make_proof_context(const struct sl_quorum *q, const struct sl_locker
     struct sl_writer writer = sl_writer_to(&out, NULL);
 
     sl_writer_bytes(&writer, PROOF_PURPOSE, sizeof PROOF_PURPOSE);
-    write_locker_binding(&writer, q, l);
-    sl_writer_u16(&writer, (uint16_t)l->ciphertext_bytes);
-    sl_writer_bytes(&writer, l->ciphertext, l->ciphertext_bytes);
-    sl_writer_bytes(&writer, l->c.bytes, SL_POINT_BYTES);
-    sl_writer_bytes(&writer, l->c2.bytes, SL_POINT_BYTES);
+    write_locker_binding(&writer, q, locker_key);
+    sl_writer_u16(&writer, (uint16_t)locker_key->ciphertext_bytes);
+    sl_writer_bytes(&writer, locker_key->ciphertext, locker_key->ciphertext_bytes);
+    sl_writer_bytes(&writer, locker_key->c.bytes, SL_POINT_BYTES);
+    sl_writer_bytes(&writer, locker_key->c2.bytes, SL_POINT_BYTES);
     assert(writer.rc == SL_OK);
     memcpy(ret, CONTEXT, sizeof CONTEXT - 1);
     sl_sha256_of((struct sl_view){ transcript, out.len }, ret + sizeof CONTEXT - 1);
 }
 
 struct sl_dleq_statement sl_quorum_locker_dleq_statement(const struct sl_quorum *q,
-                                                         const struct sl_locker_key *l,
+                                                         const struct sl_locker_key *locker_key,
                                                          uint8_t context[SL_LOCKER_CONTEXT_BYTES],
                                                          struct sl_point *base2)
 {
     sl_quorum_second_generator(base2);
-    make_proof_context(q, l, context);
+    make_proof_context(q, locker_key, context);
     return (struct sl_dleq_statement){ .context = { context, SL_LOCKER_CONTEXT_BYTES },
-                                       .key = &l->c,
+                                       .key = &locker_key->c,
                                        .from = base2,
-                                       .to = &l->c2,
+                                       .to = &locker_key->c2,
                                        .count = 1 };
 }
 
 static sl_rc encrypt_identity(const struct sl_quorum *q, const struct sl_age_identity *identity,
-                              const struct sl_point *shared, struct sl_locker_key *l,
+                              const struct sl_point *shared, struct sl_locker_key *locker_key,
                               struct sl_err *err)
 {
     /* A zero nonce is safe, because each key encrypts only one message. */
@@ -114,66 +114,68 @@ static sl_rc encrypt_identity(const struct sl_quorum *q, const struct sl_age_ide
     SL_TRY(sl_aead_new(&aead, err));
     struct sl_view plain = sl_secret_expose(text);
     plain.len = strlen((const char *)plain.at);
-    derive_wrapping_key(q, l, shared, key);
+    derive_wrapping_key(q, locker_key, shared, key);
     sl_aead_set_key(aead, key);
     sl_wipe(key, sizeof key);
-    sl_aead_seal(aead, nonce, (struct sl_view){ 0 }, plain.at, plain.len, l->ciphertext,
-                 l->ciphertext + plain.len);
-    l->ciphertext_bytes = plain.len + SL_AEAD_TAG_BYTES;
+    sl_aead_seal(aead, nonce, (struct sl_view){ 0 }, plain.at, plain.len, locker_key->ciphertext,
+                 locker_key->ciphertext + plain.len);
+    locker_key->ciphertext_bytes = plain.len + SL_AEAD_TAG_BYTES;
     return SL_OK;
 }
 
 sl_rc sl_quorum_encrypt_key_unchecked(const struct sl_quorum *q,
                                       const struct sl_age_identity *identity,
-                                      const struct sl_secret *r, struct sl_locker_key *l,
+                                      const struct sl_secret *r, struct sl_locker_key *locker_key,
                                       struct sl_err *err)
 {
     uint8_t context[SL_LOCKER_CONTEXT_BYTES];
     struct sl_point shared, base2;
 
     sl_quorum_second_generator(&base2);
-    if (!sl_point_mul_base_secret(r, &l->c) || !sl_point_mul_secret(&base2, r, &l->c2) ||
+    if (!sl_point_mul_base_secret(r, &locker_key->c) ||
+        !sl_point_mul_secret(&base2, r, &locker_key->c2) ||
         !sl_point_mul_secret(&q->commitments[0], r, &shared))
         return sl_fail(err, SL_E_SYSTEM, "%s", SL_QUORUM_BROKEN_RNG_TEXT);
-    sl_rc rc = encrypt_identity(q, identity, &shared, l, err);
+    sl_rc rc = encrypt_identity(q, identity, &shared, locker_key, err);
     sl_wipe(&shared, sizeof shared);
     SL_TRY(rc);
-    struct sl_dleq_statement s = sl_quorum_locker_dleq_statement(q, l, context, &base2);
-    return sl_quorum_dleq_prove(&s, r, &l->proof, err);
+    struct sl_dleq_statement s = sl_quorum_locker_dleq_statement(q, locker_key, context, &base2);
+    return sl_quorum_dleq_prove(&s, r, &locker_key->proof, err);
 }
 
 sl_rc sl_locker_key_encrypt(const struct sl_quorum *q, const struct sl_id *locker, uint32_t epoch,
                             const struct sl_age_identity *identity, struct sl_locker_key *ret,
                             struct sl_err *err)
 {
-    struct sl_locker_key l = { .locker = *locker, .epoch = epoch };
+    struct sl_locker_key locker_key = { .locker = *locker, .epoch = epoch };
     struct sl_age_recipient recipient;
     SL_AUTO_FREE(secret) *r = NULL;
 
-    memcpy(l.production, q->production, sizeof l.production);
+    memcpy(locker_key.production, q->production, sizeof locker_key.production);
     sl_age_identity_to_recipient(identity, &recipient);
-    sl_age_recipient_to_text(&recipient, l.recipient);
+    sl_age_recipient_to_text(&recipient, locker_key.recipient);
     SL_TRY(sl_scalar_generate(&r, err));
-    SL_TRY(sl_quorum_encrypt_key_unchecked(q, identity, r, &l, err));
-    SL_TRY(sl_locker_key_verify(q, &l, err));
-    *ret = l;
+    SL_TRY(sl_quorum_encrypt_key_unchecked(q, identity, r, &locker_key, err));
+    SL_TRY(sl_locker_key_verify(q, &locker_key, err));
+    *ret = locker_key;
     return SL_OK;
 }
 
-sl_rc sl_locker_key_verify(const struct sl_quorum *q, const struct sl_locker_key *l,
+sl_rc sl_locker_key_verify(const struct sl_quorum *q, const struct sl_locker_key *locker_key,
                            struct sl_err *err)
 {
     uint8_t context[SL_LOCKER_CONTEXT_BYTES];
     struct sl_point base2;
 
     /* The key must belong to the reader's production (QUORUM-12). */
-    if (!sl_constant_time_equal(l->production, q->production, sizeof l->production))
+    if (!sl_constant_time_equal(locker_key->production, q->production,
+                                sizeof locker_key->production))
         return sl_fail(err, SL_E_REFUSED,
                        _("an encrypted locker key belongs to another production"));
-    struct sl_dleq_statement s = sl_quorum_locker_dleq_statement(q, l, context, &base2);
+    struct sl_dleq_statement s = sl_quorum_locker_dleq_statement(q, locker_key, context, &base2);
     /* The proof shows that the creator knew the random scalar r, and so did not derive this key
      * from another locker's (QUORUM-13). */
-    if (!sl_quorum_dleq_verify(&s, &l->proof))
+    if (!sl_quorum_dleq_verify(&s, &locker_key->proof))
         return sl_fail(
             err, SL_E_REFUSED,
             _("an encrypted locker key was altered, or was not made for these trustees\n"
@@ -182,7 +184,7 @@ sl_rc sl_locker_key_verify(const struct sl_quorum *q, const struct sl_locker_key
 }
 
 /* A decrypted identity is trusted only if its public key is the locker's recipient. */
-static sl_rc parse_and_check_identity(const struct sl_locker_key *l, struct sl_view plain,
+static sl_rc parse_and_check_identity(const struct sl_locker_key *locker_key, struct sl_view plain,
                                       struct sl_age_identity **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
@@ -192,36 +194,38 @@ static sl_rc parse_and_check_identity(const struct sl_locker_key *l, struct sl_v
     SL_TRY(sl_age_identity_parse(plain, &identity, err));
     sl_age_identity_to_recipient(identity, &recipient);
     sl_age_recipient_to_text(&recipient, text);
-    if (strcmp(text, l->recipient) != 0)
+    if (strcmp(text, locker_key->recipient) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted locker key cannot be used: it belongs to another locker"));
     *ret = SL_TAKE(identity);
     return SL_OK;
 }
 
-sl_rc sl_quorum_decrypt_locker_key(const struct sl_quorum *q, const struct sl_locker_key *l,
+sl_rc sl_quorum_decrypt_locker_key(const struct sl_quorum *q,
+                                   const struct sl_locker_key *locker_key,
                                    const struct sl_point *shared, struct sl_age_identity **ret,
                                    struct sl_err *err)
 {
     static const uint8_t nonce[SL_AEAD_NONCE_BYTES];
-    size_t plain_bytes = l->ciphertext_bytes - SL_AEAD_TAG_BYTES;
+    size_t plain_bytes = locker_key->ciphertext_bytes - SL_AEAD_TAG_BYTES;
     uint8_t key[SL_AEAD_KEY_BYTES];
     SL_AUTO_FREE(secret) *plain = NULL;
     SL_AUTO_FREE(aead) *aead = NULL;
 
-    assert(l->ciphertext_bytes > SL_AEAD_TAG_BYTES && plain_bytes <= SL_LOCKER_KEY_PLAINTEXT_MAX);
+    assert(locker_key->ciphertext_bytes > SL_AEAD_TAG_BYTES &&
+           plain_bytes <= SL_LOCKER_KEY_PLAINTEXT_MAX);
     SL_TRY(sl_secret_new_zeroed(plain_bytes, &plain, err));
     SL_TRY(sl_aead_new(&aead, err));
-    derive_wrapping_key(q, l, shared, key);
+    derive_wrapping_key(q, locker_key, shared, key);
     sl_aead_set_key(aead, key);
     sl_wipe(key, sizeof key);
     /* The cipher uses a zero nonce and no associated data (QUORUM-14). */
-    if (!sl_aead_open(aead, nonce, (struct sl_view){ 0 }, l->ciphertext, plain_bytes,
-                      l->ciphertext + plain_bytes, sl_secret_fill(plain)))
+    if (!sl_aead_open(aead, nonce, (struct sl_view){ 0 }, locker_key->ciphertext, plain_bytes,
+                      locker_key->ciphertext + plain_bytes, sl_secret_fill(plain)))
         return sl_fail(err, SL_E_BROKEN,
                        _("the locker's key cannot be decrypted with the trustees' approvals"));
     /* The identity must match the locker's recipient (QUORUM-15). */
-    if (parse_and_check_identity(l, sl_secret_expose(plain), ret, err) != SL_OK)
+    if (parse_and_check_identity(locker_key, sl_secret_expose(plain), ret, err) != SL_OK)
         return sl_fail(err, SL_E_BROKEN,
                        _("the decrypted key is not the key of this locker\n"
                          "  the locker was created incorrectly: its content cannot be read without "
@@ -245,37 +249,39 @@ static sl_rc check_field_lengths(size_t recipient_bytes, size_t ciphertext_bytes
     return SL_OK;
 }
 
-sl_rc sl_locker_key_write(const struct sl_locker_key *l, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_locker_key_write(const struct sl_locker_key *locker_key, struct sl_buf *out,
+                          struct sl_err *err)
 {
-    size_t recipient_bytes = strnlen(l->recipient, sizeof l->recipient);
+    size_t recipient_bytes = strnlen(locker_key->recipient, sizeof locker_key->recipient);
     struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(check_field_lengths(recipient_bytes, l->ciphertext_bytes, err));
+    SL_TRY(check_field_lengths(recipient_bytes, locker_key->ciphertext_bytes, err));
     sl_writer_magic(&writer, MAGIC);
     sl_writer_u16(&writer, SL_QUORUM_SUITE);
     sl_writer_u16(&writer, (uint16_t)recipient_bytes);
-    sl_writer_u16(&writer, (uint16_t)l->ciphertext_bytes);
+    sl_writer_u16(&writer, (uint16_t)locker_key->ciphertext_bytes);
     sl_writer_u16(&writer, 0);
-    sl_writer_u32(&writer, l->epoch);
-    sl_writer_bytes(&writer, l->locker.bytes, SL_ID_BYTES);
-    sl_writer_bytes(&writer, l->production, sizeof l->production);
-    sl_writer_bytes(&writer, l->c.bytes, SL_POINT_BYTES);
-    sl_writer_bytes(&writer, l->c2.bytes, SL_POINT_BYTES);
-    sl_writer_bytes(&writer, l->proof.challenge.bytes, SL_SCALAR_BYTES);
-    sl_writer_bytes(&writer, l->proof.response.bytes, SL_SCALAR_BYTES);
-    sl_writer_bytes(&writer, l->recipient, recipient_bytes);
-    sl_writer_bytes(&writer, l->ciphertext, l->ciphertext_bytes);
+    sl_writer_u32(&writer, locker_key->epoch);
+    sl_writer_bytes(&writer, locker_key->locker.bytes, SL_ID_BYTES);
+    sl_writer_bytes(&writer, locker_key->production, sizeof locker_key->production);
+    sl_writer_bytes(&writer, locker_key->c.bytes, SL_POINT_BYTES);
+    sl_writer_bytes(&writer, locker_key->c2.bytes, SL_POINT_BYTES);
+    sl_writer_bytes(&writer, locker_key->proof.challenge.bytes, SL_SCALAR_BYTES);
+    sl_writer_bytes(&writer, locker_key->proof.response.bytes, SL_SCALAR_BYTES);
+    sl_writer_bytes(&writer, locker_key->recipient, recipient_bytes);
+    sl_writer_bytes(&writer, locker_key->ciphertext, locker_key->ciphertext_bytes);
     return sl_writer_finish(&writer);
 }
 
 /* Checks only that the points and the proof are well formed. The proof is not verified here. */
-static sl_rc read_points_and_proof(struct sl_cur *c, struct sl_locker_key *l, struct sl_err *err)
+static sl_rc read_points_and_proof(struct sl_cur *c, struct sl_locker_key *locker_key,
+                                   struct sl_err *err)
 {
-    bool points_valid = sl_quorum_read_point(c, &l->c);
+    bool points_valid = sl_quorum_read_point(c, &locker_key->c);
 
     /* Read the second point even if the first is invalid, so that the cursor advances. */
-    points_valid = sl_quorum_read_point(c, &l->c2) && points_valid;
-    bool proof_valid = sl_quorum_read_dleq_proof(c, &l->proof);
+    points_valid = sl_quorum_read_point(c, &locker_key->c2) && points_valid;
+    bool proof_valid = sl_quorum_read_dleq_proof(c, &locker_key->proof);
     if (c->failed)
         return sl_cur_end(c, _("an encrypted locker key"), err);
     /* Points and scalars must be canonical, and no point may be the identity element
@@ -291,17 +297,17 @@ sl_rc sl_locker_key_read(struct sl_view in, struct sl_locker_key *ret, struct sl
 {
     const char *what = _("an encrypted locker key");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_locker_key l = { 0 };
+    struct sl_locker_key locker_key = { 0 };
 
     /* The magic and the version must be known (QUORUM-11). */
     SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     uint16_t suite = sl_cur_u16(&c);
     uint16_t recipient_bytes = sl_cur_u16(&c);
-    l.ciphertext_bytes = sl_cur_u16(&c);
+    locker_key.ciphertext_bytes = sl_cur_u16(&c);
     uint16_t reserved = sl_cur_u16(&c);
-    l.epoch = sl_cur_u32(&c);
-    sl_cur_copy(&c, l.locker.bytes, SL_ID_BYTES);
-    sl_cur_copy(&c, l.production, sizeof l.production);
+    locker_key.epoch = sl_cur_u32(&c);
+    sl_cur_copy(&c, locker_key.locker.bytes, SL_ID_BYTES);
+    sl_cur_copy(&c, locker_key.production, sizeof locker_key.production);
     if (c.failed)
         return sl_cur_end(&c, what, err);
     /* The cipher suite must be known, and the reserved field zero (QUORUM-11). */
@@ -310,12 +316,12 @@ sl_rc sl_locker_key_read(struct sl_view in, struct sl_locker_key *ret, struct sl
             err, SL_E_BROKEN,
             _("%s uses an unsupported encryption method (cipher suite %u; only %u is supported)"),
             what, suite, SL_QUORUM_SUITE);
-    SL_TRY(check_field_lengths(recipient_bytes, l.ciphertext_bytes, err));
-    SL_TRY(read_points_and_proof(&c, &l, err));
-    SL_TRY(sl_field_read_text(&c, recipient_bytes, 1, SL_RECIPIENT_MAX, l.recipient,
+    SL_TRY(check_field_lengths(recipient_bytes, locker_key.ciphertext_bytes, err));
+    SL_TRY(read_points_and_proof(&c, &locker_key, err));
+    SL_TRY(sl_field_read_text(&c, recipient_bytes, 1, SL_RECIPIENT_MAX, locker_key.recipient,
                               _("a locker's public key"), err));
-    sl_cur_copy(&c, l.ciphertext, l.ciphertext_bytes);
+    sl_cur_copy(&c, locker_key.ciphertext, locker_key.ciphertext_bytes);
     SL_TRY(sl_cur_end(&c, what, err)); /* No bytes may follow the last field (QUORUM-11). */
-    *ret = l;
+    *ret = locker_key;
     return SL_OK;
 }

@@ -48,10 +48,11 @@ sl_rc sl_locker_key_encrypt(const struct sl_quorum *q, const struct sl_id *locke
 /* Checks that the locker belongs to this production, and was encrypted to this quorum by someone
  * who knows r. Returns SL_E_REFUSED otherwise. It must be called before any use of C. The quorum's
  * epoch does not matter, because resharing preserves Y. */
-sl_rc sl_locker_key_verify(const struct sl_quorum *q, const struct sl_locker_key *l,
+sl_rc sl_locker_key_verify(const struct sl_quorum *q, const struct sl_locker_key *locker_key,
                            struct sl_err *err);
 
 /* Append the encoding, and parse one that fills `in` exactly. Only the layout is checked;
  * sl_locker_key_verify() verifies the proof. */
-sl_rc sl_locker_key_write(const struct sl_locker_key *l, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_locker_key_write(const struct sl_locker_key *locker_key, struct sl_buf *out,
+                          struct sl_err *err);
 sl_rc sl_locker_key_read(struct sl_view in, struct sl_locker_key *ret, struct sl_err *err);

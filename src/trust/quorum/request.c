@@ -15,12 +15,12 @@
 #define MAGIC   "SLASKED\n"
 #define PURPOSE "safelight/1 request"
 
-void sl_request_init(const struct sl_quorum *q, const struct sl_locker_key *l,
+void sl_request_init(const struct sl_quorum *q, const struct sl_locker_key *locker_key,
                      struct sl_request *ret)
 {
     *ret = (struct sl_request){ .quorum_epoch = q->epoch,
-                                .locker = l->locker,
-                                .locker_epoch = l->epoch };
+                                .locker = locker_key->locker,
+                                .locker_epoch = locker_key->epoch };
     memcpy(ret->production, q->production, sizeof ret->production);
     sl_id_generate(&ret->id);
 }
@@ -136,7 +136,8 @@ sl_rc sl_request_read(struct sl_view in, struct sl_request *ret, struct sl_err *
     return SL_OK;
 }
 
-sl_rc sl_request_check_matches_locker(const struct sl_quorum *q, const struct sl_locker_key *l,
+sl_rc sl_request_check_matches_locker(const struct sl_quorum *q,
+                                      const struct sl_locker_key *locker_key,
                                       const struct sl_request *r, struct sl_err *err)
 {
     /* A trustee must not answer a request for another production, quorum epoch or locker
@@ -151,7 +152,7 @@ sl_rc sl_request_check_matches_locker(const struct sl_quorum *q, const struct sl
               "runs: safelight repair\n"
               "  then make a new request: safelight unlock"),
             r->quorum_epoch, q->epoch);
-    if (!sl_id_equal(&r->locker, &l->locker) || r->locker_epoch != l->epoch)
+    if (!sl_id_equal(&r->locker, &locker_key->locker) || r->locker_epoch != locker_key->epoch)
         return sl_fail(err, SL_E_REFUSED,
                        _("the request to unlock cannot be used: it is for another locker, or "
                          "another version of its key"));

@@ -35,7 +35,7 @@ struct sl_request { /* public; no pointers */
 
 /* Initialises a request for this locker, with the epochs and a random id. The caller adds the
  * expiry, recipient and reason. */
-void sl_request_init(const struct sl_quorum *q, const struct sl_locker_key *l,
+void sl_request_init(const struct sl_quorum *q, const struct sl_locker_key *locker_key,
                      struct sl_request *ret);
 /* Signs the request with the requester's key and appends it, filling in `requester` and `hash`.
  * Returns SL_E_USAGE if the recipient or reason is empty, too long or not UTF-8. */
@@ -48,7 +48,8 @@ sl_rc sl_request_read(struct sl_view in, struct sl_request *ret, struct sl_err *
 
 /* Checks that the request is for this quorum, locker and locker epoch. Returns SL_E_REFUSED with
  * the mismatch otherwise. */
-sl_rc sl_request_check_matches_locker(const struct sl_quorum *q, const struct sl_locker_key *l,
+sl_rc sl_request_check_matches_locker(const struct sl_quorum *q,
+                                      const struct sl_locker_key *locker_key,
                                       const struct sl_request *r, struct sl_err *err);
 /* Returns SL_E_REFUSED if the request has expired at `now` (seconds since 1970 UTC). Expiry is
  * advisory: it does not invalidate any answer. */

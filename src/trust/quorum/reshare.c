@@ -371,7 +371,7 @@ sl_rc sl_reshare_compute_quorum(const struct sl_reshare *reshare, struct sl_quor
     return SL_OK;
 }
 
-sl_rc sl_reshare_compute_share(const struct sl_reshare *reshare, struct sl_quorum *block,
+sl_rc sl_reshare_compute_share(const struct sl_reshare *reshare, struct sl_quorum *new_quorum,
                                struct sl_share *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(share) share = { 0 };
@@ -385,7 +385,7 @@ sl_rc sl_reshare_compute_share(const struct sl_reshare *reshare, struct sl_quoru
     memcpy(share.production, q.production, sizeof share.production);
     SL_TRY(sl_secret_copy(sl_secret_expose(reshare->share.bytes), &share.key.bytes, err));
     SL_TRY(sl_quorum_verify_share(&q, &share, err));
-    *block = q;
+    *new_quorum = q;
     *ret = share;
     share.key.bytes = NULL; /* The caller owns the secret now. */
     return SL_OK;

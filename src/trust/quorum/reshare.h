@@ -71,6 +71,6 @@ uint32_t sl_reshare_missing_dealers(const struct sl_reshare *reshare);
 sl_rc sl_reshare_compute_quorum(const struct sl_reshare *reshare, struct sl_quorum *ret,
                                 struct sl_err *err);
 /* Does the same, and also returns the share of `person`, which the caller clears. */
-sl_rc sl_reshare_compute_share(const struct sl_reshare *reshare, struct sl_quorum *block,
+sl_rc sl_reshare_compute_share(const struct sl_reshare *reshare, struct sl_quorum *new_quorum,
                                struct sl_share *ret, struct sl_err *err);
 void sl_reshare_clear(struct sl_reshare *reshare);

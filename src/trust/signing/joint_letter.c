@@ -248,13 +248,13 @@ static sl_rc check_names_distinct(struct sl_view lines, size_t count, struct sl_
                                 "line without a name"));
 }
 
-static void format_list_header(const struct sl_joint_list *l, char ret[LINE_SIZE])
+static void format_list_header(const struct sl_joint_list *list, char ret[LINE_SIZE])
 {
     char letter[HASH_TEXT + 1] = "";
 
-    sl_hex_encode((struct sl_view){ l->letter_hash, sizeof l->letter_hash }, letter);
+    sl_hex_encode((struct sl_view){ list->letter_hash, sizeof list->letter_hash }, letter);
     (void)snprintf(ret, LINE_SIZE, LIST_PREFIX "%u," LIST_PROMISED "%u," LIST_LETTER "%s",
-                   l->name_count, l->promised, letter);
+                   list->name_count, list->promised, letter);
 }
 
 static sl_rc append_list_line(struct sl_buf *out, struct sl_view line, struct sl_err *err)
@@ -287,23 +287,23 @@ static sl_rc write_names_numbering_repeats(const struct sl_view *names, size_t c
     return rc;
 }
 
-sl_rc sl_joint_list_write(const struct sl_joint_list *l, struct sl_view *names, struct sl_buf *out,
-                          struct sl_err *err)
+sl_rc sl_joint_list_write(const struct sl_joint_list *list, struct sl_view *names,
+                          struct sl_buf *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) lines =
-        sl_buf_upto((size_t)l->name_count * (SL_JOINT_NAME_MAX + SUFFIX_SIZE));
+        sl_buf_upto((size_t)list->name_count * (SL_JOINT_NAME_MAX + SUFFIX_SIZE));
     char header[LINE_SIZE];
 
-    SL_TRY(sl_joint_check_enough_names(l->name_count, l->promised, err));
-    SL_TRY(write_names_numbering_repeats(names, l->name_count, &lines, err));
+    SL_TRY(sl_joint_check_enough_names(list->name_count, list->promised, err));
+    SL_TRY(write_names_numbering_repeats(names, list->name_count, &lines, err));
     struct sl_view rest = sl_buf_view(&lines);
-    for (unsigned i = 0; i < l->name_count; i++)
+    for (unsigned i = 0; i < list->name_count; i++)
         names[i] = sl_view_until(&rest, '\n');
     /* Sort the names, so that nobody appears to have signed first (LETTER-9). */
-    qsort(names, l->name_count, sizeof *names, compare_views);
-    format_list_header(l, header);
+    qsort(names, list->name_count, sizeof *names, compare_views);
+    format_list_header(list, header);
     SL_TRY(append_list_line(out, sl_view_of(header), err));
-    for (unsigned i = 0; i < l->name_count; i++)
+    for (unsigned i = 0; i < list->name_count; i++)
         SL_TRY(append_list_line(out, names[i], err));
     return SL_OK;
 }
@@ -331,10 +331,10 @@ static bool parse_list_header(struct sl_view line, struct sl_joint_list *ret)
 sl_rc sl_joint_list_read(struct sl_view text, struct sl_joint_list *ret, struct sl_err *err)
 {
     struct sl_view rest = text, previous = sl_view_of("");
-    struct sl_joint_list l;
+    struct sl_joint_list list;
     size_t count = 0;
 
-    if (text.len == 0 || !parse_list_header(sl_view_until(&rest, '\n'), &l))
+    if (text.len == 0 || !parse_list_header(sl_view_until(&rest, '\n'), &list))
         return SL_E_MISSING;
     const struct sl_view lines = rest;
     bool valid = text.at[text.len - 1] == '\n';
@@ -344,12 +344,12 @@ sl_rc sl_joint_list_read(struct sl_view text, struct sl_joint_list *ret, struct 
             sl_joint_validate_name(name) == SL_JOINT_VALID && compare_views(&previous, &name) <= 0;
         previous = name;
     }
-    if (!valid || count != l.name_count)
+    if (!valid || count != list.name_count)
         return sl_fail(err, SL_E_REFUSED,
                        _("this list of names was changed after it was written: its names do not "
                          "match its first line"));
-    SL_TRY(sl_joint_check_enough_names(l.name_count, l.promised, err));
+    SL_TRY(sl_joint_check_enough_names(list.name_count, list.promised, err));
     SL_TRY(check_names_distinct(lines, count, err));
-    *ret = l;
+    *ret = list;
     return SL_OK;
 }

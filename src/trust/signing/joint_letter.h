@@ -56,8 +56,8 @@ struct sl_joint_list {
 };
 /* Appends the list of l->name_count names, sorted, with identical names numbered. Overwrites
  * `names`. Returns SL_E_REFUSED if there are fewer names than were promised. */
-sl_rc sl_joint_list_write(const struct sl_joint_list *l, struct sl_view *names, struct sl_buf *out,
-                          struct sl_err *err);
+sl_rc sl_joint_list_write(const struct sl_joint_list *list, struct sl_view *names,
+                          struct sl_buf *out, struct sl_err *err);
 /* Returns SL_E_MISSING if the text is not a list. Returns SL_E_REFUSED if it begins like a list,
  * but its names do not match its first line, are too few, or include a repeated or blank name. */
 sl_rc sl_joint_list_read(struct sl_view text, struct sl_joint_list *ret, struct sl_err *err);

@@ -46,7 +46,7 @@ static const struct {
 
 /* Maps a full-width, mathematical, circled or small-capital character to ASCII. Any other character
  * is returned unchanged. */
-static uint32_t styled_to_ascii(uint32_t p)
+static uint32_t styled_to_ascii(uint32_t code_point)
 {
     static const uint16_t small_capitals[26] = { 0x1d00, 0x299,  0x1d04, 0x1d05, 0x1d07, 0xa730,
                                                  0x262,  0x29c,  0x26a,  0x1d0a, 0x1d0b, 0x29f,
@@ -54,21 +54,22 @@ static uint32_t styled_to_ascii(uint32_t p)
                                                  0xa731, 0x1d1b, 0x1d1c, 0x1d20, 0x1d21, 'x',
                                                  0x28f,  0x1d22 };
 
-    if (p >= 0xff01 && p <= 0xff5e) /* These are the full-width forms of ASCII. */
-        return p - 0xfee0;
-    if (p >= 0x1d400 && p <= 0x1d6a3)
-        return 'a' + (p - 0x1d400) % 26;
-    if (p >= 0x1d7ce && p <= 0x1d7ff)
-        return '0' + (p - 0x1d7ce) % 10;
-    if (p >= 0x24b6 && p <= 0x24e9)
-        return 'a' + (p - 0x24b6) % 26;
+    if (code_point >= 0xff01 && code_point <= 0xff5e) /* These are the full-width forms of ASCII. */
+        return code_point - 0xfee0;
+    if (code_point >= 0x1d400 && code_point <= 0x1d6a3)
+        return 'a' + (code_point - 0x1d400) % 26;
+    if (code_point >= 0x1d7ce && code_point <= 0x1d7ff)
+        return '0' + (code_point - 0x1d7ce) % 10;
+    if (code_point >= 0x24b6 && code_point <= 0x24e9)
+        return 'a' + (code_point - 0x24b6) % 26;
     /* These characters look like '#'. */
-    if (p == 0x266f || p == 0xfe5f || p == 0x2317 || p == 0x22d5)
+    if (code_point == 0x266f || code_point == 0xfe5f || code_point == 0x2317 ||
+        code_point == 0x22d5)
         return '#';
-    for (uint32_t i = 0; p >= 0x80 && i < 26; i++)
-        if (p == small_capitals[i])
+    for (uint32_t i = 0; code_point >= 0x80 && i < 26; i++)
+        if (code_point == small_capitals[i])
             return 'a' + i;
-    return p;
+    return code_point;
 }
 
 /* Consumes one character of *line, and returns a lower-case letter, a digit, '#', IGNORED or
@@ -77,15 +78,17 @@ static char next_normalised_symbol(struct sl_view *line)
 {
     char character[5] = "", skeleton[5];
     size_t len = 0;
-    uint32_t p = styled_to_ascii(sl_utf8_decode_char(*line, &len));
+    uint32_t code_point = styled_to_ascii(sl_utf8_decode_char(*line, &len));
 
     len = len > 0 ? len : 1;
     memcpy(character, line->at, len);
     *line = (struct sl_view){ line->at + len, line->len - len };
-    if (sl_confusables_digit_value(p) <= 9)
-        return (char)('0' + sl_confusables_digit_value(p));
-    if (p < 0x80)
-        return (char)(isalpha((int)p) ? tolower((int)p) : p == '#' ? '#' : IGNORED);
+    if (sl_confusables_digit_value(code_point) <= 9)
+        return (char)('0' + sl_confusables_digit_value(code_point));
+    if (code_point < 0x80)
+        return (char)(isalpha((int)code_point) ? tolower((int)code_point)
+                      : code_point == '#'      ? '#'
+                                               : IGNORED);
     sl_confusables_skeleton(character, skeleton);
     return (char)(skeleton[0] == '\0'         ? IGNORED
                   : (skeleton[0] & 0x80) != 0 ? UNKNOWN
