@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encrypts a stream as an age file that only the holder of the recipient's private key can decrypt.
- * seal.js calls begin, put and end, and each call returns the ciphertext produced so far.
+ * seal.js calls page_seal() once, page_seal_put() for each piece, and then page_seal_end().
  */
 #include "common/page.h"
 #include "crypto/age_stream.h"

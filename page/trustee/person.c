@@ -120,7 +120,8 @@ PAGE_CALL(page_person)
 
 /* ---- the passphrase ---- */
 
-/* Generates a random passphrase, and reports it to the script. */
+/* Generates a random passphrase. It has six words, so it is reported to the script in the same form
+ * as a verification code. */
 PAGE_CALL(page_draw)
 {
     char passphrase[SL_VERIFICATION_CODE_BYTES];

@@ -169,8 +169,9 @@ PAGE_CALL(page_list_letter)
         sl_joint_list_check(current_trustee.vault, list, &class.promise, NULL), "bad-list");
 }
 
-/* Anybody could write a joint letter that requires fewer names. So the input files must contain
- * this trustee's own signature of the letter, or those of a quorum. */
+/* Verifies the joint letter's signatures. Anybody could write a joint letter that requires fewer
+ * names, so the input files must contain this trustee's own signature of the letter, or those of a
+ * quorum. */
 PAGE_CALL(page_list_letter_signed)
 {
     uint32_t signer_mask = 0;
@@ -185,7 +186,7 @@ PAGE_CALL(page_list_letter_signed)
             if (sl_ssh_sign_verify(&found[i], sl_buf_view(&signing.letter)))
                 signer_mask |= 1u << sl_signature_signer_number(&signing.signers, &found[i]);
     }
-    signer_mask &= ~1u; /* Bit 0 stands for keys that are not in the signers file. */
+    signer_mask &= ~1u; /* Bit 0 is set by signatures whose keys are not in the signers file. */
     signing.checked = (signer_mask >> current_trustee.share.number & 1) != 0 ||
                       (unsigned)__builtin_popcount(signer_mask) >= signing.signers.need;
     if (!signing.checked)

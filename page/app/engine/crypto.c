@@ -62,7 +62,7 @@ void sl_mac_free(struct sl_mac *mac)
     free(mac);
 }
 
-/* ---- hashes by name ---- */
+/* ---- hashes with a selectable algorithm ---- */
 
 struct sl_digest {
     enum sl_digest_algorithm algorithm;

@@ -16,7 +16,7 @@
 #define CALL(call, a, b, c)                                                                        \
     ((int)page_call(call, (intptr_t)(a), (intptr_t)(b), (intptr_t)(c), 0, 0))
 #define CURRENT_OFFSET (-1)
-#define PATH_BYTES     8192 /* This must match file_calls.js. */
+#define PATH_BYTES     8192 /* The buffer size for a path must be the same in file_calls.js. */
 
 /* These open flags and file types must match those in file_calls.js. */
 enum { CREATE = 1, EXCLUSIVE = 2, TRUNCATE = 4, FOLDER = 8, UNNAMED = 16, WRITE = 32 };
