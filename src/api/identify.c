@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Says what a file or a saved mail contains, so that a window can lead to the right screen.
+ * Identifies what a file or a saved mail contains, so that the graphical interface can open the
+ * right screen.
  */
 #include <safelight/identify.h>
 

@@ -38,8 +38,9 @@ static sl_rc get_excluded_keepers(const struct sl_vault *v, const struct sl_offl
     return SL_OK;
 }
 
-/* An offload that does not depend on the journal only checks it for changes. If the key has no
- * known copy, nobody else should have made any, so the offload does not wait for a server. */
+/* Chooses how to read the journal. A key folder that holds the lockers' keys only checks it for
+ * changes. If its key has no known copy, nobody else should have made any, so the offload does not
+ * wait for a server. */
 static enum sl_production_read_mode choose_journal_read_mode(const struct sl_production *prod)
 {
     if (!sl_vault_holds_locker_keys(prod->vault))
