@@ -15,7 +15,8 @@ struct sl_amount sl_amount_format(uint64_t bytes)
 {
     static const char *const unit[] = { "kB", "MB", "GB", "TB", "PB", "EB" };
     struct sl_amount a;
-    uint64_t tenths = bytes / 100; /* This counts tenths of the current unit, starting with kB. */
+    /* `tenths` counts tenths of the current unit, starting with kB. */
+    uint64_t tenths = bytes / 100;
     size_t u = 0;
 
     if (bytes < 1000) {

@@ -216,7 +216,7 @@ static int real_unlinkat(void *, int dir, const char *path, int flags)
  * hash the folder again. */
 static ssize_t read_dirents(int fd, size_t capacity, char to[DIRENT_BUFFER_BYTES])
 {
-    const size_t min_bytes = 24; /* This is the size of the smallest directory entry. */
+    const size_t min_bytes = 24; /* No directory entry is smaller than this. */
     ssize_t got = getdents64(fd, to,
                              capacity < DIRENT_BUFFER_BYTES / min_bytes ? capacity * min_bytes
                                                                         : DIRENT_BUFFER_BYTES);

@@ -138,7 +138,8 @@ static void walk_loop_backing_file(struct storage_walk *w, const char *folder, c
     int fd = open(file, (cached && w->drop_caches ? O_RDONLY | O_NONBLOCK : O_PATH) | O_CLOEXEC);
 
     w->ret->has_lower_cache = w->ret->has_lower_cache || cached;
-    /* The file is deleted, belongs to another user, or is in another mount namespace. */
+    /* The loop device's file is deleted, belongs to another user, or is in another mount
+     * namespace. */
     if (fd < 0) {
         w->unknown = true;
         record_cache_drop_error(w, errno);
@@ -369,7 +370,7 @@ static void add_server_names(struct storage_walk *w, struct mount_info *m)
     }
 }
 
-/* The count includes "." and "..". */
+/* Returns the number of entries including "." and "..", or 0 if the folder cannot be read. */
 static off_t count_folder_entries(int folder)
 {
     int fd = openat(folder, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);

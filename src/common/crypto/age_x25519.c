@@ -47,7 +47,7 @@ sl_rc sl_age_x25519_wrap(struct sl_aead *aead, const struct sl_age_recipient *re
     uint8_t ephemeral_share[SL_AGE_X25519_BYTES];
 
     sl_random_bytes(secret, sizeof secret);
-    (void)crypto_scalarmult_base(ephemeral_share, secret); /* This call cannot fail. */
+    (void)crypto_scalarmult_base(ephemeral_share, secret); /* Deriving a public key cannot fail. */
     bool valid = sl_x25519(shared, secret, recipient->point);
     sl_wipe(secret, sizeof secret);
     if (!valid)

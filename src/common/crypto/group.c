@@ -267,7 +267,7 @@ void sl_sha512_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_
 {
     crypto_hash_sha512_state h;
 
-    (void)crypto_hash_sha512_init(&h); /* These three calls cannot fail. */
+    (void)crypto_hash_sha512_init(&h); /* libsodium's SHA-512 functions cannot fail. */
     for (size_t i = 0; i < count; i++)
         (void)crypto_hash_sha512_update(&h, in[i].at, in[i].len);
     (void)crypto_hash_sha512_final(&h, ret);

@@ -42,7 +42,7 @@ static uint32_t get_random_u32(void)
     return number;
 }
 
-/* This must be static, because libsodium keeps a pointer to it. */
+/* The function table must be static, because libsodium keeps a pointer to it. */
 static randombytes_implementation os_randombytes = {
     .implementation_name = random_source_name,
     .random = get_random_u32,

@@ -47,7 +47,8 @@ bool sl_recovery_phrase_decode(const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH]
         payload[bit / 8] = (uint8_t)(payload[bit / 8] | bit_value << (7 - bit % 8));
     }
     sl_sha256_of((struct sl_view){ payload, SL_AGE_X25519_BYTES }, hash);
-    /* The last eight bits must equal the first byte of the key's SHA-256 (PEOPLE-22). */
+    /* The checksum in the last eight bits must equal the first byte of the key's SHA-256
+     * (PEOPLE-22). */
     bool checksum_ok = hash[0] == payload[SL_AGE_X25519_BYTES];
     if (checksum_ok)
         memcpy(ret, payload, SL_AGE_X25519_BYTES);

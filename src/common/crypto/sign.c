@@ -28,7 +28,8 @@ static void derive_key_pair(const struct sl_sign_key *key, uint8_t public[SL_SIG
     struct sl_view seed = sl_secret_expose(key->bytes);
 
     assert(seed.len == SL_SIGN_SEED_BYTES);
-    (void)crypto_sign_seed_keypair(public, secret, seed.at); /* This call cannot fail. */
+    /* Deriving a key pair from a seed cannot fail. */
+    (void)crypto_sign_seed_keypair(public, secret, seed.at);
 }
 
 void sl_sign_get_public_key(const struct sl_sign_key *key, uint8_t ret[SL_SIGN_PUBLIC_BYTES])
@@ -46,7 +47,7 @@ void sl_sign_raw(const struct sl_sign_key *key, struct sl_view message,
     uint8_t secret[crypto_sign_SECRETKEYBYTES];
 
     derive_key_pair(key, public, secret);
-    /* This call cannot fail. */
+    /* libsodium's signing function cannot fail. */
     (void)crypto_sign_detached(ret, NULL, message.at, message.len, secret);
     sl_wipe(secret, sizeof secret);
 }

@@ -40,7 +40,7 @@ _Static_assert(SL_SSH_SIGNATURE_TEXT == LITERAL_LEN(BEGIN) + BLOB_BASE64_LEN +
 static void build_data_to_sign(struct sl_view text, uint8_t ret[SIGNED_BYTES])
 {
     memcpy(ret, SIGNED_PREFIX, LITERAL_LEN(SIGNED_PREFIX));
-    /* This call cannot fail. */
+    /* libsodium's SHA-512 function cannot fail. */
     (void)crypto_hash_sha512(ret + LITERAL_LEN(SIGNED_PREFIX), text.at, text.len);
 }
 

@@ -14,7 +14,8 @@ void sl_tls_init_without_config(void)
     (void)OPENSSL_init_crypto(OPENSSL_INIT_NO_LOAD_CONFIG, NULL);
 }
 
-/* This is not called for a resumed TLS session, which keeps the key that was recorded earlier. */
+/* This function is not called for a resumed TLS session, so the key that was recorded earlier
+ * remains. */
 static void record_server_key(struct sl_tls_pin *pin, const X509 *leaf)
 {
     unsigned char *der = NULL;

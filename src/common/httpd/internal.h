@@ -19,7 +19,7 @@ struct httpd_ip { /* an address without its port */
 /* One connection. It is accessed only under the tracker's spinlock. */
 struct httpd_slot {
     bool used, is_shut_down;
-    /* an authorised request is being served; one was served earlier */
+    /* Whether an authorised request is being served now, and whether one has ever been served. */
     bool is_serving, was_authorised;
     int fd;
     uint64_t deadline_ns, since_ns; /* since_ns: when the current phase began */

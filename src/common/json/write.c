@@ -98,7 +98,8 @@ static void append_escape_sequence(struct sl_json_writer *writer, uint8_t c)
 
 static void append_quoted_string(struct sl_json_writer *writer, struct sl_view text)
 {
-    size_t unescaped = 0; /* This counts the unwritten bytes before `i`, which need no escaping. */
+    /* `unescaped` counts the bytes before `i` that need no escaping and are not written yet. */
+    size_t unescaped = 0;
 
     append_bytes(writer, "\"", 1);
     for (size_t i = 0; i < text.len; i++) {

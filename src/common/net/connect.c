@@ -28,7 +28,7 @@ static sl_rc try_connect_once(struct sl_net *net, const char *url, int *fd, stru
     SL_TRY(sl_net_curl_new(net, &net->stream, err));
     curl = net->stream;
     if (!sl_net_begin_attempt(net, curl, NULL) || !SET(CURLOPT_URL, url) ||
-        /* Otherwise libcurl closes the socket. */
+        /* If reuse were forbidden, libcurl would close the socket. */
         !SET(CURLOPT_CONNECT_ONLY, 1L) || !SET(CURLOPT_FORBID_REUSE, 0L) ||
         !SET(CURLOPT_CLOSESOCKETFUNCTION, on_close_socket) || !SET(CURLOPT_CLOSESOCKETDATA, net))
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a connection"));

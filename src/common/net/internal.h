@@ -51,7 +51,7 @@ struct sl_net_attempt {
     uint64_t headers_start_ns; /* when the headers began; 0: not begun, or finished */
     uint64_t woke_ns;          /* the latest sleep that these times account for */
     bool request_sent;
-    int dial_error; /* as in struct sl_dial_answer */
+    int dial_error; /* the dialler's error, as in struct sl_dial_answer */
 };
 
 struct sl_net_proxy { /* a parsed network proxy URL */
@@ -72,7 +72,7 @@ struct sl_net {
     CURL *http, *stream;
     bool stream_detached;       /* the caller closes the stream */
     int socket;                 /* the most recently opened socket */
-    uint64_t acked_bytes;       /* bytes that the peer has acknowledged on it */
+    uint64_t acked_bytes;       /* bytes that the peer has acknowledged on `socket` */
     uint64_t stall_reported_ns; /* when a stall was last reported */
     uint64_t sleep_checked_ns;  /* the last call of sl_net_check_for_sleep() */
     uint64_t woke_ns;           /* sl_net_last_wake_ns() when the connection was opened */

@@ -11,8 +11,8 @@
 #include "net/internal.h"
 
 #define RETRY_AFTER_MAX_S 60
-/* SOCKS carries no longer host name. libcurl might resolve a longer one locally, which would bypass
- * the proxy. */
+/* SOCKS limits a host name to 255 bytes. libcurl might resolve a longer name locally, which would
+ * bypass the proxy. */
 #define HOST_BYTES_MAX    255u
 
 /* The resources that one call of sl_net_send_request() holds. */

@@ -13,8 +13,8 @@ struct sl_hello sl_hello_create(bool confined)
 {
     static const char field[] = "\nLanguage: ";
     struct sl_hello hello = { .confined = confined };
-    /* gettext translates the empty string to the header of the current catalogue, which names the
-     * language. */
+    /* gettext translates the empty string (`hello.language` is still empty) to the header of the
+     * current catalogue, which names the language. */
     const char *language = strstr(dgettext(SL_TEXT_DOMAIN, hello.language), field);
 
     memcpy(hello.build_id, sl_build_id, sizeof hello.build_id);

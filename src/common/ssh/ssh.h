@@ -91,7 +91,7 @@ bool sl_ssh_supports_fsync(const struct sl_ssh *ssh);
 
 enum sl_ssh_file_type { SL_SSH_FILE, SL_SSH_FOLDER, SL_SSH_OTHER };
 struct sl_ssh_stat {
-    enum sl_ssh_file_type type; /* links are not followed, and count as OTHER */
+    enum sl_ssh_file_type type; /* links are not followed, and count as SL_SSH_OTHER */
     uint64_t bytes;
     uint32_t mtime; /* by the server's clock */
 };

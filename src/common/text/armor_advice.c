@@ -31,7 +31,7 @@ static bool contains_age_file(struct sl_view text)
 
 static bool is_utf16(struct sl_view text)
 {
-    /* This pattern matches in either byte order. */
+    /* The pattern is "BEGIN AGE" in UTF-16, and matches in either byte order. */
     static const char utf16_marker[] = "B\0E\0G\0I\0N\0 \0A\0G\0E";
 
     return memmem(text.at, text.len, utf16_marker, sizeof utf16_marker - 1) != NULL;

@@ -80,7 +80,7 @@ static sl_rc find_armored_files(const struct age_search *search, struct sl_view 
     return SL_OK;
 }
 
-/* ---- mail parts in Base64: attachments, and text in other scripts ---- */
+/* ---- mail parts in Base64: attachments, and text in non-Latin alphabets ---- */
 
 static sl_rc find_age_files(const struct age_search *search, struct sl_view file, unsigned depth,
                             struct sl_err *err);

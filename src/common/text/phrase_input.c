@@ -88,8 +88,9 @@ struct phrase_parser {
     char letters[WORD_LEN_MAX + 1]; /* letters of the current word */
     size_t letter_count;
     unsigned digit_count, number;
-    bool has_invalid_char; /* it has a character that no word of the list has */
-    bool unknown;          /* it has a question mark, which stands for an unreadable word */
+    bool has_invalid_char; /* the current word has a character that no word of the list has */
+    /* the current word has a question mark, which means that the user cannot read it */
+    bool unknown;
 };
 
 static void finish_word(struct phrase_parser *parser)

@@ -13,7 +13,8 @@
  * shows which layout was used. */
 static const char *const LAYOUTS[] = { "W", "PW", "WN", "PWN", "WP", "NW", "NWP", "PNW" };
 
-/* A phrase of words alone reaches this score by chance less than once in a billion. */
+/* A layout with this score is taken as certain. A phrase that was typed without positions or
+ * numbers reaches it by chance less than once in a billion times. */
 #define SCORE_CERTAIN 5
 
 struct sheet_item {

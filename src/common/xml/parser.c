@@ -37,7 +37,7 @@ static sl_rc call_parser(struct sl_xml_parser *p, struct sl_xml_request request,
     const sl_rc rc = sl_xml_transport_call(p, &request, xml, reply, &p->failure);
     if (rc != SL_OK)
         sl_xml_transport_free(SL_TAKE(p->transport));
-    /* SL_E_RETRY is replaced, because callers would take it for a keeper's failure. */
+    /* SL_E_RETRY becomes SL_E_SYSTEM, because callers would mistake it for a keeper's failure. */
     p->failure.rc = rc == SL_E_RETRY ? SL_E_SYSTEM : rc;
     return sl_xml_parser_status(p, err);
 }

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Parses XML from cards and cuts away from the keys. libxml2 runs in the sandboxed program
- * safelight-xml; the callbacks run here, on elements that were checked here. transport.h says which
- * builds have no such program.
+ * Parses XML from camera cards and editing projects in a process that has no keys. libxml2 runs in
+ * the sandboxed program safelight-xml; the callbacks run in the calling process, which first
+ * validates each element. transport.h says which builds have no such program.
  */
 #pragma once
 
 #include "xml/xml.h"
 
-/* Parses one document at a time. Use one for each card or cut, so that a hostile file cannot affect
- * another one's result. The program is started at the first document. */
+/* Parses one document at a time. Use a separate parser for each card or editing project, so that a
+ * hostile file cannot affect another one's result. safelight-xml is started at the first
+ * document. */
 struct sl_xml_parser {
     sl_rc (*check_cancel)(void *ctx, struct sl_err *err); /* called while waiting; may be NULL */
     void *ctx;
@@ -23,7 +24,7 @@ void sl_xml_parser_clear(struct sl_xml_parser *p);
 sl_rc sl_xml_parser_status(const struct sl_xml_parser *p, struct sl_err *err);
 /* Returns whether an error says that the program is missing, unusable or has stopped working. */
 bool sl_xml_is_helper_failure(const struct sl_err *err);
-/* See sl_xml_needs_decoding(). */
+/* Runs sl_xml_needs_decoding() in the parser's process. */
 sl_rc sl_xml_parser_needs_decoding(struct sl_xml_parser *p, struct sl_view header, bool *ret,
                                    struct sl_err *err);
 
