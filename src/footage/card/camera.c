@@ -192,8 +192,8 @@ static bool match_any_pattern(const char *const *patterns, size_t count, struct 
 }
 #define MATCH(list) match_any_pattern(list, sizeof(list) / sizeof *(list), path, folder, &match)
 
-/* Records the item if it matches the patterns of the manufacturer in `vendor_index`. Returns true
- * if no other manufacturer needs to be tried. */
+/* Records the item if it matches the patterns of this manufacturer. Returns true if no other
+ * manufacturer needs to be tried. */
 static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t vendor_index,
                                      const struct sl_card_item *item, struct sl_view path,
                                      struct sl_view parent)

@@ -12,7 +12,7 @@
 #include "base/message.h"
 #include "card/camera_internal.h"
 
-/* a list for a message, such as "A004 C003 to C005, A004 C009 and 2 more" */
+/* A list for a message, such as "A004 C003 to C005, A004 C009 and 2 more". */
 struct text_list {
     char text[140];
     size_t len;

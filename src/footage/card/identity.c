@@ -17,7 +17,7 @@ struct large_file { /* one of the largest files so far */
     uint8_t path[SL_PATH_MAX];
 };
 
-/* the largest files of a card, in descending order of size */
+/* The largest files of a card, in descending order of size. */
 struct sl_card_largest {
     size_t count;
     struct large_file file[SL_CARD_SAMPLED_FILES];
@@ -183,7 +183,7 @@ static void add_item_to_identity(struct identity_hasher *hasher, const struct sl
     sl_card_largest_add(hasher->largest, item);
 }
 
-/* items that the walk has no permission to read */
+/* The items that the walk has no permission to read. */
 struct denied_items {
     uint64_t count;
     char first[SL_CARD_SHOWN_BYTES];

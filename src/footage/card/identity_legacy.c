@@ -11,7 +11,7 @@
 #define QUARTER_HOUR_S 900
 #define SHIFTS         (SL_CARD_LEGACY_IDS_MAX / 2)
 
-/* the card's hashes, either with or without operating system files */
+/* The card's hashes, either with or without operating system files. */
 struct variant {
     struct sl_card_largest *largest;
     struct sl_sha256 *walk_hashes[SHIFTS];

@@ -34,11 +34,11 @@ struct media_headers {
     struct media_track_header tracks[MEDIA_TRACKS_MAX];
 };
 
-/* Parse the body of a `moov` box into *ret. */
+/* Parses the body of a `moov` box into *ret. */
 void media_headers_parse_moov(struct sl_view moov, struct media_headers *ret);
-/* Parse the body of a top-level Matroska element into *ret. */
+/* Parses the body of a top-level Matroska element into *ret. */
 void media_headers_parse_matroska(uint64_t id, struct sl_view body, struct media_headers *ret);
-/* Find these headers in a file, and parse them. */
+/* These functions find the track headers in a file, and parse them. */
 sl_rc media_headers_read_mp4(const struct sl_os *os, int file, struct media_headers *ret,
                              struct sl_err *err);
 sl_rc media_headers_read_matroska(const struct sl_os *os, int file, struct media_headers *ret,

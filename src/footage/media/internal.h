@@ -14,7 +14,7 @@
 sl_rc sl_media_run_sandboxed(const struct sl_os *os, const struct sl_reporter *reporter,
                              const char *program, int clip, const char *const *args,
                              struct sl_buf *ret, struct sl_err *err);
-/* Collects the output of a program that is already running, in the same way. */
+/* Like sl_media_run_sandboxed(), for a program that is already running. */
 sl_rc sl_media_collect_output(const struct sl_os *os, const struct sl_reporter *reporter,
                               struct sl_child *child, struct sl_buf *ret, struct sl_err *err);
 

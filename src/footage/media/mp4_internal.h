@@ -55,11 +55,11 @@ struct mp4_box {
     struct sl_view body;
 };
 
-/* Read a big-endian number, as MP4 stores them. */
+/* Reads a 32-bit number, which is big-endian in MP4. */
 uint32_t mp4_read_u32(struct sl_cur *c);
-/* Read the next box from the cursor. Returns false at the end, or if the data is malformed. */
+/* Reads the next box from the cursor. Returns false at the end, or if the data is malformed. */
 bool mp4_next_box(struct sl_cur *c, struct mp4_box *ret);
 struct mp4_track *mp4_find_track(struct sl_mp4 *m, uint32_t id);
-/* The track id in a `trak` box. */
+/* Returns the track id in a `trak` box. */
 uint32_t mp4_read_track_id(struct sl_view trak);
 sl_rc mp4_fail_invalid(struct sl_err *err);

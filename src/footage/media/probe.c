@@ -19,7 +19,7 @@
 #define OUTPUT_TIMEOUT_MS 3600000u
 #define EXIT_TIMEOUT_MS   10000u
 
-/* the stream whose ffprobe lines are being parsed */
+/* Holds the fields of the stream whose ffprobe lines are being parsed. */
 struct stream {
     bool is_video, is_audio, is_cover_art, interlaced;
     bool is_duplicate; /* ffprobe lists the streams of a transport stream twice */

@@ -37,9 +37,9 @@ const char *sl_media_sandbox_status_text(enum sl_media_sandbox_status status);
 sl_rc sl_media_sandbox_start(const struct sl_os *os, const char *program, const char *const *args,
                              int clip, struct sl_child *ret, struct sl_err *err);
 
-/* The same for a shell script, which must be a constant; `args` become "$@". Its programs can pass
- * files to each other in SL_MEDIA_SANDBOX_SCRATCH, a folder in memory that vanishes with the
- * sandbox. */
+/* sl_media_sandbox_start_script() starts a shell script in the sandbox. The script must be a
+ * constant; `args` become "$@". Its programs can pass files to each other in
+ * SL_MEDIA_SANDBOX_SCRATCH, a folder in memory that vanishes with the sandbox. */
 #define SL_MEDIA_SANDBOX_SCRATCH "/scratch"
 sl_rc sl_media_sandbox_start_script(const struct sl_os *os, const char *script,
                                     const char *const *args, int clip, struct sl_child *ret,

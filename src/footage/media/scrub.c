@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Runs ffmpeg with the options that make the copy without metadata that scrub_plan.c planned.
- * scrub_verify.c then checks the copy.
+ * Runs ffmpeg to make a copy of a file without its metadata. scrub_plan.c plans the copy, and
+ * scrub_verify.c checks it afterwards.
  */
 #include "media/scrub.h"
 

@@ -38,12 +38,12 @@ struct sl_media_scrub_plan {
     /* Sound, alone or with video. */
     bool has_audio;
     unsigned audio_stream, channels;
-    /* What the copy leaves out. The user has to be told. */
+    /* Messages that say what the copy leaves out. The caller must show them to the user. */
     char notes[SL_MEDIA_NOTES_MAX][400];
     size_t note_count;
 };
 
-/* The copy's extension: "jpg", "png", "mp4" or "m4a". */
+/* Returns the copy's extension: "jpg", "png", "mp4" or "m4a". */
 const char *sl_media_scrub_extension(enum sl_media_kind kind);
 
 /* Inspect `file`, which is open for reading, and plan its copy. SL_E_USAGE: it cannot be copied, or

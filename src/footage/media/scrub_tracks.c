@@ -12,7 +12,7 @@
 
 #define LIST_BYTES 220u /* space for the list of tracks in an error message */
 
-/* all video or all audio tracks, numbered from 1 in file order */
+/* Holds all video tracks or all audio tracks of a file. They are numbered from 1 in file order. */
 struct tracks {
     const struct scrub_stream *at[MEDIA_TRACKS_MAX];
     unsigned count;

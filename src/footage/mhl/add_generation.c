@@ -15,7 +15,7 @@
 #include "mhl/save_generation.h"
 #include "mhl/text.h"
 
-/* the new manifest that is being written for one history */
+/* Holds the new manifest that is being written for one history. */
 struct generation {
     struct sl_mhl_history *history; /* owned by the check; valid while the walk is in its folder */
     struct sl_mhl_writer *writer;   /* NULL if this generation was cancelled */

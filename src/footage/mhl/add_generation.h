@@ -56,5 +56,5 @@ void sl_mhl_generation_add_file(struct sl_mhl_generation_adder *adder,
                                 const struct sl_card_item *item, const struct sl_digests *d,
                                 enum sl_mhl_file_result result);
 sl_rc sl_mhl_generation_finish_all(struct sl_mhl_generation_adder *adder, struct sl_err *err);
-/* number of generations written */
+/* Returns the number of generations written. */
 uint64_t sl_mhl_generation_written_count(const struct sl_mhl_generation_adder *adder);

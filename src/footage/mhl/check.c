@@ -94,9 +94,9 @@ static bool is_entry_ignored(const struct sl_mhl_history *h, const struct sl_mhl
     return sl_mhl_ignore_matches(has_hash ? &default_patterns : &h->ignore, relative, is_folder);
 }
 
-/* On other systems' disks, macOS stores extra attributes in a sidecar file ("._c.mov" next to
- * "c.mov"), which it may rewrite or delete at any time. A sidecar file is never larger than
- * this. */
+/* On a disk that is not formatted for a Mac, macOS stores extra attributes in a sidecar file
+ * ("._c.mov" next to "c.mov"), which it may rewrite or delete at any time. A larger file than this
+ * does not count as a sidecar. */
 #define MAC_SIDECAR_BYTES_MAX (UINT64_C(17) << 20)
 
 static sl_rc is_mac_sidecar(struct sl_mhl_check *c, struct sl_mhl_history *h,

@@ -54,12 +54,12 @@ static bool is_ascmhl_folder(struct sl_view folder)
            (folder.len == name_len || folder.at[folder.len - name_len - 1] == '/');
 }
 
-/* hashes of a path's normalised form (paths.h), and of its exact bytes */
+/* Holds the hashes of a path's normalised form (paths.h) and of its exact bytes. */
 struct path_hashes {
     uint64_t normalized, exact;
 };
 
-/* the paths on the card that have the same normalised form */
+/* Describes the paths on the card that have the same normalised form. */
 struct spelling_group {
     /* The hash of the first such path, so that visiting it again does not count as a second
      * path. */

@@ -54,7 +54,6 @@ sl_rc sl_mhl_ignore_add_pattern(struct sl_mhl_ignore *ignore, struct sl_view pat
     return SL_OK;
 }
 
-/* a parsed ignore pattern */
 struct ignore_rule {
     struct sl_view glob;
     bool negated, folders_only, anchored;

@@ -21,8 +21,9 @@ struct sl_mhl_entry {
     /* offsets in the index; `newest_value` is 0 if there is none */
     uint32_t path_offset, newest_value;
     uint16_t path_bytes;
-    bool seen, obsolete; /* obsolete: it was renamed */
-    bool failed;         /* one of its digests was recorded as failed */
+    /* seen: found on the card; obsolete: renamed, or merged into another spelling */
+    bool seen, obsolete;
+    bool failed; /* one of its digests was recorded as failed */
     bool has_unparsed_hash;
     bool existence_only;    /* a manifest requires only that it exists */
     bool matches;           /* for a folder: its hashes match */
@@ -124,8 +125,8 @@ struct sl_mhl_comparison {
     /* name of the manifest that differs, any bytes; "" if none was declared */
     char manifest[SL_NAME_MAX + 1];
 };
-/* Compares a file with everything recorded for it. `size` may be NULL. Digests that `actual` lacks
- * are not compared. */
+/* Compares the actual digests and size of a file or folder with everything recorded for it. `size`
+ * may be NULL. Digests that `actual` lacks are not compared. */
 struct sl_mhl_comparison sl_mhl_index_compare_entry(const struct sl_mhl_index *idx,
                                                     const struct sl_mhl_entry *entry,
                                                     const struct sl_digests *actual,

@@ -12,7 +12,7 @@ sl_rc sl_mhl_index_fail_too_large(struct sl_err *err);
 /* Appends bytes to the storage that holds the paths, and returns their offset in *at. */
 sl_rc sl_mhl_index_append_bytes(struct sl_mhl_index *idx, struct sl_view in, uint32_t *at,
                                 struct sl_err *err);
-/* Reads such bytes back. *ret is as in sl_mhl_index_get_path(). */
+/* Reads bytes that sl_mhl_index_append_bytes() stored. *ret is as in sl_mhl_index_get_path(). */
 sl_rc sl_mhl_index_read_bytes(const struct sl_mhl_index *idx, uint32_t at, size_t bytes,
                               struct sl_buf *ret, struct sl_err *err);
 /* Returns the entry for the file that currently has this path. The entry is created if necessary,
@@ -43,6 +43,6 @@ sl_rc sl_mhl_index_detach_old_values(struct sl_mhl_index *idx, struct sl_mhl_ent
 
 /* ---- index_renames.c ---- */
 
-/* Adds a record that has a previous path. */
+/* Queues a record that renames a file, until sl_mhl_index_apply_file_renames() is called. */
 sl_rc sl_mhl_index_queue_rename(struct sl_mhl_index *idx, const struct sl_mhl_record *r,
                                 struct sl_err *err);

@@ -10,7 +10,7 @@
 
 /* ---- renamed files ---- */
 
-/* kept apart from the entries until the manifest ends */
+/* A file rename is kept apart from the index's entries until its manifest ends. */
 struct pending_rename {
     struct sl_mhl_entry to;            /* the new path, with the values of the rename record */
     uint32_t previous, previous_bytes; /* offset and length of the old path in the index */

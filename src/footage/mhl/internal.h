@@ -67,8 +67,8 @@ struct sl_mhl_base_folder {
     bool is_path_prefix;
 };
 /* Finds the base folder and fills *ret. Chooses none if no folder fits, or if several fit and none
- * is named like the manifest. `needs_decoding` says whether sl_mhl_manifest_enable_decoding() is
- * needed. */
+ * is named like the manifest. `needs_decoding` says whether to call
+ * sl_mhl_manifest_enable_decoding(). */
 sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view manifest, int fd,
                               bool needs_decoding, struct sl_mhl_base_folder *ret,
                               struct sl_err *err);

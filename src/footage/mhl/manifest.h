@@ -36,7 +36,7 @@ struct sl_mhl_folder_record {
     struct sl_digests content, structure;
 };
 
-/* all except `on_record` may be NULL */
+/* All callbacks except `on_record` may be NULL. */
 struct sl_mhl_manifest_callbacks {
     void *ctx;
     sl_rc (*on_record)(void *ctx, const struct sl_mhl_record *r, struct sl_err *err);

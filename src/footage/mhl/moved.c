@@ -21,7 +21,7 @@
 #define FILES_MAX   ((size_t)1 << 20)
 #define BYTES_MAX   ((size_t)128 << 20)
 
-/* a file on the card; only the used part of `data` is stored */
+/* Describes a file on the card. Only the used part of `data` is stored. */
 struct present_file {
     uint8_t number[sizeof(uint32_t)]; /* big-endian sort key that keeps the files in walk order */
     unsigned hash_mask;
@@ -31,21 +31,21 @@ struct present_file {
 };
 static_assert(sizeof(struct present_file) <= SL_EXTERNAL_SORT_ITEM_MAX, "it can be put aside");
 
-/* a listed file that was not found; its path follows the struct */
+/* Describes a listed file that was not found. Its path is stored after the struct. */
 struct missing_file {
     struct sl_mhl_content_id content_id;
     size_t path_bytes;
 };
 
 /* The lookup table has two kinds of key, with different lengths. A file size maps to the hashes
- * (SL_HASH_BIT mask) to compute for files of that size. A content id maps to this struct. */
-/* where the table stores the path of the first file with that content */
+ * (SL_HASH_BIT mask) to compute for files of that size. A content id maps to this struct, which
+ * locates the path of the first file with that content. */
 struct path_ref {
     uint32_t offset, bytes; /* `bytes` is 0 if no such file was found */
 };
 #define CONTENT_KEY_BYTES (sizeof(uint64_t) + 2 + SL_HASH_BYTES_MAX) /* maximum length */
 
-/* the file on the card that is being compared with the missing files */
+/* Describes the file on the card that is being compared with the missing files. */
 struct candidate {
     uint64_t size;
     struct sl_view path;

@@ -239,7 +239,7 @@ static void put_file_or_folder(struct report_writer *w, struct report_state *sta
     if (!item->is_folder)
         put_file_rows(w, state, item);
     else if (item->path.len != 1 || item->path.at[0] != '.')
-        /* The card's root gets no row here, because its time is only the time of mounting. */
+        /* The condition skips the card's root, whose time is only the time of mounting. */
         put_folder_heading(w, state, item->path, report_format_time(item->mtime_s).text);
 }
 

@@ -34,7 +34,7 @@ struct sl_view report_validate_text(struct report_writer *w, const char *text);
 struct report_state {
     const char *const *hashes;
     size_t hash_count;
-    const char *roll;     /* its path in the report of a set; otherwise NULL */
+    const char *roll;     /* the roll's path, in a report on several rolls; otherwise NULL */
     uint64_t items;       /* items written so far */
     struct sl_buf folder; /* the folder whose files are being listed */
     uint64_t clips;       /* clips written so far */

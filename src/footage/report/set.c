@@ -15,7 +15,7 @@
 #include "report/stored.h"
 
 #define PIECE_BYTES (64u << 10)
-/* enough for the longest stored line and a verdict, after escaping */
+/* The buffer must hold the longest stored line and a verdict, after escaping. */
 #define TEXT_MAX    (4u << 20)
 
 static const struct report_set_format_ops *const FORMAT_OPS[SL_REPORT_FORMATS] = {
