@@ -38,8 +38,8 @@ static void count_pack_results(struct audit *audit, const struct pack_check *che
 /* ---- Verifying the roll's entries ---- */
 
 /* The indices of the sessions and entries that a roll needs: all entries of the sessions with its
- * parts and its verdict, the earlier parts that it refers to, and the entries that name the authors
- * of all these. */
+ * parts and its verdict, the earlier parts that it refers to, and the entries that authorise the
+ * authors of all these. */
 struct needed_entries {
     struct sl_table sessions, entries;
 };
@@ -50,7 +50,8 @@ static sl_rc add_author_entry(const struct sl_journal *j, size_t session,
     const size_t authorising_entry = sl_journal_authorising_entry(j, session);
     const size_t first = sl_journal_entry_index(j, session, 0);
 
-    /* The session's first entry has a bundle, which names the author. */
+    /* A body in a session's first entry is a bundle, which includes the entry that authorises the
+     * author. */
     if (first < j->entry_count && sl_journal_entry_at(j, first).has_body)
         return sl_table_add_number(&needed->entries, first, err);
     return authorising_entry < j->entry_count

@@ -50,8 +50,8 @@ struct sl_entry_round {
  * authorised author, and any that may be an unknown key's withdrawal of consent (DEED-32). */
 bool sl_audit_covers_entry(const struct sl_journal *j, const struct sl_journal_entry *e);
 
-/* Visits those entries. `audit` comes from sl_audit_begin(). A keeper that fails to answer is not
- * asked again in this run. */
+/* Verifies and visits the entries that sl_audit_covers_entry() accepts. `audit` comes from
+ * sl_audit_begin(). A keeper that fails to answer is not asked again in this run. */
 sl_rc sl_entry_round_verify(struct audit *audit, struct sl_entry_round *round, struct sl_err *err);
 
 /* check_entries.c: reads and verifies one keeper's copy, and fills *copy if it is good. Only one

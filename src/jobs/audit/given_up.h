@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds the packs that nobody waits for after `repair --lost` (REPAIR-12).
+ * Finds the packs of rolls that the user gave up with `repair --lost` (REPAIR-12).
  */
 #pragma once
 
@@ -9,7 +9,7 @@
 /* Returns whether this key folder has given the trusted roll up. */
 bool sl_given_up_has_roll(const struct sl_journal *j, const struct sl_roll *roll);
 
-/* Finds the packs that belong only to such rolls. ret->lost is not 0 if only such rolls refer to
- * lost parts. The caller clears *ret, even after a failure. */
+/* Finds the packs that belong only to rolls that were given up. ret->lost is not 0 if only such
+ * rolls refer to lost parts. The caller clears *ret, even after a failure. */
 sl_rc sl_given_up_list_packs(const struct sl_journal *j, struct sl_pack_runs *ret,
                              struct sl_err *err);

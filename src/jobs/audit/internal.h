@@ -76,8 +76,8 @@ struct audit { /* one run */
     struct sl_ledger_roll_record cached_record;
     struct {
         bool scanned, has_objects, has_unsent_entries, has_unknown_offload;
-        /* other_offloads.c: what waits in this home: any object; an entry that no reachable keeper
-         * has; an offload that the journal does not know. */
+        /* What waits in this home (other_offloads.c). An unsent entry is one that no reachable
+         * keeper has; an unknown offload is one that the journal does not have. */
     } pending;
     struct sl_pack_runs given_up; /* fill.c: packs that need not be rebuilt */
     uint64_t given_up_unbuilt;    /* fill.c: how many of these could not be rebuilt */

@@ -122,7 +122,7 @@ static sl_rc process_queued_packs(struct repair *r, struct sl_err *err)
 /* ---- Rebuilding shards that are known to be missing ---- */
 
 /* A dispute is examined again in every run, because `keeper lost` may have ended it. Shards that
- * were found damaged are read again too, because the cause may have been a cable. */
+ * were found damaged are read again too, because the cause may have been a faulty cable. */
 static bool is_worth_repairing(const struct repair *r, const struct pack_row *row)
 {
     const int enough = row->need + (sl_repair_reachable_mask(r) != r->active ? 1 : 0);

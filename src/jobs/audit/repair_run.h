@@ -36,7 +36,7 @@ struct pack_map {
 
 enum round_phase { PHASE_ENTRIES, PHASE_PACKS }; /* stored: see docs/format/findings.md */
 
-/* one keeper's position in its round */
+/* One keeper's position in its round. */
 struct round_cursor {
     struct sl_verify_round round;
     size_t next, left; /* in PHASE_PACKS: the next row of the map, and how many rows remain */
@@ -55,7 +55,7 @@ struct repair {
     struct pack_map map;
     struct sl_table entry_read;   /* for each entry: whether this run has read its copies */
     struct sl_table entry_needed; /* for each entry: keepers known beforehand to need a copy */
-    uint64_t entries;             /* by known authors */
+    uint64_t entries;             /* number of entries that sl_audit_covers_entry() accepts */
     struct round_cursor cursors[SL_KEEPERS_MAX];
     uint32_t in_round;    /* keepers whose round is not complete */
     uint32_t began_packs; /* keepers whose round reached its first pack in this run */
@@ -96,7 +96,7 @@ sl_rc sl_repair_map_queue_pack(const struct pack_map *m, size_t row, struct sl_p
 
 /* ---- repair_store.c ---- */
 
-/* its bytes are in the worker's `shard_buffer` */
+/* A shard or entry to store. Its bytes are in the worker's `shard_buffer`. */
 struct repair_object {
     const struct sl_wrapped_key *name_key;
     enum sl_object_kind kind;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Obtains tokens for adding entries at append-only keepers, publishes them in RIGHT entries, and
- * adopts them from the journal.
+ * Obtains tokens for adding entries at append-only keepers, publishes them in the journal
+ * (SL_ENTRY_TOKEN), and adopts them from there.
  */
 #include "context/append_rights.h"
 
@@ -13,7 +13,7 @@
 #include "keeper/credentials.h"
 #include "transfer/handle_pool.h"
 
-#define TOKEN_BODY_MAX ((size_t)128) /* maximum size of a RIGHT entry's body, in bytes */
+#define TOKEN_BODY_MAX ((size_t)128) /* maximum size of a token entry's body, in bytes */
 
 /* Returns whether this kind of keeper issues tokens for adding entries, and the vault has no such
  * token yet. */

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The right to add entries at an append-only keeper, for participants who have no other write
- * access there. An invitation includes it among its credentials, if it is known by then. Otherwise
- * the participant finds it in a RIGHT entry, which the administrator's next command writes.
+ * access there. An invitation includes the token among its credentials, if it is known by then.
+ * Otherwise the participant finds it in a RIGHT entry (SL_ENTRY_TOKEN), which the administrator's
+ * next command writes.
  */
 #pragma once
 

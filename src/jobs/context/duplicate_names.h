@@ -15,7 +15,7 @@ void sl_duplicate_names_warn(struct sl *sl, const struct sl_journal *j);
  * date. */
 sl_rc sl_duplicate_names_resolve(const struct sl_journal *j, const char *name, enum sl_role role,
                                  uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);
-/* Returns that SL_E_USAGE error for these keys. */
+/* Returns SL_E_USAGE with a message that lists these keys, which all have the same name. */
 sl_rc sl_duplicate_names_fail(const char *name, const struct sl_journal_author *all, size_t count,
                               struct sl_err *err);
 /* Counts the keys that share a name with another key. */

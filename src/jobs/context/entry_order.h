@@ -8,7 +8,7 @@
 
 #include "journal/load.h"
 
-/* the evidence for when an entry was written */
+/* The evidence for when an entry was written. */
 struct sl_entry_order {
     int64_t claimed_time;
     struct sl_session_head heads[SL_HEADS_MAX];

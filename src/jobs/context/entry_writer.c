@@ -392,7 +392,7 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
         sl_remembered_save_own_entries(writer->home, writer->vault, &writer->written, &reporter);
     sl_connector_clear(&writer->connector);
     struct sl_err cause = { 0 };
-    /* A warning is enough, because the entries stay in the spool in their current form. */
+    /* A warning is enough, because the entries remain in the spool as a batch. */
     if (sl_spool_finish_batches(writer->spool, &cause) != SL_OK)
         sl_log(writer->sl, SL_SAY_WARNING, "%s", cause.text);
     SL_TRY(sl_check_cancelled(writer->sl, err));

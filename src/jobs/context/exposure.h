@@ -30,7 +30,8 @@ sl_rc sl_exposure_is_after_revocation(struct sl_journal *j, const struct sl_id *
                                       const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
                                       struct sl_err *err);
 /* Finds the locker that takes the place of this one, or NULL: its newest replacement, or another
- * replacement at the same depth that answers a seizure which this one does not. */
+ * replacement at the same depth that was created after a revocation of which this locker's creator
+ * did not know. */
 sl_rc sl_exposure_find_replacement(struct sl_journal *j, const struct sl_id *locker,
                                    const struct sl_journal_later_locker **ret, struct sl_err *err);
 /* Finds a revoked reader of the locker after whose revocation some locker was replaced, or NULL.

@@ -45,15 +45,16 @@ sl_rc sl_file_write_armored(struct sl *sl, const char *path, enum sl_armor_text_
 /* A contact file, as the user specifies it: "[ALIAS=]FILE". */
 struct sl_contact_file {
     char alias[SL_ALIAS_MAX + 1]; /* as given, or the file's name, or the name in the file */
-    bool ignore_file_name; /* it says nothing about the person, so the alias names the invitation */
+    /* the file's name says nothing about the person, so the alias names the invitation */
+    bool ignore_file_name;
     char path[SL_PATH_MAX + 1];
     struct sl_contact_info contact;
     char code[SL_WORDS_TEXT];
 };
 sl_rc sl_file_read_contact(struct sl *sl, const char *spec, struct sl_contact_file *ret,
                            struct sl_err *err);
-/* Builds `path` with another extension, so that "x/ana.card" becomes "x/ana.invite". If `folder` is
- * given, the result is in that folder. */
+/* Builds the contact file's path with another extension, so that "x/ana.card" becomes
+ * "x/ana.invite". If `folder` is given, the result is in that folder. */
 sl_rc sl_file_path_from_contact(struct sl *sl, const struct sl_contact_file *c, const char *folder,
                                 const char *extension, char *ret, size_t capacity,
                                 struct sl_err *err);

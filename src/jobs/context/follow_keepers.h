@@ -14,8 +14,8 @@
 sl_rc sl_keepers_follow_changes(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                 enum sl_timeout_policy policy, bool *changed, struct sl_err *err);
 
-/* Does this for a command that needs nothing else from the journal. It succeeds without a change
- * if the home cannot read the journal, or no keeper is reachable. */
+/* Loads the journal and applies its keeper changes, for a command that needs nothing else from it.
+ * It succeeds without a change if the home cannot read the journal, or no keeper is reachable. */
 sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
                                      enum sl_timeout_policy policy, struct sl_err *err);
 

@@ -145,9 +145,10 @@ static sl_rc find_keeper_usage(const struct sl_journal *j, struct sl_keeper_clai
     return rc;
 }
 
-/* No entry records that a keeper was filled, and a forged entry can copy a true keeper's id.
- * Listing the folder answers both questions. Servers are not asked: a person must see an address
- * before this home connects to it. */
+/* Lists each candidate's folder to see whether it holds this production's entries. The journal
+ * cannot show that: no entry records that a keeper was filled, and a forged entry can copy a true
+ * keeper's id. Servers are not asked: a person must see an address before this home connects to
+ * it. */
 static sl_rc probe_folders_for_entries(struct sl *sl, struct sl_keeper_claims *c,
                                        struct sl_err *err)
 {

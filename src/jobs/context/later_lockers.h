@@ -40,8 +40,9 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
 
 /* Returns whether this home may ever encrypt footage to locker number `locker` (LOCKER-6). */
 bool sl_later_locker_is_writable(const struct sl_vault *v, int locker);
-/* Returns the deepest locker that this home may write to and that replaces one of this family at
- * `depth` or deeper, or -1. With `ready`, only one that has reached enough keepers. */
+/* Returns the newest writable locker in the chain of replacements that begins at `chain_root`, if
+ * its depth is greater than `depth`; otherwise -1. With `ready`, only a locker that has reached
+ * enough keepers counts. */
 int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_id *chain_root,
                                      uint32_t depth, bool ready);
 

@@ -99,9 +99,8 @@ static sl_rc fail_not_writable(const char *name, struct sl_err *err)
     return sl_fail_kind(err, SL_E_REFUSED, "not-writable");
 }
 
-/* A family is a locker with all its replacements. Returns whether this is the first locker of its
- * family that this home has and can write to; sl_recipient_choose_locker() resolves it to the
- * newest. */
+/* A locker and its replacements form a chain. Returns whether this is the first locker of its chain
+ * that this home has and can write to; sl_recipient_choose_locker() resolves it to the newest. */
 static bool is_first_writable_in_chain(const struct sl_vault *v, int locker)
 {
     if (!v->later[locker].is_later)

@@ -24,7 +24,8 @@ sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, cons
  * the journal names. SL_E_MISSING: no trusted entry adds it. SL_E_RETRY: it is a new server. */
 sl_rc sl_named_folder_use_keeper(struct sl *sl, struct sl_production *prod, const char *root,
                                  const struct sl_id *id, bool force, struct sl_err *err);
-/* Does this for each keeper in the folder, without `force`. Unusable ones get a warning. */
+/* Calls sl_named_folder_use_keeper() for each keeper in the folder, without `force`. Unusable ones
+ * get a warning. */
 sl_rc sl_named_folder_use_all(struct sl *sl, struct sl_production *prod,
                               const struct sl_named_folder *f, struct sl_err *err);
 

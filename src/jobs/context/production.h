@@ -115,7 +115,7 @@ sl_rc sl_production_load_and_resolve(struct sl *sl, struct sl_production *prod, 
 /* Returns SL_E_REFUSED, with advice, if this home does not have the locker's key. */
 sl_rc sl_production_require_unlocked(const struct sl_production *prod, int locker,
                                      struct sl_err *err);
-/* Returns that error for the locker with this name. */
+/* Returns SL_E_REFUSED with the message that the locker with this name is locked. */
 sl_rc sl_production_fail_locked(const struct sl_vault *v, const char *alias, struct sl_err *err);
 /* Counts the parts of rolls in lockers that are locked here. */
 uint64_t sl_production_count_locked_parts(const struct sl_journal *j);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Testimonies that the trustees can unlock one at a time (TELL-3). Each is stored with its own key,
- * encrypted to the quorum. While a production is open, such a testimony is added to its list of
- * lockers, so requests, answers and unlocked keys work the same way. It is never saved as a locker
- * in a home.
+ * Statements: testimonies that the trustees can unlock one at a time (TELL-3). Each is stored with
+ * its own key, encrypted to the quorum. While a production is open, such a testimony is added to
+ * its list of lockers, so requests, answers and unlocked keys work the same way. It is never saved
+ * as a locker in a home.
  */
 #pragma once
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The default kit, for an offload that does not name one: creates it in a machine's home folder,
+ * The default kit, for an offload that does not name one: creates it in this machine's key folder,
  * and finds it there or on a USB stick. The search looks only at names, and the user is shown the
  * path, because a USB stick may be a stranger's.
  */

@@ -175,7 +175,7 @@ sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_seal *job
 
 /* ---- Identities ---- */
 
-/* Read a whole file into guarded memory: *text of *len bytes, which the caller frees. */
+/* Reads a whole file into guarded memory: *text of *len bytes, which the caller frees. */
 static sl_rc read_secret_file(const struct sl *sl, struct sl_stream_in *in, struct sl_secret **text,
                               size_t *len, struct sl_err *err)
 {
@@ -264,7 +264,7 @@ static sl_rc add_identities_from_text(struct sl_age_keys_identities *ids, struct
     return SL_OK;
 }
 
-/* an encrypted identity file, and the destination of its plaintext */
+/* An encrypted identity file, and the destination of its plaintext. */
 struct decrypt_context {
     struct sl_view file;
     struct sl_secret **text;

@@ -192,7 +192,7 @@ struct unlock_state {
     bool unlocked; /* The header is valid and was decrypted, so the output may be created. */
 };
 
-/* an age header, and the destination of its file key */
+/* An age header, and the destination of its file key. */
 struct header_context {
     struct sl_view header;
     struct sl_age_key *key;

@@ -189,7 +189,7 @@ static sl_rc fail_item_too_large(const struct archive *archive, const struct tar
 }
 
 /* Returns a number that identifies the files of one roll in one tar. Neither index ever decreases
- * from item to item, so their sum is unique. */
+ * from file to file, so their sum is unique. */
 static uint32_t path_group_number(size_t volume, size_t roll)
 {
     return (uint32_t)(volume + roll);

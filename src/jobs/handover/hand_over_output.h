@@ -24,7 +24,7 @@ struct sl_hand_over_output {
 };
 void sl_hand_over_output_clear(struct sl_hand_over_output *output);
 
-/* Prepare the next output file's age header, encrypted to the recipient. */
+/* Prepares the next output file's age header, encrypted to the recipient. */
 sl_rc sl_hand_over_output_make_header(struct sl_hand_over_output *output, struct sl_err *err);
 /* Returns the size of the encrypted file for `plain_bytes` of input. */
 uint64_t sl_hand_over_output_size(const struct sl_hand_over_output *output, uint64_t plain_bytes);
@@ -33,7 +33,7 @@ sl_rc sl_hand_over_output_open(struct sl_hand_over_output *output, uint64_t need
                                struct sl_err *err);
 sl_rc sl_hand_over_output_write(struct sl_hand_over_output *output, struct sl_view bytes,
                                 struct sl_err *err);
-/* Finish the encryption. The file has no name until sl_stream_out_finish(). */
+/* Finishes the encryption. The file has no name until sl_stream_out_finish(). */
 sl_rc sl_hand_over_output_finish(struct sl_hand_over_output *output, struct sl_err *err);
 
 /* Encrypts a selection as tar archives, with a folder for each roll. Call sl_selection_finish()

@@ -88,7 +88,8 @@ static sl_rc unlock_identity(struct acceptance *a, struct sl_err *err)
     return sl_home_identity_load(a->home, &at->from, &a->me.passphrase, &a->me.person, err);
 }
 
-/* This runs after all checks, so that a refused invitation leaves no new home behind. */
+/* Saves the identity from a key file in the home. This runs after all checks, so that a refused
+ * invitation leaves no new home behind. */
 static sl_rc save_imported_identity(struct acceptance *a, struct sl_err *err)
 {
     if (a->encrypted_identity.len == 0)
@@ -166,7 +167,7 @@ static sl_rc read_and_check_invitation(struct acceptance *a, struct sl_accepted 
  * administrator's write credentials. */
 static bool are_credentials_allowed(const struct acceptance *a, struct sl_view credentials)
 {
-    /* PEOPLE-21 forbids write credentials. */
+    /* Another person's invitation must not contain write credentials (PEOPLE-21). */
     return a->self_written ? sl_credentials_validate(credentials, NULL) == SL_OK
                            : sl_credentials_are_reader_only(credentials);
 }
@@ -481,7 +482,7 @@ static sl_rc update_existing_production(struct acceptance *a, const char *alias,
     SL_TRY(sl_locker_keys_migrate_legacy(a->home, existing, a->me.passphrase, err));
     if (a->share.number > 0 &&
         sl_home_share_load(a->home, existing, a->me.passphrase, &share, NULL) == SL_E_MISSING)
-        /* The trustee has restored this home earlier, without the share. */
+        /* The trustee restored this home earlier without the share, so the share is saved now. */
         SL_TRY(save_share(a, existing, err));
     a->vault->successors = existing->successors;
     /* Reuse the existing state key, so that the home's local state stays readable. */

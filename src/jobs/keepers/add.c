@@ -65,7 +65,8 @@ static sl_rc pick_shard_number(const struct sl_vault *v, const struct sl_journal
     return SL_OK;
 }
 
-/* This is only a warning, because unreachable keepers are normal after a raid. */
+/* Unreachable keepers are normal after a raid, so they cause only a warning and do not stop the
+ * command. */
 static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
 {
     unsigned unreachable_count = 0, total = 0;

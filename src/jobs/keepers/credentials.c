@@ -49,7 +49,7 @@ sl_rc sl_keepers_credentials_read(struct sl *sl, struct sl_vault *v, size_t keep
                                            err);
 }
 
-/* ---- Testing them at the keeper ---- */
+/* ---- Testing the credentials at the keeper ---- */
 
 static sl_rc stop_at_first_object(void *ctx, const struct sl_object *name, uint64_t bytes,
                                   struct sl_err *err)
@@ -112,7 +112,7 @@ sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_
                          alias, cause.text);
 }
 
-/* ---- Saving them ---- */
+/* ---- Saving the credentials ---- */
 
 /* Other commands may have changed the vault since this one read it. So the vault is loaded again,
  * and only the credentials are changed. */

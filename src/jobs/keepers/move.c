@@ -232,7 +232,7 @@ static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
     bool address_changes = strcmp(before.url, k->url) != 0;
     SL_TRY(check_keeper_at_new_address(sl, prod->vault, keeper_index, err));
     /* Check only a changed address, so that two keepers that already share a location can still get
-     * a new key. */
+     * new credentials or a new host key. */
     if (address_changes)
         SL_TRY(sl_moved_keeper_check_distinct(sl, prod->vault, keeper_index, err));
     if (address_changes)

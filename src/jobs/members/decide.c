@@ -79,7 +79,7 @@ static sl_rc check_withdrawal_decidable(const struct sl_journal *j,
 static sl_rc encode_trusted_roll(const struct sl_journal *j, const struct sl_journal_entry *last,
                                  struct sl_buf *body, uint64_t *sessions, struct sl_err *err)
 {
-    /* The struct has about 56 KiB, too much for the stack. */
+    /* The body of the entry takes about 56 KiB, too much for the stack. */
     struct sl_revocation_body *trusted = calloc(1, sizeof *trusted);
 
     SL_TRY(sl_check_alloc(trusted, err));

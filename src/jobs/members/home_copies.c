@@ -240,7 +240,7 @@ struct sl_home_held {
     bool has_recovery_record;
     bool low_memory;
     unsigned work_factor;        /* scrypt work factor for the copy */
-    char path[SL_PATH_MAX + 1u]; /* of the original home */
+    char path[SL_PATH_MAX + 1u]; /* path of the original home */
 };
 
 void sl_home_held_free(struct sl_home_held *h)

@@ -22,7 +22,8 @@ sl_rc sl_copies_note_recovery_record(struct sl_home *h, const struct sl_vault *v
                                      struct sl_err *err);
 sl_rc sl_copies_note_phrase_written(struct sl_home *h, const struct sl_age_identity *person,
                                     struct sl_err *err);
-/* both were noted */
+/* Returns true if the home has noted both a stored recovery record and a written recovery
+ * phrase. */
 bool sl_copies_can_recover_by_phrase(struct sl_home *h, const struct sl_vault *v);
 /* Notes that this home was just restored from the recovery phrase and a recovery record. */
 sl_rc sl_copies_note_restored(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);

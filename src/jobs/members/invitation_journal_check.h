@@ -40,6 +40,6 @@ sl_rc sl_invitation_check_forwarded(const struct sl_invitation_evidence *evidenc
 sl_rc sl_invitation_check_from_admin(struct sl *sl, const struct sl_invitation *invitation,
                                      const struct sl_invitation_evidence *evidence,
                                      struct sl_err *err);
-/* Whether the journal shows that this key may no longer invite. */
+/* Returns whether the journal shows that this key may no longer invite. */
 bool sl_invitation_is_author_revoked(const struct sl_journal *j,
                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES]);

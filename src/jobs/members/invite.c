@@ -295,7 +295,7 @@ static sl_rc write_member_and_grants(struct sl *sl, struct sl_production *prod,
     return SL_OK;
 }
 
-/* The state of one `invite_member` command. */
+/* The state of one `invite` command. */
 struct invite_run {
     struct sl *sl;
     const struct sl_invite *job;

@@ -210,9 +210,9 @@ static sl_rc pick_unused_kit_alias(struct kit_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* Runs before the kit file is written, because nobody would trust rolls from an unknown key. The
- * home keeps the kit's keys until the file exists, so that a crash leaves no registered name
- * without a kit. */
+/* The kit is registered before its file is written, because nobody would trust rolls from an
+ * unknown key. The home keeps the kit's keys until the file exists, so that a crash leaves no
+ * registered name without a kit. */
 static sl_rc register_kit_in_journal(struct kit_run *run, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *keys = NULL;
@@ -451,7 +451,8 @@ sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_jou
     char alias[SL_ALIAS_MAX + 1];
 
     SL_TRY(sl_duplicate_names_resolve(j, name, role, key, err));
-    if (sl_journal_role_of(j, key, alias) == SL_ROLE_ADMIN) /* a member whom trustees appointed */
+    /* The trustees have appointed this member administrator. */
+    if (sl_journal_role_of(j, key, alias) == SL_ROLE_ADMIN)
         return sl_fail(err, SL_E_REFUSED,
                        _("'%s' was appointed administrator, and only the trustees can replace an "
                          "administrator\n"

@@ -209,7 +209,7 @@ static bool matches_contact(void *ctx, const unsigned numbers[SL_RECOVERY_PHRASE
     SL_AUTO_FREE(age_identity) *person = NULL;
     uint8_t sign[SL_SIGN_PUBLIC_BYTES];
 
-    /* The recipient would not be enough (WORDS-4). */
+    /* Compare signing keys, because the age recipient ignores some bits of the phrase (WORDS-4). */
     return derive_identity(check->input, numbers, &person) &&
            sl_contact_derive_sign_public(person, sign, NULL) == SL_OK &&
            sl_constant_time_equal(sign, check->contact->sign_key, sizeof sign);

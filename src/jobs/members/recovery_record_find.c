@@ -66,7 +66,8 @@ static sl_rc verify_record(struct record_search *search, const struct sl_recover
                        _("the record for recovering keys at this keeper was made by somebody else, "
                          "so it cannot restore your key folder"));
     SL_TRY(sl_stored_entry_decrypt_body(stored, &record, me, 1, body, err));
-    setup = malloc(sizeof *setup); /* The struct has about 60 KiB, too much for the stack. */
+    /* A parsed setup entry takes about 60 KiB, too much for the stack. */
+    setup = malloc(sizeof *setup);
     SL_TRY(sl_check_alloc(setup, err));
     rc = sl_invitation_read(sl_buf_view(body), &invitation, setup, err);
     free(setup);

@@ -49,7 +49,7 @@ static sl_rc insert_or_update_locker(struct sl_exposed_locker locker,
     return SL_OK;
 }
 
-/* Whether the locker may have been in use while the key was valid. A cancelled locker does not
+/* Sets *ret if the locker may have been in use while the key was valid. A cancelled locker does not
  * count, because a thief with the administrator's key can have created any number of them. */
 static sl_rc was_in_use_before_revocation(struct sl_journal *j, const struct sl_id *id,
                                           const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,

@@ -267,7 +267,8 @@ static sl_rc write_initial_entries(struct sl_entry_writer *writer, const struct 
 
 /* ---- The `init` command ---- */
 
-/* After this, only a quorum of trustees and the people with a grant can unlock the lockers. */
+/* Once the keys are wiped, only a quorum of trustees and the people with a grant can unlock the
+ * lockers. */
 static void wipe_locker_keys(struct sl_vault *v)
 {
     for (size_t i = 0; v->quorum_bytes > 0 && i < v->locker_count; i++) {
@@ -321,8 +322,8 @@ static sl_rc get_admin_identity(struct sl *sl, const struct sl_init *job, struct
                                       me, err);
 }
 
-/* This check must come first. Otherwise a second run would tell the user to remove the first run's
- * invitations, which hold the only copies of the shares. */
+/* Setup must look for an earlier run before any other check. Otherwise a second run would tell the
+ * user to remove the first run's invitations, which hold the only copies of the shares. */
 static sl_rc detect_earlier_setup(struct setup_run *run, bool *exists, struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;

@@ -30,7 +30,7 @@ struct setup_run {
     struct sl_share shares[SL_TRUSTEES_MAX];
     struct sl_buf salted_body; /* salted body of the setup entry, for the journal key */
     uint8_t salted_hash[SL_SHA256_BYTES];
-    struct sl_resume resume; /* this command */
+    struct sl_resume resume; /* the saved progress of this command */
     bool started_before;     /* a setup with this name was started in the home before */
 };
 void sl_setup_run_clear(struct setup_run *run); /* wipes the shares */

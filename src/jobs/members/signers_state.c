@@ -69,7 +69,7 @@ sl_rc sl_signers_get_own_key(const struct sl_vault *v, struct sl_sign_key *ret, 
         return sl_fail(err, SL_E_REFUSED,
                        _("this key folder cannot sign, because it has no personal key: use a "
                          "person's own key folder"));
-    /* The key is derived as VOICE-1 specifies. */
+    /* The signing key is derived from the person's identity and the production's id (VOICE-1). */
     return sl_signers_derive_signing_key(
         v->person, (struct sl_view){ v->production, sizeof v->production }, ret, err);
 }

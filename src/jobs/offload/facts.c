@@ -384,9 +384,10 @@ static void add_unplug_qualification(const struct offload *o, struct sl_qualific
         ret->on_card |= f.keepers[i].card_relation == SL_DOMAIN_ON_CARD ? 1u << i : 0;
 }
 
-/* Returns the keepers on the card's disk that count only because of a device= label. A later
- * `check` cannot see the card, and counts them as one more disk. It would miss the condition only
- * if the other keepers are enough to restore from, so with fewer this returns 0. */
+/* Returns the slots of keepers on the card's disk that count only because of a device= label. A
+ * later `check` cannot see the card, and would count them as one more disk without knowing that.
+ * This matters only if the other keepers are enough to restore from, so with fewer this returns
+ * 0. */
 static uint32_t slots_declared_off_card(const struct offload *o)
 {
     uint32_t slots = 0;

@@ -22,7 +22,7 @@ struct hash_worker {
     uint64_t posted, done; /* piece counts, guarded by `mutex`; only the reader posts */
     struct {
         struct iovec iovecs[SL_PACK_IOVECS_MAX];
-        size_t bytes; /* length, starting at the first slot */
+        size_t bytes; /* length, starting at the first iovec */
     } pieces[HASHING_PIECES];
 };
 

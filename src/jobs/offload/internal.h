@@ -86,7 +86,7 @@ struct pending_part { /* one part of the roll, from its first pack until its ent
     uint64_t reused_files, reused_bytes; /* of these, reused from packs of earlier rolls */
     /* the reused packs; other fields are filled at the end */
     struct sl_part_journal_body journal_body;
-    size_t entry_hash_bytes; /* manifest bytes taken by the hashes of their parts */
+    size_t entry_hash_bytes; /* manifest bytes taken by the entry hashes of reused parts */
     uint32_t stored_slots;   /* slots for which the whole part is stored or spooled */
     uint32_t verified_slots; /* slots at which the whole part is verified */
 };
@@ -104,7 +104,7 @@ struct pack_buffer {
     size_t index_in_part;   /* index among the part's packs */
     uint64_t content_bytes; /* bytes of content in use */
     struct pack_ranges ranges;
-    /* pieces that must be hashed before its memory is modified (hashing.h) */
+    /* number of pieces that must be hashed before the pack's memory is modified (hashing.h) */
     uint64_t pieces_to_hash;
 };
 
@@ -159,12 +159,12 @@ struct offload {
     struct sl_scratch_spill scratch;
     /* spill space in `scratch` for large folders; NULL in a dry run */
     const struct sl_spill *spill;
-    struct sl_domain_card card_location; /* the card's location */
+    struct sl_domain_card card_location;
     struct sl_card_identity identity;
     /* manifest bytes needed for the card's folders and small files */
     uint64_t small_item_line_bytes;
     struct sl_camera_report camera; /* the detected camera type */
-    /* the card when it was read; only `medium` and `walk` are set */
+    /* the card when it was read; only `medium` and `listing_hash` are set */
     struct sl_clear_snapshot initial_card;
     struct sl_reuse *reuse; /* its files found in earlier rolls; NULL if not searched */
     struct unreadable_list unreadable;
@@ -239,7 +239,7 @@ struct offload {
 /* keeper_precheck.c: checks the keepers before the card is read. A keeper without enough free space
  * is treated as unreachable. */
 sl_rc sl_offload_precheck_keepers(struct offload *o, bool resuming, struct sl_err *err);
-/* estimated bytes that each keeper will receive */
+/* Returns the estimated number of bytes that each keeper will receive. */
 uint64_t sl_offload_bytes_per_keeper(const struct offload *o);
 
 /* proxies_chain.c: a roll of proxy clips */
@@ -247,7 +247,7 @@ uint64_t sl_offload_bytes_per_keeper(const struct offload *o);
 void sl_offload_continue_proxy_roll(struct offload *o);
 /* Adds the files of the earlier runs to the roll's totals. */
 void sl_offload_count_earlier_proxies(struct offload *o);
-/* true if this run does not end its roll */
+/* Returns true if this run does not end its roll. */
 bool sl_offload_more_proxies_follow(const struct offload *o);
 /* Returns whether an earlier run already recorded the current folder. */
 bool sl_offload_has_proxy_folder(const struct offload *o);
@@ -294,7 +294,7 @@ sl_rc sl_offload_find_reusable_files(struct offload *o, struct sl_err *err);
  * keepers that were unreachable before, and because the roll's newest entry may not have arrived
  * yet. */
 sl_rc sl_offload_reverify_reused(struct offload *o, struct sl_err *err);
-/* memory used by the search results */
+/* Returns the memory that the results of the search for reusable files take. */
 size_t sl_offload_reuse_memory_bytes(const struct offload *o);
 /* Looks up whether an earlier roll holds the current file. Call this when the reader starts or
  * resumes a file. */
@@ -313,7 +313,7 @@ sl_rc sl_offload_finish_reused_file(struct offload *o, const struct sl_content_d
 bool sl_offload_should_end_part(const struct offload *o);
 
 /* part.c: parts and their manifests, on the reader's side */
-/* space in the current part's stored entry */
+/* Returns the space for the manifest in the current part's stored entry. */
 size_t sl_offload_manifest_capacity(const struct reader *r);
 sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err);
 sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool last,
@@ -464,7 +464,7 @@ bool sl_offload_get_qualification(const struct offload *o, struct sl_qualificati
 uint32_t sl_offload_verified_slots(const struct offload *o);
 /* Returns whether too few keepers have verified copies at present for "safe to format". */
 bool sl_offload_has_too_few_copies(const struct offload *o);
-/* recorded for later queries */
+/* Returns the keepers that are verified, pending or on the card, for the ledger. */
 struct sl_ledger_roll_record sl_offload_make_ledger_record(const struct offload *o);
 /* Sets the kind of the error *err to "disk-full" if the home's disk has no space for another
  * object. */
@@ -477,7 +477,7 @@ void sl_offload_estimate_item_memory(struct offload *o, const struct sl_card_ite
 bool sl_offload_uses_lazy_parity(const struct offload *o); /* depends only on the keepers */
 size_t sl_offload_shard_buffer_count(const struct offload *o);
 size_t sl_offload_pack_buffer_count(const struct offload *o);
-/* uncompressed size at which a part ends */
+/* Returns the uncompressed size of the manifest at which a part ends. */
 size_t sl_offload_max_manifest_bytes(const struct offload *o);
-/* warns if the --low-memory limit cannot be met */
+/* Warns if the --low-memory limit cannot be met. */
 void sl_offload_warn_of_memory_use(const struct offload *o);

@@ -10,7 +10,7 @@
 #include "offload/internal.h"
 #include "transfer/handle_pool.h"
 
-/* These budgets are part of the limits of 128 MiB, and 64 MiB with --low-memory. The rest is a
+/* These budgets are within the total limit of 128 MiB, or 64 MiB with --low-memory. The rest is a
  * fixed cost: libraries, and buffers for the second read and for verifying keepers. */
 #define MEMORY_BYTES          (88u << 20)
 #define MEMORY_LOW_BYTES      (34u << 20)
@@ -30,7 +30,8 @@
 #define NAME_BYTES         128u
 /* This limits the memory for names; any more are spilled to a temporary file. */
 #define FOLDER_BYTES       (UINT64_C(7) * SL_EXTERNAL_SORT_BUFFER_BYTES)
-/* A part holds so few larger files that their manifest lines are negligible. */
+/* Only smaller files are counted: a part holds so few larger ones that their manifest lines are
+ * negligible. */
 #define SMALL_FILE_BYTES   (1u << 20)
 #define LINE_BYTES         256u /* size of a manifest line without its path */
 /* This allows for compressing the manifest, and for the pack buffers' lists of ranges. */

@@ -320,7 +320,7 @@ static sl_rc end_session(struct offload *o, struct sl_err *err)
     /* A failure here leaves only harmless leftovers in the spool. */
     (void)sl_spool_delete_unneeded(o->spool, NULL);
     sl_offload_update_keeper_states(o);
-    /* The last progress report shows the final state, for readers that look at no other. */
+    /* Report the final state, because some programs read only the last progress report. */
     sl_offload_report_progress(o);
     if (o->unplug != NULL) {
         sl_uploader_free(SL_TAKE(o->uploader));
@@ -379,7 +379,7 @@ static void delete_resume_state(struct offload *o)
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-/* context for on_card_item() */
+/* The context of on_card_item(). */
 struct card_scan {
     struct offload *o;
     struct sl_camera_scan *camera_scan;

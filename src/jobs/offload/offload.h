@@ -24,8 +24,8 @@ struct sl_offload_partition {
     bool done; /* already offloaded, and safe except for the other partitions */
 };
 
-/* Progress of a roll that grows over several runs, each with a different card. It is zeroed before
- * the first run, and contains no keys. */
+/* Progress of a roll that grows over several runs, each with a different virtual card. It is zeroed
+ * before the first run, and contains no keys. */
 struct sl_offload_roll_chain {
     struct sl_id roll;
     uint64_t next_part, packs, parts;
@@ -97,7 +97,8 @@ struct sl_offload_args {
     void *clear_ctx;
     sl_unplug_ask *unplug; /* makes this a guided offload (offload/unplug.h); or NULL */
     void *unplug_ctx;
-    struct sl_unplugged *unplugged; /* receives what belongs to the verdict; may be NULL */
+    /* receives the details of a guided offload's verdict; may be NULL */
+    struct sl_unplugged *unplugged;
     const struct sl_offload_proxy_run *proxy_run; /* NULL for an ordinary card */
     bool kit;      /* `vault` comes from a kit, which `send` also needs */
     bool send_all; /* also send files that earlier rolls hold */

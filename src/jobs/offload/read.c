@@ -11,7 +11,7 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-/* a generous upper bound on the uncompressed size of one manifest line */
+/* This is a generous upper bound on the uncompressed size of one manifest line. */
 #define MANIFEST_LINE_MAX 49152u
 
 /* ---- the digest of everything read, which a resumed run must reproduce ---- */
@@ -70,8 +70,8 @@ void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split
     sl_sha256_of_pieces(pieces, 3, ret);
 }
 
-/* These files hold no footage. All are counted, and as many complete names as fit are saved for a
- * remark. */
+/* Records an operating system file that we may not read. Such files hold no footage. All are
+ * counted, and as many complete names as fit are saved for a remark. */
 static void record_denied_os_file(struct offload *o, const char *name)
 {
     size_t used = strlen(o->os_files_shown), capacity = sizeof o->os_files_shown - used;

@@ -38,7 +38,7 @@ static struct sl_object derive_object_name(const struct object_ref *object, uint
 }
 
 /* An object has several possible names, one for each upload attempt. The checksum always covers the
- * first, so it does not depend on which was used. */
+ * first name, so it does not depend on which was used. */
 static sl_rc compute_object_checksum(const struct object_ref *object, const struct sl_view *pieces,
                                      size_t count, struct checksum *ret, struct sl_err *err)
 {

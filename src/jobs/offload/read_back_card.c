@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The card's part of a guided offload (PAGE-7): notices that the card is out, recognises it when it
- * is back, and reads all of it again. The digest of that reading must equal the digest of the
- * names, sizes and hashes that went into the roll's manifest.
+ * The card's part of a guided offload (PAGE-7): notices that the card is removed, recognises it
+ * when it is inserted again, and reads all of it again. The digest of that read must equal the
+ * digest of the names, sizes and hashes that went into the roll's manifest.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -24,7 +24,7 @@
 #define TRIES           2u
 #define STALL_MS        10000u
 
-/* shared by the threads that each check one keeper */
+/* The state that is shared by the threads that each check one keeper. */
 struct recheck {
     struct offload *o;
     struct sl_vault *vault;   /* a copy whose network settings allow no retries */
@@ -32,7 +32,7 @@ struct recheck {
     struct sl_err cause[SL_KEEPERS_MAX];
 };
 
-/* one keeper's connection and listings */
+/* One keeper's connection and listings. */
 struct holdings {
     struct sl_keeper *keeper;
     const struct sl_keeper_info *info;
@@ -41,7 +41,7 @@ struct holdings {
     struct sl_spool *spool;
 };
 
-/* the shards or entries that one run sent to a keeper, numbered 0 to count - 1 */
+/* The shards or entries that one run sent to a keeper, numbered 0 to count - 1. */
 struct sent_objects {
     struct sl_name_key name_key;
     enum sl_object_kind kind;

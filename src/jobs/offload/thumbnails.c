@@ -47,7 +47,7 @@ struct sl_thumbnails {
     bool full;
 };
 
-/* the time limit for one clip */
+/* The time limit for one clip. */
 struct clip_timer {
     struct sl_thumbnails *thumbs;
     uint64_t deadline_ns;
@@ -187,7 +187,7 @@ sl_rc sl_thumbnails_new(const struct sl_offload_args *args, struct sl_card *card
     *thumbs = (struct sl_thumbnails){ .args = args, .card = card, .deadline_ns = UINT64_MAX };
     SL_TRY(sl_mutex_new(&thumbs->mutex, err));
     SL_TRY(sl_proxy_scan_new(&thumbs->scan, err));
-    /* FFmpeg alone takes more than --low-memory promises. */
+    /* FFmpeg alone takes more memory than --low-memory allows. */
     sl_proxy_scan_include_audio(thumbs->scan,
                                 args->low_memory && !args->report.all_clips ? 0 : CLIPS_MAX);
     *ret = SL_TAKE(thumbs);

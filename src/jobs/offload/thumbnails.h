@@ -67,7 +67,7 @@ void sl_thumbnails_finish(struct sl_thumbnails *thumbs);
 
 /* The following functions may be called only after sl_thumbnails_finish(). */
 struct sl_thumbnail_list sl_thumbnails_get_list(const struct sl_thumbnails *thumbs);
-/* NULL if not found */
+/* Returns NULL if there is no such clip. */
 const struct sl_thumbnail *sl_thumbnails_find(const struct sl_thumbnails *thumbs, const char *path);
 sl_rc sl_thumbnails_read_jpeg(const struct sl_thumbnails *thumbs, const struct sl_thumbnail *thumb,
                               uint8_t ret[SL_THUMBNAIL_BYTES_MAX], struct sl_err *err);

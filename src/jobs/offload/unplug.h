@@ -20,7 +20,8 @@ struct offload;
 enum card_progress { CARD_NOT_PULLED, CARD_PULLED, CARD_SAME, CARD_DIFFERS };
 
 struct unplug_slot {
-    /* Its location during the copying. Afterwards, disks may have each other's device names. */
+    /* The keeper's location during the copying. Afterwards, disks may have each other's device
+     * names. */
     struct sl_keeper_location location;
     enum sl_domain_overlap overlap;
     enum sl_pull_state pull;
@@ -33,15 +34,15 @@ struct unplug {
     struct unplug_slot slots[SL_KEEPERS_MAX];
     struct sl_verdict_facts card_facts; /* collected before the card is pulled */
     enum card_progress card;
-    struct sl_err card_error; /* why it is CARD_DIFFERS */
+    struct sl_err card_error; /* why `card` is CARD_DIFFERS */
     char card_path[SL_PATH_MAX + 1];
     char card_file[SL_PATH_MAX + 1]; /* a file that can be read only while the card is in */
     uint64_t done_bytes, all_bytes;  /* progress of the read-back; guarded by the offload's mutex */
     bool is_folder;                  /* the user said that the source is not a card */
-    bool seeks_card;                 /* it is looked for under other drive letters (SAFE-28) */
+    bool seeks_card;      /* the card is looked for under other drive letters (SAFE-28) */
     bool content_differs; /* the card returned with the same listing, but with different content */
     bool gave_up;
-    bool finished; /* no more keepers can come to count */
+    bool finished; /* the steps are over, so no more keepers can be verified */
     bool not_ejected;
 };
 

@@ -94,7 +94,8 @@ sl_rc sl_letter_classify_for_signing(struct sl_view text, struct sl_text_class *
      * kind. */
     if (rc == SL_E_MISSING || rc == SL_E_USAGE)
         return SL_OK;
-    return sl_fail(err, rc == SL_E_SYSTEM ? rc : SL_E_USAGE, /* TEXT-2 forbids such a letter. */
+    /* A letter must not contain an unlock request (TEXT-2). */
+    return sl_fail(err, rc == SL_E_SYSTEM ? rc : SL_E_USAGE,
                    _("this text cannot be signed: it contains a request to unlock a locker, and "
                      "your signature could be taken as approval of it"));
 }

@@ -55,7 +55,7 @@ static sl_rc check_text_content(const struct sl_production *prod, struct sl_jour
     }
 }
 
-/* Sets request->signers_file to the signers file against which this trustee's signature will be
+/* Sets request->signers to the signers file against which this trustee's signature will be
  * verified. */
 static sl_rc select_signers_file(const struct sl_production *prod, struct sl_text_request *request,
                                  struct sl_err *err)

@@ -158,8 +158,8 @@ static sl_rc open_and_list_production(struct request_lister *lister, const char 
     if (trustee->prod.vault->role != SL_ROLE_TRUSTEE)
         return SL_OK;
     lister->trustee_of_count++;
-    /* The first pass has only just reported any new addresses of keepers. They are not tried until
-     * the next command. */
+    /* The first pass has only just reported the keepers' new addresses, so later passes do not try
+     * them. The next command does. */
     if (!is_listing_requests(lister))
         trustee->prod.moves_tried = UINT32_MAX;
     sl_rc rc = sl_requests_load_journal(trustee, false, err);

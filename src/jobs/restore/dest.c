@@ -88,8 +88,8 @@ sl_rc sl_restore_dest_open(struct restore *r, struct sl_err *err)
         return sl_fail_errno(err, _("cannot open the folder '%s'"),
                              sl_restore_display_path(r->args->dest, name));
     /* The destination is the roll's top folder, which an earlier run may have made read-only. Its
-     * mode is restored at the end. */
-    /* A failure is ignored: the folder may belong to another user and still be writable. */
+     * mode is restored at the end. A failure is ignored: the folder may belong to another user and
+     * still be writable. */
     if (sl_restore_wants_whole_roll(r) && r->args->subfolder == NULL)
         (void)sl_restore_give_owner_access(r, r->dest.fd);
     remove_stale_temp_dirs(r);

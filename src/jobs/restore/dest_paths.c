@@ -14,7 +14,7 @@
 #include "restore/internal.h"
 
 #define CONFINED_RESOLVE (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
-/* longest path passed to one system call; the kernel accepts 4095 bytes */
+/* This is the longest path passed to one system call. The kernel accepts 4095 bytes. */
 #define SEGMENT_BYTES    3000u
 
 bool sl_restore_unrenamed_path(const struct restore *r, struct sl_view path, char *ret,

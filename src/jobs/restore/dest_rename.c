@@ -16,7 +16,7 @@
 /* If the process is killed, the files completed during about this time must be fetched again. */
 #define FLUSH_INTERVAL_NS UINT64_C(5000000000)
 
-/* a complete temporary file whose mode and time are set */
+/* A complete temporary file whose mode and time are set. */
 struct queued_file {
     struct plan_line *line;
     char temp[TEMP_NAME_TEXT];

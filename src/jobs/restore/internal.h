@@ -30,7 +30,7 @@
 #define LOCAL_PREFETCH_PACKS  3u /* packs whose shards are requested from disks at a time */
 /* The share of the 128 MiB limit that packs, shards, the journal and connections may use. */
 #define MEMORY_BYTES          (112u << 20)
-#define THREADS_BYTES         (1u << 20) /* per keeper */
+#define THREADS_BYTES         (1u << 20) /* memory for one keeper's threads */
 /* Each worker only waits for one pack; the keepers' queues do the fetching. */
 #define FETCH_WORKERS         PACK_JOBS_MAX
 #define FAILURE_POLL_MS       50u /* between checks for a pipeline failure */

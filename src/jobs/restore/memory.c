@@ -14,7 +14,7 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-/* the budget with --low-memory, out of 64 MiB for the whole process */
+/* This is the budget with --low-memory, out of 64 MiB for the whole process. */
 #define MEMORY_LOW_BYTES    (50u << 20)
 /* memory for one file's manifest line, compressed and parsed, and for locating its data */
 #define PLAN_BYTES_PER_FILE 1200u

@@ -11,7 +11,8 @@
 
 /* A query for one shard takes about as long as reading this many names of a keeper's listing. */
 #define QUERY_COST_LOCAL  4u
-/* assumes a connection of 20 Mbit/s, with a delay of 150 ms in each direction */
+/* The cost for a remote keeper assumes a connection of 20 Mbit/s, with a delay of 150 ms in each
+ * direction. */
 #define QUERY_COST_REMOTE 4096u
 
 /* Finds out which shards a keeper has. It queries them one by one until that has cost as much as

@@ -13,10 +13,10 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-/* limit on the total uncompressed size of the joined manifests */
+/* This limits the total uncompressed size of the joined manifests. */
 #define JOINED_RAW_MAX  (1u << 20)
-/* limit on the parts that are joined or referred to, because each keeps its entry's body in
- * memory */
+/* This limits the parts that are joined or referred to, because each keeps its entry's body in
+ * memory. */
 #define OTHER_PARTS_MAX 64u
 
 /* Only a part's first and last files can be split between parts (MANIFEST-17). These two functions

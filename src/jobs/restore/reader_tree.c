@@ -13,7 +13,7 @@
 
 #define NODES_MAX (UINT32_MAX - 1u)
 
-/* the fields of a manifest line that the tree needs */
+/* The fields of a manifest line that the tree needs. */
 struct tree_line {
     struct reader_node node; /* its `number` is not assigned yet */
     uint64_t from, until;

@@ -87,7 +87,7 @@ sl_rc sl_reuse_collect_file_sizes(struct reuse_search *search, struct sl_err *er
 
 /* ---- files in earlier rolls ---- */
 
-/* collects the extents of a file that may be split across several parts */
+/* Collects the extents of a file that may be split across several parts. */
 struct candidate_builder {
     struct reuse_search *search;
     struct candidate file;

@@ -13,13 +13,13 @@
 #include "restore/restore.h"
 #include "reuse/internal.h"
 
-/* upper bound on the memory that the calling offload holds for the card's clips, names and checksum
- * manifests */
+/* This is an upper bound on the memory that the calling offload holds for the card's clips, names
+ * and checksum manifests. */
 #define OFFLOAD_BYTES (12u << 20)
 
 /* ---- checking one pack ---- */
 
-/* the check of one part of an earlier roll */
+/* The state for checking one part of an earlier roll. */
 struct part_check {
     struct reuse_search *search;
     /* indexes of this part's elements in search->ranges, sorted by pack and offset */

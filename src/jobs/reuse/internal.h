@@ -35,7 +35,7 @@ struct reuse_search {
     size_t files_max, extents_max;
     struct card_size *sizes;
     size_t size_count, size_capacity;
-    struct candidate *candidates; /* sorted by size and name, newest first */
+    struct candidate *candidates; /* sorted by size, then by path hash, then newest first */
     size_t candidate_count, candidate_capacity;
     struct sl_reuse_extent *extents; /* extents of the candidates */
     size_t extent_count, extent_capacity;

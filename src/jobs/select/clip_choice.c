@@ -9,7 +9,7 @@
 #include "select/card_hints.h"
 #include "select/clip_match.h"
 
-/* the score for a matching roll name, which beats any number of matching folders */
+/* A matching roll name gets this score, which beats any number of matching folders. */
 #define ROLL_SCORE    4096u
 /* A name with this many digits probably contains a date, so two cards rarely share it. */
 #define UNIQUE_DIGITS 10u

@@ -33,7 +33,7 @@ static enum verification_level verification_level_of(const struct sl_journal *j,
 /* ---- comparing two rolls ---- */
 
 struct file_summary {
-    uint64_t path_hash, size, content_hash; /* `path` and `content_hash` are prefixes of hashes */
+    uint64_t path_hash, size, content_hash; /* both hashes are prefixes of a SHA-256 */
     int64_t mtime_s;
     uint32_t mtime_ns;
 };

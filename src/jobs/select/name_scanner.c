@@ -14,9 +14,9 @@
 
 #include "text/text.h"
 
-/* the words at the start of a line that suffice to recognise an event of an edit list */
+/* This many words at the start of a line are enough to recognise an event of an edit list. */
 #define EVENT_LINE_WORDS 5u
-/* the number of words that a frame range or a suffix can add to a stored name */
+/* A frame range or a suffix can add this many words to a stored name. */
 #define ADDED_WORDS      2u
 
 struct name_scanner {

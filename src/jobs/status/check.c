@@ -128,6 +128,8 @@ static bool is_roll_requested(const struct check_run *run, const struct sl_roll 
                                : sl_roll_lookup_matches(run->args->journal, roll, run->query);
 }
 
+/* Returns true if the card is safe to format, or if the roll is of a plain folder and is safely
+ * stored. */
 static bool is_safe_or_kept(const struct sl_checked *result)
 {
     return result->verdict.safe || result->verdict.kept;

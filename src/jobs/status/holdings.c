@@ -40,7 +40,7 @@ struct checkpoint {
     uint8_t chain_hash[SL_SHA256_BYTES]; /* hash over the last parts of all rolls up to this one */
 };
 
-/* the checkpoints to look up in the record of earlier listings, newest first */
+/* The checkpoints to look up in the record of earlier listings, newest first. */
 struct recent_checkpoints {
     struct checkpoint items[ROLLS_SINCE_LISTING_MAX + 1];
     size_t count;

@@ -15,7 +15,7 @@
 #include "testimony/export_output.h"
 #include "testimony/internal.h"
 
-/* This is more than a restore delivers in one call. */
+/* The plaintext buffer holds more than a restore delivers in one call. */
 #define PLAIN_MAX (SL_AGE_STREAM_SLACK + ((size_t)8 << 20))
 
 struct attachment_fetch {
@@ -136,7 +136,7 @@ static sl_rc fetch_from_roll(struct sl_testimony_record *record,
                                           .roll = roll,
                                           .path = sl_view_of(path),
                                           .low_memory = record->prod.low_memory };
-    /* The struct takes about 15 KiB, so it is not on the stack. */
+    /* The result of a restore takes about 15 KiB, so it is not on the stack. */
     struct sl_restored *result = calloc(1, sizeof *result);
     SL_TRY(sl_check_alloc(result, err));
     sl_rc rc = sl_restore_stream_file(&args, &sink, result, err);

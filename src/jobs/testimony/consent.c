@@ -74,7 +74,8 @@ static unsigned get_allowed_consent(const struct sl_testimony_entry *review)
     return parse_consent_list(sl_testimony_get_field(&review->content, "may"));
 }
 
-/* This test ignores whether the review's author is trusted. */
+/* Returns whether `item` is a review of this testimony, even if the review's author is not
+ * trusted. */
 static bool is_review_of(const struct sl_testimony_entry *item,
                          const struct sl_testimony_entry *submission)
 {
@@ -89,8 +90,8 @@ static bool is_review_of(const struct sl_testimony_entry *item,
            memcmp(prefix.at, submission->id.at, prefix.len) == 0;
 }
 
-/* Such a review has neither the fingerprint of its testimony nor a list of the reviews that it
- * replaces. */
+/* Returns true for a review that has neither the fingerprint of its testimony nor a list of the
+ * reviews that it replaces. */
 static bool has_only_sequence_number(const struct sl_consent_review *review)
 {
     return sl_testimony_get_field(&review->item->content, "text").len == 0;

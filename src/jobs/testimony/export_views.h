@@ -23,8 +23,8 @@ struct sl_export_views {
     bool for_court;
     bool incomplete; /* a withdrawal of consent may have been missed */
 };
-/* The path prefix of the attachment folders. Copies have no timestamp, so they are listed as
- * unproved. */
+/* The path prefix of the attachment folders. Copies without metadata have no timestamp, so check.sh
+ * lists them as unverified. */
 #define SL_EXPORT_FILES_PREFIX(court) ((court) ? "" : "copies/")
 sl_rc sl_export_view_write_html(const struct sl_export_views *views, struct sl_buf *out,
                                 struct sl_err *err);

@@ -235,7 +235,8 @@ sl_rc sl_testimony_import_file(struct sl_testimony_draft *draft, const char *pat
     sl_rc rc = SL_OK;
     if (in.bytes <= MESSAGE_BYTES_MAX) {
         SL_TRY(sl_file_read(draft->sl, path, "", &text, err));
-        /* This also accepts a binary age file, which passes through the armor decoder unchanged. */
+        /* Importing a message also accepts a binary age file, which passes through the armor
+         * decoder unchanged. */
         rc = sl_testimony_import_message(draft, sl_buf_view(&text), err);
     } else {
         rc = import_from_stream(draft, &in, err);

@@ -123,7 +123,7 @@ struct sl_testimony_entry {
     /* Unlike the id, the fingerprint cannot be copied to another text (TELL-10). */
     char fingerprint[SL_RECORD_ID_TEXT];
 };
-/* Whether `item` is trusted, and refers to the id of `submission` from the same locker. */
+/* Returns whether `item` is trusted, and refers to the id of `submission` from the same locker. */
 bool sl_testimony_entry_is_about(const struct sl_testimony_entry *item,
                                  const struct sl_testimony_entry *submission);
 struct sl_testimony_entries {

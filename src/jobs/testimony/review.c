@@ -150,7 +150,7 @@ static sl_rc withdraw_consent(struct sl *sl, struct sl_testimony_record *record,
                               const struct sl_record_sorted *review, struct sl_err *err)
 {
     const struct sl_record_sorted empty_review = { "", "", "", "", "", "", "" };
-    /* The index is the locker's plus 1; index 0 is the user's personal key. */
+    /* `done` is indexed by the locker's index plus 1. Index 0 is for the user's personal key. */
     bool done[SL_LOCKERS_MAX + 1] = { false };
     struct sl_majority_withdrawal written = { 0 };
 

@@ -13,7 +13,7 @@
 #include "context/recipients.h"
 #include "testimony/consent.h"
 
-/* One entry lists this many replaced reviews, plus the entry written just before it. */
+/* One entry lists at most this many replaced reviews, plus the entry written just before it. */
 #define REPLACED_IDS_MAX 32u
 
 /* the fields that identify one review entry and link it to the reviews that it replaces */
@@ -59,7 +59,8 @@ static sl_rc write_review_entry(struct sl *sl, struct sl_testimony_record *recor
                                       sl_view_of(review->summary), err);
 }
 
-/* A review counts only in the locker of its testimony, so it cannot go to a replacement. */
+/* A review counts only in the locker of its testimony, so it cannot be written to a replacement
+ * locker even if the key was stolen. */
 static sl_rc warn_if_locker_key_stolen(struct sl *sl, struct sl_testimony_record *record,
                                        int locker, struct sl_err *err)
 {
@@ -124,8 +125,9 @@ static sl_rc publish_consent_limit(struct sl *sl, struct sl_production *prod, in
     return rc == SL_OK || rc == SL_E_RETRY ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }
 
-/* The limit is written for every key of this key folder. The testimony may be in any unlocked
- * locker, be encrypted to the user, or be a statement that the trustees unlocked for them. */
+/* The limit on consent is written for every key of this key folder. The testimony may be in any
+ * unlocked locker, be encrypted to the user, or be a statement that the trustees unlocked for
+ * them. */
 sl_rc sl_review_write_consent_limit(struct sl *sl, struct sl_production *prod,
                                     struct sl_view prefix, const char *consent, struct sl_err *err)
 {

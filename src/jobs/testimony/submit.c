@@ -182,7 +182,7 @@ static sl_rc upload_attachments(struct sl_testimony_draft *draft, struct sl_prod
     struct report_filter report_filter = { &prod->reporter };
     const struct sl_reporter reporter = { &report_filter, is_cancelled, forward_unless_info,
                                           forward_progress };
-    /* The struct takes about 30 KiB, so it is not on the stack. */
+    /* A verdict takes about 30 KiB, so it is not on the stack. */
     struct sl_verdict *verdict = calloc(1, sizeof *verdict);
     unsigned dropped = 0;
 

@@ -54,8 +54,8 @@ struct hash_list {
     size_t count;
 };
 
-/* All hashes of one text go on the same page. If they do not fit, the text is counted as left for
- * the next run. */
+/* All hashes of one text go on the same page (the list of hashes that is timestamped). If they do
+ * not fit, the text is counted as left for the next run. */
 static bool count_text_if_it_fits(struct timestamp_run *run, const struct hash_list *list,
                                   size_t hash_count)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Verifies the timestamped pages in the journal, computes a testimony's lines (salted hashes), and
- * finds the earliest page that has them.
+ * Verifies the timestamped pages (lists of hashes) in the journal, computes a testimony's salted
+ * hashes, and finds the earliest page that has them.
  */
 #include "testimony/timestamps.h"
 
@@ -205,8 +205,8 @@ sl_rc sl_timestamps_hash_testimony(const struct sl_vault *v, const struct sl_tes
     return SL_OK;
 }
 
-/* Several entries may hold the same page. A trusted entry ranks highest, so that a revoked key
- * cannot replace the page with a damaged copy. */
+/* Several entries may hold the same timestamped page of hashes. A trusted entry ranks highest, so
+ * that a revoked key cannot replace the page with a damaged copy. */
 static unsigned rank_page_copy(const struct sl_timestamps_entry *page)
 {
     unsigned roots = 0;

@@ -15,7 +15,7 @@
 #include "base/message.h"
 #include "context/files.h"
 
-/* This is large enough for all root certificates of a system. */
+/* The size limit allows a file with all root certificates of a system. */
 #define ROOTS_MAX   ((size_t)4 << 20)
 #define CHUNK_BYTES 65536u
 
@@ -224,8 +224,8 @@ static bool is_duplicate_statement(const struct statements *all, const struct st
     return false;
 }
 
-/* `folder_index` is the statement's folder in v->names. Its items follow, each repeated for every
- * file that belongs to it. */
+/* `folder_index` is the index of the statement's folder in v->names. Its texts and attachments
+ * follow, each listed once for its content and once for each proof file. */
 static sl_rc verify_statement_folder(struct sl_verify_state *v, struct statements *all,
                                      size_t folder_index, const char *path, struct sl_err *err)
 {
@@ -289,8 +289,8 @@ static void verify_state_clear(struct sl_verify_state *v)
 }
 #define AUTO_VERIFY_STATE __attribute__((cleanup(verify_state_clear))) struct sl_verify_state
 
-/* Also records the file's device and inode, so that it is rejected if it is part of the export
- * under any name. */
+/* The certificate file's device and inode are recorded, so that the file is rejected if it is part
+ * of the export under any name. */
 static sl_rc read_root_certificates(struct sl_verify_state *v, const char *path, struct sl_err *err)
 {
     const struct sl_os *os = v->export_dir.os;

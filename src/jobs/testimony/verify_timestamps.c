@@ -88,7 +88,8 @@ static sl_rc verify_timestamp_page(struct sl_verify_state *v, size_t folder_inde
         SL_TRY(sl_check_cancelled(v->sl, err));
         (void)snprintf(path, sizeof path, "dates/%u/%u.tsr", page->number, index);
         SL_TRY(sl_verify_check_numbering(v, &last, index, path, err));
-        /* The limit of DATED-1 also prevents an overflow of `seen` and page->timestamps. */
+        /* A page has a limited number of timestamps (DATED-1). Checking the limit also prevents an
+         * overflow of `seen` and page->timestamps. */
         SL_TRY(index > SL_TIMESTAMP_PROOFS_MAX
                    ? sl_verify_report_wrong(v, path, _("no page has so many timestamps"), err)
                    : verify_timestamp_reply(v, page, &seen, path, err));

@@ -16,9 +16,8 @@ bool sl_motion_omits_an_admin(const struct sl_journal *j, const struct sl_motion
 /* ORDER-1: returns true if the motion names every current administrator and nobody else. */
 bool sl_motion_matches_admins(const struct sl_journal *j, const struct sl_motion_text *motion);
 
-/* With SL_E_REFUSED, `err` says why the motion cannot be approved. Once a current trustee has
- * `has_trustee_support` it, an administrator's entries about its keys cause only a warning
- * (AUTH-8). */
+/* With SL_E_REFUSED, `err` says why the motion cannot be approved. Once a current trustee supports
+ * it, an administrator's entries about its keys cause only a warning (AUTH-8). */
 sl_rc sl_motion_check_approvable(const struct sl_journal *j, const struct sl_motion_text *motion,
                                  bool has_trustee_support, struct sl_err *err);
 /* AUTH-5: returns SL_E_REFUSED if a vote by this home's trustee could overflow a reader's

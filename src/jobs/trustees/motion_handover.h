@@ -20,7 +20,7 @@ enum sl_motion_handover_step {
 struct sl_motion_handover {
     const struct sl_journal_motion *motion;
     const struct sl_journal_quorum *old_quorum; /* the quorum that passed it; NULL if none has */
-    struct sl_journal_quorum new_quorum;        /* AUTH-2; zero until the new quorum is known */
+    struct sl_journal_quorum new_quorum;        /* zero until the new quorum is known (AUTH-2) */
     bool is_final; /* somebody has handed over, so later dealings change nothing */
     struct sl_reshare reshare;
     enum sl_motion_handover_step next_step;

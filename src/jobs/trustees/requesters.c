@@ -279,8 +279,9 @@ sl_rc sl_requesters_list_entries(const struct sl_journal *j, uint32_t kind, bool
         if (all || rows[i].rank < SL_ASKED_NEWEST)
             rows[shown++] = rows[i];
 
-    /* A text that several asked for is listed once. A request has one author: another author's
-     * entry that cites its hash is forged, and must not take its row. */
+    /* A text that several people ask to have signed is listed once. An unlock request has only one
+     * author, so another author's entry with its hash is forged, and must not replace it in the
+     * list. */
     if (kind == SL_ENTRY_TEXT) {
         qsort(rows, shown, sizeof *rows, compare_by_request_hash);
         shown = remove_duplicate_rows(rows, shown, true);

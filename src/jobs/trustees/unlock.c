@@ -22,7 +22,8 @@
 
 #define SECONDS_PER_DAY  86400
 #define STATEMENT_PREFIX "text-"
-/* This limits only how much of the file is read. The reason's length is checked later. */
+/* This limits only how much of the file with a request's reason is read. The reason's length is
+ * checked later. */
 #define REASON_FILE_MAX  16384u
 
 static void describe_trustee_answers(const struct sl_unlock_state *unlock, struct sl_opening *ret)

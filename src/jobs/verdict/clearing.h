@@ -57,5 +57,5 @@ enum sl_clear_refusal sl_clear_check_card_conditions(const struct sl_clear_facts
 enum sl_clear_refusal sl_clear_check_all_conditions(const struct sl_clear_facts *f);
 
 const char *sl_clear_refusal_code(enum sl_clear_refusal refusal); /* stable reason code */
-/* translated explanation and advice */
+/* Returns the translated explanation and advice. */
 const char *sl_clear_refusal_message(enum sl_clear_refusal refusal);

@@ -97,8 +97,8 @@ void sl_verdict_require_uncached_read(const struct sl_verdict_facts *f, struct s
             _("on Windows, a copy is proved only after the card and the disks were "
               "unplugged: run the same offload again with --unplug, or on Linux"));
     else if (cached || !f->was_guided)
-        /* A list of rolls reads no copy, and may still repeat the conditional verdict of a guided
-         * offload. */
+        /* The overview of all rolls reads no copy, so it does not get here for the roll of a guided
+         * offload, and can repeat that offload's conditional verdict. */
         sl_verdict_add_message(
             v, "no-proof",
             _("on Windows, this command cannot prove that the copies are on the disks: "

@@ -93,11 +93,12 @@ struct sl_verdict_facts {
     enum sl_verdict_source source;
     bool kit; /* suggested commands need --kit */
     /* `guided`: this is a guided offload, in which only what was read after unplugging counts.
-     * `was_guided`: the roll's offload was one, and its user unplugged `unplugged_disks` disks. */
+     * `was_guided`: the roll's offload was one, and `unplugged_disks` is the number of disks that
+     * its user unplugged. */
     bool guided, was_guided;
     bool cannot_bypass_cache; /* as in struct sl_os (SAFE-25) */
     unsigned unplugged_disks;
-    /* that offload saw keepers disappear together, so device= labels are ignored */
+    /* the roll's guided offload saw keepers disappear together, so device= labels are ignored */
     bool unplugged_together;
     unsigned need; /* shards needed to rebuild a pack */
     size_t keeper_count;
