@@ -29,7 +29,8 @@ typedef sl_rc sl_checklist_step(struct sl_checklist_cmd *cmd, struct sl_err *err
 /* ---- storage.c ---- */
 
 sl_checklist_step sl_checklist_load;
-/* Stores the list, and then makes the hold and the home's other files agree with it. */
+/* Stores the list, and then makes the production's hold (which blocks its use) and the home's other
+ * files agree with it. */
 sl_checklist_step sl_checklist_save;
 sl_checklist_step sl_checklist_delete;
 struct sl_checklist_file_names {
@@ -44,9 +45,9 @@ struct sl_checklist_file_names sl_checklist_file_names_of(const struct sl_checkl
 
 sl_checklist_step sl_checklist_start, sl_checklist_change_settings, sl_checklist_add_person,
     sl_checklist_remove_row;
-/* or NULL */
+/* Returns NULL if no person has that name. */
 struct sl_checklist_person *sl_checklist_find_person(struct sl_checklist *list, const char *name);
-/* or NULL */
+/* Returns NULL if no keeper has that name. */
 struct sl_checklist_keeper *sl_checklist_find_keeper(struct sl_checklist *list, const char *name);
 struct sl_checklist_person *sl_checklist_find_key_owner(struct sl_checklist *list,
                                                         const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
@@ -65,7 +66,7 @@ sl_rc sl_checklist_check_not_created(const struct sl_checklist *list, struct sl_
 sl_checklist_step sl_checklist_add_keeper;
 sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view invitation,
                                  struct sl_err *err);
-/* Fills in the report's raids, and k. */
+/* Fills in the report's raids, and the number of keepers needed to restore. */
 sl_checklist_step sl_checklist_assess_raids;
 
 /* ---- create.c ---- */

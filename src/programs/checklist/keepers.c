@@ -173,7 +173,7 @@ sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view in
     return SL_OK;
 }
 
-/* ---- Raids ---- */
+/* ---- Which keepers each possible raid would take ---- */
 
 /* The keepers as `status` would see them if all were reachable. */
 struct planned_keepers {

@@ -27,7 +27,7 @@ enum sl_checklist_language {
     SL_CHECKLIST_FR,
     SL_CHECKLIST_LANGUAGES
 };
-/* each ends with NULL */
+/* Each of these arrays ends with NULL. */
 extern const char *const sl_situation_names[], *const sl_checklist_role_names[],
                                                    *const sl_checklist_language_names[];
 
@@ -36,7 +36,7 @@ struct sl_checklist_progress { /* of one person in one production; a restart cle
     bool confirmed;            /* the codes were the same on the call */
     bool accepted;
     bool forwarded; /* a trustee has been sent the requests; an editor, the answers */
-    bool answered;  /* trustee */
+    bool answered;  /* for a trustee: their answer to the requests has been imported */
     bool equipped;  /* the crew's kit exists; without trustees, the editor has the lockers */
     bool revoked;
     char invitation_code[SL_WORDS_TEXT]; /* "": not invited yet */

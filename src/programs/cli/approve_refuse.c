@@ -91,7 +91,7 @@ struct preview {
     bool shown;
 };
 
-/* Returns the JSON writer, inside the object that describes the subject. */
+/* Opens a JSON object with the key `subject`, and returns the writer. */
 static struct sl_json_writer *begin_preview(struct preview *preview, const char *subject)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&preview->c->out, "approve");

@@ -109,7 +109,7 @@ sl_rc sl_cli_parse_number(const char *text, unsigned max, const char *option_nam
     return SL_OK;
 }
 
-/* Returns the bytes in a unit such as "G", "gb" or "GiB", or 0 if it is none. */
+/* Returns the number of bytes in a unit such as "G", "gb" or "GiB", or 0 if the unit is invalid. */
 static uint64_t parse_size_unit(const char *unit)
 {
     static const char letters[] = "kmgtp";

@@ -47,8 +47,9 @@ static void explain_card_overwrite(struct sl_cli_out *o, const struct sl_clear_a
                    sl_amount_format(about->bytes).text, about->least_min, about->most_min);
 }
 
-/* Without a terminal, --clear itself counts as the confirmation. A card without clips is the
- * exception, because no offload reports which clips were deleted from it. */
+/* Without a terminal, --clear itself counts as the confirmation. A card without clips always needs
+ * a typed one, because it is not offloaded first, and so nothing shows which deleted clips would be
+ * destroyed. */
 sl_rc sl_cli_clear_confirm(void *ctx, const struct sl_clear_about *about, bool *confirmed,
                            struct sl_err *err)
 {

@@ -18,7 +18,7 @@ struct sl_cli {
     const char *command; /* the name by which the command was called */
     int argc;            /* the command's arguments; its name is the first */
     char **argv;
-    int args_before_command;    /* They are at negative indexes of argv. */
+    int args_before_command;    /* number of arguments at negative indexes of argv */
     const char **option_values; /* storage for the values of repeatable options */
     struct sl_cli_out out;
     struct sl_home_at at;                     /* --home and related options */
@@ -28,7 +28,8 @@ struct sl_cli {
     bool accepts_kit;                         /* the command, as it was called, accepts --kit */
     bool home_given;                          /* set by --home, not by the environment */
     char home[SL_PATH_MAX + 1], known_hosts[SL_PATH_MAX + 1];
-    char production[SL_ALIAS_MAX + 1]; /* of a home found on a connected disk */
+    /* the production in a key folder that was found on a connected disk */
+    char production[SL_ALIAS_MAX + 1];
 };
 
 /* Groups of commands, by who uses them, in the order of `safelight help`. */

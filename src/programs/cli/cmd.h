@@ -76,9 +76,9 @@ struct sl_cli_rows {
 struct sl_unmounted;
 struct sl_cli_safe_text sl_cli_unmounted_name(const struct sl_unmounted *u);
 
-/* Keeper reports: test whether a keeper was unreachable, lied or lacked data; warn about that on
- * standard error (nothing if all was well); write one report as JSON, or all as the array
- * "keepers". */
+/* These four functions handle keeper reports. The first tests whether a keeper was unreachable,
+ * lied or lacked data, and the second warns about that on standard error. The others write one
+ * report as JSON, or all of them as the array "keepers". */
 bool sl_cli_keeper_has_problem(const struct sl_keeper_report *report);
 void sl_cli_warn_about_keeper(struct sl_cli_out *o, const struct sl_keeper_report *report);
 void sl_cli_keeper_report_json(struct sl_json_writer *writer,
@@ -107,8 +107,8 @@ void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_writer *writer,
 /* Writes the kits that are older than a replaced locker as the JSON array "old_kits". */
 struct sl_old_key_use;
 void sl_cli_old_kits_json(struct sl_json_writer *writer, const struct sl_old_key_use *use);
-/* For `status`: prints these kits, and the rolls that were encrypted to a replaced locker since,
- * and writes both to the open JSON object. */
+/* For `status`: prints the kits that may still encrypt to a replaced locker, and the rolls that
+ * were encrypted to it after the replacement. Also writes both to the open JSON object. */
 sl_rc sl_cli_report_old_key_use(struct sl_cli *c, const struct sl_status_rolls *rolls,
                                 struct sl_json_writer *writer, struct sl_err *err);
 

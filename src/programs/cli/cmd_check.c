@@ -33,8 +33,8 @@ struct check_output {
     struct sl_cli_out *out;
     struct sl_json_writer *writer;
     struct sl_verdict_line cards;
-    /* Every roll is checked. Each then gets its own verdict line, because the last line may be too
-     * short for all the names. */
+    /* True if every roll is checked. Each then gets its own verdict line, because the last line may
+     * be too short for all the names. */
     bool all_rolls;
 };
 

@@ -374,8 +374,9 @@ static sl_rc offload_cards(struct sl_cli *c, const struct sl_offload *job,
     struct card_queue q = { .cli = c, .count = args->card_count, .detected = args->detected };
     struct sl_offload full_job = *job;
 
-    /* On Windows no read counts as proof, so an offload at a terminal is guided, and takes only one
-     * card (SAFE-26). */
+    /* On Windows a read may come from the cache, and so cannot verify a copy. An offload at a
+     * terminal therefore guides the user through unplugging the card and the disks, and takes only
+     * one card (SAFE-26). */
     if (c->out.os->cannot_bypass_cache && sl_cli_can_ask(&c->out) && !job->dry_run && !job->clear &&
         !job->proxies) {
         if (q.count > 1)

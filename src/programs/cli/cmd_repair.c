@@ -250,8 +250,8 @@ static sl_rc run_repair(struct sl_cli *c, const struct sl_repair *job, struct sl
     if (r.health.level == SL_HEALTH_GOOD)
         return rc;
     sl_cli_health_format(c, &r.health, &r.detail, line, sizeof line);
-    /* The text is too long for an error message. Drop the names of the unreachable keepers, which
-     * the warnings have shown, so that the advised command is not cut off. */
+    /* If the text is too long for an error message, drop the names of the unreachable keepers, so
+     * that the advised command is not cut off. The warnings have already shown those names. */
     if (strlen(line) >= sizeof err->text) {
         r.detail.unreachable_count = 0;
         sl_cli_health_format(c, &r.health, &r.detail, line, sizeof line);

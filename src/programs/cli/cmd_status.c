@@ -75,6 +75,7 @@ static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_li
         sl_cli_print(o, "    %s\n", l->note);
 }
 
+/* Landlock, a Linux sandbox, matters only if at least one keeper is a server. */
 static bool needs_landlock_warning(const struct sl_status *s)
 {
     for (unsigned i = 0; i < s->keeper_count; i++)

@@ -35,7 +35,8 @@ const char *sl_cmd_unlock_help(void)
 }
 
 #define EXPIRES_DAYS_MAX 36500u
-#define REASON_BYTES_MAX 600u /* The limit for the reason in struct sl_open. */
+/* sl_open_locker() refuses a request whose reason is longer than this. */
+#define REASON_BYTES_MAX 600u
 
 static sl_rc parse_options(struct sl_cli *c, struct sl_open *job, struct sl_err *err)
 {

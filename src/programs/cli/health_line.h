@@ -12,12 +12,14 @@
 
 /* Returns the name of an enum sl_repair_obstacle in JSON. */
 const char *sl_cli_health_obstacle_name(int obstacle);
-/* Writes the line, without a newline. It is cut if `size` is too small. */
+/* Formats the health level, its reason and the next step as one line, without a newline. The line
+ * is truncated if `size` is too small. */
 void sl_cli_health_format(const struct sl_cli *c, const struct sl_health *health,
                           const struct sl_health_detail *detail, char *ret, size_t size);
 void sl_cli_health_print(struct sl_cli *c, const struct sl_health *health,
                          const struct sl_health_detail *detail);
-/* The same for `status`, which has already listed the command for each untrusted roll. */
+/* Works like sl_cli_health_print(), but for `status`, which has already listed the command for each
+ * untrusted roll. */
 void sl_cli_health_print_for_status(struct sl_cli *c, const struct sl_health *health,
                                     const struct sl_health_detail *detail);
 /* Writes the key "health" into the open JSON object. */

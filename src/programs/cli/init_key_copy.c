@@ -16,7 +16,8 @@
 #include "cli/cmd.h"
 #include "cli/recovery_phrase.h"
 
-/* A home needs at most 1 MB; the rest is for the journal entries that it reads. */
+/* A key folder needs at most 1 MB. The remaining space is for the journal entries that it
+ * caches. */
 #define HOME_FREE_BYTES_MIN UINT64_C(8000000)
 
 /* ---- choosing a disk for the copy ---- */

@@ -147,9 +147,10 @@ struct sl_cli_verdict_text sl_cli_format_verdict_line(const struct sl_cli_out *o
 /* Prints the lines above the verdict: how many keepers may be lost, and what one raid would
  * take. */
 void sl_cli_print_safety_margin(struct sl_cli_out *o, const struct sl_verdict *v);
-/* Prints the remarks and reasons, followed by those lines; or writes the whole verdict as JSON. */
+/* Prints the verdict's remarks, reasons and safety margin; or writes the whole verdict as JSON. */
 void sl_cli_print_verdict_details(struct sl_cli_out *o, const struct sl_verdict *v);
 void sl_cli_verdict_json(struct sl_json_writer *writer, const struct sl_verdict *v,
                          const struct sl_unplugged *unplugged);
-/* Writes the fields of a guided offload; nothing for an ordinary one. */
+/* Writes what the user unplugged during `offload --unplug`. Writes nothing for an ordinary
+ * offload. */
 void sl_cli_unplugged_json(struct sl_json_writer *writer, const struct sl_unplugged *unplugged);

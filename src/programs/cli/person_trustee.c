@@ -188,7 +188,8 @@ static sl_rc report_inherited_share(struct sl_cli *c, const struct person_args *
     return rc;
 }
 
-/* Ends the acceptance at the point where the user would be asked. */
+/* For --dry-run: cancels the acceptance of an invitation at the point where the user would be asked
+ * to confirm it. */
 static sl_rc stop_before_storing(void *ctx, const struct sl_accepted *result, struct sl_err *err)
 {
     (void)result;

@@ -9,8 +9,8 @@
 #include "cli/cli.h"
 
 struct sl_cli_raid_keepers {
-    unsigned need, count;      /* k, and the keepers that are not marked as lost */
-    uint32_t reachable, disks; /* bit i: keeper i */
+    unsigned need, count;      /* keepers needed to restore; keepers that are not marked as lost */
+    uint32_t reachable, disks; /* bit i: keeper i is reachable; keeper i is a local disk */
     const char *names[SL_KEEPERS_MAX];
 };
 

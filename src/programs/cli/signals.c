@@ -27,7 +27,8 @@ static struct {
     atomic_uint current;
 } prepared_texts[SL_CLI_SIGNAL_TEXT_COUNT];
 
-static struct sl *_Atomic library; /* This is set before the handlers are installed. */
+/* The library's handle is set before the signal handlers are installed. */
+static struct sl *_Atomic library;
 static const struct sl_os *_Atomic handler_os;
 static atomic_bool stop_requested;
 

@@ -13,8 +13,8 @@
 
 struct sl_dial_client;
 
-/* Starts the network process with a copy of `calls`. Returns an errno value, or 0 and takes
- * *reports. */
+/* Starts the network process, and gives it a copy of the socket `calls`. Returns an errno value, or
+ * returns 0 and takes ownership of the socket *reports. */
 int sl_dial_client_start(const struct sl_program_command *program,
                          const struct sl_dial_target *target, int calls, struct sl_fd *reports,
                          struct sl_dial_client **ret);

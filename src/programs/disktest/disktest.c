@@ -11,7 +11,7 @@
 #include "base/amount.h"
 #include "disktest/internal.h"
 
-/* The extra free space that the small files and the unplug test need. */
+/* The small test files and the pull test (pull.c) need this much extra free space. */
 #define MARGIN_BYTES (16u << 20)
 
 static uint64_t test_file_size(const struct sl_disktest *test)

@@ -41,7 +41,8 @@ struct sl_disktest_facts {
     bool spare;       /* an empty removable disk, which may be pulled */
     enum sl_disktest_result results[SL_DISK_CHECK_COUNT];
     int errors[SL_DISK_CHECK_COUNT]; /* errno of the call that failed, or 0 */
-    /* The size of each read of the cache probe, and how far the disk's count rose meanwhile. */
+    /* The size of each read in the cache test, and how far the device's counter of bytes read rose
+     * meanwhile. */
     uint64_t probe_bytes, buffered_bytes, unbuffered_bytes[2];
     unsigned flushed_files, lost_files; /* in the pull test */
 };

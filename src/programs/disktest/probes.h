@@ -14,7 +14,8 @@ struct sl_disktest_probes {
      * with errno: ENOTSUP if the file cannot be opened that way, EINVAL if the system refuses the
      * alignment. */
     ssize_t (*read_unbuffered)(const struct sl_os *os, int fd, void *to, size_t count, off_t at);
-    /* The bytes that all programs have read from the device that holds a file. False: unknown. */
+    /* Gets the number of bytes that all programs have read from the device that holds a file.
+     * Returns false if it is unknown. */
     bool (*bytes_read)(const struct sl_os *os, int fd, uint64_t *ret);
     /* The type of the file system, such as "exFAT"; "" if it is unknown. */
     void (*file_system)(const struct sl_os *os, int fd, char ret[SL_DISK_PROBE_TEXT]);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The unplug test ("pull" in the report): writes numbered files while the user pulls out a spare
- * USB stick. It then checks that every file that the system reported as flushed is intact.
+ * The pull test: writes numbered files while the user pulls out a spare USB stick. It then checks
+ * that every file that the system reported as flushed is intact.
  */
 #include <safelight/plugged.h>
 

@@ -113,7 +113,7 @@ sl_rc sl_rehearse_check_free_space(struct sl_rehearsal *r, uint64_t card_bytes, 
                                    struct sl_err *err);
 /* Remove everything the rehearsal made. */
 sl_rc sl_rehearse_remove_work_dir(struct sl_rehearsal *r, struct sl_err *err);
-/* Path of a name in the folder. */
+/* Returns the absolute path of `name` in the rehearsal's folder. */
 struct sl_work_path sl_rehearse_work_path(const struct sl_rehearsal *r, const char *name);
 
 /* before_raid.c: prepare the card, offload it, and check that no keeper, laptop or single person
@@ -122,10 +122,10 @@ sl_rc sl_rehearse_prepare_card(struct sl_rehearsal *r, struct sl_err *err);
 sl_rc sl_rehearse_offload(struct sl_rehearsal *r, struct sl_err *err);
 sl_rc sl_rehearse_check_secrecy(struct sl_rehearsal *r, struct sl_err *err);
 
-/* setup.c: contact files, invitations, acceptances, and the kit, which must be refused before
- * the acceptances. */
+/* setup.c: create the contact files, the production and the kit. The kit must be refused until
+ * enough trustees have accepted their invitations. */
 sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err);
-/* A person's alias, such as "ana", which is also the name of their home. */
+/* Returns a person's alias, such as "ana", which is also the name of their key folder. */
 const char *sl_rehearse_alias(enum sl_actor person);
 /* Fill r->at and r->on_set. The folder's path must already be set. */
 void sl_rehearse_set_home_paths(struct sl_rehearsal *r);
@@ -153,7 +153,7 @@ sl_rc sl_rehearse_run_raids(struct sl_rehearsal *r, struct sl_err *err);
 /* results.c: report the results. Returns SL_OK if everything matches, otherwise SL_E_BROKEN with
  * the differences. */
 sl_rc sl_rehearse_report_results(const struct sl_rehearsal *r, struct sl_err *err);
-/* Whether the restore reported the keeper whose data this raid altered. */
+/* Returns whether the restore reported the keeper whose data this raid altered. */
 bool sl_rehearse_tampering_detected(const struct sl_raid *raid);
 /* Format a size such as "412.3 MB", in decimal units, as on camera cards. */
 const char *sl_rehearse_format_size(uint64_t bytes, char ret[32]);

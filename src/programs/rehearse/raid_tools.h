@@ -30,14 +30,14 @@ struct sl_raid_tampering {                    /* how much of a lying keeper's da
 sl_rc sl_raid_tamper_with_keeper(const struct sl_os *os, int dir, const char *name,
                                  struct sl_raid_tampering *ret, struct sl_err *err);
 
-/* struct sl_raid_keys holds secret keys that were collected from one folder tree, to search for in
- * others. */
-/* the journal key, the people's keys, and every locker that a production can have */
+/* The limit allows for the journal key, the people's keys, and every locker that a production can
+ * have. */
 #define SL_RAID_KEYS_MAX 80u
 
 struct sl_raid_keys {
     unsigned count;
-    unsigned char secret[SL_RAID_KEYS_MAX][32]; /* bytes of age identities */
+    /* age identities that were collected from one folder tree, to search for in others */
+    unsigned char secret[SL_RAID_KEYS_MAX][32];
 };
 /* Add every age identity that appears as text in the files under `name` to *ret, without
  * duplicates. Files over 16 MiB are skipped, because a home has none. */

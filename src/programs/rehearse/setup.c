@@ -232,8 +232,8 @@ sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err)
              "keepers are in different places"),
            SL_REHEARSE_KEEPERS, SL_REHEARSE_NEED);
 
-    /* The trustees accept one after the other. The kit must be refused until a quorum has
-     * accepted. */
+    /* Every trustee needs an invitation. They then accept one after the other, and the kit must be
+     * refused until a quorum has accepted. */
     if (result.invited != SL_REHEARSE_TRUSTEES)
         return sl_fail(err, SL_E_BROKEN, _("the rehearsal wrote %u invitations, but expected %u"),
                        result.invited, SL_REHEARSE_TRUSTEES);

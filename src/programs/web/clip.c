@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Serves a clip from `safelight mount`, or a page that a run has written. A video player or a link
+ * Serves a clip from `safelight mount`, or a file that a run has written. A video player or a link
  * cannot send the window's key, so it gets a ticket: a random token for one file, which expires
  * when its run or its session ends.
  */

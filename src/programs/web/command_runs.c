@@ -54,7 +54,7 @@ void web_run_interrupt(struct web_run *run)
 {
     if (!run->ended && !run->stop_requested) {
         (void)run->child.os->interrupt(run->child.os->self, run->child.process.id);
-        /* A guided offload may be waiting for a reply on standard input. */
+        /* `offload --unplug` may be waiting for a reply on standard input. */
         if ((run->job->flags & WEB_GUIDED) != 0)
             sl_child_close_stdin(&run->child);
     }
@@ -175,7 +175,8 @@ static bool replace_conflicting_runs(struct web_server *server, const struct web
             web_run_clear(server, run);
             continue;
         }
-        /* Only one guided offload can run, because it makes the user unplug the disks. */
+        /* Only one `offload --unplug` can run at a time, because it makes the user unplug the
+         * disks. */
         if ((run->job->flags & WEB_GUIDED) != 0 && !run->ended)
             return false;
         if ((run->job->flags & WEB_CARD) == 0 || run->disk_removed ||

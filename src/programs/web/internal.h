@@ -26,12 +26,13 @@
 struct web_job {
     const char *name;
     enum {
-        WEB_KEYLESS = 1,  /* runs without a kit or an existing home */
-        WEB_SHARED = 2,   /* outlives its window; every window sees it */
-        WEB_CARD = 4,     /* reads a card: the session cannot end meanwhile */
-        WEB_UNLOCKS = 8,  /* success proves knowledge of the passphrase */
-        WEB_MOUNT = 16,   /* runs until its session or window ends */
-        WEB_PAGE = 32,    /* writes a page for a browser */
+        WEB_KEYLESS = 1, /* runs without a kit or an existing home */
+        WEB_SHARED = 2,  /* outlives its window; every window sees it */
+        WEB_CARD = 4,    /* reads a card: the session cannot end meanwhile */
+        WEB_UNLOCKS = 8, /* success proves knowledge of the passphrase */
+        WEB_MOUNT = 16,  /* runs until its session or window ends */
+        /* writes a file, such as an HTML page or a kit, that the window fetches with a ticket */
+        WEB_PAGE = 32,
         WEB_PIPED = 64,   /* its upload follows the passphrase on standard input */
         WEB_GUIDED = 128, /* asks questions, so its standard input stays open */
     } flags;
@@ -55,14 +56,16 @@ struct web_window {
 struct web_run {
     unsigned id; /* 0: this slot is free */
     const struct web_job *job;
-    struct web_window *window; /* waiting for it; NULL: none, or it is shared */
-    unsigned session;          /* the session in which it is visible */
+    /* the window that waits for this run; NULL: none, or the run is shared */
+    struct web_window *window;
+    unsigned session; /* the session in which it is visible */
     struct sl_child child;
     bool ended, stop_requested, result_fetched;
     int exit_status;
     int64_t ended_s;
     bool disk_removed;
-    /* After the removal, a disk was plugged in: perhaps the same one with more clips. */
+    /* A disk was plugged in after this run's card was removed. It may be the same card with more
+     * clips. */
     bool superseded;
     char key_path[SL_PATH_MAX + 1], disk[SL_PATH_MAX + 1];
     char name[SL_PATH_MAX + 1]; /* its roll, or other subject */
@@ -96,9 +99,10 @@ struct web_server {
     int64_t activity_s;   /* last activity on the wall clock, which does not stop */
     struct sl_buf mounts; /* each mount's folder and id, NUL-terminated */
     unsigned mount_changes;
-    struct sl_buf volumes; /* likewise, device and size of removable volumes, mounted or not */
+    /* each removable volume's device and size, NUL-terminated, whether it is mounted or not */
+    struct sl_buf volumes;
     unsigned volume_changes;
-    uint64_t volumes_ns; /* when they were last listed */
+    uint64_t volumes_ns; /* when the volumes were last listed */
     unsigned runs_started, tickets_issued;
     struct web_window windows[WEB_WINDOWS_MAX];
     struct web_run runs[WEB_RUNS_MAX];
@@ -160,7 +164,7 @@ web_route web_handle_start_run, web_handle_run_result, web_handle_stop_run, web_
 struct web_run *web_run_find(const struct web_request *request);
 bool web_run_is_visible(const struct web_server *server, const struct web_run *run,
                         const struct web_window *window);
-/* name of its file or mount */
+/* Writes the name of the run's file or mount point in the runtime folder. */
 void web_run_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT]);
 void web_run_poll(struct web_server *server, struct web_run *run);
 void web_run_interrupt(struct web_run *run);

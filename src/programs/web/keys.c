@@ -133,7 +133,8 @@ unsigned web_handle_list_keys(const struct web_request *request)
     sl_json_begin_array(request->writer, "drives");
     ok &= sl_plugged_folders(server->sl, list_drive_label, &lister, NULL) == SL_OK;
     sl_json_end(request->writer);
-    /* This array gives the suggested k for each number of disks. */
+    /* For each number of disks, this array suggests how many of them should be needed to restore
+     * the film. */
     sl_json_begin_array(request->writer, "proposed_need");
     for (unsigned disks = 0; disks <= SL_KEEPERS_MAX; disks++)
         sl_json_put_u64(request->writer, NULL, sl_raid_propose_need(disks));

@@ -109,7 +109,8 @@ void web_runtime_remove(const struct web_runtime *runtime, const char *name)
     }
 }
 
-/* Calls `predicate` for each name in the folder, and returns true as soon as it does. */
+/* Calls `predicate` for each name in the runtime folder, and stops at the first name for which it
+ * returns true. */
 static bool any_file_matches(const struct web_runtime *runtime,
                              bool (*predicate)(const struct web_runtime *runtime, const char *name))
 {
@@ -124,6 +125,7 @@ static bool any_file_matches(const struct web_runtime *runtime,
     return false;
 }
 
+/* Always returns false, so that any_file_matches() visits every name. */
 static bool remove_if_leftover(const struct web_runtime *runtime, const char *name)
 {
     SL_AUTO_FD window = { runtime->dir.os,

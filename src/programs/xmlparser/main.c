@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Entry point of safelight-xml, which parses the XML of one card or cut in a sandbox. It has no
- * keys, files or network. xml/protocol.h describes its messages.
+ * Entry point of safelight-xml, which parses the XML of one camera card or editing project in a
+ * sandbox. It has no keys, files or network. xml/protocol.h describes its messages.
  */
 #include <signal.h>
 #include <sys/prctl.h>
