@@ -127,7 +127,7 @@ static sl_rc download_and_compare(struct dav_keeper *d, const struct sl_object *
                          _("the keeper's copy differs from the data that was sent"));
 }
 
-/* a byte range of an object, and its destination */
+/* Describes a byte range of an object, and the buffer that receives it. */
 struct range_read {
     uint64_t from;
     size_t count;

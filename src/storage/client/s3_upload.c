@@ -11,7 +11,7 @@
 #include "client/s3.h"
 #include "crypto/md5.h"
 
-/* buffers that a request's headers point into */
+/* A request's headers point into these buffers. */
 struct header_values {
     char retain_until[32], checksum[64];
 };

@@ -86,7 +86,8 @@ sl_rc sl_session_start_body_read(struct sl_view in, struct sl_session_start_body
     body.resumed_packs = sl_cur_u64(&c);
     /* After its magic and version (BODY-1), the body must have exactly these fields (BODY-2). */
     SL_TRY(sl_cur_end(&c, what, err));
-    if (resumes > 1) /* The field must be 0 or 1 (BODY-7). */
+    /* The field that says whether a session resumes a roll must be 0 or 1 (BODY-7). */
+    if (resumes > 1)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: the field that says whether it resumes an "
                          "interrupted offload is neither yes nor no"));
@@ -116,7 +117,8 @@ sl_rc sl_session_end_body_read(struct sl_view in, struct sl_session_end_body *re
 
     /* The body must begin with its magic and a known version (BODY-1). */
     SL_TRY(sl_field_read_magic(&c, CLOSED_MAGIC, what, err));
-    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* Bytes 12 to 15 must be zero (BODY-8). */
+    /* The four reserved bytes after the version must be zero (BODY-8). */
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err));
     body.packs = sl_cur_u64(&c);
     /* After its magic and version (BODY-1), the body must have exactly these fields (BODY-2). */
     SL_TRY(sl_cur_end(&c, what, err));
@@ -319,7 +321,8 @@ sl_rc sl_checkpoint_read(struct sl_view in, struct sl_checkpoint *ret, struct sl
 
     /* The body must begin with its magic and a known version (BODY-1). */
     SL_TRY(sl_field_read_magic(&c, CHECKPOINT_MAGIC, what, err));
-    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* Bytes 12 to 15 must be zero (BODY-8). */
+    /* The four reserved bytes after the version must be zero (BODY-8). */
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err));
     checkpoint.entries = sl_cur_u64(&c);
     checkpoint.bytes = sl_cur_u64(&c);
     sl_cur_copy(&c, checkpoint.hash, sizeof checkpoint.hash);

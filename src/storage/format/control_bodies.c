@@ -229,7 +229,8 @@ sl_rc sl_answer_journal_body_read(struct sl_view in, struct sl_answer_journal_bo
 
     /* The body must begin with its magic and a known version (DEED-1). */
     SL_TRY(sl_field_read_magic(&c, ANSWER_MAGIC, what, err));
-    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* Bytes 12 to 15 must be zero (DEED-8). */
+    /* The four reserved bytes after the version must be zero (DEED-8). */
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err));
     sl_cur_copy(&c, a.request, sizeof a.request);
     sl_cur_copy(&c, a.duress_field, sizeof a.duress_field);
     SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
@@ -358,7 +359,7 @@ static sl_rc read_key_and_sessions(struct sl_view in, const char *magic,
 
 sl_rc sl_revocation_body_read(struct sl_view in, struct sl_revocation_body *ret, struct sl_err *err)
 {
-    struct sl_revocation_body r = { 0 }; /* This takes about 56 KiB of stack. */
+    struct sl_revocation_body r = { 0 }; /* This struct takes about 56 KiB of stack. */
 
     SL_TRY(read_key_and_sessions(in, REVOKED_MAGIC, &r, err));
     *ret = r;
@@ -367,7 +368,7 @@ sl_rc sl_revocation_body_read(struct sl_view in, struct sl_revocation_body *ret,
 
 sl_rc sl_trusted_body_read(struct sl_view in, struct sl_revocation_body *ret, struct sl_err *err)
 {
-    struct sl_revocation_body body = { 0 }; /* This takes about 56 KiB of stack. */
+    struct sl_revocation_body body = { 0 }; /* This struct takes about 56 KiB of stack. */
 
     SL_TRY(read_key_and_sessions(in, TRUSTED_MAGIC, &body, err));
     SL_TRY(validate_trusted_body(&body, err));

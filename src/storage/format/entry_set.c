@@ -203,8 +203,8 @@ sl_rc sl_entry_set_write(const struct sl_entry_set *s, struct sl_buf *out, struc
     return sl_writer_finish(&writer);
 }
 
-/* On entry, *stored holds the previous entry or zeros, and supplies the repeated fields. Returns
- * false unless the entry has a session block and fits into a stored entry (BUNDLE-2). */
+/* At the call, *stored must hold the previous entry or zeros, and supplies the repeated fields.
+ * Returns false unless the entry has a session block and fits into a stored entry (BUNDLE-2). */
 static bool read_entry(struct sl_cur *c, struct sl_stored_entry *stored)
 {
     sl_cur_copy(c, stored->record_bytes, sizeof stored->record_bytes);

@@ -103,7 +103,7 @@ sl_rc sl_field_read_magic_upto(struct sl_cur *c, const char *magic, uint32_t new
 
     sl_cur_copy(c, found, sizeof found);
     *version = sl_cur_u32(c);
-    /* Any other magic is refused (FORMAT-2). */
+    /* Data that does not begin with the expected magic bytes is refused (FORMAT-2). */
     if (c->failed || memcmp(found, magic, sizeof found) != 0)
         return sl_fail(
             err, SL_E_BROKEN,

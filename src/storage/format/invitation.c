@@ -15,11 +15,11 @@
 
 #define MAGIC                 "SLINVIT\n"
 #define PURPOSE               "safelight/1 invitation"
-/* The section "Share" of docs/format/quorum.md gives this size. */
+/* A trustee's encoded share has this size (docs/format/quorum.md, "Share"). */
 #define SHARE_BYTES           88u
 /* A forwarded invitation has this version, and names its signer. */
 #define VERSION_FORWARDED     2u
-/* This is added to the version if the invitation contains a bundle. */
+/* An invitation that contains a bundle has a version that is higher by this amount. */
 #define VERSION_BUNDLE_OFFSET 2u
 
 /* Checks that `text` is an age identity whose public key is `expected` (PEOPLE-11, PEOPLE-16). */
@@ -259,7 +259,7 @@ static sl_rc validate_total_size(size_t bytes, struct sl_err *err)
 sl_rc sl_invitation_write(const struct sl_invitation *inv, const struct sl_sign_key *sign_key,
                           struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_setup_entry setup = { 0 }; /* This takes about 60 KiB of stack. */
+    struct sl_setup_entry setup = { 0 }; /* This struct takes about 60 KiB of stack. */
     uint8_t hash[SL_SHA256_BYTES], public[SL_SIGN_PUBLIC_BYTES], signature[SL_SIGNATURE_BYTES];
     struct sl_writer writer = sl_writer_to(out, err);
 
@@ -319,7 +319,7 @@ sl_rc sl_invitation_read(struct sl_view in, struct sl_invitation *ret, struct sl
                          struct sl_err *err)
 {
     const char *what = _("an invitation");
-    struct sl_setup_entry parsed_setup = { 0 }; /* This takes about 60 KiB of stack. */
+    struct sl_setup_entry parsed_setup = { 0 }; /* This struct takes about 60 KiB of stack. */
     struct sl_cur c = sl_cur_over(in);
     struct sl_invitation inv = { 0 };
     uint8_t hash[SL_SHA256_BYTES];

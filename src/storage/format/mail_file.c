@@ -167,7 +167,8 @@ static struct sl_view read_sized_field(struct sl_cur *c)
     return sl_cur_take(c, sl_cur_u32(c));
 }
 
-/* On entry, *e holds the previous entry or zeros, and supplies the fields that are repeated. */
+/* At the call, *e must hold the previous entry or zeros, and supplies the repeated fields. Returns
+ * false if the entry is malformed. */
 static bool read_entry(struct sl_cur *c, enum sl_mail_kind kind, struct sl_mail_entry *e)
 {
     struct sl_stored_entry *s = &e->stored;
@@ -244,7 +245,7 @@ sl_rc sl_mail_verify_and_parse(struct sl_view packed, struct sl_mail *ret, struc
     if (!sl_sign_verify(sender, PURPOSE, (struct sl_view){ digest, sizeof digest }, signature))
         return sl_fail(err, SL_E_BROKEN, _("the signature of the mail file is wrong"));
     const unsigned long long size = ZSTD_getFrameContentSize(frame.at, frame.len);
-    /* This also rejects zstd's special values for "size unknown" and "error". */
+    /* The size limit also rejects zstd's special values for "size unknown" and "error". */
     if (size > SL_MAIL_CONTENT_MAX)
         return fail_malformed(err);
     SL_TRY(allocate_buffer(&content, (size_t)size, err));

@@ -86,14 +86,14 @@ sl_rc sl_manifest_compress(struct sl_manifest_writer *w, struct sl_buf *out, str
  *     component (except the folder "." itself).
  *   - Lengths and sizes are within their limits, and hashes have the right length.
  *   - Extents in the packs of `part` ascend over the whole manifest, do not overlap, and add up.
- *     They are inside the content of a pack of `need` slices, and before the manifest if that is in
- *     the last pack.
+ *     They are inside the content of a pack of `need` slices, and before the manifest if that is
+ *     in the last pack.
  *
- * Code that opens an earlier part must check that it has the packs referred to. Unknown JSON fields
- * are ignored. A known field that is missing, duplicated or of the wrong type gives SL_E_BROKEN
- * with the line number. Decompressing to more than part->manifest_raw or the limit also gives
- * SL_E_BROKEN. `each` can stop the walk by failing. Memory use is one line plus the zstd window (at
- * most 8 MiB). */
+ * Code that opens an earlier part must check that it has the packs referred to. Unknown JSON
+ * fields are ignored. A known field that is missing, duplicated or of the wrong type gives
+ * SL_E_BROKEN with the line number. Decompressing to more than part->manifest_raw_bytes or the
+ * limit also gives SL_E_BROKEN. `each` can stop the walk by failing. Memory use is one line plus
+ * the zstd window (at most 8 MiB). */
 typedef sl_rc sl_manifest_line_fn(void *ctx, const struct sl_manifest_line *line,
                                   struct sl_err *err);
 sl_rc sl_manifest_walk(struct sl_view compressed, const struct sl_part *part, unsigned need,

@@ -240,7 +240,7 @@ static sl_rc read_type(const struct sl_json *j, enum sl_manifest_type *ret, stru
         *ret = SL_MANIFEST_FILE;
     else if (sl_view_is(text, "folder"))
         *ret = SL_MANIFEST_FOLDER;
-    else /* No other type is allowed (MANIFEST-5). */
+    else /* A manifest line must describe either a file or a folder (MANIFEST-5). */
         return sl_fail(
             err, SL_E_BROKEN,
             _("a roll's file list is invalid: the field 'type' is neither file nor folder"));

@@ -141,6 +141,6 @@ sl_rc sl_manifest_compress(struct sl_manifest_writer *w, struct sl_buf *out, str
         out->len = begin;
         return rc;
     }
-    sl_buf_clear(&w->raw); /* This wipes the card's file names from memory. */
+    sl_buf_clear(&w->raw); /* Clearing the buffer wipes the card's file names from memory. */
     return SL_OK;
 }

@@ -20,7 +20,7 @@
 #define FLAG_LAST   1u
 #define FLAG_INLINE 2u
 
-/* The reader and the writer both apply these checks to the list of packs. */
+/* Validates a part's list of packs, for both the reader and the writer. */
 static sl_rc validate_packs(const struct sl_part *p, struct sl_err *err)
 {
     /* A part has at most 64 packs, and one more that the manifest may need (PART-5). */

@@ -87,7 +87,7 @@ sl_rc sl_stored_entry_encrypt_with_nonce(const struct sl_stored_entry *s, struct
     size_t len = SL_STORED_ENTRY_BYTES - ENCRYPTION_OVERHEAD - header.len;
     SL_TRY(sl_secret_new_zeroed(len, &plain, err));
     sl_rc rc = write_padded_plaintext(s, sl_secret_fill(plain), len, err);
-    assert(rc == SL_OK); /* The size was checked above. */
+    assert(rc == SL_OK); /* The write cannot fail, because the entry's size was checked above. */
     SL_TRY(sl_age_payload_new(key, nonce, &payload, err));
     memcpy(ret, header.at, header.len);
     memcpy(ret + header.len, nonce, SL_AGE_NONCE_BYTES);
@@ -141,7 +141,8 @@ sl_rc sl_stored_entry_parse(struct sl_view plain, struct sl_stored_entry *ret, s
 
     /* The content must begin with its magic and a known version (SLIP-3). */
     SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
-    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* Bytes 12 to 15 must be zero (SLIP-5). */
+    /* The four reserved bytes after the version must be zero (SLIP-5). */
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err));
     sl_cur_copy(&c, s.record_bytes, sizeof s.record_bytes);
     sl_cur_copy(&c, s.signature, sizeof s.signature);
     /* Each field must be entirely within the content (SLIP-4). */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keeps files open that are about to be removed. Removing a closed file waits for the disk, which
- * frees its blocks; for an open one that happens when the process has already ended. This shortens
- * the moment in which an offload has forgotten its card and has no exit code yet.
+ * Keeps files open that are about to be removed. Removing a closed file waits until the disk has
+ * freed its blocks; for an open file, that happens only when the process ends. This shortens the
+ * time in which an offload has deleted its state but has not yet returned its exit code.
  */
 #pragma once
 

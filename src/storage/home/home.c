@@ -250,7 +250,7 @@ sl_rc sl_home_check_empty(struct sl_home *h, struct sl_err *err)
 
     SL_TRY(sl_filestore_list(h->store, "", detect_foreign_file, &has_foreign_file, err));
     SL_TRY(sl_home_list_productions(h, collect_alias, &a, err));
-    /* This also happens if a command was killed just after it had created this key folder. */
+    /* The folder also has a production if an earlier command was killed just after creating it. */
     if (a.count > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is already a key folder of production '%s'\n"

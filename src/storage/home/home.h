@@ -85,7 +85,7 @@ struct sl_vault {
     /* NULL for lockers that this home cannot read */
     struct sl_age_identity *locker_identities[SL_LOCKERS_MAX];
     struct sl_later_locker later[SL_LOCKERS_MAX]; /* by index; these are not in the vault file */
-    /* all that the home has, even if not in `lockers` */
+    /* all later lockers that the home knows, even those that are not in `lockers` */
     struct sl_later_locker *remembered_lockers;
     size_t remembered_count, remembered_capacity;
     struct sl_age_identity *person; /* the owner's key; NULL in kits and in homes on set */
@@ -202,7 +202,8 @@ bool sl_home_is_on_ram_disk(struct sl_home *h, const struct sl_vault *v, const c
 
 /* ---- a production's keepers ---- */
 
-/* Fills in the arguments of sl_keeper_open() for one keeper of the vault. They borrow from `v`. */
+/* Fills in the configuration that sl_keeper_open() needs for one keeper of the vault. It borrows
+ * from `v`. */
 struct sl_keeper;
 struct sl_keeper_config;
 void sl_vault_keeper_config(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Stores and finds the page that was handed out with each signers file, encrypted to the home's
- * owner under a name that only the owner can derive.
+ * Stores and finds the browser page that was given out with a signers file or a joint letter. It is
+ * encrypted to the home's owner, under a name that only the owner can derive.
  */
 #include "home/issued_pages.h"
 
@@ -14,8 +14,8 @@
 /* The extra bytes are for the age header, the nonce and the tags. */
 #define ENCRYPTED_BYTES_MAX (SL_ISSUED_PAGE_BYTES_MAX + 4096u)
 
-/* Deriving the path needs the person's key. Many people have the signers file, and they must not be
- * able to link it to a seized key folder. */
+/* Deriving the path needs the person's key. Many people have the signers file or joint letter, and
+ * they must not be able to link it to a seized key folder. */
 static sl_rc derive_page_path(const struct sl_age_identity *person, struct sl_view document,
                               char ret[SL_HOME_SUBPATH_MAX], struct sl_err *err)
 {

@@ -10,8 +10,8 @@
 
 #define SL_ISSUED_PAGE_BYTES_MAX (1u << 20)
 
-/* Stores the page that accompanies this signers file, encrypted to the person. It replaces any page
- * stored for the same signers file. */
+/* Stores the page that accompanies `document`, a signers file or a joint letter, encrypted to the
+ * person. It replaces any page stored for the same document. */
 sl_rc sl_issued_page_store(struct sl_home *h, const struct sl_age_identity *person,
                            struct sl_view document, struct sl_view page, struct sl_err *err);
 /* Appends the stored page to *ret. SL_E_MISSING: none was handed out. */

@@ -81,7 +81,8 @@ static sl_rc compute_authentication_tag(const struct sl_vault *v, struct sl_view
     return sl_secret_file_derive_name(v, "", "safelight/1 later locker", hash, ret, err);
 }
 
-/* *encrypted_key points into *file, which the caller frees. */
+/* Decrypts, authenticates and parses one locker's file. *encrypted_key points into *file, which the
+ * caller frees. */
 static sl_rc read_locker_file(struct sl_home *h, const struct sl_vault *v, const char *name,
                               struct sl_secret **file, struct sl_later_locker *ret,
                               struct sl_view *encrypted_key, struct sl_err *err)

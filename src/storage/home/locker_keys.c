@@ -53,8 +53,8 @@ sl_rc sl_locker_keys_store(struct sl_home *h, const struct sl_vault *v, int lock
 
     SL_TRY(check_key_matches_locker(v, locker, identity, err));
     sl_rc rc = sl_locker_keys_load(h, v, locker, &existing, err);
-    /* The file is not overwritten if it marks the locker as locked, or if it is unreadable and so
-     * might do that. */
+    /* The key file is not overwritten if it holds the lock mark, or if it is unreadable and might
+     * hold that mark. */
     if (rc == SL_E_SYSTEM || (rc == SL_OK && existing == NULL))
         return rc;
     SL_TRY(sl_age_identity_to_text(identity, &text, err));
@@ -131,7 +131,8 @@ bool sl_locker_keys_is_unlocked(struct sl_home *h, const struct sl_vault *v, int
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
 
-    /* In this case the locker keys are in the vault file itself. */
+    /* Without a personal key, or for the administrator of a production without trustees, any locker
+     * keys are in the vault file itself. */
     if (v->person == NULL || sl_vault_holds_locker_keys(v))
         return v->locker_identities[locker] != NULL;
     return sl_locker_keys_load(h, v, locker, &identity, NULL) == SL_OK && identity != NULL;

@@ -156,7 +156,7 @@ static bool is_utf8_continuation(uint8_t byte)
     return (byte & 0xc0) == 0x80;
 }
 
-/* ASCII, Persian and Arabic digits all count. */
+/* Returns whether the text begins with an ASCII, Persian or Arabic digit. */
 static bool begins_with_digit(struct sl_view text)
 {
     unsigned first = text.at[0], second = text.len > 1 ? text.at[1] : 0;

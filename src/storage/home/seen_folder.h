@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads and replaces whole files in a production's folder "seen", encrypted to the journal key.
+ * Reads and replaces whole files in a production's folder "seen", where a home remembers what it
+ * has read of the journal. The files are encrypted to the journal key.
  */
 #pragma once
 

@@ -142,8 +142,8 @@ sl_rc sl_state_read_header(const struct sl_state_slot *slot, uint8_t ret[HEADER_
 }
 
 /* If the key folder was replaced by an older copy during the offload, the data in the spool is
- * gone. Saving a new state would then falsely record that data as present. The older state records
- * nothing that is missing, so it must stay. */
+ * gone. Saving a new state would then falsely record that data as present. The older state still
+ * matches the older spool, so it must stay. */
 static sl_rc check_state_not_replaced(const struct sl_state_slot *slot, struct sl_err *err)
 {
     uint8_t header[HEADER_BYTES];
@@ -367,8 +367,10 @@ sl_rc sl_state_open_slot(struct sl_home *h, const struct sl_vault *v,
     *found = rc == SL_OK          ? SL_STATE_RESUMABLE
              : rc == SL_E_MISSING ? SL_STATE_NONE
                                   : SL_STATE_DAMAGED;
+    /* The state file exists but could not be read. It may be valid, so it must not be
+     * overwritten. */
     if (rc != SL_OK && rc != SL_E_MISSING && rc != SL_E_BROKEN && rc != SL_E_REFUSED)
-        return rc; /* The state exists and may be valid, so it must not be overwritten. */
+        return rc;
     SL_TRY(sl_state_read_header(slot, slot->header, err));
     *ret = SL_TAKE(slot);
     return SL_OK;

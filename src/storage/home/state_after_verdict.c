@@ -61,8 +61,8 @@ static sl_rc delete_if_retired(void *store, const struct sl_os_entry *entry, str
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
-/* A killed run can leave a lock file without its state. The file is removed because its name is
- * derived from the roll's name. */
+/* A killed run can leave a lock file without its state. The file is removed because a holder of the
+ * state key could test guessed roll names against its name. */
 static sl_rc delete_if_orphaned_lock(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct sl_state_slot *slot = ctx;

@@ -74,7 +74,7 @@ sl_rc sl_state_delete_by_roll_name(struct sl_home *h, const struct sl_vault *v, 
     return SL_OK;
 }
 
-/* Sorts the state files into those of known and of unknown rolls. */
+/* The state of a scan that separates the state files of known rolls from those of unknown rolls. */
 struct roll_scan {
     struct sl_state_slot *slot;
     /* Only files with this prefix are examined. It is "" for all files. */
@@ -156,7 +156,7 @@ sl_rc sl_state_count_unknown_rolls(struct sl_home *h, const struct sl_vault *v, 
     return SL_OK;
 }
 
-/* Finds the roll names under which offloads of one card were begun. */
+/* The state of a search for the roll names under which offloads of one card were begun. */
 struct card_search {
     struct sl_state_slot *slot;
     const char *roll;

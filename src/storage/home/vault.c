@@ -188,7 +188,7 @@ sl_rc sl_vault_encode(const struct sl_vault *v, struct sl_secret **ret, struct s
     struct sl_buf text = sl_buf_fixed(sl_secret_fill(buffer), SL_VAULT_TEXT_MAX);
     struct sl_writer writer = sl_writer_to(&text, NULL);
 
-    /* These lines describe the production, and this key folder's own keys. */
+    /* The first lines of the vault file describe the production, and this key folder's own keys. */
     write_text(&writer, choose_version_header(v), "\nalias ");
     write_text(&writer, v->alias, "");
     write_hex(&writer, "\nproduction ", (struct sl_view){ v->production, sizeof v->production });
@@ -205,7 +205,8 @@ sl_rc sl_vault_encode(const struct sl_vault *v, struct sl_secret **ret, struct s
     if (v->person != NULL)
         SL_TRY(write_identity(&writer, "\nperson ", v->person, err));
 
-    /* These lines describe the trustees, and the test locker that their shares must unlock. */
+    /* The next lines of the vault file describe the trustees, and the test locker that their shares
+     * must unlock. */
     if (v->quorum_bytes > 0) {
         write_hex(&writer, "\nquorum ", (struct sl_view){ v->quorum, v->quorum_bytes });
         write_hex(&writer, "\ntest ", sl_buf_view(&v->test_locker));
@@ -398,8 +399,8 @@ static bool parse_bundle_line(struct sl_view *line, struct sl_buf *ret)
     return true;
 }
 
-/* These lines must each appear exactly once. Their order is free, except that "end" is the last
- * line. */
+/* These lines of a vault file must each appear exactly once. Their order is free, except that "end"
+ * is the last line. */
 enum {
     ALIAS,
     PRODUCTION,
@@ -412,7 +413,7 @@ enum {
     END,
     REQUIRED_COUNT
 };
-/* These lines are optional, and may appear at most once. */
+/* These lines of a vault file are optional, and may appear at most once. */
 enum {
     PERSON = REQUIRED_COUNT,
     QUORUM,

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The entry token, which any member of a production may hold, and which can only store entries. Its
- * state is in two files next to the invitation: `entry_token_hash` holds the token's hash, and
- * `entries_added` counts all the entries that it was ever allowed to store. They are separate
- * files, so that the token can be added to an existing invitation without changing the invitation's
- * format.
+ * state is in two files next to the invitation: "entry" holds the token's hash, and "entered"
+ * counts all the entries that it was ever allowed to store. They are separate files, so that the
+ * token can be added to an existing invitation without changing the invitation's format.
  */
 #include <inttypes.h>
 #include <stdio.h>

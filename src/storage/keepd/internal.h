@@ -27,13 +27,13 @@ struct keepd_invitation { /* the content of an invitation's file */
     uint8_t hash[KEEPD_STORED_ROLES][SL_SHA256_BYTES];
 };
 
-/* invitation.c */
+/* ---- invitation.c ---- */
 sl_rc sl_keepd_invitation_parse(struct sl_view text, struct keepd_invitation *ret,
                                 struct sl_err *err);
 sl_rc sl_keepd_invitation_write(const struct keepd_invitation *invitation, struct sl_buf *out,
                                 struct sl_err *err);
 
-/* root.c */
+/* ---- root.c ---- */
 struct keepd_root {
     const struct sl_os *os;
     struct sl_filestore *store;
@@ -61,7 +61,7 @@ sl_rc sl_keepd_open_folder(const struct keepd_root *r, const char *id, const str
 sl_rc sl_keepd_count_objects(const struct sl_filestore *store, uint64_t *objects, uint64_t *bytes,
                              struct sl_err *err);
 
-/* tenant.c */
+/* ---- tenant.c ---- */
 struct keepd_tenant {
     char id[SL_KEEPD_ID_TEXT];
     struct keepd_invitation invitation;
@@ -143,7 +143,7 @@ unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,
 /* Reserves space for one stored entry. */
 bool sl_keepd_reserve_entry_quota(struct sl_keepd *k, struct keepd_tenant *t);
 
-/* object.c: each operation returns an HTTP status */
+/* ---- object.c: each operation returns an HTTP status ---- */
 struct keepd_operation { /* the tenant of a request, and the resources that it holds */
     struct sl_keepd *keepd;
     struct keepd_tenant *tenant;
@@ -157,7 +157,7 @@ bool sl_keepd_acquire_buffer(struct keepd_operation *op);
 bool sl_keepd_lock_object_name(struct keepd_operation *op, const struct sl_object *name);
 void sl_keepd_release_resources(struct keepd_operation *op);
 unsigned sl_keepd_put_object(struct keepd_operation *op, const struct sl_object *name);
-/* `flags`: 0 or O_DIRECT */
+/* Opens an object's file as op->fd. `flags` is 0 or O_DIRECT. */
 unsigned sl_keepd_open_object(struct keepd_operation *op, const struct sl_object *name, int flags);
 unsigned sl_keepd_prove_storage(struct keepd_operation *op, const struct sl_keep_target *t,
                                 bool recent_only, const uint8_t nonce[SL_KEEP_NONCE_BYTES],
@@ -167,10 +167,10 @@ unsigned sl_keepd_list_objects(struct keepd_operation *op, const struct sl_keep_
 /* Returns the HTTP status for `rc`, and counts disk errors. */
 unsigned sl_keepd_http_status(struct sl_keepd *k, sl_rc rc);
 
-/* requests.c */
+/* ---- requests.c ---- */
 extern const struct sl_httpd_handler sl_keepd_handler; /* its context pointer is not set */
 
-/* page_url.c */
+/* ---- page_url.c ---- */
 /* Loads the status page's secret from the root's file, or generates a new one. The caller owns
  * *ret. */
 sl_rc sl_keepd_load_page_secret(const struct keepd_root *r, struct sl_secret **ret,
@@ -179,5 +179,5 @@ sl_rc sl_keepd_load_page_secret(const struct keepd_root *r, struct sl_secret **r
 sl_rc sl_keepd_save_page_url(const struct keepd_root *r, const char *address,
                              const struct sl_secret *secret, struct sl_err *err);
 
-/* status_page.c */
+/* ---- status_page.c ---- */
 sl_rc sl_keepd_render_status_page(struct sl_keepd *k, struct sl_buf *ret, struct sl_err *err);

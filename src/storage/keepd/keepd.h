@@ -20,13 +20,13 @@
 #include "httpd/httpd.h"
 
 #define SL_KEEPD_INVITATIONS_MAX    256u /* invitations per root */
-/* objects being uploaded, or read for proofs, at one time */
+/* The limit on objects that are being uploaded, or read for proofs, at one time. Each takes
+ * SL_SHARD_BYTES of memory. */
 #define SL_KEEPD_UPLOADS_MAX        32u
-/* Each of these takes SL_SHARD_BYTES of memory. */
-#define SL_KEEPD_TENANT_UPLOADS_MAX 24u /* limit on these per production */
+#define SL_KEEPD_TENANT_UPLOADS_MAX 24u /* the same limit for one production */
 #define SL_KEEPD_ENTRY_BYTES_MAX                                                                   \
     (UINT64_C(1) << 30) /* bytes that one invitation's entry token may add */
-/* it may also add at most 1/16 of the invitation's quota */
+/* The entry token may also add at most 1/16 of the invitation's quota. */
 #define SL_KEEPD_ENTRY_QUOTA_DIVISOR 16u
 /* a write token may request a proof for this long after a put */
 #define SL_KEEPD_PROOF_WINDOW_S      86400u

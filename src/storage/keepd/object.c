@@ -139,7 +139,7 @@ static unsigned put_in_store(struct keepd_operation *op, struct sl_filestore *st
 
     sl_object_name_text(name, text);
     bool exists = sl_filestore_file_size(store, text, &bytes, NULL) != SL_E_MISSING;
-    /* The object exceeds the quota (KEEP-8), or the entry token's limit (KEEP-23). */
+    /* A new object must fit in the quota (KEEP-8), or in the entry token's limit (KEEP-23). */
     if (!exists && !(op->uses_entry_token ? sl_keepd_reserve_entry_quota(k, op->tenant)
                                           : sl_keepd_reserve_quota(k, op->tenant, size)))
         return 507;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The secret URL of the owner's status page. The full URL is stored in the file `secret` in the
- * root folder, so that the owner can look it up whichever port the daemon listens on.
+ * The secret URL of the owner's status page. The full URL is stored in the file "page" in the root
+ * folder, so that the owner can look it up whichever port the daemon listens on.
  */
 #include <stdio.h>
 #include <string.h>

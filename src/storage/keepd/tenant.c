@@ -56,8 +56,8 @@ static sl_rc load_tenant_usage(struct sl_keepd *k, struct keepd_tenant *t, struc
     return SL_OK;
 }
 
-/* Is called for each name in the folder of invitations. An unreadable invitation is skipped until
- * the next scan, so that the others are still served. */
+/* Loads one invitation, unless it is already loaded. An unreadable invitation is skipped until the
+ * next scan, so that the others are still served. */
 static sl_rc load_new_tenant(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct sl_keepd *k = ctx;

@@ -25,7 +25,7 @@ struct parser {
     size_t count, used; /* number of items; bytes used in `buffer` */
     uint8_t *buffer;    /* SL_CREDENTIALS_BYTES_MAX bytes of guarded memory */
     unsigned line;
-    /* Private keys that must be shortened to fit. They are processed last, because their passphrase
+    /* Private keys that must be compacted to fit. They are processed last, because their passphrase
      * may be in a later line. */
     struct deferred_key {
         /* The value for the item with the same index, which has only its name so far. */
@@ -337,7 +337,7 @@ static sl_rc fail_key_too_large(unsigned line, struct sl_err *err)
         line);
 }
 
-/* Shortens and appends the oversized private keys, after all other credentials are parsed. */
+/* Compacts and appends the oversized private keys, after all other credentials are parsed. */
 static sl_rc append_deferred_keys(struct parser *parser, struct sl_err *err)
 {
     for (size_t i = 0; i < parser->count; i++) {

@@ -342,7 +342,8 @@ static sl_rc drop_cache_and_verify(struct dir_keeper *k, const struct sl_object 
     SL_TRY(open_object(k, name, &direct, &f.fd, err));
     if (k->os->fsync(k->os->self, f.fd) != 0)
         return sl_fail_errno(err, _("cannot flush a stored file to the keeper's disk"));
-    /* ZFS cannot drop its cache. */
+    /* ZFS cannot drop its cache, so a read from ZFS counts only if the user declared that it caches
+     * no files. */
     bool cache_dropped = !k->in_memory && (sl_os_drop_file_cache(k->os, f.fd, bytes) ||
                                            (k->zfs && k->keeper.declared_uncached));
     SL_TRY(read_and_compare(k, f.fd, name, pieces, count, scratch, NULL, err));

@@ -29,7 +29,8 @@ struct dir_open_copy { /* an open copy of a keeper's folder */
     bool duplicate; /* it is beside the keeper's folder, under a name such as "ID (1)" */
 };
 
-struct misplaced_list { /* the files of one kind that were found outside their proper place */
+/* the files of one kind that were found away from their standard path */
+struct misplaced_list {
     struct misplaced_file *files;
     size_t count, capacity;
     bool sorted, searched, prefix_searched[256];
@@ -59,10 +60,12 @@ struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
 
 /* Adds a copy to read from. If the handle takes the descriptor, *folder becomes -1. */
 void sl_keeper_dir_add_copy(struct dir_keeper *k, int *folder, const char *name, bool duplicate);
-/* Whether one of the first `count` copies has a file in the object's proper place. */
+/* Returns whether one of the first `count` copies of the folder has a file at the object's standard
+ * path. */
 bool sl_keeper_dir_any_copy_has(const struct dir_keeper *k, unsigned count,
                                 const struct sl_object *name);
-/* The first searches folders such as "f (1)" and "f/ac (1)". The second also searches "f/ac". */
+/* These functions search for misplaced objects. The first searches folders such as "f (1)" and
+ * "f/ac (1)". The second also searches "f/ac". */
 void sl_keeper_dir_scan_duplicates(struct dir_keeper *k, enum sl_object_kind kind);
 void sl_keeper_dir_scan_prefix(struct dir_keeper *k, enum sl_object_kind kind, uint8_t prefix);
 /* Lists the objects that only these searches have found. */
@@ -70,16 +73,17 @@ sl_rc sl_keeper_dir_list_misplaced(struct dir_keeper *k, enum sl_object_kind kin
                                    sl_keeper_object_fn each, void *ctx, struct sl_err *err);
 void sl_keeper_dir_forget_misplaced(struct dir_keeper *k, enum sl_object_kind kind);
 
-/* borrows from the handle; `path` may point to `standard_path` */
+/* Locates an object's file. It borrows from the handle, and `path` may point to `standard_path`. */
 struct dir_file {
     const struct sl_filestore *store;
     const char *path;
     char standard_path[SL_OBJECT_TEXT];
 };
-/* Finds alternative `number` (from 0) to an object's proper file. It has the right length. */
+/* Finds alternative `number` (from 0) to the file at an object's standard path. Only files of the
+ * right length count. */
 bool sl_keeper_dir_find_other_file(struct dir_keeper *k, const struct sl_object *name,
                                    unsigned number, struct dir_file *ret);
-/* How many files of this object sl_keeper_try_other_copy() has passed over. */
+/* Returns how many files of this object sl_keeper_try_other_copy() has rejected. */
 unsigned sl_keeper_dir_count_rejected(const struct dir_keeper *k, const struct sl_object *name);
 
 /* ---- the other files ---- */

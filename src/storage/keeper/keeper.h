@@ -47,10 +47,11 @@ struct sl_keeper {
     /* location of a second copy of the folder; "": none */
     char duplicate_path[SL_KEEPER_DISPLAY_TEXT];
     char list_error[256]; /* why one of its folders could not be listed, with advice; "": none */
-    bool is_remote;       /* remote: seizing this machine does not seize the keeper */
+    bool is_remote;       /* seizing this machine does not seize the keeper */
     bool has_responded;   /* the server has responded, so `address` and `key` are known */
     char host[256];       /* from the URL; "" for a folder */
-    /* of the server; "" for a folder, through a network proxy, or before it responds */
+    /* The server's IP address. It is "" for a folder, through a network proxy, or before the server
+     * responds. */
     char address[46];
     /* the key that the server showed, and the one that is pinned for it: "key:..." or "pub:...", as
      * in sl_keeper_location; "": none */
@@ -64,7 +65,8 @@ struct sl_keeper {
     /* set by a caller that checks for data delivered on a disk: existing objects are not sent again
      * just to verify them */
     bool avoid_reupload;
-    /* with this handle's credentials; some kinds learn it only from their first verification */
+    /* Whether this handle's credentials can verify copies. Some kinds learn this only from their
+     * first verification. */
     bool can_verify;
 };
 
@@ -74,7 +76,7 @@ struct sl_keeper_config {
     const struct sl_os *os;
     const struct sl_net_settings *net;   /* NULL: no network proxy, no limits */
     const char *url, *labels;            /* as in struct sl_keeper_info */
-    const struct sl_secret *credentials; /* credentials (keeper/credentials.h); NULL: none */
+    const struct sl_secret *credentials; /* see keeper/credentials.h; NULL: none */
     const struct sl_id *folder;
     bool create; /* create the folder if it is missing; only when a keeper is added */
     /* All keepers of the production. Mount points change, so a folder is also searched for at the
@@ -245,12 +247,12 @@ struct sl_folder_id { /* as returned by fstat() */
 /* A keeper's physical location. To fill it in, a trivial request is sent to a server that has not
  * been contacted yet. */
 struct sl_keeper_location {
-    /* The names of its disks, from os->disk(). For a server: its host name, its address, and the
-     * key that it authenticated with ("key:", or "pub:" if other servers may share that key).
+    /* The names of its disks, from os->disk_names(). For a server: its host name, its address, and
+     * the key that it authenticated with ("key:", or "pub:" if other servers may share that key).
      * Keepers that share a name can be lost together (failure_domains.h). "" if unknown, as for a
      * server on this machine or one that has not responded yet. */
     char disk[SL_OS_DISK_TEXT];
-    bool is_remote;         /* remote: out of this machine's reach */
+    bool is_remote;         /* out of this machine's reach */
     bool no_response;       /* the server has not responded; ask again once it has */
     bool declared_uncached; /* the user declared (primarycache=) that verification reads the disk */
     bool zfs;               /* its folder is on ZFS, without that declaration */

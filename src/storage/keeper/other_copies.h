@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A folder keeper may hold an object outside its proper place: in a second copy of the keeper's
+ * A folder keeper may hold an object away from its standard path: in a second copy of the keeper's
  * folder, or under a name that a sync client gave it ("ac (1)/NAME", "NAME (conflicted copy)").
  * Reads and listings include these files. A server has none.
  */
@@ -16,8 +16,9 @@ struct sl_misplaced_count {
     uint64_t count;
     char example[SL_KEEPER_DISPLAY_TEXT]; /* printable; relative to the keeper's location */
 };
-struct sl_misplaced_files {             /* only objects that are not in their proper place too */
-    struct sl_misplaced_count readable; /* they have the right length */
+/* counts only objects that are missing at their standard path */
+struct sl_misplaced_files {
+    struct sl_misplaced_count readable;     /* they have the right length */
     struct sl_misplaced_count placeholders; /* the wrong length, or a name such as NAME.part */
     struct sl_misplaced_count unsearched;   /* beyond the limits of the search */
 };

@@ -52,14 +52,14 @@ sl_rc sl_remote_init(const struct sl_keeper_config *config, struct sl_remote *re
                      struct sl_err *err);
 /* Kills the process, if there is one. */
 void sl_remote_clear(struct sl_remote *r);
-/* Does the same if the process has died or has sent something since its last call. */
+/* Stops the process if it has died, or has sent something since its last call. */
 void sl_remote_clear_unless_idle(struct sl_remote *r);
 /* Returns a request with the keeper's address, labels, folder and credentials, and the proxy. */
 struct sl_remote_request sl_remote_request_for_keeper(enum sl_remote_operation operation,
                                                       const struct sl_keeper_config *config);
 
-/* Returns the result code of the operation or of `each`; SL_E_CANCELLED if our own rules say so;
- * or SL_E_RETRY if the process cannot start, dies, is late or replies wrongly. Always sets *ret. */
+/* Returns the result code of the operation or of `each`; SL_E_CANCELLED if the user cancelled; or
+ * SL_E_RETRY if the process cannot start, dies, is late or replies wrongly. Always sets *ret. */
 sl_rc sl_remote_call(struct sl_remote *r, const struct sl_remote_request *request,
                      struct sl_remote_result *ret, struct sl_err *err);
 /* Fails with the reply's text after the server's name, so that no line begins with that text. */

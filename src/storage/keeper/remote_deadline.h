@@ -26,6 +26,7 @@ struct sl_remote_deadline sl_remote_deadline_begin(const struct sl_remote *r, ui
 sl_rc sl_remote_deadline_check(struct sl_remote_deadline *d, struct sl_err *err);
 /* Records a sign of life. The time since the last check was an intended pause, not a suspend. */
 void sl_remote_deadline_resume(struct sl_remote_deadline *d);
-/* Passes a report of progress on to the observers in the network rules. It extends no deadline. */
+/* Passes a progress report on to the counters and the stall callback in struct sl_net_settings. It
+ * does not extend the call's total time limit. */
 void sl_remote_deadline_on_progress(struct sl_remote_deadline *d,
                                     const struct sl_remote_reply *report);

@@ -7,8 +7,8 @@
 #include <assert.h>
 #include <string.h>
 
-/* The only reason codes that a network process may send. Other codes would make the main process or
- * the window act as if it had found a fault itself. */
+/* These are the only reason codes that a network process may send. Other codes would make the main
+ * process or the graphical interface act as if it had found a fault itself. */
 static const char *const REASONS[] = {
     "",          "bad-cert",      "bad-credentials", "cannot-write", "invitation-used",
     "no-folder", "no-permission", "unknown-cert",    "wrong-login",  "wrong-server"

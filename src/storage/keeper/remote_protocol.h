@@ -41,7 +41,7 @@ enum sl_remote_call_text {
     SL_TEXT_PROXY,
     SL_TEXT_URL,
     SL_TEXT_LABELS,
-    SL_TEXT_CREDENTIALS, /* or the private key to shorten */
+    SL_TEXT_CREDENTIALS, /* or the private key to compact */
     SL_TEXT_KEY_PASSPHRASE,
     SL_TEXT_COUNT,
 };
@@ -97,7 +97,7 @@ struct sl_remote_reply {
     /* SL_REPLY_PROGRESS and SL_REPLY_DONE */
     enum sl_remote_activity activity;
     uint32_t acked_bytes; /* bytes, since the last reply */
-    uint16_t stalled_s;   /* 0, or the length of a stall that the user should hear of */
+    uint16_t stalled_s;   /* 0, or the length of a stall to report to the user */
     /* SL_REPLY_BANDWIDTH */
     bool is_upload;
     uint32_t requested_bytes;

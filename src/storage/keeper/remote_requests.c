@@ -23,7 +23,7 @@ static sl_rc call_in_new_process(const struct sl_keeper_config *server,
     struct sl_remote_result result;
 
     SL_TRY(sl_remote_init(server != NULL ? server : &offline, &remote, err));
-    /* No other task logs in, so no other may use the SSH agent. */
+    /* Only SL_OP_SFTP_HOME logs in, so no other task may use the SSH agent. */
     remote.endpoint.uses_agent &= request.call.operation == SL_OP_SFTP_HOME;
     request.to = to;
     request.call.result_bytes = (uint32_t)*len;

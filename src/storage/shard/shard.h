@@ -41,8 +41,8 @@ SL_OWNED(shard_coder)
 void sl_shard_coder_compute(const struct sl_shard_coder *c, const uint8_t *const *from,
                             uint8_t *const *to, size_t len);
 
-/* Like sl_shard_coder_compute(), for a contiguous payload of need x SL_SLICE_BYTES and a code whose
- * `have` was NULL. Each to[i] receives SL_SLICE_BYTES bytes. */
+/* Like sl_shard_coder_compute(), for a contiguous payload of need x SL_SLICE_BYTES and a coder
+ * whose `have` was NULL. Each to[i] receives SL_SLICE_BYTES bytes. */
 void sl_shard_coder_encode_payload(const struct sl_shard_coder *c, const uint8_t *payload,
                                    uint8_t *const *to);
 

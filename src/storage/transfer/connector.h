@@ -37,7 +37,7 @@ struct sl_connector {
     const struct sl_os *os;
     const struct sl_vault *vault;
     enum sl_timeout_policy policy;
-    /* the vault's, with this timeout and our own cancellation callback */
+    /* the vault's settings, with this timeout and our own cancellation callback */
     struct sl_net_settings net;
     const struct sl_reporter *reporter; /* can also cancel; NULL: none */
     bool retry_unreachable;             /* also try keepers that were unreachable in this command */
@@ -46,7 +46,7 @@ struct sl_connector {
 
 void sl_connector_init(struct sl_connector *connector, const struct sl_os *os,
                        const struct sl_vault *v, enum sl_timeout_policy policy);
-/* wipes it, because the network proxy may have a password */
+/* Wipes the connector, because the network proxy may have a password. */
 void sl_connector_clear(struct sl_connector *connector);
 /* Changes the timeout policy, for open handles too. No handle may be in use during the call. */
 void sl_connector_set_timeout(struct sl_connector *connector, enum sl_timeout_policy policy);

@@ -345,8 +345,9 @@ uint32_t sl_findings_affected_keepers(struct sl_findings *f, enum sl_finding_kin
     return sl_findings_keepers_in_range(f, kind, item, 1);
 }
 
-/* When a dispute ends, only the forgeries of lost keepers stay recorded. If it continues without
- * the lost keepers, their forgeries do not explain it, so those records are removed. */
+/* When a dispute ends, only the forgeries of lost keepers stay recorded. If the dispute continues
+ * although those keepers are left out, their forgeries are not its cause, so those records are
+ * removed. */
 void sl_findings_set_pack_disputed(struct sl_findings *f, struct sl_item_id pack, bool disputed)
 {
     if (f == NULL || (!disputed && !sl_findings_has_disputed_pack(f, pack, 1)))

@@ -72,7 +72,8 @@ bool sl_handle_pool_has_idle(const struct sl_handle_pool *pool, size_t keeper_in
     return __atomic_load_n(&pool->idle[keeper_index][0], __ATOMIC_RELAXED) != NULL;
 }
 
-/* These sizes were measured with /proc/PID/smaps and heaptrack, with keepers of every kind. */
+/* The memory sizes below were measured with /proc/PID/smaps and heaptrack, with keepers of every
+ * kind. */
 #define LIBRARY_BYTES     (3u << 20)   /* pages of libcurl, libssh and TLS */
 #define RESPONSE_BYTES    (512u << 10) /* one keeper's responses and listings */
 #define CONNECTION_BYTES  (512u << 10) /* one connection's buffers and TLS state */

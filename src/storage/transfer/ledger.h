@@ -39,8 +39,8 @@ struct sl_ledger_fact {
 
 struct sl_ledger;
 
-/* Opens a production's ledger. All callers in one command share it (through `vault->fleet`, if
- * set), from any thread. Any number of processes may use it concurrently. */
+/* Opens a production's ledger. All callers in one command share it (through the vault's keeper
+ * tracker, if it has one), from any thread. Any number of processes may use it concurrently. */
 sl_rc sl_ledger_open(struct sl_home *h, const struct sl_vault *v, struct sl_ledger **ret,
                      struct sl_err *err);
 void sl_ledger_free(struct sl_ledger *l);

@@ -260,8 +260,8 @@ sl_rc sl_spool_move_to_unverified(struct sl_spool *s, const struct sl_id *group,
     return sl_spool_dequeue(s, SL_COPY_ACCEPTED, group, keeper, name, err);
 }
 
-/* If the ledger does not know the object, it is read again, because another process may have sent
- * the object a moment ago. */
+/* A ledger that does not know the object is read again, because another process may have sent the
+ * object a moment ago. */
 enum sl_copy_state sl_spool_object_state(struct sl_spool *s, const struct sl_id *keeper,
                                          const struct sl_object *name)
 {

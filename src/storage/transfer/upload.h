@@ -45,7 +45,7 @@ static inline bool sl_upload_error_is_refusal(sl_rc rc)
     return rc == SL_E_SYSTEM || rc == SL_E_REFUSED || rc == SL_E_USAGE;
 }
 
-/* one object for each keeper: the shards of a pack, or the stored copies of an entry */
+/* One object for each keeper: the shards of a pack, or the stored copies of an entry. */
 struct sl_upload_request {
     enum sl_object_kind kind;
     uint64_t number;                    /* of the pack or entry, in its session */
@@ -119,7 +119,7 @@ sl_rc sl_uploader_finish(struct sl_uploader *up, struct sl_err *err);
 /* Call these with the mutex held: */
 const struct sl_upload_status *sl_uploader_queue_status(const struct sl_uploader *up,
                                                         size_t queue_index);
-/* the last error from writing to the spool */
+/* Returns the last error from writing to the spool. */
 const char *sl_uploader_spool_error(const struct sl_uploader *up);
 /* Waits briefly for free memory, or for submitted objects to finish. The objects of a keeper that
  * causes the delay are diverted to the spool. Fails as soon as the upload has failed or is

@@ -238,8 +238,8 @@ bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spoo
     return rc == SL_OK;
 }
 
-/* Formatting the card may erase such a keeper, so it does not count among the k+1 verified copies
- * that let the spool delete its own. */
+/* Formatting the card may erase a keeper on the same disk, so that keeper does not count among the
+ * k+1 verified copies that let the spool delete its own. */
 static bool is_keeper_on_card(const struct sl_uploader *up, const struct upload_queue *queue)
 {
     struct sl_domain_keeper keeper = { queue->info, &queue->status.location };

@@ -64,7 +64,7 @@ struct upload_queue {
     struct sl_object verify_after;
     bool reported_cached;          /* the user was warned of status.read_from_cache */
     bool had_entries;              /* the keeper had its own copy of a spooled entry */
-    bool reported_entries;         /* the user was told that */
+    bool reported_entries;         /* the user was informed of `had_entries` */
     uint64_t spilled;              /* objects spooled by this run and not yet sent */
     uint64_t pending_at_finish;    /* pending_bytes when the last request was submitted */
     uint64_t unreachable_ns;       /* when it was last found unreachable */

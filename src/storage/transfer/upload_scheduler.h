@@ -34,7 +34,7 @@ void sl_scheduler_update_limit(struct sl_scheduler_limiter *limiter, uint64_t ns
 
 enum sl_scheduler_state { SL_TURN_IDLE, SL_TURN_WAITING, SL_TURN_UPLOADING, SL_TURN_PAUSED };
 
-/* one queue's scheduling state; protected by the mutex */
+/* One queue's scheduling state, protected by the mutex. */
 struct sl_scheduler_turn {
     enum sl_scheduler_state state;
     uint64_t since_ns; /* when `state` last changed */
@@ -55,11 +55,11 @@ struct upload_queue;
 /* Waits until this queue may send an object of a roll that has `left` objects remaining. Returns
  * false if stopped. */
 bool sl_scheduler_wait_for_turn(struct sl_uploader *up, struct upload_queue *queue, uint64_t left);
-/* starts sending without waiting */
+/* Records that the queue starts sending without waiting for its turn. */
 void sl_scheduler_mark_uploading(struct sl_uploader *up, struct upload_queue *queue);
-/* the keeper has received the bytes */
+/* Records that the keeper has received the bytes. */
 void sl_scheduler_mark_uploaded(struct sl_uploader *up, struct upload_queue *queue);
-/* nothing more to send, or no connection */
+/* Records that the queue has nothing more to send, or no connection. */
 void sl_scheduler_mark_idle(struct sl_uploader *up, struct upload_queue *queue);
 
 /* Measures the throughput. Call it about once a second, with the mutex held. */
