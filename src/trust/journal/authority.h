@@ -36,7 +36,7 @@ uint32_t sl_authority_passing_quorums(const struct sl_quorum_chain *chain,
  * *more if there were any (administrators.c). */
 sl_rc sl_authority_derive_admins(struct sl_journal *j, struct sl_err *err);
 sl_rc sl_authority_parse_admin_entries(struct sl_journal *j, bool *more, struct sl_err *err);
-/* Returns the index of a key among the administrators, or SL_MAKERS_MAX if it has none. */
+/* Returns the index of a key among the administrators, or SL_ADMINS_MAX if it has none. */
 size_t sl_authority_admin_index(const struct sl_quorum_chain *chain,
                                 const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 /* Returns whether the key has had such an index at any time while this journal was read. */

@@ -14,7 +14,7 @@ struct cached_heads {
     struct heads_range range;
 };
 
-/* a session in the cache file that is being read */
+/* A session in the cache file that is being read. */
 struct cached_session {
     struct session_data data;
     size_t index; /* its index in the journal + 1; 0: not looked up or added yet */

@@ -14,7 +14,7 @@
 /* Up to this many large files are left out of a merge. */
 #define UNMERGED_FILES_MAX (SL_CACHE_FILES_MAX / 2u)
 
-/* a row that entries share (a session or a list of heads) in the input file */
+/* A row that entries share (a session or a list of heads) in the input file. */
 struct source_row {
     struct sl_cache_range at;
     size_t session;      /* the session's index in the journal */

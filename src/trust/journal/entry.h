@@ -116,7 +116,7 @@ sl_rc sl_journal_entry_hash(const struct sl_journal *j, const struct sl_journal_
      SL_KIND(CHECK_IN) | SL_KIND(TESTIMONY) | SL_KIND(TIMESTAMP) | SL_KIND(QUALIFICATION) |        \
      SL_KIND(BUNDLE) | SL_KIND(MISREAD))
 
-/* entries that were read, trusted or not, held in memory with their fields */
+/* Entries that were read, trusted or not, held in memory with their fields. */
 struct sl_journal_entries {
     struct sl_journal_entry *at;
     struct sl_entry_fields *fields;

@@ -32,7 +32,7 @@ struct slot {
     bool ready;
 };
 
-/* a keeper from which entries are fetched */
+/* A keeper from which entries are fetched. */
 struct source {
     size_t keeper_index, next; /* `next` is the index of this keeper's next request */
     bool unreachable;          /* once set, its remaining requests fail without being sent */

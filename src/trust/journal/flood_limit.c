@@ -171,8 +171,8 @@ static void on_vote_session(void *ctx, size_t session)
     protect_session(ctx, session);
 }
 
-/* Such entries are always kept, so a flood of sessions cannot displace a vote, answer, signature or
- * statement by the same author (AUTH-5). */
+/* Trusted entries that belong to no roll are always kept, so a flood of sessions cannot displace a
+ * vote, answer, signature or statement by the same author (AUTH-5). */
 static bool is_trusted_non_roll_entry(const struct sl_journal_entry *e)
 {
     const sl_kind_set roll_kinds = SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) |
@@ -182,8 +182,8 @@ static bool is_trusted_non_roll_entry(const struct sl_journal_entry *e)
     return e->trust == SL_TRUST_YES && (roll_kinds >> e->kind & 1) == 0;
 }
 
-/* Such entries are kept even if they were cancelled, because footage may be encrypted to the locker
- * (LOCKER-7). */
+/* An administrator's announcement of a locker is kept even if it was cancelled, because footage may
+ * be encrypted to the locker (LOCKER-7). */
 static bool is_admin_locker_announcement(const struct sl_journal *j,
                                          const struct sl_journal_entry *e)
 {

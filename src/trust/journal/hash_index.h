@@ -34,5 +34,5 @@ struct sl_hash_index_lookup {
 };
 struct sl_hash_index_lookup sl_hash_index_begin_lookup(const struct sl_hash_index *index,
                                                        struct sl_hash_index_key key);
-/* false: there are no more */
+/* Yields the next row that may have the key. Returns false if there are no more. */
 bool sl_hash_index_next_candidate(struct sl_hash_index_lookup *lookup, size_t *row);

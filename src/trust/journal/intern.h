@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Interns byte strings, so that repeated values are stored once. For example, thousands of sessions
- * have the same author and the same seats.
+ * have the same author and the same keeper slots.
  */
 #pragma once
 

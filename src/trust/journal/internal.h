@@ -50,7 +50,7 @@ struct revocation { /* a REVOKED entry by an administrator's key */
     struct entry_position position;
 };
 
-/* entries of a revoked or unknown key that an administrator lists as trusted */
+/* Entries of a revoked or unknown key that an administrator lists as trusted. */
 struct trusted_range {
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
     struct entry_position position;
@@ -157,13 +157,13 @@ void sl_journal_free_tables(struct journal_tables *t);
 
 /* ---- one decrypted entry ---- */
 
-/* a list of heads, in tables->seen */
+/* A list of heads, in tables->seen. */
 struct heads_range {
     size_t from, count;
     size_t overflow; /* number of heads, if there were too many to keep */
 };
 
-/* the views in `stored` point into the decryption buffer */
+/* The views in `stored` point into the decryption buffer. */
 struct decrypted_entry {
     struct sl_stored_entry stored;
     struct sl_entry_record record;
@@ -296,7 +296,7 @@ typedef sl_rc entry_fetched_fn(struct sl_journal *j, const struct entry_request 
 sl_rc sl_journal_fetch_batch(struct sl_journal *j, const struct entry_request *requests,
                              size_t count, entry_fetched_fn *on_fetched,
                              const struct sl_reporter *reporter, struct sl_err *err);
-/* number of keepers contacted at once */
+/* Returns the number of keepers that may be contacted at once. */
 size_t sl_journal_max_parallel_keepers(const struct sl_journal *j);
 
 /* Decrypts a fetched entry with the journal key, overwriting *plain (decrypt_entry.c). */
@@ -372,7 +372,8 @@ sl_rc sl_journal_link_proxy_sessions(const struct sl_journal *j, bool revoked, s
 
 /* Record the heads that each entry has seen. Once everything is evaluated, compare the heads of
  * trusted entries with what the keepers returned (heads.c). */
-/* distinct heads, about 400 MiB of temporary file; the excess is counted in heads_over */
+/* The limit on distinct heads, about 400 MiB of temporary file. The excess is counted in
+ * `heads_skipped`. */
 #define HEADS_KEPT_MAX (1u << 22)
 sl_rc sl_journal_record_entry_heads(struct sl_journal *j, const struct decrypted_entry *decrypted,
                                     const struct sl_journal_entry *e, struct sl_err *err);
@@ -493,7 +494,7 @@ void sl_journal_mark_unreplicated(struct sl_journal *j);
 /* Drops sessions over the per-author limits. Call it once everything is read, evaluated and
  * compared with the keepers' listings (flood_limit.c). */
 sl_rc sl_journal_apply_flood_limit(struct sl_journal *j, struct sl_err *err);
-/* NULL: unauthorised keys */
+/* Records who wrote most of the dropped sessions. `alias` is NULL for unauthorised keys. */
 void sl_journal_set_flood_author(struct sl_journal *j, const char *alias);
 
 /* Finds an entry in the listing of keeper `k`, under the name of any attempt. Returns false if it
@@ -513,7 +514,7 @@ sl_rc sl_journal_evaluate_trust(struct sl_journal *j, struct sl_err *err);
 sl_rc sl_journal_evaluate_sessions(
     struct sl_journal *j, struct sl_err *err); /* evaluates only the sessions read so far */
 bool sl_journal_role_may_write(enum sl_role role, uint32_t kind);
-/* whether the role may write more kinds than a kit */
+/* Returns whether the role may write more kinds of entry than a kit. */
 bool sl_journal_role_is_person(enum sl_role role);
 
 /* Returns whether an administrator wrote this entry, in a session that did not contradict itself

@@ -53,7 +53,7 @@ sl_rc sl_journal_later_locker_key(struct sl_journal *j, const struct sl_journal_
  * and hold its key. With `read_back`, each copy is also fetched and verified. */
 sl_rc sl_journal_later_locker_keepers(struct sl_journal *j, const struct sl_id *id, bool read_back,
                                       uint32_t *ret, struct sl_err *err);
-/* Copies these entries to reachable keepers that are not in *copies, until k + 1 have them. Adds
- * each keeper that returns them unchanged. */
+/* Copies the locker's entries to reachable keepers that are not in *copies, until k + 1 have them.
+ * Adds each keeper that returns them unchanged. */
 sl_rc sl_journal_replicate_later_locker(struct sl_journal *j, const struct sl_id *id,
                                         uint32_t *copies, struct sl_err *err);

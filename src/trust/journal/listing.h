@@ -75,6 +75,6 @@ enum listed_state sl_listing_get_state(const struct lister *l, const struct list
 /* Removes the ordinary rows after keepers are compared. This invalidates all copies of rows. */
 sl_rc sl_listing_compact(struct lister *l, size_t entries, struct sl_err *err);
 
-/* sets `entry`, if the index fits */
+/* Sets `entry`, if the index fits. */
 void sl_listing_row_set_entry(struct listing_row *listed, size_t index);
 bool sl_listing_row_may_be_valid(const struct listing_row *listed);

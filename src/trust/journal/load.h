@@ -194,7 +194,7 @@ sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool tho
                       struct sl_err *err);
 
 /* Works like sl_journal_load(), using the home's saved state. Entries dropped earlier as a flood
- * are skipped unless there is reason to trust them, or `thorough` is set. `timeout` applies to
+ * are skipped unless there is reason to trust them, or `thorough` is set. `policy` applies to
  * fetching listings and entries; later use of the connections has SL_TIMEOUT_TRANSFER. */
 sl_rc sl_journal_load_with_home(struct sl_home *home, const struct sl_vault *v, bool thorough,
                                 enum sl_timeout_policy policy, const struct sl_reporter *reporter,
@@ -231,7 +231,7 @@ struct sl_journal_walk {
     size_t next, end;
 };
 struct sl_journal_walk sl_journal_walk_session(const struct sl_journal *j, size_t session);
-/* false: no more */
+/* Returns false if the session has no more entries. */
 bool sl_journal_walk_next(struct sl_journal_walk *w, struct sl_journal_entry *ret);
 /* Returns range `number` of the `earlier_count` ranges of earlier packs that a part refers to. */
 struct sl_part_pack_range sl_journal_part_reference_at(const struct sl_journal *j,

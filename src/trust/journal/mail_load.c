@@ -12,7 +12,7 @@
 
 #define DAY_S 86400
 
-/* the position in the journal of an entry from the mail file */
+/* The position in the journal of an entry from the mail file. */
 struct imported_entry {
     size_t session;
     uint64_t number;

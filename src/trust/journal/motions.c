@@ -146,7 +146,7 @@ sl_rc sl_motions_find_by_prefix(const struct sl_journal *j, const char *id,
     return SL_OK;
 }
 
-/* a motion's hash and sort keys */
+/* A motion's hash and sort keys. */
 struct motion_row {
     uint8_t hash[SL_SHA256_BYTES];
     int64_t claimed_time;

@@ -377,7 +377,7 @@ static sl_rc parse_decision(struct entry_parser *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* Only validates the body. The code that uses it fetches it again (context/credentials.h,
+/* Only validates the body. The code that uses it fetches it again (context/keeper_claims.h,
  * context/moved_keepers.h). */
 static sl_rc parse_keeper_added_or_moved(struct entry_parser *p, struct sl_err *err)
 {

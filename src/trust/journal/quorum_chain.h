@@ -13,7 +13,7 @@
 
 struct sl_journal_motion { /* a motion; about 10 KiB */
     struct sl_motion_text parsed;
-    uint8_t proposer[SL_SIGN_PUBLIC_BYTES]; /* the proposer */
+    uint8_t proposer[SL_SIGN_PUBLIC_BYTES];
     int64_t claimed_time;
     uint32_t votes[SL_QUORUMS_MAX]; /* votes, by quorum; bit i is trustee i */
     bool passed;

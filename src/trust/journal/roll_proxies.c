@@ -8,7 +8,7 @@
 
 #include "journal/internal.h"
 
-/* the size of a roll at the end of a run that did not finish it */
+/* The size of a roll at the end of a run that did not finish it. */
 struct roll_progress {
     /* This struct is compared with memcmp(), so it must have no padding. */
     struct {

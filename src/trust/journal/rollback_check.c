@@ -196,14 +196,14 @@ static sl_rc make_listed_count_row(const struct sl_journal *j, size_t session,
     return SL_OK;
 }
 
-/* a file in seen/, and the function that makes its row for a session */
+/* A file in seen/, and the function that makes its row for a session. */
 static const struct record_file {
     const char *name;
     sl_rc (*make_row)(const struct sl_journal *j, size_t session, struct sl_session_head *ret,
                       struct sl_err *err);
 } RECORD_FILES[] = { { SEEN_FILE, make_newest_entry_row }, { LISTED_FILE, make_listed_count_row } };
 
-/* a row of the record, and the author of its session */
+/* A row of the record, and the author of its session. */
 struct row_owner {
     bool author_known; /* false if no keeper returned the session */
     uint8_t author[SL_SIGN_PUBLIC_BYTES];

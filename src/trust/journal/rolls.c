@@ -28,7 +28,7 @@ static bool has_revoked_parts(const struct sl_journal *j)
     return false;
 }
 
-/* a part, with the fields that place it in its roll's chain */
+/* A part, with the fields that place it in its roll's chain. */
 struct part_link {
     struct sl_id roll;
     uint64_t number;
@@ -39,7 +39,7 @@ struct part_link {
     bool orphaned; /* no unbroken chain leads from the roll's first part to this one */
 };
 
-/* the range of one roll's parts in the sorted table of all parts */
+/* The range of one roll's parts in the sorted table of all parts. */
 struct roll_span {
     struct sl_table *all;
     size_t from, to;

@@ -40,8 +40,8 @@ static bool is_wrong_or_unreadable(const struct listing_row *listed)
     return listed->state == LISTED_WRONG || listed->state == LISTED_UNREADABLE;
 }
 
-/* Such a name stays suspect, because the keeper may still return wrong bytes for it when it is
- * reachable again. */
+/* A name that may be at an unreachable keeper stays suspect, because that keeper may still return
+ * wrong bytes for it when it is reachable again. */
 static bool may_be_at_unreachable_keeper(struct sl_journal *j, const struct sl_session_head *row)
 {
     bool unreachable = false, is_listed = false;

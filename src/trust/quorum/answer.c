@@ -189,7 +189,7 @@ static sl_rc read_approval_fields(struct sl_cur *c, struct sl_answer *a, struct 
     struct sl_cur fields = sl_cur_part(c, APPROVAL_FIELDS_BYTES);
 
     if (a->decision == SL_ANSWER_REFUSAL) {
-        /* In a refusal, these fields must be zero (QUORUM-23). */
+        /* In a refusal, the partial decryption and its proof must be zero (QUORUM-23). */
         if (!sl_view_is_all_zero(sl_cur_take(&fields, APPROVAL_FIELDS_BYTES)))
             return sl_fail(
                 err, SL_E_BROKEN,
@@ -270,7 +270,7 @@ sl_rc sl_quorum_check_answer_signature(const struct sl_quorum *q, const struct s
                        _("this answer does not count: it is from another set of trustees (set "
                          "number %u, not %u)"),
                        a->quorum_epoch, q->epoch);
-    /* The named trustee must have signed it (QUORUM-24). */
+    /* The trustee that the answer names must have signed it (QUORUM-24). */
     if (!sl_sign_verify(q->keys[a->number - 1], PURPOSE, (struct sl_view){ a->bytes, SIGNED_BYTES },
                         a->bytes + SIGNED_BYTES))
         return sl_fail(

@@ -70,7 +70,7 @@ static sl_rc self_test_decryption(const struct sl_quorum *at_setup, const struct
         !sl_point_mul_secret(&at_setup->commitments[0], r, &shared))
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted locker key cannot be used: it belongs to another locker"));
-    /* This also checks that the decrypted identity matches the locker's recipient (QUORUM-15). */
+    /* Decrypting also checks that the identity matches the locker's recipient (QUORUM-15). */
     const sl_rc rc = sl_quorum_decrypt_locker_key(at_setup, &parsed, &shared, &identity, err);
     sl_wipe(&shared, sizeof shared);
     return rc;

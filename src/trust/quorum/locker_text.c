@@ -12,7 +12,7 @@
 #include "format/testimony.h"
 #include "quorum/armor.h"
 
-/* Offset of the lengths of the recipient and the ciphertext in an encoded locker key. */
+/* An encoded locker key has the lengths of its recipient and ciphertext at this offset. */
 #define LENGTH_FIELDS_OFFSET 14u
 #define SALT_MAGIC           "SLWROTE\n"
 #define TAG_BYTES            ((SL_SALT_BYTES - SL_MAGIC_BYTES) / 2)

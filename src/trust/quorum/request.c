@@ -86,7 +86,7 @@ static sl_rc read_recipient_and_reason(struct sl_cur *c, struct sl_request *r, s
     uint16_t recipient_bytes = sl_cur_u16(c);
     uint16_t reason_bytes = sl_cur_u16(c);
 
-    /* Both strings must be non-empty UTF-8 without NUL (QUORUM-17). */
+    /* The recipient and the reason must be non-empty UTF-8 without NUL (QUORUM-17). */
     SL_TRY(sl_field_read_text(c, recipient_bytes, 1, SL_RECIPIENT_MAX, r->recipient,
                               _("the public key in a request"), err));
     return sl_field_read_text(c, reason_bytes, 1, SL_REQUEST_REASON_MAX, r->reason,

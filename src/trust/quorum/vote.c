@@ -65,8 +65,8 @@ sl_rc sl_vote_write(const struct sl_quorum *q, const struct sl_share *share,
     return sl_writer_finish(&writer);
 }
 
-/* Parses the motion's hash and the new quorum that a vote carries, and checks that the trustee
- * signed them. */
+/* Parses the motion's hash and the new quorum that a vote carries, and checks that the vote's
+ * answer cites their hash. sl_vote_verify() checks the signature. */
 static sl_rc read_new_quorum(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
                              struct sl_vote *vote, struct sl_err *err)
 {

@@ -68,7 +68,8 @@ sl_rc sl_classify_text(struct sl_view text, struct sl_text_class *ret, struct sl
     }
     if (sl_field_has_prefix(text, MOTION_FIRST_LINE))
         ret->kind = SL_KIND_MOTION;
-    /* This also refuses a motion, because a letter must not begin with "# SAFELIGHT" (TEXT-2). */
+    /* Validating the text as a letter also refuses a motion, because a letter must not begin with
+     * "# SAFELIGHT" (TEXT-2). */
     SL_TRY(sl_letter_validate(text, err));
 
     sl_rc rc = sl_joint_list_read(text, &ret->list, err);

@@ -121,8 +121,9 @@ static uint32_t fold_code_point(uint32_t code_point)
         return ' ';
     if (code_point >= 0x2010 && code_point <= 0x2015)
         return '-';
+    /* These are the Arabic comma and semicolon, and quotation marks. */
     if (code_point == 0x60c || code_point == 0x61b || code_point == 0xab || code_point == 0xbb ||
-        (code_point >= 0x2018 && code_point <= 0x201f)) /* These are commas and quotation marks. */
+        (code_point >= 0x2018 && code_point <= 0x201f))
         return ',';
     if (code_point == 0x61c || (code_point >= 0x200b && code_point <= 0x200f) ||
         (code_point >= 0x202a && code_point <= 0x202e) ||
@@ -158,8 +159,8 @@ static void normalise_contact_text(struct sl_view contact, char ret[TEXT_SIZE])
     *ret = '\0';
 }
 
-/* Adds every telephone number in the text. Each is also added without one more leading digit,
- * because numbers in some countries are one digit shorter than PHONE_SUFFIX_DIGITS. */
+/* Adds the last PHONE_SUFFIX_DIGITS digits of every telephone number in the text. Its short form
+ * has one digit less, because numbers in some countries are one digit shorter. */
 static void add_phone_numbers(const char *text, struct sl_duplicate_traits *t)
 {
     char digits[TEXT_SIZE];

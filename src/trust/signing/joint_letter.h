@@ -54,7 +54,7 @@ struct sl_joint_list {
     unsigned name_count, promised;
     uint8_t letter_hash[SL_SHA256_BYTES];
 };
-/* Appends the list of l->name_count names, sorted, with identical names numbered. Overwrites
+/* Appends the list of list->name_count names, sorted, with identical names numbered. Overwrites
  * `names`. Returns SL_E_REFUSED if there are fewer names than were promised. */
 sl_rc sl_joint_list_write(const struct sl_joint_list *list, struct sl_view *names,
                           struct sl_buf *out, struct sl_err *err);

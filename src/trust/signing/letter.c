@@ -91,7 +91,7 @@ sl_rc sl_letter_validate(struct sl_view letter, struct sl_err *err)
     if (letter.len == 0 || letter.at[letter.len - 1] != '\n')
         return sl_fail(err, SL_E_USAGE,
                        _("the text is empty, or its last line does not end with a newline"));
-    /* This prefix is reserved for the texts that Safelight generates (TEXT-2). */
+    /* The prefix "# SAFELIGHT" is reserved for the texts that Safelight generates (TEXT-2). */
     if (sl_field_has_prefix(letter, RESERVED_PREFIX))
         return sl_fail(
             err, SL_E_USAGE,
