@@ -154,7 +154,8 @@ static int try_delete(HANDLE handle)
     if (is_unsupported(status))
         status = NtSetInformationFile(handle, &io, &should_delete, sizeof should_delete,
                                       FileDispositionInformation);
-    /* Another program has mapped the file into memory. */
+    /* If the file is not read-only, this status means that another program has mapped it into
+     * memory. */
     if (status == NT_CANNOT_DELETE && !is_read_only(handle))
         return nt_fail_with_errno(EBUSY);
     return nt_check_status(status);

@@ -92,7 +92,8 @@ static int open_child_streams(const struct sl_os_start_args *start_args, HANDLE 
         start_args->discard_stderr || start_args->pipe_stderr ? NULL : nt_file_from_fd(2);
     HANDLE self = GetCurrentProcess();
 
-    /* This process has detached from its console, so the child's errors go to the null device. */
+    /* If our standard error cannot be duplicated, as after this process has detached from its
+     * console, the child's errors go to the null device. */
     if (own_stderr != NULL && !DuplicateHandle(self, own_stderr->handle, self, &child_ends[2], 0,
                                                FALSE, DUPLICATE_SAME_ACCESS))
         child_ends[2] = NULL;

@@ -68,7 +68,7 @@ static bool has_drive_letter(const char *path)
     return (path[0] | 0x20) >= 'a' && (path[0] | 0x20) <= 'z' && path[1] == ':';
 }
 
-/* Returns an allocated path with a drive, or NULL. */
+/* Returns the absolute path, which the caller frees, or NULL on failure. */
 static char *to_absolute_path(const char *path)
 {
     wchar_t *wide = sl_windows_text_to_wide(path), full[FULL_UNITS];
@@ -100,7 +100,8 @@ static char *clean_pasted_path(const char *path, size_t len)
         path++;
         len -= 2;
     }
-    /* Explorer's "Properties" adds U+202A. */
+    /* A path that is copied from Explorer's "Properties" dialog begins with the invisible character
+     * U+202A. */
     const size_t prefix = starts_with(path, "\xe2\x80\xaa")                            ? 3
                           : starts_with(path, "\\\\?\\") && has_drive_letter(path + 4) ? 4
                                                                                        : 0;

@@ -105,7 +105,7 @@ bool sl_windows_peer_user_self_test(const struct sl_os *os)
         !sl_httpd_is_same_user(os, ntohs(client_address.sin_port),
                                ntohs(server_address.sin_port)) &&
         connect(client, (struct sockaddr *)&server_address, sizeof server_address) == 0 &&
-        /* Wine lists the process only after a send. */
+        /* Under Wine, the TCP table shows a connection's process only after data was sent. */
         send(client, "", 1, 0) == 1 &&
         sl_httpd_is_same_user(os, ntohs(client_address.sin_port), ntohs(server_address.sin_port));
     closesocket(client);

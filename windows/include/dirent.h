@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The kinds of folder entries that the OS table lists.
+ * The kinds of folder entries that the OS abstraction lists.
  */
 #pragma once
 

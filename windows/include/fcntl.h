@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The flags that callers pass to the OS table, with Linux's values. They never reach msvcrt.
+ * The flags that callers pass to the OS abstraction, with Linux's values. They never reach Windows'
+ * C library.
  */
 #pragma once
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * User numbers. Windows has none: the OS table reports this one as the owner of every file.
+ * Windows has no numeric user IDs, so the OS abstraction reports this one as the owner of every
+ * file.
  */
 #pragma once
 

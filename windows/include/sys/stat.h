@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * struct stat as the OS table fills it. mingw's has no nanoseconds.
+ * Defines struct stat as the OS abstraction fills it. mingw's version has no nanoseconds.
  */
 #pragma once
 

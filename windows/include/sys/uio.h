@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A piece of a gathered write.
+ * One buffer of a vectored read or write, as in preadv(2).
  */
 #pragma once
 
