@@ -11,7 +11,7 @@
 #include "base/message.h"
 #include "signing/release_verdict.h"
 #include "text/text.h"
-#include "voice/given.h"
+#include "voice/inputs.h"
 
 #define ESCAPED_PATH_BYTES SL_ESCAPED_BYTES(SL_RELEASE_PATH_MAX)
 

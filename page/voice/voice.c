@@ -12,7 +12,7 @@
 #include "common/page.h"
 #include "signing/classify.h"
 #include "text/text.h"
-#include "voice/given.h"
+#include "voice/inputs.h"
 
 /* ---- describing the signers file that is embedded in the page ---- */
 

@@ -10,6 +10,6 @@ sources = files(
   'repair_lost.c',
   'restore.c',
   'restore_advice.c',
-  'sibling_partitions.c',
+  'siblings.c',
   'trustee_verify.c',
 )

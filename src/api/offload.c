@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "api/clear_confirm.h"
-#include "api/sibling_partitions.h"
+#include "api/siblings.h"
 #include "base/message.h"
 #include "context/files.h"
 #include "context/forward_entries.h"

@@ -32,7 +32,7 @@ DECIDING = (
     "src/programs/cli/find_card.c", "src/programs/cli/find_keys.c", "src/programs/cli/invitation.c",
     "src/programs/cli/main.c", "src/programs/cli/only_key_warning.c",
     "src/programs/cli/testimony_add.c", "src/programs/cli/testimony_show.c",
-    "src/programs/cli/testimony_sort.c", "src/programs/cli/recovery.c",
+    "src/programs/cli/testimony_review.c", "src/programs/cli/recovery.c",
     "src/programs/cli/release_film.c", "src/programs/cli/request_text.c",
     "src/programs/cli/rehearse_disks.c", "src/programs/disktest/",
     "src/programs/cli/signals.c", "src/programs/cli/text_to_sign.c",

@@ -105,7 +105,7 @@ sources = files(
   'testimony_add.c',
   'testimony_page.c',
   'testimony_show.c',
-  'testimony_sort.c',
+  'testimony_review.c',
   'testimony_verify.c',
   'text_to_sign.c',
   'unplug_prompt.c',

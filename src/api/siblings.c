@@ -2,7 +2,7 @@
  *
  * Finds which cards of a queue are partitions of the same disk, and gives them a joint verdict.
  */
-#include "api/sibling_partitions.h"
+#include "api/siblings.h"
 
 #include <fcntl.h>
 #include <stdio.h>

@@ -4,7 +4,7 @@
  * was made, and their new VOICE.txt may be among the chosen files. publish/signers_successor.c does
  * the same for the command.
  */
-#include "voice/given.h"
+#include "voice/inputs.h"
 
 #include "text/text.h"
 

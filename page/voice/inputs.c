@@ -2,7 +2,7 @@
  *
  * Reads the texts and signatures that voice.js passes in, and reports outcomes back to it.
  */
-#include "voice/given.h"
+#include "voice/inputs.h"
 
 #include "text/text.h"
 
