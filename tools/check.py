@@ -25,7 +25,8 @@ WORK = TOP / "build-check"
 # Clean results of clang-tidy and of the proofs. Deleting it costs only time.
 CACHE = pathlib.Path(os.environ.get("SL_CHECK_MEMORY", WORK / "memory"))
 JOBS = len(os.sched_getaffinity(0)) + 1  # one more, because many tests wait for a disk or a server
-FAST_CHECKERS = ["modules", "shape", "calls", "verdict", "spec", "fuzz", "references", "format"]
+FAST_CHECKERS = ["modules", "shape", "calls", "verdict", "spec", "fuzz", "references", "names",
+                 "format"]
 PARALLEL_CHECKERS = {"format", "headers", "tidy", "proofs"}
 SECOND_TIER = ["faults", "long", "root", "stored", "wine"]
 FUZZ_SECONDS_EACH = 5
