@@ -16,7 +16,7 @@ static void put_number(uint8_t name[SL_NAME_BYTES], uint32_t number)
 static void doubted__are_the_first_names_however_many_are_wrong(void)
 {
     SL_AUTO_CLEAR(pager) pager = { 0 };
-    static struct lister listing;
+    static struct entry_listing listing;
     static struct sl_journal j = { .keeper_count = 1, .keepers[0].listing = &listing };
     const struct sl_rollback_record before = { 0 };
     struct sl_rollback_record now = { 0 };

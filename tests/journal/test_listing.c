@@ -45,11 +45,11 @@ static sl_rc get(struct sl_keeper *k, const struct sl_object *name, uint64_t fro
     return WHOLE[kind] ? SL_OK : sl_fail(err, SL_E_BROKEN, "another length");
 }
 
-static struct lister *read_so_many(struct sl_pager *pager, size_t count)
+static struct entry_listing *read_so_many(struct sl_pager *pager, size_t count)
 {
     static const struct sl_keeper_kind kind = { .scheme = "fake", .list = list, .get = get };
     struct sl_keeper handle = { .kind = &kind };
-    struct lister *l = NULL;
+    struct entry_listing *l = NULL;
 
     listed = count;
     CHECK_EQ(sl_listing_read(&handle, pager, &l, NULL), SL_OK);
@@ -60,7 +60,7 @@ static struct lister *read_so_many(struct sl_pager *pager, size_t count)
 }
 
 /* Each under its name, and nothing before, between or behind them. */
-static bool has_all(struct lister *l)
+static bool has_all(struct entry_listing *l)
 {
     struct listing_row at;
     bool all = l->rows.count == listed && !sl_listing_find(l, name_of(2 * listed).name, &at);
@@ -76,7 +76,7 @@ static bool has_all(struct lister *l)
 static void listing__asks_how_long_a_stored_entry_is_where_that_is_not_said(void)
 {
     SL_AUTO_CLEAR(pager) pager = { 0 };
-    struct lister *l = read_so_many(&pager, KINDS);
+    struct entry_listing *l = read_so_many(&pager, KINDS);
 
     CHECK(has_all(l));
     sl_listing_free(l);
@@ -91,7 +91,7 @@ static void spilled_names__are_found_alike(void)
 
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
         SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 2 };
-        struct lister *l = read_so_many(&pager, counts[i]);
+        struct entry_listing *l = read_so_many(&pager, counts[i]);
         CHECK(has_all(l) && pager.frame_count <= 2);
         CHECK_EQ(sl_listing_compact(l, 0, NULL), SL_OK); /* none of them is usual */
         CHECK(has_all(l));
@@ -104,7 +104,7 @@ static void names__stay_where_the_home_takes_none(void)
     SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 2 };
 
     spill_disk = (struct spill_disk){ .room = (size_t)2 * SL_SPILL_PAGE_BYTES };
-    struct lister *l = read_so_many(&pager, 1000);
+    struct entry_listing *l = read_so_many(&pager, 1000);
     CHECK(pager.file_full && has_all(l));
     sl_listing_free(l);
 }
@@ -115,7 +115,7 @@ static void names__that_cannot_be_read_back_are_not_just_absent(void)
     struct listing_row at;
 
     spill_disk = (struct spill_disk){ 0 };
-    struct lister *l = read_so_many(&pager, 1000);
+    struct entry_listing *l = read_so_many(&pager, 1000);
     spill_disk.fails_at = spill_disk.reads + 1;
     CHECK(!sl_listing_find(l, name_of(1).name, &at));
     CHECK_EQ(sl_pager_status(&pager, NULL), SL_E_SYSTEM);

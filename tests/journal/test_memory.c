@@ -494,7 +494,7 @@ static void memory__that_cannot_be_written_is_said_and_harms_nothing(void)
 static void parts_are_known(struct scene *s, bool known)
 {
     SL_AUTO_CLEAR(pager) pager = { 0 };
-    SL_AUTO_FREE(clip_parts) *parts = NULL;
+    SL_AUTO_FREE(cache_parts) *parts = NULL;
 
     CHECK_EQ(sl_cache_parts_open(s->home, s->c.writer.vault, &pager, &parts, NULL), SL_OK);
     SL_AUTO_FREE(journal) *j = look(s, false);

@@ -54,7 +54,7 @@ struct sl_later_locker {
     uint32_t depth;       /* 0: it replaces no locker; 1: it replaces the first; and so on */
     int64_t claimed_time; /* when it was created */
     bool created_here;    /* this home created it */
-    bool ready;           /* enough keepers had its entries (LOCKER-5) */
+    bool ready;           /* enough keepers had its entries */
     bool requested;       /* this home's user asked for it by name */
 };
 

@@ -135,7 +135,7 @@ struct sl_keeper_kind {
     void (*ping)(struct sl_keeper *k);
     sl_rc (*test_permissions)(struct sl_keeper *k, struct sl_keeper_permissions *ret,
                               struct sl_err *err);
-    sl_rc (*measure_speed)(struct sl_keeper *k, struct sl_view handle_size, uint8_t *read_buffer,
+    sl_rc (*measure_speed)(struct sl_keeper *k, struct sl_view bytes, uint8_t *read_buffer,
                            struct sl_keeper_speed *ret, struct sl_err *err);
     /* NULL: this kind never has a note */
     sl_rc (*get_status_note)(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],

@@ -31,7 +31,7 @@ struct part_record {
     uint8_t bytes[FIELDS_BYTES_MAX];
 };
 
-struct sl_clip_parts {
+struct sl_cache_parts {
     const struct sl_os *os;
     const struct sl_vault *vault;
     struct sl_paged records;
@@ -94,7 +94,7 @@ static sl_rc decode_part_fields(struct sl_view bytes, struct sl_part_body *ret, 
 
 /* ---- reading ---- */
 
-static sl_rc index_part_row(struct sl_clip_parts *cache, struct sl_hash_index *index,
+static sl_rc index_part_row(struct sl_cache_parts *cache, struct sl_hash_index *index,
                             const struct sl_cache_row *row, struct part_record *record,
                             struct sl_err *err)
 {
@@ -117,7 +117,7 @@ static sl_rc index_part_row(struct sl_clip_parts *cache, struct sl_hash_index *i
     return sl_hash_index_add(index, sl_hash_index_make_key(record->entry), at / RECORD_ALIGN, err);
 }
 
-static sl_rc load_part_rows(struct sl_clip_parts *cache, struct sl_hash_index *index,
+static sl_rc load_part_rows(struct sl_cache_parts *cache, struct sl_hash_index *index,
                             struct sl_cache_file *reader, struct sl_err *err)
 {
     struct part_record record = { 0 };
@@ -134,7 +134,7 @@ static sl_rc load_part_rows(struct sl_clip_parts *cache, struct sl_hash_index *i
     }
 }
 
-static void load_locker_cache(struct sl_clip_parts *cache, int dir, int locker)
+static void load_locker_cache(struct sl_cache_parts *cache, int dir, int locker)
 {
     const struct sl_os *os = cache->os;
     struct sl_hash_index *index = &cache->lockers[locker];
@@ -151,9 +151,9 @@ static void load_locker_cache(struct sl_clip_parts *cache, int dir, int locker)
 }
 
 sl_rc sl_cache_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_pager *pager,
-                          struct sl_clip_parts **ret, struct sl_err *err)
+                          struct sl_cache_parts **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(clip_parts) *cache = calloc(1, sizeof *cache);
+    SL_AUTO_FREE(cache_parts) *cache = calloc(1, sizeof *cache);
     SL_AUTO_FD dir = { sl_home_os(h), -1 };
 
     SL_TRY(sl_check_alloc(cache, err));
@@ -168,7 +168,7 @@ sl_rc sl_cache_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl
     return SL_OK;
 }
 
-void sl_clip_parts_free(struct sl_clip_parts *cache)
+void sl_cache_parts_free(struct sl_cache_parts *cache)
 {
     if (cache == NULL)
         return;
@@ -178,7 +178,7 @@ void sl_clip_parts_free(struct sl_clip_parts *cache)
     free(cache);
 }
 
-static bool find_part_record(const struct sl_clip_parts *cache, size_t locker,
+static bool find_part_record(const struct sl_cache_parts *cache, size_t locker,
                              const uint8_t hash[SL_SHA256_BYTES], struct part_record *ret)
 {
     struct sl_hash_index_lookup lookup =
@@ -194,7 +194,7 @@ static bool find_part_record(const struct sl_clip_parts *cache, size_t locker,
     return false;
 }
 
-sl_rc sl_cache_parts_lookup(const struct sl_clip_parts *cache, const uint8_t hash[SL_SHA256_BYTES],
+sl_rc sl_cache_parts_lookup(const struct sl_cache_parts *cache, const uint8_t hash[SL_SHA256_BYTES],
                             struct sl_cached_part *ret, struct sl_err *err)
 {
     *ret = (struct sl_cached_part){ .is_cached = cache != NULL, .locker = -1 };

@@ -14,14 +14,14 @@
 #include "home/home.h"
 #include "journal/load.h"
 
-struct sl_clip_parts;
+struct sl_cache_parts;
 
 /* Reads the existing files. An unreadable file is treated as absent, and is rewritten later. The
  * caller owns *ret, and `pager` must outlive it. */
 sl_rc sl_cache_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_pager *pager,
-                          struct sl_clip_parts **ret, struct sl_err *err);
-void sl_clip_parts_free(struct sl_clip_parts *cache);
-SL_OWNED(clip_parts)
+                          struct sl_cache_parts **ret, struct sl_err *err);
+void sl_cache_parts_free(struct sl_cache_parts *cache);
+SL_OWNED(cache_parts)
 
 struct sl_cached_part {
     bool is_cached; /* false: the body must be decrypted */
@@ -30,7 +30,7 @@ struct sl_cached_part {
 };
 /* Looks up the cached fields of a part. `cache` may be NULL. Returns SL_E_SYSTEM if the pager has
  * failed. */
-sl_rc sl_cache_parts_lookup(const struct sl_clip_parts *cache, const uint8_t hash[SL_SHA256_BYTES],
+sl_rc sl_cache_parts_lookup(const struct sl_cache_parts *cache, const uint8_t hash[SL_SHA256_BYTES],
                             struct sl_cached_part *ret, struct sl_err *err);
 
 /* Saves newly decrypted fields, for lockers that are still unlocked. If another command holds the

@@ -15,7 +15,7 @@ static bool session_uses_keeper(const struct sl_session_summary *s, const struct
 
 /* For each entry, stores its row in the listing + 1, or 0 if it was not matched during loading.
  * This saves deriving most names again, which costs a hash each. */
-static sl_rc map_entries_to_listing_rows(const struct sl_journal *j, const struct lister *l,
+static sl_rc map_entries_to_listing_rows(const struct sl_journal *j, const struct entry_listing *l,
                                          struct sl_table *ret, struct sl_err *err)
 {
     SL_TRY(sl_table_grow(ret, j->entry_count, err));

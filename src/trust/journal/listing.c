@@ -36,7 +36,7 @@ static int compare_by_name(const void *a, const void *b, void *unused)
     return x != y ? (x > y) - (x < y) : memcmp(a, b, SL_NAME_BYTES);
 }
 
-static size_t prefix_index_slot(const struct lister *l, const uint8_t name[SL_NAME_BYTES])
+static size_t prefix_index_slot(const struct entry_listing *l, const uint8_t name[SL_NAME_BYTES])
 {
     return (size_t)(name_prefix_u64(name) >> 32 >> (32 - l->prefix_bits));
 }
@@ -44,7 +44,7 @@ static size_t prefix_index_slot(const struct lister *l, const uint8_t name[SL_NA
 /* ---- reading and indexing a listing ---- */
 
 struct listing_reader {
-    struct lister *listing;
+    struct entry_listing *listing;
     uint8_t rows[ROW_BATCH][ROW_BYTES];
     size_t count;
 };
@@ -63,7 +63,7 @@ static sl_rc on_name_listed(void *ctx, const struct sl_object *name, bool has_ri
     return sl_table_add_rows(&r->listing->rows, r->rows, ROW_BATCH, err);
 }
 
-sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct lister **ret,
+sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct entry_listing **ret,
                       struct sl_err *err)
 {
     struct listing_reader r = { .listing = calloc(1, sizeof *r.listing) };
@@ -85,7 +85,7 @@ sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct lister
     return rc;
 }
 
-sl_rc sl_listing_build_index(struct lister *l, struct sl_err *err)
+sl_rc sl_listing_build_index(struct entry_listing *l, struct sl_err *err)
 {
     struct listing_row previous = { 0 };
 
@@ -110,7 +110,7 @@ sl_rc sl_listing_build_index(struct lister *l, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_listing_free(struct lister *l)
+void sl_listing_free(struct entry_listing *l)
 {
     if (l == NULL)
         return;
@@ -122,7 +122,7 @@ void sl_listing_free(struct lister *l)
 
 /* ---- looking up names ---- */
 
-struct listing_row sl_listing_row_at(const struct lister *l, size_t row)
+struct listing_row sl_listing_row_at(const struct entry_listing *l, size_t row)
 {
     struct listing_row listed;
 
@@ -131,7 +131,7 @@ struct listing_row sl_listing_row_at(const struct lister *l, size_t row)
     return listed;
 }
 
-bool sl_listing_find(const struct lister *l, const uint8_t name[SL_NAME_BYTES],
+bool sl_listing_find(const struct entry_listing *l, const uint8_t name[SL_NAME_BYTES],
                      struct listing_row *ret)
 {
     uint8_t candidates[4 * NAMES_PER_PREFIX][ROW_BYTES];
@@ -156,7 +156,7 @@ bool sl_listing_find(const struct lister *l, const uint8_t name[SL_NAME_BYTES],
     return false;
 }
 
-bool sl_listing_find_first_attempt(struct lister *l, size_t entry,
+bool sl_listing_find_first_attempt(struct entry_listing *l, size_t entry,
                                    const uint8_t name[SL_NAME_BYTES], struct listing_row *ret)
 {
     uint8_t state = LISTED_UNKNOWN;
@@ -178,7 +178,8 @@ bool sl_listing_find_first_attempt(struct lister *l, size_t entry,
     return true;
 }
 
-enum listed_state sl_listing_get_state(const struct lister *l, const struct listing_row *listed)
+enum listed_state sl_listing_get_state(const struct entry_listing *l,
+                                       const struct listing_row *listed)
 {
     uint8_t state = 0;
 
@@ -200,7 +201,7 @@ bool sl_listing_row_may_be_valid(const struct listing_row *listed)
 
 /* ---- modifying rows ---- */
 
-void sl_listing_update_row(struct lister *l, const struct listing_row *listed)
+void sl_listing_update_row(struct entry_listing *l, const struct listing_row *listed)
 {
     l->unknown_count -= sl_listing_get_state(l, listed) == LISTED_UNKNOWN ? 1 : 0;
     sl_table_set(&l->rows, listed->row, listed);
@@ -210,7 +211,7 @@ void sl_listing_update_row(struct lister *l, const struct listing_row *listed)
     l->unknown_from = listed->row < l->unknown_from ? listed->row : l->unknown_from;
 }
 
-void sl_listing_set_state(struct lister *l, const struct listing_row *listed,
+void sl_listing_set_state(struct entry_listing *l, const struct listing_row *listed,
                           enum listed_state state)
 {
     if (listed->synthetic) {
@@ -222,7 +223,7 @@ void sl_listing_set_state(struct lister *l, const struct listing_row *listed,
     sl_listing_update_row(l, &current);
 }
 
-sl_rc sl_listing_compact(struct lister *l, size_t entries, struct sl_err *err)
+sl_rc sl_listing_compact(struct entry_listing *l, size_t entries, struct sl_err *err)
 {
     size_t kept = 0;
 

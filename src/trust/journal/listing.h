@@ -34,7 +34,7 @@ struct listing_row { /* kept small, because there is one per keeper and entry */
     uint32_t row; /* the row that this was copied from */
 };
 
-struct lister {
+struct entry_listing {
     struct sl_table rows;
     /* first row for each prefix of `prefix_bits` bits: see keeper/prefix_index.h */
     struct sl_table prefix_index;
@@ -51,29 +51,30 @@ struct lister {
 
 /* Reads a keeper's listing. It fails if sl_keeper_list() or the pager fails. The caller owns
  * *ret. */
-sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct lister **ret,
+sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct entry_listing **ret,
                       struct sl_err *err);
 /* Builds the prefix index, which lookups require. It works row by row, so do not call it while
  * threads share the pager. */
-sl_rc sl_listing_build_index(struct lister *l, struct sl_err *err);
-void sl_listing_free(struct lister *l);
+sl_rc sl_listing_build_index(struct entry_listing *l, struct sl_err *err);
+void sl_listing_free(struct entry_listing *l);
 
-struct listing_row sl_listing_row_at(const struct lister *l, size_t row);
+struct listing_row sl_listing_row_at(const struct entry_listing *l, size_t row);
 /* Looks up a name. Returns false if it is not listed, or `l` is NULL. */
-bool sl_listing_find(const struct lister *l, const uint8_t name[SL_NAME_BYTES],
+bool sl_listing_find(const struct entry_listing *l, const uint8_t name[SL_NAME_BYTES],
                      struct listing_row *ret);
 /* Does the same for the name of an entry's first attempt, whose row may have been removed. */
-bool sl_listing_find_first_attempt(struct lister *l, size_t entry,
+bool sl_listing_find_first_attempt(struct entry_listing *l, size_t entry,
                                    const uint8_t name[SL_NAME_BYTES], struct listing_row *ret);
 /* Writes a modified copy back over the original row. */
-void sl_listing_update_row(struct lister *l, const struct listing_row *listed);
+void sl_listing_update_row(struct entry_listing *l, const struct listing_row *listed);
 /* Set and get only the current state of a row. */
-void sl_listing_set_state(struct lister *l, const struct listing_row *listed,
+void sl_listing_set_state(struct entry_listing *l, const struct listing_row *listed,
                           enum listed_state state);
-enum listed_state sl_listing_get_state(const struct lister *l, const struct listing_row *listed);
+enum listed_state sl_listing_get_state(const struct entry_listing *l,
+                                       const struct listing_row *listed);
 
 /* Removes the ordinary rows after keepers are compared. This invalidates all copies of rows. */
-sl_rc sl_listing_compact(struct lister *l, size_t entries, struct sl_err *err);
+sl_rc sl_listing_compact(struct entry_listing *l, size_t entries, struct sl_err *err);
 
 /* Sets `entry`, if the index fits. */
 void sl_listing_row_set_entry(struct listing_row *listed, size_t index);

@@ -174,7 +174,7 @@ static sl_rc read_and_evaluate_entries(struct sl_journal *j, const struct sl_jou
     if (state->offline)
         return sl_journal_evaluate_offline(j, err);
     SL_TRY(fetch_from_keepers(j, state, thorough, reporter, err));
-    sl_clip_parts_free(SL_TAKE(j->part_cache));
+    sl_cache_parts_free(SL_TAKE(j->part_cache));
     SL_TRY(sl_journal_evaluate_trust(j, err));
     sl_journal_count_deferred(j);
     SL_TRY(sl_journal_compare_heads(j, err));
@@ -308,7 +308,7 @@ void sl_journal_free(struct sl_journal *j)
     sl_handle_pool_free(j->handle_pool);
     sl_findings_free(j->findings);
     sl_cache_free(j->cache);
-    sl_clip_parts_free(j->part_cache);
+    sl_cache_parts_free(j->part_cache);
     sl_journal_entries_clear(&j->control);
     free(j->later_lockers.at);
     sl_table_clear(&j->later_lockers.parsed);

@@ -116,7 +116,7 @@ struct sl_journal_keeper {
     uint64_t missing, lied, unrecognised;
     uint64_t behind;       /* stored entries not yet copied to it */
     char first_error[256]; /* the first error seen */
-    struct lister *listing;
+    struct entry_listing *listing;
 };
 
 struct sl_journal_buffers { /* one thread's buffers for fetching and decrypting a stored entry */
@@ -177,7 +177,7 @@ struct sl_journal {
     struct sl_findings *findings;
     struct sl_cache *cache; /* this home's journal cache, or NULL */
     /* cached fields of parts in unlocked lockers; freed after reading */
-    struct sl_clip_parts *part_cache;
+    struct sl_cache_parts *part_cache;
     /* Only control entries were loaded (sl_journal_load_control_entries()): there are no rolls, and
      * most entries of kits are unread. */
     bool control_only;

@@ -110,7 +110,7 @@ static size_t choose_batch_size(const struct sl_journal *j)
     size_t left = 0, matched = 1;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        const struct lister *l = j->keepers[i].listing;
+        const struct entry_listing *l = j->keepers[i].listing;
         left += j->keepers[i].unreachable ? 0 : l->unknown_count;
         matched += j->keepers[i].unreachable ? 0 : l->rows.count - l->unknown_count;
     }

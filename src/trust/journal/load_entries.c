@@ -182,7 +182,7 @@ static sl_rc match_known_entries(struct sl_journal *j, struct sl_journal_keeper 
 static bool make_request_if_unknown(struct sl_journal_keeper *k, size_t row,
                                     struct entry_request *ret)
 {
-    struct lister *l = k->listing;
+    struct entry_listing *l = k->listing;
 
     if (k->unreachable || l->unknown_count == 0 || row < l->unknown_from || row >= l->rows.count)
         return false;
@@ -200,7 +200,7 @@ sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first, size_
 
     SL_TRY(sl_check_alloc(requests, err));
     for (size_t i = first; i < last; i++) {
-        const struct lister *l = j->keepers[i].listing;
+        const struct entry_listing *l = j->keepers[i].listing;
         if (j->keepers[i].unreachable || l->unknown_count == 0)
             continue;
         from = l->unknown_from < from ? l->unknown_from : from;

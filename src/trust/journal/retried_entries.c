@@ -35,7 +35,7 @@ sl_rc sl_journal_fetch_retried_entries(struct sl_journal *j, const struct sl_rep
             struct retried_entry retried;
             sl_table_get(&t->retried, i, &retried);
             SL_TRY(sl_journal_status(j, err));
-            struct lister *l = j->keepers[retried.keeper].listing;
+            struct entry_listing *l = j->keepers[retried.keeper].listing;
             const struct listing_row listed = sl_listing_row_at(l, retried.row);
             sl_listing_set_state(l, &listed, LISTED_UNKNOWN);
         }

@@ -86,7 +86,7 @@ sl_rc sl_journal_list_suspect_names(struct sl_journal *j, const struct sl_rollba
         if (may_be_at_unreachable_keeper(j, &saved->rows[i]))
             record.rows[record.count++] = saved->rows[i];
     for (size_t i = 0; i < j->keeper_count; i++) {
-        const struct lister *l = j->keepers[i].listing;
+        const struct entry_listing *l = j->keepers[i].listing;
         for (size_t n = 0; !j->keepers[i].unreachable && n < l->rows.count; n++) {
             const struct listing_row listed = sl_listing_row_at(l, n);
             if (!is_wrong_or_unreadable(&listed))
