@@ -31,7 +31,7 @@ static const char *get_program_path(void)
 }
 
 /* Keys and temporary files stay beside the program, so that they leave with its USB stick and not
- * with the laptop (WIN-10). */
+ * with the laptop. */
 static void set_default_folders(const char *program)
 {
     char *path = sl_windows_text_alloc(strlen(program) + sizeof "/" HOME_NAME);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds and starts Microsoft Edge (WIN-11). Replaces src/programs/web/browser_start.c.
+ * Finds and starts Microsoft Edge. Replaces src/programs/web/browser_start.c.
  *
  * UNTRIED with Edge itself: the tests check only the command line that a stand-in receives.
  */

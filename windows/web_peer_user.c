@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Identifies the account behind a loopback connection (WIN-11): the TCP table names the caller's
+ * Identifies the account behind a loopback connection: the TCP table names the caller's
  * process, whose token must have our user's SID. Replaces src/common/httpd/peer_user.c.
  */
 #include "web_peer_user.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Windows accounts, for the window's guard against other accounts (WIN-11).
+ * Windows accounts, for the window's guard against other accounts.
  */
 #pragma once
 

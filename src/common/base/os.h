@@ -41,10 +41,9 @@ struct sl_os_space { /* describes the file system that holds a folder */
     /* An overlay whose upper layer is inaccessible from here and behaves like a tmpfs. This is a
      * heuristic: enough for a warning, but not enough to store a secret there. */
     bool seems_in_memory;
-    bool
-        /* a lower layer has its own cache, which O_DIRECT does not bypass: FUSE, a container file
-         * on a loop device, ZFS */
-        has_lower_cache;
+    /* a lower layer has its own cache, which O_DIRECT does not bypass: FUSE, a container file
+     * on a loop device, ZFS */
+    bool has_lower_cache;
     bool fuse;        /* served by a program (FUSE) */
     bool zfs;         /* ZFS, whose cache only its owner can disable (primarycache) */
     bool removable;   /* an underlying disk is removable: a card in a reader, USB or similar */

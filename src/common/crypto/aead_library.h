@@ -17,7 +17,7 @@ struct sl_aead_library {
     const char *name;
     void *(*create)(void);          /* creates a context; NULL: out of memory */
     void (*destroy)(void *context); /* wipes the key; accepts NULL */
-    void (*set_key)(void *context, const uint8_t set_key[SL_AEAD_KEY_BYTES]);
+    void (*set_key)(void *context, const uint8_t key[SL_AEAD_KEY_BYTES]);
     sl_aead_crypt_fn *seal, *open;
 };
 extern const struct sl_aead_library sl_aead_openssl, sl_aead_gcrypt;

@@ -2,7 +2,7 @@
  *
  * Uses lockers that were created after setup: adds those that a command can read or names to the
  * open production, and decides which of them this home may write to. The journal alone never
- * decides that, so no entry can redirect anybody's footage (LOCKER-6).
+ * decides that, so no entry can redirect anybody's footage (LATER-7).
  */
 #pragma once
 
@@ -26,8 +26,7 @@ sl_rc sl_later_lockers_add_by_name(struct sl_production *prod, struct sl_journal
  * SL_E_USAGE if several have that name. Otherwise it returns SL_OK. `j` may be NULL. */
 sl_rc sl_later_lockers_fail_if_locked(const struct sl_vault *v, const struct sl_journal *j,
                                       const char *name, struct sl_err *err);
-/* If `path` is a whole locker that was replaced, names each replacement and its number of rolls
- * (LOCKER-10). For a pattern, or if the command has `included` them anyway, it names only the
+/* If `path` is a whole locker that was replaced, names each replacement and its number of rolls. For a pattern, or if the command has `included` them anyway, it names only the
  * replacements that this home cannot read. */
 void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, const char *path,
                                     bool included);
@@ -38,7 +37,7 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
 
 /* ---- Writing (locker_target.c, locker_proof.c) ---- */
 
-/* Returns whether this home may ever encrypt footage to locker number `locker` (LOCKER-6). */
+/* Returns whether this home may ever encrypt footage to locker number `locker` (LATER-7). */
 bool sl_later_locker_is_writable(const struct sl_vault *v, int locker);
 /* Returns the newest writable locker in the chain of replacements that begins at `chain_root`, if
  * its depth is greater than `depth`; otherwise -1. With `ready`, only a locker that has reached
@@ -53,7 +52,7 @@ struct sl_later_locker_copies {
     bool unsent;       /* one of the latter is reachable */
 };
 /* Counts the copies of a later locker's entries, and marks it ready for good once there are enough
- * (LOCKER-5). */
+ * (LATER-6). */
 sl_rc sl_later_locker_verify_copies(struct sl_production *prod, struct sl_journal *j, int locker,
                                     struct sl_later_locker_copies *ret, struct sl_err *err);
 /* For a command that does not send the spool first: copies the entries of this key folder's waiting

@@ -47,7 +47,7 @@ sl_rc sl_production_require_unlocked(const struct sl_production *prod, int locke
 }
 
 /* If locker "camera" has no roll A017, "camera/A017" means the roll in its oldest replacement that
- * has one of that name (LOCKER-10). */
+ * has one of that name. */
 static void find_roll_in_replacements(const struct sl_journal *j, struct sl_view name,
                                       struct sl_production_path *path)
 {

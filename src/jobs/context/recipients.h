@@ -2,7 +2,7 @@
  *
  * The only way to choose a locker or a person to encrypt to. Each choice is checked against the
  * state of the production, so that nothing new goes to a stolen key (LATER-10). The journal can
- * forbid a locker, but only the key folder's own records can redirect footage (LOCKER-6).
+ * forbid a locker, but only the key folder's own records can redirect footage (LATER-7).
  */
 #pragma once
 
@@ -15,7 +15,7 @@
 const char *sl_recipient_only_locker_name(const struct sl_vault *v);
 
 /* Finds the locker that `name` stands for: its newest replacement that this home may write to, or
- * else itself (LOCKER-9). It refuses an exposed locker, as sl_recipient_check_not_exposed()
+ * else itself. It refuses an exposed locker, as sl_recipient_check_not_exposed()
  * does. */
 sl_rc sl_recipient_choose_locker(struct sl *sl, const struct sl_production_state *s,
                                  const char *name, int *ret, struct sl_err *err);
@@ -23,7 +23,7 @@ sl_rc sl_recipient_choose_locker(struct sl *sl, const struct sl_production_state
 sl_rc sl_recipient_follow_replacement(struct sl *sl, const struct sl_production_state *s,
                                       int locker, int *ret, struct sl_err *err);
 /* Does the same for a card, but accepts an exposed locker if there is no other: a copy that a thief
- * can read is better than no copy (LOCKER-11). *warning then has a text for the user. */
+ * can read is better than no copy. *warning then has a text for the user. */
 sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_state *s,
                                    const char *name, int *ret, struct sl_err *warning,
                                    struct sl_err *err);

@@ -67,7 +67,7 @@ static sl_rc fill_invitation(const struct sl_invite_args *args, struct secret_te
         invitation->share = sl_secret_expose(args->share);
     invitation->test_locker = sl_buf_view(&v->test_locker);
     invitation->test_request = sl_buf_view(&v->test_request);
-    /* Lockers created after setup, and their grants, are only in the journal (LOCKER-8). */
+    /* Lockers created after setup, and their grants, are only in the journal. */
     for (size_t n = 0; n < v->locker_count && v->quorum_bytes > 0 && !args->omit_locker_keys; n++)
         if (!v->later[n].is_later)
             invitation->encrypted_keys[invitation->encrypted_key_count++] =

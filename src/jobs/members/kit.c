@@ -91,7 +91,7 @@ sl_rc sl_members_build_capture_vault(const struct sl_vault *from, const char *al
         SL_TRY(sl_production_find_locker(from, lockers[i], &index, err));
         struct sl_locker_info l = from->lockers[index];
         /* A replacement gets the name of the original locker, so that the crew can keep typing that
-         * name (LOCKER-9). */
+         * name. */
         if (from->later[index].is_later)
             memcpy(l.alias, from->later[index].root_name, sizeof l.alias);
         if (sl_vault_find_locker(to, l.alias) >= 0)

@@ -112,7 +112,7 @@ static sl_rc fail_name_taken(const char *name, struct sl_err *err)
 
 /* ---- The locker's key ---- */
 
-/* Generates the locker's key, encrypted to the trustees (LOCKER-2). The original quorum is read
+/* Generates the locker's key, encrypted to the trustees. The original quorum is read
  * from the journal, where those who unlock the locker will also read it. */
 static sl_rc generate_key_for_trustees(const struct sl_vault *v, struct sl_journal *j,
                                        struct sl_locker_name *fields, struct sl_buf *encrypted_key,
@@ -139,8 +139,7 @@ static sl_rc generate_key_for_trustees(const struct sl_vault *v, struct sl_journ
     return sl_locker_key_write(&key, encrypted_key, err);
 }
 
-/* Without trustees, the locker's private key is generated for the administrator's home to keep
- * (LOCKER-4). */
+/* Without trustees, the locker's private key is generated for the administrator's home to keep. */
 static sl_rc generate_key_for_home(const struct sl_vault *v, struct sl_locker_name *fields,
                                    struct sl_age_identity **ret, struct sl_err *err)
 {
@@ -181,7 +180,7 @@ static sl_rc create_locker(struct sl *sl, struct sl_production *prod, struct sl_
     return sl_later_locker_save(prod->home, v, *ret, err);
 }
 
-/* ---- The locker's journal entries (LOCKER-3) ---- */
+/* ---- The locker's journal entries ---- */
 
 static sl_rc write_locker_key_entry(struct sl_entry_writer *writer, const struct sl_vault *v,
                                     int locker, struct sl_err *err)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Finds the kits that may still encrypt to a replaced locker, and the rolls that were encrypted to
- * it after it was replaced (LOCKER-12). The caller clears *use, even after a failure.
+ * it after it was replaced. The caller clears *use, even after a failure.
  */
 #pragma once
 

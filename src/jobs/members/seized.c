@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Responds to a seizure: revokes the key, replaces the lockers that it could read, and lists the
- * kits and credentials to replace (LOCKER-1). It keeps no state of its own: each step finds out
+ * kits and credentials to replace. It keeps no state of its own: each step finds out
  * whether it was done before.
  */
 #include "members/seized.h"

@@ -74,8 +74,7 @@ static sl_rc select_rolls_by_name(struct set_report *r, const char *name, struct
         return sl_fail(err, SL_E_USAGE,
                        _("a report needs a locker and a roll, such as camera/A001"));
     const size_t exact = rc == SL_OK && path.roll != NULL ? path.roll->index : SIZE_MAX;
-    /* Turn a locker's name into a pattern, which also matches the lockers that replace it
-     * (LOCKER-10). */
+    /* Turn a locker's name into a pattern, which also matches the lockers that replace it. */
     if (rc == SL_OK && path.roll == NULL) {
         locker = path.locker;
         (void)snprintf(locker_pattern, sizeof locker_pattern, "%s/*",

@@ -40,7 +40,7 @@ void sl_restore_warn_of_all_faults(struct sl *sl, const struct sl_restored *r)
     sl_restore_warn_of_keepers(sl, r, none);
 }
 
-/* Names the lockers that replace the requested ones (LOCKER-10). This is done after a failure too,
+/* Names the lockers that replace the requested ones. This is done after a failure too,
  * because the rolls that were not found may be in them. */
 void sl_restore_warn_of_new_lockers(struct sl *sl, const struct sl_restore *job,
                                     const struct sl_journal *j)

@@ -141,7 +141,7 @@ sl_rc sl_selection_add_path(struct sl_selection *selection, const struct sl_roll
 
 /* ---- resolving one argument ---- */
 
-/* With --used-in, a locker such as `camera` includes the lockers that replace it (LOCKER-10). */
+/* With --used-in, a locker such as `camera` includes the lockers that replace it. */
 static bool is_roll_in_locker(const struct resolver *resolver, const struct sl_roll *roll,
                               int locker)
 {

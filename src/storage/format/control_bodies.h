@@ -28,9 +28,8 @@ enum sl_locker_purpose { SL_LOCKER_REAL = 1, SL_LOCKER_TEST = 2 };
 struct sl_locker_body {           /* journal body of LOCKER */
     uint32_t purpose;             /* enum sl_locker_purpose */
     struct sl_view encrypted_key; /* encrypted locker key (docs/format/quorum.md); never empty */
-    struct sl_view
-        /* TEST: the administrator's request that every acceptance answers; otherwise empty */
-        request;
+    /* TEST: the administrator's request that every acceptance answers; otherwise empty */
+    struct sl_view request;
 };
 sl_rc sl_locker_body_write(const struct sl_locker_body *body, struct sl_buf *out,
                            struct sl_err *err);
@@ -77,9 +76,8 @@ sl_rc sl_answer_journal_body_write(const struct sl_answer_journal_body *a, struc
 sl_rc sl_answer_journal_body_read(struct sl_view in, struct sl_answer_journal_body *ret,
                                   struct sl_err *err);
 
-struct
-    /* journal body of ACCEPTED; signed by the trustee, even if another person wrote the entry */
-    sl_acceptance_body {
+/* journal body of ACCEPTED; signed by the trustee, even if another person wrote the entry */
+struct sl_acceptance_body {
     struct sl_view answer;
 };
 sl_rc sl_acceptance_body_write(const struct sl_acceptance_body *a, struct sl_buf *out,

@@ -4,7 +4,7 @@
  * depend on the size that it claims. Each line is checked against the preceding lines and the part.
  * See docs/format/manifest.md.
  */
-#define ZSTD_STATIC_LINKING_ONLY /* This makes zstd.h declare ZSTD_getFrameHeader(). */
+#define ZSTD_STATIC_LINKING_ONLY /* This makes libzstd declare ZSTD_getFrameHeader(). */
 #include <stdlib.h>
 #include <string.h>
 #include <zstd.h>

@@ -3,7 +3,7 @@
  * Collects the lines of a part's manifest and compresses them with zstd. See
  * docs/format/manifest.md.
  */
-#define ZSTD_STATIC_LINKING_ONLY /* This makes zstd.h declare ZSTD_createCCtx_advanced(). */
+#define ZSTD_STATIC_LINKING_ONLY /* This makes libzstd declare ZSTD_createCCtx_advanced(). */
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>

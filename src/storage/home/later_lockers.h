@@ -25,7 +25,7 @@ sl_rc sl_later_locker_append(struct sl_vault *v, const struct sl_later_locker *l
 sl_rc sl_later_locker_save(struct sl_home *h, struct sl_vault *v, int locker, struct sl_err *err);
 
 /* Returns whether a granted locker may be appended. Part of the table stays free, so that grants
- * of worthless lockers cannot keep out one that the user names (LOCKER-8). */
+ * of worthless lockers cannot keep out one that the user names. */
 bool sl_later_locker_can_add_grant(const struct sl_vault *v);
 /* Returns what the home remembers about a locker, even if it is not in the table; or NULL. */
 const struct sl_later_locker *sl_later_locker_find_saved(const struct sl_vault *v,

@@ -153,7 +153,7 @@ static void write_trustees(struct sl_writer *writer, const char *prefix,
     }
 }
 
-/* Writes only the lockers that were created at setup (LOCKER-8). Their private keys are included
+/* Writes only the lockers that were created at setup. Their private keys are included
  * only in a production without trustees. */
 static sl_rc write_lockers(struct sl_writer *writer, const struct sl_vault *v, struct sl_err *err)
 {

@@ -183,7 +183,7 @@ static bool is_trusted_non_roll_entry(const struct sl_journal_entry *e)
 }
 
 /* An administrator's announcement of a locker is kept even if it was cancelled, because footage may
- * be encrypted to the locker (LOCKER-7). */
+ * be encrypted to the locker (LATER-5). */
 static bool is_admin_locker_announcement(const struct sl_journal *j,
                                          const struct sl_journal_entry *e)
 {

@@ -24,7 +24,7 @@
 /* ---- building the list of lockers ---- */
 
 /* The entry need not be trusted, because revoking an administrator must not make footage unreadable
- * (LOCKER-7). */
+ * (LATER-5). */
 static bool is_by_administrator(const struct sl_journal_entry *e, uint32_t kind)
 {
     return e->kind == kind && !e->malformed && e->fields->author.role == SL_ROLE_ADMIN;
@@ -131,7 +131,7 @@ static void trace_replacement_chain(const struct sl_journal *j, struct sl_journa
     l->depth = depth + (from_setup ? 1 : 0);
 }
 
-/* ---- giving each locker a unique name (LOCKER-8) ---- */
+/* ---- giving each locker a unique name ---- */
 
 static bool is_locker_name_in_use(const struct sl_vault *v, const char *name)
 {

@@ -11,7 +11,7 @@
 
 struct sl_journal_later_locker {
     struct sl_locker_name announced; /* `replaces` is zero unless the entry is trusted */
-    /* its name in this home: announced.name, or NAME~DIGITS (LOCKER-8) */
+    /* its name in this home: announced.name, or NAME~DIGITS */
     char local_name[SL_ALIAS_MAX + 1];
     struct sl_id chain_root; /* the first locker of its chain of replacements; its own id if none */
     uint32_t depth;          /* 0: it replaces no locker; 1: it replaces the first; and so on */
@@ -19,7 +19,7 @@ struct sl_journal_later_locker {
     const struct sl_journal_entry *entry; /* its LOCKER_NAME entry, in the journal's `control` */
     const char *author;                   /* alias; owned by the journal */
     size_t session;
-    bool trusted; /* false: cancelled by `motion settle`, or written after it (LOCKER-7) */
+    bool trusted; /* false: cancelled by `motion settle`, or written after it (LATER-5) */
 };
 
 /* Builds the list. Call it once the journal's control entries are in memory. */
@@ -40,7 +40,7 @@ const struct sl_journal_later_locker *sl_journal_replacement_locker(const struct
  * that was offloaded before and after a seizure has two such rolls. */
 bool sl_journal_same_roll_in_replacement(const struct sl_journal *j, const struct sl_roll *roll,
                                          const struct sl_roll *other);
-/* Warns if locker number `locker` of the vault has been replaced (LOCKER-11). */
+/* Warns if locker number `locker` of the vault has been replaced. */
 void sl_journal_warn_locker_replaced(const struct sl_journal *j, int locker,
                                      const struct sl_reporter *reporter);
 
