@@ -29,4 +29,12 @@ that "code__stays_whole_in_a_result" stays_whole "$code" invite ed.card
 that "code__stays_whole_in_a_question" stays_whole "$code" --home ed person accept ed.invite
 that "fingerprint__stays_whole" stays_whole '( [0-9a-f]{4}){8}' voice --mine --out signers
 that "recovery_phrase__stays_whole" stays_whole '[0-9]+\. [a-z]+ [0-9]+' person words
+
+# Even six words of three letters do not fit into 24 columns.
+suggestion_stays_whole() {
+    python3 "$SL_SOURCE/tests/story/terminal.py" answers 24 ^C -- \
+        "$SAFELIGHT" --home al person new --name al --out al.card | grep -xE '[a-z ]+' >written
+    is "$(wc -w <written)" 6 && fold -w 24 written | diff written -
+}
+that "suggested_passphrase__stays_whole" suggestion_stays_whole
 the_end

@@ -16,6 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/random.h>
@@ -501,6 +502,28 @@ static ssize_t read_secret_line(int tty, uint8_t *to, size_t capacity)
     }
 }
 
+/* A line of only lower-case words may be a suggested passphrase. It is wrapped between words, so
+ * that nobody writes down a word that the terminal has cut in two. The text is never copied. */
+static void write_prompt(int tty, const char *prompt)
+{
+    struct winsize size = { 0 };
+
+    (void)ioctl(tty, TIOCGWINSZ, &size);
+    for (const char *end; (end = strchr(prompt, '\n')) != NULL; prompt = end + 1) {
+        const bool only_words = prompt + strspn(prompt, " abcdefghijklmnopqrstuvwxyz") == end;
+        const char *space = NULL;
+
+        while (only_words && end - prompt > size.ws_col &&
+               (space = memrchr(prompt, ' ', size.ws_col)) != NULL) {
+            (void)real_write(NULL, tty, prompt, (size_t)(space + 1 - prompt));
+            (void)real_write(NULL, tty, "\n", 1);
+            prompt = space + 1;
+        }
+        (void)real_write(NULL, tty, prompt, (size_t)(end + 1 - prompt));
+    }
+    (void)real_write(NULL, tty, prompt, strlen(prompt));
+}
+
 static ssize_t real_prompt_secret(void *, const char *prompt, void *to, size_t capacity)
 {
     struct termios original, no_echo;
@@ -516,7 +539,7 @@ static ssize_t real_prompt_secret(void *, const char *prompt, void *to, size_t c
         (void)close(tty);
         return -1;
     }
-    (void)real_write(NULL, tty, prompt, strlen(prompt));
+    write_prompt(tty, prompt);
     ssize_t len = read_secret_line(tty, to, capacity);
     int saved_errno = errno;
     (void)tcsetattr(tty, TCSAFLUSH, &original);
