@@ -37,8 +37,8 @@ def main() -> None:
     above, below = read(folder / "letter.html")
     [trustee] = read(folder / "safelight.html")
     text = '#include "signing/browser_pages.h"\n'
-    for name, piece in (("voice_page_head", head), ("voice_page_tail", tail),
-                        ("tell_page_head", before), ("tell_page_tail", behind),
+    for name, piece in (("signers_page_head", head), ("signers_page_tail", tail),
+                        ("witness_page_head", before), ("witness_page_tail", behind),
                         ("letter_page_head", above), ("letter_page_tail", below),
                         ("trustee_page", trustee)):
         text += f"\nconst char sl_{name}[] =\n{literal(piece)};\n"

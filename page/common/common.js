@@ -12,10 +12,10 @@
  * What the C has for the script: common/page.c.
  * @typedef {{
  *   memory: {buffer: ArrayBuffer},
- *   page_anew: function(): void,
- *   page_room: function(number, number): number,
- *   page_told: function(): number,
- *   page_told_bytes: function(): number,
+ *   page_reset_call: function(): void,
+ *   page_alloc_input: function(number, number): number,
+ *   page_output: function(): number,
+ *   page_output_size: function(): number,
  *   [call: string]: any
  * }} Rooms
  */
@@ -212,7 +212,7 @@ function word(at) {
     if (known !== undefined)
         return known;
     const bytes = new TextEncoder().encode(marked + "\0");
-    const place = rooms.page_word_room(bytes.length);
+    const place = rooms.page_alloc_translation(bytes.length);
     new Uint8Array(rooms.memory.buffer).set(bytes, place);
     translated.set(marked, place);
     return place;
@@ -266,14 +266,14 @@ async function start() {
  * @returns {[string, Uint8Array][]}
  */
 function askBytes(call, files) {
-    rooms.page_anew();
+    rooms.page_reset_call();
     files.forEach((bytes, place) => {
-        const at = rooms.page_room(place, bytes.length);
+        const at = rooms.page_alloc_input(place, bytes.length);
         new Uint8Array(rooms.memory.buffer).set(bytes, at);
     });
     rooms[call]();
-    const told = rooms.memory.buffer.slice(rooms.page_told(),
-        rooms.page_told() + rooms.page_told_bytes());
+    const told = rooms.memory.buffer.slice(rooms.page_output(),
+        rooms.page_output() + rooms.page_output_size());
     /** @type {Uint8Array[]} */
     const words = [];
     for (let at = 0; at < told.byteLength;) {
@@ -281,7 +281,7 @@ function askBytes(call, files) {
         words.push(new Uint8Array(told, at + 4, count));
         at += 4 + count;
     }
-    rooms.page_anew();
+    rooms.page_reset_call();
     return words.flatMap((name, i) => i % 2 === 0 ? [[textOf(name), words[i + 1]]] : []);
 }
 

@@ -39,7 +39,7 @@ char *getenv(const char *name)
 /* ---- called by common.js ---- */
 
 /* Discards the inputs and results of the previous call. */
-PAGE_CALL(page_anew)
+PAGE_CALL(page_reset_call)
 {
     for (size_t i = 0; i < PAGE_INPUT_SLOTS; i++) {
         if (inputs[i].at != NULL)
@@ -52,7 +52,8 @@ PAGE_CALL(page_anew)
 }
 
 /* Allocates the buffer of an input slot. The script then fills it. */
-__attribute__((export_name("page_room"))) uint8_t *page_room(unsigned slot, size_t bytes)
+__attribute__((export_name("page_alloc_input"))) uint8_t *page_alloc_input(unsigned slot,
+                                                                           size_t bytes)
 {
     if (slot >= PAGE_INPUT_SLOTS || inputs[slot].at != NULL)
         abort();
@@ -63,18 +64,18 @@ __attribute__((export_name("page_room"))) uint8_t *page_room(unsigned slot, size
     return inputs[slot].at;
 }
 
-__attribute__((export_name("page_told"))) const uint8_t *page_told(void)
+__attribute__((export_name("page_output"))) const uint8_t *page_output(void)
 {
     return results.at;
 }
 
-__attribute__((export_name("page_told_bytes"))) size_t page_told_bytes(void)
+__attribute__((export_name("page_output_size"))) size_t page_output_size(void)
 {
     return results.len;
 }
 
 /* Allocates a buffer for a translated message. The buffer is never freed. */
-__attribute__((export_name("page_word_room"))) char *page_word_room(size_t bytes)
+__attribute__((export_name("page_alloc_translation"))) char *page_alloc_translation(size_t bytes)
 {
     char *buffer = malloc(bytes);
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encrypts a stream as an age file that only the holder of the recipient's private key can decrypt.
- * seal.js calls page_seal() once, page_seal_put() for each piece, and then page_seal_end().
+ * seal.js calls page_encrypt_begin() once, page_encrypt_chunk() for each piece, and then
+ * page_encrypt_end().
  */
 #include "common/page.h"
 #include "crypto/age_stream.h"
@@ -29,7 +30,7 @@ static sl_rc start_age_writer(const struct sl_age_recipient *recipient, bool arm
 /* Starts encrypting to the recipient ("age1...") in input slot 0. If slot 1 is set, the output has
  * ASCII armor, so that it can be pasted. Reports the error "recipient" if the recipient is
  * invalid. */
-PAGE_CALL(page_seal)
+PAGE_CALL(page_encrypt_begin)
 {
     struct sl_age_recipient recipient;
 
@@ -43,7 +44,7 @@ PAGE_CALL(page_seal)
 
 /* Encrypts the next piece, from input slot 0, and reports the ciphertext under the name
  * "sealed". */
-PAGE_CALL(page_seal_put)
+PAGE_CALL(page_encrypt_chunk)
 {
     struct sl_view in = page_get_input(0);
     SL_AUTO_CLEAR(buf) ciphertext = sl_buf_upto(2 * in.len + 2 * SL_AGE_STREAM_SLACK);
@@ -52,7 +53,7 @@ PAGE_CALL(page_seal_put)
 }
 
 /* Finishes the age file, and reports the remaining ciphertext under the name "sealed". */
-PAGE_CALL(page_seal_end)
+PAGE_CALL(page_encrypt_end)
 {
     SL_AUTO_CLEAR(buf) ciphertext = sl_buf_upto(2 * SL_AGE_STREAM_SLACK);
 

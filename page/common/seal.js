@@ -23,7 +23,8 @@ function sealing(call, ...given) {
  * @param {string} to
  */
 function isRecipient(to) {
-    return askBytes("page_seal", new Map([[0, new TextEncoder().encode(to)]])).length === 0;
+    const inputs = new Map([[0, new TextEncoder().encode(to)]]);
+    return askBytes("page_encrypt_begin", inputs).length === 0;
 }
 
 /**
@@ -35,12 +36,13 @@ function isRecipient(to) {
  */
 async function seal(to, plain, letters) {
     const named = new TextEncoder().encode(to);
-    const sealed = [letters ? sealing("page_seal", named, named) : sealing("page_seal", named)];
+    const sealed = [letters ? sealing("page_encrypt_begin", named, named)
+        : sealing("page_encrypt_begin", named)];
     for await (const piece of plain) {
-        sealed.push(sealing("page_seal_put", piece));
+        sealed.push(sealing("page_encrypt_chunk", piece));
         await breathe();
     }
-    sealed.push(sealing("page_seal_end"));
+    sealed.push(sealing("page_encrypt_end"));
     const whole = new Blob(sealed, { type: "application/octet-stream" });
     await whole.slice(-1).arrayBuffer(); // without room for it, a browser says so only here
     return whole;

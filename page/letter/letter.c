@@ -25,7 +25,7 @@ static struct {
 /* Verifies the letter's signatures (LETTER-1), and reports "letter", "names" and "recipient" to the
  * script. If too few trustees signed, it reports only an error, because unverified content must not
  * be shown (TEXT-4). */
-PAGE_CALL(page_letter)
+PAGE_CALL(page_read_letter)
 {
     SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     struct sl_view signatures[SL_TRUSTEES_MAX];
@@ -96,7 +96,7 @@ static bool read_field_or_report(unsigned slot, struct sl_buf *ret)
 
 /* Builds the fixed-size record of a signer's name (LETTER-2), and reports it as "plain" for the
  * script to encrypt. For invalid input, it reports an error code and the field's name. */
-PAGE_CALL(page_name)
+PAGE_CALL(page_encode_signer)
 {
     SL_AUTO_CLEAR(buf) name = sl_buf_upto(FIELD_BYTES_MAX), contact = sl_buf_upto(FIELD_BYTES_MAX);
     uint8_t plaintext[SL_JOINT_PLAIN_BYTES];

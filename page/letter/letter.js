@@ -20,7 +20,7 @@ function judge() {
     try {
         const files = (part("given").textContent || "").trim().split(/\r?\n/).slice(0, 18)
             .map((line) => Uint8Array.from(atob(line), (c) => c.charCodeAt(0)));
-        return new Map(ask("page_letter", new Map(files.entries())));
+        return new Map(ask("page_read_letter", new Map(files.entries())));
     } catch (broken) { // no base 64
         return new Map([["wrong", "altered"]]);
     }
@@ -116,7 +116,7 @@ async function lock() {
     // The browser composes accents: the tables that the C has for it would treble the page.
     const typed = ["name", "reach"].map((id) =>
         new TextEncoder().encode(field(id).value.normalize("NFC").replace(/\s+/g, " ")));
-    const told = new Map(askBytes("page_name", new Map(typed.entries())));
+    const told = new Map(askBytes("page_encode_signer", new Map(typed.entries())));
     const said = (/** @type {string} */ what) => textOf(told.get(what) || new Uint8Array());
     const plain = told.get("plain");
     wrong = said("wrong");

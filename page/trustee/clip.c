@@ -2,7 +2,7 @@
  *
  * Decrypts a clip that was encrypted to the person's contact file, for safelight.html. Decryption
  * is streamed: the script (clip.js) reads the file and collects the plaintext, and shows none of it
- * until page_clip_end() has confirmed that it is intact.
+ * until page_decrypt_clip_end() has confirmed that it is intact.
  */
 #include <safelight/page.h>
 #include <string.h>
@@ -51,7 +51,7 @@ void trustee_forget_clip(void)
 }
 
 /* Starts decrypting a clip. Input slot 0 holds the size of the encrypted file. */
-PAGE_CALL(page_clip)
+PAGE_CALL(page_decrypt_clip_begin)
 {
     static const struct sl_age_key_provider key_provider = { .unwrap_key = decrypt_clip_header };
 
@@ -84,7 +84,7 @@ static void report_plaintext(sl_rc rc, struct sl_view plaintext)
 
 /* Decrypts the next piece of the file, from input slot 0. Reports the plaintext that is ready as
  * "plain". */
-PAGE_CALL(page_clip_put)
+PAGE_CALL(page_decrypt_clip_chunk)
 {
     struct sl_view in = page_get_input(0);
     SL_AUTO_CLEAR(buf) plaintext = sl_buf_upto(in.len + SL_AGE_STREAM_SLACK);
@@ -97,7 +97,7 @@ PAGE_CALL(page_clip_put)
 
 /* Finishes decrypting, and reports the remaining plaintext. If no error is reported, the whole clip
  * is intact. */
-PAGE_CALL(page_clip_end)
+PAGE_CALL(page_decrypt_clip_end)
 {
     SL_AUTO_CLEAR(buf) plaintext = sl_buf_upto(SL_AGE_STREAM_SLACK);
 

@@ -64,16 +64,16 @@ async function openSealed(file) {
     const bar = /** @type {HTMLProgressElement} */ (part("opened"));
     /** @type {Blob[]} */
     const clip = [];
-    let wrong = step("page_clip", new TextEncoder().encode(String(file.size)), clip);
+    let wrong = step("page_decrypt_clip_begin", new TextEncoder().encode(String(file.size)), clip);
     if (file.size === 0) // so is one that went away
         return "unreadable";
     for (let at = 0; wrong === "" && at < file.size; at += SLICE) {
         bar.value = at / file.size;
         const sealed = await unlessLeft(file.slice(at, at + SLICE).arrayBuffer().catch(() => null));
         wrong = sealed === null ? "unreadable"
-            : step("page_clip_put", new Uint8Array(sealed), clip);
+            : step("page_decrypt_clip_chunk", new Uint8Array(sealed), clip);
     }
-    wrong = wrong || step("page_clip_end", new Uint8Array(), clip);
+    wrong = wrong || step("page_decrypt_clip_end", new Uint8Array(), clip);
     const whole = new Blob(clip);
     // Where a browser has no room for it, it says so when it is read.
     return wrong || whole.slice(-1).arrayBuffer().then(() => whole, () => "memory");

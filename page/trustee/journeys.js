@@ -40,7 +40,7 @@ function list(id, told) {
 
 /** Lock the key that the C has. Its file. Digits are one, whichever keyboard has them. */
 async function lock() {
-    const drawn = await attempt("page_draw");
+    const drawn = await attempt("page_suggest_passphrase");
     field("new").value = field("new-again").value = "";
     show("passphrase", () => {
         const numbers = (drawn.get("numbers") || "").split(" ").map(digits).join(" ");
@@ -124,7 +124,7 @@ async function toPaper() {
     show("paper");
     if (!await choose())
         return;
-    const numbers = ((await attempt("page_paper")).get("paper") || "").split(" ");
+    const numbers = ((await attempt("page_show_recovery_phrase")).get("paper") || "").split(" ");
     do {
         show("numbers", () => {
             part("all-numbers").textContent = "";
@@ -158,7 +158,7 @@ async function makeCard(trustee) {
             (text.getAttribute("data-for") === "trustee") !== trustee;
     show("name");
     const card = await unlessWrong(async () =>
-        attempt("page_person", field("called").value.trim()));
+        attempt("page_create_identity", field("called").value.trim()));
     nameFilesAfter(field("called").value);
     await keep(await lock(), false);
     await toPaper();
@@ -179,7 +179,7 @@ journeys.set("accept", async () => {
     let file = new Uint8Array();
     const invited = await unlessWrong(async () => {
         file = await given();
-        return attempt("page_invitation", file);
+        return attempt("page_read_invitation", file);
     });
     nameFilesAfter(invited.get("name") || "");
     const requests = await readRequests(file);
@@ -242,8 +242,8 @@ function question(asked) {
 
 /**
  * @typedef {object} UnlockRequest
- * @property {Map<string, string>} details what page_request reported
- * @property {function(): Promise<Map<string, string>>} select makes page_answer answer this one
+ * @property {Map<string, string>} details what page_read_request reported
+ * @property {function(): Promise<Map<string, string>>} select makes this the one to answer
  */
 
 /** @param {UnlockRequest} request */
@@ -260,7 +260,7 @@ async function readRequests(file) {
     /** @type {Map<string | number, UnlockRequest>} */
     const requests = new Map();
     for (let index = 0; index < REQUESTS_MAX; index++) {
-        const select = () => attempt("page_request", file, now, String(index));
+        const select = () => attempt("page_read_request", file, now, String(index));
         const details = await select();
         if (details.has("end"))
             break;
@@ -294,7 +294,7 @@ async function askEach(requests, onCall) {
                 continue;
             const selected = await select();
             const answer = selected.has("wrong") ? selected
-                : await attempt("page_answer", yes ? "yes" : "");
+                : await attempt("page_answer_request", yes ? "yes" : "");
             wrong = answer.get("wrong");
             if (!wrong)
                 answers.push({ yes, text: answer.get("text") });
@@ -317,7 +317,7 @@ journeys.set("answer", async () => {
         const file = await given();
         requests = await readRequests(file);
         if (requests.length === 0) // the error says what the file is instead
-            return attempt("page_request", file, "0", "0");
+            return attempt("page_read_request", file, "0", "0");
         return (requests.find(answerable) || requests[0]).details;
     });
     const answers = await askEach(requests, false);
@@ -356,6 +356,6 @@ function showOrder(order) {
 journeys.set("order", async () => {
     await unlocked(true);
     show("order");
-    const order = await unlessWrong(async () => attempt("page_order", await given()));
+    const order = await unlessWrong(async () => attempt("page_read_motion", await given()));
     show("ordering", () => showOrder(order));
 });

@@ -80,7 +80,7 @@ static const char *read_and_check_motion(struct sl_view input, struct sl_motion_
 
 /* Parses the motion in input slot 0, and reports the administrator or the trustees that it
  * proposes. */
-PAGE_CALL(page_order)
+PAGE_CALL(page_read_motion)
 {
     /* A motion takes about 10 KiB, so it is not put on the stack. */
     struct sl_motion_text *motion = calloc(1, sizeof *motion);

@@ -107,7 +107,7 @@ static sl_rc generate_identity_and_contact(struct sl_err *err)
 
 /* Generates the keys of a new person, whose name is in input slot 0, and reports the contact
  * file. */
-PAGE_CALL(page_person)
+PAGE_CALL(page_create_identity)
 {
     struct sl_view name = page_get_input(0);
 
@@ -122,7 +122,7 @@ PAGE_CALL(page_person)
 
 /* Generates a random passphrase. It has six words, so it is reported to the script in the same form
  * as a verification code. */
-PAGE_CALL(page_draw)
+PAGE_CALL(page_suggest_passphrase)
 {
     char passphrase[SL_VERIFICATION_CODE_BYTES];
 
@@ -247,7 +247,7 @@ PAGE_CALL(page_unlock)
 /* ---- the recovery phrase ---- */
 
 /* Reports the recovery phrase, as 24 numbers, under the name "paper". */
-PAGE_CALL(page_paper)
+PAGE_CALL(page_show_recovery_phrase)
 {
     SL_AUTO_FREE(secret) *key = NULL;
     unsigned numbers[SL_RECOVERY_PHRASE_LENGTH];

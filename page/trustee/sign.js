@@ -77,10 +77,10 @@ journeys.set("sign", async () => {
     const text = await unlessWrong(async () => {
         const file = field("text-file").files;
         name = file && file[0] ? file[0].name : "";
-        return attempt("page_text", await given());
+        return attempt("page_read_text_request", await given());
     });
     show("voice");
-    await unlessWrong(async () => attempt("page_text_voice", await given()));
+    await unlessWrong(async () => attempt("page_check_signers", await given()));
     if (text.get("kind") === "list")
         await checkLetterOfList();
     await silentEnough();

@@ -83,7 +83,7 @@ static sl_rc read_input_text(struct sl_buf *ret)
 
 /* Validates the text in input slot 0. Reports its kind, the fingerprint that people compare aloud,
  * and its content. */
-PAGE_CALL(page_text)
+PAGE_CALL(page_read_text_request)
 {
     struct sl_text_class *class = &signing.class;
     char fingerprint[SL_SIGNERS_FINGERPRINT_TEXT];
@@ -126,7 +126,7 @@ static sl_rc get_trustee_signing_key(struct sl_sign_key *ret)
 
 /* Validates the signers file (VOICE.txt) in input slot 0. Of the keys in it, the page can check
  * only this trustee's own. */
-PAGE_CALL(page_text_voice)
+PAGE_CALL(page_check_signers)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
     const struct sl_signers_state signers_state = { .quorum = current_trustee.quorum,

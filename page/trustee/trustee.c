@@ -113,7 +113,7 @@ const char *trustee_load_invitation(struct sl_view encrypted, char *code)
 
 /* Loads the invitation in input slot 0. The input may be an old key file, in which the invitation
  * follows the encrypted identity, so every age file in it is tried. */
-PAGE_CALL(page_invitation)
+PAGE_CALL(page_read_invitation)
 {
     char code[SL_VERIFICATION_CODE_BYTES];
     const char *error_code = "not-invitation";
@@ -260,7 +260,7 @@ int64_t trustee_parse_number(unsigned slot)
 
 /* Validates a request. The inputs are a file, the time in seconds, and the request's index in the
  * file. Reports "end" if the file has no request with that index. */
-PAGE_CALL(page_request)
+PAGE_CALL(page_read_request)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     const struct sl_request *request = &pending.request;
@@ -314,9 +314,9 @@ static sl_rc write_encrypted_answer(bool approve, struct sl_buf *text, struct sl
     return sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&encrypted), text, err);
 }
 
-/* Answers the request that page_request() validated last. The answer is an approval if input slot 0
- * is not empty, and otherwise a refusal. */
-PAGE_CALL(page_answer)
+/* Answers the request that page_read_request() validated last. The answer is an approval if input
+ * slot 0 is not empty, and otherwise a refusal. */
+PAGE_CALL(page_answer_request)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 

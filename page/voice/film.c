@@ -56,7 +56,7 @@ static sl_rc verify_and_load_release(struct sl_err *err)
 
 /* Starts the check by verifying RELEASE.txt and its signatures. Reports a "file" for each file that
  * the script must read, or an error. */
-PAGE_CALL(page_film)
+PAGE_CALL(page_film_begin_check)
 {
     struct sl_err err = { 0 };
 
@@ -85,13 +85,13 @@ static const char *copy_input_path(char ret[SL_PATH_MAX + 1])
     return ret;
 }
 
-PAGE_CALL(page_film_piece)
+PAGE_CALL(page_film_hash_chunk)
 {
     sl_sha256_update(film.file_hasher, page_get_input(0));
 }
 
-/* Gets the hash of the pieces that page_film_piece() received, and restarts the hash for the next
- * file. */
+/* Gets the hash of the pieces that page_film_hash_chunk() received, and restarts the hash for the
+ * next file. */
 static void finish_file_hash(uint8_t ret[SL_SHA256_BYTES])
 {
     sl_sha256_get_digest(film.file_hasher, ret);
@@ -100,7 +100,7 @@ static void finish_file_hash(uint8_t ret[SL_SHA256_BYTES])
 
 /* Finishes a listed file, whose path is in input slot 0, and compares its hash with the release.
  * The script sets slot 1 if the file is missing. */
-PAGE_CALL(page_film_file)
+PAGE_CALL(page_film_finish_file)
 {
     char path[SL_PATH_MAX + 1];
     uint8_t actual_hash[SL_SHA256_BYTES];
@@ -116,7 +116,7 @@ PAGE_CALL(page_film_file)
 
 /* Finishes an unlisted file, which may be a listed one that a browser renamed, as in "film
  * (1).mov". Reports "theirs" for each missing file that has the same hash. */
-PAGE_CALL(page_film_stray)
+PAGE_CALL(page_film_match_renamed_file)
 {
     uint8_t actual_hash[SL_SHA256_BYTES];
     char escaped_path[ESCAPED_PATH_BYTES];
@@ -148,7 +148,7 @@ static bool is_input_trustee_signature(void)
 
 /* Counts a file in the folder if it does not belong to the release. Input slot 0 has its path, and
  * slot 1 its content if the file is small. */
-PAGE_CALL(page_film_lies)
+PAGE_CALL(page_film_count_extra_file)
 {
     char path[SL_PATH_MAX + 1];
 
@@ -164,7 +164,7 @@ PAGE_CALL(page_film_lies)
 
 /* Reports "withdrawal" if the text in input slot 0 is a withdrawal of this release. Its signatures
  * are checked later. */
-PAGE_CALL(page_film_withdrawal)
+PAGE_CALL(page_film_add_withdrawal)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX),
                        text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);

@@ -55,7 +55,7 @@ async function readAll(files, goesOn, progress, then) {
         for await (const piece of file !== undefined ? piecesOf(file) : []) {
             if (!goesOn())
                 return false;
-            ask("page_film_piece", new Map([[0, piece]]));
+            ask("page_film_hash_chunk", new Map([[0, piece]]));
             done += piece.length;
             progress(done / all);
             await breathe();
@@ -81,7 +81,8 @@ async function findElsewhere(folder, names, goesOn, progress) {
     const strays = [...folder].filter(([path]) => !names.includes(path));
     const whole = names.every((name) => folder.has(name)) ||
         await readAll(strays, goesOn, progress, (path, file) => {
-            for (const [, name] of ask("page_film_stray", new Map([[0, encoded(path)]]))) {
+            const inputs = new Map([[0, encoded(path)]]);
+            for (const [, name] of ask("page_film_match_renamed_file", inputs)) {
                 theirs.add(path);
                 folder.set(name, /** @type {File} */ (file));
             }
@@ -96,7 +97,7 @@ async function findElsewhere(folder, names, goesOn, progress) {
 function findWithdrawal(texts) {
     const name = "WITHDRAWAL.txt";
     const [found] = [...texts].find(([, text]) =>
-        ask("page_film_withdrawal", new Map([[0, text.bytes]])).length > 0) || [name];
+        ask("page_film_add_withdrawal", new Map([[0, text.bytes]])).length > 0) || [name];
     return texts.has(name) ? name : found;
 }
 
@@ -110,7 +111,8 @@ async function judgeFilm(folder, goesOn, progress) {
     const paths = [...folder.keys()].sort(), texts = await textsOf(folder);
     if (!goesOn())
         return undefined;
-    asked = ["page_film", new Map([...known(texts), ...signed(texts, "RELEASE.txt", LETTER)])];
+    asked = ["page_film_begin_check",
+        new Map([...known(texts), ...signed(texts, "RELEASE.txt", LETTER)])];
     const begun = judgeFilmAgain();
     if (new Map(begun).has("code"))
         return begun;
@@ -119,7 +121,7 @@ async function judgeFilm(folder, goesOn, progress) {
         const read = new Map([[0, encoded(name)]]);
         if (file === undefined)
             read.set(1, encoded("missing"));
-        ask("page_film_file", read);
+        ask("page_film_finish_file", read);
     };
     if (!await readAll(names.map((name) => [name, folder.get(name)]), goesOn, progress, then))
         return undefined;
@@ -131,7 +133,7 @@ async function judgeFilm(folder, goesOn, progress) {
         const bytes = small && !names.includes(path) ? await bytesOf(file) : encoded("");
         if (!goesOn())
             return undefined;
-        ask("page_film_lies", new Map([[0, encoded(path)], [1, bytes]]));
+        ask("page_film_count_extra_file", new Map([[0, encoded(path)], [1, bytes]]));
     }
     tellLater(texts);
     asked = ["page_film_verdict", new Map([...known(texts),

@@ -18,7 +18,7 @@ enum {
     SLOTS_USED,
 };
 
-_Static_assert(SLOTS_USED <= PAGE_INPUT_SLOTS, "places");
+_Static_assert(SLOTS_USED <= PAGE_INPUT_SLOTS, "every input has a slot");
 
 /* Finds the signatures of the text in `slot`, whose content is `file`. The slots after it hold the
  * signatures that have the expected names. *ret borrows from `signers` and `file`. */
@@ -28,7 +28,7 @@ sl_rc page_collect_signatures(unsigned slot, const struct sl_signers_file *signe
 /* Returns true if any signature was found, valid or not. */
 bool page_has_signature(const struct sl_signature_search *found);
 
-/* Returns the result for the successor signers files given to page_later(), for
+/* Returns the result for the successor signers files given to page_read_successor(), for
  * sl_verify_merge_successor(). */
 const struct sl_verify_result *page_get_successor_result(void);
 /* Reports the outcome to the script: a fixed code, and a sentence (may be empty). */

@@ -36,7 +36,7 @@ static sl_rc check_successor_signers(struct sl_view input, struct sl_err *err)
 
 /* Checks whether one of the chosen texts is a signed successor of the signers file. Other texts
  * have no effect. A call without a text discards the earlier results. */
-PAGE_CALL(page_later)
+PAGE_CALL(page_read_successor)
 {
     if (page_get_input(SLOT_LETTER).at == NULL)
         successor_result = (struct sl_verify_result){ .outcome = SL_VERIFY_UNKNOWN_SIGNERS };

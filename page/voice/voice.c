@@ -16,7 +16,7 @@
 
 /* ---- describing the signers file that is embedded in the page ---- */
 
-PAGE_CALL(page_voice)
+PAGE_CALL(page_describe_signers)
 {
     struct sl_signers_file signers;
     struct sl_err err = { 0 };
@@ -148,7 +148,7 @@ static sl_rc verify_letter(struct sl_err *err)
     return sl_verify_result_to_rc(&result);
 }
 
-PAGE_CALL(page_judge)
+PAGE_CALL(page_verify_letter)
 {
     struct sl_err err = { 0 };
     sl_rc rc = verify_letter(&err);

@@ -86,7 +86,7 @@ function known(files) {
  * @param {string} name
  */
 function judge(files, name) {
-    return ask("page_judge", new Map([...known(files), ...signed(files, name, LETTER)]));
+    return ask("page_verify_letter", new Map([...known(files), ...signed(files, name, LETTER)]));
 }
 
 /**
@@ -95,10 +95,10 @@ function judge(files, name) {
  * @param {Map<string, Given>} files
  */
 function tellLater(files) {
-    ask("page_later", new Map());
+    ask("page_read_successor", new Map());
     for (const [name, file] of files)
         if (file.bytes.length < LATER_MAX)
-            ask("page_later", new Map([...known(files), ...signed(files, name, LETTER)]));
+            ask("page_read_successor", new Map([...known(files), ...signed(files, name, LETTER)]));
 }
 
 /**
@@ -356,7 +356,7 @@ function listen(id, then) {
 
 /** Whose page this is. False: nobody's. */
 function introduce() {
-    const whose = new Map(ask("page_voice", new Map([[VOICE, voice()]])));
+    const whose = new Map(ask("page_describe_signers", new Map([[VOICE, voice()]])));
     part("who").textContent = spoken(whose.get("who") || "");
     part("film").hidden = !whose.has("film");
     return whose.has("who");

@@ -127,7 +127,7 @@ sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *callb
     return sl_keepd_list_invitations(sl->os, root, on_invitation, &list, err);
 }
 
-_Static_assert(SL_KEEP_PAGE_ROOM == SL_KEEPD_PAGE_URL_TEXT, "room for the address of the page");
+_Static_assert(SL_KEEP_PAGE_ROOM == SL_KEEPD_PAGE_URL_TEXT, "the page's address fits");
 
 /* Returns the secret address of the server's status page. */
 sl_rc sl_keep_page(struct sl *sl, const char *root, char ret[SL_KEEP_PAGE_ROOM], struct sl_err *err)

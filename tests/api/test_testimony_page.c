@@ -58,7 +58,7 @@ static void tell_page__has_the_recipient_of_the_locker_that_was_named(void)
     struct lockers l = { 0 };
     struct world w;
 
-    if (sl_tell_page_head[0] == '\0') {
+    if (sl_witness_page_head[0] == '\0') {
         check_skip("this program was built without the browser pages");
         return;
     }

@@ -587,7 +587,8 @@ class Test:
         for text, form in ((whole, ""), (whole.replace("function compiled(", "(", 1), "JavaScript"),
                            (whole.replace('id="wasm">AGFz', 'id="wasm">AAFz', 1), "WebAssembly")):
             page.write_text(text, "utf-8")
-            done = subprocess.run(["node", PAGE.parents[1] / "page/start.js", page, "page_judge"],
+            done = subprocess.run(["node", PAGE.parents[1] / "page/start.js", page,
+                                   "page_verify_letter"],
                                   capture_output=True, text=True, check=False)
             if (done.returncode == 0) != (form == "") or form not in done.stderr:
                 yield f"broken {form}: {done.returncode}, {done.stderr}"

@@ -8,8 +8,8 @@
 #include "base/own.h"
 #include "check.h"
 
-const char sl_voice_page_head[] = "<html>", sl_voice_page_tail[] = "</html>",
-           sl_tell_page_head[] = "", sl_tell_page_tail[] = "", sl_letter_page_head[] = "",
+const char sl_signers_page_head[] = "<html>", sl_signers_page_tail[] = "</html>",
+           sl_witness_page_head[] = "", sl_witness_page_tail[] = "", sl_letter_page_head[] = "",
            sl_letter_page_tail[] = "", sl_trustee_page[] = "";
 
 static void page__has_the_voice_in_its_middle(void)

@@ -76,6 +76,6 @@ const char sl_cli_locale_dir[] = "/";
 
 /* The embedded HTML pages are empty, so the commands that write them report that this build lacks
  * them. */
-const char sl_trustee_page[] = "", sl_voice_page_head[] = "", sl_voice_page_tail[] = "",
-           sl_letter_page_head[] = "", sl_letter_page_tail[] = "", sl_tell_page_head[] = "",
-           sl_tell_page_tail[] = "", sl_app_page_text[] = "";
+const char sl_trustee_page[] = "", sl_signers_page_head[] = "", sl_signers_page_tail[] = "",
+           sl_letter_page_head[] = "", sl_letter_page_tail[] = "", sl_witness_page_head[] = "",
+           sl_witness_page_tail[] = "", sl_app_page_text[] = "";

@@ -13,7 +13,7 @@
 
 #define ITEM_MAX (GROUP_BYTES + SL_NAME_INDEX_NAME_MAX + 1 + NUMBER_BYTES + SL_NAME_INDEX_VALUE_MAX)
 
-static_assert(ITEM_MAX <= SL_EXTERNAL_SORT_ITEM_MAX, "it can be put aside");
+static_assert(ITEM_MAX <= SL_EXTERNAL_SORT_ITEM_MAX, "an item fits the external sort");
 
 /* In `rows`, each row is followed by its value. */
 struct row {

@@ -15,7 +15,7 @@
 
 _Static_assert(1u << WORD_BITS == SL_WORD_COUNT, "bits of a word");
 _Static_assert(SL_VERIFICATION_CODE_WORDS *(SL_WORD_LETTERS + 1) <= SL_VERIFICATION_CODE_BYTES,
-               "room for six words");
+               "six words fit");
 
 const char *sl_bip39_get_word(unsigned index)
 {

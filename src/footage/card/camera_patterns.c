@@ -276,7 +276,7 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
 };
 const size_t sl_camera_vendor_count = sizeof sl_camera_vendors / sizeof *sl_camera_vendors;
 _Static_assert(sizeof sl_camera_vendors / sizeof *sl_camera_vendors <= SL_CAMERA_VENDORS_MAX,
-               "raise SL_MAKERS_MAX");
+               "too many camera types");
 
 /* ---- pattern matching ---- */
 

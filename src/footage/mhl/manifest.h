@@ -40,7 +40,7 @@ struct sl_mhl_folder_record {
 struct sl_mhl_manifest_callbacks {
     void *ctx;
     sl_rc (*on_record)(void *ctx, const struct sl_mhl_record *r, struct sl_err *err);
-    sl_rc (*on_pattern)(void *ctx, struct sl_view on_pattern, struct sl_err *err);
+    sl_rc (*on_pattern)(void *ctx, struct sl_view pattern, struct sl_err *err);
     /* Receives a reference to a nested history's manifest, with its well-formed hashes. */
     sl_rc (*on_reference)(void *ctx, struct sl_view path, const struct sl_digests *d,
                           struct sl_err *err);

@@ -29,7 +29,8 @@ struct present_file {
     /* The file's digests of the kinds in `hash_mask`, concatenated, and then its path. */
     uint8_t data[sizeof((struct sl_digests){ 0 }).at + SL_PATH_MAX];
 };
-static_assert(sizeof(struct present_file) <= SL_EXTERNAL_SORT_ITEM_MAX, "it can be put aside");
+static_assert(sizeof(struct present_file) <= SL_EXTERNAL_SORT_ITEM_MAX,
+              "an item fits the external sort");
 
 /* Describes a listed file that was not found. Its path is stored after the struct. */
 struct missing_file {

@@ -51,8 +51,8 @@ struct report_format_ops {
     void (*put_footer)(struct report_writer *w, struct report_state *state);
     /* Returns the offset in `header` at which the verdict is inserted, or 0 if this is not a report
      * in this format. */
-    size_t (*find_verdict_offset)(struct sl_view put_header);
-    void (*put_verdict)(struct report_writer *w, struct sl_view put_header,
+    size_t (*find_verdict_offset)(struct sl_view header);
+    void (*put_verdict)(struct report_writer *w, struct sl_view header,
                         const struct sl_report_verdict *verdict_info);
 };
 

@@ -26,8 +26,9 @@ sl_rc sl_later_lockers_add_by_name(struct sl_production *prod, struct sl_journal
  * SL_E_USAGE if several have that name. Otherwise it returns SL_OK. `j` may be NULL. */
 sl_rc sl_later_lockers_fail_if_locked(const struct sl_vault *v, const struct sl_journal *j,
                                       const char *name, struct sl_err *err);
-/* If `path` is a whole locker that was replaced, names each replacement and its number of rolls. For a pattern, or if the command has `included` them anyway, it names only the
- * replacements that this home cannot read. */
+/* If `path` is a whole locker that was replaced, names each replacement and its number of rolls.
+ * For a pattern, or if the command has `included` them anyway, it names only the replacements that
+ * this home cannot read. */
 void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, const char *path,
                                     bool included);
 

@@ -149,8 +149,7 @@ struct spooled_object { /* an object in the spool, in the layout of home/state.h
     struct sl_id keeper;
     uint8_t kind, name[SL_NAME_BYTES];
 };
-_Static_assert(sizeof(struct spooled_object) == SL_LEGACY_SPOOL_ITEM_BYTES,
-               "nothing stands in between");
+_Static_assert(sizeof(struct spooled_object) == SL_LEGACY_SPOOL_ITEM_BYTES, "there is no padding");
 
 struct offload {
     const struct sl_offload_args *args;

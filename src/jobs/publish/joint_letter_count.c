@@ -24,7 +24,7 @@
 
 _Static_assert(SL_JOINT_ENCRYPTED_BYTES ==
                    HEADER_BYTES + SL_AGE_NONCE_BYTES + SL_JOINT_PLAIN_BYTES + SL_AGE_TAG_BYTES,
-               "a sealed name");
+               "an encrypted name fits");
 
 struct name_scan {
     struct sl_release_folder folder;

@@ -17,7 +17,7 @@
 #include "publish/signature_files.h"
 #include "publish/signers_successor.h"
 
-_Static_assert(SL_DIGITS_TEXT == SL_SIGNERS_FINGERPRINT_TEXT, "digits of a voice");
+_Static_assert(SL_DIGITS_TEXT == SL_SIGNERS_FINGERPRINT_TEXT, "a fingerprint fits");
 _Static_assert(sizeof((struct sl_letter_checked *)0)->sentence == SL_VERIFY_SENTENCE_SIZE,
                "a sentence");
 

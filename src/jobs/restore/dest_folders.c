@@ -24,7 +24,8 @@ struct folder_metadata {
     int64_t mtime_s;
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
 };
-static_assert(sizeof(struct folder_metadata) <= SL_EXTERNAL_SORT_ITEM_MAX, "it can be put aside");
+static_assert(sizeof(struct folder_metadata) <= SL_EXTERNAL_SORT_ITEM_MAX,
+              "an item fits the external sort");
 
 static sl_rc fail_create_folder(const char *path, struct sl_err *err)
 {

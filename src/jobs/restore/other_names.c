@@ -6,7 +6,8 @@
  *   is 127 Persian letters. The name keeps its beginning.
  * - Not allowed: FAT, exFAT and NTFS refuse some characters. A browser refuses more, among them the
  *   zero-width non-joiner of ordinary Persian words. Each becomes '_'.
- * - On Windows also device names, and names that differ from another only in case (case_collisions.c).
+ * - On Windows also device names, and names that differ from another only in case
+ *   (case_collisions.c).
  *
  * The new name has a hash of the old one before its extension. It is therefore the same every time,
  * and different names stay different. Called by dest_paths.c.

@@ -43,7 +43,8 @@ static const char *skip_matching_component(const char *query, const char *name)
     return query + len + strspn(query + len, "/");
 }
 
-/* In a wildcard pattern, a locker's name such as "camera" also matches the lockers that replace it. */
+/* In a wildcard pattern, a locker's name such as "camera" also matches the lockers that replace
+ * it. */
 static const char *skip_locker_component(const char *query, const struct sl_vault *v, int locker)
 {
     const char *rest = skip_matching_component(query, v->lockers[locker].alias);

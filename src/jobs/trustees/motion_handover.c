@@ -196,7 +196,7 @@ sl_rc sl_motion_handover_describe(const struct sl_vault *v, struct sl_journal *j
     SL_AUTO_CLEAR(motion_handover) handover = { 0 };
 
     static_assert(sizeof ret->newcomers / sizeof *ret->newcomers == SL_TRUSTEES_MAX,
-                  "the public face has room for every trustee");
+                  "the public struct holds every trustee");
     SL_TRY(sl_motion_handover_load(j, motion, NULL, &handover, err));
     ret->next = step_names[handover.next_step];
     ret->quorum = motion->parsed.need;

@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "home/request_notes.h"
 
-_Static_assert(SL_CHECK_IN_BYTES_MAX <= SL_REQUEST_NOTE_BYTES_MAX, "a silence fits a note");
+_Static_assert(SL_CHECK_IN_BYTES_MAX <= SL_REQUEST_NOTE_BYTES_MAX, "the record fits a note");
 
 /* A damaged record restarts the count of days, which can delay the signature but never allows it
  * early. The record still proves that the text has a waiting period, and the journal gives its

@@ -39,7 +39,7 @@ static struct sl_cli_raid_keepers summarise_keepers(const struct sl_status *stat
 
 #define PATH_BYTES SL_SHELL_QUOTED_BYTES(SL_PATH_MAX)
 _Static_assert(SL_CLI_COMMAND_BYTES > 3 * PATH_BYTES + SL_SHELL_QUOTED_BYTES(SL_ALIAS_MAX),
-               "all of it");
+               "the whole text fits");
 
 typedef void step_callback(void *ctx, const char *command, const char *actor);
 

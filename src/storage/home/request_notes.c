@@ -19,7 +19,7 @@
 #define NAME_SIZE    (SL_SECRET_FILE_NAME_MAX + 1)
 
 _Static_assert(HEADER_BYTES + SL_REQUEST_NOTE_BYTES_MAX <= SL_SECRET_FILE_BYTES_MAX,
-               "a note fits a drawer");
+               "a note fits a secret file");
 
 static const struct {
     uint8_t kind;

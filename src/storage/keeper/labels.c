@@ -164,7 +164,7 @@ static void number_devices(const struct sl_keeper_info *keepers, size_t count, c
     static const char symbols[] = "123456789abcdefghijklmnopqrstuvwxyz";
     char own[SL_KEEPER_LABELS_MAX + 1], other[SL_KEEPER_LABELS_MAX + 1];
 
-    _Static_assert(sizeof symbols > SL_KEEPERS_MAX, "a sign for every keeper's device");
+    _Static_assert(sizeof symbols > SL_KEEPERS_MAX, "a character for every keeper's device");
     for (size_t i = 0; i < count; i++) {
         size_t first = 0;
         sl_keeper_get_label(keepers[i].labels, "device", own, sizeof own);

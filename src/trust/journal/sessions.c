@@ -44,7 +44,7 @@ sl_rc sl_journal_copy_session_data(struct sl_journal *j, const struct sl_session
     struct journal_tables *t = j->tables;
     const char *interned = NULL;
 
-    static_assert(alignof(struct sl_keeper_slot) == 1, "seats are kept as bytes");
+    static_assert(alignof(struct sl_keeper_slot) == 1, "a keeper slot fits a byte");
     SL_TRY(sl_intern_string(&t->interned, slots, &interned, err));
     ret->summary = (struct sl_session_summary){ .need = s->need,
                                                 .slot_count = s->slot_count,

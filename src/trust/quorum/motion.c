@@ -19,7 +19,8 @@
 #define KEY_TEXT       SL_HEX_LEN(SL_SIGN_PUBLIC_BYTES)
 #define SIGNATURE_TEXT SL_BASE64_LEN(SL_SIGNATURE_BYTES)
 
-_Static_assert(SL_ALIAS_MAX + 1 + KEY_TEXT + 1 + SL_AGE_RECIPIENT_TEXT - 1 <= VALUE_MAX, "a card");
+_Static_assert(SL_ALIAS_MAX + 1 + KEY_TEXT + 1 + SL_AGE_RECIPIENT_TEXT - 1 <= VALUE_MAX,
+               "a contact fits");
 _Static_assert(SIGNATURE_TEXT + 3 + SL_PERSON_NAME_MAX <= VALUE_MAX, "its signature");
 
 bool sl_motion_text_has_header(struct sl_view text)

@@ -38,7 +38,7 @@ static sl_rc assemble_page(const char *head, struct sl_view data, const char *ta
 
 sl_rc sl_browser_page_write_verifier(struct sl_view signers, struct sl_buf *out, struct sl_err *err)
 {
-    return assemble_page(sl_voice_page_head, signers, sl_voice_page_tail, out, err);
+    return assemble_page(sl_signers_page_head, signers, sl_signers_page_tail, out, err);
 }
 
 sl_rc sl_browser_page_write_joint_letter(struct sl_view lines, struct sl_buf *out,
@@ -50,5 +50,5 @@ sl_rc sl_browser_page_write_joint_letter(struct sl_view lines, struct sl_buf *ou
 sl_rc sl_browser_page_write_testimony(struct sl_view recipient, struct sl_buf *out,
                                       struct sl_err *err)
 {
-    return assemble_page(sl_tell_page_head, recipient, sl_tell_page_tail, out, err);
+    return assemble_page(sl_witness_page_head, recipient, sl_witness_page_tail, out, err);
 }
