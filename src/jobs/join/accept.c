@@ -23,6 +23,7 @@
 #include "format/control_bodies.h"
 #include "home/keys.h"
 #include "home/locker_keys.h"
+#include "join/trustee_share.h"
 #include "journal/remembered.h"
 #include "members/home_copies.h"
 #include "members/invitation_check.h"
@@ -30,7 +31,6 @@
 #include "members/invitation_keepers.h"
 #include "members/recovered_keepers.h"
 #include "members/signers_state.h"
-#include "trustees/motion_handover.h"
 
 #define ALIAS_TRIES_MAX 1000u
 
@@ -301,30 +301,6 @@ static sl_rc check_against_journal(struct acceptance *a, const struct sl_quorum 
 
 /* ---- The trustee's acknowledgement ---- */
 
-static sl_rc publish_acceptance(struct sl *sl, struct sl_production *prod,
-                                const struct sl_share *share, struct sl_err *err)
-{
-    SL_AUTO_FREE(journal) *j = NULL;
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
-    struct sl_answer answer;
-    struct sl_acceptance_body accepted = { { answer.bytes, sizeof answer.bytes } };
-    struct sl_entry_content content = { .kind = SL_ENTRY_ACCEPTED };
-    struct sl_err cause = { 0 };
-
-    SL_TRY(sl_invitation_make_ack(prod->vault, share, &answer, err));
-    SL_TRY(sl_acceptance_body_write(&accepted, &body, err));
-    content.journal_body = sl_buf_view(&body);
-    /* If the journal cannot be loaded, the entry is still written, without references to earlier
-     * entries. */
-    if (sl_production_load_journal_or_mail(sl, prod, &j, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
-    return sl_forward_add_offline_advice(
-        sl_signers_publish_and_announce(sl, prod, j, &content, err),
-        _("or offline: safelight trustee accept INVITATION --out FILE, and "
-          "send FILE to the administrator"),
-        err);
-}
-
 /* Writes the acknowledgement to the --out file as text, or else to the journal. */
 static sl_rc send_acknowledgement(struct acceptance *a, struct sl_production *prod,
                                   struct sl_err *err)
@@ -332,20 +308,9 @@ static sl_rc send_acknowledgement(struct acceptance *a, struct sl_production *pr
     SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_ARMOR_TEXT_MAX);
 
     if (a->job->out == NULL)
-        return publish_acceptance(a->sl, prod, &a->share, err);
+        return sl_trustee_share_confirm(a->sl, prod, &a->share, err);
     SL_TRY(sl_invitation_write_ack_text(prod->vault, &a->share, &text, err));
     return sl_file_write(a->sl, a->job->out, sl_buf_view(&text), err);
-}
-
-/* A trustee who was appointed by a motion gets the share from the previous trustees, through the
- * journal. Returns SL_E_MISSING for anybody else. */
-static sl_rc claim_new_share(struct sl *sl, struct sl_production *prod, struct sl_accepted *ret,
-                             struct sl_err *err)
-{
-    SL_AUTO_FREE(journal) *j = NULL;
-
-    SL_TRY(sl_production_load_journal_or_mail(sl, prod, &j, err));
-    return sl_motion_accept_new_share(sl, prod, j, ret, err);
 }
 
 static sl_rc claim_share_if_new_trustee(struct acceptance *a, struct sl_production *prod,
@@ -364,7 +329,7 @@ static sl_rc claim_share_if_new_trustee(struct acceptance *a, struct sl_producti
                        _("you accepted the invitation as a trustee, but are not finished: your "
                          "share of the key must be read from the journal and confirmed there\n"
                          "  run this next: safelight trustee accept"));
-    sl_rc rc = claim_new_share(a->sl, prod, ret, &cause);
+    sl_rc rc = sl_trustee_share_claim(a->sl, prod, ret, &cause);
     if (rc == SL_OK || rc == SL_E_MISSING)
         return SL_OK;
     return sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
@@ -686,7 +651,7 @@ static sl_rc resume_trustee_acceptance(struct sl *sl, const struct sl_accept *jo
     if (rc == SL_E_MISSING && job->at.production == NULL)
         return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
     SL_TRY(rc);
-    rc = claim_new_share(sl, &prod, ret, err);
+    rc = sl_trustee_share_claim(sl, &prod, ret, err);
     if (rc == SL_OK || rc == SL_E_RETRY)
         (void)snprintf(ret->production, sizeof ret->production, "%s", prod.vault->alias);
     ret->lockers = (unsigned)prod.vault->locker_count;

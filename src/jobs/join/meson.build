@@ -2,4 +2,5 @@
 sources = files(
   'accept.c',
   'person_restore.c',
+  'trustee_share.c',
 )

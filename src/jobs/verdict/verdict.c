@@ -38,6 +38,35 @@ static struct reason_info lookup_guided_reason(enum sl_verdict_reason reason)
     return table[reason];
 }
 
+static struct reason_info lookup_key_folder_reason(enum sl_verdict_reason reason)
+{
+    const struct reason_info table[SL_UNSAFE_COUNT] = {
+        [SL_UNSAFE_KEY_IN_MEMORY] = { "key-memory", 0,
+                                      _("the only key to this footage is in memory, and will be "
+                                        "lost when this computer is switched off: copy it to a "
+                                        "disk (safelight home abroad --out DIR), then run the same "
+                                        "command again; the card is not sent twice") },
+        [SL_UNSAFE_OTHER_OFFLOAD] = { "offered-again", 0,
+                                      _("another offload with this roll name was started on this "
+                                        "machine, and the keepers have none of it: run it again "
+                                        "with its card; if a later offload holds all of that card, "
+                                        "run: safelight offload --forget ROLL") },
+        [SL_UNSAFE_HOME_UNAVAILABLE] = { "home-away", 0,
+                                         _("the key folder became unavailable during the offload, "
+                                           "together with the data that waited there for the "
+                                           "keepers: when it is available, run the same offload "
+                                           "again") },
+        [SL_UNSAFE_UNFINISHED_HERE] = { "unfinished", 0,
+                                        _("an offload of this roll is unfinished on this machine: "
+                                          "run it again") },
+        [SL_UNSAFE_NO_LOCAL_RECORD] = { "cannot-prove", 0,
+                                        _("this machine has no record of an unfinished offload of "
+                                          "this roll") },
+    };
+
+    return table[reason].code != NULL ? table[reason] : lookup_guided_reason(reason);
+}
+
 static struct reason_info lookup_reason(enum sl_verdict_reason reason)
 {
     const struct reason_info table[SL_UNSAFE_COUNT] = {
@@ -73,16 +102,6 @@ static struct reason_info lookup_reason(enum sl_verdict_reason reason)
                                  _("the keepers disagree about this roll, so a shard is forged: "
                                    "restore the roll to see which keeper lies") },
         [SL_UNSAFE_LOCKER] = { "locker", 0, NULL },
-        [SL_UNSAFE_KEY_IN_MEMORY] = { "key-memory", 0,
-                                      _("the only key to this footage is in memory, and will be "
-                                        "lost when this computer is switched off: copy it to a "
-                                        "disk (safelight home abroad --out DIR), then run the same "
-                                        "command again; the card is not sent twice") },
-        [SL_UNSAFE_OTHER_OFFLOAD] = { "offered-again", 0,
-                                      _("another offload with this roll name was started on this "
-                                        "machine, and the keepers have none of it: run it again "
-                                        "with its card; if a later offload holds all of that card, "
-                                        "run: safelight offload --forget ROLL") },
         [SL_UNSAFE_LATER_ROLL] = { "offered-again", 0, NULL },
         [SL_UNSAFE_UNSENT_ENTRIES] = { "offered-again", 0,
                                        _("this machine has journal entries that no reachable "
@@ -93,22 +112,11 @@ static struct reason_info lookup_reason(enum sl_verdict_reason reason)
                                         "and it may show that the backup is not safe: connect the "
                                         "other keepers, or run 'safelight send' on the machine "
                                         "that offloaded the roll") },
-        [SL_UNSAFE_HOME_UNAVAILABLE] = { "home-away", 0,
-                                         _("the key folder became unavailable during the offload, "
-                                           "together with the data that waited there for the "
-                                           "keepers: when it is available, run the same offload "
-                                           "again") },
-        [SL_UNSAFE_UNFINISHED_HERE] = { "unfinished", 0,
-                                        _("an offload of this roll is unfinished on this machine: "
-                                          "run it again") },
-        [SL_UNSAFE_NO_LOCAL_RECORD] = { "cannot-prove", 0,
-                                        _("this machine has no record of an unfinished offload of "
-                                          "this roll") },
     };
 
     return reason >= SL_UNSAFE_COUNT    ? (struct reason_info){ 0 }
            : table[reason].code != NULL ? table[reason]
-                                        : lookup_guided_reason(reason);
+                                        : lookup_key_folder_reason(reason);
 }
 
 void sl_verdict_set_reason(struct sl_verdict_facts *f, enum sl_verdict_reason reason)
