@@ -22,6 +22,7 @@ that "clear__alone_wants_a_card_without_files" leaves 2 on_set offload card --cl
 that "  and_says_what_to_add" heard "add --to LOCKER and --roll NAME"
 that "clear__alone_takes_no_empty_folder" leaves 5 on_set offload empty --clear
 that "  and_leaves_that_too" test -d empty
+that "clear__alone_refuses_a_dry_run" leaves 2 on_set offload empty --clear --dry-run
 that "clear__does_not_go_with_forget" leaves 2 on_set offload --forget A001 --clear
 that "dry_run__says_it_too" leaves 0 clears offload card --roll A003 --dry-run
 that "  beforehand" heard "will not be overwritten"

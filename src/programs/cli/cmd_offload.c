@@ -539,7 +539,9 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
     if (optind == c->argc && args.roll_count < 2 && sl_cli_can_ask(&c->out))
         return offload_detected_cards(c, &job, &args, err);
     SL_TRY(sl_cli_get_all_args(c, "CARD", &args.cards, &args.card_count, err));
-    if (job.clear && args.card_count == 1 && job.locker == NULL && args.roll_count == 0)
+    /* sl_clear_rest() has no dry run, so --dry-run always needs --to and --roll. */
+    if (job.clear && !job.dry_run && args.card_count == 1 && job.locker == NULL &&
+        args.roll_count == 0)
         return resume_clearing_card(c, args.cards[0], err);
     SL_TRY(check_offload_args(&job, &args, err));
     return offload_cards(c, &job, &args, err);
