@@ -422,6 +422,9 @@ static sl_rc stat_and_open_file(struct sl_ssh *ssh, const char *path, struct sl_
             SL_TRY(sl_ssh_expect_status(ssh, &response, &status, err));
         }
     }
+    /* Success without a handle would look like a read that delivered all its bytes. */
+    if (status.code == SFTP_OK && !*opened)
+        return sl_ssh_fail_bad_response(ssh, err);
     return sl_ssh_status_to_error(&status, _("read"), path, err);
 }
 
@@ -441,7 +444,7 @@ sl_rc sl_ssh_read_range(struct sl_ssh *ssh, const char *path, uint64_t expected_
     state.handle = &handle;
     if (rc == SL_OK && st.type != SL_SSH_FILE)
         rc = sl_fail(err, SL_E_REFUSED, _("'%s' on the server is not a regular file"), path);
-    if (rc == SL_OK && opened && st.bytes == expected_size)
+    if (rc == SL_OK && st.bytes == expected_size)
         rc = read_blocks(ssh, &state, err);
     if (opened)
         close_without_waiting(ssh, &handle);
