@@ -106,12 +106,29 @@ static void labels__stay_where_another_is_said(void)
     CHECK_EQ(sl_keeper_inherit_labels(&k, "country=FR", &err), SL_E_USAGE);
 }
 
+static void spec__shows_no_password_when_it_is_malformed(void)
+{
+    static const char *const specs[] = {
+        "davs://film:hunter2@box.example/dav",
+        "davs://film:hunter2@box.example/dav,device=x",
+        "k=davs://film:hunter2@box.example/dav\n",
+    };
+
+    for (size_t i = 0; i < sizeof specs / sizeof *specs; i++) {
+        struct sl_keeper_info k = { 0 };
+        struct sl_err err = { 0 };
+        CHECK_EQ(sl_keeper_parse_spec(specs[i], &k, &err), SL_E_USAGE);
+        CHECK(strstr(err.text, "hunter2") == NULL);
+    }
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(spec__understands_what_means_one_thing),
         CASE(spec__answers_with_the_right_spelling),
         CASE(spec__shows_no_password_that_stands_in_an_address),
+        CASE(spec__shows_no_password_when_it_is_malformed),
         CASE(labels__stay_where_another_is_said),
     };
 

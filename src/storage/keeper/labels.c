@@ -77,9 +77,14 @@ sl_rc sl_keeper_parse_spec(const char *text, struct sl_keeper_info *ret, struct 
     const char *url = strchr(text, '=');
     char printable[SL_ESCAPED_BYTES(SL_ALIAS_MAX)];
 
-    (void)sl_message_escape((struct sl_view){ (const uint8_t *)text, strnlen(text, SL_ALIAS_MAX) },
-                            printable, sizeof printable);
-    if (url == NULL)
+    /* Messages show nothing after a ':' or '=', because an address may contain a password. */
+    size_t shown = strcspn(text, ":=");
+    (void)sl_message_escape(
+        (struct sl_view){ (const uint8_t *)text, shown < SL_ALIAS_MAX ? shown : SL_ALIAS_MAX },
+        printable, sizeof printable);
+    /* In an address without a name, the first '=' belongs to a label. */
+    bool starts_with_address = text[shown] == ':' && text[strcspn(text, "/=")] == '/';
+    if (url == NULL || starts_with_address)
         return sl_fail(err, SL_E_USAGE, _("keeper '%s' is not of the form NAME=PLACE[,device=...]"),
                        printable);
     struct sl_view alias = { (const uint8_t *)text, (size_t)(url - text) };
