@@ -209,12 +209,12 @@ sl_rc sl_media_collect_output(const struct sl_os *os, const struct sl_reporter *
 {
     uint8_t piece[4096];
     ssize_t got = 1;
-    unsigned waited_ms = 0;
+    const uint64_t started_ns = os->monotonic_ns(os->self);
 
     while (got > 0) {
         SL_TRY(sl_reporter_check_cancelled(reporter, err));
         int ready = os->wait_ready(os->self, child->process.stdout_fd, false, POLL_MS);
-        waited_ms += POLL_MS;
+        uint64_t waited_ms = (os->monotonic_ns(os->self) - started_ns) / 1000000;
         if (ready < 0 || waited_ms > OUTPUT_TIMEOUT_MS)
             return sl_fail(err, SL_E_BROKEN, _("reading this media file takes too long"));
         if (ready == 0)
