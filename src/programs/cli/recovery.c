@@ -19,8 +19,7 @@
 static bool ask_to_store_recovery_record(struct sl_cli *c)
 {
     const struct sl_os *os = c->out.os;
-    char typed[ANSWER_BYTES];
-    const char *yes = _("yes");
+    char typed[ANSWER_BYTES] = "";
 
     ssize_t len = os->prompt_secret(
         os->self,
@@ -28,8 +27,8 @@ static bool ask_to_store_recovery_record(struct sl_cli *c)
           "keeper can then restore your access.\n"
           "Anyone who gets both can do the same, and the record cannot be removed.\n"
           "Type yes, or anything else for no (typing is hidden): "),
-        typed, sizeof typed);
-    return len == (ssize_t)strlen(yes) && memcmp(typed, yes, strlen(yes)) == 0;
+        typed, sizeof typed - 1);
+    return len > 0 && sl_cli_parse_yes(typed) == SL_CLI_ANSWER_YES;
 }
 
 sl_rc sl_cli_recovery_offer_record(struct sl_cli *c, bool requested, bool may_ask,
