@@ -167,6 +167,7 @@ static sl_rc import_signers_file(struct sl *sl, struct sl_production *prod,
     if (!job->dry_run)
         return sl_signers_save_file(signers_state, prod, sl_buf_view(&file), err);
     signers_state->parsed = signers;
+    signers_state->file.len = 0;
     return sl_buf_put(&signers_state->file, sl_buf_view(&file), err);
 }
 
