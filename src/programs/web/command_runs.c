@@ -144,6 +144,8 @@ static bool start_child_process(struct web_server *server, struct web_run *run, 
 
     for (unsigned i = 0; args.len > 0 && i < ARGS_MAX; i++)
         argv[i] = (const char *)sl_view_until(&args, '\0').at;
+    if (args.len > 0) /* Without its last arguments, the command would do something else. */
+        return false;
     run->result = sl_buf_upto(RESULT_MAX);
     run->stderr_line = run->progress = run->step = sl_buf_upto(STDERR_LINE_MAX);
     if (sl_buf_put(&run->result, (struct sl_view){ zeros, sizeof zeros }, NULL) != SL_OK)
