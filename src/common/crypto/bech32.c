@@ -107,8 +107,10 @@ enum sl_bech32_result sl_bech32_decode(struct sl_view text, const char *prefix,
         return SL_BECH32_MIXED_CASE;
     if (text.len != skip + sizeof groups)
         return SL_BECH32_BAD_LENGTH;
-    if (!text_to_5bit_groups((struct sl_view){ text.at + skip, sizeof groups }, groups))
+    if (!text_to_5bit_groups((struct sl_view){ text.at + skip, sizeof groups }, groups)) {
+        sl_wipe(groups, sizeof groups);
         return SL_BECH32_BAD_CHARACTER;
+    }
     for (size_t i = 0; i < sizeof groups; i++)
         sum = update_checksum(sum, groups[i]);
     bool padding_ok = join_5bit_groups(groups, bytes);
