@@ -99,6 +99,7 @@ static sl_rc open_file(struct sl_second_read *s, struct sl_view path,
     sl_fd_clear(&s->file);
     s->filled = 0;
     s->stamp = *stamp;
+    sl_wipe(s->path, s->path_bytes);
     s->path_bytes = path.len;
     memcpy(s->path, path.at, path.len);
     /* On these file systems, O_DIRECT alone does not reach a medium. */
