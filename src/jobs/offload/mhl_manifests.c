@@ -356,14 +356,16 @@ static sl_rc compute_manifest_c4_hash(struct offload_mhl *mhl, uint8_t ret[SL_HA
     struct sl_digests d;
     uint8_t piece[64u << 10];
 
-    SL_TRY(sl_digest_set_start(mhl->hashes, SL_HASH_BIT(SL_HASH_C4), err));
-    for (uint64_t at = 0; at < size;) {
+    sl_rc rc = sl_digest_set_start(mhl->hashes, SL_HASH_BIT(SL_HASH_C4), err);
+    for (uint64_t at = 0; at < size && rc == SL_OK;) {
         size_t len = size - at < sizeof piece ? (size_t)(size - at) : sizeof piece;
-        SL_TRY(sl_scratch_read(text, at, piece, len, err));
-        sl_digest_set_update(mhl->hashes, (struct sl_view){ piece, len });
+        rc = sl_scratch_read(text, at, piece, len, err);
+        if (rc == SL_OK)
+            sl_digest_set_update(mhl->hashes, (struct sl_view){ piece, len });
         at += len;
     }
     sl_wipe(piece, sizeof piece);
+    SL_TRY(rc);
     sl_digest_set_finish(mhl->hashes, &d);
     memcpy(ret, d.at[SL_HASH_C4], SL_HASH_BYTES_MAX);
     return SL_OK;

@@ -28,15 +28,17 @@ static sl_rc rehash_generated_file(struct reader *r, uint64_t bytes, struct sl_e
 {
     uint8_t piece[64u << 10];
     size_t got = 0;
+    sl_rc rc = SL_OK;
 
-    for (uint64_t at = 0; at < bytes; at += got) {
+    for (uint64_t at = 0; at < bytes && rc == SL_OK; at += got) {
         struct iovec to = { piece,
                             bytes - at < sizeof piece ? (size_t)(bytes - at) : sizeof piece };
-        SL_TRY(sl_generated_file_read(r->generated_item, at, &to, 1, &got, err));
-        sl_content_hash_update(r->hash, (struct sl_view){ piece, got });
+        rc = sl_generated_file_read(r->generated_item, at, &to, 1, &got, err);
+        if (rc == SL_OK)
+            sl_content_hash_update(r->hash, (struct sl_view){ piece, got });
     }
     sl_wipe(piece, sizeof piece);
-    return SL_OK;
+    return rc;
 }
 
 /* Hashes the first `bytes` bytes of the current item, bypassing the page cache. */
