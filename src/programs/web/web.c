@@ -271,8 +271,10 @@ sl_rc sl_web_open(struct sl *sl, const struct sl_web *options, struct sl_web_don
     sl_fd_clear(&process->server_lock);
     sl_buf_clear(&process->server.mounts);
     sl_buf_clear(&process->server.volumes);
-    for (unsigned i = 0; i < WEB_WINDOWS_MAX; i++)
+    for (unsigned i = 0; i < WEB_WINDOWS_MAX; i++) {
         web_warnings_clear(&process->server.windows[i].warnings);
+        sl_buf_clear(&process->server.windows[i].upload);
+    }
     sl_web_runtime_clear(&process->runtime);
     free(process);
     return rc;
