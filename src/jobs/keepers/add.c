@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/utf8.h"
 #include "context/added_keepers.h"
 #include "context/append_rights.h"
 #include "context/credentials.h"
@@ -233,8 +234,10 @@ static sl_rc check_not_reusing_lost_name(struct sl *sl, const struct sl_journal 
 
     if (!j->keepers[keeper_index].unreachable)
         return SL_OK;
+    (void)snprintf(name, sizeof name, "%.*s", (int)SL_ALIAS_MAX - 11, alias);
+    const size_t base_len = sl_utf8_trim_partial_char(name).len;
     do {
-        (void)snprintf(name, sizeof name, "%.*s-%u", (int)SL_ALIAS_MAX - 11, alias, number++);
+        (void)snprintf(name + base_len, sizeof name - base_len, "-%u", number++);
     } while (sl_production_find_keeper(v, name, &other_index, NULL) == SL_OK);
     const char *address = typed + strcspn(typed, "=") + 1;
     if (address[0] != '/') /* Do not print a server's address, which may contain a password. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/utf8.h"
 #include "context/chosen_paths.h"
 #include "context/credentials.h"
 #include "context/duplicate_names.h"
@@ -192,7 +193,8 @@ static sl_rc pick_unused_kit_alias(struct kit_run *run, struct sl_err *err)
 {
     char base_name[SL_ALIAS_MAX + 1];
 
-    (void)snprintf(base_name, sizeof base_name, "%s", run->ret->alias);
+    (void)snprintf(base_name, sizeof base_name, "%.*s", (int)SL_ALIAS_MAX - 5, run->ret->alias);
+    base_name[sl_utf8_trim_partial_char(base_name).len] = '\0';
     for (unsigned i = 2;
          sl_journal_is_alias_taken(run->journal, run->ret->alias, SL_ROLE_CAPTURE) &&
          i < NAME_SUFFIX_MAX;
