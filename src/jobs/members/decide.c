@@ -19,6 +19,8 @@ static sl_rc find_entry_by_id(const struct sl_journal *j, const char *id, sl_kin
                               struct sl_journal_entry *ret, uint8_t hash[SL_SHA256_BYTES],
                               struct sl_err *err)
 {
+    if (id == NULL)
+        id = "";
     const size_t len = strlen(id);
     char entry_id[SL_ENTRY_ID_TEXT];
 
