@@ -199,7 +199,7 @@ static sl_rc list_all_productions(struct request_lister *lister, struct sl_home 
     SL_TRY(sl_home_list_productions(home, try_list_production, lister, err));
     lister->on_request = NULL;
     lister->on_subject = NULL;
-    if (lister->on_text != NULL && lister->has_new_keepers)
+    if ((lister->on_text != NULL || lister->on_motion != NULL) && lister->has_new_keepers)
         sl_log(lister->sl, SL_SAY_WARNING,
                _("somebody has added keepers that are new to this key folder: check them "
                  "(safelight keeper list); the next command contacts them, and shows the texts "
