@@ -248,9 +248,9 @@ static enum MHD_Result begin_request(struct MHD_Connection *connection, struct e
     struct httpd_slot *slot = get_connection_slot(connection);
     struct sl_httpd_request request;
 
-    exchange->begin_called = true;
     if (slot == NULL)
         return MHD_NO;
+    exchange->begin_called = true;
     httpd_set_deadline(&server->tracker, slot, SL_HTTPD_REQUEST_MS, false);
     parse_request_headers(connection, exchange, method, &request);
     server->handler.begin(server->handler.ctx, &request, &exchange->state, &exchange->reply);
