@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/context.h"
 
 static sl_rc write_profile_file(const struct web_browser *browser, const char *file,
                                 const char *text, struct sl_err *err)
@@ -35,7 +36,8 @@ sl_rc web_browser_create_profile(struct web_browser *browser, const struct web_r
     browser->folder_lock = (struct sl_fd){ os, os->open(os->self, browser->runtime->dir.fd,
                                                         browser->folder, O_RDONLY, 0, 0) };
     if (browser->folder_lock.fd < 0 || os->lock(os->self, browser->folder_lock.fd) != 0)
-        return sl_fail_memory(err);
+        return sl_fail_errno(err, _("cannot write to the folder '%s'"),
+                             sl_printable(runtime->path).text);
     (void)snprintf(text, sizeof text,
                    "<!doctype html><title>Safelight</title><body bgcolor=\"#150e0c\">"
                    "<meta http-equiv=\"refresh\" content=\"0;url=%s\">\n",

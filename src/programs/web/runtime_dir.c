@@ -177,10 +177,11 @@ sl_rc web_runtime_find_or_claim_server(const struct web_runtime *runtime, struct
     return SL_OK;
 }
 
-sl_rc web_runtime_publish_port(const struct sl_fd *server_lock, unsigned port, struct sl_err *err)
+sl_rc web_runtime_publish_port(const struct web_runtime *runtime, const struct sl_fd *server_lock,
+                               unsigned port, struct sl_err *err)
 {
     if (sl_os_pwrite_all(server_lock->os, server_lock->fd, &port, sizeof port, 0) != 0)
-        return sl_fail_memory(err);
+        return fail_to_write(runtime, err);
     return SL_OK;
 }
 

@@ -59,7 +59,8 @@ sl_rc web_runtime_lock_start_stop(const struct web_runtime *runtime, struct sl_f
  * server until *ret is closed. */
 sl_rc web_runtime_find_or_claim_server(const struct web_runtime *runtime, struct sl_fd *ret,
                                        unsigned *port, struct sl_err *err);
-sl_rc web_runtime_publish_port(const struct sl_fd *server_lock, unsigned port, struct sl_err *err);
+sl_rc web_runtime_publish_port(const struct web_runtime *runtime, const struct sl_fd *server_lock,
+                               unsigned port, struct sl_err *err);
 
 sl_rc web_runtime_store_token(const struct web_runtime *runtime, const char token[WEB_TOKEN_TEXT],
                               const struct web_settings *settings, struct sl_err *err);

@@ -116,7 +116,8 @@ static sl_rc start_server(struct web_process *process, struct sl_err *err)
     SL_TRY(rc);
     sl_httpd_get_listen_address(process->httpd, address);
     process->server.port = (unsigned)sl_view_number(sl_view_of(strchr(address, ':') + 1));
-    return web_runtime_publish_port(&process->server_lock, process->server.port, err);
+    return web_runtime_publish_port(&process->runtime, &process->server_lock, process->server.port,
+                                    err);
 }
 
 /* Holds the start/stop lock throughout, so that the server that we find cannot exit before our
