@@ -13,7 +13,7 @@
 static sl_rc list_spooled_entries(struct sl_spool *spool, const struct sl_id *keeper,
                                   struct sl_object_names *ret, struct sl_err *err)
 {
-    struct sl_object batch[NAMES_AT_ONCE];
+    struct sl_object batch[NAMES_AT_ONCE] = { 0 };
     size_t count = NAMES_AT_ONCE;
 
     for (bool first = true; count == NAMES_AT_ONCE; first = false) {
