@@ -18,7 +18,7 @@ enum parse_state { ELSEWHERE, IN_HASHES, IN_HASH, IN_FOLDER, IN_IGNORE, IN_REFER
 struct sl_mhl_manifest {
     struct sl_mhl_manifest_callbacks callbacks;
     struct sl_xml_document xml;
-    bool is_classic, has_records;
+    bool is_classic;
     enum parse_state state;
     struct sl_buf path, previous;
     struct sl_mhl_record record; /* the file record being parsed */
@@ -185,7 +185,6 @@ static sl_rc parse_file_field(struct sl_mhl_manifest *m, const char *name, struc
 static sl_rc emit_file_record(struct sl_mhl_manifest *m, struct sl_err *err)
 {
     m->state = m->is_classic ? ELSEWHERE : IN_HASHES;
-    m->has_records = true;
     if (m->path.len == 0)
         return SL_OK;
     m->record.path = m->second.path = sl_buf_view(&m->path);

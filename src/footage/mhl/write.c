@@ -15,8 +15,6 @@
 #include "mhl/write_internal.h"
 
 #define PIECE_BYTES  (64u << 10)
-/* maximum size of a record; a path of 4096 bytes is at most 25 KiB when escaped */
-#define RECORD_BYTES (256u << 10)
 #define HEADER_BYTES (4u << 20) /* maximum size of the header, including the ignore patterns */
 
 struct sl_mhl_writer {

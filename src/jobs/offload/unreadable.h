@@ -53,7 +53,6 @@ struct rescue { /* used by the reader only: recovers files one at a time, front 
     bool got_data;                   /* some of the current window was readable */
     uint64_t lost_ns;                /* total time spent on failed reads */
     uint64_t gap_from, gap_until, missing_bytes, gap_count;
-    uint64_t seen_until; /* gaps before this offset are in the list */
 };
 
 /* Records that the reader's current item is wholly or partly unreadable. */
