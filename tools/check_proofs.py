@@ -22,7 +22,7 @@ DAYS_MAX = 30
 SHARED = [f"{BASE}/bytes.c", f"{FORMAT}/field_writer.c"]
 PREPROCESSOR = ["-Iinclude", "-Isrc/common", "-Isrc/storage", "-Itests/proofs",
                 "-Itests/proofs/include", "-include", "compiler.h"]
-REDIRECTS = ("-Dsl_cur_take=split_sl_cur_take -Dsl_field_read_text=split_sl_text_read "
+REDIRECTS = ("-Dsl_cur_take=split_sl_cur_take -Dsl_field_read_text=split_sl_field_read_text "
              "-Dsl_alias_check=stub_alias_check")  # see harness.h and stubs.h
 TEXT = [f"{BASE}/utf8.c", f"{BASE}/message.c"]
 # The other files whose functions a file's decoders call.
@@ -41,8 +41,9 @@ OPTIONS = [
 # More options for the runs that include a file. They change precision and speed, not the claim.
 TUNING = {
     f"{BASE}/hex.c": ["-eva-subdivide-non-linear-function=sl_hex_digit_value:1000",
-                      "-eva-slevel-function=read_with:200"],
-    f"{FORMAT}/control_bodies.c": ["-eva-slevel-function=read_revoked:8,judge_revoked:0"],
+                      "-eva-slevel-function=decode_hex:200"],
+    f"{FORMAT}/control_bodies.c": [
+        "-eva-slevel-function=read_key_and_sessions:8,validate_session_list:0"],
 }
 
 
@@ -50,9 +51,9 @@ def main_source(proofs: list[Proof]) -> str:
     """A main() with one analysis for each range of lengths."""
     lines = ['#include "calls.h"', '#include "stubs.h"', "int main(void)", "{"]
     for proof in proofs:
-        for least, most in proof.lengths:
-            call = f"analyse(call_{proof.name}, {least}u, {most}u)"
-            if least <= proof.accepts <= most:
+        for shortest, longest in proof.lengths:
+            call = f"analyse(call_{proof.name}, {shortest}u, {longest}u)"
+            if shortest <= proof.accepts <= longest:
                 call = f'if ({call}) Frama_C_show_each_reached("{proof.name}")'
             lines.append(f"    {call};")
     return "\n".join([*lines, '    Frama_C_show_each_reached("end");', "    return 0;", "}", ""])

@@ -12,9 +12,9 @@ FORMAT = "src/storage/format"
 TABLE = "tests/proofs/decoders.txt"
 SIZE_MAX = 2**64 - 1
 READER = re.compile(r"^sl_cur_|_(read|parse|decode)(_|$)")
-WRITER = re.compile(r"^sl_pen_|_(write|seal)(_|$)")
+WRITER = re.compile(r"^sl_writer_|_write(_|$)")
 RAW_BYTES = re.compile(r"struct sl_(view|cur)\b|"
-                       r"const (uint8_t|char|void|struct sl_(buf|slip|mail_entry)) \*")
+                       r"const (uint8_t|char|void|struct sl_(buf|stored_entry|mail_entry)) \*")
 
 
 @dataclasses.dataclass
@@ -59,7 +59,7 @@ def parse_lengths(text: str) -> list[tuple[int, int]]:
             bounds = list(range(int(first), int(last or first) + 2))
         if len(bounds) < 2 or bounds != sorted(set(bounds)):
             raise ValueError(f"'{item}' is not in ascending order")
-        lengths += [(least, end - 1) for least, end in itertools.pairwise(bounds)]
+        lengths += [(shortest, end - 1) for shortest, end in itertools.pairwise(bounds)]
     return lengths
 
 

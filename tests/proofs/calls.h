@@ -53,16 +53,17 @@ DECODER(sl_check_in_body_read, struct sl_check_in_body)
 DECODER(sl_timestamp_page_read, struct sl_timestamp_page)
 DECODER(sl_keep_free_space_read, uint64_t)
 DECODER_WITH_VIEWS(sl_locker_body_read, struct sl_locker_body,
-                   readable(out.sealed) && readable(out.request))
+                   readable(out.encrypted_key) && readable(out.request))
 DECODER_WITH_VIEWS(sl_grant_body_read, struct sl_grant_body, readable(out.identity))
 DECODER_WITH_VIEWS(sl_acceptance_body_read, struct sl_acceptance_body, readable(out.answer))
-DECODER_WITH_VIEWS(sl_keeper_body_read, struct sl_keeper_body, readable(out.access))
+DECODER_WITH_VIEWS(sl_keeper_body_read, struct sl_keeper_body, readable(out.credentials))
 DECODER_WITH_VIEWS(sl_entry_token_body_read, struct sl_entry_token_body, readable(out.token))
 DECODER_WITH_VIEWS(sl_text_body_read, struct sl_text_body, readable(out.text))
-DECODER_WITH_VIEWS(sl_text_journal_body_read, struct sl_text_journal_body, readable(out.voice))
+DECODER_WITH_VIEWS(sl_text_journal_body_read, struct sl_text_journal_body,
+                   readable(out.signers_file))
 DECODER_WITH_VIEWS(sl_stored_entry_parse, struct sl_stored_entry,
                    readable(out.session) && readable(out.heads) && readable(out.body) &&
-                       readable(out.care_body))
+                       readable(out.journal_body))
 
 static bool call_sl_field_read_magic(struct sl_view in)
 {
@@ -179,7 +180,7 @@ static bool call_sl_entry_record_verify(struct sl_view in)
 
 static bool call_sl_stored_entry_journal_body(struct sl_view in)
 {
-    const struct sl_stored_entry entry = { .care_body = in };
+    const struct sl_stored_entry entry = { .journal_body = in };
     const struct sl_view body = sl_stored_entry_journal_body(&entry);
 
     return readable(body) && body.len > 0;

@@ -14,10 +14,10 @@ static struct sl_cur any_cursor(struct sl_view in)
     return (struct sl_cur){ in.at, in.len, false };
 }
 
-/* Any length up to `most`. Eva follows each one up to `split` separately. */
-static size_t any_length(size_t split, size_t most)
+/* Any length up to `max`. Eva follows each one up to `split` separately. */
+static size_t any_length(size_t split, size_t max)
 {
-    size_t len = Frama_C_size_t_interval(0, most);
+    size_t len = Frama_C_size_t_interval(0, max);
 
     if (len > split)
         return len;
@@ -25,13 +25,13 @@ static size_t any_length(size_t split, size_t most)
     return len;
 }
 
-/* A read either advances by `len`, or spoils the cursor and stays. Returns whether it advanced. */
+/* A read either advances by `len`, or marks the cursor as failed and stays. Returns whether it advanced. */
 static bool advanced(struct sl_cur before, struct sl_cur after, size_t len)
 {
-    const bool fits = !before.spoilt && len <= before.left;
+    const bool fits = !before.failed && len <= before.left;
     const size_t step = fits ? len : 0;
 
-    assert(after.spoilt == !fits);
+    assert(after.failed == !fits);
     assert(after.left == before.left - step);
     assert(after.at == before.at + step);
     return fits;
@@ -48,7 +48,7 @@ static bool call_sl_cur_take(struct sl_view in)
     const size_t len = any_length(in.len, SIZE_MAX);
     const struct sl_view taken = sl_cur_take(&c, len);
 
-    assert(taken.len == (c.spoilt ? 0 : len));
+    assert(taken.len == (c.failed ? 0 : len));
     assert(taken.len == 0 || taken.at == in.at);
     return advanced(before, c, len);
 }
@@ -59,7 +59,7 @@ static bool call_sl_cur_part(struct sl_view in)
     const size_t len = any_length(in.len, SIZE_MAX);
     const struct sl_cur part = sl_cur_part(&c, len);
 
-    assert(part.spoilt == c.spoilt && part.left == (c.spoilt ? 0 : len));
+    assert(part.failed == c.failed && part.left == (c.failed ? 0 : len));
     assert(part.left == 0 || part.at == in.at);
     return advanced(before, c, len);
 }
@@ -72,7 +72,7 @@ static bool call_sl_cur_copy(struct sl_view in)
 
     sl_cur_copy(&c, out, len);
     readable((struct sl_view){ out, len });
-    if (c.spoilt && len > 0)
+    if (c.failed && len > 0)
         assert(out[Frama_C_size_t_interval(0, len - 1)] == 0);
     free(out);
     return advanced(before, c, len);
@@ -83,7 +83,7 @@ static bool call_sl_cur_copy(struct sl_view in)
     {                                                                                              \
         struct sl_cur before = any_cursor(in), c = before;                                         \
         const uint64_t value = function(&c);                                                       \
-        assert(!c.spoilt || value == 0);                                                           \
+        assert(!c.failed || value == 0);                                                           \
         return advanced(before, c, width);                                                         \
     }
 
@@ -97,7 +97,7 @@ static bool call_sl_cur_done(struct sl_view in)
     const struct sl_cur c = any_cursor(in);
     const bool done = sl_cur_done(&c);
 
-    assert(done == (!c.spoilt && in.len == 0));
+    assert(done == (!c.failed && in.len == 0));
     return done;
 }
 
@@ -106,6 +106,6 @@ static bool call_sl_cur_end(struct sl_view in)
     const struct sl_cur c = any_cursor(in);
     const bool done = sl_cur_end(&c, "", NULL) == SL_OK;
 
-    assert(done == (!c.spoilt && in.len == 0));
+    assert(done == (!c.failed && in.len == 0));
     return done;
 }

@@ -23,15 +23,15 @@ static bool readable(struct sl_view view)
     return true;
 }
 
-/* Returns whether `call` can accept an input of `least` to `most` bytes. The block has exactly
- * `least` bytes, so a read past the end of the shortest of these inputs is an alarm. */
-static bool analyse(bool (*call)(struct sl_view), size_t least, size_t most)
+/* Returns whether `call` can accept an input of `min` to `max` bytes. The block has exactly
+ * `min` bytes, so a read past the end of the shortest of these inputs is an alarm. */
+static bool analyse(bool (*call)(struct sl_view), size_t min, size_t max)
 {
-    uint8_t *block = calloc(least, 1);
-    struct sl_view in = { block, Frama_C_size_t_interval(least, most) };
+    uint8_t *block = calloc(min, 1);
+    struct sl_view in = { block, Frama_C_size_t_interval(min, max) };
 
-    if (least > 0)
-        Frama_C_make_unknown((char *)block, least);
+    if (min > 0)
+        Frama_C_make_unknown((char *)block, min);
     else if (Frama_C_nondet(0, 1))
         in.at = NULL;
     const bool accepted = call(in);
@@ -43,17 +43,17 @@ static bool analyse(bool (*call)(struct sl_view), size_t least, size_t most)
  * separately. The decoders call these two, which pass their arguments on unchanged. */
 struct sl_view split_sl_cur_take(struct sl_cur *c, size_t len)
 {
-    if (c->spoilt || len > c->left)
+    if (c->failed || len > c->left)
         return sl_cur_take(c, len);
     /*@ split len; */
     return sl_cur_take(c, len);
 }
 
-sl_rc split_sl_field_read_text(struct sl_cur *c, size_t len, size_t least, size_t max, char *ret,
+sl_rc split_sl_field_read_text(struct sl_cur *c, size_t len, size_t min, size_t max, char *ret,
                                const char *what, struct sl_err *err)
 {
-    if (c->spoilt || len > c->left)
-        return sl_field_read_text(c, len, least, max, ret, what, err);
+    if (c->failed || len > c->left)
+        return sl_field_read_text(c, len, min, max, ret, what, err);
     /*@ split len; */
-    return sl_field_read_text(c, len, least, max, ret, what, err);
+    return sl_field_read_text(c, len, min, max, ret, what, err);
 }
