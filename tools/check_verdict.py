@@ -25,7 +25,7 @@ def main() -> None:
         for match in WRITES.finditer(text):
             line = text.count("\n", 0, match.start()) + 1
             bad.append(f"{where}:{line}: '{match[1] or match[2]}' is written in verdict/ only: "
-                       "fill struct sl_facts")
+                       "fill struct sl_verdict_facts")
     c_text.verdict(bad, f"{len(files)} files, and one module that says \"safe to format\"")
 
 

@@ -63,7 +63,7 @@ function fieldText(base64) {
 }
 
 /**
- * As put_contacts() does: one ALIAS=FILE for each uploaded contact file.
+ * As append_contact_args() does: one ALIAS=FILE for each uploaded contact file.
  * @param {Told} fields
  */
 function contactWords(fields) {
@@ -72,7 +72,7 @@ function contactWords(fields) {
 }
 
 /**
- * As put_each() does: an argument with {each} is repeated for the fields each0, each1 and so on.
+ * As append_repeated_arg() does: an argument with {each} is repeated for each0, each1 and so on.
  * @param {string} argument
  * @param {Told} fields
  */
@@ -83,7 +83,7 @@ function repeatedArgument(argument, fields) {
 }
 
 /**
- * As web_errand_read() does. A word with {name?} is left out if that field is absent or empty.
+ * As web_job_build_command() does. {name?} omits its argument if that field is absent or empty.
  * @param {Job} job
  * @param {Told} fields
  */

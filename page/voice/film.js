@@ -9,7 +9,7 @@
 /* global given, known, piecesOf, signed, tellLater, tellNotes */
 /* exported judgeFilm, judgeFilmAgain, showFilm */
 
-const OBJECTION = LETTER + 17; // voice/inputs.h
+const OBJECTION = LETTER + 17; // SLOT_OBJECTION in voice/inputs.h
 
 /**
  * The last question to the C. It still knows what it has read.

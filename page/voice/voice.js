@@ -15,7 +15,7 @@ const MAIL_MAX = 65536; // of a file that may have signatures in it
 const LATER_MAX = 9000; // no voice is larger, however it was saved
 const SIGNATURES = 16;
 const NAME_MAX = 200; // what is shown of one
-const VOICE = 0, LETTER = 1, UNNAMED = LETTER + 34; // places: inputs.h
+const VOICE = 0, LETTER = 1, UNNAMED = LETTER + 34; // the SLOT_ constants in inputs.h
 
 /**
  * A file's beginning, and the signatures in it, whatever it is called: browsers, messengers and

@@ -23,7 +23,7 @@ import place
 
 MIB = 1 << 20
 FULL_BYTES = 4 * MIB
-FLIGHTS = 4                     # FLIGHTS_MAX of src/jobs/offload/internal.h
+FLIGHTS = 4                     # PACK_BUFFERS_MAX of src/jobs/offload/internal.h
 FIRST_GAP = 0.02                # seconds
 BESIDE = 4 * MIB                # buffers of the second reading and of opening, and some
 
