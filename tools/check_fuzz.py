@@ -10,8 +10,9 @@ import re
 import c_text
 
 
-# The cursor itself, and what reads back only what the same run wrote.
-OWN_BYTES = ("src/common/base/bytes.c", "src/programs/rehearse/")
+# The cursor itself, and what reads back only what the same run wrote: moved.c reads its own
+# records from memory, or from a temporary file under a key that only this process has.
+OWN_BYTES = ("src/common/base/bytes.c", "src/programs/rehearse/", "src/footage/mhl/moved.c")
 WRITER = re.compile(r"(^|_)(seal|write|writer|fill)(_|$)")  # walks what it is about to write
 
 
@@ -19,8 +20,31 @@ def names_in(text):
     return set(re.findall(r"\b([a-z]\w+)\s*\(", text))
 
 
+def static_functions(path, text):
+    """Maps the name of each static function in a file's text to that file."""
+    lines = text.split("\n")
+    return {name: path for line, name, _ in c_text.functions(text)
+            if re.search(r"\bstatic\b", lines[line - 1])}
+
+
+def calls_in(text, statics):
+    """The key of each called function: (file, name) if it is static, and else (None, name)."""
+    return {(statics.get(name), name) for name in names_in(text)}
+
+
+def calls_of_target(top, target):
+    """A target can call the static functions of a source file by including that file."""
+    included = re.findall(r'^#include "(.+\.c)"', target.read_text(), re.M)
+    paths = [folder / name for folder in c_text.include_folders(top) for name in included]
+    statics = {}
+    for path in [*paths, target]:
+        if path.exists():
+            statics |= static_functions(path, c_text.without_comments(path.read_text()))
+    return calls_in(c_text.without_comments(target.read_text()), statics)
+
+
 def reached(called, bodies):
-    """All function names that these calls lead to; a name stands for every function of it."""
+    """The keys of all functions that these calls lead to."""
     known, fresh = set(), set(called)
     while fresh:
         known |= fresh
@@ -35,7 +59,7 @@ def main():
     for path in targets:
         room, name = path.parent, path.stem[len("fuzz_"):]
         where = path.relative_to(top)
-        called |= names_in(c_text.without_comments(path.read_text()))
+        called |= calls_of_target(top, path)
         build = room / "meson.build"
         rows = build.read_text() if build.exists() else ""
         listed = re.search(r"fuzzers\s*\+?=\s*\[(.*?)\]", rows, re.S)
@@ -47,14 +71,18 @@ def main():
     readers = {}
     for path in c_text.sources(top, "src", suffixes=(".c",)):
         where = str(path.relative_to(top))
-        for _, name, body in c_text.functions(c_text.without_comments(path.read_text())):
-            bodies.setdefault(name, set()).update(names_in(body))
+        text = c_text.without_comments(path.read_text())
+        statics = static_functions(path, text)
+        for _, name, body in c_text.functions(text):
+            key = statics.get(name), name
+            bodies.setdefault(key, set()).update(calls_in(body, statics))
             reads = "sl_cur_over(" in body and not WRITER.search(name)
             if reads and not where.startswith(OWN_BYTES):
-                readers.setdefault(where, set()).add(name)
+                readers.setdefault(where, set()).add(key)
     fuzzed = reached(called, bodies)
-    for where, names in readers.items():
-        if not names & fuzzed:
+    for where, keys in readers.items():
+        if not keys & fuzzed:
+            names = [name for _, name in keys]
             bad.append(f"{where}: {', '.join(sorted(names))} read untrusted bytes, and no "
                        "tests/*/fuzz_*.c reaches one of them")
     c_text.verdict(bad, f"{len(targets)} fuzz targets, each with a corpus; they reach "

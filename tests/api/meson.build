@@ -32,3 +32,4 @@ paged_table_faults = executable('test_api_paged_table_faults', 'test_paged_table
   link_with: xml_direct, link_args: '-Wl,--wrap=sl_paged_read')
 test('api paged_table_faults', paged_table_faults, protocol: 'tap', suite: 'faults', timeout: 3000,
   env: {'MALLOC_PERTURB_': '0'})
+fuzzers = ['resume_note']

@@ -18,6 +18,11 @@ HEAD = "/* SPDX-License-Identifier: GPL-3.0-or-later\n *\n * A room for a test.\
 LONG = "void sl_long(void)\n{\n" + "    ;\n" * 80 + "}\n"
 READER = ("sl_rc sl_x_read(struct sl_view in)\n{\n    struct sl_cur c = sl_cur_over(in);\n"
           "    return sl_x(&c);\n}\n")
+# Two files have a static take(). Only the one in a.c reads through a cursor.
+TAKE = "static void take(void)\n{\n    %s;\n}\n\nvoid %s(void)\n{\n    take();\n}\n"
+STATICS = {"src/a/a.c": HEAD + TAKE % ("sl_cur_over(in)", "sl_a"),
+           "src/a/b.c": HEAD + TAKE % ("", "sl_b"),
+           "tests/a/corpus_x/one": "1", "tests/a/meson.build": "fuzzers = ['x']\n"}
 PYTHON, SHELL = "def a(b: int) -> int:\n    return b\n", "#!/bin/sh\n"
 WAYS = {"ARCHITECTURE.md": "| `sl_a()` | `a/a.c` | what it decides |\n",
         "src/l/a/a.c": HEAD + "static sl_rc sl_a(int a,\n                  int b)\n{\n    ;\n}\n"}
@@ -118,6 +123,10 @@ FAULTS = [
                     "tests/a/fuzz_x.c": HEAD + "sl_x_read(v);\n",
                     "tests/a/meson.build": "fuzzers = ['x']\n"}),
     ("fuzz", "read untrusted bytes", {"src/a/a.c": HEAD + READER}),
+    ("fuzz", None, STATICS | {"tests/a/fuzz_x.c": "sl_a();\n"}),
+    ("fuzz", None, STATICS | {"tests/a/fuzz_x.c": '#include "a/a.c"\ntake();\n'}),
+    ("fuzz", "a.c: take read untrusted", STATICS | {"tests/a/fuzz_x.c": "sl_b();\n"}),
+    ("fuzz", "a.c: take read untrusted", STATICS | {"tests/a/fuzz_x.c": TAKE % ("", "run")}),
     ("fuzz", "has no corpus", {"tests/a/fuzz_x.c": HEAD, "tests/a/meson.build": "fuzzers = ['x']"}),
     ("fuzz", "is not among", {"tests/a/fuzz_x.c": HEAD, "tests/a/corpus_x/one": "1"}),
 ]

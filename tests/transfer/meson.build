@@ -3,4 +3,4 @@ unit_tests = ['gather', 'ledger', 'old', 'keeper_locations', 'ledger_proved', 'u
   'patience', 'upload_scheduler', 'upload_estimate', 'inventory']
 tsan_tests = unit_tests
 unfilled = ['gather']
-fuzzers = ['findings', 'old']
+fuzzers = ['findings', 'old', 'ledger_row']
