@@ -25,7 +25,7 @@ static size_t any_length(size_t split, size_t max)
     return len;
 }
 
-/* A read either advances by `len`, or marks the cursor as failed and stays. Returns whether it advanced. */
+/* A read advances by `len`, or sets `failed` and stays. Returns whether it advanced. */
 static bool advanced(struct sl_cur before, struct sl_cur after, size_t len)
 {
     const bool fits = !before.failed && len <= before.left;
