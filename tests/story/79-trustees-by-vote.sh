@@ -45,7 +45,6 @@ that "approve__answers_offline_and_the_locker_opens" offline
 as mina --json voice --out voice1 >.voice 2>.err
 that "all__sign_the_new_voice" all_approve "$(field sha256 .voice)" mina nils ana bo
 that "voice__is_handed_on_by_a_trustee" as mina voice --out voice1
-exits 2 "motion__refuses_undo_without_settle" as omid motion --undo 1
 that "voice__is_taken_as_a_file" as omid voice --in voice1/VOICE.txt --yes
 that "a_letter__of_a_trustee_is_signed" signed_letter omid voice1 mina nils
 letter_offline() {

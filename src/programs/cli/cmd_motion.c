@@ -412,15 +412,8 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     if (sl_cli_get_all_args(c, "[show ID | maker CONTACT | settle | trustees CONTACT...]",
-                            &operands, &count, NULL) != SL_OK) {
-        SL_TRY(sl_cli_check_option_allowed(out != NULL, false, "--out", "motion", err));
-        SL_TRY(sl_cli_check_option_allowed(undo_count != UINT_MAX, false, "--undo", "motion", err));
-        SL_TRY(
-            sl_cli_check_option_allowed(trustees_job.quorum > 0, false, "--quorum", "motion", err));
-        SL_TRY(sl_cli_check_option_allowed(trustees_job.dealers != NULL, false, "--dealers",
-                                           "motion", err));
+                            &operands, &count, NULL) != SL_OK)
         return list_motions(c, err);
-    }
     bool replaces_trustees = strcmp(operands[0], "trustees") == 0;
     SL_TRY(sl_cli_check_option_allowed(trustees_job.quorum > 0, replaces_trustees, "--quorum",
                                        operands[0], err));
