@@ -10,24 +10,7 @@
  * The headers compile as C99 or later; in C++, put extern "C" around the include. They use include
  * guards, because #pragma once does not work in a header that is compiled by itself.
  *
- * Public names never change, so some differ from the terms of docs/reference/glossary.md:
- *
- *   alive           check-in                        open, shut     unlock, locked (a locker)
- *   away            unreachable                     order          motion
- *   believe         trust                           place          a keeper's address
- *   card            also: a person's contact file   prove          verify
- *   care            audit and repair; journal body  record, tell   testimony; to submit one
- *   date, dated     timestamp, timestamped          room           capacity, or free space
- *   digits          fingerprint                     say, said      message; sign, signed text
- *   far             remote                          seal, unseal   encrypt, decrypt
- *   heirs           succeeding trustees             slip           stored entry
- *   home            key folder                      sort           review (testimony)
- *   lacks           is missing                      talk           the caller's callbacks
- *   look            browse and read stored files    voice          signers file; signing key
- *   maker           administrator; camera vendor    way back       recovery record
- *   makers          the film-makers, as signers     who            a callback's context pointer
- *   most, least     maximum, minimum                words          arguments; verification code;
- *   namesake        another with the same name                     recovery phrase
+ * README.md in this folder explains the unusual words in these names, such as "slip" and "care".
  */
 #ifndef SAFELIGHT_H
 #define SAFELIGHT_H
