@@ -19,6 +19,7 @@ sources = files(
   'misread.c',
   'object_name.c',
   'pack_header.c',
+  'parcel.c',
   'part.c',
   'recovery_keys.c',
   'session.c',

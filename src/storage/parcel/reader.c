@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Locates and reads the objects of a parcel. The label gives their offsets. If it is damaged, the
+ * file is searched for tar headers instead: after a raid, nobody can make the parcel again.
+ */
+#include "parcel/reader.h"
+
+#include <assert.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/message.h"
+
+#define SEARCH_BYTES (64 * SL_TAR_BLOCK)
+
+/* Reads `count` bytes into `to`, or fewer at the end of the file. *ret shows what was read. */
+static sl_rc read_at(const struct sl_parcel_reader *reader, uint64_t offset, uint8_t *to,
+                     size_t count, struct sl_view *ret, struct sl_err *err)
+{
+    const ssize_t got = sl_os_pread_all(reader->file.os, reader->file.fd, to, count, (off_t)offset);
+
+    *ret = (struct sl_view){ to, got < 0 ? 0 : (size_t)got };
+    return got < 0 ? sl_fail_errno(err, _("cannot read '%s'"), reader->display_name) : SL_OK;
+}
+
+/* Records where object number `index` starts, and returns where it ends. */
+static uint64_t place_object(struct sl_parcel_reader *reader, size_t index, uint64_t offset)
+{
+    const uint64_t end =
+        offset + SL_TAR_BLOCK + sl_object_bytes(reader->label.objects[index].object.kind);
+
+    reader->offsets[index] = offset;
+    if (end <= reader->file_bytes)
+        reader->whole_count++;
+    return end;
+}
+
+/* Returns SL_E_BROKEN if the label is damaged. The head then has what the first block says. */
+static sl_rc read_label(struct sl_parcel_reader *reader, struct sl_view first_block,
+                        struct sl_err *err)
+{
+    struct sl_parcel_label *label = &reader->label;
+    struct sl_view got;
+
+    SL_TRY(sl_parcel_label_header_decode(first_block, label, err));
+    const size_t bytes = sl_parcel_label_bytes(label->capacity);
+    uint8_t *buffer = malloc(bytes);
+    if (buffer == NULL)
+        return sl_fail_memory(err);
+    sl_rc rc = read_at(reader, 0, buffer, bytes, &got, err);
+    if (rc == SL_OK)
+        rc = sl_parcel_label_decode(got, label, err);
+    free(buffer);
+    SL_TRY(rc);
+
+    reader->offsets = calloc(label->object_count + 1, sizeof *reader->offsets);
+    if (reader->offsets == NULL)
+        return sl_fail_memory(err);
+    uint64_t offset = bytes;
+    for (size_t i = 0; i < label->object_count; i++)
+        offset = place_object(reader, i, offset);
+    return SL_OK;
+}
+
+/* Advances *offset to the first object header in `blocks`, or past all of them if there is none. */
+static bool find_header(struct sl_view blocks, uint64_t *offset, struct sl_parcel_object *ret)
+{
+    for (size_t at = 0; at + SL_TAR_BLOCK <= blocks.len; at += SL_TAR_BLOCK) {
+        const struct sl_view block = { blocks.at + at, SL_TAR_BLOCK };
+        if (sl_parcel_object_header_decode(block, ret, NULL) == SL_OK)
+            return true;
+        *offset += SL_TAR_BLOCK;
+    }
+    return false;
+}
+
+static sl_rc search_for_objects(struct sl_parcel_reader *reader, struct sl_err *err)
+{
+    const uint64_t largest_parcel = sl_parcel_file_bytes(SL_PARCEL_OBJECTS_MAX, 0);
+    struct sl_parcel_label *label = &reader->label;
+    uint8_t buffer[SEARCH_BYTES];
+    uint64_t offset = SL_TAR_BLOCK;
+    struct sl_view got;
+
+    label->capacity = SL_PARCEL_OBJECTS_MAX;
+    label->objects = calloc(label->capacity, sizeof *label->objects);
+    reader->offsets = calloc(label->capacity, sizeof *reader->offsets);
+    if (label->objects == NULL || reader->offsets == NULL)
+        return sl_fail_memory(err);
+    do {
+        SL_TRY(read_at(reader, offset, buffer, sizeof buffer, &got, err));
+        if (find_header(got, &offset, &label->objects[label->object_count]))
+            offset = place_object(reader, label->object_count++, offset);
+    } while (got.len == sizeof buffer && offset < largest_parcel &&
+             label->object_count < label->capacity);
+    return SL_OK;
+}
+
+static sl_rc identify_and_locate_objects(struct sl_parcel_reader *reader, struct sl_err *err)
+{
+    uint8_t buffer[SL_PARCEL_IDENTIFY_BYTES] = { 0 };
+    struct sl_view start;
+
+    SL_TRY(read_at(reader, 0, buffer, sizeof buffer, &start, err));
+    reader->type = sl_parcel_identify(start);
+    if (reader->type != SL_PARCEL_FILE_PARCEL)
+        return SL_OK;
+    const sl_rc rc = read_label(reader, (struct sl_view){ buffer, SL_TAR_BLOCK }, err);
+    reader->label_damaged = rc == SL_E_BROKEN;
+    return reader->label_damaged ? search_for_objects(reader, err) : rc;
+}
+
+sl_rc sl_parcel_reader_open(const struct sl_os *os, int dir, const char *path,
+                            struct sl_parcel_reader *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(parcel_reader) reader = { .type = SL_PARCEL_FILE_OTHER, .file = { os, -1 } };
+    struct stat st;
+
+    (void)sl_message_escape(sl_view_of(path), reader.display_name, sizeof reader.display_name);
+    if (os->fstatat(os->self, dir, path, &st) != 0)
+        return sl_fail_errno(err, _("cannot open '%s'"), reader.display_name);
+    if (S_ISREG(st.st_mode)) {
+        /* These flags matter if a link or a pipe has replaced the file in the meantime. */
+        reader.file.fd = os->open(os->self, dir, path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK, 0, 0);
+        if (reader.file.fd < 0 || os->fstat(os->self, reader.file.fd, &st) != 0)
+            return sl_fail_errno(err, _("cannot open '%s'"), reader.display_name);
+        reader.file_bytes = (uint64_t)st.st_size;
+        SL_TRY(identify_and_locate_objects(&reader, err));
+    }
+    *ret = reader;
+    reader = (struct sl_parcel_reader){ 0 };
+    return SL_OK;
+}
+
+void sl_parcel_reader_clear(struct sl_parcel_reader *reader)
+{
+    sl_fd_clear(&reader->file);
+    sl_parcel_label_clear(&reader->label);
+    free(reader->offsets);
+    *reader = (struct sl_parcel_reader){ 0 };
+}
+
+sl_rc sl_parcel_reader_read(const struct sl_parcel_reader *reader, size_t index, uint8_t *to,
+                            struct sl_err *err)
+{
+    uint8_t header[SL_TAR_BLOCK], expected[SL_TAR_BLOCK];
+    struct sl_view got_header, got_content;
+
+    assert(index < reader->label.object_count);
+    const struct sl_parcel_object *object = &reader->label.objects[index];
+    const size_t bytes = sl_object_bytes(object->object.kind);
+    const uint64_t offset = reader->offsets[index];
+
+    SL_TRY(sl_parcel_object_header_encode(object, expected, err));
+    SL_TRY(read_at(reader, offset, header, sizeof header, &got_header, err));
+    SL_TRY(read_at(reader, offset + sizeof header, to, bytes, &got_content, err));
+    if (got_header.len != sizeof header || got_content.len != bytes ||
+        memcmp(header, expected, sizeof header) != 0)
+        return sl_fail(err, SL_E_BROKEN, _("the parcel is damaged"));
+    return SL_OK;
+}
+
+bool sl_parcel_reader_matches_label(const struct sl_parcel_reader *reader, size_t index,
+                                    const uint8_t *content)
+{
+    uint8_t hash[SL_SHA256_BYTES];
+
+    assert(index < reader->label.object_count);
+    const struct sl_parcel_object *object = &reader->label.objects[index];
+    sl_sha256_of((struct sl_view){ content, sl_object_bytes(object->object.kind) }, hash);
+    return memcmp(hash, object->sha256, sizeof hash) == 0;
+}
