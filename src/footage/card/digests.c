@@ -4,6 +4,7 @@
  */
 #include "card/digests.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -154,4 +155,20 @@ void sl_digest_set_finish(struct sl_digest_set *s, struct sl_digests *ret)
     finish_xxh_digests(s, ret);
     sl_wipe_stack();
     s->kinds = 0;
+}
+
+sl_rc sl_digest_xxh128_of_pieces(const struct sl_view *pieces, size_t count, uint8_t ret[16],
+                                 struct sl_err *err)
+{
+    SL_AUTO_FREE(digest_set) *set = NULL;
+    struct sl_digests d;
+
+    SL_TRY(sl_digest_set_new(&set, err));
+    assert(set != NULL);
+    SL_TRY(sl_digest_set_start(set, SL_HASH_BIT(SL_HASH_XXH128), err));
+    for (size_t i = 0; i < count; i++)
+        sl_digest_set_update(set, pieces[i]);
+    sl_digest_set_finish(set, &d);
+    memcpy(ret, d.at[SL_HASH_XXH128], sl_digest_kind_bytes(SL_HASH_XXH128));
+    return SL_OK;
 }

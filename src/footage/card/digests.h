@@ -52,3 +52,7 @@ void sl_digest_set_update(struct sl_digest_set *s, struct sl_view in);
 /* Returns the digests of all input since the start; ret->present equals `kinds`. The set must be
  * started again before further use. */
 void sl_digest_set_finish(struct sl_digest_set *s, struct sl_digests *ret);
+
+/* Computes only the XXH128 of the concatenated pieces. */
+sl_rc sl_digest_xxh128_of_pieces(const struct sl_view *pieces, size_t count, uint8_t ret[16],
+                                 struct sl_err *err);

@@ -5,6 +5,7 @@
  * without blocking any upload queue.
  */
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/message.h"
 #include "offload/internal.h"
@@ -110,6 +111,7 @@ void sl_offload_on_upload_result(void *ctx, const struct sl_upload_request *uplo
         (p != NULL || sl_uploader_queue_status(o->uploader, slot)->state == SL_UPLOAD_UNREACHABLE);
     if (p == NULL) /* This upload is a journal entry, not a shard of a part. */
         return;
+    memcpy(sl_offload_listed_shard(o, upload, slot)->name, name->name, sizeof name->name);
     p->stored_slots &= state == SL_COPY_MISSING ? ~(1u << slot) : UINT32_MAX;
     p->verified_slots &= state != SL_COPY_VERIFIED ? ~(1u << slot) : UINT32_MAX;
     p->shards_pending--;

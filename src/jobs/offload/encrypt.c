@@ -40,8 +40,8 @@ sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *uplo
     const struct sl_shard_output shard = describe_shard(ctx, buffer, slot);
 
     SL_TRY(sl_shard_recompute(buffer->pack->need, buffer->pack->payload, &shard, to, err));
-    return sl_unplug_record_checksum(ctx, slot, SL_OBJECT_SHARD, upload->number,
-                                     &(struct sl_view){ to, SL_SHARD_BYTES }, 1, err);
+    return sl_offload_checksum_shard(ctx, upload, slot, &(struct sl_view){ to, SL_SHARD_BYTES }, 1,
+                                     err);
 }
 
 sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,

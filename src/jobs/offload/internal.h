@@ -22,6 +22,7 @@
 #include "crypto/aead.h"
 #include "format/manifest.h"
 #include "format/misread.h"
+#include "home/packing_list.h"
 #include "home/state.h"
 #include "journal/session_writer.h"
 #include "keeper/failure_domains.h"
@@ -89,6 +90,8 @@ struct pending_part { /* one part of the roll, from its first pack until its ent
     size_t entry_hash_bytes; /* manifest bytes taken by the entry hashes of reused parts */
     uint32_t stored_slots;   /* slots for which the whole part is stored or spooled */
     uint32_t verified_slots; /* slots at which the whole part is verified */
+    /* one for each slot of each pack; complete once no shard is pending */
+    struct sl_listed_shard listed[];
 };
 
 struct pack_buffer {
@@ -183,6 +186,11 @@ struct offload {
     struct sl_buf spooled;
     size_t spooled_saved; /* bytes of `spooled` that are recorded in the ledger */
     struct sl_ledger *ledger;
+    struct {
+        struct sl_packing_lists *lists; /* NULL if this run writes none */
+        uint64_t run;                   /* the number of lists when it began */
+        bool has_warned;
+    } packing;
     struct sl_shard_coder *erasure_code;
     size_t parity_count;
     /* pack buffers hold no parity slices; each is recomputed when it is sent (memory.c) */
@@ -341,6 +349,21 @@ sl_rc sl_offload_check_stage(void *ctx, void *item, struct sl_pipeline *pipeline
                              struct sl_err *err);
 sl_rc sl_offload_send_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
                             struct sl_err *err);
+/* Hashes a shard once, for both the packing list and the read-back of a guided offload. Call this
+ * before its upload has a result, without `mutex`. */
+sl_rc sl_offload_checksum_shard(struct offload *o, const struct sl_upload_request *upload,
+                                size_t slot, const struct sl_view *pieces, size_t count,
+                                struct sl_err *err);
+
+/* packing_list.c */
+void sl_offload_open_packing_lists(struct offload *o);
+/* Returns the place of a shard in its part's list. */
+struct sl_listed_shard *sl_offload_listed_shard(const struct offload *o,
+                                                const struct sl_upload_request *upload,
+                                                size_t slot);
+/* These two act on the newest part in `state`. */
+void sl_offload_prepare_packing_list(struct offload *o, const struct pending_part *p);
+void sl_offload_commit_packing_list(struct offload *o);
 
 /* delivery.c */
 /* Callbacks of the upload queues (transfer/upload.h), called with `mutex` locked. */

@@ -13,6 +13,7 @@ sources = files(
   'mhl_manifests.c',
   'misread.c',
   'offload.c',
+  'packing_list.c',
   'part.c',
   'progress.c',
   'proxies.c',

@@ -481,6 +481,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     SL_TRY(sl_unplug_require_keepers(o, err));
     sl_unplug_warn_of_home_disk(o);
     sl_offload_warn_of_memory_use(o);
+    sl_offload_open_packing_lists(o);
     SL_TRY(start_upload_queues(o, err));
     SL_TRY(create_session(o, err));
     if (!o->state.complete) {
@@ -494,6 +495,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
         SL_TRY(sl_offload_open_session(o, true, err));
     }
     SL_TRY(sl_offload_flush_entries(o, err));
+    sl_offload_commit_packing_list(o);
     SL_TRY(end_session(o, err));
     if (o->args->proxy_run != NULL) {
         sl_offload_finish_proxy_run(o);
@@ -543,6 +545,7 @@ static void free_offload(struct offload *o)
     sl_mutex_free(o->mutex);
     sl_buf_clear(&o->spooled);
     sl_buf_clear(&o->checksums);
+    sl_packing_lists_free(o->packing.lists);
     sl_ledger_free(o->ledger);
     sl_state_slot_free(o->state_file);
     sl_reuse_free(o->reuse);

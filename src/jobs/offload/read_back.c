@@ -39,25 +39,18 @@ static struct sl_object derive_object_name(const struct object_ref *object, uint
 
 /* An object has several possible names, one for each upload attempt. The checksum always covers the
  * first name, so it does not depend on which was used. */
-static sl_rc compute_object_checksum(const struct object_ref *object, const struct sl_view *pieces,
-                                     size_t count, struct checksum *ret, struct sl_err *err)
+static struct checksum make_object_checksum(const struct object_ref *object,
+                                            const uint8_t xxh128[SL_CONTENT_XXH128_BYTES])
 {
-    SL_AUTO_FREE(digest_set) *set = NULL;
     const struct sl_object name = derive_object_name(object, 0);
-    uint8_t id[SL_SHA256_BYTES];
-    struct sl_digests d;
-
-    SL_TRY(sl_digest_set_new(&set, err));
-    SL_TRY(sl_digest_set_start(set, SL_HASH_BIT(SL_HASH_XXH128), err));
-    for (size_t i = 0; i < count; i++)
-        sl_digest_set_update(set, pieces[i]);
-    sl_digest_set_finish(set, &d);
     const struct sl_view both[] = { { name.name, sizeof name.name },
-                                    { d.at[SL_HASH_XXH128], SL_CONTENT_XXH128_BYTES } };
+                                    { xxh128, SL_CONTENT_XXH128_BYTES } };
+    struct checksum c = { .keeper = object->keeper->id };
+    uint8_t id[SL_SHA256_BYTES];
+
     sl_sha256_of_pieces(both, 2, id);
-    ret->keeper = object->keeper->id;
-    memcpy(ret->id.bytes, id, sizeof ret->id.bytes);
-    return SL_OK;
+    memcpy(c.id.bytes, id, sizeof c.id.bytes);
+    return c;
 }
 
 /* Returns a special checksum, for no keeper, which records that all of a session's objects have
@@ -84,15 +77,13 @@ static sl_rc queue_checksum(struct offload *o, const struct checksum *c, struct 
 }
 
 sl_rc sl_unplug_record_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
-                                uint64_t number, const struct sl_view *pieces, size_t count,
+                                uint64_t number, const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
                                 struct sl_err *err)
 {
-    struct checksum c;
-
     if (!sl_unplug_applies(o))
         return SL_OK;
     const struct object_ref object = { &o->session->name_key, o->slots[slot].info, kind, number };
-    SL_TRY(compute_object_checksum(&object, pieces, count, &c, err));
+    const struct checksum c = make_object_checksum(&object, xxh128);
     return queue_checksum(o, &c, err);
 }
 
@@ -199,11 +190,12 @@ static enum sl_copy_state verify_object_once(const struct keeper_reader *r,
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         const struct sl_object name = derive_object_name(object, attempt);
         enum sl_proof ignored = SL_PROOF_NONE;
-        struct checksum c;
+        uint8_t xxh128[SL_CONTENT_XXH128_BYTES];
         if (sl_keeper_get_uncached(r->keeper, &name, r->buffer, &ignored, NULL) != SL_OK)
             continue;
-        if (compute_object_checksum(object, &bytes, 1, &c, NULL) != SL_OK)
+        if (sl_digest_xxh128_of_pieces(&bytes, 1, xxh128, NULL) != SL_OK)
             return SL_COPY_UNREACHABLE;
+        const struct checksum c = make_object_checksum(object, xxh128);
         if (is_checksum_recorded(r->o, &c))
             return SL_COPY_VERIFIED;
         state = SL_COPY_ALTERED;

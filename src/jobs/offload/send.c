@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "card/digests.h"
 #include "offload/internal.h"
 
 /* The part's entry needs each pack's header and nonce, so they are copied before the buffer is
@@ -38,6 +39,18 @@ static void register_pack_with_part(struct offload *o, struct pack_buffer *buffe
     sl_mutex_unlock(o->mutex);
 }
 
+sl_rc sl_offload_checksum_shard(struct offload *o, const struct sl_upload_request *upload,
+                                size_t slot, const struct sl_view *pieces, size_t count,
+                                struct sl_err *err)
+{
+    struct sl_listed_shard *listed = sl_offload_listed_shard(o, upload, slot);
+
+    if (o->packing.lists == NULL && !sl_unplug_applies(o))
+        return SL_OK;
+    SL_TRY(sl_digest_xxh128_of_pieces(pieces, count, listed->xxh128, err));
+    return sl_unplug_record_checksum(o, slot, SL_OBJECT_SHARD, upload->number, listed->xxh128, err);
+}
+
 static sl_rc queue_pack_shards(struct offload *o, struct pack_buffer *buffer,
                                struct pending_part *p, struct sl_err *err)
 {
@@ -55,8 +68,7 @@ static sl_rc queue_pack_shards(struct offload *o, struct pack_buffer *buffer,
             (struct sl_view){ buffer->shard_headers + i * SL_SHARD_HEADER_BYTES,
                               SL_SHARD_HEADER_BYTES };
         upload.objects[i].pieces[1] = (struct sl_view){ buffer->slices[i], SL_SLICE_BYTES };
-        SL_TRY(sl_unplug_record_checksum(o, i, SL_OBJECT_SHARD, upload.number,
-                                         upload.objects[i].pieces, 2, err));
+        SL_TRY(sl_offload_checksum_shard(o, &upload, i, upload.objects[i].pieces, 2, err));
     }
     return sl_uploader_submit(o->uploader, &upload, err);
 }

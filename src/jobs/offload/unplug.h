@@ -12,6 +12,7 @@
 #pragma once
 
 #include "card/card.h"
+#include "card/content_hash.h"
 #include "offload/offload.h"
 #include "verdict/verdict.h"
 
@@ -80,7 +81,7 @@ void sl_unplug_prompt_to_eject(struct offload *o);
 
 /* Records the checksum of an object for a keeper slot. Thread-safe; the mutex must not be held. */
 sl_rc sl_unplug_record_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
-                                uint64_t number, const struct sl_view *pieces, size_t count,
+                                uint64_t number, const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
                                 struct sl_err *err);
 /* Records that all objects of this run's session have checksums. */
 sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err);

@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "card/digests.h"
 #include "journal/bundle.h"
 #include "offload/internal.h"
 
@@ -37,8 +38,10 @@ static sl_rc save_resume_state(struct offload *o, const struct sl_encrypted_entr
     for (size_t i = 0; i < entry->count; i++) {
         const struct sl_view bytes = { entry->copies + i * SL_STORED_ENTRY_BYTES,
                                        SL_STORED_ENTRY_BYTES };
+        uint8_t xxh128[SL_CONTENT_XXH128_BYTES];
         copies[i] = (struct sl_state_pending_entry){ entry->keepers[i], entry->names[i], bytes.at };
-        SL_TRY(sl_unplug_record_checksum(o, i, SL_OBJECT_ENTRY, entry->number, &bytes, 1, err));
+        SL_TRY(sl_digest_xxh128_of_pieces(&bytes, 1, xxh128, err));
+        SL_TRY(sl_unplug_record_checksum(o, i, SL_OBJECT_ENTRY, entry->number, xxh128, err));
     }
     SL_TRY(sl_unplug_save_checksums(o, err));
     /* Keep the old state until the misread entry is written. After a crash, the next run then
@@ -261,7 +264,12 @@ sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, str
     o->state.reused_bytes = p->reused_bytes;
     o->state.complete = p->last;
     SL_TRY(sl_offload_record_if_unreadable(o, err));
+    sl_offload_prepare_packing_list(o, p);
     SL_TRY(save_resume_state(o, &entry, err));
     o->saved_bytes = p->bytes + p->offset;
-    return sl_offload_send_entry(o, &entry, err);
+    SL_TRY(sl_offload_send_entry(o, &entry, err));
+    /* The last list says that the roll is finished, so it waits until this entry is delivered. */
+    if (!p->last)
+        sl_offload_commit_packing_list(o);
+    return SL_OK;
 }

@@ -11,6 +11,7 @@ sources = files(
   'lost_keepers.c',
   'request_notes.c',
   'open_keeper.c',
+  'packing_list.c',
   'passphrase.c',
   'passphrase_encryption.c',
   'passphrase_strength.c',
