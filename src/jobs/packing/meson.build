@@ -1,0 +1,5 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+sources = files(
+  'source.c',
+  'source_list.c',
+)

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The source of parcels: the rolls that this computer can send, and k verified shards for each of
+ * their packs. A kit or an on-set key folder knows them from its packing lists (source_list.c), and
+ * a member from the journal and the tags. A source serves one thread.
+ */
+#pragma once
+
+#include "context/production.h"
+#include "format/session.h"
+
+struct sl_source_roll {
+    char number[SL_ROLL_NUMBER_TEXT];
+    /* The packs of its finished parts, counted from 0 in the order of the card. An unfinished roll
+     * may gain packs later, but an index always means the same pack. */
+    uint64_t packs;
+    uint32_t keepers; /* bit i: keeper i of the vault was given some of its shards and entries */
+    bool is_proxy;    /* it holds proxy clips */
+    bool is_finished; /* its last part was written */
+    /* The source does not know all of its packs, so the roll cannot arrive from here. The first
+     * `packs` packs can still be sent. */
+    bool has_gaps;
+};
+
+struct sl_source_shard {
+    struct sl_id keeper;
+    struct sl_object name; /* as stored at that keeper */
+};
+
+/* Receives one verified shard. Its SL_SHARD_BYTES are valid only during the call. An error ends the
+ * reading, and is returned. */
+typedef sl_rc sl_source_shard_fn(void *ctx, const struct sl_source_shard *shard,
+                                 struct sl_view bytes, struct sl_err *err);
+
+struct sl_source;
+
+/* One implementation. The contracts are on the functions below. */
+struct sl_source_kind {
+    /* Finds a roll by something other than its number. NULL: rolls have only numbers. */
+    sl_rc (*find_roll)(struct sl_source *s, const char *typed, size_t *ret, struct sl_err *err);
+    sl_rc (*get_pack_id)(struct sl_source *s, size_t roll, uint64_t pack, struct sl_id *ret,
+                         struct sl_err *err);
+    sl_rc (*read_pack)(struct sl_source *s, size_t roll, uint64_t pack, sl_source_shard_fn *each,
+                       void *ctx, struct sl_err *err);
+    /* NULL: the source knows every roll. */
+    sl_rc (*count_unknown_packs)(struct sl_source *s, uint64_t *ret, struct sl_err *err);
+    void (*free)(struct sl_source *s); /* frees only what the implementation has added */
+};
+
+/* The handle of every implementation begins with this struct, and comes from calloc(). */
+struct sl_source {
+    const struct sl_source_kind *kind;
+    struct sl *sl;
+    struct sl_production *prod;
+    struct sl_source_roll *rolls; /* oldest first; sl_source_free() frees them */
+    size_t roll_count;
+    size_t unreadable_rolls; /* damaged lists; each may hide a roll, or the end of one */
+    uint32_t damaged;        /* bit i: keeper i returned a damaged shard, and was reported */
+    uint32_t tried;          /* bit i: sl_source_get_keeper() has tried to open keeper i */
+    struct sl_keeper *keepers[SL_KEEPERS_MAX];
+};
+
+/* Opens the source that suits the production, which must outlive it. The caller owns *ret. */
+sl_rc sl_source_open(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
+                     struct sl_err *err);
+void sl_source_free(struct sl_source *s);
+SL_OWNED(source)
+
+/* Finds the index of the roll that the user typed. SL_E_MISSING or SL_E_USAGE says what to do. */
+sl_rc sl_source_find_roll(struct sl_source *s, const char *typed, size_t *ret, struct sl_err *err);
+
+/* Returns an id that is the same in every run, and for every roll that uses this pack. It reads
+ * nothing from a keeper. */
+sl_rc sl_source_get_pack_id(struct sl_source *s, size_t roll, uint64_t pack, struct sl_id *ret,
+                            struct sl_err *err);
+
+/* Calls `each` for exactly k verified shards of a pack. A damaged shard is replaced by another
+ * keeper's, with one warning for each such keeper. After a failure, `each` may have had fewer.
+ *   - SL_E_RETRY: there are too few good shards, and the message says which disks to plug in.
+ *   - SL_E_BROKEN: there are too few, and no other disk can help. */
+sl_rc sl_source_read_pack(struct sl_source *s, size_t roll, uint64_t pack, sl_source_shard_fn *each,
+                          void *ctx, struct sl_err *err);
+
+/* Warns if the connected disks hold footage that this source cannot send: that of another kit or
+ * computer, or of a release without packing lists. *packs is the least number of such packs. */
+sl_rc sl_source_warn_of_unknown_packs(struct sl_source *s, uint64_t *packs, struct sl_err *err);
+
+/* Returns keeper i of the vault, which the source owns, or NULL if it cannot be read from here. */
+struct sl_keeper *sl_source_get_keeper(struct sl_source *s, size_t keeper_index);
+
+/* ---- for the implementations ---- */
+
+/* Opens the packing lists. No keeper is opened until a pack is read. */
+sl_rc sl_source_open_lists(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
+                           struct sl_err *err);
+/* Warns, once for each keeper, that it returned a damaged shard. */
+void sl_source_report_damage(struct sl_source *s, size_t keeper_index);
+/* Fails as sl_source_read_pack() does, after `good` shards. `absent` has a bit for each keeper that
+ * should hold another, but is not connected. */
+sl_rc sl_source_fail_too_few_shards(const struct sl_source *s, size_t roll, unsigned good,
+                                    uint32_t absent, struct sl_err *err);
