@@ -73,6 +73,20 @@ def addresses_are_understood(top: pathlib.Path) -> None:
         assert answer.get("error_kind") == "bad-address" and "sesame" not in str(answer), answer
 
 
+def cloud_links_are_answered_with_parcels(top: pathlib.Path) -> None:
+    """Without credentials, nothing connects. A provider's real server remains usable."""
+    for link in ("https://www.dropbox.com/request/sesame", "MEGA.nz/folder/a#sesame",
+                 "https://drive.google.com/drive/folders/sesame?usp=sharing",
+                 "https://1drv.ms/f/s!sesame", "https://a-my.sharepoint.com/:f:/g/sesame?e=1",
+                 "https://c.example/index.php/s/sesame123456789"):
+        answer = command(top, link, "keeper", "try", "@-")
+        assert answer.get("error_kind") == "cloud-link" and answer["exit"] == 2, answer
+        assert "send --parcels" in str(answer) and "sesame" not in str(answer), answer
+    for address in ("https://ewebdav.pcloud.com", "https://notdropbox.com/a",
+                    "https://dropbox.com.example/s/a", "sftp://u@h.example/s/123456789012345"):
+        assert command(top, address, "keeper", "try", "@-")["exit"] == 0, address
+
+
 def sftp_is_tested_only_after_pinning(top: pathlib.Path) -> None:
     """Each failure has its own reason code."""
     def key(name: str) -> str:
@@ -132,7 +146,8 @@ def an_invitation_is_not_used_up(top: pathlib.Path) -> None:
 
 
 if __name__ == "__main__":
-    CASES = [addresses_are_understood, sftp_is_tested_only_after_pinning,
+    CASES = [addresses_are_understood, cloud_links_are_answered_with_parcels,
+             sftp_is_tested_only_after_pinning,
              webdav_shows_an_unknown_certificate, an_invitation_is_not_used_up]
     print(f"1..{len(CASES)}")
     for number, case in enumerate(CASES, 1):

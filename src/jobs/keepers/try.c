@@ -10,6 +10,7 @@
 #include "context/credentials.h"
 #include "context/production.h"
 #include "format/field_writer.h"
+#include "keeper/cloud_link.h"
 #include "keeper/keeper.h"
 #include "keeper/server_test.h"
 #include "text/text.h"
@@ -150,6 +151,12 @@ sl_rc sl_keeper_try_address(struct sl *sl, const struct sl_keeper_trial *job,
     SL_TRY(sl_vault_new(&v, err));
     SL_TRY(configure_network(sl, job, v, err));
     SL_TRY(sl_fail_kind(err, read_address(sl, job, &address, err), "bad-address"));
+    /* The message does not repeat the link, because a link gives access. */
+    if (address.url.scheme[0] == '\0' && sl_cloud_link_matches(&address.url))
+        return SL_FAIL_AS("cloud-link", err, SL_E_USAGE,
+                          _("a link to a cloud drive cannot be a keeper, but it can carry parcels\n"
+                            "  offload to disks, run '%s', and upload the files of that folder"),
+                          "safelight send --parcels DIR");
     SL_TRY(sl_fail_kind(err, describe_address(&address, NULL, ret, err), "bad-address"));
     if (job->access == NULL)
         return SL_OK;

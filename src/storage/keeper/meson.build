@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'cloud_link.c',
   'credentials.c',
   'credentials_parse.c',
   'dir.c',
