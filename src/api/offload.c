@@ -374,11 +374,11 @@ static sl_rc send_existing_proxies(const struct sl_offload *job, struct sl_offlo
 {
     args->card = card->card;
     args->roll = card->roll;
-    /* A guided offload skips this step: sending proxy clips first helps only with a server. */
-    if (args->unplug != NULL)
-        return SL_OK;
     SL_TRY(sl_proxy_roll_new(args, job->proxies, ret, err));
-    if (*ret != NULL)
+    /* A guided offload writes nothing until the user has connected the disks and agreed. */
+    if (args->unplug != NULL)
+        args->guided_proxies = *ret;
+    else if (*ret != NULL)
         sl_proxy_roll_send_existing(*ret);
     return SL_OK;
 }

@@ -248,6 +248,8 @@ struct offload {
 sl_rc sl_offload_precheck_keepers(struct offload *o, bool resuming, struct sl_err *err);
 /* Returns the estimated number of bytes that each keeper will receive. */
 uint64_t sl_offload_bytes_per_keeper(const struct offload *o);
+/* Returns false if a keeper is known to lack the space for the card and a roll of `bytes`. */
+bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes);
 
 /* proxies_chain.c: a roll of proxy clips */
 /* Starts the roll, or continues it after earlier runs. */

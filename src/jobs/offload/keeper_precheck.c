@@ -82,15 +82,18 @@ static void probe_all_keepers(struct precheck *precheck)
 }
 
 /* Each keeper receives one shard for each pack, and a few journal entries. */
+static uint64_t stored_bytes_for_packs(uint64_t packs)
+{
+    return packs * SL_SHARD_BYTES + (packs / SL_PART_PACKS_MAX + 8) * SL_STORED_ENTRY_BYTES;
+}
+
 uint64_t sl_offload_bytes_per_keeper(const struct offload *o)
 {
     uint64_t content = sl_pack_content_bytes(o->args->vault->need);
     uint64_t bytes = o->identity.totals.bytes + o->identity.totals.files * RECORD_BYTES;
     if (o->reuse != NULL)
         bytes -= o->reuse->bytes;
-    uint64_t packs = bytes / content + 1 + o->identity.totals.files / 20000;
-
-    return packs * SL_SHARD_BYTES + (packs / SL_PART_PACKS_MAX + 8) * SL_STORED_ENTRY_BYTES;
+    return stored_bytes_for_packs(bytes / content + 1 + o->identity.totals.files / 20000);
 }
 
 /* Sets bit j of ret[i] if the keepers in slots i and j share a disk, by the same rule that the
@@ -141,6 +144,24 @@ static bool can_spool_for_full_keepers(const struct offload *o, uint32_t full, u
                SL_OK &&
            o->os->space(o->os->self, spool.fd, &spool_space) == 0 &&
            spool_space.free_bytes / (unsigned)__builtin_popcount(full) >= bytes_each;
+}
+
+bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes)
+{
+    struct precheck precheck = { .o = o };
+    const uint64_t packs = bytes / sl_pack_content_bytes(o->args->vault->need) + 1;
+    /* The margin is for parts that end early, each with a partly filled pack. */
+    const uint64_t bytes_each =
+        sl_offload_bytes_per_keeper(o) + stored_bytes_for_packs(packs + packs / 8 + 1);
+    uint32_t same_disk[SL_KEEPERS_MAX];
+
+    probe_all_keepers(&precheck);
+    find_keepers_sharing_disks(o, same_disk);
+    for (size_t i = 0; i < o->slot_count; i++)
+        if (precheck.free_bytes[i] <
+            bytes_needed_on_disk(o, &precheck, i, same_disk[i], bytes_each))
+            return false;
+    return true;
 }
 
 sl_rc sl_offload_precheck_keepers(struct offload *o, bool resuming, struct sl_err *err)

@@ -27,6 +27,7 @@
 #include "keeper/failure_domains.h"
 #include "mhl/index.h"
 #include "offload/internal.h"
+#include "offload/proxies.h"
 
 static const struct sl_pipeline_stage STAGES[] = {
     /* Each row has the stage's function, its number of threads, and the length of its input
@@ -286,8 +287,11 @@ static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
     SL_TRY(sl_unplug_run_steps(o, err));
     SL_TRY(sl_offload_precheck_keepers(o, true, err));
     SL_TRY(start_upload_queues(o, err));
-    if (o->unplug->content_differs && o->unplug->card != CARD_SAME)
+    if (o->unplug->content_differs && o->unplug->card != CARD_SAME) {
         sl_offload_mark_misread(o);
+        if (o->args->guided_proxies != NULL)
+            sl_proxy_roll_forget(o->args->guided_proxies);
+    }
     return sl_offload_write_misread_entry(o, err);
 }
 
@@ -471,6 +475,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     if (o->args->unplug != NULL) {
         SL_TRY(sl_unplug_new(o, err));
         SL_TRY(sl_unplug_confirm_start(o, err));
+        sl_unplug_store_proxies(o);
     }
     sl_offload_prepare_clearing(o);
     SL_TRY(sl_offload_reader_init(o, err));

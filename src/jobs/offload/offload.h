@@ -14,6 +14,7 @@
 
 struct sl_card_listed_file;
 struct sl_clear_consent;
+struct sl_proxy_roll;
 struct sl_state_slot;
 
 /* Another partition of the same disk that is offloaded in the same run. Partitions are formatted
@@ -46,6 +47,7 @@ struct sl_offload_proxy_run {
     const char *const *stored_paths; /* paths written by earlier runs, whose folders are recorded */
     size_t stored_count;
     struct sl_state_slot **state; /* receives the run's state; drop it once `chain` is saved */
+    bool guided;                  /* part of a guided offload, which stops if a keeper disappears */
 };
 
 struct sl_offload_args {
@@ -99,6 +101,7 @@ struct sl_offload_args {
     void *unplug_ctx;
     /* receives the details of a guided offload's verdict; may be NULL */
     struct sl_unplugged *unplugged;
+    struct sl_proxy_roll *guided_proxies;         /* what a guided offload stores first; or NULL */
     const struct sl_offload_proxy_run *proxy_run; /* NULL for an ordinary card */
     bool kit;      /* `vault` comes from a kit, which `send` also needs */
     bool send_all; /* also send files that earlier rolls hold */

@@ -251,6 +251,9 @@ static void derive_proxy_offload_args(struct sl_proxy_roll *proxies,
     proxies->args.partition_state = proxies->args.finished_state = NULL;
     proxies->args.clear_request = NULL;
     proxies->args.clear_ask = NULL;
+    proxies->guided = args->unplug != NULL;
+    proxies->args.unplug = NULL;
+    proxies->args.unplugged = NULL;
 }
 
 sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
@@ -262,7 +265,7 @@ sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
     *ret = NULL;
     /* Users arrange their own folders as they like, so those are not searched for a camera's
      * proxies. */
-    if (!generate && (args->in_user_dir || !has_remote_keeper(args)))
+    if (!generate && (args->in_user_dir || (args->unplug == NULL && !has_remote_keeper(args))))
         return SL_OK;
     proxies = calloc(1, sizeof *proxies);
     SL_TRY(sl_check_alloc(proxies, err));
@@ -324,10 +327,13 @@ sl_rc sl_proxy_roll_write_files(struct sl_proxy_roll *proxies, const struct sl_v
     bool needs_card = count > 0 && files[0].real_path != NULL;
     SL_TRY(sl_virtual_card_new(proxies->args.os, needs_card ? proxies->args.card : "/", files,
                                count, now.tv_sec, &card, err));
-    struct sl_offload_proxy_run run = {
-        sl_virtual_card_os(card), &proxies->chain,       more_follow,
-        proxies->stored_paths,    proxies->stored_count, &proxies->state
-    };
+    struct sl_offload_proxy_run run = { .card_os = sl_virtual_card_os(card),
+                                        .chain = &proxies->chain,
+                                        .more_follow = more_follow,
+                                        .stored_paths = proxies->stored_paths,
+                                        .stored_count = proxies->stored_count,
+                                        .state = &proxies->state,
+                                        .guided = proxies->guided };
     struct sl_verdict *unused = calloc(1, sizeof *unused);
     SL_TRY(sl_check_alloc(unused, err));
     proxies->args.proxy_run = &run;
@@ -381,6 +387,30 @@ void sl_proxy_roll_send_existing(struct sl_proxy_roll *proxies)
     report_message(proxies, SL_SAY_WARNING, text);
 }
 
+void sl_proxy_roll_send_without(struct sl_proxy_roll *proxies, uint32_t without)
+{
+    proxies->args.without = without;
+    sl_proxy_roll_send_existing(proxies);
+}
+
+uint64_t sl_proxy_roll_unsent_bytes(const struct sl_proxy_roll *proxies)
+{
+    uint64_t bytes = 0;
+
+    for (size_t i = 0; i < proxies->clips.count && proxies->chain.next_part == 0; i++) {
+        const struct sl_proxy_pair *clip = &proxies->clips.at[i];
+        bytes += clip->proxy != NULL && clip->roll_path != NULL ? clip->proxy_bytes : 0;
+    }
+    return bytes;
+}
+
+void sl_proxy_roll_forget(struct sl_proxy_roll *proxies)
+{
+    (void)sl_proxy_state_delete(proxies->args.home, proxies->args.vault, proxies->identity,
+                                &proxies->args.vault->lockers[proxies->args.locker].id,
+                                proxies->roll, NULL);
+}
+
 void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe)
 {
     unsigned dropped = 0;
@@ -389,7 +419,8 @@ void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe)
     for (size_t i = 0; i < proxies->clips.count; i++)
         all_stored &= proxies->is_stored[i] || !proxies->generate;
     proxies->ignore_stop = true;
-    if (card_is_safe && proxies->chain.next_part > 0 && !proxies->ended &&
+    /* After a guided offload, the disks are ejected, so nothing more can be written. */
+    if (card_is_safe && !proxies->guided && proxies->chain.next_part > 0 && !proxies->ended &&
         sl_proxy_roll_write_files(proxies, NULL, 0, false, NULL) == SL_OK)
         (void)sl_proxy_roll_save_progress(proxies, NULL);
     /* Delete any resume state left by a run that was killed while storing proxies, because it can
@@ -408,6 +439,5 @@ void sl_proxy_roll_drop_progress(struct sl_proxy_roll *proxies, bool retire)
         return;
     if (!retire || sl_proxy_state_retire(proxies->args.home, proxies->args.vault, proxies->identity,
                                          locker, proxies->roll, NULL) != SL_OK)
-        (void)sl_proxy_state_delete(proxies->args.home, proxies->args.vault, proxies->identity,
-                                    locker, proxies->roll, NULL);
+        sl_proxy_roll_forget(proxies);
 }

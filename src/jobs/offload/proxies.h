@@ -12,7 +12,7 @@
 struct sl_proxy_roll;
 
 /* Finds the proxy clips on args->card. Sets *ret to NULL if there is nothing to do: none are to be
- * generated, and the card has none or no keeper is remote. Problems with the card are left to its
+ * generated, and the card has none, or the offload is neither guided nor to a server. Problems with the card are left to its
  * offload to report. Returns SL_E_USAGE if proxies are to be generated and the roll's name is too
  * long for the suffix. `args` and everything that it points to must outlive *ret, which the caller
  * owns. */
@@ -24,6 +24,13 @@ SL_OWNED(proxy_roll)
 /* Sends the proxies that the camera wrote. A failure causes a warning and does not stop the card's
  * offload. */
 void sl_proxy_roll_send_existing(struct sl_proxy_roll *proxies);
+/* Does the same, but leaves out the keepers in `without` (bit i: keeper i). */
+void sl_proxy_roll_send_without(struct sl_proxy_roll *proxies, uint32_t without);
+/* Returns the size of the proxies that these two functions would send. */
+uint64_t sl_proxy_roll_unsent_bytes(const struct sl_proxy_roll *proxies);
+/* Deletes the record of which proxies were sent, so that the card's next offload sends them
+ * again. */
+void sl_proxy_roll_forget(struct sl_proxy_roll *proxies);
 
 /* Call this after the card's offload has reached a verdict. Generates the missing proxies until the
  * user stops it, stores those that are finished, and names the clips that are left without one. */

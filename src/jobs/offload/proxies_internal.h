@@ -22,6 +22,7 @@ struct sl_proxy_roll {
     size_t stored_count;
     size_t camera_proxies, missing;
     bool generate, ignore_stop; /* `ignore_stop` is set while finished proxies are stored */
+    bool guided;                /* the card has a guided offload */
     const char *card_roll;      /* name of the card's own roll */
     char roll[SL_ALIAS_MAX + 1];
     struct sl_offload_roll_chain chain;

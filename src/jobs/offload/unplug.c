@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "offload/internal.h"
+#include "offload/proxies.h"
 
 bool sl_unplug_applies(const struct offload *o)
 {
@@ -160,6 +161,23 @@ sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err)
     return o->stopped ? fail_not_started(err) : SL_OK;
 }
 
+void sl_unplug_store_proxies(struct offload *o)
+{
+    struct sl_proxy_roll *proxies = o->args->guided_proxies;
+    const uint64_t bytes = proxies != NULL ? sl_proxy_roll_unsent_bytes(proxies) : 0;
+
+    if (bytes == 0)
+        return;
+    /* The second copy of the proxy clips must not take the space that the card needs. */
+    if (sl_offload_has_space_for_extra_roll(o, bytes))
+        sl_proxy_roll_send_without(proxies, o->args->without);
+    else
+        o->args->reporter->report(
+            o->args->reporter->ctx, SL_SAY_WARNING,
+            _("the proxy clips get no separate roll, because a disk is nearly full: they are "
+              "copied only with the rest of the card"));
+}
+
 void sl_unplug_warn_of_home_disk(const struct offload *o)
 {
     SL_AUTO_FD home = { o->os, -1 };
@@ -188,7 +206,7 @@ sl_rc sl_unplug_require_keepers(struct offload *o, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
-    if (o->unplug == NULL)
+    if (o->unplug == NULL && (o->args->proxy_run == NULL || !o->args->proxy_run->guided))
         return SL_OK;
     sl_mutex_lock(o->mutex);
     for (size_t i = 0; i < o->slot_count && rc == SL_OK; i++) {

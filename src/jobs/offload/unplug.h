@@ -61,6 +61,9 @@ struct sl_unplug_answer sl_unplug_prompt_step(const struct offload *o, enum sl_u
                                               uint32_t slots, bool again);
 /* Asks what the program cannot know about the card (PAGE-8), and whether to start. */
 sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err);
+/* Stores the camera's proxy clips as a separate roll, so that parcels can carry them first. Nothing
+ * depends on that roll, so it is not read back, and a failure is only a warning. */
+void sl_unplug_store_proxies(struct offload *o);
 /* On Windows, warns of each keeper whose disk cannot be ejected because it holds the home. */
 void sl_unplug_warn_of_home_disk(const struct offload *o);
 /* Fails if a keeper of a guided offload has disappeared or is full. Does nothing otherwise. */
