@@ -10,8 +10,8 @@
 #include "base/message.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
+#include "journal/roll_name.h"
 #include "status/health.h"
-#include "status/roll_lookup.h"
 #include "transfer/findings.h"
 
 /* A card that was offloaded twice has two rolls with one name, so only damaged ones are chosen. */
@@ -29,7 +29,7 @@ static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *
         struct sl_roll_health health;
         bool unrepairable = false;
         if (is_number ? strcmp(roll.number, numbered[0].number) != 0
-                      : !sl_roll_lookup_matches(j, &roll, roll_name))
+                      : !sl_roll_name_matches(j, &roll, roll_name))
             continue;
         match_count++;
         SL_TRY(sl_survey_roll_health(survey, &roll, &health, err));

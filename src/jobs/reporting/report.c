@@ -17,6 +17,7 @@
 #include "context/files.h"
 #include "context/quorum.h"
 #include "context/stream.h"
+#include "journal/roll_name.h"
 #include "members/home_copies.h"
 #include "members/revoked_rolls.h"
 #include "report/workbook.h"
@@ -273,7 +274,7 @@ static sl_rc find_unsafe_rolls_of_card(const struct sl_audit_args *args, const s
     for (size_t i = 0; i < card.count; i++) {
         const struct sl_roll candidate = sl_journal_roll_at(args->journal, card.rolls[i]);
         if (candidate.index == roll->index ||
-            !sl_roll_lookup_matches(args->journal, &candidate, roll_path))
+            !sl_roll_name_matches(args->journal, &candidate, roll_path))
             continue;
         SL_TRY(get_known_verdict(args, &candidate, checked, err));
         if (!checked->verdict.safe)

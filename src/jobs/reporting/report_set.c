@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "journal/roll_name.h"
 #include "members/identity.h"
 #include "report/set.h"
 #include "reporting/report.h"
@@ -17,7 +18,6 @@
 #include "select/find.h"
 #include "select/proxies.h"
 #include "select/restore_setup.h"
-#include "status/roll_lookup.h"
 
 #define PATH_BYTES (SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT)
 
@@ -52,7 +52,7 @@ static sl_rc select_roll_if_day_matches(struct set_report *r, const struct sl_ro
 static bool roll_matches_name(const struct set_report *r, const struct sl_roll *roll,
                               const char *name)
 {
-    if (sl_roll_lookup_matches(r->journal, roll, name))
+    if (sl_roll_name_matches(r->journal, roll, name))
         return true;
     /* A locked roll's name and locker are unknown, so any pattern that names no locker may fit. */
     if (roll->locker < 0)

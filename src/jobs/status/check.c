@@ -14,6 +14,7 @@
 #include "context/production.h"
 #include "context/quorum.h"
 #include "home/state.h"
+#include "journal/roll_name.h"
 #include "keeper/keeper.h"
 #include "members/home_copies.h"
 #include "restore/restore.h"
@@ -43,7 +44,7 @@ static bool has_roll_named(const struct sl_journal *j, const char *query)
 {
     for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (sl_roll_lookup_matches(j, &roll, query))
+        if (sl_roll_name_matches(j, &roll, query))
             return true;
     }
     return false;
@@ -125,7 +126,7 @@ static void record_unsafe_roll(struct check_run *run, sl_rc rc)
 static bool is_roll_requested(const struct check_run *run, const struct sl_roll *roll)
 {
     return run->card.count > 0 ? sl_same_card_has_roll(&run->card, roll)
-                               : sl_roll_lookup_matches(run->args->journal, roll, run->query);
+                               : sl_roll_name_matches(run->args->journal, roll, run->query);
 }
 
 /* Returns true if the card is safe to format, or if the roll is of a plain folder and is safely

@@ -1,15 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which rolls a name refers to, and what is already known about their copies.
+ * What is already known about a roll's copies.
  */
 #pragma once
 
 #include "context/production.h"
-
-/* Whether `query` ("camera/A001", "A001", "A001~1" or a number) refers to this roll. NULL refers to
- * every roll. */
-bool sl_roll_lookup_matches(const struct sl_journal *j, const struct sl_roll *roll,
-                            const char *query);
 
 /* Return a bit mask of the keepers whose folder is inside a card on this machine.
  * `unreachable` receives the folder keepers that could not be opened. */

@@ -49,6 +49,7 @@ sources = files(
   'replicate.c',
   'roles.c',
   'unreadable_rolls.c',
+  'roll_name.c',
   'roll_number.c',
   'roll_packs.c',
   'roll_proxies.c',
