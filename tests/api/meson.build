@@ -4,7 +4,7 @@ unit_tests = ['seal_faults', 'journey', 'keepers_added', 'keep', 'number', 'send
   'scrub', 'testimony_page']
 main_tests = ['in_verdict', 'in_again', 'in_lists', 'in_touched', 'offload_clear', 'out_files',
   'out_subsets', 'restore_salvage', 'keeper_conflicts', 'testimony', 'new_trustees',
-  'offload_guided', 'windows']
+  'offload_guided', 'offload_guided_proxies', 'windows']
 asan_tests = ['offload_damaged_card', 'offload_hidden_data', 'in_reports', 'in_twice', 'in_part',
   'in_room', 'in_on_card', 'restore_long_names', 'out_strange', 'out_earlier', 'out_flood',
   'offload_proxy_clips', 'out_keys', 'restore_selection', 'random_access', 'journal_flood',
@@ -25,7 +25,8 @@ unfilled = ['repair', 'repair_worlds', 'out_memory', 'offload_clip_metadata',
   'in_killed', 'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill', 'out_subsets',
   'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks', 'homes', 'people',
   'one_stolen_key', 'later_lockers', 'restore_salvage', 'seized_kill', 'offload_guided',
-  'offload_guided_simulator', 'windows', 'windows_power_cuts', 'separated_keepers_faults']
+  'offload_guided_simulator', 'windows', 'windows_power_cuts', 'separated_keepers_faults',
+  'offload_guided_proxies']
 
 paged_table_faults = executable('test_api_paged_table_faults', 'test_paged_table_faults.c',
   include_directories: '..', dependencies: module_dep[module], c_args: unoptimised,
