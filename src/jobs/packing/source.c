@@ -12,10 +12,13 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "packing/source_journal.h"
 
 sl_rc sl_source_open(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
                      struct sl_err *err)
 {
+    if (prod->vault->journal_identity != NULL)
+        return sl_source_open_journal(sl, prod, NULL, ret, err);
     return sl_source_open_lists(sl, prod, ret, err);
 }
 

@@ -20,11 +20,14 @@ struct sl_source_roll {
     /* The source does not know all of its packs, so the roll cannot arrive from here. The first
      * `packs` packs can still be sent. */
     bool has_gaps;
+    /* It is sent only if the user names it: it was rejected, given up as lost, or misread and
+     * offloaded again. */
+    bool only_on_request;
 };
 
 struct sl_source_shard {
     struct sl_id keeper;
-    struct sl_object name; /* as stored at that keeper */
+    struct sl_object name; /* a name under which readers look for it at that keeper */
 };
 
 /* Receives one verified shard. Its SL_SHARD_BYTES are valid only during the call. An error ends the
@@ -42,7 +45,7 @@ struct sl_source_kind {
                          struct sl_err *err);
     sl_rc (*read_pack)(struct sl_source *s, size_t roll, uint64_t pack, sl_source_shard_fn *each,
                        void *ctx, struct sl_err *err);
-    /* NULL: the source knows every roll. */
+    /* May also warn of rolls that are `only_on_request`. NULL: there are neither. */
     sl_rc (*count_unknown_packs)(struct sl_source *s, uint64_t *ret, struct sl_err *err);
     void (*free)(struct sl_source *s); /* frees only what the implementation has added */
 };

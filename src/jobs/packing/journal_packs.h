@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Lists the packs of a roll in the order in which parcels carry them. It uses only what the journal
+ * key reveals, so the order is the same whether or not the roll's locker is unlocked.
+ */
+#pragma once
+
+#include "journal/load.h"
+
+struct sl_journal_pack {
+    size_t session; /* index in the journal */
+    uint64_t number;
+    size_t position; /* used while sorting */
+};
+
+/* Replaces *ret with a table of struct sl_journal_pack that has each needed pack once. The parts
+ * follow the card, so its clips become complete one after another. */
+sl_rc sl_journal_packs_list(const struct sl_journal *j, const struct sl_roll *roll,
+                            struct sl_table *ret, struct sl_err *err);
+
+/* Counts those packs. *has_gaps is set if the roll may need others, which cannot be listed because
+ * no reachable keeper has their entries. */
+sl_rc sl_journal_packs_count(const struct sl_journal *j, const struct sl_roll *roll,
+                             uint64_t *count, bool *has_gaps, struct sl_err *err);

@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Decides which of the journal's rolls a member sends, and in which order, and finds a roll by its
+ * name. journal_packs.c lists the packs of each, and journal_shards.c reads them.
+ */
+#include "packing/source_journal.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "audit/given_up.h"
+#include "base/message.h"
+#include "journal/decisions.h"
+#include "journal/roll_name.h"
+#include "packing/journal_packs.h"
+#include "packing/journal_shards.h"
+
+#define MATCHES_SHOWN 4u
+
+struct journal_source {
+    struct sl_source base;
+    struct sl_journal *journal;
+    bool owns_journal;
+    struct sl_table indexes; /* for each of base.rolls, its index in the journal */
+    struct sl_table packs;   /* those of `listed_roll` */
+    size_t listed_roll;      /* SIZE_MAX: none */
+    struct sl_journal_shards shards;
+};
+
+static struct sl_roll get_journal_roll(const struct journal_source *s, size_t roll)
+{
+    return sl_journal_roll_at(s->journal, sl_table_get_number(&s->indexes, roll));
+}
+
+/* ---- listing the rolls ---- */
+
+/* An untrusted roll may be the last work of somebody who was arrested, so it is sent. It may also
+ * be a thief's, so it never delays a trusted one. */
+static int compare_by_trust_and_age(const void *a, const void *b, void *journal)
+{
+    const struct sl_roll x = sl_journal_roll_at(journal, *(const uint32_t *)a);
+    const struct sl_roll y = sl_journal_roll_at(journal, *(const uint32_t *)b);
+
+    if (x.revoked != y.revoked)
+        return x.revoked ? 1 : -1;
+    if (x.claimed_time != y.claimed_time)
+        return x.claimed_time < y.claimed_time ? -1 : 1;
+    const int cmp = strcmp(x.name, y.name);
+    return cmp != 0 ? cmp : memcmp(x.last_part_hash, y.last_part_hash, sizeof x.last_part_hash);
+}
+
+/* The qualification shows this without the locker's key. A roll without one, because it is
+ * unfinished or old (BODY-27), is recognised only if its name is readable. */
+static bool holds_proxy_clips(const struct sl_roll *roll)
+{
+    if (roll->qualification_flags != 0)
+        return (roll->qualification_flags & SL_QUALIFIED_PROXIES) != 0;
+    return (roll->verdict_flags & SL_VERDICT_NOTHING_SKIPPED) == 0 &&
+           sl_is_proxy_roll_name(roll->name);
+}
+
+/* A misread roll is better than nothing, until the card has another complete roll. */
+static bool is_replaced(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    struct sl_roll next[2];
+
+    return roll->misread && sl_journal_find_rolls_by_number(j, roll->successor, next) == 1 &&
+           next[0].complete && !next[0].misread && !next[0].revoked &&
+           !sl_given_up_has_roll(j, &next[0]);
+}
+
+static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *roll,
+                           struct sl_source_roll *ret, struct sl_err *err)
+{
+    struct sl_roll_decision decision = { 0 };
+
+    if (roll->revoked)
+        SL_TRY(sl_decision_on_roll(j, roll, &decision, err));
+    memcpy(ret->number, roll->number, sizeof ret->number);
+    ret->is_proxy = !roll->revoked && holds_proxy_clips(roll);
+    ret->is_finished = roll->complete;
+    ret->only_on_request = decision.rejected || is_replaced(j, roll) ||
+                           (!roll->revoked && sl_given_up_has_roll(j, roll));
+    for (size_t i = 0; i < roll->part_count; i++)
+        ret->keepers |= sl_journal_roll_part(j, roll, i).held_by;
+    return sl_journal_packs_count(j, roll, &ret->packs, &ret->has_gaps, err);
+}
+
+static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
+{
+    const size_t count = sl_journal_total_roll_count(s->journal);
+
+    s->indexes = sl_table_new_numbers(s->journal->pager);
+    for (size_t i = 0; i < count; i++)
+        SL_TRY(sl_table_add_number(&s->indexes, i, err));
+    SL_TRY(sl_table_sort(&s->indexes, compare_by_trust_and_age, s->journal, err));
+    s->base.rolls = calloc(count + 1, sizeof *s->base.rolls);
+    SL_TRY(sl_check_alloc(s->base.rolls, err));
+    for (size_t i = 0; i < count; i++) {
+        const struct sl_roll roll = get_journal_roll(s, i);
+        SL_TRY(describe_roll(s->journal, &roll, &s->base.rolls[i], err));
+    }
+    s->base.roll_count = count;
+    return SL_OK;
+}
+
+/* The journal knows every pack, so this only explains the rolls that are not sent unless named. */
+static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_packs,
+                                  struct sl_err *err)
+{
+    const struct journal_source *s = (struct journal_source *)base;
+
+    for (size_t i = 0; i < base->roll_count; i++) {
+        if (!base->rolls[i].only_on_request)
+            continue;
+        const struct sl_roll roll = get_journal_roll(s, i);
+        sl_log(base->sl, SL_SAY_WARNING, _("roll %s is packed only if you name it: %s"),
+               roll.number,
+               is_replaced(s->journal, &roll) ? _("it is misread, and its card has a later roll")
+               : roll.revoked                 ? _("the administrator rejected it")
+                                              : _("it was given up as lost"));
+    }
+    *unknown_packs = 0;
+    return sl_journal_status(s->journal, err);
+}
+
+/* ---- finding a roll by its name ---- */
+
+struct matches {
+    size_t count, last;
+    char numbers[MATCHES_SHOWN * SL_ROLL_NUMBER_TEXT + sizeof " ..."];
+};
+
+static struct matches match_rolls(const struct journal_source *s, const char *typed,
+                                  bool only_on_request)
+{
+    struct matches found = { 0 };
+
+    for (size_t i = 0; i < s->base.roll_count; i++) {
+        const struct sl_roll roll = get_journal_roll(s, i);
+        const size_t len = strlen(found.numbers);
+        if (s->base.rolls[i].only_on_request != only_on_request ||
+            !sl_roll_name_matches(s->journal, &roll, typed))
+            continue;
+        if (found.count <= MATCHES_SHOWN)
+            (void)snprintf(found.numbers + len, sizeof found.numbers - len, " %s",
+                           found.count < MATCHES_SHOWN ? roll.number : "...");
+        found.count++;
+        found.last = i;
+    }
+    return found;
+}
+
+static sl_rc find_roll(struct sl_source *base, const char *typed, size_t *ret, struct sl_err *err)
+{
+    const struct journal_source *s = (struct journal_source *)base;
+    struct matches found = match_rolls(s, typed, false);
+
+    if (found.count == 0)
+        found = match_rolls(s, typed, true);
+    SL_TRY(sl_journal_status(s->journal, err));
+    /* Choosing one of them could leave the card's newest clips behind. */
+    if (found.count > 1)
+        return sl_fail(err, SL_E_USAGE,
+                       _("several rolls are called '%s'\n"
+                         "  give the numbers of those that you mean:%s"),
+                       sl_printable(typed).text, found.numbers);
+    if (found.count == 1) {
+        *ret = found.last;
+        return SL_OK;
+    }
+    (void)sl_fail(err, SL_E_MISSING,
+                  s->journal->locked_count > 0
+                      ? _("this key folder knows of no roll '%s'\n"
+                          "  if its locker is locked, give its number; to list the rolls: "
+                          "safelight status")
+                      : _("this key folder knows of no roll '%s'\n"
+                          "  to list the rolls: safelight status"),
+                  sl_printable(typed).text);
+    return sl_fail_kind(err, SL_E_MISSING, "no-roll");
+}
+
+/* ---- packs ---- */
+
+static sl_rc locate_pack(struct journal_source *s, size_t roll, uint64_t index,
+                         struct sl_pack_ref *ret, struct sl_err *err)
+{
+    struct sl_journal_pack pack;
+
+    if (s->listed_roll != roll) {
+        const struct sl_roll wanted = get_journal_roll(s, roll);
+        s->listed_roll = SIZE_MAX;
+        SL_TRY(sl_journal_packs_list(s->journal, &wanted, &s->packs, err));
+        s->listed_roll = roll;
+    }
+    sl_table_get(&s->packs, (size_t)index, &pack);
+    const struct sl_journal_session session = sl_journal_session_at(s->journal, pack.session);
+    *ret = sl_journal_locate_pack(&session, pack.number);
+    return sl_journal_status(s->journal, err);
+}
+
+/* The id is a name for the pack, derived with the session's key in the place of a keeper's id.
+ * The name key alone would not do, because another session can copy it (SESSION-8). */
+static sl_rc get_pack_id(struct sl_source *base, size_t roll, uint64_t index, struct sl_id *ret,
+                         struct sl_err *err)
+{
+    struct sl_pack_ref pack = { 0 };
+    struct sl_object name;
+    struct sl_id session;
+
+    SL_TRY(locate_pack((struct journal_source *)base, roll, index, &pack, err));
+    memcpy(session.bytes, pack.session.session, sizeof session.bytes);
+    sl_object_derive_name_wrapped(&pack.name_key, SL_OBJECT_SHARD, &session, pack.number, 0, 0,
+                                  &name);
+    memcpy(ret->bytes, name.name, sizeof ret->bytes);
+    return SL_OK;
+}
+
+static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t index,
+                       sl_source_shard_fn *each, void *ctx, struct sl_err *err)
+{
+    struct journal_source *s = (struct journal_source *)base;
+    struct sl_pack_ref pack = { 0 };
+
+    SL_TRY(locate_pack(s, roll, index, &pack, err));
+    return sl_journal_shards_read(&s->shards, roll, pack, each, ctx, err);
+}
+
+/* ---- opening and closing ---- */
+
+static void free_source(struct sl_source *base)
+{
+    struct journal_source *s = (struct journal_source *)base;
+
+    sl_journal_shards_clear(&s->shards);
+    sl_table_clear(&s->packs);
+    sl_table_clear(&s->indexes);
+    if (s->owns_journal)
+        sl_journal_free(s->journal);
+}
+
+static const struct sl_source_kind JOURNAL_KIND = { .find_roll = find_roll,
+                                                    .get_pack_id = get_pack_id,
+                                                    .read_pack = read_pack,
+                                                    .count_unknown_packs = report_skipped_rolls,
+                                                    .free = free_source };
+
+sl_rc sl_source_open_journal(struct sl *sl, struct sl_production *prod, struct sl_journal *journal,
+                             struct sl_source **ret, struct sl_err *err)
+{
+    struct journal_source *s = calloc(1, sizeof *s);
+
+    SL_TRY(sl_check_alloc(s, err));
+    *s = (struct journal_source){ .base = { .kind = &JOURNAL_KIND, .sl = sl, .prod = prod },
+                                  .journal = journal,
+                                  .owns_journal = journal == NULL,
+                                  .listed_roll = SIZE_MAX };
+    SL_AUTO_FREE(source) *source = &s->base;
+    if (s->owns_journal)
+        SL_TRY(sl_production_load_journal(sl, prod, false, &s->journal, err));
+    s->shards = (struct sl_journal_shards){ .source = source, .journal = s->journal };
+    SL_TRY(list_rolls(s, err));
+    *ret = SL_TAKE(source);
+    return SL_OK;
+}
+
+struct sl_journal *sl_source_get_journal(const struct sl_source *s)
+{
+    return s->kind == &JOURNAL_KIND ? ((const struct journal_source *)s)->journal : NULL;
+}
+
+size_t sl_source_get_journal_index(const struct sl_source *s, size_t roll)
+{
+    return sl_table_get_number(&((const struct journal_source *)s)->indexes, roll);
+}
