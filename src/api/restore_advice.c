@@ -10,6 +10,7 @@
 
 #include "audit/given_up.h"
 #include "base/message.h"
+#include "context/received.h"
 #include "journal/unsent_entries.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/spool.h"
@@ -97,6 +98,14 @@ void sl_restore_advice_add_cause(const struct sl_production *prod, const struct 
     char names[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1];
     const struct sl_err original = *failure;
 
+    if (sl_received_replaced_keepers(prod->vault) != 0) {
+        (void)sl_fail(failure, original.rc,
+                      _("%s\n"
+                        "  the copy from parcels does not have all of roll '%s': `safelight "
+                        "receive` says which parcels are missing"),
+                      original.text, roll->name);
+        return;
+    }
     if (format_unreachable_keepers(result, names, sizeof names))
         (void)sl_fail(
             failure, original.rc,

@@ -8,15 +8,16 @@
 
 #include "audit/internal.h"
 #include "base/message.h"
+#include "journal/answered.h"
 
 static enum sl_copy_state copy_state_from_listing(const struct sl_journal *j,
                                                   const struct sl_journal_entry *e,
                                                   size_t keeper_index)
 {
-    return j->keepers[keeper_index].unreachable       ? SL_COPY_UNREACHABLE
-           : (e->altered_by >> keeper_index & 1) != 0 ? SL_COPY_ALTERED
-           : (e->held_by >> keeper_index & 1) != 0    ? SL_COPY_VERIFIED
-                                                      : SL_COPY_MISSING;
+    return !sl_journal_keeper_answered(&j->keepers[keeper_index]) ? SL_COPY_UNREACHABLE
+           : (e->altered_by >> keeper_index & 1) != 0             ? SL_COPY_ALTERED
+           : (e->held_by >> keeper_index & 1) != 0                ? SL_COPY_VERIFIED
+                                                                  : SL_COPY_MISSING;
 }
 
 void sl_audit_visit_listed_copies(struct audit *audit, const struct sl_table *entries,
@@ -37,7 +38,8 @@ static void load_keeper_locations(struct audit *audit)
     const struct sl_journal *j = audit->args->journal;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        audit->unreachable[i] = j->keepers[i].unreachable || j->keepers[i].handle == NULL;
+        audit->unreachable[i] =
+            !sl_journal_keeper_answered(&j->keepers[i]) || j->keepers[i].handle == NULL;
         if (!audit->unreachable[i])
             sl_keeper_get_location(j->keepers[i].handle, &audit->locations[i]);
     }

@@ -13,6 +13,7 @@
 #include "base/windows_paths.h"
 #include "context/files.h"
 #include "context/production.h"
+#include "context/received.h"
 #include "crypto/verification_code.h"
 #include "format/field_writer.h"
 #include "format/session.h"
@@ -159,6 +160,7 @@ sl_rc sl_entry_list(struct sl *sl, const struct sl_home_at *at, sl_entry_each *c
     SL_AUTO_FREE(journal) *j = NULL;
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
+    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     return list_entries_by_time(j, callback, ctx, err);
 }
@@ -282,6 +284,7 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     SL_TRY(find_entry_by_id_prefix(j, job->id, &e, err));
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &storage, err));

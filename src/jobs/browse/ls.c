@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "context/later_lockers.h"
 #include "context/production.h"
+#include "context/received.h"
 #include "journal/later_lockers.h"
 #include "members/revoked_rolls.h"
 #include "restore/restore.h"
@@ -282,6 +283,7 @@ static sl_rc list_queries(struct sl *sl, const struct sl_home_at *at, const char
     struct sl_err missing = { 0 };
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
+    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     if (options->proxies)
         SL_TRY(sl_proxies_hide_other_rolls(j, err));

@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "context/production.h"
+#include "context/received.h"
 #include "home/scratch.h"
 #include "restore/reader.h"
 #include "select/misread.h"
@@ -27,6 +28,7 @@ static sl_rc open_reader(struct sl *sl, const struct sl_look_job *job, struct sl
                          struct sl_err *err)
 {
     SL_TRY(sl_production_open(sl, &job->at, &handle->prod, err));
+    sl_received_allow(sl, &handle->prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &handle->prod, false, &handle->journal, err));
     SL_TRY(sl_misread_withhold_all(sl, &handle->prod, handle->journal, err));
     const struct sl_reader_args args = {

@@ -17,6 +17,7 @@
 #include "format/control_bodies.h"
 #include "home/lost_keepers.h"
 #include "journal/mail.h"
+#include "transfer/received_reads.h"
 
 /* Maximum number of omitted keepers without footage that get a warning of their own. */
 #define REPORTED_MAX 5u
@@ -306,7 +307,9 @@ static bool is_usable_now(const struct sl_vault *v, const struct sl_keeper_info 
     for (size_t i = 0; i < v->keeper_count; i++)
         if (keepers_conflict(&v->keepers[i], k))
             return false;
-    return !sl_moved_keeper_url_is_server(k->url) && v->keeper_count < SL_KEEPERS_MAX;
+    const bool contacts_servers = sl_received_use_of(v) != SL_RECEIVED_ONLY;
+    return !(contacts_servers && sl_moved_keeper_url_is_server(k->url)) &&
+           v->keeper_count < SL_KEEPERS_MAX;
 }
 
 static void defer_to_next_command(struct sl *sl, struct sl_production *prod,

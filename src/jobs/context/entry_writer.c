@@ -14,6 +14,7 @@
 #include "journal/bundle.h"
 #include "journal/mail.h"
 #include "journal/remembered.h"
+#include "keeper/received.h"
 #include "transfer/connector.h"
 #include "transfer/put.h"
 
@@ -43,6 +44,7 @@ struct sl_entry_writer {
      * entries there. */
     uint32_t refused;
     struct sl_err refusal;
+    uint32_t in_received;        /* bit mask of the keepers whose received copy has all entries */
     bool by_mail;                /* no keeper is reachable, and the entries go into a reply file */
     struct sl_entry_set written; /* entries that the home will remember once a keeper has them */
     struct sl_buf bundle; /* the author's bundle, stored with a testimony or a recovery record */
@@ -306,6 +308,27 @@ static sl_rc announce_uploads_to_keeper(const struct sl_entry_writer *writer, si
     return rc;
 }
 
+/* People who share a received copy can exchange requests and answers through it. The entries stay
+ * in the spool, and the keeper counts as unreachable. */
+static sl_rc copy_entries_to_received(struct sl_entry_writer *writer, size_t slot,
+                                      struct sl_spool *spool, struct sl_keeper *k,
+                                      struct sl_put_buffer *buffer, struct sl_err *err)
+{
+    bool stored = true;
+
+    for (size_t i = 0; i < writer->count && stored; i++) {
+        const struct sl_object *name = &writer->entries[i].names[slot];
+        struct sl_view bytes;
+        struct sl_id group;
+        stored = sl_spool_get(spool, &writer->vault->keepers[slot].id, false, name, buffer->object,
+                              &bytes, &group, NULL) == SL_OK &&
+                 sl_keeper_put_in_received(k, name, bytes, NULL) == SL_OK;
+    }
+    if (stored)
+        __atomic_fetch_or(&writer->in_received, 1u << slot, __ATOMIC_RELAXED);
+    return sl_keeper_fail_received(k->display_name, SL_E_RETRY, err);
+}
+
 /* Slot i of a session is keeper i of the vault. Calls for different keepers may run in parallel, so
  * each has its own spool handle and buffer. */
 static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, struct sl_err *err)
@@ -323,6 +346,8 @@ static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, str
     sl_rc rc = sl_connector_open_keeper(&writer->connector, slot, &k, err);
     if (rc == SL_OK)
         rc = sl_spool_clone_handle(writer->spool, &spool, err);
+    if (rc == SL_OK && k->is_received)
+        rc = copy_entries_to_received(writer, slot, spool, k, buffer, err);
     if (rc == SL_OK) {
         k->may_use_entry_token = true;
         rc = announce_uploads_to_keeper(writer, slot, k, err);
@@ -443,7 +468,14 @@ sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_
     for (size_t i = 0; i < writer->count; i++) {
         if (unspool_refused_if_delivered(writer, &writer->entries[i]))
             continue;
-        return sl_entry_writer_fail_unsent(writer->refusal.text, err);
+        if (writer->in_received == 0)
+            return sl_entry_writer_fail_unsent(writer->refusal.text, err);
+        sl_log(
+            writer->sl, SL_SAY_WARNING, "%s",
+            _("this is stored only in the copy from parcels: it does not travel back, and only "
+              "people who read that folder see it\n"
+              "  to reach the others, send them a journal file: safelight mail make --out FILE"));
+        break;
     }
     return SL_OK;
 }

@@ -10,6 +10,7 @@
 #include "context/moved_keepers.h"
 #include "context/named_folder.h"
 #include "journal/remembered.h"
+#include "transfer/received_reads.h"
 
 sl_rc sl_keepers_follow_changes(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                 enum sl_timeout_policy policy, bool *changed, struct sl_err *err)
@@ -20,7 +21,7 @@ sl_rc sl_keepers_follow_changes(struct sl *sl, struct sl_production *prod, struc
     *changed = prod->vault->keeper_count > old_count;
     /* If keepers were added, moves wait until the journal is loaded again, because the new keepers
      * may know of a later move. */
-    if (!*changed)
+    if (!*changed && sl_received_use_of(prod->vault) != SL_RECEIVED_ONLY)
         sl_moved_keepers_try_addresses(sl, prod, j, policy != SL_TIMEOUT_SKIP_SLOW, changed);
     return SL_OK;
 }
@@ -34,6 +35,8 @@ sl_rc sl_keepers_search_new_locations(struct sl *sl, struct sl_production *prod,
     struct sl_err cause = { 0 };
 
     *found = false;
+    if (sl_received_use_of(prod->vault) == SL_RECEIVED_ONLY)
+        return SL_OK;
     if (sl_remembered_load_journal(prod->home, prod->vault, &remembered, &cause) == SL_OK)
         sl_moved_keepers_try_addresses(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW, found);
     else

@@ -12,7 +12,9 @@
 #include "home/later_lockers.h"
 #include "home/lost_keepers.h"
 #include "home/secret_files.h"
+#include "journal/answered.h"
 #include "journal/later_lockers.h"
+#include "transfer/received_reads.h"
 
 /* Returns the mask of the keepers that returned the locker's entries to earlier commands. If the
  * saved list of their ids is lost, they are simply asked again. */
@@ -56,7 +58,7 @@ static struct sl_later_locker_copies count_locker_copies(const struct sl_journal
     for (size_t i = 0; i < j->keeper_count; i++) {
         const bool missing = !sl_vault_keeper_is_lost(j->vault, i) && (holders >> i & 1) == 0;
         copies.missing += missing ? 1 : 0;
-        copies.unsent |= missing && !j->keepers[i].unreachable;
+        copies.unsent |= missing && sl_journal_keeper_answered(&j->keepers[i]);
     }
     return copies;
 }
@@ -75,8 +77,9 @@ static sl_rc verify_locker_copies(struct sl_production *prod, struct sl_journal 
     sl_id_text(&l->announced.id, id);
     (void)snprintf(name, sizeof name, "e-%s", id);
     const uint32_t saved = load_verified_keepers(prod, name);
+    copies &= saved | ~sl_received_affected_keepers(prod->vault);
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].unreachable && !sl_vault_keeper_is_lost(prod->vault, i))
+        if (!sl_journal_keeper_answered(&j->keepers[i]) && !sl_vault_keeper_is_lost(prod->vault, i))
             copies |= saved & (1u << i);
     *ret = count_locker_copies(j, copies);
     if (l->ready)

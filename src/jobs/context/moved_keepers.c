@@ -13,6 +13,7 @@
 #include "context/follow_keepers.h"
 #include "format/control_bodies.h"
 #include "home/secret_files.h"
+#include "journal/answered.h"
 #include "transfer/connector.h"
 
 /* The home records each reported move under the name "m-" followed by the keeper's id. */
@@ -108,7 +109,7 @@ bool sl_moved_keeper_is_reachable(struct sl *sl, const struct sl_vault *v, size_
     bool any = false;
 
     sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
-    if (sl_connector_open_keeper(&connector, keeper_index, &k, NULL) == SL_OK)
+    if (sl_connector_open_keeper(&connector, keeper_index, &k, NULL) == SL_OK && !k->is_received)
         sl_connector_record_result(
             &connector, keeper_index,
             sl_keeper_list(k, SL_OBJECT_ENTRY, stop_at_first_object, &any, NULL, &cause), &cause);
@@ -263,13 +264,14 @@ void sl_moved_keepers_try_addresses(struct sl *sl, struct sl_production *prod, s
         memcpy(to.alias, k->alias, sizeof to.alias);
         make_move_record_name(&k->id, name);
         const bool reported = was_move_reported(prod, name, move);
-        const bool moved = (reported || !is_server) && j->keepers[i].unreachable &&
+        const bool moved = (reported || !is_server) &&
+                           !sl_journal_keeper_answered(&j->keepers[i]) &&
                            try_new_address(sl, prod, i, &to);
         if (!moved && !reported)
             report_and_record_move(sl, prod, name, &to, move, strcmp(to.url, k->url) == 0);
         prod->has_deferred_move |=
             is_server && !reported &&
-            (j->keepers[i].unreachable || sl_chosen_paths_is_unrecorded(j, k)) &&
+            (!sl_journal_keeper_answered(&j->keepers[i]) || sl_chosen_paths_is_unrecorded(j, k)) &&
             was_move_reported(prod, name, move);
         /* A folder that failed may be tried again, because a keeper that is found later may know a
          * newer address for it. */
@@ -284,7 +286,8 @@ void sl_moved_keepers_assume_paths(struct sl_vault *v, struct sl_journal *j)
     struct sl_keeper_info to;
 
     for (size_t i = 0; j != NULL && i < j->keeper_count; i++)
-        if (j->keepers[i].unreachable && !sl_keeper_is_server_url(v->keepers[i].url) &&
+        if (!sl_journal_keeper_answered(&j->keepers[i]) &&
+            !sl_keeper_is_server_url(v->keepers[i].url) &&
             sl_moved_keeper_latest_entry(j, &v->keepers[i].id, &to) != NULL &&
             !sl_moved_keeper_url_is_server(to.url))
             set_keeper_address(&v->keepers[i], &to);

@@ -16,6 +16,7 @@
 #include "context/follow_keepers.h"
 #include "context/keeper_claims.h"
 #include "context/moved_keepers.h"
+#include "context/received.h"
 #include "format/control_bodies.h"
 #include "transfer/findings.h"
 
@@ -72,15 +73,12 @@ static bool is_entry_of_keeper(const struct sl_vault *v, const struct sl_id *kee
 static sl_rc add_keeper_if_ours(struct sl *sl, const struct sl_vault *v, const struct sl_id *id,
                                 struct sl_named_folder *f, struct sl_err *err)
 {
-    const struct sl_keeper_config config = {
-        .os = sl_context_os(sl), .url = f->root, .labels = "", .folder = id
-    };
     SL_AUTO_CLEAR(journal_buffers) buffers = { 0 };
     SL_AUTO_FREE(keeper) *k = NULL;
     struct entry_sample sample = { 0 };
 
     SL_TRY(sl_journal_buffers_init(&buffers, err));
-    if (sl_keeper_open(&config, &k, &f->read_error) == SL_OK)
+    if (sl_keeper_open_any_copy(sl_context_os(sl), f->root, id, &k, &f->read_error) == SL_OK)
         (void)sl_keeper_list(k, SL_OBJECT_ENTRY, add_to_sample, &sample, NULL, &f->read_error);
     /* An on-set key folder has no journal key, so it can only compare the keeper's id. */
     const bool can_decrypt = v->journal_identity != NULL;
@@ -89,7 +87,9 @@ static sl_rc add_keeper_if_ours(struct sl *sl, const struct sl_vault *v, const s
         ours = sl_keeper_get(k, &sample.at[i], 0, SL_STORED_ENTRY_BYTES, buffers.stored, NULL) ==
                    SL_OK &&
                is_entry_of_keeper(v, id, &sample.at[i], &buffers);
-    if (ours && f->count < SL_KEEPERS_MAX)
+    if (ours && k->is_received && f->received_count < SL_KEEPERS_MAX)
+        f->received[f->received_count++] = *id;
+    else if (ours && !k->is_received && f->count < SL_KEEPERS_MAX)
         f->ids[f->count++] = *id;
     else
         f->others++;
@@ -126,7 +126,8 @@ sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, cons
     if (count < 0)
         return sl_fail_errno(err, _("cannot list folder '%s'"), sl_printable(path).text);
     char *slash = strrchr(ret->root, '/');
-    if (ret->count > 0 || slash == NULL || !parse_keeper_folder_name(slash + 1, &id))
+    if (ret->count + ret->received_count > 0 || slash == NULL ||
+        !parse_keeper_folder_name(slash + 1, &id))
         return SL_OK;
     slash[slash == ret->root ? 1 : 0] = '\0';
     return add_keeper_if_ours(sl, v, &id, ret, err);
@@ -328,6 +329,9 @@ static sl_rc use_unknown_keepers_in(void *ctx, const char *path, struct sl_err *
         if (sl_keepers_index_of(v, &f.ids[i]) == v->keeper_count)
             f.ids[unknown++] = f.ids[i];
     f.count = unknown;
+    if (sl_received_use_of(v) != SL_RECEIVED_NEVER)
+        SL_TRY(
+            sl_received_learn_keepers(s->sl, s->prod, f.root, f.received, f.received_count, err));
     return sl_named_folder_use_all(s->sl, s->prod, &f, err);
 }
 

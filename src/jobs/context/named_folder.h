@@ -11,6 +11,8 @@ struct sl_named_folder {
     char root[SL_KEEPER_URL_MAX + 1]; /* the absolute path that contains the keepers' folders */
     struct sl_id ids[SL_KEEPERS_MAX]; /* of this production's keepers in it */
     size_t count;
+    struct sl_id received[SL_KEEPERS_MAX]; /* of its received copies, which are not in `ids` */
+    size_t received_count;
     size_t others; /* keepers' folders that are empty, forged, or of another production */
     struct sl_err read_error; /* why one of those could not be read, or zero */
 };

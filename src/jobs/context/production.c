@@ -17,6 +17,7 @@
 #include "context/forward_entries.h"
 #include "context/later_lockers.h"
 #include "context/mail_copy.h"
+#include "context/received.h"
 #include "context/role_changes.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
@@ -390,6 +391,23 @@ static sl_rc load_journal_from_keepers(struct sl_production *prod, struct load_o
                                            options.policy, &prod->reporter, ret, err);
 }
 
+/* The journal that came by mail is preferred, because a reply to it reaches the others. */
+static sl_rc load_journal_from_copies(struct sl *sl, struct sl_production *prod,
+                                      struct load_options options, struct sl_journal **ret,
+                                      struct sl_err *err)
+{
+    const sl_rc rc = sl_mail_fall_back_to_copy(sl, prod, ret, err);
+
+    if (rc != SL_E_RETRY || err == NULL || strcmp(err->kind, "no-keeper") != 0)
+        return rc;
+    struct sl_err cause = { 0 };
+    sl_received_allow(sl, prod, SL_RECEIVED_IF_AWAY);
+    const sl_rc received_rc = load_journal_from_keepers(prod, options, ret, &cause);
+    if (received_rc != SL_E_RETRY)
+        *err = cause;
+    return received_rc;
+}
+
 static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *prod,
                                          struct load_options options, struct sl_journal **ret,
                                          struct sl_err *err)
@@ -403,9 +421,10 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
     if (found)
         return load_journal_from_keepers(prod, options, ret, err);
     if (options.mail_fallback)
-        return sl_mail_fall_back_to_copy(sl, prod, ret, err);
+        return load_journal_from_copies(sl, prod, options, ret, err);
     if (err == NULL || options.policy == SL_TIMEOUT_SKIP_SLOW)
         return rc;
+    sl_received_explain_unused(sl, prod);
     const struct sl_err cause = *err;
     return SL_FAIL_AS(cause.kind, err, rc,
                       _("%s\n"
@@ -426,6 +445,7 @@ static sl_rc load_and_apply_journal(struct sl *sl, struct sl_production *prod,
         SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
         SL_TRY(sl_keepers_follow_changes(sl, prod, j, policy, &changed, err));
     }
+    sl_received_announce(sl, j);
     sl_duplicate_names_warn(sl, j);
     SL_TRY(accept_new_grants(sl, prod, j, &gained_access, err));
     SL_TRY(sl_later_lockers_add_granted(sl, prod, j, &gained_access, err));

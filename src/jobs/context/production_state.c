@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "context/later_lockers.h"
 #include "context/mail_copy.h"
+#include "journal/answered.h"
 #include "journal/later_lockers.h"
 #include "journal/remembered.h"
 
@@ -129,7 +130,7 @@ struct sl_production_state sl_production_state_of(struct sl_production *prod, st
     bool lied = false;
 
     for (size_t i = 0; i < prod->vault->keeper_count; i++) {
-        if (j == NULL || i >= j->keeper_count || j->keepers[i].unreachable)
+        if (j == NULL || i >= j->keeper_count || !sl_journal_keeper_answered(&j->keepers[i]))
             s.unreachable |= 1u << i;
         else
             lied |= j->keepers[i].lied > 0;

@@ -14,6 +14,7 @@
 #include "format/field_writer.h"
 #include "home/keys.h"
 #include "home/signers_files.h"
+#include "journal/answered.h"
 #include "journal/motions.h"
 #include "journal/roles.h"
 #include "signing/signers.h"
@@ -164,7 +165,7 @@ static bool is_keeper_majority_reachable(const struct sl_journal *j)
     size_t reachable = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        reachable += j->keepers[i].unreachable ? 0 : 1;
+        reachable += sl_journal_keeper_answered(&j->keepers[i]) ? 1 : 0;
     return reachable * 2 > j->keeper_count;
 }
 

@@ -8,6 +8,7 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "context/files.h"
+#include "context/received.h"
 #include "context/recipients.h"
 #include "handover/hand_over_output.h"
 #include "home/scratch.h"
@@ -274,6 +275,7 @@ static sl_rc run_hand_over(struct sl *sl, const struct sl_hand_over *job,
     SL_TRY(sl_stream_out_prepare(sl, job->out, false, &out, err));
 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
     struct sl_scratch_spill scratch;
     SL_AUTO_CLEAR(pager) pager = { .spill =
                                        sl_scratch_spill_in_home(&scratch, prod.home, prod.vault),
@@ -289,7 +291,7 @@ static sl_rc run_hand_over(struct sl *sl, const struct sl_hand_over *job,
     /* The footage passes from the keepers through memory into the encrypted file. */
     rc = encrypt_selection(&output, &prod, &selection, err);
     ret->written = rc == SL_OK;
-    sl_restore_warn_of_all_faults(sl, &ret->restored);
+    sl_restore_warn_of_all_faults(sl, prod.vault, &ret->restored);
     ret->restored.elapsed_ms = (os->monotonic_ns(os->self) - start_ns) / 1000000u;
     return rc;
 }

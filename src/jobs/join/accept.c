@@ -19,6 +19,7 @@
 #include "context/forward_entries.h"
 #include "context/mail_copy.h"
 #include "context/quorum.h"
+#include "context/received.h"
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
 #include "home/keys.h"
@@ -280,6 +281,7 @@ static sl_rc check_against_journal(struct acceptance *a, const struct sl_quorum 
 {
     struct sl_invitation_evidence evidence;
 
+    SL_TRY(sl_received_allow_for_invitee(a->sl, a->vault, &a->mail_path, err));
     if (a->mail_path != NULL)
         SL_TRY(check_against_journal_file(a, &evidence, err));
     else if (!a->invitation.forwarded)

@@ -15,8 +15,10 @@
 #include "context/entry_writer.h"
 #include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
+#include "context/received.h"
 #include "format/control_bodies.h"
 #include "home/lost_keepers.h"
+#include "journal/answered.h"
 #include "keeper/keeper.h"
 #include "keepers/fill.h"
 #include "members/person_list.h"
@@ -76,7 +78,7 @@ static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
         if (sl_vault_keeper_is_lost(j->vault, i))
             continue;
         total++;
-        unreachable_count += j->keepers[i].unreachable ? 1 : 0;
+        unreachable_count += sl_journal_keeper_answered(&j->keepers[i]) ? 0 : 1;
     }
     if (unreachable_count > 0 && 2 * unreachable_count >= total)
         sl_log(sl, SL_SAY_WARNING,
@@ -232,7 +234,7 @@ static sl_rc check_not_reusing_lost_name(struct sl *sl, const struct sl_journal 
     unsigned number = 2;
     size_t other_index = 0;
 
-    if (!j->keepers[keeper_index].unreachable)
+    if (sl_journal_keeper_answered(&j->keepers[keeper_index]))
         return SL_OK;
     (void)snprintf(name, sizeof name, "%.*s", (int)SL_ALIAS_MAX - 11, alias);
     const size_t base_len = sl_utf8_trim_partial_char(name).len;
@@ -281,11 +283,13 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     *ret = (struct sl_filled){ 0 };
     SL_TRY(sl_keeper_parse_spec(job->keeper, &spec, err));
     SL_TRY(sl_production_open_as(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
+    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     /* All keepers must be known, so that the new shard number is really unused. */
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
     bool known = sl_production_find_keeper(prod.vault, spec.alias, &keeper_index, NULL) == SL_OK;
     if (known) {
+        sl_received_settings_of(prod.vault)->excluded = 1u << keeper_index;
         SL_TRY(check_not_reusing_lost_name(sl, j, keeper_index, job->keeper, err));
         SL_TRY(check_same_address(prod.vault, keeper_index, &spec, err));
     } else {

@@ -9,6 +9,7 @@
 #include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
 #include "context/named_folder.h"
+#include "context/received.h"
 #include "keeper/other_copies.h"
 
 static bool folder_contains_keeper(const struct sl_named_folder *folder, const struct sl_vault *v,
@@ -167,6 +168,22 @@ static sl_rc choose_keeper_folder(struct sl *sl, struct sl_production *prod, siz
     return sl_named_folder_use_keeper(sl, prod, root, &k.id, true, err);
 }
 
+/* A received copy never becomes the keeper, so no address changes and no folder is renamed. */
+static sl_rc choose_received_folder(struct sl *sl, struct sl_production *prod, const char *alias,
+                                    const char *root, struct sl_err *err)
+{
+    size_t keeper_index = 0;
+
+    SL_TRY(sl_received_remember(sl, prod, root, err));
+    sl_log(sl, SL_SAY_INFO,
+           _("'%s' has a copy from parcels: this key folder now reads from it, but it does not "
+             "count as a keeper"),
+           sl_printable(root).text);
+    return prod->has_deferred_keepers
+               ? SL_OK
+               : sl_production_find_keeper(prod->vault, alias, &keeper_index, err);
+}
+
 sl_rc sl_keeper_choose_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
                            const char *folder, unsigned *other_copies, struct sl_err *err)
 {
@@ -181,8 +198,10 @@ sl_rc sl_keeper_choose_one(struct sl *sl, const struct sl_home_at *at, const cha
          i++)
         if (sl_keepers_index_of(v, &named.ids[i]) == v->keeper_count)
             SL_TRY(sl_named_folder_use_keeper(sl, &prod, named.root, &named.ids[i], false, err));
+    *other_copies = 0;
     if (!folder_contains_keeper(&named, v, alias, &keeper_index))
-        return fail_keeper_not_in_folder(&named, v, alias, err);
+        return named.received_count > 0 ? choose_received_folder(sl, &prod, alias, named.root, err)
+                                        : fail_keeper_not_in_folder(&named, v, alias, err);
     SL_TRY(choose_keeper_folder(sl, &prod, keeper_index, named.root, other_copies, err));
     return sl_keepers_update_from_journal(sl, &prod, SL_TIMEOUT_SKIP_SLOW, err);
 }

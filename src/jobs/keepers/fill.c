@@ -6,10 +6,12 @@
 #include "keepers/fill.h"
 
 #include <safelight/fill.h>
+#include <stdlib.h>
 
 #include "audit/audit.h"
 #include "base/message.h"
 #include "context/follow_keepers.h"
+#include "context/received.h"
 #include "home/lost_keepers.h"
 #include "journal/decisions.h"
 
@@ -88,6 +90,54 @@ static sl_rc check_other_keeper_answered(const struct sl_vault *v, const struct 
         v->keepers[keeper_index].alias);
 }
 
+struct received_merge {
+    struct sl *sl;
+    struct sl_keeper *from, *to;
+    uint8_t *buffer;
+};
+
+static sl_rc copy_if_missing(void *ctx, const struct sl_object *name, uint64_t, struct sl_err *err)
+{
+    const struct received_merge *merge = ctx;
+    const struct sl_view content = { merge->buffer, sl_object_bytes(name->kind) };
+
+    SL_TRY(sl_check_cancelled(merge->sl, err));
+    const sl_rc rc = sl_keeper_get(merge->to, name, 0, 0, merge->buffer, err);
+    if (rc != SL_E_MISSING)
+        return rc == SL_E_BROKEN ? SL_OK : rc;
+    if (sl_keeper_get(merge->from, name, 0, content.len, merge->buffer, NULL) != SL_OK)
+        return SL_OK;
+    return sl_keeper_put(merge->to, name, &content, 1, err);
+}
+
+/* Parcels have only k shards of a pack, so a keeper's own shard cannot be rebuilt from the others.
+ * It is copied instead. The fill then verifies it, and reports whatever could not be copied. */
+static sl_rc copy_from_own_received(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
+                                    struct fill_options *options, struct sl_err *err)
+{
+    const struct sl_received_folders *folders = &sl_received_settings_of(v)->folders;
+    /* A handle must not be read while it lists. */
+    SL_AUTO_FREE(keeper) *listed = NULL;
+    SL_AUTO_FREE(keeper) *from = NULL;
+    SL_AUTO_FREE(keeper) *to = NULL;
+    struct sl_keeper_config config;
+
+    sl_vault_keeper_config(sl_context_os(sl), v, keeper_index, &config);
+    SL_TRY(sl_keeper_find_received(&config, folders, &listed, err));
+    if (listed != NULL)
+        SL_TRY(sl_keeper_find_received(&config, folders, &from, err));
+    if (from == NULL || sl_keeper_open(&config, &to, NULL) != SL_OK)
+        return SL_OK;
+    options->quick = false;
+    struct received_merge merge = { sl, from, to, malloc(SL_SHARD_BYTES) };
+    SL_TRY(sl_check_alloc(merge.buffer, err));
+    sl_rc rc = sl_keeper_list(listed, SL_OBJECT_SHARD, copy_if_missing, &merge, NULL, err);
+    if (rc == SL_OK)
+        rc = sl_keeper_list(listed, SL_OBJECT_ENTRY, copy_if_missing, &merge, NULL, err);
+    free(merge.buffer);
+    return rc;
+}
+
 static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, const char *alias,
                                   struct fill_options options, struct sl_filled *ret,
                                   struct sl_err *err)
@@ -98,7 +148,11 @@ static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, co
 
     *ret = (struct sl_filled){ 0 };
     SL_TRY(sl_production_open(sl, at, &prod, err));
+    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &keeper_index, err));
+    sl_received_settings_of(prod.vault)->excluded = 1u << keeper_index;
+    if (!options.dry_run && prod.vault->journal_identity != NULL)
+        SL_TRY(copy_from_own_received(sl, prod.vault, keeper_index, &options, err));
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     SL_TRY(fill_keeper(sl, &prod, j, keeper_index, options, ret, err));
     return check_other_keeper_answered(prod.vault, j, keeper_index, err);

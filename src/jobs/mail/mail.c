@@ -13,8 +13,10 @@
 #include "context/files.h"
 #include "context/mail_copy.h"
 #include "context/quorum.h"
+#include "context/received.h"
 #include "crypto/verification_code.h"
 #include "home/lost_keepers.h"
+#include "journal/answered.h"
 #include "journal/mail.h"
 #include "journal/remembered.h"
 #include "journal/rollback_check.h"
@@ -49,7 +51,9 @@ static void count_reachable_keepers(struct sl *sl, const struct sl_journal *j,
 {
     for (size_t i = 0; i < j->keeper_count; i++) {
         ret->keepers += sl_vault_keeper_is_lost(j->vault, i) ? 0 : 1;
-        ret->answered += sl_vault_keeper_is_lost(j->vault, i) || j->keepers[i].unreachable ? 0 : 1;
+        ret->answered +=
+            sl_vault_keeper_is_lost(j->vault, i) || !sl_journal_keeper_answered(&j->keepers[i]) ? 0
+                                                                                                : 1;
     }
     if (ret->answered < ret->keepers)
         sl_log(sl, SL_SAY_WARNING,
@@ -71,6 +75,7 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
 
     SL_TRY(sl_file_must_be_new(sl, out, err));
     SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
+    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     if (sl_production_is_own_key_revoked(prod.vault, j)) {
         (void)sl_fail(err, SL_E_REFUSED,

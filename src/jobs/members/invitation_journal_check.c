@@ -12,6 +12,7 @@
 
 #include "base/message.h"
 #include "format/control_bodies.h"
+#include "journal/answered.h"
 #include "journal/mail.h"
 #include "journal/quorum_chain.h"
 #include "journal/roles.h"
@@ -79,7 +80,7 @@ static void note_reachable_keepers(struct journal_check *check, const struct sl_
 {
     for (size_t i = 0; i < check->setup->keeper_count; i++)
         for (size_t k = 0; k < j->keeper_count; k++)
-            if (!j->keepers[k].unreachable &&
+            if (sl_journal_keeper_answered(&j->keepers[k]) &&
                 sl_id_equal(&j->keepers[k].info->id, &check->setup->keepers[i].id))
                 check->answered |= 1u << i;
 }

@@ -15,6 +15,7 @@
 #include "context/follow_keepers.h"
 #include "context/later_lockers.h"
 #include "context/quorum.h"
+#include "context/received.h"
 #include "context/recipients.h"
 #include "crypto/verification_code.h"
 #include "format/contact.h"
@@ -530,6 +531,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     SL_TRY(sl_resume_check_existing_output(resume, ret->out, &written, ret->words, err));
 
     /* The journal shows whether the invited person is new, already a participant, or revoked. */
+    sl_received_allow(sl, &run.prod, SL_RECEIVED_IF_AWAY);
     SL_TRY(sl_production_state_read(sl, &run.prod, SL_READ_KEEPERS, &state, err));
     run.journal = SL_TAKE(state.journal);
     SL_TRY(sl_keepers_check_none_deferred(&run.prod, err));
@@ -568,6 +570,7 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
     if (prod.vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee cannot grant lockers, only approve or refuse requests"));
+    sl_received_allow(sl, &prod, SL_RECEIVED_IF_AWAY);
     SL_TRY(sl_production_state_read(sl, &prod, SL_READ_KEEPERS, &state, err));
     struct sl_journal *j = state.journal;
     SL_TRY(find_lockers_to_grant(j, &lockers, &locker, err));

@@ -11,6 +11,7 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "context/quorum.h"
+#include "context/received.h"
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
 #include "journal/duplicate_names.h"
@@ -248,6 +249,7 @@ sl_rc sl_person_list(struct sl *sl, const struct sl_home_at *at, sl_person_each 
     size_t count = 0;
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
+    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     SL_TRY(sl_journal_list_authors(j, &people, &count, err));
     sl_rc rc = list_people(sl, prod.home, prod.vault, j, people, count, each, ctx, err);

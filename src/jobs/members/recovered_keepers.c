@@ -5,9 +5,11 @@
  */
 #include "members/recovered_keepers.h"
 
+#include "base/message.h"
 #include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
 #include "context/named_folder.h"
+#include "context/received.h"
 
 sl_rc sl_recovered_keepers_query(struct sl *sl, const struct sl_recovery_record *record,
                                  const struct sl_invitation *invitation,
@@ -17,6 +19,7 @@ sl_rc sl_recovered_keepers_query(struct sl *sl, const struct sl_recovery_record 
     const size_t keeper_index = sl_keepers_index_of(v, &record->keeper);
     struct sl_named_folder_slot slot;
 
+    sl_received_allow_folder(v, record->root, record->in_parcels);
     if (keeper_index < v->keeper_count && sl_moved_keeper_is_reachable(sl, v, keeper_index))
         return sl_invitation_query_keepers(sl, invitation, setup, v, ret, err);
     sl_named_folder_borrow_slot(sl, v, record->root, &record->keeper, &slot);
@@ -25,14 +28,35 @@ sl_rc sl_recovered_keepers_query(struct sl *sl, const struct sl_recovery_record 
     return rc;
 }
 
+static sl_rc use_folder(struct sl *sl, struct sl_production *prod, const char *root,
+                        struct sl_err *err)
+{
+    struct sl_named_folder folder;
+
+    SL_TRY(sl_named_folder_find_keepers(sl, prod->vault, root, &folder, err));
+    SL_TRY(sl_named_folder_use_all(sl, prod, &folder, err));
+    return folder.received_count > 0 ? sl_received_remember(sl, prod, root, err) : SL_OK;
+}
+
+static sl_rc use_parcels(struct sl *sl, struct sl_production *prod,
+                         const struct sl_recovery_record *record, struct sl_err *err)
+{
+    sl_received_allow_folder(prod->vault, record->root, true);
+    SL_TRY(sl_received_learn_keepers(sl, prod, record->root, &record->keeper, 1, err));
+    sl_log(sl, SL_SAY_WARNING,
+           _("the footage is still in the parcels\n"
+             "  run this next: safelight receive %s FOLDER"),
+           sl_shell_quoted(sl_printable(record->root).text).text);
+    return SL_OK;
+}
+
 sl_rc sl_recovered_keepers_update(struct sl *sl, struct sl_production *prod,
                                   const struct sl_recovery_record *record, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_named_folder folder;
 
-    SL_TRY(sl_named_folder_find_keepers(sl, prod->vault, record->root, &folder, err));
-    SL_TRY(sl_named_folder_use_all(sl, prod, &folder, err));
+    SL_TRY(record->in_parcels ? use_parcels(sl, prod, record, err)
+                              : use_folder(sl, prod, record->root, err));
     prod->control_only = true;
     const sl_rc rc =
         sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_INTERACTIVE, &j, err);

@@ -10,8 +10,9 @@
 #include "base/message.h"
 #include "format/field_writer.h"
 #include "format/stored_entry.h"
-#include "keeper/keeper.h"
+#include "keeper/received.h"
 #include "members/recovery_record.h"
+#include "transfer/parcel_entries.h"
 
 #define NAMES_AT_ONCE 16u
 
@@ -133,16 +134,17 @@ static sl_rc search_keeper_folder(struct record_search *search, const char *root
                                   const struct sl_id *id, struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
-    const struct sl_keeper_config config = {
-        .os = sl_context_os(search->sl), .url = search->record.root, .labels = "", .folder = id
-    };
+    const struct sl_os *os = sl_context_os(search->sl);
 
     search->folder_count++;
     search->record.keeper = *id;
     (void)snprintf(search->record.root, sizeof search->record.root, "%s", root);
-    if (sl_keeper_open(&config, &k, &search->last_error) != SL_OK)
+    sl_rc rc = search->record.in_parcels
+                   ? sl_parcel_entries_open(os, root, id, &k, &search->last_error)
+                   : sl_keeper_open_any_copy(os, root, id, &k, &search->last_error);
+    if (rc != SL_OK || k == NULL)
         return SL_OK; /* The error is reported only if no record is found anywhere. */
-    sl_rc rc = find_newest_record(search, k, err);
+    rc = find_newest_record(search, k, err);
     sl_secret_free(SL_TAKE(search->record.plain));
     return rc;
 }
@@ -186,7 +188,20 @@ static sl_rc search_subfolders(struct record_search *search, const char *root, s
                      : SL_OK;
 }
 
-/* `path` is either one keeper's folder, or a folder that contains keepers' folders. */
+static sl_rc search_parcels(struct record_search *search, const char *root, struct sl_err *err)
+{
+    struct sl_parcel_keepers keepers;
+
+    SL_TRY(sl_parcel_entries_list_keepers(sl_context_os(search->sl), root, &keepers, err));
+    search->record.in_parcels = true;
+    for (size_t i = 0; i < keepers.count; i++) {
+        SL_TRY(sl_check_cancelled(search->sl, err));
+        SL_TRY(search_keeper_folder(search, root, &keepers.ids[i], err));
+    }
+    return SL_OK;
+}
+
+/* `path` is either one keeper's folder, or a folder that contains keepers' folders or parcels. */
 static sl_rc search_path(struct record_search *search, const char *path, struct sl_err *err)
 {
     char root[SL_KEEPER_URL_MAX + 1];
@@ -201,8 +216,10 @@ static sl_rc search_path(struct record_search *search, const char *path, struct 
     for (size_t len = strlen(root); len > 1 && root[len - 1] == '/'; len--)
         root[len - 1] = '\0';
     char *slash = strrchr(root, '/');
-    if (slash == NULL || !parse_keeper_folder_name(slash + 1, &id))
-        return search_subfolders(search, root, err);
+    if (slash == NULL || !parse_keeper_folder_name(slash + 1, &id)) {
+        SL_TRY(search_subfolders(search, root, err));
+        return search->record_count > 0 ? SL_OK : search_parcels(search, root, err);
+    }
     *slash = '\0';
     return search_keeper_folder(search, slash == root ? "/" : root, &id, err);
 }

@@ -16,6 +16,7 @@
 #include "base/windows_paths.h"
 #include "context/files.h"
 #include "context/quorum.h"
+#include "context/received.h"
 #include "context/stream.h"
 #include "journal/roll_name.h"
 #include "members/home_copies.h"
@@ -447,6 +448,7 @@ sl_rc sl_report_fetch(struct sl *sl, const struct sl_report_get *job, struct sl_
     if (job->out != NULL)
         SL_TRY(check_output_folder(sl_context_os(sl), job->out, err));
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    sl_received_allow(sl, &prod, SL_RECEIVED_IF_AWAY);
     SL_TRY(sl_production_load_and_resolve(sl, &prod, job->roll, &j, &path, err));
     return sl_report_fetch_by_path(sl, &prod, j, job, &path, ret, err);
 }

@@ -9,6 +9,8 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/received.h"
+#include "journal/answered.h"
 #include "journal/roll_name.h"
 #include "members/identity.h"
 #include "report/set.h"
@@ -156,7 +158,8 @@ static void warn_of_absent_rolls(struct set_report *r)
     unsigned unreachable = 0;
 
     for (size_t i = 0; i < r->journal->keeper_count; i++)
-        unreachable += r->journal->keepers[i].unreachable && (v->lost >> i & 1u) == 0;
+        unreachable +=
+            !sl_journal_keeper_answered(&r->journal->keepers[i]) && (v->lost >> i & 1u) == 0;
     if (!r->may_miss_rolls || (unreachable == 0 && r->journal->missing == 0))
         return;
     if (unreachable > 0)
@@ -346,6 +349,7 @@ static sl_rc report_rolls(struct set_report *r, struct sl_err *err)
     if (job->day != NULL)
         SL_TRY(sl_report_day_parse(job->day, sl_members_unix_time(r->sl), r->result->day, err));
     SL_TRY(sl_production_open(r->sl, &job->get.at, &r->prod, err));
+    sl_received_allow(r->sl, &r->prod, SL_RECEIVED_IF_AWAY);
     if (job->day == NULL && job->name_count == 1) {
         SL_TRY(report_if_one_roll(r, err));
         if (r->result->single)

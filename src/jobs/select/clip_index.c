@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "journal/answered.h"
 #include "select/card_hints.h"
 #include "select/proxies.h"
 
@@ -195,7 +196,7 @@ sl_rc sl_clip_index_build(struct sl *sl, const struct sl_production *prod,
     }
     unsigned unreachable = 0;
     for (size_t i = 0; i < selection->journal->keeper_count; i++)
-        unreachable += selection->journal->keepers[i].unreachable ? 1 : 0;
+        unreachable += sl_journal_keeper_answered(&selection->journal->keepers[i]) ? 0 : 1;
     ret->may_be_incomplete |= unreachable > prod->vault->need;
     return sl_name_index_build(&ret->rows, err);
 }

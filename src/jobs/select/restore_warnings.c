@@ -7,14 +7,32 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "context/later_lockers.h"
+#include "context/received.h"
 #include "restore/restore.h"
 
-void sl_restore_warn_of_keepers(struct sl *sl, const struct sl_restored *r,
+void sl_restore_warn_of_keepers(struct sl *sl, const struct sl_vault *v,
+                                const struct sl_restored *r,
                                 const uint64_t unrepairable[SL_KEEPERS_MAX])
 {
+    const uint32_t replaced = sl_received_replaced_keepers(v);
+
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_keeper_report *k = &r->keepers[i];
-        if (k->away)
+        if ((replaced >> i & 1) != 0) {
+            if (k->lied_shards + k->lied_slips > 0)
+                sl_log(sl, SL_SAY_WARNING,
+                       _("the copy from parcels of keeper '%s' is damaged: %s\n"
+                         "  to find the parcels that are needed again, run: safelight receive FROM "
+                         "TO --read-all"),
+                       k->alias, sl_amount_format_shards(k->lied_shards, k->lied_slips).text);
+            continue;
+        }
+        if ((sl_received_affected_keepers(v) >> i & 1) != 0)
+            sl_log(sl, SL_SAY_WARNING,
+                   _("keeper '%s' lacks data that came in parcels\n"
+                     "  to copy it there, run: safelight keeper fill %s"),
+                   k->alias, sl_shell_quoted(k->alias).text);
+        if (k->away && replaced == 0) /* Otherwise sl_received_announce() has named it. */
             sl_log(sl, SL_SAY_WARNING, _("keeper '%s' is unreachable: %s"), k->alias,
                    k->first_trouble);
         if (k->lied_shards + k->lied_slips > 0)
@@ -33,11 +51,12 @@ void sl_restore_warn_of_keepers(struct sl *sl, const struct sl_restored *r,
     }
 }
 
-void sl_restore_warn_of_all_faults(struct sl *sl, const struct sl_restored *r)
+void sl_restore_warn_of_all_faults(struct sl *sl, const struct sl_vault *v,
+                                   const struct sl_restored *r)
 {
     static const uint64_t none[SL_KEEPERS_MAX];
 
-    sl_restore_warn_of_keepers(sl, r, none);
+    sl_restore_warn_of_keepers(sl, v, r, none);
 }
 
 /* Names the lockers that replace the requested ones. This is done after a failure too,

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "journal/answered.h"
 #include "keepers/list.h"
 #include "restore/restore.h"
 #include "transfer/fetch.h"
@@ -177,8 +178,9 @@ static sl_rc query_keeper(void *ctx, size_t keeper_index, unsigned worker, struc
     bool has_sample = false;
 
     (void)worker;
-    /* The keeper was unreachable when the journal was loaded, so do not wait for it again. */
-    if (keeper == NULL)
+    /* The keeper was unreachable when the journal was loaded, so do not wait for it again. A received
+     * copy must not count for the health. */
+    if (keeper == NULL || keeper->is_received)
         return sl_fail(err, SL_E_RETRY, "%s", query->j->keepers[keeper_index].first_error);
     sl_keepers_describe_location(keeper, line, &query->locations[keeper_index]);
     if (!query->list_all && query->listed_at[keeper_index] != 0 &&
@@ -220,7 +222,7 @@ static void fill_keeper_reports(struct holdings_query *query,
         struct sl_keeper_report *report = &query->status->keepers[i];
         struct sl_keeper_line *line = &query->status->lines[i];
         report->away = line->away = results->rc[i] != SL_OK;
-        report->lied_slips = keeper->lied;
+        report->lied_slips = sl_journal_keeper_is_received(keeper) ? 0 : keeper->lied;
         report->lacks_slips = keeper->missing;
         line->behind = keeper->behind;
         line->slips = sl_journal_count_listed_entries(query->j, i);

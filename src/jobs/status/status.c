@@ -13,6 +13,7 @@
 #include "context/misplaced_files.h"
 #include "context/production.h"
 #include "context/quorum.h"
+#include "context/received.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
 #include "journal/later_lockers.h"
@@ -435,6 +436,7 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
 
     *status = (struct sl_status){ 0 };
     SL_TRY(sl_production_open(sl, at, &prod, err));
+    sl_received_allow(sl, &prod, SL_RECEIVED_IF_AWAY);
     fill_production_settings(&prod, status);
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     SL_TRY(status->can_read ? collect_full_status(sl, &prod, list_all, status, &rolls, err)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/received.h"
 #include "context/testimony_author.h"
 #include "context/testimony_keys.h"
 #include "testimony/consent.h"
@@ -33,6 +34,7 @@ sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_home_at *at,
                        _("a kit cannot read testimony\n"
                          "  a person with access must run this command with their own key folder"));
     SL_TRY(sl_production_open(sl, at, &ret->prod, err));
+    sl_received_allow(sl, &ret->prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &ret->prod, false, &ret->journal, err));
     SL_TRY(sl_testimony_keys_add_as_lockers(&ret->prod, ret->journal, NULL, err));
     SL_TRY(sl_testimony_entries_read(sl, &ret->prod, ret->journal, &ret->entries, err));

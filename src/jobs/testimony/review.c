@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "journal/answered.h"
 #include "journal/roles.h"
 #include "testimony/consent.h"
 #include "testimony/review_write.h"
@@ -199,7 +200,7 @@ static sl_rc confirm_existing_withdrawal(struct sl *sl, struct sl_testimony_reco
 static bool may_have_missed_entries(const struct sl_testimony_record *record)
 {
     for (size_t i = 0; i < record->journal->keeper_count; i++)
-        if (record->journal->keepers[i].unreachable &&
+        if (!sl_journal_keeper_answered(&record->journal->keepers[i]) &&
             !sl_vault_keeper_is_lost(record->prod.vault, i))
             return true;
     return record->journal->missing > 0;

@@ -8,7 +8,9 @@
 #include <stdio.h>
 
 #include "base/message.h"
+#include "context/received.h"
 #include "home/lost_keepers.h"
+#include "journal/answered.h"
 #include "journal/unsent_entries.h"
 #include "members/trusted_entries.h"
 
@@ -28,7 +30,7 @@ static uint32_t get_reachable_keepers(const struct sl_journal *j)
     uint32_t mask = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        mask |= j->keepers[i].unreachable ? 0 : 1u << i;
+        mask |= sl_journal_keeper_answered(&j->keepers[i]) ? 1u << i : 0;
     return mask & get_keepers_not_lost(j->vault);
 }
 
@@ -78,6 +80,14 @@ static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
     const char *reason = "";
     bool unsent = false;
 
+    /* With every keeper marked as lost, a received copy alone would pass as half of them. */
+    if (coverage->answered == 0 && sl_received_replaced_keepers(record->prod.vault) != 0) {
+        (void)snprintf(ret, REASON_TEXT, "%s",
+                       _("no keeper answers, and the copy from parcels has nothing that was "
+                         "written after they were packed\n"
+                         "  connect the keepers"));
+        return SL_OK;
+    }
     if (2 * coverage->answered < coverage->keepers) {
         (void)snprintf(ret, REASON_TEXT,
                        _("only %u of %u keepers answer, and %u are needed\n"
@@ -148,6 +158,7 @@ static sl_rc find_keepers_with_withdrawal(struct sl *sl, struct sl_production *p
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(testimony_entries) entries = { 0 };
 
+    sl_received_allow(sl, prod, SL_RECEIVED_NEVER);
     SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
     SL_TRY(sl_testimony_entries_read(sl, prod, j, &entries, err));
     *ret = get_reachable_keepers(j);

@@ -102,7 +102,13 @@ static sl_rc open_at_configured_path(const struct sl_keeper_config *config,
     SL_TRY(open_root(config->os, config->url, display_name, &root.fd, err));
     if (config->create)
         SL_TRY(make_folder(config->os, root.fd, name, display_name, err));
-    return open_folder(config->os, root.fd, name, display_name, ret, err);
+    SL_AUTO_FD folder = { config->os, -1 };
+    SL_TRY(open_folder(config->os, root.fd, name, display_name, &folder.fd, err));
+    SL_TRY(
+        sl_keeper_dir_check_not_received(config->os, root.fd, folder.fd, name, display_name, err));
+    *ret = folder.fd;
+    folder.fd = -1;
+    return SL_OK;
 }
 
 struct copy_search {

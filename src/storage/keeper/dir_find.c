@@ -23,6 +23,7 @@
 struct search {
     const struct sl_keeper_config *config;
     char name[SL_ID_TEXT];
+    bool wants_received; /* The search reports either only received copies, or none. */
     dir_copy_fn *each;
     void *ctx;
     /* Each folder is reported once, even if its disk is mounted twice. */
@@ -57,6 +58,9 @@ static sl_rc report_copy_if_present(struct search *s, int root, const char *path
                                        DIR_RESOLVE_FLAGS) };
 
     if (folder.fd < 0 || !remember_if_new(s, folder_id_of_fd(os, folder.fd)))
+        return SL_OK;
+    if (sl_keeper_dir_check_not_received(os, root, folder.fd, s->name, "", NULL) !=
+        (s->wants_received ? SL_E_MISSING : SL_OK))
         return SL_OK;
     struct dir_found_copy copy = { .root = root, .folder = folder.fd, .found_in = found_in };
     (void)sl_message_escape(sl_view_of(path), copy.display_name, sizeof copy.display_name);
@@ -105,24 +109,44 @@ static sl_rc search_disk(void *ctx, const char *folder, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_keeper_dir_find_copies(const struct sl_keeper_config *config, dir_copy_fn *each, void *ctx,
-                                struct sl_err *err)
+static sl_rc search_paths_and_disks(struct search *s, struct sl_err *err)
 {
-    struct search s = { .config = config, .each = each, .ctx = ctx };
+    const struct sl_keeper_config *config = s->config;
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
 
     if (config->keeper_count == 0)
         return SL_OK;
-    sl_id_text(config->folder, s.name);
     SL_TRY(sl_mounts_read(config->os, &mounts, err));
-    SL_TRY(search_configured_path(&s, config->url, true, err));
+    if (!sl_keeper_is_server_url(config->url))
+        SL_TRY(search_configured_path(s, config->url, true, err));
     /* Other keepers' paths on network or FUSE file systems are skipped, so that one dead server
      * cannot block every keeper. */
     for (size_t i = 0; i < config->keeper_count; i++)
         if (config->keepers[i].url[0] == '/' &&
             !sl_mounts_is_remote_or_fuse(&mounts, config->keepers[i].url))
-            SL_TRY(search_configured_path(&s, config->keepers[i].url, false, err));
-    return sl_mounts_each_removable(&mounts, search_disk, &s, err);
+            SL_TRY(search_configured_path(s, config->keepers[i].url, false, err));
+    return sl_mounts_each_removable(&mounts, search_disk, s, err);
+}
+
+sl_rc sl_keeper_dir_find_copies(const struct sl_keeper_config *config, dir_copy_fn *each, void *ctx,
+                                struct sl_err *err)
+{
+    struct search s = { .config = config, .each = each, .ctx = ctx };
+
+    sl_id_text(config->folder, s.name);
+    return search_paths_and_disks(&s, err);
+}
+
+sl_rc sl_keeper_dir_find_received(const struct sl_keeper_config *config,
+                                  const struct sl_received_folders *folders, dir_copy_fn *each,
+                                  void *ctx, struct sl_err *err)
+{
+    struct search s = { .config = config, .wants_received = true, .each = each, .ctx = ctx };
+
+    sl_id_text(config->folder, s.name);
+    for (size_t i = 0; i < folders->count; i++)
+        SL_TRY(search_configured_path(&s, folders->at[i], true, err));
+    return search_paths_and_disks(&s, err);
 }
 
 /* ---- choosing between copies ---- */

@@ -194,7 +194,9 @@ static sl_rc add_sibling_if_duplicate(void *ctx, const struct sl_os_entry *entry
         return SL_OK;
     SL_AUTO_FD folder = { os, os->open(os->self, s->dir, entry->name, DIR_FLAGS | O_NOFOLLOW, 0,
                                        DIR_RESOLVE_FLAGS | RESOLVE_NO_XDEV) };
-    if (folder.fd >= 0)
+    if (folder.fd >= 0 &&
+        (s->keeper->keeper.is_received ||
+         sl_keeper_dir_check_not_received(os, s->dir, folder.fd, entry->name, "", NULL) == SL_OK))
         sl_keeper_dir_add_copy(s->keeper, &folder.fd, entry->name, true);
     return SL_OK;
 }
@@ -347,13 +349,13 @@ bool sl_keeper_try_other_copy(struct sl_keeper *keeper, const struct sl_object *
     struct dir_keeper *k = (struct dir_keeper *)keeper;
     struct dir_file file;
 
-    if (keeper->kind != &sl_keeper_dir)
-        return false;
+    if (keeper->kind != &sl_keeper_dir || sl_keeper_fallback_replaces(keeper, name))
+        return sl_keeper_fallback_try_next(keeper, name);
     const unsigned next = sl_keeper_dir_count_rejected(k, name);
     memcpy(k->rejected_name, name->name, SL_NAME_BYTES);
     k->rejected =
         next < DIR_COPIES_MAX && sl_keeper_dir_find_other_file(k, name, next, &file) ? next + 1 : 0;
-    return k->rejected > 0;
+    return k->rejected > 0 || sl_keeper_fallback_try_next(keeper, name);
 }
 
 /* ---- counts for messages ---- */

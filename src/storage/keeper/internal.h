@@ -9,6 +9,7 @@
 #include "format/setup.h"
 #include "keeper/keeper.h"
 #include "keeper/other_copies.h"
+#include "keeper/received.h"
 #include "net/net.h"
 
 extern const struct sl_keeper_kind sl_keeper_dir;
@@ -86,6 +87,24 @@ bool sl_keeper_dir_find_other_file(struct dir_keeper *k, const struct sl_object 
 /* Returns how many files of this object sl_keeper_try_other_copy() has rejected. */
 unsigned sl_keeper_dir_count_rejected(const struct dir_keeper *k, const struct sl_object *name);
 
+/* ---- received.c and received_fallback.c ---- */
+
+/* Returns SL_E_MISSING if the open `folder`, called `name` in `root`, is a received copy. */
+sl_rc sl_keeper_dir_check_not_received(const struct sl_os *os, int root, int folder,
+                                       const char *name, const char *display_name,
+                                       struct sl_err *err);
+
+/* These implement the keeper's operations for a handle that has a fallback. */
+void sl_keeper_fallback_free(struct sl_keeper_fallback *fallback);
+sl_rc sl_keeper_fallback_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from,
+                             size_t count, uint8_t *to, struct sl_err *err);
+sl_rc sl_keeper_fallback_list(struct sl_keeper *k, enum sl_object_kind kind,
+                              sl_keeper_object_fn each, void *ctx, uint64_t *foreign_count,
+                              struct sl_err *err);
+/* These two return false for a handle without a fallback. */
+bool sl_keeper_fallback_has(struct sl_keeper *k, const struct sl_object *name);
+bool sl_keeper_fallback_try_next(struct sl_keeper *k, const struct sl_object *name);
+
 /* ---- the other files ---- */
 
 /* One copy of a keeper's folder, wherever its disk is mounted. */
@@ -100,6 +119,10 @@ typedef sl_rc dir_copy_fn(void *ctx, struct dir_found_copy *copy, struct sl_err 
  * path, if it exists. */
 sl_rc sl_keeper_dir_find_copies(const struct sl_keeper_config *config, dir_copy_fn *each, void *ctx,
                                 struct sl_err *err);
+/* Does the same for the received copies, starting with those in `folders`. */
+sl_rc sl_keeper_dir_find_received(const struct sl_keeper_config *config,
+                                  const struct sl_received_folders *folders, dir_copy_fn *each,
+                                  void *ctx, struct sl_err *err);
 
 #define DIR_FLAGS         (O_RDONLY | O_DIRECTORY)
 /* Nothing of ours on a keeper's disk is reached through a link. */

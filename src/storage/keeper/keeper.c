@@ -85,8 +85,10 @@ bool sl_keeper_is_server_url(const char *url)
 
 void sl_keeper_free(struct sl_keeper *k)
 {
-    if (k != NULL)
-        k->kind->free(k);
+    if (k == NULL)
+        return;
+    sl_keeper_fallback_free(k->fallback);
+    k->kind->free(k);
 }
 
 void sl_keeper_disconnect(struct sl_keeper *k)
@@ -113,12 +115,19 @@ static sl_rc check_not_duplicated(const struct sl_keeper *k, struct sl_err *err)
         k->display_name, k->duplicate_path);
 }
 
+static sl_rc check_writable(const struct sl_keeper *k, struct sl_err *err)
+{
+    return k->is_received && k->read_only
+               ? sl_keeper_fail_received(k->display_name, SL_E_RETRY, err)
+               : check_not_duplicated(k, err);
+}
+
 sl_rc sl_keeper_prepare_puts(struct sl_keeper *k, const struct sl_object *names, size_t count,
                              struct sl_err *err)
 {
     if (k->kind->prepare_puts == NULL)
         return SL_OK;
-    SL_TRY(check_not_duplicated(k, err));
+    SL_TRY(check_writable(k, err));
     return sl_keeper_annotate_error(k, k->kind->prepare_puts(k, names, count, err), err);
 }
 
@@ -126,7 +135,7 @@ sl_rc sl_keeper_put(struct sl_keeper *k, const struct sl_object *name, const str
                     size_t count, struct sl_err *err)
 {
     assert(sl_pieces_total_bytes(pieces, count) == sl_object_bytes(name->kind));
-    SL_TRY(check_not_duplicated(k, err));
+    SL_TRY(check_writable(k, err));
     return sl_keeper_annotate_error(k, k->kind->put(k, name, pieces, count, err), err);
 }
 
@@ -142,7 +151,12 @@ sl_rc sl_keeper_verify(struct sl_keeper *k, const struct sl_object *name,
     *ret = SL_PROOF_NONE;
     /* Verifying one copy of the folder would show nothing about the other. */
     SL_TRY(check_not_duplicated(k, err));
+    /* A received copy proves nothing. The caller may still read and compare it. */
+    if (k->is_received)
+        return SL_OK;
     sl_rc rc = k->kind->verify(k, name, pieces, count, scratch, &proof, err);
+    if (rc == SL_E_MISSING && sl_keeper_fallback_has(k, name))
+        return SL_OK;
     SL_TRY(sl_keeper_annotate_error(k, rc, err));
     *ret = proof;
     return SL_OK;
@@ -154,6 +168,8 @@ sl_rc sl_keeper_get(struct sl_keeper *k, const struct sl_object *name, uint64_t 
     size_t bytes = sl_object_bytes(name->kind);
 
     assert(from <= bytes && count <= bytes - from);
+    if (k->fallback != NULL)
+        return sl_keeper_fallback_get(k, name, from, count, to, err);
     return sl_keeper_annotate_error(k, k->kind->get(k, name, from, count, to, err), err);
 }
 
@@ -163,6 +179,10 @@ sl_rc sl_keeper_get_uncached(struct sl_keeper *k, const struct sl_object *name, 
     bool direct = false;
 
     assert((uintptr_t)to % SL_PAGE_BYTES == 0);
+    if (k->is_received || k->fallback != NULL) {
+        *ret = SL_PROOF_MEMORY;
+        return sl_keeper_get(k, name, 0, sl_object_bytes(name->kind), to, err);
+    }
     /* With two copies of the folder connected, a read from one of them verifies nothing. */
     if (k->kind->get_direct != NULL && k->duplicate_path[0] == '\0')
         SL_TRY(sl_keeper_annotate_error(k, k->kind->get_direct(k, name, to, &direct, err), err));
@@ -178,7 +198,9 @@ sl_rc sl_keeper_has_object(struct sl_keeper *k, const struct sl_object *name, bo
     struct sl_err cause = { 0 };
     uint8_t unused = 0;
 
-    *ret = false;
+    *ret = sl_keeper_fallback_has(k, name);
+    if (*ret)
+        return SL_OK;
     if (k->kind->has_object != NULL)
         return sl_keeper_annotate_error(k, k->kind->has_object(k, name, ret, err), err);
     sl_rc rc = sl_keeper_get(k, name, 0, 0, &unused, &cause);
@@ -202,7 +224,10 @@ sl_rc sl_keeper_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_ob
 {
     uint64_t ignored = 0;
 
-    return k->kind->list(k, kind, each, ctx, foreign_count != NULL ? foreign_count : &ignored, err);
+    if (foreign_count == NULL)
+        foreign_count = &ignored;
+    return k->fallback != NULL ? sl_keeper_fallback_list(k, kind, each, ctx, foreign_count, err)
+                               : k->kind->list(k, kind, each, ctx, foreign_count, err);
 }
 
 sl_rc sl_keeper_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
@@ -265,7 +290,7 @@ sl_rc sl_keeper_test_permissions(struct sl_keeper *k, struct sl_keeper_permissio
 {
     struct sl_keeper_permissions p = { 0 };
 
-    SL_TRY(check_not_duplicated(k, err));
+    SL_TRY(check_writable(k, err));
     SL_TRY(sl_keeper_annotate_error(k, k->kind->test_permissions(k, &p, err), err));
     *ret = p;
     return SL_OK;
@@ -291,7 +316,7 @@ static sl_rc run_speed_test(struct sl_keeper *k, uint64_t *noise, uint8_t *read_
     struct sl_view bytes = { (const uint8_t *)noise, SL_SHARD_BYTES };
 
     fill_with_noise(noise, SL_SHARD_BYTES / sizeof *noise);
-    SL_TRY(check_not_duplicated(k, err));
+    SL_TRY(check_writable(k, err));
     SL_TRY(
         sl_keeper_annotate_error(k, k->kind->measure_speed(k, bytes, read_buffer, ret, err), err));
     if (ret->read_ns > 0 && memcmp(read_buffer, bytes.at, bytes.len) != 0)

@@ -68,6 +68,8 @@ struct sl_keeper {
     /* Whether this handle's credentials can verify copies. Some kinds learn this only from their
      * first verification. */
     bool can_verify;
+    bool is_received; /* this is only a received copy of the keeper (received.h) */
+    struct sl_keeper_fallback *fallback; /* a received copy for what the keeper lacks, or NULL */
 };
 
 /* Everything needed to reach one keeper. All members are borrowed for the call, except `os`, `net`

@@ -16,6 +16,8 @@ sources = files(
   'object_names.c',
   'pasted_address.c',
   'prefix_index.c',
+  'received.c',
+  'received_fallback.c',
   'remote_call.c',
   'remote_deadline.c',
   'remote_endpoint.c',

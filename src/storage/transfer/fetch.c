@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "base/utf8.h"
 #include "keeper/other_copies.h"
+#include "keeper/received.h"
 #include "transfer/fetch_request.h"
 
 /* A pack of more shards than this may not fit into the 64 MiB of --low-memory. */
@@ -219,6 +220,8 @@ static sl_rc try_each_object_name(struct sl_fetcher *fetcher, struct fetch_worke
                      : fetch_shard(worker, request, &name, buffer, &ret->state, &cause);
         } while ((rc == SL_E_BROKEN || rc == SL_E_SYSTEM) &&
                  sl_keeper_try_other_copy(worker->keeper, &name));
+        /* A good received copy must not hide the damage at the keeper. */
+        ret->unreadable |= sl_keeper_fallback_replaces(worker->keeper, &name);
         if (rc != SL_OK && rc != SL_E_MISSING)
             sl_keep_first_error_line(ret->first_error, sizeof ret->first_error, cause.text);
         if (rc == SL_OK || sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE)
@@ -298,7 +301,7 @@ void sl_fetch_request_run(struct sl_fetcher *fetcher, struct fetch_worker *worke
         mark_keeper_unreachable(fetcher, request->keeper_index, now_ns(fetcher) - start_ns,
                                 result.first_error);
     result.unfilled = result.state == SL_COPY_MISSING && rc == SL_E_MISSING && request->added_later;
-    result.unreadable = result.state == SL_COPY_MISSING && rc != SL_E_MISSING;
+    result.unreadable |= result.state == SL_COPY_MISSING && rc != SL_E_MISSING;
     if (result.state == SL_COPY_ALTERED || rc == SL_E_SYSTEM || result.unfilled)
         sl_fetcher_demote_keeper(fetcher, request->keeper_index);
     *ret = result;

@@ -16,6 +16,7 @@
 #include "home/seen_folder.h"
 #include "pipeline/threads.h"
 #include "transfer/findings_format.h"
+#include "transfer/received_reads.h"
 
 #define FILE_NAME "findings.age"
 
@@ -316,7 +317,12 @@ static bool has_finding(struct sl_findings *f, const struct sl_id *keeper,
 void sl_findings_set_damaged(struct sl_findings *f, enum sl_finding_kind kind, size_t keeper_index,
                              struct sl_item_id item, bool damaged)
 {
-    if (f != NULL)
+    if (f == NULL)
+        return;
+    /* A read from a received copy shows nothing about the keeper's own file. */
+    const uint32_t unknown =
+        damaged ? sl_received_replaced_keepers(f->vault) : sl_received_affected_keepers(f->vault);
+    if ((unknown >> keeper_index & 1) == 0)
         set_finding(f, &f->vault->keepers[keeper_index].id, kind, item, damaged);
 }
 
@@ -348,9 +354,16 @@ uint32_t sl_findings_affected_keepers(struct sl_findings *f, enum sl_finding_kin
 /* When a dispute ends, only the forgeries of lost keepers stay recorded. If the dispute continues
  * although those keepers are left out, their forgeries are not its cause, so those records are
  * removed. */
+/* A received copy cannot take part in the place of a keeper that may still disagree. */
+static bool may_end_disputes(const struct sl_findings *f)
+{
+    return (sl_received_replaced_keepers(f->vault) & ~f->vault->lost) == 0;
+}
+
 void sl_findings_set_pack_disputed(struct sl_findings *f, struct sl_item_id pack, bool disputed)
 {
-    if (f == NULL || (!disputed && !sl_findings_has_disputed_pack(f, pack, 1)))
+    if (f == NULL ||
+        (!disputed && !(may_end_disputes(f) && sl_findings_has_disputed_pack(f, pack, 1))))
         return;
     set_finding(f, &NO_KEEPER, SL_FOUND_DISPUTED_PACK, pack, disputed);
     for (size_t i = 0; i < f->vault->keeper_count; i++)
@@ -365,7 +378,7 @@ bool sl_findings_has_disputed_pack(struct sl_findings *f, struct sl_item_id firs
 
 void sl_findings_set_entry_disputed(struct sl_findings *f, struct sl_item_id entry, bool disputed)
 {
-    if (f != NULL)
+    if (f != NULL && (disputed || may_end_disputes(f)))
         set_finding(f, &NO_KEEPER, SL_FOUND_DISPUTED_ENTRY, entry, disputed);
 }
 

@@ -8,6 +8,7 @@
 #include "pipeline/threads.h"
 #include "transfer/connector.h"
 #include "transfer/ledger.h"
+#include "transfer/received_reads.h"
 
 struct keeper_outage { /* a keeper that did not respond */
     bool unreachable, timed_out;
@@ -15,11 +16,22 @@ struct keeper_outage { /* a keeper that did not respond */
     struct sl_err cause;
 };
 
+struct received_state { /* of one keeper (received_reads.c) */
+    bool replaced, supplemented;
+    char tried_url[SL_KEEPER_URL_MAX + 1]; /* the address that `replaced` refers to */
+};
+
 struct sl_keeper_tracker {
     struct sl_mutex *mutex;
     struct keeper_outage outages[SL_KEEPERS_MAX];
     struct sl_ledger *ledger; /* NULL until first opened */
+    struct sl_received_settings received;
+    struct received_state received_states[SL_KEEPERS_MAX];
 };
+
+/* Opens the keeper itself, and never a received copy. */
+sl_rc sl_connector_open_real_keeper(const struct sl_connector *connector, size_t keeper_index,
+                                    struct sl_keeper **ret, struct sl_err *err);
 
 /* The batches of entries that one spool handle stored (spool_batch.c). Their rows are known once
  * the handle has locked the batch. All rows for one keeper belong to one thread. */

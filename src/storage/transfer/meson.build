@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'connector.c',
   'fetch.c',
   'fetch_salvage.c',
   'fetch_spool.c',
@@ -12,13 +13,14 @@ sources = files(
   'ledger_import.c',
   'ledger_rows.c',
   'ledger_verified.c',
+  'parcel_entries.c',
   'put.c',
+  'received_reads.c',
   'spool.c',
   'spool_batch.c',
   'spool_export.c',
   'spool_queue.c',
   'spool_send.c',
-  'connector.c',
   'upload.c',
   'upload_estimate.c',
   'upload_object.c',

@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "format/field_writer.h"
+#include "journal/answered.h"
 #include "journal/internal.h"
 
 #define MAGIC "SLWAIT\n\0"
@@ -126,7 +127,7 @@ static bool is_majority_reachable(const struct sl_journal *j)
     size_t reachable = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        reachable += j->keepers[i].unreachable ? 0 : 1;
+        reachable += sl_journal_keeper_answered(&j->keepers[i]) ? 1 : 0;
     return reachable * 2 > j->keeper_count;
 }
 

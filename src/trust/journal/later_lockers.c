@@ -13,6 +13,7 @@
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "home/later_lockers.h"
+#include "journal/answered.h"
 #include "journal/internal.h"
 #include "journal/roles.h"
 #include "quorum/later_locker.h"
@@ -422,7 +423,8 @@ sl_rc sl_journal_replicate_later_locker(struct sl_journal *j, const struct sl_id
     SL_TRY(sl_journal_buffers_init(&buffers, err));
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_SKIP_SLOW);
     for (size_t i = 0; i < j->keeper_count && __builtin_popcount(*copies) <= j->vault->need; i++) {
-        bool good = !j->keepers[i].unreachable && ((*copies | j->vault->lost) >> i & 1) == 0;
+        bool good = sl_journal_keeper_answered(&j->keepers[i]) &&
+                    ((*copies | j->vault->lost) >> i & 1) == 0;
         struct sl_journal_walk w = sl_journal_walk_session(j, l->session);
         for (struct sl_journal_entry e; good && sl_journal_walk_next(&w, &e);)
             good = copy_and_verify_entry(j, &e, i, &buffers) == SL_OK;

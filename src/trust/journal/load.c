@@ -12,10 +12,12 @@
 
 #include "base/aligned_memory.h"
 #include "base/message.h"
+#include "journal/answered.h"
 #include "journal/internal.h"
 #include "journal/later_lockers.h"
 #include "journal/remembered.h"
 #include "journal/rollback_check.h"
+#include "keeper/received.h"
 #include "transfer/fetch.h"
 #include "transfer/findings.h"
 
@@ -191,12 +193,26 @@ sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool tho
                                       reporter, ret, err);
 }
 
+/* A received copy is partial by design, and its gaps are not the keeper's. */
+static void excuse_received_copies(struct sl_journal *j)
+{
+    for (struct sl_journal_keeper *k = j->keepers; k < j->keepers + j->keeper_count; k++) {
+        struct sl_err cause = { 0 };
+        if (!sl_journal_keeper_is_received(k))
+            continue;
+        k->missing = k->behind = 0;
+        (void)sl_keeper_fail_received(k->handle->display_name, SL_E_RETRY, &cause);
+        sl_journal_note_keeper_error(k, cause.text);
+    }
+}
+
 /* Builds the rolls, lists and indexes that callers use. All entries must have been read and
  * compared. */
 static sl_rc build_rolls_and_indexes(struct sl_journal *j, bool thorough, struct sl_err *err)
 {
     sl_table_clear(&j->tables->load_states);
     sl_journal_mark_unreplicated(j);
+    excuse_received_copies(j);
     SL_TRY(sl_journal_apply_flood_limit(j, err));
     if (!thorough)
         sl_journal_free_heads(j->tables);
