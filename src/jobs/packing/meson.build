@@ -1,8 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'again.c',
+  'arrived.c',
+  'entry_listing.c',
+  'folder.c',
   'journal_packs.c',
   'journal_shards.c',
+  'pack_index.c',
+  'plan.c',
+  'plan_entries.c',
+  'plan_packs.c',
+  'record.c',
+  'record_file.c',
+  'record_format.c',
+  'run.c',
+  'send.c',
   'source.c',
   'source_journal.c',
   'source_list.c',
+  'write_parcels.c',
 )

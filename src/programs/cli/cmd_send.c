@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * safelight send: sends the objects waiting in the spool to their keepers, or copies them to a disk
- * that is carried there.
+ * that is carried there. send_parcels.c has the forms that make parcels.
  */
 #include <safelight/plugged.h>
 
@@ -11,13 +11,16 @@
 #include "base/message.h"
 #include "base/user_paths.h"
 #include "cli/cmd.h"
+#include "cli/send_parcels.h"
 
 const char *sl_cmd_send_help(void)
 {
-    return _("send the data waiting in the spool to its keepers\n"
+    return _("send waiting data to its keepers, or footage abroad in parcels\n"
              "\n"
              "usage: safelight send [--kit FILE] [--new-kit FILE] [--stay]\n"
              "       safelight send --disk NAME=DIR [--kit FILE]\n"
+             "       safelight send --parcels DIR [ROLL...] [--kit FILE] [--courier]\n"
+             "       safelight send --arrived ROLL... [--kit FILE]\n"
              "\n"
              "Sends the encrypted objects that are waiting in the spool on this machine\n"
              "because a keeper could not accept them earlier. Exit 6 means that some are still\n"
@@ -32,7 +35,20 @@ const char *sl_cmd_send_help(void)
              "                      someone to carry to the keeper's owner\n"
              "      --new-kit FILE  use the keepers' addresses in this newer kit, which the\n"
              "                      administrator made after a keeper moved; the waiting data\n"
-             "                      stays encrypted to the old kit's lockers\n");
+             "                      stays encrypted to the old kit's lockers\n"
+             "\n"
+             "Parcels are numbered, encrypted files that you upload or give to a courier.\n"
+             "They are made from the keepers' disks, proxy clips first. Each run continues\n"
+             "where the last one stopped. Abroad, 'safelight receive' reads them.\n"
+             "\n"
+             "      --parcels DIR   write the next parcels into the folder DIR\n"
+             "      --budget SIZE   stop after this much (default: 5G)\n"
+             "      --parcel-size SIZE\n"
+             "                      the most data in one parcel (default: 64MiB)\n"
+             "      --again NUMBERS make these parcels again, such as 3,4,6-9\n"
+             "      --courier       fill the disk with everything that has not arrived\n"
+             "      --dry-run       show the size and the upload time, and write nothing\n"
+             "      --arrived       record that the receiver reported these rolls as arrived\n");
 }
 
 /* Prints the one command with which the keeper's owner copies the files from the disk. The owner
@@ -92,17 +108,35 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
     const char *disk = NULL;
     struct sl_sent sent = { 0 };
     struct sl_send job = { 0 };
+    struct sl_cli_parcel_options parcels = { 0 };
     const struct sl_cli_option options[] = {
         { "kit", .text = &c->at.kit },
         { "new-kit", .text = &job.newer },
         { "stay", .flag = &job.stay },
         { "disk", .text = &disk },
+        { "parcels", .text = &parcels.folder },
+        { "budget", .text = &parcels.budget },
+        { "parcel-size", .text = &parcels.parcel_size },
+        { "again", .text = &parcels.again },
+        { "courier", .flag = &parcels.courier },
+        { "dry-run", .flag = &parcels.dry_run },
+        { "arrived", .flag = &parcels.arrived },
         { 0 },
     };
 
-    sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
     c->accepts_kit = true;
-    SL_TRY(sl_cli_parse_options(c, options, err));
+    const sl_rc parsed = sl_cli_parse_options(c, options, err);
+    /* Parcels are made after the verdict, and must not seem to contradict it. */
+    if (sl_cli_has_parcel_option(&parcels)) {
+        SL_TRY(parsed);
+        if (disk != NULL || job.stay || job.newer != NULL)
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("the options for parcels cannot be used with --disk, --stay or --new-kit"));
+        return sl_cli_send_parcels(c, &parcels, err);
+    }
+    sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
+    SL_TRY(parsed);
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     if (disk != NULL && (job.stay || job.newer != NULL))
         return sl_fail(

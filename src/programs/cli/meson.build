@@ -97,6 +97,7 @@ sources = files(
   'rehearse_disks.c',
   'release_film.c',
   'request_text.c',
+  'send_parcels.c',
   'signals.c',
   'status_old_keys.c',
   'status_raids.c',

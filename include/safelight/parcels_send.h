@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: packs footage from the keepers into parcels, which people move abroad by any route.
+ * Include this file in addition to safelight.h.
+ */
+#ifndef SAFELIGHT_PARCELS_SEND_H
+#define SAFELIGHT_PARCELS_SEND_H
+
+#include <safelight.h>
+
+#define SL_PARCELS_BUDGET_DEFAULT UINT64_C(5000000000)
+
+enum sl_parcels_state {
+    SL_PARCELS_ONLY_HERE, /* some or all of the roll is in no parcel */
+    SL_PARCELS_PACKED,
+    SL_PARCELS_ARRIVED /* as the user was told; nothing here verifies it */
+};
+
+struct sl_parcels_roll {
+    char number[12]; /* "947-825-276" */
+    enum sl_parcels_state state;
+    bool is_proxy, is_finished;
+    uint64_t packs, packed;
+    uint32_t first_parcel, last_parcel; /* its packs are in this range of parcels; 0: none */
+};
+
+struct sl_parcels_sent {
+    char series[9];    /* in hex; "" before the first parcel */
+    uint32_t *numbers; /* of the parcels that were written, in the order in which to send them */
+    size_t parcel_count;
+    uint64_t bytes;
+    uint64_t left_bytes;    /* about this much waits for the next run */
+    uint64_t left_out;      /* rolls and parcels that could not be read completely */
+    uint64_t unknown_packs; /* on the disks, but in no packing list of this sender */
+    bool full;              /* the disk had no space for more */
+    bool needs_earlier;     /* not all unconfirmed entries were repeated in these parcels */
+    struct sl_parcels_roll *rolls;
+    size_t roll_count;
+    bool has_result; /* false: the run failed before it had a plan */
+};
+void sl_parcels_sent_clear(struct sl_parcels_sent *sent);
+
+struct sl_parcels_send {
+    struct sl_home_at at;
+    const char *folder;       /* created if its parent exists */
+    const char *const *rolls; /* none: all that were not reported as arrived */
+    size_t roll_count;
+    uint64_t budget;       /* 0: SL_PARCELS_BUDGET_DEFAULT, or for a courier the whole disk */
+    uint64_t parcel_bytes; /* the most data in one parcel; 0: 64 MiB */
+    const char *again;     /* such as "3,4,6-9": make only these parcels again; or NULL */
+    bool courier;          /* also pack what earlier parcels hold */
+    bool dry_run;          /* write nothing, and return the parcels that were planned */
+    /* Called before the first parcel is written. May be NULL. */
+    void (*planned)(void *ctx, size_t parcels, uint64_t bytes);
+    void *ctx;
+};
+
+/* Writes the next parcels. Stopping at the budget is SL_OK. SL_E_RETRY: the disk is full, another
+ * run is packing, or something was left out. SL_E_BROKEN: something was left out, and no other disk
+ * can help. The caller clears *ret, which is also filled after these failures. */
+sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct sl_parcels_sent *ret,
+                      struct sl_err *err);
+
+/* Records that the receiver reported these rolls as arrived: all of them or, on failure, none.
+ * *ret lists only these rolls, and the caller clears it. */
+sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const char *const *rolls,
+                              size_t count, bool dry_run, struct sl_parcels_sent *ret,
+                              struct sl_err *err);
+
+#endif

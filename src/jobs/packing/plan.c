@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Plans one run: its limits, its entries, its packs and its labels. Only parcels that fit get a
+ * number, so tomorrow's proxy clips never wait behind today's footage.
+ */
+#include "packing/run.h"
+
+static unsigned megabytes_rounded_up(uint64_t bytes)
+{
+    return (unsigned)((bytes + 999999) / 1000000);
+}
+
+static sl_rc fail_small_budget(uint64_t needed, struct sl_err *err)
+{
+    return SL_FAIL_AS("small-budget", err, SL_E_USAGE,
+                      _("the budget is too small for the next parcel\n"
+                        "  use at least: --budget %uM"),
+                      megabytes_rounded_up(needed));
+}
+
+static sl_rc set_limits(struct sl_packing *run, struct sl_err *err)
+{
+    const struct sl_parcels_send *job = run->job;
+    const uint64_t pack_content = (uint64_t)run->prod.vault->need * SL_SHARD_BYTES;
+    const uint64_t default_budget = job->courier ? UINT64_MAX : SL_PARCELS_BUDGET_DEFAULT;
+    const uint64_t budget = job->budget != 0 ? job->budget : default_budget;
+
+    run->parcel_bytes = job->parcel_bytes != 0 ? job->parcel_bytes : SL_PARCEL_CONTENT_DEFAULT;
+    if (run->parcel_bytes < pack_content || run->parcel_bytes > SL_PARCEL_CONTENT_MAX)
+        return sl_fail(err, SL_E_USAGE,
+                       _("--parcel-size must be between %uMiB and 1GiB in this production"),
+                       (unsigned)(pack_content >> 20));
+    if (budget < sl_packing_pack_bytes(run, 1))
+        return fail_small_budget(sl_packing_pack_bytes(run, 1), err);
+    const uint64_t free_bytes = sl_packing_free_space(run);
+    run->is_limited_by_disk = free_bytes < budget;
+    run->available = run->is_limited_by_disk ? free_bytes : budget;
+    return SL_OK;
+}
+
+static bool is_carried(const struct sl_packing *run, uint32_t number)
+{
+    return run->record.parcels[number - 1].state == SL_RECORDED_CARRIED;
+}
+
+/* Returns whether the folder still has every parcel of the latest run for a courier. */
+static bool is_last_courier_disk(const struct sl_packing *run)
+{
+    uint32_t last = run->first - 1;
+
+    while (last > 0 && !is_carried(run, last))
+        last--;
+    if (last == 0 || last < run->record.trip_first)
+        return false;
+    for (uint32_t number = run->record.parcels[last - 1].first; number <= last; number++)
+        if (is_carried(run, number) && !run->earlier[number].is_in_folder)
+            return false;
+    return true;
+}
+
+/* A trip is the set of disks for one courier. It continues after a full disk or an interruption,
+ * and when more is added to its last disk. Otherwise a new trip packs everything again. */
+static void choose_trip(struct sl_packing *run)
+{
+    uint32_t lowest = 0, highest = 0;
+
+    run->trip_first =
+        run->record.trip_is_open || is_last_courier_disk(run) ? run->record.trip_first : run->first;
+    for (uint32_t number = 1; number < run->first; number++) {
+        if (number < run->trip_first || !is_carried(run, number) ||
+            run->earlier[number].is_in_folder)
+            continue;
+        lowest = lowest != 0 ? lowest : number;
+        highest = number;
+    }
+    if (highest != 0)
+        sl_log(run->sl, SL_SAY_WARNING,
+               _("this disk continues the courier's earlier disks, which must arrive too\n"
+                 "  if they are lost, make their parcels again with: --again %u-%u"),
+               lowest, highest);
+}
+
+/* Returns whether the courier will have every pack of earlier parcels that has not arrived. */
+static bool replaces_earlier_parcels(const struct sl_packing *run)
+{
+    if (!run->job->courier || run->refused_bytes > 0 || run->result->left_out > 0)
+        return false;
+    for (uint32_t number = 1; number < run->trip_first; number++) {
+        const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
+        if (parcel->roll == SL_PARCEL_RECORD_NO_ROLL || run->record.rolls[parcel->roll].has_arrived)
+            continue;
+        for (uint32_t i = 0; i < parcel->items; i++) {
+            const struct sl_packing_pack *pack = sl_packing_find_pack(run, parcel, i);
+            if (pack == NULL || (!pack->is_carried && !pack->is_waiting))
+                return false;
+        }
+    }
+    return true;
+}
+
+static void label_new_parcels(struct sl_packing *run)
+{
+    struct sl_parcel_record *record = &run->record;
+    const uint32_t since = replaces_earlier_parcels(run) ? run->trip_first : 1;
+
+    for (size_t i = run->first - 1; i < record->parcel_count; i++) {
+        record->parcels[i].first = run->first;
+        record->parcels[i].count = (uint32_t)record->parcel_count;
+        record->parcels[i].since = since;
+    }
+    /* The receiver will not ask for the parcels with these entries, and the courier lacks them. */
+    for (size_t i = 0; i < run->absent_entries.count; i++) {
+        struct sl_recorded_entry *entry = &record->entries[run->absent_entries.at[i]];
+        entry->is_owed |= entry->first_run < since;
+    }
+}
+
+/* A member knows only the rolls that the connected keepers know, but the record remembers more. */
+static void report_absent_rolls(struct sl_packing *run)
+{
+    for (uint32_t i = 0; i < run->record.roll_count; i++) {
+        const struct sl_recorded_roll *roll = &run->record.rolls[i];
+        if (!roll->has_arrived && (run->job->courier || !roll->is_packed) &&
+            sl_packing_count_rolls(run, i) == 0)
+            sl_log(run->sl, SL_SAY_WARNING,
+                   _("roll %s cannot be found here, and is not sent\n"
+                     "  plug in the disks that hold it"),
+                   roll->number);
+    }
+}
+
+static sl_rc report_unknown_rolls(struct sl_packing *run, struct sl_err *err)
+{
+    struct sl_err cause = { 0 };
+
+    SL_TRY(sl_source_warn_of_unknown_packs(run->source, &run->result->unknown_packs, err));
+    report_absent_rolls(run);
+    if (run->source->unreadable_rolls > 0 ||
+        (run->source->roll_count == 0 && run->result->unknown_packs > 0)) {
+        (void)sl_fail(&cause, SL_E_MISSING,
+                      _("this computer has no usable packing list for some of the footage\n"
+                        "  send it from the computer and kit that offloaded it, or with a member's "
+                        "key folder"));
+        sl_packing_leave_out(run, &cause);
+    }
+    return SL_OK;
+}
+
+sl_rc sl_packing_plan(struct sl_packing *run, struct sl_err *err)
+{
+    SL_TRY(set_limits(run, err));
+    if (run->job->courier)
+        choose_trip(run);
+    if (run->job->roll_count == 0)
+        SL_TRY(report_unknown_rolls(run, err));
+    SL_TRY(sl_packing_choose_packs(run, err));
+    SL_TRY(sl_packing_plan_entries(run, err));
+    SL_TRY(sl_packing_plan_packs(run, err));
+    run->result->full = run->refused_bytes > 0 && run->is_limited_by_disk;
+    if (run->queue.count == 0)
+        return run->refused_bytes == 0 || run->result->full
+                   ? SL_OK
+                   : fail_small_budget(run->refused_bytes, err);
+    label_new_parcels(run);
+    if (run->job->courier) {
+        run->record.trip_first = run->trip_first;
+        run->record.trip_is_open = true;
+    }
+    return SL_OK;
+}

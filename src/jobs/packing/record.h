@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The sender's record of parcels (docs/format/parcel-record.md): what each number holds, whether it
+ * was written, and which rolls were reported as arrived. A plan is saved before its first parcel is
+ * written, so a number never gets other content.
+ */
+#pragma once
+
+#include "format/parcel.h"
+#include "format/session.h"
+#include "home/home.h"
+
+#define SL_PARCEL_RECORD_BYTES_MAX (256u << 20)
+#define SL_PARCEL_RECORD_PACKS_MAX 256u       /* in one parcel: 1 GiB at k = 1 */
+#define SL_PARCEL_RECORD_NO_ROLL   UINT32_MAX /* the parcel holds entries */
+
+struct sl_recorded_roll {
+    char number[SL_ROLL_NUMBER_TEXT];
+    /* The first number of the run that first saw the roll. A kit cannot read entries, but it knows
+     * that earlier runs did not pack those of this roll. */
+    uint32_t first_run;
+    bool is_packed, has_arrived;
+};
+
+struct sl_recorded_entry {
+    struct sl_id keeper;
+    uint8_t name[SL_NAME_BYTES];
+    uint32_t first_run; /* the first number of the run that first planned it */
+    bool is_owed;       /* a parcel went without it, so it must be packed again */
+};
+
+struct sl_recorded_span { /* consecutive packs or entries of the record */
+    uint32_t start, count;
+};
+
+enum sl_recorded_state {
+    SL_RECORDED_PLANNED,
+    SL_RECORDED_UNREADABLE, /* not written, because none of its content could be read */
+    SL_RECORDED_WRITTEN,
+    SL_RECORDED_CARRIED, /* written for a courier */
+};
+
+struct sl_recorded_parcel {
+    uint32_t first, count, since, twin; /* as in struct sl_parcel_head */
+    uint32_t roll;                      /* an index into `rolls`, or SL_PARCEL_RECORD_NO_ROLL */
+    uint32_t first_span, span_count;
+    uint32_t items; /* the packs or entries in all its spans */
+    enum sl_recorded_state state;
+    uint8_t omitted[SL_PARCEL_RECORD_PACKS_MAX / 8]; /* bit i: it was written without pack i */
+};
+
+struct sl_parcel_record {
+    struct sl_parcel_series series;
+    uint32_t trip_first; /* the first number of the latest courier's disks; 0: there was none */
+    bool trip_is_open;   /* that courier needs another disk */
+    bool was_damaged;    /* the file could not be decrypted, so the record is empty */
+    struct sl_recorded_roll *rolls;
+    struct sl_recorded_entry *entries;
+    struct sl_id *packs; /* as sl_source_get_pack_id() returns them */
+    struct sl_recorded_span *spans;
+    struct sl_recorded_parcel *parcels; /* number n is at index n - 1 */
+    size_t roll_count, entry_count, pack_count, span_count, parcel_count;
+    size_t roll_capacity, entry_capacity, pack_capacity, span_capacity, parcel_capacity;
+};
+void sl_parcel_record_clear(struct sl_parcel_record *r);
+
+/* Returns NULL if the record has no roll with this number. */
+struct sl_recorded_roll *sl_parcel_record_find_roll(const struct sl_parcel_record *r,
+                                                    const char *number);
+/* Returns the index of a roll, and adds the roll if it is new. */
+sl_rc sl_parcel_record_add_roll(struct sl_parcel_record *r, const char *number, uint32_t *ret,
+                                struct sl_err *err);
+sl_rc sl_parcel_record_add_entry(struct sl_parcel_record *r, const struct sl_recorded_entry *entry,
+                                 struct sl_err *err);
+sl_rc sl_parcel_record_add_pack(struct sl_parcel_record *r, const struct sl_id *id,
+                                struct sl_err *err);
+/* Append an empty parcel, and append a pack or an entry to the last parcel. */
+sl_rc sl_parcel_record_add_parcel(struct sl_parcel_record *r, uint32_t roll, struct sl_err *err);
+sl_rc sl_parcel_record_add_item(struct sl_parcel_record *r, uint32_t item, struct sl_err *err);
+/* Returns the pack or entry at `position` of a parcel, which must be less than its `items`. */
+uint32_t sl_parcel_record_get_item(const struct sl_parcel_record *r,
+                                   const struct sl_recorded_parcel *parcel, uint32_t position);
+struct sl_parcel_head sl_parcel_record_get_head(const struct sl_parcel_record *r, uint32_t number);
+/* Starts a new series without parcels. The rolls that have arrived stay so. */
+void sl_parcel_record_restart(struct sl_parcel_record *r);
+
+static inline bool sl_parcel_record_is_written(const struct sl_recorded_parcel *parcel)
+{
+    return parcel->state >= SL_RECORDED_WRITTEN;
+}
+
+/* ---- record_format.c ---- */
+
+sl_rc sl_parcel_record_encode(const struct sl_parcel_record *r, struct sl_buf *out,
+                              struct sl_err *err);
+sl_rc sl_parcel_record_decode(struct sl_view in, struct sl_parcel_record *ret, struct sl_err *err);
+
+/* ---- record_file.c ---- */
+
+/* Reads the record, and writes nothing. A missing or damaged file gives an empty record. */
+sl_rc sl_parcel_record_load(struct sl_home *home, const struct sl_vault *v,
+                            struct sl_parcel_record *ret, struct sl_err *err);
+/* Takes the lock that a writer must hold from loading to saving. SL_E_RETRY: another run has it. */
+sl_rc sl_parcel_record_lock(struct sl_home *home, const struct sl_vault *v, struct sl_fd *ret,
+                            struct sl_err *err);
+sl_rc sl_parcel_record_save(struct sl_home *home, const struct sl_vault *v,
+                            const struct sl_parcel_record *r, struct sl_err *err);

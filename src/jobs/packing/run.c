@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Opens and closes a run of `send --parcels`, and keeps account of its budget and its omissions.
+ */
+#include "packing/run.h"
+
+#include <stdlib.h>
+
+sl_rc sl_number_list_add(struct sl_number_list *list, uint32_t number, struct sl_err *err)
+{
+    SL_TRY(sl_array_grow((void **)&list->at, list->count, &list->capacity, sizeof number, err));
+    list->at[list->count++] = number;
+    return SL_OK;
+}
+
+void sl_number_list_clear(struct sl_number_list *list)
+{
+    free(list->at);
+    *list = (struct sl_number_list){ 0 };
+}
+
+sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
+                      struct sl_parcels_sent *result, struct sl_packing *run, struct sl_err *err)
+{
+    const struct sl_os *os = sl_context_os(sl);
+
+    *run = (struct sl_packing){
+        .sl = sl, .os = os, .job = job, .result = result, .lock = { os, -1 }, .folder = { os, -1 }
+    };
+    SL_TRY(sl_production_open(sl, &job->at, &run->prod, err));
+    if (!job->dry_run)
+        SL_TRY(sl_parcel_record_lock(run->prod.home, run->prod.vault, &run->lock, err));
+    SL_TRY(sl_parcel_record_load(run->prod.home, run->prod.vault, &run->record, err));
+    if (run->record.was_damaged)
+        sl_log(sl, SL_SAY_WARNING,
+               _("the record of earlier parcels is damaged: a new series begins, and every roll "
+                 "is packed again\n"
+                 "  to skip a roll that has arrived: safelight send --arrived ROLL"));
+    SL_TRY(sl_source_open(sl, &run->prod, &run->source, err));
+    result->rolls = calloc(run->source->roll_count + 1, sizeof *result->rolls);
+    SL_TRY(sl_check_alloc(result->rolls, err));
+    run->entry_buffer = malloc(SL_STORED_ENTRY_BYTES);
+    SL_TRY(sl_check_alloc(run->entry_buffer, err));
+    return sl_packing_index_packs(run, err);
+}
+
+void sl_packing_clear(struct sl_packing *run)
+{
+    if (run->os == NULL)
+        return;
+    for (size_t i = 0; run->rolls != NULL && i < run->source->roll_count; i++)
+        sl_number_list_clear(&run->rolls[i].waiting);
+    free(run->rolls);
+    free(run->packs);
+    free(run->earlier);
+    free(run->entry_buffer);
+    sl_number_list_clear(&run->pack_of_record);
+    sl_number_list_clear(&run->order);
+    sl_number_list_clear(&run->queue);
+    sl_number_list_clear(&run->absent_entries);
+    sl_parcel_record_clear(&run->record);
+    sl_source_free(run->source);
+    sl_fd_clear(&run->folder);
+    sl_fd_clear(&run->lock);
+    sl_production_clear(&run->prod);
+}
+
+sl_rc sl_packing_save(const struct sl_packing *run, struct sl_err *err)
+{
+    if (run->job->dry_run)
+        return SL_OK;
+    return sl_parcel_record_save(run->prod.home, run->prod.vault, &run->record, err);
+}
+
+uint64_t sl_packing_pack_bytes(const struct sl_packing *run, size_t packs)
+{
+    return packs == 0 ? 0 : sl_parcel_file_bytes(0, packs * run->prod.vault->need);
+}
+
+uint64_t sl_packing_parcel_bytes(const struct sl_packing *run, uint32_t number)
+{
+    const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
+
+    return parcel->roll == SL_PARCEL_RECORD_NO_ROLL ? sl_parcel_file_bytes(parcel->items, 0)
+                                                    : sl_packing_pack_bytes(run, parcel->items);
+}
+
+bool sl_packing_reserve(struct sl_packing *run, uint64_t bytes)
+{
+    if (run->refused_bytes == 0 && bytes > run->available)
+        run->refused_bytes = bytes;
+    if (run->refused_bytes > 0)
+        return false;
+    run->available -= bytes;
+    return true;
+}
+
+sl_rc sl_packing_queue_earlier(struct sl_packing *run, uint32_t number, struct sl_err *err)
+{
+    if (run->earlier[number].is_queued ||
+        !sl_packing_reserve(run, sl_packing_parcel_bytes(run, number)))
+        return SL_OK;
+    run->earlier[number].is_queued = true;
+    return sl_number_list_add(&run->queue, number, err);
+}
+
+void sl_packing_leave_out(struct sl_packing *run, const struct sl_err *cause)
+{
+    sl_log(run->sl, SL_SAY_WARNING, "%s", cause->text);
+    run->result->left_out++;
+    /* The run ends with a cause that the user can remove, if there is one. */
+    if (run->left_out_cause.rc != SL_E_RETRY)
+        run->left_out_cause = *cause;
+}
+
+void sl_packing_leave_out_roll(struct sl_packing *run, size_t roll, const struct sl_err *cause)
+{
+    if (!run->rolls[roll].is_left_out)
+        sl_packing_leave_out(run, cause);
+    run->rolls[roll].is_left_out = true;
+}

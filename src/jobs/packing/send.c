@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * `safelight send --parcels`: plans the next parcels, records the plan, and writes them.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "packing/run.h"
+#include "parcel/writer.h"
+
+void sl_parcels_sent_clear(struct sl_parcels_sent *sent)
+{
+    free(sent->numbers);
+    free(sent->rolls);
+    *sent = (struct sl_parcels_sent){ 0 };
+}
+
+static sl_rc check_job(const struct sl_parcels_send *job, struct sl_err *err)
+{
+    if (job->folder == NULL || job->folder[0] == '\0')
+        return sl_fail(err, SL_E_USAGE, _("--parcels needs a folder"));
+    if (job->again != NULL &&
+        (job->roll_count > 0 || job->courier || job->budget != 0 || job->parcel_bytes != 0))
+        return sl_fail(err, SL_E_USAGE,
+                       _("--again makes the same parcels as before: it cannot be used with rolls, "
+                         "--courier, --budget or --parcel-size\n"
+                         "  write the numbers without spaces: --again 3,4,6-9"));
+    return SL_OK;
+}
+
+static sl_rc announce_and_write(struct sl_packing *run, struct sl_err *err)
+{
+    struct sl_parcels_sent *result = run->result;
+
+    result->numbers = calloc(run->queue.count, sizeof *result->numbers);
+    if (result->numbers == NULL)
+        return sl_fail_memory(err);
+    run->progress = (struct sl_progress){ .task = "send", .all_files = run->queue.count };
+    for (size_t i = 0; i < run->queue.count; i++)
+        run->progress.all_bytes += sl_packing_parcel_bytes(run, run->queue.at[i]);
+    if (run->job->planned != NULL)
+        run->job->planned(run->job->ctx, run->queue.count, run->progress.all_bytes);
+    if (!run->job->dry_run)
+        return sl_packing_write_parcels(run, err);
+    memcpy(result->numbers, run->queue.at, run->queue.count * sizeof *result->numbers);
+    result->parcel_count = run->queue.count;
+    result->bytes = run->progress.all_bytes;
+    run->packed_keepers = 0;
+    return SL_OK;
+}
+
+static void summarise(struct sl_packing *run)
+{
+    /* A first dry run saves no series, so the real run will have another. */
+    if (run->first > 1 || (!run->job->dry_run && run->record.parcel_count > 0))
+        sl_parcel_series_text(&run->record.series, run->result->series);
+    sl_packing_locate_packs(run);
+    for (size_t i = 0; i < run->source->roll_count; i++)
+        sl_packing_summarise_roll(run, i);
+    run->result->has_result = true;
+}
+
+static sl_rc fail_if_incomplete(const struct sl_packing *run, struct sl_err *err)
+{
+    const sl_rc cause = run->left_out_cause.rc;
+
+    if (run->result->full)
+        return SL_FAIL_AS(SL_PARCEL_DISK_FULL, err, SL_E_RETRY,
+                          run->job->again != NULL
+                              ? _("the disk has no space for the remaining %s\n"
+                                  "  use --again for the remaining numbers, with another disk")
+                              : _("the disk has no space for the remaining %s\n"
+                                  "  run the command again with another disk, or after you have "
+                                  "moved the parcels away"),
+                          sl_amount_format(run->result->left_bytes).text);
+    if (run->result->left_out == 0)
+        return SL_OK;
+    return SL_FAIL_AS("left-out", err,
+                      cause == SL_E_BROKEN || cause == SL_E_MISSING ? cause : SL_E_RETRY,
+                      _("not everything could be packed: %s"), run->left_out_cause.text);
+}
+
+sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct sl_parcels_sent *ret,
+                      struct sl_err *err)
+{
+    SL_AUTO_CLEAR(packing) run = { 0 };
+
+    *ret = (struct sl_parcels_sent){ 0 };
+    SL_TRY(check_job(job, err));
+    SL_TRY(sl_packing_open(sl, job, ret, &run, err));
+    SL_TRY(sl_packing_open_folder(&run, err));
+    SL_TRY(sl_packing_list_folder(&run, err));
+    SL_TRY(job->again != NULL ? sl_packing_plan_again(&run, err) : sl_packing_plan(&run, err));
+    const sl_rc rc = run.queue.count > 0 ? announce_and_write(&run, err) : SL_OK;
+    if (rc == SL_OK && job->courier && ret->left_bytes == 0)
+        run.record.trip_is_open = false;
+    summarise(&run);
+    /* The parcels that were finished before a failure count too. */
+    const sl_rc saved = sl_packing_save(&run, rc == SL_OK ? err : NULL);
+    SL_TRY(rc);
+    SL_TRY(saved);
+    return fail_if_incomplete(&run, err);
+}

@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * safelight send --parcels, and send --arrived: checks the options and prints the results.
+ */
+#include "cli/send_parcels.h"
+
+#include <safelight/parcels_send.h>
+
+#include "base/message.h"
+#include "cli/cmd.h"
+
+#define UPLOAD_BYTES_PER_SECOND 250000u /* 2 Mbit/s */
+
+static const char *const STATE_CODES[] = { "only-here", "packed", "arrived" };
+
+static uint64_t upload_seconds(uint64_t bytes)
+{
+    return (bytes + UPLOAD_BYTES_PER_SECOND - 1) / UPLOAD_BYTES_PER_SECOND;
+}
+
+static void print_upload_time(struct sl_cli *c, uint64_t bytes)
+{
+    const unsigned long long minutes = (upload_seconds(bytes) + 59) / 60;
+
+    sl_cli_print(&c->out, _("  time to upload at 2 Mbit/s: %llu h %02llu min\n"), minutes / 60,
+                 minutes % 60);
+}
+
+struct plan_printer {
+    struct sl_cli *cli;
+    bool courier;
+};
+
+static void print_plan(void *ctx, size_t parcels, uint64_t bytes)
+{
+    const struct plan_printer *printer = ctx;
+    struct sl_cli *c = printer->cli;
+
+    sl_cli_erase_progress(&c->out);
+    sl_cli_print(&c->out, _("parcels to make: %llu (%s)\n"), (unsigned long long)parcels,
+                 sl_amount_format(bytes).text);
+    if (!printer->courier)
+        print_upload_time(c, bytes);
+    (void)sl_cli_flush(&c->out, NULL);
+}
+
+static void print_roll(struct sl_cli *c, const struct sl_parcels_roll *roll)
+{
+    sl_cli_print(&c->out, "%s  ", roll->number);
+    if (roll->state == SL_PARCELS_ARRIVED)
+        sl_cli_print(&c->out, "%s", _("arrived, as you were told"));
+    else if (roll->state == SL_PARCELS_PACKED)
+        sl_cli_print(&c->out, "%s", _("packed"));
+    else if (roll->packed == 0)
+        sl_cli_print(&c->out, "%s", _("only here"));
+    else
+        sl_cli_print(&c->out, _("only here; packs in parcels: %llu of %llu"),
+                     (unsigned long long)roll->packed, (unsigned long long)roll->packs);
+    if (roll->is_proxy)
+        sl_cli_print(&c->out, " (%s)", _("proxy clips"));
+    sl_cli_print(&c->out, "\n");
+}
+
+/* Prints the numbers in the form that --again accepts. */
+static void print_numbers(struct sl_cli *c, const uint32_t *numbers, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (i == 0 || numbers[i] != numbers[i - 1] + 1)
+            sl_cli_print(&c->out, "%s%u", i == 0 ? " " : ",", numbers[i]);
+        else if (i + 1 == count || numbers[i + 1] != numbers[i] + 1)
+            sl_cli_print(&c->out, "-%u", numbers[i]);
+    }
+    sl_cli_print(&c->out, "\n");
+}
+
+static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
+                         const struct sl_parcels_sent *sent, sl_rc rc)
+{
+    for (size_t i = 0; i < sent->roll_count && job->again == NULL; i++)
+        print_roll(c, &sent->rolls[i]);
+    if (sent->parcel_count > 0 && !job->dry_run) {
+        sl_cli_print(&c->out, _("written: %s, series %s, numbers:"),
+                     sl_amount_format(sent->bytes).text, sent->series);
+        print_numbers(c, sent->numbers, sent->parcel_count);
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            job->courier
+                ? _("These parcels are not abroad yet: eject the disk, and give it to the "
+                    "courier.\n")
+                : _("These parcels are not abroad yet: upload them, the lowest numbers first.\n"));
+        sl_cli_print_wrapped(&c->out, "%s",
+                             _("When the receiver reports that a roll has arrived, record it with "
+                               "--arrived ROLL.\n"));
+    }
+    if (sent->parcel_count > 0 && sent->needs_earlier)
+        sl_cli_print_wrapped(&c->out, "%s",
+                             _("The receiver may need the earlier parcels to use these.\n"));
+    if (sent->parcel_count == 0 && rc == SL_OK)
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            _("There is nothing new to pack. To replace lost parcels, use --again NUMBERS.\n"));
+    if (sent->left_bytes > 0 && !sent->full && job->again == NULL) {
+        sl_cli_print_wrapped(&c->out,
+                             _("left for later: %s; run the same command again to continue\n"),
+                             sl_amount_format(sent->left_bytes).text);
+        if (!job->courier)
+            print_upload_time(c, sent->left_bytes);
+    }
+}
+
+static void write_rolls_json(struct sl_json_writer *writer, const struct sl_parcels_sent *sent)
+{
+    sl_json_begin_array(writer, "rolls");
+    for (size_t i = 0; i < sent->roll_count; i++) {
+        const struct sl_parcels_roll *roll = &sent->rolls[i];
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_string(writer, "number", roll->number);
+        sl_json_put_string(writer, "state", STATE_CODES[roll->state]);
+        sl_json_put_bool(writer, "proxy", roll->is_proxy);
+        sl_json_put_bool(writer, "finished", roll->is_finished);
+        sl_json_put_u64(writer, "packs", roll->packs);
+        sl_json_put_u64(writer, "packed", roll->packed);
+        sl_json_put_u64(writer, "first_parcel", roll->first_parcel);
+        sl_json_put_u64(writer, "last_parcel", roll->last_parcel);
+        sl_json_end(writer);
+    }
+    sl_json_end(writer);
+}
+
+static void write_parcels_json(struct sl_json_writer *writer, const struct sl_parcels_sent *sent)
+{
+    sl_json_put_string(writer, "series", sent->series);
+    sl_json_put_u64(writer, "parcels", sent->parcel_count);
+    sl_json_begin_array(writer, "numbers");
+    for (size_t i = 0; i < sent->parcel_count; i++)
+        sl_json_put_u64(writer, NULL, sent->numbers[i]);
+    sl_json_end(writer);
+    sl_json_put_u64(writer, "bytes", sent->bytes);
+    sl_json_put_u64(writer, "upload_seconds", upload_seconds(sent->bytes));
+    sl_json_put_u64(writer, "left_bytes", sent->left_bytes);
+    sl_json_put_u64(writer, "left_out", sent->left_out);
+    sl_json_put_u64(writer, "unknown_packs", sent->unknown_packs);
+    sl_json_put_bool(writer, "full", sent->full);
+    sl_json_put_bool(writer, "needs_earlier", sent->needs_earlier);
+}
+
+static sl_rc make_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *options,
+                          struct sl_parcels_sent *sent, struct sl_err *err)
+{
+    struct plan_printer printer = { c, options->courier };
+    struct sl_parcels_send job = { .at = c->at,
+                                   .folder = options->folder,
+                                   .again = options->again,
+                                   .courier = options->courier,
+                                   .dry_run = options->dry_run,
+                                   .planned = print_plan,
+                                   .ctx = &printer };
+
+    if (optind < c->argc)
+        SL_TRY(sl_cli_get_all_args(c, "ROLL", &job.rolls, &job.roll_count, err));
+    if (options->budget != NULL)
+        SL_TRY(sl_cli_parse_size(options->budget, "--budget", &job.budget, err));
+    if (options->parcel_size != NULL)
+        SL_TRY(sl_cli_parse_size(options->parcel_size, "--parcel-size", &job.parcel_bytes, err));
+    const sl_rc rc = sl_parcels_send(c->sl, &job, sent, err);
+    sl_cli_erase_progress(&c->out);
+    if (sent->has_result) {
+        print_result(c, &job, sent, rc);
+        write_parcels_json(sl_cli_json_begin(&c->out, "send"), sent);
+    }
+    return rc;
+}
+
+static sl_rc mark_arrived(struct sl_cli *c, bool dry_run, struct sl_parcels_sent *sent,
+                          struct sl_err *err)
+{
+    const char *const *rolls = NULL;
+    size_t count = 0;
+
+    SL_TRY(sl_cli_get_all_args(c, "ROLL", &rolls, &count, err));
+    SL_TRY(sl_parcels_mark_arrived(c->sl, &c->at, rolls, count, dry_run, sent, err));
+    sl_cli_erase_progress(&c->out);
+    for (size_t i = 0; i < sent->roll_count; i++)
+        print_roll(c, &sent->rolls[i]);
+    return SL_OK;
+}
+
+static bool has_packing_option(const struct sl_cli_parcel_options *options)
+{
+    return options->folder != NULL || options->budget != NULL || options->parcel_size != NULL ||
+           options->again != NULL || options->courier;
+}
+
+bool sl_cli_has_parcel_option(const struct sl_cli_parcel_options *options)
+{
+    return has_packing_option(options) || options->dry_run || options->arrived;
+}
+
+sl_rc sl_cli_send_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *options,
+                          struct sl_err *err)
+{
+    SL_AUTO_CLEAR(parcels_sent) sent = { 0 };
+
+    if (options->arrived && has_packing_option(options))
+        return sl_fail(err, SL_E_USAGE,
+                       _("--arrived makes no parcels: give it only the rolls that have arrived"));
+    if (!options->arrived && options->folder == NULL)
+        return sl_fail(err, SL_E_USAGE,
+                       _("these options need a folder for the parcels: add --parcels DIR"));
+    const sl_rc rc = options->arrived ? mark_arrived(c, options->dry_run, &sent, err)
+                                      : make_parcels(c, options, &sent, err);
+    if (!sent.has_result)
+        return rc;
+    if (options->dry_run)
+        sl_cli_print(&c->out, "%s", _("dry run: nothing was written\n"));
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
+    sl_json_put_bool(writer, "dry_run", options->dry_run);
+    write_rolls_json(writer, &sent);
+    return rc;
+}
