@@ -8,6 +8,7 @@ install_man('safelight.1', 'safelight-acks.1', 'safelight-app.1', 'safelight-app
             'safelight-locker.1', 'safelight-ls.1', 'safelight-mail.1', 'safelight-mhl.1',
             'safelight-motion.1', 'safelight-mount.1', 'safelight-offload.1',
             'safelight-passphrase.1', 'safelight-person.1', 'safelight-refuse.1',
+            'safelight-receive.1',
             'safelight-rehearse.1', 'safelight-release.1', 'safelight-repair.1',
             'safelight-report.1', 'safelight-requests.1', 'safelight-restore.1',
             'safelight-scrub.1', 'safelight-seized.1', 'safelight-send.1', 'safelight-setup.1',

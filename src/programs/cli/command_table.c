@@ -34,6 +34,7 @@ static const struct sl_cli_command COMMANDS[] = {
     { "send", SL_CLI_ON_SET, HANDLERS(send) },
     { "ls", SL_CLI_EVERYDAY, HANDLERS(ls) },
     { "restore", SL_CLI_EVERYDAY, HANDLERS(restore) },
+    { "receive", SL_CLI_FOOTAGE, HANDLERS(receive) },
     { "mount", SL_CLI_FOOTAGE, HANDLERS(mount) },
     { "hand-over", SL_CLI_FOOTAGE, HANDLERS(hand_over) },
     { "report", SL_CLI_FOOTAGE, HANDLERS(report) },

@@ -49,6 +49,7 @@ sources = files(
   'cmd_offload.c',
   'cmd_passphrase.c',
   'cmd_person.c',
+  'cmd_receive.c',
   'cmd_refuse.c',
   'cmd_rehearse.c',
   'cmd_release.c',

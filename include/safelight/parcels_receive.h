@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: verifies parcels, and builds keepers' folders from them. Include this file in
+ * addition to safelight.h.
+ */
+#ifndef SAFELIGHT_PARCELS_RECEIVE_H
+#define SAFELIGHT_PARCELS_RECEIVE_H
+
+#include <safelight.h>
+
+struct sl_parcels_receive {
+    struct sl_home_at at; /* a key folder that reads the journal; it needs no locker */
+    const char *from;     /* a folder with parcels, or one parcel; it is never changed */
+    const char *to;       /* the same folder for every batch; it is created if necessary */
+    bool dry_run;         /* store nothing; the rolls are reported as they are in `to` now */
+    bool read_all;        /* also read the files in `to` that seem unchanged since the last run */
+};
+
+enum sl_arrival {
+    SL_ARRIVAL_ABSENT,     /* only entries have come */
+    SL_ARRIVAL_PARTIAL,    /* packs or entries are missing */
+    SL_ARRIVAL_UNFINISHED, /* all known packs are here, but the end of its offload is not */
+    SL_ARRIVAL_UNTRUSTED,  /* complete, but written with a revoked or unknown key */
+    SL_ARRIVAL_MISREAD,    /* complete, but its author found that it differs from the card */
+    SL_ARRIVAL_ARRIVED,    /* finished, and every entry and k shards of every pack are verified */
+};
+
+struct sl_received_roll {
+    char number[12]; /* "947-825-276" */
+    enum sl_arrival state;
+    uint64_t packs, arrived_packs; /* including the packs that it reuses from earlier rolls */
+    bool lacks_entries;
+};
+
+struct sl_parcel_range {
+    uint32_t first, last;
+};
+
+struct sl_received_series { /* the parcels of one sender */
+    char name[9];
+    uint32_t count;                /* the highest number that the sender is known to have used */
+    struct sl_parcel_range *again; /* the numbers to send again, in ascending order */
+    size_t again_count;
+};
+
+struct sl_parcels_received {
+    bool ran; /* the run reached its end, so the rolls and series are filled in */
+    struct sl_received_roll *rolls;
+    struct sl_received_series *series;
+    size_t roll_count, series_count;
+    uint64_t stored_objects, stored_bytes; /* in this run */
+    uint64_t lost_objects; /* verified earlier, but now missing or damaged in `to` */
+    /* Counts of the files in `from`. The damaged and the waiting ones are among `parcels`. */
+    uint64_t parcels, damaged;
+    uint64_t waiting; /* their entries have not come, so they must stay in `from` */
+    uint64_t foreign; /* parcels of another production, or of unknown keepers */
+    uint64_t newer;   /* parcels in a later version of the format */
+    uint64_t archives, unreadable, ignored;
+};
+
+/* Stores what verifies, and makes the key folder read from `to`. Returns SL_OK only if nothing is
+ * known to be missing, SL_E_RETRY if something is, and SL_E_MISSING if no parcel of this production
+ * has ever come. Clear *ret afterwards, even after a failure. */
+sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
+                         struct sl_parcels_received *ret, struct sl_err *err);
+void sl_parcels_received_clear(struct sl_parcels_received *received);
+
+#endif

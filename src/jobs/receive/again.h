@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Works out which parcels the receiver must ask for again. It does no I/O.
+ */
+#pragma once
+
+#include <safelight/parcels_receive.h>
+
+#include "receive/catalogue.h"
+
+/* Fills in the series of *result, whose rolls must have been judged. It also marks the catalogue's
+ * complete parcels, and sorts them. */
+sl_rc sl_again_list_numbers(struct sl_catalogue *c, struct sl_parcels_received *result,
+                            struct sl_err *err);

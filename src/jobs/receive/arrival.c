@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Decides whether a roll has arrived. Only the verified files that the destination holds now
+ * count: neither labels, nor the key folder's cache of the journal, nor any real keeper.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "receive/internal.h"
+
+struct sl_arrival_index { /* the identified objects, sorted by kind, session, number and shard */
+    const struct sl_journal *journal;
+    struct sl_catalogue_object **at;
+    size_t count;
+};
+
+static void sl_arrival_index_clear(struct sl_arrival_index *index)
+{
+    free(index->at);
+}
+
+/* ---- Which packs and entries the destination covers ---- */
+
+/* All shards of one pack compare as equal, and so do all copies of one entry. */
+static int compare_content(const struct sl_catalogue_object *x, const struct sl_catalogue_object *y)
+{
+    if (x->name.kind != y->name.kind)
+        return x->name.kind < y->name.kind ? -1 : 1;
+    if (x->session != y->session)
+        return x->session < y->session ? -1 : 1;
+    return (x->number > y->number) - (x->number < y->number);
+}
+
+static int compare_rows(const void *a, const void *b)
+{
+    struct sl_catalogue_object *const *x = a, *const *y = b;
+    const int order = compare_content(*x, *y);
+
+    return order != 0 ? order : (*x)->shard - (*y)->shard;
+}
+
+/* Marks the rows of the pack or entry that begins at row `first`, and returns the next row. */
+static size_t mark_covered(const struct sl_arrival_index *index, size_t first)
+{
+    const struct sl_catalogue_object *content = index->at[first];
+    unsigned need = 1, have = 0;
+    int last_shard = -1;
+    size_t end = first;
+
+    if (content->name.kind == SL_OBJECT_SHARD)
+        need = sl_journal_session_at(index->journal, content->session).summary.need;
+    for (; end < index->count && compare_content(index->at[end], content) == 0; end++) {
+        const struct sl_catalogue_object *o = index->at[end];
+        /* One shard can be here under several names, and counts once (SHARD-1). */
+        if (o->state == SL_CATALOGUE_VERIFIED && o->shard != last_shard) {
+            last_shard = o->shard;
+            have++;
+        }
+    }
+    for (size_t i = first; i < end; i++)
+        index->at[i]->covered = have >= need;
+    return end;
+}
+
+static sl_rc build_index(const struct sl_catalogue *c, struct sl_arrival_index *index,
+                         struct sl_err *err)
+{
+    index->at = calloc(c->object_count + 1, sizeof(void *));
+    if (index->at == NULL)
+        return sl_fail_memory(err);
+    for (size_t i = 0; i < c->object_count; i++)
+        if (c->objects[i].identified)
+            index->at[index->count++] = &c->objects[i];
+    qsort(index->at, index->count, sizeof(void *), compare_rows);
+    for (size_t i = 0; i < index->count;)
+        i = mark_covered(index, i);
+    return SL_OK;
+}
+
+/* Returns the session's first object of this kind with at least this number, or NULL. */
+static const struct sl_catalogue_object *seek(const struct sl_arrival_index *index,
+                                              enum sl_object_kind kind, size_t session,
+                                              uint64_t number)
+{
+    const struct sl_catalogue_object key = { .name.kind = kind,
+                                             .session = (uint32_t)session,
+                                             .number = number };
+    size_t from = 0;
+
+    for (size_t to = index->count; from < to;) {
+        const size_t middle = from + (to - from) / 2;
+        if (compare_content(index->at[middle], &key) < 0)
+            from = middle + 1;
+        else
+            to = middle;
+    }
+    const struct sl_catalogue_object *o = from < index->count ? index->at[from] : NULL;
+    return o != NULL && o->name.kind == kind && o->session == session ? o : NULL;
+}
+
+static bool is_covered(const struct sl_arrival_index *index, enum sl_object_kind kind,
+                       size_t session, uint64_t number)
+{
+    const struct sl_catalogue_object *o = seek(index, kind, session, number);
+
+    return o != NULL && o->number == number && o->covered;
+}
+
+/* ---- Judging a roll ---- */
+
+struct roll_check {
+    const struct sl_arrival_index *index;
+    struct sl_received_roll *result;
+};
+
+static sl_rc check_reused_part(void *ctx, const struct sl_journal *,
+                               const struct sl_journal_entry *part, struct sl_err *)
+{
+    const struct roll_check *check = ctx;
+
+    check->result->lacks_entries |=
+        !is_covered(check->index, SL_OBJECT_ENTRY, part->session, part->number);
+    return SL_OK;
+}
+
+/* A session that was interrupted counts up to the roll's last part in it. The final session counts
+ * as far as the journal or any label knows it. */
+static sl_rc check_entries(struct roll_check *check, const struct sl_roll *roll, struct sl_err *err)
+{
+    const struct sl_journal *j = check->index->journal;
+    bool *lacks = &check->result->lacks_entries;
+    size_t session = SIZE_MAX;
+    uint64_t first_missing = 0;
+
+    for (size_t i = 0; i < roll->part_count; i++) {
+        const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
+        if (part.session != session)
+            first_missing = 0;
+        session = part.session;
+        while (is_covered(check->index, SL_OBJECT_ENTRY, session, first_missing))
+            first_missing++;
+        *lacks |= first_missing <= part.number;
+        SL_TRY(sl_journal_each_referenced_part(j, &part, check_reused_part, check, lacks, err));
+    }
+    *lacks |= roll->part_count == 0 ||
+              first_missing < sl_journal_session_at(j, session).entry_count ||
+              seek(check->index, SL_OBJECT_ENTRY, session, first_missing) != NULL;
+    return SL_OK;
+}
+
+static sl_rc count_packs(const struct roll_check *check, const struct sl_roll *roll,
+                         struct sl_err *err)
+{
+    SL_AUTO_CLEAR(pack_runs) runs = { 0 };
+
+    SL_TRY(sl_journal_list_roll_packs(check->index->journal, roll, &runs, err));
+    check->result->packs = runs.packs + runs.lost;
+    for (size_t i = 0; i < runs.at.count; i++) {
+        const struct sl_pack_run run = sl_pack_run_at(&runs, i);
+        for (uint64_t n = 0; n < run.count; n++)
+            check->result->arrived_packs +=
+                is_covered(check->index, SL_OBJECT_SHARD, run.session, run.first + n);
+    }
+    return SL_OK;
+}
+
+static bool is_finished(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    if (!roll->complete)
+        return false;
+    const struct sl_journal_entry last = sl_journal_roll_part(j, roll, roll->part_count - 1);
+    return roll->has_verdict || sl_journal_session_at(j, last.session).closed;
+}
+
+static enum sl_arrival decide_state(const struct sl_journal *j, const struct sl_roll *roll,
+                                    const struct sl_received_roll *counts)
+{
+    if (counts->packs > 0 && counts->arrived_packs == 0)
+        return SL_ARRIVAL_ABSENT;
+    if (counts->arrived_packs < counts->packs || counts->lacks_entries)
+        return SL_ARRIVAL_PARTIAL;
+    if (roll->misread)
+        return SL_ARRIVAL_MISREAD;
+    if (!is_finished(j, roll))
+        return SL_ARRIVAL_UNFINISHED;
+    return roll->revoked ? SL_ARRIVAL_UNTRUSTED : SL_ARRIVAL_ARRIVED;
+}
+
+/* Nobody waits for a roll that was abandoned, offloaded again, or perhaps written by a thief. */
+static bool is_more_expected(const struct sl_roll *roll, enum sl_arrival state)
+{
+    if (roll->misread && roll->successor[0] != '\0')
+        return false;
+    return state == SL_ARRIVAL_PARTIAL ||
+           (state == SL_ARRIVAL_ABSENT && roll->complete && !roll->revoked);
+}
+
+sl_rc sl_receive_judge_rolls(struct sl_receive_run *run, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(arrival_index) index = { .journal = run->journal };
+    struct sl_parcels_received *result = run->result;
+    const struct sl_journal *j = run->journal;
+
+    if (j == NULL)
+        return SL_OK;
+    SL_TRY(build_index(&run->catalogue, &index, err));
+    result->rolls = calloc(sl_journal_total_roll_count(j) + 1, sizeof *result->rolls);
+    if (result->rolls == NULL)
+        return sl_fail_memory(err);
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        struct roll_check check = { &index, &result->rolls[result->roll_count++] };
+        memcpy(check.result->number, roll.number, sizeof check.result->number);
+        SL_TRY(check_entries(&check, &roll, err));
+        SL_TRY(count_packs(&check, &roll, err));
+        check.result->state = decide_state(j, &roll, check.result);
+        run->missing_rolls += is_more_expected(&roll, check.result->state);
+    }
+    return sl_journal_status(j, err);
+}

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Finds the parcels in the folder FROM by their content, and decides which belong to this
+ * production. Only their labels are read. Any other file does no harm.
+ */
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/message.h"
+#include "context/follow_keepers.h"
+#include "parcel/reader.h"
+#include "receive/internal.h"
+
+/* Upload links and extracted archives make subfolders. */
+#define DEPTH_MAX       8u
+#define NAMES_PER_BATCH 4u
+
+/* ---- Reading the labels ---- */
+
+static sl_rc add_parcel(struct sl_catalogue *c, const char *path,
+                        const struct sl_parcel_reader *reader, struct sl_err *err)
+{
+    const struct sl_parcel_label *label = &reader->label;
+
+    SL_TRY(sl_catalogue_add_parcel(c, &label->head, label->object_count, err));
+    struct sl_catalogue_parcel *p = &c->parcels[c->parcel_count - 1];
+    p->label_damaged = reader->label_damaged || reader->type != SL_PARCEL_FILE_PARCEL;
+    p->damaged = p->label_damaged || reader->whole_count < label->object_count;
+    for (; p->object_count < label->object_count; p->object_count++) {
+        const struct sl_parcel_object *o = &label->objects[p->object_count];
+        SL_TRY(
+            sl_catalogue_add_object(c, &o->keeper, &o->object, &p->objects[p->object_count], err));
+    }
+    p->path = strdup(path);
+    return sl_check_alloc(p->path, err);
+}
+
+/* The file's name counts only if its content gives no number, as in an unfinished download. A name
+ * that ends in ".tmp" is the sender's leftover, and does not show that a parcel was made. */
+static bool take_number_from_name(const char *path, struct sl_parcel_head *head)
+{
+    const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
+
+    return head->number == 0 && strstr(name, ".bin") != NULL && strstr(name, ".tmp") == NULL &&
+           sl_parcel_name_parse(sl_view_of(name), &head->series, &head->number);
+}
+
+static void warn_unreadable(struct sl_receive_run *run, const struct sl_err *cause)
+{
+    run->result->unreadable++;
+    sl_log(run->sl, SL_SAY_WARNING, "%s", cause->text);
+}
+
+static sl_rc examine_file(struct sl_receive_run *run, const char *path, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(parcel_reader) reader = { 0 };
+    struct sl_err cause = { 0 };
+
+    if (sl_parcel_reader_open(run->os, SL_OS_CWD, path, &reader, &cause) != SL_OK)
+        warn_unreadable(run, &cause);
+    if (reader.type == SL_PARCEL_FILE_ARCHIVE) {
+        run->result->archives++;
+        sl_log(run->sl, SL_SAY_WARNING,
+               _("'%s' is a zip or similar archive, and was not read\n"
+                 "  if it contains parcels, extract it into the same folder, and run this again"),
+               sl_printable(path).text);
+    } else if (reader.type == SL_PARCEL_FILE_NEWER) {
+        run->result->newer++;
+        sl_log(run->sl, SL_SAY_WARNING, _("parcel '%s' needs a newer version of Safelight"),
+               sl_printable(path).text);
+    } else if (take_number_from_name(path, &reader.label.head) ||
+               reader.type == SL_PARCEL_FILE_PARCEL) {
+        return add_parcel(&run->catalogue, path, &reader, err);
+    } else if (cause.rc == SL_OK) {
+        run->result->ignored++;
+        sl_log(run->sl, SL_SAY_DETAIL, _("'%s' is not a parcel"), sl_printable(path).text);
+    }
+    return SL_OK;
+}
+
+/* `path` has SL_PATH_MAX + 1 bytes. Each name in the folder is appended to it in turn. */
+static sl_rc search_folder(struct sl_receive_run *run, char *path, unsigned depth,
+                           struct sl_err *err)
+{
+    const struct sl_os *os = run->os;
+    SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0) };
+    struct sl_os_entry names[NAMES_PER_BATCH];
+    const size_t len = strlen(path), space = SL_PATH_MAX + 1 - len;
+    const char *separator = len > 0 && path[len - 1] == '/' ? "" : "/";
+    struct sl_err cause = { 0 };
+    ssize_t count = -1;
+    struct stat st;
+
+    while (dir.fd >= 0 && (count = os->list(os->self, dir.fd, names, NAMES_PER_BATCH)) > 0) {
+        for (ssize_t i = 0; i < count; i++) {
+            SL_TRY(sl_check_cancelled(run->sl, err));
+            if ((size_t)snprintf(path + len, space, "%s%s", separator, names[i].name) >= space)
+                run->result->ignored++;
+            else if (depth < DEPTH_MAX && os->fstatat(os->self, dir.fd, names[i].name, &st) == 0 &&
+                     S_ISDIR(st.st_mode))
+                SL_TRY(search_folder(run, path, depth + 1, err));
+            else
+                SL_TRY(examine_file(run, path, err));
+            path[len] = '\0';
+        }
+    }
+    if (count == 0)
+        return SL_OK;
+    if (depth == 0)
+        return sl_fail_errno(err, _("cannot open folder '%s'"), sl_printable(path).text);
+    (void)sl_fail_errno(&cause, _("cannot open folder '%s'"), sl_printable(path).text);
+    warn_unreadable(run, &cause);
+    return SL_OK;
+}
+
+sl_rc sl_receive_find_parcels(struct sl_receive_run *run, struct sl_err *err)
+{
+    char path[SL_PATH_MAX + 1];
+    struct stat st;
+
+    (void)snprintf(path, sizeof path, "%s", run->job->from);
+    if (run->os->fstatat(run->os->self, SL_OS_CWD, path, &st) == 0 && S_ISREG(st.st_mode))
+        SL_TRY(examine_file(run, path, err));
+    else
+        SL_TRY(search_folder(run, path, 0, err));
+    /* The sender has put the most urgent footage first, which matters if this run is stopped. */
+    sl_catalogue_sort_parcels(&run->catalogue);
+    return SL_OK;
+}
+
+/* ---- Recognising this production's parcels ---- */
+
+enum ownership { OWNER_UNKNOWN, OWNER_OTHER, OWNER_THIS }; /* the later outweighs the earlier */
+
+static enum ownership find_owner(const struct sl_receive_run *run,
+                                 const struct sl_catalogue_parcel *p)
+{
+    const struct sl_vault *v = run->prod.vault;
+    enum ownership owner = p->ours ? OWNER_THIS : OWNER_UNKNOWN;
+
+    for (size_t i = 0; i < p->object_count && owner != OWNER_THIS; i++) {
+        const struct sl_catalogue_object *o = &run->catalogue.objects[p->objects[i]];
+        if (o->state == SL_CATALOGUE_VERIFIED || o->in_source ||
+            sl_keepers_index_of(v, &o->keeper) < v->keeper_count)
+            owner = OWNER_THIS;
+        else if (o->unusable)
+            owner = OWNER_OTHER;
+    }
+    return owner;
+}
+
+static void recognise_series(struct sl_receive_run *run, struct sl_catalogue_parcel *parcels,
+                             size_t count)
+{
+    enum ownership series_owner = OWNER_UNKNOWN;
+    char name[SL_PARCEL_SERIES_TEXT];
+    size_t foreign = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        const enum ownership owner = find_owner(run, &parcels[i]);
+        series_owner = owner > series_owner ? owner : series_owner;
+    }
+    for (size_t i = 0; i < count; i++) {
+        parcels[i].ours = series_owner == OWNER_THIS && find_owner(run, &parcels[i]) != OWNER_OTHER;
+        foreign += !parcels[i].ours && parcels[i].object_count > 0;
+    }
+    run->result->foreign += foreign;
+    sl_parcel_series_text(&parcels[0].head.series, name);
+    if (foreign > 0 && series_owner == OWNER_UNKNOWN)
+        sl_log(run->sl, SL_SAY_WARNING,
+               _("series %s is skipped: it belongs to another production, or its first parcels "
+                 "have not come\n"
+                 "  keep its parcels, and ask the sender for the lower numbers"),
+               name);
+    else if (foreign > 0)
+        sl_log(run->sl, SL_SAY_WARNING,
+               _("parcels of series %s are skipped: they belong to another production"), name);
+}
+
+void sl_receive_recognise_parcels(struct sl_receive_run *run)
+{
+    const struct sl_catalogue *c = &run->catalogue;
+
+    for (size_t first = 0, end = 0; first < c->parcel_count; first = end) {
+        end = sl_catalogue_end_of_series(c, first);
+        recognise_series(run, &c->parcels[first], end - first);
+    }
+}

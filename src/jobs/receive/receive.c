@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * `safelight receive`: verifies parcels, and builds keepers' folders from them. Entries are stored
+ * first, because only the journal that they form has the keys that verify the shards.
+ * sl_parcels_receive() has the steps.
+ */
+#include <stdlib.h>
+
+#include "base/message.h"
+#include "context/follow_keepers.h"
+#include "context/received.h"
+#include "crypto/aead.h"
+#include "receive/again.h"
+#include "receive/internal.h"
+
+/* Further damaged parcels are named only with --verbose. */
+#define DAMAGE_WARNINGS_MAX 20u
+
+static sl_rc start_run(struct sl_receive_run *run, struct sl_err *err)
+{
+    run->os = sl_context_os(run->sl);
+    sl_catalogue_init(&run->catalogue);
+    SL_TRY(sl_production_open(run->sl, &run->job->at, &run->prod, err));
+    if (run->prod.vault->journal_identity == NULL)
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this key folder is write-only: it has no key for reading the journal\n"
+                         "  use a key folder that can decrypt, such as the one kept abroad"));
+    SL_TRY(sl_secret_new_zeroed(SL_SESSION_KEY_BYTES, &run->name_key.bytes, err));
+    SL_TRY(sl_secret_new_zeroed(SL_SESSION_KEY_BYTES, &run->tag_key.bytes, err));
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &run->plaintext, err));
+    SL_TRY(sl_aead_new(&run->aead, err));
+    run->progress.task = "receive";
+    run->buffer = sl_aligned_alloc(SL_SHARD_BYTES);
+    return sl_check_alloc(run->buffer, err);
+}
+
+static void sl_receive_run_clear(struct sl_receive_run *run)
+{
+    free(run->buffer);
+    sl_aead_free(run->aead);
+    sl_secret_free(run->plaintext);
+    sl_secret_free(run->tag_key.bytes);
+    sl_secret_free(run->name_key.bytes);
+    for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
+        sl_keeper_free(run->keepers[i].handle);
+    sl_filestore_free(run->destination);
+    sl_journal_free(run->journal);
+    sl_catalogue_clear(&run->catalogue);
+    sl_production_clear(&run->prod);
+}
+
+static bool has_verified_entry(const struct sl_receive_run *run, bool at_known_keeper)
+{
+    const struct sl_vault *v = run->prod.vault;
+
+    for (size_t i = 0; i < run->catalogue.object_count; i++) {
+        const struct sl_catalogue_object *o = &run->catalogue.objects[i];
+        if (o->name.kind == SL_OBJECT_ENTRY && o->state == SL_CATALOGUE_VERIFIED &&
+            (!at_known_keeper || sl_keepers_index_of(v, &o->keeper) < v->keeper_count))
+            return true;
+    }
+    return false;
+}
+
+/* The key folder learns of the destination before any shard is stored, so that a restore works
+ * after a run that was stopped. */
+static sl_rc load_journal(struct sl_receive_run *run, struct sl_err *err)
+{
+    struct sl_production *prod = &run->prod;
+
+    if (!has_verified_entry(run, false))
+        return SL_OK;
+    SL_TRY(sl_received_read_only_from(run->sl, prod, run->job->to, err));
+    if (!run->job->dry_run)
+        SL_TRY(sl_received_remember(run->sl, prod, run->job->to, err));
+    if (!has_verified_entry(run, true))
+        return SL_OK;
+    SL_TRY(sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,
+                                     &prod->reporter, &run->journal, err));
+    sl_journal_shrink_memory(run->journal);
+    return SL_OK;
+}
+
+static sl_rc receive_entries(struct sl_receive_run *run, struct sl_err *err)
+{
+    SL_TRY(sl_receive_check_destination(run, SL_OBJECT_ENTRY, err));
+    return sl_receive_unpack(run, SL_OBJECT_ENTRY, err);
+}
+
+static sl_rc receive_shards(struct sl_receive_run *run, struct sl_err *err)
+{
+    /* With the labels saved first, a user whose disk fills up can delete the unpacked parcels. */
+    SL_TRY(sl_receive_save_receipt(run, err));
+    sl_rc rc = sl_receive_check_destination(run, SL_OBJECT_SHARD, err);
+    if (rc == SL_OK)
+        rc = sl_receive_unpack(run, SL_OBJECT_SHARD, err);
+    /* If this fails too, the next run merely reads the stored shards again. */
+    if (rc != SL_OK)
+        (void)sl_receive_save_receipt(run, NULL);
+    return rc;
+}
+
+static void count_and_report_parcels(struct sl_receive_run *run)
+{
+    const struct sl_catalogue *c = &run->catalogue;
+    struct sl_parcels_received *result = run->result;
+
+    for (size_t i = 0; i < c->parcel_count; i++) {
+        const struct sl_catalogue_parcel *p = &c->parcels[i];
+        if (p->path == NULL || (!p->ours && p->object_count > 0))
+            continue;
+        run->has_unread_parcels |= !p->ours && p->head.number > 0;
+        result->parcels++;
+        result->waiting += p->waiting && !run->job->dry_run;
+        result->damaged += p->damaged;
+        if (p->damaged)
+            sl_log(run->sl, result->damaged > DAMAGE_WARNINGS_MAX ? SL_SAY_DETAIL : SL_SAY_WARNING,
+                   _("parcel '%s' is damaged, cut short, or still being synced"),
+                   sl_printable(p->path).text);
+    }
+    for (size_t i = 0; run->job->dry_run && i < c->object_count; i++) {
+        if (c->objects[i].in_source) {
+            result->stored_objects++;
+            result->stored_bytes += sl_object_bytes(c->objects[i].name.kind);
+        }
+    }
+    if (result->lost_objects > 0)
+        sl_log(run->sl, SL_SAY_WARNING,
+               _("files that were received earlier were lost or damaged in '%s': %ju\n"
+                 "  check that disk"),
+               sl_printable(run->job->to).text, (uintmax_t)result->lost_objects);
+}
+
+static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct sl_err *err)
+{
+    const struct sl_parcels_received *result = run->result;
+
+    for (size_t i = 0; i < result->series_count; i++)
+        if (result->series[i].again_count > 0)
+            return sl_fail(err, SL_E_RETRY,
+                           _("parcels are missing: wait for the upload to finish, or read these "
+                             "numbers to the sender"));
+    if (result->waiting > 0 && run->prod.has_deferred_keepers)
+        return sl_fail(err, SL_E_RETRY,
+                       _("some parcels come from a new keeper\n"
+                         "  check its address above, then run this command again"));
+    if (result->waiting > 0)
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("some parcels cannot be verified, because their journal entries have not "
+              "come\n"
+              "  keep them, and ask the sender to send again with all disks plugged in"));
+    if (result->newer > 0 || run->has_unread_parcels)
+        return sl_fail(err, SL_E_RETRY, _("some parcels could not be read"));
+    if (result->series_count == 0 && run->journal == NULL)
+        return sl_fail(err, SL_E_MISSING, _("'%s' contains no parcels of this production"),
+                       sl_printable(run->job->from).text);
+    /* A dry run does not know which rolls the new parcels would complete. */
+    if (run->missing_rolls > 0 && !(run->job->dry_run && result->stored_objects > 0))
+        return sl_fail(err, SL_E_RETRY,
+                       _("no parcel is known to be lost, but some rolls are not all here yet\n"
+                         "  ask the sender for the next parcels"));
+    return SL_OK;
+}
+
+sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
+                         struct sl_parcels_received *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(receive_run) run = { .sl = sl, .job = job, .result = ret };
+
+    *ret = (struct sl_parcels_received){ 0 };
+    SL_TRY(start_run(&run, err));
+    SL_TRY(sl_receive_open_destination(&run, err));
+    SL_TRY(sl_receive_find_parcels(&run, err));
+
+    SL_TRY(receive_entries(&run, err));
+    SL_TRY(load_journal(&run, err));
+    SL_TRY(sl_receive_identify_objects(&run, err));
+    sl_receive_recognise_parcels(&run);
+    SL_TRY(receive_shards(&run, err));
+
+    count_and_report_parcels(&run);
+    SL_TRY(sl_receive_judge_rolls(&run, err));
+    SL_TRY(sl_again_list_numbers(&run.catalogue, ret, err));
+    SL_TRY(sl_receive_save_receipt(&run, err));
+    ret->ran = true;
+    return fail_if_anything_missing(&run, err);
+}
+
+void sl_parcels_received_clear(struct sl_parcels_received *received)
+{
+    for (size_t i = 0; i < received->series_count; i++)
+        free(received->series[i].again);
+    free(received->series);
+    free(received->rolls);
+    *received = (struct sl_parcels_received){ 0 };
+}
