@@ -18,7 +18,7 @@ sl_rc sl_source_open(struct sl *sl, struct sl_production *prod, struct sl_source
                      struct sl_err *err)
 {
     if (prod->vault->journal_identity != NULL)
-        return sl_source_open_journal(sl, prod, NULL, ret, err);
+        return sl_source_open_journal(sl, prod, ret, err);
     return sl_source_open_lists(sl, prod, ret, err);
 }
 

@@ -12,7 +12,7 @@
 struct sl_source_roll {
     char number[SL_ROLL_NUMBER_TEXT];
     /* The packs of its finished parts, counted from 0 in the order of the card. An unfinished roll
-     * may gain packs later, but an index always means the same pack. */
+     * may gain packs later, and more entries can shift a member's indexes: only ids are stable. */
     uint64_t packs;
     uint32_t keepers; /* bit i: keeper i of the vault was given some of its shards and entries */
     bool is_proxy;    /* it holds proxy clips */

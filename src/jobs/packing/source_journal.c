@@ -21,7 +21,6 @@
 struct journal_source {
     struct sl_source base;
     struct sl_journal *journal;
-    bool owns_journal;
     struct sl_table indexes; /* for each of base.rolls, its index in the journal */
     struct sl_table packs;   /* those of `listed_roll` */
     size_t listed_roll;      /* SIZE_MAX: none */
@@ -52,7 +51,7 @@ static int compare_by_trust_and_age(const void *a, const void *b, void *journal)
 
 /* The qualification shows this without the locker's key. A roll without one, because it is
  * unfinished or old (BODY-27), is recognised only if its name is readable. */
-static bool holds_proxy_clips(const struct sl_roll *roll)
+bool sl_source_holds_proxy_clips(const struct sl_roll *roll)
 {
     if (roll->qualification_flags != 0)
         return (roll->qualification_flags & SL_QUALIFIED_PROXIES) != 0;
@@ -78,7 +77,7 @@ static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *rol
     if (roll->revoked)
         SL_TRY(sl_decision_on_roll(j, roll, &decision, err));
     memcpy(ret->number, roll->number, sizeof ret->number);
-    ret->is_proxy = !roll->revoked && holds_proxy_clips(roll);
+    ret->is_proxy = !roll->revoked && sl_source_holds_proxy_clips(roll);
     ret->is_finished = roll->complete;
     ret->only_on_request = decision.rejected || is_replaced(j, roll) ||
                            (!roll->revoked && sl_given_up_has_roll(j, roll));
@@ -87,13 +86,34 @@ static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *rol
     return sl_journal_packs_count(j, roll, &ret->packs, &ret->has_gaps, err);
 }
 
+/* If a key was revoked during an offload, the journal has two rolls with one number: the trusted
+ * start, and the untrusted whole. Unless the whole was rejected, it carries the start too. */
+static bool is_start_of_untrusted_roll(const struct sl_journal *j, const struct sl_roll *start)
+{
+    if (start->revoked || start->complete || start->part_count == 0)
+        return false;
+    const size_t last = start->part_count - 1;
+    for (size_t i = sl_journal_trusted_roll_count(j); i < sl_journal_total_roll_count(j); i++) {
+        const struct sl_roll whole = sl_journal_roll_at(j, i);
+        struct sl_roll_decision decision;
+        if (whole.part_count > last &&
+            sl_journal_roll_part(j, &whole, last).index ==
+                sl_journal_roll_part(j, start, last).index &&
+            sl_decision_on_roll(j, &whole, &decision, NULL) == SL_OK && !decision.rejected)
+            return true;
+    }
+    return false;
+}
+
 static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
 {
-    const size_t count = sl_journal_total_roll_count(s->journal);
-
     s->indexes = sl_table_new_numbers(s->journal->pager);
-    for (size_t i = 0; i < count; i++)
-        SL_TRY(sl_table_add_number(&s->indexes, i, err));
+    for (size_t i = 0; i < sl_journal_total_roll_count(s->journal); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(s->journal, i);
+        if (!is_start_of_untrusted_roll(s->journal, &roll))
+            SL_TRY(sl_table_add_number(&s->indexes, i, err));
+    }
+    const size_t count = s->indexes.count;
     SL_TRY(sl_table_sort(&s->indexes, compare_by_trust_and_age, s->journal, err));
     s->base.rolls = calloc(count + 1, sizeof *s->base.rolls);
     SL_TRY(sl_check_alloc(s->base.rolls, err));
@@ -236,8 +256,7 @@ static void free_source(struct sl_source *base)
     sl_journal_shards_clear(&s->shards);
     sl_table_clear(&s->packs);
     sl_table_clear(&s->indexes);
-    if (s->owns_journal)
-        sl_journal_free(s->journal);
+    sl_journal_free(s->journal);
 }
 
 static const struct sl_source_kind JOURNAL_KIND = { .find_roll = find_roll,
@@ -246,31 +265,18 @@ static const struct sl_source_kind JOURNAL_KIND = { .find_roll = find_roll,
                                                     .count_unknown_packs = report_skipped_rolls,
                                                     .free = free_source };
 
-sl_rc sl_source_open_journal(struct sl *sl, struct sl_production *prod, struct sl_journal *journal,
-                             struct sl_source **ret, struct sl_err *err)
+sl_rc sl_source_open_journal(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
+                             struct sl_err *err)
 {
     struct journal_source *s = calloc(1, sizeof *s);
 
     SL_TRY(sl_check_alloc(s, err));
     *s = (struct journal_source){ .base = { .kind = &JOURNAL_KIND, .sl = sl, .prod = prod },
-                                  .journal = journal,
-                                  .owns_journal = journal == NULL,
                                   .listed_roll = SIZE_MAX };
     SL_AUTO_FREE(source) *source = &s->base;
-    if (s->owns_journal)
-        SL_TRY(sl_production_load_journal(sl, prod, false, &s->journal, err));
+    SL_TRY(sl_production_load_journal(sl, prod, false, &s->journal, err));
     s->shards = (struct sl_journal_shards){ .source = source, .journal = s->journal };
     SL_TRY(list_rolls(s, err));
     *ret = SL_TAKE(source);
     return SL_OK;
-}
-
-struct sl_journal *sl_source_get_journal(const struct sl_source *s)
-{
-    return s->kind == &JOURNAL_KIND ? ((const struct journal_source *)s)->journal : NULL;
-}
-
-size_t sl_source_get_journal_index(const struct sl_source *s, size_t roll)
-{
-    return sl_table_get_number(&((const struct journal_source *)s)->indexes, roll);
 }

@@ -7,11 +7,9 @@
 
 #include "packing/source.h"
 
-/* Opens the source. It borrows `journal`, or loads its own if that is NULL. The caller owns
- * *ret. */
-sl_rc sl_source_open_journal(struct sl *sl, struct sl_production *prod, struct sl_journal *journal,
-                             struct sl_source **ret, struct sl_err *err);
-/* Returns the source's journal, or NULL if it uses packing lists. */
-struct sl_journal *sl_source_get_journal(const struct sl_source *s);
-/* Returns the journal's index of one of the source's rolls. The source must have a journal. */
-size_t sl_source_get_journal_index(const struct sl_source *s, size_t roll);
+/* Loads the journal, and lists its rolls. The caller owns *ret. */
+sl_rc sl_source_open_journal(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
+                             struct sl_err *err);
+
+/* Returns whether the roll is known to hold only proxy clips. */
+bool sl_source_holds_proxy_clips(const struct sl_roll *roll);
