@@ -3,6 +3,7 @@ sources = files(
   'check.c',
   'health.c',
   'holdings.c',
+  'parcels.c',
   'roll_lookup.c',
   'same_card.c',
   'status.c',

@@ -26,6 +26,7 @@
 #include "members/revoked_rolls.h"
 #include "status/health.h"
 #include "status/holdings.h"
+#include "status/parcels.h"
 #include "status/roll_lookup.h"
 #include "transfer/spool.h"
 
@@ -44,12 +45,14 @@ struct sl_status_rolls {
     struct sl_table assessments;
     struct sl_survey survey;
     struct sl_health health;
+    struct sl_parcels_overview parcels;
 };
 
 static void sl_status_rolls_clear(struct sl_status_rolls *rolls)
 {
     sl_table_clear(&rolls->complete_masks);
     sl_table_clear(&rolls->assessments);
+    sl_parcels_overview_clear(&rolls->parcels);
     sl_survey_clear(&rolls->survey);
     sl_journal_free(rolls->journal);
 }
@@ -163,6 +166,19 @@ sl_rc sl_status_roll_misread(const struct sl_status_rolls *rolls, size_t roll_in
         return fail_no_such_roll(roll_index, err);
     *ret = sl_journal_roll_at(rolls->journal, roll_index).misread;
     return sl_journal_status(rolls->journal, err);
+}
+
+size_t sl_status_parcels_count(const struct sl_status_rolls *rolls)
+{
+    return rolls->parcels.roll_count;
+}
+
+sl_rc sl_status_parcels_at(const struct sl_status_rolls *rolls, size_t index,
+                           struct sl_status_parcels *ret, struct sl_err *err)
+{
+    if (index >= rolls->parcels.roll_count)
+        return fail_no_such_roll(index, err);
+    return sl_parcels_overview_get_roll(&rolls->parcels, index, ret, err);
 }
 
 const struct sl_health *sl_status_health(const struct sl_status_rolls *rolls)
@@ -444,6 +460,7 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
     SL_TRY(count_spooled_and_unfinished(&prod, status, err));
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
+    sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
     return show(ctx, status, &rolls, err);
 }
 

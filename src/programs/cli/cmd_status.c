@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/health_line.h"
+#include "cli/status_parcels.h"
 #include "sandbox/confine.h"
 
 const char *sl_cmd_status_help(void)
@@ -21,7 +22,9 @@ const char *sl_cmd_status_help(void)
              "Contacts every keeper, and reads the journal if this key folder can. Shows which\n"
              "trustees have accepted, how many arrests would unlock the film or block it, and\n"
              "whose entries are missing or untrusted. A write-only machine sees only what is\n"
-             "waiting in its own spool.\n"
+             "waiting in its own spool, and the numbers of its own rolls.\n"
+             "\n"
+             "For parcels, each roll is only here, packed, or arrived, as you were told.\n"
              "\n"
              "A keeper that has once listed every shard is asked for only one random shard,\n"
              "and its line shows the date of its last list. --all fetches every list and every\n"
@@ -209,6 +212,7 @@ struct roll_details {
     struct sl_status_roll summary;
     struct sl_unplugged unplugged;
     struct sl_roll_health health;
+    struct sl_status_parcels parcels;
     bool misread;
     bool has_proxies; /* The keepers list enough shards to restore this roll's proxy clips. */
 };
@@ -226,6 +230,7 @@ static sl_rc load_roll_details(struct status_view view, size_t index, struct rol
     SL_TRY(sl_status_roll_unplugged(view.rolls, index, &ret->unplugged, err));
     SL_TRY(sl_status_roll_health(view.rolls, index, &ret->health, err));
     SL_TRY(sl_status_roll_misread(view.rolls, index, &ret->misread, err));
+    SL_TRY(sl_status_parcels_at(view.rolls, index, &ret->parcels, err));
     ret->has_proxies = false;
     (void)snprintf(proxy_name, sizeof proxy_name, "%s" SL_PROXIES_SUFFIX, r->roll);
     while (r->readable && ++index < view.status->roll_count) {
@@ -291,6 +296,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
         sl_cli_print(o, "%s",
                      _("    all its proxy clips (low-resolution copies) have arrived; the "
                        "originals have not yet\n"));
+    sl_status_parcels_print_roll(o, s, &roll->parcels, r->full);
 }
 
 static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct sl_err *err)
@@ -336,7 +342,9 @@ static sl_rc print_revoked_rolls(struct sl_cli *c, struct status_view view, stru
               "by adding --reject:\n"));
     for (size_t i = 0; i < s->revoked_count; i++) {
         struct sl_revoked_roll r;
+        struct sl_status_parcels parcels;
         bool misread = false;
+        SL_TRY(sl_status_parcels_at(view.rolls, s->roll_count + i, &parcels, err));
         SL_TRY(sl_status_roll_misread(view.rolls, s->roll_count + i, &misread, err));
         SL_TRY(sl_status_revoked_at(view.rolls, i, &r, err));
         struct sl_cli_safe_text locker = sl_cli_escape(r.is.locker),
@@ -356,6 +364,7 @@ static sl_rc print_revoked_rolls(struct sl_cli *c, struct status_view view, stru
             sl_cli_print(o, "%s",
                          _("    no reachable keeper has the beginning of this roll, so it cannot "
                            "be marked as trusted now\n"));
+        sl_status_parcels_print_roll(o, s, &parcels, s->here);
     }
     return SL_OK;
 }
@@ -397,6 +406,7 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
                      (unsigned long long)s->entries, (unsigned long long)s->sessions);
     } else {
         sl_cli_print(o, "%s", _("this key folder is write-only, so it cannot read the journal\n"));
+        SL_TRY(sl_status_parcels_print_list(o, s, view.rolls, err));
     }
     print_journal_problems(o, s);
     sl_cli_print_wrapped(
@@ -443,6 +453,7 @@ static sl_rc write_rolls_json(struct sl_json_writer *writer, struct status_view 
         if (r.misread)
             sl_json_put_bool(writer, "misread", true);
         sl_json_put_bool(writer, "small_copies", r.has_proxies);
+        sl_status_parcels_write_state(writer, &r.parcels);
         sl_cli_health_roll_json(writer, &r.health, view.status->keeper_count);
         sl_json_end(writer);
     }
@@ -460,8 +471,11 @@ static sl_rc write_revoked_rolls_json(struct sl_json_writer *writer, struct stat
     for (size_t i = 0; i < view.status->revoked_count &&
                        (rc = sl_status_revoked_at(view.rolls, i, &r, err)) == SL_OK;
          i++) {
+        struct sl_status_parcels parcels;
         bool misread = false;
         rc = sl_status_roll_misread(view.rolls, view.status->roll_count + i, &misread, err);
+        if (rc == SL_OK)
+            rc = sl_status_parcels_at(view.rolls, view.status->roll_count + i, &parcels, err);
         if (rc != SL_OK)
             break;
         sl_json_begin_object(writer, NULL);
@@ -471,6 +485,7 @@ static sl_rc write_revoked_rolls_json(struct sl_json_writer *writer, struct stat
         sl_json_put_i64(writer, "claimed", r.claimed);
         sl_json_put_string(writer, "entry", r.entry);
         sl_json_put_bool(writer, "rejected", r.rejected);
+        sl_status_parcels_write_state(writer, &parcels);
         sl_json_end(writer);
     }
     sl_json_end(writer);
@@ -560,7 +575,8 @@ static sl_rc show_status(void *ctx, const struct sl_status *s, const struct sl_s
     if (s->can_read)
         sl_cli_health_print_for_status(c, sl_status_health(rolls), sl_status_health_detail(rolls));
     SL_TRY(write_rolls_json(writer, view, err));
-    return write_revoked_rolls_json(writer, view, err);
+    SL_TRY(write_revoked_rolls_json(writer, view, err));
+    return sl_status_parcels_write_list(writer, rolls, err);
 }
 
 sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)

@@ -101,6 +101,7 @@ sources = files(
   'send_parcels.c',
   'signals.c',
   'status_old_keys.c',
+  'status_parcels.c',
   'status_raids.c',
   'suggest.c',
   'terminal_line.c',

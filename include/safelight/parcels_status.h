@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: how far each roll is on its way abroad in parcels, for the callback of
+ * sl_status_show(). Only the parcels of this kit or key folder are known. No verdict depends on
+ * them. Include this file in addition to safelight.h.
+ */
+#ifndef SAFELIGHT_PARCELS_STATUS_H
+#define SAFELIGHT_PARCELS_STATUS_H
+
+#include <safelight/parcels_send.h>
+
+struct sl_status_parcels {
+    char number[12]; /* "947-825-276" */
+    enum sl_parcels_state state;
+    bool is_proxy, is_finished;
+};
+
+/* A member gets the rolls of sl_status_roll_at(), and then those of sl_status_revoked_at(). A kit or
+ * a write-only key folder gets the rolls that it offloaded on this computer, oldest first. */
+size_t sl_status_parcels_count(const struct sl_status_rolls *rolls);
+sl_rc sl_status_parcels_at(const struct sl_status_rolls *rolls, size_t index,
+                           struct sl_status_parcels *ret, struct sl_err *err);
+
+#endif

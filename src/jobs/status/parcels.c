@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Looks up the rolls of the journal, or of the packing lists, in the sender's record of parcels.
+ */
+#include "status/parcels.h"
+
+#include <string.h>
+
+#include "base/message.h"
+#include "packing/roll_state.h"
+#include "packing/source_journal.h"
+
+void sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
+                              const struct sl_journal *journal, struct sl_parcels_overview *ret)
+{
+    struct sl_err cause = { 0 };
+    sl_rc rc = SL_OK;
+
+    *ret = (struct sl_parcels_overview){ .journal = journal };
+    if (journal == NULL)
+        rc = sl_source_open_lists(sl, prod, &ret->lists, &cause);
+    if (rc == SL_OK) {
+        ret->roll_count =
+            journal != NULL ? sl_journal_total_roll_count(journal) : ret->lists->roll_count;
+        rc = sl_parcel_record_load(prod->home, prod->vault, &ret->record, &cause);
+    }
+    if (rc != SL_OK || ret->record.was_damaged)
+        sl_log(sl, SL_SAY_WARNING, _("cannot show which rolls were packed into parcels: %s"),
+               rc != SL_OK ? cause.text : _("the record of parcels is damaged"));
+}
+
+void sl_parcels_overview_clear(struct sl_parcels_overview *overview)
+{
+    sl_source_free(SL_TAKE(overview->lists));
+    sl_parcel_record_clear(&overview->record);
+}
+
+sl_rc sl_parcels_overview_get_roll(const struct sl_parcels_overview *overview, size_t index,
+                                   struct sl_status_parcels *ret, struct sl_err *err)
+{
+    if (overview->journal != NULL) {
+        const struct sl_roll roll = sl_journal_roll_at(overview->journal, index);
+        SL_TRY(sl_journal_status(overview->journal, err));
+        memcpy(ret->number, roll.number, sizeof ret->number);
+        ret->is_proxy = sl_source_holds_proxy_clips(&roll);
+        ret->is_finished = roll.complete;
+    } else {
+        const struct sl_source_roll *roll = &overview->lists->rolls[index];
+        memcpy(ret->number, roll->number, sizeof ret->number);
+        ret->is_proxy = roll->is_proxy;
+        ret->is_finished = roll->is_finished;
+    }
+    ret->state = sl_packing_roll_state(&overview->record, ret->number);
+    return SL_OK;
+}

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Prints how far each roll is on its way abroad, as text and as JSON.
+ */
+#include "cli/status_parcels.h"
+
+#include <string.h>
+
+#include "base/message.h"
+
+/* "Only here" would be false for a roll that servers can restore, or that no disk here holds. */
+static bool depends_on_local_disks(const struct sl_status *s, uint32_t holders)
+{
+    unsigned folders = 0, servers = 0;
+
+    for (unsigned i = 0; i < s->keeper_count; i++) {
+        if ((holders >> i & 1) == 0)
+            continue;
+        if (strcmp(s->lines[i].kind, "folder") == 0)
+            folders++;
+        else
+            servers++;
+    }
+    return folders > 0 && servers < s->need;
+}
+
+static const char *describe_state(const struct sl_status *s, const struct sl_status_parcels *roll,
+                                  uint32_t holders)
+{
+    if (roll->state == SL_PARCELS_ARRIVED)
+        return _("arrived, as you were told");
+    if (roll->state == SL_PARCELS_PACKED)
+        return _("packed");
+    return depends_on_local_disks(s, holders) ? _("only here") : _("not sent from here");
+}
+
+void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status *s,
+                                  const struct sl_status_parcels *roll, uint32_t holders)
+{
+    sl_cli_print(o,
+                 roll->is_proxy ? _("    parcels: %s (proxy clips, not a card)\n")
+                                : _("    parcels: %s\n"),
+                 describe_state(s, roll, holders));
+}
+
+sl_rc sl_status_parcels_print_list(struct sl_cli_out *o, const struct sl_status *s,
+                                   const struct sl_status_rolls *rolls, struct sl_err *err)
+{
+    const size_t count = sl_status_parcels_count(rolls);
+
+    if (count > 0)
+        sl_cli_print(o, "%s", _("parcels of the rolls that were offloaded on this computer:\n"));
+    for (size_t i = 0; i < count; i++) {
+        struct sl_status_parcels roll;
+        SL_TRY(sl_status_parcels_at(rolls, i, &roll, err));
+        sl_cli_print(o,
+                     !roll.is_finished ? _("  %s: %s (its offload is unfinished)\n")
+                     : roll.is_proxy   ? _("  %s: %s (proxy clips, not a card)\n")
+                                       : "  %s: %s\n",
+                     roll.number, describe_state(s, &roll, UINT32_MAX));
+    }
+    return SL_OK;
+}
+
+void sl_status_parcels_write_state(struct sl_json_writer *writer,
+                                   const struct sl_status_parcels *roll)
+{
+    sl_json_put_string(writer, "parcels",
+                       roll->state == SL_PARCELS_ARRIVED  ? "arrived"
+                       : roll->state == SL_PARCELS_PACKED ? "packed"
+                                                          : "only-here");
+}
+
+sl_rc sl_status_parcels_write_list(struct sl_json_writer *writer,
+                                   const struct sl_status_rolls *rolls, struct sl_err *err)
+{
+    struct sl_status_parcels roll;
+    sl_rc rc = SL_OK;
+
+    sl_json_begin_array(writer, "parcel_rolls");
+    for (size_t i = 0; i < sl_status_parcels_count(rolls) &&
+                       (rc = sl_status_parcels_at(rolls, i, &roll, err)) == SL_OK;
+         i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_string(writer, "number", roll.number);
+        sl_status_parcels_write_state(writer, &roll);
+        sl_json_put_bool(writer, "proxy", roll.is_proxy);
+        sl_json_put_bool(writer, "finished", roll.is_finished);
+        sl_json_end(writer);
+    }
+    sl_json_end(writer);
+    return rc;
+}

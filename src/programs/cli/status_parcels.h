@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The part of `safelight status` that shows whether a roll is only here, packed or arrived.
+ */
+#pragma once
+
+#include <safelight/parcels_status.h>
+
+#include "cli/cmd.h"
+
+/* Prints the lines below a roll of the journal. `holders` has a bit for each keeper with all of
+ * it. */
+void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status *s,
+                                  const struct sl_status_parcels *roll, uint32_t holders);
+/* Prints the rolls that a write-only key knows. */
+sl_rc sl_status_parcels_print_list(struct sl_cli_out *o, const struct sl_status *s,
+                                   const struct sl_status_rolls *rolls, struct sl_err *err);
+
+/* Write the field "parcels" of one roll, and the array "parcel_rolls". */
+void sl_status_parcels_write_state(struct sl_json_writer *writer,
+                                   const struct sl_status_parcels *roll);
+sl_rc sl_status_parcels_write_list(struct sl_json_writer *writer,
+                                   const struct sl_status_rolls *rolls, struct sl_err *err);
