@@ -10,7 +10,8 @@ asan_tests = ['offload_damaged_card', 'offload_hidden_data', 'in_reports', 'in_t
   'offload_proxy_clips', 'out_keys', 'restore_selection', 'random_access', 'journal_flood',
   'consent', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer', 'revoked', 'voice',
   'check_in', 'release', 'signing_requests', 'recovery', 'recovery_phrase', 'restore_parts',
-  'new_administrator', 'statement_author', 'out_hostile', 'seized', 'offload_guided', 'mail']
+  'new_administrator', 'statement_author', 'out_hostile', 'seized', 'offload_guided', 'mail',
+  'packing_journal']
 tsan_tests = ['in_lanes', 'in_hunt_lanes', 'journey', 'keepers_added', 'keep', 'send',
   'status_shards', 'offload_queue', 'stalled_keeper', 'offload_sleep']
 long_tests = ['repair', 'repair_worlds', 'in_deceived', 'in_again_safe', 'in_card', 'hand_over',
