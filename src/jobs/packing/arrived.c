@@ -37,6 +37,7 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
 
     *ret = (struct sl_parcels_sent){ 0 };
     SL_TRY(sl_packing_open(sl, &job, ret, &run, err));
+    SL_TRY(sl_packing_index_packs(&run, err));
     sl_packing_locate_packs(&run);
     for (size_t i = 0; i < count; i++)
         SL_TRY(mark_roll(&run, rolls[i], err));

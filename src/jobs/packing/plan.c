@@ -120,12 +120,15 @@ static void report_absent_rolls(struct sl_packing *run)
 {
     for (uint32_t i = 0; i < run->record.roll_count; i++) {
         const struct sl_recorded_roll *roll = &run->record.rolls[i];
-        if (!roll->has_arrived && (run->job->courier || !roll->is_packed) &&
-            sl_packing_count_rolls(run, i) == 0)
-            sl_log(run->sl, SL_SAY_WARNING,
-                   _("roll %s cannot be found here, and is not sent\n"
-                     "  plug in the disks that hold it"),
-                   roll->number);
+        struct sl_err cause = { 0 };
+        if (roll->has_arrived || (roll->is_packed && !run->job->courier) ||
+            sl_packing_count_rolls(run, i) > 0)
+            continue;
+        (void)sl_fail(&cause, SL_E_RETRY,
+                      _("roll %s cannot be found here, and is not sent\n"
+                        "  plug in the disks that hold it"),
+                      roll->number);
+        sl_packing_leave_out(run, &cause);
     }
 }
 
@@ -134,7 +137,8 @@ static sl_rc report_unknown_rolls(struct sl_packing *run, struct sl_err *err)
     struct sl_err cause = { 0 };
 
     SL_TRY(sl_source_warn_of_unknown_packs(run->source, &run->result->unknown_packs, err));
-    report_absent_rolls(run);
+    if (run->prod.vault->journal_identity != NULL)
+        report_absent_rolls(run);
     if (run->source->unreadable_rolls > 0 ||
         (run->source->roll_count == 0 && run->result->unknown_packs > 0)) {
         (void)sl_fail(&cause, SL_E_MISSING,

@@ -40,8 +40,7 @@ sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
     result->rolls = calloc(run->source->roll_count + 1, sizeof *result->rolls);
     SL_TRY(sl_check_alloc(result->rolls, err));
     run->entry_buffer = malloc(SL_STORED_ENTRY_BYTES);
-    SL_TRY(sl_check_alloc(run->entry_buffer, err));
-    return sl_packing_index_packs(run, err);
+    return sl_check_alloc(run->entry_buffer, err);
 }
 
 void sl_packing_clear(struct sl_packing *run)

@@ -88,6 +88,7 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
     *ret = (struct sl_parcels_sent){ 0 };
     SL_TRY(check_job(job, err));
     SL_TRY(sl_packing_open(sl, job, ret, &run, err));
+    SL_TRY(sl_packing_index_packs(&run, err));
     SL_TRY(sl_packing_open_folder(&run, err));
     SL_TRY(sl_packing_list_folder(&run, err));
     SL_TRY(job->again != NULL ? sl_packing_plan_again(&run, err) : sl_packing_plan(&run, err));
