@@ -29,6 +29,9 @@ unfilled = ['repair', 'repair_worlds', 'out_memory', 'offload_clip_metadata',
   'offload_guided_simulator', 'windows', 'windows_power_cuts', 'separated_keepers_faults',
   'offload_guided_proxies']
 
+fault_tests += 'send_parcels'
+unfilled += 'send_parcels'
+
 paged_table_faults = executable('test_api_paged_table_faults', 'test_paged_table_faults.c',
   include_directories: '..', dependencies: module_dep[module], c_args: unoptimised,
   link_with: xml_direct, link_args: '-Wl,--wrap=sl_paged_read')
