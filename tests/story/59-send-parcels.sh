@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: a kit packs every pack once and every entry twice, within its budget, and says
-# what it could not pack. The parcels are examined with tar, independently of `receive`.
+# what it could not pack. The parcels are examined with tar.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
@@ -55,7 +55,8 @@ that "send__keeps_out_of_cards_keepers_and_key_folders" bad_places
 
 first_batch() {
     sends 0 one --budget 10M --dry-run && [ ! -e one ] && planned=$(json 'j["bytes"]') &&
-        leaves 0 kit send --parcels one --budget 10M && heard "2 Mbit/s" && heard "left for later" &&
+        leaves 0 kit send --parcels one --budget 10M && heard "2 Mbit/s" &&
+        heard "left for later" &&
         ! grep format .heard && is "$(bytes one)" "$planned" && [ "$planned" -le 10000000 ] &&
         is "$(shards one)" 1 && has_all_entries_twice one &&
         is "$(packed s one/*1.bin)" "$(stored_entries)"
@@ -98,6 +99,7 @@ that "a_courier__gets_everything_again_on_several_disks" courier
 
 courier_without_a_disk() {
     unplug 3 && sends 0 disk3 --courier && plug 3 && is "$(shards disk3)" 3 &&
+        cp -a abroad editor && "$SAFELIGHT" --home editor receive disk3 received &&
         sends 0 owed && has_all_entries_twice owed && is "$(shards owed)" 0
 }
 that "entries_that_a_courier_missed__go_when_their_disk_returns" courier_without_a_disk

@@ -136,9 +136,9 @@ static uint64_t repeat_allowance(const struct sl_packing *run, const struct foot
 
     if (run->available < footage->first_bytes)
         return 0;
-    const uint64_t most = smaller(run->available / 2, run->available - footage->first_bytes);
-    return run->job->courier ? most
-                             : smaller(most, share > REPEAT_BYTES_MIN ? share : REPEAT_BYTES_MIN);
+    const uint64_t max = smaller(run->available / 2, run->available - footage->first_bytes);
+    return run->job->courier ? max
+                             : smaller(max, share > REPEAT_BYTES_MIN ? share : REPEAT_BYTES_MIN);
 }
 
 /* Begins with the entries that were packed when this run's rolls were new. What one run took from
