@@ -354,7 +354,7 @@ static void fill_verdict_totals(const struct offload *o, struct sl_verdict *v)
 }
 
 /* Records for `status` which keepers the verdict counted as fully verified. A write-only machine
- * records nothing, so that it does not reveal what it sent and when. */
+ * records nothing, because it cannot read the journal that these records refer to. */
 static void record_verified_keepers(const struct offload *o)
 {
     const struct sl_vault *v = o->args->vault;

@@ -1,0 +1,268 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * A write-only machine finds k good shards of each pack through its packing lists, however the
+ * offload went (docs/format/packing-list.md).
+ */
+#include <glob.h>
+
+#include "api/guided_offload_fixture.h"
+#include "packing/source.h"
+
+#define A_MINUTE  UINT64_C(61000000000) /* if the clock jumps this far, each pack ends a part */
+#define TWO_PACKS 4500000u              /* with k = 1 */
+
+static struct world w;
+static struct world_os os;
+static struct sl_verdict verdict;
+static struct {
+    struct sl_source_roll rolls[4];
+    size_t roll_count, unreadable, shards;
+    struct sl_id pack_ids[8];
+    uint64_t packs, unknown;
+    uint32_t damaged;
+} found;
+
+static sl_rc count_shard(void *, const struct sl_source_shard *, struct sl_view bytes,
+                         struct sl_err *)
+{
+    CHECK_EQ(bytes.len, SL_SHARD_BYTES);
+    found.shards++;
+    return SL_OK;
+}
+
+static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    SL_AUTO_FREE(source) *s = NULL;
+
+    memset(&found, 0, sizeof found);
+    SL_TRY(sl_production_open(sl, at, &prod, err));
+    SL_TRY(sl_source_open(sl, &prod, &s, err));
+    SL_TRY(sl_source_warn_of_unknown_packs(s, &found.unknown, err));
+    found.roll_count = s->roll_count;
+    found.unreadable = s->unreadable_rolls;
+    for (size_t i = 0; i < s->roll_count; i++) {
+        found.rolls[i] = s->rolls[i];
+        for (uint64_t pack = 0; pack < s->rolls[i].packs; pack++) {
+            SL_TRY(sl_source_get_pack_id(s, i, pack, &found.pack_ids[found.packs++], err));
+            SL_TRY(sl_source_read_pack(s, i, pack, count_shard, NULL, err));
+        }
+    }
+    found.damaged = s->damaged;
+    CHECK_EQ(found.shards, found.packs * prod.vault->need);
+    return SL_OK;
+}
+
+/* Reads every pack of every roll, and fills `found`. */
+static sl_rc read_all(struct world *world, const struct sl_os *system)
+{
+    const struct sl_home_at at = world_on_set(world);
+    struct sl *sl = world_start(world, system);
+
+    return world_finish(world, sl, read_source(sl, &at, &world->err));
+}
+
+static bool newest_roll_is(const struct sl_verdict *v)
+{
+    const struct sl_source_roll *r = &found.rolls[found.roll_count > 0 ? found.roll_count - 1 : 0];
+
+    return strcmp(r->number, v->number) == 0 && r->packs == v->packs && r->is_finished &&
+           !r->has_gaps && !r->is_proxy;
+}
+
+static void begin(unsigned keepers, unsigned need, size_t bytes)
+{
+    world_new(&w, keepers, need);
+    world_file(&w, "card/a.bin", 1, bytes);
+    (void)world_os_start(&os);
+}
+
+/* Flips one bit of a file that matches the pattern. */
+static void flip(const char *pattern, size_t index)
+{
+    glob_t files = { 0 };
+    uint8_t byte = 0;
+
+    world_must(glob(world_path(&w, pattern), 0, NULL, &files) == 0, pattern);
+    const int fd = open(files.gl_pathv[index], O_RDWR | O_CLOEXEC);
+    CHECK_EQ(pread(fd, &byte, 1, 4200), 1);
+    byte ^= 1;
+    CHECK_EQ(pwrite(fd, &byte, 1, 4200), 1);
+    (void)close(fd);
+    globfree(&files);
+}
+
+/* PLIST-4 */
+static void source__replaces_a_rotten_shard_or_names_the_disk_to_plug_in(void)
+{
+    begin(3, 2, 1000);
+    CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_OK);
+    flip("keepers/1/*/f/*/*", 0);
+    CHECK_EQ(read_all(&w, NULL), SL_OK);
+    CHECK(newest_roll_is(&verdict) && found.damaged == 1 && world_said(&w, "'k1'"));
+    world_hide(&w, 3, true);
+    CHECK_EQ(read_all(&w, NULL), SL_E_RETRY);
+    CHECK(world_said(&w, "'k3'"));
+    flip("keepers/2/*/f/*/*", 0);
+    CHECK_EQ(read_all(&w, NULL), SL_E_BROKEN);
+    world_end(&w);
+}
+
+static void source__follows_the_spool_and_skips_a_left_out_disk(void)
+{
+    begin(3, 1, 1000);
+    struct sl_offload job = world_offload_job(&w, "A001");
+    job.without = (const char *[]){ "k1" };
+    job.without_count = 1;
+    world_hide(&w, 2, true);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, &verdict), SL_E_UNSAFE);
+    world_hide(&w, 2, false);
+    world_hide(&w, 3, true);
+    CHECK_EQ(read_all(&w, NULL), SL_OK);
+    CHECK(newest_roll_is(&verdict) && found.damaged == 0 && found.rolls[0].keepers == 6);
+    CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
+    CHECK_EQ(read_all(&w, NULL), SL_OK);
+    CHECK(found.packs == 1 && found.damaged == 0 && found.unknown == 0);
+    world_end(&w);
+}
+
+static void misread_first_shard(struct world_os *self, const char *path, const struct iovec *to,
+                                ssize_t, off_t)
+{
+    if (strstr(path, "/keepers/1/") == NULL || strstr(path, "/f/") == NULL)
+        return;
+    *(uint8_t *)to->iov_base ^= 1;
+    self->saw = NULL;
+    CHECK_EQ(unlink(path), 0);
+}
+
+static void list__has_the_name_of_a_second_attempt(void)
+{
+    begin(2, 1, 1000);
+    os.saw = misread_first_shard;
+    CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &verdict), SL_OK);
+    CHECK_EQ(read_all(&w, NULL), SL_OK);
+    CHECK(os.saw == NULL && newest_roll_is(&verdict) && found.damaged == 0);
+    world_end(&w);
+}
+
+/* With many keepers and little memory, the upload threads compute the parity shards. */
+static void list__has_parity_that_was_computed_late(void)
+{
+    begin(12, 3, 1000);
+    w.low_memory = w.threads = true;
+    CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_OK);
+    for (unsigned keeper = 1; keeper <= 9; keeper++)
+        world_hide(&w, keeper, true);
+    CHECK_EQ(read_all(&w, NULL), SL_OK);
+    CHECK(newest_roll_is(&verdict));
+    world_end(&w);
+}
+
+static void list__is_written_by_a_guided_offload_in_a_browser(void)
+{
+    desk_found();
+    desk_reset();
+    desk_system(true);
+    CHECK_EQ(desk_offload("A001"), SL_OK);
+    desk_plug_all();
+    CHECK_EQ(read_all(&desk.w, &desk.m.os), SL_OK);
+    CHECK(newest_roll_is(&desk.v) && found.damaged == 0 && found.unknown == 0);
+    desk_end();
+}
+
+static unsigned steps_left;
+
+/* A step is the moment before or after a rename among the lists. */
+static int rename_or_die(void *self, int dir, const char *from, int to_dir, const char *to,
+                         bool replace)
+{
+    const bool counts = strstr(world_os_path(to_dir), "/packing") != NULL;
+
+    if (counts && --steps_left == 0)
+        _exit(WORLD_KILLED);
+    const int rc = world_os_renameat(self, dir, from, to_dir, to, replace);
+    if (counts && --steps_left == 0)
+        _exit(WORLD_KILLED);
+    return rc;
+}
+
+static void offload_until_killed(void *)
+{
+    os.jump_ns = A_MINUTE;
+    os.fault.os.renameat = rename_or_die;
+    CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_OK);
+}
+
+/* PLIST-2 */
+static void list__is_whole_after_a_kill_and_no_pack_changes(void)
+{
+    begin(2, 1, TWO_PACKS);
+    world_freeze(&w);
+    for (steps_left = 1; world_apart(offload_until_killed, NULL) == WORLD_KILLED; steps_left++) {
+        CHECK_EQ(read_all(&w, NULL), SL_OK);
+        const typeof(found) before = found;
+        if (found.rolls[0].is_finished)
+            CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
+        CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_OK);
+        CHECK(strstr(w.heard, "packing list") == NULL);
+        CHECK_EQ(read_all(&w, NULL), SL_OK);
+        CHECK(found.roll_count == 1 && newest_roll_is(&verdict));
+        CHECK(memcmp(before.pack_ids, found.pack_ids, before.packs * sizeof(struct sl_id)) == 0);
+        world_thaw(&w);
+    }
+    CHECK(steps_left > 8);
+    world_end(&w);
+}
+
+/* PLIST-3, PLIST-5 */
+static void offload__is_safe_without_a_list_and_the_source_says_so(void)
+{
+    begin(2, 1, 1000);
+    os.full[0] = "/packing";
+    CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_OK);
+    CHECK(world_said(&w, "packing list"));
+    for (size_t rolls = 1; rolls <= 3; rolls++) {
+        world_file(&w, "card/a.bin", 2, rolls);
+        CHECK_EQ(world_offload(&w, NULL, "A002", &verdict), SL_OK);
+        CHECK_EQ(read_all(&w, NULL), SL_OK);
+        CHECK(found.roll_count == rolls && newest_roll_is(&verdict) && found.unknown == 1);
+    }
+    /* The same key on another computer has no lists at all. */
+    folder_remove(world_path(&w, "on-set/productions/film/packing"));
+    CHECK_EQ(read_all(&w, NULL), SL_OK);
+    CHECK(found.roll_count == 0 && found.unknown == 4 && world_said(&w, "no packing list"));
+    world_end(&w);
+}
+
+/* PLIST-5 */
+static void source__never_takes_a_roll_with_a_damaged_list_for_whole(void)
+{
+    begin(2, 1, TWO_PACKS);
+    os.jump_ns = A_MINUTE;
+    CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &verdict), SL_OK);
+    CHECK(verdict.parts >= 2);
+    for (size_t i = 0; i < verdict.parts; i++) {
+        flip("on-set/*/*/packing/??*", i);
+        CHECK_EQ(read_all(&w, NULL), SL_OK);
+        CHECK(found.unreadable == 1 && (found.rolls[0].has_gaps || !found.rolls[0].is_finished));
+        flip("on-set/*/*/packing/??*", i);
+    }
+    world_end(&w);
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(source__replaces_a_rotten_shard_or_names_the_disk_to_plug_in),
+        CASE(source__follows_the_spool_and_skips_a_left_out_disk),
+        CASE(list__has_the_name_of_a_second_attempt),
+        CASE(list__has_parity_that_was_computed_late),
+        CASE(list__is_written_by_a_guided_offload_in_a_browser),
+        CASE(list__is_whole_after_a_kill_and_no_pack_changes),
+        CASE(offload__is_safe_without_a_list_and_the_source_says_so),
+        CASE(source__never_takes_a_roll_with_a_damaged_list_for_whole),
+    };
+
+    return check_run(cases, sizeof cases / sizeof *cases);
+}
