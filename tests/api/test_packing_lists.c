@@ -243,10 +243,10 @@ static void source__never_takes_a_roll_with_a_damaged_list_for_whole(void)
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &verdict), SL_OK);
     CHECK(verdict.parts >= 2);
     for (size_t i = 0; i < verdict.parts; i++) {
-        flip("on-set/*/*/packing/??*", i);
+        flip("on-set/*/*/packing/*.list", i);
         CHECK_EQ(read_all(&w, NULL), SL_OK);
         CHECK(found.unreadable == 1 && (found.rolls[0].has_gaps || !found.rolls[0].is_finished));
-        flip("on-set/*/*/packing/??*", i);
+        flip("on-set/*/*/packing/*.list", i);
     }
     world_end(&w);
 }

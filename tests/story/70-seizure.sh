@@ -79,8 +79,8 @@ goes_on() {
     python3 -c 'import json; assert json.load(open(".json"))["resumed_bytes"] > 0'
 }
 that "offload__knows_the_whole_card" goes_on
-no_state_left() { is "$(find one/cap -type f)" ""; }
-that "the_capture_home__holds_no_file_afterwards" no_state_left
+that "the_capture_home__holds_only_packing_lists_afterwards" python3 -B \
+    "$SL_SOURCE/tests/seizure/packing_lists.py" "$SAFELIGHT" one/cap.kit passphrase one/cap
 that "seizure__finds_nothing_on_disk_afterwards" nothing_there
 that "clip__leaves_no_trace_afterwards" no_traces
 planted() { # the search for traces finds one

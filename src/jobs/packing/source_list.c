@@ -327,7 +327,7 @@ static sl_rc count_if_unknown(void *ctx, const struct sl_object *name, uint64_t 
 static sl_rc count_unknown_packs(struct sl_source *base, uint64_t *ret, struct sl_err *err)
 {
     const struct sl_vault *v = base->prod->vault;
-    uint64_t most = 0;
+    uint64_t max = 0;
 
     for (size_t i = 0; i < v->keeper_count; i++) {
         SL_AUTO_CLEAR(buf) listed = sl_buf_upto(SIZE_MAX / 2);
@@ -341,9 +341,9 @@ static sl_rc count_unknown_packs(struct sl_source *base, uint64_t *ret, struct s
         SL_TRY(sl_reporter_check_cancelled(count.reporter, err));
         if (rc != SL_OK)
             sl_source_report_damage(base, i);
-        most = count.shards > most ? count.shards : most;
+        max = count.shards > max ? count.shards : max;
     }
-    *ret = most;
+    *ret = max;
     return SL_OK;
 }
 

@@ -4,6 +4,7 @@
  */
 #include "home/packing_list.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,15 +13,16 @@
 #include "durable/store.h"
 #include "format/field_writer.h"
 
-#define FOLDER          "packing"
-#define PREPARED_SUFFIX ".new"
-#define MAGIC           "SLPLIST\n"
-#define SALT_BYTES      32u
-#define FILE_BYTES_MAX  (128u << 10)
-#define FLAG_LAST       1u
-#define FLAG_PROXY      2u
+#define FOLDER           "packing"
+#define PREPARED_SUFFIX  ".new"
+#define COMMITTED_SUFFIX ".list"
+#define MAGIC            "SLPLIST\n"
+#define SALT_BYTES       32u
+#define FILE_BYTES_MAX   (128u << 10)
+#define FLAG_LAST        1u
+#define FLAG_PROXY       2u
 /* Lists leave this much space for an offload's state, without which no card becomes safe. */
-#define RESERVED_BYTES  (8u << 20)
+#define RESERVED_BYTES   (8u << 20)
 
 _Static_assert(sizeof(struct sl_listed_shard) == SL_NAME_BYTES + SL_PACKING_LIST_CHECKSUM_BYTES,
                "the struct is the stored layout");
@@ -94,22 +96,29 @@ sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, s
 
 /* ---- names and keys ---- */
 
-struct file_names {
-    char committed[SL_ID_TEXT];
-    char prepared[SL_ID_TEXT + sizeof PREPARED_SUFFIX];
-};
-
-static struct file_names derive_file_names(const struct sl_packing_lists *lists,
-                                           const uint8_t entry[SL_SHA256_BYTES])
+static struct sl_id derive_list_id(const struct sl_packing_lists *lists,
+                                   const uint8_t entry[SL_SHA256_BYTES])
 {
-    struct file_names names;
     struct sl_id id;
 
     sl_hkdf_sha256(sl_secret_expose(lists->key.bytes), (struct sl_view){ entry, SL_SHA256_BYTES },
                    sl_view_of("safelight/1 packing list name"), id.bytes, sizeof id.bytes);
-    sl_id_text(&id, names.committed);
-    sl_id_text(&id, names.prepared);
-    memcpy(names.prepared + SL_ID_TEXT - 1, PREPARED_SUFFIX, sizeof PREPARED_SUFFIX);
+    return id;
+}
+
+struct file_names {
+    char committed[SL_ID_TEXT + sizeof COMMITTED_SUFFIX];
+    char prepared[SL_ID_TEXT + sizeof PREPARED_SUFFIX];
+};
+
+static struct file_names make_file_names(const struct sl_id *id)
+{
+    struct file_names names;
+    char hex[SL_ID_TEXT];
+
+    sl_id_text(id, hex);
+    (void)snprintf(names.committed, sizeof names.committed, "%s" COMMITTED_SUFFIX, hex);
+    (void)snprintf(names.prepared, sizeof names.prepared, "%s" PREPARED_SUFFIX, hex);
     return names;
 }
 
@@ -117,13 +126,15 @@ static struct file_names derive_file_names(const struct sl_packing_lists *lists,
 static const uint8_t NONCE[SL_AEAD_NONCE_BYTES];
 
 static sl_rc create_file_cipher(const struct sl_packing_lists *lists,
-                                const uint8_t salt[SALT_BYTES], struct sl_aead **ret,
-                                struct sl_err *err)
+                                const uint8_t salt[SALT_BYTES], const struct sl_id *id,
+                                struct sl_aead **ret, struct sl_err *err)
 {
-    uint8_t key[SL_AEAD_KEY_BYTES];
+    uint8_t key[SL_AEAD_KEY_BYTES], both[SALT_BYTES + SL_ID_BYTES];
 
     SL_TRY(sl_aead_new(ret, err));
-    sl_hkdf_sha256(sl_secret_expose(lists->key.bytes), (struct sl_view){ salt, SALT_BYTES },
+    memcpy(both, salt, SALT_BYTES);
+    memcpy(both + SALT_BYTES, id->bytes, SL_ID_BYTES);
+    sl_hkdf_sha256(sl_secret_expose(lists->key.bytes), (struct sl_view){ both, sizeof both },
                    sl_view_of("safelight/1 packing list"), key, sizeof key);
     sl_aead_set_key(*ret, key);
     sl_wipe(key, sizeof key);
@@ -164,7 +175,8 @@ sl_rc sl_packing_lists_prepare(struct sl_packing_lists *lists, const uint8_t ent
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(FILE_BYTES_MAX);
     SL_AUTO_FREE(aead) *aead = NULL;
-    const struct file_names names = derive_file_names(lists, entry);
+    const struct sl_id id = derive_list_id(lists, entry);
+    const struct file_names names = make_file_names(&id);
     uint8_t salt[SALT_BYTES], tag[SL_AEAD_TAG_BYTES];
     struct sl_os_space space = { 0 };
 
@@ -173,8 +185,8 @@ sl_rc sl_packing_lists_prepare(struct sl_packing_lists *lists, const uint8_t ent
         return sl_fail(err, SL_E_SYSTEM, _("the key folder's disk is almost full"));
     SL_TRY(encode_list(list, &body, err));
     sl_random_bytes(salt, sizeof salt);
-    SL_TRY(create_file_cipher(lists, salt, &aead, err));
-    sl_aead_seal(aead, NONCE, sl_view_of(names.committed), body.at, body.len, body.at, tag);
+    SL_TRY(create_file_cipher(lists, salt, &id, &aead, err));
+    sl_aead_seal(aead, NONCE, (struct sl_view){ 0 }, body.at, body.len, body.at, tag);
     const struct sl_view pieces[] = { { salt, sizeof salt },
                                       sl_buf_view(&body),
                                       { tag, sizeof tag } };
@@ -185,7 +197,8 @@ sl_rc sl_packing_lists_commit(struct sl_packing_lists *lists, const uint8_t entr
                               struct sl_err *err)
 {
     const struct sl_os *os = lists->os;
-    const struct file_names names = derive_file_names(lists, entry);
+    const struct sl_id id = derive_list_id(lists, entry);
+    const struct file_names names = make_file_names(&id);
     const int dir = sl_filestore_dir_fd(lists->store);
     uint64_t bytes = 0;
 
@@ -206,9 +219,11 @@ struct visitor {
 static sl_rc visit_if_committed(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     const struct visitor *visitor = ctx;
+    const struct sl_view stem = { (const uint8_t *)entry->name, strcspn(entry->name, ".") };
     struct sl_id id;
 
-    if (sl_id_parse(sl_view_of(entry->name), &id, NULL) != SL_OK)
+    if (strcmp(entry->name + stem.len, COMMITTED_SUFFIX) != 0 ||
+        sl_id_parse(stem, &id, NULL) != SL_OK)
         return SL_OK;
     return visitor->each(visitor->ctx, &id, err);
 }
@@ -225,17 +240,16 @@ sl_rc sl_packing_lists_load(struct sl_packing_lists *lists, const struct sl_id *
 {
     SL_AUTO_FREE(aead) *aead = NULL;
     struct sl_buf *file = &lists->loaded;
-    char name[SL_ID_TEXT];
+    const struct file_names names = make_file_names(id);
 
-    sl_id_text(id, name);
     file->len = 0;
-    SL_TRY(sl_filestore_read(lists->store, name, file, err));
+    SL_TRY(sl_filestore_read(lists->store, names.committed, file, err));
     if (file->len <= SALT_BYTES + SL_AEAD_TAG_BYTES)
         return fail_damaged(err);
     uint8_t *body = file->at + SALT_BYTES;
     const size_t len = file->len - SALT_BYTES - SL_AEAD_TAG_BYTES;
-    SL_TRY(create_file_cipher(lists, file->at, &aead, err));
-    if (!sl_aead_open(aead, NONCE, sl_view_of(name), body, len, body + len, body))
+    SL_TRY(create_file_cipher(lists, file->at, id, &aead, err));
+    if (!sl_aead_open(aead, NONCE, (struct sl_view){ 0 }, body, len, body + len, body))
         return fail_damaged(err);
     return sl_packing_list_parse((struct sl_view){ body, len }, ret, err);
 }
