@@ -76,6 +76,14 @@ def one_round(program: str, card: pathlib.Path, work: pathlib.Path) -> dict[str,
             "memory of rebuilding, MiB": max(rebuild.peak, replace.peak)}
 
 
+def print_figures(rounds: list[dict[str, float]]) -> None:
+    print("| figure | median | range |\n|---|---|---|")
+    for name in rounds[0]:
+        values = [figures[name] for figures in rounds]
+        print(f"| {name} | {statistics.median(values):.2f} | "
+              f"{min(values):.2f} to {max(values):.2f} |")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--safelight", required=True)
@@ -88,11 +96,7 @@ def main() -> None:
         common.make_card(top / "card", args.mib)
         rounds = [one_round(args.safelight, top / "card", top / "work")
                   for _ in range(args.rounds)]
-    print("| figure | median | range |\n|---|---|---|")
-    for name in rounds[0]:
-        values = [figures[name] for figures in rounds]
-        print(f"| {name} | {statistics.median(values):.2f} | "
-              f"{min(values):.2f} to {max(values):.2f} |")
+    print_figures(rounds)
 
 
 if __name__ == "__main__":
