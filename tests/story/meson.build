@@ -14,6 +14,7 @@ foreach story, suites : {
   '30-rehearse': ['main'],
   '31-demo-script': ['long'],
   '40-recover': ['main'],
+  '40-recover-from-parcels': ['long'],
   '41-kill-and-go-on': ['long'],
   '42-two-at-once': ['long', 'tsan'],
   '43-bad-input': ['asan'],
