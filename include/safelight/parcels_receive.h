@@ -60,7 +60,7 @@ struct sl_parcels_received {
 
 /* Stores what verifies, and makes the key folder read from `to`. Returns SL_OK only if nothing is
  * known to be missing, SL_E_RETRY if something is, and SL_E_MISSING if no parcel of this production
- * has ever come. Clear *ret afterwards, even after a failure. */
+ * was found. Clear *ret afterwards, even after a failure. */
 sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
                          struct sl_parcels_received *ret, struct sl_err *err);
 void sl_parcels_received_clear(struct sl_parcels_received *received);

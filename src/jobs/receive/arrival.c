@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "journal/decisions.h"
 #include "receive/internal.h"
 
 struct sl_arrival_index { /* the identified objects, sorted by kind, session, number and shard */
@@ -186,13 +187,32 @@ static enum sl_arrival decide_state(const struct sl_journal *j, const struct sl_
     return roll->revoked ? SL_ARRIVAL_UNTRUSTED : SL_ARRIVAL_ARRIVED;
 }
 
-/* Nobody waits for a roll that was abandoned, offloaded again, or perhaps written by a thief. */
-static bool is_more_expected(const struct sl_roll *roll, enum sl_arrival state)
+/* Nobody waits for a roll that was rejected, or misread and offloaded again. An unfinished offload
+ * counts as abandoned once a later roll has arrived. */
+static sl_rc count_missing_rolls(struct sl_receive_run *run, struct sl_err *err)
 {
-    if (roll->misread && roll->successor[0] != '\0')
-        return false;
-    return state == SL_ARRIVAL_PARTIAL ||
-           (state == SL_ARRIVAL_ABSENT && roll->complete && !roll->revoked);
+    const struct sl_parcels_received *result = run->result;
+    int64_t latest_arrived = INT64_MIN;
+
+    for (size_t i = 0; i < result->roll_count; i++) {
+        const int64_t began = sl_journal_roll_at(run->journal, i).claimed_time;
+        if (result->rolls[i].state == SL_ARRIVAL_ARRIVED && began > latest_arrived)
+            latest_arrived = began;
+    }
+    for (size_t i = 0; i < result->roll_count; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(run->journal, i);
+        const enum sl_arrival state = result->rolls[i].state;
+        struct sl_roll_decision decision = { 0 };
+        if (roll.revoked)
+            SL_TRY(sl_decision_on_roll(run->journal, &roll, &decision, err));
+        if (decision.rejected || (roll.misread && roll.successor[0] != '\0'))
+            continue;
+        if (state == SL_ARRIVAL_UNFINISHED)
+            run->missing_rolls += roll.claimed_time >= latest_arrived;
+        else
+            run->missing_rolls += state != SL_ARRIVAL_ARRIVED && state != SL_ARRIVAL_UNTRUSTED;
+    }
+    return SL_OK;
 }
 
 sl_rc sl_receive_judge_rolls(struct sl_receive_run *run, struct sl_err *err)
@@ -214,7 +234,7 @@ sl_rc sl_receive_judge_rolls(struct sl_receive_run *run, struct sl_err *err)
         SL_TRY(check_entries(&check, &roll, err));
         SL_TRY(count_packs(&check, &roll, err));
         check.result->state = decide_state(j, &roll, check.result);
-        run->missing_rolls += is_more_expected(&roll, check.result->state);
     }
+    SL_TRY(count_missing_rolls(run, err));
     return sl_journal_status(j, err);
 }

@@ -39,7 +39,9 @@ struct sl_catalogue_parcel {
     bool label_damaged;
     bool was_complete; /* the destination once had all of its content */
     bool ours;         /* it belongs to this production */
-    bool damaged, waiting;
+    bool damaged;
+    bool badly_packed; /* an object matches the label, but does not verify */
+    bool waiting;      /* it has a shard whose entries have not come */
 };
 
 struct sl_catalogue { /* must not be moved */

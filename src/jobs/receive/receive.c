@@ -112,11 +112,14 @@ static void count_and_report_parcels(struct sl_receive_run *run)
         run->has_unread_parcels |= !p->ours && p->head.number > 0;
         result->parcels++;
         result->waiting += p->waiting && !run->job->dry_run;
-        result->damaged += p->damaged;
-        if (p->damaged)
-            sl_log(run->sl, result->damaged > DAMAGE_WARNINGS_MAX ? SL_SAY_DETAIL : SL_SAY_WARNING,
-                   _("parcel '%s' is damaged, cut short, or still being synced"),
-                   sl_printable(p->path).text);
+        if (!p->damaged && !p->badly_packed)
+            continue;
+        result->damaged++;
+        sl_log(run->sl, result->damaged > DAMAGE_WARNINGS_MAX ? SL_SAY_DETAIL : SL_SAY_WARNING,
+               p->damaged ? _("parcel '%s' is damaged, cut short, or still being synced")
+                          : _("parcel '%s' has data that does not verify: a disk of the sender is "
+                              "failing, or somebody altered the parcel"),
+               sl_printable(p->path).text);
     }
     for (size_t i = 0; run->job->dry_run && i < c->object_count; i++) {
         if (c->objects[i].in_source) {
@@ -152,7 +155,8 @@ static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct s
               "  keep them, and ask the sender to send again with all disks plugged in"));
     if (result->newer > 0 || run->has_unread_parcels)
         return sl_fail(err, SL_E_RETRY, _("some parcels could not be read"));
-    if (result->series_count == 0 && run->journal == NULL)
+    const bool only_skipped_files = result->parcels == 0 && result->archives + result->foreign > 0;
+    if (only_skipped_files || (result->series_count == 0 && run->journal == NULL))
         return sl_fail(err, SL_E_MISSING, _("'%s' contains no parcels of this production"),
                        sl_printable(run->job->from).text);
     /* A dry run does not know which rolls the new parcels would complete. */

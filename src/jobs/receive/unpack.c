@@ -29,10 +29,12 @@ static uint64_t count_wanted_bytes(const struct sl_catalogue *c,
 static void note_unverified(struct sl_catalogue_parcel *p, struct sl_catalogue_object *o,
                             bool matches_label)
 {
-    if (!matches_label || o->identified)
+    if (!matches_label)
         p->damaged = true;
+    else if (o->identified)
+        p->badly_packed = true;
     else if (o->name.kind == SL_OBJECT_ENTRY)
-        o->unusable = p->damaged = true;
+        o->unusable = p->badly_packed = true;
     else
         o->in_source = p->waiting = true;
 }
