@@ -312,7 +312,7 @@ def reused_packs_are_needed_also_without_the_locker():
     must("guest", "person", "accept", "guest.invite")
     film.shoot("A", 1, who="admin")
     film.shoot("B", 1, who="admin", card="A")
-    parcels = film.send(who="admin")
+    parcels = film.send("camera/A", "camera/B", who="admin")
     assert list(parcels) == [1, 2, 3, 4]
     film.raid()
     deliver(parcels, 1, 4)
