@@ -15,8 +15,8 @@ struct sl_status_parcels {
     bool is_proxy, is_finished;
 };
 
-/* A member gets the rolls of sl_status_roll_at(), and then those of sl_status_revoked_at(). A kit or
- * a write-only key folder gets the rolls that it offloaded on this computer, oldest first. */
+/* A member gets the rolls of sl_status_roll_at(), and then those of sl_status_revoked_at(). A kit
+ * or a write-only key folder gets the rolls that it offloaded on this computer, oldest first. */
 size_t sl_status_parcels_count(const struct sl_status_rolls *rolls);
 sl_rc sl_status_parcels_at(const struct sl_status_rolls *rolls, size_t index,
                            struct sl_status_parcels *ret, struct sl_err *err);

@@ -4,15 +4,14 @@ unit_tests = ['seal_faults', 'journey', 'keepers_added', 'keep', 'number', 'send
   'scrub', 'testimony_page']
 main_tests = ['in_verdict', 'in_again', 'in_lists', 'in_touched', 'offload_clear', 'out_files',
   'out_subsets', 'restore_salvage', 'keeper_conflicts', 'testimony', 'new_trustees',
-  'offload_guided', 'offload_guided_proxies', 'windows']
+  'offload_guided', 'offload_guided_proxies', 'packing_journal', 'windows']
 asan_tests = ['packing_lists',
   'offload_damaged_card', 'offload_hidden_data', 'in_reports', 'in_twice', 'in_part',
   'in_room', 'in_on_card', 'restore_long_names', 'out_strange', 'out_earlier', 'out_flood',
   'offload_proxy_clips', 'out_keys', 'restore_selection', 'random_access', 'journal_flood',
   'consent', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer', 'revoked', 'voice',
   'check_in', 'release', 'signing_requests', 'recovery', 'recovery_phrase', 'restore_parts',
-  'new_administrator', 'statement_author', 'out_hostile', 'seized', 'offload_guided', 'mail',
-  'packing_journal']
+  'new_administrator', 'statement_author', 'out_hostile', 'seized', 'offload_guided', 'mail']
 tsan_tests = ['in_lanes', 'in_hunt_lanes', 'journey', 'keepers_added', 'keep', 'send',
   'status_shards', 'offload_queue', 'stalled_keeper', 'offload_sleep']
 long_tests = ['repair', 'repair_worlds', 'in_deceived', 'in_again_safe', 'in_card', 'hand_over',
@@ -30,7 +29,7 @@ unfilled = ['receive_faults',
   'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks', 'homes', 'people',
   'one_stolen_key', 'later_lockers', 'restore_salvage', 'seized_kill', 'offload_guided',
   'offload_guided_simulator', 'windows', 'windows_power_cuts', 'separated_keepers_faults',
-  'offload_guided_proxies']
+  'offload_guided_proxies', 'packing_journal']
 
 fault_tests += 'send_parcels'
 unfilled += 'send_parcels'

@@ -24,7 +24,7 @@ arrives() { # PARCELS ROLL: a new key folder restores the roll from these parcel
     as far receive "$1" received
     as far restore "camera/$2" out
     restored=$?
-    mv seized disks && return $restored
+    mv seized disks && return "$restored"
 }
 set_up() {
     mkdir -p homes disks/a disks/b disks/c &&

@@ -12,10 +12,10 @@
 struct sl_proxy_roll;
 
 /* Finds the proxy clips on args->card. Sets *ret to NULL if there is nothing to do: none are to be
- * generated, and the card has none, or the offload is neither guided nor to a server. Problems with the card are left to its
- * offload to report. Returns SL_E_USAGE if proxies are to be generated and the roll's name is too
- * long for the suffix. `args` and everything that it points to must outlive *ret, which the caller
- * owns. */
+ * generated, and the card has none, or the offload is neither guided nor to a server. Problems with
+ * the card are left to its offload to report. Returns SL_E_USAGE if proxies are to be generated and
+ * the roll's name is too long for the suffix. `args` and everything that it points to must outlive
+ * *ret, which the caller owns. */
 sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
                         struct sl_proxy_roll **ret, struct sl_err *err);
 void sl_proxy_roll_free(struct sl_proxy_roll *proxies);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Chooses the keepers whose shards a member packs. Unlike a restore, it prefers the same keepers for
- * every pack, so that the receiver gets k complete keepers instead of n with holes.
+ * Chooses the keepers whose shards a member packs. Unlike a restore, it prefers the same keepers
+ * for every pack, so that the receiver gets k complete keepers instead of n with holes.
  */
 #include "packing/journal_shards.h"
 

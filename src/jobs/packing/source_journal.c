@@ -149,7 +149,7 @@ static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_pack
 
 struct matches {
     size_t count, last;
-    char numbers[MATCHES_SHOWN * SL_ROLL_NUMBER_TEXT + sizeof " ..."];
+    char numbers[(size_t)MATCHES_SHOWN * SL_ROLL_NUMBER_TEXT + sizeof " ..."];
 };
 
 static struct matches match_rolls(const struct journal_source *s, const char *typed,
