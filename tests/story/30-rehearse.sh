@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the rehearsal runs from cards of people to a card of footage, to two raids, to
+# Goal of this test: the rehearsal runs from cards of people to a card of footage, to three raids, to
 # the film, and to a festival that shows it although its director is forced to take it back.
 # Trustees and a kit take part; it says what came of it, tidies up, and never touches the person's
 # own card.
@@ -34,7 +34,7 @@ if command -v ffmpeg >/dev/null; then
     that "rehearse__brings_a_sample_card_back_each_time" rehearse -v --dir "$work/stage" \
         --clip-mb 8 || cat .heard
     cp .heard .first
-    for text in 'bit for bit three times' 'safe to format' 'pretend-1' 'act as separate disks' \
+    for text in 'bit for bit four times' 'safe to format' 'pretend-1' 'act as separate disks' \
         'asked for the kit early, and was refused until' 'but cannot decrypt it' \
         'private keys: none is there' "first raid: the card, the laptop on set" \
         'the administrator and the editor each try, and both are refused' \
@@ -48,16 +48,17 @@ if command -v ffmpeg >/dev/null; then
         that "rehearse__says__$(echo "$text" | tr ' ' _)" heard "$text"
     done
     that "rehearse__of_a_sample_speaks_of_no_card_at_its_end" is "$(tail -n 1 .first)" \
-        "Rehearsal passed: two raids, and not one byte of footage lost."
+        "Rehearsal passed: three raids, and not one byte of footage lost."
     that "rehearse__sums_up_its_details" heard \
-        "safelight: rehearsal passed: the footage was restored bit for bit three times, and \
+        "safelight: rehearsal passed: the footage was restored bit for bit four times, and \
 forcing the director to withdraw the film had no effect"
     that "rehearse__removes_its_folder" test ! -e stage
     mkdir mine
     that "rehearse__works_in_an_empty_folder" rehearse --dir mine --clip-mb 3
     that "rehearse__tells_a_short_aligned_story" is_short_and_aligned
     for text in '5 of 5 keepers verified' 'no real card is backed up' 'keepers 1 and 4' \
-        'false answer is caught' 'bit for bit; keeper 2 is caught' '1 of the 2 signatures'; do
+        'false answer is caught' 'bit for bit; keeper 2 is caught' '1 of the 2 signatures' \
+        'from parcels alone'; do
         that "rehearse__story_has__$(echo "$text" | tr ' ' _)" heard "$text"
     done
     that "rehearse__leaves_the_empty_folder_empty" left_nothing mine
@@ -69,7 +70,7 @@ forcing the director to withdraw the film had no effect"
     that "rehearse__says_what_is_kept" heard "keys without a passphrase"
     that "rehearse__has_kept_the_way_back" test -d kept/back -a -f kept/facts
     that "rehearse__has_kept_the_editors_home" test -f kept/people/editor/identity.txt
-    for gone in card capture maker keepers/3; do
+    for gone in card capture maker keepers; do
         that "rehearse__has_wiped_the_$(basename "$gone")" test ! -e "kept/$gone"
     done
     that "rehearse__brought_back_a_card" test -n "$(find kept/back -name '*.MP4' -o -name '*.MXF')"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight rehearse: simulates a production and two raids on this machine, with sample footage.
+ * safelight rehearse: simulates a production and three raids on this machine, with sample footage.
  * With --disks it tests the user's own disks instead.
  */
 #include <stdio.h>
@@ -24,17 +24,17 @@ struct story_output {
 
 const char *sl_cmd_rehearse_help(void)
 {
-    return _("simulate a production and two raids on this machine\n"
+    return _("simulate a production and three raids on this machine\n"
              "\n"
              "usage: safelight rehearse [--card DIR] [--dir DIR] [--keep] [-v]\n"
              "       safelight rehearse --disks [FOLDER...] [--dir DIR] [--dry-run]\n"
              "\n"
              "Creates a production with five folders as keepers (any three can restore it), an\n"
              "administrator, three trustees (any two can unlock a locker), an editor and a\n"
-             "kit. It offloads a sample card made with ffmpeg, simulates two raids, and\n"
-             "restores every byte. Then the film is released, and its director is forced to\n"
-             "ask for its withdrawal. It writes only to its own folder, and removes that\n"
-             "folder at the end.\n"
+             "kit. It offloads a sample card made with ffmpeg, and restores every byte after\n"
+             "each of two raids. The film is released, and its director is forced to ask for\n"
+             "its withdrawal. A last raid takes every disk, and the footage comes back from\n"
+             "parcels. It writes only to its own folder, and removes that folder at the end.\n"
              "\n"
              "      --card DIR   use a copy of this card; the card is only read\n"
              "      --dir DIR    work in DIR (default: a folder in $TMPDIR or /var/tmp)\n"

@@ -2,9 +2,10 @@
  *
  * The state of a running rehearsal, shared by its steps. In order: work_folder.c creates the
  * folder, before_raid.c the card, and setup.c the people and the production. before_raid.c
- * offloads. raid_rounds.c restores three times, once with nothing lost and once after each of two
- * raids, while unlock.c asks the trustees. results.c reports the results, and release.c releases
- * the film. story.c summarises each step for the user.
+ * offloads, and parcels.c sends the footage abroad. raid_rounds.c restores with nothing lost and
+ * after each of two raids, while unlock.c asks the trustees. release.c releases the film. A last
+ * raid takes every disk, and parcels.c brings the footage back. results.c reports the results, and
+ * story.c summarises each step for the user.
  */
 #pragma once
 
@@ -19,8 +20,9 @@
 
 #define SL_REHEARSE_KEEPERS  5u
 #define SL_REHEARSE_NEED     3u
-#define SL_REHEARSE_QUORUM   2u                   /* of three trustees */
-#define SL_REHEARSE_ROUNDS   3u                   /* nothing lost, first raid, second raid */
+#define SL_REHEARSE_QUORUM   2u /* of three trustees */
+#define SL_REHEARSE_ROUNDS   4u /* nothing lost, then three raids */
+#define SL_REHEARSE_LAST     (SL_REHEARSE_ROUNDS - 1)
 #define SL_WORK_DIR_PATH_MAX (SL_PATH_MAX - 512u) /* leaves space for every path below it */
 
 /* Names in the rehearsal's folder. */
@@ -42,6 +44,9 @@
 #define SL_WORK_SEIZED        "seized" /* the administrator's home, as seized in the raid */
 #define SL_WORK_FILM          "night"  /* the film that is released */
 #define SL_WORK_FESTIVAL      "festival"
+#define SL_WORK_EARLY_PEOPLE  "people-early" /* their homes as they were before the shoot */
+#define SL_WORK_PARCELS       "parcels"      /* the courier's disk */
+#define SL_WORK_RECEIVED      "received"     /* the keepers that are rebuilt from the parcels */
 #define SL_CAMERA_LOCKER      "camera"
 #define SL_CAMERA_ROLL        "A001"
 #define SL_AUDIO_LOCKER       "sound" /* no trustee approves access to this one */
@@ -70,7 +75,8 @@ struct sl_work_path { /* a path inside that folder */
 };
 
 struct sl_raid {                 /* one round: what is lost, who approves, and what was restored */
-    unsigned wiped[2];           /* keepers, counted from 1; 0: none. Both 0: no raid */
+    unsigned wiped[2];           /* keepers, counted from 1; 0: none */
+    bool takes_every_disk;       /* no keeper is left; `wiped` is not used */
     unsigned tampered_keeper;    /* the keeper that returns altered data; 0: none */
     enum sl_actor approvers[2];  /* trustees who approve */
     enum sl_actor false_trustee; /* a trustee who signs a false answer; 0: none */
@@ -100,6 +106,7 @@ struct sl_rehearsal {
     struct sl_raid_keeper_view keeper_view;
     unsigned team_key_count; /* number of age identities in all the people's homes */
     uint64_t keys_on_set;    /* number of places on the laptop on set where one of them was found */
+    uint64_t parcels_sent, parcels_received;
     struct sl_raid rounds[SL_REHEARSE_ROUNDS];
     struct sl_progress progress;
 };
@@ -146,9 +153,16 @@ sl_rc sl_rehearse_expect_audio_locked(struct sl_rehearsal *r, struct sl_err *err
 sl_rc sl_rehearse_forge_answer(struct sl_rehearsal *r, enum sl_actor trustee, const char *from,
                                const char *to, struct sl_err *err);
 
-/* raid_rounds.c: restore without a raid, and after each of the two raids. The results are in
+/* raid_rounds.c: restore without a raid, and after each of the first two raids. The results are in
  * r->rounds. */
 sl_rc sl_rehearse_run_raids(struct sl_rehearsal *r, struct sl_err *err);
+/* Erase every keeper and every copy of the footage, and restore from the parcels. */
+sl_rc sl_rehearse_run_last_raid(struct sl_rehearsal *r, struct sl_err *err);
+
+/* parcels.c: the laptop on set packs every roll into parcels, with only its kit. */
+sl_rc sl_rehearse_send_parcels(struct sl_rehearsal *r, struct sl_err *err);
+/* The editor rebuilds keepers from the parcels. Fails unless everything has arrived. */
+sl_rc sl_rehearse_receive_parcels(struct sl_rehearsal *r, struct sl_err *err);
 
 /* results.c: report the results. Returns SL_OK if everything matches, otherwise SL_E_BROKEN with
  * the differences. */
@@ -158,7 +172,7 @@ bool sl_rehearse_tampering_detected(const struct sl_raid *raid);
 /* Format a size such as "412.3 MB", in decimal units, as on camera cards. */
 const char *sl_rehearse_format_size(uint64_t bytes, char ret[32]);
 
-/* release.c: a festival receives the film-makers' signers file. At the end it receives the film,
+/* release.c: a festival receives the film-makers' signers file. Later it receives the film,
  * and then a coerced withdrawal that has no effect. */
 sl_rc sl_rehearse_export_signers(struct sl_rehearsal *r, struct sl_err *err);
 sl_rc sl_rehearse_release_film(struct sl_rehearsal *r, struct sl_err *err);

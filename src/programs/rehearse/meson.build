@@ -5,6 +5,7 @@ sources = files(
   'false_answer.c',
   'key_search.c',
   'message_log.c',
+  'parcels.c',
   'raid_rounds.c',
   'raid_tools.c',
   'rehearse.c',

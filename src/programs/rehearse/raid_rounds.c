@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Restores the same offload three times: with nothing lost, and after each of two raids. Each time
+ * Restores the same offload four times: with nothing lost, and after each of three raids. Each time
  * the editor makes a request, two trustees approve, the editor restores into a new folder, and the
  * result is compared with the card's snapshot.
  */
@@ -96,6 +96,7 @@ static sl_rc simulate_raid(struct sl_rehearsal *r, struct sl_raid *raid, struct 
     SL_TRY(tamper_with_keeper(r, raid, err));
     SL_TRY(wipe_keepers(r, raid, err));
     report_raid(r, raid);
+    sl_story_print_losses(r, raid);
     return SL_OK;
 }
 
@@ -127,11 +128,13 @@ static sl_rc unlock_restore_and_compare(struct sl_rehearsal *r, struct sl_raid *
 {
     struct sl_snapshot_job snapshot_job = { r->os, r->work_dir.fd, SL_WORK_SNAPSHOT,
                                             sl_rehearse_on_progress, r };
+    bool raided = raid->wiped[0] != 0 || raid->takes_every_disk;
 
     SL_TRY(sl_rehearse_unlock_locker(r, raid, err));
     report_unlock(r, raid);
-    sl_story_print_unlock(r, raid);
-    if (raid->wiped[0] == 0) {
+    if (raided) {
+        sl_story_print_unlock(r, raid);
+    } else {
         SL_TRY(sl_rehearse_expect_audio_locked(r, err));
         sl_log(r->sl, SL_SAY_INFO,
                _("the other locker, '%s', stays locked: no trustee approved access to it"),
@@ -142,14 +145,15 @@ static sl_rc unlock_restore_and_compare(struct sl_rehearsal *r, struct sl_raid *
                                     .what = SL_CAMERA_LOCKER "/" SL_CAMERA_ROLL,
                                     .dest = restored.path };
     /* The restore warns of each raided keeper. results.c checks that it names the right ones. */
-    r->log.expects_warnings = raid->wiped[0] != 0;
+    r->log.expects_warnings = raided;
     sl_rc rc = sl_restore_tree(r->sl, &job, &raid->restored, err);
     r->log.expects_warnings = false;
     SL_TRY(sl_note(err, rc, _("restoring the footage")));
     sl_rehearse_start_progress(r, "compare", r->card.bytes, r->card.files);
     SL_TRY(sl_snapshot_compare(&snapshot_job, restored.path, &raid->diff, err));
     raid->done = true;
-    sl_story_print_restore(r, raid);
+    if (raided)
+        sl_story_print_restore(r, raid);
     return SL_OK;
 }
 
@@ -183,14 +187,47 @@ sl_rc sl_rehearse_run_raids(struct sl_rehearsal *r, struct sl_err *err)
     /* The raids erase the administrator's key folder. Keep the raiders' copy of it, which release.c
      * uses for the forced withdrawal. */
     SL_TRY(sl_tree_copy(r->os, r->work_dir.fd, SL_WORK_ADMIN, SL_WORK_SEIZED, false, err));
-    for (unsigned i = 0; i < SL_REHEARSE_ROUNDS; i++) {
+    for (unsigned i = 0; i < SL_REHEARSE_LAST; i++) {
         if (i > 0)
             SL_TRY(restore_pre_raid_state(r, err));
-        if (i + 1 < SL_REHEARSE_ROUNDS)
+        if (i + 1 < SL_REHEARSE_LAST)
             SL_TRY(save_pre_raid_state(r, err));
         SL_TRY(simulate_raid(r, &r->rounds[i], err));
-        sl_story_print_losses(r, &r->rounds[i]);
         SL_TRY(unlock_restore_and_compare(r, &r->rounds[i], err));
     }
     return SL_OK;
+}
+
+/* ---- the last raid ---- */
+
+/* The earlier raids have taken the card, the laptop and the administrator's key folder. The other
+ * key folders are rolled back, so that no unlocked locker or cached entry can help the restore. */
+static sl_rc take_every_disk(struct sl_rehearsal *r, struct sl_err *err)
+{
+    static const char *const seized[] = { SL_WORK_KEEPERS, SL_WORK_RESTORED, SL_WORK_FILM,
+                                          SL_WORK_SEIZED };
+
+    for (size_t i = 0; i < sizeof seized / sizeof *seized; i++)
+        SL_TRY(sl_tree_remove(r->os, r->work_dir.fd, seized[i], false, err));
+    SL_TRY(sl_tree_remove(r->os, r->work_dir.fd, SL_WORK_MAIL, true, err));
+    SL_TRY(replace_folder(r, SL_WORK_EARLY_PEOPLE, SL_WORK_PEOPLE, err));
+    sl_log(r->sl, SL_SAY_INFO,
+           _("last raid: all %u keepers and every restored copy are erased too\n"
+             "  the parcels remain, and the key folders of the editor and the trustees, as they "
+             "were before the shoot"),
+           SL_REHEARSE_KEEPERS);
+    return SL_OK;
+}
+
+sl_rc sl_rehearse_run_last_raid(struct sl_rehearsal *r, struct sl_err *err)
+{
+    struct sl_raid *raid = &r->rounds[SL_REHEARSE_LAST];
+
+    *raid = (struct sl_raid){ .takes_every_disk = true,
+                              .approvers = { SL_ACTOR_ANA, SL_ACTOR_CY },
+                              .uses_files = true };
+    SL_TRY(take_every_disk(r, err));
+    sl_story_print_losses(r, raid);
+    SL_TRY(sl_rehearse_receive_parcels(r, err));
+    return unlock_restore_and_compare(r, raid, err);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight rehearse`: simulates the whole workflow, from offloading a card through two raids to a
+ * `safelight rehearse`: simulates the whole workflow, from offloading a card through three raids to a
  * bit-for-bit restore. It acts on the production only through safelight.h, as a user would.
  */
 #include "rehearse/rehearse.h"
@@ -23,7 +23,8 @@ static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
 {
     sl_rc (*const steps[])(struct sl_rehearsal * r, struct sl_err * err) = {
         sl_rehearse_prepare_card, sl_rehearse_set_up_production, sl_rehearse_export_signers,
-        sl_rehearse_offload,      sl_rehearse_check_secrecy,     sl_rehearse_run_raids,
+        sl_rehearse_offload,      sl_rehearse_send_parcels,      sl_rehearse_check_secrecy,
+        sl_rehearse_run_raids,    sl_rehearse_release_film,      sl_rehearse_run_last_raid,
     };
 
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
@@ -31,9 +32,8 @@ static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
         SL_TRY(sl_check_cancelled(r->sl, err));
     }
     SL_TRY(sl_rehearse_report_results(r, err));
-    SL_TRY(sl_rehearse_release_film(r, err));
     sl_log(r->sl, SL_SAY_INFO,
-           _("rehearsal passed: the footage was restored bit for bit three times, and forcing the "
+           _("rehearsal passed: the footage was restored bit for bit four times, and forcing the "
              "director to withdraw the film had no effect"));
     return SL_OK;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The rehearsal's last step: two trustees sign the film's release, and its director is then forced
+ * The rehearsal's festival: two trustees sign the film's release, and its director is then forced
  * to withdraw it. A festival, which received the film-makers' signers file before the shoot,
  * verifies both.
  */
@@ -35,7 +35,6 @@ sl_rc sl_rehearse_export_signers(struct sl_rehearsal *r, struct sl_err *err)
              "  the festival will trust a statement from the film-makers only if %u of these keys "
              "have signed it"),
            result.keys, result.need);
-    sl_story_print_signers(r, result.keys);
     return SL_OK;
 }
 

@@ -60,6 +60,8 @@ static bool is_keeper_reported_correctly(const struct sl_raid *raid, unsigned ke
         return false;
     bool lied = k->lied_shards + k->lied_slips > 0;
     bool missing = k->away || k->lacks_shards + k->lacks_slips > 0;
+    if (raid->takes_every_disk) /* Parcels hold the shards of only some keepers. */
+        return !lied;
     if (keeper == raid->tampered_keeper)
         return lied && !missing;
     if (keeper == raid->wiped[0] || keeper == raid->wiped[1])
@@ -148,7 +150,9 @@ static void append_tampering_row(struct table *t, const struct sl_raid *raid)
 
 static void append_losses_row(struct table *t, const struct sl_raid *raid)
 {
-    if (raid->wiped[0] == 0)
+    if (raid->takes_every_disk)
+        append_text(t, _("\n    lost         card, laptop, administrator's keys, every keeper"));
+    else if (raid->wiped[0] == 0)
         append_text(t, _("\n    lost         nothing"));
     else if (raid->tampered_keeper == 0)
         append_text(t,
@@ -202,7 +206,7 @@ static void append_raid_rows(struct table *t, const struct sl_rehearsal *r,
 static void print_results_table(const struct sl_rehearsal *r)
 {
     const struct sl_verdict *v = &r->verdict;
-    struct table first = { 0 }, second = { 0 }, third = { 0 };
+    struct table first = { 0 }, second = { 0 }, third = { 0 }, last = { 0 };
     char size_text[32];
 
     append_text(&first, _("results\n"
@@ -229,11 +233,14 @@ static void print_results_table(const struct sl_rehearsal *r)
     append_raid_rows(&second, r, &r->rounds[1]);
     append_text(&third, _("  restore after the second raid"));
     append_raid_rows(&third, r, &r->rounds[2]);
-    append_text(&third, _("\n  memory         %s at most"),
+    append_text(&last, _("  restore from parcels, after the last raid"));
+    append_raid_rows(&last, r, &r->rounds[SL_REHEARSE_LAST]);
+    append_text(&last, _("\n  memory         %s at most"),
                 sl_rehearse_format_size(r->os->peak_bytes(r->os->self), size_text));
     sl_log(r->sl, SL_SAY_INFO, "%s", first.text);
     sl_log(r->sl, SL_SAY_INFO, "%s", second.text);
     sl_log(r->sl, SL_SAY_INFO, "%s", third.text);
+    sl_log(r->sl, SL_SAY_INFO, "%s", last.text);
 }
 
 sl_rc sl_rehearse_report_results(const struct sl_rehearsal *r, struct sl_err *err)

@@ -62,12 +62,6 @@ void sl_story_print_setup(const struct sl_rehearsal *r)
     print_row(r, "kit", _("the laptop on set gets a key that encrypts, but cannot decrypt"));
 }
 
-void sl_story_print_signers(const struct sl_rehearsal *r, unsigned key_count)
-{
-    print_row(r, "signers", _("a festival receives the trustees' %u public keys, for later"),
-              key_count);
-}
-
 void sl_story_print_offload(const struct sl_rehearsal *r)
 {
     const struct sl_verdict *verdict = &r->verdict;
@@ -80,32 +74,31 @@ void sl_story_print_offload(const struct sl_rehearsal *r)
                   : _("do not format: copies cannot be verified here (-v shows why)"));
 }
 
-/* Prints what the raiders would find. sl_rehearse_check_secrecy() collected these results before
- * the raid erased anything. */
-static void print_raider_findings(const struct sl_rehearsal *r)
+void sl_story_print_send(const struct sl_rehearsal *r)
 {
-    uint64_t files = r->keeper_view.shards + r->keeper_view.entries;
-
-    print_row(r, _("searched"),
-              _("keeper 1 holds only %llu encrypted files with meaningless names"),
-              (unsigned long long)files);
-    print_row(r, "", _("the laptop holds %llu of the team's %u private keys"),
-              (unsigned long long)r->keys_on_set, r->team_key_count);
-    print_row(r, "", _("the administrator's keys cannot read the footage"));
+    print_row(r, "send",
+              N_("a courier takes a copy abroad, in %llu parcel (an encrypted file)",
+                 "a courier takes a copy abroad, in %llu parcels (encrypted files)",
+                 r->parcels_sent),
+              (unsigned long long)r->parcels_sent);
 }
 
 void sl_story_print_losses(const struct sl_rehearsal *r, const struct sl_raid *raid)
 {
     uint64_t altered = raid->tampering.altered_shards + raid->tampering.altered_entries;
 
-    if (raid->wiped[0] == 0) {
-        print_heading(r, _("The edit"));
+    if (raid->takes_every_disk) {
+        print_heading(r, _("The last raid"));
+        print_row(r, _("seized"), _("every disk: all %u keepers, and every restored copy"),
+                  SL_REHEARSE_KEEPERS);
     } else if (raid->tampered_keeper == 0) {
         print_heading(r, _("The first raid"));
         print_row(r, _("seized"),
                   _("the card, the laptop, the administrator's keys, keepers %u and %u"),
                   raid->wiped[0], raid->wiped[1]);
-        print_raider_findings(r);
+        /* sl_rehearse_check_secrecy() has shown this, before the raid erased anything. */
+        print_row(r, _("searched"),
+                  _("the keepers hold only ciphertext, and no seized key reads footage"));
     } else {
         print_heading(r, _("The second raid (starting again from the same backup)"));
         print_row(r, _("seized"), _("the card, the laptop, the administrator's keys, keeper %u"),
@@ -137,6 +130,9 @@ void sl_story_print_restore(const struct sl_rehearsal *r, const struct sl_raid *
 
     if (!sl_snapshot_matches(&raid->diff))
         print_row(r, "restore", _("FAILED: the result does not match the card"));
+    else if (raid->takes_every_disk)
+        print_row(r, "restore", _("%llu of %llu files are back, bit for bit, from parcels alone"),
+                  same, total);
     else if (raid->tampered_keeper == 0)
         print_row(r, "restore", _("%llu of %llu files are back, bit for bit"), same, total);
     else if (sl_rehearse_tampering_detected(raid))
@@ -162,7 +158,14 @@ void sl_story_print_withdrawal(const struct sl_rehearsal *r, const struct sl_rel
               check->counted, check->needed);
 }
 
+void sl_story_print_receive(const struct sl_rehearsal *r)
+{
+    print_row(r, "receive",
+              _("abroad, the editor verifies %llu of %llu parcels: nothing is missing"),
+              (unsigned long long)r->parcels_received, (unsigned long long)r->parcels_sent);
+}
+
 void sl_story_print_success(const struct sl_rehearsal *r)
 {
-    print_heading(r, _("Rehearsal passed: two raids, and not one byte of footage lost."));
+    print_heading(r, _("Rehearsal passed: three raids, and not one byte of footage lost."));
 }

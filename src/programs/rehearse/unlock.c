@@ -85,11 +85,12 @@ static sl_rc request_camera_locker(struct sl_rehearsal *r, const struct sl_raid 
 /* ---- the trustees' answers ---- */
 
 /* The request that a trustee is shown before approving must be exactly the one that the editor
- * made. */
+ * made. A trustee who has to vouch for the key knows no alias for it. */
 static sl_rc check_trustee_sees_request(const struct sl_opening *request,
-                                        const struct sl_request_line *shown, struct sl_err *err)
+                                        const struct sl_request_line *shown, bool vouched,
+                                        struct sl_err *err)
 {
-    if (strcmp(shown->who, sl_rehearse_alias(SL_ACTOR_EDITOR)) == 0 &&
+    if ((vouched || strcmp(shown->who, sl_rehearse_alias(SL_ACTOR_EDITOR)) == 0) &&
         strcmp(shown->locker, SL_CAMERA_LOCKER) == 0 && strcmp(shown->reason, REASON) == 0 &&
         strcmp(shown->id, request->request) == 0 && strcmp(shown->words, request->words) == 0)
         return SL_OK;
@@ -114,14 +115,17 @@ static sl_rc approve_as_trustee(struct sl_rehearsal *r, const struct sl_raid *ra
     format_answer_path(person, name);
     const struct sl_work_path in = sl_rehearse_work_path(r, REQUEST_FILE);
     const struct sl_work_path out = sl_rehearse_work_path(r, name);
+    /* With no keeper left, a trustee cannot look up the editor's key, and must vouch for it.
+     * check_trustee_sees_request() compares their verification codes. */
     const struct sl_answer_job job = { .at = r->at[person],
                                        .id = raid->uses_files ? NULL : request->request,
                                        .in = raid->uses_files ? in.path : NULL,
                                        .out = raid->uses_files ? out.path : NULL,
+                                       .vouch = raid->takes_every_disk,
                                        .yes = true };
     sl_rc rc = sl_answer_request(r->quiet, &job, &answer, err);
     SL_TRY(sl_note(err, rc, _("trustee '%s' approves the request"), sl_rehearse_alias(person)));
-    return check_trustee_sees_request(request, &answer.line, err);
+    return check_trustee_sees_request(request, &answer.line, job.vouch, err);
 }
 
 /* ---- collecting the answers ---- */
@@ -177,8 +181,9 @@ static sl_rc expect_locker_unlocks(struct sl_rehearsal *r, const char *const *an
 sl_rc sl_rehearse_unlock_locker(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_err *err)
 {
     char first[NAME_BYTES], second[NAME_BYTES], to_falsify[NAME_BYTES];
-    const char *first_answers[] = { first, FALSE_ANSWER_FILE, NULL },
-               *last_answers[] = { second, NULL };
+    const char *first_answers[] = { first, raid->false_trustee != 0 ? FALSE_ANSWER_FILE : NULL,
+                                    NULL };
+    const char *last_answers[] = { second, NULL };
     struct sl_opening request;
 
     format_answer_path(raid->approvers[0], first);

@@ -174,6 +174,8 @@ sl_rc sl_rehearse_check_free_space(struct sl_rehearsal *r, uint64_t card_bytes, 
     /* Add the copy of the keepers that is saved before a raid. With hard links, only the tampered
      * keeper needs a real copy. */
     need += r->work_dir.has_hard_links ? keeper_bytes / SL_REHEARSE_KEEPERS : keeper_bytes;
+    /* Add the parcels. The keepers that are rebuilt from them take the place of the erased ones. */
+    need += keeper_bytes / SL_REHEARSE_KEEPERS * SL_REHEARSE_NEED;
     (void)sl_rehearse_format_size(need, need_text);
     (void)sl_rehearse_format_size(space.free_bytes, free_text);
     if (space.free_bytes < need)
@@ -183,7 +185,7 @@ sl_rc sl_rehearse_check_free_space(struct sl_rehearsal *r, uint64_t card_bytes, 
                        need_text, sl_printable(r->work_dir.path).text, free_text);
     sl_log(
         r->sl, SL_SAY_INFO,
-        _("this rehearsal backs up a camera card, simulates two raids, and restores the footage\n"
+        _("this rehearsal backs up a camera card, simulates three raids, and restores the footage\n"
           "  it runs in '%s' and needs %s there; %s is free"),
         sl_printable(r->work_dir.path).text, need_text, free_text);
     return SL_OK;
@@ -194,10 +196,11 @@ sl_rc sl_rehearse_check_free_space(struct sl_rehearsal *r, uint64_t card_bytes, 
 sl_rc sl_rehearse_remove_work_dir(struct sl_rehearsal *r, struct sl_err *err)
 {
     static const char *const folders[] = {
-        SL_WORK_CARD,         SL_WORK_AUDIO_CARD,  SL_WORK_CAPTURE,  SL_WORK_ADMIN,
-        SL_WORK_PEOPLE,       SL_WORK_MAIL,        SL_WORK_KEEPERS,  SL_WORK_SAVED_KEEPERS,
-        SL_WORK_SAVED_PEOPLE, SL_WORK_KEEPER_COPY, SL_WORK_RESTORED, SL_WORK_SEIZED,
-        SL_WORK_FILM,         SL_WORK_FESTIVAL,
+        SL_WORK_CARD,         SL_WORK_AUDIO_CARD,  SL_WORK_CAPTURE,      SL_WORK_ADMIN,
+        SL_WORK_PEOPLE,       SL_WORK_MAIL,        SL_WORK_KEEPERS,      SL_WORK_SAVED_KEEPERS,
+        SL_WORK_SAVED_PEOPLE, SL_WORK_KEEPER_COPY, SL_WORK_RESTORED,     SL_WORK_SEIZED,
+        SL_WORK_FILM,         SL_WORK_FESTIVAL,    SL_WORK_EARLY_PEOPLE, SL_WORK_PARCELS,
+        SL_WORK_RECEIVED,
     };
     const struct sl_os *os = r->os;
 
