@@ -224,6 +224,31 @@ def any_two(world: World) -> Words:
     return one_keeper(world, "1") | one_keeper(world, "2") | held
 
 
+@functools.cache
+def packed(world: World) -> str:
+    """Returns a folder with parcels of both lockers."""
+    world.run("lea", "send", "--parcels", "one/parcels")
+    return "one/parcels"
+
+
+def parcels(world: World) -> Words:
+    data = b"".join(path.read_bytes() for path in world.files(packed(world)))
+    shards = objects(world.top / "one/keepers", "f")
+    return world.found(None, packed(world)) | \
+        ({"the program's name"} if b"safelight" in data[:1024].lower() else set()) | \
+        ({"something equal"} if any(name.encode() in data for name in shards) else set())
+
+
+def parcels_and_key(world: World) -> Words:
+    """Uses a copy of the editor's key folder, because it remembers what it has received."""
+    folder = packed(world)
+    shutil.copytree(world.top / "one/homes/ed", world.top / "one/homes/receiver")
+    shutil.copy(world.top / "words-ed", world.top / "words-receiver")
+    with world.without("1", "2", "3"):
+        world.run("receiver", "receive", folder, "received", code=None)
+        return world.restored("receiver", world.roll) | world.restored("receiver", "sound")
+
+
 def homes_off(world: World) -> Words:
     homes = [f"one/homes/{who}" for who in ("maker", "ed", "t1")]
     sealed = any(data.startswith(keys.AGE) for data, _ in world.search(None, *homes).sealed)
@@ -450,6 +475,15 @@ ROWS: list[tuple[str, Row | str]] = [
         {"Content: keepers hold no key": CLIPS | OTHERS})),
     ("**more than n-k keepers, destroyed**", Row(
         without_two, {"The loss of every pack": {"a lost film"}}, {"Content": CLIPS | OTHERS})),
+    ("**parcels**, from a provider or a courier", Row(
+        parcels,
+        {"That Safelight made them": {"the program's name"},
+         "Objects that match the keepers' disks": {"something equal"}},
+        {"Content": CLIPS | OTHERS,
+         "The name of a film, person, locker, roll or clip":
+         CARE | {"name of a film", "name of a roll"}})),
+    ("**parcels, with a member's key folder, unlocked**", Row(
+        parcels_and_key, {"The footage of its lockers": {"content"}}, {"Other lockers": OTHERS})),
 
     ("**any key folder, locked**", Row(
         homes_off,
