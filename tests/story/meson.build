@@ -80,6 +80,7 @@ foreach story, suites : {
   '99-said-and-heard': ['long'],
   '65-every-role-and-keeper': ['long'],
   '66-printed-sheets': ['main'],
+  '66-parcel-sheet': ['long'],
   '66-the-editor': ['long'],
   '66-the-reviewer': ['long'],
   # Keepers elsewhere.
