@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the rehearsal runs from cards of people to a card of footage, to three raids, to
+# Goal of this test: the rehearsal runs from cards of people to footage, to three raids, to
 # the film, and to a festival that shows it although its director is forced to take it back.
 # Trustees and a kit take part; it says what came of it, tidies up, and never touches the person's
 # own card.

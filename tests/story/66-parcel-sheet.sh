@@ -47,7 +47,7 @@ that "status__shows_it" says "arrived, as you were told" sender status
 
 that "the_second_card__is_backed_up" shoot A002
 that "  and_packed_but_never_uploaded" by sender types "$send"
-that "the_courier__takes_it" by sender types "send --parcels DISK --courier --kit cam.kit" DISK stick
+that "a_courier__takes_it" by sender types "send --parcels DISK --courier --kit cam.kit" DISK stick
 mv sender/stick receiver && rm -rf sender disks receiver/downloads
 that "the_couriers_disk__leaves_nothing_missing" by receiver types "$receive" downloads stick
 for roll in A001 A002; do

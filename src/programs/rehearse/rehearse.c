@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight rehearse`: simulates the whole workflow, from offloading a card through three raids to a
+ * `safelight rehearse`: simulates the whole workflow, from an offload through three raids to a
  * bit-for-bit restore. It acts on the production only through safelight.h, as a user would.
  */
 #include "rehearse/rehearse.h"
