@@ -106,6 +106,7 @@ foreach story, suites : {
   '91-keeper-add': ['main'],
   '91-disks': ['long'],
   '91-any-keeper': ['long'],
+  '91-received-copies': ['long'],
   '91-plugged-in': ['root'],
   '97-once-as-root': ['root'],
   '92-check-shut': ['long'],

@@ -290,8 +290,9 @@ static sl_rc check_against_journal(struct acceptance *a, const struct sl_quorum 
         SL_TRY(sl_recovered_keepers_query(a->sl, a->record, &a->invitation, &a->setup, a->vault,
                                           &evidence, err));
     else
-        SL_TRY(sl_invitation_query_keepers(a->sl, &a->invitation, &a->setup, a->vault, &evidence,
-                                           err));
+        SL_TRY(sl_forward_add_offline_advice(
+            sl_invitation_query_keepers(a->sl, &a->invitation, &a->setup, a->vault, &evidence, err),
+            _("if you have parcels, name their folder: --mail FOLDER"), err));
     ret->keepers = evidence.keepers;
     ret->answered = evidence.answered;
     ret->revoked = evidence.revoked;

@@ -32,7 +32,7 @@ struct sl_recovery_record {  /* found in one keeper's folder; the receiver frees
 typedef sl_rc sl_recovery_record_callback(void *ctx, struct sl_recovery_record *record,
                                           struct sl_err *err);
 /* Searches `path` for recovery records of `me`. `path` is one keeper's folder, which is named by
- * its id, the parent of such folders, or a folder of parcels. Calls `each` with the newest record in each folder.
- * Returns SL_E_MISSING if there is none. */
+ * its id, the parent of such folders, or a folder of parcels. Calls `each` with the newest record
+ * in each folder. Returns SL_E_MISSING if there is none. */
 sl_rc sl_recovery_record_find(struct sl *sl, const char *path, struct sl_age_identity *me,
                               sl_recovery_record_callback *each, void *ctx, struct sl_err *err);

@@ -178,8 +178,8 @@ static sl_rc query_keeper(void *ctx, size_t keeper_index, unsigned worker, struc
     bool has_sample = false;
 
     (void)worker;
-    /* The keeper was unreachable when the journal was loaded, so do not wait for it again. A received
-     * copy must not count for the health. */
+    /* The keeper was unreachable when the journal was loaded, so do not wait for it again. A
+     * received copy must not count for the health. */
     if (keeper == NULL || keeper->is_received)
         return sl_fail(err, SL_E_RETRY, "%s", query->j->keepers[keeper_index].first_error);
     sl_keepers_describe_location(keeper, line, &query->locations[keeper_index]);

@@ -461,6 +461,10 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
     sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
+    if (sl_received_replaced_keepers(prod.vault) != 0)
+        sl_log(sl, SL_SAY_WARNING, "%s",
+               _("this status counts only the keepers; `safelight restore` also reads the rolls "
+                 "that arrived in parcels"));
     return show(ctx, status, &rolls, err);
 }
 

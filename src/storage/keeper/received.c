@@ -16,7 +16,7 @@
 #include "keeper/internal.h"
 
 #define MARK_NAME         "RECEIVED.txt"
-#define MARK_TEXT         "This folder is a partial copy, built from parcels. Do not delete this file.\n"
+#define MARK_TEXT         "This is a partial copy from parcels. Do not delete this file.\n"
 /* A folder and its mark cannot be created in one step, so this file is beside it meanwhile. */
 #define EARLY_MARK_FORMAT "%.32s.received"
 #define EARLY_MARK_SIZE   (SL_ID_TEXT + sizeof ".received")

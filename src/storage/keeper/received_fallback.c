@@ -68,6 +68,8 @@ sl_rc sl_keeper_fallback_get(struct sl_keeper *k, const struct sl_object *name, 
         const sl_rc rc = k->kind->get(k, name, from, count, to, err);
         if ((rc != SL_E_MISSING && rc != SL_E_RETRY) || !sl_keeper_fallback_has(k, name))
             return sl_keeper_annotate_error(k, rc, err);
+        if (err != NULL) /* Some callers take the result from `err`. */
+            *err = (struct sl_err){ 0 };
     }
     __atomic_store_n(k->fallback->used, true, __ATOMIC_RELAXED);
     return sl_keeper_annotate_error(received,

@@ -1,0 +1,140 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: the folder that `receive` builds gives the film back, but never passes for a
+# keeper (RECEIVED-1, RECEIVED-2, RECEIVED-3, RECEIVED-4, RECEIVED-5).
+. "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/people.sh"
+command -v python3 >/dev/null || no_story "no python3 here"
+
+keep() { sh "$SL_SOURCE/tests/servers/keep.sh" "$1" "$work/server" >>.keeps 2>&1; }
+trap 'keep stop; tidy' EXIT
+disk() { mkdir -p "keepers/$1" && echo "$1=$work/keepers/$1,device=$1"; }
+card() { mkdir -p "$1/CLIP" && head -c 3000 /dev/urandom >"$1/CLIP/$1.MXF"; }
+stores() { card "$2" && as "$1" offload "$2" --to camera --roll "$2"; }
+reads() { # WHO [ROLL]
+    roll=${2:-A001}
+    rm -rf out && leaves 0 as "$1" restore "camera/$roll" out &&
+        cmp "$roll/CLIP/$roll.MXF" "out/CLIP/$roll.MXF"
+}
+silent_on() { ! grep -E -- "$1" .heard; }
+clone() { cp -a "homes/$1" "homes/$2"; }
+person() { as "$1" person new --name "$1" --out "$1.card" --no-passphrase; }
+names() { find "$1" -type f | sort; }
+health() { as "$1" --json status >.status; field health .status; }
+
+set_up() {
+    mkdir homes && as maker init film --need 2 --locker camera --no-passphrase \
+        --keeper "$(disk a)" --keeper "$(disk b)" --keeper "$(disk c)" &&
+        person ed && as maker invite ed.card --grant camera &&
+        as maker person words --way-back && on_paper maker >paper &&
+        echo "They came at night." >text &&
+        id=$(as maker record add text 2>/dev/null | grep -oE '[0-9a-f]{12}' | head -n 1) &&
+        as maker record sort "$id" --heard self --may court &&
+        cp -a keepers early && clone maker old && stores maker A001 &&
+        as maker send --parcels parcels
+}
+that the_story__has_parcels set_up
+
+# --- the director tries it at home
+cp homes/maker/productions/film/vault.txt vault.before
+that receive__refuses_a_real_keeper leaves 2 as maker receive parcels keepers/a
+that receive__works_at_home as maker receive parcels to
+that choose__only_remembers_the_copy says "does not count" as maker keeper choose a to
+that move__refuses_the_copy says "nothing was changed" as maker keeper move a "$work/to"
+that the_keepers__keep_their_addresses cmp vault.before homes/maker/productions/film/vault.txt
+names to >to.before
+that a_later_card__is_safe_on_the_real_disks stores maker A002
+mv keepers/a a.away && mv to keepers/a
+that offload__does_not_count_a_copy_at_the_keepers_path says "do not format" stores maker A003
+that check__does_not_count_it_either says "do not format" as maker check A001
+with_copy=$(health maker 2>/dev/null)
+mv keepers/a to.away && mkdir keepers/a
+that the_health__is_the_same_without_the_copy is "$with_copy" "$(health maker 2>/dev/null)"
+mv to.away to
+that the_copy__got_nothing is "$(names to)" "$(cat to.before)"
+for parcel in parcels/*.bin; do tar -xf "$parcel" -C keepers/a; done
+that check__does_not_count_what_tar_unpacked says "do not format" as maker check A001
+rm -r keepers a.away
+
+# --- after the raid
+that an_invitation__is_accepted_late as ed person accept ed.invite --yes
+clone ed chooser
+that receive__works_abroad as ed receive parcels to
+that restore__reads_the_copy reads ed
+that restore__blames_no_keeper silent_on 'lacks|lied|repair|plugged'
+that ls__reads_the_copy says A001 as ed ls camera
+that status__names_the_copy says "copy from parcels" as ed status
+that status__counts_no_keeper heard "0 of 3 keepers"
+cp -a to moved
+that choose__finds_a_moved_copy as chooser keeper choose a moved
+that restore__reads_the_moved_copy reads chooser
+that the_phrase__works_with_parcels says "safelight receive" from_paper paper back --keeper parcels
+that the_recovered_key__receives as back receive parcels to
+that the_recovered_key__restores reads back
+that the_phrase__works_with_the_copy from_paper paper lost --keeper to
+that that_key__restores_too reads lost
+that seized__needs_a_real_keeper fails 6 "does not count as one" as back seized ed
+exports() { as "$1" record export --for court --out export; }
+that export__counts_no_answer fails 6 "no keeper answers" exports back
+for name in a b c; do as lost keeper lost $name >/dev/null 2>&1; done
+that export__counts_none_after_keeper_lost fails 6 "no keeper answers" exports lost
+forwarded() {
+    cp -a homes/ed homes/ed2 && rm -r homes/ed2/productions &&
+        as ed invite --me --out again.invite &&
+        fails 6 "--mail FOLDER" as ed2 person accept again.invite --yes &&
+        as ed2 person accept again.invite --yes --mail parcels
+}
+that a_forwarded_invitation__is_checked_against_parcels forwarded
+newcomer() {
+    person new && as back invite new.card --grant camera && as new person accept new.invite --yes &&
+        as new keeper choose a to && reads new
+}
+that somebody_new__is_invited_after_the_raid newcomer
+that add__fills_a_keeper_from_the_copy as back keeper add "$(disk d)"
+that add__fills_another as back keeper add "$(disk e)"
+rm -r to
+that the_new_keepers__suffice reads back
+
+# --- disks that left the country before the roll was shot
+rm -r keepers && mv early keepers
+that receive__works_beside_old_disks as old receive parcels to
+that restore__reads_both reads old
+that restore__advises_a_fill heard "keeper fill"
+fills() { for each in a b c; do as old keeper fill $each || return 1; done; }
+that fill__completes_the_old_disks fills
+for shard in keepers/*/*/f/*/*; do flip "$shard" 5000; done
+that restore__passes_over_rotten_disks reads old
+that status__knows_of_the_rot says damaged as old status
+
+# --- trustees, and a server and a locker that the editor has never heard of
+rm -r homes keepers parcels to
+with_trustees() {
+    cast ana bo && keep start &&
+        as maker init film --need 1 --locker first --no-passphrase --quorum 2 \
+            --one-arrest-blocks --trustee cards/ana.card --trustee cards/bo.card \
+            --keeper "$(disk a)" --keeper "$(disk b)" && accept ana bo &&
+        as maker invite cards/ed.card && as ed person accept cards/ed.invite &&
+        as maker locker new camera && stores maker B001 &&
+        as maker keeper add "far=@$work/server/keeper.access" && rm -r keepers/*/*/f &&
+        as maker send --parcels parcels
+}
+that the_story__has_parcels_from_a_server with_trustees
+keep stop
+rm -r keepers
+that receive__learns_of_the_server says "added keeper 'far'" as ed receive parcels to
+request=$(asks ed camera "the disks are gone")
+that unlock__says_where_the_request_is grep -q "does not travel back" .asking
+approves() { as "$1" receive parcels to && as "$1" approve "$request" --yes --vouch; }
+that one_trustee__approves_in_the_copy approves ana
+that another__approves_too approves bo
+that unlock__reads_their_answers says "is unlocked here" as ed unlock camera
+that restore__reads_the_copy_of_the_server reads ed B001
+keep start
+travels() {
+    rm -r to && names server/root >server.before && as ed ls &&
+        ! is "$(names server/root)" "$(cat server.before)"
+}
+that the_request__still_reaches_the_server travels
+
+the_end
