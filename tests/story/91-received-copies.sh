@@ -65,7 +65,7 @@ that restore__reads_the_copy reads ed
 that restore__blames_no_keeper silent_on 'lacks|lied|repair|plugged'
 that ls__reads_the_copy says A001 as ed ls camera
 that status__names_the_copy says "copy from parcels" as ed status
-that status__counts_no_keeper heard "0 of 3 keepers"
+that status__counts_no_keeper heard "0 of 3 keepers, 2 needed: a restore depends"
 cp -a to moved
 that choose__finds_a_moved_copy as chooser keeper choose a moved
 that restore__reads_the_moved_copy reads chooser

@@ -3,6 +3,7 @@
  * `safelight status`: reports each keeper's details and contents, the rolls, and what each possible
  * raid would leave.
  */
+#include <safelight/parcels_status.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -461,11 +462,16 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
     sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
-    if (sl_received_replaced_keepers(prod.vault) != 0)
+    if (sl_status_has_received_copy(&rolls))
         sl_log(sl, SL_SAY_WARNING, "%s",
                _("this status counts only the keepers; `safelight restore` also reads the rolls "
                  "that arrived in parcels"));
     return show(ctx, status, &rolls, err);
+}
+
+bool sl_status_has_received_copy(const struct sl_status_rolls *rolls)
+{
+    return rolls->journal != NULL && sl_received_replaced_keepers(rolls->journal->vault) != 0;
 }
 
 sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool list_all,

@@ -101,7 +101,7 @@ unsigned sl_cli_count_keepers_not_lost(const struct sl_status *status);
 /* Reports what each raid would leave, what is left now, and what to do next. `distrusted` is as in
  * struct sl_health. */
 void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *status, uint32_t distrusted,
-                        uint32_t blocked);
+                        uint32_t blocked, bool has_received_copy);
 void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_writer *writer,
                        const struct sl_status *status, uint32_t distrusted, uint32_t blocked);
 

@@ -391,7 +391,8 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
                  sl_cli_escape(s->production).text, s->need, sl_cli_count_keepers_not_lost(s),
                  s->locker_count);
     print_keepers(o, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view));
-    sl_cli_print_raids(c, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view));
+    sl_cli_print_raids(c, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view),
+                       sl_status_has_received_copy(view.rolls));
     print_trustees(o, s);
     sl_cli_warn_if_only_key(c, s->only_key);
     if (needs_landlock_warning(s))

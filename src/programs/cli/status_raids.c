@@ -172,7 +172,7 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
 }
 
 void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *status, uint32_t distrusted,
-                        uint32_t blocked)
+                        uint32_t blocked, bool has_received_copy)
 {
     struct step_sink sink = { c, print_next_step, &c->out, distrusted, blocked };
     const struct sl_cli_raid_keepers keepers = summarise_keepers(status);
@@ -185,7 +185,9 @@ void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *status, uint32
                          status->can_read ? _("left now: %u of %u keepers, %u needed: %s\n")
                                           : _("reachable now: %u of %u keepers, %u needed: %s\n"),
                          status->left, sl_cli_count_keepers_not_lost(status), status->need,
-                         describe_remaining_safety(status));
+                         has_received_copy && status->left < status->need
+                             ? _("a restore depends on the copy from parcels")
+                             : describe_remaining_safety(status));
     print_unreachable_keepers(c, status);
     suggest_next_steps(&sink, status);
 }
