@@ -77,7 +77,7 @@ that that_key__restores_too reads lost
 that seized__needs_a_real_keeper fails 6 "does not count as one" as back seized ed
 exports() { as "$1" record export --for court --out export; }
 that export__counts_no_answer fails 6 "no keeper answers" exports back
-for name in a b c; do as lost keeper lost $name >/dev/null 2>&1; done
+for name in a b c; do as lost keeper lost "$name" >/dev/null 2>&1; done
 that export__counts_none_after_keeper_lost fails 6 "no keeper answers" exports lost
 forwarded() {
     cp -a homes/ed homes/ed2 && rm -r homes/ed2/productions &&
@@ -101,7 +101,7 @@ rm -r keepers && mv early keepers
 that receive__works_beside_old_disks as old receive parcels to
 that restore__reads_both reads old
 that restore__advises_a_fill heard "keeper fill"
-fills() { for each in a b c; do as old keeper fill $each || return 1; done; }
+fills() { for each in a b c; do as old keeper fill "$each" || return 1; done; }
 that fill__completes_the_old_disks fills
 for shard in keepers/*/*/f/*/*; do flip "$shard" 5000; done
 that restore__passes_over_rotten_disks reads old
