@@ -221,4 +221,18 @@ plug card
 that "offload__of_two_kits_asks_which" \
     asked 0 80 3 2 "third one" T001 "$near" -- "$SAFELIGHT" offload
 unplug card
+
+# --- A second kit's name has 59 bytes before its number, and each of these letters takes two.
+letters() { python3 -c "print('é' * $1)"; }
+on_stick() { "$SAFELIGHT" --home /media/ana/LONG/safelight "$@"; }
+numbers_a_long_name() {
+    unplug STICK && unplug SPARE && plug LONG &&
+        on_stick init "$(letters 30)" --need 1 --locker camera --no-passphrase \
+            --keeper a=/media/ana/RED,device=red --keeper b=/media/ana/BLUE,device=blue &&
+        on_stick home abroad --out long-copy --new-no-passphrase &&
+        on_stick kit camera --out "$(letters 30).kit" --new-no-passphrase &&
+        asked 0 80 1 "$near" "$near" -- "$SAFELIGHT" init &&
+        says "$(letters 29)-2" on_stick kit list
+}
+that "init__shortens_a_numbered_kit_name_between_characters" numbers_a_long_name
 the_end

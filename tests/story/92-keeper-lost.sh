@@ -60,4 +60,13 @@ that "status__counts_all" says "left now: 3 of 3 keepers, 1 needed" abroad statu
 that "send__has_nothing_left" leaves 0 abroad send
 that "check__finds_everything_there" leaves 0 abroad check
 that "check__says_three" heard "loss of any 2 of the 3 verified keepers"
+
+# The suggested name has 53 bytes before its number, and each of these letters takes two.
+letters() { python3 -c "print('é' * $1)"; }
+replaces_a_long_name() {
+    mkdir keepers/4 keepers/5 && abroad keeper add "$(letters 30)=$work/keepers/4,device=d4" &&
+        rm -r keepers/4 &&
+        says "$(letters 26)-2" abroad keeper add "$(letters 30)=$work/keepers/5,device=d5"
+}
+that "keeper_add__shortens_a_suggested_name_between_characters" replaces_a_long_name
 the_end

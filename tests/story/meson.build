@@ -50,6 +50,7 @@ foreach story, suites : {
   '59-send-parcels': ['long'],
   '60-wipe-lie-restore': ['main', 'tsan'],
   '61-letters': ['main'],
+  '62-replaced-signers-file': ['long'],
   '62-the-makers-voice': ['long'],
   '63-one-number': ['long'],
   '64-release': ['main'],
@@ -86,6 +87,7 @@ foreach story, suites : {
   # Keepers elsewhere.
   '91-keep-wire': ['asan'],
   '93-known-hosts': ['asan'],
+  '93-sftp-without-handle': ['long'],
   '94-answered': ['asan'],
   '94-new-credentials': ['long'],
   '67-keeper-invitation': ['long'],
