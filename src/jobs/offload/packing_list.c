@@ -71,6 +71,7 @@ void sl_offload_prepare_packing_list(struct offload *o, const struct pending_par
                                     .part = p->number,
                                     .is_last = p->last,
                                     .is_proxy = o->args->proxy_run != NULL,
+                                    .manifest_in_pack = p->manifest_in_pack,
                                     .keeper_count = (uint8_t)o->slot_count,
                                     .pack_count = (uint8_t)p->pack_count,
                                     .shards = p->listed };

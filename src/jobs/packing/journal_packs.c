@@ -7,6 +7,12 @@
 
 #include <string.h>
 
+#include "format/field_writer.h"
+
+/* The fixed fields of a part's body, and of each pack in it (docs/format/part.md). */
+#define PART_FIXED_BYTES 168u
+#define PACK_FIXED_BYTES 26u
+
 static int compare_numbers(uint64_t a, uint64_t b)
 {
     return (a > b) - (a < b);
@@ -48,7 +54,7 @@ static int compare_runs_by_age(const void *a, const void *b, void *ctx)
 }
 
 static sl_rc append_packs_of_part(const struct sl_journal *j, const struct sl_journal_entry *part,
-                                  struct sl_table *packs, struct sl_err *err)
+                                  size_t number, struct sl_table *packs, struct sl_err *err)
 {
     SL_AUTO_CLEAR(pack_runs) runs = sl_pack_runs_new(j);
     struct part_context context = { j, part->session };
@@ -58,11 +64,42 @@ static sl_rc append_packs_of_part(const struct sl_journal *j, const struct sl_jo
     for (size_t i = 0; i < runs.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&runs, i);
         for (uint64_t n = 0; n < run.count; n++) {
-            const struct sl_journal_pack pack = { run.session, run.first + n, packs->count };
+            const struct sl_journal_pack pack = { run.session, run.first + n, packs->count,
+                                                  number };
             SL_TRY(sl_table_add(packs, &pack, err));
         }
     }
     return SL_OK;
+}
+
+/* The length of the encrypted body shows this without the locker's key. Every age header in it is
+ * as long as its own, and a manifest that lists a file is longer than any roll's name. */
+static bool is_too_short_for_manifest(struct sl_view body, size_t packs)
+{
+    size_t header = 0;
+
+    if (sl_age_header_length(body, &header, NULL) != SL_OK)
+        return true;
+    const size_t encryption = header + SL_AGE_NONCE_BYTES + SL_AGE_TAG_BYTES + SL_SALT_BYTES;
+    return body.len <=
+           encryption + PART_FIXED_BYTES + SL_ALIAS_MAX + packs * (PACK_FIXED_BYTES + header);
+}
+
+bool sl_journal_packs_hold_manifest(struct sl_journal *j, const struct sl_journal_entry *part)
+{
+    SL_AUTO_FREE(secret) *storage = NULL;
+    struct sl_stored_entry stored;
+    struct sl_entry_record record;
+    struct sl_session session;
+    struct sl_err cause = { 0 };
+
+    if (sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &storage, &cause) != SL_OK)
+        return true;
+    struct sl_buf plain = sl_buf_fixed(sl_secret_fill(storage), SL_STORED_ENTRY_BYTES);
+    const sl_rc rc =
+        sl_journal_fetch_full_entry(j, part, &plain, &stored, &record, &session, &cause);
+    sl_wipe(&session, sizeof session);
+    return rc != SL_OK || is_too_short_for_manifest(stored.body, part->pack_count);
 }
 
 /* ---- the packs of a roll ---- */
@@ -106,7 +143,7 @@ sl_rc sl_journal_packs_list(const struct sl_journal *j, const struct sl_roll *ro
     *ret = sl_table_new(j->pager, sizeof(struct sl_journal_pack));
     for (size_t i = 0; i < roll->part_count; i++) {
         const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
-        SL_TRY(append_packs_of_part(j, &part, ret, err));
+        SL_TRY(append_packs_of_part(j, &part, i, ret, err));
     }
     SL_TRY(sl_journal_list_roll_packs(j, roll, &distinct, err));
     if (ret->count > distinct.packs)

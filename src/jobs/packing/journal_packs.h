@@ -11,6 +11,7 @@ struct sl_journal_pack {
     size_t session; /* index in the journal */
     uint64_t number;
     size_t position; /* used while sorting */
+    size_t part;     /* the first part of the roll that needs it */
 };
 
 /* Replaces *ret with a table of struct sl_journal_pack that has each needed pack once. The parts
@@ -22,3 +23,7 @@ sl_rc sl_journal_packs_list(const struct sl_journal *j, const struct sl_roll *ro
  * no reachable keeper has their entries. */
 sl_rc sl_journal_packs_count(const struct sl_journal *j, const struct sl_roll *roll,
                              uint64_t *count, bool *has_gaps, struct sl_err *err);
+
+/* Reads a part's entry, and returns whether the manifest is in the part's last pack. If the entry
+ * cannot be read, it returns true, which delays the part's clips by at most one pack. */
+bool sl_journal_packs_hold_manifest(struct sl_journal *j, const struct sl_journal_entry *part);

@@ -139,6 +139,26 @@ sl_rc sl_packing_choose_packs(struct sl_packing *run, struct sl_err *err)
     return SL_OK;
 }
 
+/* No clip of a part can be restored without the part's manifest, and a long manifest is in the
+ * part's last pack. If that pack is still waiting, it moves to position `next`. */
+static sl_rc move_manifest_pack_forward(struct sl_packing *run, size_t roll, size_t next,
+                                        struct sl_err *err)
+{
+    const struct sl_number_list *waiting = &run->rolls[roll].waiting;
+    uint64_t manifest = 0;
+    size_t at = next;
+
+    SL_TRY(sl_source_find_manifest_pack(run->source, roll, waiting->at[next], &manifest, err));
+    while (at + 1 < waiting->count && waiting->at[at] < manifest)
+        at++;
+    if (waiting->at[at] != manifest)
+        return SL_OK;
+    for (; at > next; at--)
+        waiting->at[at] = waiting->at[at - 1];
+    waiting->at[next] = (uint32_t)manifest;
+    return sl_check_cancelled(run->sl, err);
+}
+
 /* A parcel holds packs of only one roll, so that a missing disk never holds up another roll. */
 static sl_rc plan_roll(struct sl_packing *run, size_t index, struct sl_err *err)
 {
@@ -147,6 +167,8 @@ static sl_rc plan_roll(struct sl_packing *run, size_t index, struct sl_err *err)
     size_t used = 0; /* packs in the parcel that is being filled */
 
     for (size_t i = 0; i < roll->waiting.count; i++) {
+        if (run->refused_bytes == 0)
+            SL_TRY(move_manifest_pack_forward(run, index, i, err));
         const uint32_t planned = sl_packing_get_pack(run, index, roll->waiting.at[i])->planned;
         if (planned != 0) {
             SL_TRY(sl_packing_queue_earlier(run, planned, err));

@@ -72,6 +72,12 @@ sl_rc sl_source_get_pack_id(struct sl_source *s, size_t roll, uint64_t pack, str
     return s->kind->get_pack_id(s, roll, pack, ret, err);
 }
 
+sl_rc sl_source_find_manifest_pack(struct sl_source *s, size_t roll, uint64_t pack, uint64_t *ret,
+                                   struct sl_err *err)
+{
+    return s->kind->find_manifest_pack(s, roll, pack, ret, err);
+}
+
 sl_rc sl_source_read_pack(struct sl_source *s, size_t roll, uint64_t pack, sl_source_shard_fn *each,
                           void *ctx, struct sl_err *err)
 {

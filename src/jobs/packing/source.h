@@ -43,6 +43,8 @@ struct sl_source_kind {
     sl_rc (*find_roll)(struct sl_source *s, const char *typed, size_t *ret, struct sl_err *err);
     sl_rc (*get_pack_id)(struct sl_source *s, size_t roll, uint64_t pack, struct sl_id *ret,
                          struct sl_err *err);
+    sl_rc (*find_manifest_pack)(struct sl_source *s, size_t roll, uint64_t pack, uint64_t *ret,
+                                struct sl_err *err);
     sl_rc (*read_pack)(struct sl_source *s, size_t roll, uint64_t pack, sl_source_shard_fn *each,
                        void *ctx, struct sl_err *err);
     /* May also warn of rolls that are `only_on_request`. NULL: there are neither. */
@@ -76,6 +78,11 @@ sl_rc sl_source_find_roll(struct sl_source *s, const char *typed, size_t *ret, s
  * nothing from a keeper. */
 sl_rc sl_source_get_pack_id(struct sl_source *s, size_t roll, uint64_t pack, struct sl_id *ret,
                             struct sl_err *err);
+
+/* Finds the pack that holds the manifest of this pack's part. If the part's entry holds the
+ * manifest, *ret is `pack` itself. */
+sl_rc sl_source_find_manifest_pack(struct sl_source *s, size_t roll, uint64_t pack, uint64_t *ret,
+                                   struct sl_err *err);
 
 /* Calls `each` for exactly k verified shards of a pack. A damaged shard is replaced by another
  * keeper's, with one warning for each such keeper. After a failure, `each` may have had fewer.

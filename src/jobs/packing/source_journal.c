@@ -24,6 +24,8 @@ struct journal_source {
     struct sl_table indexes; /* for each of base.rolls, its index in the journal */
     struct sl_table packs;   /* those of `listed_roll` */
     size_t listed_roll;      /* SIZE_MAX: none */
+    size_t examined_part;    /* the index of the entry that `manifest_in_pack` is of, or SIZE_MAX */
+    bool manifest_in_pack;
     struct sl_journal_shards shards;
 };
 
@@ -203,17 +205,23 @@ static sl_rc find_roll(struct sl_source *base, const char *typed, size_t *ret, s
 
 /* ---- packs ---- */
 
-static sl_rc locate_pack(struct journal_source *s, size_t roll, uint64_t index,
-                         struct sl_pack_ref *ret, struct sl_err *err)
+static sl_rc list_packs(struct journal_source *s, size_t roll, struct sl_err *err)
 {
-    struct sl_journal_pack pack;
-
     if (s->listed_roll != roll) {
         const struct sl_roll wanted = get_journal_roll(s, roll);
         s->listed_roll = SIZE_MAX;
         SL_TRY(sl_journal_packs_list(s->journal, &wanted, &s->packs, err));
         s->listed_roll = roll;
     }
+    return SL_OK;
+}
+
+static sl_rc locate_pack(struct journal_source *s, size_t roll, uint64_t index,
+                         struct sl_pack_ref *ret, struct sl_err *err)
+{
+    struct sl_journal_pack pack;
+
+    SL_TRY(list_packs(s, roll, err));
     sl_table_get(&s->packs, (size_t)index, &pack);
     const struct sl_journal_session session = sl_journal_session_at(s->journal, pack.session);
     *ret = sl_journal_locate_pack(&session, pack.number);
@@ -235,6 +243,32 @@ static sl_rc get_pack_id(struct sl_source *base, size_t roll, uint64_t index, st
                                   &name);
     memcpy(ret->bytes, name.name, sizeof ret->bytes);
     return SL_OK;
+}
+
+static size_t part_of_pack(const struct journal_source *s, uint64_t index)
+{
+    struct sl_journal_pack pack;
+
+    sl_table_get(&s->packs, (size_t)index, &pack);
+    return pack.part;
+}
+
+static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t index, uint64_t *ret,
+                                struct sl_err *err)
+{
+    struct journal_source *s = (struct journal_source *)base;
+    const struct sl_roll wanted = get_journal_roll(s, roll);
+
+    SL_TRY(list_packs(s, roll, err));
+    const size_t number = part_of_pack(s, index);
+    const struct sl_journal_entry part = sl_journal_roll_part(s->journal, &wanted, number);
+    if (s->examined_part != part.index)
+        s->manifest_in_pack = sl_journal_packs_hold_manifest(s->journal, &part);
+    s->examined_part = part.index;
+    *ret = index;
+    while (s->manifest_in_pack && *ret + 1 < s->packs.count && part_of_pack(s, *ret + 1) == number)
+        ++*ret;
+    return sl_journal_status(s->journal, err);
 }
 
 static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t index,
@@ -261,6 +295,7 @@ static void free_source(struct sl_source *base)
 
 static const struct sl_source_kind JOURNAL_KIND = { .find_roll = find_roll,
                                                     .get_pack_id = get_pack_id,
+                                                    .find_manifest_pack = find_manifest_pack,
                                                     .read_pack = read_pack,
                                                     .count_unknown_packs = report_skipped_rolls,
                                                     .free = free_source };
@@ -272,7 +307,8 @@ sl_rc sl_source_open_journal(struct sl *sl, struct sl_production *prod, struct s
 
     SL_TRY(sl_check_alloc(s, err));
     *s = (struct journal_source){ .base = { .kind = &JOURNAL_KIND, .sl = sl, .prod = prod },
-                                  .listed_roll = SIZE_MAX };
+                                  .listed_roll = SIZE_MAX,
+                                  .examined_part = SIZE_MAX };
     SL_AUTO_FREE(source) *source = &s->base;
     SL_TRY(sl_production_load_journal(sl, prod, false, &s->journal, err));
     s->shards = (struct sl_journal_shards){ .source = source, .journal = s->journal };

@@ -191,6 +191,17 @@ static sl_rc get_pack_id(struct sl_source *base, size_t roll, uint64_t pack, str
     return SL_OK;
 }
 
+static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t pack, uint64_t *ret,
+                                struct sl_err *err)
+{
+    struct list_source *s = (struct list_source *)base;
+    const struct sl_listed_shard *shards = NULL;
+
+    SL_TRY(look_up_pack(s, roll, pack, &shards, err));
+    *ret = s->list.manifest_in_pack ? s->loaded->first_pack + s->loaded->pack_count - 1 : pack;
+    return SL_OK;
+}
+
 static sl_rc compare_checksum(struct sl_view bytes, const struct sl_listed_shard *listed,
                               bool *matches, struct sl_err *err)
 {
@@ -360,6 +371,7 @@ static void free_list_source(struct sl_source *base)
 }
 
 static const struct sl_source_kind LIST_SOURCE = { .get_pack_id = get_pack_id,
+                                                   .find_manifest_pack = find_manifest_pack,
                                                    .read_pack = read_pack,
                                                    .count_unknown_packs = count_unknown_packs,
                                                    .free = free_list_source };

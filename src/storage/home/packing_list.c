@@ -21,6 +21,7 @@
 #define FILE_BYTES_MAX   (128u << 10)
 #define FLAG_LAST        1u
 #define FLAG_PROXY       2u
+#define FLAG_MANIFEST    4u
 /* Lists leave this much space for an offload's state, without which no card becomes safe. */
 #define RESERVED_BYTES   (8u << 20)
 
@@ -47,8 +48,8 @@ static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out,
     sl_writer_bytes(&w, list->number, SL_ROLL_NUMBER_TEXT - 1);
     sl_writer_u64(&w, list->run);
     sl_writer_u64(&w, list->part);
-    sl_writer_u8(&w,
-                 (uint8_t)((list->is_last ? FLAG_LAST : 0) | (list->is_proxy ? FLAG_PROXY : 0)));
+    sl_writer_u8(&w, (uint8_t)((list->is_last ? FLAG_LAST : 0) | (list->is_proxy ? FLAG_PROXY : 0) |
+                               (list->manifest_in_pack ? FLAG_MANIFEST : 0)));
     sl_writer_u8(&w, list->keeper_count);
     sl_writer_u8(&w, list->pack_count);
     sl_writer_bytes(&w, list->keepers, list->keeper_count * sizeof *list->keepers);
@@ -77,9 +78,10 @@ sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, s
     const uint8_t flags = sl_cur_u8(&c);
     list.is_last = (flags & FLAG_LAST) != 0;
     list.is_proxy = (flags & FLAG_PROXY) != 0;
+    list.manifest_in_pack = (flags & FLAG_MANIFEST) != 0;
     list.keeper_count = sl_cur_u8(&c);
     list.pack_count = sl_cur_u8(&c);
-    if (flags > (FLAG_LAST | FLAG_PROXY) || list.keeper_count == 0 ||
+    if (flags > (FLAG_LAST | FLAG_PROXY | FLAG_MANIFEST) || list.keeper_count == 0 ||
         list.keeper_count > SL_KEEPERS_MAX || list.pack_count > SL_PACKING_LIST_PACKS_MAX ||
         !sl_session_parse_roll_number(number, list.number))
         return fail_damaged(err);

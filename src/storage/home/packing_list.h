@@ -23,7 +23,7 @@ struct sl_packing_list {
     char number[SL_ROLL_NUMBER_TEXT]; /* of the roll; the list of its first part decides */
     uint64_t run;                     /* orders the offloads without recording their times */
     uint64_t part;
-    bool is_last, is_proxy;
+    bool is_last, is_proxy, manifest_in_pack;
     uint8_t keeper_count, pack_count;
     struct sl_id keepers[SL_KEEPERS_MAX];
     /* Borrowed. The shard of pack p at keeper i is at index p * keeper_count + i. */
