@@ -97,6 +97,25 @@ static sl_rc search_for_objects(struct sl_parcel_reader *reader, struct sl_err *
     return SL_OK;
 }
 
+/* One bad sector destroys both blocks that identify a parcel, but not its last object's header. */
+static sl_rc identify_by_last_object(struct sl_parcel_reader *reader, struct sl_err *err)
+{
+    static const enum sl_object_kind KINDS[] = { SL_OBJECT_ENTRY, SL_OBJECT_SHARD };
+    struct sl_parcel_object object;
+    uint8_t block[SL_TAR_BLOCK];
+    struct sl_view got;
+
+    for (size_t i = 0; i < sizeof KINDS / sizeof *KINDS; i++) {
+        const uint64_t tail = SL_TAR_BLOCK + sl_object_bytes(KINDS[i]) + SL_TAR_END_BYTES;
+        if (reader->file_bytes % SL_TAR_BLOCK != 0 || reader->file_bytes <= tail)
+            break;
+        SL_TRY(read_at(reader, reader->file_bytes - tail, block, sizeof block, &got, err));
+        if (sl_parcel_object_header_decode(got, &object, NULL) == SL_OK)
+            reader->type = SL_PARCEL_FILE_PARCEL;
+    }
+    return SL_OK;
+}
+
 static sl_rc identify_and_locate_objects(struct sl_parcel_reader *reader, struct sl_err *err)
 {
     uint8_t buffer[SL_PARCEL_IDENTIFY_BYTES] = { 0 };
@@ -104,6 +123,8 @@ static sl_rc identify_and_locate_objects(struct sl_parcel_reader *reader, struct
 
     SL_TRY(read_at(reader, 0, buffer, sizeof buffer, &start, err));
     reader->type = sl_parcel_identify(start);
+    if (reader->type == SL_PARCEL_FILE_BLANK || reader->type == SL_PARCEL_FILE_OTHER)
+        SL_TRY(identify_by_last_object(reader, err));
     if (reader->type != SL_PARCEL_FILE_PARCEL)
         return SL_OK;
     const sl_rc rc = read_label(reader, (struct sl_view){ buffer, SL_TAR_BLOCK }, err);
