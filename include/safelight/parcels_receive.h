@@ -17,7 +17,7 @@ struct sl_parcels_receive {
 };
 
 enum sl_arrival {
-    SL_ARRIVAL_ABSENT,     /* only entries have come */
+    SL_ARRIVAL_ABSENT,     /* only entries have come, and packs that a complete roll shares */
     SL_ARRIVAL_PARTIAL,    /* packs or entries are missing */
     SL_ARRIVAL_UNFINISHED, /* all known packs are here, but the end of its offload is not */
     SL_ARRIVAL_UNTRUSTED,  /* complete, but written with a revoked or unknown key */
@@ -58,9 +58,9 @@ struct sl_parcels_received {
     uint64_t archives, unreadable, ignored;
 };
 
-/* Stores what verifies, and makes the key folder read from `to`. Returns SL_OK only if nothing is
- * known to be missing, SL_E_RETRY if something is, and SL_E_MISSING if no parcel of this production
- * was found. Clear *ret afterwards, even after a failure. */
+/* Stores what verifies, and makes the key folder read from `to`. Returns SL_E_RETRY if an announced
+ * parcel or the rest of a roll is missing, and SL_E_MISSING if no parcel of this production was
+ * found. With SL_OK, rolls can still be absent. Clear *ret afterwards, even after a failure. */
 sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
                          struct sl_parcels_received *ret, struct sl_err *err);
 void sl_parcels_received_clear(struct sl_parcels_received *received);

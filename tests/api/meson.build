@@ -18,11 +18,11 @@ long_tests = ['repair', 'repair_worlds', 'in_deceived', 'in_again_safe', 'in_car
   'new_trustees_signers', 'restore_long_journal', 'one_stolen_key', 'out_liars',
   'offload_clip_metadata', 'offload_killed_at_end', 'buffers', 'out_memory', 'homes', 'in_many',
   'in_again_many', 'in_lanes', 'in_hunt_lanes', 'later_lockers']
-fault_tests = ['receive_faults',
+fault_tests = ['receive_faults', 'parcels_power_cuts',
   'in_hunt', 'in_killed', 'in_faults', 'out_kill', 'quorum_faults', 'in_kill',
   'in_again_faults', 'seized_kill', 'offload_guided_simulator', 'windows_power_cuts',
   'separated_keepers_faults']
-unfilled = ['receive_faults',
+unfilled = ['receive_faults', 'parcels_power_cuts',
   'repair', 'repair_worlds', 'out_memory', 'offload_clip_metadata',
   'offload_killed_at_end', 'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes', 'in_kill',
   'in_killed', 'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill', 'out_subsets',

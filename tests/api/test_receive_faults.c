@@ -16,13 +16,18 @@
 
 static struct world world;
 static struct world_os faulty;
+static bool revoked_halfway;
+
+static void begin(size_t clip_bytes)
+{
+    world_new(&world, 2, 1);
+    world_file(&world, "card/clip", 1, clip_bytes);
+}
 
 static void send_and_lose_keepers(void)
 {
     SL_AUTO_CLEAR(parcels_sent) sent = { 0 };
 
-    world_new(&world, 2, 1);
-    world_file(&world, "card/clip", 1, 100000);
     CHECK_EQ(world_offload(&world, NULL, "A001", NULL), SL_OK);
     const struct sl_parcels_send job = { .at = world_on_set(&world),
                                          .folder = world_path(&world, "parcels") };
@@ -42,7 +47,9 @@ static sl_rc receive(const struct sl_os *os, bool read_all)
     struct sl *sl = world_start(&world, os);
 
     if (world_finish(&world, sl, sl_parcels_receive(sl, &job, &result, &world.err)) == SL_OK)
-        CHECK(result.roll_count == 1 && result.rolls[0].state == SL_ARRIVAL_ARRIVED);
+        CHECK(revoked_halfway
+                  ? result.roll_count == 2 && result.rolls[1].state == SL_ARRIVAL_UNTRUSTED
+                  : result.roll_count == 1 && result.rolls[0].state == SL_ARRIVAL_ARRIVED);
     CHECK_EQ(result.lost_objects, 0);
     return world.rc;
 }
@@ -68,6 +75,7 @@ static void receive__continues_after_a_fault_at_any_write(void)
 {
     uint64_t at = sample_first(1, SHORT_STRIDE);
 
+    begin(100000);
     send_and_lose_keepers();
     world_freeze(&world);
     for (int ended = WORLD_KILLED; ended == WORLD_KILLED && check_failures == 0;
@@ -101,6 +109,7 @@ static void receive__reads_a_shard_again_only_on_request(void)
 {
     const struct sl_os *os = world_os_start(&faulty);
 
+    begin(100000);
     send_and_lose_keepers();
     faulty.fault.os.preadv = count_shard_reads;
     CHECK_EQ(receive(os, false), SL_OK);
@@ -111,11 +120,50 @@ static void receive__reads_a_shard_again_only_on_request(void)
     world_end(&world);
 }
 
+static int die_at_second_pack(void *self, int dir, const char *from, int to_dir, const char *to,
+                              bool replace)
+{
+    static unsigned shards;
+
+    if (strstr(world_os_path(to_dir), "/f/") != NULL && ++shards > world.keepers)
+        _exit(WORLD_KILLED);
+    return world_os_renameat(self, dir, from, to_dir, to, replace);
+}
+
+static void offload_until_killed(void *)
+{
+    const struct sl_os *os = world_os_start(&faulty);
+
+    faulty.jump_ns = (uint64_t)SL_PART_MS_MAX * 1000000u; /* each pack ends a part */
+    faulty.fault.os.renameat = die_at_second_pack;
+    (void)world_offload(&world, os, "A001", NULL);
+}
+
+static void receive__completes_a_roll_that_was_resumed_after_a_kill(void)
+{
+    for (unsigned revoked = 0; revoked < 2; revoked++) {
+        revoked_halfway = revoked == 1;
+        begin(5000000);
+        CHECK_EQ(world_apart(offload_until_killed, NULL), WORLD_KILLED);
+        if (revoked_halfway)
+            CHECK_EQ(world_revoke(&world, NULL), SL_OK);
+        send_and_lose_keepers();
+        CHECK_EQ(receive(NULL, false), SL_OK);
+        if (!revoked_halfway) {
+            CHECK_EQ(world_restore(&world, NULL, "camera/A001", "back", NULL), SL_OK);
+            CHECK(world_same(&world, "card", "back"));
+        }
+        world_end(&world);
+    }
+    revoked_halfway = false;
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(receive__continues_after_a_fault_at_any_write),
         CASE(receive__reads_a_shard_again_only_on_request),
+        CASE(receive__completes_a_roll_that_was_resumed_after_a_kill),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -323,6 +323,50 @@ def reused_packs_are_needed_also_without_the_locker():
     assert film.restored("B", card="A") == 2
 
 
+def unsent_rolls_are_named_but_not_awaited():
+    film = Film()
+    film.shoot("A", 1, who="admin")
+    film.shoot("B", 1, who="admin", card="A")
+    film.shoot("C", 1, who="admin")
+    parcels = film.send("camera/A", who="admin")
+    film.raid()
+    deliver(parcels)
+    absent = [roll for roll in receive(0, "", 1)["rolls"] if roll["state"] == "absent"]
+    assert sorted(roll["arrived_packs"] for roll in absent) == [0, 1]
+    printed = must("editor", "receive", FROM, TO).stdout
+    assert all(f"roll {roll['number']} has not come\n" in printed for roll in absent)
+    with zipfile.ZipFile(FROM / "more.zip", "w") as archive:
+        archive.write(parcels[1])
+    receive(6, "", 1, archives=1)
+
+
+def a_long_file_list_comes_before_its_clips():
+    film = Film()
+    (film.top / "A/stills").mkdir(parents=True)
+    for _ in range(600):
+        (film.top / "A/stills" / os.urandom(100).hex()).touch()
+    film.shoot("A", 2)
+    film.shoot("B", 2)
+    by_kit, by_member = film.send("--budget=9M") | film.send(), film.send(who="admin")
+    for parcels in (by_kit, by_member):
+        film.raid()
+        packs = [n for n, parcel in parcels.items() if "/f/" in members(parcel)[1].name]
+        deliver(parcels, 1, *packs[:2], packs[-2])  # A's list, and the first clip of each roll
+        must("editor", "receive", FROM, TO, codes=(6,))
+        for roll in "AB":
+            assert film.restored(roll) == 1
+
+
+def a_parcel_without_its_first_sector_gives_the_rest():
+    _, parcels = after_raid(2)
+    files = deliver(parcels)
+    whole = files[3].read_bytes()
+    files[3].write_bytes(whole[:5 * MIB])
+    (FROM / "renamed").write_bytes(bytes(4096) + whole[4096:])
+    files[4].write_bytes(os.urandom(1024) + files[4].read_bytes()[1024:])
+    receive(0, "", 1, damaged=3)
+
+
 def a_revoked_kits_roll_is_stored_but_untrusted():
     film = Film()
     film.sender("a", "offload")
@@ -425,6 +469,8 @@ def main():
              unsuitable_folders_are_refused, links_in_the_destination_are_not_followed,
              two_kits_and_another_production_are_kept_apart, a_courier_replaces_lost_parcels,
              reused_packs_are_needed_also_without_the_locker,
+             unsent_rolls_are_named_but_not_awaited, a_long_file_list_comes_before_its_clips,
+             a_parcel_without_its_first_sector_gives_the_rest,
              a_revoked_kits_roll_is_stored_but_untrusted]
     if os.environ.get("SL_SHORT") != "1":
         cases += [keepers_and_lockers_are_learnt_from_the_parcels,

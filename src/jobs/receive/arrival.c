@@ -79,9 +79,8 @@ static sl_rc build_index(const struct sl_catalogue *c, struct sl_arrival_index *
 }
 
 /* Returns the session's first object of this kind with at least this number, or NULL. */
-static const struct sl_catalogue_object *seek(const struct sl_arrival_index *index,
-                                              enum sl_object_kind kind, size_t session,
-                                              uint64_t number)
+static struct sl_catalogue_object *seek(const struct sl_arrival_index *index,
+                                        enum sl_object_kind kind, size_t session, uint64_t number)
 {
     const struct sl_catalogue_object key = { .name.kind = kind,
                                              .session = (uint32_t)session,
@@ -95,7 +94,7 @@ static const struct sl_catalogue_object *seek(const struct sl_arrival_index *ind
         else
             to = middle;
     }
-    const struct sl_catalogue_object *o = from < index->count ? index->at[from] : NULL;
+    struct sl_catalogue_object *o = from < index->count ? index->at[from] : NULL;
     return o != NULL && o->name.kind == kind && o->session == session ? o : NULL;
 }
 
@@ -112,6 +111,7 @@ static bool is_covered(const struct sl_arrival_index *index, enum sl_object_kind
 struct roll_check {
     const struct sl_arrival_index *index;
     struct sl_received_roll *result;
+    bool is_begun;
 };
 
 static sl_rc check_reused_part(void *ctx, const struct sl_journal *,
@@ -149,7 +149,26 @@ static sl_rc check_entries(struct roll_check *check, const struct sl_roll *roll,
     return SL_OK;
 }
 
-static sl_rc count_packs(const struct roll_check *check, const struct sl_roll *roll,
+typedef void pack_fn(struct roll_check *check, struct sl_catalogue_object *pack);
+
+static void count_pack(struct roll_check *check, struct sl_catalogue_object *)
+{
+    check->result->arrived_packs++;
+}
+
+static void mark_pack_of_whole_roll(struct roll_check *, struct sl_catalogue_object *pack)
+{
+    pack->in_whole_roll = true;
+}
+
+/* A pack that came for another roll does not show that the sender has begun to send this one. */
+static void note_if_begun(struct roll_check *check, struct sl_catalogue_object *pack)
+{
+    check->is_begun |= !pack->in_whole_roll;
+}
+
+/* Counts all packs of the roll, and calls `each` for those that are covered. */
+static sl_rc visit_packs(struct roll_check *check, const struct sl_roll *roll, pack_fn *each,
                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(pack_runs) runs = { 0 };
@@ -158,9 +177,12 @@ static sl_rc count_packs(const struct roll_check *check, const struct sl_roll *r
     check->result->packs = runs.packs + runs.lost;
     for (size_t i = 0; i < runs.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&runs, i);
-        for (uint64_t n = 0; n < run.count; n++)
-            check->result->arrived_packs +=
-                is_covered(check->index, SL_OBJECT_SHARD, run.session, run.first + n);
+        for (uint64_t n = 0; n < run.count; n++) {
+            struct sl_catalogue_object *o =
+                seek(check->index, SL_OBJECT_SHARD, run.session, run.first + n);
+            if (o != NULL && o->number == run.first + n && o->covered)
+                each(check, o);
+        }
     }
     return SL_OK;
 }
@@ -174,9 +196,11 @@ static bool is_finished(const struct sl_journal *j, const struct sl_roll *roll)
 }
 
 static enum sl_arrival decide_state(const struct sl_journal *j, const struct sl_roll *roll,
-                                    const struct sl_received_roll *counts)
+                                    const struct roll_check *check)
 {
-    if (counts->packs > 0 && counts->arrived_packs == 0)
+    const struct sl_received_roll *counts = check->result;
+
+    if (counts->arrived_packs < counts->packs && !check->is_begun)
         return SL_ARRIVAL_ABSENT;
     if (counts->arrived_packs < counts->packs || counts->lacks_entries)
         return SL_ARRIVAL_PARTIAL;
@@ -185,6 +209,17 @@ static enum sl_arrival decide_state(const struct sl_journal *j, const struct sl_
     if (!is_finished(j, roll))
         return SL_ARRIVAL_UNFINISHED;
     return roll->revoked ? SL_ARRIVAL_UNTRUSTED : SL_ARRIVAL_ARRIVED;
+}
+
+/* If a key was revoked during an offload, the trusted start stays unfinished for ever. The whole
+ * roll is listed again, with the same number. */
+static bool has_untrusted_end(const struct sl_parcels_received *result, const char *number)
+{
+    for (size_t i = 0; i < result->roll_count; i++)
+        if (result->rolls[i].state == SL_ARRIVAL_UNTRUSTED &&
+            strcmp(result->rolls[i].number, number) == 0)
+            return true;
+    return false;
 }
 
 /* Nobody waits for a roll that was rejected, or misread and offloaded again. An unfinished offload
@@ -207,8 +242,11 @@ static sl_rc count_missing_rolls(struct sl_receive_run *run, struct sl_err *err)
             SL_TRY(sl_decision_on_roll(run->journal, &roll, &decision, err));
         if (decision.rejected || (roll.misread && roll.successor[0] != '\0'))
             continue;
-        if (state == SL_ARRIVAL_UNFINISHED)
-            run->missing_rolls += roll.claimed_time >= latest_arrived;
+        if (state == SL_ARRIVAL_ABSENT)
+            run->absent_rolls++;
+        else if (state == SL_ARRIVAL_UNFINISHED)
+            run->missing_rolls +=
+                roll.claimed_time >= latest_arrived && !has_untrusted_end(result, roll.number);
         else
             run->missing_rolls += state != SL_ARRIVAL_ARRIVED && state != SL_ARRIVAL_UNTRUSTED;
     }
@@ -229,11 +267,19 @@ sl_rc sl_receive_judge_rolls(struct sl_receive_run *run, struct sl_err *err)
         return sl_fail_memory(err);
     for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        struct roll_check check = { &index, &result->rolls[result->roll_count++] };
+        struct roll_check check = { .index = &index,
+                                    .result = &result->rolls[result->roll_count++] };
         memcpy(check.result->number, roll.number, sizeof check.result->number);
         SL_TRY(check_entries(&check, &roll, err));
-        SL_TRY(count_packs(&check, &roll, err));
-        check.result->state = decide_state(j, &roll, check.result);
+        SL_TRY(visit_packs(&check, &roll, count_pack, err));
+        if (check.result->arrived_packs == check.result->packs)
+            SL_TRY(visit_packs(&check, &roll, mark_pack_of_whole_roll, err));
+    }
+    for (size_t i = 0; i < result->roll_count; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        struct roll_check check = { .index = &index, .result = &result->rolls[i] };
+        SL_TRY(visit_packs(&check, &roll, note_if_begun, err));
+        check.result->state = decide_state(j, &roll, &check);
     }
     SL_TRY(count_missing_rolls(run, err));
     return sl_journal_status(j, err);

@@ -29,6 +29,7 @@ struct sl_catalogue_object {
     bool in_source;   /* an intact copy stays in its parcel: it waits, or this is a dry run */
     bool unusable;    /* an entry that came as it was packed, but does not verify */
     bool covered;     /* the destination has this entry, or k shards of this pack, under any name */
+    bool in_whole_roll; /* on a pack's first row: a roll that has all its packs uses this one */
 };
 
 struct sl_catalogue_parcel {

@@ -38,6 +38,7 @@ struct sl_receive_run {
     struct sl_aead *aead;
 
     size_t missing_rolls;    /* rolls of which more is expected */
+    size_t absent_rolls;     /* rolls that the sender may have chosen not to send */
     bool has_unread_parcels; /* of a series that nothing else identifies */
 };
 

@@ -159,8 +159,11 @@ static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct s
     if (only_skipped_files || (result->series_count == 0 && run->journal == NULL))
         return sl_fail(err, SL_E_MISSING, _("'%s' contains no parcels of this production"),
                        sl_printable(run->job->from).text);
+    /* Only the labels show that an absent roll was not sent, and an archive may hide some. */
+    const bool labels_unknown = result->series_count == 0 || result->archives > 0;
+    const bool expects_more = run->missing_rolls > 0 || (run->absent_rolls > 0 && labels_unknown);
     /* A dry run does not know which rolls the new parcels would complete. */
-    if (run->missing_rolls > 0 && !(run->job->dry_run && result->stored_objects > 0))
+    if (expects_more && !(run->job->dry_run && result->stored_objects > 0))
         return sl_fail(err, SL_E_RETRY,
                        _("no parcel is known to be lost, but some rolls are not all here yet\n"
                          "  ask the sender for the next parcels"));

@@ -34,8 +34,8 @@ const char *sl_cmd_receive_help(void)
              "  --dry-run   check the parcels, and store nothing\n"
              "\n"
              "The last lines say which rolls have arrived, and which parcels to send again:\n"
-             "read them to the sender. Exit 0: nothing is known to be missing; 6: more must\n"
-             "come; 3: there are no parcels of this production.\n");
+             "read them to the sender. Exit 0: every announced parcel has come, and no roll is\n"
+             "only partly here; 6: more must come; 3: there are no parcels of this production.\n");
 }
 
 /* Writes "3,4,6-9" and a NUL, as `send --again` accepts it. */
@@ -70,6 +70,8 @@ static void print_roll(struct sl_cli_out *o, const struct sl_received_roll *roll
     else if (roll->state == SL_ARRIVAL_UNFINISHED)
         sl_cli_print_wrapped(o, _("roll %s is unfinished: the end of its offload has not come\n"),
                              roll->number);
+    else if (roll->state == SL_ARRIVAL_ABSENT)
+        sl_cli_print_wrapped(o, _("roll %s has not come\n"), roll->number);
     else if (roll->arrived_packs < roll->packs)
         sl_cli_print_wrapped(o, _("roll %s is incomplete: %ju of %ju packs are here\n"),
                              roll->number, (uintmax_t)roll->arrived_packs, (uintmax_t)roll->packs);
