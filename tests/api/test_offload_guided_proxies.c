@@ -3,6 +3,8 @@
  * A guided offload stores the camera's proxy clips as a separate roll, which changes neither its
  * steps nor any verdict on the card. guided_offload_fixture.h has the simulated desk.
  */
+#include <safelight/health.h>
+
 #include "api/guided_offload_fixture.h"
 
 static void insert_card_with_proxy(void)
@@ -41,6 +43,27 @@ static sl_rc offload(void)
                         sl_offload_queue(sl, &job, &card, 1, take_verdict, NULL, &desk.w.err));
 }
 
+static sl_rc take_health(void *health, const struct sl_status *,
+                         const struct sl_status_rolls *rolls, struct sl_err *)
+{
+    *(struct sl_health *)health = *sl_status_health(rolls);
+    return SL_OK;
+}
+
+static unsigned count_spare_keepers(void)
+{
+    const struct sl_home_at at = world_at(&desk.w, "abroad");
+    struct sl_health health = { 0 };
+
+    desk_plug_all();
+    desk_system(false);
+    struct sl *sl = world_start(&desk.w, &desk.m.os);
+    const sl_rc rc = sl_status_show(sl, &at, true, take_health, &health, &desk.w.err);
+    CHECK_EQ(world_finish(&desk.w, sl, rc), SL_OK);
+    desk_system(true);
+    return health.may_be_lost;
+}
+
 static void proxy_roll__adds_no_step_and_does_not_fail_a_check_of_the_film(void)
 {
     for (unsigned on_windows = 0; on_windows < 2; on_windows++) {
@@ -49,6 +72,7 @@ static void proxy_roll__adds_no_step_and_does_not_fail_a_check_of_the_film(void)
         CHECK(offload() == SL_OK && desk.v.safe && desk.v.proved == KEEPERS && !desk.was_busy);
         CHECK(desk.asked_for[SL_UNPLUG_BEGIN] == 1 && desk.asked_for[SL_UNPLUG_PULL_CARD] == 1);
         CHECK(desk_shards(0) == 2 && desk_shards(HOME) == 0);
+        CHECK(count_spare_keepers() > 0);
         CHECK_EQ(desk_check(NULL, false, false), SL_OK);
         CHECK(strcmp(desk.checked.roll, "A001-proxies") == 0 && desk.v.kept && !desk.v.safe);
     }

@@ -82,12 +82,10 @@ static enum sl_verdict_source roll_source_kind(const struct sl_roll *roll)
 }
 
 /* A roll of proxy clips always leaves out the card's original clips. Report that in its own
- * message, instead of the general one about missing files. No card is formatted because of this
- * roll, so its reads need not have bypassed the cache, which a guided offload cannot do. */
+ * message, instead of the general one about missing files. */
 static void add_proxy_clip_facts(const struct sl_roll *roll, struct sl_verdict_facts *f)
 {
-    sl_verdict_reasons_from_flags(f, roll->verdict_flags | SL_VERDICT_NOTHING_SKIPPED |
-                                         SL_VERDICT_READS_AGREE);
+    sl_verdict_reasons_from_flags(f, roll->verdict_flags | SL_VERDICT_NOTHING_SKIPPED);
     sl_verdict_set_reason_text(
         f, SL_UNSAFE_PARTIAL_CARD,
         _("this roll holds only proxy clips: the card's original clips are in another roll"));

@@ -26,6 +26,7 @@ struct grade_counter {
     struct sl_health_copies last;
     struct sl_health_grade last_grade;
     uint32_t verified; /* keepers at which somebody has read the whole roll back */
+    bool is_proxy;     /* the roll holds proxy clips */
     /* keepers for which no part of the roll can still wait on another machine */
     uint32_t delivered;
     /* entries that no reachable keeper returns; those that no keeper can have */
@@ -147,7 +148,10 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
     const struct sl_session_summary session =
         sl_journal_session_at(s->journal, run.session).summary;
     struct sl_item_id item = sl_item_id_make(session.session, run.first);
-    struct sl_health_copies copies = { .need = session.need, .unverified = ~c->verified };
+    /* A guided offload does not read its roll of proxy clips back. The card's own roll can replace
+     * those clips, so only their damage or absence lowers the film's health. */
+    struct sl_health_copies copies = { .need = session.need,
+                                       .unverified = c->is_proxy ? 0 : ~c->verified };
     uint32_t assigned_keepers = 0;
 
     for (unsigned i = 0; i < s->keepers.count; i++) {
@@ -260,6 +264,7 @@ static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, str
     SL_TRY(sl_journal_list_roll_packs(j, roll, &packs, err));
     c->tally = (struct sl_health_tally){ 0 };
     c->roll = (struct sl_roll_health){ .packs = packs.packs + packs.lost };
+    c->is_proxy = (roll->qualification_flags & SL_QUALIFIED_PROXIES) != 0;
     load_verified_keepers(c, roll);
     for (size_t i = 0; i < packs.at.count; i++)
         grade_pack_run(c, sl_pack_run_at(&packs, i));

@@ -361,6 +361,12 @@ static uint32_t verdict_flags_as_declared(const struct offload *o)
      * the card safe. */
     if (o->args->partition_count > 0)
         sl_verdict_set_reason(&f, SL_UNSAFE_OTHER_PARTITIONS);
+    /* These proxy clips are an extra copy of files that the card's own roll verifies. A cache must
+     * not make every later check of the film fail on their account (BODY-24). */
+    if (o->args->proxy_run != NULL && o->args->proxy_run->guided) {
+        f.cannot_bypass_cache = false;
+        f.reasons &= ~(1u << SL_UNSAFE_CACHED);
+    }
     return sl_verdict_flags_from_facts(&f);
 }
 
