@@ -49,8 +49,9 @@ static sl_rc create_temp_file(struct sl_parcel_writer *writer, struct sl_err *er
 
     /* A leftover is removed rather than truncated, because it could be a link to another file. */
     (void)os->unlinkat(os->self, writer->dir, writer->temp_name, 0);
+    /* The receiver reads a courier's disk as another user, and a parcel holds only ciphertext. */
     writer->file.fd = os->open(os->self, writer->dir, writer->temp_name,
-                               O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW, 0600, 0);
+                               O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW, 0644, 0);
     writer->temp_exists = writer->file.fd >= 0;
     return writer->temp_exists ? SL_OK : fail_to_write(writer, err);
 }
