@@ -56,7 +56,7 @@ that "send__keeps_out_of_cards_keepers_and_key_folders" bad_places
 first_batch() {
     sends 0 one --budget 10M --dry-run && [ ! -e one ] && planned=$(json 'j["bytes"]') &&
         leaves 0 kit send --parcels one --budget 10M && heard "2 Mbit/s" &&
-        heard "left for later" &&
+        heard "left for later" && heard --proxies &&
         ! grep format .heard && is "$(bytes one)" "$planned" && [ "$planned" -le 10000000 ] &&
         is "$(shards one)" 1 && has_all_entries_twice one &&
         is "$(packed s one/*1.bin)" "$(stored_entries)"
@@ -149,6 +149,22 @@ member() {
     abroad send --parcels seven camera/A002 && is "$(shards seven)" 3 && has_all_entries_twice seven
 }
 that "a_member__sends_a_roll_by_name" member
+
+another_sender() {
+    clip C001/CLIP/C0001.MXF 1 && unplug 3 &&
+        abroad offload C001 --to camera --roll C001 --without k3 && plug 3 &&
+        leaves 0 kit send --parcels eight --dry-run && heard "NOT packed here" &&
+        (umask 022 && sends 3 disk6 --courier) && [ "$(since disk6)" -gt 1 ] &&
+        is "$(stat -c %a disk6/* | uniq)" 644
+}
+that "a_courier__is_not_complete_without_the_rolls_of_other_senders" another_sender
+
+unseen_roll() {
+    abroad status && unplug 1 2 && leaves 6 abroad send --parcels none --dry-run &&
+        heard "do NOT go into the parcels: 'k1', 'k2'" && heard "lack part of the journal" &&
+        plug 1 2
+}
+that "a_member__is_told_of_rolls_on_absent_disks" unseen_roll
 
 no_disks() { unplug 1 2 3 && sends 6 none && [ ! -e none ]; }
 that "send__needs_a_disk" no_disks

@@ -177,7 +177,7 @@ void sl_packing_summarise_roll(struct sl_packing *run, size_t roll)
     }
     /* A roll that reuses packs can have all of them in parcels before its entries are. A roll that
      * the source knows only in part today may have been packed while other disks were here. Nothing
- * is claimed for a number that two rolls share. */
+     * is claimed for a number that two rolls share. */
     if (to->packed < to->packs || sl_packing_count_rolls(run, run->rolls[roll].recorded) > 1)
         recorded->is_packed = false;
     else if (from->is_finished && !from->has_gaps && (from->keepers & run->packed_keepers) != 0)

@@ -139,8 +139,16 @@ static sl_rc report_unknown_rolls(struct sl_packing *run, struct sl_err *err)
     SL_TRY(sl_source_warn_of_unknown_packs(run->source, &run->result->unknown_packs, err));
     if (run->prod.vault->journal_identity != NULL)
         report_absent_rolls(run);
+    if (run->source->lacks_entries) {
+        (void)sl_fail(&cause, SL_E_RETRY,
+                      _("the connected disks lack part of the journal, so rolls may be missing\n"
+                        "  plug in the other disks, and run the command again"));
+        sl_packing_leave_out(run, &cause);
+    }
+    /* Two kits may share the disks, and each uploads its own rolls. But a courier is expected to
+     * carry everything. */
     if (run->source->unreadable_rolls > 0 ||
-        (run->source->roll_count == 0 && run->result->unknown_packs > 0)) {
+        (run->result->unknown_packs > 0 && (run->job->courier || run->source->roll_count == 0))) {
         (void)sl_fail(&cause, SL_E_MISSING,
                       _("this computer has no usable packing list for some of the footage\n"
                         "  send it from the computer and kit that offloaded it, or with a member's "
@@ -155,17 +163,19 @@ sl_rc sl_packing_plan(struct sl_packing *run, struct sl_err *err)
     SL_TRY(set_limits(run, err));
     if (run->job->courier)
         choose_trip(run);
-    if (run->job->roll_count == 0)
-        SL_TRY(report_unknown_rolls(run, err));
     SL_TRY(sl_packing_choose_packs(run, err));
     SL_TRY(sl_packing_plan_entries(run, err));
     SL_TRY(sl_packing_plan_packs(run, err));
+    /* Footage that no earlier parcel holds must not affect the labels, so they come first. */
+    if (run->queue.count > 0)
+        label_new_parcels(run);
+    if (run->job->roll_count == 0)
+        SL_TRY(report_unknown_rolls(run, err));
     run->result->full = run->refused_bytes > 0 && run->is_limited_by_disk;
     if (run->queue.count == 0)
         return run->refused_bytes == 0 || run->result->full
                    ? SL_OK
                    : fail_small_budget(run->refused_bytes, err);
-    label_new_parcels(run);
     if (run->job->courier) {
         run->record.trip_first = run->trip_first;
         run->record.trip_is_open = true;

@@ -47,7 +47,7 @@ struct sl_source_kind {
                                 struct sl_err *err);
     sl_rc (*read_pack)(struct sl_source *s, size_t roll, uint64_t pack, sl_source_shard_fn *each,
                        void *ctx, struct sl_err *err);
-    /* May also warn of rolls that are `only_on_request`. NULL: there are neither. */
+    /* May also warn of rolls that are `only_on_request`, or out of sight. NULL: there are none. */
     sl_rc (*count_unknown_packs)(struct sl_source *s, uint64_t *ret, struct sl_err *err);
     void (*free)(struct sl_source *s); /* frees only what the implementation has added */
 };
@@ -60,6 +60,7 @@ struct sl_source {
     struct sl_source_roll *rolls; /* oldest first; sl_source_free() frees them */
     size_t roll_count;
     size_t unreadable_rolls; /* damaged lists; each may hide a roll, or the end of one */
+    bool lacks_entries;      /* some are known to exist, but not here; each may hide a roll too */
     uint32_t damaged;        /* bit i: keeper i returned a damaged shard, and was reported */
     uint32_t tried;          /* bit i: sl_source_get_keeper() has tried to open keeper i */
     struct sl_keeper *keepers[SL_KEEPERS_MAX];

@@ -11,10 +11,12 @@
 
 #include "audit/given_up.h"
 #include "base/message.h"
+#include "context/production_state.h"
 #include "journal/decisions.h"
 #include "journal/roll_name.h"
 #include "packing/journal_packs.h"
 #include "packing/journal_shards.h"
+#include "transfer/findings.h"
 
 #define MATCHES_SHOWN 4u
 
@@ -127,7 +129,28 @@ static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
     return SL_OK;
 }
 
-/* The journal knows every pack, so this only explains the rolls that are not sent unless named. */
+/* A safe card is at k + 1 keepers. It leaves no trace here if each of them is away, or cannot
+ * return its entries. */
+static void warn_of_unseen_rolls(struct sl_source *base, const struct sl_journal *j)
+{
+    uint32_t absent = 0, unreadable = 0;
+
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        absent |= j->keepers[i].unreachable ? 1u << i & ~j->vault->lost : 0;
+        unreadable |= j->keepers[i].unrecognised > 0 ? 1u << i : 0;
+    }
+    const bool may_hide_roll = (unsigned)__builtin_popcount(absent | unreadable) > j->vault->need;
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (j->keepers[i].lied > 0 || (may_hide_roll && (unreadable >> i & 1) != 0))
+            sl_source_report_damage(base, i);
+    if (may_hide_roll && absent != 0)
+        sl_log(base->sl, SL_SAY_WARNING,
+               _("rolls that only these keepers hold do NOT go into the parcels: %s\n"
+                 "  connect them, and run the command again"),
+               sl_production_list_keeper_names(j->vault, absent).text);
+}
+
+/* The journal knows every pack of its rolls, so this only explains which rolls are not sent. */
 static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_packs,
                                   struct sl_err *err)
 {
@@ -143,6 +166,7 @@ static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_pack
                : roll.revoked                 ? _("the administrator rejected it")
                                               : _("it was given up as lost"));
     }
+    warn_of_unseen_rolls(base, s->journal);
     *unknown_packs = 0;
     return sl_journal_status(s->journal, err);
 }
@@ -312,6 +336,8 @@ sl_rc sl_source_open_journal(struct sl *sl, struct sl_production *prod, struct s
     SL_AUTO_FREE(source) *source = &s->base;
     SL_TRY(sl_production_load_journal(sl, prod, false, &s->journal, err));
     s->shards = (struct sl_journal_shards){ .source = source, .journal = s->journal };
+    source->lacks_entries =
+        s->journal->missing > sl_findings_given_up_entry_count(s->journal->findings);
     SL_TRY(list_rolls(s, err));
     *ret = SL_TAKE(source);
     return SL_OK;

@@ -58,6 +58,8 @@ static void print_roll(struct sl_cli *c, const struct sl_parcels_roll *roll)
                      (unsigned long long)roll->packed, (unsigned long long)roll->packs);
     if (roll->is_proxy)
         sl_cli_print(&c->out, " (%s)", _("proxy clips"));
+    if (!roll->is_finished && roll->state == SL_PARCELS_ONLY_HERE)
+        sl_cli_print(&c->out, " (%s)", _("its offload is unfinished"));
     sl_cli_print(&c->out, "\n");
 }
 
@@ -71,6 +73,34 @@ static void print_numbers(struct sl_cli *c, const uint32_t *numbers, size_t coun
             sl_cli_print(&c->out, "-%u", numbers[i]);
     }
     sl_cli_print(&c->out, "\n");
+}
+
+static bool has_proxy_roll(const struct sl_parcels_sent *sent)
+{
+    for (size_t i = 0; i < sent->roll_count; i++)
+        if (sent->rolls[i].is_proxy)
+            return true;
+    return false;
+}
+
+static void print_what_is_left(struct sl_cli *c, const struct sl_parcels_send *job,
+                               const struct sl_parcels_sent *sent, sl_rc rc)
+{
+    if (sent->left_bytes > 0 && !sent->full && job->again == NULL) {
+        if (!job->courier && !has_proxy_roll(sent))
+            sl_cli_print_wrapped(&c->out, "%s",
+                                 _("There is no roll of proxy clips to send first. On Linux, "
+                                   "offload with --proxies to make one.\n"));
+        sl_cli_print_wrapped(&c->out,
+                             _("left for later: %s; run the same command again to continue\n"),
+                             sl_amount_format(sent->left_bytes).text);
+        if (!job->courier)
+            print_upload_time(c, sent->left_bytes);
+    }
+    if (sent->unknown_packs > 0 && rc == SL_OK)
+        sl_cli_print_wrapped(&c->out, "%s",
+                             _("The disks also hold footage that is NOT packed here: see the "
+                               "warning above.\n"));
 }
 
 static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
@@ -99,13 +129,7 @@ static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
         sl_cli_print_wrapped(
             &c->out, "%s",
             _("There is nothing new to pack. To replace lost parcels, use --again NUMBERS.\n"));
-    if (sent->left_bytes > 0 && !sent->full && job->again == NULL) {
-        sl_cli_print_wrapped(&c->out,
-                             _("left for later: %s; run the same command again to continue\n"),
-                             sl_amount_format(sent->left_bytes).text);
-        if (!job->courier)
-            print_upload_time(c, sent->left_bytes);
-    }
+    print_what_is_left(c, job, sent, rc);
 }
 
 static void write_rolls_json(struct sl_json_writer *writer, const struct sl_parcels_sent *sent)
