@@ -31,7 +31,7 @@ SEIZURE = "seized:admin,ed kit:admin,k1 offload:k1,R1 spy:ed"
 WITHOUT_TRUSTEES = (
     ("", "kit:admin,k1", (
         "offload:k1,R1 restore:abroad", "offload:k1,R1 " + RAID, "testify:k1,t1 read:reza",
-        "offload:k1,R1 seized:abroad,k1 restore:reza")),
+        "offload:k1,R1 seized:abroad,k1 restore:reza", "offload:k1,R1 pack:k1 receive:ed")),
     ("", "invite:admin,mo", (
         "accept:mo offload:mo,R1 restore:abroad", "accept:mo testify:mo,t1 read:reza",
         "accept:mo phrase:mo away:{first} recover:mo,mo2",
@@ -44,6 +44,7 @@ WITHOUT_TRUSTEES = (
     ("offload:cam,R0", "phrase:ed", ("add:admin,x only:x recover:ed,ed2 restore:ed2",)),
     ("offload:cam,R0", "add:admin,x", (
         "back:x kit:abroad,k1 offload:k1,R1 restore:ed", "back:x offload:ed,R1",
+        "back:x kit:admin,k1 offload:k1,R1 pack:k1 receive:ed",
         "back:x recover:admin,new offload:new,R1",
         "back:x invite:admin,ed accept:ed offload:ed,R1")),
     ("offload:cam,R0", "move:admin,a", (
@@ -53,6 +54,7 @@ WITHOUT_TRUSTEES = (
         "testify:abroad,t1,p0 testify:reza,t2,p0 testify:abroad,t3 spy:ed",
         "recover:admin,new away:{first} kit:new,k1",
         "status:abroad forget:abroad away:{first} kit:abroad,k1 handover:abroad,ed",
+        SEIZURE + " pack:k1 receive:abroad",
         SEIZURE + " restore:abroad", "seized:abroad,reza all kit:admin,k1 kit:abroad,k2")),
     ("", "revoke:admin,cam", ("offload:cam,R1 advice:abroad",)),
     ("testify:cam,t0 consent:ed,t0", "withdraw:ed,t0", (

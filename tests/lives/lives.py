@@ -19,8 +19,9 @@ import sys
 import tempfile
 
 import random_stories
-import disk_events  # noqa: F401 (these three define events)
+import disk_events  # noqa: F401 (these four define events)
 import enumeration
+import parcel_events  # noqa: F401
 import people_events  # noqa: F401
 import spoilers
 import work_events  # noqa: F401

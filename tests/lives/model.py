@@ -55,6 +55,18 @@ class Item:
 
 
 @dataclass
+class Series:
+    """The parcels of one sender."""
+    sender: str
+    count: int = 0
+    damaged: bool = False
+    rolls: set = empty(set)
+    arrived: set = empty(set)  # the rolls that the latest receiver reported
+    again: str = ""  # the parcels that it asked for
+    confirmed: set = empty(set)  # the rolls that the sender has marked as arrived
+
+
+@dataclass
 class View:
     """What a key folder can learn now."""
     disks: set
@@ -75,6 +87,7 @@ class Model:
     plugged: dict = empty(dict)  # disk: address
     homes: dict = empty(dict)
     items: dict = empty(dict)
+    series: dict = empty(dict)
     used_names: set = empty(set)
 
     administrator: str = "admin"

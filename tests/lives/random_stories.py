@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Makes the story of a seed: an opening, a few episodes on a theme, and an audit.
+"""Makes the story of a seed: an opening, a few episodes on a theme, an audit, and perhaps parcels.
 
 The story depends on the seed alone. If the program refuses a step, later steps may be skipped.
 """
 import itertools
 import random
+import string
 
 from enumeration import ELECTION, HANDOVER, NEW_TRUSTEES, opening, unlock
 
@@ -167,6 +168,23 @@ class Dice:
         self.add(f"restore:{self.pick(self.members)} restore:{self.office()} "
                  f"advice:{self.office()}", 0)
 
+    def parcels(self):
+        """Some cards go abroad right after their offload, and the rest before a last raid."""
+        receiver, earlier, self.story = self.person(), self.story, []
+        for one in earlier:
+            self.story.append(one)
+            if one.startswith("offload:") and self.chance(0.5):
+                self.upload(one.removeprefix("offload:").split(",")[0], receiver)
+        self.upload(self.person(), receiver)
+        self.add(f"dead:{string.ascii_lowercase} receive:{self.person()}", 0)
+
+    def upload(self, sender, receiver):
+        self.story.append(f"pack:{sender}{self.pick(['', '', ',courier'])}")
+        if self.chance(0.5):
+            how = self.pick(["drop", "cut", "alter", "rename"])
+            self.add(f"damage:{how},{self.random.randrange(12)} receive:{receiver} "
+                     f"telephone:{sender}", 0)
+
 
 def story(seed, episodes):
     dice = Dice(seed)
@@ -176,4 +194,6 @@ def story(seed, episodes):
     for episode in chosen:
         getattr(dice, episode)()
     dice.audit()
+    if seed % 2:
+        dice.parcels()
     return dice.story

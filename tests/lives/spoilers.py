@@ -55,6 +55,10 @@ def claim_revocation(machine, run, arguments):
         machine, run, ["locker", "new", "spare"])
 
 
+def claim_arrival(report):
+    report["arrived"] = [row["number"] for row in report["rolls"]]
+
+
 START = "init:1,ab phrase:admin invite:admin,ed accept:ed offload:admin,R1 testify:ed,t1 "
 # The kind of fault: the story, the command, and its misbehaviour.
 SPOILERS = {
@@ -79,6 +83,9 @@ SPOILERS = {
     "missing-disk-unnamed": (START + "away:a status:ed", "status", health(says="")),
     "advice-endless": (START + "advice:admin", "repair", health(level="weak", next="repair")),
     "advice-drops-card": (START + "advice:admin", "repair", advise_giving_up),
+    "card-not-packed": (START + "pack:ed", "send", pretend()),
+    "card-not-received": (START + "pack:admin receive:ed", "receive", pretend()),
+    "arrived-untrue": (START + "pack:admin damage:cut receive:ed", "receive", amend(claim_arrival)),
     "thief-approved": ("init:1,ab,trustees invite:admin,ed accept:ed seized:admin,ed beg:ed,ana",
                        "seized", claim_revocation),
 }

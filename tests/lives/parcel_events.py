@@ -1,0 +1,101 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Events of parcels. All senders upload into one folder, and no receiver has a keeper's disk."""
+from checks import comes_back
+from life import event, require
+from model import Series
+
+UPLOADS = "uploads"
+
+
+def rolls_with(model, numbers):
+    return [name for name, roll in model.rolls().items() if roll.number in numbers]
+
+
+def packable(model, name):
+    """The safe cards that a sender can read. A kit knows only the shards that it wrote itself."""
+    home, disks = model.homes[name], model.view(name).disks
+    for roll, item in model.rolls().items():
+        sources = model.holders(roll) & disks
+        if home.is_kit:
+            sources = sources - item.spooled_for - home.unnoticed_rot if item.home == name else ()
+        if item.safe and len(sources) >= model.need and roll not in home.given_up:
+            yield roll
+
+
+@event
+def pack(life, home, courier=""):
+    """Uploads what is new; `pack:cam,courier` all that was not reported as arrived."""
+    model = life.model
+    life.writer(home)
+    due = {roll for roll in packable(model, home) if not model.items[roll].doubtful}
+    result = life.run(home, "send", "--parcels", UPLOADS, *(["--courier"] if courier else []))
+    packed = set(rolls_with(model, [row["number"] for row in result.json.get("rolls", [])
+                                    if row["state"] != "only-here"]))
+    if result.json.get("series"):
+        series = model.series.setdefault(result.json["series"], Series(home))
+        series.count = max([series.count, *result.json["numbers"]])
+        series.rolls |= packed & due
+        packed |= series.confirmed
+    life.expect(due <= packed, "card-not-packed", f"{home} omits {sorted(due - packed)}: {result}")
+
+
+@event
+def damage(life, how, index="-1"):
+    """One of the uploaded parcels is dropped, cut, altered or renamed: `damage:cut,0`."""
+    parcels = [path for series in life.model.series  # their names are random, but not this order
+               for path in sorted((life.machine.files / UPLOADS).glob(f"{series}-*.bin"))]
+    require(parcels and how in ("drop", "cut", "alter", "rename"))
+    parcel = parcels[int(index) % len(parcels)]
+    if how == "rename":
+        parcel.rename(parcel.with_suffix(".download"))
+        return
+    life.model.series[parcel.name[:8]].damaged = True
+    data = parcel.read_bytes()
+    half = len(data) // 2
+    if how == "drop":
+        parcel.unlink()
+    else:
+        parcel.write_bytes(data[:half] + (b"x" * 16 + data[half + 16:] if how == "alter" else b""))
+
+
+def receive_uploads(life, home):
+    plugged, life.model.plugged = life.model.plugged, {}
+    result = life.run(home, "receive", UPLOADS, f"received-{home}")
+    life.model.plugged = plugged
+    return result
+
+
+@event
+def receive(life, home):
+    """A packed card arrives unless a parcel is asked for, and then comes back without any disk."""
+    model = life.model
+    require(life.member(home) and model.series)
+    result = receive_uploads(life, home)
+    arrived = rolls_with(model, result.json.get("arrived", []))
+    rows = {row["series"]: row for row in result.json.get("series", [])}
+    for name, series in model.series.items():
+        row = rows.get(name, {"again": "", "count": 0})
+        series.again, series.arrived = row["again"], series.rolls & set(arrived)
+        if not series.damaged or not series.again and row["count"] >= series.count:
+            missing = [roll for roll in series.rolls - series.arrived - model.homes[home].given_up
+                       if not model.items[roll].doubtful]
+            life.expect(not missing, "card-not-received", f"{home} lacks {missing}: {result}")
+    if arrived:
+        with life.trial():
+            for trustee in model.trustees[:2]:
+                receive_uploads(life, trustee)
+            comes_back(life, home, arrived, (), "arrived-untrue")
+
+
+@event
+def telephone(life, home):
+    """A sender hears the latest receiver's result, and packs the missing parcels again."""
+    model = life.model
+    life.writer(home)
+    for series in model.series.values():
+        if series.sender == home and series.again:
+            life.run(home, "send", "--parcels", UPLOADS, "--again", series.again)
+        if series.sender == home and series.arrived:
+            numbers = sorted(model.items[roll].number for roll in series.arrived)
+            if life.run(home, "send", "--arrived", *numbers).ok:
+                series.confirmed |= series.arrived
