@@ -9,7 +9,7 @@ if 'cli' in module_dep
   endforeach
   # app.html, through its screens, and its engine alone. Mounts and networks take root.
   foreach part, suite : {'film': 'long', 'firefox': 'long', 'disks': 'root',
-                         'engine': 'long', 'network': 'root', 'people': 'long',
+                         'engine': 'long', 'network': 'root', 'people': 'long', 'parcels': 'long',
                          'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: [suite, 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
