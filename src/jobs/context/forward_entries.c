@@ -13,6 +13,7 @@
 #include "home/state.h"
 #include "transfer/handle_pool.h"
 #include "transfer/put.h"
+#include "transfer/received_reads.h"
 
 #define NAMES_PER_BATCH        64u
 /* One command copies at most this many stored entries. The next command continues. */
@@ -30,6 +31,12 @@ struct forwarder {
 
 /* ---- Sending this home's spooled entries ---- */
 
+/* An entry that seems to be at a keeper may then be only in a received copy (RECEIVED-5). */
+static bool has_read_received_copy(const struct forwarder *fwd)
+{
+    return sl_received_affected_keepers(fwd->vault) != 0;
+}
+
 /* Uploads the entry and verifies the copy, as for a new entry. Somebody else may have copied the
  * entry to this keeper in the meantime. */
 static sl_rc send_spooled_entry(struct forwarder *fwd, size_t keeper_index,
@@ -43,7 +50,7 @@ static sl_rc send_spooled_entry(struct forwarder *fwd, size_t keeper_index,
 
     sl_rc rc = sl_put_from_spool(fwd->spool, k, keeper, name, fwd->buffer, &copy_state, err);
     if (rc == SL_E_REFUSED && copy_state == SL_COPY_SPOOLED && !fwd->has_unfinished_rolls &&
-        fwd->vault->role != SL_ROLE_ADMIN &&
+        fwd->vault->role != SL_ROLE_ADMIN && !has_read_received_copy(fwd) &&
         sl_keeper_has_object(k, name, &present, NULL) == SL_OK && present)
         return sl_spool_dequeue(fwd->spool, SL_COPY_ACCEPTED, &no_group, keeper, name, err);
     fwd->sent += rc == SL_OK && copy_state != SL_COPY_SPOOLED ? 1 : 0;
@@ -121,7 +128,7 @@ static void send_spooled_to_all(struct sl *sl, struct forwarder *fwd)
         k->may_use_entry_token = false;
         if (rc == SL_E_RETRY)
             warn_if_stalled(sl, fwd, i, os->monotonic_ns(os->self) - start_ns, &cause);
-        else if (rc != SL_OK)
+        else if (rc != SL_OK && !has_read_received_copy(fwd))
             unspool_entries_held_elsewhere(fwd, i);
     }
 }

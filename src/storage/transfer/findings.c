@@ -351,15 +351,15 @@ uint32_t sl_findings_affected_keepers(struct sl_findings *f, enum sl_finding_kin
     return sl_findings_keepers_in_range(f, kind, item, 1);
 }
 
-/* When a dispute ends, only the forgeries of lost keepers stay recorded. If the dispute continues
- * although those keepers are left out, their forgeries are not its cause, so those records are
- * removed. */
 /* A received copy cannot take part in the place of a keeper that may still disagree. */
 static bool may_end_disputes(const struct sl_findings *f)
 {
     return (sl_received_replaced_keepers(f->vault) & ~f->vault->lost) == 0;
 }
 
+/* When a dispute ends, only the forgeries of lost keepers stay recorded. If the dispute continues
+ * although those keepers are left out, their forgeries are not its cause, so those records are
+ * removed. */
 void sl_findings_set_pack_disputed(struct sl_findings *f, struct sl_item_id pack, bool disputed)
 {
     if (f == NULL ||
