@@ -94,6 +94,7 @@ struct received_merge {
     struct sl *sl;
     struct sl_keeper *from, *to;
     uint8_t *buffer;
+    struct sl_filled *copied;
 };
 
 static sl_rc copy_if_missing(void *ctx, const struct sl_object *name, uint64_t, struct sl_err *err)
@@ -107,13 +108,20 @@ static sl_rc copy_if_missing(void *ctx, const struct sl_object *name, uint64_t, 
         return rc == SL_E_BROKEN ? SL_OK : rc;
     if (sl_keeper_get(merge->from, name, 0, content.len, merge->buffer, NULL) != SL_OK)
         return SL_OK;
-    return sl_keeper_put(merge->to, name, &content, 1, err);
+    SL_TRY(sl_keeper_put(merge->to, name, &content, 1, err));
+    if (name->kind == SL_OBJECT_SHARD)
+        merge->copied->shards++;
+    else
+        merge->copied->slips++;
+    merge->copied->bytes += content.len;
+    return SL_OK;
 }
 
 /* Parcels have only k shards of a pack, so a keeper's own shard cannot be rebuilt from the others.
  * It is copied instead. The fill then verifies it, and reports whatever could not be copied. */
 static sl_rc copy_from_own_received(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
-                                    struct fill_options *options, struct sl_err *err)
+                                    struct fill_options *options, struct sl_filled *copied,
+                                    struct sl_err *err)
 {
     const struct sl_received_folders *folders = &sl_received_settings_of(v)->folders;
     /* A handle must not be read while it lists. */
@@ -129,7 +137,7 @@ static sl_rc copy_from_own_received(struct sl *sl, const struct sl_vault *v, siz
     if (from == NULL || sl_keeper_open(&config, &to, NULL) != SL_OK)
         return SL_OK;
     options->quick = false;
-    struct received_merge merge = { sl, from, to, malloc(SL_SHARD_BYTES) };
+    struct received_merge merge = { sl, from, to, malloc(SL_SHARD_BYTES), copied };
     SL_TRY(sl_check_alloc(merge.buffer, err));
     sl_rc rc = sl_keeper_list(listed, SL_OBJECT_SHARD, copy_if_missing, &merge, NULL, err);
     if (rc == SL_OK)
@@ -138,12 +146,23 @@ static sl_rc copy_from_own_received(struct sl *sl, const struct sl_vault *v, siz
     return rc;
 }
 
+/* The fill has counted these objects as already there. */
+static void count_as_copied(const struct sl_filled *copied, struct sl_filled *result)
+{
+    result->shards += copied->shards;
+    result->slips += copied->slips;
+    result->bytes += copied->bytes;
+    result->had_shards -= copied->shards < result->had_shards ? copied->shards : result->had_shards;
+    result->had_slips -= copied->slips < result->had_slips ? copied->slips : result->had_slips;
+}
+
 static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, const char *alias,
                                   struct fill_options options, struct sl_filled *ret,
                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
+    struct sl_filled copied = { 0 };
     size_t keeper_index = 0;
 
     *ret = (struct sl_filled){ 0 };
@@ -152,9 +171,11 @@ static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, co
     SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &keeper_index, err));
     sl_received_settings_of(prod.vault)->excluded = 1u << keeper_index;
     if (!options.dry_run && prod.vault->journal_identity != NULL)
-        SL_TRY(copy_from_own_received(sl, prod.vault, keeper_index, &options, err));
+        SL_TRY(copy_from_own_received(sl, prod.vault, keeper_index, &options, &copied, err));
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
-    SL_TRY(fill_keeper(sl, &prod, j, keeper_index, options, ret, err));
+    const sl_rc rc = fill_keeper(sl, &prod, j, keeper_index, options, ret, err);
+    count_as_copied(&copied, ret);
+    SL_TRY(rc);
     return check_other_keeper_answered(prod.vault, j, keeper_index, err);
 }
 
