@@ -21,8 +21,8 @@ size_t sl_status_parcels_count(const struct sl_status_rolls *rolls);
 sl_rc sl_status_parcels_at(const struct sl_status_rolls *rolls, size_t index,
                            struct sl_status_parcels *ret, struct sl_err *err);
 
-/* Returns whether a copy from received parcels was read in the place of a keeper. The status does
- * not count that copy, but a restore reads it. */
+/* Returns whether a copy from received parcels is connected. The status does not count that copy,
+ * but a restore reads it. */
 bool sl_status_has_received_copy(const struct sl_status_rolls *rolls);
 
 #endif

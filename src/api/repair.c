@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
+#include "context/received.h"
 #include "home/lost_keepers.h"
 #include "home/seen_folder.h"
 #include "journal/second_copy.h"
@@ -204,6 +205,8 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     }
     ret->detail = survey.detail;
     sl_health_allow_for_new_keepers(&prod, &ret->health);
+    if (!ret->health.restorable)
+        sl_received_warn_before_giving_up(sl, &prod);
     ret->ran = true;
     return check_repair_outcome(j, ret, err);
 }

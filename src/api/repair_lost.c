@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
+#include "context/received.h"
 #include "journal/roll_name.h"
 #include "status/health.h"
 #include "transfer/findings.h"
@@ -85,6 +86,7 @@ sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_g
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     SL_TRY(sl_production_load_journal_within(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
     sl_misplaced_files_warn(sl, j);
+    sl_received_warn_before_giving_up(sl, &prod);
     SL_TRY(sl_health_survey_keepers(&prod, j, true, &survey, &result.health, err));
     SL_TRY(job->roll != NULL ? find_unrepairable_roll(&survey, job->roll, &roll, err)
                              : check_entries_lost(&survey, err));

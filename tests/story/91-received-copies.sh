@@ -66,6 +66,7 @@ that restore__blames_no_keeper silent_on 'lacks|lied|repair|plugged'
 that ls__reads_the_copy says A001 as ed ls camera
 that status__names_the_copy says "copy from parcels" as ed status
 that status__counts_no_keeper heard "0 of 3 keepers, 2 needed: a restore depends"
+that status__does_not_advise_a_check silent_on "safelight check"
 cp -a to moved
 that choose__finds_a_moved_copy as chooser keeper choose a moved
 that restore__reads_the_moved_copy reads chooser
@@ -79,6 +80,8 @@ exports() { as "$1" record export --for court --out export; }
 that export__counts_no_answer fails 6 "no keeper answers" exports back
 for name in a b c; do as lost keeper lost "$name" >/dev/null 2>&1; done
 that export__counts_none_after_keeper_lost fails 6 "no keeper answers" exports lost
+that status__advises_new_keepers fails 0 "fills new ones from that copy" as lost status
+that status__gives_up_no_roll silent_on --lost
 forwarded() {
     cp -a homes/ed homes/ed2 && rm -r homes/ed2/productions &&
         as ed invite --me --out again.invite &&
@@ -99,9 +102,13 @@ that the_new_keepers__suffice reads back
 # --- disks that left the country before the roll was shot
 rm -r keepers && mv early keepers
 that receive__works_beside_old_disks as old receive parcels to
+that status__mentions_the_unread_copy fails 0 "counts only the keepers" as old status
 that restore__reads_both reads old
 that restore__advises_a_fill heard "keeper fill"
-fills() { for each in a b c; do as old keeper fill "$each" || return 1; done; }
+that status__advises_it_too fails 0 "fill each keeper from it" as old status
+that repair__warns_before_giving_up fails 4 "before you give anything up" as old repair
+that fill__counts_what_it_takes_from_the_copy says "copied: 1 shard" as old keeper fill a
+fills() { for each in b c; do as old keeper fill "$each" || return 1; done; }
 that fill__completes_the_old_disks fills
 for shard in keepers/*/*/f/*/*; do flip "$shard" 5000; done
 that restore__passes_over_rotten_disks reads old
@@ -121,7 +128,7 @@ with_trustees() {
 }
 that the_story__has_parcels_from_a_server with_trustees
 keep stop
-rm -r keepers
+mv keepers taken
 that receive__learns_of_the_server says "added keeper 'far'" as ed receive parcels to
 request=$(asks ed camera "the disks are gone")
 that unlock__says_where_the_request_is grep -q "does not travel back" .asking
@@ -130,6 +137,12 @@ that one_trustee__approves_in_the_copy approves ana
 that another__approves_too approves bo
 that unlock__reads_their_answers says "is unlocked here" as ed unlock camera
 that restore__reads_the_copy_of_the_server reads ed B001
+stays_spooled() {
+    mv taken keepers && names homes/ed | grep /spool/ >spool.before &&
+        for t in keepers/*/*/t; do rm -r "$t" && touch "$t"; done &&
+        as ed ls && rm -r keepers && is "$(names homes/ed | grep /spool/)" "$(cat spool.before)"
+}
+that the_request__waits_for_a_keeper_that_cannot_store_it stays_spooled
 keep start
 travels() {
     rm -r to && names server/root >server.before && as ed ls &&

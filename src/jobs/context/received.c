@@ -205,6 +205,30 @@ void sl_received_announce(struct sl *sl, const struct sl_journal *j)
            folder, sl_production_list_keeper_names(j->vault, silent).text);
 }
 
+bool sl_received_is_connected(struct sl *sl, const struct sl_production *prod)
+{
+    struct sl_received_folders folders = { 0 };
+
+    append_remembered_folders(sl, prod, &folders);
+    for (size_t i = 0; folders.count > 0 && i < prod->vault->keeper_count; i++) {
+        SL_AUTO_FREE(keeper) *k = NULL;
+        struct sl_keeper_config config;
+        sl_vault_keeper_config(sl_context_os(sl), prod->vault, i, &config);
+        if (sl_keeper_find_received(&config, &folders, &k, NULL) == SL_OK && k != NULL)
+            return true;
+    }
+    return sl_received_replaced_keepers(prod->vault) != 0;
+}
+
+void sl_received_warn_before_giving_up(struct sl *sl, const struct sl_production *prod)
+{
+    if (sl_received_is_connected(sl, prod))
+        sl_log(sl, SL_SAY_WARNING, "%s",
+               _("the copy from parcels may have the data that the keepers lack\n"
+                 "  before you give anything up, run this for each keeper: safelight keeper fill "
+                 "NAME"));
+}
+
 void sl_received_explain_unused(struct sl *sl, const struct sl_production *prod)
 {
     const enum sl_received_use use = sl_received_use_of(prod->vault);

@@ -43,5 +43,11 @@ sl_rc sl_received_learn_keepers(struct sl *sl, struct sl_production *prod, const
 /* Reports, once in a command, that the journal came from received copies. */
 void sl_received_announce(struct sl *sl, const struct sl_journal *j);
 
+/* Returns whether a received copy of any keeper is connected, even if this command reads none. */
+bool sl_received_is_connected(struct sl *sl, const struct sl_production *prod);
+
+/* For a command that calls data lost: warns that a connected received copy may still have it. */
+void sl_received_warn_before_giving_up(struct sl *sl, const struct sl_production *prod);
+
 /* For a command that reached no keeper: says why the remembered folders were of no use. */
 void sl_received_explain_unused(struct sl *sl, const struct sl_production *prod);

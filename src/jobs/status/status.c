@@ -47,6 +47,7 @@ struct sl_status_rolls {
     struct sl_survey survey;
     struct sl_health health;
     struct sl_parcels_overview parcels;
+    bool has_received_copy;
 };
 
 static void sl_status_rolls_clear(struct sl_status_rolls *rolls)
@@ -462,7 +463,8 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
     sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
-    if (sl_status_has_received_copy(&rolls))
+    rolls.has_received_copy = rolls.journal != NULL && sl_received_is_connected(sl, &prod);
+    if (rolls.has_received_copy)
         sl_log(sl, SL_SAY_WARNING, "%s",
                _("this status counts only the keepers; `safelight restore` also reads the rolls "
                  "that arrived in parcels"));
@@ -471,7 +473,7 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
 
 bool sl_status_has_received_copy(const struct sl_status_rolls *rolls)
 {
-    return rolls->journal != NULL && sl_received_replaced_keepers(rolls->journal->vault) != 0;
+    return rolls->has_received_copy;
 }
 
 sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool list_all,

@@ -214,7 +214,8 @@ struct roll_details {
     struct sl_roll_health health;
     struct sl_status_parcels parcels;
     bool misread;
-    bool has_proxies; /* The keepers list enough shards to restore this roll's proxy clips. */
+    bool may_be_in_parcels; /* Too few keepers have it, and a received copy is connected. */
+    bool has_proxies;       /* The keepers list enough shards to restore this roll's proxy clips. */
 };
 
 /* Rolls are sorted by name, so the roll NAME-proxies is among the following rolls whose names begin
@@ -231,6 +232,8 @@ static sl_rc load_roll_details(struct status_view view, size_t index, struct rol
     SL_TRY(sl_status_roll_health(view.rolls, index, &ret->health, err));
     SL_TRY(sl_status_roll_misread(view.rolls, index, &ret->misread, err));
     SL_TRY(sl_status_parcels_at(view.rolls, index, &ret->parcels, err));
+    ret->may_be_in_parcels = sl_status_has_received_copy(view.rolls) &&
+                             (unsigned)__builtin_popcount(r->full) < view.status->need;
     ret->has_proxies = false;
     (void)snprintf(proxy_name, sizeof proxy_name, "%s" SL_PROXIES_SUFFIX, r->roll);
     while (r->readable && ++index < view.status->roll_count) {
@@ -281,7 +284,10 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
     sl_cli_print_wrapped(o, _("    %s: %s; %u of %u keepers list all of this roll; %s\n"),
                          r->readable ? name : _("this key folder cannot read it"),
                          r->whole ? _("complete") : _("incomplete"), r->keepers_full,
-                         sl_cli_count_keepers_not_lost(s), describe_spare_keepers(r, s->need).text);
+                         sl_cli_count_keepers_not_lost(s),
+                         roll->may_be_in_parcels
+                             ? _("to see what has arrived in parcels: safelight receive FROM TO")
+                             : describe_spare_keepers(r, s->need).text);
     for (unsigned i = 0; i < s->keeper_count; i++)
         if ((roll->health.distrusted >> i & 1) != 0 && !s->keepers[i].lost)
             sl_cli_print_wrapped(
@@ -573,7 +579,11 @@ static sl_rc show_status(void *ctx, const struct sl_status *s, const struct sl_s
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "status");
     write_status_json(c, writer, view);
     SL_TRY(sl_cli_report_old_key_use(c, rolls, writer, err));
-    if (s->can_read)
+    if (sl_status_has_received_copy(rolls))
+        sl_cli_health_print_with_received(c, sl_status_health(rolls),
+                                          sl_status_health_detail(rolls),
+                                          (unsigned)__builtin_popcount(s->here) >= s->need);
+    else if (s->can_read)
         sl_cli_health_print_for_status(c, sl_status_health(rolls), sl_status_health_detail(rolls));
     SL_TRY(write_rolls_json(writer, view, err));
     SL_TRY(write_revoked_rolls_json(writer, view, err));

@@ -300,6 +300,32 @@ void sl_cli_health_print_for_status(struct sl_cli *c, const struct sl_health *he
         text);
 }
 
+void sl_cli_health_print_with_received(struct sl_cli *c, const struct sl_health *health,
+                                       const struct sl_health_detail *detail,
+                                       bool has_enough_keepers)
+{
+    char text[SL_CLI_HEALTH_BYTES] = "", command[SL_CLI_COMMAND_BYTES];
+    struct sl_health without_step = *health;
+
+    if (health->restorable || health->level == SL_HEALTH_DISPUTED ||
+        health->next == SL_STEP_DECIDE) {
+        sl_cli_health_print_for_status(c, health, detail);
+        return;
+    }
+    without_step.next = SL_STEP_NONE;
+    describe_health((struct text_buffer){ text, sizeof text }, &without_step, detail);
+    sl_cli_format_command(c, has_enough_keepers ? "keeper fill NAME" : "keeper add NAME=PLACE", "",
+                          command);
+    sl_cli_print_wrapped(
+        &c->out,
+        has_enough_keepers
+            ? _("%s. This does not count the copy from parcels. Next, fill each keeper from it, "
+                "and then run 'safelight repair': %s\n")
+            : _("%s. This does not count the copy from parcels. Next: connect the keepers. If they "
+                "are gone, the administrator fills new ones from that copy: %s\n"),
+        text, command);
+}
+
 /* ---- JSON ---- */
 
 const char *sl_cli_health_obstacle_name(int obstacle)

@@ -22,6 +22,10 @@ void sl_cli_health_print(struct sl_cli *c, const struct sl_health *health,
  * untrusted roll. */
 void sl_cli_health_print_for_status(struct sl_cli *c, const struct sl_health *health,
                                     const struct sl_health_detail *detail);
+/* Does the same while a received copy is connected, which may have what the keepers lack. */
+void sl_cli_health_print_with_received(struct sl_cli *c, const struct sl_health *health,
+                                       const struct sl_health_detail *detail,
+                                       bool has_enough_keepers);
 /* Writes the key "health" into the open JSON object. */
 void sl_cli_health_json(const struct sl_cli *c, struct sl_json_writer *writer,
                         const struct sl_health *health, const struct sl_health_detail *detail);
