@@ -328,7 +328,7 @@ def unsent_rolls_are_named_but_not_awaited():
     film.shoot("A", 1, who="admin")
     film.shoot("B", 1, who="admin", card="A")
     film.shoot("C", 1, who="admin")
-    parcels = film.send("camera/A", who="admin")
+    parcels, later = film.send("camera/A", who="admin"), film.send("camera/C", who="admin")
     film.raid()
     deliver(parcels)
     absent = [roll for roll in receive(0, "", 1)["rolls"] if roll["state"] == "absent"]
@@ -336,8 +336,11 @@ def unsent_rolls_are_named_but_not_awaited():
     printed = must("editor", "receive", FROM, TO).stdout
     assert all(f"roll {roll['number']} has not come\n" in printed for roll in absent)
     with zipfile.ZipFile(FROM / "more.zip", "w") as archive:
-        archive.write(parcels[1])
+        for parcel in later.values():
+            archive.write(parcel, parcel.name)
     receive(6, "", 1, archives=1)
+    shutil.unpack_archive(FROM / "more.zip", FROM)
+    receive(0, "", 2, archives=1)
 
 
 def a_long_file_list_comes_before_its_clips():

@@ -15,6 +15,7 @@
 /* Upload links and extracted archives make subfolders. */
 #define DEPTH_MAX       8u
 #define NAMES_PER_BATCH 4u
+#define ZIP_TAIL_BYTES  (256u << 10) /* enough for the names of about 2,000 files */
 
 /* ---- Reading the labels ---- */
 
@@ -52,6 +53,44 @@ static void warn_unreadable(struct sl_receive_run *run, const struct sl_err *cau
     sl_log(run->sl, SL_SAY_WARNING, "%s", cause->text);
 }
 
+/* A zip file ends with the uncompressed names of its files. They show whether it has new parcels,
+ * or is unrelated, or was extracted already. */
+static sl_rc note_zipped_parcels(struct sl_receive_run *run, const struct sl_parcel_reader *zip,
+                                 struct sl_err *err)
+{
+    const uint64_t start = zip->file_bytes > ZIP_TAIL_BYTES ? zip->file_bytes - ZIP_TAIL_BYTES : 0;
+    const ssize_t got =
+        sl_os_pread_all(run->os, zip->file.fd, run->buffer, ZIP_TAIL_BYTES, (off_t)start);
+    const size_t stem = strlen("3fa9c01e-000012"), extension = strlen(".bin");
+
+    for (size_t at = 0; got > 0 && at + stem + extension <= (size_t)got; at++) {
+        const struct sl_view name = { run->buffer + at, stem };
+        struct sl_parcel_head head = { 0 };
+        if (memcmp(name.at + stem, ".bin", extension) != 0 ||
+            !sl_parcel_name_parse(name, &head.series, &head.number))
+            continue;
+        void *all = run->zipped;
+        SL_TRY(sl_array_grow(&all, run->zipped_count, &run->zipped_capacity, sizeof head, err));
+        run->zipped = all;
+        run->zipped[run->zipped_count++] = head;
+    }
+    return SL_OK;
+}
+
+bool sl_receive_has_unextracted_parcels(const struct sl_receive_run *run)
+{
+    const struct sl_catalogue *c = &run->catalogue;
+    bool seen = true;
+
+    for (size_t i = 0; i < run->zipped_count && seen; i++) {
+        seen = false;
+        for (size_t k = 0; k < c->parcel_count && !seen; k++)
+            seen = c->parcels[k].head.number == run->zipped[i].number &&
+                   sl_parcel_series_equal(&c->parcels[k].head.series, &run->zipped[i].series);
+    }
+    return !seen;
+}
+
 static sl_rc examine_file(struct sl_receive_run *run, const char *path, struct sl_err *err)
 {
     SL_AUTO_CLEAR(parcel_reader) reader = { 0 };
@@ -61,6 +100,7 @@ static sl_rc examine_file(struct sl_receive_run *run, const char *path, struct s
         warn_unreadable(run, &cause);
     if (reader.type == SL_PARCEL_FILE_ARCHIVE) {
         run->result->archives++;
+        SL_TRY(note_zipped_parcels(run, &reader, err));
         sl_log(run->sl, SL_SAY_WARNING,
                _("'%s' is a zip or similar archive, and was not read\n"
                  "  if it contains parcels, extract it into the same folder, and run this again"),

@@ -37,6 +37,9 @@ struct sl_receive_run {
     struct sl_secret *plaintext; /* of an entry */
     struct sl_aead *aead;
 
+    struct sl_parcel_head *zipped; /* the series and numbers in the names that archives list */
+    size_t zipped_count, zipped_capacity;
+
     size_t missing_rolls;    /* rolls of which more is expected */
     size_t absent_rolls;     /* rolls that the sender may have chosen not to send */
     bool has_unread_parcels; /* of a series that nothing else identifies */
@@ -68,6 +71,8 @@ sl_rc sl_receive_save_receipt(struct sl_receive_run *run, struct sl_err *err);
 sl_rc sl_receive_find_parcels(struct sl_receive_run *run, struct sl_err *err);
 /* Decides which parcels belong to this production, and reports the others. */
 void sl_receive_recognise_parcels(struct sl_receive_run *run);
+/* Returns whether an archive lists a parcel that no run has seen outside an archive. */
+bool sl_receive_has_unextracted_parcels(const struct sl_receive_run *run);
 
 /* ---- unpack.c ---- */
 

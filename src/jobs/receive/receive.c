@@ -36,6 +36,7 @@ static sl_rc start_run(struct sl_receive_run *run, struct sl_err *err)
 
 static void sl_receive_run_clear(struct sl_receive_run *run)
 {
+    free(run->zipped);
     free(run->buffer);
     sl_aead_free(run->aead);
     sl_secret_free(run->plaintext);
@@ -159,8 +160,10 @@ static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct s
     if (only_skipped_files || (result->series_count == 0 && run->journal == NULL))
         return sl_fail(err, SL_E_MISSING, _("'%s' contains no parcels of this production"),
                        sl_printable(run->job->from).text);
-    /* Only the labels show that an absent roll was not sent, and an archive may hide some. */
-    const bool labels_unknown = result->series_count == 0 || result->archives > 0;
+    if (sl_receive_has_unextracted_parcels(run))
+        return sl_fail(err, SL_E_RETRY, _("some parcels could not be read"));
+    /* Only the labels show that an absent roll was not sent. */
+    const bool labels_unknown = result->series_count == 0;
     const bool expects_more = run->missing_rolls > 0 || (run->absent_rolls > 0 && labels_unknown);
     /* A dry run does not know which rolls the new parcels would complete. */
     if (expects_more && !(run->job->dry_run && result->stored_objects > 0))
