@@ -86,7 +86,7 @@ static void write_entry(struct film *f, struct sl_entry_args *in, struct sl_view
 
     MUST(sl_stored_entry_salt_body(care, &salted, in->journal_body_hash, &err));
     in->journal_body = sl_buf_view(&salted);
-    MUST(sl_session_writer_make_entry(f->session, in, &out, &err));
+    MUST(sl_session_writer_sign_and_encrypt(f->session, in, &out, &err));
     memcpy(hash, out.hash, SL_SHA256_BYTES);
     for (size_t i = 0; i < out.count; i++)
         put(f, i, &out.names[i], out.copies + i * SL_STORED_ENTRY_BYTES, SL_STORED_ENTRY_BYTES);
@@ -230,7 +230,8 @@ int main(int argc, char **argv)
     size_t bytes = kit != NULL ? fread(file, 1, sizeof file, kit) : 0;
     if (kit == NULL || fclose(kit) != 0)
         fail(argv[1]);
-    MUST(sl_home_parse_kit(f.os, (struct sl_view){ file, bytes }, NULL, &words, &f.vault, &err));
+    MUST(sl_home_decrypt_and_parse_kit(f.os, (struct sl_view){ file, bytes }, NULL, &words,
+                                       &f.vault, &err));
     unsigned long first = strtoul(argv[2], NULL, 10), count = strtoul(argv[3], NULL, 10);
     for (unsigned long i = first; i < first + count; i++) {
         char name[32];

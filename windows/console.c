@@ -170,7 +170,7 @@ static HANDLE open_console(const wchar_t *name)
 }
 
 /* A read waits for the end of a line, so this presses Enter. The line is discarded. */
-void sl_windows_console_interrupt(void)
+void sl_windows_console_cancel_read(void)
 {
     const KEY_EVENT_RECORD enter = { .bKeyDown = TRUE,
                                      .wRepeatCount = 1,

@@ -24,7 +24,7 @@ ssize_t sl_windows_console_read(void *console, void *to, size_t count);
 int sl_windows_console_wait_input(void *console, unsigned ms);
 
 /* Makes the current read, and every later one, fail with EINTR. Any thread may call it. */
-void sl_windows_console_interrupt(void);
+void sl_windows_console_cancel_read(void);
 
 /* Implements `prompt_secret` of struct sl_os. */
 ssize_t sl_windows_console_prompt_secret(void *self, const char *prompt, void *to, size_t capacity);

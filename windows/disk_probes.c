@@ -41,7 +41,7 @@ static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t 
 
 /* Opening the device with no access rights lets a user who is not a Windows administrator query
  * it. */
-static bool query_device(const wchar_t *name, DWORD query, void *ret, DWORD bytes)
+static bool send_ioctl_to_device(const wchar_t *name, DWORD query, void *ret, DWORD bytes)
 {
     HANDLE device = CreateFileW(name, 0, SHARE_ALL, NULL, OPEN_EXISTING, 0, NULL);
     DWORD got = 0;
@@ -66,11 +66,11 @@ static bool get_disk_read_counter(const struct sl_os *os, int fd, uint64_t *ret)
     if (end == NULL)
         return false;
     end[1] = L'\0';
-    if (!query_device(name, IOCTL_STORAGE_GET_DEVICE_NUMBER, &disk, sizeof disk) ||
+    if (!send_ioctl_to_device(name, IOCTL_STORAGE_GET_DEVICE_NUMBER, &disk, sizeof disk) ||
         disk.DeviceType != FILE_DEVICE_DISK)
         return false;
     (void)swprintf(name, PATH_CHARACTERS, L"\\\\.\\PhysicalDrive%lu", disk.DeviceNumber);
-    if (!query_device(name, IOCTL_DISK_PERFORMANCE, &counts, sizeof counts))
+    if (!send_ioctl_to_device(name, IOCTL_DISK_PERFORMANCE, &counts, sizeof counts))
         return false;
     *ret = (uint64_t)counts.BytesRead.QuadPart;
     return true;

@@ -22,7 +22,7 @@ static bool locale_has_language(const char *name, const char *language)
 
 /* Returns the catalogue of the first supported language in a list such as "de:fr", or NULL for
  * English. */
-static const struct sl_catalogue *find_catalogue(const char *list)
+static const struct sl_catalogue *find_catalogue_for_languages(const char *list)
 {
     while (*list != '\0' && !locale_has_language(list, "en") && !locale_has_language(list, "C")) {
         for (const struct sl_catalogue *c = sl_catalogues; c->language != NULL; c++)
@@ -50,7 +50,8 @@ void sl_cli_select_language(const struct sl_os *, const char *, bool machine_out
     const char *requested = getenv("LANGUAGE");
 
     if (!machine_output)
-        catalogue = find_catalogue(requested != NULL ? requested : get_display_language());
+        catalogue =
+            find_catalogue_for_languages(requested != NULL ? requested : get_display_language());
 }
 
 locale_t uselocale(locale_t locale)
@@ -61,7 +62,7 @@ locale_t uselocale(locale_t locale)
     return previous;
 }
 
-static int compare_english(const void *text, const void *message)
+static int compare_by_english_text(const void *text, const void *message)
 {
     return strcmp(text, ((const struct sl_translation *)message)->english);
 }
@@ -71,7 +72,7 @@ static const struct sl_translation *find_translation(const char *text)
     if (catalogue == NULL || thread_locale != NULL)
         return NULL;
     return bsearch(text, catalogue->messages, catalogue->count, sizeof *catalogue->messages,
-                   compare_english);
+                   compare_by_english_text);
 }
 
 char *dgettext(const char *, const char *text)

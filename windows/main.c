@@ -32,7 +32,7 @@ static const char *get_program_path(void)
 
 /* Keys and temporary files stay beside the program, so that they leave with its USB stick and not
  * with the laptop. */
-static void set_default_folders(const char *program)
+static void default_home_and_tmp_beside_exe(const char *program)
 {
     char *path = sl_windows_text_alloc(strlen(program) + sizeof "/" HOME_NAME);
     const char *name = strrchr(program, '/');
@@ -46,7 +46,7 @@ static void set_default_folders(const char *program)
 }
 
 /* Sets the POSIX environment variables that the commands read, from their Windows equivalents. */
-static void set_posix_variables(bool colours)
+static void set_posix_environment(bool colours)
 {
     (void)sl_windows_setenv("HOME", sl_windows_getenv("USERPROFILE"), true);
     (void)sl_windows_setenv("USER", sl_windows_getenv("USERNAME"), true);
@@ -93,8 +93,8 @@ int wmain(void)
     /* An empty card reader must give an error, not a dialog. */
     (void)SetErrorMode(SEM_FAILCRITICALERRORS | SEM_NOOPENFILEERRORBOX);
     argv[0] = (char *)get_program_path();
-    set_default_folders(argv[0]);
-    set_posix_variables(sl_windows_console_enable_ansi());
+    default_home_and_tmp_beside_exe(argv[0]);
+    set_posix_environment(sl_windows_console_enable_ansi());
 
     const bool from_explorer =
         argc == 1 ? own_console : argc == 2 && is_drag_and_drop_path(argv[1]);

@@ -35,7 +35,7 @@ int nt_stat(HANDLE handle, struct stat *ret)
         NtQueryInformationFile(handle, &io, &info, sizeof info, FileAllInformation);
 
     /* An overflow only means that the file's name does not fit, and the name is not needed. */
-    if (status != NT_BUFFER_OVERFLOW && nt_check_status(status) != 0)
+    if (status != NT_BUFFER_OVERFLOW && nt_set_errno_if_status_failed(status) != 0)
         return -1;
     const FILE_STANDARD_INFORMATION *standard = &info.StandardInformation;
     *ret = (struct stat){
@@ -90,8 +90,8 @@ int nt_fstatat(void *, int dir, const char *path, struct stat *ret)
         return -1;
     const size_t len = wcslen(location.name);
     const bool is_root_or_self = len == 0 || location.name[len - 1] == L'\\';
-    AUTO_HANDLE handle = nt_create_file(location.folder, location.name, 0, FILE_OPEN,
-                                        is_root_or_self ? 0 : FILE_OPEN_REPARSE_POINT);
+    AUTO_HANDLE handle = nt_open_or_create(location.folder, location.name, 0, FILE_OPEN,
+                                           is_root_or_self ? 0 : FILE_OPEN_REPARSE_POINT);
     if (handle == NULL || nt_stat(handle, ret) != 0)
         return -1;
     const bool is_in_dir = dir != SL_OS_CWD && strchr(path, '/') == NULL;
@@ -99,7 +99,7 @@ int nt_fstatat(void *, int dir, const char *path, struct stat *ret)
     return ret->st_dev != 0 ? 0 : -1;
 }
 
-int nt_fchmod(void *, int fd, mode_t)
+int nt_ignore_fchmod(void *, int fd, mode_t)
 {
     return nt_file_from_fd(fd) != NULL ? 0 : -1;
 }
@@ -124,7 +124,7 @@ static int set_clamped_file_times(HANDLE handle, const struct timespec times[2],
     const FILETIME accessed = to_clamped_filetime(times[0], first_s, last_s);
     const FILETIME modified = to_clamped_filetime(times[1], first_s, last_s);
 
-    return nt_check_win32(SetFileTime(handle, NULL, &accessed, &modified));
+    return nt_set_errno_if_win32_failed(SetFileTime(handle, NULL, &accessed, &modified));
 }
 
 /* Windows refuses a date that the file system cannot hold. Store the nearest possible date instead,
@@ -144,6 +144,7 @@ int nt_futimens(void *, int fd, const struct timespec times[2])
         return 0;
     if (file == NULL || errno != EACCES)
         return -1;
-    AUTO_HANDLE writable = nt_create_file(file->handle, L"", FILE_WRITE_ATTRIBUTES, FILE_OPEN, 0);
+    AUTO_HANDLE writable =
+        nt_open_or_create(file->handle, L"", FILE_WRITE_ATTRIBUTES, FILE_OPEN, 0);
     return writable != NULL ? set_file_times(writable, times) : -1;
 }

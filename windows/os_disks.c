@@ -36,12 +36,13 @@ struct file_system {
 /* ---- asking the drivers ---- */
 
 /* Sends the IOCTL `code` to a device. Returns a view of the reply, which is empty on failure. */
-static struct sl_view query_device(const wchar_t *name, DWORD code, struct ioctl_reply *reply)
+static struct sl_view send_ioctl_to_device(const wchar_t *name, DWORD code,
+                                           struct ioctl_reply *reply)
 {
     STORAGE_PROPERTY_QUERY property = { .PropertyId = StorageDeviceProperty,
                                         .QueryType = PropertyStandardQuery };
     const bool has_input = code == IOCTL_STORAGE_QUERY_PROPERTY;
-    AUTO_HANDLE device = nt_create_file(NULL, name, SYNCHRONIZE, FILE_OPEN, 0);
+    AUTO_HANDLE device = nt_open_or_create(NULL, name, SYNCHRONIZE, FILE_OPEN, 0);
     DWORD len = 0;
 
     memset(reply, 0, sizeof *reply);
@@ -52,12 +53,12 @@ static struct sl_view query_device(const wchar_t *name, DWORD code, struct ioctl
     return (struct sl_view){ reply->bytes, len };
 }
 
-static struct sl_view query_disk(uint32_t disk, DWORD code, struct ioctl_reply *reply)
+static struct sl_view send_ioctl_to_disk(uint32_t disk, DWORD code, struct ioctl_reply *reply)
 {
     wchar_t name[32] = L"\\??\\PhysicalDrive";
 
     (void)_ultow(disk, name + wcslen(name), 10);
-    return query_device(name, code, reply);
+    return send_ioctl_to_device(name, code, reply);
 }
 
 static struct backing_disks find_disks_of_volume(const wchar_t *name)
@@ -66,10 +67,10 @@ static struct backing_disks find_disks_of_volume(const wchar_t *name)
     struct ioctl_reply reply;
 
     disks.count = nt_decode_volume_extents(
-        query_device(name, IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS, &reply), disks.extents);
+        send_ioctl_to_device(name, IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS, &reply), disks.extents);
     for (size_t i = 0; i < disks.count; i++) {
         const struct nt_drive drive = nt_decode_drive_properties(
-            query_disk(disks.extents[i].disk, IOCTL_STORAGE_QUERY_PROPERTY, &reply));
+            send_ioctl_to_disk(disks.extents[i].disk, IOCTL_STORAGE_QUERY_PROPERTY, &reply));
         if (!drive.physical)
             return (struct backing_disks){ 0 };
         disks.removable |= drive.removable;
@@ -94,7 +95,7 @@ static int find_disks_of_file(int fd, struct backing_disks *ret)
     return 0;
 }
 
-static struct file_system get_file_system_info(HANDLE handle)
+static struct file_system get_fs_type_and_read_only(HANDLE handle)
 {
     struct file_system fs = { SL_OS_FS_OTHER, false };
     wchar_t name[MAX_PATH + 1];
@@ -112,7 +113,7 @@ static struct file_system get_file_system_info(HANDLE handle)
 
 enum sl_os_fs_type nt_get_fs_type(HANDLE handle)
 {
-    return get_file_system_info(handle).type;
+    return get_fs_type_and_read_only(handle).type;
 }
 
 static char get_system_drive_letter(void)
@@ -155,11 +156,11 @@ int nt_describe_file_system(void *, int fd, struct sl_os_space *ret)
     struct backing_disks disks;
 
     if (find_disks_of_file(fd, &disks) != 0 ||
-        nt_check_status(NtQueryVolumeInformationFile(handle, &io, &size, sizeof size,
-                                                     FileFsFullSizeInformation)) != 0)
+        nt_set_errno_if_status_failed(NtQueryVolumeInformationFile(handle, &io, &size, sizeof size,
+                                                                   FileFsFullSizeInformation)) != 0)
         return -1;
     const uint64_t cluster = (uint64_t)size.SectorsPerAllocationUnit * size.BytesPerSector;
-    const struct file_system fs = get_file_system_info(handle);
+    const struct file_system fs = get_fs_type_and_read_only(handle);
     *ret = (struct sl_os_space){
         .free_bytes = (uint64_t)size.CallerAvailableAllocationUnits.QuadPart * cluster,
         .total_bytes = (uint64_t)size.TotalAllocationUnits.QuadPart * cluster,
@@ -198,7 +199,7 @@ int nt_disk_names(void *, int fd, char ret[SL_OS_DISK_TEXT])
 
 /* Other partitions matter on any disk that the user might format. A CFexpress card in a Thunderbolt
  * reader looks like a built-in disk, so only the disk that holds Windows is exempt. */
-ssize_t nt_list_volumes(void *, int fd, struct sl_os_volume *ret, size_t max)
+ssize_t nt_list_partitions_of_disk(void *, int fd, struct sl_os_volume *ret, size_t max)
 {
     const struct backing_disks system_disks = find_disks_of_drive(get_system_drive_letter());
     struct backing_disks disks;
@@ -212,14 +213,14 @@ ssize_t nt_list_volumes(void *, int fd, struct sl_os_volume *ret, size_t max)
     if (system_disks.count > 0 && system_disks.extents[0].disk == file_extent.disk)
         return 0;
     const ssize_t count = nt_decode_partition_layout(
-        query_disk(file_extent.disk, IOCTL_DISK_GET_DRIVE_LAYOUT_EX, &reply), file_extent, ret,
-        max);
+        send_ioctl_to_disk(file_extent.disk, IOCTL_DISK_GET_DRIVE_LAYOUT_EX, &reply), file_extent,
+        ret, max);
     return count < 0 ? nt_fail_with_errno(EOPNOTSUPP) : count;
 }
 
 /* The medium's identifying number is left unknown, so --clear can never overwrite a card on
  * Windows. */
-int nt_identify_medium(void *, int fd, struct sl_os_medium *ret)
+int nt_get_medium_type(void *, int fd, struct sl_os_medium *ret)
 {
     struct backing_disks disks;
 
@@ -243,7 +244,7 @@ static HANDLE open_drive_root(char letter)
 {
     const wchar_t root[] = { '\\', '?', '?', '\\', (wchar_t)letter, ':', '\\', 0 };
 
-    return nt_create_file(NULL, root, SYNCHRONIZE, FILE_OPEN, FILE_DIRECTORY_FILE);
+    return nt_open_or_create(NULL, root, SYNCHRONIZE, FILE_OPEN, FILE_DIRECTORY_FILE);
 }
 
 static void format_mount_line(char letter, uint64_t system_device, char ret[MOUNT_LINE_MAX])
@@ -264,7 +265,7 @@ static void format_mount_line(char letter, uint64_t system_device, char ret[MOUN
     (void)GetVolumeInformationByHandleW(root, NULL, 0, &serial, NULL, NULL, NULL, 0);
     (void)snprintf(ret, MOUNT_LINE_MAX, "%lu 0 %u:%u / /media/%c %s - disk %c: rw\n", serial,
                    major(device), minor(device), letter,
-                   get_file_system_info(root).read_only ? "ro" : "rw", letter);
+                   get_fs_type_and_read_only(root).read_only ? "ro" : "rw", letter);
 }
 
 char *nt_generate_mount_table(void)

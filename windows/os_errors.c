@@ -66,12 +66,12 @@ int sl_windows_fail_with_code(DWORD code)
     return nt_fail_with_errno(EIO);
 }
 
-int nt_check_win32(BOOL succeeded)
+int nt_set_errno_if_win32_failed(BOOL succeeded)
 {
     return succeeded ? 0 : sl_windows_fail_with_code(GetLastError());
 }
 
-int nt_check_status(NTSTATUS status)
+int nt_set_errno_if_status_failed(NTSTATUS status)
 {
     /* Windows' own translation would reduce these statuses to "access denied" or "not found". */
     switch (status) {

@@ -36,7 +36,8 @@ static char *get_host_name(void)
     char name[3 * ARRAYSIZE(wide)];
     DWORD len = ARRAYSIZE(wide);
 
-    if (nt_check_win32(GetComputerNameExW(ComputerNameDnsHostname, wide, &len)) != 0 ||
+    if (nt_set_errno_if_win32_failed(GetComputerNameExW(ComputerNameDnsHostname, wide, &len)) !=
+            0 ||
         nt_from_wide(wide, len, name, sizeof name) < 0)
         return NULL;
     return strdup(name);
@@ -46,8 +47,8 @@ static char *get_host_name(void)
  * killed. */
 static HANDLE open_temporary_file(const struct nt_location *location, ACCESS_MASK access)
 {
-    AUTO_HANDLE folder = nt_create_file(location->folder, location->name, SYNCHRONIZE, FILE_OPEN,
-                                        FILE_DIRECTORY_FILE);
+    AUTO_HANDLE folder = nt_open_or_create(location->folder, location->name, SYNCHRONIZE, FILE_OPEN,
+                                           FILE_DIRECTORY_FILE);
     uint64_t number = 0;
     char name[32];
     wchar_t wide[32];
@@ -56,8 +57,8 @@ static HANDLE open_temporary_file(const struct nt_location *location, ACCESS_MAS
         return NULL;
     (void)snprintf(name, sizeof name, "%016" PRIx64 ".tmp", number);
     (void)nt_to_wide(sl_view_of(name), wide, ARRAYSIZE(wide));
-    return nt_create_file(folder, wide, access | DELETE, FILE_CREATE,
-                          FILE_NON_DIRECTORY_FILE | FILE_DELETE_ON_CLOSE);
+    return nt_open_or_create(folder, wide, access | DELETE, FILE_CREATE,
+                             FILE_NON_DIRECTORY_FILE | FILE_DELETE_ON_CLOSE);
 }
 
 static HANDLE open_named_file(const struct nt_location *location, ACCESS_MASK access, int flags,
@@ -72,10 +73,10 @@ static HANDLE open_named_file(const struct nt_location *location, ACCESS_MASK ac
     else if ((flags & O_ACCMODE) != O_RDONLY && disposition != FILE_CREATE)
         options = FILE_NON_DIRECTORY_FILE;
     if (follow_links && disposition != FILE_CREATE)
-        return nt_create_file(location->folder, location->name, access, disposition, options);
+        return nt_open_or_create(location->folder, location->name, access, disposition, options);
 
-    AUTO_HANDLE handle = nt_create_file(location->folder, location->name, access, disposition,
-                                        options | FILE_OPEN_REPARSE_POINT);
+    AUTO_HANDLE handle = nt_open_or_create(location->folder, location->name, access, disposition,
+                                           options | FILE_OPEN_REPARSE_POINT);
     const DWORD tag = handle != NULL && location->name[0] != L'\0' ? nt_get_reparse_tag(handle) : 0;
     if (tag == 0)
         return SL_TAKE(handle);
@@ -85,7 +86,7 @@ static HANDLE open_named_file(const struct nt_location *location, ACCESS_MASK ac
     }
     /* Other reparse points, such as deduplicated files and cloud placeholders, are opened again in
      * the normal way. With FILE_OPEN_REPARSE_POINT they would read as zeros. */
-    return nt_create_file(location->folder, location->name, access, FILE_OPEN, options);
+    return nt_open_or_create(location->folder, location->name, access, FILE_OPEN, options);
 }
 
 static ACCESS_MASK access_mask_from_flags(int flags)
@@ -110,7 +111,7 @@ int nt_open(void *self, int dir, const char *path, int flags, mode_t, uint64_t r
     if (dir == SL_OS_CWD && strcmp(path, "/proc/sys/kernel/hostname") == 0)
         return allocate_fd_for_text(get_host_name());
     if (dir == SL_OS_CWD && strcmp(path, "/dev/null") == 0)
-        return allocate_fd_for_handle(nt_create_file(NULL, NT_NULL_DEVICE, access, FILE_OPEN, 0),
+        return allocate_fd_for_handle(nt_open_or_create(NULL, NT_NULL_DEVICE, access, FILE_OPEN, 0),
                                       false);
     if (nt_resolve_path(dir, path, resolve, &location) != 0)
         return -1;

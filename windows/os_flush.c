@@ -44,15 +44,15 @@ static int consume_flush_failure(uint64_t device)
  * first. */
 static int reopen_and_flush(HANDLE handle, ULONG options)
 {
-    AUTO_HANDLE writable = nt_create_file(handle, L"", FILE_APPEND_DATA, FILE_OPEN, options);
+    AUTO_HANDLE writable = nt_open_or_create(handle, L"", FILE_APPEND_DATA, FILE_OPEN, options);
 
     if (writable == NULL && errno == EACCES)
-        writable = nt_create_file(handle, L"", FILE_WRITE_DATA, FILE_OPEN, options);
+        writable = nt_open_or_create(handle, L"", FILE_WRITE_DATA, FILE_OPEN, options);
     /* Without write access, this program cannot have changed the file, so nothing needs
      * flushing. */
     if (writable == NULL)
         return errno == EACCES || errno == EROFS ? 0 : -1;
-    return nt_check_win32(FlushFileBuffers(writable));
+    return nt_set_errno_if_win32_failed(FlushFileBuffers(writable));
 }
 
 static int flush_folder(HANDLE folder)
@@ -74,7 +74,7 @@ int nt_flush(HANDLE handle)
 
     if (nt_stat(handle, &st) == 0 && S_ISDIR(st.st_mode))
         return flush_folder(handle);
-    if (nt_check_win32(FlushFileBuffers(handle)) == 0)
+    if (nt_set_errno_if_win32_failed(FlushFileBuffers(handle)) == 0)
         return 0;
     return errno == EACCES ? reopen_and_flush(handle, 0) : -1;
 }
@@ -85,7 +85,7 @@ int nt_flush_if_dirty(struct nt_file *file)
 
     if (!atomic_exchange(&file->dirty, false) ||
         (nt_stat(file->handle, &st) == 0 && st.st_nlink == 0) ||
-        nt_check_win32(FlushFileBuffers(file->handle)) == 0)
+        nt_set_errno_if_win32_failed(FlushFileBuffers(file->handle)) == 0)
         return 0;
     const int error = errno;
     remember_flush_failure(nt_file_device_id(file), error);

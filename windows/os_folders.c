@@ -36,8 +36,8 @@ static HANDLE open_without_following(int dir, const char *path, ACCESS_MASK acce
 
     if (nt_resolve_path(dir, path, 0, &location) != 0)
         return NULL;
-    return nt_create_file(location.folder, location.name, access, disposition,
-                          options | FILE_OPEN_REPARSE_POINT);
+    return nt_open_or_create(location.folder, location.name, access, disposition,
+                             options | FILE_OPEN_REPARSE_POINT);
 }
 
 int nt_mkdirat(void *self, int dir, const char *path, mode_t)
@@ -56,9 +56,9 @@ int nt_mkdirat(void *self, int dir, const char *path, mode_t)
     return nt_fail_with_errno(exists ? EEXIST : error);
 }
 
-static bool is_unsupported(NTSTATUS status)
+static bool is_unsupported_status(NTSTATUS status)
 {
-    return nt_check_status(status) != 0 && (errno == EINVAL || errno == EOPNOTSUPP);
+    return nt_set_errno_if_status_failed(status) != 0 && (errno == EINVAL || errno == EOPNOTSUPP);
 }
 
 static bool is_read_only(HANDLE handle)
@@ -92,7 +92,7 @@ int nt_linkat(void *, int dir_from, const char *from, int dir_to, const char *to
 
     if (source == NULL || nt_resolve_path(dir_to, to, NT_RESOLVE_PARENT, &target) != 0)
         return -1;
-    return nt_check_status(rename_or_link(source, &target, FileLinkInformation, 0));
+    return nt_set_errno_if_status_failed(rename_or_link(source, &target, FileLinkInformation, 0));
 }
 
 /* Finds the real cause of "access denied". Windows also reports that if the target is open, or if a
@@ -100,7 +100,7 @@ int nt_linkat(void *, int dir_from, const char *from, int dir_to, const char *to
 static int errno_for_denied_rename(HANDLE source, const struct nt_location *to, bool replace)
 {
     AUTO_HANDLE target =
-        nt_create_file(to->folder, to->name, 0, FILE_OPEN, FILE_OPEN_REPARSE_POINT);
+        nt_open_or_create(to->folder, to->name, 0, FILE_OPEN, FILE_OPEN_REPARSE_POINT);
     struct stat st;
 
     if (target == NULL)
@@ -116,13 +116,13 @@ static int try_rename(HANDLE source, const struct nt_location *to, bool replace)
 {
     NTSTATUS status = replace ? rename_or_link(source, to, RENAME_EX, REPLACE_AS_POSIX) : 0;
 
-    if (!replace || is_unsupported(status))
+    if (!replace || is_unsupported_status(status))
         status = rename_or_link(source, to, FileRenameInformation, replace);
     if (status == NT_DELETE_PENDING)
         return nt_fail_with_errno(EBUSY);
     return status == NT_ACCESS_DENIED
                ? nt_fail_with_errno(errno_for_denied_rename(source, to, replace))
-               : nt_check_status(status);
+               : nt_set_errno_if_status_failed(status);
 }
 
 int nt_renameat(void *, int dir_from, const char *from, int dir_to, const char *to, bool replace)
@@ -151,14 +151,14 @@ static int try_delete(HANDLE handle)
     IO_STATUS_BLOCK io;
     NTSTATUS status = NtSetInformationFile(handle, &io, &flags, sizeof flags, DISPOSITION_EX);
 
-    if (is_unsupported(status))
+    if (is_unsupported_status(status))
         status = NtSetInformationFile(handle, &io, &should_delete, sizeof should_delete,
                                       FileDispositionInformation);
     /* If the file is not read-only, this status means that another program has mapped it into
      * memory. */
     if (status == NT_CANNOT_DELETE && !is_read_only(handle))
         return nt_fail_with_errno(EBUSY);
-    return nt_check_status(status);
+    return nt_set_errno_if_status_failed(status);
 }
 
 int nt_unlinkat(void *, int dir, const char *path, int flags)
@@ -214,7 +214,7 @@ ssize_t nt_list_folder(void *, int fd, struct sl_os_entry *ret, size_t max)
             /* An empty root folder gives NT_NO_SUCH_FILE, because it does not even contain ".". */
             if (status == NT_NO_MORE_FILES || status == NT_NO_SUCH_FILE)
                 return 0;
-            if (nt_check_status(status) != 0)
+            if (nt_set_errno_if_status_failed(status) != 0)
                 return -1;
             listing->next = (const void *)listing->entries;
         }

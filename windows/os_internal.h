@@ -54,8 +54,8 @@ static inline struct timespec nt_ticks_to_timespec(int64_t ticks)
 #define NT_FILE_DELETED        ((NTSTATUS)0xC0000123)
 #define NT_VOLUME_DISMOUNTED   ((NTSTATUS)0xC000026E)
 
-int nt_check_win32(BOOL succeeded);
-int nt_check_status(NTSTATUS status);
+int nt_set_errno_if_win32_failed(BOOL succeeded);
+int nt_set_errno_if_status_failed(NTSTATUS status);
 /* Pauses before another try at a file that a virus scanner or an indexer may have open. Returns
  * false after about three seconds in total. `*tries` starts at 0. */
 bool nt_wait_for_virus_scanner(unsigned *tries);
@@ -100,8 +100,8 @@ void nt_location_clear(struct nt_location *location);
 int nt_resolve_path(int dir, const char *path, uint64_t resolve, struct nt_location *ret);
 /* Opens or creates a file with NtCreateFile(). With an `access` of 0 the handle serves only for
  * queries. */
-HANDLE nt_create_file(HANDLE folder, const wchar_t *name, ACCESS_MASK access, ULONG disposition,
-                      ULONG options);
+HANDLE nt_open_or_create(HANDLE folder, const wchar_t *name, ACCESS_MASK access, ULONG disposition,
+                         ULONG options);
 DWORD nt_get_reparse_tag(HANDLE handle); /* Returns 0 if the file is not a reparse point. */
 /* Writes the kernel's name of a file: \Device\HarddiskVolume3\film. Returns the length of the part
  * that names the volume. */
@@ -125,7 +125,7 @@ int nt_ftruncate(void *self, int fd, off_t size);
 int nt_stat(HANDLE handle, struct stat *ret); /* Fills every member except st_dev. */
 int nt_fstat(void *self, int fd, struct stat *ret);
 int nt_fstatat(void *self, int dir, const char *path, struct stat *ret);
-int nt_fchmod(void *self, int fd, mode_t mode);
+int nt_ignore_fchmod(void *self, int fd, mode_t mode);
 int nt_futimens(void *self, int fd, const struct timespec times[2]);
 
 /* ---- os_flush.c ---- */
@@ -152,8 +152,8 @@ enum sl_os_fs_type nt_get_fs_type(HANDLE handle);
 char *nt_generate_mount_table(void);
 int nt_describe_file_system(void *self, int fd, struct sl_os_space *ret);
 int nt_disk_names(void *self, int fd, char ret[SL_OS_DISK_TEXT]);
-ssize_t nt_list_volumes(void *self, int fd, struct sl_os_volume *ret, size_t max);
-int nt_identify_medium(void *self, int fd, struct sl_os_medium *ret);
+ssize_t nt_list_partitions_of_disk(void *self, int fd, struct sl_os_volume *ret, size_t max);
+int nt_get_medium_type(void *self, int fd, struct sl_os_medium *ret);
 size_t nt_list_removable(void *self, struct sl_os_removable *ret, size_t max);
 bool nt_is_cloud_synced(HANDLE handle);
 

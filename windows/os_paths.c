@@ -13,8 +13,8 @@
 #define DRIVE_PREFIX   "/media/"
 #define NETWORK_PREFIX L"\\Device\\Mup\\"
 
-HANDLE nt_create_file(HANDLE folder, const wchar_t *name, ACCESS_MASK access, ULONG disposition,
-                      ULONG options)
+HANDLE nt_open_or_create(HANDLE folder, const wchar_t *name, ACCESS_MASK access, ULONG disposition,
+                         ULONG options)
 {
     UNICODE_STRING text;
     OBJECT_ATTRIBUTES attributes = { .Length = sizeof attributes,
@@ -34,7 +34,7 @@ HANDLE nt_create_file(HANDLE folder, const wchar_t *name, ACCESS_MASK access, UL
         const NTSTATUS status = NtCreateFile(
             &handle, access | FILE_READ_ATTRIBUTES, &attributes, &io, NULL, FILE_ATTRIBUTE_NORMAL,
             FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, disposition, options, NULL, 0);
-        if (nt_check_status(status) == 0)
+        if (nt_set_errno_if_status_failed(status) == 0)
             return handle;
         /* A deleted file occupies its name until every program has closed it. */
         if (status == NT_DELETE_PENDING && disposition != FILE_OPEN)
@@ -67,8 +67,8 @@ int nt_get_kernel_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
     ULONG bytes = 0;
     size_t len = 0;
 
-    if (nt_check_status(NtQueryObject(handle, ObjectNameInformation, &info, sizeof info, &bytes)) !=
-        0)
+    if (nt_set_errno_if_status_failed(
+            NtQueryObject(handle, ObjectNameInformation, &info, sizeof info, &bytes)) != 0)
         return -1;
     if (info.name.Length == 0)
         return nt_fail_with_errno(ENODEV);
@@ -91,11 +91,11 @@ uint64_t nt_get_device_id(HANDLE handle)
     return len < 0 ? 0 : XXH3_64bits(_wcsupr(name), (size_t)len * sizeof *name) | 1;
 }
 
-static HANDLE open_path_prefix(wchar_t *name, size_t len)
+static HANDLE truncate_path_and_open_folder(wchar_t *name, size_t len)
 {
     name[len] = L'\\';
     name[len + 1] = L'\0';
-    return nt_create_file(NULL, name, SYNCHRONIZE, FILE_OPEN, FILE_DIRECTORY_FILE);
+    return nt_open_or_create(NULL, name, SYNCHRONIZE, FILE_OPEN, FILE_DIRECTORY_FILE);
 }
 
 HANDLE nt_open_volume_root(HANDLE handle)
@@ -103,7 +103,7 @@ HANDLE nt_open_volume_root(HANDLE handle)
     wchar_t name[NT_PATH_MAX];
     const int len = nt_get_kernel_path(handle, name);
 
-    return len < 0 ? NULL : open_path_prefix(name, (size_t)len);
+    return len < 0 ? NULL : truncate_path_and_open_folder(name, (size_t)len);
 }
 
 /* The Windows kernel does not understand "..", so this shortens the folder's path. The root of a
@@ -120,7 +120,7 @@ static HANDLE open_parent_folder(HANDLE folder)
         len--;
     while (len > (size_t)root_len && name[--len] != L'\\') {
     }
-    return open_path_prefix(name, len);
+    return truncate_path_and_open_folder(name, len);
 }
 
 /* ---- the base folder of a path ---- */
@@ -142,7 +142,8 @@ static bool is_component_end(char c)
 
 static int check_path_length(DWORD len)
 {
-    return len >= PATH_MAX ? nt_fail_with_errno(ENAMETOOLONG) : nt_check_win32(len > 0);
+    return len >= PATH_MAX ? nt_fail_with_errno(ENAMETOOLONG)
+                           : nt_set_errno_if_win32_failed(len > 0);
 }
 
 /* Writes the drive root, network prefix or working folder at which *path starts, in Windows'
@@ -230,21 +231,21 @@ static int set_base_folder(struct nt_location *location, HANDLE folder)
 }
 
 /* Opens the path that has been collected in location->name, and makes it the new base folder. */
-static int open_pending_folder(struct nt_location *location, bool follow_links)
+static int open_collected_path_as_base_folder(struct nt_location *location, bool follow_links)
 {
     const ULONG options = FILE_DIRECTORY_FILE | (follow_links ? 0 : FILE_OPEN_REPARSE_POINT);
 
     if (location->name[0] == L'\0')
         return 0;
-    if (set_base_folder(location, nt_create_file(location->folder, location->name, SYNCHRONIZE,
-                                                 FILE_OPEN, options)) != 0)
+    if (set_base_folder(location, nt_open_or_create(location->folder, location->name, SYNCHRONIZE,
+                                                    FILE_OPEN, options)) != 0)
         return -1;
     return !follow_links && IsReparseTagNameSurrogate(nt_get_reparse_tag(location->folder))
                ? nt_fail_with_errno(ELOOP)
                : 0;
 }
 
-static int start_path_resolution(int dir, const char **path, struct nt_location *ret)
+static int set_starting_folder_of_path(int dir, const char **path, struct nt_location *ret)
 {
     wchar_t start[PATH_MAX];
 
@@ -270,7 +271,7 @@ int nt_resolve_path(int dir, const char *path, uint64_t resolve, struct nt_locat
         return nt_fail_with_errno(ENOENT);
     if (path[0] == '/' && beneath)
         return nt_fail_with_errno(EXDEV);
-    if (start_path_resolution(dir, &path, ret) != 0)
+    if (set_starting_folder_of_path(dir, &path, ret) != 0)
         return -1;
     for (path += strspn(path, separators); *path != '\0';) {
         const struct sl_view component = { (const uint8_t *)path, strcspn(path, separators) };
@@ -283,7 +284,7 @@ int nt_resolve_path(int dir, const char *path, uint64_t resolve, struct nt_locat
          * them. To refuse links, each folder is opened separately. */
         const bool must_open =
             is_parent || !follow_links || (*path == '\0' && (resolve & NT_RESOLVE_PARENT) != 0);
-        if (must_open && open_pending_folder(ret, follow_links) != 0)
+        if (must_open && open_collected_path_as_base_folder(ret, follow_links) != 0)
             return -1;
         if (is_parent && set_base_folder(ret, open_parent_folder(ret->folder)) != 0)
             return -1;

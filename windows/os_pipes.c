@@ -68,8 +68,9 @@ int nt_create_child_pipe(bool to_child, HANDLE *ret_child_end)
 {
     HANDLE parent_end = NULL;
 
-    if (nt_check_win32(CreatePipe(to_child ? ret_child_end : &parent_end,
-                                  to_child ? &parent_end : ret_child_end, NULL, PIPE_BYTES)) != 0)
+    if (nt_set_errno_if_win32_failed(CreatePipe(to_child ? ret_child_end : &parent_end,
+                                                to_child ? &parent_end : ret_child_end, NULL,
+                                                PIPE_BYTES)) != 0)
         return -1;
     if (!to_child)
         return nt_allocate_fd((struct nt_file){ .handle = parent_end });
@@ -107,8 +108,9 @@ ssize_t nt_stream_write(struct nt_file *file, const void *from, size_t count)
         return write_in_background(file->writer, from, len);
     if (sl_windows_is_console(file->handle))
         return sl_windows_console_write(file->handle, from, count);
-    return nt_check_win32(WriteFile(file->handle, from, len, &done, NULL)) != 0 ? -1
-                                                                                : (ssize_t)done;
+    return nt_set_errno_if_win32_failed(WriteFile(file->handle, from, len, &done, NULL)) != 0
+               ? -1
+               : (ssize_t)done;
 }
 
 /* A failure counts as ready: the read then reports it, or the end of the input. */

@@ -33,7 +33,7 @@ static SRWLOCK children_lock = SRWLOCK_INIT;
 
 /* ---- the list of children ---- */
 
-static void add_child(struct child *child)
+static void register_child_process(struct child *child)
 {
     AcquireSRWLockExclusive(&children_lock);
     child->next = children;
@@ -67,7 +67,7 @@ static void free_child(struct child *child)
 
 /* Searches only PATH. Windows would first try the working folder, which may be a stranger's card.
  * Batch files are refused, because cmd.exe would interpret their arguments. */
-static int find_program(const char *name, wchar_t ret[PATH_MAX])
+static int find_exe_in_path(const char *name, wchar_t ret[PATH_MAX])
 {
     const wchar_t *folders = _wgetenv(L"PATH");
     wchar_t wide[PATH_MAX];
@@ -101,10 +101,10 @@ static int open_child_streams(const struct sl_os_start_args *start_args, HANDLE 
         if (piped[i] && (parent_fds[i] = nt_create_child_pipe(i == 0, &child_ends[i])) < 0)
             return -1;
         if (child_ends[i] == NULL)
-            child_ends[i] = nt_create_file(NULL, NT_NULL_DEVICE,
-                                           FILE_GENERIC_READ | FILE_GENERIC_WRITE, FILE_OPEN, 0);
+            child_ends[i] = nt_open_or_create(NULL, NT_NULL_DEVICE,
+                                              FILE_GENERIC_READ | FILE_GENERIC_WRITE, FILE_OPEN, 0);
         if (child_ends[i] == NULL ||
-            nt_check_win32(
+            nt_set_errno_if_win32_failed(
                 SetHandleInformation(child_ends[i], HANDLE_FLAG_INHERIT, HANDLE_FLAG_INHERIT)) != 0)
             return -1;
     }
@@ -128,10 +128,10 @@ static int create_suspended_process(struct launch_args *launch, PROCESS_INFORMAT
     const DWORD flags = launch->flags | CREATE_SUSPENDED | EXTENDED_STARTUPINFO_PRESENT |
                         (has_console ? 0 : DETACHED_PROCESS);
 
-    if (nt_check_win32(InitializeProcThreadAttributeList(startup.lpAttributeList, 1, 0, &size)) !=
-        0)
+    if (nt_set_errno_if_win32_failed(
+            InitializeProcThreadAttributeList(startup.lpAttributeList, 1, 0, &size)) != 0)
         return -1;
-    const int rc = nt_check_win32(
+    const int rc = nt_set_errno_if_win32_failed(
         UpdateProcThreadAttribute(startup.lpAttributeList, 0, PROC_THREAD_ATTRIBUTE_HANDLE_LIST,
                                   launch->streams, sizeof launch->streams, NULL, NULL) &&
         CreateProcessW(launch->program, launch->command_line, NULL, NULL, TRUE, flags, NULL, NULL,
@@ -165,15 +165,15 @@ static int spawn_in_job_object(struct launch_args *launch)
     (void)snprintf(stop_name, sizeof stop_name, "Local\\safelight-stop-%lu", child->id);
     child->stop_event = CreateEventA(NULL, TRUE, FALSE, stop_name);
     child->job = child->stop_event != NULL ? CreateJobObjectW(NULL, NULL) : NULL;
-    if (nt_check_win32(child->job != NULL &&
-                       set_job_limits(child->job, JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE) &&
-                       AssignProcessToJobObject(child->job, child->process) &&
-                       ResumeThread(thread) != (DWORD)-1) != 0) {
+    if (nt_set_errno_if_win32_failed(
+            child->job != NULL && set_job_limits(child->job, JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE) &&
+            AssignProcessToJobObject(child->job, child->process) &&
+            ResumeThread(thread) != (DWORD)-1) != 0) {
         (void)TerminateProcess(child->process, STATUS_KILLED);
         free_child(child);
         return -1;
     }
-    add_child(child);
+    register_child_process(child);
     return (int)child->id;
 }
 
@@ -203,7 +203,7 @@ int nt_start_child(void *, const struct sl_os_start_args *start_args, struct sl_
 {
     wchar_t program[PATH_MAX], command_line[NT_COMMAND_LINE_MAX];
 
-    if (find_program(start_args->argv[0], program) != 0 ||
+    if (find_exe_in_path(start_args->argv[0], program) != 0 ||
         nt_build_command_line(start_args->argv, command_line) != 0)
         return -1;
     /* Only the sandbox for FFmpeg passes an extra descriptor, and Windows has no such sandbox. */
@@ -226,7 +226,7 @@ int nt_wait_child(void *, int id, unsigned ms)
         return nt_fail_with_errno(ECHILD);
     if (WaitForSingleObject(child->process, ms) == WAIT_TIMEOUT)
         return nt_fail_with_errno(EAGAIN);
-    if (nt_check_win32(GetExitCodeProcess(child->process, &status)) != 0)
+    if (nt_set_errno_if_win32_failed(GetExitCodeProcess(child->process, &status)) != 0)
         return -1;
     /* Closing the job object must not kill a browser or a password agent that the child started. */
     (void)set_job_limits(child->job, 0);
@@ -238,15 +238,17 @@ int nt_kill_child(void *, int id)
 {
     const struct child *child = find_child(id, false);
 
-    return child == NULL ? nt_fail_with_errno(ESRCH)
-                         : nt_check_win32(TerminateJobObject(child->job, STATUS_KILLED));
+    return child == NULL
+               ? nt_fail_with_errno(ESRCH)
+               : nt_set_errno_if_win32_failed(TerminateJobObject(child->job, STATUS_KILLED));
 }
 
 int nt_interrupt_child(void *, int id)
 {
     const struct child *child = find_child(id, false);
 
-    return child == NULL ? nt_fail_with_errno(ESRCH) : nt_check_win32(SetEvent(child->stop_event));
+    return child == NULL ? nt_fail_with_errno(ESRCH)
+                         : nt_set_errno_if_win32_failed(SetEvent(child->stop_event));
 }
 
 /* ---- running to completion ---- */
@@ -283,7 +285,7 @@ int nt_run_program(void *, const char *const *argv, struct sl_buf *out)
 {
     wchar_t program[PATH_MAX], command_line[NT_COMMAND_LINE_MAX];
 
-    if (find_program(argv[0], program) != 0 || nt_build_command_line(argv, command_line) != 0)
+    if (find_exe_in_path(argv[0], program) != 0 || nt_build_command_line(argv, command_line) != 0)
         return -1;
     return nt_run_command_line(program, command_line, out);
 }

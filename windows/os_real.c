@@ -27,13 +27,13 @@ __attribute__((constructor)) static void disable_error_dialogs(void)
     (void)SetErrorMode(GetErrorMode() | SEM_FAILCRITICALERRORS | SEM_NOOPENFILEERRORBOX);
 }
 
-static void nt_write_back(void *, int, off_t, size_t)
+static void nt_ignore_write_back(void *, int, off_t, size_t)
 {
     /* There is nothing to do: Windows starts writing cached data within a second, and accepts no
      * hint. */
 }
 
-static int nt_drop_cache(void *, int, off_t, size_t)
+static int nt_unsupported_drop_cache(void *, int, off_t, size_t)
 {
     /* Windows has no call that shows which pages are still cached. */
     return nt_fail_with_errno(EOPNOTSUPP);
@@ -103,7 +103,7 @@ static int nt_disable_dumps(void *)
 
     (void)SetErrorMode(GetErrorMode() | SEM_NOGPFAULTERRORBOX);
     (void)SetUnhandledExceptionFilter(exit_without_crash_report);
-    return nt_check_win32(
+    return nt_set_errno_if_win32_failed(
         OpenProcessToken(GetCurrentProcess(), TOKEN_QUERY, &token) &&
         GetTokenInformation(token, TokenUser, &user, sizeof user, &len) &&
         InitializeAcl(&acl.header, sizeof acl, ACL_REVISION) &&
@@ -137,11 +137,11 @@ const struct sl_os *sl_os_real(void)
         .pwritev = nt_pwritev,
         .fsync = nt_fsync,
         .syncfs = nt_syncfs,
-        .write_back = nt_write_back,
+        .write_back = nt_ignore_write_back,
         .fstat = nt_fstat,
         .fstatat = nt_fstatat,
         .ftruncate = nt_ftruncate,
-        .fchmod = nt_fchmod,
+        .fchmod = nt_ignore_fchmod,
         .futimens = nt_futimens,
         .mkdirat = nt_mkdirat,
         .linkat = nt_linkat,
@@ -150,10 +150,10 @@ const struct sl_os *sl_os_real(void)
         .list = nt_list_folder,
         .lock = nt_lock_file,
         .space = nt_describe_file_system,
-        .drop_cache = nt_drop_cache,
+        .drop_cache = nt_unsupported_drop_cache,
         .disk_names = nt_disk_names,
-        .volumes = nt_list_volumes,
-        .medium = nt_identify_medium,
+        .volumes = nt_list_partitions_of_disk,
+        .medium = nt_get_medium_type,
         .removable = nt_list_removable,
         .clock = nt_wall_clock,
         .monotonic_ns = nt_monotonic_ns,

@@ -44,7 +44,7 @@ bool sl_cli_signals_stop_requested(void)
     return atomic_load(&stopping);
 }
 
-static DWORD WINAPI write_prepared_line(void *prepared)
+static DWORD WINAPI write_prepared_line_to_stderr(void *prepared)
 {
     AcquireSRWLockShared(&lines_lock);
     const struct prepared_line line = *(struct prepared_line *)prepared;
@@ -57,7 +57,8 @@ static DWORD WINAPI write_prepared_line(void *prepared)
  * stop. */
 static void print_line_with_timeout(enum sl_cli_signals_text which)
 {
-    HANDLE writer = CreateThread(NULL, 0, write_prepared_line, &prepared_lines[which], 0, NULL);
+    HANDLE writer =
+        CreateThread(NULL, 0, write_prepared_line_to_stderr, &prepared_lines[which], 0, NULL);
 
     if (writer == NULL)
         return;
@@ -65,13 +66,13 @@ static void print_line_with_timeout(enum sl_cli_signals_text which)
     (void)CloseHandle(writer);
 }
 
-static void request_stop(void)
+static void request_stop_or_quit_if_repeated(void)
 {
     if (!atomic_exchange(&stopping, true)) {
         /* Print before cancelling, so that this message cannot appear after the verdict. */
         print_line_with_timeout(SL_CLI_SIGNAL_TEXT_STOPPING);
         sl_stop(running_context);
-        sl_windows_console_interrupt();
+        sl_windows_console_cancel_read();
         return;
     }
     print_line_with_timeout(SL_CLI_SIGNAL_TEXT_LAST);
@@ -79,14 +80,14 @@ static void request_stop(void)
     (void)TerminateProcess(GetCurrentProcess(), EXIT_CANCELLED);
 }
 
-static BOOL WINAPI on_console_event(DWORD event)
+static BOOL WINAPI stop_on_console_event(DWORD event)
 {
-    request_stop();
+    request_stop_or_quit_if_repeated();
     if (event != CTRL_C_EVENT && event != CTRL_BREAK_EVENT) {
         /* Windows ends the program when this handler returns, so wait while the command cleans
          * up. */
         Sleep(CLOSING_MS);
-        request_stop();
+        request_stop_or_quit_if_repeated();
     }
     return TRUE;
 }
@@ -96,7 +97,7 @@ static DWORD WINAPI watch_stop_event(void *event)
     while (WaitForMultipleObjects(2, (HANDLE[]){ event, exit_event }, FALSE, INFINITE) ==
            WAIT_OBJECT_0) {
         (void)ResetEvent(event);
-        request_stop();
+        request_stop_or_quit_if_repeated();
     }
     return 0;
 }
@@ -115,7 +116,7 @@ void sl_cli_signals_install(struct sl *sl, const struct sl_os *os)
 
     running_context = sl;
     output_os = os;
-    (void)SetConsoleCtrlHandler(on_console_event, TRUE);
+    (void)SetConsoleCtrlHandler(stop_on_console_event, TRUE);
     (void)snprintf(name, sizeof name, "Local\\safelight-stop-%lu", GetCurrentProcessId());
     HANDLE event = CreateEventA(NULL, TRUE, FALSE, name);
     exit_event = CreateEventA(NULL, TRUE, FALSE, NULL);

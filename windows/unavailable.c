@@ -16,12 +16,12 @@
 
 static sl_rc fail_not_on_windows(const char *sentence, struct sl_err *err)
 {
-    return sl_fail_kind(err, sl_fail(err, SL_E_REFUSED, "%s", sentence), "not-on-windows");
+    return sl_set_error_kind(err, sl_fail(err, SL_E_REFUSED, "%s", sentence), "not-on-windows");
 }
 
 /* ---- commands ---- */
 
-static const char *format_as_help_text(const char *sentence)
+static const char *copy_with_trailing_newline(const char *sentence)
 {
     static char help[512];
 
@@ -32,7 +32,7 @@ static const char *format_as_help_text(const char *sentence)
 #define UNAVAILABLE_COMMAND(name, sentence)                                                        \
     const char *sl_cmd_##name##_help(void)                                                         \
     {                                                                                              \
-        return format_as_help_text(sentence);                                                      \
+        return copy_with_trailing_newline(sentence);                                               \
     }                                                                                              \
     sl_rc sl_cmd_##name(struct sl_cli *, struct sl_err *err)                                       \
     {                                                                                              \

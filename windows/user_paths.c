@@ -45,7 +45,7 @@ static size_t length_before_any(const char *text, const char *const *ends)
 }
 
 /* Returns the length of "NAME=", if the text starts with that. */
-static size_t name_prefix_length(const char *text)
+static size_t length_of_name_equals_prefix(const char *text)
 {
     const size_t len = strcspn(text, "=/\\:\"");
 
@@ -110,7 +110,7 @@ static char *clean_pasted_path(const char *path, size_t len)
 
 const char *sl_user_path_to_internal(const char *typed)
 {
-    const size_t name_len = name_prefix_length(typed);
+    const size_t name_len = length_of_name_equals_prefix(typed);
     const char *location = typed + name_len, *labels = location + length_before_labels(location);
 
     if (strpbrk(location, "\\:\"") == NULL ||
@@ -180,7 +180,7 @@ static void rewrite_as_windows_path(char *text, size_t len)
 
 void sl_user_path_for_display(char *path)
 {
-    path += name_prefix_length(path);
+    path += length_of_name_equals_prefix(path);
     rewrite_as_windows_path(path, length_before_labels(path));
 }
 

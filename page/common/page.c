@@ -92,7 +92,7 @@ struct sl_view page_get_input(unsigned slot)
 }
 
 /* Appends the length of `in` to the results as four bytes, and then its content. */
-static void append_length_prefixed(struct sl_view in)
+static void append_sized_value_to_results(struct sl_view in)
 {
     uint32_t len = (uint32_t)in.len;
 
@@ -104,8 +104,8 @@ static void append_length_prefixed(struct sl_view in)
 
 void page_report(const char *name, struct sl_view value)
 {
-    append_length_prefixed((struct sl_view){ (const uint8_t *)name, strlen(name) });
-    append_length_prefixed(value);
+    append_sized_value_to_results((struct sl_view){ (const uint8_t *)name, strlen(name) });
+    append_sized_value_to_results(value);
 }
 
 void page_report_text(const char *name, const char *value)

@@ -9,7 +9,7 @@
 
 static struct sl_age_writer *writer;
 
-static void report_ciphertext(sl_rc rc, struct sl_buf *ciphertext)
+static void pass_ciphertext_to_script(sl_rc rc, struct sl_buf *ciphertext)
 {
     if (rc != SL_OK)
         return page_report_text("wrong", "failed");
@@ -49,7 +49,7 @@ PAGE_CALL(page_encrypt_chunk)
     struct sl_view in = page_get_input(0);
     SL_AUTO_CLEAR(buf) ciphertext = sl_buf_upto(2 * in.len + 2 * SL_AGE_STREAM_SLACK);
 
-    report_ciphertext(sl_age_writer_push(writer, in, &ciphertext, NULL), &ciphertext);
+    pass_ciphertext_to_script(sl_age_writer_push(writer, in, &ciphertext, NULL), &ciphertext);
 }
 
 /* Finishes the age file, and reports the remaining ciphertext under the name "sealed". */
@@ -57,7 +57,7 @@ PAGE_CALL(page_encrypt_end)
 {
     SL_AUTO_CLEAR(buf) ciphertext = sl_buf_upto(2 * SL_AGE_STREAM_SLACK);
 
-    report_ciphertext(sl_age_writer_finish(writer, &ciphertext, NULL), &ciphertext);
+    pass_ciphertext_to_script(sl_age_writer_finish(writer, &ciphertext, NULL), &ciphertext);
     sl_age_writer_free(writer);
     writer = NULL;
 }

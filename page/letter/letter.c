@@ -56,13 +56,13 @@ PAGE_CALL(page_read_letter)
 
 /* Reads and validates a field. It drops the spaces and invisible marks that keyboards and address
  * books put around a name or a phone number. */
-static enum sl_joint_fault read_form_field(unsigned slot, struct sl_buf *ret)
+static enum sl_joint_fault read_and_validate_form_field(unsigned slot, struct sl_buf *ret)
 {
     SL_AUTO_CLEAR(buf) normalised = sl_buf_upto(FIELD_BYTES_MAX);
 
     if (page_get_input(slot).len > FIELD_BYTES_MAX / 4)
         return SL_JOINT_TOO_LONG;
-    if (sl_text_normalise_file(page_get_input(slot), &normalised, NULL) != SL_OK)
+    if (sl_text_normalise_utf8_and_spaces(page_get_input(slot), &normalised, NULL) != SL_OK)
         return SL_JOINT_BAD_CHARACTER;
     struct sl_view line = sl_buf_view(&normalised);
     while (line.len > 0 && line.at[0] == ' ')
@@ -85,7 +85,7 @@ static bool read_field_or_report(unsigned slot, struct sl_buf *ret)
                            [SL_JOINT_TOO_LONG] = "long",
                            [SL_JOINT_BAD_CHARACTER] = "sign" },
     };
-    enum sl_joint_fault fault = read_form_field(slot, ret);
+    enum sl_joint_fault fault = read_and_validate_form_field(slot, ret);
 
     if (fault == SL_JOINT_VALID)
         return true;

@@ -44,7 +44,7 @@ static sl_rc decrypt_clip_header(void *ctx, struct sl_view header, struct sl_age
     return rc;
 }
 
-void trustee_forget_clip(void)
+void trustee_free_clip_reader(void)
 {
     sl_age_reader_free(clip.reader);
     clip.reader = NULL;
@@ -55,8 +55,8 @@ PAGE_CALL(page_decrypt_clip_begin)
 {
     static const struct sl_age_key_provider key_provider = { .unwrap_key = decrypt_clip_header };
 
-    trustee_forget_clip();
-    clip.file_bytes = (uint64_t)trustee_parse_number(0);
+    trustee_free_clip_reader();
+    clip.file_bytes = (uint64_t)trustee_parse_input_number(0);
     clip.has_output = false;
     clip.error_code = "not-clip";
     (void)trustee_ok_or_report(sl_age_reader_new(&key_provider, &clip.reader, NULL), "failed");
@@ -71,7 +71,7 @@ static bool has_safelight_magic(struct sl_view plaintext)
            (plaintext.at[7] == '\n' || (plaintext.at[6] == '\n' && plaintext.at[7] == 0));
 }
 
-static void report_plaintext(sl_rc rc, struct sl_view plaintext)
+static void pass_plaintext_to_script(sl_rc rc, struct sl_view plaintext)
 {
     if (rc == SL_OK && plaintext.len > 0 && !clip.has_output) {
         clip.has_output = true;
@@ -92,7 +92,7 @@ PAGE_CALL(page_decrypt_clip_chunk)
     if (!clip.has_output)
         clip.armored = sl_armor_detect(in);
     sl_rc rc = sl_age_reader_push(clip.reader, in, &plaintext, NULL);
-    report_plaintext(rc, sl_buf_view(&plaintext));
+    pass_plaintext_to_script(rc, sl_buf_view(&plaintext));
 }
 
 /* Finishes decrypting, and reports the remaining plaintext. If no error is reported, the whole clip
@@ -102,6 +102,6 @@ PAGE_CALL(page_decrypt_clip_end)
     SL_AUTO_CLEAR(buf) plaintext = sl_buf_upto(SL_AGE_STREAM_SLACK);
 
     sl_rc rc = sl_age_reader_finish(clip.reader, &plaintext, NULL);
-    report_plaintext(rc, sl_buf_view(&plaintext));
-    trustee_forget_clip();
+    pass_plaintext_to_script(rc, sl_buf_view(&plaintext));
+    trustee_free_clip_reader();
 }

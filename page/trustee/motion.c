@@ -17,7 +17,7 @@
 
 /* Reports one person whom the motion proposes: the alias, and the verification code to compare with
  * that person. */
-static void report_candidate(unsigned number, const char *alias, const char *code)
+static void report_proposed_person(unsigned number, const char *alias, const char *code)
 {
     char name[32], numbers[SL_WORDS_TEXT];
 
@@ -38,7 +38,7 @@ static sl_rc report_proposed_trustees(const struct sl_motion_text *motion, struc
         SL_AUTO_CLEAR(buf) contact = sl_buf_upto(SL_CONTACT_BYTES_MAX);
         SL_TRY(sl_contact_file_write(&motion->trustees[i].contact, &contact, err));
         sl_verification_code_compute("card", sl_buf_view(&contact), code);
-        report_candidate(i + 1, motion->trustees[i].alias, code);
+        report_proposed_person(i + 1, motion->trustees[i].alias, code);
     }
     page_report_number("need", motion->need);
     page_report_number("count", motion->count);
@@ -51,7 +51,7 @@ static void report_proposed_admin(const struct sl_motion_text *motion)
 
     sl_verification_code_compute(
         "key", (struct sl_view){ motion->new_admin.key, sizeof motion->new_admin.key }, code);
-    report_candidate(1, motion->new_admin.alias, code);
+    report_proposed_person(1, motion->new_admin.alias, code);
 }
 
 /* ---- parsing a motion ---- */
@@ -65,7 +65,7 @@ static const char *read_and_check_motion(struct sl_view input, struct sl_motion_
 
     sl_rc rc = input.len <= SL_LETTER_FILE_MAX ? sl_text_to_utf8(input, &file, NULL) : SL_E_USAGE;
     if (rc == SL_OK)
-        rc = sl_letter_normalise(sl_buf_view(&file), &text, &was_repaired, NULL);
+        rc = sl_letter_normalise_line_endings(sl_buf_view(&file), &text, &was_repaired, NULL);
     if (rc == SL_E_SYSTEM)
         return "memory";
     if (rc != SL_OK || !sl_motion_text_has_header(sl_buf_view(&text)))

@@ -80,7 +80,7 @@ void trustee_report_name(void)
 /* Erases the keys and all other state of the current user. */
 PAGE_CALL(page_forget)
 {
-    trustee_forget_clip();
+    trustee_free_clip_reader();
     sl_age_identity_free(current_trustee.identity);
     sl_buf_clear(&current_trustee.encrypted_identity);
     sl_buf_clear(&current_trustee.invitation);
@@ -161,7 +161,7 @@ PAGE_CALL(page_lock)
 
 /* Returns NULL if the age file is encrypted with a passphrase, as an identity must be. Otherwise
  * returns an error code. */
-static const char *check_identity_header(struct sl_view file)
+static const char *check_is_passphrase_encrypted(struct sl_view file)
 {
     size_t header_len = 0;
     bool needs_passphrase = false;
@@ -174,7 +174,7 @@ static const char *check_identity_header(struct sl_view file)
 }
 
 /* sl_home_format_identity() writes the name as a comment in the identity's first line. */
-static void read_person_name(struct sl_view identity)
+static void load_name_from_identity(struct sl_view identity)
 {
     static const char prefix[] = "# safelight person: ";
     const size_t skip = sizeof prefix - 1;
@@ -202,18 +202,18 @@ static const char *decrypt_identity(struct sl_view encrypted)
     if (sl_home_parse_identity(sl_secret_expose(text), &current_trustee.identity, NULL) != SL_OK ||
         trustee_append_armored(encrypted, &current_trustee.encrypted_identity, NULL) != SL_OK)
         return "not-key";
-    read_person_name(sl_secret_expose(text));
+    load_name_from_identity(sl_secret_expose(text));
     return NULL;
 }
 
 /* A key file holds up to two age files: first the identity, then the invitation that was accepted.
  * Returns NULL on success, and otherwise an error code. */
-static const char *load_key_file_part(struct sl_view encrypted)
+static const char *load_identity_or_invitation(struct sl_view encrypted)
 {
     const char *error_code = NULL;
 
     if (current_trustee.identity == NULL) {
-        error_code = check_identity_header(encrypted);
+        error_code = check_is_passphrase_encrypted(encrypted);
         return error_code == NULL ? decrypt_identity(encrypted) : error_code;
     }
     if (current_trustee.vault == NULL)
@@ -231,7 +231,8 @@ PAGE_CALL(page_unlock)
     for (size_t i = 0; rc == SL_OK; i++) {
         SL_AUTO_CLEAR(buf) part = sl_buf_upto(KEY_FILE_MAX);
         rc = sl_text_extract_nth_age_file(page_get_input(0), i, &part, NULL);
-        const char *error_code = rc == SL_OK ? load_key_file_part(sl_buf_view(&part)) : NULL;
+        const char *error_code =
+            rc == SL_OK ? load_identity_or_invitation(sl_buf_view(&part)) : NULL;
         if (error_code != NULL)
             return trustee_report_error(error_code);
     }
@@ -300,7 +301,7 @@ PAGE_CALL(page_recover)
         return;
     bool is_valid = sl_recovery_phrase_decode(numbers, key);
     enum sl_phrase_order order =
-        is_valid ? SL_PHRASE_NO_ORDER : sl_phrase_find_reading_order(numbers, NULL, NULL);
+        is_valid ? SL_PHRASE_NO_ORDER : sl_phrase_detect_and_fix_word_order(numbers, NULL, NULL);
     sl_wipe(numbers, sizeof numbers);
     if (!is_valid)
         return trustee_report_error(

@@ -31,7 +31,7 @@ static bool contains_unlock_request(struct sl_view text)
     return rc == SL_OK || rc == SL_E_BROKEN;
 }
 
-static sl_rc report_release(struct sl_view text)
+static sl_rc parse_and_report_release(struct sl_view text)
 {
     SL_AUTO_FREE(release) *release = NULL;
 
@@ -48,7 +48,7 @@ static sl_rc report_release(struct sl_view text)
 static sl_rc report_text_kind(struct sl_view text, const struct sl_text_class *class)
 {
     if (class->kind == SL_KIND_RELEASE)
-        return report_release(text);
+        return parse_and_report_release(text);
     if (class->kind == SL_KIND_WITHDRAWAL) {
         page_report_text("kind", class->withdrawal.is_objection ? "objection" : "withdrawal");
         page_report_text("film", class->withdrawal.film);
@@ -72,13 +72,13 @@ static const char *choose_refusal_code(struct sl_view text, enum sl_text_kind ki
 
 /* Appends the text from input slot 0 in the form that is signed: in UTF-8, and without a mail
  * program's changes. */
-static sl_rc read_input_text(struct sl_buf *ret)
+static sl_rc read_normalised_input_text(struct sl_buf *ret)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
     bool was_repaired = false;
 
     SL_TRY(sl_text_to_utf8(page_get_input(0), &file, NULL));
-    return sl_letter_normalise(sl_buf_view(&file), ret, &was_repaired, NULL);
+    return sl_letter_normalise_line_endings(sl_buf_view(&file), ret, &was_repaired, NULL);
 }
 
 /* Validates the text in input slot 0. Reports its kind, the fingerprint that people compare aloud,
@@ -93,7 +93,7 @@ PAGE_CALL(page_read_text_request)
     signing.checked = false;
     if (page_get_input(0).len == 0)
         return trustee_report_error("nothing");
-    if (!trustee_ok_or_report(read_input_text(&signing.text), "not-text"))
+    if (!trustee_ok_or_report(read_normalised_input_text(&signing.text), "not-text"))
         return;
     struct sl_view text = sl_buf_view(&signing.text);
     sl_rc rc = sl_letter_classify_for_signing(text, class, NULL);
@@ -102,8 +102,9 @@ PAGE_CALL(page_read_text_request)
     if (class->kind == SL_KIND_SIGNERS)
         return trustee_report_error("is-voice");
     if (class->kind == SL_KIND_JOINT_LETTER &&
-        !trustee_ok_or_report(sl_joint_letter_check(current_trustee.vault, &class->promise, NULL),
-                              "other-key"))
+        !trustee_ok_or_report(
+            sl_joint_check_letter_locker_key(current_trustee.vault, &class->promise, NULL),
+            "other-key"))
         return;
     if (!trustee_ok_or_report(report_text_kind(text, class), "not-text"))
         return;
@@ -158,7 +159,7 @@ PAGE_CALL(page_list_letter)
 
     sl_buf_clear(&signing.letter);
     signing.letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
-    if (!trustee_ok_or_report(read_input_text(&signing.letter), "other-letter"))
+    if (!trustee_ok_or_report(read_normalised_input_text(&signing.letter), "other-letter"))
         return;
     struct sl_view letter = sl_buf_view(&signing.letter);
     sl_sha256_of(letter, hash);
@@ -166,7 +167,8 @@ PAGE_CALL(page_list_letter)
         sl_classify_text(letter, &class, NULL) != SL_OK || class.kind != SL_KIND_JOINT_LETTER)
         return trustee_report_error("other-letter");
     (void)trustee_ok_or_report(
-        sl_joint_list_check(current_trustee.vault, list, &class.promise, NULL), "bad-list");
+        sl_joint_check_list_keeps_promise(current_trustee.vault, list, &class.promise, NULL),
+        "bad-list");
 }
 
 /* Verifies the joint letter's signatures. Anybody could write a joint letter that requires fewer

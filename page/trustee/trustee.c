@@ -47,8 +47,8 @@ static const char *load_vault_and_share(const struct decrypted_invitation *invit
     return rc == SL_OK ? NULL : rc == SL_E_SYSTEM ? "memory" : "bad-share";
 }
 
-static const char *decrypt_invitation(struct sl_view encrypted,
-                                      struct decrypted_invitation *invitation)
+static const char *decrypt_and_check_invitation(struct sl_view encrypted,
+                                                struct decrypted_invitation *invitation)
 {
     struct sl_age_identity *const identities[] = { current_trustee.identity };
     uint8_t own_public_key[SL_SIGN_PUBLIC_BYTES];
@@ -80,7 +80,7 @@ static const char *decrypt_invitation(struct sl_view encrypted,
 static const char *decrypt_and_store_invitation(struct sl_view encrypted,
                                                 struct decrypted_invitation *invitation, char *code)
 {
-    const char *error_code = decrypt_invitation(encrypted, invitation);
+    const char *error_code = decrypt_and_check_invitation(encrypted, invitation);
 
     if (error_code == NULL)
         error_code = load_vault_and_share(invitation);
@@ -183,11 +183,12 @@ static const char *validate_unlock_request(struct sl_view bytes, struct sl_view 
     const struct sl_vault *vault = current_trustee.vault;
     struct sl_request *request = &pending.request;
 
-    if (sl_request_read(bytes, request, NULL) != SL_OK)
+    if (sl_request_read_and_verify(bytes, request, NULL) != SL_OK)
         return "bad-request";
     if (!sl_constant_time_equal(request->production, vault->production, sizeof vault->production))
         return "other-film";
-    sl_rc rc = sl_locker_text_find(message, &current_trustee.quorum, request, &pending.text, NULL);
+    sl_rc rc = sl_locker_text_find_and_verify(message, &current_trustee.quorum, request,
+                                              &pending.text, NULL);
     if (rc == SL_E_REFUSED || rc == SL_E_SYSTEM)
         return rc == SL_E_SYSTEM ? "memory" : "bad-request";
     pending.locker_index =
@@ -196,8 +197,9 @@ static const char *validate_unlock_request(struct sl_view bytes, struct sl_view 
         return rc == SL_E_BROKEN ? "cut" : "other-locker";
     if (pending.locker_index < 0)
         pending.encrypted_key = pending.text.key;
-    else if (sl_quorum_find_locker_key(vault, NULL, &request->locker, request->locker_epoch,
-                                       &pending.encrypted_key, NULL) != SL_OK)
+    else if (sl_quorum_find_encrypted_locker_key(vault, NULL, &request->locker,
+                                                 request->locker_epoch, &pending.encrypted_key,
+                                                 NULL) != SL_OK)
         return "bad-request";
     if (sl_locker_key_verify(&current_trustee.quorum, &pending.encrypted_key, NULL) != SL_OK ||
         sl_request_check_matches_locker(&current_trustee.quorum, &pending.encrypted_key, request,
@@ -216,7 +218,7 @@ static void report_unix_time(const char *name, int64_t seconds)
 
 /* Reports the statement's day and author, but only as far as the statement itself commits to them
  * (LTEXT-5). */
-static void report_statement(const struct sl_locker_text *locker_text)
+static void report_statement_day_and_author(const struct sl_locker_text *locker_text)
 {
     char id[SL_HEX_LEN(SL_ID_BYTES) + 1] = "", code[SL_VERIFICATION_CODE_BYTES],
                                       numbers[SL_WORDS_TEXT];
@@ -243,12 +245,12 @@ static void report_requested_locker(void)
         return page_report_text("locker",
                                 current_trustee.vault->lockers[pending.locker_index].alias);
     if (pending.text.is_statement)
-        return report_statement(&pending.text);
+        return report_statement_day_and_author(&pending.text);
     page_report_text("locker", pending.text.name);
     page_report_text("later", "");
 }
 
-int64_t trustee_parse_number(unsigned slot)
+int64_t trustee_parse_input_number(unsigned slot)
 {
     struct sl_view in = page_get_input(slot);
     int64_t number = 0;
@@ -268,7 +270,7 @@ PAGE_CALL(page_read_request)
 
     pending.request = (struct sl_request){ 0 };
     sl_rc rc = sl_armor_text_read(SL_ARMOR_TEXT_REQUEST, page_get_input(0),
-                                  (size_t)trustee_parse_number(2), &bytes, NULL);
+                                  (size_t)trustee_parse_input_number(2), &bytes, NULL);
     if (rc == SL_E_MISSING || rc == SL_E_USAGE) {
         page_report_text("end", "");
         return trustee_report_error(
@@ -278,7 +280,7 @@ PAGE_CALL(page_read_request)
         return;
     const char *error_code = validate_unlock_request(sl_buf_view(&bytes), page_get_input(0));
     if (error_code == NULL &&
-        sl_request_check_not_expired(request, trustee_parse_number(1), NULL) != SL_OK)
+        sl_request_check_not_expired(request, trustee_parse_input_number(1), NULL) != SL_OK)
         error_code = "expired";
     if (error_code != NULL)
         return trustee_report_error(error_code);

@@ -27,7 +27,7 @@ void trustee_report_error(const char *code);
 bool trustee_ok_or_report(sl_rc rc, const char *code);
 
 /* Parses the decimal number in this input slot. */
-int64_t trustee_parse_number(unsigned slot);
+int64_t trustee_parse_input_number(unsigned slot);
 
 /* Appends an encrypted file in armor. */
 sl_rc trustee_append_armored(struct sl_view encrypted, struct sl_buf *out, struct sl_err *err);
@@ -43,4 +43,4 @@ void trustee_report_verification_code(const char *code);
 const char *trustee_load_invitation(struct sl_view encrypted, char *code);
 
 /* Discards the clip that is being decrypted, and its key. */
-void trustee_forget_clip(void);
+void trustee_free_clip_reader(void);

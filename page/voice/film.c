@@ -141,7 +141,7 @@ static bool is_input_trustee_signature(void)
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(page_get_input(1).len));
     struct sl_ssh_signature signature;
 
-    return sl_text_normalise_file(page_get_input(1), &text, NULL) == SL_OK &&
+    return sl_text_normalise_utf8_and_spaces(page_get_input(1), &text, NULL) == SL_OK &&
            sl_ssh_signature_parse(sl_buf_view(&text), &signature) &&
            sl_signature_signer_number(&film.signers, &signature) != 0;
 }
@@ -173,7 +173,7 @@ PAGE_CALL(page_film_add_withdrawal)
 
     if (film.release != NULL && page_get_input(0).len <= SL_LETTER_FILE_MAX &&
         sl_text_to_utf8(page_get_input(0), &file, NULL) == SL_OK &&
-        sl_letter_normalise(sl_buf_view(&file), &text, &was_repaired, NULL) == SL_OK &&
+        sl_letter_normalise_line_endings(sl_buf_view(&file), &text, &was_repaired, NULL) == SL_OK &&
         sl_withdrawal_read(sl_buf_view(&text), &withdrawal, NULL) == SL_OK &&
         !withdrawal.is_objection &&
         memcmp(withdrawal.release, film.release_hash, sizeof film.release_hash) == 0)
@@ -198,7 +198,7 @@ static uint32_t find_withdrawal_signers(unsigned slot, const struct sl_withdrawa
     return signer_mask;
 }
 
-static void evaluate_withdrawal(void)
+static void count_withdrawal_signatures(void)
 {
     struct sl_withdrawal expected = { 0 };
 
@@ -243,7 +243,7 @@ static void report_renamed_files(void)
 
 /* Reports the release's details. The files are listed only if all are intact, so that an altered
  * film is not offered for viewing. */
-static void report_release(void)
+static void report_release_details(void)
 {
     const struct sl_release *release = film.release;
 
@@ -268,8 +268,8 @@ PAGE_CALL(page_film_verdict)
     facts->first_altered = film.first_altered;
     facts->first_unlisted = film.first_unlisted;
     if (film.release != NULL)
-        evaluate_withdrawal();
-    sl_verify_merge_successor(&facts->signatures, page_get_successor_result());
+        count_withdrawal_signatures();
+    sl_verify_merge_successor_signers_result(&facts->signatures, page_get_successor_result());
     sl_rc rc = sl_release_verdict_describe(facts, sentence);
     page_report_outcome(rc, sentence);
     if (facts->signatures.outcome == SL_VERIFY_SUCCESSOR)
@@ -280,5 +280,5 @@ PAGE_CALL(page_film_verdict)
             _("A mail program had changed the line endings. They were restored for this check."));
     report_renamed_files();
     if (film.release != NULL)
-        report_release();
+        report_release_details();
 }

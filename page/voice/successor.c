@@ -30,7 +30,7 @@ static sl_rc check_successor_signers(struct sl_view input, struct sl_err *err)
     SL_TRY(page_collect_signatures(SLOT_LETTER, &signers, sl_buf_view(&file), &found, err));
     SL_TRY(
         sl_verify_signed_text(&signers, sl_buf_view(&file), found.signatures, &text, &result, err));
-    sl_verify_merge_successor(&successor_result, &result);
+    sl_verify_merge_successor_signers_result(&successor_result, &result);
     return SL_OK;
 }
 

@@ -133,7 +133,7 @@ static sl_rc verify_letter(struct sl_err *err)
     page_report_text("signed", "");
     SL_TRY(sl_verify_signed_letter(&signers, sl_buf_view(&file), found.signatures, &letter, &result,
                                    err));
-    sl_verify_merge_successor(&result, page_get_successor_result());
+    sl_verify_merge_successor_signers_result(&result, page_get_successor_result());
     sl_verify_describe_result(&result, sentence);
     page_report_text("sentence", sentence);
     if (result.outcome == SL_VERIFY_SUCCESSOR)

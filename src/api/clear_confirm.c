@@ -24,8 +24,9 @@ static struct sl_clear_args make_clear_args(struct sl *sl, const struct sl_repor
 
 /* Decides whether the card can be overwritten, and asks the user. An unreadable card is not an
  * error here, because its offload reports the cause more precisely. */
-static sl_rc confirm_card(struct sl *sl, const struct sl_offload *job, const struct sl_queued *card,
-                          struct sl_clear_consent *ret, struct sl_err *err)
+static sl_rc check_and_ask_to_overwrite_card(struct sl *sl, const struct sl_offload *job,
+                                             const struct sl_queued *card,
+                                             struct sl_clear_consent *ret, struct sl_err *err)
 {
     const struct sl_reporter reporter = sl_production_reporter(sl);
     const struct sl_clear_args args = make_clear_args(sl, &reporter, card->card, card->roll);
@@ -50,9 +51,9 @@ static sl_rc confirm_card(struct sl *sl, const struct sl_offload *job, const str
                                _("nothing was done: you did not type yes to overwrite the card"));
 }
 
-sl_rc sl_clear_confirm_cards(struct sl *sl, const struct sl_offload *job,
-                             const struct sl_queued *cards, size_t count,
-                             struct sl_clear_consent **ret, struct sl_err *err)
+sl_rc sl_clear_ask_to_overwrite_cards(struct sl *sl, const struct sl_offload *job,
+                                      const struct sl_queued *cards, size_t count,
+                                      struct sl_clear_consent **ret, struct sl_err *err)
 {
     struct sl_clear_consent *consents = NULL;
     sl_rc rc = SL_OK;
@@ -63,7 +64,7 @@ sl_rc sl_clear_confirm_cards(struct sl *sl, const struct sl_offload *job,
     consents = calloc(count, sizeof *consents);
     SL_TRY(sl_check_alloc(consents, err));
     for (size_t i = 0; i < count && rc == SL_OK; i++)
-        rc = confirm_card(sl, job, &cards[i], &consents[i], err);
+        rc = check_and_ask_to_overwrite_card(sl, job, &cards[i], &consents[i], err);
     if (rc == SL_OK)
         *ret = consents;
     else
@@ -77,9 +78,9 @@ struct card_snapshots {
     struct sl_clear_snapshot before, after;
 };
 
-static sl_rc clear_empty_card(const struct sl_clear_args *args, struct card_snapshots *snapshots,
-                              sl_clear_ask *ask, void *ctx, struct sl_cleared *ret,
-                              struct sl_err *err)
+static sl_rc confirm_and_overwrite_empty_card(const struct sl_clear_args *args,
+                                              struct card_snapshots *snapshots, sl_clear_ask *ask,
+                                              void *ctx, struct sl_cleared *ret, struct sl_err *err)
 {
     bool started = false;
 
@@ -110,7 +111,7 @@ static sl_rc clear_empty_card(const struct sl_clear_args *args, struct card_snap
         return SL_OK;
     }
     sl_clear_record_failure(ret, started, &cause);
-    return sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
+    return sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
 }
 
 /* Finishes an interrupted clearing: overwrites a card that has no files left. */
@@ -123,7 +124,7 @@ sl_rc sl_clear_rest(struct sl *sl, const char *card, sl_clear_ask *ask, void *ct
 
     *ret = (struct sl_cleared){ 0 };
     SL_TRY(sl_check_alloc(snapshots, err));
-    sl_rc rc = clear_empty_card(&args, snapshots, ask, ctx, ret, err);
+    sl_rc rc = confirm_and_overwrite_empty_card(&args, snapshots, ask, ctx, ret, err);
     free(snapshots);
     return rc;
 }

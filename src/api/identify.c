@@ -17,23 +17,23 @@ struct file_scan {
     bool found, damaged;
 };
 
-static void report_content(struct file_scan *scan, const char *kind, const char *name)
+static void report_identified_kind(struct file_scan *scan, const char *kind, const char *name)
 {
     scan->found = true;
     scan->callback(scan->ctx, kind, name);
 }
 
-static sl_rc parse_request_id(struct sl_view bytes, char ret[SL_REQUEST_ID_TEXT])
+static sl_rc compute_id_of_request(struct sl_view bytes, char ret[SL_REQUEST_ID_TEXT])
 {
     struct sl_request request;
 
-    SL_TRY(sl_request_read(bytes, &request, NULL));
+    SL_TRY(sl_request_read_and_verify(bytes, &request, NULL));
     sl_history_request_hash_hex(&request, ret);
     return SL_OK;
 }
 
-static void find_texts_of_kind(struct file_scan *scan, enum sl_armor_text_kind kind,
-                               const char *kind_name)
+static void report_armored_texts_of_kind(struct file_scan *scan, enum sl_armor_text_kind kind,
+                                         const char *kind_name)
 {
     for (size_t n = 0; n < SL_ARMOR_TEXTS_MAX; n++) {
         SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
@@ -45,20 +45,20 @@ static void find_texts_of_kind(struct file_scan *scan, enum sl_armor_text_kind k
         if (rc == SL_OK && kind == SL_ARMOR_TEXT_CONTACT)
             rc = sl_contact_file_parse(sl_buf_view(&bytes), &contact, NULL);
         if (rc == SL_OK && kind == SL_ARMOR_TEXT_REQUEST)
-            rc = parse_request_id(sl_buf_view(&bytes), id);
+            rc = compute_id_of_request(sl_buf_view(&bytes), id);
         if (rc == SL_OK)
-            report_content(scan, kind_name,
-                           kind == SL_ARMOR_TEXT_CONTACT ? contact.name
-                           : id[0] != '\0'               ? id
-                                                         : NULL);
+            report_identified_kind(scan, kind_name,
+                                   kind == SL_ARMOR_TEXT_CONTACT ? contact.name
+                                   : id[0] != '\0'               ? id
+                                                                 : NULL);
         scan->damaged |= rc != SL_OK;
     }
 }
 
 /* The content of an age file is encrypted, so its kind is inferred from the header, which shows
  * whether it needs a passphrase or a key. */
-static void report_age_file(struct file_scan *scan, struct sl_view file,
-                            const char *kind_if_passphrase, const char *kind_if_key)
+static void report_kind_of_age_file(struct file_scan *scan, struct sl_view file,
+                                    const char *kind_if_passphrase, const char *kind_if_key)
 {
     size_t header_len = 0;
     bool has_passphrase = false;
@@ -66,27 +66,27 @@ static void report_age_file(struct file_scan *scan, struct sl_view file,
     if (sl_age_header_length(file, &header_len, NULL) == SL_OK &&
         sl_age_header_needs_passphrase((struct sl_view){ file.at, header_len }, &has_passphrase,
                                        NULL) == SL_OK)
-        report_content(scan, has_passphrase ? kind_if_passphrase : kind_if_key, NULL);
+        report_identified_kind(scan, has_passphrase ? kind_if_passphrase : kind_if_key, NULL);
     else
         scan->damaged = true;
 }
 
 /* Only the first armored block is reported, because a trustee's key file has its invitation as a
  * second block. */
-static void find_armored_age_file(struct file_scan *scan)
+static void report_first_armored_age_file(struct file_scan *scan)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(scan->file.len));
     const sl_rc rc = sl_text_extract_nth_age_file(scan->file, 0, &bytes, NULL);
 
     if (rc == SL_OK)
-        report_age_file(scan, sl_buf_view(&bytes), "key-file", "invitation");
+        report_kind_of_age_file(scan, sl_buf_view(&bytes), "key-file", "invitation");
     scan->damaged |= rc == SL_E_USAGE;
 }
 
-static sl_rc on_mail_part(void *ctx, struct sl_view part, struct sl_err *)
+static sl_rc identify_mail_part(void *ctx, struct sl_view part, struct sl_err *)
 {
     if (sl_text_is_binary_age_file(part))
-        report_age_file(ctx, part, "kit", "encrypted");
+        report_kind_of_age_file(ctx, part, "kit", "encrypted");
     return SL_OK;
 }
 
@@ -97,25 +97,25 @@ sl_rc sl_identify_file(struct sl *sl, const char *path, sl_identified *callback,
     SL_AUTO_FREE(secret) *invitation = NULL;
 
     sl_rc rc = sl_file_read(sl, path, _("file of this kind"), &file, err);
-    SL_TRY(rc == SL_E_BROKEN ? sl_fail_kind(err, SL_E_USAGE, "unknown-file") : rc);
+    SL_TRY(rc == SL_E_BROKEN ? sl_set_error_kind(err, SL_E_USAGE, "unknown-file") : rc);
     struct file_scan scan = { .file = sl_buf_view(&file), .callback = callback, .ctx = ctx };
-    find_armored_age_file(&scan);
-    find_texts_of_kind(&scan, SL_ARMOR_TEXT_CONTACT, "contact");
-    find_texts_of_kind(&scan, SL_ARMOR_TEXT_REQUEST, "request");
-    find_texts_of_kind(&scan, SL_ARMOR_TEXT_ANSWER, "answer");
-    SL_TRY(sl_text_for_each_mail_part(scan.file, on_mail_part, &scan, err));
+    report_first_armored_age_file(&scan);
+    report_armored_texts_of_kind(&scan, SL_ARMOR_TEXT_CONTACT, "contact");
+    report_armored_texts_of_kind(&scan, SL_ARMOR_TEXT_REQUEST, "request");
+    report_armored_texts_of_kind(&scan, SL_ARMOR_TEXT_ANSWER, "answer");
+    SL_TRY(sl_text_for_each_mail_part(scan.file, identify_mail_part, &scan, err));
     rc = sl_text_find_keeper_invitation(scan.file, &invitation, NULL);
     if (rc == SL_OK || rc == SL_E_REFUSED)
-        report_content(&scan, "keeper-invitation", NULL);
+        report_identified_kind(&scan, "keeper-invitation", NULL);
     if (scan.damaged || rc == SL_E_USAGE) {
         (void)sl_fail(err, SL_E_USAGE,
                       _("the text was changed in transit: characters are missing or altered\n"
                         "  ask the sender to send it again as an attached file"));
-        return sl_fail_kind(err, SL_E_USAGE, "damaged");
+        return sl_set_error_kind(err, SL_E_USAGE, "damaged");
     }
     if (scan.found)
         return SL_OK;
     (void)sl_fail(err, SL_E_USAGE, _("Safelight recognises nothing in '%s'"),
                   sl_printable(path).text);
-    return sl_fail_kind(err, SL_E_USAGE, "unknown-file");
+    return sl_set_error_kind(err, SL_E_USAGE, "unknown-file");
 }

@@ -22,7 +22,7 @@ void sl_keep_invited_clear(struct sl_keep_invited *invitation)
     invitation->words = NULL;
 }
 
-static sl_rc check_address(const char *address, struct sl_err *err)
+static sl_rc validate_host_and_port(const char *address, struct sl_err *err)
 {
     char text[300];
     struct sl_net_url url = { 0 };
@@ -39,9 +39,9 @@ static sl_rc check_address(const char *address, struct sl_err *err)
 
 /* If the server's owner gave no name, the invitation gets the first free one of "film", "film-2"
  * and so on. */
-static sl_rc create_invitation(struct sl *sl, const struct sl_keep_invite *job,
-                               struct sl_keep_invited *ret, struct sl_keepd_invite_result *created,
-                               struct sl_err *err)
+static sl_rc create_server_invitation(struct sl *sl, const struct sl_keep_invite *job,
+                                      struct sl_keep_invited *ret,
+                                      struct sl_keepd_invite_result *created, struct sl_err *err)
 {
     if (job->name != NULL) {
         (void)snprintf(ret->name, sizeof ret->name, "%.64s", job->name);
@@ -66,8 +66,8 @@ sl_rc sl_keep_invite_one(struct sl *sl, const struct sl_keep_invite *job,
         return sl_fail(err, SL_E_USAGE,
                        _("give the storage folder and the address that others connect to: --root "
                          "DIR --address HOST:PORT"));
-    SL_TRY(check_address(job->address, err));
-    SL_TRY(create_invitation(sl, job, &result, &created, err));
+    SL_TRY(validate_host_and_port(job->address, err));
+    SL_TRY(create_server_invitation(sl, job, &result, &created, err));
     sl_hex_encode((struct sl_view){ created.fingerprint, sizeof created.fingerprint }, fingerprint);
     (void)snprintf(result.url, sizeof result.url, "keep://%s/%s", job->address, fingerprint);
     result.words = SL_TAKE(created.credentials);
@@ -95,8 +95,8 @@ struct list_context {
     void *ctx;
 };
 
-static sl_rc on_invitation(void *ctx, const struct sl_keepd_invitation_info *invitation,
-                           struct sl_err *err)
+static sl_rc pass_invitation_to_caller(void *ctx, const struct sl_keepd_invitation_info *invitation,
+                                       struct sl_err *err)
 {
     struct list_context *list = ctx;
     struct sl_keep_line public_line = {
@@ -111,7 +111,7 @@ static sl_rc on_invitation(void *ctx, const struct sl_keepd_invitation_info *inv
     return list->callback(list->ctx, &public_line, err);
 }
 
-static sl_rc require_root_folder(const char *root, struct sl_err *err)
+static sl_rc fail_if_root_not_given(const char *root, struct sl_err *err)
 {
     return root != NULL
                ? SL_OK
@@ -123,8 +123,8 @@ sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *callb
 {
     struct list_context list = { .callback = callback, .ctx = ctx };
 
-    SL_TRY(require_root_folder(root, err));
-    return sl_keepd_list_invitations(sl->os, root, on_invitation, &list, err);
+    SL_TRY(fail_if_root_not_given(root, err));
+    return sl_keepd_list_invitations(sl->os, root, pass_invitation_to_caller, &list, err);
 }
 
 _Static_assert(SL_KEEP_PAGE_ROOM == SL_KEEPD_PAGE_URL_TEXT, "the page's address fits");
@@ -132,13 +132,13 @@ _Static_assert(SL_KEEP_PAGE_ROOM == SL_KEEPD_PAGE_URL_TEXT, "the page's address 
 /* Returns the secret address of the server's status page. */
 sl_rc sl_keep_page(struct sl *sl, const char *root, char ret[SL_KEEP_PAGE_ROOM], struct sl_err *err)
 {
-    SL_TRY(require_root_folder(root, err));
-    return sl_keepd_get_page_url(sl->os, root, ret, err);
+    SL_TRY(fail_if_root_not_given(root, err));
+    return sl_keepd_get_status_page_url(sl->os, root, ret, err);
 }
 
 sl_rc sl_keep_revoke_one(struct sl *sl, const char *root, const char *name, struct sl_err *err)
 {
-    SL_TRY(require_root_folder(root, err));
+    SL_TRY(fail_if_root_not_given(root, err));
     return sl_keepd_revoke_invitation(sl->os, root, name, err);
 }
 
@@ -147,7 +147,7 @@ sl_rc sl_keep_renew_one(struct sl *sl, const char *root, const char *name,
 {
     struct sl_keep_invited result = { 0 };
 
-    SL_TRY(require_root_folder(root, err));
+    SL_TRY(fail_if_root_not_given(root, err));
     SL_TRY(sl_keepd_renew_tokens(sl->os, root, name, &result.words, err));
     (void)snprintf(result.name, sizeof result.name, "%.64s", name);
     *ret = result;

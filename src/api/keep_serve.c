@@ -22,8 +22,8 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
         return sl_fail(err, SL_E_USAGE,
                        _("give the storage folder and the address to listen on: --root DIR "
                          "--listen ADDR:PORT"));
-    SL_TRY(sl_keepd_new(sl->os, job->root, job->listen, job->quota, &server, err));
-    sl_keepd_get_state(server, &state);
+    SL_TRY(sl_keepd_create_and_start(sl->os, job->root, job->listen, job->quota, &server, err));
+    sl_keepd_get_usage_and_health(server, &state);
     sl_warn_unlocked(sl);
     sl_log(sl, SL_SAY_INFO,
            N_("keeper server running at %s: %llu object so far; stop with Ctrl-C or SIGTERM",
@@ -41,7 +41,7 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
     /* A service's output goes to the system log, which must not contain the secret address. In that
      * case, print only the command that shows the address. */
     if (job->show_page) {
-        SL_TRY(sl_keepd_get_page_url(sl->os, job->root, page_url, err));
+        SL_TRY(sl_keepd_get_status_page_url(sl->os, job->root, page_url, err));
         sl_log(sl, SL_SAY_INFO,
                _("this keeper's status page, for a browser on this machine (keep its address "
                  "secret):\n"
@@ -58,8 +58,8 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
     uint64_t reported_errors = state.disk_errors;
     while (sl_check_cancelled(sl, NULL) == SL_OK) {
         sl->os->sleep_ms(sl->os->self, TICK_MS);
-        sl_keepd_tick(server);
-        sl_keepd_get_state(server, &state);
+        sl_keepd_run_periodic_checks(server);
+        sl_keepd_get_usage_and_health(server, &state);
         if (state.disk_errors > reported_errors)
             sl_log(sl, SL_SAY_WARNING,
                    _("a read or write failed on the keeper's disk (failures so far: %llu)"),

@@ -52,7 +52,7 @@ static enum sl_production_read_mode choose_journal_read_mode(const struct sl_pro
 /* Returns why the footage might be unusable later, or NULL or "" if there is no such risk. Footage
  * is lost with its card if too few trustees can unlock the locker, and rolls from a revoked key are
  * ignored. A kit cannot check this, so the check runs when the kit is created. */
-static const char *describe_access_risk(const struct sl_production_state *state, int locker)
+static const char *why_footage_may_be_unusable(const struct sl_production_state *state, int locker)
 {
     const struct sl_vault *v = state->prod->vault;
 
@@ -67,8 +67,9 @@ static const char *describe_access_risk(const struct sl_production_state *state,
     return state->prod->locker_warning;
 }
 
-static sl_rc choose_locker(struct sl *sl, struct sl_production *prod, const char *name,
-                           struct sl_offload_args *ret, struct sl_err *err)
+static sl_rc read_journal_and_choose_locker(struct sl *sl, struct sl_production *prod,
+                                            const char *name, struct sl_offload_args *ret,
+                                            struct sl_err *err)
 {
     SL_AUTO_CLEAR(production_state) state = { 0 };
     struct sl_err cause = { 0 }, warning = { 0 };
@@ -85,7 +86,7 @@ static sl_rc choose_locker(struct sl *sl, struct sl_production *prod, const char
     ret->locker_exposed = warning.rc != SL_OK;
     if (ret->locker_exposed)
         sl_log(sl, SL_SAY_WARNING, "%s", warning.text);
-    ret->locker_problem = describe_access_risk(&state, ret->locker);
+    ret->locker_problem = why_footage_may_be_unusable(&state, ret->locker);
     if (state.journal != NULL && !state.journal->control_only) {
         sl_forward_to_lagging_keepers(sl, state.journal);
         prod->journal = SL_TAKE(state.journal);
@@ -95,9 +96,9 @@ static sl_rc choose_locker(struct sl *sl, struct sl_production *prod, const char
 
 /* Fills in all arguments except the card and the roll. *ret borrows from the opened production,
  * which the caller clears even after a failure. */
-static sl_rc prepare_offload_args(struct sl *sl, const struct sl_offload *job,
-                                  struct sl_production *prod, struct sl_offload_args *ret,
-                                  struct sl_err *err)
+static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload *job,
+                                         struct sl_production *prod, struct sl_offload_args *ret,
+                                         struct sl_err *err)
 {
     *ret = (struct sl_offload_args){ .os = sl_context_os(sl),
                                      .mhl = job->mhl,
@@ -125,7 +126,7 @@ static sl_rc prepare_offload_args(struct sl *sl, const struct sl_offload *job,
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee's key folder cannot offload: its footage would not be trusted\n"
                          "  use a kit, or a member's key folder"));
-    SL_TRY(choose_locker(sl, prod, job->locker, ret, err));
+    SL_TRY(read_journal_and_choose_locker(sl, prod, job->locker, ret, err));
     SL_TRY(get_excluded_keepers(prod->vault, job, &ret->without, err));
     ret->key_in_memory = sl_copies_is_only_key_in_ram(prod->home, prod->vault);
     if (job->dry_run) /* A real run reports this problem in its verdict instead. */
@@ -155,13 +156,13 @@ sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_ver
     if (job->card == NULL || job->roll == NULL)
         return sl_fail(err, SL_E_USAGE, _("an offload needs a card and the name of a roll"));
     SL_TRY(sl_alias_check(sl_view_of(job->roll), _("roll"), err));
-    SL_TRY(prepare_offload_args(sl, job, &prod, &args, err));
-    SL_TRY(sl_clear_confirm_cards(sl, job, &card, 1, &consent, err));
+    SL_TRY(open_production_for_offload(sl, job, &prod, &args, err));
+    SL_TRY(sl_clear_ask_to_overwrite_cards(sl, job, &card, 1, &consent, err));
     args.card = job->card;
     args.roll = job->roll;
     args.in_user_dir = is_in_user_directory(sl, job, job->card);
     args.clear_request = consent;
-    sl_rc rc = sl_report_run_offload(sl, &args, verdict, err);
+    sl_rc rc = sl_report_offload_with_local_report(sl, &args, verdict, err);
     free(consent);
     return rc == SL_OK || rc == SL_E_UNSAFE
                ? rc
@@ -194,8 +195,8 @@ static bool stat_folder(const struct sl_os *os, const char *card, struct stat *r
     return dir.fd >= 0 && os->fstat(os->self, dir.fd, ret) == 0;
 }
 
-static sl_rc check_cards_differ(const struct sl_os *os, const struct sl_queued *a,
-                                const struct sl_queued *b, struct sl_err *err)
+static sl_rc refuse_duplicate_card_or_roll(const struct sl_os *os, const struct sl_queued *a,
+                                           const struct sl_queued *b, struct sl_err *err)
 {
     struct stat stat_a, stat_b;
 
@@ -208,8 +209,8 @@ static sl_rc check_cards_differ(const struct sl_os *os, const struct sl_queued *
     return SL_OK;
 }
 
-static sl_rc validate_queue(const struct sl_os *os, const struct sl_queued *cards, size_t count,
-                            struct sl_err *err)
+static sl_rc validate_queued_cards(const struct sl_os *os, const struct sl_queued *cards,
+                                   size_t count, struct sl_err *err)
 {
     if (count == 0)
         return sl_fail(err, SL_E_USAGE, _("an offload needs a card and the name of a roll"));
@@ -217,7 +218,7 @@ static sl_rc validate_queue(const struct sl_os *os, const struct sl_queued *card
         struct sl_view roll = sl_view_of(cards[i].roll);
         SL_TRY(sl_alias_check(roll, _("roll"), err));
         for (size_t k = 0; k < i; k++)
-            SL_TRY(check_cards_differ(os, &cards[k], &cards[i], err));
+            SL_TRY(refuse_duplicate_card_or_roll(os, &cards[k], &cards[i], err));
     }
     return SL_OK;
 }
@@ -249,7 +250,7 @@ static void offload_queued_card(struct sl *sl, struct sl_offload_args *args,
                       sl_printable(card->card).text);
         return;
     }
-    sl_rc rc = sl_report_run_offload(sl, args, verdict, outcome);
+    sl_rc rc = sl_report_offload_with_local_report(sl, args, verdict, outcome);
     /* The offload succeeded, so discard any error from which it recovered. */
     if (rc == SL_OK)
         *outcome = (struct sl_err){ 0 };
@@ -312,7 +313,7 @@ void sl_offload_done(struct sl *sl)
         if (pending->proxy_rolls[i] != NULL)
             sl_proxy_roll_drop_progress(pending->proxy_rolls[i], true);
         if (pending->states[i] != NULL)
-            (void)sl_state_retire(pending->states[i], NULL);
+            (void)sl_state_rename_file_as_retired(pending->states[i], NULL);
         any_safe |= pending->states[i] != NULL;
     }
     if (!any_safe || pending->cancelled)
@@ -325,7 +326,7 @@ void sl_offload_done(struct sl *sl)
                                    "ledger");
     (void)sl_state_delete_retired(pending->prod.home, pending->prod.vault, NULL);
     if (spool != NULL)
-        (void)sl_spool_delete_unneeded(spool, NULL);
+        (void)sl_spool_prune_and_compact_ledger(spool, NULL);
 }
 
 /* ---- Reporting on the cards of a queue ---- */
@@ -348,7 +349,7 @@ static sl_rc report_interrupted_rolls(struct sl_offload_args *args, const struct
         if (name[0] != '\0')
             SL_TRY(job->begun(ctx, i, name, err));
     }
-    return validate_queue(args->os, cards, count, err);
+    return validate_queued_cards(args->os, cards, count, err);
 }
 
 /* Reports verdicts in queue order. If a card is on the same disk as a later card, its verdict and
@@ -360,7 +361,7 @@ static sl_rc report_ready_verdicts(struct sl_card_result *results, size_t count,
     for (; *reported_count < read_count && results[*reported_count].last_sibling < read_count;
          ++*reported_count) {
         struct sl_card_result *result = &results[*reported_count];
-        sl_siblings_finish_verdict(results, count, *reported_count);
+        sl_siblings_mark_safe_if_all_safe(results, count, *reported_count);
         SL_TRY(callback(ctx, result->card, &result->verdict, &result->outcome, err));
     }
     return SL_OK;
@@ -374,7 +375,7 @@ static sl_rc send_existing_proxies(const struct sl_offload *job, struct sl_offlo
 {
     args->card = card->card;
     args->roll = card->roll;
-    SL_TRY(sl_proxy_roll_new(args, job->proxies, ret, err));
+    SL_TRY(sl_proxy_roll_new_if_needed(args, job->proxies, ret, err));
     /* A guided offload writes nothing until the user has connected the disks and agreed. */
     if (args->unplug != NULL)
         args->guided_proxies = *ret;
@@ -385,8 +386,8 @@ static sl_rc send_existing_proxies(const struct sl_offload *job, struct sl_offlo
 
 /* Generates the missing proxy clips. All verdicts have been reported by now, and nothing here
  * changes them. */
-static void finish_proxy_rolls(struct sl_proxy_roll **proxy_rolls,
-                               const struct sl_card_result *results, size_t count)
+static void generate_and_finish_proxy_rolls(struct sl_proxy_roll **proxy_rolls,
+                                            const struct sl_card_result *results, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         const sl_rc rc = results[i].outcome.rc;
@@ -409,7 +410,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
         if (count > 1 && sl_check_cancelled(sl, NULL) == SL_OK)
             sl_log(sl, SL_SAY_INFO, _("card %zu of %zu: '%s' becomes roll %s"), i + 1, count,
                    sl_printable(results[i].card->card).text, results[i].card->roll);
-        sl_siblings_prepare_card(results, count, i, args);
+        sl_siblings_set_partition_args(results, count, i, args);
         args->in_user_dir = is_in_user_directory(sl, job, results[i].card->card);
         args->clear_request = results[i].clear_request;
         rc = send_existing_proxies(job, args, results[i].card, &proxy_rolls[i], err);
@@ -419,7 +420,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
             rc = report_ready_verdicts(results, count, i + 1, &reported_count, callback, ctx, err);
         }
     }
-    finish_proxy_rolls(proxy_rolls, results, count);
+    generate_and_finish_proxy_rolls(proxy_rolls, results, count);
     for (size_t i = 0; i < count && !job->remember; i++)
         if (proxy_rolls[i] != NULL)
             sl_proxy_roll_drop_progress(proxy_rolls[i], false);
@@ -427,8 +428,8 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
 }
 
 /* The queue's result is the most severe failure of any of its cards. */
-static sl_rc summarize_queue_result(const struct sl_card_result *results, size_t count,
-                                    struct sl_err *err)
+static sl_rc fail_with_worst_card_result(const struct sl_card_result *results, size_t count,
+                                         struct sl_err *err)
 {
     const struct sl_err *worst = &results[0].outcome;
     size_t failed_count = 0;
@@ -448,9 +449,9 @@ static sl_rc summarize_queue_result(const struct sl_card_result *results, size_t
 
 /* One verdict line covers the whole queue. The user will then format every card, so data stored on
  * any of them will be erased. */
-static sl_rc locate_queued_cards(const struct sl_queued *cards, size_t count,
-                                 struct sl_offload_args *args, struct sl_domain_card **ret,
-                                 struct sl_err *err)
+static sl_rc identify_disks_of_queued_cards(const struct sl_queued *cards, size_t count,
+                                            struct sl_offload_args *args,
+                                            struct sl_domain_card **ret, struct sl_err *err)
 {
     struct sl_domain_card *locations = calloc(count, sizeof *locations);
 
@@ -471,21 +472,21 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     struct sl_clear_consent *consents = NULL;
     struct sl_offload_args args;
 
-    SL_TRY(validate_queue(sl_context_os(sl), cards, count, err));
+    SL_TRY(validate_queued_cards(sl_context_os(sl), cards, count, err));
     if (job->unplug != NULL && count > 1)
         return sl_fail(err, SL_E_USAGE, _("--unplug works with only one card: name that card"));
     SL_TRY(sl_offload_cleanup_new(count, &pending, err));
-    SL_TRY(prepare_offload_args(sl, job, &pending->prod, &args, err));
+    SL_TRY(open_production_for_offload(sl, job, &pending->prod, &args, err));
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_report_check_destination(sl, &args, cards[i].card, err));
     SL_TRY(report_interrupted_rolls(&args, job, cards, count, ctx, err));
     /* Do not offer to clear a card, because the question would delay the cards after it. */
     if (count > 1)
         args.clear_ask = NULL;
-    SL_TRY(sl_clear_confirm_cards(sl, job, cards, count, &consents, err));
-    sl_rc rc = locate_queued_cards(cards, count, &args, &locations, err);
+    SL_TRY(sl_clear_ask_to_overwrite_cards(sl, job, cards, count, &consents, err));
+    sl_rc rc = identify_disks_of_queued_cards(cards, count, &args, &locations, err);
     if (rc == SL_OK)
-        rc = sl_siblings_new_results(sl_context_os(sl), cards, count, &results, err);
+        rc = sl_siblings_new_card_results(sl_context_os(sl), cards, count, &results, err);
     for (size_t i = 0; rc == SL_OK && job->remember && i < count; i++)
         results[i].safe_state = &pending->states[i];
     for (size_t i = 0; rc == SL_OK && consents != NULL && i < count; i++)
@@ -495,7 +496,7 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
                                err);
     bool defer_cleanup = rc == SL_OK && job->remember;
     if (rc == SL_OK)
-        rc = summarize_queue_result(results, count, err);
+        rc = fail_with_worst_card_result(results, count, err);
     if (defer_cleanup) {
         sl_offload_done(sl); /* Finish any cleanup that an earlier queue left pending. */
         pending->cancelled = rc == SL_E_CANCELLED;

@@ -26,18 +26,19 @@ static sl_rc lock_out_other_repairs(const struct sl_production *prod, struct sl_
     if (sl_seen_folder_open(lock, prod->home, prod->vault, true, NULL) != SL_OK ||
         !sl_seen_folder_lock_or_is_busy(lock, "repairing"))
         return SL_OK;
-    return sl_fail_kind(err,
-                        sl_fail(err, SL_E_RETRY,
-                                _("another repair is running with this key folder, so this one "
-                                  "did nothing\n"
-                                  "  wait until the other one has finished")),
-                        "repair-running");
+    return sl_set_error_kind(
+        err,
+        sl_fail(err, SL_E_RETRY,
+                _("another repair is running with this key folder, so this one "
+                  "did nothing\n"
+                  "  wait until the other one has finished")),
+        "repair-running");
 }
 
 /* A roll that was given up as lost may become complete again, for example when an old disk is
  * found. It must then count in the health again, or new damage to it would not be reported. */
-static sl_rc reinstate_recovered_rolls(struct sl *sl, const struct sl_survey *survey,
-                                       struct sl_err *err)
+static sl_rc clear_given_up_flag_of_whole_rolls(struct sl *sl, const struct sl_survey *survey,
+                                                struct sl_err *err)
 {
     const struct sl_journal *j = survey->journal;
 
@@ -45,12 +46,12 @@ static sl_rc reinstate_recovered_rolls(struct sl *sl, const struct sl_survey *su
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         const struct sl_item_id item = sl_survey_roll_item_id(j, &roll);
         struct sl_roll_health health;
-        if (!sl_findings_is_given_up(j->findings, item))
+        if (!sl_findings_is_roll_given_up(j->findings, item))
             continue;
         SL_TRY(sl_survey_roll_health(survey, &roll, &health, err));
         if (health.given_up)
             continue;
-        SL_TRY(sl_findings_set_given_up(j->findings, item, false, err));
+        SL_TRY(sl_findings_set_roll_given_up(j->findings, item, false, err));
         sl_log(sl, SL_SAY_INFO,
                _("roll %s was given up as lost, but is whole again and counts again in the "
                  "production's health"),
@@ -62,13 +63,13 @@ static sl_rc reinstate_recovered_rolls(struct sl *sl, const struct sl_survey *su
 
 /* Lowers the number of entries given up as lost when some are readable again. Otherwise that number
  * would hide the loss of other entries. */
-static sl_rc reinstate_recovered_entries(const struct sl_survey *survey, struct sl_err *err)
+static sl_rc lower_given_up_entry_count(const struct sl_survey *survey, struct sl_err *err)
 {
     struct sl_findings *findings = survey->journal->findings;
 
     if (survey->unreadable_entries >= sl_findings_given_up_entry_count(findings))
         return SL_OK;
-    SL_TRY(sl_findings_give_up_entries(findings, survey->unreadable_entries, err));
+    SL_TRY(sl_findings_set_given_up_entry_count(findings, survey->unreadable_entries, err));
     sl_findings_save_or_warn(findings);
     return SL_OK;
 }
@@ -94,8 +95,9 @@ static sl_rc find_keepers_with_spooled_data(const struct sl_production *prod,
 
 /* The spool is sent first (REPAIR-1): it may have the only copy of a shard, and its copies need no
  * confirmation. The journal is loaded again afterwards, because the spool holds entries too. */
-static sl_rc send_spool(struct sl *sl, const struct sl_repair *job, struct sl_production *prod,
-                        struct sl_journal **j, struct sl_repaired *ret, struct sl_err *err)
+static sl_rc send_spool_and_reload_journal(struct sl *sl, const struct sl_repair *job,
+                                           struct sl_production *prod, struct sl_journal **j,
+                                           struct sl_repaired *ret, struct sl_err *err)
 {
     struct sl_sent sent = { 0 };
     struct sl_err cause = { 0 };
@@ -119,13 +121,13 @@ static sl_rc send_spool(struct sl *sl, const struct sl_repair *job, struct sl_pr
         sl_log(sl, SL_SAY_WARNING,
                _("the data that waits in this key folder could not be sent: %s"), cause.text);
     ret->sent_objects = sent.objects;
-    return sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j, err);
+    return sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j, err);
 }
 
 /* Saves why each keeper could not be repaired. Another repair would fail in the same way, so
  * `status` needs the reason for its advice (REPAIR-11). */
-static sl_rc record_obstacles(const struct sl_production *prod, const struct sl_journal *j,
-                              struct sl_repaired *result, struct sl_err *err)
+static sl_rc save_why_repairs_failed(const struct sl_production *prod, const struct sl_journal *j,
+                                     struct sl_repaired *result, struct sl_err *err)
 {
     uint32_t waiting = 0;
 
@@ -153,8 +155,8 @@ static bool keeper_has_faults(const struct sl_repaired_keeper *keeper)
            0;
 }
 
-static sl_rc check_repair_outcome(const struct sl_journal *j, const struct sl_repaired *result,
-                                  struct sl_err *err)
+static sl_rc fail_if_unhealthy_after_repair(const struct sl_journal *j,
+                                            const struct sl_repaired *result, struct sl_err *err)
 {
     if (result->health.level != SL_HEALTH_GOOD)
         return sl_fail(err, sl_health_rc(&result->health),
@@ -163,10 +165,11 @@ static sl_rc check_repair_outcome(const struct sl_journal *j, const struct sl_re
     for (unsigned i = 0; i < result->keeper_count; i++)
         if (result->keepers[i].obstacle != SL_OBSTACLE_NONE ||
             (sl_journal_keeper_has_second_copy(j, i) && keeper_has_faults(&result->keepers[i])))
-            return sl_fail_kind(err,
-                                sl_fail(err, SL_E_UNSAFE, _("keeper '%s' could not be repaired"),
-                                        sl_printable(result->keepers[i].alias).text),
-                                "not-repaired");
+            return sl_set_error_kind(err,
+                                     sl_fail(err, SL_E_UNSAFE,
+                                             _("keeper '%s' could not be repaired"),
+                                             sl_printable(result->keepers[i].alias).text),
+                                     "not-repaired");
     return SL_OK;
 }
 
@@ -182,11 +185,12 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (!job->dry_run && prod.vault->journal_identity != NULL)
         SL_TRY(lock_out_other_repairs(&prod, &lock, err));
-    /* Do not use sl_production_load_journal() here: it copies entries between keepers without
-     * comparing their copies first. */
-    SL_TRY(sl_production_load_journal_within(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
+    /* Do not use sl_production_load_and_sync_journal() here: it copies entries between keepers
+     * without comparing their copies first. */
+    SL_TRY(
+        sl_production_load_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
     if (!job->dry_run)
-        SL_TRY(send_spool(sl, job, &prod, &j, ret, err));
+        SL_TRY(send_spool_and_reload_journal(sl, job, &prod, &j, ret, err));
     const struct sl_audit_args args = { .os = sl_context_os(sl),
                                         .reporter = &prod.reporter,
                                         .home = prod.home,
@@ -197,16 +201,16 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     SL_TRY(sl_audit_repair(&args, job, ret, err));
     sl_misplaced_files_warn(sl, j);
     if (!job->dry_run)
-        SL_TRY(record_obstacles(&prod, j, ret, err));
+        SL_TRY(save_why_repairs_failed(&prod, j, ret, err));
     SL_TRY(sl_health_survey_keepers(&prod, j, true, &survey, &ret->health, err));
     if (!job->dry_run) {
-        SL_TRY(reinstate_recovered_rolls(sl, &survey, err));
-        SL_TRY(reinstate_recovered_entries(&survey, err));
+        SL_TRY(clear_given_up_flag_of_whole_rolls(sl, &survey, err));
+        SL_TRY(lower_given_up_entry_count(&survey, err));
     }
     ret->detail = survey.detail;
-    sl_health_allow_for_new_keepers(&prod, &ret->health);
+    sl_health_advise_repair_if_new_keeper(&prod, &ret->health);
     if (!ret->health.restorable)
         sl_received_warn_before_giving_up(sl, &prod);
     ret->ran = true;
-    return check_repair_outcome(j, ret, err);
+    return fail_if_unhealthy_after_repair(j, ret, err);
 }

@@ -49,12 +49,12 @@ static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *
         all_given_up &= health.given_up;
     }
     if (match_count == 0)
-        return sl_fail_kind(err,
-                            sl_fail(err, SL_E_MISSING,
-                                    _("this key folder knows of no trusted roll '%s'\n"
-                                      "  to list the rolls: safelight status"),
-                                    sl_printable(roll_name).text),
-                            "no-roll");
+        return sl_set_error_kind(err,
+                                 sl_fail(err, SL_E_MISSING,
+                                         _("this key folder knows of no trusted roll '%s'\n"
+                                           "  to list the rolls: safelight status"),
+                                         sl_printable(roll_name).text),
+                                 "no-roll");
     if (damaged_count == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("roll '%s' was not given up as lost: it is not known to be beyond repair\n"
@@ -64,7 +64,7 @@ static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *
     return SL_OK;
 }
 
-static sl_rc check_entries_lost(const struct sl_survey *survey, struct sl_err *err)
+static sl_rc fail_unless_entries_are_lost(const struct sl_survey *survey, struct sl_err *err)
 {
     if (survey->lost_entries > 0 && survey->lost_entries == survey->unreadable_entries)
         return SL_OK;
@@ -84,17 +84,18 @@ sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_g
     struct sl_roll roll = { 0 };
 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
-    SL_TRY(sl_production_load_journal_within(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
+    SL_TRY(
+        sl_production_load_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
     sl_misplaced_files_warn(sl, j);
     sl_received_warn_before_giving_up(sl, &prod);
     SL_TRY(sl_health_survey_keepers(&prod, j, true, &survey, &result.health, err));
     SL_TRY(job->roll != NULL ? find_unrepairable_roll(&survey, job->roll, &roll, err)
-                             : check_entries_lost(&survey, err));
+                             : fail_unless_entries_are_lost(&survey, err));
     if (!job->dry_run) {
-        SL_TRY(
-            job->roll != NULL
-                ? sl_findings_set_given_up(j->findings, sl_survey_roll_item_id(j, &roll), true, err)
-                : sl_findings_give_up_entries(j->findings, survey.lost_entries, err));
+        SL_TRY(job->roll != NULL
+                   ? sl_findings_set_roll_given_up(j->findings, sl_survey_roll_item_id(j, &roll),
+                                                   true, err)
+                   : sl_findings_set_given_up_entry_count(j->findings, survey.lost_entries, err));
         SL_TRY(sl_findings_save(j->findings, err));
         SL_TRY(sl_survey_production_health(&survey, &result.health, err));
     }

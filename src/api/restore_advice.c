@@ -51,7 +51,7 @@ static void explain_missing_shards(const struct sl_production *prod, const struc
                                    const struct sl_restored *result, struct sl_err *failure)
 {
     const struct sl_ledger_roll_record local =
-        sl_ledger_get_roll(prod->home, prod->vault, roll->last_part_hash);
+        sl_ledger_get_roll_keeper_states(prod->home, prod->vault, roll->last_part_hash);
     const uint32_t verified = roll->verified_keepers | roll->read_back | local.verified;
     const struct sl_err original = *failure;
     const unsigned need = prod->vault->need;
@@ -98,7 +98,7 @@ void sl_restore_advice_add_cause(const struct sl_production *prod, const struct 
     char names[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1];
     const struct sl_err original = *failure;
 
-    if (sl_received_replaced_keepers(prod->vault) != 0) {
+    if (sl_received_keepers_replaced_by_copy(prod->vault) != 0) {
         (void)sl_fail(failure, original.rc,
                       _("%s\n"
                         "  the copy from parcels does not have all of roll '%s': `safelight "

@@ -42,8 +42,8 @@ static const struct sl_os_volume *find_sibling_partition(const struct sl_card_re
     return NULL;
 }
 
-sl_rc sl_siblings_new_results(const struct sl_os *os, const struct sl_queued *cards, size_t count,
-                              struct sl_card_result **ret, struct sl_err *err)
+sl_rc sl_siblings_new_card_results(const struct sl_os *os, const struct sl_queued *cards,
+                                   size_t count, struct sl_card_result **ret, struct sl_err *err)
 {
     struct sl_card_result *results = *ret = calloc(count, sizeof *results);
 
@@ -79,8 +79,8 @@ static bool is_card_safe_by_itself(const struct sl_card_result *result)
     return result->verdict.safe || (result->pending_state != NULL && result->combined_verdict.safe);
 }
 
-void sl_siblings_prepare_card(struct sl_card_result *results, size_t count, size_t card_index,
-                              struct sl_offload_args *args)
+void sl_siblings_set_partition_args(struct sl_card_result *results, size_t count, size_t card_index,
+                                    struct sl_offload_args *args)
 {
     struct sl_card_result *result = &results[card_index];
 
@@ -102,7 +102,8 @@ void sl_siblings_prepare_card(struct sl_card_result *results, size_t count, size
     args->finished_state = result->safe_state;
 }
 
-void sl_siblings_finish_verdict(struct sl_card_result *results, size_t count, size_t card_index)
+void sl_siblings_mark_safe_if_all_safe(struct sl_card_result *results, size_t count,
+                                       size_t card_index)
 {
     struct sl_card_result *result = &results[card_index];
     bool all_safe = result->pending_state != NULL;

@@ -24,13 +24,14 @@ struct sl_card_result { /* one card of a queue, and its result */
 };
 
 /* Allocate `count` results in *ret. The caller frees them, even after a failure. */
-sl_rc sl_siblings_new_results(const struct sl_os *os, const struct sl_queued *cards, size_t count,
-                              struct sl_card_result **ret, struct sl_err *err);
+sl_rc sl_siblings_new_card_results(const struct sl_os *os, const struct sl_queued *cards,
+                                   size_t count, struct sl_card_result **ret, struct sl_err *err);
 void sl_siblings_free_results(struct sl_card_result *results, size_t count);
 
 /* Before a card's offload, record in `args` which other partitions of its disk are already safe. */
-void sl_siblings_prepare_card(struct sl_card_result *results, size_t count, size_t card_index,
-                              struct sl_offload_args *args);
+void sl_siblings_set_partition_args(struct sl_card_result *results, size_t count, size_t card_index,
+                                    struct sl_offload_args *args);
 /* Call this when all cards of the disk have been read. The card becomes safe if it was only waiting
  * for the others, and they are safe. */
-void sl_siblings_finish_verdict(struct sl_card_result *results, size_t count, size_t card_index);
+void sl_siblings_mark_safe_if_all_safe(struct sl_card_result *results, size_t count,
+                                       size_t card_index);

@@ -17,7 +17,7 @@ sl_rc sl_share_verify(struct sl *sl, const struct sl_home_at *at, struct sl_acce
     struct sl_quorum quorum;
 
     *ret = (struct sl_accepted){ 0 };
-    SL_TRY(sl_production_open_as(sl, at, SL_ROLE_TRUSTEE, &prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_TRUSTEE, &prod, err));
     /* There is no share here yet, but the previous trustees may have handed one over through the
      * journal. */
     if (sl_quorum_own_trustee_number(prod.vault) == 0)

@@ -67,7 +67,8 @@ static inline void inside_say(struct inside *in, const struct sl_entry_content *
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
-    inside_must(in, sl_production_load_journal(in->sl, &in->o, false, &j, &in->err), "journal");
+    inside_must(in, sl_production_load_and_sync_journal(in->sl, &in->o, false, &j, &in->err),
+                "journal");
     inside_must(in, sl_entries_publish(in->sl, &in->o, j, says, 1, &in->err), "saying");
 }
 
@@ -85,7 +86,7 @@ static inline void inside_ask(struct inside *in, const struct sl_locker_key *l,
     sl_age_recipient_to_text(&mine, r->recipient);
     (void)snprintf(r->reason, sizeof r->reason, "the cut");
     *bytes = sl_buf_upto(SL_REQUEST_BYTES_MAX);
-    inside_must(in, sl_request_write(r, key, bytes, &in->err), "request");
+    inside_must(in, sl_request_write_and_sign(r, key, bytes, &in->err), "request");
 }
 
 /* Put a request into the journal. */
@@ -171,7 +172,8 @@ static inline unsigned inside_count(struct inside *in, uint32_t kind)
     SL_AUTO_FREE(journal) *j = NULL;
     unsigned count = 0;
 
-    inside_must(in, sl_production_load_journal(in->sl, &in->o, false, &j, &in->err), "journal");
+    inside_must(in, sl_production_load_and_sync_journal(in->sl, &in->o, false, &j, &in->err),
+                "journal");
     for (size_t i = 0; i < j->entry_count; i++)
         count += sl_journal_entry_at(j, i).kind == kind &&
                          sl_journal_entry_at(j, i).trust == SL_TRUST_YES
@@ -215,8 +217,8 @@ static inline void letter_open(struct letter *l, struct inside *maker, const cha
     inside_must(maker, sl_home_identity_load(h, &none, NULL, &person, &maker->err), "person");
     sl_age_identity_to_recipient(person, &l->to);
     inside_must(maker,
-                sl_file_read_encrypted(maker->sl, team_paper(maker->c, who, "invite"), person,
-                                       SL_INVITATION_MAX, &l->plain, &maker->err),
+                sl_file_read_and_decrypt(maker->sl, team_paper(maker->c, who, "invite"), person,
+                                         SL_INVITATION_MAX, &l->plain, &maker->err),
                 "invitation");
     inside_must(
         maker, sl_invitation_read(sl_secret_expose(l->plain), &l->in, &l->setup_entry, &maker->err),
@@ -248,9 +250,9 @@ static inline void letter_write(struct letter *l, const char *who, const struct 
     }
     team_forget(m->c, who, "forged");
     inside_must(m, sl_file_encrypt_armored(sl_buf_view(&plain), &l->to, &file, &m->err), "forging");
-    inside_must(m,
-                sl_file_write(m->sl, team_paper(m->c, who, "forged"), sl_buf_view(&file), &m->err),
-                "forging");
+    inside_must(
+        m, sl_file_write_new(m->sl, team_paper(m->c, who, "forged"), sl_buf_view(&file), &m->err),
+        "forging");
 }
 
 static inline void letter_close(struct letter *l)

@@ -62,7 +62,7 @@ static inline void restored_shuffle(struct team *c, uint32_t seed)
     folder_remove(world_path(&c->w, RESTORED "/productions/film/seen")); /* from the restore */
     team_must(c, sl_production_open(sl, &at, &o, &c->w.err), RESTORED);
     o.vault->keeper_count = restored_keepers; /* the restore has chosen the others in order 0 */
-    team_must(c, sl_home_save_vault(o.home, o.vault, o.passphrase, &c->w.err), RESTORED);
+    team_must(c, sl_home_overwrite_vault(o.home, o.vault, o.passphrase, &c->w.err), RESTORED);
     restored_hide(c, &stored_entries, seed, true);
     team_must(c,
               sl_journal_load_with_home(o.home, o.vault, false, SL_TIMEOUT_INTERACTIVE, NULL, &j,

@@ -261,7 +261,7 @@ static void offload__holds_the_card_against_its_lists(void)
 /* What the history leaves out is not missed in it, and our generation leaves it out as well. */
 static void offload__keeps_to_what_a_history_leaves_out(void)
 {
-    struct sl_mhl_ignore tmp = sl_mhl_ignore_empty();
+    struct sl_mhl_ignore tmp = sl_mhl_ignore_make_empty();
     struct world w;
     char all[1024];
 

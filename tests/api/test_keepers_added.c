@@ -25,7 +25,7 @@ static void say(const struct world *w, struct sl *sl, uint32_t kind, const struc
     struct sl_err err = { 0 };
 
     CHECK_EQ(sl_production_open(sl, &home, &open, &err), SL_OK);
-    CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, &err), SL_OK);
+    CHECK_EQ(sl_production_load_and_sync_journal(sl, &open, false, &j, &err), SL_OK);
     CHECK_EQ(sl_entries_publish(sl, &open, j, &says, 1, &err), SL_OK);
     if (err.text[0] != '\0')
         printf("# %s\n", err.text);
@@ -78,7 +78,7 @@ static void keeper__that_was_added_is_taken_up_and_kept(void)
         CHECK_EQ(sl_production_open(sl, &abroad, &open, &err), SL_OK);
         size_t before = open.vault->keeper_count;
         if (i == 0)
-            CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, &err), SL_OK);
+            CHECK_EQ(sl_production_load_and_sync_journal(sl, &open, false, &j, &err), SL_OK);
         const struct sl_vault *v = open.vault;
         size_t n = v->keeper_count;
         CHECK_EQ(n, before);
@@ -131,7 +131,7 @@ static void right__is_taken_up_for_a_keeper_that_has_one(void) /* DEED-19 */
         struct sl_view word;
         CHECK_EQ(sl_production_open(sl, &reader, &open, NULL), SL_OK);
         if (i < 2)
-            CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, NULL), SL_OK);
+            CHECK_EQ(sl_production_load_and_sync_journal(sl, &open, false, &j, NULL), SL_OK);
         const struct sl_vault *v = open.vault;
         CHECK_EQ(v->keeper_count, i == 0 ? 2 : 3);
         if (i == 0) {
@@ -171,7 +171,7 @@ static bool lies_at(const struct world *w, struct sl *sl, const char *home, cons
     struct sl_home_at where = at(w, home);
 
     CHECK_EQ(sl_production_open(sl, &where, &open, NULL), SL_OK);
-    CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, NULL), SL_OK);
+    CHECK_EQ(sl_production_load_and_sync_journal(sl, &open, false, &j, NULL), SL_OK);
     return strcmp(open.vault->keepers[0].url, url) == 0 && !j->keepers[0].unreachable;
 }
 
@@ -327,7 +327,7 @@ static void raids__take_a_server_by_all_its_names(void)
         (void)snprintf(lines[i].disk, sizeof lines[i].disk, "%s", disks[i]);
         (void)snprintf(where[i].disk, sizeof where[i].disk, "%s", disks[i]);
     }
-    sl_keepers_list_raids(v, lines, where, raids, &count);
+    sl_keepers_group_by_shared_risk(v, lines, where, raids, &count);
     CHECK_EQ(count, 3); /* this machine with its disk, the box, the disk */
     CHECK_EQ(raids[1].keepers, 1u | 2u | 8u);
     CHECK_EQ(raids[2].keepers, 4u);
@@ -365,7 +365,7 @@ static void left__is_who_has_everything_now(void)
             s.keepers[k].away = (rows[i].away >> k & 1) != 0;
             s.keepers[k].lied_slips = rows[i].lies >> k & 1;
         }
-        sl_keepers_count_survivors(&s, &sets);
+        sl_keepers_count_raid_survivors(&s, &sets);
         if (s.left != rows[i].left || s.raids[0].left != rows[i].after_raid)
             printf("# %s: %u, %u\n", rows[i].why, s.left, s.raids[0].left);
         CHECK_EQ(s.left, rows[i].left);
@@ -373,7 +373,7 @@ static void left__is_who_has_everything_now(void)
         CHECK_EQ(s.raids[0].suffice, rows[i].suffice);
         CHECK_EQ(s.have_all, s.here & rows[i].full[0] & rows[i].full[1]);
         sl_table_clear(&sets); /* a home that cannot see what they hold: who answers */
-        sl_keepers_count_survivors(&s, &sets);
+        sl_keepers_count_raid_survivors(&s, &sets);
         CHECK_EQ(s.left, 4 - __builtin_popcount(rows[i].away | rows[i].lies));
     }
 }

@@ -52,7 +52,8 @@ static const char *forge(const char *from, enum sl_mail_kind kind, const char *w
 
     inside_enter(&in, &team, who);
     inside_must(&in,
-                sl_mail_file_read(in.sl, world_path(&team.w, from), in.o.vault, kind, &m, &in.err),
+                sl_mail_file_decrypt_and_verify(in.sl, world_path(&team.w, from), in.o.vault, kind,
+                                                &m, &in.err),
                 "read");
     inside_must(&in, sl_mail_writer_begin(&w, &m.header, &in.err), "begin");
     for (size_t i = 0; i < m.count; i++) {
@@ -68,8 +69,8 @@ static const char *forge(const char *from, enum sl_mail_kind kind, const char *w
     }
     const char *path = new_file();
     inside_must(&in,
-                sl_mail_file_write(in.sl, path, in.o.vault, sl_buf_view(&w.content), digest, &bytes,
-                                   &in.err),
+                sl_mail_file_sign_encrypt_write(in.sl, path, in.o.vault, sl_buf_view(&w.content),
+                                                digest, &bytes, &in.err),
                 "write");
     inside_leave(&in);
     return path;
@@ -270,8 +271,8 @@ static void a_file__with_a_wrong_signature_or_from_a_stranger_is_refused(void)
     const char *path = new_file();
 
     inside_enter(&in, &team, "t3");
-    CHECK_EQ(sl_mail_file_read(in.sl, world_path(&team.w, "journal"), in.o.vault, SL_MAIL_JOURNAL,
-                               &m, &in.err),
+    CHECK_EQ(sl_mail_file_decrypt_and_verify(in.sl, world_path(&team.w, "journal"), in.o.vault,
+                                             SL_MAIL_JOURNAL, &m, &in.err),
              SL_OK);
     sl_secret_free(in.o.vault->sign_key.bytes);
     inside_must(&in, sl_sign_key_new(&in.o.vault->sign_key, &in.err), "key");
@@ -282,8 +283,8 @@ static void a_file__with_a_wrong_signature_or_from_a_stranger_is_refused(void)
     CHECK_EQ(packed.len % 65536, 0);
     memcpy(packed.at + 12, m.sender, sizeof m.sender);
     CHECK_EQ(sl_mail_verify_and_parse(sl_buf_view(&packed), &again, &in.err), SL_E_BROKEN);
-    CHECK_EQ(sl_mail_file_write(in.sl, path, in.o.vault, sl_buf_view(&m.content), digest, &bytes,
-                                &in.err),
+    CHECK_EQ(sl_mail_file_sign_encrypt_write(in.sl, path, in.o.vault, sl_buf_view(&m.content),
+                                             digest, &bytes, &in.err),
              SL_OK);
     inside_leave(&in);
     CHECK(refused_as(open_as("t1", path, true, &got), "mail-stranger"));

@@ -193,11 +193,13 @@ static void deal_falsely(struct heirs *h)
     struct inside t2;
 
     inside_enter(&t2, &h->c, "t2");
-    inside_must(&t2, sl_production_load_journal(t2.sl, &t2.o, false, &j, &t2.err), "journal");
+    inside_must(&t2, sl_production_load_and_sync_journal(t2.sl, &t2.o, false, &j, &t2.err),
+                "journal");
     inside_must(&t2, sl_motions_find_by_prefix(j, h->id, &order, &t2.err), "order");
     const struct sl_motion_text *is = &order->parsed;
     inside_must(&t2, sl_quorum_load_own_share(&t2.o, &share, &t2.err), "share");
-    inside_must(&t2, sl_reshare_dealing_write(is, &t2.quorum, &share, &body, &t2.err), "dealing");
+    inside_must(&t2, sl_reshare_split_share_into_dealing(is, &t2.quorum, &share, &body, &t2.err),
+                "dealing");
     inside_must(&t2, sl_reshare_dealing_read(sl_buf_view(&body), &one, &t2.err), "dealing");
     share.number = 1; /* the dealer's own share, as if it were t4's value */
     share.need = is->need;
@@ -256,15 +258,16 @@ static void hand_over_as_well(struct heirs *h)
     struct inside t1;
 
     inside_enter(&t1, &h->c, "t1");
-    inside_must(&t1, sl_production_load_journal(t1.sl, &t1.o, false, &j, &t1.err), "journal");
+    inside_must(&t1, sl_production_load_and_sync_journal(t1.sl, &t1.o, false, &j, &t1.err),
+                "journal");
     inside_must(&t1, sl_motions_find_by_prefix(j, h->id, &order, &t1.err), "order");
     inside_must(&t1, sl_motion_handover_load(j, order, NULL, &handing, &t1.err), "look");
     CHECK_EQ(handing.next_step, SL_HANDOVER_STEP_HAND_OVER);
     inside_must(&t1, sl_quorum_load_own_share(&t1.o, &share, &t1.err), "share");
     inside_must(&t1,
-                sl_vote_write(&handing.old_quorum->block, &share, &t1.o.vault->sign_key,
-                              handing.motion->parsed.hash, &handing.new_quorum.block, &body,
-                              &t1.err),
+                sl_vote_create_and_sign(&handing.old_quorum->block, &share, &t1.o.vault->sign_key,
+                                        handing.motion->parsed.hash, &handing.new_quorum.block,
+                                        &body, &t1.err),
                 "a second yes");
     inside_say(&t1, &(struct sl_entry_content){ .kind = SL_ENTRY_VOTE,
                                                 .journal_body = sl_buf_view(&body) });

@@ -478,7 +478,8 @@ static void dealer__who_deals_again_stops_no_handover_that_has_begun(void)
     back_up(&h.c, 1, &old);
     seize(&t, &h.c, "t1");
     find_motion(&t, &motion, &block);
-    CHECK_EQ(sl_reshare_dealing_write(&motion, &old.quorum, &old.shares[0], &body, NULL), SL_OK);
+    CHECK_EQ(sl_reshare_split_share_into_dealing(&motion, &old.quorum, &old.shares[0], &body, NULL),
+             SL_OK);
     CHECK_EQ(sl_reshare_dealing_read(sl_buf_view(&body), &read, NULL), SL_OK);
     memcpy(body.at + (read.commitments.at - body.at) + SL_POINT_BYTES, block.commitments[1].bytes,
            SL_POINT_BYTES);

@@ -39,7 +39,7 @@ static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, bool locked
     SL_TRY(sl_production_open(sl, at, &prod, err));
     if (locked)
         sl_age_identity_free(SL_TAKE(prod.vault->locker_identities[0]));
-    SL_TRY(sl_source_open(sl, &prod, &s, err));
+    SL_TRY(sl_source_open_sendable_rolls(sl, &prod, &s, err));
     ret->roll_count = s->roll_count;
     if (s->roll_count > 0)
         ret->roll = s->rolls[0];

@@ -37,7 +37,7 @@ static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, struct sl_e
 
     memset(&found, 0, sizeof found);
     SL_TRY(sl_production_open(sl, at, &prod, err));
-    SL_TRY(sl_source_open(sl, &prod, &s, err));
+    SL_TRY(sl_source_open_sendable_rolls(sl, &prod, &s, err));
     SL_TRY(sl_source_warn_of_unknown_packs(s, &found.unknown, err));
     found.roll_count = s->roll_count;
     found.unreadable = s->unreadable_rolls;

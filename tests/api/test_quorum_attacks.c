@@ -207,13 +207,13 @@ static void lie(struct team *c, const char *who)
 
     inside_enter(&in, c, who);
     inside_sealed(&in, "camera", &camera);
-    CHECK_EQ(sl_production_load_journal(in.sl, &in.o, false, &j, NULL), SL_OK);
+    CHECK_EQ(sl_production_load_and_sync_journal(in.sl, &in.o, false, &j, NULL), SL_OK);
     for (size_t i = 0; j != NULL && i < j->entry_count && !found; i++) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
         if (sl_journal_entry_at(j, i).kind != SL_ENTRY_REQUEST)
             continue;
         CHECK_EQ(sl_journal_decrypt_body(j, COPY(sl_journal_entry_at(j, i)), &body, NULL), SL_OK);
-        CHECK_EQ(sl_request_read(sl_buf_view(&body), &r, NULL), SL_OK);
+        CHECK_EQ(sl_request_read_and_verify(sl_buf_view(&body), &r, NULL), SL_OK);
         found = true;
     }
     CHECK(found);
@@ -300,7 +300,7 @@ static void readdress(struct team *c, const char *from, const char *to)
     CHECK_EQ(sl_file_read_armored(ana.sl, team_paper(c, TEAM_EDITOR, "request"),
                                   SL_ARMOR_TEXT_REQUEST, &asked, NULL),
              SL_OK);
-    CHECK_EQ(sl_request_read(sl_buf_view(&asked), &r.request, NULL), SL_OK);
+    CHECK_EQ(sl_request_read_and_verify(sl_buf_view(&asked), &r.request, NULL), SL_OK);
     CHECK_EQ(sl_unlock_find_answer_key(&ana.o, &r, NULL), SL_OK);
     CHECK_EQ(sl_file_read_armored(ana.sl, from, SL_ARMOR_TEXT_ANSWER, &sealed, NULL), SL_OK);
     CHECK_EQ(sl_age_decrypt(sl_buf_view(&sealed), &r.answer_key, 1, &bytes, NULL), SL_OK);
@@ -471,7 +471,9 @@ static void request__of_who_may_not_ask_is_refused_whoever_vouches(void)
     CHECK_EQ(team_kit(&c, NULL, false), SL_OK);
     inside_enter(&t2, &c, "t2");
     CHECK_EQ(sl_file_read(t2.sl, team_paper(&c, "set", "kit"), "kit", &file, NULL), SL_OK);
-    CHECK_EQ(sl_home_parse_kit(sl_os_real(), sl_buf_view(&file), &none, NULL, &kit, NULL), SL_OK);
+    CHECK_EQ(
+        sl_home_decrypt_and_parse_kit(sl_os_real(), sl_buf_view(&file), &none, NULL, &kit, NULL),
+        SL_OK);
     request_by(&c, &kit->sign_key);
     CHECK_EQ(say_by_hand(&c, NULL, "t1", "stranger", true), SL_E_REFUSED);
     CHECK(world_said(&c.w, "may not make requests"));
@@ -518,7 +520,7 @@ static void ask_under(struct team *c, const struct sl_id *id, const char *locker
     inside_sealed(&ana, locker, &l);
     inside_ask(&ana, &l, &ana.o.vault->sign_key, &r, &none);
     r.id = *id;
-    CHECK_EQ(sl_request_write(&r, &ana.o.vault->sign_key, &bytes, NULL), SL_OK);
+    CHECK_EQ(sl_request_write_and_sign(&r, &ana.o.vault->sign_key, &bytes, NULL), SL_OK);
     inside_say_request(&ana, &r, &bytes);
     sl_hex_encode((struct sl_view){ r.hash, sizeof r.hash }, ret);
     ret[SL_REQUEST_ID_TEXT - 1] = '\0';

@@ -424,7 +424,8 @@ static void trustee__that_lies_in_the_acceptance_is_named(void)
     CHECK_EQ(team_accept_as(&c, NULL, "t2", "invite", "ack", NULL), SL_OK);
     inside_enter(&t2, &c, "t2");
     CHECK_EQ(sl_locker_key_read(sl_buf_view(&t2.o.vault->test_locker), &test, NULL), SL_OK);
-    CHECK_EQ(sl_request_read(sl_buf_view(&t2.o.vault->test_request), &asks, NULL), SL_OK);
+    CHECK_EQ(sl_request_read_and_verify(sl_buf_view(&t2.o.vault->test_request), &asks, NULL),
+             SL_OK);
     inside_answer(&t2, &test, &asks, &a);
     inside_lie(&t2, &a);
     inside_say_accepted(&t2, &a);

@@ -146,21 +146,21 @@ static size_t plan_invented_roll(struct sl *sl, const struct world *w, uint64_t 
     SL_AUTO_CLEAR(parcels_sent) sent = { 0 };
     SL_AUTO_CLEAR(packing) run = { 0 };
 
-    world_must(sl_packing_open(sl, &job, &sent, &run, NULL) == SL_OK, "open");
+    world_must(sl_packing_open_production_and_record(sl, &job, &sent, &run, NULL) == SL_OK, "open");
     kind = *run.source->kind;
     kind.get_pack_id = get_invented_id;
     kind.count_unknown_packs = NULL;
     run.source->kind = &kind;
     run.source->rolls[0].packs = packs;
     world_must(sl_packing_index_packs(&run, NULL) == SL_OK &&
-                   sl_packing_open_folder(&run, NULL) == SL_OK &&
-                   sl_packing_list_folder(&run, NULL) == SL_OK &&
-                   sl_packing_plan(&run, NULL) == SL_OK,
+                   sl_packing_open_output_folder(&run, NULL) == SL_OK &&
+                   sl_packing_scan_and_tidy_output_folder(&run, NULL) == SL_OK &&
+                   sl_packing_plan_parcels_to_write(&run, NULL) == SL_OK,
                "plan");
     CHECK(sent.left_bytes == 0 && run.rolls[0].waiting.at[0] == 0);
     for (size_t i = 0; i < run.record.parcel_count; i++)
         run.record.parcels[i].state = SL_RECORDED_WRITTEN;
-    CHECK_EQ(sl_packing_save(&run, NULL), SL_OK);
+    CHECK_EQ(sl_packing_save_parcel_record(&run, NULL), SL_OK);
     return run.rolls[0].waiting.count;
 }
 

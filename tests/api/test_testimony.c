@@ -178,7 +178,7 @@ static void a_testimony__stands_alone_in_its_session_by_whole_days(void)
     CHECK_EQ(sl_testimony_record_load(sl, &at, &a, &w.err), SL_OK);
     for (size_t i = 0; i < a.entries.count; i++) {
         struct sl_journal_walk walk =
-            sl_journal_walk_session(a.journal, a.entries.at[i].entry->session);
+            sl_journal_begin_session_walk(a.journal, a.entries.at[i].entry->session);
         for (struct sl_journal_entry e; sl_journal_walk_next(&walk, &e);) {
             testimonies += e.kind == SL_ENTRY_TESTIMONY ? 1 : 0;
             CHECK(e.kind == SL_ENTRY_OPENED || e.kind == SL_ENTRY_CLOSED ||

@@ -283,7 +283,7 @@ static void typed_names_and_cloud_folders__are_refused_before_writing(void)
     desk_reset();
     offload_on_linux("A001");
     CHECK_EQ(sl_windows_check_path(&desk.m.os, "E:\\film\\..\\day 1\\", NULL), SL_OK);
-    CHECK(is_refused(RUN(sl_file_write, "/back/con.kit", sl_view_of("x")), "windows-name"));
+    CHECK(is_refused(RUN(sl_file_write_new, "/back/con.kit", sl_view_of("x")), "windows-name"));
     CHECK(
         is_refused(world_restore(&desk.w, &desk.m.os, "camera", "back/a.", NULL), "windows-name"));
     windows.synced = &desk.m.disks[BACK];

@@ -50,15 +50,15 @@ static void findings__distrust_a_keeper_with_too_much_damage_until_a_later_round
     SL_AUTO_FREE(findings) *first = command(&p), *later = command(&p);
     for (uint64_t i = 0; i < SL_FINDINGS_PER_KIND_MAX; i++)
         sl_findings_set_damaged(first, SL_FOUND_DAMAGED_SHARD, 1, pack(i), true);
-    CHECK_EQ(sl_findings_overflowed_keepers(first), 0);
+    CHECK_EQ(sl_findings_keepers_with_dropped_findings(first), 0);
     sl_findings_set_damaged(first, SL_FOUND_DAMAGED_SHARD, 1, pack(SL_FINDINGS_PER_KIND_MAX), true);
     CHECK_EQ(sl_findings_save(first, NULL), SL_OK);
 
-    CHECK_EQ(sl_findings_overflowed_keepers(later), 2);
+    CHECK_EQ(sl_findings_keepers_with_dropped_findings(later), 2);
     sl_findings_set_round(later, 1, &(struct sl_verify_round){ .verified_since = 77 });
-    CHECK_EQ(sl_findings_overflowed_keepers(later), 2);
+    CHECK_EQ(sl_findings_keepers_with_dropped_findings(later), 2);
     sl_findings_set_round(later, 1, &(struct sl_verify_round){ .verified_since = INT64_MAX });
-    CHECK_EQ(sl_findings_overflowed_keepers(later), 0);
+    CHECK_EQ(sl_findings_keepers_with_dropped_findings(later), 0);
     packs_end(&p);
 }
 

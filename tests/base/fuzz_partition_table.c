@@ -10,7 +10,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     char kind[40];
 
     for (uint64_t sector = 0; sector < 64; sector++) {
-        sl_os_volumes_find_type((struct sl_view){ data, size }, sector * 512, kind);
+        sl_os_volumes_find_partition_type((struct sl_view){ data, size }, sector * 512, kind);
         (void)sl_os_volumes_is_reserved_type(kind);
     }
     return 0;

@@ -115,7 +115,7 @@ static void order__names_what_was_to_be_cleared_and_was_not(void)
 
     sl_verdict_line_add_card(&o, "A001", true);
     sl_verdict_line_add_card(&o, "B001", true);
-    sl_verdict_line_add_uncleared(&o, "B001");
+    sl_verdict_line_add_uncleared_card(&o, "B001");
     struct sl_verdict_line_text line = sl_verdict_line_build_text(&o, true);
     CHECK(strcmp(line.text, "safe to format: A001, B001; not overwritten: B001") == 0);
     CHECK_EQ(line.result, SL_VERDICT_LINE_SAFE_IF);

@@ -91,7 +91,7 @@ static bool is_reserved(const uint8_t *table, size_t bytes, uint64_t at)
 {
     char kind[40];
 
-    sl_os_volumes_find_type((struct sl_view){ table, bytes }, at, kind);
+    sl_os_volumes_find_partition_type((struct sl_view){ table, bytes }, at, kind);
     return sl_os_volumes_is_reserved_type(kind);
 }
 

@@ -16,7 +16,7 @@ static void proposed_need__is_the_largest_that_survives_a_raid_on_the_set(void)
 
 static void check_advice(const struct sl_raid_facts *f)
 {
-    const struct sl_raid_advice a = sl_raid_advise(f);
+    const struct sl_raid_advice a = sl_raid_plan_keeper_changes(f);
 
     CHECK_EQ(f->surviving + a.move + a.update + a.add,
              f->surviving > f->need ? f->surviving : f->need);

@@ -337,7 +337,7 @@ static void card__is_seen_as_it_was(void)
     scene_file(".fseventsd/a", 7);
     scene_file("._clips", 7);
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, NULL), SL_OK);
-    sl_card_adjust_listing(card, -12600, true);
+    sl_card_set_listing_options(card, -12600, true);
     CHECK_EQ(sl_card_hash_listing(card, walk, &totals, NULL), SL_OK);
     CHECK(memcmp(walk, before.walk_hash, sizeof walk) == 0);
     CHECK_EQ(totals.files, before.totals.files);

@@ -20,7 +20,7 @@ static struct sl_proxy_pairs look_at(const char *const *paths)
     for (size_t i = 0; paths[i] != NULL; i++) {
         item = (struct sl_card_item){ .type = SL_CARD_FILE, .stamp.size = 100 + i };
         item.path_bytes = (size_t)snprintf(item.path, sizeof item.path, "%s", paths[i]);
-        sl_proxy_scan_item(seen, &item);
+        sl_proxy_scan_add_if_media(seen, &item);
     }
     CHECK_EQ(sl_proxy_pairs_find(seen, &ret, NULL), SL_OK);
     return ret;

@@ -184,7 +184,7 @@ static void second__waits_for_a_guest_and_not_for_ever(void)
         s.forget_gives = 0;
         s.forget_late = rows[i].late;
         if (rows[i].guest)
-            sl_card_track_other_reader(card, true);
+            sl_card_adjust_other_reader_count(card, true);
         CHECK_EQ(read_range(second, "clip", 0, 100, &err), SL_OK);
         CHECK_EQ(sl_second_read_weakest_bypass(second), rows[i].way);
         scene_end();

@@ -110,9 +110,10 @@ static void sentences__fit_the_terminal_and_keep_their_margin(void)
 {
     struct sl_cli c = fresh("");
 
-    sl_cli_explain(&c.out, "  %s\nshort\n",
-                   "whoever takes this home reads everything, so it goes on a stick to be carried "
-                   "away");
+    sl_cli_print_wrapped_stderr(
+        &c.out, "  %s\nshort\n",
+        "whoever takes this home reads everything, so it goes on a stick to be carried "
+        "away");
     CHECK(strcmp(said, "  whoever takes this home reads everything, so it goes on a\n"
                        "  stick to be carried away\n"
                        "short\n") == 0);

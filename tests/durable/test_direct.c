@@ -81,8 +81,8 @@ static void put_two(unsigned direct, unsigned buffered)
     picky.open = picky_open;
     picky.pwritev = picky_pwritev;
     struct sl_filestore *s = filestore_in(&picky, a.folder);
-    CHECK_EQ(sl_filestore_put(s, "f/one", shard, 2, NULL), SL_OK);
-    CHECK_EQ(sl_filestore_put(s, "f/two", shard, 2, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/one", shard, 2, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/two", shard, 2, NULL), SL_OK);
     CHECK_EQ(disk.direct, direct);
     CHECK_EQ(disk.buffered, buffered);
     CHECK(holds(a.folder, "f/one", bytes, LARGE + 4096));
@@ -120,9 +120,9 @@ static void put__writes_small_or_crooked_pieces_as_ever(void)
     disk.direct = disk.buffered = 0;
     picky.open = picky_open;
     struct sl_filestore *s = filestore_in(&picky, a.folder);
-    CHECK_EQ(sl_filestore_put(s, "s/small", &small, 1, NULL), SL_OK);
-    CHECK_EQ(sl_filestore_put(s, "f/crooked", &crooked, 1, NULL), SL_OK);
-    CHECK_EQ(sl_filestore_put(s, "f/odd", odd, 2, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "s/small", &small, 1, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/crooked", &crooked, 1, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/odd", odd, 2, NULL), SL_OK);
     CHECK_EQ(disk.direct, 0);
     CHECK_EQ(disk.buffered, 3);
     CHECK(holds(a.folder, "f/crooked", bytes + 1, LARGE));

@@ -22,7 +22,7 @@ static sl_rc put_new(struct sl_filestore *s, bool replace)
     pieces[0].len = 9;
     pieces[1] = text_view(NEW + 9);
     return replace ? sl_filestore_replace(s, "f/ab/x", pieces, 2, NULL)
-                   : sl_filestore_put(s, "f/ab/x", pieces, 2, NULL);
+                   : sl_filestore_put_if_absent(s, "f/ab/x", pieces, 2, NULL);
 }
 
 static bool nothing_stands(const char *folder)
@@ -38,9 +38,9 @@ static bool journey(enum fault_how how, uint64_t at, int why, bool replace)
     struct os_fault f;
 
     if (replace)
-        CHECK_EQ(
-            sl_filestore_put(a.filestore, "f/ab/x", (struct sl_view[]){ text_view(OLD) }, 1, NULL),
-            SL_OK);
+        CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/ab/x",
+                                            (struct sl_view[]){ text_view(OLD) }, 1, NULL),
+                 SL_OK);
     os_fault_start(&f, FAULT_ALL & ~FAULT_BIT(CALL_CLOSE), how, at, why);
     struct sl_filestore *s = filestore_in(&f.os, a.folder);
     sl_rc rc = put_new(s, replace);
@@ -109,7 +109,7 @@ static void put__leaves_no_name_and_no_leftover_when_the_disk_is_full_for_good(v
 
     os_fault_start(&f, FAULT_BIT(CALL_PWRITEV), FAULT_EVER, 1, ENOSPC);
     struct sl_filestore *s = filestore_in(&f.os, a.folder);
-    CHECK_EQ(sl_filestore_put(s, "f/ab/x", &bytes, 1, &err), SL_E_SYSTEM);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/ab/x", &bytes, 1, &err), SL_E_SYSTEM);
     CHECK(strstr(err.text, "No space left") != NULL);
     CHECK(nothing_stands(a.folder));
     CHECK_EQ(folder_names(folder_path(a.folder, "t")), 0);
@@ -130,10 +130,10 @@ static void put__survives_a_disk_that_is_really_full(void)
         return;
     }
     struct sl_filestore *s = filestore_in(sl_os_real(), a.folder);
-    CHECK_EQ(sl_filestore_put(s, "f/ab/x", &bytes, 1, NULL), SL_E_SYSTEM);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/ab/x", &bytes, 1, NULL), SL_E_SYSTEM);
     CHECK(nothing_stands(a.folder));
     CHECK_EQ(folder_names(folder_path(a.folder, "t")), 0);
-    CHECK_EQ(sl_filestore_put(s, "f/ab/x", &small, 1, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/ab/x", &small, 1, NULL), SL_OK);
     sl_filestore_free(s);
     CHECK_EQ(umount(a.folder), 0);
     filestore_take_down(&a);

@@ -38,7 +38,7 @@ static sl_rc put(struct sl_filestore *s, const char *path)
 {
     const struct sl_view bytes = { (const uint8_t *)TEXT, sizeof TEXT };
 
-    return sl_filestore_put(s, path, &bytes, 1, NULL);
+    return sl_filestore_put_if_absent(s, path, &bytes, 1, NULL);
 }
 
 static sl_rc make_fan(struct sl_filestore *s)

@@ -18,15 +18,15 @@ static void put__writes_the_pieces_end_to_end_in_private_folders(void)
     struct a_filestore a = filestore_set_up();
     struct stat st;
 
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/ab/abcd", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/ab/abcd", ABC, 3, NULL), SL_OK);
     CHECK(file_is(a.folder, "f/ab/abcd", "abc"));
     CHECK_EQ(stat(folder_path(a.folder, "f/ab"), &st), 0);
     CHECK_EQ(st.st_mode & 07777, 0700);
     CHECK_EQ(stat(folder_path(a.folder, "f/ab/abcd"), &st), 0);
     CHECK_EQ(st.st_mode & 07777, 0600);
     CHECK_EQ(folder_names(folder_path(a.folder, "t")), 0);
-    CHECK_EQ(sl_filestore_put(a.filestore, "top", ABC, 3, NULL), SL_OK);
-    CHECK_EQ(sl_filestore_put(a.filestore, "empty", NULL, 0, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "top", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "empty", NULL, 0, NULL), SL_OK);
     CHECK(file_is(a.folder, "empty", ""));
     filestore_take_down(&a);
 }
@@ -37,12 +37,12 @@ static void put__accepts_the_same_bytes_again_and_refuses_others(void)
     struct sl_err err = { 0 };
     struct sl_view same = text_view("abc"), other = text_view("abd"), longer = text_view("abcd");
 
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/x", ABC, 3, NULL), SL_OK);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/x", &same, 1, NULL), SL_OK);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/x", &other, 1, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/x", &same, 1, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/x", &other, 1, &err), SL_E_REFUSED);
     CHECK(strstr(err.text, "'f/x' already exists with different content") != NULL);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/x", &longer, 1, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/x", ABC, 1, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/x", &longer, 1, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/x", ABC, 1, NULL), SL_E_REFUSED);
     CHECK(file_is(a.folder, "f/x", "abc"));
     filestore_take_down(&a);
 }
@@ -54,12 +54,12 @@ static void put__follows_no_link_that_was_planted(void)
 
     folder_new(NULL, away);
     CHECK_EQ(symlink(away, folder_path(a.folder, "f")), 0);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/ab/abcd", ABC, 3, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/ab/abcd", ABC, 3, NULL), SL_E_REFUSED);
     CHECK_EQ(mkdir(folder_path(a.folder, "s"), 0700), 0);
     CHECK_EQ(symlink(away, folder_path(a.folder, "s/ab")), 0);
-    CHECK_EQ(sl_filestore_put(a.filestore, "s/ab/abcd", ABC, 3, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "s/ab/abcd", ABC, 3, NULL), SL_E_REFUSED);
     CHECK_EQ(symlink(folder_path(away, "file"), folder_path(a.folder, "s/leaf")), 0);
-    CHECK_EQ(sl_filestore_put(a.filestore, "s/leaf", ABC, 3, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "s/leaf", ABC, 3, NULL), SL_E_REFUSED);
     CHECK_EQ(folder_names(away), 0);
     filestore_take_down(&a);
     folder_remove(away);
@@ -72,7 +72,7 @@ static void put__refuses_a_linked_folder_for_temporary_names(void)
 
     folder_new(NULL, away);
     CHECK_EQ(symlink(away, folder_path(a.folder, "t")), 0);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/x", ABC, 3, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/x", ABC, 3, NULL), SL_E_REFUSED);
     CHECK_EQ(folder_names(away), 0);
     filestore_take_down(&a);
     folder_remove(away);
@@ -109,9 +109,9 @@ static void put__syncs_file_then_names_it_then_syncs_its_folder(void)
     struct os_fault f;
 
     struct sl_filestore *s = logged_shelf(&a, &f);
-    CHECK_EQ(sl_filestore_put(s, "f/first", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/first", ABC, 3, NULL), SL_OK);
     atomic_store(&f.logged, 0);
-    CHECK_EQ(sl_filestore_put(s, "f/second", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/second", ABC, 3, NULL), SL_OK);
     uint64_t end = atomic_load(&f.logged);
     uint64_t written = find_call(&f, CALL_PWRITEV, 0);
     uint64_t synced = find_call(&f, CALL_FSYNC, written);
@@ -129,15 +129,15 @@ static void put__syncs_again_what_stood_there_already(void)
     struct a_filestore a = filestore_set_up();
     struct os_fault f;
 
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/x", ABC, 3, NULL), SL_OK);
     os_fault_start(&f, FAULT_BIT(CALL_FSYNC), FAULT_ERRNO, 0, EIO);
     struct sl_filestore *s = filestore_in(&f.os, a.folder);
-    CHECK_EQ(sl_filestore_put(s, "f/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/x", ABC, 3, NULL), SL_OK);
     CHECK_EQ(find_call(&f, CALL_PWRITEV, 0), atomic_load(&f.logged));
     CHECK_EQ(atomic_load(&f.calls), 3); /* what leads to it, itself, its folder */
     for (unsigned i = 1; i <= 2; i++) { /* the folder that leads to it is remembered */
         f.at = atomic_load(&f.calls) + i;
-        CHECK_EQ(sl_filestore_put(s, "f/x", ABC, 3, NULL), SL_E_SYSTEM);
+        CHECK_EQ(sl_filestore_put_if_absent(s, "f/x", ABC, 3, NULL), SL_E_SYSTEM);
     }
     sl_filestore_free(s);
     filestore_take_down(&a);
@@ -170,7 +170,7 @@ static void put__replaces_nothing_that_a_faster_writer_put_there(void)
         faster.text = others[i].text;
         (void)snprintf(faster.path, sizeof faster.path, "%s/f/x", a.folder);
         struct sl_filestore *s = filestore_in(&late, a.folder);
-        CHECK_EQ(sl_filestore_put(s, "f/x", ABC, 3, NULL), others[i].rc);
+        CHECK_EQ(sl_filestore_put_if_absent(s, "f/x", ABC, 3, NULL), others[i].rc);
         CHECK(file_is(a.folder, "f/x", others[i].text));
         CHECK_EQ(folder_names(folder_path(a.folder, "t")), 0);
         sl_filestore_free(s);
@@ -185,10 +185,10 @@ static void put__follows_no_link_planted_after_it_knew_the_folder(void)
 
     folder_new(NULL, away);
     CHECK_EQ(mkdir(folder_path(away, "ab"), 0700), 0);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/ab/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/ab/x", ABC, 3, NULL), SL_OK);
     CHECK_EQ(rename(folder_path(a.folder, "f"), folder_path(a.folder, "g")), 0);
     CHECK_EQ(symlink(away, folder_path(a.folder, "f")), 0);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/ab/y", ABC, 3, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/ab/y", ABC, 3, NULL), SL_E_REFUSED);
     CHECK_EQ(folder_names(folder_path(away, "ab")), 0);
     filestore_take_down(&a);
     folder_remove(away);
@@ -200,7 +200,7 @@ static void put__makes_new_folders_durable_before_it_names_the_file(void)
     struct os_fault f;
 
     struct sl_filestore *s = logged_shelf(&a, &f);
-    CHECK_EQ(sl_filestore_put(s, "f/ab/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/ab/x", ABC, 3, NULL), SL_OK);
     uint64_t written = find_call(&f, CALL_PWRITEV, 0);
     CHECK_EQ(count_calls(&f, CALL_MKDIRAT, 0, written), 3); /* f, ab, t */
     CHECK_EQ(count_calls(&f, CALL_FSYNC, 0, written), 2);
@@ -212,10 +212,10 @@ static void put__makes_a_folder_again_that_somebody_removed(void)
 {
     struct a_filestore a = filestore_set_up();
 
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/ab/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/ab/x", ABC, 3, NULL), SL_OK);
     CHECK_EQ(unlink(folder_path(a.folder, "f/ab/x")), 0);
     CHECK_EQ(rmdir(folder_path(a.folder, "f/ab")), 0);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/ab/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/ab/x", ABC, 3, NULL), SL_OK);
     CHECK(file_is(a.folder, "f/ab/x", "abc"));
     filestore_take_down(&a);
 }
@@ -229,8 +229,8 @@ static void put__links_where_the_rename_is_not_offered(void)
 
     os_fault_start(&f, FAULT_BIT(CALL_RENAMEAT), FAULT_EVER, 1, EINVAL);
     struct sl_filestore *s = filestore_in(&f.os, a.folder);
-    CHECK_EQ(sl_filestore_put(s, "f/x", ABC, 3, NULL), SL_OK);
-    CHECK_EQ(sl_filestore_put(s, "f/x", &other, 1, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/x", &other, 1, NULL), SL_E_REFUSED);
     CHECK(file_is(a.folder, "f/x", "abc"));
     CHECK_EQ(folder_names(folder_path(a.folder, "t")), 0);
     sl_filestore_free(s);
@@ -245,7 +245,7 @@ static void put__says_so_where_neither_link_nor_rename_is_offered(void)
 
     os_fault_start(&f, FAULT_BIT(CALL_RENAMEAT) | FAULT_BIT(CALL_LINKAT), FAULT_EVER, 1, EINVAL);
     struct sl_filestore *s = filestore_in(&f.os, a.folder);
-    CHECK_EQ(sl_filestore_put(s, "f/x", ABC, 3, &err), SL_E_SYSTEM);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/x", ABC, 3, &err), SL_E_SYSTEM);
     CHECK(strstr(err.text, "it has no hard links, and cannot rename") != NULL);
     CHECK_EQ(folder_names(folder_path(a.folder, "t")), 0);
     CHECK_EQ(folder_names(folder_path(a.folder, "f")), 0);
@@ -265,7 +265,7 @@ static void put__empties_what_dead_writers_left_and_nothing_else(void)
     CHECK_EQ(folder_write(folder_path(a.folder, "t/holiday.jpg"), "x", 1), 0);
     int live = open(folder_path(a.folder, LIVE), O_RDWR | O_CLOEXEC);
     CHECK_EQ(flock(live, LOCK_EX), 0);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/x", ABC, 3, NULL), SL_OK);
     CHECK_EQ(access(folder_path(a.folder, DEAD), F_OK), -1);
     CHECK_EQ(access(folder_path(a.folder, LIVE), F_OK), 0);
     CHECK_EQ(access(folder_path(a.folder, "t/holiday.jpg"), F_OK), 0);
@@ -293,7 +293,7 @@ static void put__removes_what_a_closed_browser_tab_left(void)
         CHECK_EQ(folder_write(folder_path(a.folder, files[i].name), "x", 1), 0);
     int live = open(folder_path(a.folder, files[0].name), O_RDWR | O_CLOEXEC);
     CHECK_EQ(flock(live, LOCK_EX), 0);
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/x", ABC, 3, NULL), SL_OK);
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
         CHECK_EQ(access(folder_path(a.folder, files[i].name), F_OK) == 0, files[i].stays);
     (void)close(live);
@@ -318,8 +318,8 @@ static void *write_many(void *arg)
         (void)snprintf(path, sizeof path, "f/%02x/shared%u", i % 7, i);
         (void)snprintf(own, sizeof own, "s/%02x/own%u-%u", i % 5, w->number, i);
         struct sl_filestore *s = filestore_in(sl_os_real(), w->folder);
-        w->bad += sl_filestore_put(s, path, ABC, 3, NULL) != SL_OK;
-        w->bad += sl_filestore_put(s, own, ABC, 3, NULL) != SL_OK;
+        w->bad += sl_filestore_put_if_absent(s, path, ABC, 3, NULL) != SL_OK;
+        w->bad += sl_filestore_put_if_absent(s, own, ABC, 3, NULL) != SL_OK;
         sl_filestore_free(s);
     }
     return NULL;
@@ -367,7 +367,7 @@ static void remove__takes_the_file_away_and_misses_it_afterwards(void)
 {
     struct a_filestore a = filestore_set_up();
 
-    CHECK_EQ(sl_filestore_put(a.filestore, "f/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(a.filestore, "f/x", ABC, 3, NULL), SL_OK);
     CHECK_EQ(sl_filestore_remove(a.filestore, "f/x", NULL), SL_OK);
     CHECK_EQ(access(folder_path(a.folder, "f/x"), F_OK), -1);
     CHECK_EQ(sl_filestore_remove(a.filestore, "f/x", NULL), SL_E_MISSING);
@@ -409,15 +409,15 @@ static void make_folders__makes_256_folders_durable_with_one_sync(void)
     struct os_fault f;
 
     struct sl_filestore *s = logged_shelf(&a, &f);
-    CHECK_EQ(sl_filestore_put(s, "f/ab/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/ab/x", ABC, 3, NULL), SL_OK);
     uint64_t before = atomic_load(&f.logged);
     CHECK_EQ(make_fan(s, "f"), SL_OK);
     CHECK_EQ(folder_names(folder_path(a.folder, "f")), 256);
     uint64_t fanned = atomic_load(&f.logged);
     CHECK_EQ(count_calls(&f, CALL_MKDIRAT, before, fanned), 256); /* f is known to be there */
     CHECK_EQ(count_calls(&f, CALL_FSYNC, before, fanned), 1);
-    CHECK_EQ(sl_filestore_put(s, "f/00/x", ABC, 3, NULL), SL_OK);
-    CHECK_EQ(sl_filestore_put(s, "f/ff/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/00/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/ff/x", ABC, 3, NULL), SL_OK);
     uint64_t end = atomic_load(&f.logged);
     CHECK_EQ(count_calls(&f, CALL_MKDIRAT, fanned, end), 0);
     CHECK_EQ(count_calls(&f, CALL_FSYNC, fanned, end), 4); /* of each the file and its folder */
@@ -437,7 +437,7 @@ static void make_folders__remembers_nothing_when_its_sync_fails(void)
     struct sl_filestore *s = filestore_in(&f.os, a.folder);
     CHECK_EQ(make_fan(s, "f"), SL_E_SYSTEM);
     uint64_t failed = atomic_load(&f.logged);
-    CHECK_EQ(sl_filestore_put(s, "f/00/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "f/00/x", ABC, 3, NULL), SL_OK);
     CHECK_EQ(count_calls(&f, CALL_FSYNC, failed, atomic_load(&f.logged)), 3); /* with f's own */
     sl_filestore_free(s);
     filestore_take_down(&a);
@@ -458,12 +458,12 @@ static void folders__that_stood_are_made_durable_by_one_sync_of_each_above(void)
     struct sl_filestore *s = logged_shelf(&a, &f);
     for (unsigned i = 0; i < 8; i++) {
         (void)snprintf(path, sizeof path, "one/two/%02x/x", i);
-        CHECK_EQ(sl_filestore_put(s, path, ABC, 3, NULL), SL_OK);
+        CHECK_EQ(sl_filestore_put_if_absent(s, path, ABC, 3, NULL), SL_OK);
     }
     CHECK_EQ(count_calls(&f, CALL_FSYNC, 0, atomic_load(&f.logged)), 3 + 8 * 2);
     uint64_t before = atomic_load(&f.logged);
     CHECK_EQ(mkdir(folder_path(a.folder, "one/two/ff"), 0700), 0); /* after that sync */
-    CHECK_EQ(sl_filestore_put(s, "one/two/ff/x", ABC, 3, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put_if_absent(s, "one/two/ff/x", ABC, 3, NULL), SL_OK);
     CHECK_EQ(count_calls(&f, CALL_FSYNC, before, atomic_load(&f.logged)), 3);
     sl_filestore_free(s);
     filestore_take_down(&a);

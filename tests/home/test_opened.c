@@ -92,7 +92,7 @@ static void opened__is_written_into_no_vault_file(void)
     CHECK_EQ(sl_locker_keys_store(home, vault, 1, camera, NULL), SL_E_BROKEN);
     CHECK_EQ(sl_locker_keys_load(home, vault, 0, &vault->locker_identities[0], NULL), SL_OK);
     CHECK(vault->locker_identities[0] != NULL);
-    CHECK_EQ(sl_home_save_vault(home, vault, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_home_overwrite_vault(home, vault, NULL, NULL), SL_OK);
     CHECK_EQ(strays(), 0);
 }
 

@@ -13,7 +13,7 @@ static inline struct entry_link said_link(const struct sl_journal *j,
 {
     struct entry_link link = { 0 };
 
-    CHECK_EQ(sl_journal_entry_link(j, e, &link, NULL), SL_OK);
+    CHECK_EQ(sl_journal_entry_hash_chain_link(j, e, &link, NULL), SL_OK);
     return link;
 }
 

@@ -93,7 +93,7 @@ static void spilled_names__are_found_alike(void)
         SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 2 };
         struct entry_listing *l = read_so_many(&pager, counts[i]);
         CHECK(has_all(l) && pager.frame_count <= 2);
-        CHECK_EQ(sl_listing_compact(l, 0, NULL), SL_OK); /* none of them is usual */
+        CHECK_EQ(sl_listing_compact_verified_rows(l, 0, NULL), SL_OK); /* none of them is usual */
         CHECK(has_all(l));
         sl_listing_free(l);
     }

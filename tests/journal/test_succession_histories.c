@@ -191,7 +191,7 @@ static void is_the_history(const struct world *w, const struct sl_journal *j)
         CHECK_EQ(sl_journal_role_of(j, key, alias) == SL_ROLE_ADMIN, i == w->maker || w->ended[i]);
         CHECK_EQ(sl_journal_is_former_admin(j, key), w->ended[i]);
     }
-    CHECK_EQ(sl_motions_each(j, count_held, &listed, NULL), SL_OK);
+    CHECK_EQ(sl_motions_each_newest_first(j, count_held, &listed, NULL), SL_OK);
     CHECK_EQ(listed, held);
 }
 

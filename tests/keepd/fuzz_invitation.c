@@ -16,7 +16,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (sl_keepd_invitation_parse((struct sl_view){ data, size }, &i, NULL) != SL_OK)
         return 0;
-    if (sl_keepd_invitation_write(&i, &again, NULL) != SL_OK || again.len != size ||
+    if (sl_keepd_invitation_format(&i, &again, NULL) != SL_OK || again.len != size ||
         memcmp(again.at, data, size) != 0)
         abort();
     return 0;

@@ -36,14 +36,15 @@ static void daemon__starts_stops_and_starts_again_with_one_identity(void)
     struct sl_keepd *k = NULL, *second = NULL;
 
     folder_new(NULL, folder);
-    CHECK_EQ(sl_keepd_new(sl_os_real(), folder, "127.0.0.1:0", 0, &k, NULL), SL_OK);
-    CHECK_EQ(sl_keepd_new(sl_os_real(), folder, "127.0.0.1:0", 0, &second, NULL), SL_E_REFUSED);
-    sl_keepd_tick(k);
-    sl_keepd_get_state(k, &first);
+    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), folder, "127.0.0.1:0", 0, &k, NULL), SL_OK);
+    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), folder, "127.0.0.1:0", 0, &second, NULL),
+             SL_E_REFUSED);
+    sl_keepd_run_periodic_checks(k);
+    sl_keepd_get_usage_and_health(k, &first);
     CHECK(first.healthy && first.objects == 0 && first.used == 0);
     sl_keepd_free(k);
-    CHECK_EQ(sl_keepd_new(sl_os_real(), folder, "[::1]:0", 0, &k, NULL), SL_OK);
-    sl_keepd_get_state(k, &again);
+    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), folder, "[::1]:0", 0, &k, NULL), SL_OK);
+    sl_keepd_get_usage_and_health(k, &again);
     CHECK(memcmp(first.fingerprint, again.fingerprint, sizeof first.fingerprint) == 0);
     sl_keepd_free(k);
     folder_remove(folder);
@@ -54,7 +55,7 @@ static void page_secret(const char *root, char ret[SL_KEEPD_PAGE_URL_TEXT])
 {
     char text[SL_KEEPD_PAGE_URL_TEXT] = "";
 
-    CHECK_EQ(sl_keepd_get_page_url(sl_os_real(), root, text, NULL), SL_OK);
+    CHECK_EQ(sl_keepd_get_status_page_url(sl_os_real(), root, text, NULL), SL_OK);
     CHECK(strncmp(text, "https://127.0.0.1:", 18) == 0 && strrchr(text, '/') != NULL);
     (void)snprintf(ret, SL_KEEPD_PAGE_URL_TEXT, "%s", strrchr(text, '/') + 1);
     CHECK_EQ(strlen(ret), 64);
@@ -64,7 +65,7 @@ static void run_once(const char *root, const char *listen)
 {
     struct sl_keepd *k = NULL;
 
-    CHECK_EQ(sl_keepd_new(sl_os_real(), root, listen, 0, &k, NULL), SL_OK);
+    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), root, listen, 0, &k, NULL), SL_OK);
     sl_keepd_free(k);
 }
 
@@ -74,10 +75,10 @@ static void page__keeps_its_address_and_gets_one_where_there_is_none(void)
     struct sl_keepd_invite_result one = { 0 };
 
     folder_new(NULL, folder);
-    CHECK_EQ(sl_keepd_get_page_url(sl_os_real(), folder, first, NULL), SL_E_MISSING);
+    CHECK_EQ(sl_keepd_get_status_page_url(sl_os_real(), folder, first, NULL), SL_E_MISSING);
     CHECK_EQ(sl_keepd_invite(sl_os_real(), folder, "one", 0, &one, NULL), SL_OK);
     sl_keepd_invite_result_clear(&one);
-    CHECK_EQ(sl_keepd_get_page_url(sl_os_real(), folder, first, NULL), SL_E_MISSING);
+    CHECK_EQ(sl_keepd_get_status_page_url(sl_os_real(), folder, first, NULL), SL_E_MISSING);
     run_once(folder, "127.0.0.1:0");
     page_secret(folder, first);
     run_once(folder, "0.0.0.0:0");
@@ -97,7 +98,8 @@ static void daemon__refuses_a_damaged_identity(void)
 
     folder_new(NULL, folder);
     CHECK_EQ(folder_write(folder_path(folder, "identity.pem"), "junk", 4), 0);
-    CHECK_EQ(sl_keepd_new(sl_os_real(), folder, "127.0.0.1:0", 0, &k, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), folder, "127.0.0.1:0", 0, &k, NULL),
+             SL_E_BROKEN);
     CHECK(k == NULL);
     folder_remove(folder);
 }

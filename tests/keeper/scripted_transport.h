@@ -73,8 +73,9 @@ static inline void script_begin(void)
     script_hello();
 }
 
-sl_rc sl_transport_new(const struct sl_os *, const struct sl_net_settings *,
-                       const struct sl_endpoint *, struct sl_transport **ret, struct sl_err *)
+sl_rc sl_transport_start_network_process(const struct sl_os *, const struct sl_net_settings *,
+                                         const struct sl_endpoint *, struct sl_transport **ret,
+                                         struct sl_err *)
 {
     script.started++;
     script.running++;

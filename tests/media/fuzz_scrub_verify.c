@@ -19,9 +19,9 @@ static void check_as_kind(struct sl_view content, enum sl_media_kind kind)
 
     if (file < 0 || sl_os_pwrite_all(os, file, content.at, content.len, 0) != 0)
         abort();
-    sl_rc rc = verify_structure(os, file, kind, NULL);
+    sl_rc rc = check_copy_has_no_extra_data(os, file, kind, NULL);
     if (rc == SL_OK && ftruncate(file, (off_t)content.len + 1) == 0)
-        rc = verify_structure(os, file, kind, NULL);
+        rc = check_copy_has_no_extra_data(os, file, kind, NULL);
     if (rc != SL_E_BROKEN)
         abort();
     (void)close(file);

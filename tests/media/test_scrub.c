@@ -66,7 +66,7 @@ static void patch(void *who, struct sl_view first)
 static sl_rc judge(const char *name, enum sl_media_kind kind)
 {
     int fd = open(clip_path(name), O_RDONLY | O_CLOEXEC);
-    sl_rc rc = sl_media_scrub_verify(os, &voice, fd, kind, NULL);
+    sl_rc rc = sl_media_scrub_verify_no_metadata(os, &voice, fd, kind, NULL);
 
     (void)close(fd);
     return rc;
@@ -83,7 +83,7 @@ static sl_rc scrub(const char *name, struct sl_media_scrub_plan *ret)
     sl_rc rc =
         sl_media_scrub_make_plan(os, &voice, fd, (struct sl_media_track_choice){ 0 }, ret, NULL);
     if (rc == SL_OK)
-        rc = sl_media_scrub_copy(os, &voice, fd, ret, &to, NULL, NULL);
+        rc = sl_media_scrub_reencode_file(os, &voice, fd, ret, &to, NULL, NULL);
     if (rc == SL_OK)
         write_file("copy", sl_buf_view(&copy));
     if (rc == SL_OK)

@@ -147,7 +147,7 @@ static inline sl_rc scene_write(struct sl_mhl_chain *chain, unsigned which,
     SL_TRY(scene_write_into(card, w, which, action));
     SL_TRY(sl_mhl_writer_end(w, &scene_roots, err));
     scene_left_out = sl_mhl_writer_omitted_count(w);
-    return sl_mhl_saver_commit(store, chain, err);
+    return sl_mhl_saver_commit_and_extend_chain(store, chain, err);
 }
 
 /* The chain file as `chain` is now. */
@@ -209,10 +209,11 @@ static inline sl_rc scene_take(struct scene_checking *c, const struct sl_card_it
     unsigned wants = 0;
 
     if (c->extend != NULL)
-        SL_TRY(sl_mhl_generation_advance_to(c->extend, path, err));
+        SL_TRY(sl_mhl_generation_commit_outside_path(c->extend, path, err));
     if (item->type == SL_CARD_FOLDER) {
-        SL_TRY(sl_mhl_check_folder(c->check, path, err));
-        return c->extend != NULL ? sl_mhl_generation_add_folder(c->extend, item, err) : SL_OK;
+        SL_TRY(sl_mhl_check_enter_folder(c->check, path, err));
+        return c->extend != NULL ? sl_mhl_generation_begin_or_add_folder(c->extend, item, err)
+                                 : SL_OK;
     }
     SL_TRY(sl_mhl_check_needed_hashes(c->check, path, &wants, err));
     if (c->extend != NULL)
@@ -238,12 +239,12 @@ static inline sl_rc scene_walk(struct scene_checking *c, struct sl_err *err)
         if (!more)
             break;
         SL_TRY(item.type == SL_CARD_DENIED
-                   ? sl_mhl_check_unreadable_folder(c->check, sl_card_item_path(&item), err)
+                   ? sl_mhl_check_note_unreadable_folder(c->check, sl_card_item_path(&item), err)
                    : scene_take(c, &item, err));
     }
     if (c->extend != NULL)
         SL_TRY(sl_mhl_generation_finish_all(c->extend, err));
-    return sl_mhl_check_end(c->check, err);
+    return sl_mhl_check_end_and_report_missing(c->check, err);
 }
 
 /* Check the tree; `now_s` is not 0: and make its histories longer, as if it were that time. */
@@ -253,7 +254,7 @@ static inline sl_rc scene_verify(const struct sl_mhl_chain_head *head, int64_t n
     const struct sl_os *os = scene_os != NULL ? scene_os : sl_os_real();
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 2 }; /* as on a large card */
-    SL_AUTO_CLEAR(mhl_locations) places = sl_mhl_locations_empty(&pager);
+    SL_AUTO_CLEAR(mhl_locations) places = sl_mhl_locations_make_empty(&pager);
     SL_AUTO_FREE(mhl_check) *check = NULL;
     SL_AUTO_FREE(mhl_generation_adder) *extend = NULL;
 
@@ -282,7 +283,7 @@ static inline sl_rc scene_verify(const struct sl_mhl_chain_head *head, int64_t n
     SL_TRY(scene_walk(&c, err));
     f->counts = *sl_mhl_check_get_counts(check);
     f->agrees = sl_mhl_check_has_passed(check);
-    f->steps = sl_mhl_check_probe_count(check);
+    f->steps = sl_mhl_check_hash_table_probe_count(check);
     f->written = extend != NULL ? sl_mhl_generation_written_count(extend) : 0;
     return SL_OK;
 }

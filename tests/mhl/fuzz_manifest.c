@@ -54,7 +54,7 @@ static sl_rc folder(void *who, const struct sl_mhl_folder_record *r, struct sl_e
     struct heard *h = who;
 
     if (r->previous.len > 0 && sl_mhl_path_is_safe(r->path) && sl_mhl_path_is_safe(r->previous))
-        SL_TRY(sl_mhl_index_rename_folder(&h->renamed, r->previous, r->path, err));
+        SL_TRY(sl_mhl_index_record_folder_rename(&h->renamed, r->previous, r->path, err));
     return sl_mhl_path_is_safe(r->path) ? record(who, &one, err) : SL_OK;
 }
 
@@ -84,7 +84,7 @@ static void as_manifest(struct sl_view in)
     static const uint8_t key[SL_SIPHASH_KEY_BYTES];
     SL_AUTO_CLEAR(pager) pager = { 0 };
     struct heard h = { sl_mhl_index_new(&pager, key), sl_mhl_index_new(&pager, key),
-                       sl_mhl_ignore_empty() };
+                       sl_mhl_ignore_make_empty() };
     struct sl_mhl_manifest_callbacks ears = { &h, record, pattern, reference, folder };
     SL_AUTO_FREE(mhl_manifest) *m = NULL;
     struct sl_err err = { 0 };

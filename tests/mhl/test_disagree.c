@@ -279,7 +279,7 @@ static void patterns__hide_nothing_that_a_list_has_a_hash_of(void)
 
     for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
         struct sl_mhl_chain chain = { 0 };
-        struct sl_mhl_ignore ignore = sl_mhl_ignore_empty();
+        struct sl_mhl_ignore ignore = sl_mhl_ignore_make_empty();
         int before = check_failures;
         scene_new();
         scene_folder("A");

@@ -139,7 +139,7 @@ static void history__notices_a_generation_taken_off_chain_and_all(void)
     struct sl_mhl_chain_head head;
 
     two_generations(&chain);
-    CHECK(sl_mhl_chain_compute_head(&chain, 2, &head));
+    CHECK(sl_mhl_chain_hash_first_links(&chain, 2, &head));
     found_is(&head, "");
     chain.count = 1;
     scene_chain(&chain);
@@ -243,7 +243,7 @@ static void write_nested(struct sl_mhl_chain *inner, struct sl_mhl_chain *outer)
     struct sl_mhl_file_info f = { scene_view("Sidecar.txt"), 6, 0, &d, SL_MHL_ORIGINAL };
     CHECK_EQ(sl_mhl_writer_add_file(w, &f, NULL), SL_OK);
     CHECK_EQ(sl_mhl_writer_end(w, &roots, NULL), SL_OK);
-    CHECK_EQ(sl_mhl_saver_commit(store, outer, NULL), SL_OK);
+    CHECK_EQ(sl_mhl_saver_commit_and_extend_chain(store, outer, NULL), SL_OK);
 }
 
 static void nested__histories_are_held_together_by_references(void)
@@ -309,7 +309,7 @@ static void chain__may_name_manifests_by_another_hash_than_c4(void)
         struct sl_mhl_chain_head head;
         struct scene_found f;
         two_generations(&chain);
-        CHECK(sl_mhl_chain_compute_head(&chain, 2, &head));
+        CHECK(sl_mhl_chain_hash_first_links(&chain, 2, &head));
         name_manifests(&chain, kinds[i]);
         found_is(&head, "");
         CHECK_EQ(scene_verify(NULL, 1795853999, &f, NULL), SL_OK); /* it can be made longer */

@@ -154,7 +154,7 @@ static void ignore__matches_as_git_does(void)
     };
 
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
-        struct sl_mhl_ignore set = sl_mhl_ignore_empty();
+        struct sl_mhl_ignore set = sl_mhl_ignore_make_empty();
         CHECK_EQ(sl_mhl_ignore_add_pattern(&set, view(table[i].pattern), NULL), SL_OK);
         if (sl_mhl_ignore_matches(&set, view(table[i].path), table[i].folder) != table[i].out)
             printf("# %zu: '%s' on '%s'\n", i, table[i].pattern, table[i].path);
@@ -165,7 +165,7 @@ static void ignore__matches_as_git_does(void)
 
 static void ignore__takes_back_and_only_grows(void)
 {
-    struct sl_mhl_ignore set = sl_mhl_ignore_empty();
+    struct sl_mhl_ignore set = sl_mhl_ignore_make_empty();
 
     for (int twice = 0; twice < 2; twice++) {
         CHECK_EQ(sl_mhl_ignore_add_pattern(&set, view("*.wav"), NULL), SL_OK);

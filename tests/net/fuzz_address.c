@@ -22,7 +22,7 @@ static void read_back(const struct sl_net_url *u)
     struct sl_view plain = { (const uint8_t *)u->path, strlen(u->path) };
     struct sl_net_url again;
 
-    must(sl_net_url_escape(plain, true, path, sizeof path));
+    must(sl_net_url_percent_encode(plain, true, path, sizeof path));
     snprintf(text, sizeof text, "x://h%s", path);
     if (strlen(text) > SL_NET_URL_MAX)
         return;

@@ -140,16 +140,16 @@ static void escape__leaves_what_is_unreserved(void)
     char to[64];
     struct sl_view in = { (const uint8_t *)"a/b c~\xc3\xa9.+", 10 };
 
-    CHECK(sl_net_url_escape(in, true, to, sizeof to));
+    CHECK(sl_net_url_percent_encode(in, true, to, sizeof to));
     CHECK(strcmp(to, "a/b%20c~%C3%A9.%2B") == 0);
-    CHECK(sl_net_url_escape(in, false, to, sizeof to));
+    CHECK(sl_net_url_percent_encode(in, false, to, sizeof to));
     CHECK(strcmp(to, "a%2Fb%20c~%C3%A9.%2B") == 0);
     for (size_t room = 1; room <= 18; room++) { /* 18 characters and a NUL do not fit */
         memset(to, 'x', sizeof to);
-        CHECK(!sl_net_url_escape(in, true, to, room));
+        CHECK(!sl_net_url_percent_encode(in, true, to, room));
         CHECK(memchr(to, '\0', room) != NULL && to[room] == 'x');
     }
-    CHECK(sl_net_url_escape(in, true, to, 19));
+    CHECK(sl_net_url_percent_encode(in, true, to, 19));
 }
 
 static void proxy__is_socks5h_at_an_address(void)

@@ -152,11 +152,11 @@ static void peer__is_known_by_its_key(void)
         trust.has_pin = pinned == 1;
         read_hex(&good, "pin", trust.pin);
         struct sl_net *net = new_net(NULL, &trust);
-        sl_net_get_peer(net, &peer);
+        sl_net_get_peer_fingerprint(net, &peer);
         CHECK(peer.key[0] == '\0');
         for (unsigned i = 0; i < 2; i++) { /* over a connection that was kept, too */
             CHECK_EQ(ask_with(net, (struct sl_net_request){ .url = url }, &got), SL_OK);
-            sl_net_get_peer(net, &peer);
+            sl_net_get_peer_fingerprint(net, &peer);
             CHECK(strlen(peer.key) == 16 && strncmp(peer.key, key, 16) == 0);
         }
         sl_net_free(net);

@@ -402,15 +402,15 @@ static void full_disk__is_named_where_nothing_else_is(void)
     struct scene s;
 
     scene_new(&s);
-    sl_offload_detect_disk_full(&s.o, NULL);
+    sl_offload_tag_error_if_disk_full(&s.o, NULL);
     (void)sl_fail(&err, SL_E_SYSTEM, "no room");
-    sl_offload_detect_disk_full(&s.o, &err);
+    sl_offload_tag_error_if_disk_full(&s.o, &err);
     CHECK(is(err.kind, "")); /* there is room enough */
     space.free_bytes = 1000;
-    sl_offload_detect_disk_full(&s.o, &err);
+    sl_offload_tag_error_if_disk_full(&s.o, &err);
     CHECK(is(err.kind, "disk-full") && is(err.text, "no room") && err.rc == SL_E_SYSTEM);
-    (void)sl_fail_kind(&err, SL_E_REFUSED, "already-known");
-    sl_offload_detect_disk_full(&s.o, &err);
+    (void)sl_set_error_kind(&err, SL_E_REFUSED, "already-known");
+    sl_offload_tag_error_if_disk_full(&s.o, &err);
     CHECK(is(err.kind, "already-known"));
     scene_end(&s);
 }
@@ -422,15 +422,15 @@ static void qualification__is_written_only_where_a_check_needs_it(void)
     struct scene s;
 
     scene_new(&s);
-    CHECK(!sl_offload_get_qualification(&s.o, &q));
+    CHECK(!sl_offload_get_verdict_caveats(&s.o, &q));
     s.o.mhl.deleted = 1;
-    CHECK(sl_offload_get_qualification(&s.o, &q));
+    CHECK(sl_offload_get_verdict_caveats(&s.o, &q));
     CHECK_EQ(q.flags, SL_QUALIFIED_CARD | SL_QUALIFIED_DELETED);
     s.o.mhl.deleted = 0;
     s.in.roll = "A001-proxies";
-    CHECK(!sl_offload_get_qualification(&s.o, &q));
+    CHECK(!sl_offload_get_verdict_caveats(&s.o, &q));
     left_one_out(&s);
-    CHECK(sl_offload_get_qualification(&s.o, &q) && q.flags == SL_QUALIFIED_CARD);
+    CHECK(sl_offload_get_verdict_caveats(&s.o, &q) && q.flags == SL_QUALIFIED_CARD);
     scene_end(&s);
     for (unsigned tied = 1; tied <= KEEPERS; tied++) {
         struct sl_keeper_info labelled = { .labels = "device=other" };
@@ -441,7 +441,7 @@ static void qualification__is_written_only_where_a_check_needs_it(void)
             (void)snprintf(s.o.slots[i].queue.location.disk, SL_OS_DISK_TEXT, "sdx");
         }
         const bool needed = KEEPERS - tied >= NEED;
-        CHECK_EQ(sl_offload_get_qualification(&s.o, &q), needed);
+        CHECK_EQ(sl_offload_get_verdict_caveats(&s.o, &q), needed);
         CHECK_EQ(q.declared_separate, needed ? (1u << tied) - 1 : 0);
         scene_end(&s);
     }

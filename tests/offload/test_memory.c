@@ -26,7 +26,7 @@ static struct offload *card_of(unsigned files, uint64_t bytes_each)
     s.o.identity.totals.files = files;
     item.stamp.size = bytes_each;
     for (unsigned i = 0; i < files; i++)
-        sl_offload_estimate_item_memory(&s.o, &item);
+        sl_offload_add_to_memory_estimate(&s.o, &item);
     return &s.o;
 }
 

@@ -11,7 +11,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_err err;
 
     fixed_start();
-    if (sl_request_read(view_of(data, size), &r, &err) != SL_OK)
+    if (sl_request_read_and_verify(view_of(data, size), &r, &err) != SL_OK)
         return 0;
     if (strlen(r.reason) < 1 || strlen(r.reason) > SL_REQUEST_REASON_MAX ||
         strlen(r.recipient) < 1 ||

@@ -90,7 +90,8 @@ static inline void heirs_deal(const struct heirs *h, const struct sl_quorum *q,
                               const struct sl_share *old, unsigned number, struct sl_buf *body)
 {
     body->len = 0;
-    CHECK_EQ(sl_reshare_dealing_write(&h->order, q, &old[number - 1], body, NULL), SL_OK);
+    CHECK_EQ(sl_reshare_split_share_into_dealing(&h->order, q, &old[number - 1], body, NULL),
+             SL_OK);
 }
 
 /* A quorum and its shares, number i at i - 1. */

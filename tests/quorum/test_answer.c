@@ -369,7 +369,7 @@ static void request__reads_what_it_writes(void)
 
     scene_new(&s, 2, 3);
     CHECK_EQ(s.request_bytes.len, SL_REQUEST_HEADER_BYTES + 62 + strlen("the cut") + 64);
-    CHECK_EQ(sl_request_read(sl_buf_view(&s.request_bytes), &back, NULL), SL_OK);
+    CHECK_EQ(sl_request_read_and_verify(sl_buf_view(&s.request_bytes), &back, NULL), SL_OK);
     CHECK(strcmp(back.reason, "the cut") == 0 && back.expires == 1800000000);
     CHECK(strcmp(back.recipient, s.request.recipient) == 0);
     CHECK(sl_id_equal(&back.id, &s.request.id) && sl_id_equal(&back.locker, &s.locker.locker));
@@ -391,8 +391,8 @@ static void request__can_be_written_behind_something_else(void)
 
     scene_new(&s, 2, 3);
     CHECK_EQ(sl_buf_put(&out, view_text("before"), NULL), SL_OK);
-    CHECK_EQ(sl_request_write(&s.request, &s.requester, &out, NULL), SL_OK);
-    CHECK_EQ(sl_request_read(view_of(out.at + 6, out.len - 6), &back, NULL), SL_OK);
+    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &out, NULL), SL_OK);
+    CHECK_EQ(sl_request_read_and_verify(view_of(out.at + 6, out.len - 6), &back, NULL), SL_OK);
     CHECK_EQ(sl_request_check_matches_locker(&s.quorum, &s.locker, &back, NULL), SL_OK);
     CHECK(memcmp(back.hash, s.request.hash, sizeof back.hash) == 0);
     scene_end(&s);
@@ -407,19 +407,24 @@ static void request__says_what_cannot_be_asked(void)
     memset(s.request.reason, 'a', SL_REQUEST_REASON_MAX);
     scene_sign_request(&s);                                 /* just fits */
     memset(s.request.reason, 'a', sizeof s.request.reason); /* not even ended */
-    CHECK_EQ(sl_request_write(&s.request, &s.requester, &s.request_bytes, &err), SL_E_USAGE);
+    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &s.request_bytes, &err),
+             SL_E_USAGE);
     CHECK(says(&err, "reason"));
     s.request.reason[0] = '\0';
-    CHECK_EQ(sl_request_write(&s.request, &s.requester, &s.request_bytes, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &s.request_bytes, NULL),
+             SL_E_USAGE);
     (void)snprintf(s.request.reason, sizeof s.request.reason, "a\xff");
-    CHECK_EQ(sl_request_write(&s.request, &s.requester, &s.request_bytes, &err), SL_E_USAGE);
+    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &s.request_bytes, &err),
+             SL_E_USAGE);
     CHECK(says(&err, "UTF-8"));
     (void)snprintf(s.request.reason, sizeof s.request.reason, "the cut");
     s.request.expires = -1;
-    CHECK_EQ(sl_request_write(&s.request, &s.requester, &s.request_bytes, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &s.request_bytes, NULL),
+             SL_E_USAGE);
     s.request.expires = 0;
     s.request.recipient[0] = '\0';
-    CHECK_EQ(sl_request_write(&s.request, &s.requester, &s.request_bytes, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &s.request_bytes, NULL),
+             SL_E_USAGE);
     scene_end(&s);
 }
 
@@ -470,13 +475,14 @@ static void request__refuses_each_damaged_field(void)
         memset(bad + damage[i].offset, damage[i].byte, damage[i].count);
         sl_sign_message(&s.requester, "safelight/1 request", view_of(bad, len - 64),
                         bad + len - 64);
-        CHECK_EQ(sl_request_read(view_of(bad, len), &back, &err), SL_E_BROKEN);
+        CHECK_EQ(sl_request_read_and_verify(view_of(bad, len), &back, &err), SL_E_BROKEN);
         CHECK(says(&err, damage[i].says));
     }
     for (size_t len = 0; len < s.request_bytes.len; len++)
-        CHECK_EQ(sl_request_read(view_of(s.request_bytes.at, len), &back, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_request_read_and_verify(view_of(s.request_bytes.at, len), &back, NULL),
+                 SL_E_BROKEN);
     CHECK_EQ(sl_buf_put(&s.request_bytes, view_of("", 1), NULL), SL_OK);
-    CHECK_EQ(sl_request_read(sl_buf_view(&s.request_bytes), &back, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_request_read_and_verify(sl_buf_view(&s.request_bytes), &back, NULL), SL_E_BROKEN);
     CHECK_EQ(back.expires, 77); /* untouched */
     scene_end(&s);
 }
@@ -491,7 +497,7 @@ static void request__with_any_bit_flipped_is_refused(void)
     for (size_t at = 0; at < s.request_bytes.len; at++) {
         uint8_t bit = (uint8_t)(1u << at % 8);
         s.request_bytes.at[at] ^= bit;
-        CHECK(sl_request_read(sl_buf_view(&s.request_bytes), &back, NULL) != SL_OK);
+        CHECK(sl_request_read_and_verify(sl_buf_view(&s.request_bytes), &back, NULL) != SL_OK);
         s.request_bytes.at[at] ^= bit;
     }
     scene_end(&s);

@@ -40,7 +40,7 @@ static void order__of_a_maker_is_this_text(void)
     CHECK_EQ(sl_motion_text_read(sl_buf_view(&text), &back, NULL), SL_OK);
     CHECK(memcmp(back.hash, hash, sizeof hash) == 0);
     CHECK(!back.replaces_trustees && strcmp(back.new_admin.alias, "reza") == 0);
-    CHECK_EQ(sl_motion_text_check_quorum(&back, &s.quorum, NULL), SL_OK);
+    CHECK_EQ(sl_motion_text_check_fits_quorum(&back, &s.quorum, NULL), SL_OK);
     scene_end(&s);
 }
 
@@ -57,7 +57,7 @@ static void order__of_trustees_reads_what_it_writes(void)
     heirs_text(&h.order, &text);
     CHECK(memmem(text.at, text.len, "\n# dealers: 2 9 16\n", 19) != NULL);
     CHECK_EQ(sl_motion_text_read(sl_buf_view(&text), &back, NULL), SL_OK);
-    CHECK_EQ(sl_motion_text_check_quorum(&back, &s.quorum, NULL), SL_OK);
+    CHECK_EQ(sl_motion_text_check_fits_quorum(&back, &s.quorum, NULL), SL_OK);
     CHECK(back.replaces_trustees && back.need == 2 && back.count == 16);
     CHECK_EQ(back.dealers, h.order.dealers);
     CHECK(strcmp(back.trustees[3].contact.name, "Dé ") == 0); /* its blank, too */
@@ -272,7 +272,7 @@ static void refused(const struct sl_motion_text *o, const struct sl_quorum *q, c
 {
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_motion_text_check_quorum(o, q, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_motion_text_check_fits_quorum(o, q, &err), SL_E_REFUSED);
     CHECK(says(&err, what));
 }
 
@@ -286,7 +286,7 @@ static void order__is_of_one_quorum_and_its_dealers_suffice(void)
 
     scene_new(&s, 2, 3);
     heirs_new(&h, &s.quorum, 2, 3, 2 | 8);
-    CHECK_EQ(sl_motion_text_check_quorum(&h.order, &s.quorum, NULL), SL_OK);
+    CHECK_EQ(sl_motion_text_check_fits_quorum(&h.order, &s.quorum, NULL), SL_OK);
     q = s.quorum;
     q.production[0] ^= 1;
     refused(&h.order, &q, "another production");

@@ -154,17 +154,21 @@ static void dealer__is_one_of_the_order_with_the_share_of_its_quorum(void)
     world_new(&w);
     const struct sl_quorum *q = &w.scene.quorum;
     struct sl_motion_text *o = &w.heirs.order;
-    CHECK_EQ(sl_reshare_dealing_write(o, q, &w.scene.shares[1], &body, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_reshare_split_share_into_dealing(o, q, &w.scene.shares[1], &body, &err),
+             SL_E_REFUSED);
     CHECK(says(&err, "this motion did not choose trustee 2"));
     other = *q;
     other.epoch = 1;
-    CHECK_EQ(sl_reshare_dealing_write(o, &other, &w.scene.shares[0], &body, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_reshare_split_share_into_dealing(o, &other, &w.scene.shares[0], &body, &err),
+             SL_E_REFUSED);
     other.epoch = 0;
     other.commitments[0] = other.commitments[1];
-    CHECK_EQ(sl_reshare_dealing_write(o, &other, &w.scene.shares[0], &body, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_reshare_split_share_into_dealing(o, &other, &w.scene.shares[0], &body, &err),
+             SL_E_REFUSED);
     CHECK(says(&err, "share 1"));
     heirs_maker(q, &maker);
-    CHECK_EQ(sl_reshare_dealing_write(&maker, q, &w.scene.shares[0], &body, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_reshare_split_share_into_dealing(&maker, q, &w.scene.shares[0], &body, &err),
+             SL_E_REFUSED);
     CHECK(says(&err, "no new trustees"));
     CHECK_EQ(sl_reshare_init(o, q, w.scene.identity, &d, &err), SL_E_REFUSED);
     CHECK(says(&err, "does not include your contact file"));
@@ -188,7 +192,7 @@ static void cheat(struct world *w, const struct sl_motion_text *order, const str
     struct sl_motion_text alone = *order;
     alone.dealers = 1u << 3;
     w->bodies[3].len = 0;
-    CHECK_EQ(sl_reshare_dealing_write(&alone, &q, &as, &w->bodies[3], NULL), SL_OK);
+    CHECK_EQ(sl_reshare_split_share_into_dealing(&alone, &q, &as, &w->bodies[3], NULL), SL_OK);
 }
 
 static void another_share(struct world *w)

@@ -25,7 +25,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         sl_receipt_decode(sl_buf_view(&file), production, &catalogue, NULL) != SL_OK)
         return 0;
     file.len = 0;
-    if (sl_again_list_numbers(&catalogue, &result, NULL) != SL_OK ||
+    if (sl_again_list_parcels_to_resend(&catalogue, &result, NULL) != SL_OK ||
         sl_receipt_encode(&catalogue, production, &file, NULL) != SL_OK)
         abort();
     return 0;

@@ -47,7 +47,7 @@ static void receipt__of_two_terabytes_fits_into_memory(void)
     CHECK_EQ(sl_receipt_decode(sl_buf_view(&file), production, &c, NULL), SL_OK);
     for (size_t i = 0; i < c.object_count; i++)
         c.objects[i].state = SL_CATALOGUE_VERIFIED;
-    CHECK_EQ(sl_again_list_numbers(&c, &result, NULL), SL_OK);
+    CHECK_EQ(sl_again_list_parcels_to_resend(&c, &result, NULL), SL_OK);
     CHECK(result.series_count == 1 && result.series[0].again_count == 1 &&
           result.series[0].again[0].first == DROPPED && result.series[0].again[0].last == DROPPED);
 

@@ -53,8 +53,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct sl_view one = { data, size / 2 }, two = { data + size / 2, size - size / 2 };
     add_to_set((struct sl_view){ data, size });
     page.verdict_written = true; /* it has its verdict */
-    if (sl_report_copy_put(&page, one, NULL) != SL_OK ||
-        sl_report_copy_put(&page, two, NULL) != SL_OK || out.len > size)
+    if (sl_report_copy_put_with_verdict(&page, one, NULL) != SL_OK ||
+        sl_report_copy_put_with_verdict(&page, two, NULL) != SL_OK || out.len > size)
         abort();
     sl_report_copy_clear(&page);
     if (sl_workbook_new(&(struct sl_report_sink){ &out, take }, &book, NULL) != SL_OK ||

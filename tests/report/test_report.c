@@ -53,9 +53,9 @@ static void keep_reports(const char *folder, const char *name, const struct sl_v
         char file[64];
         size_t at = 0;
         if (verdict != NULL)
-            CHECK_EQ(
-                sl_report_put_verdict(k, sl_buf_view(&texts[k].first), &said, &at, &piece, NULL),
-                SL_OK);
+            CHECK_EQ(sl_report_format_verdict_to_insert(k, sl_buf_view(&texts[k].first), &said, &at,
+                                                        &piece, NULL),
+                     SL_OK);
         CHECK(verdict == NULL || (at > 0 && at < texts[k].first.len));
         CHECK_EQ(sl_buf_put(&whole, (struct sl_view){ text.at, at }, NULL), SL_OK);
         CHECK_EQ(sl_buf_put(&whole, sl_buf_view(&piece), NULL), SL_OK);
@@ -212,7 +212,8 @@ static void verdict__goes_into_nothing_but_a_report(void)
         for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
             SL_AUTO_CLEAR(buf) piece = sl_buf_upto(TEXT_MAX);
             size_t at = 77;
-            CHECK_EQ(sl_report_put_verdict(k, others[i], &said, &at, &piece, NULL), SL_E_BROKEN);
+            CHECK_EQ(sl_report_format_verdict_to_insert(k, others[i], &said, &at, &piece, NULL),
+                     SL_E_BROKEN);
             CHECK(at == 77 && piece.len == 0);
         }
     }
@@ -235,7 +236,8 @@ static void verdict__finds_its_place_near_the_beginning(void)
     for (unsigned k = 0; k < SL_REPORT_FORMATS; k++) {
         SL_AUTO_CLEAR(buf) piece = sl_buf_upto(TEXT_MAX);
         size_t at = 0;
-        CHECK_EQ(sl_report_put_verdict(k, sl_buf_view(&texts[k].text), &said, &at, &piece, NULL),
+        CHECK_EQ(sl_report_format_verdict_to_insert(k, sl_buf_view(&texts[k].text), &said, &at,
+                                                    &piece, NULL),
                  SL_OK);
         CHECK(at > 0 && at < SL_REPORT_HEADER_BYTES / 2);
         scene_text_clear(&texts[k]);

@@ -64,7 +64,7 @@ static struct sl_buf copy_of(struct sl_view page, size_t piece, bool pictures)
 
     for (size_t at = 0; at < page.len; at += piece) {
         const struct sl_view some = { page.at + at, page.len - at < piece ? page.len - at : piece };
-        CHECK_EQ(sl_report_copy_put(&c, some, NULL), SL_OK);
+        CHECK_EQ(sl_report_copy_put_with_verdict(&c, some, NULL), SL_OK);
     }
     CHECK_EQ(sl_report_copy_end(&c, NULL), SL_OK);
     sl_report_copy_clear(&c);

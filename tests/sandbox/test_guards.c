@@ -338,7 +338,8 @@ static void helper__continues_only_with_seccomp(void)
     sl_fd_clear(&theirs);
     CHECK(sl_socket_receive_all(ours.fd, (uint8_t *)&hello, sizeof hello));
     CHECK_EQ(hello.confined, has_seccomp);
-    CHECK_EQ(sl_hello_check(&hello, "helper", &err), has_seccomp ? SL_OK : SL_E_RETRY);
+    CHECK_EQ(sl_hello_check_build_and_sandbox(&hello, "helper", &err),
+             has_seccomp ? SL_OK : SL_E_RETRY);
     CHECK_EQ(exit_code(child), has_seccomp ? WORKED : REFUSED);
 }
 

@@ -24,8 +24,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_err err;
     bool changed = false;
 
-    if (sl_letter_normalise(in, &once, &changed, &err) == SL_OK &&
-        (sl_letter_normalise(sl_buf_view(&once), &twice, &changed, &err) != SL_OK || changed))
+    if (sl_letter_normalise_line_endings(in, &once, &changed, &err) == SL_OK &&
+        (sl_letter_normalise_line_endings(sl_buf_view(&once), &twice, &changed, &err) != SL_OK ||
+         changed))
         abort();
     (void)sl_letter_validate(in, &err);
     (void)sl_letter_parse_original_hash(in, original);

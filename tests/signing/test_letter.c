@@ -95,7 +95,8 @@ static void mail__is_undone_in_the_longest_file(void)
     bool changed = false;
 
     memset(file, 'x', sizeof file);
-    CHECK_EQ(sl_letter_normalise(view_of(file, sizeof file), &text, &changed, NULL), SL_OK);
+    CHECK_EQ(sl_letter_normalise_line_endings(view_of(file, sizeof file), &text, &changed, NULL),
+             SL_OK);
     CHECK(changed && text.len == sizeof file + 1);
 }
 
@@ -261,20 +262,21 @@ static void voice__beside_a_text_is_told_of_where_the_text_is_strangers(void) /*
     speakers_new(&s, 2, 3);
     struct sl_verify_result first = weigh_next(&s, 0x71, 2u | 4u, &one);
     struct sl_verify_result second = weigh_next(&s, 0x73, 2u | 4u, &two);
-    sl_verify_merge_successor(&w, &first); /* who knows the text needs no other voice */
+    /* who knows the text needs no other voice */
+    sl_verify_merge_successor_signers_result(&w, &first);
     CHECK_EQ(w.outcome, SL_VERIFY_FILMMAKERS);
     w = strange;
-    sl_verify_merge_successor(&w, &strange);
+    sl_verify_merge_successor_signers_result(&w, &strange);
     CHECK_EQ(w.outcome, SL_VERIFY_UNKNOWN_SIGNERS);
-    sl_verify_merge_successor(&w, &first);
-    sl_verify_merge_successor(&w, &first);
+    sl_verify_merge_successor_signers_result(&w, &first);
+    sl_verify_merge_successor_signers_result(&w, &first);
     CHECK(w.outcome == SL_VERIFY_SUCCESSOR &&
           strcmp(w.successor_fingerprint, first.successor_fingerprint) == 0);
-    sl_verify_merge_successor(&w, &second);
+    sl_verify_merge_successor_signers_result(&w, &second);
     sentence_is(&w, SL_E_REFUSED,
                 "Two different sets of new signing keys were signed, so somebody else has the "
                 "film-makers' old keys. Trust neither set. Call the film-makers.");
-    sl_verify_merge_successor(&w, &first);
+    sl_verify_merge_successor_signers_result(&w, &first);
     CHECK_EQ(w.outcome, SL_VERIFY_RIVAL_SUCCESSORS);
     speakers_end(&s);
 }

@@ -64,7 +64,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     started = true;
     sl_sha256_of(in, hash);
     as_path(in);
-    if (sl_verify_is_valid_page(in) && sl_verify_page_has_hash(in, hash))
+    if (sl_verify_is_well_formed_hash_list(in) && sl_verify_hash_list_contains(in, hash))
         abort();
     as_proof(in, NULL);
     if (size > SL_VERIFY_ENTRY_BYTES) {

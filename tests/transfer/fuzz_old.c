@@ -13,8 +13,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_legacy_roll r = { .count = 77 };
     int64_t when = -1;
 
-    if (sl_legacy_roll_parse(in, &r, NULL) != SL_OK ? r.count != 77
-                                                    : r.count * (1 + SL_ID_BYTES) != size)
+    if (sl_legacy_roll_parse_keeper_states(in, &r, NULL) != SL_OK
+            ? r.count != 77
+            : r.count * (1 + SL_ID_BYTES) != size)
         abort();
     for (size_t i = 0; i < r.count && r.count != 77; i++)
         if (r.keepers[i].status == 0 || r.keepers[i].status >= SL_LEGACY_STATUS_COUNT)

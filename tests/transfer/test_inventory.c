@@ -36,7 +36,7 @@ static sl_rc list(struct sl_home *at, size_t held, uint32_t count, struct sl_inv
         const struct sl_object o = numbered(n);
         SL_TRY(sl_inventory_add(*ret, &o, stock_of(n, count) == SL_INVENTORY_PRESENT, NULL));
     }
-    return sl_inventory_finish(*ret, NULL);
+    return sl_inventory_sort_for_lookup(*ret, NULL);
 }
 
 static unsigned wrong_answers(const struct sl_inventory *inv, uint32_t count, uint32_t step)
@@ -84,7 +84,7 @@ static void inventory__takes_one_name_again_and_again(void)
                                   NULL),
                  SL_OK);
     }
-    CHECK_EQ(sl_inventory_finish(inv, NULL), SL_OK);
+    CHECK_EQ(sl_inventory_sort_for_lookup(inv, NULL), SL_OK);
     CHECK_EQ(wrong_answers(inv, MANY / 2, 1), 0);
 }
 

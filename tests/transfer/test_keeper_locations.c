@@ -62,7 +62,7 @@ static void queue__asks_again_where_a_keeper_is_that_took_something(void)
     a.queue->status.location = (struct sl_keeper_location){ .disk = "net:film", .is_remote = true };
     p.queue = a.queue;
     p.pieces[0] = object_bytes(&p.name, 0);
-    CHECK_EQ(sl_upload_item_send(&a.s, &p, &err), SL_OK);
+    CHECK_EQ(sl_upload_item_send_with_retries(&a.s, &p, &err), SL_OK);
     if (err.text[0] != '\0')
         printf("# %s\n", err.text);
     CHECK(!a.queue->status.location.is_remote && a.queue->status.location.disk[0] == '\0');

@@ -21,12 +21,12 @@ static void another_roll(void)
 
 static void note(struct sl_ledger_roll_record fresh, bool asked)
 {
-    sl_ledger_update_roll(home, vault, roll, &fresh, asked);
+    sl_ledger_save_roll_keeper_states(home, vault, roll, &fresh, asked);
 }
 
 static bool stands(uint32_t all, uint32_t not_all, uint32_t all_but)
 {
-    struct sl_ledger_roll_record r = sl_ledger_get_roll(home, vault, roll);
+    struct sl_ledger_roll_record r = sl_ledger_get_roll_keeper_states(home, vault, roll);
 
     return r.verified == all && r.failed == not_all && r.pending == all_but;
 }
@@ -56,11 +56,11 @@ static void roll__is_proved_by_each_of_32_keepers(void)
     another_roll();
     for (; many.keeper_count < SL_KEEPERS_MAX; many.keeper_count++)
         sl_id_generate(&many.keepers[many.keeper_count].id);
-    sl_ledger_update_roll(home, &many, roll, &all, false);
-    CHECK_EQ(sl_ledger_get_roll(home, &many, roll).verified, UINT32_MAX);
-    sl_ledger_update_roll(home, &many, roll, &last, true);
-    CHECK_EQ(sl_ledger_get_roll(home, &many, roll).verified, UINT32_MAX >> 1);
-    CHECK_EQ(sl_ledger_get_roll(home, &many, roll).failed, 1u << 31);
+    sl_ledger_save_roll_keeper_states(home, &many, roll, &all, false);
+    CHECK_EQ(sl_ledger_get_roll_keeper_states(home, &many, roll).verified, UINT32_MAX);
+    sl_ledger_save_roll_keeper_states(home, &many, roll, &last, true);
+    CHECK_EQ(sl_ledger_get_roll_keeper_states(home, &many, roll).verified, UINT32_MAX >> 1);
+    CHECK_EQ(sl_ledger_get_roll_keeper_states(home, &many, roll).failed, 1u << 31);
 }
 
 static void roll__believes_only_a_check_after_a_failure(void)
@@ -134,11 +134,11 @@ static void roll__remembers_who_lay_on_the_card(void)
 {
     another_roll();
     note((struct sl_ledger_roll_record){ .verified = 2, .on_card = 1 }, false);
-    CHECK_EQ(sl_ledger_get_roll(home, vault, roll).on_card, 1);
+    CHECK_EQ(sl_ledger_get_roll_keeper_states(home, vault, roll).on_card, 1);
     note((struct sl_ledger_roll_record){ .verified = 3 }, true);
-    CHECK(stands(2, 0, 0) && sl_ledger_get_roll(home, vault, roll).on_card == 1);
+    CHECK(stands(2, 0, 0) && sl_ledger_get_roll_keeper_states(home, vault, roll).on_card == 1);
     note((struct sl_ledger_roll_record){ .verified = 3 }, false);
-    CHECK(stands(3, 0, 0) && sl_ledger_get_roll(home, vault, roll).on_card == 0);
+    CHECK(stands(3, 0, 0) && sl_ledger_get_roll_keeper_states(home, vault, roll).on_card == 0);
 }
 
 /* One command looks at the home for hours, and another writes there meanwhile. */
@@ -152,11 +152,12 @@ static void roll__is_what_others_wrote_since(void)
     note((struct sl_ledger_roll_record){ .verified = 3 }, false);
     CHECK_EQ(sl_keeper_tracker_new(&mine.keeper_tracker, NULL), SL_OK);
     CHECK_EQ(sl_ledger_open(home, &mine, &open, NULL), SL_OK);
-    CHECK_EQ(sl_ledger_get_roll(home, &mine, roll).verified, 3);
-    sl_ledger_update_roll(home, vault, roll, &lacks, true);
-    CHECK_EQ(sl_ledger_get_roll_cached(home, &mine, roll).verified, 3); /* nobody looked */
-    CHECK_EQ(sl_ledger_get_roll(home, &mine, roll).verified, 2);
-    CHECK_EQ(sl_ledger_get_roll(home, &mine, roll).failed, 1);
+    CHECK_EQ(sl_ledger_get_roll_keeper_states(home, &mine, roll).verified, 3);
+    sl_ledger_save_roll_keeper_states(home, vault, roll, &lacks, true);
+    /* nobody looked */
+    CHECK_EQ(sl_ledger_get_roll_keeper_states_cached(home, &mine, roll).verified, 3);
+    CHECK_EQ(sl_ledger_get_roll_keeper_states(home, &mine, roll).verified, 2);
+    CHECK_EQ(sl_ledger_get_roll_keeper_states(home, &mine, roll).failed, 1);
     sl_ledger_free(open);
     sl_keeper_tracker_free(mine.keeper_tracker);
 }

@@ -120,12 +120,12 @@ static bool is_there(const char *name)
 static void knows_all_that_it_knew(unsigned still_kept)
 {
     const struct sl_id *keepers[] = { &vault->keepers[0].id, &vault->keepers[1].id };
-    struct sl_ledger_roll_record r = sl_ledger_get_roll(home, vault, roll);
+    struct sl_ledger_roll_record r = sl_ledger_get_roll_keeper_states(home, vault, roll);
     struct sl_spool *s = NULL;
     uint64_t count = 7;
 
     CHECK(r.verified == 1 && r.failed == 2 && r.pending == 0 && r.on_card == 4);
-    r = sl_ledger_get_roll(home, vault, other);
+    r = sl_ledger_get_roll_keeper_states(home, vault, other);
     CHECK(r.verified == 0 && r.failed == 7);
     CHECK_EQ(sl_ledger_keeper_verified_time(home, vault, keepers[0]), 0x5f5e1000);
     CHECK(!sl_ledger_has_unverified_send(home, vault, keepers[0]) &&
@@ -136,7 +136,8 @@ static void knows_all_that_it_knew(unsigned still_kept)
     CHECK_EQ(sl_spool_object_state(s, keepers[1], &sent), SL_COPY_MISSING);
     CHECK_EQ(sl_spool_count_unverified(s, keepers[0], &count, NULL), SL_OK);
     CHECK_EQ(count, still_kept);
-    CHECK_EQ(sl_spool_delete_unneeded(s, NULL), SL_OK); /* three have proved it, and two suffice */
+    /* three have proved it, and two suffice */
+    CHECK_EQ(sl_spool_prune_and_compact_ledger(s, NULL), SL_OK);
     CHECK_EQ(sl_spool_count_unverified(s, keepers[0], &count, NULL), SL_OK);
     CHECK_EQ(count, 0);
     sl_spool_free(s);

@@ -153,10 +153,10 @@ static void queue__owes_no_less_for_a_late_proof(void)
     CHECK_EQ(sl_spool_put_unverified(l->spool, &p.group, &l->info->id, &p.name, p.pieces, 1, NULL),
              SL_OK);
     CHECK(sl_spool_has(l->spool, &l->info->id, true, &p.name));
-    sl_upload_item_record_success(&c.s, &p);
+    sl_upload_item_update_spool_and_stats(&c.s, &p);
     CHECK(!sl_spool_has(l->spool, &l->info->id, true, &p.name));
     CHECK_EQ(l->status.pending_bytes, 2 * sizeof bytes);
-    sl_upload_queue_count_accepted(&c.s, l, SL_OBJECT_SHARD);
+    sl_upload_queue_reduce_pending(&c.s, l, SL_OBJECT_SHARD);
     CHECK_EQ(l->status.pending_bytes, sizeof bytes);
     scene_end(&c);
 }
@@ -204,9 +204,9 @@ static void queue__that_takes_nothing_is_named_and_not_waited_for(void)
     leave(&c.s);
     sl_threads_join(threads);
     c.s.quit = false;
-    CHECK_EQ(sl_uploader_finish(&c.s, NULL), SL_OK); /* although it has that in hand */
+    CHECK_EQ(sl_uploader_wait_for_uploads(&c.s, NULL), SL_OK); /* although it has that in hand */
     CHECK(strstr(heard, "no data has reached the keeper for 10 s") != NULL);
-    sl_upload_queue_count_accepted(&c.s, l, SL_OBJECT_SHARD);
+    sl_upload_queue_reduce_pending(&c.s, l, SL_OBJECT_SHARD);
     CHECK(!l->stalled);
     vault->keepers[1] = before;
     scene_end(&c);
@@ -289,11 +289,11 @@ static void queue__that_is_stalled_is_awaited_only_if_needed_and_not_for_ever(vo
     l->stalled = true;
     l->stalled_ns = clock_ns;
     (void)snprintf(l->status.first_error, sizeof l->status.first_error, "stalled");
-    CHECK_EQ(sl_uploader_finish(&c.s, NULL), SL_OK);
+    CHECK_EQ(sl_uploader_wait_for_uploads(&c.s, NULL), SL_OK);
     CHECK_EQ(clock_ns / SECOND, 20); /* only the last report */
     needed = true;
     l->stalled_ns = clock_ns = 1;
-    CHECK_EQ(sl_uploader_finish(&c.s, NULL), SL_OK);
+    CHECK_EQ(sl_uploader_wait_for_uploads(&c.s, NULL), SL_OK);
     CHECK_EQ(clock_ns / SECOND, 80);
     scene_end(&c);
 }

@@ -16,15 +16,15 @@ static void outlook__says_when_a_film_can_be_read_abroad(void)
         o.backlog[i].proxy_bytes = GB;
         o.backlog[i].total_bytes = 11 * GB;
     }
-    CHECK(!sl_estimate_format_proxies(&o, false, text));
+    CHECK(!sl_estimate_format_proxy_time_left(&o, false, text));
     CHECK(strstr(text, "can be restored from remote keepers in 9 hours") != NULL); /* 3 GB */
-    sl_estimate_format_originals(&o, text);
+    sl_estimate_format_originals_time_left(&o, text);
     CHECK(strstr(text, "3 remote keepers will have them in 5 days, and all 5 in 7 days") != NULL);
     for (unsigned i = 0; i < 3; i++) {
         o.backlog[i].total_bytes -= o.backlog[i].proxy_bytes;
         o.backlog[i].proxy_bytes = 0;
     }
-    CHECK(sl_estimate_format_proxies(&o, true, text));
+    CHECK(sl_estimate_format_proxy_time_left(&o, true, text));
     CHECK(strstr(text, "uploaded to 3 of 5 remote keepers") != NULL);
 }
 
@@ -33,9 +33,9 @@ static void outlook__says_nothing_of_what_nobody_knows(void)
     struct sl_upload_estimate o = { .need = 2, .count = 2, .backlog = { { 0, GB }, { 0, GB } } };
     char text[SL_ESTIMATE_TEXT];
 
-    CHECK(!sl_estimate_format_proxies(&o, false, text));
+    CHECK(!sl_estimate_format_proxy_time_left(&o, false, text));
     CHECK(text[0] == '\0'); /* there are none */
-    sl_estimate_format_originals(&o, text);
+    sl_estimate_format_originals_time_left(&o, text);
     CHECK(text[0] == '\0'); /* the pace is not known */
 }
 

@@ -18,7 +18,7 @@ static unsigned use(struct sl_scheduler_limiter *w, const struct a_line *l, unsi
     for (unsigned i = 0; i < seconds; i++) {
         unsigned at_work = w->limit == 0 || w->limit > keepers ? keepers : w->limit;
         uint64_t sum = l->each * at_work < l->all ? l->each * at_work : l->all;
-        sl_scheduler_update_limit(w, SECOND, i % 90 < 90 - dead ? sum : 0, at_work);
+        sl_scheduler_tune_concurrency(w, SECOND, i % 90 < 90 - dead ? sum : 0, at_work);
     }
     return w->limit;
 }
@@ -65,7 +65,8 @@ static void order(struct sl_scheduler_turn *t, unsigned count, unsigned objects,
     for (unsigned n = 0; n < objects; n++) {
         unsigned best = count;
         for (unsigned i = 0; i < count; i++)
-            if (t[i].left > 0 && (best == count || sl_scheduler_goes_before(&t[i], &t[best])))
+            if (t[i].left > 0 &&
+                (best == count || sl_scheduler_has_less_sent_plus_unsent(&t[i], &t[best])))
                 best = i;
         t[best].left--;
         t[best].sent++;

@@ -633,7 +633,7 @@ static void safe__is_taken_back_with_a_reason(void)
 
     sl_verdict_decide(&f, &v);
     CHECK(v.safe);
-    sl_verdict_withdraw(&v, "half-cleared", "cleared by half", "film can still be found");
+    sl_verdict_override_as_unsafe(&v, "half-cleared", "cleared by half", "film can still be found");
     CHECK(!v.safe && v.reason_count == 1 && strcmp(v.reason_kinds[0], "half-cleared") == 0);
     CHECK(strcmp(v.sentence, "cleared by half: do not format this card") == 0);
 }

@@ -239,11 +239,12 @@ static void locks__exclude_others_but_not_readers(void)
 
 static void errors__of_disks_become_what_the_modules_expect(void)
 {
-    FAILS(nt_check_status((NTSTATUS)0xC0000013), ENODEV); /* no medium */
-    FAILS(nt_check_status((NTSTATUS)0xC0000098), ENODEV); /* the volume of an open file has gone */
-    FAILS(nt_check_status((NTSTATUS)0xC000007F), ENOSPC);
-    FAILS(nt_check_status((NTSTATUS)0xC00000A2), EROFS);
-    FAILS(nt_check_status((NTSTATUS)0xC000003F), EIO); /* a bad sector */
+    FAILS(nt_set_errno_if_status_failed((NTSTATUS)0xC0000013), ENODEV); /* no medium */
+    /* the volume of an open file has gone */
+    FAILS(nt_set_errno_if_status_failed((NTSTATUS)0xC0000098), ENODEV);
+    FAILS(nt_set_errno_if_status_failed((NTSTATUS)0xC000007F), ENOSPC);
+    FAILS(nt_set_errno_if_status_failed((NTSTATUS)0xC00000A2), EROFS);
+    FAILS(nt_set_errno_if_status_failed((NTSTATUS)0xC000003F), EIO); /* a bad sector */
     CHECK((GetErrorMode() & SEM_FAILCRITICALERRORS) != 0);
 }
 

@@ -53,7 +53,7 @@ static sl_rc end(void *who, const char *, const char *name, unsigned depth, stru
 static sl_rc parse(struct sl_xml_document *d, struct sl_view in, struct sl_err *err)
 {
     SL_TRY(sl_xml_parser_needs_decoding(d->parser, in, &d->needs_decoding, err));
-    SL_TRY(sl_xml_document_put(d, in, err));
+    SL_TRY(sl_xml_document_parse_bytes(d, in, err));
     return sl_xml_document_end(d, err);
 }
 
@@ -67,7 +67,8 @@ static void run(struct sl_view in, bool project, bool as_reply)
     d.callbacks = (struct sl_xml_callbacks){ &t, start, end };
     d.is_project = project;
     d.sent = as_reply ? in.len : 0;
-    const sl_rc rc = as_reply ? sl_xml_dispatch_reply(&d, in, true, &err) : parse(&d, in, &err);
+    const sl_rc rc =
+        as_reply ? sl_xml_dispatch_reply_to_callbacks(&d, in, true, &err) : parse(&d, in, &err);
     if (rc == SL_OK)
         assert(t.roots == 1 && t.depth == 0);
     else if (rc == SL_E_BROKEN)

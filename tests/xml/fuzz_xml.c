@@ -45,8 +45,9 @@ static void decoded(struct sl_view in)
     if (!sl_xml_needs_decoding(in) || sl_xml_reader_new(&ears, SL_XML_BYTES_MAX, &r, NULL) != SL_OK)
         return;
     sl_xml_reader_enable_decoding(r);
-    if (sl_xml_reader_put(r, (struct sl_view){ in.at, first }, NULL) == SL_OK &&
-        sl_xml_reader_put(r, (struct sl_view){ in.at + first, in.len - first }, NULL) == SL_OK &&
+    if (sl_xml_reader_parse_bytes(r, (struct sl_view){ in.at, first }, NULL) == SL_OK &&
+        sl_xml_reader_parse_bytes(r, (struct sl_view){ in.at + first, in.len - first }, NULL) ==
+            SL_OK &&
         sl_xml_reader_end(r, NULL) == SL_OK && open != 0)
         abort();
 }

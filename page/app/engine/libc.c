@@ -58,7 +58,7 @@ static struct sort_state {
 
 /* Restores `current_sort` after each comparison: a comparison may read a file, and another thread
  * may start its own sort meanwhile. */
-static int compare_with_ctx(const void *a, const void *b)
+static int call_qsort_r_comparator(const void *a, const void *b)
 {
     const struct sort_state saved = current_sort;
     const int result = saved.compare(a, b, saved.ctx);
@@ -71,7 +71,7 @@ void qsort_r(void *base, size_t count, size_t size,
              int (*compare)(const void *, const void *, void *), void *ctx)
 {
     current_sort = (struct sort_state){ compare, ctx };
-    qsort(base, count, size, compare_with_ctx);
+    qsort(base, count, size, call_qsort_r_comparator);
 }
 
 /* ---- a process without a terminal or an environment ---- */

@@ -44,7 +44,7 @@ static uint64_t inode_from_path(const char *path)
 
 /* ---- files ---- */
 
-static int page_open(void *, int dir, const char *path, int flags, mode_t, uint64_t resolve)
+static int page_open_file(void *, int dir, const char *path, int flags, mode_t, uint64_t resolve)
 {
     const int page_flags =
         ((flags & O_CREAT) != 0 ? CREATE : 0) | ((flags & O_EXCL) != 0 ? EXCLUSIVE : 0) |
@@ -86,7 +86,7 @@ static ssize_t page_write(void *self, int fd, const void *from, size_t count)
 
 /* Only passes the file's data to the operating system. A browser cannot force the data onto the
  * disk. */
-static int page_sync(void *, int fd)
+static int page_flush_file_to_os(void *, int fd)
 {
     return CALL(CALL_SYNC, fd, 0, 0);
 }
@@ -191,34 +191,34 @@ static int page_wait_ready(void *, int fd, bool to_write, unsigned ms)
 
 /* Setting permissions and times succeeds but changes nothing, as on FAT. Callers learn this from
  * sl_os_space.in_browser. */
-static int page_fchmod(void *, int, mode_t) { return 0; }
-static int page_futimens(void *, int, const struct timespec[2]) { return 0; }
-static void page_write_back(void *, int, off_t, size_t) {}
+static int ignore_fchmod(void *, int, mode_t) { return 0; }
+static int ignore_futimens(void *, int, const struct timespec[2]) { return 0; }
+static void ignore_write_back(void *, int, off_t, size_t) {}
 
-static int page_linkat(void *, int, const char *, int, const char *)
+static int unsupported_linkat(void *, int, const char *, int, const char *)
     { return fail_with_errno(EPERM); }
-static int page_drop_cache(void *, int, off_t, size_t) { return fail_with_errno(ENOSYS); }
-static ssize_t page_list_volumes(void *, int, struct sl_os_volume *, size_t)
+static int unsupported_drop_cache(void *, int, off_t, size_t) { return fail_with_errno(ENOSYS); }
+static ssize_t unsupported_list_volumes(void *, int, struct sl_os_volume *, size_t)
     { return fail_with_errno(ENOSYS); }
-static int page_identify_medium(void *, int, struct sl_os_medium *)
+static int unsupported_get_medium_type(void *, int, struct sl_os_medium *)
     { return fail_with_errno(ENOSYS); }
-static size_t page_list_removable(void *, struct sl_os_removable *, size_t) { return 0; }
-static uint64_t page_suspended_ns(void *) { return 0; }
+static size_t list_no_removable_disks(void *, struct sl_os_removable *, size_t) { return 0; }
+static uint64_t zero_suspended_ns(void *) { return 0; }
 
 /* A page has no other programs, no terminal and no core dumps. */
-static int page_run_program(void *, const char *const *, struct sl_buf *)
+static int unsupported_run_program(void *, const char *const *, struct sl_buf *)
     { return fail_with_errno(ENOENT); }
-static int page_start_child(void *, const struct sl_os_start_args *, struct sl_os_child *)
+static int unsupported_start_child(void *, const struct sl_os_start_args *, struct sl_os_child *)
     { return fail_with_errno(ENOENT); }
-static int page_wait_child(void *, int, unsigned) { return fail_with_errno(ECHILD); }
-static int page_kill_child(void *, int) { return fail_with_errno(ECHILD); }
-static ssize_t page_prompt_secret(void *, const char *, void *, size_t)
+static int unsupported_wait_child(void *, int, unsigned) { return fail_with_errno(ECHILD); }
+static int unsupported_kill_child(void *, int) { return fail_with_errno(ECHILD); }
+static ssize_t unsupported_prompt_secret(void *, const char *, void *, size_t)
     { return fail_with_errno(ENXIO); }
-static int page_disable_dumps(void *) { return 0; }
+static int ignore_disable_dumps(void *) { return 0; }
 
 /* clang-format on */
 
-static int page_disk_names(void *, int, char ret[SL_OS_DISK_TEXT])
+static int get_empty_disk_name(void *, int, char ret[SL_OS_DISK_TEXT])
 {
     ret[0] = '\0'; /* An empty name means that the disk is unknown. */
     return 0;
@@ -253,7 +253,7 @@ static uint64_t page_peak_memory(void *)
     return (uint64_t)__builtin_wasm_memory_size(0) << 16;
 }
 
-__attribute__((noreturn)) static void page_exit(void *, int)
+__attribute__((noreturn)) static void crash_on_unexpected_exit(void *, int)
 {
     host_crash("the command ended without returning from main()");
 }
@@ -261,47 +261,47 @@ __attribute__((noreturn)) static void page_exit(void *, int)
 const struct sl_os *sl_os_real(void)
 {
     static const struct sl_os page = {
-        .open = page_open,
+        .open = page_open_file,
         .close = page_close,
         .read = page_read,
         .write = page_write,
         .preadv = page_preadv,
         .pwritev = page_pwritev,
-        .fsync = page_sync,
-        .syncfs = page_sync,
-        .write_back = page_write_back,
+        .fsync = page_flush_file_to_os,
+        .syncfs = page_flush_file_to_os,
+        .write_back = ignore_write_back,
         .fstat = page_fstat,
         .fstatat = page_fstatat,
         .ftruncate = page_ftruncate,
-        .fchmod = page_fchmod,
-        .futimens = page_futimens,
+        .fchmod = ignore_fchmod,
+        .futimens = ignore_futimens,
         .mkdirat = page_mkdirat,
-        .linkat = page_linkat,
+        .linkat = unsupported_linkat,
         .renameat = page_renameat,
         .unlinkat = page_unlinkat,
         .list = page_list_folder,
         .lock = page_lock_file,
         .space = page_describe_file_system,
-        .drop_cache = page_drop_cache,
-        .disk_names = page_disk_names,
-        .volumes = page_list_volumes,
-        .medium = page_identify_medium,
-        .removable = page_list_removable,
+        .drop_cache = unsupported_drop_cache,
+        .disk_names = get_empty_disk_name,
+        .volumes = unsupported_list_volumes,
+        .medium = unsupported_get_medium_type,
+        .removable = list_no_removable_disks,
         .clock = page_wall_clock,
         .monotonic_ns = page_monotonic_ns,
-        .suspended_ns = page_suspended_ns,
+        .suspended_ns = zero_suspended_ns,
         .sleep_ms = page_sleep_ms,
         .random = page_random,
-        .run = page_run_program,
-        .start = page_start_child,
-        .wait = page_wait_child,
-        .kill = page_kill_child,
-        .interrupt = page_kill_child,
-        .prompt_secret = page_prompt_secret,
+        .run = unsupported_run_program,
+        .start = unsupported_start_child,
+        .wait = unsupported_wait_child,
+        .kill = unsupported_kill_child,
+        .interrupt = unsupported_kill_child,
+        .prompt_secret = unsupported_prompt_secret,
         .wait_ready = page_wait_ready,
-        .disable_dumps = page_disable_dumps,
+        .disable_dumps = ignore_disable_dumps,
         .peak_bytes = page_peak_memory,
-        .exit = page_exit,
+        .exit = crash_on_unexpected_exit,
     };
     return &page;
 }

@@ -19,8 +19,8 @@ static v128_t gf_multiply_vector(const unsigned char *table, v128_t in)
            wasm_i8x16_swizzle(wasm_v128_load(table + 16), wasm_u16x8_shr(in, 4) & nibble_mask);
 }
 
-static void encode_row(int len, int k, const unsigned char *tables, unsigned char **data,
-                       unsigned char *out)
+static void compute_one_erasure_shard(int len, int k, const unsigned char *tables,
+                                      unsigned char **data, unsigned char *out)
 {
     int offset = 0;
 
@@ -44,5 +44,5 @@ void ec_encode_data(int len, int k, int rows, unsigned char *tables, unsigned ch
                     unsigned char **coding)
 {
     for (ptrdiff_t row = 0; row < rows; row++)
-        encode_row(len, k, tables + row * k * TABLE_BYTES, data, coding[row]);
+        compute_one_erasure_shard(len, k, tables + row * k * TABLE_BYTES, data, coding[row]);
 }

@@ -14,7 +14,7 @@
 
 /* ---- commands ---- */
 
-static const char *unavailable_help_text(void)
+static const char *not_in_browser_text(void)
 {
     return "this command does not work in a browser: use the installed program\n";
 }
@@ -22,13 +22,13 @@ static const char *unavailable_help_text(void)
 #define UNAVAILABLE_COMMAND(name)                                                                  \
     const char *sl_cmd_##name##_help(void)                                                         \
     {                                                                                              \
-        return unavailable_help_text();                                                            \
+        return not_in_browser_text();                                                              \
     }                                                                                              \
     sl_rc sl_cmd_##name(struct sl_cli *, struct sl_err *err)                                       \
     {                                                                                              \
         (void)sl_fail(err, SL_E_REFUSED,                                                           \
                       "'" #name "' does not work in a browser: use the installed program");        \
-        return sl_fail_kind(err, SL_E_REFUSED, "not-in-browser");                                  \
+        return sl_set_error_kind(err, SL_E_REFUSED, "not-in-browser");                             \
     }
 
 UNAVAILABLE_COMMAND(app)
@@ -43,7 +43,7 @@ UNAVAILABLE_COMMAND(web)
 sl_rc sl_no_servers_fail(sl_rc rc, struct sl_err *err)
 {
     (void)sl_fail(err, rc, "a page in a browser cannot reach servers");
-    return rc == SL_E_REFUSED ? sl_fail_kind(err, rc, "not-in-browser") : rc;
+    return rc == SL_E_REFUSED ? sl_set_error_kind(err, rc, "not-in-browser") : rc;
 }
 
 /* ---- the sandbox for FFmpeg, whose usual advice applies only to Debian ---- */

@@ -34,7 +34,7 @@ size_t sl_base64_encode_padded(struct sl_view in, char *out)
 }
 
 /* Returns 0..63, or 64 for a character that is not in the Base64 alphabet. */
-static uint32_t decode_character(uint8_t c)
+static uint32_t base64_digit_value(uint8_t c)
 {
     if (c >= 'A' && c <= 'Z')
         return c - (uint32_t)'A';
@@ -54,7 +54,7 @@ bool sl_base64_decode(struct sl_view text, uint8_t *out, size_t *ret_bytes)
     size_t written = 0;
 
     for (size_t i = 0; i < text.len; i++) {
-        uint32_t value = decode_character(text.at[i]);
+        uint32_t value = base64_digit_value(text.at[i]);
         if (value > 63)
             return false;
         bits = (bits & 0xffffu) << 6 | value;

@@ -61,7 +61,7 @@ unsigned sl_confusables_digit_value(uint32_t point)
     return point >= '0' && point <= '9' ? point - '0' : 10;
 }
 
-static uint32_t to_lowercase(uint32_t point)
+static uint32_t fold_case_and_arabic_variants(uint32_t point)
 {
     if ((point >= 'A' && point <= 'Z') || (point >= 0x391 && point <= 0x3a9) ||
         (point >= 0x410 && point <= 0x42f))
@@ -84,7 +84,7 @@ static uint32_t to_skeleton_character(uint32_t point)
     /* Full-width forms, as used in Chinese text, become ASCII. */
     if (point >= 0xff01 && point <= 0xff5e)
         point -= 0xfee0;
-    point = to_lowercase(point);
+    point = fold_case_and_arabic_variants(point);
     for (size_t i = 0; i < sizeof LOOKALIKES / sizeof *LOOKALIKES; i++) {
         size_t at = point - LOOKALIKES[i].first;
         if (point >= LOOKALIKES[i].first && at < strlen(LOOKALIKES[i].latin) &&

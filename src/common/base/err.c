@@ -13,7 +13,7 @@
 #include "base/utf8.h"
 
 SL_PRINTF(2, 0)
-static void append_vformat(struct sl_err *err, const char *fmt, va_list ap)
+static void vappend_to_error_text(struct sl_err *err, const char *fmt, va_list ap)
 {
     size_t used = strlen(err->text), available = sizeof err->text - used;
     int len = vsnprintf(err->text + used, available, fmt, ap);
@@ -23,12 +23,12 @@ static void append_vformat(struct sl_err *err, const char *fmt, va_list ap)
 }
 
 SL_PRINTF(2, 3)
-static void append_format(struct sl_err *err, const char *fmt, ...)
+static void append_to_error_text(struct sl_err *err, const char *fmt, ...)
 {
     va_list ap;
 
     va_start(ap, fmt);
-    append_vformat(err, fmt, ap);
+    vappend_to_error_text(err, fmt, ap);
     va_end(ap);
 }
 
@@ -56,7 +56,7 @@ sl_rc sl_fail(struct sl_err *err, sl_rc rc, const char *fmt, ...)
     err->rc = rc;
     err->text[0] = err->kind[0] = '\0';
     va_start(ap, fmt);
-    append_vformat(err, fmt, ap);
+    vappend_to_error_text(err, fmt, ap);
     va_end(ap);
     return rc;
 }
@@ -77,9 +77,9 @@ sl_rc sl_fail_errno(struct sl_err *err, const char *fmt, ...)
     err->rc = rc;
     err->text[0] = err->kind[0] = '\0';
     va_start(ap, fmt);
-    append_vformat(err, fmt, ap);
+    vappend_to_error_text(err, fmt, ap);
     va_end(ap);
-    append_format(err, ": %s", description != NULL ? description : "?");
+    append_to_error_text(err, ": %s", description != NULL ? description : "?");
     return rc;
 }
 
@@ -89,14 +89,14 @@ sl_rc sl_note(struct sl_err *err, sl_rc rc, const char *fmt, ...)
 
     if (err == NULL || rc == SL_OK)
         return rc;
-    append_format(err, "\n  %s ", _("while"));
+    append_to_error_text(err, "\n  %s ", _("while"));
     va_start(ap, fmt);
-    append_vformat(err, fmt, ap);
+    vappend_to_error_text(err, fmt, ap);
     va_end(ap);
     return rc;
 }
 
-sl_rc sl_fail_kind(struct sl_err *err, sl_rc rc, const char *kind)
+sl_rc sl_set_error_kind(struct sl_err *err, sl_rc rc, const char *kind)
 {
     if (err != NULL && rc != SL_OK)
         (void)snprintf(err->kind, sizeof err->kind, "%s", kind);

@@ -27,9 +27,9 @@ static inline sl_rc sl_check_alloc(const void *pointer, struct sl_err *err)
     return pointer != NULL ? SL_OK : sl_fail_memory(err);
 }
 /* Sets the stable reason code of the failure in *err, which sl_note() preserves. Returns `rc`. */
-sl_rc sl_fail_kind(struct sl_err *err, sl_rc rc, const char *kind);
+sl_rc sl_set_error_kind(struct sl_err *err, sl_rc rc, const char *kind);
 /* sl_fail() with a reason code. */
-#define SL_FAIL_AS(kind, err, ...) sl_fail_kind(err, sl_fail(err, __VA_ARGS__), kind)
+#define SL_FAIL_AS(kind, err, ...) sl_set_error_kind(err, sl_fail(err, __VA_ARGS__), kind)
 
 /* Returns from the calling function if `call` fails. This is the only macro with control flow. */
 #define SL_TRY(call)                                                                               \

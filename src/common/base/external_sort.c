@@ -20,7 +20,7 @@ struct sl_external_sort_run {
     size_t window_pos, window_len;
 };
 
-static struct sl_view decode_item(const uint8_t *at)
+static struct sl_view view_length_prefixed_item(const uint8_t *at)
 {
     uint16_t len = 0;
 
@@ -28,7 +28,7 @@ static struct sl_view decode_item(const uint8_t *at)
     return (struct sl_view){ at + LENGTH_BYTES, len };
 }
 
-static int compare_items(struct sl_view a, struct sl_view b)
+static int compare_views_bytewise(struct sl_view a, struct sl_view b)
 {
     const int cmp = memcmp(a.at, b.at, a.len < b.len ? a.len : b.len);
 
@@ -41,8 +41,8 @@ static int compare_items_at_offsets(const void *a, const void *b, void *buffer)
 {
     const uint8_t *at = buffer;
 
-    return compare_items(decode_item(at + *(const uint32_t *)a),
-                         decode_item(at + *(const uint32_t *)b));
+    return compare_views_bytewise(view_length_prefixed_item(at + *(const uint32_t *)a),
+                                  view_length_prefixed_item(at + *(const uint32_t *)b));
 }
 
 static sl_rc sort_buffered_items(struct sl_external_sort *s, struct sl_err *err)
@@ -54,7 +54,7 @@ static sl_rc sort_buffered_items(struct sl_external_sort *s, struct sl_err *err)
     SL_TRY(sl_check_alloc(s->offsets, err));
     for (size_t i = 0; i < s->buffered_count; i++) {
         s->offsets[i] = (uint32_t)at;
-        at += LENGTH_BYTES + decode_item(s->buffer.at + at).len;
+        at += LENGTH_BYTES + view_length_prefixed_item(s->buffer.at + at).len;
     }
     qsort_r(s->offsets, s->buffered_count, sizeof *s->offsets, compare_items_at_offsets,
             s->buffer.at);
@@ -75,8 +75,9 @@ static sl_rc spill_sorted_run(struct sl_external_sort *s)
         SL_TRY(s->spill->open(s->spill->ctx, &s->file, NULL));
     for (size_t i = 0; i < s->buffered_count; i++) {
         const uint8_t *at = s->buffer.at + s->offsets[i];
-        SL_TRY(s->spill->append(s->file, (struct sl_view){ at, LENGTH_BYTES + decode_item(at).len },
-                                NULL));
+        SL_TRY(s->spill->append(
+            s->file, (struct sl_view){ at, LENGTH_BYTES + view_length_prefixed_item(at).len },
+            NULL));
     }
     s->runs[s->run_count++] =
         (struct sl_external_sort_run){ .offset = begin, .end = begin + s->buffer.len };
@@ -116,7 +117,7 @@ sl_rc sl_external_sort_add(struct sl_external_sort *s, struct sl_view item, stru
 
 static struct sl_view peek_run_item(const struct sl_external_sort_run *r)
 {
-    return decode_item(r->window + r->window_pos);
+    return view_length_prefixed_item(r->window + r->window_pos);
 }
 
 /* Ensures that the run's next item, if it has one, is completely in its read buffer. */
@@ -141,10 +142,11 @@ static sl_rc refill_run_window(const struct sl_external_sort *s, struct sl_exter
 static void heap_sift_down(struct sl_external_sort *s, size_t at)
 {
     for (size_t child = 2 * at + 1; child < s->run_count; at = child, child = 2 * at + 1) {
-        if (child + 1 < s->run_count &&
-            compare_items(peek_run_item(&s->runs[child + 1]), peek_run_item(&s->runs[child])) < 0)
+        if (child + 1 < s->run_count && compare_views_bytewise(peek_run_item(&s->runs[child + 1]),
+                                                               peek_run_item(&s->runs[child])) < 0)
             child++;
-        if (compare_items(peek_run_item(&s->runs[at]), peek_run_item(&s->runs[child])) <= 0)
+        if (compare_views_bytewise(peek_run_item(&s->runs[at]), peek_run_item(&s->runs[child])) <=
+            0)
             return;
         const struct sl_external_sort_run parent = s->runs[at];
         s->runs[at] = s->runs[child];
@@ -205,9 +207,9 @@ sl_rc sl_external_sort_next(struct sl_external_sort *s, struct sl_view *ret, str
     const bool has_buffered = s->next < s->buffered_count;
     assert(has_buffered || s->run_count > 0);
     if (has_buffered)
-        *ret = decode_item(s->buffer.at + s->offsets[s->next]);
-    s->from_run =
-        s->run_count > 0 && (!has_buffered || compare_items(peek_run_item(s->runs), *ret) < 0);
+        *ret = view_length_prefixed_item(s->buffer.at + s->offsets[s->next]);
+    s->from_run = s->run_count > 0 &&
+                  (!has_buffered || compare_views_bytewise(peek_run_item(s->runs), *ret) < 0);
     if (s->from_run)
         *ret = peek_run_item(s->runs);
     return SL_OK;

@@ -35,8 +35,8 @@ bool sl_field_equal(struct sl_view a, struct sl_view b)
 
 /* A value must be printable on a terminal without escaping. It must not start or end with a space,
  * which email may remove (TEXT-7). */
-static sl_rc check_field_value(const char *name, const char *value, size_t max_len,
-                               struct sl_err *err)
+static sl_rc check_field_is_plain_text(const char *name, const char *value, size_t max_len,
+                                       struct sl_err *err)
 {
     struct sl_view v = sl_view_of(value);
     char escaped[SL_ESCAPED_BYTES(VALUE_MAX)];
@@ -64,7 +64,7 @@ sl_rc sl_field_write(const char *name, const char *value, size_t max_len, struct
 {
     char prefix[NAME_MAX_BYTES];
 
-    SL_TRY(check_field_value(name, value, max_len, err));
+    SL_TRY(check_field_is_plain_text(name, value, max_len, err));
     (void)snprintf(prefix, sizeof prefix, "# %s: ", name);
     SL_TRY(append_text(out, prefix, err));
     SL_TRY(append_text(out, value, err));

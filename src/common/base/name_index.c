@@ -72,7 +72,8 @@ sl_rc sl_name_index_add(struct sl_name_index *index, uint32_t group, struct sl_v
     return rc;
 }
 
-static sl_rc add_row(struct sl_name_index *index, struct sl_view item, struct sl_err *err)
+static sl_rc append_row_from_sort_key(struct sl_name_index *index, struct sl_view item,
+                                      struct sl_err *err)
 {
     const size_t value_offset = item.len - index->value_bytes;
     struct row row = { .name_offset = index->names.len,
@@ -93,7 +94,7 @@ sl_rc sl_name_index_build(struct sl_name_index *index, struct sl_err *err)
     while (index->count < index->pending.count) {
         struct sl_view item;
         SL_TRY(sl_external_sort_next(&index->pending, &item, err));
-        SL_TRY(add_row(index, item, err));
+        SL_TRY(append_row_from_sort_key(index, item, err));
     }
     sl_external_sort_clear(&index->pending);
     return SL_OK;

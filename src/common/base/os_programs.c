@@ -90,7 +90,7 @@ static int spawn_with_stdout(const char *const *argv, int out, pid_t *pid)
     return rc;
 }
 
-static int decode_wait_status(int status)
+static int wait_status_to_exit_code(int status)
 {
     return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
@@ -117,7 +117,7 @@ int sl_os_programs_run(void *, const char *const *argv, struct sl_buf *out)
         errno = rc;
         return -1;
     }
-    return decode_wait_status(status);
+    return wait_status_to_exit_code(status);
 }
 
 /* ---- running a program in the background ---- */
@@ -221,7 +221,8 @@ int sl_os_programs_wait(void *, int child, unsigned ms)
         errno = EAGAIN;
         return -1;
     }
-    return TEMP_FAILURE_RETRY(waitpid(child, &status, 0)) < 0 ? -1 : decode_wait_status(status);
+    return TEMP_FAILURE_RETRY(waitpid(child, &status, 0)) < 0 ? -1
+                                                              : wait_status_to_exit_code(status);
 }
 
 int sl_os_programs_kill(void *, int child)

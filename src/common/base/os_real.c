@@ -102,7 +102,8 @@ static void chown_to_folder_owner(int fd, int dir, const char *path)
 
 /* Changes the owner only of a new file, because an existing name may be a link to another user's
  * file. */
-static int open_as_root(int dir, const char *path, int flags, mode_t mode, uint64_t resolve)
+static int open_and_chown_if_created(int dir, const char *path, int flags, mode_t mode,
+                                     uint64_t resolve)
 {
     int fd = open_with_retries(dir, path, flags | O_EXCL, mode, resolve);
 
@@ -116,7 +117,7 @@ static int open_as_root(int dir, const char *path, int flags, mode_t mode, uint6
 static int real_open(void *, int dir, const char *path, int flags, mode_t mode, uint64_t resolve)
 {
     if ((flags & O_CREAT) != 0 && geteuid() == 0)
-        return open_as_root(dir, path, flags, mode, resolve);
+        return open_and_chown_if_created(dir, path, flags, mode, resolve);
     return open_with_retries(dir, path, flags, mode, resolve);
 }
 
@@ -155,7 +156,7 @@ static int real_syncfs(void *, int fd)
     return syncfs(fd);
 }
 
-static void real_write_back(void *, int fd, off_t at, size_t count)
+static void real_start_write_back(void *, int fd, off_t at, size_t count)
 {
     (void)sync_file_range(fd, at, (off_t)count, SYNC_FILE_RANGE_WRITE);
 }
@@ -257,7 +258,7 @@ static ssize_t real_list_folder(void *, int fd, struct sl_os_entry *ret, size_t 
     return (ssize_t)count;
 }
 
-static int real_lock(void *, int fd)
+static int real_try_lock_exclusive(void *, int fd)
 {
     return (int)TEMP_FAILURE_RETRY(flock(fd, LOCK_EX | LOCK_NB));
 }
@@ -375,7 +376,7 @@ static int probe_page_cache(int fd, off_t at, size_t count)
     return 0;
 }
 
-static int real_drop_cache(void *, int fd, off_t at, size_t count)
+static int real_drop_cache_and_verify(void *, int fd, off_t at, size_t count)
 {
     int rc = posix_fadvise(fd, at, (off_t)count, POSIX_FADV_DONTNEED);
     if (rc == 0)
@@ -393,7 +394,7 @@ static int real_drop_cache(void *, int fd, off_t at, size_t count)
     return rc;
 }
 
-static int real_disk_names(void *, int fd, char ret[SL_OS_DISK_TEXT])
+static int real_get_disk_names_of_file(void *, int fd, char ret[SL_OS_DISK_TEXT])
 {
     struct sl_os_storage storage;
     struct stat st;
@@ -405,7 +406,8 @@ static int real_disk_names(void *, int fd, char ret[SL_OS_DISK_TEXT])
     return 0;
 }
 
-static ssize_t real_list_volumes(void *, int fd, struct sl_os_volume *ret, size_t capacity)
+static ssize_t real_list_partitions_of_disk(void *, int fd, struct sl_os_volume *ret,
+                                            size_t capacity)
 {
     struct sl_os_storage_removable disk;
 
@@ -414,12 +416,12 @@ static ssize_t real_list_volumes(void *, int fd, struct sl_os_volume *ret, size_
                : 0;
 }
 
-static size_t real_list_removable(void *, struct sl_os_removable *ret, size_t max)
+static size_t real_list_removable_volumes(void *, struct sl_os_removable *ret, size_t max)
 {
     return sl_os_volumes_list_removable("/sys", "/run/udev/data", ret, max);
 }
 
-static int real_identify_medium(void *, int fd, struct sl_os_medium *ret)
+static int real_get_medium_type(void *, int fd, struct sl_os_medium *ret)
 {
     struct sl_os_storage_removable disk;
     struct statfs s;
@@ -434,7 +436,7 @@ static int real_identify_medium(void *, int fd, struct sl_os_medium *ret)
     return 0;
 }
 
-static int real_clock(void *, struct timespec *ret)
+static int real_read_wall_clock(void *, struct timespec *ret)
 {
     return clock_gettime(CLOCK_REALTIME, ret);
 }
@@ -504,7 +506,7 @@ static ssize_t read_secret_line(int tty, uint8_t *to, size_t capacity)
 
 /* A line of only lower-case words may be a suggested passphrase. It is wrapped between words, so
  * that nobody writes down a word that the terminal has cut in two. The text is never copied. */
-static void write_prompt(int tty, const char *prompt)
+static void write_word_wrapped_prompt(int tty, const char *prompt)
 {
     struct winsize size = { 0 };
 
@@ -539,7 +541,7 @@ static ssize_t real_prompt_secret(void *, const char *prompt, void *to, size_t c
         (void)close(tty);
         return -1;
     }
-    write_prompt(tty, prompt);
+    write_word_wrapped_prompt(tty, prompt);
     ssize_t len = read_secret_line(tty, to, capacity);
     int saved_errno = errno;
     (void)tcsetattr(tty, TCSAFLUSH, &original);
@@ -569,7 +571,7 @@ static int real_wait_ready(void *, int fd, bool to_write, unsigned ms)
 #define MAY_BLOCK_PTRACE 1
 #endif
 
-static int real_disable_dumps(void *)
+static int real_disable_dumps_and_ptrace(void *)
 {
     struct rlimit none = { 0 };
 
@@ -602,7 +604,7 @@ const struct sl_os *sl_os_real(void)
         .pwritev = real_pwritev,
         .fsync = real_fsync,
         .syncfs = real_syncfs,
-        .write_back = real_write_back,
+        .write_back = real_start_write_back,
         .fstat = real_fstat,
         .fstatat = real_fstatat,
         .ftruncate = real_ftruncate,
@@ -613,14 +615,14 @@ const struct sl_os *sl_os_real(void)
         .renameat = real_renameat,
         .unlinkat = real_unlinkat,
         .list = real_list_folder,
-        .lock = real_lock,
+        .lock = real_try_lock_exclusive,
         .space = real_describe_file_system,
-        .drop_cache = real_drop_cache,
-        .disk_names = real_disk_names,
-        .volumes = real_list_volumes,
-        .medium = real_identify_medium,
-        .removable = real_list_removable,
-        .clock = real_clock,
+        .drop_cache = real_drop_cache_and_verify,
+        .disk_names = real_get_disk_names_of_file,
+        .volumes = real_list_partitions_of_disk,
+        .medium = real_get_medium_type,
+        .removable = real_list_removable_volumes,
+        .clock = real_read_wall_clock,
         .monotonic_ns = real_monotonic_ns,
         .suspended_ns = real_suspended_ns,
         .sleep_ms = real_sleep_ms,
@@ -632,7 +634,7 @@ const struct sl_os *sl_os_real(void)
         .interrupt = sl_os_programs_interrupt,
         .prompt_secret = real_prompt_secret,
         .wait_ready = real_wait_ready,
-        .disable_dumps = real_disable_dumps,
+        .disable_dumps = real_disable_dumps_and_ptrace,
         .peak_bytes = real_peak_memory,
         .exit = real_exit,
     };

@@ -48,8 +48,8 @@ struct mount_info {
     bool root_mounted; /* its root is mounted, not a subfolder */
 };
 
-static void walk_file_storage(struct storage_walk *w, int fd);
-static void walk_block_device(struct storage_walk *w, const char *folder);
+static void walk_from_file_to_disks(struct storage_walk *w, int fd);
+static void walk_from_device_to_disks(struct storage_walk *w, const char *folder);
 
 /* ---- recording results ---- */
 
@@ -120,7 +120,7 @@ static unsigned walk_linked_devices(struct storage_walk *w, const char *folder)
             sscanf(text, "%u:%u", &major_number, &minor_number) ==
                 2 && /* NOLINT(cert-err34-c): the kernel wrote it */
             find_sysfs_folder(w, major_number, minor_number, device) == 0)
-            walk_block_device(w, device);
+            walk_from_device_to_disks(w, device);
         else
             w->unknown = true;
     }
@@ -151,7 +151,7 @@ static void walk_loop_backing_file(struct storage_walk *w, const char *folder, c
         if (errnum != 0)
             record_cache_drop_error(w, errnum);
     }
-    walk_file_storage(w, fd);
+    walk_from_file_to_disks(w, fd);
     (void)close(fd);
 }
 
@@ -201,7 +201,7 @@ static void record_removable_disk(const struct storage_walk *w, const char *disk
     (void)snprintf(removable->volume, sizeof removable->volume, "%s", strrchr(volume, '/') + 1);
 }
 
-static void walk_block_device(struct storage_walk *w, const char *folder)
+static void walk_from_device_to_disks(struct storage_walk *w, const char *folder)
 {
     char disk[PATH_MAX], text[PATH_MAX + 64];
 
@@ -256,7 +256,7 @@ static void walk_btrfs_devices(struct storage_walk *w, const char *folder)
     if (dir != NULL)
         (void)closedir(dir);
     if (count == 0)
-        walk_block_device(w, folder);
+        walk_from_device_to_disks(w, folder);
 }
 
 /* ---- the mount table, servers and overlays ---- */
@@ -313,7 +313,7 @@ static bool is_local_host(const char *host)
 }
 
 /* Returns the server's address from an NFS or SMB mount option such as addr=192.0.2.7, or "". */
-static const char *parse_address_option(char *options)
+static const char *parse_addr_mount_option(char *options)
 {
     char *at = options;
 
@@ -329,7 +329,7 @@ static const char *parse_address_option(char *options)
 
 /* Returns the host in nas:/film, //nas/film, ana@nas:film or [2001:db8::7]:/film, or NULL if there
  * is none. */
-static const char *parse_source_host(char *source)
+static const char *parse_host_of_mount_source(char *source)
 {
     char *host = source;
 
@@ -350,13 +350,13 @@ static const char *parse_source_host(char *source)
 
 /* Records both the name and the address of a file server, because another keeper may be mounted by
  * either. If the server is this machine, the data is on an unknown local disk. */
-static void add_server_names(struct storage_walk *w, struct mount_info *m)
+static void record_file_server_as_disk(struct storage_walk *w, struct mount_info *m)
 {
     char name[80];
     bool remote = strncmp(m->type, "nfs", 3) == 0 || strcmp(m->type, "cifs") == 0 ||
                   strcmp(m->type, "smb3") == 0 || strcmp(m->type, "fuse.sshfs") == 0;
-    const char *host = remote ? parse_source_host(m->source) : NULL;
-    const char *address = parse_address_option(m->options);
+    const char *host = remote ? parse_host_of_mount_source(m->source) : NULL;
+    const char *address = parse_addr_mount_option(m->options);
 
     if (host == NULL || is_local_host(host) || is_local_host(address)) {
         w->unknown = true;
@@ -435,7 +435,7 @@ static void walk_overlay_upper_layer(struct storage_walk *w, int file, struct mo
         w->unknown = w->ret->has_lower_cache = true;
         w->ret->seems_in_memory |= upper != NULL && overlay_seems_in_memory(file);
     } else {
-        walk_file_storage(w, fd);
+        walk_from_file_to_disks(w, fd);
         w->depth--;
     }
     if (fd >= 0)
@@ -471,7 +471,7 @@ static void drop_device_cache(struct storage_walk *w, const char *source)
 
 /* File systems with anonymous device numbers (btrfs and its subvolumes, FUSE) name their block
  * device in mountinfo only. */
-static void walk_mount_source(struct storage_walk *w, int fd, bool fuse)
+static void walk_from_mount_to_disks(struct storage_walk *w, int fd, bool fuse)
 {
     char folder[PATH_MAX];
     struct mount_info m;
@@ -488,7 +488,7 @@ static void walk_mount_source(struct storage_walk *w, int fd, bool fuse)
     }
     if (m.source[0] != '/' || stat(m.source, &st) != 0 || !S_ISBLK(st.st_mode) ||
         find_sysfs_folder(w, major(st.st_rdev), minor(st.st_rdev), folder) != 0) {
-        add_server_names(w, &m);
+        record_file_server_as_disk(w, &m);
         if (fuse)
             record_cache_drop_error(w, ENOTBLK);
         return;
@@ -498,10 +498,10 @@ static void walk_mount_source(struct storage_walk *w, int fd, bool fuse)
     if (strcmp(m.type, "btrfs") == 0)
         walk_btrfs_devices(w, folder);
     else
-        walk_block_device(w, folder);
+        walk_from_device_to_disks(w, folder);
 }
 
-static void walk_file_storage(struct storage_walk *w, int fd)
+static void walk_from_file_to_disks(struct storage_walk *w, int fd)
 {
     char folder[PATH_MAX];
     struct statfs s;
@@ -522,9 +522,9 @@ static void walk_file_storage(struct storage_walk *w, int fd)
     if (s.f_type == FS_TYPE_TMPFS || s.f_type == FS_TYPE_RAMFS)
         w->ret->in_memory = w->unknown = true;
     else if (!fuse && find_sysfs_folder(w, major(st.st_dev), minor(st.st_dev), folder) == 0)
-        walk_block_device(w, folder);
+        walk_from_device_to_disks(w, folder);
     else
-        walk_mount_source(w, fd, fuse);
+        walk_from_mount_to_disks(w, fd, fuse);
 }
 
 static void clear_disk_names_if_unknown(const struct storage_walk *w)
@@ -538,7 +538,7 @@ void sl_os_storage_describe_file(int fd, struct sl_os_storage *ret)
     struct storage_walk w = { .sys = "/sys", .ret = ret };
 
     *ret = (struct sl_os_storage){ 0 };
-    walk_file_storage(&w, fd);
+    walk_from_file_to_disks(&w, fd);
     clear_disk_names_if_unknown(&w);
 }
 
@@ -550,7 +550,7 @@ void sl_os_storage_describe_device(const char *sys, unsigned major_number, unsig
 
     *ret = (struct sl_os_storage){ 0 };
     if (find_sysfs_folder(&w, major_number, minor_number, folder) == 0)
-        walk_block_device(&w, folder);
+        walk_from_device_to_disks(&w, folder);
     clear_disk_names_if_unknown(&w);
 }
 
@@ -559,7 +559,7 @@ int sl_os_storage_drop_caches(int fd)
     struct sl_os_storage ignored = { 0 };
     struct storage_walk w = { .sys = "/sys", .ret = &ignored, .drop_caches = true };
 
-    walk_file_storage(&w, fd);
+    walk_from_file_to_disks(&w, fd);
     errno = w.drop_errno;
     return w.drop_errno == 0 ? 0 : -1;
 }
@@ -572,7 +572,7 @@ int sl_os_storage_find_removable(int fd, struct sl_os_storage_removable *ret)
     struct storage_walk w = { .sys = "/sys", .ret = &ignored, .removable_disk = ret };
 
     *ret = (struct sl_os_storage_removable){ 0 };
-    walk_file_storage(&w, fd);
+    walk_from_file_to_disks(&w, fd);
     return ret->disk[0] != '\0' ? 1 : 0;
 }
 
@@ -585,7 +585,7 @@ void sl_os_storage_removable_of_device(const char *sys, unsigned major_number,
 
     *ret = (struct sl_os_storage_removable){ 0 };
     if (find_sysfs_folder(&w, major_number, minor_number, folder) == 0)
-        walk_block_device(&w, folder);
+        walk_from_device_to_disks(&w, folder);
 }
 
 int sl_os_storage_get_mount(int fd, struct sl_os_storage_mount *ret)

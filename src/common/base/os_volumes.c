@@ -98,7 +98,7 @@ static void find_gpt_partition_type(struct sl_view table, uint32_t sector_bytes,
     }
 }
 
-void sl_os_volumes_find_type(struct sl_view table, uint64_t offset, char ret[40])
+void sl_os_volumes_find_partition_type(struct sl_view table, uint64_t offset, char ret[40])
 {
     struct sl_cur signature = cursor_at_offset(table, MBR_SIGNATURE_OFFSET),
                   entry = cursor_at_offset(table, MBR_ENTRIES_OFFSET);
@@ -174,7 +174,7 @@ static void read_partition_type_from_disk(const char *disk, uint64_t offset, cha
     int fd = table != NULL ? open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK) : -1;
     ssize_t got = fd >= 0 ? pread(fd, table, SL_PARTITION_TABLE_BYTES, 0) : 0;
     if (got > 0)
-        sl_os_volumes_find_type((struct sl_view){ table, (size_t)got }, offset, ret);
+        sl_os_volumes_find_partition_type((struct sl_view){ table, (size_t)got }, offset, ret);
     if (fd >= 0)
         (void)close(fd);
     free(table);
@@ -225,7 +225,7 @@ ssize_t sl_os_volumes_list(const struct sl_os_storage_removable *removable, cons
 
 /* ---- listing the volumes of all removable disks ---- */
 
-static bool has_entry_with_prefix(const char *folder, const char *prefix)
+static bool folder_has_name_with_prefix(const char *folder, const char *prefix)
 {
     struct dirent *d = NULL;
     bool found = false;
@@ -238,8 +238,8 @@ static bool has_entry_with_prefix(const char *folder, const char *prefix)
     return found;
 }
 
-static bool describe_removable(const char *sys, const char *udev, const char *name,
-                               struct sl_os_removable *ret)
+static bool describe_volume_if_removable(const char *sys, const char *udev, const char *name,
+                                         struct sl_os_removable *ret)
 {
     char folder[1024], holders[sizeof folder + 16], number[32], type[40] = "";
     struct sl_os_storage_removable removable;
@@ -249,7 +249,7 @@ static bool describe_removable(const char *sys, const char *udev, const char *na
     const uint64_t bytes = read_sysfs_number(folder, "size") * SECTOR_BYTES;
     /* A disk with partitions is skipped: the folder of sdb then contains sdb1. */
     if (bytes < VOLUME_BYTES_MIN || !read_sysfs_line(folder, "dev", number, sizeof number) ||
-        has_entry_with_prefix(holders, "") || has_entry_with_prefix(folder, name))
+        folder_has_name_with_prefix(holders, "") || folder_has_name_with_prefix(folder, name))
         return false;
     struct sl_view rest = sl_view_of(number);
     const unsigned major_number = (unsigned)sl_view_number(sl_view_until(&rest, ':'));
@@ -285,7 +285,7 @@ size_t sl_os_volumes_list_removable(const char *sys, const char *udev, struct sl
     if (dir == NULL)
         return 0;
     while (count < max && (d = readdir(dir)) != NULL)
-        if (d->d_name[0] != '.' && describe_removable(sys, udev, d->d_name, &ret[count]))
+        if (d->d_name[0] != '.' && describe_volume_if_removable(sys, udev, d->d_name, &ret[count]))
             count++;
     (void)closedir(dir);
     qsort(ret, count, sizeof *ret, compare_device_names);

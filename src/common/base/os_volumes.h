@@ -29,4 +29,4 @@ bool sl_os_volumes_is_reserved_type(const char *type);
 
 /* Looks up the type of the partition that starts at byte `offset` in the partition table (GPT or
  * MBR) from the start of its disk. Writes "" if there is no such partition. */
-void sl_os_volumes_find_type(struct sl_view table, uint64_t offset, char ret[40]);
+void sl_os_volumes_find_partition_type(struct sl_view table, uint64_t offset, char ret[40]);

@@ -179,7 +179,7 @@ void sl_pager_clear(struct sl_pager *p)
 
 /* ---- loading pages ---- */
 
-static sl_rc acquire_frame(struct sl_pager *p, struct sl_frame **ret, struct sl_err *err)
+static sl_rc evict_or_allocate_frame(struct sl_pager *p, struct sl_frame **ret, struct sl_err *err)
 {
     const bool at_limit =
         p->spill != NULL && !p->file_full && p->frame_count >= max_cached_pages(p);
@@ -206,7 +206,7 @@ static sl_rc load_page(struct sl_pager *p, struct sl_frame *index_page, uint32_t
 
     if (index_page != NULL)
         index_page->loaded_pages++;
-    SL_TRY(acquire_frame(p, &f, err));
+    SL_TRY(evict_or_allocate_frame(p, &f, err));
     f->index_page = index_page;
     f->slot = slot;
     f->loaded_pages = 0;

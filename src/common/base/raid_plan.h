@@ -24,4 +24,4 @@ struct sl_raid_advice {
     unsigned add;        /* new keepers out of reach */
     unsigned add_on_set; /* keepers that a verdict lacks while the moved disks are away */
 };
-struct sl_raid_advice sl_raid_advise(const struct sl_raid_facts *f);
+struct sl_raid_advice sl_raid_plan_keeper_changes(const struct sl_raid_facts *f);

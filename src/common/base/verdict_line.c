@@ -13,7 +13,7 @@
 
 #define NAME_BYTES 160u
 
-static void add_name(struct sl_verdict_line_names *to, const char *name)
+static void append_escaped_name_if_fits(struct sl_verdict_line_names *to, const char *name)
 {
     size_t used = strlen(to->text), available = sizeof to->text - used;
     char escaped[NAME_BYTES];
@@ -29,18 +29,18 @@ static void add_name(struct sl_verdict_line_names *to, const char *name)
 
 void sl_verdict_line_add_card(struct sl_verdict_line *line, const char *name, bool safe)
 {
-    add_name(&line->all, name);
-    add_name(&line->cards, name);
+    append_escaped_name_if_fits(&line->all, name);
+    append_escaped_name_if_fits(&line->cards, name);
     if (!safe)
-        add_name(&line->unsafe, name);
+        append_escaped_name_if_fits(&line->unsafe, name);
 }
 
 void sl_verdict_line_add_folder(struct sl_verdict_line *line, const char *name, bool safe)
 {
-    add_name(&line->all, name);
-    add_name(&line->kept, name);
+    append_escaped_name_if_fits(&line->all, name);
+    append_escaped_name_if_fits(&line->kept, name);
     if (!safe)
-        add_name(&line->unsafe, name);
+        append_escaped_name_if_fits(&line->unsafe, name);
 }
 
 void sl_verdict_line_assume_disks(struct sl_verdict_line *line, unsigned declared_disks)
@@ -60,9 +60,9 @@ void sl_verdict_line_add_conditions(struct sl_verdict_line *line, unsigned decla
         line->unplugged.disks = unplugged->disks;
 }
 
-void sl_verdict_line_add_uncleared(struct sl_verdict_line *line, const char *name)
+void sl_verdict_line_add_uncleared_card(struct sl_verdict_line *line, const char *name)
 {
-    add_name(&line->uncleared, name);
+    append_escaped_name_if_fits(&line->uncleared, name);
 }
 
 struct name_list {
@@ -159,7 +159,7 @@ struct sl_verdict_line_text sl_verdict_line_build_text(const struct sl_verdict_l
     return verdict;
 }
 
-bool sl_verdict_line_is_imitated(const char *text)
+bool sl_verdict_line_has_safe_to_format(const char *text)
 {
     static const char english[] = "safe to format";
     const char *translated = _("safe to format: %s");

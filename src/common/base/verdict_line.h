@@ -46,7 +46,7 @@ void sl_verdict_line_add_conditions(struct sl_verdict_line *line, unsigned decla
 
 /* Records that this card should have been overwritten but was not, so footage can still be
  * recovered from it. */
-void sl_verdict_line_add_uncleared(struct sl_verdict_line *line, const char *name);
+void sl_verdict_line_add_uncleared_card(struct sl_verdict_line *line, const char *name);
 
 /* Returns the verdict. It is "safe" only if `succeeded` is set, at least one source was added, and
  * all are safe. */
@@ -54,4 +54,4 @@ struct sl_verdict_line_text sl_verdict_line_build_text(const struct sl_verdict_l
                                                        bool succeeded);
 
 /* Returns whether `text` contains "safe to format", in English or in the user's language. */
-bool sl_verdict_line_is_imitated(const char *text);
+bool sl_verdict_line_has_safe_to_format(const char *text);

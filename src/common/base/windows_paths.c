@@ -22,7 +22,7 @@ static bool is_windows(const struct sl_os *os)
     return os->cannot_bypass_cache;
 }
 
-static bool is_forbidden_in_name(uint8_t byte)
+static bool is_forbidden_in_windows_name(uint8_t byte)
 {
     return byte < ' ' || strchr("\"*/:<>?\\|", byte) != NULL;
 }
@@ -49,7 +49,7 @@ static bool is_reserved_device_name(struct sl_view name)
 bool sl_windows_is_valid_name(struct sl_view name)
 {
     for (size_t i = 0; i < name.len; i++)
-        if (is_forbidden_in_name(name.at[i]))
+        if (is_forbidden_in_windows_name(name.at[i]))
             return false;
     return name.len > 0 && name.at[name.len - 1] != '.' && name.at[name.len - 1] != ' ' &&
            sl_utf8_is_valid(name) && !is_reserved_device_name(name);
@@ -66,7 +66,7 @@ sl_rc sl_windows_check_name(const struct sl_os *os, struct sl_view name, struct 
                     "  choose another name: avoid %s, a dot or space at the end, and device names "
                     "such as AUX"),
                   sl_message_escape(name, escaped, sizeof escaped), "\\ : * ? \" < > |");
-    return sl_fail_kind(err, SL_E_USAGE, "windows-name");
+    return sl_set_error_kind(err, SL_E_USAGE, "windows-name");
 }
 
 sl_rc sl_windows_check_path(const struct sl_os *os, const char *path, struct sl_err *err)
@@ -99,7 +99,8 @@ static int open_deepest_existing_folder(const struct sl_os *os, const char *path
     return absolute ? -1 : os->open(os->self, SL_OS_CWD, ".", O_PATH | O_DIRECTORY, 0, 0);
 }
 
-sl_rc sl_windows_check_private_path(const struct sl_os *os, const char *path, struct sl_err *err)
+sl_rc sl_windows_check_not_cloud_synced(const struct sl_os *os, const char *path,
+                                        struct sl_err *err)
 {
     struct sl_os_space space = { 0 };
     char escaped[ESCAPED_BYTES];
@@ -120,7 +121,7 @@ sl_rc sl_windows_check_private_path(const struct sl_os *os, const char *path, st
                     "unencrypted files must not be stored there\n"
                     "  use a folder on a USB disk instead"),
                   escaped);
-    return sl_fail_kind(err, SL_E_REFUSED, "cloud-folder");
+    return sl_set_error_kind(err, SL_E_REFUSED, "cloud-folder");
 }
 
 bool sl_windows_escape_name(const struct sl_os *os, const char *alias, char ret[SL_NAME_MAX + 1])
@@ -130,7 +131,7 @@ bool sl_windows_escape_name(const struct sl_os *os, const char *alias, char ret[
 
     for (size_t i = 0; i < name.len && len + 3 <= SL_NAME_MAX; i++) {
         if (is_windows(os) &&
-            (is_forbidden_in_name(name.at[i]) || (i == 0 && is_reserved_device_name(name))))
+            (is_forbidden_in_windows_name(name.at[i]) || (i == 0 && is_reserved_device_name(name))))
             len += (size_t)snprintf(ret + len, sizeof "%00", "%%%02X", name.at[i]);
         else
             ret[len++] = alias[i];

@@ -17,7 +17,8 @@ sl_rc sl_windows_check_name(const struct sl_os *os, struct sl_view name, struct 
 sl_rc sl_windows_check_path(const struct sl_os *os, const char *path, struct sl_err *err);
 /* For keys and unencrypted output: also returns SL_E_REFUSED ("cloud-folder") if the path is, or
  * would be, in a folder that is uploaded. */
-sl_rc sl_windows_check_private_path(const struct sl_os *os, const char *path, struct sl_err *err);
+sl_rc sl_windows_check_not_cloud_synced(const struct sl_os *os, const char *path,
+                                        struct sl_err *err);
 
 /* Copies the name of a roll or person, for use as the start of a file name. Bytes that Windows
  * refuses become %XX. Returns true if the name was changed. */

@@ -74,7 +74,8 @@ struct file_layout {
     uint64_t plain_bytes;
 };
 
-static sl_rc parse_file_layout(struct sl_view file, struct file_layout *ret, struct sl_err *err)
+static sl_rc split_age_file_into_sections(struct sl_view file, struct file_layout *ret,
+                                          struct sl_err *err)
 {
     size_t header_bytes = 0;
     sl_rc rc = sl_age_header_length(file, &header_bytes, err);
@@ -123,7 +124,7 @@ sl_rc sl_age_decrypt(struct sl_view file, struct sl_age_identity *const *identit
     struct sl_age_key key = { 0 };
     struct file_layout layout = { 0 };
 
-    SL_TRY(parse_file_layout(file, &layout, err));
+    SL_TRY(split_age_file_into_sections(file, &layout, err));
     if (layout.plain_bytes > out->limit - out->len || layout.plain_bytes > SL_SECRET_BYTES_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted file is too large: it holds more than %zu bytes"),
@@ -146,7 +147,7 @@ sl_rc sl_age_decrypt(struct sl_view file, struct sl_age_identity *const *identit
 static sl_rc parse_and_allocate_plaintext(struct sl_view file, struct file_layout *layout,
                                           struct sl_secret **ret, struct sl_err *err)
 {
-    SL_TRY(parse_file_layout(file, layout, err));
+    SL_TRY(split_age_file_into_sections(file, layout, err));
     if (layout->plain_bytes == 0 || layout->plain_bytes > SL_SECRET_BYTES_MAX)
         return sl_fail(err, SL_E_BROKEN, _("a secret to encrypt must be 1 to %u bytes long"),
                        SL_SECRET_BYTES_MAX);

@@ -42,7 +42,7 @@ static bool all_bytes_in_range(struct sl_view v, uint8_t min, uint8_t max)
 
 /* Consumes one line, and returns it without its line feed. A header may contain only printable
  * ASCII, spaces and line feeds. Returns SL_E_RETRY if the line is valid so far but incomplete. */
-static sl_rc read_header_line(struct sl_cur *c, struct sl_view *ret, struct sl_err *err)
+static sl_rc read_age_header_line(struct sl_cur *c, struct sl_view *ret, struct sl_err *err)
 {
     const uint8_t *end = c->left > 0 ? memchr(c->at, '\n', c->left) : NULL;
     size_t count = end != NULL ? (size_t)(end - c->at) : c->left;
@@ -60,7 +60,7 @@ static sl_rc read_header_line(struct sl_cur *c, struct sl_view *ret, struct sl_e
     return SL_OK;
 }
 
-static sl_rc parse_version_line(struct sl_cur *c, struct sl_err *err)
+static sl_rc check_age_version_line(struct sl_cur *c, struct sl_err *err)
 {
     const char *prefix = VERSION_PREFIX;
     size_t available = c->left < strlen(prefix) ? c->left : strlen(prefix);
@@ -70,7 +70,7 @@ static sl_rc parse_version_line(struct sl_cur *c, struct sl_err *err)
     /* A file of another format is rejected at once, without waiting for a complete line. */
     if (available > 0 && memcmp(c->at, prefix, available) != 0)
         return sl_fail(err, SL_E_BROKEN, _("this is not an encrypted file in the age format"));
-    SL_TRY(read_header_line(c, &line, err));
+    SL_TRY(read_age_header_line(c, &line, err));
     if (sl_view_is(line, SL_AGE_VERSION_LINE))
         return SL_OK;
     line.at += strlen(prefix);
@@ -123,7 +123,7 @@ static sl_rc parse_stanza_body(struct sl_cur *c, struct sl_age_stanza *ret, stru
         uint8_t bytes[SL_AGE_LINE_BYTES + 2u];
         size_t decoded = 0;
 
-        SL_TRY(read_header_line(c, &line, err));
+        SL_TRY(read_age_header_line(c, &line, err));
         if (line.len > SL_AGE_LINE_COLUMNS)
             return sl_fail(
                 err, SL_E_BROKEN,
@@ -145,7 +145,7 @@ sl_rc sl_age_stanza_parse(struct sl_cur *c, struct sl_age_stanza *ret, struct sl
     struct sl_age_stanza stanza = { 0 };
     struct sl_view line = { 0 };
 
-    SL_TRY(read_header_line(c, &line, err));
+    SL_TRY(read_age_header_line(c, &line, err));
     SL_TRY(parse_stanza_args(line, &stanza, err));
     SL_TRY(parse_stanza_body(c, &stanza, err));
     *ret = stanza;
@@ -179,7 +179,7 @@ static sl_rc parse_mac_line(struct sl_cur *c, struct sl_age_header *header, stru
 {
     struct sl_view line = { 0 };
 
-    SL_TRY(read_header_line(c, &line, err));
+    SL_TRY(read_age_header_line(c, &line, err));
     if (header->stanza_count == 0)
         return sl_fail(
             err, SL_E_BROKEN,
@@ -199,7 +199,7 @@ sl_rc sl_age_header_parse(struct sl_view in, struct sl_age_header *ret, struct s
     bool at_limit = in.len >= SL_AGE_HEADER_MAX;
     struct sl_cur c = sl_cur_over((struct sl_view){ in.at, at_limit ? SL_AGE_HEADER_MAX : in.len });
     struct sl_age_header header = { 0 };
-    sl_rc rc = parse_version_line(&c, err);
+    sl_rc rc = check_age_version_line(&c, err);
     const uint8_t *first = c.at;
 
     while (rc == SL_OK && (c.left == 0 || c.at[0] != '-' || (c.left > 1 && c.at[1] != '-')))

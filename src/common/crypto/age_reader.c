@@ -89,8 +89,8 @@ static sl_rc decrypt_buffered_chunk(struct sl_age_reader *r, bool last, struct s
     return SL_OK;
 }
 
-static sl_rc consume_chunks(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
-                            struct sl_err *err)
+static sl_rc decrypt_incoming_chunks(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
+                                     struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(in);
 
@@ -114,8 +114,8 @@ static struct sl_view view_from_offset(const struct sl_buf *buffer, size_t offse
     return sl_cur_take(&c, c.left);
 }
 
-static sl_rc consume_nonce(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
-                           struct sl_err *err)
+static sl_rc read_nonce_and_start_decrypting(struct sl_age_reader *r, struct sl_view in,
+                                             struct sl_buf *out, struct sl_err *err)
 {
     size_t missing = SL_AGE_NONCE_BYTES - r->pending.len;
     size_t count = in.len < missing ? in.len : missing;
@@ -125,11 +125,11 @@ static sl_rc consume_nonce(struct sl_age_reader *r, struct sl_view in, struct sl
         return SL_OK;
     SL_TRY(sl_age_payload_new(&r->key, r->pending.at, &r->payload, err));
     r->state = IN_CHUNKS;
-    return consume_chunks(r, (struct sl_view){ in.at + count, in.len - count }, out, err);
+    return decrypt_incoming_chunks(r, (struct sl_view){ in.at + count, in.len - count }, out, err);
 }
 
-static sl_rc consume_header(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
-                            struct sl_err *err)
+static sl_rc read_header_and_unwrap_key(struct sl_age_reader *r, struct sl_view in,
+                                        struct sl_buf *out, struct sl_err *err)
 {
     size_t count = 0;
 
@@ -143,7 +143,7 @@ static sl_rc consume_header(struct sl_age_reader *r, struct sl_view in, struct s
     if (!first && memchr(in.at, '\n', in.len) == NULL && r->pending.len < SL_AGE_HEADER_MAX)
         return SL_OK;
     sl_rc rc = sl_age_header_length(sl_buf_view(&r->pending), &count, err);
-    /* If the rest of the header never arrives, handle_end_of_input() reports the error. */
+    /* If the rest of the header never arrives, finish_decryption() reports the error. */
     if (rc == SL_E_RETRY)
         return SL_OK;
     if (rc != SL_OK)
@@ -153,32 +153,32 @@ static sl_rc consume_header(struct sl_age_reader *r, struct sl_view in, struct s
     r->state = IN_NONCE;
     SL_AUTO_CLEAR(buf) old = r->pending;
     r->pending = sl_buf_upto(PENDING_MAX);
-    return consume_nonce(r, view_from_offset(&old, count), out, err);
+    return read_nonce_and_start_decrypting(r, view_from_offset(&old, count), out, err);
 }
 
-static sl_rc consume_binary_input(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
+static sl_rc decrypt_binary_input(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
                                   struct sl_err *err)
 {
     switch (r->state) {
     case AT_START:
-    case IN_HEADER: return consume_header(r, in, out, err);
-    case IN_NONCE: return consume_nonce(r, in, out, err);
+    case IN_HEADER: return read_header_and_unwrap_key(r, in, out, err);
+    case IN_NONCE: return read_nonce_and_start_decrypting(r, in, out, err);
     case IN_CHUNKS: break;
     }
-    return consume_chunks(r, in, out, err);
+    return decrypt_incoming_chunks(r, in, out, err);
 }
 
-static sl_rc dearmor_and_consume(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
+static sl_rc dearmor_and_decrypt(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) decoded = sl_buf_upto(PIECE_BYTES);
 
     if (r->armor == NULL)
-        return consume_binary_input(r, in, out, err);
+        return decrypt_binary_input(r, in, out, err);
     sl_rc armor_rc = sl_armor_read(r->armor, in, &decoded, err);
     struct sl_err armor_err = err != NULL ? *err : (struct sl_err){ 0 };
     /* The bytes that were decoded before an error in the armor are still processed. */
-    sl_rc rc = consume_binary_input(r, sl_buf_view(&decoded), out, err);
+    sl_rc rc = decrypt_binary_input(r, sl_buf_view(&decoded), out, err);
     if (rc != SL_OK || armor_rc == SL_OK)
         return rc;
     if (err != NULL)
@@ -186,7 +186,7 @@ static sl_rc dearmor_and_consume(struct sl_age_reader *r, struct sl_view in, str
     return armor_rc;
 }
 
-static sl_rc consume_in_pieces(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
+static sl_rc decrypt_in_pieces(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
                                struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(in);
@@ -194,15 +194,15 @@ static sl_rc consume_in_pieces(struct sl_age_reader *r, struct sl_view in, struc
     while (c.left > 0) {
         size_t max_len = r->state == IN_CHUNKS && r->armor == NULL ? c.left : PIECE_BYTES;
         SL_TRY(
-            dearmor_and_consume(r, sl_cur_take(&c, c.left < max_len ? c.left : max_len), out, err));
+            dearmor_and_decrypt(r, sl_cur_take(&c, c.left < max_len ? c.left : max_len), out, err));
     }
     return SL_OK;
 }
 
 /* Decides whether the file is armored, once enough bytes have arrived or the input has ended. Then
  * processes the buffered bytes. */
-static sl_rc detect_armor(struct sl_age_reader *r, bool at_end, struct sl_buf *out,
-                          struct sl_err *err)
+static sl_rc detect_armor_and_decrypt_pending(struct sl_age_reader *r, bool at_end,
+                                              struct sl_buf *out, struct sl_err *err)
 {
     struct sl_view seen = sl_buf_view(&r->pending);
 
@@ -213,21 +213,21 @@ static sl_rc detect_armor(struct sl_age_reader *r, bool at_end, struct sl_buf *o
     r->state = IN_HEADER;
     SL_AUTO_CLEAR(buf) old = r->pending;
     r->pending = sl_buf_upto(PENDING_MAX);
-    return consume_in_pieces(r, sl_buf_view(&old), out, err);
+    return decrypt_in_pieces(r, sl_buf_view(&old), out, err);
 }
 
-static sl_rc consume_input(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
+static sl_rc decrypt_input(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
                            struct sl_err *err)
 {
     if (r->state != AT_START)
-        return consume_in_pieces(r, in, out, err);
+        return decrypt_in_pieces(r, in, out, err);
     size_t count = in.len < SL_ARMOR_PEEK ? in.len : SL_ARMOR_PEEK;
     SL_TRY(sl_buf_put(&r->pending, (struct sl_view){ in.at, count }, err));
-    SL_TRY(detect_armor(r, false, out, err));
+    SL_TRY(detect_armor_and_decrypt_pending(r, false, out, err));
     /* The input is still too short to detect armor, and all of it is now buffered. */
     if (r->state == AT_START)
         return SL_OK;
-    return consume_in_pieces(r, (struct sl_view){ in.at + count, in.len - count }, out, err);
+    return decrypt_in_pieces(r, (struct sl_view){ in.at + count, in.len - count }, out, err);
 }
 
 sl_rc sl_age_reader_push(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
@@ -239,7 +239,7 @@ sl_rc sl_age_reader_push(struct sl_age_reader *r, struct sl_view in, struct sl_b
                        _("cannot continue to decrypt the file after an earlier error"));
     if (in.len == 0)
         return SL_OK;
-    r->error = consume_input(r, in, out, err);
+    r->error = decrypt_input(r, in, out, err);
     return r->error;
 }
 
@@ -254,10 +254,10 @@ static sl_rc fail_incomplete_header(const struct sl_age_reader *r, struct sl_err
                    _("the encrypted file is incomplete: it ends within its header"));
 }
 
-static sl_rc handle_end_of_input(struct sl_age_reader *r, struct sl_buf *out, struct sl_err *err)
+static sl_rc finish_decryption(struct sl_age_reader *r, struct sl_buf *out, struct sl_err *err)
 {
     if (r->state == AT_START)
-        SL_TRY(detect_armor(r, true, out, err));
+        SL_TRY(detect_armor_and_decrypt_pending(r, true, out, err));
     if (r->armor != NULL)
         SL_TRY(sl_armor_read_finish(r->armor, err));
     if (r->state == IN_HEADER && r->pending.len == 0)
@@ -280,6 +280,6 @@ sl_rc sl_age_reader_finish(struct sl_age_reader *r, struct sl_buf *out, struct s
                        _("cannot continue to decrypt the file after an earlier error"));
     if (r->ended)
         return SL_OK;
-    r->error = handle_end_of_input(r, out, err);
+    r->error = finish_decryption(r, out, err);
     return r->error;
 }

@@ -34,8 +34,9 @@ sl_rc sl_scrypt(struct sl_view passphrase, struct sl_view salt, struct sl_scrypt
                       (unsigned long long)(cost.n * cost.r * 128u >> 20));
 }
 
-static sl_rc derive_wrap_key(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
-                             unsigned work_factor, struct sl_aead *aead, struct sl_err *err)
+static sl_rc derive_and_set_wrap_key(struct sl_view passphrase,
+                                     const uint8_t salt[SL_AGE_SALT_BYTES], unsigned work_factor,
+                                     struct sl_aead *aead, struct sl_err *err)
 {
     assert(work_factor <= SL_AGE_WORK_MAX);
     struct sl_scrypt_cost cost = { .n = UINT64_C(1) << work_factor, .r = 8, .p = 1 };
@@ -61,7 +62,7 @@ sl_rc sl_age_scrypt_wrap(struct sl_aead *aead, struct sl_view passphrase, unsign
     char number[16];
 
     sl_random_bytes(salt, sizeof salt);
-    SL_TRY(derive_wrap_key(passphrase, salt, work_factor, aead, err));
+    SL_TRY(derive_and_set_wrap_key(passphrase, salt, work_factor, aead, err));
     (void)snprintf(number, sizeof number, " %u", work_factor);
     return sl_age_stanza_wrap_key(aead, "scrypt", (struct sl_view){ salt, sizeof salt }, number,
                                   file_key, out, err);
@@ -135,7 +136,7 @@ sl_rc sl_age_scrypt_unwrap(struct sl_aead *aead, struct sl_view passphrase,
                        _("cannot decrypt the file: checking its passphrase would need too much "
                          "memory (its work factor is above %u)"),
                        max_work_factor);
-    SL_TRY(derive_wrap_key(passphrase, salt, work_factor, aead, err));
+    SL_TRY(derive_and_set_wrap_key(passphrase, salt, work_factor, aead, err));
     *matched = sl_age_stanza_unwrap_key(aead, stanza, file_key);
     return SL_OK;
 }

@@ -169,8 +169,8 @@ static sl_rc decode_body_line(struct sl_armor_reader *r, struct sl_view line, st
 }
 
 /* `line` does not include its line feed. */
-static sl_rc process_armor_line(struct sl_armor_reader *r, struct sl_view line, struct sl_buf *out,
-                                struct sl_err *err)
+static sl_rc decode_armor_line(struct sl_armor_reader *r, struct sl_view line, struct sl_buf *out,
+                               struct sl_err *err)
 {
     if (line.len > 0 && line.at[line.len - 1] == '\r')
         line.len--;
@@ -186,8 +186,8 @@ static sl_rc process_armor_line(struct sl_armor_reader *r, struct sl_view line, 
 }
 
 /* Processes the next line of `c` if it is complete, and otherwise buffers it for the next call. */
-static sl_rc consume_until_newline(struct sl_armor_reader *r, struct sl_cur *c, struct sl_buf *out,
-                                   struct sl_err *err)
+static sl_rc decode_or_buffer_next_line(struct sl_armor_reader *r, struct sl_cur *c,
+                                        struct sl_buf *out, struct sl_err *err)
 {
     const uint8_t *end = memchr(c->at, '\n', c->left);
     struct sl_view piece = sl_cur_take(c, end != NULL ? (size_t)(end - c->at) : c->left);
@@ -197,7 +197,7 @@ static sl_rc consume_until_newline(struct sl_armor_reader *r, struct sl_cur *c, 
     /* Usually the complete line is in the input, and need not be copied. */
     if (end != NULL && r->pending_len == 0) {
         (void)sl_cur_take(c, 1);
-        return process_armor_line(r, piece, out, err);
+        return decode_armor_line(r, piece, out, err);
     }
     if (piece.len > 0)
         memcpy(r->pending + r->pending_len, piece.at, piece.len);
@@ -207,7 +207,7 @@ static sl_rc consume_until_newline(struct sl_armor_reader *r, struct sl_cur *c, 
     (void)sl_cur_take(c, 1);
     struct sl_view line = { r->pending, r->pending_len };
     r->pending_len = 0;
-    return process_armor_line(r, line, out, err);
+    return decode_armor_line(r, line, out, err);
 }
 
 /* Skips lines of white space before the BEGIN line. Fails if the BEGIN line itself is indented. */
@@ -247,7 +247,7 @@ sl_rc sl_armor_read(struct sl_armor_reader *r, struct sl_view in, struct sl_buf 
             SL_TRY(check_whitespace_limit(r, rest.len, err));
         }
         if (c.left > 0)
-            SL_TRY(consume_until_newline(r, &c, out, err));
+            SL_TRY(decode_or_buffer_next_line(r, &c, out, err));
     }
     return SL_OK;
 }

@@ -16,7 +16,7 @@ static const char ALPHABET[33] = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
 static const char CAPITALS[33] = "QPZRY9X8GF2TVDW0S3JN54KHCE6MUA7L";
 
 /* Performs one step of the "polymod" function of BIP-173. */
-static uint32_t update_checksum(uint32_t sum, uint32_t value)
+static uint32_t bech32_checksum_step(uint32_t sum, uint32_t value)
 {
     static const uint32_t generator[5] = { 0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd,
                                            0x2a1462b3 };
@@ -38,16 +38,16 @@ static bool starts_with_uppercase(const char *prefix)
     return prefix[0] >= 'A' && prefix[0] <= 'Z';
 }
 
-static uint32_t checksum_prefix(const char *prefix)
+static uint32_t bech32_checksum_of_prefix(const char *prefix)
 {
     size_t count = strlen(prefix);
     uint32_t sum = 1;
 
     for (size_t i = 0; i < count; i++)
-        sum = update_checksum(sum, to_lowercase((uint8_t)prefix[i]) >> 5);
-    sum = update_checksum(sum, 0);
+        sum = bech32_checksum_step(sum, to_lowercase((uint8_t)prefix[i]) >> 5);
+    sum = bech32_checksum_step(sum, 0);
     for (size_t i = 0; i < count; i++)
-        sum = update_checksum(sum, to_lowercase((uint8_t)prefix[i]) & 31u);
+        sum = bech32_checksum_step(sum, to_lowercase((uint8_t)prefix[i]) & 31u);
     return sum;
 }
 
@@ -99,7 +99,7 @@ enum sl_bech32_result sl_bech32_decode(struct sl_view text, const char *prefix,
     size_t skip = strlen(prefix) + 1;
     uint8_t groups[DATA_COUNT + CHECKSUM_COUNT];
     uint8_t bytes[SL_BECH32_BYTES];
-    uint32_t sum = checksum_prefix(prefix);
+    uint32_t sum = bech32_checksum_of_prefix(prefix);
 
     if (text.len < skip || memcmp(text.at, prefix, skip - 1) != 0 || text.at[skip - 1] != '1')
         return SL_BECH32_BAD_PREFIX;
@@ -112,7 +112,7 @@ enum sl_bech32_result sl_bech32_decode(struct sl_view text, const char *prefix,
         return SL_BECH32_BAD_CHARACTER;
     }
     for (size_t i = 0; i < sizeof groups; i++)
-        sum = update_checksum(sum, groups[i]);
+        sum = bech32_checksum_step(sum, groups[i]);
     bool padding_ok = join_5bit_groups(groups, bytes);
     if (sum == 1 && padding_ok)
         memcpy(ret, bytes, sizeof bytes);
@@ -138,15 +138,15 @@ static void split_into_5bit_groups(const uint8_t bytes[SL_BECH32_BYTES], uint8_t
 size_t sl_bech32_encode(const char *prefix, const uint8_t bytes[SL_BECH32_BYTES], char *ret)
 {
     uint8_t groups[DATA_COUNT + CHECKSUM_COUNT];
-    uint32_t sum = checksum_prefix(prefix);
+    uint32_t sum = bech32_checksum_of_prefix(prefix);
     size_t at = strlen(prefix);
 
     assert(at <= SL_BECH32_PREFIX_MAX);
     split_into_5bit_groups(bytes, groups);
     for (size_t i = 0; i < DATA_COUNT; i++)
-        sum = update_checksum(sum, groups[i]);
+        sum = bech32_checksum_step(sum, groups[i]);
     for (size_t i = 0; i < CHECKSUM_COUNT; i++)
-        sum = update_checksum(sum, 0);
+        sum = bech32_checksum_step(sum, 0);
     sum ^= 1;
     for (size_t i = 0; i < CHECKSUM_COUNT; i++)
         groups[DATA_COUNT + i] = (uint8_t)(sum >> 5 * (5 - i) & 31u);

@@ -71,7 +71,7 @@ static uint32_t random_below(uint32_t limit)
 
 /* The name is random and resembles an ordinary host name, so that a network scan for one name finds
  * only one server. */
-static void generate_host_name(char ret[NAME_BYTES])
+static void generate_random_host_name(char ret[NAME_BYTES])
 {
     static const char *const separators[] = { "", "-", "." }, *const suffixes[] = { "", ".local",
                                                                                     ".lan" };
@@ -98,7 +98,7 @@ static bool fill_and_sign_certificate(X509 *cert, EVP_PKEY *key)
     X509_NAME *name = X509_get_subject_name(cert);
     char text[NAME_BYTES];
 
-    generate_host_name(text);
+    generate_random_host_name(text);
     return X509_set_version(cert, X509_VERSION_3) == 1 && set_random_serial(cert) &&
            set_random_validity(cert) &&
            X509_NAME_add_entry_by_txt(name, "CN", MBSTRING_ASC, (const unsigned char *)text, -1, -1,

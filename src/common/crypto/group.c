@@ -76,7 +76,7 @@ static bool multiply_point(const struct sl_point *p, const uint8_t n[SL_SCALAR_B
     return valid;
 }
 
-static bool multiply_generator(const uint8_t n[SL_SCALAR_BYTES], struct sl_point *ret)
+static bool multiply_base_point(const uint8_t n[SL_SCALAR_BYTES], struct sl_point *ret)
 {
     uint8_t product[SL_POINT_BYTES];
     bool valid = copy_point_if_valid(crypto_scalarmult_ristretto255_base(product, n), product, ret);
@@ -92,7 +92,7 @@ bool sl_point_mul(const struct sl_point *p, const struct sl_scalar *n, struct sl
 
 bool sl_point_mul_base(const struct sl_scalar *n, struct sl_point *ret)
 {
-    return multiply_generator(n->bytes, ret);
+    return multiply_base_point(n->bytes, ret);
 }
 
 static const uint8_t *expose_scalar_bytes(const struct sl_secret *n)
@@ -110,7 +110,7 @@ bool sl_point_mul_secret(const struct sl_point *p, const struct sl_secret *n, st
 
 bool sl_point_mul_base_secret(const struct sl_secret *n, struct sl_point *ret)
 {
-    return multiply_generator(expose_scalar_bytes(n), ret);
+    return multiply_base_point(expose_scalar_bytes(n), ret);
 }
 
 void sl_point_sum_add(struct sl_point_sum *sum, const struct sl_point *p)

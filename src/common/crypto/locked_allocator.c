@@ -67,7 +67,7 @@ static void *allocate_locked_block(struct block_pool *pool)
 }
 
 /* Allocates from a locked pool during key setup, and otherwise from the heap. */
-static void *pool_malloc(size_t bytes)
+static void *malloc_locked_during_key_setup(size_t bytes)
 {
     void *pointer = NULL;
 
@@ -76,7 +76,7 @@ static void *pool_malloc(size_t bytes)
     return pointer != NULL ? pointer : malloc(bytes);
 }
 
-static void pool_free(void *pointer)
+static void free_locked_or_heap_block(void *pointer)
 {
     struct block_pool *pool = find_owning_pool(pointer);
 
@@ -89,7 +89,7 @@ static void pool_free(void *pointer)
                  false);
 }
 
-static void *pool_realloc(void *pointer, size_t bytes)
+static void *realloc_locked_or_heap_block(void *pointer, size_t bytes)
 {
     const struct block_pool *pool = find_owning_pool(pointer);
 
@@ -100,7 +100,7 @@ static void *pool_realloc(void *pointer, size_t bytes)
     void *larger = malloc(bytes);
     if (larger != NULL) {
         memcpy(larger, pointer, pool->block_bytes);
-        pool_free(pointer);
+        free_locked_or_heap_block(pointer);
     }
     return larger;
 }
@@ -109,17 +109,17 @@ static void *pool_realloc(void *pointer, size_t bytes)
 
 static void *pool_malloc_for_openssl(size_t bytes, const char *, int)
 {
-    return pool_malloc(bytes);
+    return malloc_locked_during_key_setup(bytes);
 }
 
 static void *pool_realloc_for_openssl(void *pointer, size_t bytes, const char *, int)
 {
-    return pool_realloc(pointer, bytes);
+    return realloc_locked_or_heap_block(pointer, bytes);
 }
 
 static void pool_free_for_openssl(void *pointer, const char *, int)
 {
-    pool_free(pointer);
+    free_locked_or_heap_block(pointer);
 }
 
 static void install_openssl_allocator(void)
@@ -141,8 +141,9 @@ void sl_crypto_install_allocators(void)
     /* Windows has no .preinit_array, so the allocator is installed here, before any use of
      * OpenSSL. */
     install_openssl_allocator();
-    gcry_set_allocation_handler(pool_malloc, pool_malloc, is_in_locked_pool, pool_realloc,
-                                pool_free);
+    gcry_set_allocation_handler(malloc_locked_during_key_setup, malloc_locked_during_key_setup,
+                                is_in_locked_pool, realloc_locked_or_heap_block,
+                                free_locked_or_heap_block);
 }
 
 void sl_crypto_locked_alloc_begin(void)

@@ -123,7 +123,7 @@ bool sl_rsa_is_compact(struct sl_view key)
     return key.len > MAGIC_BYTES && memcmp(key.at, MAGIC, MAGIC_BYTES) == 0;
 }
 
-static bool parse_compact_key(struct sl_view in, struct numbers *n)
+static bool parse_compact_rsa_key(struct sl_view in, struct numbers *n)
 {
     struct sl_cur c = sl_cur_over(in);
     struct sl_view stored[SL_RSA_COMPACT_NUMBERS];
@@ -149,7 +149,7 @@ static bool parse_compact_key(struct sl_view in, struct numbers *n)
 
 /* The private exponent is the inverse of the public one modulo (p - 1)(q - 1); see RFC 8017,
  * 3.2. */
-static bool derive_remaining_numbers(const struct numbers *n, BN_CTX *bn_ctx)
+static bool derive_rsa_params_from_primes(const struct numbers *n, BN_CTX *bn_ctx)
 {
     BIGNUM *const *values = n->values;
 
@@ -172,7 +172,7 @@ static bool derive_remaining_numbers(const struct numbers *n, BN_CTX *bn_ctx)
     return ok;
 }
 
-static EVP_PKEY *build_openssl_key(const struct numbers *n)
+static EVP_PKEY *build_openssl_rsa_key(const struct numbers *n)
 {
     OSSL_PARAM_BLD *builder = OSSL_PARAM_BLD_new();
     EVP_PKEY_CTX *key_ctx = EVP_PKEY_CTX_new_from_name(NULL, "RSA", NULL);
@@ -192,7 +192,8 @@ static EVP_PKEY *build_openssl_key(const struct numbers *n)
     return key;
 }
 
-static sl_rc write_pem(const EVP_PKEY *key, struct sl_secret **ret, struct sl_err *err)
+static sl_rc export_private_key_as_pem(const EVP_PKEY *key, struct sl_secret **ret,
+                                       struct sl_err *err)
 {
     AUTO(bio) BIO *out = BIO_new(BIO_s_secmem());
     char *at = NULL;
@@ -214,11 +215,11 @@ sl_rc sl_rsa_compact_to_pem(struct sl_view compact, struct sl_secret **pem, stru
 
     /* This asserts that OpenSSL was already initialised, without its configuration file. */
     (void)sl_crypto_get_algorithms();
-    if (sl_rsa_is_compact(compact) && bn_ctx != NULL && parse_compact_key(compact, &n) &&
-        derive_remaining_numbers(&n, bn_ctx))
-        key = build_openssl_key(&n);
+    if (sl_rsa_is_compact(compact) && bn_ctx != NULL && parse_compact_rsa_key(compact, &n) &&
+        derive_rsa_params_from_primes(&n, bn_ctx))
+        key = build_openssl_rsa_key(&n);
     BN_CTX_free(bn_ctx);
     sl_wipe_stack();
-    return key != NULL ? write_pem(key, pem, err)
+    return key != NULL ? export_private_key_as_pem(key, pem, err)
                        : sl_fail(err, SL_E_BROKEN, _("a stored RSA key is damaged"));
 }

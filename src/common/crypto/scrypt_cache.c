@@ -25,7 +25,7 @@ static atomic_bool enabled;
  * uses the table. */
 static _Atomic(struct sl_secret *) shared_table;
 
-static void replace_shared_table(struct sl_secret *table)
+static void replace_scrypt_cache_table(struct sl_secret *table)
 {
     sl_secret_free(atomic_exchange(&shared_table, table));
 }
@@ -38,7 +38,7 @@ void sl_scrypt_cache_enable(void)
 void sl_scrypt_cache_wipe(void)
 {
     atomic_store(&enabled, false);
-    replace_shared_table(NULL);
+    replace_scrypt_cache_table(NULL);
 }
 
 bool sl_scrypt_cache_find(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
@@ -57,7 +57,7 @@ bool sl_scrypt_cache_find(struct sl_view passphrase, const uint8_t salt[SL_AGE_S
         if (found)
             memcpy(ret, e->key, sizeof e->key);
     }
-    replace_shared_table(table);
+    replace_scrypt_cache_table(table);
     return found;
 }
 
@@ -76,5 +76,5 @@ void sl_scrypt_cache_add(struct sl_view passphrase, const uint8_t salt[SL_AGE_SA
     memcpy(newest->salt, salt, sizeof newest->salt);
     memcpy(newest->key, key, sizeof newest->key);
     (void)crypto_auth_hmacsha256(newest->passphrase_mac, passphrase.at, passphrase.len, key);
-    replace_shared_table(table);
+    replace_scrypt_cache_table(table);
 }

@@ -37,7 +37,7 @@ _Static_assert(SL_SSH_SIGNATURE_TEXT == LITERAL_LEN(BEGIN) + BLOB_BASE64_LEN +
                                             LITERAL_LEN(END),
                "a signature's text");
 
-static void build_data_to_sign(struct sl_view text, uint8_t ret[SIGNED_BYTES])
+static void build_sshsig_data_to_sign(struct sl_view text, uint8_t ret[SIGNED_BYTES])
 {
     memcpy(ret, SIGNED_PREFIX, LITERAL_LEN(SIGNED_PREFIX));
     /* libsodium's SHA-512 function cannot fail. */
@@ -48,7 +48,7 @@ void sl_ssh_sign(const struct sl_sign_key *key, struct sl_view text, struct sl_s
 {
     uint8_t data[SIGNED_BYTES];
 
-    build_data_to_sign(text, data);
+    build_sshsig_data_to_sign(text, data);
     sl_sign_get_public_key(key, ret->key);
     sl_sign_raw(key, (struct sl_view){ data, sizeof data }, ret->bytes);
 }
@@ -57,11 +57,11 @@ bool sl_ssh_sign_verify(const struct sl_ssh_signature *s, struct sl_view text)
 {
     uint8_t data[SIGNED_BYTES];
 
-    build_data_to_sign(text, data);
+    build_sshsig_data_to_sign(text, data);
     return sl_sign_verify_raw(s->key, (struct sl_view){ data, sizeof data }, s->bytes);
 }
 
-static void encode_signature_blob(const struct sl_ssh_signature *s, char ret[BLOB_BASE64_LEN])
+static void encode_signature_as_base64(const struct sl_ssh_signature *s, char ret[BLOB_BASE64_LEN])
 {
     uint8_t blob[BLOB_BYTES];
 
@@ -77,7 +77,7 @@ void sl_ssh_signature_format(const struct sl_ssh_signature *s, char ret[SL_SSH_S
     char blob[BLOB_BASE64_LEN];
     size_t used = LITERAL_LEN(BEGIN);
 
-    encode_signature_blob(s, blob);
+    encode_signature_as_base64(s, blob);
     memcpy(ret, BEGIN, LITERAL_LEN(BEGIN));
     for (size_t at = 0; at < sizeof blob; at += COLUMNS) {
         size_t count = sizeof blob - at < COLUMNS ? sizeof blob - at : COLUMNS;

@@ -48,7 +48,7 @@ static bool set_nonce(TS_REQ *req, const uint8_t *nonce)
 }
 
 /* The caller frees the request. Returns NULL if out of memory. */
-static TS_REQ *make_request(const uint8_t hash[SL_SHA256_BYTES], const uint8_t *nonce)
+static TS_REQ *make_timestamp_request(const uint8_t hash[SL_SHA256_BYTES], const uint8_t *nonce)
 {
     AUTO(print) TS_MSG_IMPRINT *print = TS_MSG_IMPRINT_new();
     AUTO(algor) X509_ALGOR *algor = X509_ALGOR_new();
@@ -73,7 +73,7 @@ sl_rc sl_timestamp_build_request(const uint8_t hash[SL_SHA256_BYTES],
                                  const uint8_t nonce[SL_TIMESTAMP_NONCE_BYTES], struct sl_buf *out,
                                  struct sl_err *err)
 {
-    AUTO(req) TS_REQ *req = make_request(hash, nonce);
+    AUTO(req) TS_REQ *req = make_timestamp_request(hash, nonce);
     unsigned char *bytes = NULL;
 
     SL_TRY(sl_check_alloc(req, err));
@@ -100,7 +100,7 @@ static bool read_signing_time(TS_RESP *resp, time_t *ret)
 }
 
 /* The caller frees the result. Returns NULL if the reply is malformed or contains no time. */
-static TS_RESP *parse_reply(struct sl_view reply, time_t *when)
+static TS_RESP *parse_timestamp_reply(struct sl_view reply, time_t *when)
 {
     const unsigned char *at = reply.at;
     TS_RESP *resp =
@@ -162,7 +162,7 @@ static bool get_signer_name(TS_RESP *resp, char ret[SL_TIMESTAMP_NAME_TEXT])
 static bool verify_hash_and_signature(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES],
                                       const uint8_t *nonce, X509_STORE *store)
 {
-    AUTO(req) TS_REQ *req = make_request(hash, nonce);
+    AUTO(req) TS_REQ *req = make_timestamp_request(hash, nonce);
     AUTO(verify)
     TS_VERIFY_CTX *ctx = req != NULL ? TS_REQ_to_TS_VERIFY_CTX(req, NULL) : NULL;
 
@@ -184,7 +184,7 @@ sl_rc sl_timestamp_verify_reply(struct sl_view reply, const uint8_t hash[SL_SHA2
 
     if (reply.len > SL_TIMESTAMP_REPLY_MAX)
         return sl_fail(err, SL_E_BROKEN, _("the reply from the timestamp authority is too long"));
-    AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
+    AUTO(resp) TS_RESP *resp = parse_timestamp_reply(reply, &when);
     if (resp == NULL) {
         ERR_clear_error();
         return sl_fail(err, SL_E_BROKEN, _("this is not a valid reply from a timestamp authority"));
@@ -254,7 +254,7 @@ static bool hash_organization(const X509_NAME *name, uint8_t ret[SL_SHA256_BYTES
 bool sl_timestamp_get_signer(struct sl_view reply, struct sl_timestamp_signer *ret)
 {
     time_t when = 0;
-    AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
+    AUTO(resp) TS_RESP *resp = parse_timestamp_reply(reply, &when);
     const X509 *signer = get_signing_certificate(resp);
     char issuer[SL_TIMESTAMP_SUBJECT_TEXT];
 
@@ -281,7 +281,7 @@ bool sl_timestamp_is_same_authority(const struct sl_timestamp_signer *a,
 
 static bool is_reply_for_hash(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES])
 {
-    AUTO(req) TS_REQ *req = make_request(hash, NULL);
+    AUTO(req) TS_REQ *req = make_timestamp_request(hash, NULL);
     AUTO(verify) TS_VERIFY_CTX *ctx = req != NULL ? TS_REQ_to_TS_VERIFY_CTX(req, NULL) : NULL;
 
     return ctx != NULL && TS_RESP_verify_response(ctx, resp) == 1;
@@ -292,7 +292,7 @@ sl_rc sl_timestamp_read_claimed_time(struct sl_view reply, const uint8_t hash[SL
 {
     struct sl_timestamp timestamp = { 0 };
     time_t when = 0;
-    AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
+    AUTO(resp) TS_RESP *resp = parse_timestamp_reply(reply, &when);
 
     bool ok = resp != NULL && is_reply_for_hash(resp, hash) &&
               PKCS7_verify(TS_RESP_get_token(resp), NULL, NULL, NULL, NULL, PKCS7_NOVERIFY) == 1 &&
@@ -336,7 +336,7 @@ sl_rc sl_timestamp_export_root(struct sl_view reply, struct sl_view roots, bool 
                                struct sl_buf *out, struct sl_err *err)
 {
     time_t when = 0;
-    AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
+    AUTO(resp) TS_RESP *resp = parse_timestamp_reply(reply, &when);
     AUTO(store) X509_STORE *store = X509_STORE_new();
     AUTO(chain) X509_STORE_CTX *ctx = X509_STORE_CTX_new();
     X509 *root = NULL;

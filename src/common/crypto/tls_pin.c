@@ -16,7 +16,7 @@ void sl_tls_init_without_config(void)
 
 /* This function is not called for a resumed TLS session, so the key that was recorded earlier
  * remains. */
-static void record_server_key(struct sl_tls_pin *pin, const X509 *leaf)
+static void record_server_key_hash(struct sl_tls_pin *pin, const X509 *leaf)
 {
     unsigned char *der = NULL;
     int len = leaf != NULL ? i2d_X509_PUBKEY(X509_get_X509_PUBKEY(leaf), &der) : -1;
@@ -27,12 +27,12 @@ static void record_server_key(struct sl_tls_pin *pin, const X509 *leaf)
     OPENSSL_free(der);
 }
 
-static int verify_server_certificate(X509_STORE_CTX *chain, void *ctx)
+static int verify_server_by_pin_or_chain(X509_STORE_CTX *chain, void *ctx)
 {
     struct sl_tls_pin *pin = ctx;
     X509 *leaf = X509_STORE_CTX_get0_cert(chain);
 
-    record_server_key(pin, leaf);
+    record_server_key_hash(pin, leaf);
     pin->has_actual = leaf != NULL &&
                       X509_digest(leaf, sl_crypto_get_algorithms()->sha256, pin->actual, NULL) == 1;
     /* Without a pin, OpenSSL's default verification applies. */
@@ -49,5 +49,5 @@ void sl_tls_pin_install(void *ssl_ctx, struct sl_tls_pin *pin)
     SSL_CTX_set_keylog_callback(ssl_ctx, NULL);
     if (pin->is_set)
         SSL_CTX_set_verify(ssl_ctx, SSL_VERIFY_PEER, NULL);
-    SSL_CTX_set_cert_verify_callback(ssl_ctx, verify_server_certificate, pin);
+    SSL_CTX_set_cert_verify_callback(ssl_ctx, verify_server_by_pin_or_chain, pin);
 }

@@ -143,9 +143,10 @@ static ssize_t list_folder_entries(const struct sl_durable_parent *parent, struc
 /* The folder `name` already existed, but its creator may have stopped before it synced the parent,
  * path[0..len). One sync of the parent makes all its existing subfolders durable, so all are marked
  * as synced. */
-static sl_rc sync_existing_subfolders(struct sl_filestore *store,
-                                      const struct sl_durable_parent *parent, const char *path,
-                                      size_t len, const char *name, struct sl_err *err)
+static sl_rc sync_parent_and_mark_subfolders(struct sl_filestore *store,
+                                             const struct sl_durable_parent *parent,
+                                             const char *path, size_t len, const char *name,
+                                             struct sl_err *err)
 {
     struct sl_os_entry *names = calloc(NAMES_MAX, sizeof *names);
     ssize_t count = names != NULL ? list_folder_entries(parent, names) : 0;
@@ -185,7 +186,7 @@ static sl_rc enter_or_create_subfolder(struct sl_filestore *store, struct sl_dur
         fd = open_folder(store, sl_durable_parent_fd(parent), name, to - from);
         if (fd < 0)
             return fail_unusable_folder(store, name, to - from, err);
-        rc = existed ? sync_existing_subfolders(store, parent, path, from, name, err)
+        rc = existed ? sync_parent_and_mark_subfolders(store, parent, path, from, name, err)
                      : sl_durable_parent_sync(parent, name, err);
     }
     sl_durable_parent_clear(parent);

@@ -234,8 +234,8 @@ static int rename_without_overwrite(struct sl_durable_temp *t,
     return rc;
 }
 
-sl_rc sl_filestore_put(struct sl_filestore *store, const char *path, const struct sl_view *pieces,
-                       size_t count, struct sl_err *err)
+sl_rc sl_filestore_put_if_absent(struct sl_filestore *store, const char *path,
+                                 const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
     SL_AUTO_CLEAR(durable_parent) parent = { 0 };
     SL_AUTO_CLEAR(durable_temp) temp = { .fd = -1 };

@@ -42,12 +42,12 @@ int sl_filestore_dir_fd(const struct sl_filestore *store);
  * something else exists there, and leaves it unchanged. After SL_E_SYSTEM (disk full, ...) or
  * SL_E_RETRY (the disk was disconnected), nothing exists under the name, except that the complete
  * file may exist if only the folder's sync failed. */
-sl_rc sl_filestore_put(struct sl_filestore *store, const char *path, const struct sl_view *pieces,
-                       size_t count, struct sl_err *err);
+sl_rc sl_filestore_put_if_absent(struct sl_filestore *store, const char *path,
+                                 const struct sl_view *pieces, size_t count, struct sl_err *err);
 
-/* Like sl_filestore_put(), but atomically replaces any existing file: a reader, or a restart after
- * a power cut, sees either the old file or the new one. On failure the old file remains, or the new
- * one if only the folder's sync failed. */
+/* Like sl_filestore_put_if_absent(), but atomically replaces any existing file: a reader, or a
+ * restart after a power cut, sees either the old file or the new one. On failure the old file
+ * remains, or the new one if only the folder's sync failed. */
 sl_rc sl_filestore_replace(struct sl_filestore *store, const char *path,
                            const struct sl_view *pieces, size_t count, struct sl_err *err);
 

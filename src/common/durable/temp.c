@@ -73,7 +73,7 @@ static void remove_abandoned_temp_files(const struct sl_os *os, int temp_dir)
     }
 }
 
-static sl_rc open_temp_folder(struct sl_filestore *store, struct sl_err *err)
+static sl_rc open_and_clean_temp_folder(struct sl_filestore *store, struct sl_err *err)
 {
     const struct sl_os *os = store->os;
     int flags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW;
@@ -142,7 +142,7 @@ sl_rc sl_durable_temp_new(struct sl_filestore *store, int flags, struct sl_durab
 {
     const struct sl_os *os = store->os;
 
-    SL_TRY(open_temp_folder(store, err));
+    SL_TRY(open_and_clean_temp_folder(store, err));
     for (unsigned tries = 0; tries < TEMP_TRIES; tries++) {
         struct sl_durable_temp t = { .store = store, .fd = -1 };
         if (generate_temp_name(os, t.name) != 0)

@@ -21,14 +21,15 @@ static bool has_same_ip(const struct httpd_slot *a, const struct httpd_slot *b)
 
 /* Connections that never made an authorised request are closed first. Among equals, the one that
  * has been idle longest is closed first. */
-static bool should_evict_before(const struct httpd_slot *a, const struct httpd_slot *b)
+static bool is_less_trusted_or_idle_longer(const struct httpd_slot *a, const struct httpd_slot *b)
 {
     return a->was_authorised != b->was_authorised ? b->was_authorised : a->since_ns < b->since_ns;
 }
 
 /* Shuts down one idle connection if the total, or the count for the newest client's address, is
  * near its limit. */
-static void evict_idle_connection(struct httpd_tracker *tracker, const struct httpd_slot *newest)
+static void evict_idle_connection_if_near_limit(struct httpd_tracker *tracker,
+                                                const struct httpd_slot *newest)
 {
     struct httpd_slot *victim = NULL;
     size_t open_count = 0, same_ip_count = 0;
@@ -44,7 +45,7 @@ static void evict_idle_connection(struct httpd_tracker *tracker, const struct ht
     for (struct httpd_slot *slot = tracker->slots; slot < tracker->slots + HTTPD_SLOTS; slot++)
         if (slot->used && !slot->is_shut_down && !slot->is_serving && slot != newest &&
             (!ip_near_limit || has_same_ip(slot, newest)) &&
-            (victim == NULL || should_evict_before(slot, victim)))
+            (victim == NULL || is_less_trusted_or_idle_longer(slot, victim)))
             victim = slot;
     if (victim == NULL)
         return;
@@ -68,7 +69,7 @@ struct httpd_slot *httpd_track_connection(struct httpd_tracker *tracker, int fd,
                                       .deadline_ns = deadline_after_ms(tracker, SL_HTTPD_HEADER_MS),
                                       .since_ns = deadline_after_ms(tracker, 0),
                                       .client_ip = httpd_extract_ip(client) };
-        evict_idle_connection(tracker, found);
+        evict_idle_connection_if_near_limit(tracker, found);
     }
     sl_spinlock_unlock(&tracker->spinlock);
     return found;

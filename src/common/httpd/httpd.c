@@ -57,8 +57,8 @@ static void set_tcp_nodelay(int fd)
     (void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, (const void *)&enable, sizeof enable);
 }
 
-static void on_connection_event(void *ctx, struct MHD_Connection *connection, void **slot,
-                                enum MHD_ConnectionNotificationCode code)
+static void track_or_untrack_connection(void *ctx, struct MHD_Connection *connection, void **slot,
+                                        enum MHD_ConnectionNotificationCode code)
 {
     struct sl_httpd *server = ctx;
 
@@ -81,7 +81,8 @@ static void on_connection_event(void *ctx, struct MHD_Connection *connection, vo
 
 /* Saves the request target before libmicrohttpd decodes it. The returned pointer is passed to the
  * other callbacks of this request. */
-static void *on_request_line(void *ctx, const char *target, struct MHD_Connection *connection)
+static void *save_raw_request_target(void *ctx, const char *target,
+                                     struct MHD_Connection *connection)
 {
     struct exchange *exchange = calloc(1, sizeof *exchange);
 
@@ -97,8 +98,8 @@ static void *on_request_line(void *ctx, const char *target, struct MHD_Connectio
     return exchange;
 }
 
-static void on_request_completed(void *ctx, struct MHD_Connection *connection, void **request_ctx,
-                                 enum MHD_RequestTerminationCode code)
+static void clean_up_after_request(void *ctx, struct MHD_Connection *connection, void **request_ctx,
+                                   enum MHD_RequestTerminationCode code)
 {
     struct sl_httpd *server = ctx;
     struct exchange *exchange = *request_ctx;
@@ -171,7 +172,7 @@ static void parse_request_headers(struct MHD_Connection *connection,
 
 /* ---- responses ---- */
 
-static ssize_t on_read_response_body(void *request_ctx, uint64_t offset, char *to, size_t count)
+static ssize_t supply_response_body(void *request_ctx, uint64_t offset, char *to, size_t count)
 {
     struct exchange *exchange = request_ctx;
     const struct sl_httpd_handler *handler = &exchange->server->handler;
@@ -186,7 +187,8 @@ static bool add_header_if_set(struct MHD_Response *response, const char *name, c
            MHD_add_response_header(response, name, value) == MHD_YES;
 }
 
-static bool add_response_headers(struct MHD_Response *response, const struct sl_httpd_reply *reply)
+static bool add_reply_and_security_headers(struct MHD_Response *response,
+                                           const struct sl_httpd_reply *reply)
 {
     static const char policy[] = "default-src 'none'; style-src 'unsafe-inline'; "
                                  "frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
@@ -225,14 +227,14 @@ static enum MHD_Result queue_response(struct MHD_Connection *connection, struct 
 
     if (reply->is_streamed && reply->stream_bytes > 0)
         response = MHD_create_response_from_callback(reply->stream_bytes, SL_HTTPD_BLOCK,
-                                                     on_read_response_body, exchange, NULL);
+                                                     supply_response_body, exchange, NULL);
     else
         response =
             MHD_create_response_from_buffer(reply->body.len, body.as_void, MHD_RESPMEM_PERSISTENT);
     if (response == NULL)
         return MHD_NO;
     enum MHD_Result result = MHD_NO;
-    if (add_response_headers(response, reply) &&
+    if (add_reply_and_security_headers(response, reply) &&
         (!close_after || add_header_if_set(response, MHD_HTTP_HEADER_CONNECTION, "close")))
         result = MHD_queue_response(connection, reply->status, response);
     MHD_destroy_response(response); /* The queue holds its own reference to the response. */
@@ -241,8 +243,9 @@ static enum MHD_Result queue_response(struct MHD_Connection *connection, struct 
 
 /* Runs once the headers have arrived. The handler then decides whether to receive the body or to
  * reply without it. */
-static enum MHD_Result begin_request(struct MHD_Connection *connection, struct exchange *exchange,
-                                     const char *method)
+static enum MHD_Result pass_request_headers_to_handler(struct MHD_Connection *connection,
+                                                       struct exchange *exchange,
+                                                       const char *method)
 {
     struct sl_httpd *server = exchange->server;
     struct httpd_slot *slot = get_connection_slot(connection);
@@ -258,16 +261,17 @@ static enum MHD_Result begin_request(struct MHD_Connection *connection, struct e
     if (exchange->wants_body || exchange->reply.status < 300)
         httpd_set_deadline(&server->tracker, slot, SL_HTTPD_REQUEST_MS, true);
     exchange->length = request.length;
-    /* libmicrohttpd calls on_request() again when the whole body has arrived. */
+    /* libmicrohttpd calls receive_and_answer_request() again when the whole body has arrived. */
     if (!request.has_body || exchange->wants_body ||
         (request.has_length && request.length <= SL_HTTPD_DRAIN_MAX))
         return MHD_YES;
     return queue_response(connection, exchange, true);
 }
 
-static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, const char *url,
-                                  const char *method, const char *version, const char *bytes,
-                                  size_t *count, void **request_ctx)
+static enum MHD_Result receive_and_answer_request(void *ctx, struct MHD_Connection *connection,
+                                                  const char *url, const char *method,
+                                                  const char *version, const char *bytes,
+                                                  size_t *count, void **request_ctx)
 {
     struct sl_httpd *server = ctx;
     struct exchange *exchange = *request_ctx;
@@ -275,9 +279,9 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
     (void)url;
     (void)version;
     if (exchange == NULL)
-        return MHD_NO; /* on_request_line() ran out of memory. */
+        return MHD_NO; /* save_raw_request_target() ran out of memory. */
     if (!exchange->begin_called)
-        return begin_request(connection, exchange, method);
+        return pass_request_headers_to_handler(connection, exchange, method);
     if (*count > 0) {
         if (exchange->wants_body && *count > exchange->length - exchange->received)
             return MHD_NO;
@@ -326,14 +330,14 @@ static struct MHD_Daemon *start_http_daemon(struct sl_httpd *server, const char 
         flags |= is_any_address ? MHD_USE_DUAL_STACK : MHD_USE_IPv6;
     }
     return MHD_start_daemon(
-        flags, 0, NULL, NULL, on_request, server, MHD_OPTION_EXTERNAL_LOGGER, discard_log_message,
-        NULL, MHD_OPTION_ARRAY, exclusive, MHD_OPTION_SOCK_ADDR,
+        flags, 0, NULL, NULL, receive_and_answer_request, server, MHD_OPTION_EXTERNAL_LOGGER,
+        discard_log_message, NULL, MHD_OPTION_ARRAY, exclusive, MHD_OPTION_SOCK_ADDR,
         (struct sockaddr *)&server->address, MHD_OPTION_CONNECTION_LIMIT, SL_HTTPD_CONNECTIONS_MAX,
         MHD_OPTION_PER_IP_CONNECTION_LIMIT, SL_HTTPD_PER_IP_MAX, MHD_OPTION_CONNECTION_TIMEOUT,
         SL_HTTPD_STALL_S, MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)SL_HTTPD_HEADER_BYTES,
         MHD_OPTION_THREAD_STACK_SIZE, (size_t)STACK_BYTES, MHD_OPTION_NOTIFY_CONNECTION,
-        on_connection_event, server, MHD_OPTION_URI_LOG_CALLBACK, on_request_line, server,
-        MHD_OPTION_NOTIFY_COMPLETED, on_request_completed,
+        track_or_untrack_connection, server, MHD_OPTION_URI_LOG_CALLBACK, save_raw_request_target,
+        server, MHD_OPTION_NOTIFY_COMPLETED, clean_up_after_request,
         server, /* Without a certificate, the options end here. */
         pem != NULL ? MHD_OPTION_HTTPS_MEM_KEY : MHD_OPTION_END, pem, MHD_OPTION_HTTPS_MEM_CERT,
         pem, MHD_OPTION_HTTPS_PRIORITIES, TLS_PRIORITIES, MHD_OPTION_END);

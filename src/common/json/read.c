@@ -27,7 +27,7 @@ static const json_t *as_jansson_value(const struct sl_json *value)
 
 /* Measures the depth and the number of fields by counting brackets and colons outside strings.
  * Syntax errors are left for Jansson to reject. */
-static bool is_within_parse_limits(struct sl_view in)
+static bool is_within_json_parse_limits(struct sl_view in)
 {
     bool in_string = false;
     size_t depth = 0, fields = 0;
@@ -56,7 +56,7 @@ sl_rc sl_json_parse(struct sl_view in, struct sl_json **ret, struct sl_err *err)
 {
     json_error_t parse_error;
 
-    if (!is_within_parse_limits(in))
+    if (!is_within_json_parse_limits(in))
         return sl_fail(err, SL_E_BROKEN,
                        _("the JSON has more than %u fields, or is nested more than %u levels deep"),
                        SL_JSON_FIELDS_MAX, SL_JSON_DEPTH_MAX);
@@ -187,8 +187,8 @@ sl_rc sl_json_get_base64(const struct sl_json *object, const char *key, uint8_t 
     return SL_OK;
 }
 
-static sl_rc check_array_length(const json_t *value, size_t count_max, const char *name,
-                                const struct sl_json **ret, struct sl_err *err)
+static sl_rc get_array_if_within_limit(const json_t *value, size_t count_max, const char *name,
+                                       const struct sl_json **ret, struct sl_err *err)
 {
     if (json_array_size(value) > count_max)
         return sl_fail(err, SL_E_BROKEN,
@@ -204,7 +204,7 @@ sl_rc sl_json_get_array(const struct sl_json *object, const char *key, size_t co
     const json_t *value = NULL;
 
     SL_TRY(get_typed_field(object, key, JSON_ARRAY, &value, err));
-    return check_array_length(value, count_max, key, ret, err);
+    return get_array_if_within_limit(value, count_max, key, ret, err);
 }
 
 size_t sl_json_array_length(const struct sl_json *array)
@@ -275,7 +275,7 @@ sl_rc sl_json_array_get_array(const struct sl_json *array, size_t index, size_t 
     const json_t *value = NULL;
 
     SL_TRY(get_typed_item(array, index, JSON_ARRAY, name, &value, err));
-    return check_array_length(value, count_max, name, ret, err);
+    return get_array_if_within_limit(value, count_max, name, ret, err);
 }
 
 /* ---- lenient parsing of other programs' JSON (lenient.h) ---- */

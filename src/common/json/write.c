@@ -80,7 +80,7 @@ void sl_json_end(struct sl_json_writer *writer)
     writer->needs_comma = true;
 }
 
-static bool needs_escape(uint8_t c)
+static bool needs_json_escape(uint8_t c)
 {
     return c < 0x20 || c == '"' || c == '\\' || c == 0x7f;
 }
@@ -103,7 +103,7 @@ static void append_quoted_string(struct sl_json_writer *writer, struct sl_view t
 
     append_bytes(writer, "\"", 1);
     for (size_t i = 0; i < text.len; i++) {
-        if (!needs_escape(text.at[i])) {
+        if (!needs_json_escape(text.at[i])) {
             unescaped++;
             continue;
         }

@@ -35,7 +35,7 @@ static struct sl_view consume_rest(struct sl_view *in)
     return all;
 }
 
-bool sl_net_url_unescape(struct sl_view in, char *ret, size_t capacity)
+bool sl_net_url_percent_decode(struct sl_view in, char *ret, size_t capacity)
 {
     size_t len = 0;
 
@@ -101,7 +101,7 @@ static bool parse_host_and_port(struct sl_view in, struct sl_net_url *url)
     } else if (!consume_until(&in, ":", &host)) {
         host = consume_rest(&in);
     }
-    if (!sl_net_url_unescape(host, url->host, sizeof url->host))
+    if (!sl_net_url_percent_decode(host, url->host, sizeof url->host))
         return false;
     lowercase_ascii(url->host);
     if (!is_valid_host(url->host, is_ipv6))
@@ -141,11 +141,11 @@ sl_rc sl_net_url_parse(const char *text, struct sl_net_url *ret, struct sl_err *
             return sl_fail(err, SL_E_USAGE,
                            _("an address must not contain a password, because others could see it\n"
                              "  put the password in a separate file: --access NAME=FILE"));
-        if (user.len == 0 || !sl_net_url_unescape(user, url.user, sizeof url.user))
+        if (user.len == 0 || !sl_net_url_percent_decode(user, url.user, sizeof url.user))
             return fail_invalid_url(err);
     }
     if (!parse_host_and_port(authority, &url) ||
-        !sl_net_url_unescape(rest, url.path, sizeof url.path))
+        !sl_net_url_percent_decode(rest, url.path, sizeof url.path))
         return fail_invalid_url(err);
     if (memchr(rest.at, '?', rest.len) != NULL || memchr(rest.at, '#', rest.len) != NULL)
         return sl_fail(err, SL_E_USAGE, _("a keeper's address must not contain '?' or '#'"));
@@ -187,7 +187,7 @@ bool sl_net_is_private_address(const char *address)
     return false;
 }
 
-bool sl_net_url_escape(struct sl_view in, bool keep_slash, char *ret, size_t capacity)
+bool sl_net_url_percent_encode(struct sl_view in, bool keep_slash, char *ret, size_t capacity)
 {
     static const char digits[] = "0123456789ABCDEF";
     size_t len = 0;
@@ -234,11 +234,11 @@ static bool parse_proxy_credentials(struct sl_view in, struct sl_net_proxy *pars
     struct sl_view user;
 
     if (!consume_until(&in, ":", &user))
-        return in.len > 0 && sl_net_url_unescape(in, parsed->user, sizeof parsed->user);
+        return in.len > 0 && sl_net_url_percent_decode(in, parsed->user, sizeof parsed->user);
     in.at++;
     in.len--;
-    return user.len > 0 && sl_net_url_unescape(user, parsed->user, sizeof parsed->user) &&
-           sl_net_url_unescape(in, parsed->password, sizeof parsed->password);
+    return user.len > 0 && sl_net_url_percent_decode(user, parsed->user, sizeof parsed->user) &&
+           sl_net_url_percent_decode(in, parsed->password, sizeof parsed->password);
 }
 
 sl_rc sl_net_parse_proxy(const char *proxy, struct sl_net_proxy *ret, struct sl_err *err)

@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "net/internal.h"
 
-static int on_close_socket(void *ctx, curl_socket_t fd)
+static int close_socket_unless_detached(void *ctx, curl_socket_t fd)
 {
     const struct sl_net *net = ctx;
 
@@ -27,15 +27,16 @@ static sl_rc try_connect_once(struct sl_net *net, const char *url, int *fd, stru
     net->woke_ns = sl_net_last_wake_ns(net->os, net->settings);
     SL_TRY(sl_net_curl_new(net, &net->stream, err));
     curl = net->stream;
-    if (!sl_net_begin_attempt(net, curl, NULL) || !SET(CURLOPT_URL, url) ||
+    if (!sl_net_init_attempt_and_callbacks(net, curl, NULL) || !SET(CURLOPT_URL, url) ||
         /* If reuse were forbidden, libcurl would close the socket. */
         !SET(CURLOPT_CONNECT_ONLY, 1L) || !SET(CURLOPT_FORBID_REUSE, 0L) ||
-        !SET(CURLOPT_CLOSESOCKETFUNCTION, on_close_socket) || !SET(CURLOPT_CLOSESOCKETDATA, net))
+        !SET(CURLOPT_CLOSESOCKETFUNCTION, close_socket_unless_detached) ||
+        !SET(CURLOPT_CLOSESOCKETDATA, net))
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a connection"));
     CURLcode code = curl_easy_perform(curl);
     /* If the computer slept, the attempt may have ended before the progress callback could notice
      * the sleep. */
-    (void)sl_net_check_for_sleep(net);
+    (void)sl_net_refresh_last_wake_ns(net);
     if (code == CURLE_OK)
         code = curl_easy_getinfo(curl, CURLINFO_ACTIVESOCKET, &socket_fd);
     if (code == CURLE_OK && socket_fd == CURL_SOCKET_BAD)
@@ -66,7 +67,8 @@ sl_rc sl_net_connect(struct sl_net *net, const char *host, unsigned port, int *f
     }
 }
 
-sl_rc sl_net_detach_socket(struct sl_net *net, int fd, unsigned timeout_ms, struct sl_err *err)
+sl_rc sl_net_detach_socket_with_timeout(struct sl_net *net, int fd, unsigned timeout_ms,
+                                        struct sl_err *err)
 {
     struct timeval timeout = { .tv_sec = timeout_ms / 1000,
                                .tv_usec = (long)(timeout_ms % 1000) * 1000 };

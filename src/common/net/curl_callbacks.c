@@ -42,7 +42,7 @@ static bool apply_rate_limit(struct sl_net_attempt *attempt, bool is_upload, siz
 
 /* ---- the request body ---- */
 
-static size_t on_read_request_body(char *to, size_t size, size_t count, void *ctx)
+static size_t supply_request_body(char *to, size_t size, size_t count, void *ctx)
 {
     struct sl_net_attempt *attempt = ctx;
     size_t capacity = size * count, len = 0, chunk_max = sl_net_max_chunk_bytes(attempt->net, true);
@@ -66,7 +66,7 @@ static size_t on_read_request_body(char *to, size_t size, size_t count, void *ct
     return apply_rate_limit(attempt, true, len) ? len : CURL_READFUNC_ABORT;
 }
 
-static int on_seek_request_body(void *ctx, curl_off_t offset, int origin)
+static int seek_request_body(void *ctx, curl_off_t offset, int origin)
 {
     struct sl_net_attempt *attempt = ctx;
     uint64_t left = (uint64_t)offset;
@@ -87,22 +87,23 @@ static int on_seek_request_body(void *ctx, curl_off_t offset, int origin)
 
 /* ---- the response body ---- */
 
-static bool has_fixed_destination(const struct sl_net_request *request)
+static bool has_response_buffer_or_callback(const struct sl_net_request *request)
 {
     return request->buffer != NULL || request->on_data != NULL;
 }
 
-static bool is_body_wanted(const struct sl_net_attempt *attempt)
+static bool is_success_with_body_destination(const struct sl_net_attempt *attempt)
 {
     return attempt->response.status >= 200 && attempt->response.status < 300 &&
-           (has_fixed_destination(attempt->request) || attempt->request->append_to != NULL);
+           (has_response_buffer_or_callback(attempt->request) ||
+            attempt->request->append_to != NULL);
 }
 
 static size_t body_capacity_left(const struct sl_net_attempt *attempt)
 {
     if (attempt->request->append_to != NULL)
         return attempt->request->append_to->limit - attempt->request->append_to->len;
-    return has_fixed_destination(attempt->request)
+    return has_response_buffer_or_callback(attempt->request)
                ? attempt->request->capacity - attempt->response.bytes
                : 0;
 }
@@ -116,7 +117,7 @@ static bool store_response_bytes(struct sl_net_attempt *attempt, struct sl_view 
             return false;
     } else if (attempt->request->buffer != NULL) {
         memcpy(attempt->request->buffer + attempt->response.bytes, in.at, in.len);
-    } else if (is_body_wanted(attempt)) {
+    } else if (is_success_with_body_destination(attempt)) {
         attempt->request->on_data(attempt->request->ctx, attempt->response.status,
                                   attempt->response.bytes, in);
     }
@@ -124,7 +125,7 @@ static bool store_response_bytes(struct sl_net_attempt *attempt, struct sl_view 
     return true;
 }
 
-static size_t on_response_body(char *from, size_t size, size_t count, void *ctx)
+static size_t receive_response_body(char *from, size_t size, size_t count, void *ctx)
 {
     struct sl_net_attempt *attempt = ctx;
     struct sl_view in = { (const uint8_t *)from, size * count };
@@ -132,7 +133,7 @@ static size_t on_response_body(char *from, size_t size, size_t count, void *ctx)
 
     attempt->body_bytes += total;
     if (total > capacity) {
-        if (is_body_wanted(attempt)) {
+        if (is_success_with_body_destination(attempt)) {
             set_abort_reason(attempt, SL_NET_BODY_TOO_LONG);
             return 0;
         }
@@ -213,7 +214,7 @@ static void parse_header_line(struct sl_net_response *response, struct sl_view l
 
 /* A status line such as "HTTP/1.1 200 OK" starts a new response. Anything received before it was an
  * interim response or a demand for credentials, and is discarded. */
-static void parse_status_line(struct sl_net_attempt *attempt, struct sl_view line)
+static void reset_response_from_status_line(struct sl_net_attempt *attempt, struct sl_view line)
 {
     const uint8_t *space = memchr(line.at, ' ', line.len);
     size_t at = space != NULL ? (size_t)(space - line.at) + 1 : line.len;
@@ -239,11 +240,11 @@ static bool abort_if_body_too_long(struct sl_net_attempt *attempt)
     if (bodiless || response->length == UINT64_MAX ||
         response->length <= body_capacity_left(attempt))
         return false;
-    if (!is_body_wanted(attempt) &&
+    if (!is_success_with_body_destination(attempt) &&
         response->length - body_capacity_left(attempt) <= SL_NET_IGNORED_MAX)
         return false;
-    /* libcurl must continue, to send the credentials. on_transfer_progress() limits the size of
-     * this 401 page. */
+    /* libcurl must continue, to send the credentials. abort_if_stalled_or_cancelled() limits the
+     * size of this 401 page. */
     if (response->status == 401 && attempt->request->user != NULL)
         return false;
     set_abort_reason(attempt, response->status >= 200 && response->status < 300
@@ -252,7 +253,7 @@ static bool abort_if_body_too_long(struct sl_net_attempt *attempt)
     return true;
 }
 
-static size_t on_response_header(char *from, size_t size, size_t count, void *ctx)
+static size_t parse_response_header(char *from, size_t size, size_t count, void *ctx)
 {
     struct sl_net_attempt *attempt = ctx;
     struct sl_view line = { (const uint8_t *)from, size * count };
@@ -268,7 +269,7 @@ static size_t on_response_header(char *from, size_t size, size_t count, void *ct
     while (line.len > 0 && (line.at[line.len - 1] == '\n' || line.at[line.len - 1] == '\r'))
         line.len--;
     if (line.len >= 5 && memcmp(line.at, "HTTP/", 5) == 0) {
-        parse_status_line(attempt, line);
+        reset_response_from_status_line(attempt, line);
         return total;
     }
     if (line.len > 0) {
@@ -297,7 +298,7 @@ static uint64_t count_uploaded_bytes(const struct sl_net_attempt *attempt, uint6
  * again. */
 static void restart_timers_after_sleep(struct sl_net_attempt *attempt)
 {
-    uint64_t woke_ns = sl_net_check_for_sleep(attempt->net);
+    uint64_t woke_ns = sl_net_refresh_last_wake_ns(attempt->net);
 
     if (woke_ns == attempt->woke_ns)
         return;
@@ -306,8 +307,9 @@ static void restart_timers_after_sleep(struct sl_net_attempt *attempt)
     attempt->headers_start_ns = attempt->headers_start_ns != 0 ? attempt->progress_ns : 0;
 }
 
-static int on_transfer_progress(void *ctx, curl_off_t download_total, curl_off_t downloaded,
-                                curl_off_t upload_total, curl_off_t uploaded)
+static int abort_if_stalled_or_cancelled(void *ctx, curl_off_t download_total,
+                                         curl_off_t downloaded, curl_off_t upload_total,
+                                         curl_off_t uploaded)
 {
     struct sl_net_attempt *attempt = ctx;
     uint64_t transferred = (uint64_t)downloaded +
@@ -324,7 +326,7 @@ static int on_transfer_progress(void *ctx, curl_off_t download_total, curl_off_t
     if (transferred != attempt->transferred) {
         attempt->transferred = transferred;
         attempt->progress_ns = now;
-        sl_net_record_progress(attempt->net);
+        sl_net_record_progress_time(attempt->net);
     } else if (now > attempt->progress_ns && now - attempt->progress_ns >= stall_ns) {
         set_abort_reason(attempt, SL_NET_STALLED);
     } else if (attempt->woke_ns != attempt->net->woke_ns &&
@@ -347,8 +349,8 @@ static int on_transfer_progress(void *ctx, curl_off_t download_total, curl_off_t
     if (attempt->headers_start_ns != 0 &&
         now - attempt->headers_start_ns >= stall_ns / SL_NET_STALL_MS * SL_NET_HEADER_MS)
         set_abort_reason(attempt, SL_NET_HEADERS_TOO_SLOW);
-    /* libcurl reads the body of a 401 response without calling on_response_body(), so its size must
-     * be limited here. */
+    /* libcurl reads the body of a 401 response without calling receive_response_body(), so its size
+     * must be limited here. */
     if (attempt->request != NULL && (uint64_t)downloaded > attempt->body_bytes &&
         (uint64_t)downloaded - attempt->body_bytes > SL_NET_IGNORED_MAX)
         set_abort_reason(attempt, SL_NET_BODY_TOO_LONG);
@@ -358,8 +360,8 @@ static int on_transfer_progress(void *ctx, curl_off_t download_total, curl_off_t
 /* Runs each time before libcurl sends the request. libcurl resends by itself if a reused connection
  * is dead, which is allowed only for an idempotent request. Resending with credentials after a 401
  * is safe, because the server did respond. */
-static int on_before_request(void *ctx, char *remote_ip, char *local_ip, int remote_port,
-                             int local_port)
+static int abort_if_unsafe_to_resend(void *ctx, char *remote_ip, char *local_ip, int remote_port,
+                                     int local_port)
 {
     struct sl_net_attempt *attempt = ctx;
 
@@ -377,7 +379,8 @@ static int on_before_request(void *ctx, char *remote_ip, char *local_ip, int rem
     return CURL_PREREQFUNC_OK;
 }
 
-bool sl_net_begin_attempt(struct sl_net *net, CURL *curl, const struct sl_net_request *request)
+bool sl_net_init_attempt_and_callbacks(struct sl_net *net, CURL *curl,
+                                       const struct sl_net_request *request)
 {
     struct sl_net_attempt *attempt = &net->attempt;
 
@@ -387,12 +390,13 @@ bool sl_net_begin_attempt(struct sl_net *net, CURL *curl, const struct sl_net_re
     attempt->append_start =
         request != NULL && request->append_to != NULL ? request->append_to->len : 0;
     net->curl_error[0] = '\0';
-    return SET(CURLOPT_READFUNCTION, on_read_request_body) && SET(CURLOPT_READDATA, attempt) &&
-           SET(CURLOPT_SEEKFUNCTION, on_seek_request_body) && SET(CURLOPT_SEEKDATA, attempt) &&
-           SET(CURLOPT_WRITEFUNCTION, on_response_body) && SET(CURLOPT_WRITEDATA, attempt) &&
-           SET(CURLOPT_HEADERFUNCTION, on_response_header) && SET(CURLOPT_HEADERDATA, attempt) &&
-           SET(CURLOPT_PREREQFUNCTION, on_before_request) && SET(CURLOPT_PREREQDATA, attempt) &&
-           SET(CURLOPT_XFERINFOFUNCTION, on_transfer_progress) &&
+    return SET(CURLOPT_READFUNCTION, supply_request_body) && SET(CURLOPT_READDATA, attempt) &&
+           SET(CURLOPT_SEEKFUNCTION, seek_request_body) && SET(CURLOPT_SEEKDATA, attempt) &&
+           SET(CURLOPT_WRITEFUNCTION, receive_response_body) && SET(CURLOPT_WRITEDATA, attempt) &&
+           SET(CURLOPT_HEADERFUNCTION, parse_response_header) && SET(CURLOPT_HEADERDATA, attempt) &&
+           SET(CURLOPT_PREREQFUNCTION, abort_if_unsafe_to_resend) &&
+           SET(CURLOPT_PREREQDATA, attempt) &&
+           SET(CURLOPT_XFERINFOFUNCTION, abort_if_stalled_or_cancelled) &&
            SET(CURLOPT_XFERINFODATA, attempt) &&
            SET(CURLOPT_CONNECTTIMEOUT_MS, (long)sl_net_connect_timeout_ms(attempt->net)) &&
            SET(CURLOPT_NOPROGRESS, 0L);

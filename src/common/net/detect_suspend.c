@@ -40,8 +40,8 @@ uint64_t sl_net_last_wake_ns(const struct sl_os *os, const struct sl_net_setting
     return __atomic_load_n(&record->woke_ns, __ATOMIC_RELAXED);
 }
 
-void sl_net_record_clock_gap(const struct sl_net_settings *settings, uint64_t from_ns,
-                             uint64_t now_ns)
+void sl_net_record_wake_if_clock_jumped(const struct sl_net_settings *settings, uint64_t from_ns,
+                                        uint64_t now_ns)
 {
     struct sl_net_sleep_record *record = get_sleep_record(settings);
 
@@ -76,12 +76,12 @@ void sl_net_reset_sleep_check(struct sl_net *net)
     net->sleep_checked_ns = net->os->monotonic_ns(net->os->self);
 }
 
-uint64_t sl_net_check_for_sleep(struct sl_net *net)
+uint64_t sl_net_refresh_last_wake_ns(struct sl_net *net)
 {
     uint64_t from_ns = net->sleep_checked_ns;
 
     sl_net_reset_sleep_check(net);
-    sl_net_record_clock_gap(net->settings, from_ns, net->sleep_checked_ns);
+    sl_net_record_wake_if_clock_jumped(net->settings, from_ns, net->sleep_checked_ns);
     return sl_net_last_wake_ns(net->os, net->settings);
 }
 

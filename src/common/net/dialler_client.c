@@ -25,7 +25,7 @@ static int request_socket_from_dialler(struct sl_net *net, enum sl_dial_request_
     if (!sl_socket_send_packet(dialler, &request, sizeof request, NULL, 0))
         return -1;
     while (net->os->wait_ready(net->os->self, dialler, false, TICK_MS) == 0) {
-        (void)sl_net_check_for_sleep(net);
+        (void)sl_net_refresh_last_wake_ns(net);
         sl_net_report_stall(net, start_ns);
         /* The main process is gone, so no later request can receive the dialler's unread reply. */
         if (sl_net_is_cancelled(net->settings))
@@ -41,7 +41,7 @@ int sl_net_connect_ssh_agent(struct sl_net *net)
     return net->settings->sandbox != NULL ? request_socket_from_dialler(net, SL_DIAL_AGENT) : -1;
 }
 
-static curl_socket_t on_open_socket(void *ctx, curlsocktype, struct curl_sockaddr *)
+static curl_socket_t open_socket_through_dialler(void *ctx, curlsocktype, struct curl_sockaddr *)
 {
     struct sl_net *net = ctx;
 
@@ -62,7 +62,7 @@ bool sl_net_use_dialler(struct sl_net *net, CURL *curl)
     static char any_host[] = "::127.0.0.1:";
     static struct curl_slist dummy = { any_host, NULL };
 
-    return SET(CURLOPT_OPENSOCKETFUNCTION, on_open_socket) &&
+    return SET(CURLOPT_OPENSOCKETFUNCTION, open_socket_through_dialler) &&
            SET(CURLOPT_SOCKOPTFUNCTION, report_already_connected) &&
            (net->proxied ? SET(CURLOPT_PROXY, "127.0.0.1") : SET(CURLOPT_CONNECT_TO, &dummy));
 }

@@ -33,7 +33,8 @@ sl_rc sl_net_init_libraries(struct sl_err *err)
 
 /* Creates every socket outside the sandbox. If a proxy is set, it refuses every destination except
  * the proxy. */
-static curl_socket_t on_open_socket(void *ctx, curlsocktype purpose, struct curl_sockaddr *address)
+static curl_socket_t create_socket_for_curl(void *ctx, curlsocktype purpose,
+                                            struct curl_sockaddr *address)
 {
     struct sl_net *net = ctx;
 
@@ -67,7 +68,7 @@ static void store_proxy_address(struct sl_net *net, const struct sl_net_proxy *p
     }
 }
 
-static CURLcode on_new_tls_context(CURL *curl, void *ssl_ctx, void *ctx)
+static CURLcode install_tls_pin(CURL *curl, void *ssl_ctx, void *ctx)
 {
     struct sl_net *net = ctx;
 
@@ -99,7 +100,7 @@ static bool set_tls_options(struct sl_net *net, CURL *curl)
     bool use_ca = !trust->has_pin;
 
     return SET(CURLOPT_SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2) &&
-           SET(CURLOPT_SSL_CTX_FUNCTION, on_new_tls_context) && SET(CURLOPT_SSL_CTX_DATA, net) &&
+           SET(CURLOPT_SSL_CTX_FUNCTION, install_tls_pin) && SET(CURLOPT_SSL_CTX_DATA, net) &&
            SET(CURLOPT_SSL_VERIFYPEER, use_ca ? 1L : 0L) &&
            SET(CURLOPT_SSL_VERIFYHOST, use_ca ? 2L : 0L) && SET(CURLOPT_CAPATH, NULL) &&
            SET(CURLOPT_CAINFO,
@@ -149,7 +150,7 @@ static bool set_common_options(struct sl_net *net, CURL *curl)
            SET(CURLOPT_FORBID_REUSE, net->settings->no_keep_alive ? 1L : 0L) &&
            SET(CURLOPT_BUFFERSIZE, (long)sl_net_max_chunk_bytes(net, false)) &&
            SET(CURLOPT_UPLOAD_BUFFERSIZE, (long)sl_net_buffer_bytes(net->settings)) &&
-           SET(CURLOPT_NOPROXY, "") && SET(CURLOPT_OPENSOCKETFUNCTION, on_open_socket) &&
+           SET(CURLOPT_NOPROXY, "") && SET(CURLOPT_OPENSOCKETFUNCTION, create_socket_for_curl) &&
            SET(CURLOPT_OPENSOCKETDATA, net) && SET(CURLOPT_ERRORBUFFER, net->curl_error) &&
            set_proxy_options(net, curl) && set_tls_options(net, curl) &&
            set_pinned_public_key(net, curl) &&
@@ -168,12 +169,12 @@ sl_rc sl_net_curl_new(struct sl_net *net, CURL **ret, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc check_and_apply_settings(struct sl_net *net, struct sl_err *err)
+static sl_rc check_settings_and_store_proxy(struct sl_net *net, struct sl_err *err)
 {
     const struct sl_net_settings *settings = net->settings;
     struct sl_net_proxy proxy = { 0 };
 
-    SL_TRY(sl_net_check_rate_limit(settings, err));
+    SL_TRY(sl_net_check_rate_limiter_exists(settings, err));
     if (net->trust.ca.len > SL_NET_CA_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("the certificates of a certificate authority must be at most %u bytes"),
@@ -201,7 +202,7 @@ sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_settings *settings,
         net->trust = *trust;
     net->pin.is_set = net->trust.has_pin;
     memcpy(net->pin.expected, net->trust.pin, sizeof net->pin.expected);
-    SL_TRY(check_and_apply_settings(net, err));
+    SL_TRY(check_settings_and_store_proxy(net, err));
     SL_TRY(sl_net_curl_new(net, &net->http, err));
     *ret = SL_TAKE(net);
     return SL_OK;
@@ -216,7 +217,7 @@ void sl_net_free(struct sl_net *net)
     free(net);
 }
 
-void sl_net_get_peer(const struct sl_net *net, struct sl_net_peer *ret)
+void sl_net_get_peer_fingerprint(const struct sl_net *net, struct sl_net_peer *ret)
 {
     *ret = (struct sl_net_peer){ 0 };
     if (net->pin.has_key)

@@ -74,7 +74,7 @@ struct sl_net {
     int socket;                 /* the most recently opened socket */
     uint64_t acked_bytes;       /* bytes that the peer has acknowledged on `socket` */
     uint64_t stall_reported_ns; /* when a stall was last reported */
-    uint64_t sleep_checked_ns;  /* the last call of sl_net_check_for_sleep() */
+    uint64_t sleep_checked_ns;  /* the last call of sl_net_refresh_last_wake_ns() */
     uint64_t woke_ns;           /* sl_net_last_wake_ns() when the connection was opened */
     unsigned long auth;         /* CURLAUTH_ method that this server asked for; 0: unknown */
     struct sl_net_attempt attempt;
@@ -93,7 +93,8 @@ sl_rc sl_net_curl_new(struct sl_net *net, CURL **ret, struct sl_err *err);
 bool sl_net_use_dialler(struct sl_net *net, CURL *curl);
 
 /* Begins an attempt and installs its callbacks on `curl`. */
-bool sl_net_begin_attempt(struct sl_net *net, CURL *curl, const struct sl_net_request *request);
+bool sl_net_init_attempt_and_callbacks(struct sl_net *net, CURL *curl,
+                                       const struct sl_net_request *request);
 
 /* Converts libcurl's `code` and our reason for aborting the attempt into an error. */
 sl_rc sl_net_fail_from_curl(struct sl_net *net, CURL *curl, CURLcode code, struct sl_err *err);
@@ -103,7 +104,7 @@ sl_rc sl_net_fail_from_curl(struct sl_net *net, CURL *curl, CURLcode code, struc
 void sl_net_use_bbr_congestion(int fd);
 
 /* Records that data was transferred, for any observer of this handle. */
-void sl_net_record_progress(const struct sl_net *net);
+void sl_net_record_progress_time(const struct sl_net *net);
 
 unsigned sl_net_connect_timeout_ms(const struct sl_net *net);
 /* Sleeps in short intervals. Returns false if cancelled. */

@@ -97,7 +97,7 @@ sl_rc sl_net_check_proxy_url(const char *proxy, struct sl_err *err);
 /* Validates a proxy URL like sl_net_check_proxy_url(), and sets its host and port in *ret. */
 sl_rc sl_net_get_proxy_address(const char *proxy, struct sl_net_url *ret, struct sl_err *err);
 /* Returns SL_E_USAGE for a rate limit that nothing enforces. */
-sl_rc sl_net_check_rate_limit(const struct sl_net_settings *settings, struct sl_err *err);
+sl_rc sl_net_check_rate_limiter_exists(const struct sl_net_settings *settings, struct sl_err *err);
 
 /* How the server's TLS certificate is verified. All zeros means the system's certificate
  * authorities. */
@@ -184,7 +184,8 @@ sl_rc sl_net_connect(struct sl_net *net, const char *host, unsigned port, int *f
 /* Transfers ownership of the stream to the caller, for a library that closes the descriptor itself
  * and lets it block. Reads and writes then time out after `timeout_ms`. On failure, the handle
  * still owns it. */
-sl_rc sl_net_detach_socket(struct sl_net *net, int fd, unsigned timeout_ms, struct sl_err *err);
+sl_rc sl_net_detach_socket_with_timeout(struct sl_net *net, int fd, unsigned timeout_ms,
+                                        struct sl_err *err);
 
 /* Returns a stream to the SSH agent for the login on this connection, or -1. The caller owns it. */
 int sl_net_connect_ssh_agent(struct sl_net *net);
@@ -212,7 +213,7 @@ bool sl_net_wait_for_rate_limit(const struct sl_os *os, const struct sl_net_sett
 struct sl_net_peer {
     char key[SL_NET_KEY_TEXT]; /* fingerprint of its authenticated public key; "" without TLS */
 };
-void sl_net_get_peer(const struct sl_net *net, struct sl_net_peer *ret);
+void sl_net_get_peer_fingerprint(const struct sl_net *net, struct sl_net_peer *ret);
 /* Gets the SHA-256 of the last certificate presented, even a rejected one. False: none. */
 bool sl_net_get_certificate_hash(const struct sl_net *net, uint8_t ret[SL_NET_FINGERPRINT]);
 
@@ -249,13 +250,13 @@ uint64_t sl_net_last_wake_ns(const struct sl_os *os, const struct sl_net_setting
 bool sl_net_has_just_woken(const struct sl_os *os, const struct sl_net_settings *settings);
 /* Records a sleep if the gap since `from_ns` is much longer than the second, at most, that the
  * caller meant to wait. */
-void sl_net_record_clock_gap(const struct sl_net_settings *settings, uint64_t from_ns,
-                             uint64_t now_ns);
-/* While a handle is in use, call sl_net_check_for_sleep() at least once a second; it returns
+void sl_net_record_wake_if_clock_jumped(const struct sl_net_settings *settings, uint64_t from_ns,
+                                        uint64_t now_ns);
+/* While a handle is in use, call sl_net_refresh_last_wake_ns() at least once a second; it returns
  * sl_net_last_wake_ns(). Call sl_net_reset_sleep_check() after any longer pause that was
  * intended. */
 void sl_net_reset_sleep_check(struct sl_net *net);
-uint64_t sl_net_check_for_sleep(struct sl_net *net);
+uint64_t sl_net_refresh_last_wake_ns(struct sl_net *net);
 /* Returns whether this handle's connection was opened before the computer last slept. */
 bool sl_net_is_stale_after_sleep(const struct sl_net *net);
 
@@ -277,7 +278,7 @@ bool sl_net_url_is_loopback(const struct sl_net_url *url);
 bool sl_net_is_private_address(const char *address);
 /* Percent-encodes `in` into `ret` (RFC 3986), keeping unreserved characters, and '/' if
  * `keep_slash` is set. Returns false if the result was truncated to fit `capacity` with its NUL. */
-bool sl_net_url_escape(struct sl_view in, bool keep_slash, char *ret, size_t capacity);
+bool sl_net_url_percent_encode(struct sl_view in, bool keep_slash, char *ret, size_t capacity);
 /* Percent-decodes `in` into `ret`. Returns false for an invalid escape, a control character, or a
  * result that does not fit. */
-bool sl_net_url_unescape(struct sl_view in, char *ret, size_t capacity);
+bool sl_net_url_percent_decode(struct sl_view in, char *ret, size_t capacity);

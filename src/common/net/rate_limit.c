@@ -23,7 +23,7 @@ bool sl_net_is_cancelled(const struct sl_net_settings *settings)
            settings->is_cancelled(settings->ctx);
 }
 
-void sl_net_record_progress(const struct sl_net *net)
+void sl_net_record_progress_time(const struct sl_net *net)
 {
     if (net->settings->progress_ns != NULL)
         __atomic_store_n(net->settings->progress_ns, net->os->monotonic_ns(net->os->self),
@@ -51,7 +51,7 @@ bool sl_net_wait_unless_cancelled(const struct sl_os *os, const struct sl_net_se
 
     while (!sl_net_is_cancelled(settings)) {
         uint64_t now = os->monotonic_ns(os->self);
-        sl_net_record_clock_gap(settings, last, now);
+        sl_net_record_wake_if_clock_jumped(settings, last, now);
         last = now;
         if (now >= deadline)
             return true;
@@ -61,7 +61,7 @@ bool sl_net_wait_unless_cancelled(const struct sl_os *os, const struct sl_net_se
     return false;
 }
 
-sl_rc sl_net_check_rate_limit(const struct sl_net_settings *settings, struct sl_err *err)
+sl_rc sl_net_check_rate_limiter_exists(const struct sl_net_settings *settings, struct sl_err *err)
 {
     if ((settings->up_bytes_s != 0 || settings->down_bytes_s != 0) &&
         settings->rate_limiter == NULL && settings->throttle == NULL)
@@ -118,7 +118,7 @@ sl_rc sl_net_throttle_transfer(const struct sl_net *net, bool is_upload, size_t 
 
     *slept_ns = 0;
     if (bytes > 0)
-        sl_net_record_progress(net);
+        sl_net_record_progress_time(net);
     if ((is_upload ? settings->up_bytes_s : settings->down_bytes_s) == 0 || bytes == 0)
         return SL_OK;
     uint64_t start_ns = net->os->monotonic_ns(net->os->self);

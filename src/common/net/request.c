@@ -100,8 +100,9 @@ static sl_rc add_header(struct prepared_request *prepared, const char *text, str
     return SL_OK;
 }
 
-static sl_rc prepare_request(struct sl_net *net, struct prepared_request *prepared,
-                             struct sl_err *err)
+static sl_rc validate_request_and_build_headers(struct sl_net *net,
+                                                struct prepared_request *prepared,
+                                                struct sl_err *err)
 {
     const struct sl_net_request *request = prepared->request;
 
@@ -172,8 +173,8 @@ static sl_rc set_credentials(struct sl_net *net, struct prepared_request *prepar
 
 /* Remembers the server's authentication method for later requests. Fails if the server demands an
  * unencrypted password. */
-static sl_rc check_offered_auth_methods(struct sl_net *net, const struct prepared_request *prepared,
-                                        struct sl_err *err)
+static sl_rc choose_safe_auth_method(struct sl_net *net, const struct prepared_request *prepared,
+                                     struct sl_err *err)
 {
     long offered = 0;
 
@@ -221,7 +222,7 @@ static void clear_request_options(CURL *curl)
 }
 
 /* A connection that was open while the computer slept may be dead without any sign of it. */
-static sl_rc drop_stale_connection(struct sl_net *net, struct sl_err *err)
+static sl_rc replace_curl_handle_after_sleep(struct sl_net *net, struct sl_err *err)
 {
     CURL *old = net->http;
 
@@ -236,11 +237,11 @@ static sl_rc drop_stale_connection(struct sl_net *net, struct sl_err *err)
 static sl_rc try_request_once(struct sl_net *net, struct prepared_request *prepared,
                               struct sl_err *err)
 {
-    SL_TRY(drop_stale_connection(net, err));
+    SL_TRY(replace_curl_handle_after_sleep(net, err));
     CURL *curl = net->http;
 
     if (!set_request_options(net, prepared) ||
-        !sl_net_begin_attempt(net, curl, prepared->request)) {
+        !sl_net_init_attempt_and_callbacks(net, curl, prepared->request)) {
         clear_request_options(curl);
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a request"));
     }
@@ -249,9 +250,9 @@ static sl_rc try_request_once(struct sl_net *net, struct prepared_request *prepa
         CURLcode code = curl_easy_perform(curl);
         /* If the computer slept, the transfer may have ended before the progress callback could
          * notice the sleep. */
-        (void)sl_net_check_for_sleep(net);
+        (void)sl_net_refresh_last_wake_ns(net);
         rc = code == CURLE_OK || net->attempt.abort_reason == SL_NET_ERROR_PAGE_CUT
-                 ? check_offered_auth_methods(net, prepared, err)
+                 ? choose_safe_auth_method(net, prepared, err)
                  : sl_net_fail_from_curl(net, curl, code, err);
     }
     clear_request_options(curl);
@@ -291,7 +292,7 @@ sl_rc sl_net_send_request(struct sl_net *net, const struct sl_net_request *reque
     size_t append_start = request->append_to != NULL ? request->append_to->len : 0;
     unsigned stalls = 0;
 
-    SL_TRY(prepare_request(net, &prepared, err));
+    SL_TRY(validate_request_and_build_headers(net, &prepared, err));
     for (unsigned attempts = 1;; attempts++) {
         sl_rc rc = try_request_once(net, &prepared, err);
         bool is_retryable =

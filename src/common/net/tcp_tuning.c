@@ -65,7 +65,7 @@ bool sl_net_get_acked_bytes(struct sl_net *net, int fd, uint64_t *ret)
         return false;
     *ret = info.tcpi_bytes_acked;
     if (*ret > net->acked_bytes) {
-        sl_net_record_progress(net);
+        sl_net_record_progress_time(net);
         if (net->settings->acked_bytes != NULL)
             (void)__atomic_fetch_add(net->settings->acked_bytes, *ret - net->acked_bytes,
                                      __ATOMIC_RELAXED);

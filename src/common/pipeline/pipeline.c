@@ -72,7 +72,7 @@ sl_rc sl_pipeline_push(struct sl_pipeline *pipeline, void *item, struct sl_err *
 
 /* Waits for this stage's next item. Returns NULL when no more items will come, or the pipeline has
  * failed. */
-static void *pop_next_item(struct shared_state *s, size_t stage_index)
+static void *wait_and_pop_next_item(struct shared_state *s, size_t stage_index)
 {
     struct stage_queue *queue = &s->queues[stage_index];
     void *item = NULL;
@@ -107,13 +107,14 @@ bool sl_pipeline_has_failed(struct sl_pipeline *pipeline)
     return failed;
 }
 
-static void process_items_until_done(struct shared_state *s, struct sl_pipeline *handle)
+static void run_stage_on_each_item(struct shared_state *s, struct sl_pipeline *handle)
 {
     const struct sl_pipeline_stage *stage = &s->stages[handle->stage_index];
     struct sl_err err = { 0 };
 
     for (;;) {
-        void *item = handle->stage_index > 0 ? pop_next_item(s, handle->stage_index) : NULL;
+        void *item =
+            handle->stage_index > 0 ? wait_and_pop_next_item(s, handle->stage_index) : NULL;
         if (handle->stage_index > 0 ? item == NULL
                                     : s->input_ended || sl_pipeline_has_failed(handle))
             return;
@@ -133,7 +134,7 @@ static void run_stage_worker(void *shared, size_t thread_index)
         handle.worker -= s->stages[handle.stage_index++].workers;
     if (!s->one_thread)
         sl_threads_mark_cpu_bound();
-    process_items_until_done(s, &handle);
+    run_stage_on_each_item(s, &handle);
     sl_mutex_lock(s->mutex);
     if (handle.stage_index + 1 < s->count)
         s->queues[handle.stage_index + 1].producers--;

@@ -228,7 +228,7 @@ struct parallel_loop {
     size_t count, next; /* `next` is accessed atomically. */
 };
 
-static void run_loop_iterations(void *ctx, size_t number)
+static void run_parallel_for_iterations(void *ctx, size_t number)
 {
     struct parallel_loop *loop = ctx;
 
@@ -249,7 +249,7 @@ void sl_threads_parallel_for(size_t count, size_t workers, void (*work)(void *ct
 
     workers = workers > count ? count : workers > SL_THREADS_MAX ? SL_THREADS_MAX : workers;
     if (workers > 1)
-        (void)sl_threads_start(workers, run_loop_iterations, NULL, &loop, &threads, NULL);
+        (void)sl_threads_start(workers, run_parallel_for_iterations, NULL, &loop, &threads, NULL);
     sl_threads_join(threads);
-    run_loop_iterations(&loop, 0);
+    run_parallel_for_iterations(&loop, 0);
 }

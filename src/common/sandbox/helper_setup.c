@@ -11,7 +11,7 @@
 #include "sandbox/hello.h"
 #include "sandbox/sockets.h"
 
-static void select_language(const char *language)
+static void set_message_language(const char *language)
 {
     struct sl_program_paths paths;
 
@@ -30,7 +30,7 @@ bool sl_hello_enter_sandbox_and_reply(void)
         return false;
     theirs.language[sizeof theirs.language - 1] = '\0';
     if (theirs.language[0] != '\0')
-        select_language(theirs.language);
+        set_message_language(theirs.language);
     /* Creating the reply also makes gettext open the translations, which it cannot do in the
      * sandbox. */
     struct sl_hello ours = sl_hello_create(false);

@@ -24,12 +24,12 @@ bool sl_landlock_is_missing(void)
 
 /* Landlock version 1 has 13 access rights. Version 2 adds REFER, 3 adds TRUNCATE, and 5 adds
  * IOCTL_DEV. */
-static uint64_t all_access_rights_mask(long version)
+static uint64_t all_landlock_rights_mask(long version)
 {
     return (UINT64_C(1) << (13 + (version >= 2) + (version >= 3) + (version >= 5))) - 1;
 }
 
-static bool add_allowed_path(int ruleset, const struct sl_landlock_path *path)
+static bool add_landlock_read_rule(int ruleset, const struct sl_landlock_path *path)
 {
     struct landlock_path_beneath_attr rule = { .allowed_access = LANDLOCK_ACCESS_FS_READ_FILE,
                                                .parent_fd = open(path->path, O_PATH | O_CLOEXEC) };
@@ -55,13 +55,13 @@ bool sl_landlock_restrict(const struct sl_landlock_path *allowed, size_t count)
     if (version < 1)
         return true;
     const struct landlock_ruleset_attr handled = { .handled_access_fs =
-                                                       all_access_rights_mask(version) };
+                                                       all_landlock_rights_mask(version) };
     const int ruleset = (int)syscall(SYS_landlock_create_ruleset, &handled, sizeof handled, 0);
     if (ruleset < 0)
         return false;
     bool ok = true;
     for (size_t i = 0; ok && i < count; i++)
-        ok = add_allowed_path(ruleset, &allowed[i]);
+        ok = add_landlock_read_rule(ruleset, &allowed[i]);
     ok = ok && syscall(SYS_landlock_restrict_self, ruleset, 0) == 0;
     (void)close(ruleset);
     return ok;

@@ -114,7 +114,7 @@ static bool load_seccomp_filter(bool deny_by_default)
     return loaded;
 }
 
-static bool limit_memory(void)
+static bool limit_own_address_space(void)
 {
     struct rlimit limit;
 
@@ -134,6 +134,6 @@ bool sl_sandbox_enter(void)
      * space. */
     if (SL_SANITIZED)
         return load_seccomp_filter(false);
-    return os->disable_dumps(os->self) == 0 && limit_memory() && sl_landlock_restrict(NULL, 0) &&
-           load_seccomp_filter(true);
+    return os->disable_dumps(os->self) == 0 && limit_own_address_space() &&
+           sl_landlock_restrict(NULL, 0) && load_seccomp_filter(true);
 }

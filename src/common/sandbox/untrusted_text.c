@@ -35,5 +35,5 @@ bool sl_untrusted_text_sanitise(struct sl_view text, char *ret, size_t size)
             break;
         used += (size_t)snprintf(ret + used, size - used, "%s", piece);
     }
-    return !sl_verdict_line_is_imitated(ret);
+    return !sl_verdict_line_has_safe_to_format(ret);
 }

@@ -15,15 +15,15 @@
  * time. */
 #define SHORT_READ_MIN     1024u
 
-static sl_rc request_stat(struct sl_ssh *ssh, enum sftp_type type, const char *path,
-                          struct sl_ssh_stat *ret, struct sl_err *err)
+static sl_rc stat_remote_path(struct sl_ssh *ssh, enum sftp_type type, const char *path,
+                              struct sl_ssh_stat *ret, struct sl_err *err)
 {
     struct sftp_status status;
     struct sftp_response response = { 0 };
     struct sftp_attrs attrs;
 
-    SL_TRY(sl_ssh_begin_operation(ssh, err));
-    (void)sl_ssh_start_path_request(ssh, type, path);
+    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    (void)sl_ssh_build_path_request(ssh, type, path);
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_ATTRS, &response, &status, err));
     SL_TRY(sl_ssh_status_to_error(&status, _("examined"), path, err));
     if (!sftp_parse_attrs(response.body, &attrs))
@@ -34,13 +34,13 @@ static sl_rc request_stat(struct sl_ssh *ssh, enum sftp_type type, const char *p
 
 sl_rc sl_ssh_stat(struct sl_ssh *ssh, const char *path, struct sl_ssh_stat *ret, struct sl_err *err)
 {
-    return request_stat(ssh, SFTP_LSTAT, path, ret, err);
+    return stat_remote_path(ssh, SFTP_LSTAT, path, ret, err);
 }
 
 sl_rc sl_ssh_stat_follow_links(struct sl_ssh *ssh, const char *path, struct sl_ssh_stat *ret,
                                struct sl_err *err)
 {
-    return request_stat(ssh, SFTP_STAT, path, ret, err);
+    return stat_remote_path(ssh, SFTP_STAT, path, ret, err);
 }
 
 /* If the server cannot examine the path, the path counts as absent, so that the operation itself is
@@ -66,9 +66,9 @@ static sl_rc fail_already_exists(const char *path, struct sl_err *err)
 
 /* ---- opening and closing ---- */
 
-static uint32_t start_open_request(struct sl_ssh *ssh, const char *path, uint32_t flags)
+static uint32_t build_sftp_open_request(struct sl_ssh *ssh, const char *path, uint32_t flags)
 {
-    uint32_t id = sl_ssh_start_path_request(ssh, SFTP_OPEN, path);
+    uint32_t id = sl_ssh_build_path_request(ssh, SFTP_OPEN, path);
 
     sftp_put_u32(&ssh->request, flags);
     /* No attributes are sent, so the account's umask decides the permissions. */
@@ -76,12 +76,12 @@ static uint32_t start_open_request(struct sl_ssh *ssh, const char *path, uint32_
     return id;
 }
 
-/* The next sl_ssh_begin_operation() receives and discards the response. */
+/* The next sl_ssh_drain_before_operation() receives and discards the response. */
 static void close_without_waiting(struct sl_ssh *ssh, const struct sftp_handle *handle)
 {
     if (ssh->lost)
         return;
-    (void)sl_ssh_start_handle_request(ssh, SFTP_CLOSE, handle);
+    (void)sl_ssh_build_handle_request(ssh, SFTP_CLOSE, handle);
     (void)sl_ssh_send_request(ssh, NULL);
 }
 
@@ -92,7 +92,7 @@ static sl_rc create_new_file(struct sl_ssh *ssh, const char *path, struct sftp_h
     struct sftp_response response = { 0 };
     bool exists = false;
 
-    (void)start_open_request(ssh, path, SFTP_FOR_WRITING | SFTP_CREATE | SFTP_EXCLUSIVE);
+    (void)build_sftp_open_request(ssh, path, SFTP_FOR_WRITING | SFTP_CREATE | SFTP_EXCLUSIVE);
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_HANDLE, &response, &status, err));
     if (status.code == SFTP_OK)
         return sftp_parse_handle(response.body, ret) ? SL_OK : sl_ssh_fail_bad_response(ssh, err);
@@ -129,12 +129,12 @@ static sl_rc receive_write_response(struct sl_ssh *ssh, struct write_state *stat
     return SL_OK;
 }
 
-static sl_rc send_block(struct sl_ssh *ssh, const struct sftp_handle *handle, uint64_t offset,
-                        struct sl_view block, struct write_state *state, struct sl_err *err)
+static sl_rc send_sftp_write(struct sl_ssh *ssh, const struct sftp_handle *handle, uint64_t offset,
+                             struct sl_view block, struct write_state *state, struct sl_err *err)
 {
     if (ssh->unanswered >= PENDING_BLOCKS_MAX)
         SL_TRY(receive_write_response(ssh, state, err));
-    (void)sl_ssh_start_handle_request(ssh, SFTP_WRITE, handle);
+    (void)sl_ssh_build_handle_request(ssh, SFTP_WRITE, handle);
     sftp_put_u64(&ssh->request, offset);
     sftp_put_bytes(&ssh->request, block);
     return sl_ssh_send_request(ssh, err);
@@ -142,9 +142,9 @@ static sl_rc send_block(struct sl_ssh *ssh, const struct sftp_handle *handle, ui
 
 /* Sends the requests to write, sync, stat and close the file, and only then waits for the remaining
  * responses. */
-static sl_rc send_file(struct sl_ssh *ssh, const struct sftp_handle *handle,
-                       const struct sl_view *pieces, size_t count, struct write_state *state,
-                       struct sl_err *err)
+static sl_rc write_sync_and_close_file(struct sl_ssh *ssh, const struct sftp_handle *handle,
+                                       const struct sl_view *pieces, size_t count,
+                                       struct write_state *state, struct sl_err *err)
 {
     uint64_t offset = 0;
 
@@ -152,20 +152,20 @@ static sl_rc send_file(struct sl_ssh *ssh, const struct sftp_handle *handle,
         for (size_t done = 0; done < pieces[i].len;) {
             size_t len = pieces[i].len - done;
             len = len < SFTP_BLOCK ? len : SFTP_BLOCK;
-            SL_TRY(send_block(ssh, handle, offset, (struct sl_view){ pieces[i].at + done, len },
-                              state, err));
+            SL_TRY(send_sftp_write(ssh, handle, offset,
+                                   (struct sl_view){ pieces[i].at + done, len }, state, err));
             done += len;
             offset += len;
         }
     }
     if (ssh->has_fsync) {
-        (void)sl_ssh_start_path_request(ssh, SFTP_EXTENDED, "fsync@openssh.com");
+        (void)sl_ssh_build_path_request(ssh, SFTP_EXTENDED, "fsync@openssh.com");
         sftp_put_bytes(&ssh->request, (struct sl_view){ handle->at, handle->len });
         SL_TRY(sl_ssh_send_request(ssh, err));
     }
-    state->stat_id = sl_ssh_start_handle_request(ssh, SFTP_FSTAT, handle);
+    state->stat_id = sl_ssh_build_handle_request(ssh, SFTP_FSTAT, handle);
     SL_TRY(sl_ssh_send_request(ssh, err));
-    (void)sl_ssh_start_handle_request(ssh, SFTP_CLOSE, handle);
+    (void)sl_ssh_build_handle_request(ssh, SFTP_CLOSE, handle);
     SL_TRY(sl_ssh_send_request(ssh, err));
     while (ssh->unanswered > 0)
         SL_TRY(receive_write_response(ssh, state, err));
@@ -199,9 +199,9 @@ sl_rc sl_ssh_write_new_file(struct sl_ssh *ssh, const char *path, const struct s
 
     for (size_t i = 0; i < count; i++)
         bytes += pieces[i].len;
-    SL_TRY(sl_ssh_begin_operation(ssh, err));
+    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
     SL_TRY(create_new_file(ssh, path, &handle, err));
-    SL_TRY(send_file(ssh, &handle, pieces, count, &state, err));
+    SL_TRY(write_sync_and_close_file(ssh, &handle, pieces, count, &state, err));
     if (state.first_error.code != SFTP_OK)
         return remove_file_and_fail(ssh, &state.first_error, path, bytes, err);
     if (!state.has_attrs || !state.attrs.has_size || state.attrs.bytes != bytes) {
@@ -222,12 +222,12 @@ sl_rc sl_ssh_rename(struct sl_ssh *ssh, const char *from, const char *to, struct
     struct sftp_response response = { 0 };
     bool exists = false;
 
-    SL_TRY(sl_ssh_begin_operation(ssh, err));
+    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
     /* Some servers overwrite an existing file when they rename. */
     SL_TRY(check_path_exists(ssh, to, &exists, err));
     if (exists)
         return fail_already_exists(to, err);
-    (void)sl_ssh_start_path_request(ssh, SFTP_RENAME, from);
+    (void)sl_ssh_build_path_request(ssh, SFTP_RENAME, from);
     sftp_put_text(&ssh->request, to);
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_STATUS, &response, &status, err));
     if (status.code == SFTP_FAILED)
@@ -263,7 +263,7 @@ static sl_rc sync_open_handles(struct sl_ssh *ssh, const struct sftp_handle *han
     for (size_t i = 0; i < count; i++) {
         if (handles[i].len == 0)
             continue;
-        (void)sl_ssh_start_path_request(ssh, SFTP_EXTENDED, "fsync@openssh.com");
+        (void)sl_ssh_build_path_request(ssh, SFTP_EXTENDED, "fsync@openssh.com");
         sftp_put_bytes(&ssh->request, (struct sl_view){ handles[i].at, handles[i].len });
         SL_TRY(sl_ssh_send_request(ssh, err));
         sent++;
@@ -285,12 +285,12 @@ sl_rc sl_ssh_sync_folders(struct sl_ssh *ssh, const char *const *paths, size_t c
     uint32_t first_id = 0;
 
     assert(count > 0 && count <= SL_SSH_SYNC_MAX);
-    SL_TRY(sl_ssh_begin_operation(ssh, err));
+    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
     *synced = false;
     if (!ssh->has_fsync)
         return SL_OK;
     for (size_t i = 0; i < count; i++) {
-        uint32_t id = start_open_request(ssh, paths[i], SFTP_FOR_READING);
+        uint32_t id = build_sftp_open_request(ssh, paths[i], SFTP_FOR_READING);
         first_id = i == 0 ? id : first_id;
         SL_TRY(sl_ssh_send_request(ssh, err));
     }
@@ -321,10 +321,10 @@ struct read_state {
     struct block_request pending[PENDING_BLOCKS_MAX];
 };
 
-static sl_rc request_block(struct sl_ssh *ssh, const struct read_state *state,
-                           struct block_request *block, struct sl_err *err)
+static sl_rc send_sftp_read(struct sl_ssh *ssh, const struct read_state *state,
+                            struct block_request *block, struct sl_err *err)
 {
-    block->id = sl_ssh_start_handle_request(ssh, SFTP_READ, state->handle);
+    block->id = sl_ssh_build_handle_request(ssh, SFTP_READ, state->handle);
     sftp_put_u64(&ssh->request, state->file_offset + block->offset);
     sftp_put_u32(&ssh->request, (uint32_t)block->len);
     return sl_ssh_send_request(ssh, err);
@@ -332,8 +332,8 @@ static sl_rc request_block(struct sl_ssh *ssh, const struct read_state *state,
 
 /* Receives one response and passes its data to the sink. *ret is the request that it answered,
  * reduced to the bytes that are still missing. */
-static sl_rc receive_block(struct sl_ssh *ssh, struct read_state *state, struct block_request **ret,
-                           struct sl_err *err)
+static sl_rc receive_sftp_read(struct sl_ssh *ssh, struct read_state *state,
+                               struct block_request **ret, struct sl_err *err)
 {
     struct sftp_status status;
     struct sftp_response response = { 0 };
@@ -366,7 +366,7 @@ static sl_rc receive_block(struct sl_ssh *ssh, struct read_state *state, struct 
     return SL_OK;
 }
 
-static sl_rc read_blocks(struct sl_ssh *ssh, struct read_state *state, struct sl_err *err)
+static sl_rc read_blocks_pipelined(struct sl_ssh *ssh, struct read_state *state, struct sl_err *err)
 {
     size_t requested = 0, count = state->remaining;
     struct block_request *free_slot = NULL;
@@ -374,11 +374,11 @@ static sl_rc read_blocks(struct sl_ssh *ssh, struct read_state *state, struct sl
     for (size_t i = 0; i < PENDING_BLOCKS_MAX && requested < count; i++) {
         size_t len = count - requested < SFTP_BLOCK ? count - requested : SFTP_BLOCK;
         state->pending[i] = (struct block_request){ .offset = requested, .len = len };
-        SL_TRY(request_block(ssh, state, &state->pending[i], err));
+        SL_TRY(send_sftp_read(ssh, state, &state->pending[i], err));
         requested += len;
     }
     while (state->remaining > 0) {
-        SL_TRY(receive_block(ssh, state, &free_slot, err));
+        SL_TRY(receive_sftp_read(ssh, state, &free_slot, err));
         assert(free_slot != NULL);
         if (free_slot->len == 0 && requested < count) {
             size_t len = count - requested < SFTP_BLOCK ? count - requested : SFTP_BLOCK;
@@ -386,7 +386,7 @@ static sl_rc read_blocks(struct sl_ssh *ssh, struct read_state *state, struct sl
             requested += len;
         }
         if (free_slot->len > 0)
-            SL_TRY(request_block(ssh, state, free_slot, err));
+            SL_TRY(send_sftp_read(ssh, state, free_slot, err));
     }
     return SL_OK;
 }
@@ -399,10 +399,10 @@ static sl_rc stat_and_open_file(struct sl_ssh *ssh, const char *path, struct sl_
     struct sftp_status status = { 0 };
     struct sftp_response response = { 0 };
     struct sftp_attrs attrs;
-    uint32_t stat_id = sl_ssh_start_path_request(ssh, SFTP_LSTAT, path);
+    uint32_t stat_id = sl_ssh_build_path_request(ssh, SFTP_LSTAT, path);
 
     SL_TRY(sl_ssh_send_request(ssh, err));
-    uint32_t open_id = start_open_request(ssh, path, SFTP_FOR_READING);
+    uint32_t open_id = build_sftp_open_request(ssh, path, SFTP_FOR_READING);
     SL_TRY(sl_ssh_send_request(ssh, err));
     *opened = false;
     for (unsigned i = 0; i < 2; i++) {
@@ -439,13 +439,13 @@ sl_rc sl_ssh_read_range(struct sl_ssh *ssh, const char *path, uint64_t expected_
     struct sftp_handle handle = { 0 };
     bool opened = false;
 
-    SL_TRY(sl_ssh_begin_operation(ssh, err));
+    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
     sl_rc rc = stat_and_open_file(ssh, path, &st, &handle, &opened, err);
     state.handle = &handle;
     if (rc == SL_OK && st.type != SL_SSH_FILE)
         rc = sl_fail(err, SL_E_REFUSED, _("'%s' on the server is not a regular file"), path);
     if (rc == SL_OK && st.bytes == expected_size)
-        rc = read_blocks(ssh, &state, err);
+        rc = read_blocks_pipelined(ssh, &state, err);
     if (opened)
         close_without_waiting(ssh, &handle);
     if (rc == SL_OK)
@@ -461,8 +461,8 @@ sl_rc sl_ssh_mkdir(struct sl_ssh *ssh, const char *path, struct sl_err *err)
     struct sftp_response response = { 0 };
     bool exists = false;
 
-    SL_TRY(sl_ssh_begin_operation(ssh, err));
-    (void)sl_ssh_start_path_request(ssh, SFTP_MKDIR, path);
+    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    (void)sl_ssh_build_path_request(ssh, SFTP_MKDIR, path);
     /* This flag says that the permissions are the only attribute. */
     sftp_put_u32(&ssh->request, 0x4);
     sftp_put_u32(&ssh->request, 0700);
@@ -479,8 +479,8 @@ static sl_rc remove_path(struct sl_ssh *ssh, enum sftp_type type, const char *pa
     struct sftp_status status;
     struct sftp_response response = { 0 };
 
-    SL_TRY(sl_ssh_begin_operation(ssh, err));
-    (void)sl_ssh_start_path_request(ssh, type, path);
+    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    (void)sl_ssh_build_path_request(ssh, type, path);
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_STATUS, &response, &status, err));
     return sl_ssh_status_to_error(&status, _("removed"), path, err);
 }
@@ -502,8 +502,8 @@ sl_rc sl_ssh_get_login_folder(struct sl_ssh *ssh, char *ret, size_t capacity, st
     struct sftp_name home = { 0 };
     uint32_t count = 0;
 
-    SL_TRY(sl_ssh_begin_operation(ssh, err));
-    (void)sl_ssh_start_path_request(ssh, SFTP_REALPATH, ".");
+    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    (void)sl_ssh_build_path_request(ssh, SFTP_REALPATH, ".");
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_NAME, &response, &status, err));
     SL_TRY(sl_ssh_status_to_error(&status, _("examined"), ".", err));
     if (!sftp_parse_name_count(&response.body, &count) || count != 1 ||
@@ -524,7 +524,7 @@ sl_rc sl_ssh_get_free_space(struct sl_ssh *ssh, const char *path, uint64_t *free
     const char *slash = strrchr(path, '/');
     uint64_t available = UINT64_MAX;
 
-    SL_TRY(sl_ssh_begin_operation(ssh, err));
+    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
     if (!ssh->has_statvfs) {
         *free_bytes = UINT64_MAX;
         return SL_OK;
@@ -533,7 +533,7 @@ sl_rc sl_ssh_get_free_space(struct sl_ssh *ssh, const char *path, uint64_t *free
     size_t len = slash != NULL && slash > path ? (size_t)(slash - path) : 1;
     memcpy(folder, slash != NULL ? path : ".", len);
     folder[len] = '\0';
-    (void)sl_ssh_start_path_request(ssh, SFTP_EXTENDED, "statvfs@openssh.com");
+    (void)sl_ssh_build_path_request(ssh, SFTP_EXTENDED, "statvfs@openssh.com");
     sftp_put_text(&ssh->request, folder);
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_EXTENDED, &response, &status, err));
     /* rclone announces this extension even where it does not support it. */

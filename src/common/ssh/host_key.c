@@ -135,8 +135,8 @@ static bool is_key_revoked(struct sl_view text, const char *base64)
 
 /* For each key type, finds the first key of the host `name` that is not revoked. Where there is
  * none, that element's `type` stays NULL. */
-static void find_known_keys(struct sl_view text, const char *name,
-                            struct host_key ret[KEY_TYPE_COUNT])
+static void find_known_host_key_of_each_type(struct sl_view text, const char *name,
+                                             struct host_key ret[KEY_TYPE_COUNT])
 {
     struct sl_view rest = text;
     struct host_key key;
@@ -163,7 +163,7 @@ sl_rc sl_ssh_find_known_host_key(struct sl_view known_hosts, const char *host, u
     char name[HOST_NAME_BYTES];
 
     format_known_hosts_name(host, port, name);
-    find_known_keys(known_hosts, name, known);
+    find_known_host_key_of_each_type(known_hosts, name, known);
     for (size_t i = 0; i < KEY_TYPE_COUNT; i++) {
         if (known[i].type != NULL) {
             (void)snprintf(ret, SL_SSH_PIN_TEXT, "%s %s", known[i].fingerprint, KEY_TYPES[i].name);
@@ -180,8 +180,8 @@ sl_rc sl_ssh_find_known_host_key(struct sl_view known_hosts, const char *host, u
 
 /* A server has several host keys. Ask first for the types that we can verify, and then for the
  * others, starting with Ed25519. */
-sl_rc sl_ssh_set_host_key_types(struct sl_ssh *ssh, const struct sl_ssh_args *args,
-                                struct sl_err *err)
+sl_rc sl_ssh_prefer_known_host_key_types(struct sl_ssh *ssh, const struct sl_ssh_args *args,
+                                         struct sl_err *err)
 {
     struct host_key known[KEY_TYPE_COUNT] = { 0 };
     char algorithms[256] = "", name[HOST_NAME_BYTES];
@@ -189,7 +189,7 @@ sl_rc sl_ssh_set_host_key_types(struct sl_ssh *ssh, const struct sl_ssh_args *ar
 
     format_known_hosts_name(args->host, args->port, name);
     if (args->host_key[0] == '\0')
-        find_known_keys(args->known_hosts, name, known);
+        find_known_host_key_of_each_type(args->known_hosts, name, known);
     for (int preferred = 1; preferred >= 0; preferred--) {
         for (size_t i = 0; i < KEY_TYPE_COUNT; i++) {
             if ((known[i].type != NULL || pin_has_key_type(args->host_key, &KEY_TYPES[i])) ==
@@ -224,7 +224,8 @@ static bool matches_pin(const char *pin, const struct host_key *key)
     return strncmp(pin, expected, len) == 0 && (pin[len] == '\0' || pin[len] == ' ');
 }
 
-static const char *format_key_for_pinning(const struct host_key *key, char text[KEY_LINE_BYTES])
+static const char *format_short_key_or_fingerprint(const struct host_key *key,
+                                                   char text[KEY_LINE_BYTES])
 {
     format_public_key(key, text);
     return strlen(text) <= SHOWN_MAX ? text : key->fingerprint;
@@ -252,7 +253,7 @@ static sl_rc fail_host_key_unknown(const struct host_key *key, struct sl_err *er
                      "  its fingerprint is %s; confirm it with the server's operator, then add\n"
                      "  host-key=%s\n"
                      "  to the keeper, or known-hosts=@FILE to its credentials"),
-                   key->fingerprint, format_key_for_pinning(key, text));
+                   key->fingerprint, format_short_key_or_fingerprint(key, text));
 }
 
 static bool get_server_key(const struct sl_ssh *ssh, struct host_key *ret)
@@ -271,7 +272,7 @@ sl_rc sl_ssh_fetch_host_fingerprint(const struct sl_ssh_args *args, char ret[SL_
     SL_AUTO_FREE(ssh) *ssh = NULL;
     struct host_key key;
 
-    SL_TRY(sl_ssh_connect(args, &ssh, err));
+    SL_TRY(sl_ssh_connect_without_login(args, &ssh, err));
     if (!get_server_key(ssh, &key))
         return sl_ssh_fail_bad_response(ssh, err);
     (void)snprintf(ret, SL_SSH_PIN_TEXT, "%s %s", key.fingerprint, key.type->name);

@@ -40,15 +40,15 @@ struct sl_ssh {
 /* After SSH_AGAIN, waits up to SL_SSH_TICK_MS for the socket to become ready. Fails and marks the
  * connection as lost on a stall, after SL_SSH_OPEN_MS, or on cancellation. */
 sl_rc sl_ssh_wait_for_socket(struct sl_ssh *ssh, struct sl_err *err);
-void sl_ssh_record_progress(struct sl_ssh *ssh);
+void sl_ssh_reset_stall_timer(struct sl_ssh *ssh);
 /* Marks the connection as lost, and returns an error based on libssh's message. */
 sl_rc sl_ssh_fail_connection_lost(struct sl_ssh *ssh, struct sl_err *err);
 sl_rc sl_ssh_fail_bad_response(struct sl_ssh *ssh, struct sl_err *err);
 
-/* sl_ssh_set_host_key_types() sets the preferred host key types before the handshake.
+/* sl_ssh_prefer_known_host_key_types() sets the preferred host key types before the handshake.
  * sl_ssh_check_host_key() verifies the server's key afterwards. */
-sl_rc sl_ssh_set_host_key_types(struct sl_ssh *ssh, const struct sl_ssh_args *args,
-                                struct sl_err *err);
+sl_rc sl_ssh_prefer_known_host_key_types(struct sl_ssh *ssh, const struct sl_ssh_args *args,
+                                         struct sl_err *err);
 sl_rc sl_ssh_check_host_key(struct sl_ssh *ssh, const struct sl_ssh_args *args, struct sl_err *err);
 
 /* Parses a private key in the form that struct sl_ssh_args holds. The caller frees it with
@@ -66,11 +66,11 @@ sl_rc sl_ssh_login(struct sl_ssh *ssh, const struct sl_ssh_args *args, struct sl
 
 /* Prepares for a new operation. Fails if the connection is lost, and drains responses left over
  * from a failed request. */
-sl_rc sl_ssh_begin_operation(struct sl_ssh *ssh, struct sl_err *err);
+sl_rc sl_ssh_drain_before_operation(struct sl_ssh *ssh, struct sl_err *err);
 /* Begin a request for a path (or an extension name) or a handle, and return its ID. The caller
  * appends the remaining fields. */
-uint32_t sl_ssh_start_path_request(struct sl_ssh *ssh, enum sftp_type type, const char *path);
-uint32_t sl_ssh_start_handle_request(struct sl_ssh *ssh, enum sftp_type type,
+uint32_t sl_ssh_build_path_request(struct sl_ssh *ssh, enum sftp_type type, const char *path);
+uint32_t sl_ssh_build_handle_request(struct sl_ssh *ssh, enum sftp_type type,
                                      const struct sftp_handle *handle);
 /* Finishes the current request and sends it. */
 sl_rc sl_ssh_send_request(struct sl_ssh *ssh, struct sl_err *err);
@@ -94,4 +94,5 @@ sl_rc sl_ssh_negotiate_sftp(struct sl_ssh *ssh, struct sl_err *err);
 struct sl_ssh_stat sl_ssh_stat_from_attrs(const struct sftp_attrs *attrs);
 
 /* Connects and exchanges keys. The host key is not verified yet. The caller owns *ret. */
-sl_rc sl_ssh_connect(const struct sl_ssh_args *args, struct sl_ssh **ret, struct sl_err *err);
+sl_rc sl_ssh_connect_without_login(const struct sl_ssh_args *args, struct sl_ssh **ret,
+                                   struct sl_err *err);

@@ -94,15 +94,15 @@ static sl_rc parse_and_buffer_names(struct sl_ssh *ssh, struct listing *listing,
 
 static sl_rc request_more_names(struct sl_ssh *ssh, struct folder_state *folder, struct sl_err *err)
 {
-    folder->id = sl_ssh_start_handle_request(ssh, SFTP_READDIR, &folder->handle);
+    folder->id = sl_ssh_build_handle_request(ssh, SFTP_READDIR, &folder->handle);
     folder->is_pending = true;
     return sl_ssh_send_request(ssh, err);
 }
 
 /* Handles one response, and sends the next request for its folder. The response to a CLOSE matches
  * no pending folder, and is only counted. */
-static sl_rc receive_listing_response(struct sl_ssh *ssh, struct listing *listing,
-                                      struct sl_err *err)
+static sl_rc receive_names_and_request_more(struct sl_ssh *ssh, struct listing *listing,
+                                            struct sl_err *err)
 {
     struct sftp_status status;
     struct sftp_response response = { 0 };
@@ -129,7 +129,7 @@ static sl_rc receive_listing_response(struct sl_ssh *ssh, struct listing *listin
     if (status.code == (folder->is_open ? SFTP_EOF : SFTP_NO_SUCH_FILE)) {
         if (!folder->is_open)
             return SL_OK;
-        (void)sl_ssh_start_handle_request(ssh, SFTP_CLOSE, &folder->handle);
+        (void)sl_ssh_build_handle_request(ssh, SFTP_CLOSE, &folder->handle);
         return sl_ssh_send_request(ssh, err);
     }
     if (status.code == SFTP_OK)
@@ -155,14 +155,14 @@ sl_rc sl_ssh_list_folders(struct sl_ssh *ssh, const char *const *paths, size_t c
     listing->names = sl_buf_upto((size_t)SL_SSH_NAMES_MAX * (NAME_MAX_BYTES + 1));
 
     /* Open all folders at once, and keep asking for names until no response is outstanding. */
-    SL_TRY(sl_ssh_begin_operation(ssh, err));
+    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
     for (size_t i = 0; i < count; i++) {
-        listing->folders[i].id = sl_ssh_start_path_request(ssh, SFTP_OPENDIR, paths[i]);
+        listing->folders[i].id = sl_ssh_build_path_request(ssh, SFTP_OPENDIR, paths[i]);
         listing->folders[i].is_pending = true;
         SL_TRY(sl_ssh_send_request(ssh, err));
     }
     while (ssh->unanswered > 0) {
-        sl_rc rc = receive_listing_response(ssh, listing, err);
+        sl_rc rc = receive_names_and_request_more(ssh, listing, err);
         /* Folders are still open on the server. Abandoning the connection makes the server close
          * them. */
         if (rc != SL_OK) {

@@ -34,8 +34,8 @@ static sl_rc log_in_with_key(struct sl_ssh *ssh, const struct sl_ssh_args *args,
     sl_rc wait_rc = SL_OK;
     int rc = SSH_AUTH_AGAIN;
 
-    SL_TRY(sl_fail_kind(err, sl_ssh_parse_private_key(args->key, args->passphrase, &key, err),
-                        "bad-credentials"));
+    SL_TRY(sl_set_error_kind(err, sl_ssh_parse_private_key(args->key, args->passphrase, &key, err),
+                             "bad-credentials"));
     while (wait_rc == SL_OK &&
            (rc = ssh_userauth_publickey(ssh->session, NULL, key)) == SSH_AUTH_AGAIN)
         wait_rc = sl_ssh_wait_for_socket(ssh, err);
@@ -159,7 +159,7 @@ sl_rc sl_ssh_login(struct sl_ssh *ssh, const struct sl_ssh_args *args, struct sl
         return rc;
     if (logged_in) {
         sl_net_reset_sleep_check(ssh->net);
-        sl_ssh_record_progress(ssh);
+        sl_ssh_reset_stall_timer(ssh);
         return SL_OK;
     }
     ssh->lost = true;

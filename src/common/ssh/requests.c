@@ -55,7 +55,7 @@ static sl_rc write_to_channel(struct sl_ssh *ssh, const uint8_t *from, size_t co
         if (sent == 0) /* The server's receive window is full. */
             SL_TRY(sl_ssh_wait_for_socket(ssh, err));
         else
-            sl_ssh_record_progress(ssh);
+            sl_ssh_reset_stall_timer(ssh);
         SL_TRY(apply_rate_limit(ssh, true, (size_t)sent, err));
         from += sent;
         count -= (size_t)sent;
@@ -88,7 +88,7 @@ static sl_rc fill_input_buffer(struct sl_ssh *ssh, struct sl_err *err)
     ssh->bytes_since_window = (extend_window ? 0 : ssh->bytes_since_window) + (size_t)got;
     ssh->uncounted_bytes += (size_t)got;
     if (ssh->uncounted_bytes >= PROGRESS_MIN_BYTES)
-        sl_ssh_record_progress(ssh);
+        sl_ssh_reset_stall_timer(ssh);
     return apply_rate_limit(ssh, false, (size_t)got, err);
 }
 
@@ -115,7 +115,7 @@ static sl_rc receive_packet_body(struct sl_ssh *ssh, const uint8_t header[4],
     if (len == 0 || len > SFTP_RESPONSE_MAX)
         return sl_ssh_fail_bad_response(ssh, err);
     SL_TRY(read_from_channel(ssh, len, &at, err));
-    sl_ssh_record_progress(ssh);
+    sl_ssh_reset_stall_timer(ssh);
     if (!sftp_parse_response((struct sl_view){ at, len }, ret))
         return sl_ssh_fail_bad_response(ssh, err);
     return SL_OK;
@@ -123,8 +123,8 @@ static sl_rc receive_packet_body(struct sl_ssh *ssh, const uint8_t header[4],
 
 /* Skips the greeting that some accounts print at login, before the first response. Text has no zero
  * byte, and a response begins with one. */
-static sl_rc receive_first_response(struct sl_ssh *ssh, struct sftp_response *ret,
-                                    struct sl_err *err)
+static sl_rc skip_greeting_and_receive_response(struct sl_ssh *ssh, struct sftp_response *ret,
+                                                struct sl_err *err)
 {
     char text[160], escaped[SL_ESCAPED_BYTES(sizeof text)];
     const uint8_t *at = NULL;
@@ -157,7 +157,7 @@ static sl_rc receive_first_response(struct sl_ssh *ssh, struct sftp_response *re
 
 sl_rc sl_ssh_send_request(struct sl_ssh *ssh, struct sl_err *err)
 {
-    sftp_finish_request(&ssh->request);
+    sftp_fill_in_request_length(&ssh->request);
     SL_TRY(write_to_channel(ssh, ssh->request.at, ssh->request.len, err));
     ssh->unanswered++;
     return SL_OK;
@@ -174,21 +174,21 @@ sl_rc sl_ssh_receive_response(struct sl_ssh *ssh, struct sftp_response *ret, str
     return SL_OK;
 }
 
-sl_rc sl_ssh_begin_operation(struct sl_ssh *ssh, struct sl_err *err)
+sl_rc sl_ssh_drain_before_operation(struct sl_ssh *ssh, struct sl_err *err)
 {
     struct sftp_response response = { 0 };
 
     if (ssh->lost)
         return sl_fail(err, SL_E_RETRY, _("the connection to the SFTP server is no longer open"));
     sl_net_reset_sleep_check(ssh->net);
-    sl_ssh_record_progress(ssh); /* The idle time between operations is not a stall. */
+    sl_ssh_reset_stall_timer(ssh); /* The idle time between operations is not a stall. */
     while (ssh->unanswered > 0)
         SL_TRY(sl_ssh_receive_response(ssh, &response, err));
     ssh->was_denied = false;
     return SL_OK;
 }
 
-uint32_t sl_ssh_start_path_request(struct sl_ssh *ssh, enum sftp_type type, const char *path)
+uint32_t sl_ssh_build_path_request(struct sl_ssh *ssh, enum sftp_type type, const char *path)
 {
     uint32_t id = ssh->next_id++;
 
@@ -198,7 +198,7 @@ uint32_t sl_ssh_start_path_request(struct sl_ssh *ssh, enum sftp_type type, cons
     return id;
 }
 
-uint32_t sl_ssh_start_handle_request(struct sl_ssh *ssh, enum sftp_type type,
+uint32_t sl_ssh_build_handle_request(struct sl_ssh *ssh, enum sftp_type type,
                                      const struct sftp_handle *handle)
 {
     uint32_t id = ssh->next_id++;
@@ -266,7 +266,7 @@ sl_rc sl_ssh_negotiate_sftp(struct sl_ssh *ssh, struct sl_err *err)
 
     sftp_start_request(&ssh->request, SFTP_INIT, SFTP_VERSION);
     SL_TRY(sl_ssh_send_request(ssh, err));
-    SL_TRY(receive_first_response(ssh, &response, err));
+    SL_TRY(skip_greeting_and_receive_response(ssh, &response, err));
     ssh->unanswered--;
     if (response.type != SFTP_RESPONSE_VERSION)
         return sl_ssh_fail_bad_response(ssh, err);

@@ -48,9 +48,9 @@ static const struct {
 
 /* ---- waiting and timeouts ---- */
 
-void sl_ssh_record_progress(struct sl_ssh *ssh)
+void sl_ssh_reset_stall_timer(struct sl_ssh *ssh)
 {
-    (void)sl_net_check_for_sleep(ssh->net);
+    (void)sl_net_refresh_last_wake_ns(ssh->net);
     ssh->progress_ns = ssh->os->monotonic_ns(ssh->os->self);
     ssh->bytes_at_progress = ssh->traffic.in_bytes;
     ssh->uncounted_bytes = 0;
@@ -74,7 +74,7 @@ sl_rc sl_ssh_wait_for_socket(struct sl_ssh *ssh, struct sl_err *err)
     unsigned stall_ms = sl_net_stall_timeout_ms(ssh->net);
     /* The descriptor is negative if libssh has closed it after an error. */
     int fd = ssh_get_fd(ssh->session);
-    uint64_t acked = ssh->acked_bytes, woke_ns = sl_net_check_for_sleep(ssh->net);
+    uint64_t acked = ssh->acked_bytes, woke_ns = sl_net_refresh_last_wake_ns(ssh->net);
 
     /* The time that this computer was asleep is not the server's fault. */
     if (woke_ns > ssh->progress_ns)
@@ -141,8 +141,8 @@ sl_rc sl_ssh_fail_bad_response(struct sl_ssh *ssh, struct sl_err *err)
 
 /* libssh is not given the host name, because it would look it up in the user's known_hosts, and
  * host_key.c does that check. libssh reads no configuration files either. */
-static sl_rc configure_session(struct sl_ssh *ssh, const struct sl_ssh_args *args,
-                               struct sl_err *err)
+static sl_rc create_libssh_session(struct sl_ssh *ssh, const struct sl_ssh_args *args,
+                                   struct sl_err *err)
 {
     bool disabled = false;
 
@@ -161,7 +161,7 @@ static sl_rc configure_session(struct sl_ssh *ssh, const struct sl_ssh_args *arg
                        ssh_get_error(ssh->session));
     ssh_set_counters(ssh->session, &ssh->traffic, NULL);
     ssh_set_blocking(ssh->session, 0);
-    return sl_ssh_set_host_key_types(ssh, args, err);
+    return sl_ssh_prefer_known_host_key_types(ssh, args, err);
 }
 
 /* Explains a failed handshake. Busy servers refuse clients in plain text ("Exceeded MaxStartups"),
@@ -205,7 +205,7 @@ static sl_rc perform_handshake(struct sl_ssh *ssh, struct sl_err *err)
         len--;
     if (rc != SSH_OK)
         return fail_handshake(ssh, (struct sl_view){ first_bytes, len }, err);
-    sl_ssh_record_progress(ssh);
+    sl_ssh_reset_stall_timer(ssh);
     return SL_OK;
 }
 
@@ -231,11 +231,12 @@ static sl_rc open_sftp_channel(struct sl_ssh *ssh, struct sl_err *err)
     }
     if (rc != SSH_OK)
         return sl_ssh_fail_connection_lost(ssh, err);
-    sl_ssh_record_progress(ssh);
+    sl_ssh_reset_stall_timer(ssh);
     return SL_OK;
 }
 
-sl_rc sl_ssh_connect(const struct sl_ssh_args *args, struct sl_ssh **ret, struct sl_err *err)
+sl_rc sl_ssh_connect_without_login(const struct sl_ssh_args *args, struct sl_ssh **ret,
+                                   struct sl_err *err)
 {
     SL_AUTO_FREE(ssh) *ssh = calloc(1, sizeof *ssh);
     int fd = -1;
@@ -249,21 +250,22 @@ sl_rc sl_ssh_connect(const struct sl_ssh_args *args, struct sl_ssh **ret, struct
     ssh->next_id = 1; /* The ID 0 is reserved to mean "no request". */
     SL_TRY(sl_net_new(args->os, args->net, NULL, &ssh->net, err));
     SL_TRY(sl_net_connect(ssh->net, args->host, args->port, &fd, err));
-    SL_TRY(sl_net_detach_socket(ssh->net, fd, SL_SSH_TICK_MS, err));
+    SL_TRY(sl_net_detach_socket_with_timeout(ssh->net, fd, SL_SSH_TICK_MS, err));
     ssh->fd = fd;
-    sl_ssh_record_progress(ssh);
+    sl_ssh_reset_stall_timer(ssh);
     ssh->open_deadline_ns = ssh->progress_ns + SL_SSH_OPEN_MS * NS_PER_MS;
-    SL_TRY(configure_session(ssh, args, err));
+    SL_TRY(create_libssh_session(ssh, args, err));
     SL_TRY(perform_handshake(ssh, err));
     *ret = SL_TAKE(ssh);
     return SL_OK;
 }
 
-sl_rc sl_ssh_open(const struct sl_ssh_args *args, struct sl_ssh **ret, struct sl_err *err)
+sl_rc sl_ssh_open_sftp_session(const struct sl_ssh_args *args, struct sl_ssh **ret,
+                               struct sl_err *err)
 {
     SL_AUTO_FREE(ssh) *ssh = NULL;
 
-    SL_TRY(sl_ssh_connect(args, &ssh, err));
+    SL_TRY(sl_ssh_connect_without_login(args, &ssh, err));
     SL_TRY(sl_ssh_check_host_key(ssh, args, err));
     SL_TRY(sl_ssh_login(ssh, args, err));
     SL_TRY(open_sftp_channel(ssh, err));
@@ -288,7 +290,7 @@ void sl_ssh_free(struct sl_ssh *ssh)
     free(ssh);
 }
 
-void sl_ssh_get_peer(const struct sl_ssh *ssh, struct sl_net_peer *ret)
+void sl_ssh_get_peer_fingerprint(const struct sl_ssh *ssh, struct sl_net_peer *ret)
 {
     memcpy(ret->key, ssh->host_fingerprint, sizeof ret->key);
 }

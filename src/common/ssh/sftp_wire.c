@@ -68,7 +68,7 @@ void sftp_start_request(struct sftp_request *request, enum sftp_type type, uint3
     sftp_put_u32(request, id);
 }
 
-void sftp_finish_request(struct sftp_request *request)
+void sftp_fill_in_request_length(struct sftp_request *request)
 {
     store_be32(request->at, (uint32_t)request->len - 4);
 }

@@ -67,7 +67,7 @@ void sftp_put_u32(struct sftp_request *request, uint32_t n);
 void sftp_put_u64(struct sftp_request *request, uint64_t n);
 void sftp_put_bytes(struct sftp_request *request, struct sl_view in); /* with a length prefix */
 void sftp_put_text(struct sftp_request *request, const char *text);
-void sftp_finish_request(struct sftp_request *request);
+void sftp_fill_in_request_length(struct sftp_request *request);
 
 struct sftp_response { /* views into the packet */
     enum sftp_type type;

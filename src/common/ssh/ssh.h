@@ -56,7 +56,8 @@ struct sl_ssh;
  *   - SL_E_USAGE: the private key cannot be read
  *   - SL_E_BROKEN: the peer is not an SSH server
  *   - SL_E_RETRY: unreachable, stalled or disconnected */
-sl_rc sl_ssh_open(const struct sl_ssh_args *args, struct sl_ssh **ret, struct sl_err *err);
+sl_rc sl_ssh_open_sftp_session(const struct sl_ssh_args *args, struct sl_ssh **ret,
+                               struct sl_err *err);
 void sl_ssh_free(struct sl_ssh *ssh);
 SL_OWNED(ssh)
 
@@ -78,7 +79,7 @@ sl_rc sl_ssh_find_known_host_key(struct sl_view known_hosts, const char *host, u
                                  char ret[SL_SSH_PIN_TEXT], struct sl_err *err);
 
 /* Describes the connected server. */
-void sl_ssh_get_peer(const struct sl_ssh *ssh, struct sl_net_peer *ret);
+void sl_ssh_get_peer_fingerprint(const struct sl_ssh *ssh, struct sl_net_peer *ret);
 /* Returns whether the handle is unusable, so that another must be opened. */
 bool sl_ssh_is_connection_lost(const struct sl_ssh *ssh);
 /* Returns whether the computer slept since this session began, so that the connection may be

@@ -14,7 +14,7 @@
 #include "text/mail_escapes.h"
 #include "text/text.h"
 
-static sl_rc set_found_flag(void *found, struct sl_view file, struct sl_err *err)
+static sl_rc flag_age_file_found(void *found, struct sl_view file, struct sl_err *err)
 {
     (void)file;
     (void)err;
@@ -26,10 +26,10 @@ static bool contains_age_file(struct sl_view text)
 {
     bool found = false;
 
-    return sl_text_for_each_age_file(text, 0, set_found_flag, &found, NULL) == SL_OK && found;
+    return sl_text_for_each_age_file(text, 0, flag_age_file_found, &found, NULL) == SL_OK && found;
 }
 
-static bool is_utf16(struct sl_view text)
+static bool has_utf16_age_marker(struct sl_view text)
 {
     /* The pattern is "BEGIN AGE" in UTF-16, and matches in either byte order. */
     static const char utf16_marker[] = "B\0E\0G\0I\0N\0 \0A\0G\0E";
@@ -37,7 +37,7 @@ static bool is_utf16(struct sl_view text)
     return memmem(text.at, text.len, utf16_marker, sizeof utf16_marker - 1) != NULL;
 }
 
-static bool has_markup(struct sl_view text)
+static bool has_html_rtf_or_mime_markup(struct sl_view text)
 {
     static const char *const markers[] = { "encoding: quoted-printable",
                                            "encoding: base64",
@@ -61,7 +61,7 @@ static bool has_markup(struct sl_view text)
 }
 
 /* Looks for empty lines, spaces and no-break spaces. `body` begins after the BEGIN mark. */
-static bool has_added_space(struct sl_view body)
+static bool armor_has_extra_white_space(struct sl_view body)
 {
     for (bool first = true; body.len > 0; first = false) {
         struct sl_view line = sl_view_until(&body, '\n');
@@ -86,7 +86,7 @@ static const char *diagnose_armor_layout(struct sl_view text, size_t begin)
         return _("the encrypted text is quoted or indented\n"
                  "  keep only the lines from BEGIN AGE to END AGE, and cut away the '>' and spaces "
                  "at the start of each line");
-    if (has_added_space(text_view_from(text, begin + strlen(SL_ARMOR_BEGIN))))
+    if (armor_has_extra_white_space(text_view_from(text, begin + strlen(SL_ARMOR_BEGIN))))
         return _("spaces or line breaks in the encrypted text were changed\n"
                  "  keep only the lines from BEGIN AGE to END AGE, and cut away empty lines and "
                  "spaces around lines; or ask for the file as an attachment");
@@ -97,18 +97,18 @@ static const char *diagnose_armor_layout(struct sl_view text, size_t begin)
     return NULL;
 }
 
-const char *sl_text_armor_advice(struct sl_view start)
+const char *sl_text_explain_damaged_armor(struct sl_view start)
 {
     if (start.len == 0 || sl_field_has_prefix(start, "age-encryption.org/"))
         return NULL;
-    if (is_utf16(start))
+    if (has_utf16_age_marker(start))
         return _(
             "the encrypted text was saved as UTF-16 (\"Unicode\")\n"
             "  save only the lines from BEGIN AGE to END AGE, in the encoding UTF-8 without BOM");
     const uint8_t *begin = memmem(start.at, start.len, SL_ARMOR_BEGIN, strlen(SL_ARMOR_BEGIN));
     if (begin == NULL && (memchr(start.at, '\0', start.len) != NULL || !contains_age_file(start)))
         return NULL;
-    if (has_markup(start))
+    if (has_html_rtf_or_mime_markup(start))
         return _("the encrypted text is inside a saved mail or formatted text\n"
                  "  open it, and save its attachment, or copy the lines from BEGIN AGE to END AGE "
                  "into a plain text file (UTF-8)");

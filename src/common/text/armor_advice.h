@@ -8,4 +8,4 @@
 
 /* `start` is the beginning of a file that could not be decrypted. Returns a translated message with
  * the cause and the remedy, or NULL if the way in which the file was saved is not to blame. */
-const char *sl_text_armor_advice(struct sl_view start);
+const char *sl_text_explain_damaged_armor(struct sl_view start);

@@ -31,7 +31,7 @@ static enum text_encoding detect_encoding(struct sl_view file)
     return zeroes[1] > 0 ? TEXT_UTF16_LE : TEXT_UTF16_BE;
 }
 
-struct text_decoder text_start_decoder(struct sl_view file)
+struct text_decoder text_make_utf8_or_utf16_decoder(struct sl_view file)
 {
     return (struct text_decoder){ detect_encoding(file), sl_cur_over(file) };
 }

@@ -42,8 +42,8 @@ static size_t unescape_and_keep_base64(struct sl_view in, uint32_t *ret)
 
 /* ---- age files in ASCII armor ---- */
 
-static sl_rc decode_and_report_file(const struct age_search *search, struct sl_view base64,
-                                    struct sl_err *err)
+static sl_rc decode_base64_and_visit_file(const struct age_search *search, struct sl_view base64,
+                                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(base64.len);
 
@@ -53,8 +53,8 @@ static sl_rc decode_and_report_file(const struct age_search *search, struct sl_v
 
 /* A file starts after its BEGIN line, or at age's encoded header if somebody left that line out. It
  * ends at its END line, or where the next file starts. */
-static sl_rc find_armored_files(const struct age_search *search, struct sl_view stripped,
-                                struct sl_err *err)
+static sl_rc visit_armored_age_files(const struct age_search *search, struct sl_view stripped,
+                                     struct sl_err *err)
 {
     bool inside = false;
     size_t start = 0;
@@ -68,7 +68,7 @@ static sl_rc find_armored_files(const struct age_search *search, struct sl_view 
         if (!begins && !ends && !starts_without_begin && at < stripped.len)
             continue;
         if (inside && at > start)
-            SL_TRY(decode_and_report_file(
+            SL_TRY(decode_base64_and_visit_file(
                 search, (struct sl_view){ stripped.at + start, at - start }, err));
         else if (ends)
             /* An END line whose beginning is lost is reported as an empty, damaged file. */
@@ -82,8 +82,9 @@ static sl_rc find_armored_files(const struct age_search *search, struct sl_view 
 
 /* ---- mail parts in Base64: attachments, and text in non-Latin alphabets ---- */
 
-static sl_rc find_age_files(const struct age_search *search, struct sl_view file, unsigned depth,
-                            struct sl_err *err);
+static sl_rc visit_binary_and_armored_age_files(const struct age_search *search,
+                                                struct sl_view file, unsigned depth,
+                                                struct sl_err *err);
 
 static bool is_base64_encoding_header(struct sl_view line)
 {
@@ -106,7 +107,7 @@ static sl_rc search_base64_mail_part(const struct age_search *search, struct sl_
     for (struct sl_view line; (line = sl_view_until(rest, '\n')).len > 0 && line.at[0] != '\r';) {
     }
     SL_TRY(text_decode_base64_lines(rest, &part, err));
-    return find_age_files(search, sl_buf_view(&part), depth + 1, err);
+    return visit_binary_and_armored_age_files(search, sl_buf_view(&part), depth + 1, err);
 }
 
 static sl_rc search_text_for_age_files(const struct age_search *search, struct sl_view file,
@@ -126,15 +127,17 @@ static sl_rc search_text_for_age_files(const struct age_search *search, struct s
     }
     text_unescape_in_place(&plain_text, text_unescape_quoted_printable);
     text_unescape_in_place(&plain_text, unescape_and_keep_base64);
-    return plain_text.len > 0 ? find_armored_files(search, sl_buf_view(&plain_text), err) : SL_OK;
+    return plain_text.len > 0 ? visit_armored_age_files(search, sl_buf_view(&plain_text), err)
+                              : SL_OK;
 }
 
 /* ---- searching a whole input ---- */
 
 /* Binary age files may follow each other, with text between them. If anything other than text
  * follows the expected number of bytes, the age file is too long, and is reported as empty. */
-static sl_rc find_age_files(const struct age_search *search, struct sl_view file, unsigned depth,
-                            struct sl_err *err)
+static sl_rc visit_binary_and_armored_age_files(const struct age_search *search,
+                                                struct sl_view file, unsigned depth,
+                                                struct sl_err *err)
 {
     while (file.len > 0) {
         const uint8_t *next = memmem(file.at + 1, file.len - 1, MAGIC, strlen(MAGIC));
@@ -157,5 +160,5 @@ sl_rc sl_text_for_each_age_file(struct sl_view file, size_t expected_len, sl_tex
 {
     const struct age_search search = { expected_len, visit, ctx };
 
-    return find_age_files(&search, file, 0, err);
+    return visit_binary_and_armored_age_files(&search, file, 0, err);
 }

@@ -30,7 +30,7 @@ static bool is_escaped_equals_sign(struct text_decoder *decoder)
 
 static sl_rc strip_mail_formatting(struct sl_view message, struct sl_buf *ret, struct sl_err *err)
 {
-    struct text_decoder decoder = text_start_decoder(message);
+    struct text_decoder decoder = text_make_utf8_or_utf16_decoder(message);
     uint32_t point = 0;
 
     while (decoder.in.left > 0) {
@@ -47,7 +47,7 @@ struct strip_state {
     struct sl_buf *out;
 };
 
-static sl_rc strip_mail_part(void *ctx, struct sl_view part, struct sl_err *err)
+static sl_rc append_part_without_mail_formatting(void *ctx, struct sl_view part, struct sl_err *err)
 {
     const struct strip_state *state = ctx;
 
@@ -60,7 +60,7 @@ sl_rc sl_text_strip_mail_formatting(struct sl_view message, struct sl_buf *ret, 
 {
     struct strip_state state = { message.len, ret };
 
-    return sl_text_for_each_mail_part(message, strip_mail_part, &state, err);
+    return sl_text_for_each_mail_part(message, append_part_without_mail_formatting, &state, err);
 }
 
 /* Sets *body to the Base64 between the next BEGIN and END markers, and advances *stripped past it.

@@ -22,13 +22,13 @@ struct sheet_item {
     size_t end;
 };
 
-static bool is_valid_position(const struct sl_phrase_word *token)
+static bool is_number_from_1_to_24(const struct sl_phrase_word *token)
 {
     return token->is_numeric && token->number >= 1 && token->number <= SL_RECOVERY_PHRASE_LENGTH;
 }
 
-static struct sheet_item parse_sheet_item(const struct sl_phrase_sheet *sheet, const char *layout,
-                                          size_t start)
+static struct sheet_item match_next_tokens_to_layout(const struct sl_phrase_sheet *sheet,
+                                                     const char *layout, size_t start)
 {
     struct sheet_item item = { .end = start };
 
@@ -38,10 +38,11 @@ static struct sheet_item parse_sheet_item(const struct sl_phrase_sheet *sheet, c
         const struct sl_phrase_word *word = item.word != NULL ? item.word : next;
         if (*part == 'W')
             item.word = token;
-        else if (*part == 'P' && word != NULL && is_valid_position(token))
+        else if (*part == 'P' && word != NULL && is_number_from_1_to_24(token))
             item.position = token;
         else if (*part == 'N' && word != NULL && !word->is_numeric && token->is_numeric &&
-                 (token->number == word->number || !is_valid_position(token) || *layout != 'P'))
+                 (token->number == word->number || !is_number_from_1_to_24(token) ||
+                  *layout != 'P'))
             item.number = token;
         else
             continue;
@@ -57,13 +58,13 @@ static bool number_matches_word(const struct sheet_item *item)
 
 /* A layout gains a point for each position and number that fits it, and loses one for each that
  * does not. */
-static int score_layout(const struct sl_phrase_sheet *sheet, const char *layout)
+static int score_phrase_sheet_layout(const struct sl_phrase_sheet *sheet, const char *layout)
 {
     uint32_t seen = 0;
     int score = 0;
 
     for (struct sheet_item item = { 0 }; item.end < sheet->token_count;) {
-        item = parse_sheet_item(sheet, layout, item.end);
+        item = match_next_tokens_to_layout(sheet, layout, item.end);
         uint32_t position = item.position != NULL ? 1u << item.position->number : 0;
         if (strchr(layout, 'P') != NULL)
             score += (position & ~seen) != 0 ? 1 : -1;
@@ -121,7 +122,7 @@ static size_t store_words_by_layout(struct sl_phrase_sheet *sheet, const char *l
     clear_words(sheet);
     sheet->problem = SL_PHRASE_OK;
     while (start < sheet->token_count) {
-        struct sheet_item item = parse_sheet_item(sheet, layout, start);
+        struct sheet_item item = match_next_tokens_to_layout(sheet, layout, start);
         sheet->problem = store_word_at_position(sheet, &item);
         if (sheet->problem != SL_PHRASE_OK)
             break;
@@ -140,7 +141,7 @@ sl_rc sl_phrase_sheet_add_text(struct sl_phrase_sheet *sheet, struct sl_view tex
     SL_TRY(sl_phrase_parse_words(text, capacity, sheet->tokens + sheet->token_count, &added, err));
     sheet->token_count += added < capacity ? added : capacity;
     for (size_t i = 1; i < sizeof LAYOUTS / sizeof *LAYOUTS; i++) {
-        int score = score_layout(sheet, LAYOUTS[i]);
+        int score = score_phrase_sheet_layout(sheet, LAYOUTS[i]);
         if (score > best) {
             best = score;
             layout = LAYOUTS[i];
@@ -188,8 +189,9 @@ static unsigned typed_index_of_word(enum direction direction, unsigned width, un
            (direction == DOWN_FROM_RIGHT ? width - 1 - column : column);
 }
 
-enum sl_phrase_order sl_phrase_find_reading_order(unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
-                                                  sl_phrase_confirm_fn *confirm, void *ctx)
+enum sl_phrase_order
+sl_phrase_detect_and_fix_word_order(unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
+                                    sl_phrase_confirm_fn *confirm, void *ctx)
 {
     const size_t widths = sizeof WIDTHS / sizeof *WIDTHS;
     enum sl_phrase_order found = SL_PHRASE_NO_ORDER;

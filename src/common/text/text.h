@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Normalises text that people save, send and type. Every small file from a user (keys, credentials,
- * invitations, letters) is read through sl_text_normalise_file(). Passphrases are normalised too,
- * so that the keyboard does not matter. Both operations work entirely in guarded memory and copy
- * the text nowhere else.
+ * invitations, letters) is read through sl_text_normalise_utf8_and_spaces(). Passphrases are
+ * normalised too, so that the keyboard does not matter. Both operations work entirely in guarded
+ * memory and copy the text nowhere else.
  */
 #pragma once
 
@@ -19,7 +19,8 @@
  * unchanged, because they may be in a comment. Input that is not text (a NUL, half a UTF-16
  * character) gives SL_E_USAGE with the line number. A buffer that must not be reallocated (guarded
  * memory) needs SL_TEXT_OUTPUT_MAX() of the file's size. */
-sl_rc sl_text_normalise_file(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_text_normalise_utf8_and_spaces(struct sl_view file, struct sl_buf *ret,
+                                        struct sl_err *err);
 
 /* sl_text_normalise_prose() appends prose that is to be stored as written, in UTF-8. Lines end with
  * LF and no trailing spaces, empty lines at the start and end are dropped, and tabs and wide spaces

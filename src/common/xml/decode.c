@@ -38,7 +38,7 @@ static bool is_utf16(xmlCharEncoding e)
 
 /* Parses only the document's XML declaration, followed by an empty root element, so that no other
  * untrusted bytes reach libxml2. Returns NULL if there is no declaration. */
-static xmlDocPtr parse_declaration(struct sl_view header)
+static xmlDocPtr parse_xml_declaration(struct sl_view header)
 {
     static const char prefix[] = "<?xml", root[] = "<a/>";
     char text[SL_XML_HEADER_BYTES + sizeof root];
@@ -60,21 +60,21 @@ bool sl_xml_needs_decoding(struct sl_view header)
 {
     if (is_utf16(detect_encoding(header)))
         return true;
-    xmlDocPtr doc = parse_declaration(header);
+    xmlDocPtr doc = parse_xml_declaration(header);
     bool is_other_encoding = doc != NULL && doc->encoding != NULL &&
                              strcasecmp((const char *)doc->encoding, "utf-8") != 0;
     xmlFreeDoc(doc);
     return is_other_encoding;
 }
 
-static xmlCharEncodingHandlerPtr find_converter(struct sl_view header)
+static xmlCharEncodingHandlerPtr find_encoding_converter(struct sl_view header)
 {
     xmlCharEncoding detected = detect_encoding(header);
     xmlCharEncodingHandlerPtr ret = NULL;
 
     if (is_utf16(detected))
         return xmlGetCharEncodingHandler(detected);
-    xmlDocPtr doc = parse_declaration(header);
+    xmlDocPtr doc = parse_xml_declaration(header);
     if (doc != NULL && doc->encoding != NULL)
         ret = xmlFindCharEncodingHandler((const char *)doc->encoding);
     xmlFreeDoc(doc);
@@ -91,7 +91,7 @@ sl_rc sl_xml_decoder_new(struct sl_view header, struct sl_xml_decoder **ret, str
     }
     if (d == NULL || d->raw == NULL || d->text == NULL)
         return sl_fail_memory(err);
-    d->converter = find_converter(header);
+    d->converter = find_encoding_converter(header);
     if (d->converter == NULL)
         return sl_fail(err, SL_E_BROKEN,
                        _("the XML is not UTF-8, and does not declare another supported encoding"));
@@ -126,7 +126,7 @@ sl_rc sl_xml_decoder_next(struct sl_xml_decoder *d, struct sl_view *ret, struct 
     return SL_OK;
 }
 
-bool sl_xml_decoder_is_done(const struct sl_xml_decoder *d)
+bool sl_xml_decoder_at_char_boundary(const struct sl_xml_decoder *d)
 {
     return xmlBufferLength(d->raw) == 0;
 }

@@ -24,4 +24,4 @@ sl_rc sl_xml_decoder_put(struct sl_xml_decoder *d, struct sl_view in, struct sl_
  * the next call. Returns SL_E_BROKEN for bytes that are invalid in the encoding. */
 sl_rc sl_xml_decoder_next(struct sl_xml_decoder *d, struct sl_view *ret, struct sl_err *err);
 /* Returns whether the input ended with a complete character. */
-bool sl_xml_decoder_is_done(const struct sl_xml_decoder *d);
+bool sl_xml_decoder_at_char_boundary(const struct sl_xml_decoder *d);

@@ -38,7 +38,7 @@ struct sl_xml_document {
     struct sl_xml_callbacks callbacks;
     uint64_t bytes_max;
     bool needs_decoding; /* see sl_xml_reader_enable_decoding() */
-    bool is_project;     /* see sl_xml_reader_accept_project() */
+    bool is_project;     /* see sl_xml_reader_use_project_limits() */
     /* The other members start as zeros. */
     uint64_t sent, received; /* bytes of XML, and of events */
     bool has_root;
@@ -49,5 +49,5 @@ struct sl_xml_document {
 void sl_xml_document_clear(struct sl_xml_document *d);
 /* These return SL_E_BROKEN for bad XML, or the failure of a callback or of the parser. After a
  * failure the document can only be cleared. */
-sl_rc sl_xml_document_put(struct sl_xml_document *d, struct sl_view in, struct sl_err *err);
+sl_rc sl_xml_document_parse_bytes(struct sl_xml_document *d, struct sl_view in, struct sl_err *err);
 sl_rc sl_xml_document_end(struct sl_xml_document *d, struct sl_err *err);

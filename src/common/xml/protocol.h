@@ -43,8 +43,8 @@ enum sl_xml_event {
 
 /* Validates each event, and passes it to the callbacks. `last` says that the reply answers
  * SL_XML_FINISH. */
-sl_rc sl_xml_dispatch_reply(struct sl_xml_document *d, struct sl_view reply, bool last,
-                            struct sl_err *err);
+sl_rc sl_xml_dispatch_reply_to_callbacks(struct sl_xml_document *d, struct sl_view reply, bool last,
+                                         struct sl_err *err);
 /* Reports that the program ended, hung or broke the protocol. */
 sl_rc sl_xml_fail_helper(struct sl_err *err);
 

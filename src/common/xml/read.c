@@ -26,7 +26,7 @@ struct sl_xml_reader {
     xmlParserCtxtPtr parser;
     struct sl_xml_callbacks callbacks;
     bool needs_decoding;
-    /* The document is an editing program's project; see sl_xml_reader_accept_project(). */
+    /* The document is an editing program's project; see sl_xml_reader_use_project_limits(). */
     bool is_project;
     /* While a project's tag is scanned, the character that is awaited: '>', or the quotation mark
      * that ends an attribute value. */
@@ -90,8 +90,8 @@ static bool is_doctype_empty(const struct sl_xml_reader *r)
     return next[0] == '>' || (next[0] == '[' && next[1 + strspn(next + 1, " \t\r\n")] == ']');
 }
 
-static void on_doctype(void *ctx, const xmlChar *name, const xmlChar *public_id,
-                       const xmlChar *system_id)
+static void check_doctype_allowed(void *ctx, const xmlChar *name, const xmlChar *public_id,
+                                  const xmlChar *system_id)
 {
     struct sl_xml_reader *r = ctx;
 
@@ -120,10 +120,10 @@ static void drop_blank_text(struct sl_xml_reader *r)
     r->text.len = from;
 }
 
-static void on_element_start(void *ctx, const xmlChar *name, const xmlChar *prefix,
-                             const xmlChar *namespace_uri, int namespace_count,
-                             const xmlChar **namespaces, int attribute_count, int defaulted,
-                             const xmlChar **attributes)
+static void check_limits_and_report_start_tag(void *ctx, const xmlChar *name, const xmlChar *prefix,
+                                              const xmlChar *namespace_uri, int namespace_count,
+                                              const xmlChar **namespaces, int attribute_count,
+                                              int defaulted, const xmlChar **attributes)
 {
     struct sl_xml_reader *r = ctx;
 
@@ -164,8 +164,8 @@ static void on_element_start(void *ctx, const xmlChar *name, const xmlChar *pref
         stop_parsing(r, rc);
 }
 
-static void on_element_end(void *ctx, const xmlChar *name, const xmlChar *prefix,
-                           const xmlChar *namespace_uri)
+static void report_end_tag_with_text(void *ctx, const xmlChar *name, const xmlChar *prefix,
+                                     const xmlChar *namespace_uri)
 {
     struct sl_xml_reader *r = ctx;
 
@@ -186,7 +186,7 @@ static void on_element_end(void *ctx, const xmlChar *name, const xmlChar *prefix
         stop_parsing(r, rc);
 }
 
-static void on_text(void *ctx, const xmlChar *text, int len)
+static void collect_element_text(void *ctx, const xmlChar *text, int len)
 {
     struct sl_xml_reader *r = ctx;
 
@@ -207,7 +207,7 @@ static void on_text(void *ctx, const xmlChar *text, int len)
 }
 
 /* Records libxml2's first error message, and ignores later ones. */
-static void on_parse_error(void *ctx, error_ptr e)
+static void keep_first_parse_error(void *ctx, error_ptr e)
 {
     struct sl_xml_reader *r = ctx;
 
@@ -221,7 +221,7 @@ static void on_parse_error(void *ctx, error_ptr e)
 
 /* Returns false if a tag of an editing project has too many attributes. Only the equals signs of
  * attributes are counted, because keyframe data in text can contain any number of them. */
-static bool check_project_limits(struct sl_xml_reader *r, struct sl_view in)
+static bool is_within_attribute_limit(struct sl_xml_reader *r, struct sl_view in)
 {
     for (size_t i = 0; i < in.len; i++) {
         const uint8_t c = in.at[i];
@@ -243,13 +243,13 @@ static bool check_project_limits(struct sl_xml_reader *r, struct sl_view in)
  * attributes, so their number is bounded here first. A tag cannot contain '<', so the count of '='
  * between two '<' is an upper bound; text with more of them would exceed SL_XML_TEXT_MAX anyway.
  * NUL is refused: it is invalid in XML, but occurs in every UTF-16 document. */
-static bool check_input_limits(struct sl_xml_reader *r, struct sl_view in)
+static bool is_within_xml_size_limits(struct sl_xml_reader *r, struct sl_view in)
 {
     r->bytes += in.len;
     if (r->bytes > r->bytes_max || memchr(in.at, '\0', in.len) != NULL)
         return false;
     if (r->is_project)
-        return check_project_limits(r, in);
+        return is_within_attribute_limit(r, in);
     for (size_t i = 0; i < in.len; i++) {
         r->bytes_since_tag++;
         if (in.at[i] == '<')
@@ -272,12 +272,12 @@ sl_rc sl_xml_reader_new(const struct sl_xml_callbacks *callbacks, uint64_t bytes
 {
     static const xmlSAXHandler SAX = {
         .initialized = XML_SAX2_MAGIC,
-        .internalSubset = on_doctype,
-        .startElementNs = on_element_start,
-        .endElementNs = on_element_end,
-        .characters = on_text,
-        .cdataBlock = on_text,
-        .serror = on_parse_error,
+        .internalSubset = check_doctype_allowed,
+        .startElementNs = check_limits_and_report_start_tag,
+        .endElementNs = report_end_tag_with_text,
+        .characters = collect_element_text,
+        .cdataBlock = collect_element_text,
+        .serror = keep_first_parse_error,
     };
     SL_AUTO_FREE(xml_reader) *r = calloc(1, sizeof *r);
 
@@ -324,11 +324,12 @@ static sl_rc parse_chunk(struct sl_xml_reader *r, const char *at, size_t len, bo
     return SL_OK;
 }
 
-static sl_rc parse_utf8(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
+static sl_rc check_limits_and_parse_xml(struct sl_xml_reader *r, struct sl_view in,
+                                        struct sl_err *err)
 {
     if (in.len == 0)
         return SL_OK;
-    if (!check_input_limits(r, in))
+    if (!is_within_xml_size_limits(r, in))
         return r->rc = sl_fail(err, SL_E_BROKEN,
                                _("the XML is over %llu bytes, is not UTF-8, or has a tag that is "
                                  "too long or has too many attributes"),
@@ -356,7 +357,7 @@ static sl_rc decode_and_parse(struct sl_xml_reader *r, struct sl_view in, struct
         SL_TRY(sl_xml_decoder_put(r->decoder, (struct sl_view){ in.at, step }, err));
         do {
             SL_TRY(sl_xml_decoder_next(r->decoder, &text, err));
-            SL_TRY(parse_utf8(r, text, err));
+            SL_TRY(check_limits_and_parse_xml(r, text, err));
         } while (text.len > 0);
         in.at += step;
         in.len -= step;
@@ -364,7 +365,7 @@ static sl_rc decode_and_parse(struct sl_xml_reader *r, struct sl_view in, struct
     return SL_OK;
 }
 
-void sl_xml_reader_accept_project(struct sl_xml_reader *r)
+void sl_xml_reader_use_project_limits(struct sl_xml_reader *r)
 {
     assert(r->bytes == 0);
     r->is_project = true;
@@ -378,18 +379,19 @@ void sl_xml_reader_enable_decoding(struct sl_xml_reader *r)
     r->needs_decoding = true;
 }
 
-sl_rc sl_xml_reader_put(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
+sl_rc sl_xml_reader_parse_bytes(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
 {
     assert(r->rc == SL_OK);
     if (in.len == 0)
         return SL_OK;
-    return r->rc = r->needs_decoding ? decode_and_parse(r, in, err) : parse_utf8(r, in, err);
+    return r->rc = r->needs_decoding ? decode_and_parse(r, in, err)
+                                     : check_limits_and_parse_xml(r, in, err);
 }
 
 sl_rc sl_xml_reader_end(struct sl_xml_reader *r, struct sl_err *err)
 {
     assert(r->rc == SL_OK);
-    if (r->decoder != NULL && !sl_xml_decoder_is_done(r->decoder))
+    if (r->decoder != NULL && !sl_xml_decoder_at_char_boundary(r->decoder))
         return r->rc = sl_fail(err, SL_E_BROKEN, _("invalid or incomplete XML: %s"),
                                _("the file ends too early"));
     if (r->bytes == 0)
@@ -430,6 +432,6 @@ sl_rc sl_xml_read(struct sl_view in, sl_xml_element_fn *on_element, void *ctx, s
     SL_AUTO_FREE(xml_reader) *r = NULL;
 
     SL_TRY(sl_xml_reader_new(&callbacks, SL_XML_BYTES_MAX, &r, err));
-    SL_TRY(sl_xml_reader_put(r, in, err));
+    SL_TRY(sl_xml_reader_parse_bytes(r, in, err));
     return sl_xml_reader_end(r, err);
 }

@@ -26,7 +26,7 @@ static sl_rc reject_reply(struct sl_xml_document *d, struct sl_err *err)
     return sl_xml_parser_status(d->parser, err);
 }
 
-static struct sl_view read_string(struct sl_cur *c, size_t max)
+static struct sl_view read_length_prefixed_xml_text(struct sl_cur *c, size_t max)
 {
     const struct sl_view text = sl_cur_take(c, sl_cur_u32(c));
 
@@ -35,7 +35,8 @@ static struct sl_view read_string(struct sl_cur *c, size_t max)
     return c->failed || text.len == 0 ? sl_view_of("") : text;
 }
 
-static sl_rc push_name(struct sl_xml_document *d, struct sl_view name, struct sl_err *err)
+static sl_rc push_open_element_name(struct sl_xml_document *d, struct sl_view name,
+                                    struct sl_err *err)
 {
     SL_TRY(sl_buf_put(&d->names, name, err));
     return sl_buf_put(&d->names, (struct sl_view){ (const uint8_t *)"", 1 }, err);
@@ -45,27 +46,27 @@ static sl_rc dispatch_element_start(struct sl_xml_document *d, struct sl_cur *c,
                                     struct sl_xml_attributes *attrs, struct sl_err *err)
 {
     const bool is_root = d->depth == 0;
-    const struct sl_view name = read_string(c, SL_XML_TAG_MAX);
+    const struct sl_view name = read_length_prefixed_xml_text(c, SL_XML_TAG_MAX);
     const struct sl_view namespace_uri =
-        is_root ? read_string(c, SL_XML_TAG_MAX) : (struct sl_view){ 0 };
+        is_root ? read_length_prefixed_xml_text(c, SL_XML_TAG_MAX) : (struct sl_view){ 0 };
 
     attrs->count = sl_cur_u8(c);
     if (name.len == 0 || attrs->count > SL_XML_ATTRIBUTES_MAX || (is_root && d->has_root) ||
         d->depth >= (d->is_project ? SL_XML_PROJECT_DEPTH_MAX : SL_XML_DEPTH_MAX))
         return reject_reply(d, err);
     for (unsigned i = 0; i < attrs->count; i++) {
-        attrs->at[i].name = read_string(c, SL_XML_TAG_MAX);
-        attrs->at[i].value = read_string(c, SL_XML_TAG_MAX);
+        attrs->at[i].name = read_length_prefixed_xml_text(c, SL_XML_TAG_MAX);
+        attrs->at[i].value = read_length_prefixed_xml_text(c, SL_XML_TAG_MAX);
     }
     if (c->failed)
         return reject_reply(d, err);
     if (is_root) {
         d->has_root = true;
         d->names = sl_buf_upto(namespace_uri.len + 1 + NAMES_MAX);
-        SL_TRY(push_name(d, namespace_uri, err));
+        SL_TRY(push_open_element_name(d, namespace_uri, err));
     }
     const size_t at = d->name_offsets[d->depth++] = d->names.len;
-    SL_TRY(push_name(d, name, err));
+    SL_TRY(push_open_element_name(d, name, err));
     const char *names = (const char *)d->names.at;
     return d->callbacks.on_start(d->callbacks.ctx, is_root ? names : "", names + at, d->depth,
                                  attrs, err);
@@ -73,7 +74,7 @@ static sl_rc dispatch_element_start(struct sl_xml_document *d, struct sl_cur *c,
 
 static sl_rc dispatch_element_end(struct sl_xml_document *d, struct sl_cur *c, struct sl_err *err)
 {
-    const struct sl_view text = read_string(c, SL_XML_TEXT_MAX);
+    const struct sl_view text = read_length_prefixed_xml_text(c, SL_XML_TEXT_MAX);
 
     if (c->failed || d->depth == 0)
         return reject_reply(d, err);
@@ -83,7 +84,8 @@ static sl_rc dispatch_element_end(struct sl_xml_document *d, struct sl_cur *c, s
     return SL_OK;
 }
 
-static sl_rc fail_invalid_xml(struct sl_xml_document *d, struct sl_cur *c, struct sl_err *err)
+static sl_rc fail_with_sanitised_parser_error(struct sl_xml_document *d, struct sl_cur *c,
+                                              struct sl_err *err)
 {
     char shown[sizeof err->text];
     struct sl_view message = sl_cur_take(c, sl_cur_u32(c));
@@ -98,8 +100,8 @@ static sl_rc fail_invalid_xml(struct sl_xml_document *d, struct sl_cur *c, struc
     return sl_fail(err, SL_E_BROKEN, "%s", shown);
 }
 
-sl_rc sl_xml_dispatch_reply(struct sl_xml_document *d, struct sl_view reply, bool last,
-                            struct sl_err *err)
+sl_rc sl_xml_dispatch_reply_to_callbacks(struct sl_xml_document *d, struct sl_view reply, bool last,
+                                         struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(reply);
     struct sl_xml_attributes attributes;
@@ -112,7 +114,7 @@ sl_rc sl_xml_dispatch_reply(struct sl_xml_document *d, struct sl_view reply, boo
         SL_TRY(event == SL_XML_START ? dispatch_element_start(d, &c, &attributes, err)
                                      : dispatch_element_end(d, &c, err));
     if (event == SL_XML_RESULT_INVALID)
-        return fail_invalid_xml(d, &c, err);
+        return fail_with_sanitised_parser_error(d, &c, err);
     if (event == SL_XML_RESULT_NO_MEMORY) {
         (void)SL_FAIL_AS("helper-failed", &d->parser->failure, SL_E_SYSTEM,
                          _("out of memory while reading XML"));

@@ -17,7 +17,7 @@ static sl_rc put_byte(struct sl_buf *out, uint8_t byte, struct sl_err *err)
     return put_bytes(out, (struct sl_view){ &byte, 1 }, err);
 }
 
-static sl_rc put_string(struct sl_buf *out, struct sl_view text, struct sl_err *err)
+static sl_rc put_length_prefixed_string(struct sl_buf *out, struct sl_view text, struct sl_err *err)
 {
     uint8_t length[4];
 
@@ -49,7 +49,7 @@ static sl_rc put_validated_text(struct sl_buf *out, struct sl_view text, size_t 
     text = truncate_utf8(text, max);
     if (!sl_xml_string_is_valid(text))
         return sl_fail(err, SL_E_BROKEN, _("the XML is not in the encoding that it declares"));
-    return put_string(out, text, err);
+    return put_length_prefixed_string(out, text, err);
 }
 
 static sl_rc encode_element_start(void *ctx, const char *namespace_uri, const char *name,
@@ -82,35 +82,37 @@ static sl_rc encode_element_end(void *ctx, const char *, const char *, unsigned,
     return SL_OK;
 }
 
-static sl_rc begin_document(struct sl_xml_server *s, const struct sl_xml_request *request)
+static sl_rc create_reader_for_document(struct sl_xml_server *s,
+                                        const struct sl_xml_request *request)
 {
     const struct sl_xml_callbacks callbacks = { s, encode_element_start, encode_element_end };
 
     SL_TRY(sl_xml_reader_new(&callbacks, request->bytes_max, &s->reader, NULL));
     if (request->is_project)
-        sl_xml_reader_accept_project(s->reader);
+        sl_xml_reader_use_project_limits(s->reader);
     if (request->needs_decoding)
         sl_xml_reader_enable_decoding(s->reader);
     return SL_OK;
 }
 
 /* Runs the request and writes its reply. Fails only for lack of memory. */
-static sl_rc write_reply(struct sl_xml_server *s, const struct sl_xml_request *request,
-                         struct sl_view xml)
+static sl_rc run_request_and_write_reply(struct sl_xml_server *s,
+                                         const struct sl_xml_request *request, struct sl_view xml)
 {
     struct sl_err cause = { 0 };
 
     if (request->operation == SL_XML_DETECT)
         return put_byte(&s->reply, sl_xml_needs_decoding(xml), NULL);
     if (request->starts_document)
-        SL_TRY(begin_document(s, request));
-    const sl_rc rc = request->operation == SL_XML_PUT ? sl_xml_reader_put(s->reader, xml, &cause)
-                                                      : sl_xml_reader_end(s->reader, &cause);
+        SL_TRY(create_reader_for_document(s, request));
+    const sl_rc rc = request->operation == SL_XML_PUT
+                         ? sl_xml_reader_parse_bytes(s->reader, xml, &cause)
+                         : sl_xml_reader_end(s->reader, &cause);
     if (rc != SL_E_BROKEN)
         return rc == SL_OK ? put_byte(&s->reply, SL_XML_RESULT_OK, NULL) : rc;
     s->reply.len = s->complete_bytes;
     SL_TRY(put_byte(&s->reply, SL_XML_RESULT_INVALID, NULL));
-    return put_string(&s->reply, sl_view_of(cause.text), NULL);
+    return put_length_prefixed_string(&s->reply, sl_view_of(cause.text), NULL);
 }
 
 struct sl_view sl_xml_server_answer(struct sl_xml_server *s, const struct sl_xml_request *request,
@@ -123,8 +125,9 @@ struct sl_view sl_xml_server_answer(struct sl_xml_server *s, const struct sl_xml
         s->reply = sl_buf_upto(SL_XML_REPLY_MAX);
     }
     s->reply.len = s->complete_bytes = 0;
-    return write_reply(s, request, xml) == SL_OK ? sl_buf_view(&s->reply)
-                                                 : (struct sl_view){ &no_memory, 1 };
+    return run_request_and_write_reply(s, request, xml) == SL_OK
+               ? sl_buf_view(&s->reply)
+               : (struct sl_view){ &no_memory, 1 };
 }
 
 void sl_xml_server_clear(struct sl_xml_server *s)

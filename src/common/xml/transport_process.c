@@ -50,7 +50,7 @@ static sl_rc check_timeout_and_cancel(struct call *c, struct sl_err *err)
     return c->waited_ns < CALL_TIMEOUT_NS ? SL_OK : sl_xml_fail_helper(err);
 }
 
-static sl_rc send_bytes(struct call *c, const void *from, size_t count, struct sl_err *err)
+static sl_rc send_to_xml_helper(struct call *c, const void *from, size_t count, struct sl_err *err)
 {
     for (size_t done = 0; done < count;) {
         const struct sl_view rest = { (const uint8_t *)from + done, count - done };
@@ -63,7 +63,7 @@ static sl_rc send_bytes(struct call *c, const void *from, size_t count, struct s
     return SL_OK;
 }
 
-static sl_rc receive_bytes(struct call *c, void *to, size_t count, struct sl_err *err)
+static sl_rc receive_from_xml_helper(struct call *c, void *to, size_t count, struct sl_err *err)
 {
     for (size_t done = 0; done < count;) {
         SL_TRY(check_timeout_and_cancel(c, err));
@@ -78,7 +78,7 @@ static sl_rc receive_bytes(struct call *c, void *to, size_t count, struct sl_err
 
 /* Returns the name after "encoding". It only chooses the converter to load; libxml2 reads the
  * declaration itself, in the sandbox. */
-static struct sl_xml_preload guess_encoding(struct sl_view xml)
+static struct sl_xml_preload find_declared_encoding(struct sl_view xml)
 {
     struct sl_xml_preload ret = { "" };
     char header[SL_XML_HEADER_BYTES + 1] = "";
@@ -99,9 +99,9 @@ static struct sl_xml_preload guess_encoding(struct sl_view xml)
 
 /* Starts safelight-xml, unless one is already running that can read the document that begins with
  * `xml`. */
-static sl_rc ensure_helper_running(struct call *c, struct sl_view xml, struct sl_err *err)
+static sl_rc ensure_xml_helper_running(struct call *c, struct sl_view xml, struct sl_err *err)
 {
-    const struct sl_xml_preload needed = guess_encoding(xml);
+    const struct sl_xml_preload needed = find_declared_encoding(xml);
     struct sl_xml_transport *t = c->parser->transport;
 
     if (t != NULL && t->parent_thread == gettid() &&
@@ -114,10 +114,10 @@ static sl_rc ensure_helper_running(struct call *c, struct sl_view xml, struct sl
     *t = (struct sl_xml_transport){ .socket.fd = -1, .parent_thread = gettid(), .loaded = needed };
     struct sl_hello hello = sl_hello_create(false);
     SL_TRY(sl_program_start_helper(SL_XML_PROGRAM, SOCK_STREAM, &t->child, &t->socket, err));
-    SL_TRY(send_bytes(c, &needed, sizeof needed, err));
-    SL_TRY(send_bytes(c, &hello, sizeof hello, err));
-    SL_TRY(receive_bytes(c, &hello, sizeof hello, err));
-    return sl_hello_check(&hello, SL_XML_PROGRAM, err);
+    SL_TRY(send_to_xml_helper(c, &needed, sizeof needed, err));
+    SL_TRY(send_to_xml_helper(c, &hello, sizeof hello, err));
+    SL_TRY(receive_from_xml_helper(c, &hello, sizeof hello, err));
+    return sl_hello_check_build_and_sandbox(&hello, SL_XML_PROGRAM, err);
 }
 
 sl_rc sl_xml_transport_call(struct sl_xml_parser *p, const struct sl_xml_request *request,
@@ -127,17 +127,17 @@ sl_rc sl_xml_transport_call(struct sl_xml_parser *p, const struct sl_xml_request
     uint32_t length = 0;
 
     if (request->starts_document)
-        SL_TRY(ensure_helper_running(&c, xml, err));
-    SL_TRY(send_bytes(&c, request, sizeof *request, err));
-    SL_TRY(send_bytes(&c, xml.at, xml.len, err));
-    SL_TRY(receive_bytes(&c, &length, sizeof length, err));
+        SL_TRY(ensure_xml_helper_running(&c, xml, err));
+    SL_TRY(send_to_xml_helper(&c, request, sizeof *request, err));
+    SL_TRY(send_to_xml_helper(&c, xml.at, xml.len, err));
+    SL_TRY(receive_from_xml_helper(&c, &length, sizeof length, err));
     length = le32toh(length);
     if (length == 0 || length > SL_XML_REPLY_MAX)
         return sl_xml_fail_helper(err);
     free(p->transport->reply);
     p->transport->reply = malloc(length);
     SL_TRY(sl_check_alloc(p->transport->reply, err));
-    SL_TRY(receive_bytes(&c, p->transport->reply, length, err));
+    SL_TRY(receive_from_xml_helper(&c, p->transport->reply, length, err));
     *reply = (struct sl_view){ p->transport->reply, length };
     return SL_OK;
 }

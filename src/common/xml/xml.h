@@ -79,11 +79,11 @@ void sl_xml_reader_enable_decoding(struct sl_xml_reader *r);
  * declares nothing, deeper nesting, and tags and text of any length. An element's text is truncated
  * to SL_XML_TEXT_MAX bytes. */
 #define SL_XML_PROJECT_DEPTH_MAX 256u
-void sl_xml_reader_accept_project(struct sl_xml_reader *r);
+void sl_xml_reader_use_project_limits(struct sl_xml_reader *r);
 /* Returns whether a document that begins with `header` has a detected or declared encoding other
  * than UTF-8. It may still be UTF-8, because some tools declare one encoding and write another. */
 bool sl_xml_needs_decoding(struct sl_view header);
 /* Push the next bytes, and signal the end of input. They fail like sl_xml_read(), or with a
  * callback's failure. After a failure the reader can only be freed. */
-sl_rc sl_xml_reader_put(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err);
+sl_rc sl_xml_reader_parse_bytes(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err);
 sl_rc sl_xml_reader_end(struct sl_xml_reader *r, struct sl_err *err);

@@ -101,7 +101,7 @@ static void count_case_collision(struct sl_camera_scan *scan, struct sl_view pat
         scan->names_unchecked++;
         return;
     }
-    uint64_t hash = sl_camera_hash_path(path, scan->locale);
+    uint64_t hash = sl_camera_hash_folded_path(path, scan->locale);
     hash += hash == 0; /* The value 0 marks an empty slot. */
     size_t at = (size_t)hash & (scan->names_capacity - 1);
     for (unsigned i = 0; scan->name_hashes[at] != 0 && scan->name_hashes[at] != hash; i++) {
@@ -123,11 +123,12 @@ static void set_bit(uint64_t *bits, uint32_t at)
     bits[at / 64] |= UINT64_C(1) << at % 64;
 }
 
-static struct series *find_or_add_series(struct sl_camera_scan *scan, size_t vendor_index,
-                                         struct sl_view folder, const struct sl_camera_match *match)
+static struct series *find_or_add_clip_series(struct sl_camera_scan *scan, size_t vendor_index,
+                                              struct sl_view folder,
+                                              const struct sl_camera_match *match)
 {
     uint64_t folder_hash = sl_camera_vendors[vendor_index].numbers_per_folder
-                               ? sl_camera_hash_path(folder, scan->locale)
+                               ? sl_camera_hash_folded_path(folder, scan->locale)
                                : 0;
 
     /* The newest series is the most likely to match. */
@@ -163,16 +164,16 @@ static void record_empty_clip(struct sl_camera_scan *scan, size_t vendor_index,
     scan->empty_count++;
 }
 
-static void record_clip(struct sl_camera_scan *scan, size_t vendor_index,
-                        const struct sl_card_item *item, struct sl_view folder,
-                        const struct sl_camera_match *match)
+static void record_clip_number_and_time(struct sl_camera_scan *scan, size_t vendor_index,
+                                        const struct sl_card_item *item, struct sl_view folder,
+                                        const struct sl_camera_match *match)
 {
     if (item->type == SL_CARD_FILE && item->stamp.size == 0)
         record_empty_clip(scan, vendor_index, match);
     if (item->stamp.mtime_s > scan->newest_s)
         scan->newest_s = item->stamp.mtime_s;
     struct series *s = match->digits > 0 && match->number < SL_CAMERA_NUMBER_LIMIT
-                           ? find_or_add_series(scan, vendor_index, folder, match)
+                           ? find_or_add_clip_series(scan, vendor_index, folder, match)
                            : NULL;
     if (s == NULL) {
         scan->untracked_clips[vendor_index]++;
@@ -203,7 +204,7 @@ static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t vendor_
     struct sl_camera_match match = { 0 };
 
     if (MATCH(vendor->clip)) {
-        record_clip(scan, vendor_index, item, parent, &match);
+        record_clip_number_and_time(scan, vendor_index, item, parent, &match);
         return true;
     }
     if (folder) {
@@ -215,14 +216,14 @@ static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t vendor_
         return false;
     scan->untracked_sidecars[vendor_index] += is_sidecar && match.digits == 0;
     struct series *s = match.digits > 0 && match.number < SL_CAMERA_NUMBER_LIMIT
-                           ? find_or_add_series(scan, vendor_index, parent, &match)
+                           ? find_or_add_clip_series(scan, vendor_index, parent, &match)
                            : NULL;
     if (s != NULL)
         set_bit(is_sidecar ? s->sidecar_bits : s->used_bits, match.number);
     return true;
 }
 
-void sl_camera_scan_item(void *ctx, const struct sl_card_item *item)
+void sl_camera_scan_classify_path(void *ctx, const struct sl_card_item *item)
 {
     struct sl_camera_scan *scan = ctx;
     struct sl_view path = sl_card_item_path(item);

@@ -68,7 +68,7 @@ static bool pop_last_component(struct sl_view *path, char ret[SL_NAME_READ_MAX +
     return true;
 }
 
-bool sl_camera_is_index(struct sl_view path, uint64_t size)
+bool sl_camera_is_index_file(struct sl_view path, uint64_t size)
 {
     char name[SL_NAME_READ_MAX + 1], folder[SL_NAME_READ_MAX + 1];
 

@@ -7,4 +7,4 @@
 #include "base/bytes.h"
 
 /* Judges by the file's name, folder and size. A clip or a clip's sidecar is never an index. */
-bool sl_camera_is_index(struct sl_view path, uint64_t size);
+bool sl_camera_is_index_file(struct sl_view path, uint64_t size);

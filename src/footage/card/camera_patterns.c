@@ -290,7 +290,7 @@ uint8_t sl_camera_fold_case(uint8_t b)
     return b >= 'a' && b <= 'z' ? (uint8_t)(b - 'a' + 'A') : b;
 }
 
-uint64_t sl_camera_hash_path(struct sl_view path, locale_t locale)
+uint64_t sl_camera_hash_folded_path(struct sl_view path, locale_t locale)
 {
     uint32_t folded[SL_PATH_MAX];
     size_t count = 0;
@@ -316,7 +316,7 @@ static bool is_alnum_or_underscore(uint8_t b)
 }
 
 /* Matches one byte against one symbol of a pattern, and adds any capture to *match. */
-static bool match_byte(char symbol, uint8_t b, struct sl_camera_match *match)
+static bool match_and_capture_byte(char symbol, uint8_t b, struct sl_camera_match *match)
 {
     switch (symbol) {
     case '#': /* No pattern has more than five of these, so the number cannot overflow. */
@@ -347,7 +347,7 @@ static bool match_pattern_rest(const char *p, const uint8_t *at, const uint8_t *
                                struct sl_camera_match match, struct sl_camera_match *ret)
 {
     for (; *p != '\0' && *p != '*'; p++, at++)
-        if (at == end || !match_byte(*p, *at, &match))
+        if (at == end || !match_and_capture_byte(*p, *at, &match))
             return false;
     if (*p == '\0') {
         if (at == end)

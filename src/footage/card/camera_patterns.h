@@ -62,4 +62,4 @@ uint8_t sl_camera_fold_case(uint8_t b);
 /* Returns a case-insensitive hash of a path. ASCII letters are always folded. If `locale` is a
  * UTF-8 locale, so is every other letter that has a Unicode upper case, as on exFAT and macOS.
  * Invalid UTF-8 bytes are hashed unchanged. A deliberate collision causes only a wrong remark. */
-uint64_t sl_camera_hash_path(struct sl_view path, locale_t locale);
+uint64_t sl_camera_hash_folded_path(struct sl_view path, locale_t locale);

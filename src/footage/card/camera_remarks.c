@@ -54,7 +54,7 @@ static const char *clip_number_prefix(size_t vendor_index, const char *captured)
     return captured[0] != '\0' || usual == NULL ? captured : usual;
 }
 
-static const char *finish_list(struct text_list *list)
+static const char *end_list_with_omitted_count(struct text_list *list)
 {
     if (list->count > SL_CAMERA_LISTED_MAX)
         list_printf(list, _(" and %" PRIu64 " more"), list->count - SL_CAMERA_LISTED_MAX);
@@ -100,12 +100,14 @@ static void report_mixed_vendors(const struct sl_camera_scan *scan, struct sl_ca
             list_printf(&list, "%s%s", list.count > 1 ? ", " : "",
                         sl_camera_vendors[vendor_index].display_name);
     report->id = "mixed";
-    (void)snprintf(report->display_name, sizeof report->display_name, "%s", finish_list(&list));
+    (void)snprintf(report->display_name, sizeof report->display_name, "%s",
+                   end_list_with_omitted_count(&list));
 }
 
 /* Clips identify the manufacturer better than folders do: a Sony card has an empty AVCHD folder
  * next to M4ROOT. */
-static void report_vendor(const struct sl_camera_scan *scan, struct sl_camera_report *report)
+static void decide_and_report_vendor(const struct sl_camera_scan *scan,
+                                     struct sl_camera_report *report)
 {
     size_t with_clips = 0, first = sl_camera_vendor_count, marked = sl_camera_vendor_count;
 
@@ -199,7 +201,7 @@ static void list_missing_numbers(const struct series *s, struct text_list *list)
     }
 }
 
-static void list_without_sidecar(const struct series *s, struct text_list *list)
+static void list_clips_without_sidecar(const struct series *s, struct text_list *list)
 {
     const struct sl_camera_vendor *vendor = &sl_camera_vendors[s->vendor_index];
 
@@ -209,8 +211,8 @@ static void list_without_sidecar(const struct series *s, struct text_list *list)
                             s->digits, n, n);
 }
 
-static void remark_on_missing_parts(const struct sl_clip_parts *parts,
-                                    struct sl_camera_report *report)
+static void remark_on_incomplete_split_clips(const struct sl_clip_parts *parts,
+                                             struct sl_camera_report *report)
 {
     struct text_list list = { 0 };
 
@@ -225,36 +227,38 @@ static void remark_on_missing_parts(const struct sl_clip_parts *parts,
             report,
             _("some clips are split over several files, and files are missing from: %s; look "
               "for these parts or frames on the previous and next cards"),
-            finish_list(&list));
+            end_list_with_omitted_count(&list));
     if (parts->overflow)
         add_remark(report,
                    _("the card has too many clips to check them all for missing parts or frames"));
 }
 
-static const char *list_from_all_series(const struct sl_camera_scan *scan,
-                                        void (*add)(const struct series *s, struct text_list *list),
-                                        struct text_list *list)
+static const char *format_list_over_all_clip_series(const struct sl_camera_scan *scan,
+                                                    void (*add)(const struct series *s,
+                                                                struct text_list *list),
+                                                    struct text_list *list)
 {
     for (size_t i = 0; i < scan->series_count; i++)
         add(scan->series[i], list);
-    return list->count > 0 ? finish_list(list) : NULL;
+    return list->count > 0 ? end_list_with_omitted_count(list) : NULL;
 }
 
-static void remark_on_clips(const struct sl_camera_scan *scan, struct sl_camera_report *report)
+static void remark_on_missing_or_empty_clips(const struct sl_camera_scan *scan,
+                                             struct sl_camera_report *report)
 {
     struct text_list gaps = { 0 }, no_sidecar = { 0 }, empty = { 0 };
 
-    if (list_from_all_series(scan, list_missing_numbers, &gaps) != NULL)
+    if (format_list_over_all_clip_series(scan, list_missing_numbers, &gaps) != NULL)
         add_remark(
             report,
             _("clip numbers are missing: %s; these clips were deleted in the camera, or are on "
               "another card"),
             gaps.text);
-    remark_on_missing_parts(&scan->parts, report);
+    remark_on_incomplete_split_clips(&scan->parts, report);
 
     /* Clips without a sidecar file are listed by number where possible, and otherwise only
      * counted. */
-    if (list_from_all_series(scan, list_without_sidecar, &no_sidecar) != NULL)
+    if (format_list_over_all_clip_series(scan, list_clips_without_sidecar, &no_sidecar) != NULL)
         add_remark(
             report,
             _("the metadata file (M01.XML) is missing beside these clips: %s; editing programs "
@@ -298,7 +302,8 @@ static void remark_on_clips(const struct sl_camera_scan *scan, struct sl_camera_
 
 /* ---- remarks on file names ---- */
 
-static void remark_on_names(const struct sl_camera_scan *scan, struct sl_camera_report *report)
+static void remark_on_unportable_names(const struct sl_camera_scan *scan,
+                                       struct sl_camera_report *report)
 {
     if (scan->bad_xml_names > 0)
         add_remark(report,
@@ -339,9 +344,9 @@ void sl_camera_make_report(const struct sl_camera_scan *scan, struct sl_camera_r
 {
     struct sl_camera_report report = { .newest_s = scan->newest_s };
 
-    report_vendor(scan, &report);
+    decide_and_report_vendor(scan, &report);
     report_reel_name(scan, &report);
-    remark_on_clips(scan, &report);
-    remark_on_names(scan, &report);
+    remark_on_missing_or_empty_clips(scan, &report);
+    remark_on_unportable_names(scan, &report);
     *ret = report;
 }

@@ -46,7 +46,7 @@ sl_rc sl_card_fail_changed(struct sl_view path, const char *reason, struct sl_er
         _("'%s' changed while the card was being read: %s\n"
           "  do not format the card; offload it again, and let nothing change it meanwhile"),
         sl_card_display_path(path, shown), reason);
-    return sl_fail_kind(err, rc, "card-changed");
+    return sl_set_error_kind(err, rc, "card-changed");
 }
 
 sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
@@ -68,7 +68,7 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
                       _("cannot read '%s' on the card: another program has this file open\n"
                         "  close that program, then run the offload again"),
                       shown);
-        return sl_fail_kind(err, SL_E_SYSTEM, "file-in-use");
+        return sl_set_error_kind(err, SL_E_SYSTEM, "file-in-use");
     case ENOENT:
     case ENOTDIR:
     case ELOOP:
@@ -87,7 +87,7 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
             _("the card was disconnected while '%s' was being read\n"
               "  do not format the card; insert it again and run the same offload to continue"),
             shown);
-        return sl_fail_kind(err, SL_E_SYSTEM, "card-changed");
+        return sl_set_error_kind(err, SL_E_SYSTEM, "card-changed");
     default: break;
     }
     const char *description = strerrordesc_np(errnum);
@@ -100,7 +100,7 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
                     "faulty: insert it again, or try another reader\n"
                     "  if this persists, offload with --leave-out and this name to save the rest"),
                   shown, description != NULL ? description : "?");
-    return sl_fail_kind(err, SL_E_SYSTEM, SL_CARD_BAD_AREA);
+    return sl_set_error_kind(err, SL_E_SYSTEM, SL_CARD_BAD_AREA);
 }
 
 /* Opens a file for reading without changing its access time. The kernel allows O_NOATIME only for
@@ -167,7 +167,7 @@ int sl_card_open_path(struct sl_card *card, struct sl_view path, int flags)
     return open_without_atime(card, dir.fd >= 0 ? dir.fd : card->root.fd, rest, flags, STAY_INSIDE);
 }
 
-void sl_card_track_other_reader(struct sl_card *card, bool starts)
+void sl_card_adjust_other_reader_count(struct sl_card *card, bool starts)
 {
     if (starts)
         card->other_readers++;
@@ -224,7 +224,8 @@ sl_rc sl_card_open_file(struct sl_card *card, struct sl_view path,
     return SL_OK;
 }
 
-static sl_rc open_root(struct sl_card *card, const char *path, struct sl_err *err)
+static sl_rc open_root_and_query_file_system(struct sl_card *card, const char *path,
+                                             struct sl_err *err)
 {
     struct sl_view name = sl_view_of(path);
     char shown[SL_CARD_SHOWN_BYTES];
@@ -265,7 +266,7 @@ sl_rc sl_card_open(const struct sl_os *os, const char *path, struct sl_card **re
     card->os = os;
     card->request_bytes = SL_CARD_REQUEST_BYTES;
     card->root = (struct sl_fd){ .os = os, .fd = -1 };
-    SL_TRY(open_root(card, path, err));
+    SL_TRY(open_root_and_query_file_system(card, path, err));
     *ret = SL_TAKE(card);
     return SL_OK;
 }
@@ -285,7 +286,7 @@ void sl_card_allow_bad_areas(struct sl_card *card)
     card->skips_bad_areas = true;
 }
 
-void sl_card_adjust_listing(struct sl_card *card, int64_t time_shift_s, bool without_os_files)
+void sl_card_set_listing_options(struct sl_card *card, int64_t time_shift_s, bool without_os_files)
 {
     card->time_shift_s = time_shift_s;
     card->omits_os_files = without_os_files;

@@ -87,7 +87,7 @@ int sl_card_open_path(struct sl_card *card, struct sl_view path, int flags);
 /* Records that one of our child processes starts or stops reading a file of the card through the
  * page cache. The second read waits for it, so that the pages that it holds do not make that read
  * appear cached. */
-void sl_card_track_other_reader(struct sl_card *card, bool starts);
+void sl_card_adjust_other_reader_count(struct sl_card *card, bool starts);
 
 /* ---- the walk ---- */
 
@@ -181,7 +181,7 @@ bool sl_card_is_gone(struct sl_card *card);
 /* The error kind (struct sl_err) for a failure that affects only one area of the medium; the rest
  * may still be readable. */
 #define SL_CARD_BAD_AREA "card-read"
-bool sl_card_is_bad_area(const struct sl_err *err);
+bool sl_card_is_bad_sector_error(const struct sl_err *err);
 
 /* Returns the fstat() of the folder that holds the whole card: the walked folder, or its highest
  * ancestor that contains its DCIM, PRIVATE, CLIP or another top-level camera folder. Returns -1
@@ -190,7 +190,7 @@ int sl_card_stat_top_folder(const struct sl_card *card, struct stat *ret);
 
 /* Returns whether an open folder is inside any card, not only one being read, judging by the same
  * folder names. Also returns true if that cannot be determined. */
-bool sl_card_may_contain_folder(const struct sl_os *os, int folder);
+bool sl_card_folder_might_be_on_card(const struct sl_os *os, int folder);
 
 /* Returns whether `name`, which the walked folder has, is one that cameras give to a folder on a
  * card, such as DCIM. This is all that a system can know if it shows nothing above that folder. */
@@ -312,8 +312,8 @@ sl_rc sl_card_identify(struct sl_card *card, const struct sl_card_observer *obse
 #define SL_CARD_LEGACY_IDS_MAX ((size_t)2 * (2 * 26 * 4 + 1))
 struct sl_card_legacy_id {
     uint8_t card[SL_SHA256_BYTES];
-    int64_t time_shift_s;  /* for sl_card_adjust_listing() */
-    bool without_os_files; /* for sl_card_adjust_listing() */
+    int64_t time_shift_s;  /* for sl_card_set_listing_options() */
+    bool without_os_files; /* for sl_card_set_listing_options() */
 };
 /* Computes the candidates with one more walk. `ret` must have space for SL_CARD_LEGACY_IDS_MAX of
  * them. */
@@ -323,4 +323,4 @@ sl_rc sl_card_compute_legacy_ids(struct sl_card *card, struct sl_card_legacy_id 
 /* Presents the card as it was when a roll was started: adds `time_shift_s` to all times, and with
  * `without_os_files` makes walks omit all `is_os_file` items. Call this only while no walk is in
  * progress. It invalidates the results of earlier walks. */
-void sl_card_adjust_listing(struct sl_card *card, int64_t time_shift_s, bool without_os_files);
+void sl_card_set_listing_options(struct sl_card *card, int64_t time_shift_s, bool without_os_files);

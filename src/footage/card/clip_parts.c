@@ -51,7 +51,8 @@ static const struct numbering {
       .any_folder = true },
 };
 
-static const struct numbering *find_numbering(struct sl_view path, struct sl_camera_match *name)
+static const struct numbering *find_clip_part_numbering(struct sl_view path,
+                                                        struct sl_camera_match *name)
 {
     for (size_t i = 0; i < sizeof NUMBERINGS / sizeof *NUMBERINGS; i++)
         for (const char *const *pattern = NUMBERINGS[i].patterns; *pattern != NULL; pattern++)
@@ -63,15 +64,15 @@ static const struct numbering *find_numbering(struct sl_view path, struct sl_cam
 bool sl_clip_parts_is_frame(struct sl_view path)
 {
     struct sl_camera_match name;
-    const struct numbering *numbering = find_numbering(path, &name);
+    const struct numbering *numbering = find_clip_part_numbering(path, &name);
 
     return numbering != NULL && numbering->frames;
 }
 
 /* The key includes the extension, so that the same clip in a second format does not hide a missing
  * part. */
-static uint64_t clip_key(const struct numbering *numbering, struct sl_view path,
-                         const struct sl_camera_match *name)
+static uint64_t hash_clip_name(const struct numbering *numbering, struct sl_view path,
+                               const struct sl_camera_match *name)
 {
     const uint8_t *slash = numbering->any_folder ? NULL : memrchr(path.at, '/', path.len);
     const struct sl_view folder = { path.at, slash != NULL ? (size_t)(slash - path.at) : 0 };
@@ -79,8 +80,8 @@ static uint64_t clip_key(const struct numbering *numbering, struct sl_view path,
 
     (void)snprintf(text, sizeof text, "%d %s %s%u %.3s", (int)(numbering - NUMBERINGS), name->reel,
                    name->letter, (unsigned)name->number, (const char *)path.at + path.len - 3);
-    return sl_camera_hash_path(folder, (locale_t)0) ^
-           sl_camera_hash_path(sl_view_of(text), (locale_t)0);
+    return sl_camera_hash_folded_path(folder, (locale_t)0) ^
+           sl_camera_hash_folded_path(sl_view_of(text), (locale_t)0);
 }
 
 /* Returns NULL if the table is full or memory runs out. */
@@ -108,11 +109,11 @@ static struct sl_clip_parts_range *find_or_add_clip(struct sl_clip_parts *parts,
 void sl_clip_parts_add_file(struct sl_clip_parts *parts, struct sl_view path)
 {
     struct sl_camera_match name;
-    const struct numbering *numbering = find_numbering(path, &name);
+    const struct numbering *numbering = find_clip_part_numbering(path, &name);
 
     if (numbering == NULL)
         return;
-    const struct sl_clip_parts_range empty = { .key = clip_key(numbering, path, &name),
+    const struct sl_clip_parts_range empty = { .key = hash_clip_name(numbering, path, &name),
                                                .name = name,
                                                .first = numbering->start };
     struct sl_clip_parts_range *clip = find_or_add_clip(parts, &empty);

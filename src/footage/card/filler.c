@@ -66,7 +66,7 @@ static bool begins_with_zeros(struct sl_card *card, const struct sl_card_item *i
     return zeros == want;
 }
 
-bool sl_card_is_filler(struct sl_card *card, const struct sl_card_item *item)
+bool sl_card_is_zero_filler_file(struct sl_card *card, const struct sl_card_item *item)
 {
     bool is_slot_filler = item->stamp.size == 0 && is_slot_filler_name(item->path);
 

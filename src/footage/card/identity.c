@@ -70,8 +70,9 @@ static sl_rc put_le(struct sl_buf *to, uint64_t value, size_t bytes, struct sl_e
     return sl_buf_put(to, (struct sl_view){ le, bytes }, err);
 }
 
-static sl_rc append_sample(struct sl_card *card, int fd, const struct large_file *file, uint64_t at,
-                           size_t bytes, struct sl_buf *to, struct sl_err *err)
+static sl_rc read_and_append_file_sample(struct sl_card *card, int fd,
+                                         const struct large_file *file, uint64_t at, size_t bytes,
+                                         struct sl_buf *to, struct sl_err *err)
 {
     struct sl_view path = { file->path, file->path_bytes };
     uint8_t content[SL_CARD_SAMPLES * SL_CARD_SAMPLE_BYTES];
@@ -100,10 +101,10 @@ static sl_rc append_file_samples(struct sl_card *card, const struct large_file *
 
     SL_TRY(sl_card_open_file(card, path, &file->stamp, 0, &fd.fd, err));
     if (size <= SL_CARD_SAMPLES * SL_CARD_SAMPLE_BYTES)
-        return append_sample(card, fd.fd, file, 0, (size_t)size, to, err);
+        return read_and_append_file_sample(card, fd.fd, file, 0, (size_t)size, to, err);
     for (uint64_t i = 0; i < SL_CARD_SAMPLES; i++) {
         uint64_t at = i * (size - SL_CARD_SAMPLE_BYTES) / (SL_CARD_SAMPLES - 1);
-        SL_TRY(append_sample(card, fd.fd, file, at, SL_CARD_SAMPLE_BYTES, to, err));
+        SL_TRY(read_and_append_file_sample(card, fd.fd, file, at, SL_CARD_SAMPLE_BYTES, to, err));
     }
     return SL_OK;
 }
@@ -125,7 +126,7 @@ sl_rc sl_card_largest_read_samples(struct sl_card *card, const struct sl_card_la
                        (SL_CARD_SAMPLE_BYTES + SL_PATH_MAX + 16u));
     for (size_t i = 0; i < largest->count; i++) {
         sl_rc rc = append_file_samples(card, &largest->file[i], ret, &cause);
-        if (rc != SL_OK && !(card->skips_bad_areas && sl_card_is_bad_area(&cause)))
+        if (rc != SL_OK && !(card->skips_bad_areas && sl_card_is_bad_sector_error(&cause)))
             return copy_error(&cause, err);
         /* The identity uses whatever samples of this file could be read. */
         unreadable += rc != SL_OK ? 1 : 0;
@@ -207,10 +208,11 @@ static sl_rc fail_if_any_denied(const struct denied_items *denied, struct sl_err
                    denied->first, more);
 }
 
-static sl_rc walk_card(struct sl_card *card, struct identity_hasher *hasher,
-                       struct denied_items *denied, const struct sl_card_observer *observer,
-                       uint8_t hash[SL_SHA256_BYTES], struct sl_card_totals *totals,
-                       struct sl_err *err)
+static sl_rc walk_and_hash_card_listing(struct sl_card *card, struct identity_hasher *hasher,
+                                        struct denied_items *denied,
+                                        const struct sl_card_observer *observer,
+                                        uint8_t hash[SL_SHA256_BYTES],
+                                        struct sl_card_totals *totals, struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item item;
@@ -236,19 +238,20 @@ static sl_rc walk_card(struct sl_card *card, struct identity_hasher *hasher,
 sl_rc sl_card_hash_listing(struct sl_card *card, uint8_t hash[SL_SHA256_BYTES],
                            struct sl_card_totals *totals, struct sl_err *err)
 {
-    return walk_card(card, NULL, NULL, NULL, hash, totals, err);
+    return walk_and_hash_card_listing(card, NULL, NULL, NULL, hash, totals, err);
 }
 
-static sl_rc compute_identity(struct sl_card *card, struct identity_hasher *hasher,
-                              const struct sl_card_observer *observer, struct sl_card_identity *id,
-                              struct sl_err *err)
+static sl_rc compute_card_identity(struct sl_card *card, struct identity_hasher *hasher,
+                                   const struct sl_card_observer *observer,
+                                   struct sl_card_identity *id, struct sl_err *err)
 {
     static const uint8_t domain[] = "safelight card 2"; /* The NUL is hashed too. */
     SL_AUTO_CLEAR(buf) samples = { 0 };
     struct denied_items denied = { 0 };
     uint8_t listing_hash[SL_SHA256_BYTES];
 
-    SL_TRY(walk_card(card, hasher, &denied, observer, id->walk_hash, &id->totals, err));
+    SL_TRY(walk_and_hash_card_listing(card, hasher, &denied, observer, id->walk_hash, &id->totals,
+                                      err));
     SL_TRY(sl_card_check_exclusions_found(card, err));
     SL_TRY(fail_if_any_denied(&denied, err));
     SL_TRY(sl_card_largest_read_samples(card, hasher->largest, &samples, err));
@@ -276,7 +279,7 @@ sl_rc sl_card_identify(struct sl_card *card, const struct sl_card_observer *obse
     SL_TRY(sl_sha256_new(&listing, err));
     SL_TRY(sl_sha256_new(&os_files, err));
     struct identity_hasher hasher = { .largest = largest, .card = listing, .os_files = os_files };
-    SL_TRY(compute_identity(card, &hasher, observer, &id, err));
+    SL_TRY(compute_card_identity(card, &hasher, observer, &id, err));
     *ret = id;
     return SL_OK;
 }

@@ -29,7 +29,7 @@ static void variant_clear(struct variant *variant)
         sl_sha256_free(variant->walk_hashes[i]);
 }
 
-static sl_rc variant_init(struct variant *variant, struct sl_err *err)
+static sl_rc init_hash_for_each_time_shift(struct variant *variant, struct sl_err *err)
 {
     SL_TRY(sl_card_largest_new(&variant->largest, err));
     for (size_t i = 0; i < SHIFTS; i++)
@@ -37,7 +37,7 @@ static sl_rc variant_init(struct variant *variant, struct sl_err *err)
     return SL_OK;
 }
 
-static void hash_item_for_all_shifts(struct variant *variant, const struct sl_card_item *item)
+static void hash_item_for_each_time_shift(struct variant *variant, const struct sl_card_item *item)
 {
     struct sl_card_encoded_item encoded;
 
@@ -51,8 +51,8 @@ static void hash_item_for_all_shifts(struct variant *variant, const struct sl_ca
 
 /* Operating system files that we may not read are omitted from both variants, because release 0.1
  * could not offload a card that had any. */
-static sl_rc hash_both_variants(struct sl_card *card, struct variant variants[2],
-                                bool *has_os_files, struct sl_err *err)
+static sl_rc hash_with_and_without_os_files(struct sl_card *card, struct variant variants[2],
+                                            bool *has_os_files, struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item item;
@@ -65,14 +65,14 @@ static sl_rc hash_both_variants(struct sl_card *card, struct variant variants[2]
             return SL_OK;
         *has_os_files |= item.is_os_file;
         if (item.type != SL_CARD_OS_DENIED)
-            hash_item_for_all_shifts(&variants[0], &item);
+            hash_item_for_each_time_shift(&variants[0], &item);
         if (!item.is_os_file)
-            hash_item_for_all_shifts(&variants[1], &item);
+            hash_item_for_each_time_shift(&variants[1], &item);
     }
 }
 
-static sl_rc compute_variant_ids(struct sl_card *card, const struct variant *variant,
-                                 struct sl_card_legacy_id *ret, struct sl_err *err)
+static sl_rc compute_id_for_each_time_shift(struct sl_card *card, const struct variant *variant,
+                                            struct sl_card_legacy_id *ret, struct sl_err *err)
 {
     static const uint8_t domain[] = "safelight card 1"; /* The NUL is hashed too. */
     SL_AUTO_CLEAR(buf) samples = { 0 };
@@ -97,13 +97,13 @@ sl_rc sl_card_compute_legacy_ids(struct sl_card *card, struct sl_card_legacy_id 
     bool has_os_files = false;
 
     memset(ret, 0, SL_CARD_LEGACY_IDS_MAX * sizeof *ret);
-    sl_rc rc = variant_init(&variants[0], err);
+    sl_rc rc = init_hash_for_each_time_shift(&variants[0], err);
     if (rc == SL_OK)
-        rc = variant_init(&variants[1], err);
+        rc = init_hash_for_each_time_shift(&variants[1], err);
     if (rc == SL_OK)
-        rc = hash_both_variants(card, variants, &has_os_files, err);
+        rc = hash_with_and_without_os_files(card, variants, &has_os_files, err);
     for (size_t i = 0; rc == SL_OK && i < (has_os_files ? 2u : 1u); i++)
-        rc = compute_variant_ids(card, &variants[i], ret + i * SHIFTS, err);
+        rc = compute_id_for_each_time_shift(card, &variants[i], ret + i * SHIFTS, err);
     for (size_t i = SHIFTS; i < SL_CARD_LEGACY_IDS_MAX; i++)
         ret[i].without_os_files = true;
     *count = has_os_files ? SL_CARD_LEGACY_IDS_MAX : SHIFTS;

@@ -29,14 +29,14 @@ struct sl_card {
     bool skips_bad_areas;         /* set by sl_card_allow_bad_areas() */
     bool keeps_atime;             /* the mount changes no access times */
     atomic_bool atime_may_change; /* O_NOATIME was needed but refused */
-    atomic_uint other_readers;    /* counted by sl_card_track_other_reader() */
+    atomic_uint other_readers;    /* counted by sl_card_adjust_other_reader_count() */
     char disk[SL_OS_DISK_TEXT];   /* the disk at the time of opening */
     const struct sl_card_listed_file *listed_files; /* set by sl_card_set_file_list(); borrowed */
     size_t listed_count;
     char *readable_path; /* a file known to be readable, or NULL (read_errors.c) */
     off_t readable_offset;
-    int64_t time_shift_s; /* set by sl_card_adjust_listing() */
-    bool omits_os_files;  /* set by sl_card_adjust_listing() */
+    int64_t time_shift_s; /* set by sl_card_set_listing_options() */
+    bool omits_os_files;  /* set by sl_card_set_listing_options() */
 };
 
 /* Returns whether this errno indicates an unreadable area. Devices, drivers and file systems use
@@ -123,7 +123,7 @@ const struct sl_card_listed_file *sl_card_find_listed_file(const struct sl_card 
 int sl_card_stat(const struct sl_card *card, int dir, const char *name, struct stat *ret);
 
 /* Returns whether the user excluded this path. */
-bool sl_card_is_excluded(struct sl_card *card, const char *path);
+bool sl_card_match_and_mark_exclusion(struct sl_card *card, const char *path);
 /* Call this after a complete walk. Returns SL_E_USAGE if one of the excluded paths was not
  * found. */
 sl_rc sl_card_check_exclusions_found(struct sl_card *card, struct sl_err *err);
@@ -131,13 +131,13 @@ void sl_card_free_exclusions(struct sl_card *card);
 
 /* Classifies a top-level folder of the card. If an operating system uses that name, it inspects the
  * content. */
-enum sl_card_folder_owner sl_card_classify_top_folder(struct sl_card *card, const char *name);
+enum sl_card_folder_owner sl_card_top_folder_os_or_user(struct sl_card *card, const char *name);
 /* Returns whether a file with this name and size is one that operating systems create in any
  * folder. */
 bool sl_card_is_os_file(const char *name, uint64_t size);
 
 /* Returns whether a walked file is a filler of zeros left by clearing. */
-bool sl_card_is_filler(struct sl_card *card, const struct sl_card_item *item);
+bool sl_card_is_zero_filler_file(struct sl_card *card, const struct sl_card_item *item);
 
 /* sl_card_encode_item() encodes an item for the walk hash, with `time_shift_s` added to its time,
  * and returns the length. */

@@ -21,7 +21,7 @@ static struct target target_from_stat(const struct stat *st)
                             (uint64_t)st->st_mtim.tv_sec, (uint64_t)st->st_mtim.tv_nsec };
 }
 
-static int compare_targets(const void *a, const void *b, void *ctx)
+static int compare_link_targets(const void *a, const void *b, void *ctx)
 {
     (void)ctx;
     return memcmp(a, b, sizeof(struct target));
@@ -46,7 +46,7 @@ static sl_rc list_possible_link_targets(struct sl_card *card, struct sl_table *t
     }
     sl_wipe(&item, sizeof item);
     SL_TRY(rc);
-    return sl_table_sort(targets, compare_targets, NULL, err);
+    return sl_table_sort(targets, compare_link_targets, NULL, err);
 }
 
 static bool stat_link_target(const struct sl_card *card, const char *link, struct stat *ret)
@@ -76,10 +76,10 @@ sl_rc sl_card_link_is_internal(struct sl_card *card, const struct sl_card_item *
         SL_TRY(list_possible_link_targets(card, targets, err));
     }
     const struct target wanted = target_from_stat(&st);
-    const size_t row = sl_table_lower_bound(targets, &wanted, compare_targets, NULL);
+    const size_t row = sl_table_lower_bound(targets, &wanted, compare_link_targets, NULL);
     if (row < targets->count)
         sl_table_get(targets, row, &found);
     SL_TRY(sl_pager_status(pager, err));
-    *ret = row < targets->count && compare_targets(&found, &wanted, NULL) == 0;
+    *ret = row < targets->count && compare_link_targets(&found, &wanted, NULL) == 0;
     return SL_OK;
 }

@@ -56,7 +56,7 @@ static bool is_extension_in(const char *extension, const char *const *all, size_
     return false;
 }
 
-void sl_proxy_scan_item(void *ctx, const struct sl_card_item *item)
+void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item)
 {
     struct sl_proxy_scan *scan = ctx;
     const char *slash = strrchr(item->path, '/'), *name = slash != NULL ? slash + 1 : item->path;
@@ -334,8 +334,8 @@ static int compare_by_path(const void *a, const void *b)
     return strcmp(((const struct sl_proxy_pair *)a)->path, ((const struct sl_proxy_pair *)b)->path);
 }
 
-static sl_rc build_pair_list(const struct pairing *p, const bool *is_proxy,
-                             struct sl_proxy_pairs *ret, struct sl_err *err)
+static sl_rc list_clips_with_their_proxies(const struct pairing *p, const bool *is_proxy,
+                                           struct sl_proxy_pairs *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < p->count; i++) {
         const struct media_file *f = p->sorted[i], *proxy = p->proxy[i];
@@ -378,7 +378,7 @@ sl_rc sl_proxy_pairs_find(const struct sl_proxy_scan *scan, struct sl_proxy_pair
     for (size_t i = 0; rc == SL_OK && i < scan->count; i++)
         is_proxy[i] = pair_proxy_with_clip(&p, p.sorted[i]);
     if (rc == SL_OK)
-        rc = build_pair_list(&p, is_proxy, ret, err);
+        rc = list_clips_with_their_proxies(&p, is_proxy, ret, err);
     free(p.sorted);
     free(p.proxy);
     free(is_proxy);

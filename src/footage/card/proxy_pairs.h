@@ -41,7 +41,7 @@ SL_OWNED(proxy_scan)
 void sl_proxy_scan_include_audio(struct sl_proxy_scan *scan, size_t max_files);
 /* The callback for struct sl_card_observer. It returns no error; sl_proxy_pairs_find() reports any
  * failure. */
-void sl_proxy_scan_item(void *ctx, const struct sl_card_item *item);
+void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item);
 /* Returns the clips that were seen. The caller clears *ret. */
 sl_rc sl_proxy_pairs_find(const struct sl_proxy_scan *scan, struct sl_proxy_pairs *ret,
                           struct sl_err *err);

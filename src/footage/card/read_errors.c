@@ -26,7 +26,7 @@ bool sl_card_is_media_errno(int errnum)
     return false;
 }
 
-bool sl_card_is_bad_area(const struct sl_err *err)
+bool sl_card_is_bad_sector_error(const struct sl_err *err)
 {
     return err->rc == SL_E_SYSTEM && strcmp(err->kind, SL_CARD_BAD_AREA) == 0;
 }

@@ -39,7 +39,7 @@ static struct sl_view file_path(const struct sl_first_read *r)
     return (struct sl_view){ r->path, r->path_bytes };
 }
 
-static void free_window(struct sl_first_read *r)
+static void wipe_and_free_read_buffer(struct sl_first_read *r)
 {
     if (r->window != NULL)
         sl_wipe(r->window, r->dirty);
@@ -48,14 +48,15 @@ static void free_window(struct sl_first_read *r)
 }
 
 /* Bypasses the page cache if the file is large enough and the file system allows O_DIRECT. */
-static sl_rc open_file(struct sl_first_read *r, struct sl_view path, struct sl_err *err)
+static sl_rc open_file_direct_if_large(struct sl_first_read *r, struct sl_view path,
+                                       struct sl_err *err)
 {
     if (r->stamp.size >= DIRECT_BYTES_MIN && !r->card->in_memory)
         r->window = sl_aligned_alloc(r->card->request_bytes);
     if (r->window != NULL &&
         sl_card_open_file(r->card, path, &r->stamp, O_DIRECT, &r->file.fd, NULL) == SL_OK)
         return SL_OK;
-    free_window(r);
+    wipe_and_free_read_buffer(r);
     struct sl_card_retry retry = sl_card_retry_start(r->card);
     sl_rc rc = SL_OK;
     do
@@ -75,7 +76,7 @@ sl_rc sl_first_read_open(struct sl_card *card, struct sl_view path,
     r->card = card;
     r->file = (struct sl_fd){ .os = card->os, .fd = -1 };
     r->stamp = *stamp;
-    SL_TRY(open_file(r, path, err));
+    SL_TRY(open_file_direct_if_large(r, path, err));
     r->path_bytes = path.len; /* The path was opened, so it is not longer than SL_PATH_MAX. */
     memcpy(r->path, path.at, path.len);
     *ret = SL_TAKE(r);
@@ -87,7 +88,7 @@ void sl_first_read_free(struct sl_first_read *r)
     if (r == NULL)
         return;
     sl_fd_clear(&r->file);
-    free_window(r);
+    wipe_and_free_read_buffer(r);
     sl_wipe(r->path, sizeof r->path);
     free(r);
 }
@@ -115,7 +116,7 @@ static int slice_iovecs(const struct iovec *to, int count, size_t skip, uint64_t
 
 /* Refills the window so that it contains the byte at the current offset. Returns the result of the
  * last preadv(). */
-static ssize_t fill_window(struct sl_first_read *r)
+static ssize_t refill_read_buffer(struct sl_first_read *r)
 {
     const struct sl_os *os = r->card->os;
     ssize_t n = 0;
@@ -139,7 +140,7 @@ static ssize_t read_from_window(struct sl_first_read *r, const struct iovec *to,
     size_t done = 0;
 
     if (r->offset < r->window_offset || r->offset - r->window_offset >= r->filled) {
-        ssize_t n = fill_window(r);
+        ssize_t n = refill_read_buffer(r);
         if (n < 0)
             return n;
     }
@@ -162,7 +163,7 @@ static ssize_t read_at_offset(struct sl_first_read *r, const struct iovec *to, i
         if (n >= 0 || errno != EINVAL)
             return n;
         /* Some file systems accept O_DIRECT when opening, and refuse it when reading. */
-        free_window(r);
+        wipe_and_free_read_buffer(r);
         sl_fd_clear(&r->file);
         if (sl_card_open_file(r->card, file_path(r), &r->stamp, 0, &r->file.fd, NULL) != SL_OK)
             return -1;

@@ -82,15 +82,15 @@ static bool is_direct_io_refused(int errnum)
     return errnum == EINVAL || errnum == EOPNOTSUPP;
 }
 
-static sl_rc open_cached(struct sl_second_read *s, struct sl_err *err)
+static sl_rc open_without_direct_io(struct sl_second_read *s, struct sl_err *err)
 {
     s->direct = false;
     sl_fd_clear(&s->file);
     return sl_card_open_file(s->card, file_path(s), &s->stamp, 0, &s->file.fd, err);
 }
 
-static sl_rc open_file(struct sl_second_read *s, struct sl_view path,
-                       const struct sl_card_stamp *stamp, struct sl_err *err)
+static sl_rc open_file_direct_if_possible(struct sl_second_read *s, struct sl_view path,
+                                          const struct sl_card_stamp *stamp, struct sl_err *err)
 {
     if (path.len > SL_PATH_MAX)
         return sl_fail(err, SL_E_USAGE,
@@ -104,10 +104,10 @@ static sl_rc open_file(struct sl_second_read *s, struct sl_view path,
     memcpy(s->path, path.at, path.len);
     /* On these file systems, O_DIRECT alone does not reach a medium. */
     if (s->card->in_memory || s->card->has_lower_cache)
-        return open_cached(s, err);
+        return open_without_direct_io(s, err);
     s->direct = true;
     sl_rc rc = sl_card_open_file(s->card, path, stamp, O_DIRECT, &s->file.fd, err);
-    return rc != SL_OK && is_direct_io_refused(errno) ? open_cached(s, err) : rc;
+    return rc != SL_OK && is_direct_io_refused(errno) ? open_without_direct_io(s, err) : rc;
 }
 
 static bool is_same_file_open(const struct sl_second_read *s, struct sl_view path,
@@ -167,7 +167,7 @@ static enum sl_cache_bypass try_to_bypass_cache(struct sl_second_read *s, size_t
 }
 
 /* Reads until the buffer holds `count` bytes or the file ends. Returns 0, or -1 with errno. */
-static int read_into_buffer(struct sl_second_read *s, size_t count)
+static int read_buffer_bypassing_cache(struct sl_second_read *s, size_t count)
 {
     const struct sl_os *os = s->card->os;
 
@@ -191,7 +191,8 @@ static int read_into_buffer(struct sl_second_read *s, size_t count)
 
 /* Fills the buffer with a page-aligned range that includes offset `at` and as many of the `len`
  * bytes as fit. */
-static sl_rc fill_buffer(struct sl_second_read *s, uint64_t at, uint64_t len, struct sl_err *err)
+static sl_rc read_aligned_range_with_retries(struct sl_second_read *s, uint64_t at, uint64_t len,
+                                             struct sl_err *err)
 {
     size_t before = (size_t)(at % SL_PAGE_BYTES);
     uint64_t wanted = (len + before + SL_PAGE_BYTES - 1) & ~(uint64_t)(SL_PAGE_BYTES - 1);
@@ -200,14 +201,14 @@ static sl_rc fill_buffer(struct sl_second_read *s, uint64_t at, uint64_t len, st
     s->buffer_offset = at - before;
     struct sl_card_retry retry = sl_card_retry_start(s->card);
     do
-        if (read_into_buffer(s, count) == 0)
+        if (read_buffer_bypassing_cache(s, count) == 0)
             return SL_OK;
     while (sl_card_wait_to_retry(s->card, &retry));
     /* Some file systems accept O_DIRECT when opening, and refuse it when reading. */
     if (s->direct && is_direct_io_refused(errno)) {
         s->filled = 0;
-        SL_TRY(open_cached(s, err));
-        if (read_into_buffer(s, count) == 0)
+        SL_TRY(open_without_direct_io(s, err));
+        if (read_buffer_bypassing_cache(s, count) == 0)
             return SL_OK;
     }
     s->filled = 0;
@@ -225,9 +226,9 @@ sl_rc sl_second_read_range(struct sl_second_read *s, struct sl_view path,
                        _("cannot read the file '%s': the requested part goes beyond its end"),
                        sl_card_display_path(path, shown));
     if (!is_same_file_open(s, path, stamp))
-        SL_TRY(open_file(s, path, stamp, err));
+        SL_TRY(open_file_direct_if_possible(s, path, stamp, err));
     if (at < s->buffer_offset || at - s->buffer_offset >= s->filled)
-        SL_TRY(fill_buffer(s, at, len, err));
+        SL_TRY(read_aligned_range_with_retries(s, at, len, err));
     size_t before = (size_t)(at - s->buffer_offset);
     if (s->filled <= before)
         return sl_card_fail_changed(path, _("the file is shorter than expected"), err);

@@ -53,8 +53,8 @@ typedef bool (*entry_callback)(void *ctx, const struct sl_os_entry *name);
 
 /* Calls `callback` for each entry of the folder. Returns 1 as soon as the callback returns true, 0
  * at the end, or -1 with errno. */
-static int for_each_entry(const struct sl_os *os, int parent, const char *path,
-                          entry_callback callback, void *ctx)
+static int for_each_folder_entry(const struct sl_os *os, int parent, const char *path,
+                                 entry_callback callback, void *ctx)
 {
     struct sl_os_entry names[NAMES_AT_ONCE];
     int flags = O_RDONLY | O_DIRECTORY;
@@ -72,7 +72,7 @@ static int for_each_entry(const struct sl_os *os, int parent, const char *path,
     return (int)count;
 }
 
-static bool is_expected_child(void *ctx, const struct sl_os_entry *entry)
+static bool is_known_camera_subfolder(void *ctx, const struct sl_os_entry *entry)
 {
     const struct camera_folder *folder = ctx;
 
@@ -94,7 +94,7 @@ static bool is_camera_folder(const struct sl_os *os, int parent, const char *nam
             continue;
         if (folder.children[0] == NULL)
             return true;
-        int found = for_each_entry(os, parent, name, is_expected_child, &folder);
+        int found = for_each_folder_entry(os, parent, name, is_known_camera_subfolder, &folder);
         return found > 0 || (found < 0 && errno != EXDEV && errno != ENOTDIR && errno != ELOOP &&
                              errno != ENOENT && errno != EACCES && errno != EPERM);
     }
@@ -108,7 +108,8 @@ struct level {
     int parent;
     struct stat folder_stat;
     char name[SL_NAME_READ_MAX + 1]; /* the folder's name in its parent */
-    /* for find_own_name(): ignore the listed inode numbers; a tried entry is a mount point */
+    /* for save_name_if_same_inode(): ignore the listed inode numbers; a tried entry is a mount
+     * point */
     bool try_all_names, found_mount;
     bool is_camera_folder, parent_is_fs_root;
     /* any sibling of the folder, and a sibling that is a camera folder */
@@ -124,7 +125,7 @@ struct level {
  *
  * For a mount point, the listing has the number of the covered folder; `found_mount` records this
  * case. FAT reassigns inode numbers, but not while a folder is open. */
-static bool find_own_name(void *ctx, const struct sl_os_entry *entry)
+static bool save_name_if_same_inode(void *ctx, const struct sl_os_entry *entry)
 {
     struct level *level = ctx;
     struct stat st;
@@ -149,7 +150,7 @@ static void set_unread_sibling(struct sl_card_unread *unread, const char *name)
 
 /* Many disks hold copies of several RED magazines (*.RDM) side by side. Such folders count as one
  * card only in the root of a file system. */
-static bool record_sibling(void *ctx, const struct sl_os_entry *entry)
+static bool note_unread_sibling_folder(void *ctx, const struct sl_os_entry *entry)
 {
     struct level *level = ctx;
 
@@ -199,14 +200,16 @@ static enum climb_result open_parent_if_permitted(const struct sl_os *os, int fd
 /* Finds the folder's name in its parent, whether it is a camera folder, and its siblings. A parent
  * that we may not list (such as /home on many servers) is assumed to be on an ordinary disk, unless
  * a camera folder is found further up. */
-static enum climb_result scan_parent_folder(struct level *level)
+static enum climb_result find_folder_name_and_siblings(struct level *level)
 {
     SL_AUTO_FD grandparent = { level->os, -1 };
 
-    int found = for_each_entry(level->os, level->parent, ".", find_own_name, level);
+    int found =
+        for_each_folder_entry(level->os, level->parent, ".", save_name_if_same_inode, level);
     if (found == 0) {
         level->try_all_names = true;
-        found = for_each_entry(level->os, level->parent, ".", find_own_name, level);
+        found =
+            for_each_folder_entry(level->os, level->parent, ".", save_name_if_same_inode, level);
     }
     if (found < 0 && errno == EACCES) {
         level->sibling.kind = SL_UNREAD_UNKNOWN;
@@ -218,8 +221,10 @@ static enum climb_result scan_parent_folder(struct level *level)
     level->parent_is_fs_root =
         level->is_camera_folder &&
         open_parent_if_permitted(level->os, level->parent, &grandparent) == CLIMB_AT_TOP;
-    return for_each_entry(level->os, level->parent, ".", record_sibling, level) < 0 ? CLIMB_FAILED
-                                                                                    : CLIMB_OK;
+    return for_each_folder_entry(level->os, level->parent, ".", note_unread_sibling_folder, level) <
+                   0
+               ? CLIMB_FAILED
+               : CLIMB_OK;
 }
 
 /* Examines one level on the way up from the walked folder. A sibling of DCIM/100CANON is saved in
@@ -234,7 +239,7 @@ static enum climb_result find_unread_siblings(const struct sl_os *os, int dir, i
 
     if (os->fstat(os->self, dir, &level.folder_stat) != 0)
         return CLIMB_FAILED;
-    enum climb_result result = scan_parent_folder(&level);
+    enum climb_result result = find_folder_name_and_siblings(&level);
     if (level.is_camera_folder && below->kind != SL_UNREAD_NONE)
         *ret = *below;
     if (level.camera_sibling.kind != SL_UNREAD_NONE)
@@ -273,7 +278,8 @@ bool sl_card_is_camera_folder_name(const struct sl_card *card, const char *name)
         struct camera_folder folder = CAMERA_FOLDERS[i];
         if (name_matches(folder.name, name) &&
             (folder.children[0] == NULL ||
-             for_each_entry(card->os, card->root.fd, ".", is_expected_child, &folder) != 0))
+             for_each_folder_entry(card->os, card->root.fd, ".", is_known_camera_subfolder,
+                                   &folder) != 0))
             return true;
     }
     return name_matches("PRIVATE", name) || name_matches("CLIP", name);
@@ -299,7 +305,7 @@ int sl_card_stat_top_folder(const struct sl_card *card, struct stat *ret)
     while (open_parent_if_permitted(os, dir.fd, &up) == CLIMB_OK) {
         struct level level = { .os = os, .parent = up.fd };
         if (os->fstat(os->self, dir.fd, &level.folder_stat) != 0 ||
-            scan_parent_folder(&level) != CLIMB_OK)
+            find_folder_name_and_siblings(&level) != CLIMB_OK)
             break;
         if (parent_is_card_root(&level) && os->fstat(os->self, up.fd, &top) != 0)
             return -1;
@@ -325,7 +331,7 @@ static bool entry_indicates_card(void *ctx, const struct sl_os_entry *entry)
             is_camera_folder(scan->os, scan->folder, entry->name));
 }
 
-static bool may_have_subfolder(const struct sl_os *os, int folder, const char *name)
+static bool might_have_subfolder(const struct sl_os *os, int folder, const char *name)
 {
     SL_AUTO_FD fd = { os, os->open(os->self, folder, name, O_PATH | O_DIRECTORY, 0, STAY_INSIDE) };
 
@@ -334,29 +340,29 @@ static bool may_have_subfolder(const struct sl_os *os, int folder, const char *n
 
 /* If we may enter a folder but not list it (such as /home on many servers), each camera folder is
  * looked up by name. */
-static bool may_be_card_root(const struct sl_os *os, int folder)
+static bool might_be_card_root(const struct sl_os *os, int folder)
 {
     struct folder_ctx scan = { os, folder };
-    int found = for_each_entry(os, folder, ".", entry_indicates_card, &scan);
+    int found = for_each_folder_entry(os, folder, ".", entry_indicates_card, &scan);
 
     if (found >= 0 || (errno != EACCES && errno != EPERM))
         return found != 0;
     for (size_t i = 0; i < sizeof CAMERA_FOLDERS / sizeof *CAMERA_FOLDERS; i++)
-        if (may_have_subfolder(os, folder, CAMERA_FOLDERS[i].name) &&
+        if (might_have_subfolder(os, folder, CAMERA_FOLDERS[i].name) &&
             is_camera_folder(os, folder, CAMERA_FOLDERS[i].name))
             return true;
-    return may_have_subfolder(os, folder, "PRIVATE") || may_have_subfolder(os, folder, "CLIP");
+    return might_have_subfolder(os, folder, "PRIVATE") || might_have_subfolder(os, folder, "CLIP");
 }
 
 /* Only the root of the file system ends the search. The folder was opened by its full path, so a
  * parent that cannot be opened now indicates a fault, and may belong to a card. */
-bool sl_card_may_contain_folder(const struct sl_os *os, int folder)
+bool sl_card_folder_might_be_on_card(const struct sl_os *os, int folder)
 {
     SL_AUTO_FD dir = { os, os->open(os->self, folder, ".", O_PATH | O_DIRECTORY, 0, 0) };
     SL_AUTO_FD up = { os, -1 };
 
     while (dir.fd >= 0) {
-        if (may_be_card_root(os, dir.fd))
+        if (might_be_card_root(os, dir.fd))
             return true;
         enum climb_result result = open_parent(os, dir.fd, &up);
         if (result != CLIMB_OK)
@@ -371,8 +377,9 @@ bool sl_card_may_contain_folder(const struct sl_os *os, int folder)
 /* Compares the file system's usage counters with the totals of the walk, which started `depth`
  * folders below its root. Its file count is exact unless the card was removed during a write. In
  * that case, only mounting it with hidden files visible shows whether any are missing. */
-static void compare_with_fs_usage(const struct sl_card *card, const struct sl_card_totals *walked,
-                                  unsigned depth, struct sl_card_unread *ret)
+static void find_unread_data_from_fs_usage(const struct sl_card *card,
+                                           const struct sl_card_totals *walked, unsigned depth,
+                                           struct sl_card_unread *ret)
 {
     struct sl_os_space space = { 0 };
     uint64_t names = walked->names + depth;
@@ -418,6 +425,6 @@ struct sl_card_unread sl_card_find_unread_data(const struct sl_card *card,
     if (ret.kind == SL_UNREAD_NONE && result == CLIMB_FAILED)
         ret.kind = SL_UNREAD_UNKNOWN;
     if (ret.kind == SL_UNREAD_NONE)
-        compare_with_fs_usage(card, walked, depth, &ret);
+        find_unread_data_from_fs_usage(card, walked, depth, &ret);
     return ret;
 }

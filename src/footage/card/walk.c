@@ -102,7 +102,7 @@ static int open_current_folder(struct sl_card_walk *w)
 
 /* Pushes the folder w->path, which is open as w->current_dir, onto the walk's stack, and lists
  * it. */
-static sl_rc enter_folder(struct sl_card_walk *w, struct sl_err *err)
+static sl_rc push_and_list_folder(struct sl_card_walk *w, struct sl_err *err)
 {
     void *at = w->folders;
     unsigned tries = 0;
@@ -192,7 +192,7 @@ size_t sl_card_encode_item(const struct sl_card_item *item, int64_t time_shift_s
     return 5 + item->path_bytes + 20;
 }
 
-static void hash_item(struct sl_card_walk *w, const struct sl_card_item *item)
+static void add_item_to_listing_hash(struct sl_card_walk *w, const struct sl_card_item *item)
 {
     struct sl_card_encoded_item encoded;
 
@@ -201,7 +201,7 @@ static void hash_item(struct sl_card_walk *w, const struct sl_card_item *item)
 }
 
 /* A resumed roll omits operating system files that appeared after it was started. See
- * sl_card_adjust_listing(). */
+ * sl_card_set_listing_options(). */
 static bool is_omitted_os_file(const struct sl_card_walk *w, const struct sl_card_item *item)
 {
     return w->card->omits_os_files && item->is_os_file;
@@ -234,7 +234,7 @@ static sl_rc count_and_hash_item(struct sl_card_walk *w, const struct sl_card_it
     t->skipped += sl_card_type_is_skipped(item->type);
     t->mhl_files += item->is_mhl && item->type == SL_CARD_FILE;
     t->mhl_folders += item->is_mhl && item->type == SL_CARD_FOLDER;
-    hash_item(w, item);
+    add_item_to_listing_hash(w, item);
     return SL_OK;
 }
 
@@ -282,8 +282,8 @@ static bool skip_file_if_denied(struct sl_card_walk *w, struct sl_card_item *ite
 
 /* The item is filled from the opened descriptor, so that it describes the same folder that is
  * listed. */
-static sl_rc visit_folder(struct sl_card_walk *w, const char *name, struct sl_card_item *ret,
-                          struct sl_err *err)
+static sl_rc open_and_describe_folder(struct sl_card_walk *w, const char *name,
+                                      struct sl_card_item *ret, struct sl_err *err)
 {
     const struct sl_os *os = w->card->os;
     SL_AUTO_FD dir = { .os = os, .fd = open_current_folder(w) };
@@ -305,7 +305,7 @@ static sl_rc visit_folder(struct sl_card_walk *w, const char *name, struct sl_ca
     sl_fd_clear(&w->current_dir);
     w->current_dir.fd = dir.fd;
     dir.fd = -1;
-    SL_TRY(enter_folder(w, err));
+    SL_TRY(push_and_list_folder(w, err));
     ret->listing_failed = w->folders[w->depth - 1].listing_failed;
     return SL_OK;
 }
@@ -353,8 +353,8 @@ static sl_rc reopen_current_folder(struct sl_card_walk *w, bool *reopen_failed, 
     return f->reopen_failed ? SL_OK : sl_card_fail_read(sl_card_walk_path(w), err);
 }
 
-static sl_rc visit_entry(struct sl_card_walk *w, const char *name, struct sl_card_item *ret,
-                         struct sl_err *err)
+static sl_rc stat_and_describe_entry(struct sl_card_walk *w, const char *name,
+                                     struct sl_card_item *ret, struct sl_err *err)
 {
     struct sl_card_retry retry = sl_card_retry_start(w->card);
     struct stat st = { 0 };
@@ -365,7 +365,7 @@ static sl_rc visit_entry(struct sl_card_walk *w, const char *name, struct sl_car
     if (w->depth == 1)
         w->top_owner = SL_CARD_OWNER_USER;
     /* An excluded item is not accessed at all, because even stat() may fail on it. */
-    if (sl_card_is_excluded(w->card, w->path)) {
+    if (sl_card_match_and_mark_exclusion(w->card, w->path)) {
         init_item_from_stat(w, name, &st, ret);
         ret->type = SL_CARD_EXCLUDED;
         return count_and_hash_item(w, ret, err);
@@ -382,12 +382,12 @@ static sl_rc visit_entry(struct sl_card_walk *w, const char *name, struct sl_car
                                       : skip_unreadable_item(w, ret, err);
     }
     if (w->depth == 1 && S_ISDIR(st.st_mode))
-        w->top_owner = sl_card_classify_top_folder(w->card, name);
+        w->top_owner = sl_card_top_folder_os_or_user(w->card, name);
     init_item_from_stat(w, name, &st, ret);
     if (ret->type == SL_CARD_FOLDER)
-        return visit_folder(w, name, ret, err);
+        return open_and_describe_folder(w, name, ret, err);
     (void)skip_file_if_denied(w, ret);
-    if (sl_card_is_filler(w->card, ret)) {
+    if (sl_card_is_zero_filler_file(w->card, ret)) {
         ret->type = SL_CARD_FILLER;
         ret->is_os_file = true; /* This keeps the filler out of the card's identity. */
         ret->stamp.size = 0;
@@ -403,7 +403,7 @@ static sl_rc next_item(struct sl_card_walk *w, struct sl_card_item *ret, bool *m
         w->started = true;
         /* The item must be valid even if the root cannot be opened. */
         init_item_from_stat(w, ".", &(struct stat){ .st_mode = S_IFDIR }, ret);
-        return visit_folder(w, ".", ret, err);
+        return open_and_describe_folder(w, ".", ret, err);
     }
     while (w->depth > 0 && w->folders[w->depth - 1].next == w->folders[w->depth - 1].count)
         leave_folder(w);
@@ -415,7 +415,7 @@ static sl_rc next_item(struct sl_card_walk *w, struct sl_card_item *ret, bool *m
     char name[sizeof folder->name]; /* The name is copied because w->folders may be reallocated. */
     SL_TRY(sl_card_listing_next(w, folder, err));
     memcpy(name, folder->name, sizeof name);
-    sl_rc rc = visit_entry(w, name, ret, err);
+    sl_rc rc = stat_and_describe_entry(w, name, ret, err);
     sl_wipe(name, sizeof name);
     return rc;
 }

@@ -43,7 +43,7 @@ static uint64_t read_vint(struct sl_cur *c, bool is_id)
     return is_id ? value : value & (marker - 1);
 }
 
-static bool next_element(struct sl_cur *c, struct element *ret)
+static bool next_ebml_element(struct sl_cur *c, struct element *ret)
 {
     ret->id = read_vint(c, true);
     uint64_t size = read_vint(c, false);
@@ -57,7 +57,7 @@ static uint32_t read_child_uint(struct sl_view parent, uint64_t id, uint32_t fal
     struct sl_cur c = sl_cur_over(parent);
     struct element e;
 
-    while (next_element(&c, &e)) {
+    while (next_ebml_element(&c, &e)) {
         uint32_t value = 0;
         if (e.id != id || e.body.len == 0)
             continue;
@@ -68,7 +68,7 @@ static uint32_t read_child_uint(struct sl_view parent, uint64_t id, uint32_t fal
     return fallback;
 }
 
-static struct media_track_header read_track(struct sl_view entry)
+static struct media_track_header parse_matroska_track(struct sl_view entry)
 {
     uint32_t type = read_child_uint(entry, TRACK_TYPE, 0);
     struct media_track_header t = { .is_video = type == 1,
@@ -77,7 +77,7 @@ static struct media_track_header read_track(struct sl_view entry)
     struct sl_cur c = sl_cur_over(entry);
     struct element e;
 
-    while (next_element(&c, &e)) {
+    while (next_ebml_element(&c, &e)) {
         if (e.id != VIDEO)
             continue;
         t.alpha_layer = read_child_uint(e.body, ALPHA_MODE, 0) != 0;
@@ -94,9 +94,9 @@ void media_headers_parse_matroska(uint64_t id, struct sl_view body, struct media
     struct sl_cur c = sl_cur_over(body);
     struct element e;
 
-    while (next_element(&c, &e)) {
+    while (next_ebml_element(&c, &e)) {
         if (id == TRACKS && e.id == TRACK_ENTRY && ret->count < MEDIA_TRACKS_MAX)
-            ret->tracks[ret->count++] = read_track(e.body);
+            ret->tracks[ret->count++] = parse_matroska_track(e.body);
         if (id == CHAPTERS && e.id == EDITION_ENTRY)
             ret->ordered_chapters |= read_child_uint(e.body, EDITION_ORDERED, 0) != 0;
     }

@@ -50,7 +50,7 @@ static uint32_t read_timescale(struct sl_view header)
     return scale > 0 ? scale : 1;
 }
 
-static void read_track_header(struct sl_view tkhd, struct media_track_header *t)
+static void read_track_id_and_disabled_flag(struct sl_view tkhd, struct media_track_header *t)
 {
     struct sl_cur c = sl_cur_over(tkhd);
     uint32_t flags = mp4_read_u32(&c);
@@ -82,7 +82,7 @@ static void read_edit_list(struct sl_view elst, uint32_t movie_scale, uint32_t t
 }
 
 /* HEVC stores transparency as a second layer, whose parameter sets are in `hvcC`. */
-static bool has_second_layer(struct sl_view hvcc)
+static bool hevc_has_alpha_layer(struct sl_view hvcc)
 {
     struct sl_cur c = sl_cur_over(hvcc);
 
@@ -98,7 +98,7 @@ static bool has_second_layer(struct sl_view hvcc)
     return false;
 }
 
-static void read_sample_entries(struct sl_view stsd, struct media_track_header *t)
+static void read_alpha_layer_and_aperture(struct sl_view stsd, struct media_track_header *t)
 {
     struct sl_cur entries = sl_cur_over(stsd);
     struct mp4_box entry;
@@ -108,7 +108,7 @@ static void read_sample_entries(struct sl_view stsd, struct media_track_header *
         const struct sl_view boxes = { entry.body.at + VISUAL_ENTRY_BYTES,
                                        entry.body.len - VISUAL_ENTRY_BYTES };
         struct sl_cur clap = sl_cur_over(find_child_box(boxes, BOX('c', 'l', 'a', 'p')));
-        t->alpha_layer |= has_second_layer(find_child_box(boxes, BOX('h', 'v', 'c', 'C'))) ||
+        t->alpha_layer |= hevc_has_alpha_layer(find_child_box(boxes, BOX('h', 'v', 'c', 'C'))) ||
                           find_child_box(boxes, BOX('a', 'l', 'm', 'o')).len > 0;
         if (clap.left == 0)
             continue;
@@ -119,7 +119,7 @@ static void read_sample_entries(struct sl_view stsd, struct media_track_header *
     }
 }
 
-static struct media_track_header read_track(struct sl_view trak, uint32_t movie_scale)
+static struct media_track_header parse_mp4_track(struct sl_view trak, uint32_t movie_scale)
 {
     const struct sl_view mdia = find_child_box(trak, BOX('m', 'd', 'i', 'a'));
     const struct sl_view stbl =
@@ -130,12 +130,12 @@ static struct media_track_header read_track(struct sl_view trak, uint32_t movie_
     uint32_t handler = mp4_read_u32(&hdlr);
     struct media_track_header t = { .is_video = handler == BOX('v', 'i', 'd', 'e'),
                                     .is_audio = handler == BOX('s', 'o', 'u', 'n') };
-    read_track_header(find_child_box(trak, BOX('t', 'k', 'h', 'd')), &t);
+    read_track_id_and_disabled_flag(find_child_box(trak, BOX('t', 'k', 'h', 'd')), &t);
     read_edit_list(
         find_child_box(find_child_box(trak, BOX('e', 'd', 't', 's')), BOX('e', 'l', 's', 't')),
         movie_scale, read_timescale(find_child_box(mdia, BOX('m', 'd', 'h', 'd'))), &t);
     if (t.is_video)
-        read_sample_entries(find_child_box(stbl, BOX('s', 't', 's', 'd')), &t);
+        read_alpha_layer_and_aperture(find_child_box(stbl, BOX('s', 't', 's', 'd')), &t);
     return t;
 }
 
@@ -148,7 +148,7 @@ void media_headers_parse_moov(struct sl_view moov, struct media_headers *ret)
     while (mp4_next_box(&c, &box)) {
         ret->fragmented |= box.type == BOX('m', 'v', 'e', 'x');
         if (box.type == BOX('t', 'r', 'a', 'k') && ret->count < MEDIA_TRACKS_MAX)
-            ret->tracks[ret->count++] = read_track(box.body, movie_scale);
+            ret->tracks[ret->count++] = parse_mp4_track(box.body, movie_scale);
     }
 }
 

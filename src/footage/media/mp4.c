@@ -78,7 +78,7 @@ uint32_t mp4_read_track_id(struct sl_view trak)
 
 /* ---- parsing the tracks ---- */
 
-static void read_media_box(struct sl_view mdia, struct mp4_track *t)
+static void read_track_timescale_and_kind(struct sl_view mdia, struct mp4_track *t)
 {
     struct sl_cur c = sl_cur_over(mdia);
     struct mp4_box b;
@@ -95,7 +95,7 @@ static void read_media_box(struct sl_view mdia, struct mp4_track *t)
     }
 }
 
-static sl_rc read_track(struct sl_mp4 *m, struct sl_view trak, struct sl_err *err)
+static sl_rc parse_and_add_track(struct sl_mp4 *m, struct sl_view trak, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(trak);
     struct mp4_track t = { .id = mp4_read_track_id(trak) };
@@ -103,7 +103,7 @@ static sl_rc read_track(struct sl_mp4 *m, struct sl_view trak, struct sl_err *er
 
     while (mp4_next_box(&c, &b))
         if (b.type == BOX('m', 'd', 'i', 'a'))
-            read_media_box(b.body, &t);
+            read_track_timescale_and_kind(b.body, &t);
     if (c.failed || t.id == 0 || t.timescale == 0 || m->track_count == SL_MP4_TRACKS_MAX ||
         mp4_find_track(m, t.id) != NULL)
         return mp4_fail_invalid(err);
@@ -137,7 +137,7 @@ static sl_rc parse_moov_box(struct sl_mp4 *m, struct sl_err *err)
 
     while (mp4_next_box(&c, &b))
         if (b.type == BOX('t', 'r', 'a', 'k'))
-            SL_TRY(read_track(m, b.body, err));
+            SL_TRY(parse_and_add_track(m, b.body, err));
     while (mp4_next_box(&second_pass, &b))
         if (b.type == BOX('m', 'v', 'e', 'x'))
             read_sample_defaults(m, b.body);
@@ -156,7 +156,7 @@ static sl_rc append_to_list(struct mp4_list *l, uint32_t value, struct sl_err *e
     return SL_OK;
 }
 
-static sl_rc append_to_runs(struct mp4_runs *r, uint32_t value, struct sl_err *err)
+static sl_rc append_run_length_encoded(struct mp4_runs *r, uint32_t value, struct sl_err *err)
 {
     void *at = r->at;
 
@@ -200,8 +200,8 @@ static sl_rc read_fragment_header(struct sl_mp4 *m, struct sl_view tfhd, struct 
 
 /* Parses a `trun` box. Its samples are contiguous in the file, so they become one chunk in the
  * index. */
-static sl_rc read_sample_run(struct sl_mp4 *m, struct sl_view trun, const struct track_fragment *f,
-                             struct sl_err *err)
+static sl_rc add_trun_samples_to_index(struct sl_mp4 *m, struct sl_view trun,
+                                       const struct track_fragment *f, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(trun);
     struct mp4_track *t = f->track;
@@ -215,7 +215,7 @@ static sl_rc read_sample_run(struct sl_mp4 *m, struct sl_view trun, const struct
         return mp4_fail_invalid(err);
     m->samples += count;
     SL_TRY(append_to_list(&t->chunk_offsets, (uint32_t)at, err));
-    SL_TRY(append_to_runs(&t->samples_per_chunk, count, err));
+    SL_TRY(append_run_length_encoded(&t->samples_per_chunk, count, err));
     for (uint32_t i = 0; i < count; i++) {
         uint32_t duration = (present & TRUN_DURATION) != 0 ? mp4_read_u32(&c) : f->duration;
         uint32_t size = (present & TRUN_SIZE) != 0 ? mp4_read_u32(&c) : f->size;
@@ -226,8 +226,8 @@ static sl_rc read_sample_run(struct sl_mp4 *m, struct sl_view trun, const struct
         if (c.failed)
             return mp4_fail_invalid(err);
         SL_TRY(append_to_list(&t->sizes, size, err));
-        SL_TRY(append_to_runs(&t->durations, duration, err));
-        SL_TRY(append_to_runs(&t->time_offsets, time_offset, err));
+        SL_TRY(append_run_length_encoded(&t->durations, duration, err));
+        SL_TRY(append_run_length_encoded(&t->time_offsets, time_offset, err));
         if ((flags & NOT_KEY_FRAME) == 0)
             SL_TRY(append_to_list(&t->key_frames, (uint32_t)t->sizes.count, err));
         t->has_time_offsets |= time_offset != 0;
@@ -250,7 +250,7 @@ static sl_rc read_track_fragment(struct sl_mp4 *m, struct sl_view traf, struct s
         if (b.type == BOX('t', 'r', 'u', 'n') && f.track == NULL)
             return mp4_fail_invalid(err);
         if (b.type == BOX('t', 'r', 'u', 'n'))
-            SL_TRY(read_sample_run(m, b.body, &f, err));
+            SL_TRY(add_trun_samples_to_index(m, b.body, &f, err));
     }
     return c.failed ? mp4_fail_invalid(err) : SL_OK;
 }
@@ -297,14 +297,14 @@ void sl_mp4_free(struct sl_mp4 *m)
     free(m);
 }
 
-static bool is_in_index_box(const struct sl_mp4 *m)
+static bool is_in_moov_or_moof_box(const struct sl_mp4 *m)
 {
     return m->type == MOOV || m->type == MOOF;
 }
 
 /* Parses the 8-byte header of a box. 64-bit sizes are not supported, because no converted clip is
  * large enough to need them. */
-static sl_rc begin_box(struct sl_mp4 *m, struct sl_err *err)
+static sl_rc parse_box_header(struct sl_mp4 *m, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over((struct sl_view){ m->header, sizeof m->header });
     uint32_t bytes = mp4_read_u32(&c);
@@ -313,7 +313,7 @@ static sl_rc begin_box(struct sl_mp4 *m, struct sl_err *err)
     m->header_len = 0;
     /* The `moov` box describes the tracks. It must appear once, before any fragment. */
     bool seen_moov = m->patch_end > 0;
-    if (bytes < 8 || (is_in_index_box(m) && bytes > SL_MP4_INDEX_BOX_MAX) ||
+    if (bytes < 8 || (is_in_moov_or_moof_box(m) && bytes > SL_MP4_INDEX_BOX_MAX) ||
         (m->type == MOOV && seen_moov) || (m->type == MOOF && !seen_moov))
         return mp4_fail_invalid(err);
     m->left = bytes - 8;
@@ -323,7 +323,7 @@ static sl_rc begin_box(struct sl_mp4 *m, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc end_box(struct sl_mp4 *m, struct sl_err *err)
+static sl_rc parse_completed_box(struct sl_mp4 *m, struct sl_err *err)
 {
     if (m->type == MOOV) {
         SL_TRY(sl_buf_put(&m->moov, sl_buf_view(&m->box), err));
@@ -347,7 +347,7 @@ sl_rc sl_mp4_parse_bytes(struct sl_mp4 *m, struct sl_view in, struct sl_err *err
         in.at += step;
         in.len -= step;
         if (in_box) {
-            if (is_in_index_box(m))
+            if (is_in_moov_or_moof_box(m))
                 SL_TRY(sl_buf_put(&m->box, piece, err));
             m->left -= step;
         } else {
@@ -355,10 +355,10 @@ sl_rc sl_mp4_parse_bytes(struct sl_mp4 *m, struct sl_view in, struct sl_err *err
             m->header_len += step;
             if (m->header_len < sizeof m->header)
                 return SL_OK;
-            SL_TRY(begin_box(m, err));
+            SL_TRY(parse_box_header(m, err));
         }
         if (m->left == 0)
-            SL_TRY(end_box(m, err));
+            SL_TRY(parse_completed_box(m, err));
     }
     return SL_OK;
 }

@@ -46,7 +46,8 @@ static sl_rc start_ffmpeg(struct conversion *c, struct sl_err *err)
 
 /* The sink can patch only its first piece, so output is buffered until it includes the bytes that
  * will be patched. */
-static sl_rc write_to_sink(struct conversion *c, struct sl_view piece, struct sl_err *err)
+static sl_rc buffer_prefix_or_write_to_sink(struct conversion *c, struct sl_view piece,
+                                            struct sl_err *err)
 {
     if (c->prefix_sent)
         return c->job->sink->put(c->job->sink->ctx, piece, err);
@@ -59,7 +60,7 @@ static sl_rc write_to_sink(struct conversion *c, struct sl_view piece, struct sl
 
 /* Reads the next piece of ffmpeg's output, parses it and writes it to the sink. Sets *at_eof at the
  * end of the output. */
-static sl_rc forward_next_piece(struct conversion *c, bool *at_eof, struct sl_err *err)
+static sl_rc parse_and_forward_ffmpeg_output(struct conversion *c, bool *at_eof, struct sl_err *err)
 {
     uint8_t piece[PIECE_BYTES];
     const struct sl_os *os = c->job->os;
@@ -85,7 +86,7 @@ static sl_rc forward_next_piece(struct conversion *c, bool *at_eof, struct sl_er
     const struct sl_view received = { piece, (size_t)got };
     sl_rc rc = sl_mp4_parse_bytes(c->mp4, received, err);
     if (rc == SL_OK && got > 0)
-        rc = write_to_sink(c, received, err);
+        rc = buffer_prefix_or_write_to_sink(c, received, err);
     sl_wipe(piece, sizeof piece);
     return rc;
 }
@@ -96,7 +97,7 @@ static bool has_all_frames(const struct sl_media_info *info, uint64_t frames)
            (info->interlaced && frames == (info->frames + 1) / 2);
 }
 
-static sl_rc finish_conversion(struct conversion *c, struct sl_err *err)
+static sl_rc check_frames_and_write_mp4_index(struct conversion *c, struct sl_err *err)
 {
     const struct sl_media_convert_args *job = c->job;
     struct sl_media_info info = *job->info;
@@ -146,9 +147,9 @@ sl_rc sl_media_convert_to_mp4(const struct sl_media_convert_args *job, struct sl
     sl_mp4_set_reel(c.mp4, job->reel);
     SL_TRY(start_ffmpeg(&c, err));
     while (!at_eof) {
-        SL_TRY(forward_next_piece(&c, &at_eof, err));
+        SL_TRY(parse_and_forward_ffmpeg_output(&c, &at_eof, err));
         if (job->progress != NULL)
             job->progress->on_frames(job->progress->ctx, sl_mp4_frame_count(c.mp4));
     }
-    return finish_conversion(&c, err);
+    return check_frames_and_write_mp4_index(&c, err);
 }

@@ -14,8 +14,8 @@
 bool sl_preview_is_media_file(struct sl_view header);
 
 /* Like sl_media_probe(), but also accepts a recorder's sound files, and does not count frames. */
-sl_rc sl_preview_probe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
-                       struct sl_media_info *ret, struct sl_err *err);
+sl_rc sl_preview_probe_clip_info(const struct sl_os *os, const struct sl_reporter *reporter,
+                                 int clip, struct sl_media_info *ret, struct sl_err *err);
 
 #define SL_THUMBNAIL_WIDTH     320u /* maximum size of a thumbnail */
 #define SL_THUMBNAIL_HEIGHT    180u

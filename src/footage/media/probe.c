@@ -46,7 +46,7 @@ static void copy_if_printable(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES]
 /* Copies a timecode only if it is valid, because it is passed back to ffmpeg. The format is
  * "hh:mm:ss:ff", and the last ':' may be a ';'. The frame number has one digit up to 10 frames per
  * second, and three above 100. */
-static void copy_timecode(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES])
+static void keep_first_valid_timecode(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES])
 {
     static const char pattern[] = "00:00:00:0000";
     bool valid = from.len >= strlen("00:00:00:0") && from.len < sizeof pattern;
@@ -60,7 +60,7 @@ static void copy_timecode(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES])
 
 /* Keeps the first reel name. ffprobe prints a track's reel name before the file's, so the track's
  * has priority. */
-static void copy_reel_name(struct sl_view from, char ret[SL_MEDIA_REEL_BYTES])
+static void keep_first_reel_name(struct sl_view from, char ret[SL_MEDIA_REEL_BYTES])
 {
     if (ret[0] != '\0' || from.len == 0 || from.len >= SL_MEDIA_REEL_BYTES)
         return;
@@ -170,9 +170,9 @@ static void parse_probe_field(struct sl_view name, struct sl_view value, struct 
         s->frames =
             parse_number_or_zero(value) > s->frames ? parse_number_or_zero(value) : s->frames;
     else if (sl_view_is(name, "TAG:timecode"))
-        copy_timecode(value, ret->timecode);
+        keep_first_valid_timecode(value, ret->timecode);
     else if (sl_view_is(name, "TAG:reel_name") || sl_view_is(name, "TAG:com.apple.proapps.reel"))
-        copy_reel_name(value, ret->reel);
+        keep_first_reel_name(value, ret->reel);
     else if (sl_view_is(name, "channels"))
         s->channels = parse_number_or_zero(value);
     else if (sl_view_is(name, "sample_rate"))
@@ -268,8 +268,8 @@ static sl_rc run_ffprobe(const struct sl_os *os, const struct sl_reporter *repor
     return SL_OK;
 }
 
-sl_rc sl_preview_probe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
-                       struct sl_media_info *ret, struct sl_err *err)
+sl_rc sl_preview_probe_clip_info(const struct sl_os *os, const struct sl_reporter *reporter,
+                                 int clip, struct sl_media_info *ret, struct sl_err *err)
 {
     return run_ffprobe(os, reporter, clip, SL_MEDIA_CAMERA_FORMATS ",wav", NULL, ret, err);
 }

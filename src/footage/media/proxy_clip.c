@@ -39,7 +39,7 @@ struct command {
     unsigned track_count;
 };
 
-static void add_option(struct command *c, const char *name, const char *value)
+static void add_ffmpeg_option(struct command *c, const char *name, const char *value)
 {
     c->args[c->count++] = name;
     c->args[c->count++] = value;
@@ -55,9 +55,9 @@ static void add_audio_track_args(struct command *c, unsigned source, unsigned ch
     (void)snprintf(t->filter_option, sizeof t->filter_option, "-filter:a:%u", number);
     (void)snprintf(t->filter, sizeof t->filter, "channelmap=%u:mono", channel);
     (void)snprintf(t->rate_option, sizeof t->rate_option, "-b:a:%u", number);
-    add_option(c, "-map", t->source);
-    add_option(c, t->filter_option, stereo ? "channelmap=0|1:stereo" : t->filter);
-    add_option(c, t->rate_option, stereo ? "96k" : "48k");
+    add_ffmpeg_option(c, "-map", t->source);
+    add_ffmpeg_option(c, t->filter_option, stereo ? "channelmap=0|1:stereo" : t->filter);
+    add_ffmpeg_option(c, t->rate_option, stereo ? "96k" : "48k");
 }
 
 /* AAC treats more than two channels as surround sound: it reorders them, and keeps only the bass of
@@ -79,7 +79,7 @@ static bool add_all_audio_args(struct command *c, const struct sl_media_info *in
 }
 
 /* The reel name is stored in the timecode track. */
-static bool needs_timecode(const struct sl_media_info *info)
+static bool has_timecode_or_reel_name(const struct sl_media_info *info)
 {
     return info->timecode[0] != '\0' || info->reel[0] != '\0';
 }
@@ -93,7 +93,7 @@ static bool can_store_timecode(const struct sl_media_info *info)
 
 const char *sl_media_proxy_omission_text(const struct sl_media_info *info)
 {
-    if (needs_timecode(info) && !can_store_timecode(info))
+    if (has_timecode_or_reel_name(info) && !can_store_timecode(info))
         return _("MP4 cannot store its timecode and reel name at this frame rate");
     for (unsigned i = 0; i < info->audio_tracks && i < SL_MEDIA_AUDIO_TRACKS_MAX; i++)
         if (info->channels[i] == 0)
@@ -114,8 +114,9 @@ sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *repo
     if (!add_all_audio_args(&c, info))
         return sl_fail(err, SL_E_BROKEN, _("a proxy clip can have at most %u sound tracks"),
                        SL_MEDIA_AUDIO_TRACKS_MAX);
-    if (needs_timecode(info) && can_store_timecode(info))
-        add_option(&c, "-timecode", info->timecode[0] != '\0' ? info->timecode : "00:00:00:00");
+    if (has_timecode_or_reel_name(info) && can_store_timecode(info))
+        add_ffmpeg_option(&c, "-timecode",
+                          info->timecode[0] != '\0' ? info->timecode : "00:00:00:00");
 
     /* The size limit is twice what the bit rates allow, plus 16 MiB for very short clips. */
     uint64_t max_bytes =

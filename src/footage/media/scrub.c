@@ -21,7 +21,7 @@
 /* The size limit for video and sound together, because the MP4 index has 32-bit offsets. */
 #define FILE_BITS_MAX  28000000000u
 
-const char *sl_media_scrub_extension(enum sl_media_kind kind)
+const char *sl_media_scrub_output_extension(enum sl_media_kind kind)
 {
     switch (kind) {
     case SL_MEDIA_PHOTO: return "jpg";
@@ -143,7 +143,7 @@ static sl_rc reencode_picture(const struct sl_os *os, const struct sl_reporter *
         APPEND_ARRAY(&args, DRAWING_ARGS);
     APPEND_ARGS(&args, "-map", "0:V:0", "-frames:v", "1", "-vf", args.filters, "-f", "image2pipe",
                 "pipe:1");
-    SL_TRY(heic ? scrub_copy_heic(os, reporter, file, args.at, &copy, err)
+    SL_TRY(heic ? scrub_reencode_heic(os, reporter, file, args.at, &copy, err)
                 : sl_media_run_sandboxed(os, reporter, "ffmpeg", file, args.at, &copy, err));
     if (copy.len == 0)
         return sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read this file"));
@@ -176,9 +176,10 @@ static void add_audio_args(struct arg_list *args, const struct sl_media_scrub_pl
     add_mono_mix_args(args, plan->channels);
 }
 
-sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_reporter *reporter, int file,
-                          const struct sl_media_scrub_plan *plan, const struct sl_media_sink *sink,
-                          const struct sl_media_progress *progress, struct sl_err *err)
+sl_rc sl_media_scrub_reencode_file(const struct sl_os *os, const struct sl_reporter *reporter,
+                                   int file, const struct sl_media_scrub_plan *plan,
+                                   const struct sl_media_sink *sink,
+                                   const struct sl_media_progress *progress, struct sl_err *err)
 {
     struct arg_list args = { .count = 0 };
     const struct sl_media_convert_args job = { .os = os,

@@ -44,7 +44,7 @@ struct sl_media_scrub_plan {
 };
 
 /* Returns the copy's extension: "jpg", "png", "mp4" or "m4a". */
-const char *sl_media_scrub_extension(enum sl_media_kind kind);
+const char *sl_media_scrub_output_extension(enum sl_media_kind kind);
 
 /* Inspect `file`, which is open for reading, and plan its copy. SL_E_USAGE: it cannot be copied, or
  * a track must be chosen; the message says what to do. SL_E_BROKEN: ffmpeg cannot read it. */
@@ -54,11 +54,12 @@ sl_rc sl_media_scrub_make_plan(const struct sl_os *os, const struct sl_reporter 
 
 /* Writes the copy to `sink`, with its picture upright, one sound track, and no timestamps.
  * `progress` may be NULL. Fails like sl_media_make_proxy(). */
-sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_reporter *reporter, int file,
-                          const struct sl_media_scrub_plan *plan, const struct sl_media_sink *sink,
-                          const struct sl_media_progress *progress, struct sl_err *err);
+sl_rc sl_media_scrub_reencode_file(const struct sl_os *os, const struct sl_reporter *reporter,
+                                   int file, const struct sl_media_scrub_plan *plan,
+                                   const struct sl_media_sink *sink,
+                                   const struct sl_media_progress *progress, struct sl_err *err);
 
 /* Check that a copy, which is open for reading, holds nothing but what a player needs. SL_E_BROKEN:
  * it holds more, or that cannot be determined. */
-sl_rc sl_media_scrub_verify(const struct sl_os *os, const struct sl_reporter *reporter, int copy,
-                            enum sl_media_kind kind, struct sl_err *err);
+sl_rc sl_media_scrub_verify_no_metadata(const struct sl_os *os, const struct sl_reporter *reporter,
+                                        int copy, enum sl_media_kind kind, struct sl_err *err);

@@ -29,8 +29,8 @@ static sl_rc fail_unreadable_heic(struct sl_err *err)
         _("heif-convert cannot read this HEIC picture. Send it from the phone as a JPEG instead"));
 }
 
-sl_rc scrub_plan_heic(const struct sl_os *os, const struct sl_reporter *reporter, int file,
-                      struct sl_media_scrub_plan *ret, struct sl_err *err)
+sl_rc scrub_choose_primary_heic_image(const struct sl_os *os, const struct sl_reporter *reporter,
+                                      int file, struct sl_media_scrub_plan *ret, struct sl_err *err)
 {
     static const char script[] = "for p in /usr/bin/heif-convert /usr/bin/heif-info; do "
                                  "[ -f $p ] && [ -x $p ] || { echo missing; exit 0; }; done; "
@@ -69,8 +69,8 @@ sl_rc scrub_plan_heic(const struct sl_os *os, const struct sl_reporter *reporter
     return SL_OK;
 }
 
-sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_reporter *reporter, int file,
-                      const char *const *args, struct sl_buf *ret, struct sl_err *err)
+sl_rc scrub_reencode_heic(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                          const char *const *args, struct sl_buf *ret, struct sl_err *err)
 {
     static const char script[] =
         "/usr/bin/heif-convert " SL_MEDIA_SANDBOX_CLIP " " SL_MEDIA_SANDBOX_SCRATCH

@@ -52,8 +52,9 @@ __attribute__((format(printf, 2, 3))) void scrub_add_note(struct sl_media_scrub_
 
 /* Both HEIC functions return SL_E_USAGE if heif-convert is not installed or cannot read the
  * file. */
-sl_rc scrub_plan_heic(const struct sl_os *os, const struct sl_reporter *reporter, int file,
-                      struct sl_media_scrub_plan *ret, struct sl_err *err);
+sl_rc scrub_choose_primary_heic_image(const struct sl_os *os, const struct sl_reporter *reporter,
+                                      int file, struct sl_media_scrub_plan *ret,
+                                      struct sl_err *err);
 /* Decode the file, then run ffmpeg with `args`; its output goes to *ret. */
-sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_reporter *reporter, int file,
-                      const char *const *args, struct sl_buf *ret, struct sl_err *err);
+sl_rc scrub_reencode_heic(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                          const char *const *args, struct sl_buf *ret, struct sl_err *err);

@@ -59,7 +59,7 @@ static bool is_office_file(struct sl_view in)
            has_text_at(in, 0, "{\\rtf");
 }
 
-static bool has_picture_header(struct sl_view in)
+static bool is_png_webp_or_tiff(struct sl_view in)
 {
     return has_text_at(in, 0, "\x89PNG") || has_text_at(in, 8, "WEBP") ||
            has_text_at(in, 0, "II*") || (has_text_at(in, 0, "MM") && has_text_at(in, 3, "*"));
@@ -92,8 +92,8 @@ static sl_rc refuse_unsupported_type(struct sl_view header, struct sl_err *err)
 
 /* ---- planning the copy of a still picture ---- */
 
-static sl_rc read_picture_header(const struct sl_os *os, int file, struct sl_media_scrub_plan *plan,
-                                 struct sl_err *err)
+static sl_rc check_picture_and_get_orientation(const struct sl_os *os, int file,
+                                               struct sl_media_scrub_plan *plan, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) content = sl_buf_upto(SCRUB_PICTURE_MAX);
 
@@ -113,7 +113,7 @@ static sl_rc read_picture_header(const struct sl_os *os, int file, struct sl_med
     return SL_OK;
 }
 
-static bool detect_still_picture(const char *format, struct sl_media_scrub_plan *plan)
+static bool set_plan_kind_if_still_picture(const char *format, struct sl_media_scrub_plan *plan)
 {
     plan->jpeg = strcmp(format, "jpeg_pipe") == 0;
     plan->tiff = strcmp(format, "tiff_pipe") == 0;
@@ -138,7 +138,8 @@ static sl_rc refuse_hidden_content(struct sl_err *err)
 
 /* Returns whether an edit list hides content that FFmpeg would copy. FFmpeg ignores the edit list
  * of a fragmented MP4. */
-static bool has_ignored_edit_list(const struct scrub_streams *streams, const struct scrub_stream *s)
+static bool has_cuts_that_ffmpeg_ignores(const struct scrub_streams *streams,
+                                         const struct scrub_stream *s)
 {
     if (s == NULL || !streams->fragmented)
         return false;
@@ -166,7 +167,8 @@ static struct media_crop get_stored_crop(const struct scrub_stream *s)
 }
 
 /* FFmpeg rotates the picture before any filter runs, so the crop must be rotated too. */
-static sl_rc plan_crop(const struct scrub_stream *s, struct media_crop *ret, struct sl_err *err)
+static sl_rc compute_rotated_crop(const struct scrub_stream *s, struct media_crop *ret,
+                                  struct sl_err *err)
 {
     const struct media_crop c = get_stored_crop(s);
     const int(*m)[2] = s->matrix;
@@ -186,8 +188,8 @@ static sl_rc plan_crop(const struct scrub_stream *s, struct media_crop *ret, str
     return SL_OK;
 }
 
-static sl_rc plan_transparency(const struct scrub_stream *s, struct sl_media_scrub_plan *plan,
-                               struct sl_err *err)
+static sl_rc detect_alpha_and_choose_decoder(const struct scrub_stream *s,
+                                             struct sl_media_scrub_plan *plan, struct sl_err *err)
 {
     /* An unknown pixel format counts as one with alpha, which only costs time. */
     plan->has_alpha = s->header.alpha_layer || strncmp(s->pixel_format, "yuv", 3) != 0 ||
@@ -204,9 +206,11 @@ static sl_rc plan_transparency(const struct scrub_stream *s, struct sl_media_scr
     return SL_OK;
 }
 
-static sl_rc plan_video(const struct sl_os *os, const struct sl_reporter *reporter, int file,
-                        const struct scrub_streams *streams, const struct scrub_stream *s,
-                        struct sl_media_scrub_plan *plan, struct sl_err *err)
+static sl_rc probe_video_and_plan_reencoding(const struct sl_os *os,
+                                             const struct sl_reporter *reporter, int file,
+                                             const struct scrub_streams *streams,
+                                             const struct scrub_stream *s,
+                                             struct sl_media_scrub_plan *plan, struct sl_err *err)
 {
     char stream[16];
 
@@ -217,15 +221,17 @@ static sl_rc plan_video(const struct sl_os *os, const struct sl_reporter *report
                        _("ffmpeg finds no video in this file that it can decode"));
     plan->kind = SL_MEDIA_VIDEO;
     plan->video_stream = s->index;
-    SL_TRY(plan_crop(s, &plan->crop, err));
-    SL_TRY(plan_transparency(s, plan, err));
+    SL_TRY(compute_rotated_crop(s, &plan->crop, err));
+    SL_TRY(detect_alpha_and_choose_decoder(s, plan, err));
     return streams->mp4 ? sl_media_count_shown_frames(os, reporter, file, stream, &plan->info, err)
                         : SL_OK;
 }
 
-static sl_rc plan_tracks(const struct sl_os *os, const struct sl_reporter *reporter, int file,
-                         const struct scrub_streams *streams, struct sl_media_track_choice choice,
-                         struct sl_media_scrub_plan *plan, struct sl_err *err)
+static sl_rc choose_tracks_and_plan_reencoding(const struct sl_os *os,
+                                               const struct sl_reporter *reporter, int file,
+                                               const struct scrub_streams *streams,
+                                               struct sl_media_track_choice choice,
+                                               struct sl_media_scrub_plan *plan, struct sl_err *err)
 {
     const struct scrub_stream *video, *audio;
     bool has_cover_art = false;
@@ -234,12 +240,12 @@ static sl_rc plan_tracks(const struct sl_os *os, const struct sl_reporter *repor
     SL_TRY(scrub_choose_track(streams, true, choice.sound, &audio, plan, err));
     if (video == NULL && audio == NULL)
         return sl_fail(err, SL_E_BROKEN, _("the file contains no picture or sound"));
-    if (streams->ordered_chapters || has_ignored_edit_list(streams, video) ||
-        has_ignored_edit_list(streams, audio))
+    if (streams->ordered_chapters || has_cuts_that_ffmpeg_ignores(streams, video) ||
+        has_cuts_that_ffmpeg_ignores(streams, audio))
         return refuse_hidden_content(err);
     plan->kind = SL_MEDIA_AUDIO;
     if (video != NULL)
-        SL_TRY(plan_video(os, reporter, file, streams, video, plan, err));
+        SL_TRY(probe_video_and_plan_reencoding(os, reporter, file, streams, video, plan, err));
     if (audio != NULL) {
         plan->has_audio = true;
         plan->audio_stream = audio->index;
@@ -265,14 +271,15 @@ sl_rc sl_media_scrub_make_plan(const struct sl_os *os, const struct sl_reporter 
     SL_TRY(media_read_range(os, file, 0, HEADER_BYTES, &header_buf, err));
     const struct sl_view header = sl_buf_view(&header_buf);
     SL_TRY(refuse_unsupported_type(header, err));
-    if (has_picture_header(header))
-        SL_TRY(read_picture_header(os, file, &plan, err));
+    if (is_png_webp_or_tiff(header))
+        SL_TRY(check_picture_and_get_orientation(os, file, &plan, err));
     if (is_heic(header)) {
-        SL_TRY(scrub_plan_heic(os, reporter, file, &plan, err));
+        SL_TRY(scrub_choose_primary_heic_image(os, reporter, file, &plan, err));
     } else {
         SL_TRY(scrub_list_streams(os, reporter, file, &streams, err));
-        if (!detect_still_picture(streams.format, &plan))
-            SL_TRY(plan_tracks(os, reporter, file, &streams, choice, &plan, err));
+        if (!set_plan_kind_if_still_picture(streams.format, &plan))
+            SL_TRY(choose_tracks_and_plan_reencoding(os, reporter, file, &streams, choice, &plan,
+                                                     err));
     }
     bool still = plan.kind == SL_MEDIA_PHOTO || plan.kind == SL_MEDIA_DRAWING;
     if (still && choice.picture > 1)

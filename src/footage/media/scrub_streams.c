@@ -20,7 +20,7 @@ static void copy_if_plain_name(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES
 }
 
 /* Returns the integer part of a decimal number, or 0 for ffprobe's "N/A". */
-static uint32_t parse_decimal(struct sl_view in)
+static uint32_t parse_integer_part_or_zero(struct sl_view in)
 {
     uint64_t number = sl_view_number(sl_view_until(&in, '.'));
 
@@ -40,13 +40,13 @@ static uint32_t parse_hex(struct sl_view in)
 
 /* Returns the sign of the next number in a row of the display matrix, which says how to rotate the
  * video. */
-static int parse_next_sign(struct sl_view *row)
+static int parse_sign_of_next_number(struct sl_view *row)
 {
     struct sl_view number = { row->at, 0 };
 
     while (number.len == 0 && row->len > 0)
         number = sl_view_until(row, ' ');
-    return number.len > 0 && number.at[0] == '-' ? -1 : parse_decimal(number) > 0;
+    return number.len > 0 && number.at[0] == '-' ? -1 : parse_integer_part_or_zero(number) > 0;
 }
 
 static void parse_stream_field(struct sl_view name, struct sl_view value, struct scrub_stream *s)
@@ -62,13 +62,13 @@ static void parse_stream_field(struct sl_view name, struct sl_view value, struct
     else if (sl_view_is(name, "id"))
         s->id = parse_hex(value);
     else if (sl_view_is(name, "width"))
-        s->width = parse_decimal(value);
+        s->width = parse_integer_part_or_zero(value);
     else if (sl_view_is(name, "height"))
-        s->height = parse_decimal(value);
+        s->height = parse_integer_part_or_zero(value);
     else if (sl_view_is(name, "channels"))
-        s->channels = parse_decimal(value);
+        s->channels = parse_integer_part_or_zero(value);
     else if (sl_view_is(name, "duration"))
-        s->seconds = parse_decimal(value);
+        s->seconds = parse_integer_part_or_zero(value);
     else if (sl_view_is(name, "DISPOSITION:default"))
         s->is_default = sl_view_is(value, "1");
     else if (sl_view_is(name, "DISPOSITION:attached_pic"))
@@ -77,8 +77,8 @@ static void parse_stream_field(struct sl_view name, struct sl_view value, struct
         s->cropped_by_ffmpeg = true;
     else if (sl_view_is(name, "00000000") || sl_view_is(name, "00000001")) {
         int *row = s->matrix[name.at[7] - '0'];
-        row[0] = parse_next_sign(&value);
-        row[1] = parse_next_sign(&value);
+        row[0] = parse_sign_of_next_number(&value);
+        row[1] = parse_sign_of_next_number(&value);
     }
 }
 

@@ -73,8 +73,8 @@ static sl_rc verify_mp4_structure(const struct sl_os *os, int copy, uint64_t byt
                : fail_unexpected_data(err);
 }
 
-static sl_rc verify_structure(const struct sl_os *os, int copy, enum sl_media_kind kind,
-                              struct sl_err *err)
+static sl_rc check_copy_has_no_extra_data(const struct sl_os *os, int copy, enum sl_media_kind kind,
+                                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) picture = sl_buf_upto(SCRUB_PICTURE_MAX);
     struct stat st;
@@ -118,8 +118,8 @@ static bool is_allowed_tag(struct sl_view name, struct sl_view value)
     return false;
 }
 
-static sl_rc verify_tags(const struct sl_os *os, const struct sl_reporter *reporter, int copy,
-                         struct sl_err *err)
+static sl_rc check_only_allowed_metadata(const struct sl_os *os, const struct sl_reporter *reporter,
+                                         int copy, struct sl_err *err)
 {
     static const char *const args[] = {
         "-v",
@@ -166,11 +166,11 @@ static sl_rc verify_no_sei_messages(const struct sl_os *os, const struct sl_repo
     return messages.len == 0 ? SL_OK : fail_unexpected_data(err);
 }
 
-sl_rc sl_media_scrub_verify(const struct sl_os *os, const struct sl_reporter *reporter, int copy,
-                            enum sl_media_kind kind, struct sl_err *err)
+sl_rc sl_media_scrub_verify_no_metadata(const struct sl_os *os, const struct sl_reporter *reporter,
+                                        int copy, enum sl_media_kind kind, struct sl_err *err)
 {
-    SL_TRY(verify_structure(os, copy, kind, err));
-    SL_TRY(verify_tags(os, reporter, copy, err));
+    SL_TRY(check_copy_has_no_extra_data(os, copy, kind, err));
+    SL_TRY(check_only_allowed_metadata(os, reporter, copy, err));
     return kind == SL_MEDIA_VIDEO ? verify_no_sei_messages(os, reporter, copy, err) : SL_OK;
 }
 

@@ -68,8 +68,8 @@ static struct sl_view history_root_path(const struct generation *gen)
 
 /* Cancels the new manifest at stack position `index`. Those of the parent folders are cancelled
  * too, because they would have to refer to it. */
-static void cancel_generation(struct sl_mhl_generation_adder *adder, size_t index,
-                              const char *reason)
+static void cancel_new_manifest_and_parents(struct sl_mhl_generation_adder *adder, size_t index,
+                                            const char *reason)
 {
     for (size_t i = index + 1; i-- > 0;) {
         struct generation *gen = &adder->open[i];
@@ -103,8 +103,8 @@ static struct sl_view folder_name_from_chain(const struct sl_mhl_chain *c)
     return (struct sl_view){ (const uint8_t *)name + prefix_len, len - suffix_len - prefix_len };
 }
 
-static sl_rc begin_generation(struct sl_mhl_generation_adder *adder, struct generation *gen,
-                              struct sl_err *err)
+static sl_rc begin_writing_next_manifest(struct sl_mhl_generation_adder *adder,
+                                         struct generation *gen, struct sl_err *err)
 {
     const struct sl_mhl_chain *old_chain = &gen->history->chain;
     SL_AUTO_FD folder = { .os = adder->args.os, .fd = -1 };
@@ -143,7 +143,7 @@ static sl_rc add_reference_to_parent(struct sl_mhl_generation_adder *adder,
     struct sl_view relative;
 
     if (parent == NULL || parent->writer == NULL ||
-        !sl_mhl_history_contains(parent->history, sl_buf_view(&gen->history->root), &relative))
+        !sl_mhl_history_covers_path(parent->history, sl_buf_view(&gen->history->root), &relative))
         return SL_OK;
     SL_TRY(sl_buf_put(&manifest, relative, err));
     SL_TRY(sl_mhl_put_text(&manifest, "/ascmhl/", err));
@@ -159,7 +159,7 @@ static void commit_deepest_generation(struct sl_mhl_generation_adder *adder)
     struct sl_err err = { 0 };
 
     if (gen->writer != NULL && gen->history->folders_differ && !adder->args.accept_folders)
-        cancel_generation(
+        cancel_new_manifest_and_parents(
             adder, adder->count - 1,
             _("the folders differ from their checksum manifest, and writing a new manifest would "
               "hide the difference\n"
@@ -167,37 +167,38 @@ static void commit_deepest_generation(struct sl_mhl_generation_adder *adder)
     if (gen->writer != NULL) {
         sl_rc rc = sl_mhl_writer_end(gen->writer, &hashes, &err);
         if (rc == SL_OK)
-            rc = sl_mhl_saver_commit(gen->saver, &gen->chain, &err);
+            rc = sl_mhl_saver_commit_and_extend_chain(gen->saver, &gen->chain, &err);
         if (rc != SL_OK)
-            cancel_generation(adder, adder->count - 1, err.text);
+            cancel_new_manifest_and_parents(adder, adder->count - 1, err.text);
     }
     adder->count--;
     if (gen->writer != NULL) {
         adder->written++;
         if (add_reference_to_parent(adder, gen, &hashes, &err) != SL_OK)
-            cancel_generation(adder, adder->count - 1, err.text);
+            cancel_new_manifest_and_parents(adder, adder->count - 1, err.text);
     }
     generation_clear(gen);
 }
 
-sl_rc sl_mhl_generation_advance_to(struct sl_mhl_generation_adder *adder, struct sl_view path,
-                                   struct sl_err *err)
+sl_rc sl_mhl_generation_commit_outside_path(struct sl_mhl_generation_adder *adder,
+                                            struct sl_view path, struct sl_err *err)
 {
     struct sl_view relative;
 
     if (adder->count == 0 ||
-        sl_mhl_history_contains(adder->open[adder->count - 1].history, path, &relative))
+        sl_mhl_history_covers_path(adder->open[adder->count - 1].history, path, &relative))
         return SL_OK;
-    SL_TRY(sl_mhl_check_finish_histories(adder->args.check, path, err));
+    SL_TRY(sl_mhl_check_report_histories_outside(adder->args.check, path, err));
     while (adder->count > 0 &&
-           !sl_mhl_history_contains(adder->open[adder->count - 1].history, path, &relative))
+           !sl_mhl_history_covers_path(adder->open[adder->count - 1].history, path, &relative))
         commit_deepest_generation(adder);
     return SL_OK;
 }
 
 sl_rc sl_mhl_generation_finish_all(struct sl_mhl_generation_adder *adder, struct sl_err *err)
 {
-    SL_TRY(sl_mhl_check_finish_histories(adder->args.check, (struct sl_view){ NULL, 0 }, err));
+    SL_TRY(
+        sl_mhl_check_report_histories_outside(adder->args.check, (struct sl_view){ NULL, 0 }, err));
     while (adder->count > 0)
         commit_deepest_generation(adder);
     return SL_OK;
@@ -205,8 +206,8 @@ sl_rc sl_mhl_generation_finish_all(struct sl_mhl_generation_adder *adder, struct
 
 /* ---- adding folders and files ---- */
 
-sl_rc sl_mhl_generation_add_folder(struct sl_mhl_generation_adder *adder,
-                                   const struct sl_card_item *item, struct sl_err *err)
+sl_rc sl_mhl_generation_begin_or_add_folder(struct sl_mhl_generation_adder *adder,
+                                            const struct sl_card_item *item, struct sl_err *err)
 {
     struct sl_view path = sl_card_item_path(item), relative;
     struct generation fresh = { .history = sl_mhl_find_open_history(adder->args.check, path),
@@ -218,16 +219,16 @@ sl_rc sl_mhl_generation_add_folder(struct sl_mhl_generation_adder *adder,
         SL_TRY(sl_array_grow(&at, adder->count, &adder->capacity, sizeof *adder->open, err));
         adder->open = at;
         adder->open[adder->count++] = fresh;
-        if (begin_generation(adder, &adder->open[adder->count - 1], &cause) != SL_OK)
-            cancel_generation(adder, adder->count - 1, cause.text);
+        if (begin_writing_next_manifest(adder, &adder->open[adder->count - 1], &cause) != SL_OK)
+            cancel_new_manifest_and_parents(adder, adder->count - 1, cause.text);
         return SL_OK;
     }
     struct generation *gen = adder->count > 0 ? &adder->open[adder->count - 1] : NULL;
     if (gen == NULL || gen->writer == NULL ||
-        !sl_mhl_history_contains(gen->history, path, &relative))
+        !sl_mhl_history_covers_path(gen->history, path, &relative))
         return SL_OK;
     if (sl_mhl_writer_add_folder(gen->writer, relative, item->stamp.mtime_s, &cause) != SL_OK)
-        cancel_generation(adder, adder->count - 1, cause.text);
+        cancel_new_manifest_and_parents(adder, adder->count - 1, cause.text);
     return SL_OK;
 }
 
@@ -238,7 +239,7 @@ unsigned sl_mhl_generation_needed_hashes(const struct sl_mhl_generation_adder *a
     struct sl_view relative;
 
     if (gen == NULL || gen->writer == NULL ||
-        !sl_mhl_history_contains(gen->history, path, &relative) ||
+        !sl_mhl_history_covers_path(gen->history, path, &relative) ||
         sl_mhl_ignore_matches(&gen->history->ignore, relative, false))
         return 0;
     return adder->args.write.hashes;
@@ -257,9 +258,9 @@ void sl_mhl_generation_add_file(struct sl_mhl_generation_adder *adder,
     if (sl_mhl_generation_needed_hashes(adder, sl_card_item_path(item)) == 0)
         return;
     struct generation *gen = &adder->open[adder->count - 1];
-    (void)sl_mhl_history_contains(gen->history, sl_card_item_path(item), &file.path);
+    (void)sl_mhl_history_covers_path(gen->history, sl_card_item_path(item), &file.path);
     if (sl_mhl_writer_add_file(gen->writer, &file, &cause) != SL_OK)
-        cancel_generation(adder, adder->count - 1, cause.text);
+        cancel_new_manifest_and_parents(adder, adder->count - 1, cause.text);
 }
 
 uint64_t sl_mhl_generation_written_count(const struct sl_mhl_generation_adder *adder)

@@ -7,14 +7,14 @@
  * written only if the user asks. A damaged history is not extended, nor are the histories above it,
  * which could not refer to its new generation. For each item of the walk, call in order:
  *
- *     sl_mhl_generation_advance_to()
- *     sl_mhl_check_folder(), sl_mhl_generation_add_folder()
+ *     sl_mhl_generation_commit_outside_path()
+ *     sl_mhl_check_enter_folder(), sl_mhl_generation_begin_or_add_folder()
  *     or sl_mhl_check_needed_hashes(), sl_mhl_generation_needed_hashes(),
  *        read the file with both sets of hashes,
  *        sl_mhl_check_file(), sl_mhl_generation_add_file()
  *
- * Call sl_mhl_generation_finish_all() before sl_mhl_check_end(). A write error (a full or read-only
- * disk) is passed to a callback, and cancels only that generation.
+ * Call sl_mhl_generation_finish_all() before sl_mhl_check_end_and_report_missing(). A write error
+ * (a full or read-only disk) is passed to a callback, and cancels only that generation.
  */
 #pragma once
 
@@ -43,11 +43,11 @@ SL_OWNED(mhl_generation_adder)
 
 /* Writes the new generation of each history that does not contain `path`, after the check has
  * reported its findings there. Fails like the check. */
-sl_rc sl_mhl_generation_advance_to(struct sl_mhl_generation_adder *adder, struct sl_view path,
-                                   struct sl_err *err);
+sl_rc sl_mhl_generation_commit_outside_path(struct sl_mhl_generation_adder *adder,
+                                            struct sl_view path, struct sl_err *err);
 /* Returns SL_E_SYSTEM if memory runs out. */
-sl_rc sl_mhl_generation_add_folder(struct sl_mhl_generation_adder *adder,
-                                   const struct sl_card_item *item, struct sl_err *err);
+sl_rc sl_mhl_generation_begin_or_add_folder(struct sl_mhl_generation_adder *adder,
+                                            const struct sl_card_item *item, struct sl_err *err);
 /* Returns the additional hashes (SL_HASH_BIT mask) to compute, or 0 if the file is not recorded in
  * any history. */
 unsigned sl_mhl_generation_needed_hashes(const struct sl_mhl_generation_adder *adder,

@@ -51,7 +51,7 @@ static sl_rc check_file_exists(const struct folder_search *s, struct sl_view fol
 
 /* ---- sampling the manifest's paths ---- */
 
-static sl_rc on_sample_record(void *ctx, const struct sl_mhl_record *r, struct sl_err *err)
+static sl_rc check_sampled_path_exists(void *ctx, const struct sl_mhl_record *r, struct sl_err *err)
 {
     static const struct sl_view nul = { (const uint8_t *)"", 1 }, here = { NULL, 0 };
     struct folder_search *s = ctx;
@@ -81,7 +81,8 @@ static sl_rc on_sample_record(void *ctx, const struct sl_mhl_record *r, struct s
 static sl_rc sample_manifest_paths(struct folder_search *s, int fd, bool needs_decoding,
                                    struct sl_err *err)
 {
-    struct sl_mhl_manifest_callbacks callbacks = { .ctx = s, .on_record = on_sample_record };
+    struct sl_mhl_manifest_callbacks callbacks = { .ctx = s,
+                                                   .on_record = check_sampled_path_exists };
     SL_AUTO_FREE(mhl_manifest) *m = NULL;
     uint8_t piece[PIECE_BYTES];
     struct sl_err parse_err = { 0 };
@@ -109,7 +110,8 @@ static bool is_named_after_folder(struct sl_view manifest, struct sl_view name)
            !isalnum(manifest.at[name.len]);
 }
 
-static sl_rc try_as_base_folder(struct folder_search *s, struct sl_view name, struct sl_err *err)
+static sl_rc choose_folder_if_it_has_samples(struct folder_search *s, struct sl_view name,
+                                             struct sl_err *err)
 {
     const char *sample = (const char *)s->samples.at;
     const bool name_matches = is_named_after_folder(s->name, name);
@@ -129,7 +131,7 @@ static sl_rc try_as_base_folder(struct folder_search *s, struct sl_view name, st
     return sl_buf_put(s->chosen, name, err);
 }
 
-static sl_rc try_sibling_folders(struct folder_search *s, struct sl_err *err)
+static sl_rc find_base_among_sibling_folders(struct folder_search *s, struct sl_err *err)
 {
     const struct sl_os *os = s->env->os;
     const struct sl_view folder = s->root.len > 0 ? s->root : SL_MHL_PATH_DOT;
@@ -140,7 +142,7 @@ static sl_rc try_sibling_folders(struct folder_search *s, struct sl_err *err)
     while (dir.fd >= 0 && (count = os->list(os->self, dir.fd, names, NAMES_PER_READ)) > 0) {
         for (ssize_t i = 0; i < count; i++)
             if (names[i].type == DT_DIR || names[i].type == DT_UNKNOWN)
-                SL_TRY(try_as_base_folder(s, sl_view_of(names[i].name), err));
+                SL_TRY(choose_folder_if_it_has_samples(s, sl_view_of(names[i].name), err));
     }
     return SL_OK;
 }
@@ -184,7 +186,7 @@ sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view
     s.root = (struct sl_view){ manifest.at, dir_len > 0 ? dir_len - 1 : 0 };
     sl_rc rc = sample_manifest_paths(&s, fd, needs_decoding, err);
     if (rc == SL_OK && !s.in_own_folder && s.sample_count > 0)
-        rc = try_sibling_folders(&s, err);
+        rc = find_base_among_sibling_folders(&s, err);
     if (!s.chosen_by_name && (s.matches != 1 || s.folders_seen > FOLDERS_MAX))
         ret->folder.len = 0;
     if (rc == SL_OK && !s.in_own_folder && s.matches == 0)
@@ -193,8 +195,9 @@ sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view
     return rc;
 }
 
-sl_rc sl_mhl_apply_base_folder(const struct sl_mhl_base_folder *base, struct sl_view path,
-                               struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_mhl_prepend_or_strip_base_folder(const struct sl_mhl_base_folder *base,
+                                          struct sl_view path, struct sl_buf *ret,
+                                          struct sl_err *err)
 {
     const struct sl_view folder = sl_buf_view(&base->folder);
 

@@ -43,9 +43,9 @@ sl_rc sl_mhl_chain_add(struct sl_mhl_chain *c, const struct sl_mhl_chain_link *l
     return SL_OK;
 }
 
-static sl_rc on_element_start(void *ctx, const char *namespace_uri, const char *name,
-                              unsigned depth, const struct sl_xml_attributes *attrs,
-                              struct sl_err *err)
+static sl_rc parse_chain_start_tag(void *ctx, const char *namespace_uri, const char *name,
+                                   unsigned depth, const struct sl_xml_attributes *attrs,
+                                   struct sl_err *err)
 {
     struct chain_reader *r = ctx;
     struct sl_view text;
@@ -87,8 +87,8 @@ static void parse_link_hash(struct chain_reader *r, const char *name, struct sl_
     memcpy(kind == SL_HASH_C4 ? r->link.c4 : r->link.other_digest, digest, sizeof digest);
 }
 
-static sl_rc on_element_end(void *ctx, const char *namespace_uri, const char *name, unsigned depth,
-                            struct sl_view text, struct sl_err *err)
+static sl_rc parse_chain_end_tag(void *ctx, const char *namespace_uri, const char *name,
+                                 unsigned depth, struct sl_view text, struct sl_err *err)
 {
     struct chain_reader *r = ctx;
 
@@ -116,10 +116,10 @@ sl_rc sl_mhl_chain_read(struct sl_xml_parser *parser, struct sl_view in, struct 
     struct chain_reader r = { 0 };
     SL_AUTO_CLEAR(xml_document) xml = { .parser = parser, .bytes_max = SL_MHL_CHAIN_BYTES_MAX };
 
-    xml.callbacks = (struct sl_xml_callbacks){ &r, on_element_start, on_element_end };
+    xml.callbacks = (struct sl_xml_callbacks){ &r, parse_chain_start_tag, parse_chain_end_tag };
     if (!sl_mhl_is_valid_xml_text(in))
         SL_TRY(sl_xml_parser_needs_decoding(parser, in, &xml.needs_decoding, err));
-    sl_rc rc = sl_xml_document_put(&xml, in, err);
+    sl_rc rc = sl_xml_document_parse_bytes(&xml, in, err);
     if (rc == SL_OK)
         rc = sl_xml_document_end(&xml, err);
     if (rc != SL_OK) {
@@ -162,8 +162,8 @@ static void put_u32(uint8_t ret[4], size_t value)
         ret[i] = (uint8_t)(value >> (8 * i));
 }
 
-bool sl_mhl_chain_compute_head(const struct sl_mhl_chain *c, uint32_t generations,
-                               struct sl_mhl_chain_head *ret)
+bool sl_mhl_chain_hash_first_links(const struct sl_mhl_chain *c, uint32_t generations,
+                                   struct sl_mhl_chain_head *ret)
 {
     SL_AUTO_FREE(sha256) *hash = NULL;
 

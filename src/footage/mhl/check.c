@@ -45,7 +45,7 @@ sl_rc sl_mhl_check_new(const struct sl_mhl_check_args *args, struct sl_mhl_check
     c->folders.spill = pager->spill;
     SL_TRY(sl_digest_set_new(&c->env.hashes, err));
     SL_TRY(sl_digest_set_new(&c->folders.set, err));
-    SL_TRY(sl_mhl_assign_to_parent_folders(&c->env, args->locations, err));
+    SL_TRY(sl_mhl_raise_roots_for_dot_dot_paths(&c->env, args->locations, err));
     sl_mhl_locations_sort(args->locations);
     *ret = SL_TAKE(c);
     return SL_OK;
@@ -130,9 +130,9 @@ static sl_rc is_mac_sidecar(struct sl_mhl_check *c, struct sl_mhl_history *h,
 
 /* Sets *ret if the absence of a listed file is not an error: an ignore pattern covers it, or it is
  * a sidecar file that macOS may have deleted. */
-static sl_rc may_be_absent(struct sl_mhl_check *c, struct sl_mhl_history *h,
-                           struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
-                           struct sl_view relative, bool *ret, struct sl_err *err)
+static sl_rc is_ignored_or_mac_sidecar(struct sl_mhl_check *c, struct sl_mhl_history *h,
+                                       struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
+                                       struct sl_view relative, bool *ret, struct sl_err *err)
 {
     const bool is_folder = idx == &h->contents;
 
@@ -170,7 +170,8 @@ static sl_rc report_unseen_entries(struct sl_mhl_check *c, struct sl_mhl_history
         if (entry.seen || entry.obsolete || entry.explained)
             continue;
         SL_TRY(sl_mhl_index_get_path(idx, &entry, &relative, err));
-        SL_TRY(may_be_absent(c, h, idx, &entry, sl_buf_view(&relative), &optional, err));
+        SL_TRY(
+            is_ignored_or_mac_sidecar(c, h, idx, &entry, sl_buf_view(&relative), &optional, err));
         SL_TRY(sl_mhl_history_full_path(h, sl_buf_view(&relative), &path, err));
         bool unreadable = is_in_unreadable_folder(c, sl_buf_view(&path));
         if (unreadable && is_folder_index)
@@ -183,12 +184,12 @@ static sl_rc report_unseen_entries(struct sl_mhl_check *c, struct sl_mhl_history
         else if (!optional)
             SL_TRY(sl_mhl_report_finding(&c->findings, finding, sl_buf_view(&path), "", err));
         for (size_t k = 0; k < c->count; k++)
-            sl_mhl_folders_mark_explained(c->histories[k], sl_buf_view(&path));
+            sl_mhl_folders_mute_parent_findings(c->histories[k], sl_buf_view(&path));
     }
     return SL_OK;
 }
 
-static uint64_t count_hash_probes(const struct sl_mhl_history *h)
+static uint64_t count_hash_table_probes(const struct sl_mhl_history *h)
 {
     return h->files.paths.probes + h->manifest_names.paths.probes + h->references.paths.probes +
            h->contents.paths.probes + h->structures.paths.probes;
@@ -196,8 +197,8 @@ static uint64_t count_hash_probes(const struct sl_mhl_history *h)
 
 /* Reports a history's missing files and altered folders, once. The walk must have left the
  * history's folder and all its subfolders. */
-static sl_rc report_remaining_findings(struct sl_mhl_check *c, struct sl_mhl_history *h,
-                                       struct sl_err *err)
+static sl_rc report_missing_and_altered_paths(struct sl_mhl_check *c, struct sl_mhl_history *h,
+                                              struct sl_err *err)
 {
     const uint64_t *found = c->findings.counts.found;
 
@@ -215,22 +216,23 @@ static sl_rc report_remaining_findings(struct sl_mhl_check *c, struct sl_mhl_his
     return SL_OK;
 }
 
-static sl_rc close_deepest_history(struct sl_mhl_check *c, struct sl_err *err)
+static sl_rc report_and_close_deepest_history(struct sl_mhl_check *c, struct sl_err *err)
 {
-    SL_TRY(report_remaining_findings(c, c->histories[c->count - 1], err));
+    SL_TRY(report_missing_and_altered_paths(c, c->histories[c->count - 1], err));
     SL_AUTO_FREE(mhl_history) *h = c->histories[--c->count];
-    c->probes += count_hash_probes(h);
+    c->probes += count_hash_table_probes(h);
     return SL_OK;
 }
 
-sl_rc sl_mhl_check_finish_histories(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
+sl_rc sl_mhl_check_report_histories_outside(struct sl_mhl_check *c, struct sl_view path,
+                                            struct sl_err *err)
 {
     struct sl_view relative;
 
-    SL_TRY(sl_mhl_folders_advance_to(c, path, err));
+    SL_TRY(sl_mhl_folders_close_outside_path(c, path, err));
     for (size_t i = c->count; i-- > 0;)
-        if (path.len == 0 || !sl_mhl_history_contains(c->histories[i], path, &relative))
-            SL_TRY(report_remaining_findings(c, c->histories[i], err));
+        if (path.len == 0 || !sl_mhl_history_covers_path(c->histories[i], path, &relative))
+            SL_TRY(report_missing_and_altered_paths(c, c->histories[i], err));
     return sl_pager_status(c->env.pager, err);
 }
 
@@ -240,9 +242,9 @@ static sl_rc close_histories_outside(struct sl_mhl_check *c, struct sl_view path
 {
     struct sl_view relative;
 
-    SL_TRY(sl_mhl_folders_advance_to(c, path, err));
-    while (c->count > 0 && !sl_mhl_history_contains(c->histories[c->count - 1], path, &relative))
-        SL_TRY(close_deepest_history(c, err));
+    SL_TRY(sl_mhl_folders_close_outside_path(c, path, err));
+    while (c->count > 0 && !sl_mhl_history_covers_path(c->histories[c->count - 1], path, &relative))
+        SL_TRY(report_and_close_deepest_history(c, err));
     return SL_OK;
 }
 
@@ -278,7 +280,7 @@ static sl_rc merge_path_spellings(struct sl_mhl_check *c, struct sl_view path, b
     for (size_t i = 0; i < c->count && is_unique; i++) {
         struct sl_mhl_history *h = c->histories[i];
         struct sl_view relative;
-        if (!sl_mhl_history_contains(h, path, &relative))
+        if (!sl_mhl_history_covers_path(h, path, &relative))
             continue;
         SL_TRY(sl_mhl_index_merge_spellings(is_folder ? &h->contents : &h->files, relative, err));
         if (is_folder)
@@ -287,17 +289,17 @@ static sl_rc merge_path_spellings(struct sl_mhl_check *c, struct sl_view path, b
     return SL_OK;
 }
 
-sl_rc sl_mhl_check_folder(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
+sl_rc sl_mhl_check_enter_folder(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
 {
     SL_TRY(close_histories_outside(c, path, err));
     SL_TRY(open_history_if_present(c, path, err));
     SL_TRY(merge_path_spellings(c, path, true, err));
-    SL_TRY(sl_mhl_folders_enter(c, path, err));
+    SL_TRY(sl_mhl_folders_push_and_mark_seen(c, path, err));
     return sl_pager_status(c->env.pager, err);
 }
 
-sl_rc sl_mhl_check_unreadable_folder(struct sl_mhl_check *c, struct sl_view path,
-                                     struct sl_err *err)
+sl_rc sl_mhl_check_note_unreadable_folder(struct sl_mhl_check *c, struct sl_view path,
+                                          struct sl_err *err)
 {
     struct sl_mhl_record r = { .path = path };
 
@@ -321,7 +323,7 @@ sl_rc sl_mhl_check_needed_hashes(struct sl_mhl_check *c, struct sl_view path, un
     for (size_t i = 0; i < c->count; i++) {
         struct sl_mhl_entry found;
         struct sl_view relative;
-        if (!sl_mhl_history_contains(c->histories[i], path, &relative))
+        if (!sl_mhl_history_covers_path(c->histories[i], path, &relative))
             continue;
         const struct sl_mhl_entry *entry =
             sl_mhl_index_find(&c->histories[i]->files, relative, &found);
@@ -436,7 +438,7 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
     for (size_t i = c->count; i-- > 0;) {
         struct sl_mhl_entry found;
         struct sl_view relative;
-        if (!sl_mhl_history_contains(c->histories[i], path, &relative))
+        if (!sl_mhl_history_covers_path(c->histories[i], path, &relative))
             continue;
         struct sl_mhl_entry *entry = sl_mhl_index_find(&c->histories[i]->files, relative, &found);
         if (is_entry_ignored(c->histories[i], entry, relative, false)) {
@@ -462,7 +464,7 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
         first_generation =
             entry->first_generation < first_generation ? entry->first_generation : first_generation;
     }
-    if (combined.result == SL_MHL_FILE_ALTERED && any_match && sl_camera_is_index(path, size))
+    if (combined.result == SL_MHL_FILE_ALTERED && any_match && sl_camera_is_index_file(path, size))
         combined.result = SL_MHL_FILE_REWRITTEN;
     c->findings.counts.added_later +=
         first_generation > 1 && combined.result == SL_MHL_FILE_MATCHES;
@@ -471,7 +473,7 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
     *result = combined.result;
     if (has_manifests(c) && !sl_mhl_is_manifest_path(path))
         SL_TRY(sl_mhl_moved_add_present(&c->moved, path, size, d, err));
-    SL_TRY(sl_mhl_folders_add_file(c, path, d, combined.result, err));
+    SL_TRY(sl_mhl_folders_add_file_to_hash(c, path, d, combined.result, err));
     SL_TRY(sl_pager_status(c->env.pager, err));
     return report_file_outcome(c, &combined, path, err);
 }
@@ -484,11 +486,11 @@ enum sl_mhl_action sl_mhl_action_for_result(enum sl_mhl_file_result result)
                                                                              : SL_MHL_ORIGINAL;
 }
 
-sl_rc sl_mhl_check_end(struct sl_mhl_check *c, struct sl_err *err)
+sl_rc sl_mhl_check_end_and_report_missing(struct sl_mhl_check *c, struct sl_err *err)
 {
-    SL_TRY(sl_mhl_folders_advance_to(c, (struct sl_view){ NULL, 0 }, err));
+    SL_TRY(sl_mhl_folders_close_outside_path(c, (struct sl_view){ NULL, 0 }, err));
     while (c->count > 0)
-        SL_TRY(close_deepest_history(c, err));
+        SL_TRY(report_and_close_deepest_history(c, err));
     SL_TRY(sl_mhl_moved_search_and_report(&c->moved, &c->env, &c->findings, err));
     return sl_pager_status(c->env.pager, err);
 }
@@ -509,12 +511,12 @@ bool sl_mhl_check_has_passed(const struct sl_mhl_check *c)
     return counts->generations + counts->standalone > 0;
 }
 
-uint64_t sl_mhl_check_probe_count(const struct sl_mhl_check *c)
+uint64_t sl_mhl_check_hash_table_probe_count(const struct sl_mhl_check *c)
 {
     uint64_t probes = c->probes;
 
     for (size_t i = 0; i < c->count; i++)
-        probes += count_hash_probes(c->histories[i]);
+        probes += count_hash_table_probes(c->histories[i]);
     return probes;
 }
 
@@ -523,7 +525,7 @@ struct sl_mhl_history *sl_mhl_find_open_history(const struct sl_mhl_check *c, st
     struct sl_view relative;
 
     for (size_t i = 0; i < c->count; i++)
-        if (sl_mhl_history_contains(c->histories[i], root, &relative) &&
+        if (sl_mhl_history_covers_path(c->histories[i], root, &relative) &&
             sl_mhl_path_is_dot(relative))
             return c->histories[i];
     return NULL;

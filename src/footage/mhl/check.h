@@ -5,12 +5,13 @@
  * manifests (its generations) and a chain file that lists them; histories may be nested. The calls
  * are, in order:
  *
- *     a walk whose items go to sl_mhl_locations_add_item(): finds the manifests, reads no content
+ *     a walk whose items go to sl_mhl_locations_add_if_manifest(): finds the manifests, reads no
+ *     content
  *     sl_mhl_check_new()
  *     a walk in the order of card/card.h, for each item
- *         sl_mhl_check_folder(), or
+ *         sl_mhl_check_enter_folder(), or
  *         sl_mhl_check_needed_hashes(), read the file with those hashes, sl_mhl_check_file()
- *     sl_mhl_check_end()
+ *     sl_mhl_check_end_and_report_missing()
  *
  * A path belongs to the nearest history above it; if that history does not list it, the histories
  * further up are searched. Each finding is counted and passed to a callback at once, and no finding
@@ -80,12 +81,12 @@ struct sl_mhl_locations {
 };
 #define SL_MHL_LOCATIONS_BYTES_MAX ((size_t)32 << 20)
 /* Returns an empty set of locations. `pager` must outlive it, and is also used by the check. */
-struct sl_mhl_locations sl_mhl_locations_empty(struct sl_pager *pager);
+struct sl_mhl_locations sl_mhl_locations_make_empty(struct sl_pager *pager);
 void sl_mhl_locations_clear(struct sl_mhl_locations *locations);
 /* Call this for every item of the walk. Only manifests, their folders and the paths in `names` use
  * memory. */
-sl_rc sl_mhl_locations_add_item(struct sl_mhl_locations *locations, const struct sl_card_item *item,
-                                struct sl_err *err);
+sl_rc sl_mhl_locations_add_if_manifest(struct sl_mhl_locations *locations,
+                                       const struct sl_card_item *item, struct sl_err *err);
 /* Walks the whole card to find the manifests, skipping folders that cannot be read. `totals` (may
  * be NULL) receives the card's totals. */
 sl_rc sl_mhl_locations_scan_card(struct sl_card *card, struct sl_mhl_locations *ret,
@@ -145,12 +146,12 @@ SL_OWNED(mhl_check)
 /* Call this for each folder, "." first. Finishes the histories that the walk has left, and reads
  * one that starts here. Returns SL_E_SYSTEM, or SL_E_BROKEN (a manifest changed while it was read),
  * only for problems with the card, the pager or the XML parser. A bad manifest is a finding. */
-sl_rc sl_mhl_check_folder(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err);
+sl_rc sl_mhl_check_enter_folder(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err);
 
 /* Call this for a folder that the walk cannot enter. Files listed inside it are reported as not
  * compared, instead of missing. */
-sl_rc sl_mhl_check_unreadable_folder(struct sl_mhl_check *c, struct sl_view path,
-                                     struct sl_err *err);
+sl_rc sl_mhl_check_note_unreadable_folder(struct sl_mhl_check *c, struct sl_view path,
+                                          struct sl_err *err);
 
 /* Returns the hashes (SL_HASH_BIT mask) to compute for this file, or 0 if there is nothing to
  * compare with. */
@@ -162,14 +163,14 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
                         const struct sl_digests *d, enum sl_mhl_file_result *result,
                         struct sl_err *err);
 /* Call this after the last item. Reports the missing files. */
-sl_rc sl_mhl_check_end(struct sl_mhl_check *c, struct sl_err *err);
+sl_rc sl_mhl_check_end_and_report_missing(struct sl_mhl_check *c, struct sl_err *err);
 
 const struct sl_mhl_counts *sl_mhl_check_get_counts(const struct sl_mhl_check *c);
 /* Returns whether the check passed: there was at least one manifest, and no finding other than
  * SL_MHL_NEW, SL_MHL_MOVED and SL_MHL_REWRITTEN. */
 bool sl_mhl_check_has_passed(const struct sl_mhl_check *c);
 /* Returns the number of hash table slots probed in all indexes. */
-uint64_t sl_mhl_check_probe_count(const struct sl_mhl_check *c);
+uint64_t sl_mhl_check_hash_table_probe_count(const struct sl_mhl_check *c);
 
 /* Gets the history whose folder is exactly `root`, as named by the walk: its chain, its ignore
  * patterns, and whether its chain and manifests are intact (only then may it be extended). Returns

@@ -15,7 +15,7 @@
  * cannot hide one. */
 static const uint8_t ZERO_KEY[SL_SIPHASH_KEY_BYTES];
 
-struct sl_mhl_locations sl_mhl_locations_empty(struct sl_pager *pager)
+struct sl_mhl_locations sl_mhl_locations_make_empty(struct sl_pager *pager)
 {
     return (struct sl_mhl_locations){ .bytes = sl_buf_upto(SL_MHL_LOCATIONS_BYTES_MAX),
                                       .names = sl_mhl_hash_table_new(pager, ZERO_KEY),
@@ -67,7 +67,8 @@ struct spelling_group {
     bool has_others;
 };
 
-static sl_rc hash_path(struct sl_view path, struct path_hashes *ret, struct sl_err *err)
+static sl_rc hash_exact_and_normalized_path(struct sl_view path, struct path_hashes *ret,
+                                            struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) normalized = sl_buf_upto(path.len * SL_MHL_PATH_GROWTH_MAX);
 
@@ -103,14 +104,14 @@ static sl_rc record_path_spelling(struct sl_mhl_locations *locations, struct sl_
 
     if (sl_mhl_path_is_plain_ascii(path))
         return SL_OK;
-    SL_TRY(hash_path(path, &hashes, err));
+    SL_TRY(hash_exact_and_normalized_path(path, &hashes, err));
     const struct spelling_group group = get_spelling_group(locations, &hashes);
     return sl_mhl_hash_table_set(&locations->names, normalized_path_key(&hashes), &group,
                                  sizeof group, NULL, err);
 }
 
-sl_rc sl_mhl_locations_add_item(struct sl_mhl_locations *locations, const struct sl_card_item *item,
-                                struct sl_err *err)
+sl_rc sl_mhl_locations_add_if_manifest(struct sl_mhl_locations *locations,
+                                       const struct sl_card_item *item, struct sl_err *err)
 {
     struct sl_view path = sl_card_item_path(item), parent = parent_folder(path);
     bool is_folder = item->type == SL_CARD_FOLDER;
@@ -151,7 +152,7 @@ sl_rc sl_mhl_locations_scan_card(struct sl_card *card, struct sl_mhl_locations *
         SL_TRY(sl_card_walk_next(walk, &item, &more, err));
         if (!more)
             break;
-        SL_TRY(sl_mhl_locations_add_item(ret, &item, err));
+        SL_TRY(sl_mhl_locations_add_if_manifest(ret, &item, err));
     }
     sl_card_walk_get_summary(walk, NULL, totals);
     return SL_OK;
@@ -202,7 +203,7 @@ sl_rc sl_mhl_is_spelling_unique(struct sl_mhl_locations *locations, struct sl_vi
     *ret = memchr(path.at, '\\', path.len) == NULL;
     if (!*ret || locations->names.count == 0)
         return SL_OK;
-    SL_TRY(hash_path(path, &hashes, err));
+    SL_TRY(hash_exact_and_normalized_path(path, &hashes, err));
     *ret = !get_spelling_group(locations, &hashes).has_others;
     return sl_pager_status(locations->pager, err);
 }

@@ -16,7 +16,7 @@ static struct sl_mhl_history *find_enclosing_history(const struct sl_mhl_check *
 {
     for (size_t i = c->count; i-- > 0;) {
         struct sl_mhl_history *h = c->histories[i];
-        if (h->generations > 0 && sl_mhl_history_contains(h, path, relative) &&
+        if (h->generations > 0 && sl_mhl_history_covers_path(h, path, relative) &&
             !sl_mhl_path_is_dot(*relative))
             return h;
     }
@@ -59,13 +59,14 @@ static sl_rc add_to_folder_hash(struct sl_mhl_check *c, struct sl_view name, enu
 
     if (role == CHILD_SKIPPED || c->folders.count == 0)
         return SL_OK;
-    return sl_mhl_folders_add_child(&c->folders, name, role == CHILD_INCLUDED ? content : &none,
-                                    role == CHILD_INCLUDED ? structure : &none, err);
+    return sl_mhl_folders_add_child_digests(&c->folders, name,
+                                            role == CHILD_INCLUDED ? content : &none,
+                                            role == CHILD_INCLUDED ? structure : &none, err);
 }
 
-sl_rc sl_mhl_folders_add_file(struct sl_mhl_check *c, struct sl_view path,
-                              const struct sl_digests *d, enum sl_mhl_file_result result,
-                              struct sl_err *err)
+sl_rc sl_mhl_folders_add_file_to_hash(struct sl_mhl_check *c, struct sl_view path,
+                                      const struct sl_digests *d, enum sl_mhl_file_result result,
+                                      struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) name = { 0 };
     struct sl_mhl_entry entry;
@@ -104,8 +105,8 @@ static enum child_role folder_role_in_parent_hash(const struct sl_mhl_check *c, 
 /* Compares a finished folder's hashes with every history that lists it, and records the results.
  * The search upwards stops at a history that was extended without its parent, because the parent's
  * hashes are then out of date. */
-static bool differs_from_any_history(struct sl_mhl_check *c, struct sl_view path,
-                                     const struct sl_mhl_folder_hashes *actual)
+static bool check_and_mark_folder_mismatch(struct sl_mhl_check *c, struct sl_view path,
+                                           const struct sl_mhl_folder_hashes *actual)
 {
     bool differs = false;
 
@@ -114,7 +115,7 @@ static bool differs_from_any_history(struct sl_mhl_check *c, struct sl_view path
         struct sl_mhl_history *h = c->histories[i];
         struct sl_mhl_entry content, structure;
         struct sl_view relative;
-        if (!sl_mhl_history_contains(h, path, &relative) ||
+        if (!sl_mhl_history_covers_path(h, path, &relative) ||
             sl_mhl_index_find(&h->contents, relative, &content) == NULL ||
             sl_mhl_index_find(&h->structures, relative, &structure) == NULL)
             continue;
@@ -141,7 +142,7 @@ sl_rc sl_mhl_folders_add_unreadable(struct sl_mhl_check *c, struct sl_view path,
                               listed ? CHILD_INVALIDATES : CHILD_SKIPPED, &none, &none, err);
 }
 
-static sl_rc close_deepest_folder(struct sl_mhl_check *c, struct sl_err *err)
+static sl_rc pop_folder_and_compare_hashes(struct sl_mhl_check *c, struct sl_err *err)
 {
     const struct sl_mhl_folder *f = &c->folders.open[c->folders.count - 1];
     struct sl_view path =
@@ -152,7 +153,7 @@ static sl_rc close_deepest_folder(struct sl_mhl_check *c, struct sl_err *err)
     SL_TRY(sl_mhl_folders_pop_and_hash(&c->folders, &hashes, err));
     if (c->count == 0)
         return SL_OK;
-    bool differs = differs_from_any_history(c, path, &hashes);
+    bool differs = check_and_mark_folder_mismatch(c, path, &hashes);
     struct sl_view relative;
     struct sl_mhl_history *h = find_enclosing_history(c, path, &relative);
     if (h == NULL)
@@ -164,18 +165,20 @@ static sl_rc close_deepest_folder(struct sl_mhl_check *c, struct sl_err *err)
                               &hashes.content, &hashes.structure, err);
 }
 
-sl_rc sl_mhl_folders_advance_to(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
+sl_rc sl_mhl_folders_close_outside_path(struct sl_mhl_check *c, struct sl_view path,
+                                        struct sl_err *err)
 {
     while (c->folders.count > 0) {
         size_t bytes = c->folders.open[c->folders.count - 1].path_bytes;
         if (sl_mhl_path_is_inside(path, (struct sl_view){ c->path.at, bytes }))
             return SL_OK;
-        SL_TRY(close_deepest_folder(c, err));
+        SL_TRY(pop_folder_and_compare_hashes(c, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_mhl_folders_enter(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
+sl_rc sl_mhl_folders_push_and_mark_seen(struct sl_mhl_check *c, struct sl_view path,
+                                        struct sl_err *err)
 {
     struct sl_view relative;
 
@@ -183,7 +186,7 @@ sl_rc sl_mhl_folders_enter(struct sl_mhl_check *c, struct sl_view path, struct s
     for (size_t i = 0; i < c->count; i++) {
         struct sl_mhl_history *h = c->histories[i];
         struct sl_mhl_entry entry;
-        if (sl_mhl_history_contains(h, path, &relative) &&
+        if (sl_mhl_history_covers_path(h, path, &relative) &&
             sl_mhl_index_find(&h->contents, relative, &entry) != NULL) {
             entry.seen = true;
             sl_mhl_index_store_entry(&h->contents, &entry);
@@ -199,11 +202,11 @@ sl_rc sl_mhl_folders_enter(struct sl_mhl_check *c, struct sl_view path, struct s
 
 /* ---- reporting altered folders ---- */
 
-void sl_mhl_folders_mark_explained(struct sl_mhl_history *h, struct sl_view path)
+void sl_mhl_folders_mute_parent_findings(struct sl_mhl_history *h, struct sl_view path)
 {
     struct sl_view relative;
 
-    if (!sl_mhl_history_contains(h, path, &relative))
+    if (!sl_mhl_history_covers_path(h, path, &relative))
         return;
     for (;;) {
         const uint8_t *slash = memrchr(relative.at, '/', relative.len);

@@ -33,9 +33,9 @@ static sl_rc store_child_digest(struct sl_mhl_folders *f, struct sl_external_sor
     return SL_OK;
 }
 
-sl_rc sl_mhl_folders_add_child(struct sl_mhl_folders *f, struct sl_view name,
-                               const struct sl_digests *content, const struct sl_digests *structure,
-                               struct sl_err *err)
+sl_rc sl_mhl_folders_add_child_digests(struct sl_mhl_folders *f, struct sl_view name,
+                                       const struct sl_digests *content,
+                                       const struct sl_digests *structure, struct sl_err *err)
 {
     struct sl_mhl_folder *folder = &f->open[f->count - 1];
     unsigned available = content->present & structure->present;

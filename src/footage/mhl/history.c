@@ -50,8 +50,8 @@ static sl_rc report_history_defect(struct history_loader *loader, enum sl_mhl_fi
     return sl_mhl_report_finding(loader->findings, finding, path, detail, err);
 }
 
-bool sl_mhl_history_contains(const struct sl_mhl_history *h, struct sl_view path,
-                             struct sl_view *relative)
+bool sl_mhl_history_covers_path(const struct sl_mhl_history *h, struct sl_view path,
+                                struct sl_view *relative)
 {
     struct sl_view root = sl_buf_view(&h->root);
 
@@ -85,13 +85,14 @@ static bool make_path_safe(struct sl_view *path, struct sl_buf *tidy)
 {
     if (sl_mhl_path_is_safe(*path))
         return true;
-    if (sl_mhl_path_tidy(*path, tidy, NULL) != SL_OK || !sl_mhl_path_is_safe(sl_buf_view(tidy)))
+    if (sl_mhl_path_drop_empty_and_dot_parts(*path, tidy, NULL) != SL_OK ||
+        !sl_mhl_path_is_safe(sl_buf_view(tidy)))
         return false;
     *path = sl_buf_view(tidy);
     return true;
 }
 
-static sl_rc on_file_record(void *ctx, const struct sl_mhl_record *r, struct sl_err *err)
+static sl_rc index_file_record(void *ctx, const struct sl_mhl_record *r, struct sl_err *err)
 {
     struct history_loader *loader = ctx;
     struct sl_mhl_record resolved = *r;
@@ -107,20 +108,20 @@ static sl_rc on_file_record(void *ctx, const struct sl_mhl_record *r, struct sl_
     if (loader->base.folder.len == 0)
         return sl_mhl_index_add_record(&loader->history->files, &resolved, err);
     SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)4 * SL_PATH_MAX);
-    SL_TRY(sl_mhl_apply_base_folder(&loader->base, resolved.path, &path, err));
+    SL_TRY(sl_mhl_prepend_or_strip_base_folder(&loader->base, resolved.path, &path, err));
     resolved.path = sl_buf_view(&path);
     return sl_mhl_index_add_record(&loader->history->files, &resolved, err);
 }
 
-static sl_rc on_ignore_pattern(void *ctx, struct sl_view text, struct sl_err *err)
+static sl_rc add_mhl_ignore_pattern(void *ctx, struct sl_view text, struct sl_err *err)
 {
     struct history_loader *loader = ctx;
 
     return sl_mhl_ignore_add_pattern(&loader->history->ignore, text, err);
 }
 
-static sl_rc on_manifest_reference(void *ctx, struct sl_view path, const struct sl_digests *d,
-                                   struct sl_err *err)
+static sl_rc index_manifest_reference(void *ctx, struct sl_view path, const struct sl_digests *d,
+                                      struct sl_err *err)
 {
     struct history_loader *loader = ctx;
     struct sl_mhl_record r = { .path = path, .digests = *d };
@@ -130,7 +131,8 @@ static sl_rc on_manifest_reference(void *ctx, struct sl_view path, const struct 
     return sl_mhl_index_add_record(&loader->history->references, &r, err);
 }
 
-static sl_rc on_folder_record(void *ctx, const struct sl_mhl_folder_record *r, struct sl_err *err)
+static sl_rc index_folder_record(void *ctx, const struct sl_mhl_folder_record *r,
+                                 struct sl_err *err)
 {
     struct history_loader *loader = ctx;
     bool is_root = sl_mhl_path_is_dot(r->path);
@@ -142,7 +144,8 @@ static sl_rc on_folder_record(void *ctx, const struct sl_mhl_folder_record *r, s
         (previous.len > 0 && !make_path_safe(&previous, &loader->tidy[1])))
         return report_history_defect(loader, SL_MHL_PATH_UNSAFE, loader->manifest, "", err);
     if (previous.len > 0)
-        SL_TRY(sl_mhl_index_rename_folder(&loader->history->folder_renames, previous, path, err));
+        SL_TRY(sl_mhl_index_record_folder_rename(&loader->history->folder_renames, previous, path,
+                                                 err));
     struct sl_mhl_record content = { .path = path, .digests = r->content };
     struct sl_mhl_record structure = { .path = path, .digests = r->structure };
     loader->history->folder_hashes |= r->content.present | r->structure.present;
@@ -246,7 +249,7 @@ static struct sl_mhl_entry *find_parent_reference(const struct history_loader *l
     struct sl_mhl_history *parent = loader->env->parents[i];
     struct sl_view relative;
 
-    return sl_mhl_history_contains(parent, loader->manifest, &relative)
+    return sl_mhl_history_covers_path(parent, loader->manifest, &relative)
                ? sl_mhl_index_find(&parent->references, relative, ret)
                : NULL;
 }
@@ -263,7 +266,7 @@ static sl_rc get_parent_hash_kinds(const struct history_loader *loader, unsigned
     for (size_t i = 0; i < loader->env->parent_count; i++) {
         struct sl_mhl_history *parent = loader->env->parents[i];
         struct sl_view relative;
-        if (is_unique && sl_mhl_history_contains(parent, loader->manifest, &relative))
+        if (is_unique && sl_mhl_history_covers_path(parent, loader->manifest, &relative))
             SL_TRY(sl_mhl_index_merge_spellings(&parent->references, relative, err));
         struct sl_mhl_entry entry;
         *ret |= find_parent_reference(loader, i, &entry) != NULL ? entry.hash_mask : 0;
@@ -290,7 +293,8 @@ static bool differs_from_parent_hash(struct history_loader *loader, const struct
 
 /* Returns whether the manifest has the hash that the chain file records. If so, `link` receives the
  * manifest's C4 hash, whichever kind it had before. */
-static bool verify_chain_link(struct sl_mhl_chain_link *link, const struct sl_digests *actual)
+static bool verify_link_hash_and_set_c4(struct sl_mhl_chain_link *link,
+                                        const struct sl_digests *actual)
 {
     const uint8_t *expected = link->hash_kind == SL_HASH_C4 ? link->c4 : link->other_digest;
 
@@ -319,7 +323,7 @@ static struct sl_view manifest_subfolder(const struct history_loader *loader)
     const size_t name_len = sl_mhl_path_basename(loader->manifest).len;
 
     if (!loader->standalone ||
-        !sl_mhl_history_contains(loader->history, loader->manifest, &relative) ||
+        !sl_mhl_history_covers_path(loader->history, loader->manifest, &relative) ||
         relative.len == name_len)
         return (struct sl_view){ 0 };
     return (struct sl_view){ relative.at, relative.len - name_len - 1 };
@@ -327,11 +331,12 @@ static struct sl_view manifest_subfolder(const struct history_loader *loader)
 
 /* Reads one manifest into the history. `link` is its record in the chain file, or NULL if it has
  * none. */
-static sl_rc read_manifest(struct history_loader *loader, int fd, struct sl_mhl_chain_link *link,
-                           struct sl_err *err)
+static sl_rc verify_and_index_manifest(struct history_loader *loader, int fd,
+                                       struct sl_mhl_chain_link *link, struct sl_err *err)
 {
-    struct sl_mhl_manifest_callbacks callbacks = { loader, on_file_record, on_ignore_pattern,
-                                                   on_manifest_reference, on_folder_record };
+    struct sl_mhl_manifest_callbacks callbacks = { loader, index_file_record,
+                                                   add_mhl_ignore_pattern, index_manifest_reference,
+                                                   index_folder_record };
     SL_AUTO_FREE(mhl_manifest) *m = NULL;
     struct sl_digests digests;
     struct sl_err parse_err = { 0 };
@@ -359,7 +364,7 @@ static sl_rc read_manifest(struct history_loader *loader, int fd, struct sl_mhl_
     SL_TRY(sl_xml_parser_status(loader->env->xml, err));
     sl_digest_set_finish(loader->env->hashes, &digests);
     bool parent_differs = differs_from_parent_hash(loader, &digests);
-    if ((link != NULL && !verify_chain_link(link, &digests)) || parent_differs)
+    if ((link != NULL && !verify_link_hash_and_set_c4(link, &digests)) || parent_differs)
         SL_TRY(report_history_defect(loader, SL_MHL_MANIFEST_CHANGED, loader->manifest, "", err));
     if (parse_err.rc == SL_OK)
         parse_err.rc = sl_mhl_index_apply_file_renames(&loader->history->files, &parse_err);
@@ -383,7 +388,7 @@ static sl_rc open_and_read_manifest(struct history_loader *loader, struct sl_vie
     loader->manifest = path;
     if (file.fd < 0)
         return report_history_defect(loader, SL_MHL_MANIFEST_MISSING, path, "", err);
-    return read_manifest(loader, file.fd, link, err);
+    return verify_and_index_manifest(loader, file.fd, link, err);
 }
 
 /* ---- the chain file, which lists the manifests ---- */
@@ -399,8 +404,8 @@ static void describe_chain_gap(uint32_t last, uint32_t current, char *ret, size_
         (void)snprintf(ret, capacity, _("manifest %u comes after manifest %u"), current, last);
 }
 
-static sl_rc check_chain_numbering(struct history_loader *loader, struct sl_view path,
-                                   struct sl_err *err)
+static sl_rc report_chain_gaps_and_duplicates(struct history_loader *loader, struct sl_view path,
+                                              struct sl_err *err)
 {
     const struct sl_mhl_chain *c = &loader->history->chain;
 
@@ -422,15 +427,15 @@ static sl_rc check_chain_numbering(struct history_loader *loader, struct sl_view
     return SL_OK;
 }
 
-static sl_rc check_known_chain_head(struct history_loader *loader, struct sl_view path,
-                                    struct sl_err *err)
+static sl_rc report_if_chain_was_rewritten(struct history_loader *loader, struct sl_view path,
+                                           struct sl_err *err)
 {
     const struct sl_mhl_chain_head *known = &loader->env->head;
     struct sl_mhl_chain_head current;
 
     if (known->generations == 0 || loader->history->root.len > 0)
         return SL_OK;
-    if (sl_mhl_chain_compute_head(&loader->history->chain, known->generations, &current) &&
+    if (sl_mhl_chain_hash_first_links(&loader->history->chain, known->generations, &current) &&
         memcmp(current.sha256, known->sha256, sizeof current.sha256) == 0)
         return SL_OK;
     return report_history_defect(loader, SL_MHL_CHAIN_SHORT, path, "", err);
@@ -462,7 +467,7 @@ static sl_rc read_chain_file(struct history_loader *loader, struct sl_view path,
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", parse_err.text);
     loader->history->has_chain = true;
-    return check_chain_numbering(loader, path, err);
+    return report_chain_gaps_and_duplicates(loader, path, err);
 }
 
 /* Collects the manifests' file names that are not plain ASCII, because the chain file may spell
@@ -518,9 +523,9 @@ static sl_rc is_manifest_in_chain(struct history_loader *loader, struct sl_view 
 /* Reads the standalone manifests, and reports each manifest in the ascmhl folder that the chain
  * file does not list. If the chain file is unreadable, those manifests are read too, because there
  * is nothing else to compare with. */
-static sl_rc read_unchained_manifests(struct history_loader *loader,
-                                      const struct sl_mhl_location *locations, size_t count,
-                                      struct sl_err *err)
+static sl_rc read_or_report_unchained_manifests(struct history_loader *loader,
+                                                const struct sl_mhl_location *locations,
+                                                size_t count, struct sl_err *err)
 {
     for (size_t i = 0; i < count; i++) {
         struct sl_view path = sl_mhl_location_path(loader->env->locations, &locations[i]);
@@ -549,7 +554,7 @@ static bool has_ascmhl_folder(const struct sl_mhl_location *locations, size_t co
 
 /* Sets `ahead_of_parent` if there is a parent history, and it does not refer to this history's
  * newest manifest. */
-static sl_rc detect_ahead_of_parent(struct history_loader *loader, struct sl_err *err)
+static sl_rc mark_if_newer_than_parent_history(struct history_loader *loader, struct sl_err *err)
 {
     const struct sl_mhl_chain *chain = &loader->history->chain;
     SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)2 * SL_PATH_MAX);
@@ -566,7 +571,7 @@ static sl_rc detect_ahead_of_parent(struct history_loader *loader, struct sl_err
     SL_TRY(sl_mhl_history_full_path(loader->history, sl_view_of(HISTORY_FOLDER), &path, err));
     SL_TRY(sl_mhl_path_append(&path, sl_view_of(chain->links[chain->count - 1].path), err));
     struct sl_mhl_history *parent = loader->env->parents[i - 1];
-    if (!sl_mhl_history_contains(parent, sl_buf_view(&path), &relative))
+    if (!sl_mhl_history_covers_path(parent, sl_buf_view(&path), &relative))
         return SL_OK;
     /* The parent history may spell the path differently from the chain file. */
     SL_TRY(sl_mhl_index_merge_spellings(&parent->references, relative, err));
@@ -574,7 +579,7 @@ static sl_rc detect_ahead_of_parent(struct history_loader *loader, struct sl_err
     return SL_OK;
 }
 
-static sl_rc load_history(struct history_loader *loader, struct sl_err *err)
+static sl_rc load_mhl_history(struct history_loader *loader, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) chain = sl_buf_upto((size_t)2 * SL_PATH_MAX);
     const struct sl_mhl_location *locations = NULL;
@@ -588,9 +593,9 @@ static sl_rc load_history(struct history_loader *loader, struct sl_err *err)
         SL_TRY(read_chain_file(loader, sl_buf_view(&chain), err));
         SL_TRY(read_manifests_in_chain(loader, locations, count, err));
     }
-    SL_TRY(check_known_chain_head(loader, sl_buf_view(&chain), err));
-    SL_TRY(detect_ahead_of_parent(loader, err));
-    SL_TRY(read_unchained_manifests(loader, locations, count, err));
+    SL_TRY(report_if_chain_was_rewritten(loader, sl_buf_view(&chain), err));
+    SL_TRY(mark_if_newer_than_parent_history(loader, err));
+    SL_TRY(read_or_report_unchained_manifests(loader, locations, count, err));
     SL_TRY(sl_mhl_index_apply_folder_renames(&loader->history->files,
                                              &loader->history->folder_renames, err));
     return sl_mhl_index_apply_folder_renames(&loader->history->references,
@@ -614,7 +619,7 @@ sl_rc sl_mhl_history_read(const struct sl_mhl_check_env *env, struct sl_view roo
     if (rc == SL_OK) {
         h->intact = true;
         h->root = sl_buf_upto(SL_PATH_MAX);
-        h->ignore = sl_mhl_ignore_empty();
+        h->ignore = sl_mhl_ignore_make_empty();
         h->files = sl_mhl_index_new(env->pager, env->key);
         h->manifest_names = sl_mhl_index_new(env->pager, env->key);
         h->references = sl_mhl_index_new(env->pager, env->key);
@@ -624,7 +629,7 @@ sl_rc sl_mhl_history_read(const struct sl_mhl_check_env *env, struct sl_view roo
         rc = sl_buf_put(&h->root, root, err);
     }
     if (rc == SL_OK)
-        rc = load_history(&loader, err);
+        rc = load_mhl_history(&loader, err);
     free(loader.piece);
     sl_buf_clear(&loader.tidy[0]);
     sl_buf_clear(&loader.tidy[1]);

@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "mhl/paths.h"
 
-struct sl_mhl_ignore sl_mhl_ignore_empty(void)
+struct sl_mhl_ignore sl_mhl_ignore_make_empty(void)
 {
     return (struct sl_mhl_ignore){ .text = sl_buf_upto((size_t)SL_MHL_PATTERNS_MAX *
                                                        (SL_MHL_PATTERN_BYTES_MAX + 1)) };
@@ -137,7 +137,7 @@ static struct glob_element match_glob_element(struct sl_view glob, size_t at, ui
 
 /* A "*" can match nothing, so this function activates the pattern position after each active "*".
  * At the start of a name, "**" and its slash can match nothing too: "**" + "/b" matches "b". */
-static void skip_empty_wildcards(struct sl_view glob, bool *active, bool at_name_start)
+static void activate_positions_after_stars(struct sl_view glob, bool *active, bool at_name_start)
 {
     for (size_t i = 0; i < glob.len; i++) {
         if (!active[i])
@@ -158,7 +158,7 @@ static bool glob_matches(struct sl_view glob, struct sl_view text)
     bool active[2][SL_MHL_PATTERN_BYTES_MAX + 2] = { { true } };
     unsigned current = 0;
 
-    skip_empty_wildcards(glob, active[current], true);
+    activate_positions_after_stars(glob, active[current], true);
     for (size_t t = 0; t < text.len; t++, current ^= 1) {
         bool any = false;
         bool *next = active[current ^ 1];
@@ -175,7 +175,7 @@ static bool glob_matches(struct sl_view glob, struct sl_view text)
         }
         if (!any)
             return false;
-        skip_empty_wildcards(glob, next, text.at[t] == '/');
+        activate_positions_after_stars(glob, next, text.at[t] == '/');
     }
     return active[current][glob.len];
 }
@@ -187,7 +187,7 @@ static bool rule_matches(const struct ignore_rule *rule, struct sl_view path, bo
     return glob_matches(rule->glob, rule->anchored ? path : sl_mhl_path_basename(path));
 }
 
-static bool is_always_ignored(struct sl_view path)
+static bool is_ds_store_or_ascmhl(struct sl_view path)
 {
     struct sl_view name = sl_mhl_path_basename(path);
 
@@ -202,7 +202,7 @@ static bool is_path_itself_ignored(const struct sl_mhl_ignore *ignore, struct sl
     bool ignored = false;
     struct ignore_rule rule;
 
-    if (is_always_ignored(path))
+    if (is_ds_store_or_ascmhl(path))
         return true;
     for (size_t n = 0; n < ignore->count; n++, at += strlen(at) + 1) {
         if (parse_ignore_rule(at, &rule) && rule.negated == ignored &&

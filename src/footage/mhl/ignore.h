@@ -23,7 +23,7 @@ struct sl_mhl_ignore {
     struct sl_buf text; /* each pattern NUL-terminated */
 };
 
-struct sl_mhl_ignore sl_mhl_ignore_empty(void);
+struct sl_mhl_ignore sl_mhl_ignore_make_empty(void);
 void sl_mhl_ignore_clear(struct sl_mhl_ignore *ignore);
 
 /* Adds a pattern unless it is already present; a history's patterns are never removed. Returns

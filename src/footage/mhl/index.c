@@ -182,8 +182,8 @@ sl_rc sl_mhl_index_find_or_add(struct sl_mhl_index *idx, struct sl_view path,
                : join_spelling_group(idx, ret, path, err);
 }
 
-sl_rc sl_mhl_index_record_spelling(struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
-                                   struct sl_err *err)
+sl_rc sl_mhl_index_detect_spelling_clash(struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
+                                         struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) path = { 0 };
     SL_AUTO_CLEAR(buf) key = { 0 };
@@ -232,7 +232,7 @@ sl_rc sl_mhl_index_add_record(struct sl_mhl_index *idx, const struct sl_mhl_reco
     SL_TRY(sl_mhl_index_find_or_add(idx, r->path, &entry, err));
     sl_rc rc = sl_mhl_index_merge_record(idx, &entry, r, err);
     sl_mhl_index_store_entry(idx, &entry);
-    return rc == SL_OK ? sl_mhl_index_record_spelling(idx, &entry, err) : rc;
+    return rc == SL_OK ? sl_mhl_index_detect_spelling_clash(idx, &entry, err) : rc;
 }
 
 /* ---- merging the entries of one file ---- */
@@ -243,7 +243,7 @@ static sl_rc merge_entry_from(struct sl_mhl_index *idx, struct sl_mhl_entry *ent
     const bool is_new = entry->manifest == 0 && entry->newest_value == 0 && !entry->failed &&
                         !entry->has_unparsed_hash;
 
-    SL_TRY(sl_mhl_index_copy_values(idx, entry, from, err));
+    SL_TRY(sl_mhl_index_copy_hashes_and_size(idx, entry, from, err));
     if (is_new || from->first_generation < entry->first_generation)
         entry->first_generation = from->first_generation;
     entry->seen |= from->seen;

@@ -72,8 +72,8 @@ sl_rc sl_mhl_index_apply_file_renames(struct sl_mhl_index *idx, struct sl_err *e
 
 /* Records that the folder `path` is renamed to `new_path` from the current generation on. Fails
  * like sl_mhl_index_add_record(). */
-sl_rc sl_mhl_index_rename_folder(struct sl_mhl_index *idx, struct sl_view path,
-                                 struct sl_view new_path, struct sl_err *err);
+sl_rc sl_mhl_index_record_folder_rename(struct sl_mhl_index *idx, struct sl_view path,
+                                        struct sl_view new_path, struct sl_err *err);
 /* Applies `folder_renames`, filled by the function above, to the entries that no manifest has
  * listed since the rename. Fails like sl_mhl_index_add_record(). */
 sl_rc sl_mhl_index_apply_folder_renames(struct sl_mhl_index *idx,

@@ -21,8 +21,8 @@ sl_rc sl_mhl_index_find_or_add(struct sl_mhl_index *idx, struct sl_view path,
                                struct sl_mhl_entry *ret, struct sl_err *err);
 /* Records that the current manifest lists the entry. If it has also listed another spelling, the
  * two are different files. */
-sl_rc sl_mhl_index_record_spelling(struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
-                                   struct sl_err *err);
+sl_rc sl_mhl_index_detect_spelling_clash(struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
+                                         struct sl_err *err);
 /* Transfers everything recorded for entry `number` to the file at `path`. */
 sl_rc sl_mhl_index_move_entry(struct sl_mhl_index *idx, uint32_t number, struct sl_view path,
                               struct sl_err *err);
@@ -33,12 +33,12 @@ sl_rc sl_mhl_index_move_entry(struct sl_mhl_index *idx, uint32_t number, struct 
 sl_rc sl_mhl_index_merge_record(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
                                 const struct sl_mhl_record *r, struct sl_err *err);
 /* Copies all values of `from` to `entry`. */
-sl_rc sl_mhl_index_copy_values(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
-                               const struct sl_mhl_entry *from, struct sl_err *err);
+sl_rc sl_mhl_index_copy_hashes_and_size(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                                        const struct sl_mhl_entry *from, struct sl_err *err);
 /* Handles a file that is renamed away from `entry`: moves the values from earlier manifests to
  * *detached. Values that the current manifest records under the old name belong to another file
  * that took that name. */
-sl_rc sl_mhl_index_detach_old_values(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+sl_rc sl_mhl_index_detach_old_hashes(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
                                      struct sl_mhl_entry *detached, struct sl_err *err);
 
 /* ---- index_renames.c ---- */

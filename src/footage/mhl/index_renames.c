@@ -41,16 +41,16 @@ static sl_rc detach_from_old_path(struct sl_mhl_index *idx, struct pending_renam
     SL_TRY(sl_mhl_index_merge_spellings(idx, sl_buf_view(&name), err));
     if (sl_mhl_index_find(idx, sl_buf_view(&name), &old) == NULL)
         return SL_OK;
-    sl_rc rc = sl_mhl_index_detach_old_values(idx, &old, &r->from, err);
+    sl_rc rc = sl_mhl_index_detach_old_hashes(idx, &old, &r->from, err);
     sl_mhl_index_store_entry(idx, &old);
     return rc;
 }
 
-static sl_rc copy_renamed_values(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
-                                 const struct pending_rename *r, struct sl_err *err)
+static sl_rc merge_hashes_of_old_and_new_path(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                                              const struct pending_rename *r, struct sl_err *err)
 {
-    SL_TRY(sl_mhl_index_copy_values(idx, entry, &r->from, err));
-    SL_TRY(sl_mhl_index_copy_values(idx, entry, &r->to, err));
+    SL_TRY(sl_mhl_index_copy_hashes_and_size(idx, entry, &r->from, err));
+    SL_TRY(sl_mhl_index_copy_hashes_and_size(idx, entry, &r->to, err));
     entry->manifest = r->to.manifest;
     entry->generation = r->to.generation;
     entry->first_generation =
@@ -66,9 +66,9 @@ static sl_rc attach_to_new_path(struct sl_mhl_index *idx, const struct pending_r
 
     SL_TRY(sl_mhl_index_get_path(idx, &r->to, &name, err));
     SL_TRY(sl_mhl_index_find_or_add(idx, sl_buf_view(&name), &entry, err));
-    sl_rc rc = copy_renamed_values(idx, &entry, r, err);
+    sl_rc rc = merge_hashes_of_old_and_new_path(idx, &entry, r, err);
     sl_mhl_index_store_entry(idx, &entry);
-    return rc == SL_OK ? sl_mhl_index_record_spelling(idx, &entry, err) : rc;
+    return rc == SL_OK ? sl_mhl_index_detect_spelling_clash(idx, &entry, err) : rc;
 }
 
 /* All files are detached from their old paths before any gets its new path, because two files may
@@ -95,8 +95,8 @@ sl_rc sl_mhl_index_apply_file_renames(struct sl_mhl_index *idx, struct sl_err *e
 /* At most this many successive folder renames are applied to one path. Further ones are ignored. */
 #define RENAME_HOPS_MAX 64
 
-sl_rc sl_mhl_index_rename_folder(struct sl_mhl_index *idx, struct sl_view path,
-                                 struct sl_view new_path, struct sl_err *err)
+sl_rc sl_mhl_index_record_folder_rename(struct sl_mhl_index *idx, struct sl_view path,
+                                        struct sl_view new_path, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) from = sl_buf_upto(path.len * SL_MHL_PATH_GROWTH_MAX);
     SL_AUTO_CLEAR(buf) to = sl_buf_upto(new_path.len * SL_MHL_PATH_GROWTH_MAX);

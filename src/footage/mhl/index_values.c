@@ -26,26 +26,27 @@ struct value_node {
 #define NODE_HEADER_BYTES offsetof(struct value_node, value)
 
 /* Returns the hash algorithm for a kind of value, or SL_HASH_COUNT for a size. */
-static enum sl_digest_kind kind_to_hash(uint32_t kind)
+static enum sl_digest_kind value_kind_to_digest_kind(uint32_t kind)
 {
     return kind == KIND_XXH64_ANY_ORDER ? SL_HASH_XXH64 : (enum sl_digest_kind)kind;
 }
 
-static unsigned kind_to_hash_bit(uint32_t kind)
+static unsigned value_kind_to_digest_bit(uint32_t kind)
 {
-    return kind == KIND_SIZE ? 0 : SL_HASH_BIT(kind_to_hash(kind));
+    return kind == KIND_SIZE ? 0 : SL_HASH_BIT(value_kind_to_digest_kind(kind));
 }
 
-static size_t value_bytes(uint32_t kind)
+static size_t hash_value_bytes(uint32_t kind)
 {
-    return kind == KIND_SIZE ? sizeof(uint64_t) : sl_digest_kind_bytes(kind_to_hash(kind));
+    return kind == KIND_SIZE ? sizeof(uint64_t)
+                             : sl_digest_kind_bytes(value_kind_to_digest_kind(kind));
 }
 
-static bool value_matches(uint32_t kind, const uint8_t *recorded, const void *actual_value)
+static bool hash_value_matches(uint32_t kind, const uint8_t *recorded, const void *actual_value)
 {
     uint8_t reversed[8];
 
-    if (memcmp(recorded, actual_value, value_bytes(kind)) == 0)
+    if (memcmp(recorded, actual_value, hash_value_bytes(kind)) == 0)
         return true;
     if (kind != KIND_XXH64_ANY_ORDER)
         return false;
@@ -56,7 +57,8 @@ static bool value_matches(uint32_t kind, const uint8_t *recorded, const void *ac
 static void read_value_node(const struct sl_mhl_index *idx, uint32_t at, struct value_node *ret)
 {
     sl_paged_read(&idx->paths.bytes, at, ret, NODE_HEADER_BYTES);
-    sl_paged_read(&idx->paths.bytes, at + NODE_HEADER_BYTES, ret->value, value_bytes(ret->kind));
+    sl_paged_read(&idx->paths.bytes, at + NODE_HEADER_BYTES, ret->value,
+                  hash_value_bytes(ret->kind));
 }
 
 /* ---- reading and comparing values ---- */
@@ -81,18 +83,18 @@ struct sl_mhl_comparison sl_mhl_index_compare_entry(const struct sl_mhl_index *i
     for (uint32_t next = entry->newest_value; next != 0; next = node.next) {
         read_value_node(idx, next, &node);
         const void *actual_value = node.kind == KIND_SIZE ? (const void *)size
-                                   : (actual->present & kind_to_hash_bit(node.kind)) != 0
-                                       ? actual->at[kind_to_hash(node.kind)]
+                                   : (actual->present & value_kind_to_digest_bit(node.kind)) != 0
+                                       ? actual->at[value_kind_to_digest_kind(node.kind)]
                                        : NULL;
         if (actual_value == NULL)
             continue;
-        if (value_matches(node.kind, node.value, actual_value)) {
+        if (hash_value_matches(node.kind, node.value, actual_value)) {
             ret.same |= node.kind != KIND_SIZE;
             continue;
         }
         /* The loop goes from newest to oldest, so the oldest mismatch is the one reported. */
         ret.differs = true;
-        ret.kind = kind_to_hash(node.kind);
+        ret.kind = value_kind_to_digest_kind(node.kind);
         read_manifest_name(idx, node.manifest, ret.manifest);
     }
     return ret;
@@ -140,24 +142,24 @@ bool sl_mhl_index_get_content_id(const struct sl_mhl_index *idx, const struct sl
             sizes++;
             continue;
         }
-        const unsigned node_rank = hash_preference(kind_to_hash(node.kind));
+        const unsigned node_rank = hash_preference(value_kind_to_digest_kind(node.kind));
         same_kind = node_rank > best_rank ? 1 : same_kind + (node_rank == best_rank);
         if (node_rank <= best_rank)
             continue;
         best_rank = node_rank;
-        ret->kind = kind_to_hash(node.kind);
+        ret->kind = value_kind_to_digest_kind(node.kind);
         ret->any_byte_order = node.kind == KIND_XXH64_ANY_ORDER;
-        memcpy(ret->digest, node.value, value_bytes(node.kind));
+        memcpy(ret->digest, node.value, hash_value_bytes(node.kind));
     }
     return sizes == 1 && best_rank > 0 && same_kind == 1;
 }
 
 /* ---- adding values ---- */
 
-static sl_rc add_value(struct sl_mhl_index *idx, struct sl_mhl_entry *entry, uint32_t kind,
-                       uint32_t manifest, const void *value, struct sl_err *err)
+static sl_rc add_hash_to_entry(struct sl_mhl_index *idx, struct sl_mhl_entry *entry, uint32_t kind,
+                               uint32_t manifest, const void *value, struct sl_err *err)
 {
-    const size_t bytes = value_bytes(kind);
+    const size_t bytes = hash_value_bytes(kind);
     unsigned same_kind = 0;
     struct value_node node;
 
@@ -173,8 +175,8 @@ static sl_rc add_value(struct sl_mhl_index *idx, struct sl_mhl_entry *entry, uin
     SL_TRY(sl_mhl_index_append_bytes(
         idx, (struct sl_view){ (const uint8_t *)&node, NODE_HEADER_BYTES + bytes },
         &entry->newest_value, err));
-    entry->hash_mask |= kind_to_hash_bit(kind);
-    idx->hash_mask |= kind_to_hash_bit(kind);
+    entry->hash_mask |= value_kind_to_digest_bit(kind);
+    idx->hash_mask |= value_kind_to_digest_bit(kind);
     return SL_OK;
 }
 
@@ -196,13 +198,13 @@ sl_rc sl_mhl_index_merge_record(struct sl_mhl_index *idx, struct sl_mhl_entry *e
 
     for (int k = 0; k < SL_HASH_COUNT && !failed; k++) {
         if ((r->digests.present & SL_HASH_BIT(k)) != 0)
-            SL_TRY(add_value(idx, entry,
-                             k == SL_HASH_XXH64 && r->any_byte_order ? KIND_XXH64_ANY_ORDER
-                                                                     : (uint32_t)k,
-                             idx->manifest, r->digests.at[k], err));
+            SL_TRY(add_hash_to_entry(idx, entry,
+                                     k == SL_HASH_XXH64 && r->any_byte_order ? KIND_XXH64_ANY_ORDER
+                                                                             : (uint32_t)k,
+                                     idx->manifest, r->digests.at[k], err));
     }
     if (r->has_size && !failed)
-        SL_TRY(add_value(idx, entry, KIND_SIZE, idx->manifest, &r->size, err));
+        SL_TRY(add_hash_to_entry(idx, entry, KIND_SIZE, idx->manifest, &r->size, err));
     if (entry->manifest == 0 || idx->generation < entry->first_generation)
         entry->first_generation = idx->generation;
     entry->failed |= failed;
@@ -216,14 +218,14 @@ sl_rc sl_mhl_index_merge_record(struct sl_mhl_index *idx, struct sl_mhl_entry *e
     return SL_OK;
 }
 
-sl_rc sl_mhl_index_copy_values(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
-                               const struct sl_mhl_entry *from, struct sl_err *err)
+sl_rc sl_mhl_index_copy_hashes_and_size(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                                        const struct sl_mhl_entry *from, struct sl_err *err)
 {
     struct value_node node;
 
     for (uint32_t next = from->newest_value; next != 0; next = node.next) {
         read_value_node(idx, next, &node);
-        SL_TRY(add_value(idx, entry, node.kind, node.manifest, node.value, err));
+        SL_TRY(add_hash_to_entry(idx, entry, node.kind, node.manifest, node.value, err));
     }
     entry->failed |= from->failed;
     entry->has_unparsed_hash |= from->has_unparsed_hash;
@@ -248,12 +250,12 @@ static sl_rc keep_only_size_if_unhashed(struct sl_mhl_index *idx, struct sl_mhl_
     for (; next != 0; next = node.next) {
         read_value_node(idx, next, &node);
         if (node.kind == KIND_SIZE)
-            SL_TRY(add_value(idx, entry, KIND_SIZE, idx->manifest, node.value, err));
+            SL_TRY(add_hash_to_entry(idx, entry, KIND_SIZE, idx->manifest, node.value, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_mhl_index_detach_old_values(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+sl_rc sl_mhl_index_detach_old_hashes(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
                                      struct sl_mhl_entry *detached, struct sl_err *err)
 {
     static const uint32_t none = 0;
@@ -267,7 +269,7 @@ sl_rc sl_mhl_index_detach_old_values(struct sl_mhl_index *idx, struct sl_mhl_ent
         read_value_node(idx, detached->newest_value, &node);
         if (node.manifest != idx->manifest)
             break;
-        hash_mask |= kind_to_hash_bit(node.kind);
+        hash_mask |= value_kind_to_digest_bit(node.kind);
         last = detached->newest_value;
     }
     if (last == 0)

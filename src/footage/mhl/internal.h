@@ -73,14 +73,15 @@ sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view
                               bool needs_decoding, struct sl_mhl_base_folder *ret,
                               struct sl_err *err);
 /* Converts a path from the manifest to one relative to the manifest's own folder. */
-sl_rc sl_mhl_apply_base_folder(const struct sl_mhl_base_folder *base, struct sl_view path,
-                               struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_mhl_prepend_or_strip_base_folder(const struct sl_mhl_base_folder *base,
+                                          struct sl_view path, struct sl_buf *ret,
+                                          struct sl_err *err);
 SL_OWNED(mhl_history)
 
 /* Assigns each classic manifest whose paths go upwards ("../Clips/a.mov") to the folder that these
  * paths lead up to. */
-sl_rc sl_mhl_assign_to_parent_folders(const struct sl_mhl_check_env *env,
-                                      struct sl_mhl_locations *locations, struct sl_err *err);
+sl_rc sl_mhl_raise_roots_for_dot_dot_paths(const struct sl_mhl_check_env *env,
+                                           struct sl_mhl_locations *locations, struct sl_err *err);
 /* Resolves a path from a manifest that is in `manifest_dir`. That folder and the result are
  * relative to the history's folder. A path that leaves the history's folder still begins with
  * "..". */
@@ -126,9 +127,10 @@ struct sl_mhl_check {
 };
 
 /* Reports all remaining findings of the histories that the walk leaves on reaching `path` (empty at
- * the end of the walk). They stay open until the next sl_mhl_check_folder() or similar call. */
-sl_rc sl_mhl_check_finish_histories(struct sl_mhl_check *c, struct sl_view path,
-                                    struct sl_err *err);
+ * the end of the walk). They stay open until the next sl_mhl_check_enter_folder() or similar
+ * call. */
+sl_rc sl_mhl_check_report_histories_outside(struct sl_mhl_check *c, struct sl_view path,
+                                            struct sl_err *err);
 
 /* Returns the open history whose folder is exactly `root`, or NULL. */
 struct sl_mhl_history *sl_mhl_find_open_history(const struct sl_mhl_check *c, struct sl_view root);
@@ -137,19 +139,21 @@ struct sl_mhl_history *sl_mhl_find_open_history(const struct sl_mhl_check *c, st
 
 /* Closes the folders that do not contain `path`, and compares them with the histories that list
  * them. */
-sl_rc sl_mhl_folders_advance_to(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err);
+sl_rc sl_mhl_folders_close_outside_path(struct sl_mhl_check *c, struct sl_view path,
+                                        struct sl_err *err);
 /* Enters a folder. Its history, if it has one, must already be open. */
-sl_rc sl_mhl_folders_enter(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err);
+sl_rc sl_mhl_folders_push_and_mark_seen(struct sl_mhl_check *c, struct sl_view path,
+                                        struct sl_err *err);
 /* Adds a file and its check result to the current folder. */
-sl_rc sl_mhl_folders_add_file(struct sl_mhl_check *c, struct sl_view path,
-                              const struct sl_digests *d, enum sl_mhl_file_result result,
-                              struct sl_err *err);
+sl_rc sl_mhl_folders_add_file_to_hash(struct sl_mhl_check *c, struct sl_view path,
+                                      const struct sl_digests *d, enum sl_mhl_file_result result,
+                                      struct sl_err *err);
 /* Records an unreadable folder, which makes the hashes of its parent folders meaningless. */
 sl_rc sl_mhl_folders_add_unreadable(struct sl_mhl_check *c, struct sl_view path,
                                     struct sl_err *err);
 /* Records that `path` in `h` was reported as missing, which explains a hash mismatch in all its
  * parent folders. */
-void sl_mhl_folders_mark_explained(struct sl_mhl_history *h, struct sl_view path);
+void sl_mhl_folders_mute_parent_findings(struct sl_mhl_history *h, struct sl_view path);
 /* Reports the folders of `h` with an unexplained hash mismatch. Call this after the walk has left
  * `h`. */
 sl_rc sl_mhl_folders_report_altered(struct sl_mhl_check *c, struct sl_mhl_history *h,
@@ -161,8 +165,8 @@ sl_rc sl_mhl_history_full_path(const struct sl_mhl_history *h, struct sl_view re
 
 /* Returns whether `path`, relative to the card, is the history's folder or inside it. *relative
  * receives the path relative to that folder. */
-bool sl_mhl_history_contains(const struct sl_mhl_history *h, struct sl_view path,
-                             struct sl_view *relative);
+bool sl_mhl_history_covers_path(const struct sl_mhl_history *h, struct sl_view path,
+                                struct sl_view *relative);
 
 /* Returns whether this path names a checksum manifest. The "._" files that macOS writes next to
  * each file on a foreign file system do not. */

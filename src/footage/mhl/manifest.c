@@ -47,9 +47,9 @@ static enum sl_mhl_action parse_action_attribute(const struct sl_xml_attributes 
                                        : SL_MHL_FAILED;
 }
 
-static sl_rc check_root_element(struct sl_mhl_manifest *m, const char *namespace_uri,
-                                const char *name, const struct sl_xml_attributes *attrs,
-                                struct sl_err *err)
+static sl_rc detect_and_check_mhl_version(struct sl_mhl_manifest *m, const char *namespace_uri,
+                                          const char *name, const struct sl_xml_attributes *attrs,
+                                          struct sl_err *err)
 {
     struct sl_view version = { 0 };
     bool is_hashlist =
@@ -84,15 +84,15 @@ static sl_rc begin_folder_record(struct sl_mhl_manifest *m, const char *path, st
     return sl_mhl_put_text(&m->path, path, err);
 }
 
-static sl_rc on_element_start(void *ctx, const char *namespace_uri, const char *name,
-                              unsigned depth, const struct sl_xml_attributes *attrs,
-                              struct sl_err *err)
+static sl_rc parse_mhl_start_tag(void *ctx, const char *namespace_uri, const char *name,
+                                 unsigned depth, const struct sl_xml_attributes *attrs,
+                                 struct sl_err *err)
 {
     struct sl_mhl_manifest *m = ctx;
     struct sl_view size;
 
     if (depth == 1)
-        return check_root_element(m, namespace_uri, name, attrs, err);
+        return detect_and_check_mhl_version(m, namespace_uri, name, attrs, err);
     if (depth == 2 && strcmp(name, "hashes") == 0)
         m->state = IN_HASHES;
     else if (strcmp(name, "hash") == 0 && depth == (m->is_classic ? 2 : 3) &&
@@ -241,8 +241,8 @@ static sl_rc parse_reference_field(struct sl_mhl_manifest *m, const char *name, 
     return SL_OK;
 }
 
-static sl_rc on_element_end(void *ctx, const char *namespace_uri, const char *name, unsigned depth,
-                            struct sl_view text, struct sl_err *err)
+static sl_rc parse_mhl_end_tag(void *ctx, const char *namespace_uri, const char *name,
+                               unsigned depth, struct sl_view text, struct sl_err *err)
 {
     struct sl_mhl_manifest *m = ctx;
 
@@ -283,7 +283,7 @@ sl_rc sl_mhl_manifest_new(struct sl_xml_parser *parser,
     m->path = sl_buf_upto(SL_XML_TEXT_MAX);
     m->previous = sl_buf_upto(SL_XML_TEXT_MAX);
     m->xml = (struct sl_xml_document){ .parser = parser,
-                                       .callbacks = { m, on_element_start, on_element_end },
+                                       .callbacks = { m, parse_mhl_start_tag, parse_mhl_end_tag },
                                        .bytes_max = SL_MHL_MANIFEST_BYTES_MAX };
     *ret = SL_TAKE(m);
     return SL_OK;
@@ -306,7 +306,7 @@ void sl_mhl_manifest_enable_decoding(struct sl_mhl_manifest *m)
 
 sl_rc sl_mhl_manifest_parse(struct sl_mhl_manifest *m, struct sl_view in, struct sl_err *err)
 {
-    return sl_xml_document_put(&m->xml, in, err);
+    return sl_xml_document_parse_bytes(&m->xml, in, err);
 }
 
 sl_rc sl_mhl_manifest_parse_end(struct sl_mhl_manifest *m, struct sl_err *err)

@@ -102,5 +102,5 @@ struct sl_mhl_chain_head {
     uint8_t sha256[32];
 };
 /* Computes the head of the first `generations` links. Returns false if the chain has fewer. */
-bool sl_mhl_chain_compute_head(const struct sl_mhl_chain *c, uint32_t generations,
-                               struct sl_mhl_chain_head *ret);
+bool sl_mhl_chain_hash_first_links(const struct sl_mhl_chain *c, uint32_t generations,
+                                   struct sl_mhl_chain_head *ret);

@@ -159,9 +159,9 @@ sl_rc sl_mhl_moved_add_missing(struct sl_mhl_moved *m, struct sl_view path,
 
 /* Records `file` as the new location of all missing files with this content, unless they already
  * have one. */
-static sl_rc match_missing_by_content(struct sl_mhl_moved *m,
-                                      const struct sl_mhl_content_id *content_id,
-                                      struct candidate *file, struct sl_err *err)
+static sl_rc record_new_path_of_missing_content(struct sl_mhl_moved *m,
+                                                const struct sl_mhl_content_id *content_id,
+                                                struct candidate *file, struct sl_err *err)
 {
     uint8_t buffer[CONTENT_KEY_BYTES];
     const struct sl_view key = make_content_key(content_id, buffer);
@@ -188,10 +188,10 @@ static sl_rc match_missing_by_digests(struct sl_mhl_moved *m, const struct sl_di
         if ((d->present & SL_HASH_BIT(k)) == 0)
             continue;
         memcpy(content_id.digest, d->at[k], sizeof content_id.digest);
-        SL_TRY(match_missing_by_content(m, &content_id, file, err));
+        SL_TRY(record_new_path_of_missing_content(m, &content_id, file, err));
         content_id.any_byte_order = true;
         if (k == SL_HASH_XXH64)
-            SL_TRY(match_missing_by_content(m, &content_id, file, err));
+            SL_TRY(record_new_path_of_missing_content(m, &content_id, file, err));
     }
     return SL_OK;
 }
@@ -227,8 +227,10 @@ static sl_rc reread_and_hash_file(const struct sl_mhl_check_env *env, struct sl_
 
 /* Compares one file on the card with the missing files. `item` is the stored part of a struct
  * present_file. */
-static sl_rc match_present_file(struct sl_mhl_moved *m, const struct sl_mhl_check_env *env,
-                                struct sl_view item, uint8_t *piece, struct sl_err *err)
+static sl_rc match_card_file_to_missing_files(struct sl_mhl_moved *m,
+                                              const struct sl_mhl_check_env *env,
+                                              struct sl_view item, uint8_t *piece,
+                                              struct sl_err *err)
 {
     const size_t header_bytes = offsetof(struct present_file, data);
     struct sl_cur c =
@@ -253,13 +255,14 @@ static sl_rc match_present_file(struct sl_mhl_moved *m, const struct sl_mhl_chec
     return match_missing_by_digests(m, &d, &file, err);
 }
 
-static sl_rc match_all_present_files(struct sl_mhl_moved *m, const struct sl_mhl_check_env *env,
-                                     uint8_t *piece, struct sl_err *err)
+static sl_rc search_card_for_missing_files(struct sl_mhl_moved *m,
+                                           const struct sl_mhl_check_env *env, uint8_t *piece,
+                                           struct sl_err *err)
 {
     for (size_t left = m->present.count; left > 0; left--) {
         struct sl_view item;
         SL_TRY(sl_external_sort_next(&m->present, &item, err));
-        SL_TRY(match_present_file(m, env, item, piece, err));
+        SL_TRY(match_card_file_to_missing_files(m, env, item, piece, err));
     }
     return SL_OK;
 }
@@ -307,7 +310,7 @@ sl_rc sl_mhl_moved_search_and_report(struct sl_mhl_moved *m, const struct sl_mhl
         return SL_OK;
     uint8_t *piece = malloc(PIECE_BYTES);
     SL_TRY(sl_check_alloc(piece, err));
-    sl_rc rc = match_all_present_files(m, env, piece, err);
+    sl_rc rc = search_card_for_missing_files(m, env, piece, err);
     sl_wipe(piece, PIECE_BYTES); /* The buffer holds plaintext from the card. */
     free(piece);
     return rc == SL_OK ? report_all_missing_files(m, findings, err) : rc;

@@ -20,7 +20,7 @@ struct level_counter {
 
 /* Removes a leading "../" from a path, also if it is written with a backslash. Returns false if
  * there is none. */
-static bool strip_parent_prefix(struct sl_view *path)
+static bool strip_leading_dot_dot(struct sl_view *path)
 {
     if (path->len < 4 || memcmp(path->at, "..", 2) != 0 ||
         (path->at[2] != '/' && path->at[2] != '\\'))
@@ -36,13 +36,14 @@ static struct sl_view parent_folder(struct sl_view folder)
     return (struct sl_view){ folder.at, folder.len > name ? folder.len - name - 1 : 0 };
 }
 
-static sl_rc on_sample_record(void *ctx, const struct sl_mhl_record *r, struct sl_err *err)
+static sl_rc count_leading_dot_dots_in_record(void *ctx, const struct sl_mhl_record *r,
+                                              struct sl_err *err)
 {
     struct level_counter *c = ctx;
     struct sl_view path = r->path;
     unsigned levels = 0;
 
-    while (strip_parent_prefix(&path))
+    while (strip_leading_dot_dot(&path))
         levels++;
     c->levels = levels > c->levels ? levels : c->levels;
     return levels > 0 && ++c->samples < SAMPLES_MAX
@@ -54,13 +55,15 @@ static sl_rc on_sample_record(void *ctx, const struct sl_mhl_record *r, struct s
 
 /* Finds how many "../" the manifest's first paths begin with. Parse errors are ignored here,
  * because history.c reports them later. */
-static sl_rc count_parent_levels(const struct sl_mhl_check_env *env, struct sl_view manifest,
-                                 unsigned *ret, struct sl_err *err)
+static sl_rc max_leading_dot_dots_in_manifest(const struct sl_mhl_check_env *env,
+                                              struct sl_view manifest, unsigned *ret,
+                                              struct sl_err *err)
 {
     SL_AUTO_FD file = { .os = env->os,
                         .fd = sl_card_open_path(env->card, manifest, O_NOFOLLOW | O_NONBLOCK) };
     struct level_counter c = { 0 };
-    struct sl_mhl_manifest_callbacks callbacks = { .ctx = &c, .on_record = on_sample_record };
+    struct sl_mhl_manifest_callbacks callbacks = { .ctx = &c,
+                                                   .on_record = count_leading_dot_dots_in_record };
     SL_AUTO_FREE(mhl_manifest) *m = NULL;
     uint8_t piece[PIECE_BYTES];
     struct sl_err parse_err = { 0 };
@@ -77,8 +80,8 @@ static sl_rc count_parent_levels(const struct sl_mhl_check_env *env, struct sl_v
     return parse_err.rc == SL_E_SYSTEM ? sl_fail(err, parse_err.rc, "%s", parse_err.text) : SL_OK;
 }
 
-sl_rc sl_mhl_assign_to_parent_folders(const struct sl_mhl_check_env *env,
-                                      struct sl_mhl_locations *locations, struct sl_err *err)
+sl_rc sl_mhl_raise_roots_for_dot_dot_paths(const struct sl_mhl_check_env *env,
+                                           struct sl_mhl_locations *locations, struct sl_err *err)
 {
     for (size_t i = 0; i < locations->count; i++) {
         struct sl_mhl_location *location = &locations->at[i];
@@ -87,7 +90,7 @@ sl_rc sl_mhl_assign_to_parent_folders(const struct sl_mhl_check_env *env,
         unsigned levels = 0;
         if (!location->standalone || root.len == 0)
             continue;
-        SL_TRY(count_parent_levels(env, manifest, &levels, err));
+        SL_TRY(max_leading_dot_dots_in_manifest(env, manifest, &levels, err));
         for (; levels > 0 && root.len > 0; levels--)
             root = parent_folder(root);
         locations->sorted &= location->root_bytes == root.len;
@@ -99,7 +102,7 @@ sl_rc sl_mhl_assign_to_parent_folders(const struct sl_mhl_check_env *env,
 sl_rc sl_mhl_resolve_parent_path(struct sl_view manifest_dir, struct sl_view path,
                                  struct sl_buf *ret, struct sl_err *err)
 {
-    while (manifest_dir.len > 0 && strip_parent_prefix(&path))
+    while (manifest_dir.len > 0 && strip_leading_dot_dot(&path))
         manifest_dir = parent_folder(manifest_dir);
     ret->len = 0;
     SL_TRY(sl_buf_put(ret, manifest_dir, err));

@@ -52,7 +52,8 @@ bool sl_mhl_path_is_plain_ascii(struct sl_view path)
     return true;
 }
 
-sl_rc sl_mhl_path_tidy(struct sl_view path, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_mhl_path_drop_empty_and_dot_parts(struct sl_view path, struct sl_buf *ret,
+                                           struct sl_err *err)
 {
     ret->len = 0;
     while (path.len > 0) {
@@ -82,7 +83,7 @@ sl_rc sl_mhl_path_normalize(struct sl_view path, struct sl_buf *ret, struct sl_e
         if (slashed.at[i] == '\\')
             slashed.at[i] = '/';
     }
-    SL_TRY(sl_mhl_path_tidy(sl_buf_view(&slashed), &tidy, err));
+    SL_TRY(sl_mhl_path_drop_empty_and_dot_parts(sl_buf_view(&slashed), &tidy, err));
     ret->len = 0;
     return sl_text_normalise_file_name(sl_buf_view(&tidy), ret, err);
 }

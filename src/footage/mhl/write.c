@@ -88,7 +88,7 @@ static sl_rc put_mtime_and_path(struct sl_mhl_writer *w, struct sl_view path, in
     return put_markup(w, "</path>\n", err);
 }
 
-static sl_rc begin_record(struct sl_mhl_writer *w, struct sl_err *err)
+static sl_rc open_hashes_element_once(struct sl_mhl_writer *w, struct sl_err *err)
 {
     if (!w->has_records)
         SL_TRY(put_markup(w, "  <hashes>\n", err));
@@ -99,14 +99,14 @@ static sl_rc begin_record(struct sl_mhl_writer *w, struct sl_err *err)
 static sl_rc put_folder_record(struct sl_mhl_writer *w, struct sl_view path, int64_t mtime_s,
                                const struct sl_mhl_folder_hashes *hashes, struct sl_err *err)
 {
-    SL_TRY(begin_record(w, err));
+    SL_TRY(open_hashes_element_once(w, err));
     SL_TRY(put_markup(w, "    <directoryhash>\n      <path", err));
     SL_TRY(put_mtime_and_path(w, path, mtime_s, err));
     SL_TRY(put_folder_hashes(w, hashes, err));
     SL_TRY(put_markup(w, "    </directoryhash>\n", err));
     SL_TRY(flush_if_above_threshold(w, PIECE_BYTES, err));
-    return sl_mhl_folders_add_child(&w->folders, sl_mhl_path_basename(path), &hashes->content,
-                                    &hashes->structure, err);
+    return sl_mhl_folders_add_child_digests(&w->folders, sl_mhl_path_basename(path),
+                                            &hashes->content, &hashes->structure, err);
 }
 
 /* ---- writing the manifest's header ---- */
@@ -240,7 +240,7 @@ void sl_mhl_writer_free(struct sl_mhl_writer *w)
 
 /* ---- adding folders and files ---- */
 
-static sl_rc close_deepest_folder(struct sl_mhl_writer *w, struct sl_err *err)
+static sl_rc pop_folder_and_write_its_hashes(struct sl_mhl_writer *w, struct sl_err *err)
 {
     struct sl_mhl_folder *f = &w->folders.open[w->folders.count - 1];
     struct sl_view path = { w->path.at, f->path_bytes };
@@ -253,8 +253,8 @@ static sl_rc close_deepest_folder(struct sl_mhl_writer *w, struct sl_err *err)
 
 /* Closes the open folders that do not contain `path`. Sets *included to false if the path is
  * omitted because XML cannot represent it. */
-static sl_rc advance_to_path(struct sl_mhl_writer *w, struct sl_view path, bool is_folder,
-                             bool *included, struct sl_err *err)
+static sl_rc omit_path_or_close_other_folders(struct sl_mhl_writer *w, struct sl_view path,
+                                              bool is_folder, bool *included, struct sl_err *err)
 {
     assert(w->folders.count > 0);
     *included = false;
@@ -269,13 +269,14 @@ static sl_rc advance_to_path(struct sl_mhl_writer *w, struct sl_view path, bool 
         struct sl_view current = { w->path.at, w->folders.open[w->folders.count - 1].path_bytes };
         if (sl_mhl_path_is_inside(path, current))
             break;
-        SL_TRY(close_deepest_folder(w, err));
+        SL_TRY(pop_folder_and_write_its_hashes(w, err));
     }
     *included = true;
     return SL_OK;
 }
 
-static bool is_ignored(const struct sl_mhl_writer *w, struct sl_view path, bool is_folder)
+static bool matches_ignore_patterns(const struct sl_mhl_writer *w, struct sl_view path,
+                                    bool is_folder)
 {
     static const struct sl_mhl_ignore no_patterns;
 
@@ -292,9 +293,9 @@ sl_rc sl_mhl_writer_add_folder(struct sl_mhl_writer *w, struct sl_view path, int
         assert(sl_mhl_path_is_dot(path));
         return sl_mhl_folders_push(&w->folders, 0, mtime_s, err);
     }
-    if (is_ignored(w, path, true))
+    if (matches_ignore_patterns(w, path, true))
         return SL_OK;
-    SL_TRY(advance_to_path(w, path, true, &included, err));
+    SL_TRY(omit_path_or_close_other_folders(w, path, true, &included, err));
     if (!included)
         return SL_OK;
     w->path.len = 0;
@@ -310,20 +311,20 @@ sl_rc sl_mhl_writer_add_file(struct sl_mhl_writer *w, const struct sl_mhl_file_i
     bool included = false;
 
     assert((w->args.hashes & ~file->digests->present) == 0);
-    if (is_ignored(w, file->path, false))
+    if (matches_ignore_patterns(w, file->path, false))
         return SL_OK;
-    SL_TRY(advance_to_path(w, file->path, false, &included, err));
+    SL_TRY(omit_path_or_close_other_folders(w, file->path, false, &included, err));
     if (!included)
         return SL_OK;
-    SL_TRY(begin_record(w, err));
+    SL_TRY(open_hashes_element_once(w, err));
     (void)snprintf(size, sizeof size, " size=\"%llu\"", (unsigned long long)file->size);
     SL_TRY(put_markup(w, "    <hash>\n      <path", err));
     SL_TRY(put_markup(w, size, err));
     SL_TRY(put_mtime_and_path(w, file->path, file->mtime_s, err));
     SL_TRY(put_digests(w, file->digests, "      ", actions[file->action], err));
     SL_TRY(put_markup(w, "    </hash>\n", err));
-    SL_TRY(sl_mhl_folders_add_child(&w->folders, sl_mhl_path_basename(file->path), file->digests,
-                                    file->digests, err));
+    SL_TRY(sl_mhl_folders_add_child_digests(&w->folders, sl_mhl_path_basename(file->path),
+                                            file->digests, file->digests, err));
     return flush_if_above_threshold(w, PIECE_BYTES, err);
 }
 
@@ -335,7 +336,7 @@ sl_rc sl_mhl_writer_add_nested_history(struct sl_mhl_writer *w, struct sl_view p
     char text[SL_MHL_DIGEST_TEXT_SIZE];
     bool included = false;
 
-    SL_TRY(advance_to_path(w, path, true, &included, err));
+    SL_TRY(omit_path_or_close_other_folders(w, path, true, &included, err));
     if (!included)
         return SL_OK;
     SL_TRY(put_folder_record(w, path, mtime_s, hashes, err));
@@ -354,7 +355,7 @@ sl_rc sl_mhl_writer_end(struct sl_mhl_writer *w, struct sl_mhl_folder_hashes *re
 
     assert(w->folders.count > 0);
     while (w->folders.count > 1)
-        SL_TRY(close_deepest_folder(w, err));
+        SL_TRY(pop_folder_and_write_its_hashes(w, err));
     SL_TRY(sl_mhl_folders_pop_and_hash(&w->folders, &hashes, err));
     if (w->has_records)
         SL_TRY(put_markup(w, "  </hashes>\n", err));

@@ -30,9 +30,9 @@ struct sl_mhl_folders {
 /* Adds a child to the deepest open folder, with its name, its content hashes, and the hashes that
  * go into the structure hash (the same for a file). The folder gets no hash of a type that any
  * child lacks. */
-sl_rc sl_mhl_folders_add_child(struct sl_mhl_folders *f, struct sl_view name,
-                               const struct sl_digests *content, const struct sl_digests *structure,
-                               struct sl_err *err);
+sl_rc sl_mhl_folders_add_child_digests(struct sl_mhl_folders *f, struct sl_view name,
+                                       const struct sl_digests *content,
+                                       const struct sl_digests *structure, struct sl_err *err);
 sl_rc sl_mhl_folders_push(struct sl_mhl_folders *f, size_t path_bytes, int64_t mtime_s,
                           struct sl_err *err);
 /* Closes the deepest folder, and returns its hashes except those in `missing_hashes`. */

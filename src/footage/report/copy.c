@@ -70,14 +70,16 @@ static sl_rc write_header_with_verdict(struct sl_report_copy *c, struct sl_err *
     struct sl_view header = sl_buf_view(&c->header);
     size_t at = 0;
 
-    SL_TRY(sl_report_put_verdict(c->format, header, c->verdict_info, &at, &piece, err));
+    SL_TRY(
+        sl_report_format_verdict_to_insert(c->format, header, c->verdict_info, &at, &piece, err));
     SL_TRY(write_filtering_thumbnails(c, (struct sl_view){ header.at, at }, err));
     SL_TRY(c->receiver->put(c->receiver->ctx, c->format, sl_buf_view(&piece), err));
     c->verdict_written = true;
     return write_filtering_thumbnails(c, (struct sl_view){ header.at + at, header.len - at }, err);
 }
 
-sl_rc sl_report_copy_put(struct sl_report_copy *c, struct sl_view text, struct sl_err *err)
+sl_rc sl_report_copy_put_with_verdict(struct sl_report_copy *c, struct sl_view text,
+                                      struct sl_err *err)
 {
     if (!c->verdict_written) {
         size_t free_space = SL_REPORT_HEADER_BYTES - c->header.len;

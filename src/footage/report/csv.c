@@ -38,7 +38,7 @@ static void put_quoted_cell(struct report_writer *w, const char *prefix, struct 
 
 /* A report on several rolls has the roll's name in the last column. A ';' in that name is escaped,
  * because some spreadsheets would split the cell there. */
-static void end_row(struct report_writer *w, const char *roll)
+static void put_roll_cell_and_end_row(struct report_writer *w, const char *roll)
 {
     if (roll != NULL) {
         report_put_raw(w, strspn(roll, "=+-@ ") > 0 ? ",\" " : ",\"");
@@ -63,7 +63,7 @@ struct table {
 static void put_metadata_row(const struct table *t, const char *type, const char *text,
                              enum sl_csv_kind kind)
 {
-    struct sl_view value = report_validate_text(t->w, text);
+    struct sl_view value = report_trim_and_validate_utf8(t->w, text);
     bool looks_like_formula = value.len > 0 && strchr("=+-@\t\r ", value.at[0]) != NULL;
 
     put_quoted_cell(t->w, looks_like_formula ? " " : "", value, kind);
@@ -72,7 +72,7 @@ static void put_metadata_row(const struct table *t, const char *type, const char
     report_put_raw(t->w, ",,");
     for (size_t i = 0; i < t->extra_columns; i++)
         report_put_raw(t->w, ",");
-    end_row(t->w, t->roll);
+    put_roll_cell_and_end_row(t->w, t->roll);
 }
 
 static void put_text_row(const struct table *t, const char *type, const char *text)
@@ -139,7 +139,7 @@ static void put_fact_rows(struct table t, const struct sl_report_facts *f)
     put_text_row(&t, "version", f->version);
 }
 
-static void put_header(struct report_writer *w, const struct sl_report_facts *f)
+static void put_csv_columns_and_fact_rows(struct report_writer *w, const struct sl_report_facts *f)
 {
     put_column_names(w, f->hashes, f->hash_count);
     report_put_raw(w, CRLF);
@@ -179,8 +179,8 @@ static void put_number_or_empty_cell(struct report_writer *w, uint64_t number)
 /* Text from a clip is untrusted, and is not in the first column, where quoting always works. It is
  * therefore cut at the first character that could start a formula or end a cell. A ';' in a
  * timecode is harmless, because only digits follow it. */
-static void put_restricted_cell(struct report_writer *w, const char *text,
-                                const char *allowed_chars)
+static void put_cell_cut_at_disallowed_char(struct report_writer *w, const char *text,
+                                            const char *allowed_chars)
 {
     report_put_raw(w, ",");
     if (text[0] != '\0')
@@ -192,8 +192,8 @@ static void put_restricted_cell(struct report_writer *w, const char *text,
 static void put_clip_cells(struct report_writer *w, const struct sl_report_clip *c)
 {
     put_number_or_empty_cell(w, c->duration_ms);
-    put_restricted_cell(w, c->timecode, "0123456789:;");
-    put_restricted_cell(w, c->codec, "abcdefghijklmnopqrstuvwxyz0123456789_");
+    put_cell_cut_at_disallowed_char(w, c->timecode, "0123456789:;");
+    put_cell_cut_at_disallowed_char(w, c->codec, "abcdefghijklmnopqrstuvwxyz0123456789_");
     put_number_or_empty_cell(w, c->width);
     put_number_or_empty_cell(w, c->height);
     report_put_raw(w, ",");
@@ -218,7 +218,7 @@ static void put_item_row(struct report_writer *w, struct report_state *state,
         put_clip_cells(w, item->clip);
     else
         report_put_raw(w, EMPTY_CLIP_CELLS);
-    end_row(w, state->roll);
+    put_roll_cell_and_end_row(w, state->roll);
 }
 
 static void put_empty_footer(struct report_writer *w, struct report_state *state)
@@ -269,27 +269,31 @@ static void put_verdict_rows(struct table t, const struct sl_report_verdict *ver
     put_count_row(&t, "far", v->far);
 }
 
-static void put_verdict(struct report_writer *w, struct sl_view header,
-                        const struct sl_report_verdict *verdict_info)
+static void put_verdict_as_csv(struct report_writer *w, struct sl_view header,
+                               const struct sl_report_verdict *verdict_info)
 {
     put_verdict_rows((struct table){ w, count_extra_columns(header), NULL }, verdict_info);
 }
 
-const struct report_format_ops report_csv = {
-    "csv", put_header, put_item_row, put_empty_footer, find_verdict_offset, put_verdict
-};
+const struct report_format_ops report_csv = { "csv",
+                                              put_csv_columns_and_fact_rows,
+                                              put_item_row,
+                                              put_empty_footer,
+                                              find_verdict_offset,
+                                              put_verdict_as_csv };
 
 /* ---- the report on a set of rolls ---- */
 
-static struct table make_set_table(struct report_writer *w, const char *roll)
+static struct table make_multi_roll_csv_table(struct report_writer *w, const char *roll)
 {
     return (struct table){ w, REPORT_HASHES + sizeof EMPTY_CLIP_CELLS - 1, roll };
 }
 
-static void put_set_header(struct report_writer *w, const struct sl_report_set_heading *h,
-                           const struct sl_report_totals *totals)
+static void put_csv_columns_and_total_rows(struct report_writer *w,
+                                           const struct sl_report_set_heading *h,
+                                           const struct sl_report_totals *totals)
 {
-    const struct table t = make_set_table(w, "");
+    const struct table t = make_multi_roll_csv_table(w, "");
 
     put_column_names(w, report_hashes, REPORT_HASHES);
     report_put_raw(w, ",roll" CRLF);
@@ -310,10 +314,10 @@ static void put_set_header(struct report_writer *w, const struct sl_report_set_h
     put_count_row(&t, "total_repeated_bytes", totals->repeated_bytes);
 }
 
-static void begin_roll_section(struct report_writer *w, const struct report_section *s)
+static void put_roll_path_and_verdict_rows(struct report_writer *w, const struct report_section *s)
 {
     const struct sl_report_roll *roll = &s->member->roll;
-    const struct table t = make_set_table(w, roll->path);
+    const struct table t = make_multi_roll_csv_table(w, roll->path);
 
     put_text_row(&t, "path", roll->path);
     put_text_row(&t, "verdict_line", s->verdict_line);
@@ -331,15 +335,16 @@ static void begin_roll_section(struct report_writer *w, const struct report_sect
 
 static void put_roll_facts(struct report_writer *w, const struct report_section *s)
 {
-    put_fact_rows(make_set_table(w, s->member->roll.path), s->facts);
+    put_fact_rows(make_multi_roll_csv_table(w, s->member->roll.path), s->facts);
 }
 
-static void end_roll_section(struct report_writer *w, struct report_state *state,
-                             const struct report_section *)
+static void put_empty_roll_footer(struct report_writer *w, struct report_state *state,
+                                  const struct report_section *)
 {
     put_empty_footer(w, state);
 }
 
-const struct report_set_format_ops report_set_csv = { &report_csv,        put_set_header,
-                                                      begin_roll_section, put_roll_facts,
-                                                      end_roll_section,   "" };
+const struct report_set_format_ops report_set_csv = {
+    &report_csv,    put_csv_columns_and_total_rows, put_roll_path_and_verdict_rows,
+    put_roll_facts, put_empty_roll_footer,          ""
+};

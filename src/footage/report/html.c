@@ -22,7 +22,7 @@
 
 /* ---- the page's header ---- */
 
-void report_html_put_style(struct report_writer *w, const char *extra_css)
+void report_html_put_csp_and_style(struct report_writer *w, const char *extra_css)
 {
     const struct sl_view style[] = { sl_view_of(report_style), sl_view_of(extra_css) };
     uint8_t hash[SL_SHA256_BYTES];
@@ -128,7 +128,7 @@ static void begin_file_table(struct report_writer *w, const struct report_state 
                             "</th></tr></thead>\n");
 }
 
-static void put_header(struct report_writer *w, const struct sl_report_facts *f)
+static void put_html_head_and_roll_facts(struct report_writer *w, const struct sl_report_facts *f)
 {
     /* TRANSLATORS: the code of the language that this page is in */
     report_html_put_between(w, "<!DOCTYPE html>\n<html lang=\"", _("en"), "\" dir=\"");
@@ -136,7 +136,7 @@ static void put_header(struct report_writer *w, const struct sl_report_facts *f)
     report_html_put_between(w, "", _("ltr"), "\">\n<head>\n<meta charset=\"utf-8\">\n<title>");
     report_html_put_between(w, "", f->locker, "/");
     report_html_put_between(w, "", f->roll, "</title>\n");
-    report_html_put_style(w, "");
+    report_html_put_csp_and_style(w, "");
     report_html_put_between(w, "</head>\n<body>\n<main>\n<header>\n<p class=\"kind\">",
                             _("Offload report"), "</p>\n");
     report_html_put_between(w, "<h1><bdi>", f->roll, "</bdi></h1>\n");
@@ -154,8 +154,8 @@ struct sl_view report_parent_folder(struct sl_view path)
     return (struct sl_view){ path.at, slash != NULL ? (size_t)(slash - path.at) : 0 };
 }
 
-void report_html_put_folder(struct report_writer *w, struct report_state *state,
-                            struct sl_view path)
+void report_html_put_folder_path(struct report_writer *w, struct report_state *state,
+                                 struct sl_view path)
 {
     if (path.len == 0) {
         report_html_put_escaped(w, _("top of the card"));
@@ -185,7 +185,7 @@ static void put_folder_heading(struct report_writer *w, struct report_state *sta
 {
     report_put_raw(w, state->in_folder ? "</tbody>\n<tbody>\n" : "<tbody>\n");
     report_put_raw(w, "<tr><th colspan=\"2\" scope=\"rowgroup\">");
-    report_html_put_folder(w, state, path);
+    report_html_put_folder_path(w, state, path);
     report_put_raw(w, "</th>");
     put_table_cell(w, time);
     report_put_raw(w, "</tr>\n");
@@ -243,7 +243,7 @@ static void put_file_or_folder(struct report_writer *w, struct report_state *sta
         put_folder_heading(w, state, item->path, report_format_time(item->mtime_s).text);
 }
 
-void report_html_end_file_table(struct report_writer *w, struct report_state *state)
+void report_html_end_table_with_notes(struct report_writer *w, struct report_state *state)
 {
     if (state->items == 0)
         begin_file_table(w, state);
@@ -262,7 +262,7 @@ void report_html_end_file_table(struct report_writer *w, struct report_state *st
 
 static void put_footer(struct report_writer *w, struct report_state *state)
 {
-    report_html_end_file_table(w, state);
+    report_html_end_table_with_notes(w, state);
     report_put_raw(w, REPORT_HTML_END);
 }
 
@@ -276,8 +276,8 @@ static size_t find_verdict_offset(struct sl_view header)
     return marker != NULL ? (size_t)(marker - header.at) + sizeof VERDICT_MARKER - 1 : 0;
 }
 
-static void put_verdict(struct report_writer *w, struct sl_view header,
-                        const struct sl_report_verdict *verdict_info)
+static void put_verdict_as_html(struct report_writer *w, struct sl_view header,
+                                const struct sl_report_verdict *verdict_info)
 {
     const struct sl_verdict *v = verdict_info->verdict;
     struct sl_verdict_line line = { 0 };
@@ -323,5 +323,7 @@ static void put_verdict(struct report_writer *w, struct sl_view header,
     report_put_raw(w, "</section>\n");
 }
 
-const struct report_format_ops report_html = { "html",     put_header,          put_file_or_folder,
-                                               put_footer, find_verdict_offset, put_verdict };
+const struct report_format_ops report_html = {
+    "html",     put_html_head_and_roll_facts, put_file_or_folder,
+    put_footer, find_verdict_offset,          put_verdict_as_html
+};

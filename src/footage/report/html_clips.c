@@ -76,7 +76,7 @@ void report_html_put_clip(struct report_writer *w, struct report_state *state,
     report_put_raw(w, "<h3>");
     report_html_put_name(w, state, (struct sl_view){ c->path.at + skip, c->path.len - skip });
     report_put_raw(w, "</h3><p class=\"in\">");
-    report_html_put_folder(w, state, folder);
+    report_html_put_folder_path(w, state, folder);
     report_put_raw(w, "</p>");
     put_clip_properties(w, c);
     if (c->reason != NULL) {

@@ -69,7 +69,7 @@ static bool put_html_escaped(struct report_writer *w, struct sl_view text)
 
 void report_html_put_escaped(struct report_writer *w, const char *sentence)
 {
-    (void)put_html_escaped(w, report_validate_text(w, sentence));
+    (void)put_html_escaped(w, report_trim_and_validate_utf8(w, sentence));
 }
 
 void report_html_put_name(struct report_writer *w, struct report_state *state, struct sl_view name)

@@ -28,7 +28,7 @@ struct report_time_text report_format_time(int64_t seconds);
 
 /* Returns a sentence without any truncated character at its end. Fails the writer if it is not
  * UTF-8. */
-struct sl_view report_validate_text(struct report_writer *w, const char *text);
+struct sl_view report_trim_and_validate_utf8(struct report_writer *w, const char *text);
 
 /* The state that a report keeps between items. */
 struct report_state {
@@ -81,18 +81,18 @@ void report_html_put_between(struct report_writer *w, const char *before, const 
 /* Writes one path component, of any bytes, isolated from the direction of the surrounding text. */
 void report_html_put_name(struct report_writer *w, struct report_state *state, struct sl_view name);
 /* report_parent_folder() returns the folder part of a path, which is empty in the card's root.
- * report_html_put_folder() writes it to the page. */
+ * report_html_put_folder_path() writes it to the page. */
 struct sl_view report_parent_folder(struct sl_view path);
-void report_html_put_folder(struct report_writer *w, struct report_state *state,
-                            struct sl_view path);
+void report_html_put_folder_path(struct report_writer *w, struct report_state *state,
+                                 struct sl_view path);
 
 /* These functions write the parts that a roll's page and a set's page share. `extra_css` is added
  * to the style sheet. */
 #define REPORT_HTML_END "</main>\n</body>\n</html>\n"
-void report_html_put_style(struct report_writer *w, const char *extra_css);
+void report_html_put_csp_and_style(struct report_writer *w, const char *extra_css);
 void report_html_put_count(struct report_writer *w, uint64_t count, const char *label);
 void report_html_put_facts(struct report_writer *w, const struct sl_report_facts *f);
-void report_html_end_file_table(struct report_writer *w, struct report_state *state);
+void report_html_end_table_with_notes(struct report_writer *w, struct report_state *state);
 
 /* ---- a set of rolls ---- */
 

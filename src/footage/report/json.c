@@ -44,7 +44,7 @@ static void put_keeper_array(struct sl_json_writer *j, const char *key, const ch
     sl_json_end(j);
 }
 
-static void put_header(struct report_writer *w, const struct sl_report_facts *f)
+static void begin_json_with_roll_facts(struct report_writer *w, const struct sl_report_facts *f)
 {
     struct sl_json_writer j = sl_json_writer_new(w->out, w->err);
 
@@ -118,7 +118,7 @@ static void put_item_object(struct report_writer *w, struct report_state *state,
     remove_closing_text(w, "\n");
 }
 
-static void put_footer(struct report_writer *w, struct report_state *state)
+static void close_json_report(struct report_writer *w, struct report_state *state)
 {
     (void)state;
     report_put_raw(w, "\n]}\n");
@@ -143,8 +143,8 @@ static void put_reason_array(struct sl_json_writer *j, const char *key,
     sl_json_end(j);
 }
 
-static void put_verdict(struct report_writer *w, struct sl_view header,
-                        const struct sl_report_verdict *verdict_info)
+static void put_verdict_as_json(struct report_writer *w, struct sl_view header,
+                                const struct sl_report_verdict *verdict_info)
 {
     const struct sl_verdict *v = verdict_info->verdict;
     const size_t start = w->out->len;
@@ -180,13 +180,18 @@ static void put_verdict(struct report_writer *w, struct sl_view header,
     report_put_raw(w, ",\n");
 }
 
-const struct report_format_ops report_json = { "json",     put_header,          put_item_object,
-                                               put_footer, find_verdict_offset, put_verdict };
+const struct report_format_ops report_json = { "json",
+                                               begin_json_with_roll_facts,
+                                               put_item_object,
+                                               close_json_report,
+                                               find_verdict_offset,
+                                               put_verdict_as_json };
 
 /* ---- the report on a set of rolls ---- */
 
-static void put_set_header(struct report_writer *w, const struct sl_report_set_heading *h,
-                           const struct sl_report_totals *t)
+static void begin_json_with_set_totals(struct report_writer *w,
+                                       const struct sl_report_set_heading *h,
+                                       const struct sl_report_totals *t)
 {
     struct sl_json_writer j = sl_json_writer_new(w->out, w->err);
 
@@ -215,7 +220,7 @@ static void put_set_header(struct report_writer *w, const struct sl_report_set_h
     remove_closing_text(w, "]}\n");
 }
 
-static void begin_roll_object(struct report_writer *w, const struct report_section *s)
+static void begin_roll_object_with_verdict(struct report_writer *w, const struct report_section *s)
 {
     const struct sl_report_roll *roll = &s->member->roll;
 
@@ -244,7 +249,7 @@ static void begin_roll_object(struct report_writer *w, const struct report_secti
         return;
     report_put_raw(w, ",");
     if (w->rc == SL_OK)
-        put_verdict(w, (struct sl_view){ 0 }, s->member->verdict_info);
+        put_verdict_as_json(w, (struct sl_view){ 0 }, s->member->verdict_info);
     remove_closing_text(w, ",\n");
 }
 
@@ -252,9 +257,9 @@ static void put_roll_facts(struct report_writer *w, const struct report_section 
 {
     const size_t brace = w->out->len;
 
-    put_header(w, s->facts);
-    /* The fields continue the object that begin_roll_object() opened, so their opening brace
-     * becomes a comma. */
+    begin_json_with_roll_facts(w, s->facts);
+    /* The fields continue the object that begin_roll_object_with_verdict() opened, so their opening
+     * brace becomes a comma. */
     if (w->rc == SL_OK)
         w->out->at[brace] = ',';
 }
@@ -265,6 +270,9 @@ static void end_roll_object(struct report_writer *w, struct report_state *,
     report_put_raw(w, s->facts != NULL ? "\n]}" : "}");
 }
 
-const struct report_set_format_ops report_set_json = { &report_json,      put_set_header,
-                                                       begin_roll_object, put_roll_facts,
-                                                       end_roll_object,   "\n]}\n" };
+const struct report_set_format_ops report_set_json = { &report_json,
+                                                       begin_json_with_set_totals,
+                                                       begin_roll_object_with_verdict,
+                                                       put_roll_facts,
+                                                       end_roll_object,
+                                                       "\n]}\n" };

@@ -44,7 +44,7 @@ const char *sl_report_format_name(enum sl_report_format format)
 
 /* ---- output helpers ---- */
 
-struct sl_view report_validate_text(struct report_writer *w, const char *text)
+struct sl_view report_trim_and_validate_utf8(struct report_writer *w, const char *text)
 {
     struct sl_view trimmed = sl_utf8_trim_partial_char(text);
 
@@ -186,9 +186,9 @@ bool report_already_has_remark(const struct sl_report_verdict *verdict_info, con
     return false;
 }
 
-sl_rc sl_report_put_verdict(enum sl_report_format format, struct sl_view header,
-                            const struct sl_report_verdict *verdict_info, size_t *at,
-                            struct sl_buf *piece, struct sl_err *err)
+sl_rc sl_report_format_verdict_to_insert(enum sl_report_format format, struct sl_view header,
+                                         const struct sl_report_verdict *verdict_info, size_t *at,
+                                         struct sl_buf *piece, struct sl_err *err)
 {
     const size_t old_len = piece->len;
     struct report_writer w = { piece, err, SL_OK };

@@ -5,8 +5,8 @@
  * order. Memory does not grow with the roll.
  *
  * The report is stored at the keepers with the card's files. It is written before the verdict is
- * known, so it contains none. sl_report_put_verdict() inserts the verdict at the top of the user's
- * copy. The document is valid with or without it.
+ * known, so it contains none. sl_report_format_verdict_to_insert() inserts the verdict at the top
+ * of the user's copy. The document is valid with or without it.
  *
  * It names no machine or location unless the user asked for that (`host`, `card_path`). The same
  * facts and items in the same language give the same bytes, however often a run was interrupted.
@@ -71,7 +71,7 @@ struct sl_report_item {
 };
 
 /* Receives the text of one format, in order. The first piece is everything before the clips and
- * files, and can be used as `header` for sl_report_put_verdict(). */
+ * files, and can be used as `header` for sl_report_format_verdict_to_insert(). */
 struct sl_report_sink {
     void *ctx;
     sl_rc (*put)(void *ctx, struct sl_view text, struct sl_err *err); /* NULL: skip this format */
@@ -118,9 +118,9 @@ struct sl_report_verdict {
  * SL_REPORT_HEADER_BYTES bytes, or all of a shorter one. Appends to `piece` the text to insert
  * before offset *at. On failure both are unchanged. Returns SL_E_BROKEN if this is not a report in
  * that format. */
-sl_rc sl_report_put_verdict(enum sl_report_format format, struct sl_view header,
-                            const struct sl_report_verdict *verdict_info, size_t *at,
-                            struct sl_buf *piece, struct sl_err *err);
+sl_rc sl_report_format_verdict_to_insert(enum sl_report_format format, struct sl_view header,
+                                         const struct sl_report_verdict *verdict_info, size_t *at,
+                                         struct sl_buf *piece, struct sl_err *err);
 
 /* ---- the user's copy of a report ---- */
 
@@ -149,5 +149,6 @@ void sl_report_copy_clear(struct sl_report_copy *c);
 
 /* Pass the stored report in pieces of any size, and then its end. These return SL_E_BROKEN if it is
  * not a report, or else the receiver's failure. */
-sl_rc sl_report_copy_put(struct sl_report_copy *c, struct sl_view text, struct sl_err *err);
+sl_rc sl_report_copy_put_with_verdict(struct sl_report_copy *c, struct sl_view text,
+                                      struct sl_err *err);
 sl_rc sl_report_copy_end(struct sl_report_copy *c, struct sl_err *err);

@@ -104,12 +104,13 @@ static sl_rc read_item_thumbnail(struct sl_report_set *s, struct sl_view *ret, s
 }
 
 /* Reads the whole stored report before any of it is written, and counts its files and clips. */
-static sl_rc validate_stored_report(struct sl_report_set *s, uint64_t *clips, struct sl_err *err)
+static sl_rc tally_stored_files_and_clips(struct sl_report_set *s, uint64_t *clips,
+                                          struct sl_err *err)
 {
     const struct sl_report_item *item = &s->stored.item;
     struct sl_view jpeg;
 
-    SL_TRY(report_stored_rewind(&s->stored, err));
+    SL_TRY(report_stored_rewind_and_parse_facts(&s->stored, err));
     for (bool end = false;;) {
         SL_TRY(report_stored_next_item(&s->stored, &end, err));
         if (end)
@@ -132,7 +133,7 @@ static sl_rc put_clip_section(struct sl_report_set *s, struct report_writer *w,
 {
     struct sl_view jpeg;
 
-    SL_TRY(report_stored_rewind(&s->stored, w->err));
+    SL_TRY(report_stored_rewind_and_parse_facts(&s->stored, w->err));
     for (bool end = false;;) {
         SL_TRY(report_stored_next_item(&s->stored, &end, w->err));
         if (end)
@@ -144,12 +145,12 @@ static sl_rc put_clip_section(struct sl_report_set *s, struct report_writer *w,
     }
 }
 
-static sl_rc put_stored_items(struct sl_report_set *s, unsigned format, struct report_writer *w,
-                              struct report_state *state)
+static sl_rc put_files_from_stored_report(struct sl_report_set *s, unsigned format,
+                                          struct report_writer *w, struct report_state *state)
 {
     if (format == SL_REPORT_HTML)
         SL_TRY(put_clip_section(s, w, state));
-    SL_TRY(report_stored_rewind(&s->stored, w->err));
+    SL_TRY(report_stored_rewind_and_parse_facts(&s->stored, w->err));
     for (bool end = false;; state->items++) {
         SL_TRY(report_stored_next_item(&s->stored, &end, w->err));
         if (end)
@@ -175,7 +176,7 @@ static sl_rc put_roll_section(struct sl_report_set *s, unsigned format,
     if (roll->facts != NULL) {
         FORMAT_OPS[format]->put_facts(&w, roll);
         if (w.rc == SL_OK)
-            w.rc = put_stored_items(s, format, &w, &state);
+            w.rc = put_files_from_stored_report(s, format, &w, &state);
     }
     FORMAT_OPS[format]->end_roll(&w, &state, roll);
     sl_message_resume_translation(language);
@@ -195,8 +196,8 @@ static struct sl_verdict_line_text format_verdict_line(const struct sl_report_ro
     return sl_verdict_line_build_text(&line, true);
 }
 
-static sl_rc add_roll(struct sl_report_set *s, const struct sl_report_set_member *m,
-                      struct sl_err *err)
+static sl_rc append_roll_to_report(struct sl_report_set *s, const struct sl_report_set_member *m,
+                                   struct sl_err *err)
 {
     const struct sl_verdict_line_text line = format_verdict_line(&m->roll);
     struct report_section section = { .member = m,
@@ -205,7 +206,7 @@ static sl_rc add_roll(struct sl_report_set *s, const struct sl_report_set_member
     struct report_writer w = { &s->text, err, SL_OK };
 
     if (m->roll.problem == NULL && !m->roll.proxies) {
-        SL_TRY(validate_stored_report(s, &section.clips, err));
+        SL_TRY(tally_stored_files_and_clips(s, &section.clips, err));
         section.facts = &s->stored.facts;
         /* The stored number of clips is 0 if the type of card was not recognised. */
         if (section.facts->clips > 0)
@@ -229,7 +230,7 @@ sl_rc sl_report_set_add_roll(struct sl_report_set *s, const struct sl_report_set
                              struct sl_err *err)
 {
     const size_t files = s->files.count;
-    const sl_rc rc = add_roll(s, member, err);
+    const sl_rc rc = append_roll_to_report(s, member, err);
 
     if (rc != SL_OK)
         sl_table_truncate(&s->files, files);

@@ -100,7 +100,7 @@ static sl_rc parse_keepers_and_remarks(struct report_stored *s, struct sl_err *e
     return SL_OK;
 }
 
-sl_rc report_stored_rewind(struct report_stored *s, struct sl_err *err)
+sl_rc report_stored_rewind_and_parse_facts(struct report_stored *s, struct sl_err *err)
 {
     struct sl_report_facts *f = &s->facts;
     struct sl_view line = { 0 };

@@ -186,7 +186,7 @@ static void put_column_heading(struct sl_workbook *wb, struct report_writer *w, 
     put_cell(wb, w, HEADING, c->style == DURATION ? sl_view_of("duration") : name);
 }
 
-static sl_rc end_cell(struct sl_workbook *wb, struct sl_err *err)
+static sl_rc append_buffered_cell_as_xml(struct sl_workbook *wb, struct sl_err *err)
 {
     const struct sl_view text = { wb->cell, wb->cell_bytes };
     struct report_writer w = { &wb->row, err, SL_OK };
@@ -222,12 +222,12 @@ static sl_rc write_workbook_preamble(struct sl_workbook *wb, struct sl_err *err)
     return report_zip_put(wb->zip, sl_view_of("</cols><sheetData>"), err);
 }
 
-static sl_rc end_row(struct sl_workbook *wb, struct sl_err *err)
+static sl_rc write_finished_row_to_zip(struct sl_workbook *wb, struct sl_err *err)
 {
     struct report_writer w = { &wb->row, err, SL_OK };
     char markup[48];
 
-    SL_TRY(end_cell(wb, err));
+    SL_TRY(append_buffered_cell_as_xml(wb, err));
     wb->column = 0;
     if (wb->rows == 0)
         SL_TRY(write_workbook_preamble(wb, err));
@@ -253,9 +253,9 @@ sl_rc sl_workbook_put_csv(struct sl_workbook *wb, struct sl_view csv, struct sl_
         wb->was_quote = byte == '"' && wb->quoted;
         wb->quoted ^= byte == '"';
         if (byte == ',' && !wb->quoted)
-            SL_TRY(end_cell(wb, err));
+            SL_TRY(append_buffered_cell_as_xml(wb, err));
         else if (byte == '\n' && !wb->quoted)
-            SL_TRY(end_row(wb, err));
+            SL_TRY(write_finished_row_to_zip(wb, err));
         else if ((byte == '"' ? doubled : byte != '\r' || wb->quoted) &&
                  wb->cell_bytes < CELL_BYTES)
             wb->cell[wb->cell_bytes++] = byte;
@@ -266,7 +266,7 @@ sl_rc sl_workbook_put_csv(struct sl_workbook *wb, struct sl_view csv, struct sl_
 sl_rc sl_workbook_end(struct sl_workbook *wb, struct sl_err *err)
 {
     if (wb->column > 0 || wb->cell_bytes > 0)
-        SL_TRY(end_row(wb, err));
+        SL_TRY(write_finished_row_to_zip(wb, err));
     if (wb->rows == 0)
         return sl_fail(err, SL_E_BROKEN, _("this is not an offload report in %s format"), "csv");
     SL_TRY(report_zip_put(wb->zip, sl_view_of("</sheetData></worksheet>"), err));

@@ -96,7 +96,7 @@ static sl_rc write_to_sink(struct report_zip *z, struct sl_view bytes, struct sl
     return bytes.len > 0 ? z->sink.put(z->sink.ctx, bytes, err) : SL_OK;
 }
 
-static sl_rc flush_record(struct report_zip *z, const struct report_writer *w)
+static sl_rc flush_zip_metadata_to_sink(struct report_zip *z, const struct report_writer *w)
 {
     SL_TRY(w->rc);
     SL_TRY(write_to_sink(z, sl_buf_view(&z->record), w->err));
@@ -136,7 +136,7 @@ static sl_rc finish_current_file(struct report_zip *z, struct sl_err *err)
     (void)deflateReset(&z->deflater);
     report_put_raw(&w, "PK\x07\x08");
     put_crc_and_sizes(&w, &z->files[z->count - 1]);
-    return flush_record(z, &w);
+    return flush_zip_metadata_to_sink(z, &w);
 }
 
 sl_rc report_zip_begin_file(struct report_zip *z, const char *name, struct sl_err *err)
@@ -149,7 +149,7 @@ sl_rc report_zip_begin_file(struct report_zip *z, const char *name, struct sl_er
     report_put_raw(&w, "PK\x03\x04");
     put_common_header_fields(&w, &z->files[z->count++]);
     report_put_raw(&w, name);
-    return flush_record(z, &w);
+    return flush_zip_metadata_to_sink(z, &w);
 }
 
 sl_rc report_zip_put(struct report_zip *z, struct sl_view text, struct sl_err *err)
@@ -189,5 +189,5 @@ sl_rc report_zip_end(struct report_zip *z, struct sl_err *err)
     put_little_endian(&w, directory_bytes, 4);
     put_little_endian(&w, z->written, 4);
     put_little_endian(&w, 0, 2); /* The archive has no comment. */
-    return flush_record(z, &w);
+    return flush_zip_metadata_to_sink(z, &w);
 }

@@ -28,7 +28,7 @@ struct sl_audit_args {
      * reports those that it could not reach to find out. NULL: none. */
     uint32_t (*find_keepers_on_cards)(const struct sl_os *os, const struct sl_vault *v,
                                       uint32_t *unreachable);
-    /* for sl_audit_check_from_records: keepers (bit i: keeper i) that do not list all of the
+    /* for sl_audit_check_using_past_results: keepers (bit i: keeper i) that do not list all of the
      * roll */
     uint32_t incomplete_keepers;
     /* names of later rolls of the same card that are not safe */
@@ -49,11 +49,12 @@ sl_rc sl_audit_check_roll(const struct sl_audit_args *args, const struct sl_roll
  * verifications by this home or by the machine that offloaded. Every entry is still verified at
  * every keeper. It never claims more than sl_audit_check_roll() would have at the time of those
  * verifications. */
-sl_rc sl_audit_check_from_records(const struct sl_audit_args *args, const struct sl_roll *roll,
-                                  struct sl_checked *ret, struct sl_err *err);
+sl_rc sl_audit_check_using_past_results(const struct sl_audit_args *args,
+                                        const struct sl_roll *roll, struct sl_checked *ret,
+                                        struct sl_err *err);
 
-/* Like sl_audit_check_from_records(), for many rolls in a row and without contacting any keeper: an
- * entry counts if a keeper lists it. The caller owns *ret; `args` must outlive it. */
+/* Like sl_audit_check_using_past_results(), for many rolls in a row and without contacting any
+ * keeper: an entry counts if a keeper lists it. The caller owns *ret; `args` must outlive it. */
 struct sl_audit_overview;
 sl_rc sl_audit_overview_new(const struct sl_audit_args *args, struct sl_audit_overview **ret,
                             struct sl_err *err);

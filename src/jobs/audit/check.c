@@ -44,8 +44,8 @@ struct needed_entries {
     struct sl_table sessions, entries;
 };
 
-static sl_rc add_author_entry(const struct sl_journal *j, size_t session,
-                              struct needed_entries *needed, struct sl_err *err)
+static sl_rc add_entry_authorising_session(const struct sl_journal *j, size_t session,
+                                           struct needed_entries *needed, struct sl_err *err)
 {
     const size_t authorising_entry = sl_journal_authorising_entry(j, session);
     const size_t first = sl_journal_entry_index(j, session, 0);
@@ -64,19 +64,19 @@ static sl_rc add_session_entries(const struct sl_journal *j, size_t session,
 {
     struct sl_journal_entry e;
 
-    for (struct sl_journal_walk walk = sl_journal_walk_session(j, session);
+    for (struct sl_journal_walk walk = sl_journal_begin_session_walk(j, session);
          sl_journal_walk_next(&walk, &e);)
         SL_TRY(sl_table_add_number(&needed->entries, e.index, err));
-    return add_author_entry(j, session, needed, err);
+    return add_entry_authorising_session(j, session, needed, err);
 }
 
-static sl_rc add_earlier_part(void *ctx, const struct sl_journal *j,
-                              const struct sl_journal_entry *part, struct sl_err *err)
+static sl_rc add_part_to_needed_entries(void *ctx, const struct sl_journal *j,
+                                        const struct sl_journal_entry *part, struct sl_err *err)
 {
     struct needed_entries *needed = ctx;
 
     SL_TRY(sl_table_add_number(&needed->entries, part->index, err));
-    return add_author_entry(j, part->session, needed, err);
+    return add_entry_authorising_session(j, part->session, needed, err);
 }
 
 static sl_rc list_needed_entries(const struct sl_journal *j, const struct sl_roll *roll,
@@ -85,7 +85,8 @@ static sl_rc list_needed_entries(const struct sl_journal *j, const struct sl_rol
     for (size_t i = 0; i < roll->part_count; i++) {
         const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
         SL_TRY(sl_table_add_number(&needed->sessions, part.session, err));
-        SL_TRY(sl_journal_each_referenced_part(j, &part, add_earlier_part, needed, NULL, err));
+        SL_TRY(sl_journal_each_referenced_part(j, &part, add_part_to_needed_entries, needed, NULL,
+                                               err));
     }
     if (roll->has_verdict)
         SL_TRY(sl_table_add_number(&needed->sessions, sl_journal_entry_at(j, roll->verdict).session,
@@ -128,7 +129,8 @@ static void count_entry_result(struct audit *audit, size_t i, const struct sl_jo
     }
 }
 
-static sl_rc check_entries(struct audit *audit, const struct sl_table *entries, struct sl_err *err)
+static sl_rc verify_and_count_entry_copies(struct audit *audit, const struct sl_table *entries,
+                                           struct sl_err *err)
 {
     audit->entry_found = sl_table_new_numbers(audit->args->journal->pager);
     sl_rc rc = sl_table_grow(&audit->entry_found, entries->count, err);
@@ -145,8 +147,8 @@ static sl_rc check_entries(struct audit *audit, const struct sl_table *entries, 
 
 /* ---- Checking a whole roll ---- */
 
-static void describe_roll(const struct audit *audit, const struct sl_roll *roll,
-                          struct sl_checked *ret)
+static void init_check_result_from_roll(const struct audit *audit, const struct sl_roll *roll,
+                                        struct sl_checked *ret)
 {
     const struct sl_vault *v = audit->args->vault;
 
@@ -171,8 +173,8 @@ static void describe_roll(const struct audit *audit, const struct sl_roll *roll,
 
 /* A keeper is verified only if every shard and every entry of the roll was verified there. That
  * includes packs that could not be rebuilt, and so could not be compared. */
-static void summarize_keepers(struct audit *audit, const struct sl_roll *roll,
-                              struct sl_checked *ret)
+static void decide_and_record_verified_keepers(struct audit *audit, const struct sl_roll *roll,
+                                               struct sl_checked *ret)
 {
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &ret->keepers[i];
@@ -193,9 +195,9 @@ static void summarize_keepers(struct audit *audit, const struct sl_roll *roll,
     }
 }
 
-/* Saves which keepers have all of the roll's packs, so that sl_audit_check_from_records() can
+/* Saves which keepers have all of the roll's packs, so that sl_audit_check_using_past_results() can
  * repeat the result later. */
-static void record_roll_results(const struct audit *audit, const struct sl_roll *roll)
+static void save_roll_results_in_ledger(const struct audit *audit, const struct sl_roll *roll)
 {
     struct sl_ledger_roll_record update = { 0 };
 
@@ -207,12 +209,12 @@ static void record_roll_results(const struct audit *audit, const struct sl_roll 
             update.failed |= 1u << i;
     }
     if (roll->part_count > 0)
-        sl_ledger_update_roll(audit->args->home, audit->args->vault, roll->last_part_hash, &update,
-                              true);
+        sl_ledger_save_roll_keeper_states(audit->args->home, audit->args->vault,
+                                          roll->last_part_hash, &update, true);
 }
 
-sl_rc sl_audit_evaluate_roll(struct audit *audit, const struct sl_roll *roll,
-                             struct sl_checked *ret, struct sl_err *err)
+sl_rc sl_audit_verify_roll_and_decide(struct audit *audit, const struct sl_roll *roll,
+                                      struct sl_checked *ret, struct sl_err *err)
 {
     struct sl_pager *pager = audit->args->journal->pager;
     struct needed_entries needed = { sl_table_new_numbers(pager), sl_table_new_numbers(pager) };
@@ -222,32 +224,32 @@ sl_rc sl_audit_evaluate_roll(struct audit *audit, const struct sl_roll *roll,
     audit->relies_on_offload = false;
     sl_pack_runs_clear(&audit->packs);
     SL_TRY(sl_journal_list_roll_packs(audit->args->journal, roll, &audit->packs, err));
-    describe_roll(audit, roll, ret);
+    init_check_result_from_roll(audit, roll, ret);
     ret->said = roll->has_verdict;
     ret->unbuilt = audit->packs.lost;
 
     /* Verify the roll's entries at every keeper. */
     sl_rc rc = list_needed_entries(audit->args->journal, roll, &needed, err);
     if (rc == SL_OK)
-        rc = check_entries(audit, &needed.entries, err);
+        rc = verify_and_count_entry_copies(audit, &needed.entries, err);
     sl_table_clear(&needed.sessions);
     sl_table_clear(&needed.entries);
     SL_TRY(rc);
 
     /* Verify the roll's packs, or count the results of earlier verifications. */
     if (audit->uses_past_results) {
-        sl_audit_count_past_results(audit, roll);
+        sl_audit_apply_past_verifications(audit, roll);
     } else {
-        SL_TRY(sl_audit_process_packs(audit, err));
-        record_roll_results(audit, roll);
+        SL_TRY(sl_audit_run_workers_on_packs(audit, err));
+        save_roll_results_in_ledger(audit, roll);
     }
     audit->on_card = sl_audit_keepers_on_card(audit, roll);
-    summarize_keepers(audit, roll, ret);
+    decide_and_record_verified_keepers(audit, roll, ret);
 
     /* Decide the verdict. */
-    sl_audit_scan_pending_work(audit);
+    sl_audit_detect_unsent_offloads(audit);
     sl_audit_decide_verdict(audit, roll, ret);
-    if (sl_journal_status(audit->args->journal, err) != SL_OK) {
+    if (sl_journal_io_status(audit->args->journal, err) != SL_OK) {
         ret->verdict = (struct sl_verdict){ 0 };
         ret->unplugged = (struct sl_unplugged){ 0 };
         return SL_E_SYSTEM;
@@ -260,8 +262,9 @@ sl_rc sl_audit_evaluate_roll(struct audit *audit, const struct sl_roll *roll,
     return SL_OK;
 }
 
-static sl_rc check_roll(const struct sl_audit_args *args, const struct sl_roll *roll,
-                        bool uses_past_results, struct sl_checked *ret, struct sl_err *err)
+static sl_rc connect_and_verify_roll(const struct sl_audit_args *args, const struct sl_roll *roll,
+                                     bool uses_past_results, struct sl_checked *ret,
+                                     struct sl_err *err)
 {
     struct audit *audit = calloc(1, sizeof *audit);
 
@@ -271,10 +274,10 @@ static sl_rc check_roll(const struct sl_audit_args *args, const struct sl_roll *
     audit->process_pack = sl_audit_verify_pack;
     audit->on_pack_done = count_pack_results;
     audit->uses_past_results = uses_past_results;
-    sl_rc rc = sl_audit_begin(audit, args, err);
+    sl_rc rc = sl_audit_init_and_connect(audit, args, err);
     if (rc == SL_OK)
-        rc = sl_audit_evaluate_roll(audit, roll, ret, err);
-    sl_audit_end(audit);
+        rc = sl_audit_verify_roll_and_decide(audit, roll, ret, err);
+    sl_audit_save_findings_and_release(audit);
     free(audit);
     return rc;
 }
@@ -282,11 +285,12 @@ static sl_rc check_roll(const struct sl_audit_args *args, const struct sl_roll *
 sl_rc sl_audit_check_roll(const struct sl_audit_args *args, const struct sl_roll *roll,
                           struct sl_checked *ret, struct sl_err *err)
 {
-    return check_roll(args, roll, false, ret, err);
+    return connect_and_verify_roll(args, roll, false, ret, err);
 }
 
-sl_rc sl_audit_check_from_records(const struct sl_audit_args *args, const struct sl_roll *roll,
-                                  struct sl_checked *ret, struct sl_err *err)
+sl_rc sl_audit_check_using_past_results(const struct sl_audit_args *args,
+                                        const struct sl_roll *roll, struct sl_checked *ret,
+                                        struct sl_err *err)
 {
-    return check_roll(args, roll, true, ret, err);
+    return connect_and_verify_roll(args, roll, true, ret, err);
 }

@@ -40,8 +40,8 @@ enum sl_copy_state sl_audit_verify_object(struct audit *audit, struct audit_work
 }
 
 /* A copy that the keeper lists but cannot return is damaged too. */
-static void record_entry_damage(const struct sl_journal *j, const struct sl_journal_entry *e,
-                                size_t keeper_index, enum sl_copy_state state)
+static void set_or_clear_entry_damage(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                      size_t keeper_index, enum sl_copy_state state)
 {
     const bool damaged = state == SL_COPY_ALTERED ||
                          (state == SL_COPY_MISSING && (e->held_by >> keeper_index & 1) != 0);
@@ -74,7 +74,7 @@ enum sl_copy_state sl_audit_verify_entry_copy(struct audit *audit, const struct 
     if (!sl_copy_matches(state))
         sl_keep_first_error_line(audit->first_error[keeper_index],
                                  sizeof audit->first_error[keeper_index], cause.text);
-    record_entry_damage(audit->args->journal, e, keeper_index, state);
+    set_or_clear_entry_damage(audit->args->journal, e, keeper_index, state);
     return state;
 }
 
@@ -111,6 +111,6 @@ sl_rc sl_audit_verify_entry_copies(struct audit *audit, const struct sl_table *e
                             : max_connections > 0 && max_connections < n ? max_connections
                                                                          : n,
                             verify_entries_at_keeper, &check);
-    SL_TRY(sl_journal_status(audit->args->journal, err));
+    SL_TRY(sl_journal_io_status(audit->args->journal, err));
     return sl_reporter_check_cancelled(audit->args->reporter, err);
 }

@@ -16,8 +16,8 @@
 
 /* Marks the sessions that hold parts of trusted rolls. They can be skipped, because checking a roll
  * already reads every entry of its sessions. */
-static sl_rc mark_roll_sessions(const struct sl_journal *j, struct sl_table *ret,
-                                struct sl_err *err)
+static sl_rc flag_sessions_with_trusted_rolls(const struct sl_journal *j, struct sl_table *ret,
+                                              struct sl_err *err)
 {
     SL_TRY(sl_table_grow(ret, j->session_count, err));
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
@@ -25,11 +25,11 @@ static sl_rc mark_roll_sessions(const struct sl_journal *j, struct sl_table *ret
         for (size_t part = 0; part < roll.part_count; part++)
             sl_table_set_number(ret, sl_journal_roll_part(j, &roll, part).session, 1);
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
-static sl_rc count_entry_copies(struct audit *audit, void *ctx,
-                                const struct sl_entry_copies *copies, struct sl_err *err)
+static sl_rc count_entry_faults_and_risk(struct audit *audit, void *ctx,
+                                         const struct sl_entry_copies *copies, struct sl_err *err)
 {
     struct sl_checked_journal *ret = ctx;
     const unsigned possible_copies =
@@ -63,11 +63,11 @@ static sl_rc verify_non_roll_entries(struct audit *audit, struct sl_checked_jour
     struct sl_entry_round round = { .to = UINT64_MAX,
                                     .budget = UINT64_MAX,
                                     .skipped = &roll_sessions,
-                                    .on_entry = count_entry_copies,
+                                    .on_entry = count_entry_faults_and_risk,
                                     .ctx = ret };
     bool all_answered = true;
 
-    SL_TRY(mark_roll_sessions(j, &roll_sessions, err));
+    SL_TRY(flag_sessions_with_trusted_rolls(j, &roll_sessions, err));
     SL_TRY(sl_entry_round_verify(audit, &round, err));
     for (unsigned i = 0; i < ret->keeper_count; i++) {
         struct sl_keeper_report *k = &ret->keepers[i];
@@ -129,10 +129,10 @@ sl_rc sl_audit_check_journal(const struct sl_audit_args *args, struct sl_checked
 
     SL_TRY(sl_check_alloc(audit, err));
     audit->task = "check";
-    sl_rc rc = sl_audit_begin(audit, args, err);
+    sl_rc rc = sl_audit_init_and_connect(audit, args, err);
     if (rc == SL_OK)
         rc = verify_non_roll_entries(audit, &found, err);
-    sl_audit_end(audit);
+    sl_audit_save_findings_and_release(audit);
     free(audit);
     SL_TRY(rc);
     *ret = found;

@@ -34,7 +34,7 @@ struct batch {
     } keepers[SL_KEEPERS_MAX];
 };
 
-static int compare_positions(const void *a, const void *b, void *unused)
+static int compare_by_position_in_round(const void *a, const void *b, void *unused)
 {
     const struct round_item *x = a, *y = b;
 
@@ -44,14 +44,14 @@ static int compare_positions(const void *a, const void *b, void *unused)
 
 /* A withdrawal of consent must be kept even if an unknown key wrote it. Without the locker's key it
  * looks like any other entry about a testimony, so all such entries are covered. */
-bool sl_audit_covers_entry(const struct sl_journal *j, const struct sl_journal_entry *e)
+bool sl_audit_must_preserve_entry(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
     uint8_t hash[SL_SHA256_BYTES];
 
     if (s.role != 0)
         return true;
-    if (e->kind != SL_ENTRY_TESTIMONY || !sl_decision_is_applicable(e) || s.outranked)
+    if (e->kind != SL_ENTRY_TESTIMONY || !sl_decision_is_by_untrusted_key(e) || s.outranked)
         return false;
     return sl_journal_entry_hash(j, e, hash, NULL) != SL_OK ||
            sl_decision_on_entry(j, e, hash) != SL_REJECTED;
@@ -64,7 +64,7 @@ static sl_rc list_round_entries(const struct sl_journal *j, const struct sl_entr
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         uint8_t hash[SL_SHA256_BYTES];
         struct round_item item = { .entry = i };
-        if (!sl_audit_covers_entry(j, &e) ||
+        if (!sl_audit_must_preserve_entry(j, &e) ||
             (round->skipped != NULL && sl_table_get_number(round->skipped, e.session) != 0) ||
             (round->filter != NULL && !round->filter(round->ctx, &e)))
             continue;
@@ -74,10 +74,10 @@ static sl_rc list_round_entries(const struct sl_journal *j, const struct sl_entr
         if (item.position >= round->from && item.position <= round->to)
             SL_TRY(sl_table_add(ret, &item, err));
     }
-    return sl_table_sort(ret, compare_positions, NULL, err);
+    return sl_table_sort(ret, compare_by_position_in_round, NULL, err);
 }
 
-static void read_batch_at_keeper(void *ctx, size_t keeper_index)
+static void verify_entry_batch_at_keeper(void *ctx, size_t keeper_index)
 {
     struct batch *b = ctx;
     struct sl_journal_buffers buffers = { 0 };
@@ -148,8 +148,8 @@ static void classify_entry_copies(struct batch *b, size_t i)
 }
 
 /* Fills the batch with the next entries of `items`, as many as the budget of bytes allows. */
-static void select_next_batch(struct batch *b, const struct sl_table *items, size_t first,
-                              uint64_t budget)
+static void fill_batch_within_budget(struct batch *b, const struct sl_table *items, size_t first,
+                                     uint64_t budget)
 {
     const uint64_t bytes_per_entry =
         (uint64_t)b->audit->args->vault->keeper_count * SL_STORED_ENTRY_BYTES;
@@ -168,25 +168,25 @@ static void select_next_batch(struct batch *b, const struct sl_table *items, siz
     }
 }
 
-static sl_rc verify_in_batches(struct batch *b, const struct sl_table *items,
-                               struct sl_entry_round *round, struct sl_err *err)
+static sl_rc verify_entries_in_batches(struct batch *b, const struct sl_table *items,
+                                       struct sl_entry_round *round, struct sl_err *err)
 {
     const struct sl_audit_args *args = b->audit->args;
     const size_t n = args->vault->keeper_count, max_connections = args->vault->net.connections;
     size_t done = 0;
 
     while (done < items->count && round->bytes < round->budget) {
-        select_next_batch(b, items, done, round->budget - round->bytes);
+        fill_batch_within_budget(b, items, done, round->budget - round->bytes);
         sl_threads_parallel_for(n,
                                 args->one_thread                             ? 1
                                 : max_connections > 0 && max_connections < n ? max_connections
                                                                              : n,
-                                read_batch_at_keeper, b);
+                                verify_entry_batch_at_keeper, b);
         SL_TRY(sl_reporter_check_cancelled(args->reporter, err));
         for (size_t i = 0; i < b->count; i++, done++) {
             const struct sl_entry_copies *copies = &b->copies[i];
             classify_entry_copies(b, i);
-            SL_TRY(sl_journal_status(args->journal, err));
+            SL_TRY(sl_journal_io_status(args->journal, err));
             round->bytes += (uint64_t)__builtin_popcount(copies->good | copies->damaged) *
                             SL_STORED_ENTRY_BYTES;
             SL_TRY(round->on_entry(b->audit, round->ctx, copies, err));
@@ -214,7 +214,7 @@ sl_rc sl_entry_round_verify(struct audit *audit, struct sl_entry_round *round, s
     struct batch *b = calloc(1, sizeof *b);
     SL_TRY(sl_check_alloc(b, err));
     b->audit = audit;
-    const sl_rc rc = verify_in_batches(b, &items, round, err);
+    const sl_rc rc = verify_entries_in_batches(b, &items, round, err);
     free(b);
     return rc;
 }

@@ -72,7 +72,7 @@ static bool may_be_unmarked_proxies(const struct sl_roll *roll)
            (roll->verdict_flags & SL_VERDICT_NOTHING_SKIPPED) == 0;
 }
 
-static enum sl_verdict_source roll_source_kind(const struct sl_roll *roll)
+static enum sl_verdict_source classify_as_card_folder_or_proxies(const struct sl_roll *roll)
 {
     if ((roll->qualification_flags & SL_QUALIFIED_PROXIES) != 0 ||
         (may_be_unmarked_proxies(roll) && sl_is_proxy_roll_name(roll->name)))
@@ -83,7 +83,7 @@ static enum sl_verdict_source roll_source_kind(const struct sl_roll *roll)
 
 /* A roll of proxy clips always leaves out the card's original clips. Report that in its own
  * message, instead of the general one about missing files. */
-static void add_proxy_clip_facts(const struct sl_roll *roll, struct sl_verdict_facts *f)
+static void add_unsafe_reason_only_proxies(const struct sl_roll *roll, struct sl_verdict_facts *f)
 {
     sl_verdict_reasons_from_flags(f, roll->verdict_flags | SL_VERDICT_NOTHING_SKIPPED);
     sl_verdict_set_reason_text(
@@ -91,7 +91,7 @@ static void add_proxy_clip_facts(const struct sl_roll *roll, struct sl_verdict_f
         _("this roll holds only proxy clips: the card's original clips are in another roll"));
 }
 
-static void add_qualification_facts(const struct sl_roll *roll, struct sl_verdict_facts *f)
+static void add_roll_caveats_to_verdict(const struct sl_roll *roll, struct sl_verdict_facts *f)
 {
     if (roll->qualification_unknown)
         sl_verdict_set_reason(f, SL_UNSAFE_QUALIFICATION);
@@ -108,8 +108,8 @@ static void add_qualification_facts(const struct sl_roll *roll, struct sl_verdic
               "that can unlock its locker"));
 }
 
-static void add_roll_facts(const struct audit *audit, const struct sl_roll *roll,
-                           struct sl_verdict_facts *f)
+static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_roll *roll,
+                                    struct sl_verdict_facts *f)
 {
     const struct sl_audit_args *args = audit->args;
 
@@ -124,7 +124,7 @@ static void add_roll_facts(const struct audit *audit, const struct sl_roll *roll
     if (!roll->has_verdict)
         sl_verdict_set_reason(f, SL_UNSAFE_NO_VERDICT);
     else if (f->source == SL_SOURCE_PROXIES)
-        add_proxy_clip_facts(roll, f);
+        add_unsafe_reason_only_proxies(roll, f);
     else
         sl_verdict_reasons_from_flags(f, roll->verdict_flags |
                                              (roll->unplugged ? roll->declared_flags : 0));
@@ -150,17 +150,17 @@ static void add_roll_facts(const struct audit *audit, const struct sl_roll *roll
 void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *roll,
                              struct sl_checked *ret)
 {
-    struct sl_verdict_facts f = { .source = roll_source_kind(roll),
+    struct sl_verdict_facts f = { .source = classify_as_card_folder_or_proxies(roll),
                                   .cannot_bypass_cache = audit->args->os->cannot_bypass_cache,
                                   .need = max_shards_needed(audit),
                                   .lost_packs = ret->unbuilt,
                                   .lost_entries = ret->lost };
 
     add_keeper_facts(audit, roll, ret, &f);
-    add_roll_facts(audit, roll, &f);
+    add_roll_unsafe_reasons(audit, roll, &f);
     if (ret->disputed > 0)
         sl_verdict_set_reason(&f, SL_UNSAFE_DISPUTED);
-    add_qualification_facts(roll, &f);
+    add_roll_caveats_to_verdict(roll, &f);
     sl_audit_add_other_offload_facts(audit, roll, &f);
     if (audit->relies_on_offload)
         sl_verdict_set_reason_text(

@@ -14,7 +14,7 @@ void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *ro
                              struct sl_checked *ret);
 
 /* other_offloads.c: fills audit->pending, on the first call only. */
-void sl_audit_scan_pending_work(struct audit *audit);
+void sl_audit_detect_unsent_offloads(struct audit *audit);
 /* other_offloads.c: adds what is known about other offloads of this name. A later one that did not
  * arrive withholds "safe to format". */
 void sl_audit_add_other_offload_facts(const struct audit *audit, const struct sl_roll *roll,

@@ -45,10 +45,10 @@ static bool keeper_has_valid_shard(struct audit *audit, struct audit_worker *wor
 
 /* Stores the object in worker->shard_buffer at the new keeper, under a name derived from its
  * session's name key. */
-static sl_rc store_and_verify(struct audit *audit, struct audit_worker *worker,
-                              const struct sl_wrapped_key *name_key, enum sl_object_kind kind,
-                              uint64_t number, uint8_t shard, enum sl_copy_state *ret,
-                              struct sl_err *err)
+static sl_rc put_and_verify_at_new_keeper(struct audit *audit, struct audit_worker *worker,
+                                          const struct sl_wrapped_key *name_key,
+                                          enum sl_object_kind kind, uint64_t number, uint8_t shard,
+                                          enum sl_copy_state *ret, struct sl_err *err)
 {
     const struct sl_keeper_info *info = &audit->args->vault->keepers[audit->fill_index];
     const struct sl_view object = { worker->shard_buffer, sl_object_bytes(kind) };
@@ -80,8 +80,8 @@ static sl_rc store_and_verify(struct audit *audit, struct audit_worker *worker,
     return sl_note(err, rc, _("storing and verifying data at keeper '%s'"), info->alias);
 }
 
-static sl_rc give_keeper_its_shard(struct audit *audit, struct audit_worker *worker,
-                                   struct pack_check *check, struct sl_err *err)
+static sl_rc ensure_shard_at_new_keeper(struct audit *audit, struct audit_worker *worker,
+                                        struct pack_check *check, struct sl_err *err)
 {
     const struct sl_keeper_info *info = &audit->args->vault->keepers[audit->fill_index];
     const uint8_t *bytes[SL_KEEPERS_MAX] = { NULL };
@@ -104,9 +104,9 @@ static sl_rc give_keeper_its_shard(struct audit *audit, struct audit_worker *wor
         if (check->too_few_shards || check->disputed)
             return SL_OK;
         SL_TRY(sl_audit_rebuild_shard(worker, check, number, worker->shard_buffer, err));
-        return store_and_verify(audit, worker, &check->pack.name_key, SL_OBJECT_SHARD,
-                                check->pack.number, number,
-                                &check->fetched.results[audit->fill_index].state, err);
+        return put_and_verify_at_new_keeper(audit, worker, &check->pack.name_key, SL_OBJECT_SHARD,
+                                            check->pack.number, number,
+                                            &check->fetched.results[audit->fill_index].state, err);
     }
     bytes[audit->fill_index] = worker->shard_buffer;
     SL_TRY(
@@ -119,7 +119,7 @@ static sl_rc give_keeper_its_shard(struct audit *audit, struct audit_worker *wor
                    result->first_error);
 }
 
-static void count_filled_pack(struct audit *audit, const struct pack_check *check)
+static void add_pack_to_keeper_fill_totals(struct audit *audit, const struct pack_check *check)
 {
     const struct sl_pack_run pack = { check->session, check->pack.number, 1 };
 
@@ -144,8 +144,8 @@ static void count_filled_pack(struct audit *audit, const struct pack_check *chec
 
 /* ---- Copying entries ---- */
 
-static sl_rc store_entry_copy(struct audit *audit, const struct sl_journal_entry *e,
-                              struct sl_err *err)
+static sl_rc put_entry_at_new_keeper(struct audit *audit, const struct sl_journal_entry *e,
+                                     struct sl_err *err)
 {
     struct audit_worker *worker = &audit->workers[0];
     enum sl_copy_state state = SL_COPY_CACHED;
@@ -153,14 +153,15 @@ static sl_rc store_entry_copy(struct audit *audit, const struct sl_journal_entry
     SL_TRY(sl_audit_connect(audit, worker, audit->fill_index, err));
     const struct sl_wrapped_key name_key =
         sl_journal_session_at(audit->args->journal, e->session).name_key;
-    SL_TRY(sl_journal_status(audit->args->journal, err));
-    SL_TRY(store_and_verify(audit, worker, &name_key, SL_OBJECT_ENTRY, e->number, 0, &state, err));
+    SL_TRY(sl_journal_io_status(audit->args->journal, err));
+    SL_TRY(put_and_verify_at_new_keeper(audit, worker, &name_key, SL_OBJECT_ENTRY, e->number, 0,
+                                        &state, err));
     audit->filled->weak += state == SL_COPY_CACHED ? 1 : 0;
     return SL_OK;
 }
 
-static sl_rc mark_entry_if_missing(struct audit *audit, const struct sl_journal_entry *e,
-                                   struct sl_err *err)
+static sl_rc mark_entry_if_new_keeper_lacks_it(struct audit *audit,
+                                               const struct sl_journal_entry *e, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
     struct sl_object name;
@@ -185,7 +186,7 @@ static sl_rc mark_entry_if_missing(struct audit *audit, const struct sl_journal_
     return SL_OK;
 }
 
-static bool is_entry_missing(void *ctx, const struct sl_journal_entry *e)
+static bool is_entry_marked_missing(void *ctx, const struct sl_journal_entry *e)
 {
     return sl_table_get_number(ctx, e->index) != 0;
 }
@@ -206,7 +207,7 @@ static sl_rc copy_entry_to_keeper(struct audit *audit, void *ctx,
         return SL_OK;
     }
     SL_TRY(rc);
-    SL_TRY(store_entry_copy(audit, &copies->entry, err));
+    SL_TRY(put_entry_at_new_keeper(audit, &copies->entry, err));
     audit->filled->slips++;
     audit->filled->bytes += SL_STORED_ENTRY_BYTES;
     return SL_OK;
@@ -217,7 +218,7 @@ static sl_rc copy_missing_entries(struct audit *audit, struct sl_err *err)
     const struct sl_journal *j = audit->args->journal;
     struct sl_entry_round round = { .to = UINT64_MAX,
                                     .budget = UINT64_MAX,
-                                    .filter = is_entry_missing,
+                                    .filter = is_entry_marked_missing,
                                     .on_entry = copy_entry_to_keeper,
                                     .ctx = &audit->entry_missing };
 
@@ -225,11 +226,11 @@ static sl_rc copy_missing_entries(struct audit *audit, struct sl_err *err)
     SL_TRY(sl_table_grow(&audit->entry_missing, j->entry_count, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
-        if (sl_audit_covers_entry(j, &e))
-            SL_TRY(mark_entry_if_missing(audit, &e, err));
+        if (sl_audit_must_preserve_entry(j, &e))
+            SL_TRY(mark_entry_if_new_keeper_lacks_it(audit, &e, err));
     }
     SL_TRY(sl_entry_round_verify(audit, &round, err));
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* ---- Filling the whole keeper ---- */
@@ -250,7 +251,7 @@ static void warn_unconfirmed_shards(const struct audit *audit)
 }
 
 /* Each shard at the keeper has been read back by now, unless its pack could not be rebuilt. */
-static void record_verified_rolls(const struct audit *audit)
+static void record_rolls_read_at_new_keeper(const struct audit *audit)
 {
     const struct sl_roll_coverage added = { .read = 1u << audit->fill_index };
 
@@ -271,24 +272,24 @@ static void warn_given_up_rolls(const struct audit *audit)
             _("rolls that were given up as lost could not be copied in full"));
 }
 
-static sl_rc fill_keeper(struct audit *audit, struct sl_err *err)
+static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err)
 {
     struct sl_filled *f = audit->filled;
     struct audit_worker *worker = &audit->workers[0];
     uint64_t skipped = 0;
 
     SL_TRY(sl_audit_connect(audit, worker, audit->fill_index, err));
-    SL_TRY(sl_inventory_list_keeper(audit->inventory, worker->keepers[audit->fill_index],
-                                    SL_OBJECT_SHARD, err));
+    SL_TRY(sl_inventory_fill_from_keeper(audit->inventory, worker->keepers[audit->fill_index],
+                                         SL_OBJECT_SHARD, err));
     SL_TRY(copy_missing_entries(audit, err));
     SL_TRY(sl_audit_list_trusted_packs(audit, err));
     SL_TRY(sl_given_up_list_packs(audit->args->journal, &audit->given_up, err));
     audit->given_up_unbuilt = audit->given_up.lost;
     f->unbuilt += audit->given_up.lost == 0 ? audit->packs.lost : 0;
-    SL_TRY(sl_fill_plan_order_packs(audit, &skipped, err));
+    SL_TRY(sl_fill_plan_queue_missing_first(audit, &skipped, err));
     f->had_shards += skipped;
-    SL_TRY(sl_audit_process_packs(audit, err));
-    record_verified_rolls(audit);
+    SL_TRY(sl_audit_run_workers_on_packs(audit, err));
+    record_rolls_read_at_new_keeper(audit);
     warn_given_up_rolls(audit);
     warn_unconfirmed_shards(audit);
     if (f->disputed + f->disputed_slips > 0)
@@ -336,19 +337,19 @@ sl_rc sl_audit_fill_keeper(const struct sl_audit_args *args, size_t keeper_index
     struct audit *audit = calloc(1, sizeof *audit);
     SL_TRY(sl_check_alloc(audit, err));
     audit->task = "fill";
-    audit->process_pack = give_keeper_its_shard;
+    audit->process_pack = ensure_shard_at_new_keeper;
     audit->uncached = true;
-    audit->on_pack_done = count_filled_pack;
+    audit->on_pack_done = add_pack_to_keeper_fill_totals;
     audit->fill_index = keeper_index;
     audit->dry_run = dry_run;
     audit->filled = ret;
     audit->inventory = inventory;
-    sl_rc rc = sl_audit_begin(audit, args, err);
+    sl_rc rc = sl_audit_init_and_connect(audit, args, err);
     if (rc == SL_OK)
-        rc = fill_keeper(audit, err);
+        rc = copy_all_data_to_new_keeper(audit, err);
     sl_table_clear(&audit->entry_missing);
     sl_pack_runs_clear(&audit->given_up);
-    sl_audit_end(audit);
+    sl_audit_save_findings_and_release(audit);
     free(audit);
     return rc;
 }

@@ -20,7 +20,7 @@ bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct sl_pac
            presence == SL_INVENTORY_PRESENT;
 }
 
-static bool shard_seems_intact(const struct audit *audit, const struct sl_pack_ref *pack)
+static bool is_shard_listed_and_undamaged(const struct audit *audit, const struct sl_pack_ref *pack)
 {
     const uint32_t damaged =
         sl_findings_affected_keepers(audit->args->journal->findings, SL_FOUND_DAMAGED_SHARD,
@@ -40,8 +40,8 @@ static bool shard_seems_intact(const struct audit *audit, const struct sl_pack_r
  * shard, so no shard may be skipped. */
 static bool can_skip_verified_shards(const struct audit *audit)
 {
-    const uint32_t doubtful =
-        audit->args->vault->lost | sl_findings_overflowed_keepers(audit->args->journal->findings);
+    const uint32_t doubtful = audit->args->vault->lost | sl_findings_keepers_with_dropped_findings(
+                                                             audit->args->journal->findings);
 
     return audit->args->quick && (doubtful >> audit->fill_index & 1) == 0 &&
            audit->workers[0].keepers[audit->fill_index]->duplicate_path[0] == '\0';
@@ -79,7 +79,7 @@ static bool runs_contain_pack(const struct sl_pack_runs *sorted, size_t *cursor,
     return false;
 }
 
-sl_rc sl_fill_plan_order_packs(struct audit *audit, uint64_t *skipped, struct sl_err *err)
+sl_rc sl_fill_plan_queue_missing_first(struct audit *audit, uint64_t *skipped, struct sl_err *err)
 {
     const struct sl_journal *j = audit->args->journal;
     SL_AUTO_CLEAR(pack_runs) all = audit->packs;
@@ -94,12 +94,12 @@ sl_rc sl_fill_plan_order_packs(struct audit *audit, uint64_t *skipped, struct sl
     for (size_t i = 0; i < all.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&all, i);
         const struct sl_journal_session session = sl_journal_session_at(j, run.session);
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         SL_TRY(sl_reporter_check_cancelled(audit->args->reporter, err));
         for (uint64_t n = 0; n < run.count; n++) {
             const struct sl_pack_run single = { run.session, run.first + n, 1 };
-            const struct sl_pack_ref pack = sl_journal_locate_pack(&session, single.first);
-            const bool intact = shard_seems_intact(audit, &pack);
+            const struct sl_pack_ref pack = sl_journal_make_pack_ref(&session, single.first);
+            const bool intact = is_shard_listed_and_undamaged(audit, &pack);
             if (intact && runs_contain_pack(&verified, &cursor, single))
                 ++*skipped;
             else
@@ -110,5 +110,5 @@ sl_rc sl_fill_plan_order_packs(struct audit *audit, uint64_t *skipped, struct sl
         SL_TRY(sl_pack_runs_append(&audit->packs, sl_pack_run_at(&later, i), err));
     audit->packs.packs = all.packs - *skipped;
     audit->packs.lost = all.lost;
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }

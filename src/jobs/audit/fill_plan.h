@@ -13,4 +13,4 @@ bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct sl_pac
 /* Reorders audit->packs, which must be sorted: missing and damaged shards come first, because
  * reading the others can take hours. A quick fill drops the shards that were verified before
  * (REPAIR-10), and counts them in *skipped. */
-sl_rc sl_fill_plan_order_packs(struct audit *audit, uint64_t *skipped, struct sl_err *err);
+sl_rc sl_fill_plan_queue_missing_first(struct audit *audit, uint64_t *skipped, struct sl_err *err);

@@ -11,11 +11,11 @@
 bool sl_given_up_has_roll(const struct sl_journal *j, const struct sl_roll *roll)
 {
     return roll->part_count > 0 &&
-           sl_findings_is_given_up(j->findings, sl_survey_roll_item_id(j, roll));
+           sl_findings_is_roll_given_up(j->findings, sl_survey_roll_item_id(j, roll));
 }
 
-static sl_rc collect_roll_packs(const struct sl_journal *j, bool given_up, struct sl_pack_runs *ret,
-                                struct sl_err *err)
+static sl_rc collect_packs_by_given_up_state(const struct sl_journal *j, bool given_up,
+                                             struct sl_pack_runs *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
@@ -35,10 +35,10 @@ sl_rc sl_given_up_list_packs(const struct sl_journal *j, struct sl_pack_runs *re
     SL_AUTO_CLEAR(pack_runs) given_up = sl_pack_runs_new(j), needed = sl_pack_runs_new(j);
 
     *ret = sl_pack_runs_new(j);
-    SL_TRY(collect_roll_packs(j, true, &given_up, err));
+    SL_TRY(collect_packs_by_given_up_state(j, true, &given_up, err));
     if (given_up.packs + given_up.lost == 0)
         return SL_OK;
-    SL_TRY(collect_roll_packs(j, false, &needed, err));
+    SL_TRY(collect_packs_by_given_up_state(j, false, &needed, err));
     ret->lost = needed.lost == 0 ? given_up.lost : 0;
     for (size_t i = 0; i < given_up.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&given_up, i);

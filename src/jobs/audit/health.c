@@ -24,18 +24,18 @@ static uint32_t drop_duplicate_shards(const struct sl_health_copies *c, uint32_t
     return keepers;
 }
 
-static unsigned count_copies(const struct sl_health_copies *c, uint32_t keepers)
+static unsigned count_distinct_copies(const struct sl_health_copies *c, uint32_t keepers)
 {
     return (unsigned)__builtin_popcount(drop_duplicate_shards(c, keepers));
 }
 
-static bool has_enough_copies(const struct sl_health_copies *c, uint32_t keepers)
+static bool has_enough_copies_to_restore(const struct sl_health_copies *c, uint32_t keepers)
 {
-    return c->has_other_source || count_copies(c, keepers) >= (c->is_entry ? 1 : c->need);
+    return c->has_other_source || count_distinct_copies(c, keepers) >= (c->is_entry ? 1 : c->need);
 }
 
-static int count_disks(const struct sl_health_keepers *k, const struct sl_health_copies *c,
-                       uint32_t keepers)
+static int count_independent_disks(const struct sl_health_keepers *k,
+                                   const struct sl_health_copies *c, uint32_t keepers)
 {
     struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX];
     struct sl_domain_counts counts;
@@ -50,7 +50,8 @@ static int count_disks(const struct sl_health_keepers *k, const struct sl_health
 
 /* A dispute stops affecting the health once every keeper that is known to hold a forged shard is
  * marked lost (REPAIR-5). */
-static bool is_disputed(const struct sl_health_keepers *k, const struct sl_health_copies *c)
+static bool has_unresolved_dispute(const struct sl_health_keepers *k,
+                                   const struct sl_health_copies *c)
 {
     return c->disputed && (c->forged == 0 || (c->forged & ~k->lost) != 0);
 }
@@ -76,11 +77,12 @@ static uint32_t keepers_adding_a_disk(const struct sl_health_keepers *k,
                                       const struct sl_health_copies *c, uint32_t good,
                                       uint32_t keepers)
 {
-    const int disks = count_disks(k, c, good);
+    const int disks = count_independent_disks(k, c, good);
     uint32_t found = 0;
 
     for (unsigned i = 0; i < k->count; i++)
-        if (((keepers & ~good) >> i & 1) != 0 && count_disks(k, c, good | 1u << i) > disks)
+        if (((keepers & ~good) >> i & 1) != 0 &&
+            count_independent_disks(k, c, good | 1u << i) > disks)
             found |= 1u << i;
     return found;
 }
@@ -93,8 +95,8 @@ static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl
     const uint32_t sources = readable & ~k->lost;
 
     if ((k->unreachable & ~k->lost) == 0 || c->has_other_source)
-        return has_enough_copies(c, c->is_entry ? readable : sources);
-    return count_copies(c, sources) > (c->is_entry ? 1 : c->need);
+        return has_enough_copies_to_restore(c, c->is_entry ? readable : sources);
+    return count_distinct_copies(c, sources) > (c->is_entry ? 1 : c->need);
 }
 
 /* Chooses the user's next step for a pack or entry with too few copies, but never a repair that
@@ -122,8 +124,8 @@ static void choose_step_for_weak_grade(const struct sl_health_keepers *k,
         set_next_step(g, SL_STEP_FILL, fillable);
     } else if (fixable != 0) {
         set_next_step(g, SL_STEP_FIX_KEEPER, fixable);
-    } else if (!has_enough_copies(c, readable | absent)) {
-        g->spooled = has_enough_copies(c, readable | absent | c->spooled);
+    } else if (!has_enough_copies_to_restore(c, readable | absent)) {
+        g->spooled = has_enough_copies_to_restore(c, readable | absent | c->spooled);
         set_next_step(g, g->spooled ? SL_STEP_SALVAGE : SL_STEP_SEND, 0);
     } else if (unreachable != 0) {
         set_next_step(g, SL_STEP_RECONNECT, absent != 0 ? absent : unreachable);
@@ -140,21 +142,21 @@ struct sl_health_grade sl_health_grade_copies(const struct sl_health_keepers *k,
     const uint32_t readable = undamaged & c->listed & ~k->unreachable;
     const uint32_t absent = undamaged & k->unreachable & ~k->lost;
     const uint32_t good = readable & ~k->lost & ~sl_health_distrusted_keepers(k, c);
-    struct sl_health_grade g = { .margin = count_disks(k, c, good) - (int)c->need,
+    struct sl_health_grade g = { .margin = count_independent_disks(k, c, good) - (int)c->need,
                                  .is_entry = c->is_entry,
-                                 .restorable = has_enough_copies(c, readable) };
+                                 .restorable = has_enough_copies_to_restore(c, readable) };
 
     g.verified_margin = (good & c->unverified) == 0
                             ? g.margin
-                            : count_disks(k, c, good & ~c->unverified) - (int)c->need;
-    if (is_disputed(k, c)) {
+                            : count_independent_disks(k, c, good & ~c->unverified) - (int)c->need;
+    if (has_unresolved_dispute(k, c)) {
         g.level = SL_HEALTH_DISPUTED;
         g.next_step = c->forged != 0 ? SL_STEP_MARK_LOST
                       : c->is_entry  ? SL_STEP_NONE
                                      : SL_STEP_RESTORE;
         g.keeper = c->forged != 0 ? (unsigned)__builtin_ctz(c->forged & ~k->lost) : 0;
-    } else if (!has_enough_copies(c, readable | absent | c->spooled |
-                                         (undamaged & c->unsent & ~k->lost))) {
+    } else if (!has_enough_copies_to_restore(c, readable | absent | c->spooled |
+                                                    (undamaged & c->unsent & ~k->lost))) {
         g.level = SL_HEALTH_DAMAGED;
         g.next_step = SL_STEP_SALVAGE;
     } else if (g.margin < 1) {
@@ -209,14 +211,14 @@ bool sl_health_tally_is_worse(const struct sl_health_tally *a, const struct sl_h
 
 /* A verification time in the future comes from a wrong clock. It is rejected, because it would
  * count as recent for too long. */
-static bool is_recent(int64_t time, int64_t now)
+static bool is_within_verification_period(int64_t time, int64_t now)
 {
     return time > 0 && time <= now + CLOCK_SLACK_SECONDS && time >= now - SL_HEALTH_ROUND_SECONDS;
 }
 
 static unsigned round_percent_left(const struct sl_verify_round *r, int64_t now)
 {
-    if (!is_recent(r->began, now) || r->total == 0)
+    if (!is_within_verification_period(r->began, now) || r->total == 0)
         return 100;
     return r->done >= r->total ? 1 : 100 - (unsigned)(100.0 * (double)r->done / (double)r->total);
 }
@@ -234,7 +236,7 @@ static uint32_t find_overdue_keepers(const struct sl_health_keepers *k, struct s
             continue;
         if (ret->keepers++ == 0 || r->verified_since < ret->verified_since)
             ret->verified_since = r->verified_since;
-        if (!is_recent(r->verified_since, k->now)) {
+        if (!is_within_verification_period(r->verified_since, k->now)) {
             stale |= 1u << i;
             percent += round_percent_left(r, k->now);
         }
@@ -243,7 +245,7 @@ static uint32_t find_overdue_keepers(const struct sl_health_keepers *k, struct s
     return stale;
 }
 
-static bool step_names_keeper(enum sl_health_step step)
+static bool is_step_about_one_keeper(enum sl_health_step step)
 {
     return step == SL_STEP_RECONNECT || step == SL_STEP_MARK_LOST || step == SL_STEP_FILL ||
            step == SL_STEP_FIX_KEEPER;
@@ -263,7 +265,7 @@ int sl_health_evaluate(const struct sl_health_keepers *k, const struct sl_health
         ret->packs = worst->packs;
         ret->entries = worst->entries;
         ret->restorable = g->restorable;
-        return step_names_keeper(g->next_step) ? (int)g->keeper : -1;
+        return is_step_about_one_keeper(g->next_step) ? (int)g->keeper : -1;
     }
     if (stale == 0 && min_margin >= 1)
         return -1;

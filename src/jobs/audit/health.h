@@ -16,7 +16,7 @@
 struct sl_health_keepers {
     unsigned count;
     uint32_t unreachable, lost;
-    uint32_t overflowed;   /* see sl_findings_overflowed_keepers() */
+    uint32_t overflowed;   /* see sl_findings_keepers_with_dropped_findings() */
     uint32_t blocked;      /* the last attempt to store something there failed */
     uint32_t out_of_names; /* of these: because all names of a file hold damaged copies */
     struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX];

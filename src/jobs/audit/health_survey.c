@@ -56,7 +56,7 @@ static uint64_t add_saturating(uint64_t a, uint64_t b)
 
 /* Counts unreadable entries. Returns how many of them affect the health, which excludes those that
  * the user gave up with `repair --lost-entries`. */
-static uint64_t count_unreadable_entries(struct grade_counter *c, uint64_t count)
+static uint64_t tally_unreadable_less_given_up(struct grade_counter *c, uint64_t count)
 {
     const uint64_t left_out = count < c->given_up ? count : c->given_up;
 
@@ -66,8 +66,8 @@ static uint64_t count_unreadable_entries(struct grade_counter *c, uint64_t count
     return count - left_out;
 }
 
-static void grade_and_count(struct grade_counter *c, const struct sl_health_copies *copies,
-                            uint64_t count)
+static void grade_copies_and_add_to_tally(struct grade_counter *c,
+                                          const struct sl_health_copies *copies, uint64_t count)
 {
     const struct sl_health_keepers *k = &c->survey->keepers;
 
@@ -76,7 +76,7 @@ static void grade_and_count(struct grade_counter *c, const struct sl_health_copi
         c->last_grade = sl_health_grade_copies(k, copies);
     }
     if (copies->is_entry && !copies->disputed && !c->last_grade.restorable)
-        count = count_unreadable_entries(c, count);
+        count = tally_unreadable_less_given_up(c, count);
     sl_health_tally_add(&c->tally, c->last_grade, count);
     c->roll.distrusted |= sl_health_distrusted_keepers(k, copies);
     for (unsigned i = 0; !copies->is_entry && i < k->count; i++) {
@@ -164,13 +164,13 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
     const uint32_t reachable = copies.eligible & ~s->unreachable,
                    gaps = keepers_missing_packs(s, reachable, run);
     const bool damage =
-        sl_findings_keepers_in_range(f, SL_FOUND_DAMAGED_SHARD, item, run.count) != 0;
+        sl_findings_affected_keepers_in_range(f, SL_FOUND_DAMAGED_SHARD, item, run.count) != 0;
     const bool dispute = sl_findings_has_disputed_pack(f, item, run.count);
     copies.listed = reachable;
     const bool waits_for_lost_keeper =
         (s->waiting & s->unreachable & s->keepers.lost & assigned_keepers & ~c->verified) != 0;
     if (gaps == 0 && !damage && !dispute && !waits_for_lost_keeper) {
-        grade_and_count(c, &copies, run.count);
+        grade_copies_and_add_to_tally(c, &copies, run.count);
         return;
     }
     copies.unsent = gaps != 0 ? assigned_keepers & ~c->delivered : 0;
@@ -183,7 +183,7 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
         copies.disputed = dispute && sl_findings_has_disputed_pack(f, item, 1);
         copies.forged = sl_findings_affected_keepers(f, SL_FOUND_FORGED_SHARD, item) &
                         (copies.disputed ? UINT32_MAX : s->keepers.lost);
-        grade_and_count(c, &copies, 1);
+        grade_copies_and_add_to_tally(c, &copies, 1);
     }
 }
 
@@ -201,14 +201,14 @@ static void grade_session_entries(struct grade_counter *c, size_t index)
     const struct sl_journal *j = c->survey->journal;
     const struct sl_journal_session session = sl_journal_session_at(j, index);
     const struct sl_item_id first = sl_item_id_make(session.summary.session, 0);
-    const bool damage = sl_findings_keepers_in_range(j->findings, SL_FOUND_DAMAGED_ENTRY, first,
-                                                     session.entry_count) != 0;
+    const bool damage = sl_findings_affected_keepers_in_range(j->findings, SL_FOUND_DAMAGED_ENTRY,
+                                                              first, session.entry_count) != 0;
     struct sl_health_copies copies = entry_without_copies(c->survey);
     struct sl_journal_entry e;
 
     if (c->counted != NULL)
         sl_table_set_number(c->counted, index, 1);
-    for (struct sl_journal_walk walk = sl_journal_walk_session(j, index);
+    for (struct sl_journal_walk walk = sl_journal_begin_session_walk(j, index);
          sl_journal_walk_next(&walk, &e);) {
         const struct sl_item_id item = sl_item_id_make(first.session, e.number);
         if (session.role == 0 || (e.trust != SL_TRUST_YES && e.trust != SL_TRUST_UNKNOWN_KIND))
@@ -221,7 +221,7 @@ static void grade_session_entries(struct grade_counter *c, size_t index)
         copies.has_other_source =
             (e.held_by & ~copies.damaged) == 0 && sl_remembered_has_entry(j, &e);
         copies.disputed = sl_findings_is_entry_disputed(j->findings, item);
-        grade_and_count(c, &copies, 1);
+        grade_copies_and_add_to_tally(c, &copies, 1);
     }
 }
 
@@ -249,7 +249,7 @@ static void load_verified_keepers(struct grade_counter *c, const struct sl_roll 
     if ((all_keepers_mask(s) & ~c->verified) == 0)
         return;
     const struct sl_ledger_roll_record record =
-        sl_ledger_get_roll_cached(s->home, s->journal->vault, roll->last_part_hash);
+        sl_ledger_get_roll_keeper_states_cached(s->home, s->journal->vault, roll->last_part_hash);
     c->verified |= record.verified;
     c->delivered |= record.verified | record.pending;
 }
@@ -269,7 +269,7 @@ static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, str
     for (size_t i = 0; i < packs.at.count; i++)
         grade_pack_run(c, sl_pack_run_at(&packs, i));
     if (packs.lost > 0)
-        grade_and_count(c, &lost_part, 1);
+        grade_copies_and_add_to_tally(c, &lost_part, 1);
     for (size_t i = 0; i < roll->part_count; i++) {
         const size_t before = session;
         session = sl_journal_roll_part(j, roll, i).session;
@@ -278,11 +278,11 @@ static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, str
     }
     c->roll.level = c->tally.worst.level;
     c->roll.given_up = !c->tally.worst.restorable &&
-                       sl_findings_is_given_up(j->findings, sl_survey_roll_item_id(j, roll));
+                       sl_findings_is_roll_given_up(j->findings, sl_survey_roll_item_id(j, roll));
     if (c->tally.worst.next_step == SL_STEP_SEND && session != SIZE_MAX &&
         sl_journal_session_at(j, session).revoked)
         c->tally.worst.next_step = SL_STEP_GIVE_UP;
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 sl_rc sl_survey_roll_health(const struct sl_survey *s, const struct sl_roll *roll,
@@ -321,7 +321,8 @@ struct summary {
     uint32_t distrusted;
 };
 
-static void add_to_summary(struct summary *sum, const struct grade_counter *c, size_t roll)
+static void add_roll_grades_to_summary(struct summary *sum, const struct grade_counter *c,
+                                       size_t roll)
 {
     if (sl_health_tally_is_worse(&c->tally, &sum->worst)) {
         sum->worst = c->tally;
@@ -354,15 +355,15 @@ static sl_rc grade_production(struct sl_survey *s, struct summary *sum, struct s
         if (c.roll.given_up)
             sum->given_up++;
         else
-            add_to_summary(sum, &c, i);
+            add_roll_grades_to_summary(sum, &c, i);
     }
     c = (struct grade_counter){ .survey = s,
                                 .given_up = sl_findings_given_up_entry_count(j->findings) };
     for (size_t i = 0; i < j->session_count; i++)
         if (sl_table_get_number(&counted, i) == 0)
             grade_session_entries(&c, i);
-    grade_and_count(&c, &missing, j->missing);
-    add_to_summary(sum, &c, SIZE_MAX);
+    grade_copies_and_add_to_tally(&c, &missing, j->missing);
+    add_roll_grades_to_summary(sum, &c, SIZE_MAX);
     s->unreadable_entries = c.unreadable;
     s->lost_entries = c.lost;
     return SL_OK;
@@ -381,7 +382,7 @@ sl_rc sl_survey_find_spooled_keepers(struct sl_spool *spool, const struct sl_vau
     return SL_OK;
 }
 
-static void describe_keepers(struct sl_survey *s)
+static void load_keeper_states_for_grading(struct sl_survey *s)
 {
     const struct sl_journal *j = s->journal;
     struct timespec now = { 0 };
@@ -391,7 +392,8 @@ static void describe_keepers(struct sl_survey *s)
         (struct sl_health_keepers){ .count = (unsigned)j->keeper_count,
                                     .unreachable = s->unreachable,
                                     .lost = j->vault->lost,
-                                    .overflowed = sl_findings_overflowed_keepers(j->findings),
+                                    .overflowed =
+                                        sl_findings_keepers_with_dropped_findings(j->findings),
                                     .now = now.tv_sec };
     for (size_t i = 0; i < j->keeper_count; i++) {
         s->keepers.domain_keepers[i] =
@@ -409,7 +411,7 @@ static void describe_keepers(struct sl_survey *s)
 }
 
 /* A home that cannot be written may have no spool, and then has nothing in it. */
-static sl_rc open_spool(struct sl_survey *s, struct sl_err *err)
+static sl_rc find_keepers_with_data_in_spool(struct sl_survey *s, struct sl_err *err)
 {
     const struct sl_vault *v = s->journal->vault;
 
@@ -418,7 +420,8 @@ static sl_rc open_spool(struct sl_survey *s, struct sl_err *err)
     return sl_survey_find_spooled_keepers(s->spool, v, &s->waiting, err);
 }
 
-static void set_roll_name(const struct sl_journal *j, size_t index, struct sl_health *ret)
+static void copy_roll_name_to_health(const struct sl_journal *j, size_t index,
+                                     struct sl_health *ret)
 {
     const struct sl_roll roll = sl_journal_roll_at(j, index);
 
@@ -444,7 +447,7 @@ static void set_keeper_to_act_on(struct sl_survey *s, size_t keeper_index, struc
 
 /* If two copies of a keeper's folder are connected, repair neither verifies nor writes that keeper.
  * The user must first choose one copy. */
-static void advise_on_duplicate_keeper(struct sl_survey *s, struct sl_health *h)
+static void set_fix_step_if_keeper_duplicated(struct sl_survey *s, struct sl_health *h)
 {
     if (h->next != SL_STEP_REPAIR && h->next != SL_STEP_ADD_KEEPER && h->next != SL_STEP_FIX_KEEPER)
         return;
@@ -463,8 +466,8 @@ sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, st
     struct sl_health h;
 
     s->detail = (struct sl_health_detail){ 0 };
-    describe_keepers(s);
-    SL_TRY(open_spool(s, err));
+    load_keeper_states_for_grading(s);
+    SL_TRY(find_keepers_with_data_in_spool(s, err));
     SL_TRY(grade_production(s, &sum, err));
     int keeper = sl_health_evaluate(&s->keepers, &sum.worst, sum.min_margin, &h);
     size_t roll = h.level >= SL_HEALTH_WEAK ? sum.worst_roll : SIZE_MAX;
@@ -475,15 +478,15 @@ sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, st
         h.verified_since = 0;
     }
     s->detail.spooled = sum.worst.worst.spooled;
-    SL_TRY(sl_survey_count_undecided_rolls(s, &h, &roll, &keeper, err));
+    SL_TRY(sl_survey_lower_health_if_undecided(s, &h, &roll, &keeper, err));
     if (keeper >= 0)
         set_keeper_to_act_on(s, (size_t)keeper, &h);
-    advise_on_duplicate_keeper(s, &h);
+    set_fix_step_if_keeper_duplicated(s, &h);
     if (roll != SIZE_MAX)
-        set_roll_name(s->journal, roll, &h);
+        copy_roll_name_to_health(s->journal, roll, &h);
     h.given_up = sum.given_up;
     h.distrusted = sum.distrusted;
-    SL_TRY(sl_journal_status(s->journal, err));
+    SL_TRY(sl_journal_io_status(s->journal, err));
     *ret = h;
     return SL_OK;
 }

@@ -44,8 +44,8 @@ sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll
 
 /* health_undecided.c: counts the undecided rolls. If there are any, and nothing is worse, it lowers
  * *h and sets *roll to the one to decide on. It sets *keeper if that keeper must return first. */
-sl_rc sl_survey_count_undecided_rolls(struct sl_survey *s, struct sl_health *h, size_t *roll,
-                                      int *keeper, struct sl_err *err);
+sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll,
+                                          int *keeper, struct sl_err *err);
 
 /* Finds the keepers for which the spool has anything. */
 sl_rc sl_survey_find_spooled_keepers(struct sl_spool *spool, const struct sl_vault *v,
@@ -56,5 +56,5 @@ bool sl_survey_runs_overlap(const struct sl_pack_runs *sorted, struct sl_pack_ru
 
 struct sl_item_id sl_survey_entry_item_id(const struct sl_journal *j,
                                           const struct sl_journal_entry *e);
-/* Returns the roll's first entry, by which sl_findings_set_given_up() knows the roll. */
+/* Returns the roll's first entry, by which sl_findings_set_roll_given_up() knows the roll. */
 struct sl_item_id sl_survey_roll_item_id(const struct sl_journal *j, const struct sl_roll *roll);

@@ -21,11 +21,11 @@ static sl_rc can_roll_be_trusted(const struct sl_journal *j,
     SL_TRY(sl_check_alloc(sessions, err));
     *ret = sl_journal_list_sessions_to_trust(j, last_part, sessions, NULL) == SL_OK;
     free(sessions);
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
-sl_rc sl_survey_count_undecided_rolls(struct sl_survey *s, struct sl_health *h, size_t *roll,
-                                      int *keeper, struct sl_err *err)
+sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll,
+                                          int *keeper, struct sl_err *err)
 {
     const uint32_t unreachable = s->keepers.unreachable & ~s->keepers.lost;
     struct sl_roll_decision decision;

@@ -97,7 +97,7 @@ static inline uint64_t sl_audit_pack_count(const struct audit *audit)
 }
 
 /* Counts earlier verifications of the roll's packs in audit->checked. */
-void sl_audit_count_past_results(struct audit *audit, const struct sl_roll *roll);
+void sl_audit_apply_past_verifications(struct audit *audit, const struct sl_roll *roll);
 
 /* Returns the keepers that are lost with the roll's card: those that the offload recorded here, and
  * those inside a card's folder that the offloading machine did not count either. Call it after all
@@ -106,15 +106,16 @@ uint32_t sl_audit_keepers_on_card(struct audit *audit, const struct sl_roll *rol
 
 /* Connects to every keeper once and determines its location. An unreachable keeper is not an
  * error. */
-sl_rc sl_audit_begin(struct audit *audit, const struct sl_audit_args *args, struct sl_err *err);
-void sl_audit_end(struct audit *audit);
+sl_rc sl_audit_init_and_connect(struct audit *audit, const struct sl_audit_args *args,
+                                struct sl_err *err);
+void sl_audit_save_findings_and_release(struct audit *audit);
 /* check.c: fills *ret for one roll, like sl_audit_check_roll(). The caller clears audit->packs. */
-sl_rc sl_audit_evaluate_roll(struct audit *audit, const struct sl_roll *roll,
-                             struct sl_checked *ret, struct sl_err *err);
+sl_rc sl_audit_verify_roll_and_decide(struct audit *audit, const struct sl_roll *roll,
+                                      struct sl_checked *ret, struct sl_err *err);
 /* Fills audit->packs with the packs of every trusted part, and those that it refers to. */
 sl_rc sl_audit_list_trusted_packs(struct audit *audit, struct sl_err *err);
 /* Runs audit->process_pack on every pack of audit->packs. */
-sl_rc sl_audit_process_packs(struct audit *audit, struct sl_err *err);
+sl_rc sl_audit_run_workers_on_packs(struct audit *audit, struct sl_err *err);
 
 /* Reads any k shards of a pack, or as many as are valid. */
 sl_rc sl_audit_fetch_shards(struct audit *audit, struct pack_check *check, struct sl_err *err);

@@ -17,7 +17,7 @@
 
 /* ---- Data that waits in this home ---- */
 
-static sl_rc scan_spool(struct audit *audit, struct sl_err *err)
+static sl_rc detect_unsent_data_in_spool(struct audit *audit, struct sl_err *err)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
     const struct sl_vault *v = audit->args->vault;
@@ -50,13 +50,13 @@ static bool has_unrecorded_offloads(const struct audit *audit, const char *name)
            unrecorded > 0;
 }
 
-void sl_audit_scan_pending_work(struct audit *audit)
+void sl_audit_detect_unsent_offloads(struct audit *audit)
 {
     unsigned unfinished = 0;
 
     if (audit->pending.scanned)
         return;
-    if (scan_spool(audit, NULL) != SL_OK)
+    if (detect_unsent_data_in_spool(audit, NULL) != SL_OK)
         audit->pending.has_objects = audit->pending.has_unsent_entries = true;
     if (sl_state_count(audit->args->home, audit->args->vault, &unfinished, NULL) != SL_OK ||
         unfinished > 0)
@@ -64,7 +64,7 @@ void sl_audit_scan_pending_work(struct audit *audit)
     audit->pending.scanned = true;
 }
 
-static void add_spool_facts(const struct audit *audit, struct sl_verdict_facts *f)
+static void add_reasons_for_unsent_data(const struct audit *audit, struct sl_verdict_facts *f)
 {
     if (audit->pending.has_unsent_entries)
         sl_verdict_set_reason(f, SL_UNSAFE_UNSENT_ENTRIES);
@@ -107,7 +107,8 @@ static void add_unfinished_offload_fact(const struct audit *audit, const struct 
 
 /* ---- Later rolls in the journal ---- */
 
-static bool is_later_complete_roll(const struct sl_roll *r, const struct sl_roll *than, size_t len)
+static bool is_later_complete_same_name_roll(const struct sl_roll *r, const struct sl_roll *than,
+                                             size_t len)
 {
     return r->complete && !r->misread && r->claimed_time >= than->claimed_time &&
            r->index != than->index && !sl_id_equal(&r->id, &than->id) &&
@@ -129,7 +130,7 @@ static void add_later_roll_remark(const struct audit *audit, const struct sl_rol
         const struct sl_roll r = sl_journal_roll_at(j, i - 1);
         if (r.locker != roll->locker || strncmp(r.name, roll->name, len) != 0)
             return;
-        if (!is_later_complete_roll(&r, roll, len))
+        if (!is_later_complete_same_name_roll(&r, roll, len))
             continue;
         sl_verdict_set_reason_text(
             f, SL_REMARK_IF_UNSAFE,
@@ -144,6 +145,6 @@ void sl_audit_add_other_offload_facts(const struct audit *audit, const struct sl
                                       struct sl_verdict_facts *f)
 {
     add_unfinished_offload_fact(audit, roll, f);
-    add_spool_facts(audit, f);
+    add_reasons_for_unsent_data(audit, f);
     add_later_roll_remark(audit, roll, f);
 }

@@ -79,7 +79,8 @@ sl_rc sl_audit_summarize_roll(struct sl_audit_overview *overview, const struct s
     struct sl_err cause = { 0 };
 
     overview->args.incomplete_keepers = incomplete_keepers;
-    const sl_rc rc = sl_audit_evaluate_roll(&overview->audit, roll, &overview->checked, &cause);
+    const sl_rc rc =
+        sl_audit_verify_roll_and_decide(&overview->audit, roll, &overview->checked, &cause);
     *ret = (struct sl_audit_roll_summary){ .passed = rc == SL_OK };
     ret->kept = ret->passed && overview->checked.verdict.kept;
     ret->declared_disks = ret->passed ? overview->checked.verdict.said_disks : 0;

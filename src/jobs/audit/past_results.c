@@ -11,7 +11,7 @@
 /* The keepers in `pending` lacked only objects that waited in the spool. Returns those for which
  * the spool is now empty: an object leaves it only after verification, unless the ledger records an
  * exception. */
-static uint32_t keepers_verified_since(const struct audit *audit, uint32_t pending)
+static uint32_t keepers_with_spool_fully_verified(const struct audit *audit, uint32_t pending)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
     const struct sl_vault *v = audit->args->vault;
@@ -31,16 +31,17 @@ static uint32_t keepers_verified_since(const struct audit *audit, uint32_t pendi
     return verified;
 }
 
-static struct sl_ledger_roll_record local_roll_record(struct audit *audit,
-                                                      const struct sl_roll *roll)
+static struct sl_ledger_roll_record look_up_roll_in_ledger(struct audit *audit,
+                                                           const struct sl_roll *roll)
 {
     if (roll->part_count == 0)
         return (struct sl_ledger_roll_record){ 0 };
     if (!audit->uses_listings)
-        return sl_ledger_get_roll(audit->args->home, audit->args->vault, roll->last_part_hash);
+        return sl_ledger_get_roll_keeper_states(audit->args->home, audit->args->vault,
+                                                roll->last_part_hash);
     if (audit->cached_roll != roll->index + 1)
-        audit->cached_record =
-            sl_ledger_get_roll_cached(audit->args->home, audit->args->vault, roll->last_part_hash);
+        audit->cached_record = sl_ledger_get_roll_keeper_states_cached(
+            audit->args->home, audit->args->vault, roll->last_part_hash);
     audit->cached_roll = roll->index + 1;
     return audit->cached_record;
 }
@@ -54,7 +55,7 @@ uint32_t sl_audit_keepers_on_card(struct audit *audit, const struct sl_roll *rol
         audit->in_card_folders = audit->args->find_keepers_on_cards(
             audit->args->os, audit->args->vault, &audit->unlocated);
     audit->cards_searched = true;
-    return local_roll_record(audit, roll).on_card | roll->on_card |
+    return look_up_roll_in_ledger(audit, roll).on_card | roll->on_card |
            (audit->in_card_folders & ~(roll->verified_keepers | roll->read_back));
 }
 
@@ -63,13 +64,14 @@ uint32_t sl_audit_keepers_on_card(struct audit *audit, const struct sl_roll *rol
 static uint32_t keepers_with_damage(const struct sl_journal *j, const struct sl_pack_runs *packs)
 {
     struct sl_findings *f = j->findings;
-    uint32_t keepers = sl_findings_overflowed_keepers(f);
+    uint32_t keepers = sl_findings_keepers_with_dropped_findings(f);
 
     for (size_t i = 0; i < packs->at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(packs, i);
         struct sl_item_id pack =
             sl_item_id_make(sl_journal_session_at(j, run.session).summary.session, run.first);
-        keepers |= sl_findings_keepers_in_range(f, SL_FOUND_DAMAGED_SHARD, pack, run.count);
+        keepers |=
+            sl_findings_affected_keepers_in_range(f, SL_FOUND_DAMAGED_SHARD, pack, run.count);
         if (!sl_findings_has_disputed_pack(f, pack, run.count))
             continue;
         for (; pack.number - run.first < run.count; pack.number++) {
@@ -81,14 +83,14 @@ static uint32_t keepers_with_damage(const struct sl_journal *j, const struct sl_
     return keepers;
 }
 
-void sl_audit_count_past_results(struct audit *audit, const struct sl_roll *roll)
+void sl_audit_apply_past_verifications(struct audit *audit, const struct sl_roll *roll)
 {
-    struct sl_ledger_roll_record local = local_roll_record(audit, roll);
+    struct sl_ledger_roll_record local = look_up_roll_in_ledger(audit, roll);
     const uint32_t by_offload = roll->verified_keepers | roll->read_back;
     const uint32_t doubted =
         audit->args->incomplete_keepers | keepers_with_damage(audit->args->journal, &audit->packs);
 
-    local.verified |= keepers_verified_since(audit, local.pending);
+    local.verified |= keepers_with_spool_fully_verified(audit, local.pending);
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &audit->checked->keepers[i];
         bool verified = ((local.verified | (by_offload & ~local.failed)) & ~doubted) >> i & 1;

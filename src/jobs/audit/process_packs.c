@@ -27,8 +27,8 @@ sl_rc sl_audit_connect(struct audit *audit, struct audit_worker *worker, size_t 
     return sl_handle_pool_acquire(audit->pool, keeper_index, &worker->keepers[keeper_index], err);
 }
 
-static sl_rc locate_keeper(void *ctx, size_t keeper_index, unsigned worker_index,
-                           struct sl_err *err)
+static sl_rc connect_and_get_keeper_location(void *ctx, size_t keeper_index, unsigned worker_index,
+                                             struct sl_err *err)
 {
     struct audit *audit = ctx;
 
@@ -43,13 +43,13 @@ static sl_rc locate_keeper(void *ctx, size_t keeper_index, unsigned worker_index
     return SL_OK;
 }
 
-static void locate_all_keepers(struct audit *audit)
+static void connect_and_locate_all_keepers(struct audit *audit)
 {
     const struct sl_connector_query query = { .keepers = UINT32_MAX,
                                               .workers_per_keeper = 1,
                                               .max_threads =
                                                   audit->args->one_thread ? 1 : SL_KEEPERS_MAX,
-                                              .query_keeper = locate_keeper,
+                                              .query_keeper = connect_and_get_keeper_location,
                                               .ctx = audit };
     struct sl_connector_results results;
 
@@ -65,7 +65,7 @@ static void locate_all_keepers(struct audit *audit)
 /* Each worker holds the k shards that it fetched, and the shards that it computes from them to
  * verify other keepers in parallel. The rest of the budget is for abandoned fetches that are still
  * running, and for verifications. */
-static void divide_memory_budget(struct audit *audit)
+static void choose_worker_and_buffer_counts(struct audit *audit)
 {
     size_t budget = audit->args->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
     size_t reserved = sl_handle_pool_estimate_memory(audit->args->vault, SL_FETCH_WORKERS) +
@@ -115,21 +115,22 @@ static void clear_worker(struct audit_worker *worker)
     free(worker->shard_buffer);
 }
 
-sl_rc sl_audit_begin(struct audit *audit, const struct sl_audit_args *args, struct sl_err *err)
+sl_rc sl_audit_init_and_connect(struct audit *audit, const struct sl_audit_args *args,
+                                struct sl_err *err)
 {
     audit->args = args;
     if (!audit->uses_past_results)
         sl_journal_shrink_memory(args->journal);
-    divide_memory_budget(audit);
+    choose_worker_and_buffer_counts(audit);
     SL_TRY(init_worker(audit, &audit->workers[0], err));
     SL_TRY(sl_handle_pool_new(args->os, args->vault, SL_TIMEOUT_INTERACTIVE, &audit->pool, err));
     audit->pool->connector.reporter = args->reporter;
-    locate_all_keepers(audit);
+    connect_and_locate_all_keepers(audit);
     sl_connector_set_timeout(&audit->pool->connector, SL_TIMEOUT_TRANSFER);
     return SL_OK;
 }
 
-void sl_audit_end(struct audit *audit)
+void sl_audit_save_findings_and_release(struct audit *audit)
 {
     if (audit->args != NULL)
         sl_findings_save_or_warn(audit->args->journal->findings);
@@ -324,9 +325,10 @@ static sl_rc claim_next_pack(struct audit *audit, struct pack_check *check, bool
         return SL_OK;
     const struct sl_pack_run r = sl_pack_run_at(&audit->packs, audit->next_run);
     const struct sl_journal_session s = sl_journal_session_at(audit->args->journal, r.session);
-    SL_TRY(sl_journal_status(audit->args->journal, err));
-    *check = (struct pack_check){ .session = r.session,
-                                  .pack = sl_journal_locate_pack(&s, r.first + audit->next_pack) };
+    SL_TRY(sl_journal_io_status(audit->args->journal, err));
+    *check =
+        (struct pack_check){ .session = r.session,
+                             .pack = sl_journal_make_pack_ref(&s, r.first + audit->next_pack) };
     if (++audit->next_pack == r.count) {
         audit->next_run++;
         audit->next_pack = 0;
@@ -336,7 +338,7 @@ static sl_rc claim_next_pack(struct audit *audit, struct pack_check *check, bool
 
 /* A missing shard is not recorded as damage, because the keeper's list already shows that it is
  * missing. */
-static void record_shard_damage(const struct audit *audit, const struct pack_check *check)
+static void set_or_clear_shard_damage(const struct audit *audit, const struct pack_check *check)
 {
     const struct sl_item_id pack = sl_item_id_make(check->pack.session.session, check->pack.number);
 
@@ -349,7 +351,7 @@ static void record_shard_damage(const struct audit *audit, const struct pack_che
     }
 }
 
-static void report_pack_done(struct audit *audit, const struct pack_check *check)
+static void record_and_report_pack_result(struct audit *audit, const struct pack_check *check)
 {
     struct sl_progress p = { .task = audit->task,
                              .done_bytes = ++audit->packs_done * SL_SHARD_BYTES,
@@ -360,7 +362,7 @@ static void report_pack_done(struct audit *audit, const struct pack_check *check
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++)
         sl_keep_first_error_line(audit->first_error[i], sizeof audit->first_error[i],
                                  check->fetched.results[i].first_error);
-    record_shard_damage(audit, check);
+    set_or_clear_shard_damage(audit, check);
     if (audit->args->reporter->progress != NULL)
         audit->args->reporter->progress(audit->args->reporter->ctx, &p);
     if (audit->on_pack_done != NULL)
@@ -388,7 +390,7 @@ static void run_pack_worker(void *ctx, size_t worker_index)
         sl_fetcher_release_shards(audit->fetcher, &check->fetched);
         sl_mutex_lock(audit->mutex);
         if (rc == SL_OK) {
-            report_pack_done(audit, check);
+            record_and_report_pack_result(audit, check);
         } else if (audit->rc == SL_OK) {
             audit->rc = rc;
             audit->cause = cause;
@@ -397,7 +399,7 @@ static void run_pack_worker(void *ctx, size_t worker_index)
     sl_mutex_unlock(audit->mutex);
 }
 
-static sl_rc start_fetcher(struct audit *audit, struct sl_err *err)
+static sl_rc init_workers_and_fetcher(struct audit *audit, struct sl_err *err)
 {
     struct sl_fetcher_args args = { .pool = audit->pool,
                                     .reporter = audit->args->reporter,
@@ -416,10 +418,10 @@ static sl_rc start_fetcher(struct audit *audit, struct sl_err *err)
     return sl_fetcher_new(&args, &audit->fetcher, err);
 }
 
-sl_rc sl_audit_process_packs(struct audit *audit, struct sl_err *err)
+sl_rc sl_audit_run_workers_on_packs(struct audit *audit, struct sl_err *err)
 {
     if (audit->fetcher == NULL)
-        SL_TRY(start_fetcher(audit, err));
+        SL_TRY(init_workers_and_fetcher(audit, err));
     audit->next_run = 0;
     audit->next_pack = 0;
 

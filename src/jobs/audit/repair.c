@@ -13,7 +13,7 @@
 #include "home/lost_keepers.h"
 #include "journal/second_copy.h"
 
-static void classify_keepers(struct repair *r)
+static void mark_unreachable_or_blocked_keepers(struct repair *r)
 {
     const struct sl_audit_args *args = r->audit.args;
 
@@ -40,7 +40,7 @@ static void classify_keepers(struct repair *r)
 }
 
 /* A dry run reads nothing, so it estimates how many entries and packs the budget would verify. */
-static void estimate_verification(struct repair *r)
+static void estimate_dry_run_verified_counts(struct repair *r)
 {
     const uint64_t keepers = (uint64_t)__builtin_popcount(sl_repair_reachable_mask(r));
     const bool from_start = sl_repair_keepers_in_phase(r, PHASE_ENTRIES) != 0;
@@ -77,7 +77,7 @@ static sl_rc filter_verified_keepers(const struct repair *r, const struct sl_rol
             *keepers &= row < r->map.rows.count ? sl_repair_map_row(&r->map, row).verified : 0;
     }
     sl_pack_runs_clear(&packs);
-    return rc == SL_OK ? sl_journal_status(j, err) : rc;
+    return rc == SL_OK ? sl_journal_io_status(j, err) : rc;
 }
 
 /* Records the rolls that this run verified. Otherwise `status` would still report an earlier failed
@@ -89,14 +89,15 @@ static sl_rc record_verified_rolls(const struct repair *r, struct sl_err *err)
     for (size_t i = 0; i < sl_journal_trusted_roll_count(args->journal); i++) {
         const struct sl_roll roll = sl_journal_roll_at(args->journal, i);
         const struct sl_ledger_roll_record known =
-            sl_ledger_get_roll_cached(args->home, args->vault, roll.last_part_hash);
+            sl_ledger_get_roll_keeper_states_cached(args->home, args->vault, roll.last_part_hash);
         struct sl_ledger_roll_record update = {
             .verified = r->active & ~(known.verified | (roll.verified_keepers & ~known.failed))
         };
         if (update.verified != 0)
             SL_TRY(filter_verified_keepers(r, &roll, &update.verified, err));
         if (update.verified != 0)
-            sl_ledger_update_roll(args->home, args->vault, roll.last_part_hash, &update, true);
+            sl_ledger_save_roll_keeper_states(args->home, args->vault, roll.last_part_hash, &update,
+                                              true);
     }
     return SL_OK;
 }
@@ -119,7 +120,7 @@ static void record_verified_keepers(const struct repair *r)
             sl_ledger_mark_keeper_verified(args->home, args->vault, &args->vault->keepers[i].id);
 }
 
-static void summarize_repair(const struct repair *r)
+static void fill_repair_result_totals(const struct repair *r)
 {
     struct sl_repaired *ret = r->ret;
 
@@ -152,29 +153,29 @@ static void summarize_repair(const struct repair *r)
 
 static sl_rc repair_and_verify(struct repair *r, struct sl_err *err)
 {
-    classify_keepers(r);
+    mark_unreachable_or_blocked_keepers(r);
     SL_TRY(sl_repair_build_pack_map(r, err));
     sl_repair_resume_rounds(r);
 
     r->audit.task = "rebuild";
-    SL_TRY(sl_repair_copy_entries(r, err));
+    SL_TRY(sl_repair_copy_missing_entries(r, err));
     SL_TRY(sl_repair_rebuild_packs(r, err));
 
     r->audit.task = "verify";
     if (r->dry_run) {
-        estimate_verification(r);
+        estimate_dry_run_verified_counts(r);
     } else {
         SL_TRY(sl_repair_verify_entries(r, err));
         const sl_rc rc = sl_repair_verify_packs(r, err);
         /* Record the verified rolls even if the run was interrupted. */
-        SL_TRY(sl_repair_record_coverage(r, err));
+        SL_TRY(sl_repair_record_rolls_read_back(r, err));
         SL_TRY(rc);
         SL_TRY(record_verified_rolls(r, err));
         r->ret->finished = (r->in_round & sl_repair_reachable_mask(r)) == 0;
     }
-    summarize_repair(r);
+    fill_repair_result_totals(r);
     record_verified_keepers(r);
-    return sl_journal_status(r->audit.args->journal, err);
+    return sl_journal_io_status(r->audit.args->journal, err);
 }
 
 sl_rc sl_audit_repair(const struct sl_audit_args *args, const struct sl_repair *request,
@@ -188,11 +189,11 @@ sl_rc sl_audit_repair(const struct sl_audit_args *args, const struct sl_repair *
     r->dry_run = request->dry_run;
     r->budget = request->limited ? request->budget : UINT64_MAX;
     r->audit.uncached = true;
-    sl_rc rc = sl_audit_begin(&r->audit, args, err);
+    sl_rc rc = sl_audit_init_and_connect(&r->audit, args, err);
     if (rc == SL_OK)
         rc = repair_and_verify(r, err);
     sl_repair_save_progress(r); /* Save the progress even if the run was interrupted. */
-    sl_audit_end(&r->audit);
+    sl_audit_save_findings_and_release(&r->audit);
     sl_table_clear(&r->map.spans);
     sl_table_clear(&r->map.rows);
     sl_table_clear(&r->entry_read);

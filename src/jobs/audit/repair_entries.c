@@ -39,7 +39,7 @@ static sl_rc replace_faulty_copies(struct repair *r, const struct sl_entry_copie
             return SL_OK;
         }
         SL_TRY(rc);
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         SL_TRY(sl_repair_store_object(r, worker, i, &o, &state, err));
         if (!sl_copy_matches(state))
             continue;
@@ -76,7 +76,7 @@ static sl_rc repair_entry(struct repair *r, const struct sl_entry_copies *copies
     return SL_OK;
 }
 
-static sl_rc run_entry_scan(struct entry_scan *s, struct sl_err *err)
+static sl_rc verify_selected_entries(struct entry_scan *s, struct sl_err *err)
 {
     s->round.ctx = s;
     s->round.to = UINT64_MAX;
@@ -92,7 +92,7 @@ static bool is_entry_unread(void *ctx, const struct sl_journal_entry *e)
 
 /* ---- Copying entries that are known to be missing ---- */
 
-static bool needs_copying(void *ctx, const struct sl_journal_entry *e)
+static bool is_entry_missing_or_disputed(void *ctx, const struct sl_journal_entry *e)
 {
     const struct entry_scan *s = ctx;
 
@@ -103,8 +103,9 @@ static bool needs_copying(void *ctx, const struct sl_journal_entry *e)
                                           sl_survey_entry_item_id(s->r->audit.args->journal, e)));
 }
 
-static sl_rc on_entry_to_copy(struct audit *audit, void *ctx, const struct sl_entry_copies *copies,
-                              struct sl_err *err)
+static sl_rc repair_entry_and_save_progress(struct audit *audit, void *ctx,
+                                            const struct sl_entry_copies *copies,
+                                            struct sl_err *err)
 {
     struct entry_scan *s = ctx;
 
@@ -118,7 +119,7 @@ static sl_rc on_entry_to_copy(struct audit *audit, void *ctx, const struct sl_en
     return SL_OK;
 }
 
-static void count_missing_copies(struct repair *r, const struct sl_journal_entry *e)
+static void tally_keepers_needing_entry(struct repair *r, const struct sl_journal_entry *e)
 {
     const uint32_t damaged = sl_findings_affected_keepers(
         r->findings, SL_FOUND_DAMAGED_ENTRY, sl_survey_entry_item_id(r->audit.args->journal, e));
@@ -138,11 +139,12 @@ static void count_missing_copies(struct repair *r, const struct sl_journal_entry
     }
 }
 
-sl_rc sl_repair_copy_entries(struct repair *r, struct sl_err *err)
+sl_rc sl_repair_copy_missing_entries(struct repair *r, struct sl_err *err)
 {
     const struct sl_journal *j = r->audit.args->journal;
     struct entry_scan s = { .r = r,
-                            .round = { .filter = needs_copying, .on_entry = on_entry_to_copy } };
+                            .round = { .filter = is_entry_missing_or_disputed,
+                                       .on_entry = repair_entry_and_save_progress } };
 
     r->entry_read = sl_table_new_numbers(j->pager);
     r->entry_needed = sl_table_new_numbers(j->pager);
@@ -150,21 +152,22 @@ sl_rc sl_repair_copy_entries(struct repair *r, struct sl_err *err)
     SL_TRY(sl_table_grow(&r->entry_read, j->entry_count, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
-        if (sl_audit_covers_entry(j, &e))
-            count_missing_copies(r, &e);
+        if (sl_audit_must_preserve_entry(j, &e))
+            tally_keepers_needing_entry(r, &e);
     }
     while (!r->dry_run && !s.round.finished) {
         s.writable = sl_repair_writable_mask(r);
         s.round.budget = UINT64_MAX;
-        SL_TRY(run_entry_scan(&s, err));
+        SL_TRY(verify_selected_entries(&s, err));
     }
     return SL_OK;
 }
 
 /* ---- Verifying entries in a round ---- */
 
-static sl_rc on_entry_in_round(struct audit *audit, void *ctx, const struct sl_entry_copies *copies,
-                               struct sl_err *err)
+static sl_rc repair_entry_and_advance_cursors(struct audit *audit, void *ctx,
+                                              const struct sl_entry_copies *copies,
+                                              struct sl_err *err)
 {
     struct entry_scan *s = ctx;
 
@@ -184,7 +187,7 @@ sl_rc sl_repair_verify_entries(struct repair *r, struct sl_err *err)
         .round = { .from = UINT64_MAX,
                    .budget = r->budget,
                    .filter = is_entry_unread,
-                   .on_entry = on_entry_in_round },
+                   .on_entry = repair_entry_and_advance_cursors },
     };
 
     if (keepers == 0 || r->budget == 0)
@@ -196,7 +199,7 @@ sl_rc sl_repair_verify_entries(struct repair *r, struct sl_err *err)
             s.done = round->done;
         }
     }
-    SL_TRY(run_entry_scan(&s, err));
+    SL_TRY(verify_selected_entries(&s, err));
     r->budget -= s.round.bytes < r->budget ? s.round.bytes : r->budget;
     if (s.round.finished)
         sl_repair_begin_pack_phase(r);

@@ -98,7 +98,7 @@ sl_rc sl_repair_map_queue_pack(const struct pack_map *m, size_t row, struct sl_p
         queue, (struct sl_pack_run){ s.session, s.first.number + (row - s.row), 1 }, err);
 }
 
-static sl_rc build_sorted_spans(struct repair *r, struct sl_err *err)
+static sl_rc build_sorted_pack_spans(struct repair *r, struct sl_err *err)
 {
     struct audit *audit = &r->audit;
     struct pack_map *m = &r->map;
@@ -129,9 +129,9 @@ static sl_rc list_keeper_shards(void *ctx, size_t keeper_index, unsigned worker_
 
     (void)worker_index;
     SL_TRY(sl_inventory_new(&inventory_args, &l->inventories[keeper_index], err));
-    return sl_inventory_list_keeper(l->inventories[keeper_index],
-                                    args->journal->keepers[keeper_index].handle, SL_OBJECT_SHARD,
-                                    err);
+    return sl_inventory_fill_from_keeper(l->inventories[keeper_index],
+                                         args->journal->keepers[keeper_index].handle,
+                                         SL_OBJECT_SHARD, err);
 }
 
 static sl_rc list_shards_of_all_keepers(struct repair *r, struct listings *l, struct sl_err *err)
@@ -157,8 +157,9 @@ static sl_rc list_shards_of_all_keepers(struct repair *r, struct listings *l, st
     return sl_reporter_check_cancelled(audit->args->reporter, err);
 }
 
-static sl_rc add_pack_row(struct repair *r, const struct listings *l,
-                          const struct sl_journal_session *s, uint64_t number, struct sl_err *err)
+static sl_rc add_pack_row_from_listings(struct repair *r, const struct listings *l,
+                                        const struct sl_journal_session *s, uint64_t number,
+                                        struct sl_err *err)
 {
     const struct sl_vault *v = r->audit.args->vault;
     const struct sl_item_id pack = sl_item_id_make(s->summary.session, number);
@@ -200,17 +201,17 @@ static sl_rc build_pack_map(struct repair *r, struct listings *l, struct sl_err 
 {
     const struct sl_audit_args *args = r->audit.args;
 
-    SL_TRY(build_sorted_spans(r, err));
+    SL_TRY(build_sorted_pack_spans(r, err));
     SL_TRY(list_shards_of_all_keepers(r, l, err));
     for (size_t i = 0; i < r->map.spans.count; i++) {
         struct pack_span span = span_at(&r->map, i);
         const struct sl_journal_session s = sl_journal_session_at(args->journal, span.session);
-        SL_TRY(sl_journal_status(args->journal, err));
+        SL_TRY(sl_journal_io_status(args->journal, err));
         SL_TRY(sl_reporter_check_cancelled(args->reporter, err));
         span.row = r->map.rows.count;
         sl_table_set(&r->map.spans, i, &span);
         for (uint64_t n = 0; n < span.count; n++)
-            SL_TRY(add_pack_row(r, l, &s, span.first.number + n, err));
+            SL_TRY(add_pack_row_from_listings(r, l, &s, span.first.number + n, err));
     }
     return SL_OK;
 }

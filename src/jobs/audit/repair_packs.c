@@ -39,8 +39,9 @@ static uint32_t find_faulty_keepers(struct repair *r, const struct pack_check *c
     return faulty;
 }
 
-static sl_rc replace_shard(struct repair *r, struct audit_worker *worker, struct pack_check *check,
-                           size_t keeper_index, struct sl_err *err)
+static sl_rc rebuild_and_store_shard(struct repair *r, struct audit_worker *worker,
+                                     struct pack_check *check, size_t keeper_index,
+                                     struct sl_err *err)
 {
     struct repair_object o = { &check->pack.name_key, SL_OBJECT_SHARD,
                                .number = check->pack.number };
@@ -87,7 +88,7 @@ static sl_rc verify_and_repair_pack(struct audit *audit, struct audit_worker *wo
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         const struct sl_shard_result *result = &check->fetched.results[i];
         if (row.state == PACK_OK && sl_keeper_in_set(faulty & sl_repair_writable_mask(r), i))
-            SL_TRY(replace_shard(r, worker, check, i, err));
+            SL_TRY(rebuild_and_store_shard(r, worker, check, i, err));
         row.listed |= sl_shard_result_is_valid(result) ? 1u << i : 0;
         if (sl_shard_result_is_valid(result) && result->state == SL_COPY_CACHED)
             __atomic_fetch_or(&r->cached, 1u << i, __ATOMIC_RELAXED);
@@ -101,20 +102,20 @@ static sl_rc verify_and_repair_pack(struct audit *audit, struct audit_worker *wo
     return SL_OK;
 }
 
-static void on_pack_done(struct audit *audit, const struct pack_check *check)
+static void advance_cursors_and_save_if_due(struct audit *audit, const struct pack_check *check)
 {
     (void)check;
     sl_repair_advance_pack_cursors((struct repair *)audit);
     sl_repair_save_progress_if_due((struct repair *)audit);
 }
 
-static sl_rc process_queued_packs(struct repair *r, struct sl_err *err)
+static sl_rc verify_and_repair_queued_packs(struct repair *r, struct sl_err *err)
 {
     struct audit *audit = &r->audit;
 
-    audit->on_pack_done = on_pack_done;
+    audit->on_pack_done = advance_cursors_and_save_if_due;
     audit->packs_done = 0;
-    const sl_rc rc = audit->packs.packs > 0 ? sl_audit_process_packs(audit, err) : SL_OK;
+    const sl_rc rc = audit->packs.packs > 0 ? sl_audit_run_workers_on_packs(audit, err) : SL_OK;
     sl_pack_runs_clear(&audit->packs);
     return rc;
 }
@@ -172,7 +173,7 @@ sl_rc sl_repair_rebuild_packs(struct repair *r, struct sl_err *err)
                 SL_TRY(sl_repair_map_queue_pack(&r->map, at, &audit->packs, err));
         }
     }
-    return process_queued_packs(r, err);
+    return verify_and_repair_queued_packs(r, err);
 }
 
 /* ---- Verifying packs in a round ---- */
@@ -203,14 +204,14 @@ sl_rc sl_repair_verify_packs(struct repair *r, struct sl_err *err)
 
     r->audit.process_pack = verify_and_repair_pack;
     SL_TRY(sl_repair_queue_unverified(r, err));
-    SL_TRY(process_queued_packs(r, err));
+    SL_TRY(verify_and_repair_queued_packs(r, err));
     sl_repair_advance_pack_cursors(r);
     while (r->budget > 0 && (sl_repair_keepers_in_phase(r, PHASE_PACKS) & ~followed) != 0) {
         const size_t leader = sl_repair_keeper_furthest_behind(
             r, sl_repair_keepers_in_phase(r, PHASE_PACKS) & ~followed);
         followed |= 1u << leader;
         SL_TRY(queue_round_packs(r, &r->cursors[leader], err));
-        SL_TRY(process_queued_packs(r, err));
+        SL_TRY(verify_and_repair_queued_packs(r, err));
     }
     return SL_OK;
 }

@@ -139,7 +139,7 @@ void sl_repair_save_progress(struct repair *r)
             c->round.next = sl_repair_map_pack_id(&r->map, c->next);
             c->round.done = c->round.total - c->left;
         }
-        if (sl_journal_status(r->audit.args->journal, NULL) == SL_OK)
+        if (sl_journal_io_status(r->audit.args->journal, NULL) == SL_OK)
             sl_findings_set_round(r->findings, i, &c->round);
     }
     sl_findings_save_or_warn(r->findings);

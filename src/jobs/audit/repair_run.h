@@ -55,7 +55,7 @@ struct repair {
     struct pack_map map;
     struct sl_table entry_read;   /* for each entry: whether this run has read its copies */
     struct sl_table entry_needed; /* for each entry: keepers known beforehand to need a copy */
-    uint64_t entries;             /* number of entries that sl_audit_covers_entry() accepts */
+    uint64_t entries; /* number of entries that sl_audit_must_preserve_entry() accepts */
     struct round_cursor cursors[SL_KEEPERS_MAX];
     uint32_t in_round;    /* keepers whose round is not complete */
     uint32_t began_packs; /* keepers whose round reached its first pack in this run */
@@ -114,7 +114,7 @@ sl_rc sl_repair_store_object(struct repair *r, struct audit_worker *worker, size
 /* ---- repair_entries.c and repair_packs.c ---- */
 
 /* Replace what the listings show to be missing, and what was found damaged earlier. */
-sl_rc sl_repair_copy_entries(struct repair *r, struct sl_err *err);
+sl_rc sl_repair_copy_missing_entries(struct repair *r, struct sl_err *err);
 sl_rc sl_repair_rebuild_packs(struct repair *r, struct sl_err *err);
 /* Continue the keepers' rounds within the budget, and replace what turns out to be damaged. */
 sl_rc sl_repair_verify_entries(struct repair *r, struct sl_err *err);
@@ -125,7 +125,7 @@ sl_rc sl_repair_verify_packs(struct repair *r, struct sl_err *err);
 /* Fills r->audit.packs with the unverified rolls that no current round covers, as far as whole
  * rolls fit into the budget. */
 sl_rc sl_repair_queue_unverified(struct repair *r, struct sl_err *err);
-sl_rc sl_repair_record_coverage(const struct repair *r, struct sl_err *err);
+sl_rc sl_repair_record_rolls_read_back(const struct repair *r, struct sl_err *err);
 
 /* ---- repair_rounds.c ---- */
 

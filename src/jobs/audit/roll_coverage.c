@@ -25,7 +25,8 @@ struct sl_roll_coverage sl_roll_coverage_get(struct sl_home *home, const struct 
     if ((size_t)__builtin_popcount(by_offload) == v->keeper_count)
         return (struct sl_roll_coverage){ .read = by_offload };
     derive_ledger_name(roll, name);
-    const struct sl_ledger_roll_record record = sl_ledger_get_roll_cached(home, v, name);
+    const struct sl_ledger_roll_record record =
+        sl_ledger_get_roll_keeper_states_cached(home, v, name);
     return (struct sl_roll_coverage){ .read = by_offload | record.verified,
                                       .in_round = record.pending };
 }
@@ -42,5 +43,5 @@ void sl_roll_coverage_add(struct sl_home *home, const struct sl_vault *v,
 
     derive_ledger_name(roll, name);
     if ((update.verified | update.pending) != 0)
-        sl_ledger_update_roll(home, v, name, &update, true);
+        sl_ledger_save_roll_keeper_states(home, v, name, &update, true);
 }

@@ -25,7 +25,7 @@ sl_rc sl_verifier_new(const struct sl_audit_args *args, const char *task, uint64
     verifier->audit.args = args;
     verifier->audit.task = task;
     verifier->audit.packs_total = packs_total;
-    SL_TRY(sl_audit_begin(&verifier->audit, args, err));
+    SL_TRY(sl_audit_init_and_connect(&verifier->audit, args, err));
     *ret = SL_TAKE(verifier);
     return SL_OK;
 }
@@ -34,12 +34,13 @@ void sl_verifier_free(struct sl_verifier *verifier)
 {
     if (verifier == NULL)
         return;
-    sl_audit_end(&verifier->audit);
+    sl_audit_save_findings_and_release(&verifier->audit);
     free(verifier);
 }
 
-static void on_entry_result(struct audit *audit, size_t i, const struct sl_journal_entry *e,
-                            size_t keeper_index, enum sl_copy_state state)
+static void mark_keeper_if_entry_verified(struct audit *audit, size_t i,
+                                          const struct sl_journal_entry *e, size_t keeper_index,
+                                          enum sl_copy_state state)
 {
     /* The cast is valid because `audit` is the verifier's first member. */
     struct sl_verifier *verifier = (struct sl_verifier *)audit;
@@ -50,20 +51,22 @@ static void on_entry_result(struct audit *audit, size_t i, const struct sl_journ
         (void)__atomic_or_fetch(&verifier->verified_keepers, 1u << keeper_index, __ATOMIC_RELAXED);
 }
 
-uint32_t sl_verifier_check_entry(struct sl_verifier *verifier, const struct sl_journal_entry *e)
+uint32_t sl_verifier_verify_entry_at_keepers(struct sl_verifier *verifier,
+                                             const struct sl_journal_entry *e)
 {
     SL_AUTO_CLEAR(table) entries = sl_table_new_numbers(verifier->audit.args->journal->pager);
 
     verifier->verified_keepers = 0;
     if (sl_table_add_number(&entries, e->index, NULL) != SL_OK)
         return 0;
-    return sl_audit_verify_entry_copies(&verifier->audit, &entries, on_entry_result, NULL) == SL_OK
+    return sl_audit_verify_entry_copies(&verifier->audit, &entries, mark_keeper_if_entry_verified,
+                                        NULL) == SL_OK
                ? verifier->verified_keepers
                : 0;
 }
 
-static sl_rc verify_and_report_pack(struct audit *audit, struct audit_worker *worker,
-                                    struct pack_check *check, struct sl_err *err)
+static sl_rc verify_pack_and_call_back(struct audit *audit, struct audit_worker *worker,
+                                       struct pack_check *check, struct sl_err *err)
 {
     /* The cast is valid because `audit` is the verifier's first member. */
     struct sl_verifier *verifier = (struct sl_verifier *)audit;
@@ -103,10 +106,10 @@ sl_rc sl_verifier_check_packs(struct sl_verifier *verifier, size_t session, cons
     sl_pack_runs_clear(&verifier->audit.packs);
     verifier->audit.packs = sl_pack_runs_new(verifier->audit.args->journal);
     SL_TRY(make_pack_runs(session, packs, count, &verifier->audit.packs, err));
-    verifier->audit.process_pack = verify_and_report_pack;
+    verifier->audit.process_pack = verify_pack_and_call_back;
     verifier->on_pack = on_pack;
     verifier->ctx = ctx;
-    return sl_audit_process_packs(&verifier->audit, err);
+    return sl_audit_run_workers_on_packs(&verifier->audit, err);
 }
 
 unsigned sl_verifier_count_disks(const struct sl_verifier *verifier, uint32_t keepers)

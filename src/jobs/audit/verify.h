@@ -32,7 +32,8 @@ void sl_verifier_free(struct sl_verifier *verifier);
 SL_OWNED(verifier)
 
 /* Returns the keepers whose copy of this entry is verified, bypassing every cache. */
-uint32_t sl_verifier_check_entry(struct sl_verifier *verifier, const struct sl_journal_entry *e);
+uint32_t sl_verifier_verify_entry_at_keepers(struct sl_verifier *verifier,
+                                             const struct sl_journal_entry *e);
 /* Verifies these packs of one session, several at a time. `packs` must be in ascending order. Fails
  * only on a local error. */
 sl_rc sl_verifier_check_packs(struct sl_verifier *verifier, size_t session, const uint64_t *packs,

@@ -91,7 +91,7 @@ struct sort_key {
     size_t entry;
 };
 
-static int compare_sort_keys(const void *a, const void *b, void *unused)
+static int compare_time_session_number(const void *a, const void *b, void *unused)
 {
     const struct sort_key *x = a, *y = b;
     int session = memcmp(x->session, y->session, SL_SESSION_BYTES);
@@ -132,8 +132,8 @@ static sl_rc report_entry(const struct sl_journal *j, size_t entry, sl_entry_eac
     return callback(ctx, &line, err);
 }
 
-static sl_rc list_entries_by_time(const struct sl_journal *j, sl_entry_each *callback, void *ctx,
-                                  struct sl_err *err)
+static sl_rc list_entries_oldest_first(const struct sl_journal *j, sl_entry_each *callback,
+                                       void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) keys = sl_table_new(j->pager, sizeof(struct sort_key));
     struct sort_key key;
@@ -145,7 +145,7 @@ static sl_rc list_entries_by_time(const struct sl_journal *j, sl_entry_each *cal
                sizeof key.session);
         SL_TRY(sl_table_add(&keys, &key, err));
     }
-    SL_TRY(sl_table_sort(&keys, compare_sort_keys, NULL, err));
+    SL_TRY(sl_table_sort(&keys, compare_time_session_number, NULL, err));
     for (size_t i = 0; i < keys.count; i++) {
         sl_table_get(&keys, i, &key);
         SL_TRY(report_entry(j, key.entry, callback, ctx, err));
@@ -160,9 +160,9 @@ sl_rc sl_entry_list(struct sl *sl, const struct sl_home_at *at, sl_entry_each *c
     SL_AUTO_FREE(journal) *j = NULL;
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
-    return list_entries_by_time(j, callback, ctx, err);
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
+    return list_entries_oldest_first(j, callback, ctx, err);
 }
 
 /* ---- entry show ---- */
@@ -242,9 +242,11 @@ static void write_authorship_proof(struct sl_json_writer *json,
                        (struct sl_view){ session->certificate, SL_SIGNATURE_BYTES }, base64_buffer);
 }
 
-static sl_rc export_entry(struct sl *sl, const struct sl_vault *v, const struct sl_entry_show *job,
-                          const struct sl_stored_entry *stored, const struct sl_session *session,
-                          char *base64_buffer, struct sl_err *err)
+static sl_rc export_entry_as_json(struct sl *sl, const struct sl_vault *v,
+                                  const struct sl_entry_show *job,
+                                  const struct sl_stored_entry *stored,
+                                  const struct sl_session *session, char *base64_buffer,
+                                  struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *storage = NULL;
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(EXPORT_BYTES_MAX);
@@ -263,7 +265,7 @@ static sl_rc export_entry(struct sl *sl, const struct sl_vault *v, const struct 
         write_base64_field(&json, "care_body", stored->journal_body, base64_buffer);
     sl_json_end(&json);
     SL_TRY(sl_json_finish(&json));
-    return sl_file_write(sl, job->out != NULL ? job->out : "-", sl_buf_view(&text), err);
+    return sl_file_write_new(sl, job->out != NULL ? job->out : "-", sl_buf_view(&text), err);
 }
 
 /* Exports one journal entry as a JSON file that sl_entry_verify() can check without other data. */
@@ -284,8 +286,8 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     SL_TRY(find_entry_by_id_prefix(j, job->id, &e, err));
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &storage, err));
     SL_TRY(sl_secret_new_zeroed(SL_BASE64_PADDED_LEN((size_t)SL_STORED_ENTRY_BYTES), &base64_buffer,
@@ -293,8 +295,8 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(storage), SL_STORED_ENTRY_BYTES);
     sl_rc rc = sl_journal_fetch_full_entry(j, &e, &plain, &stored, &record, &session, err);
     if (rc == SL_OK)
-        rc = export_entry(sl, prod.vault, job, &stored, &session,
-                          (char *)sl_secret_fill(base64_buffer), err);
+        rc = export_entry_as_json(sl, prod.vault, job, &stored, &session,
+                                  (char *)sl_secret_fill(base64_buffer), err);
     sl_wipe(&session, sizeof session);
     return rc;
 }
@@ -476,8 +478,8 @@ sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *contact_path,
         return sl_fail(err, SL_E_MISSING,
                        _("this file has a journal entry's signature without its content, so there "
                          "is nothing to save"));
-    SL_TRY(sl_windows_check_private_path(sl_context_os(sl), body_out, err));
-    return sl_file_write(
+    SL_TRY(sl_windows_check_not_cloud_synced(sl_context_os(sl), body_out, err));
+    return sl_file_write_new(
         sl, body_out, (struct sl_view){ salted->at + SL_SALT_BYTES, salted->len - SL_SALT_BYTES },
         err);
 }

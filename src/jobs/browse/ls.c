@@ -103,7 +103,7 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_j
                                  .number = roll->number };
     struct sl_err cause = { 0 };
 
-    SL_TRY(sl_misread_assess(sl, listing->prod, j, roll, &listing->misread, err));
+    SL_TRY(sl_misread_detect_and_find_good(sl, listing->prod, j, roll, &listing->misread, err));
     line.misread = listing->misread.is_misread;
     line.good_roll = listing->misread.good_path;
     SL_TRY(listing->callback(listing->ctx, &line, err));
@@ -123,8 +123,9 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_j
     return SL_OK;
 }
 
-static sl_rc list_locker(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
-                         int locker, bool include_locker, struct sl_err *err)
+static sl_rc list_rolls_of_locker(struct sl *sl, struct listing_state *listing,
+                                  struct sl_journal *j, int locker, bool include_locker,
+                                  struct sl_err *err)
 {
     const struct sl_vault *v = listing->prod->vault;
     struct sl_list_line line = { .what = SL_LISTED_LOCKER,
@@ -154,7 +155,7 @@ struct name_search {
     size_t count;
 };
 
-static sl_rc on_name_match(void *ctx, const struct sl_find_match *match, struct sl_err *err)
+static sl_rc list_matched_file(void *ctx, const struct sl_find_match *match, struct sl_err *err)
 {
     struct name_search *search = ctx;
 
@@ -163,8 +164,8 @@ static sl_rc on_name_match(void *ctx, const struct sl_find_match *match, struct 
     search->count++;
     search->listing.roll = match->roll;
     if (search->assessed_roll != match->roll->index + 1)
-        SL_TRY(sl_misread_assess(search->sl, search->listing.prod, search->journal, match->roll,
-                                 &search->listing.misread, err));
+        SL_TRY(sl_misread_detect_and_find_good(search->sl, search->listing.prod, search->journal,
+                                               match->roll, &search->listing.misread, err));
     search->assessed_roll = match->roll->index + 1;
     return list_manifest_line(&search->listing, match->line, err);
 }
@@ -203,8 +204,8 @@ static sl_rc list_by_name(struct sl *sl, struct listing_state *listing, struct s
         SL_TRY(list_matching_rolls(sl, listing, j, query, false, &search.count, err));
     for (int i = 0; i < 2 && search.count == 0; i++) {
         search.wants_folders = i == 1;
-        SL_TRY(
-            sl_find_files_by_name(sl, listing->prod, j, &request, 1, on_name_match, &search, err));
+        SL_TRY(sl_find_files_by_name(sl, listing->prod, j, &request, 1, list_matched_file, &search,
+                                     err));
     }
     if (roll == NULL && search.count == 0)
         SL_TRY(list_matching_rolls(sl, listing, j, query, true, &search.count, err));
@@ -219,7 +220,7 @@ static sl_rc list_all_lockers(struct sl *sl, struct listing_state *listing, stru
                               struct sl_err *err)
 {
     for (size_t i = 0; i < listing->prod->vault->locker_count; i++)
-        SL_TRY(list_locker(sl, listing, j, (int)i, true, err));
+        SL_TRY(list_rolls_of_locker(sl, listing, j, (int)i, true, err));
     for (size_t i = 0; i < j->later_lockers.count; i++) {
         const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
         const struct sl_list_line locked = { .what = SL_LISTED_LOCKER,
@@ -252,8 +253,9 @@ static sl_rc list_path_or_name(struct sl *sl, struct listing_state *listing, str
         return list_all_lockers(sl, listing, j, err);
     sl_revoked_roll_warn(sl, path.roll);
     if (path.roll == NULL)
-        return list_locker(sl, listing, j, path.locker, false, err);
-    SL_TRY(sl_misread_assess(sl, listing->prod, j, path.roll, &listing->misread, err));
+        return list_rolls_of_locker(sl, listing, j, path.locker, false, err);
+    SL_TRY(
+        sl_misread_detect_and_find_good(sl, listing->prod, j, path.roll, &listing->misread, err));
     if (listing->misread.is_misread)
         sl_misread_warn(sl, path.roll, &listing->misread);
     listing->roll = path.roll;
@@ -275,16 +277,17 @@ static sl_rc list_proxy_clips(struct sl *sl, struct listing_state *listing, stru
     return rc;
 }
 
-static sl_rc list_queries(struct sl *sl, const struct sl_home_at *at, const char *const *queries,
-                          size_t count, const struct listing_state *options, struct sl_err *err)
+static sl_rc list_paths_and_names(struct sl *sl, const struct sl_home_at *at,
+                                  const char *const *queries, size_t count,
+                                  const struct listing_state *options, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_err missing = { 0 };
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     if (options->proxies)
         SL_TRY(sl_proxies_hide_other_rolls(j, err));
     for (size_t i = 0; i < count; i++) {
@@ -294,7 +297,7 @@ static sl_rc list_queries(struct sl *sl, const struct sl_home_at *at, const char
         sl_rc rc = (options->proxies ? list_proxy_clips : list_path_or_name)(sl, &listing, j,
                                                                              queries[i], &cause);
         sl_later_lockers_warn_replaced(sl, j, queries[i], false);
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         if (rc != SL_OK && rc != SL_E_MISSING)
             return sl_fail(err, rc, "%s", cause.text);
         if (rc == SL_OK)
@@ -316,7 +319,7 @@ sl_rc sl_list_all(struct sl *sl, const struct sl_home_at *at, const char *const 
                                            .callback = callback,
                                            .ctx = ctx };
 
-    return list_queries(sl, at, queries, count, &options, err);
+    return list_paths_and_names(sl, at, queries, count, &options, err);
 }
 
 sl_rc sl_list_proxies(struct sl *sl, const struct sl_home_at *at, const char *const *query,
@@ -327,7 +330,7 @@ sl_rc sl_list_proxies(struct sl *sl, const struct sl_home_at *at, const char *co
         .recursive = recursive, .proxies = true, .callback = callback, .ctx = ctx
     };
 
-    return list_queries(sl, at, query, count, &options, err);
+    return list_paths_and_names(sl, at, query, count, &options, err);
 }
 
 sl_rc sl_list(struct sl *sl, const struct sl_home_at *at, const char *query, bool recursive,

@@ -24,13 +24,13 @@ struct sl_look {
     uint64_t last_warning_ns; /* accessed atomically */
 };
 
-static sl_rc open_reader(struct sl *sl, const struct sl_look_job *job, struct sl_look *handle,
-                         struct sl_err *err)
+static sl_rc open_production_for_reading(struct sl *sl, const struct sl_look_job *job,
+                                         struct sl_look *handle, struct sl_err *err)
 {
     SL_TRY(sl_production_open(sl, &job->at, &handle->prod, err));
-    sl_received_allow(sl, &handle->prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &handle->prod, false, &handle->journal, err));
-    SL_TRY(sl_misread_withhold_all(sl, &handle->prod, handle->journal, err));
+    sl_received_allow_reading_copies(sl, &handle->prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_production_load_and_sync_journal(sl, &handle->prod, false, &handle->journal, err));
+    SL_TRY(sl_misread_hide_rolls_and_warn(sl, &handle->prod, handle->journal, err));
     const struct sl_reader_args args = {
         .os = sl_context_os(sl),
         .reporter = &handle->prod.reporter,
@@ -51,7 +51,7 @@ sl_rc sl_look_open(struct sl *sl, const struct sl_look_job *job, struct sl_look 
 
     SL_TRY(sl_check_alloc(handle, err));
     handle->sl = sl;
-    sl_rc rc = open_reader(sl, job, handle, err);
+    sl_rc rc = open_production_for_reading(sl, job, handle, err);
     if (rc != SL_OK)
         sl_look_close(handle);
     else

@@ -59,8 +59,8 @@ struct piece_state {
     uint8_t *block;
 };
 
-static sl_rc write_piece(struct sl *sl, const struct sl_split *job, struct piece_state *p,
-                         struct sl_split_done *ret, struct sl_err *err)
+static sl_rc write_piece_of_clip(struct sl *sl, const struct sl_split *job, struct piece_state *p,
+                                 struct sl_split_done *ret, struct sl_err *err)
 {
     struct sl_look_thing clip;
 
@@ -84,7 +84,7 @@ static sl_rc write_piece(struct sl *sl, const struct sl_split *job, struct piece
         done += got;
         report_progress(sl, done, bytes);
     }
-    SL_TRY(sl_stream_out_finish(p->out, err));
+    SL_TRY(sl_stream_out_sync_and_rename(p->out, err));
     *ret = (struct sl_split_done){ .clip_bytes = clip.bytes, .bytes = bytes, .pieces = pieces };
     return SL_OK;
 }
@@ -99,13 +99,13 @@ sl_rc sl_split_piece(struct sl *sl, const struct sl_split *job, struct sl_split_
     if (job->piece_bytes == 0 || job->piece == 0 || job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"),
                        "--size BYTES --piece N --out FILE");
-    SL_TRY(sl_windows_check_private_path(sl_context_os(sl), job->out, err));
-    SL_TRY(sl_stream_out_prepare(sl, job->out, false, &out, err));
+    SL_TRY(sl_windows_check_not_cloud_synced(sl_context_os(sl), job->out, err));
+    SL_TRY(sl_stream_out_init_and_check_path(sl, job->out, false, &out, err));
     SL_TRY(sl_look_open(sl, &reader_args, &p.reader, err));
     p.block = calloc(1, BLOCK_BYTES);
     sl_rc rc = sl_check_alloc(p.block, err);
     if (rc == SL_OK)
-        rc = write_piece(sl, job, &p, ret, err);
+        rc = write_piece_of_clip(sl, job, &p, ret, err);
     sl_look_close(p.reader);
     free(p.block);
     return rc;

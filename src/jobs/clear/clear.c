@@ -46,7 +46,8 @@ static sl_rc add_to_delete_list(struct clear_state *c, const struct sl_card_item
 
 /* Reads the record at offset *at of the list, and moves *at past it. Returns the file's path, or
  * NULL at the end. */
-static const char *next_file(const struct clear_state *c, size_t *at, struct listed_file *ret)
+static const char *next_file_to_delete(const struct clear_state *c, size_t *at,
+                                       struct listed_file *ret)
 {
     if (*at == c->files.len)
         return NULL;
@@ -58,7 +59,7 @@ static const char *next_file(const struct clear_state *c, size_t *at, struct lis
 
 /* Fails unless the card holds exactly the files that it held when clearing was approved
  * (CLEAR-8). */
-static sl_rc list_card_contents(struct clear_state *c, struct sl_err *err)
+static sl_rc build_delete_list_if_unchanged(struct clear_state *c, struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     uint8_t hash[SL_SHA256_BYTES];
@@ -94,33 +95,33 @@ static sl_rc remove_file_if_unchanged(struct clear_state *c, const char *path,
                                                    st.st_mtim.tv_nsec != (long)f->stamp.mtime_ns)))
         return sl_clear_fail_card_changed(err);
     *c->modified = true;
-    return sl_clear_remove(c, path, 0, err);
+    return sl_clear_unlink_on_card(c, path, 0, err);
 }
 
-static sl_rc remove_files(struct clear_state *c, struct sl_err *err)
+static sl_rc delete_listed_card_files(struct clear_state *c, struct sl_err *err)
 {
     char marker[SL_FILLER_NAME_BYTES];
     const char *path = NULL;
     struct listed_file f;
 
     sl_card_filler_name(SL_FILLER_MARKER, marker);
-    for (size_t at = c->deleted_until; (path = next_file(c, &at, &f)) != NULL;)
+    for (size_t at = c->deleted_until; (path = next_file_to_delete(c, &at, &f)) != NULL;)
         if (!f.is_filler || strcasecmp(path, marker) != 0)
             SL_TRY(remove_file_if_unchanged(c, path, &f, err));
-    return sl_clear_sync(c, err);
+    return sl_clear_sync_card(c, err);
 }
 
 /* The list has each folder before its subfolders, so the folders are removed in reverse order. */
-static sl_rc remove_folders(struct clear_state *c, struct sl_err *err)
+static sl_rc delete_listed_card_folders(struct clear_state *c, struct sl_err *err)
 {
     const char *from = (const char *)c->folders.at;
 
     for (size_t end = c->folders.len; end > 0;) {
         const char *before = end > 1 ? memrchr(from, '\0', end - 1) : NULL;
         end = before != NULL ? (size_t)(before - from) + 1 : 0;
-        SL_TRY(sl_clear_remove(c, from + end, AT_REMOVEDIR, err));
+        SL_TRY(sl_clear_unlink_on_card(c, from + end, AT_REMOVEDIR, err));
     }
-    return sl_clear_sync(c, err);
+    return sl_clear_sync_card(c, err);
 }
 
 /* ---- The marker file ---- */
@@ -146,7 +147,7 @@ static sl_rc mark_card_as_clearing(struct clear_state *c, struct sl_err *err)
     SL_TRY(sl_clear_check_same_card(c, err));
     bool marked = create_marker_file(c);
     if (!marked && errno == ENOSPC && c->approved->facts.files > 1) {
-        const char *path = next_file(c, &c->deleted_until, &f);
+        const char *path = next_file_to_delete(c, &c->deleted_until, &f);
         if (path == NULL)
             return sl_clear_fail_card_changed(err);
         SL_TRY(remove_file_if_unchanged(c, path, &f, err));
@@ -155,7 +156,7 @@ static sl_rc mark_card_as_clearing(struct clear_state *c, struct sl_err *err)
     if (!marked)
         return sl_clear_fail_io(err);
     *c->modified = true;
-    return sl_clear_sync(c, err);
+    return sl_clear_sync_card(c, err);
 }
 
 /* ---- Clearing the whole card ---- */
@@ -183,17 +184,17 @@ static sl_rc check_card_is_empty(struct clear_state *c, struct sl_err *err)
         _("%s of data on the card belongs to no file and may be footage: format the card on this "
           "computer, create an empty file FILL0000.BIN on it, and run the same command again"),
         sl_amount_format(unaccounted).text);
-    return sl_fail_kind(err, SL_E_SYSTEM, "astray");
+    return sl_set_error_kind(err, SL_E_SYSTEM, "astray");
 }
 
-static sl_rc delete_and_overwrite(struct clear_state *c, struct sl_err *err)
+static sl_rc delete_files_and_zero_card(struct clear_state *c, struct sl_err *err)
 {
     *c->modified = c->approved->facts.marked;
     SL_TRY(sl_clear_remount(c, err));
-    SL_TRY(list_card_contents(c, err));
+    SL_TRY(build_delete_list_if_unchanged(c, err));
     SL_TRY(mark_card_as_clearing(c, err));
-    SL_TRY(remove_files(c, err));
-    SL_TRY(remove_folders(c, err));
+    SL_TRY(delete_listed_card_files(c, err));
+    SL_TRY(delete_listed_card_folders(c, err));
     /* A deleted clip that is still open would keep its data. In that case unmounting fails
      * (CLEAR-13). */
     SL_TRY(sl_clear_remount(c, err));
@@ -216,7 +217,7 @@ sl_rc sl_clear_erase_card(const struct sl_clear_args *args,
     *modified = false;
     SL_TRY(sl_check_alloc(c.zeros, err));
     memset(c.zeros, 0, CLEAR_WRITE_BYTES);
-    sl_rc rc = delete_and_overwrite(&c, err);
+    sl_rc rc = delete_files_and_zero_card(&c, err);
     sl_card_free(c.card);
     free(c.zeros);
     sl_buf_clear(&c.files);

@@ -49,8 +49,8 @@ static bool is_only_partition(const struct sl_os *os, int fd)
     return count == 0 || count == 1; /* The list includes the card's own volume. */
 }
 
-static sl_rc inspect_device(const struct card_scan *scan, struct sl_clear_snapshot *ret,
-                            struct sl_err *err)
+static sl_rc collect_card_device_facts(const struct card_scan *scan, struct sl_clear_snapshot *ret,
+                                       struct sl_err *err)
 {
     const struct sl_os *os = scan->args->os;
     int fd = sl_card_fd(scan->card);
@@ -106,7 +106,7 @@ static bool file_may_hold_key(const struct card_scan *scan, const struct sl_card
     return key;
 }
 
-static bool is_keeper_folder(const struct sl_card_item *item)
+static bool is_named_like_keeper_folder(const struct sl_card_item *item)
 {
     const char *slash = strrchr(item->path, '/');
     struct sl_id id;
@@ -117,7 +117,7 @@ static bool is_keeper_folder(const struct sl_card_item *item)
 /* Cameras put small files beside their clips, and no list of these is complete, so small unknown
  * files are accepted. A large file or folder without any camera's names is taken for the user's own
  * data. */
-static void finish_top_level_item(struct card_scan *scan)
+static void flag_large_non_camera_item(struct card_scan *scan)
 {
     if (!scan->has_camera_name && scan->top_size >= SL_CARD_CLIP_BYTES_MIN)
         scan->facts->from_camera = false;
@@ -125,12 +125,12 @@ static void finish_top_level_item(struct card_scan *scan)
     scan->top_size = 0;
 }
 
-static void track_top_level_item(struct card_scan *scan, const struct sl_card_item *item)
+static void add_to_top_level_item_totals(struct card_scan *scan, const struct sl_card_item *item)
 {
     size_t len = strcspn(item->path, "/");
 
     if (len != scan->top_name_len || memcmp(item->path, scan->top_name, len) != 0) {
-        finish_top_level_item(scan);
+        flag_large_non_camera_item(scan);
         scan->top_name_len = len < sizeof scan->top_name ? len : sizeof scan->top_name;
         memcpy(scan->top_name, item->path, scan->top_name_len);
     }
@@ -138,32 +138,32 @@ static void track_top_level_item(struct card_scan *scan, const struct sl_card_it
     scan->top_size += item->type == SL_CARD_FILE ? item->stamp.size : 0;
 }
 
-static void inspect_item(struct card_scan *scan, const struct sl_card_item *item)
+static void update_clear_facts_from_item(struct card_scan *scan, const struct sl_card_item *item)
 {
     struct sl_clear_facts *f = scan->facts;
 
     if (strcmp(item->path, ".") == 0)
         return;
-    sl_camera_scan_item(scan->camera_scan, item);
+    sl_camera_scan_classify_path(scan->camera_scan, item);
     f->whole_card &=
         !item->listing_failed && (item->type == SL_CARD_FILE || item->type == SL_CARD_FOLDER ||
                                   item->type == SL_CARD_FILLER);
     if (item->type == SL_CARD_FOLDER)
-        f->no_key_or_keeper &= !is_keeper_folder(item);
+        f->no_key_or_keeper &= !is_named_like_keeper_folder(item);
     if (item->type == SL_CARD_FILE) {
         f->files++;
         f->no_key_or_keeper &= !file_may_hold_key(scan, item);
     }
     if (item->type != SL_CARD_FILLER)
-        track_top_level_item(scan, item);
+        add_to_top_level_item_totals(scan, item);
 }
 
 /* An interrupted clearing may have deleted the last clip, so a card with the marker file counts as
  * a camera's card. */
-static void check_camera_vendor(struct card_scan *scan, struct sl_clear_snapshot *ret)
+static void decide_if_card_is_from_camera(struct card_scan *scan, struct sl_clear_snapshot *ret)
 {
     sl_camera_make_report(scan->camera_scan, &ret->camera);
-    finish_top_level_item(scan);
+    flag_large_non_camera_item(scan);
     scan->facts->from_camera &= scan->facts->marked || strcmp(ret->camera.id, "unknown") != 0;
 }
 
@@ -183,8 +183,8 @@ static bool files_explain_used_space(const struct sl_os_space *space,
                                                                capacity / SLACK_DIVISOR;
 }
 
-static sl_rc inspect_files(struct card_scan *scan, struct sl_clear_snapshot *ret,
-                           struct sl_err *err)
+static sl_rc collect_card_file_facts(struct card_scan *scan, struct sl_clear_snapshot *ret,
+                                     struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_totals totals;
@@ -198,11 +198,11 @@ static sl_rc inspect_files(struct card_scan *scan, struct sl_clear_snapshot *ret
         SL_TRY(sl_reporter_check_cancelled(scan->args->reporter, err));
         SL_TRY(sl_card_walk_next(walk, &item, &more, err));
         if (more)
-            inspect_item(scan, &item);
+            update_clear_facts_from_item(scan, &item);
     }
     sl_card_walk_get_summary(walk, ret->listing_hash, &totals);
     scan->facts->marked = totals.fillers > 0;
-    check_camera_vendor(scan, ret);
+    decide_if_card_is_from_camera(scan, ret);
     if (scan->args->os->space(scan->args->os->self, sl_card_fd(scan->card), &space) != 0)
         return sl_fail_errno(err,
                              _("cannot identify the card's device (is the card still inserted?)"));
@@ -243,8 +243,8 @@ sl_rc sl_clear_inspect_card(const struct sl_clear_args *args, struct sl_clear_sn
     struct card_scan scan = {
         .args = args, .card = card, .camera_scan = camera_scan, .facts = &snapshot.facts
     };
-    SL_TRY(inspect_device(&scan, &snapshot, err));
-    SL_TRY(inspect_files(&scan, &snapshot, err));
+    SL_TRY(collect_card_device_facts(&scan, &snapshot, err));
+    SL_TRY(collect_card_file_facts(&scan, &snapshot, err));
     *ret = snapshot;
     return SL_OK;
 }

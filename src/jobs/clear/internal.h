@@ -43,9 +43,10 @@ sl_rc sl_clear_check_same_card(const struct clear_state *c, struct sl_err *err);
 /* Unmounts the card, mounts it and opens it again. Returns SL_E_RETRY with kind "in-use" if a
  * process has a file on it open. */
 sl_rc sl_clear_remount(struct clear_state *c, struct sl_err *err);
-sl_rc sl_clear_remove(struct clear_state *c, const char *path, int flags, struct sl_err *err);
+sl_rc sl_clear_unlink_on_card(struct clear_state *c, const char *path, int flags,
+                              struct sl_err *err);
 /* Flushes everything written so far to the medium. */
-sl_rc sl_clear_sync(struct clear_state *c, struct sl_err *err);
+sl_rc sl_clear_sync_card(struct clear_state *c, struct sl_err *err);
 /* sl_clear_fail_io() reports a failed system call on the card, from errno.
  * sl_clear_fail_card_changed() reports that the card has changed. */
 sl_rc sl_clear_fail_io(struct sl_err *err);

@@ -24,9 +24,9 @@ sl_rc sl_clear_fail_io(struct sl_err *err)
 
 sl_rc sl_clear_fail_card_changed(struct sl_err *err)
 {
-    return sl_fail_kind(err,
-                        sl_fail(err, SL_E_BROKEN, "%s", sl_clear_refusal_message(SL_CLEAR_CHANGED)),
-                        "card-changed");
+    return sl_set_error_kind(
+        err, sl_fail(err, SL_E_BROKEN, "%s", sl_clear_refusal_message(SL_CLEAR_CHANGED)),
+        "card-changed");
 }
 
 sl_rc sl_clear_check_same_card(const struct clear_state *c, struct sl_err *err)
@@ -39,7 +39,8 @@ sl_rc sl_clear_check_same_card(const struct clear_state *c, struct sl_err *err)
                : sl_clear_fail_card_changed(err);
 }
 
-sl_rc sl_clear_remove(struct clear_state *c, const char *path, int flags, struct sl_err *err)
+sl_rc sl_clear_unlink_on_card(struct clear_state *c, const char *path, int flags,
+                              struct sl_err *err)
 {
     SL_TRY(sl_clear_check_same_card(c, err));
     if (c->os->unlinkat(c->os->self, c->root_fd, path, flags) == 0)
@@ -47,7 +48,7 @@ sl_rc sl_clear_remove(struct clear_state *c, const char *path, int flags, struct
     return errno == ENOTEMPTY ? sl_clear_fail_card_changed(err) : sl_clear_fail_io(err);
 }
 
-sl_rc sl_clear_sync(struct clear_state *c, struct sl_err *err)
+sl_rc sl_clear_sync_card(struct clear_state *c, struct sl_err *err)
 {
     /* The buffered writes must not be flushed to a different card. */
     SL_TRY(sl_clear_check_same_card(c, err));
@@ -81,7 +82,7 @@ sl_rc sl_clear_remount(struct clear_state *c, struct sl_err *err)
                         "card was not mounted by the desktop (udisks)\n"
                         "  close players and file managers, leave the card's folder in every "
                         "terminal, and run the same command again"));
-        return sl_fail_kind(err, SL_E_RETRY, "in-use");
+        return sl_set_error_kind(err, SL_E_RETRY, "in-use");
     }
     if (!run_udisksctl(c, "mount") || sl_card_open(c->os, c->args->card, &c->card, NULL) != SL_OK)
         return sl_fail(

@@ -69,13 +69,13 @@ static sl_rc write_zeros(struct clear_state *c, int fd, bool *full, struct sl_er
         /* The first write is synced at once, so that the directory entry points to the file's data
          * even if the run is interrupted. */
         if (c->unsynced_bytes >= SYNC_BYTES || at == (uint64_t)written)
-            SL_TRY(sl_clear_sync(c, err));
+            SL_TRY(sl_clear_sync_card(c, err));
         report_progress(c);
     }
     return SL_OK;
 }
 
-static sl_rc fill_free_space(struct clear_state *c, uint32_t *count, struct sl_err *err)
+static sl_rc fill_free_space_with_zeros(struct clear_state *c, uint32_t *count, struct sl_err *err)
 {
     char name[SL_FILLER_NAME_BYTES];
     struct sl_os_space space;
@@ -91,7 +91,7 @@ static sl_rc fill_free_space(struct clear_state *c, uint32_t *count, struct sl_e
         ++*count;
         SL_TRY(write_zeros(c, fd.fd, &full, err));
     }
-    SL_TRY(sl_clear_sync(c, err));
+    SL_TRY(sl_clear_sync_card(c, err));
     if (c->os->space(c->os->self, c->root_fd, &space) != 0)
         return sl_clear_fail_io(err);
     return space.free_bytes == 0 ? SL_OK
@@ -106,7 +106,7 @@ static sl_rc fill_free_space(struct clear_state *c, uint32_t *count, struct sl_e
 /* The marker file was created among the clips' directory slots, and may leave a gap beside it that
  * is too small for a name. So it is created again in the first free slots. Meanwhile filler file
  * number 1 marks the card. */
-static sl_rc move_marker_file(struct clear_state *c, struct sl_err *err)
+static sl_rc recreate_marker_in_first_slots(struct clear_state *c, struct sl_err *err)
 {
     static const uint32_t numbers[] = { SL_FILLER_MARKER + 1, SL_FILLER_MARKER };
     char name[SL_FILLER_NAME_BYTES];
@@ -116,13 +116,13 @@ static sl_rc move_marker_file(struct clear_state *c, struct sl_err *err)
         SL_AUTO_FD fd = { c->os, -1 };
         if (i == 1) {
             sl_card_filler_name(SL_FILLER_MARKER, name);
-            SL_TRY(sl_clear_remove(c, name, 0, err));
+            SL_TRY(sl_clear_unlink_on_card(c, name, 0, err));
         }
         sl_card_filler_name(numbers[i], name);
         SL_TRY(open_filler_file(c, name, &fd.fd, &full, err));
         if (full)
             return sl_clear_fail_io(err);
-        SL_TRY(sl_clear_sync(c, err));
+        SL_TRY(sl_clear_sync_card(c, err));
     }
     return SL_OK;
 }
@@ -141,12 +141,12 @@ static sl_rc overwrite_directory_slots(struct clear_state *c, unsigned extra_slo
         sl_card_slot_filler_name(created, created == 0 ? extra_slots : 0, name);
         SL_TRY(open_filler_file(c, name, &fd.fd, &full, err));
     }
-    SL_TRY(sl_clear_sync(c, err));
+    SL_TRY(sl_clear_sync_card(c, err));
     while (created-- > 0) {
         sl_card_slot_filler_name(created, created == 0 ? extra_slots : 0, name);
-        SL_TRY(sl_clear_remove(c, name, 0, err));
+        SL_TRY(sl_clear_unlink_on_card(c, name, 0, err));
     }
-    return sl_clear_sync(c, err);
+    return sl_clear_sync_card(c, err);
 }
 
 sl_rc sl_clear_overwrite_free_space(struct clear_state *c, struct sl_err *err)
@@ -154,16 +154,16 @@ sl_rc sl_clear_overwrite_free_space(struct clear_state *c, struct sl_err *err)
     uint32_t count = SL_FILLER_MARKER + 1;
     char name[SL_FILLER_NAME_BYTES];
 
-    SL_TRY(move_marker_file(c, err));
-    SL_TRY(fill_free_space(c, &count, err));
+    SL_TRY(recreate_marker_in_first_slots(c, err));
+    SL_TRY(fill_free_space_with_zeros(c, &count, err));
     for (unsigned extra_slots = 0; extra_slots <= SL_FILLER_EXTRA_SLOTS_MAX; extra_slots++)
         SL_TRY(overwrite_directory_slots(c, extra_slots, err));
     while (count-- > SL_FILLER_MARKER) {
         /* The marker file must be deleted last, so sync the other deletions first (CLEAR-11). */
         if (count == SL_FILLER_MARKER)
-            SL_TRY(sl_clear_sync(c, err));
+            SL_TRY(sl_clear_sync_card(c, err));
         sl_card_filler_name(count, name);
-        SL_TRY(sl_clear_remove(c, name, 0, err));
+        SL_TRY(sl_clear_unlink_on_card(c, name, 0, err));
     }
-    return sl_clear_sync(c, err);
+    return sl_clear_sync_card(c, err);
 }

@@ -32,7 +32,7 @@ struct chosen_keepers {
 
 /* ---- Choosing the keepers ---- */
 
-static bool keepers_conflict(const struct sl_keeper_info *a, const struct sl_keeper_info *b)
+static bool share_id_shard_or_alias(const struct sl_keeper_info *a, const struct sl_keeper_info *b)
 {
     return sl_id_equal(&a->id, &b->id) || a->shard == b->shard || strcmp(a->alias, b->alias) == 0;
 }
@@ -55,7 +55,7 @@ static bool is_known_at_other_address(struct sl_journal *j, const struct sl_keep
 
 /* Removes the candidates that this home already has at another address. Their entries still count
  * as evidence of who added the keeper. */
-static void remove_known_keepers(struct sl_journal *j, struct sl_keeper_claims *c)
+static void drop_claims_for_known_keepers(struct sl_journal *j, struct sl_keeper_claims *c)
 {
     size_t count = 0;
 
@@ -72,15 +72,15 @@ static void remove_known_keepers(struct sl_journal *j, struct sl_keeper_claims *
     c->added_count = count;
 }
 
-static bool has_conflict(const struct sl_keeper_claims *c)
+static bool has_keeper_conflict_or_too_many(const struct sl_keeper_claims *c)
 {
     bool ret = c->own_count + c->added_count > SL_KEEPERS_MAX;
 
     for (size_t i = 0; i < c->added_count && !ret; i++) {
         for (size_t k = 0; k < c->own_count; k++)
-            ret |= keepers_conflict(&c->added[i].info, &c->own[k].info);
+            ret |= share_id_shard_or_alias(&c->added[i].info, &c->own[k].info);
         for (size_t k = 0; k < i; k++)
-            ret |= keepers_conflict(&c->added[i].info, &c->added[k].info);
+            ret |= share_id_shard_or_alias(&c->added[i].info, &c->added[k].info);
     }
     return ret;
 }
@@ -110,7 +110,7 @@ static uint32_t find_weakest_replaceable(const struct chosen_keepers *c,
 
     for (size_t i = 0; i < c->count; i++)
         if (can_be_replaced_by(c->at[i], rival) &&
-            (found == c->count || sl_keeper_claims_compare(c->at[i], c->at[found]) > 0))
+            (found == c->count || sl_keeper_claims_compare_strength(c->at[i], c->at[found]) > 0))
             found = i;
     return found < c->count ? 1u << found : 0;
 }
@@ -166,7 +166,8 @@ static void report_omitted_keeper(struct sl *sl, struct chosen_keepers *c,
            k->info.alias, sl_printable(k->info.url).text, SL_KEEPERS_MAX);
 }
 
-static void try_choose_keeper(struct sl *sl, struct chosen_keepers *c, struct sl_keeper_claim *k)
+static void add_keeper_evicting_weaker_rivals(struct sl *sl, struct chosen_keepers *c,
+                                              struct sl_keeper_claim *k)
 {
     uint32_t dropped = 0;
     bool blocked = false;
@@ -178,7 +179,7 @@ static void try_choose_keeper(struct sl *sl, struct chosen_keepers *c, struct sl
             return;
     rename_if_alias_taken(c, k);
     for (size_t i = 0; i < c->count; i++) {
-        if (!keepers_conflict(&c->at[i]->info, &k->info))
+        if (!share_id_shard_or_alias(&c->at[i]->info, &k->info))
             continue;
         blocked |= !can_be_replaced_by(c->at[i], k);
         dropped |= 1u << i;
@@ -196,7 +197,7 @@ static void try_choose_keeper(struct sl *sl, struct chosen_keepers *c, struct sl
 }
 
 /* The vault's own keepers stay in their order. The others follow by shard number. */
-static int compare_vault_position(const void *a, const void *b)
+static int compare_known_first_then_shard(const void *a, const void *b)
 {
     const struct sl_keeper_claim *x = *(struct sl_keeper_claim *const *)a,
                                  *y = *(struct sl_keeper_claim *const *)b;
@@ -217,14 +218,14 @@ static struct chosen_keepers choose_own_keepers(struct sl_keeper_claims *claims)
     return c;
 }
 
-static struct chosen_keepers choose_keepers(struct sl *sl, struct sl_keeper_claims *claims,
-                                            bool quiet)
+static struct chosen_keepers
+merge_own_and_added_keepers(struct sl *sl, struct sl_keeper_claims *claims, bool quiet)
 {
     struct chosen_keepers c = choose_own_keepers(claims);
 
     c.quiet = quiet;
     for (size_t i = 0; i < claims->added_count; i++)
-        try_choose_keeper(sl, &c, &claims->added[i]);
+        add_keeper_evicting_weaker_rivals(sl, &c, &claims->added[i]);
     return c;
 }
 
@@ -249,7 +250,7 @@ static sl_rc read_entry_credentials(struct sl *sl, struct sl_journal *j,
     return SL_OK;
 }
 
-static void swap_keepers(struct sl_vault *a, struct sl_vault *b)
+static void swap_keeper_lists(struct sl_vault *a, struct sl_vault *b)
 {
     const size_t count = a->keeper_count;
 
@@ -267,10 +268,10 @@ static void swap_keepers(struct sl_vault *a, struct sl_vault *b)
 
 /* Creates a vault that has only the chosen keepers and their credentials. The credentials of added
  * keepers come from the journal. The caller frees *ret, even after a failure. */
-static sl_rc make_vault_of_chosen(struct sl *sl, struct sl_journal *j,
-                                  const struct sl_keeper_claims *claims,
-                                  const struct chosen_keepers *c, struct sl_vault **ret,
-                                  struct sl_err *err)
+static sl_rc make_vault_with_chosen_keepers(struct sl *sl, struct sl_journal *j,
+                                            const struct sl_keeper_claims *claims,
+                                            const struct chosen_keepers *c, struct sl_vault **ret,
+                                            struct sl_err *err)
 {
     SL_TRY(sl_vault_new(ret, err));
     for (size_t i = 0; i < c->count; i++) {
@@ -302,12 +303,12 @@ static bool is_newly_added(const struct sl_production *prod, const struct sl_kee
 /* A new server is not used until the next command, so that the user sees its address first
  * (DEED-26). A keeper that replaces another waits too, because the running command may still use
  * the old keeper indices. */
-static bool is_usable_now(const struct sl_vault *v, const struct sl_keeper_info *k)
+static bool is_local_and_fits_in_vault(const struct sl_vault *v, const struct sl_keeper_info *k)
 {
     for (size_t i = 0; i < v->keeper_count; i++)
-        if (keepers_conflict(&v->keepers[i], k))
+        if (share_id_shard_or_alias(&v->keepers[i], k))
             return false;
-    const bool contacts_servers = sl_received_use_of(v) != SL_RECEIVED_ONLY;
+    const bool contacts_servers = sl_received_copy_read_policy(v) != SL_RECEIVED_ONLY;
     return !(contacts_servers && sl_moved_keeper_url_is_server(k->url)) &&
            v->keeper_count < SL_KEEPERS_MAX;
 }
@@ -335,12 +336,12 @@ static sl_rc adopt_chosen_keepers(struct sl *sl, struct sl_production *prod, str
     struct sl_vault *v = prod->vault;
     struct sl_err cause = { 0 };
 
-    SL_TRY(make_vault_of_chosen(sl, j, claims, c, &next, err));
+    SL_TRY(make_vault_with_chosen_keepers(sl, j, claims, c, &next, err));
     for (size_t i = 0; i < c->count; i++) {
         const struct sl_keeper_info *k = &next->keepers[i];
         if (!is_newly_added(prod, c->at[i]))
             continue;
-        if (!is_usable_now(v, k)) {
+        if (!is_local_and_fits_in_vault(v, k)) {
             defer_to_next_command(sl, prod, k);
             continue;
         }
@@ -351,11 +352,11 @@ static sl_rc adopt_chosen_keepers(struct sl *sl, struct sl_production *prod, str
                                   &v->credentials[v->keeper_count], err));
         v->keepers[v->keeper_count++] = *k;
     }
-    swap_keepers(v, next);
-    if (sl_home_save_vault(prod->home, v, prod->passphrase, &cause) != SL_OK)
+    swap_keeper_lists(v, next);
+    if (sl_home_overwrite_vault(prod->home, v, prod->passphrase, &cause) != SL_OK)
         sl_log(sl, SL_SAY_WARNING, _("cannot save the added keepers in this key folder: %s"),
                cause.text);
-    swap_keepers(v, next);
+    swap_keeper_lists(v, next);
     return SL_OK;
 }
 
@@ -367,20 +368,20 @@ sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct s
     SL_AUTO_FREE(keeper_claims) *claims = NULL;
 
     SL_TRY(sl_keeper_claims_read(sl, j, &claims, err));
-    remove_known_keepers(j, claims);
+    drop_claims_for_known_keepers(j, claims);
     /* Only the rolls show which of the conflicting keepers is in use, and a journal that came by
      * mail has none. */
-    if (has_conflict(claims) && sl_journal_is_from_mail(j))
+    if (has_keeper_conflict_or_too_many(claims) && sl_journal_is_from_mail(j))
         return SL_OK;
-    if (has_conflict(claims))
+    if (has_keeper_conflict_or_too_many(claims))
         SL_TRY(sl_keeper_claims_rank(sl, prod, j, policy, claims, err));
-    struct chosen_keepers c = choose_keepers(sl, claims, true);
+    struct chosen_keepers c = merge_own_and_added_keepers(sl, claims, true);
     bool any_new = false;
     for (size_t i = 0; i < c.count; i++)
         any_new |= is_newly_added(prod, c.at[i]);
     if (!any_new && c.omitted == prod->omitted_count)
         return SL_OK;
-    c = choose_keepers(sl, claims, false);
+    c = merge_own_and_added_keepers(sl, claims, false);
     prod->omitted_count = c.omitted;
     if (c.omitted > 0)
         sl_log(
@@ -391,24 +392,24 @@ sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct s
                "stolen, the trustees can replace the administrator: safelight motion maker CONTACT",
                c.omitted),
             c.omitted);
-    qsort(c.at, c.count, sizeof(void *), compare_vault_position);
+    qsort(c.at, c.count, sizeof(void *), compare_known_first_then_shard);
     return any_new ? adopt_chosen_keepers(sl, prod, j, claims, &c, err) : SL_OK;
 }
 
-sl_rc sl_added_keepers_free_slot(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                 struct sl_err *err)
+sl_rc sl_added_keepers_drop_weakest(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                    struct sl_err *err)
 {
     const struct sl_keeper_claim new_keeper = { .backing = SL_BACKED_BY_CURRENT };
     SL_AUTO_FREE(keeper_claims) *claims = NULL;
     SL_AUTO_FREE(vault) *next = NULL;
 
     SL_TRY(sl_keeper_claims_read(sl, j, &claims, err));
-    remove_known_keepers(j, claims);
+    drop_claims_for_known_keepers(j, claims);
     SL_TRY(sl_keeper_claims_rank(sl, prod, j, SL_TIMEOUT_INTERACTIVE, claims, err));
     struct chosen_keepers c = choose_own_keepers(claims);
     drop_keepers(sl, &c, find_weakest_replaceable(&c, &new_keeper));
-    SL_TRY(make_vault_of_chosen(sl, j, claims, &c, &next, err));
-    swap_keepers(prod->vault, next);
+    SL_TRY(make_vault_with_chosen_keepers(sl, j, claims, &c, &next, err));
+    swap_keeper_lists(prod->vault, next);
     for (size_t keeper_index = 0; keeper_index < SL_KEEPERS_MAX; keeper_index++)
         sl_keepers_reset_unreachable(sl, prod->vault, keeper_index);
     sl_lost_keepers_load(prod->home, prod->vault);

@@ -49,7 +49,7 @@ static bool get_entry_token(const struct sl_vault *v, size_t keeper_index,
            sl_keep_token_read(credential, ret);
 }
 
-bool sl_append_rights_request(struct sl_vault *v, size_t keeper_index, struct sl_keeper *k)
+bool sl_append_rights_obtain_token(struct sl_vault *v, size_t keeper_index, struct sl_keeper *k)
 {
     SL_AUTO_FREE(secret) *token = NULL;
 
@@ -121,7 +121,7 @@ static void save_tokens_in_home(struct sl *sl, struct sl_production *prod)
     if (rc == SL_OK)
         rc = copy_missing_tokens(prod->vault, saved, &cause);
     if (rc == SL_OK)
-        rc = sl_home_save_vault(prod->home, saved, prod->passphrase, &cause);
+        rc = sl_home_overwrite_vault(prod->home, saved, prod->passphrase, &cause);
     if (rc != SL_OK)
         sl_log(sl, SL_SAY_WARNING,
                _("a keeper gave this key folder an access token for writing to its journal, but "
@@ -129,8 +129,8 @@ static void save_tokens_in_home(struct sl *sl, struct sl_production *prod)
                cause.text);
 }
 
-sl_rc sl_append_rights_adopt(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                             bool *changed, struct sl_err *err)
+sl_rc sl_append_rights_adopt_tokens(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                    bool *changed, struct sl_err *err)
 {
     bool any = false;
 
@@ -178,7 +178,8 @@ static sl_rc publish_token_entries(struct sl *sl, struct sl_production *prod, st
     return sl_entries_publish(sl, prod, j, entries, count, err);
 }
 
-void sl_append_rights_publish(struct sl *sl, struct sl_production *prod, struct sl_journal *j)
+void sl_append_rights_obtain_and_publish(struct sl *sl, struct sl_production *prod,
+                                         struct sl_journal *j)
 {
     struct sl_err cause = { 0 };
     uint32_t keeper_mask = 0;
@@ -188,7 +189,7 @@ void sl_append_rights_publish(struct sl *sl, struct sl_production *prod, struct 
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
     for (size_t i = 0; i < prod->vault->keeper_count; i++)
         if (j->keepers[i].handle != NULL &&
-            sl_append_rights_request(prod->vault, i, j->keepers[i].handle))
+            sl_append_rights_obtain_token(prod->vault, i, j->keepers[i].handle))
             keeper_mask |= 1u << i;
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
     if (keeper_mask == 0)

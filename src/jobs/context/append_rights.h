@@ -12,14 +12,15 @@
 /* Asks the keeper, connected as `k`, to enable the right to add entries, and adds the token to the
  * vault. Returns true if the token was newly added. A keeper whose kind or version does not support
  * it gives none, and is asked again next time. */
-bool sl_append_rights_request(struct sl_vault *v, size_t keeper_index, struct sl_keeper *k);
+bool sl_append_rights_obtain_token(struct sl_vault *v, size_t keeper_index, struct sl_keeper *k);
 
 /* Adds the tokens from RIGHT entries to the vault and saves them in the home. Sets *changed if
  * there were any; this affects only handles opened afterwards. Returns SL_E_SYSTEM when memory runs
  * out. */
-sl_rc sl_append_rights_adopt(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                             bool *changed, struct sl_err *err);
+sl_rc sl_append_rights_adopt_tokens(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                    bool *changed, struct sl_err *err);
 
 /* In the administrator's home, asks the reachable keepers for the rights that are not known yet,
  * and writes RIGHT entries. Failures are reported, and the next command tries again. */
-void sl_append_rights_publish(struct sl *sl, struct sl_production *prod, struct sl_journal *j);
+void sl_append_rights_obtain_and_publish(struct sl *sl, struct sl_production *prod,
+                                         struct sl_journal *j);

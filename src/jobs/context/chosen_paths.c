@@ -82,8 +82,9 @@ bool sl_chosen_paths_is_unrecorded(struct sl_journal *j, const struct sl_keeper_
     return is_user_chosen_path(j, &(struct recorded_addresses){ .keeper = k });
 }
 
-void sl_chosen_paths_replace(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
-                             struct sl_keeper_info *keepers, size_t count)
+void sl_chosen_paths_use_recorded(struct sl *sl, const struct sl_production *prod,
+                                  struct sl_journal *j, struct sl_keeper_info *keepers,
+                                  size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         struct sl_keeper_info *k = &keepers[i], moved;
@@ -112,12 +113,12 @@ void sl_chosen_paths_replace(struct sl *sl, const struct sl_production *prod, st
 
 /* A kit has numbers in place of the keepers' device labels. They are assigned from the original
  * labels, so that keepers on one disk get the same number. */
-void sl_chosen_paths_replace_in_kit(struct sl *sl, const struct sl_production *prod,
-                                    struct sl_journal *j, struct sl_vault *kit)
+void sl_chosen_paths_use_recorded_in_kit(struct sl *sl, const struct sl_production *prod,
+                                         struct sl_journal *j, struct sl_vault *kit)
 {
     for (size_t i = 0; i < kit->keeper_count; i++)
         kit->keepers[i] =
             prod->vault->keepers[sl_keepers_index_of(prod->vault, &kit->keepers[i].id)];
-    sl_chosen_paths_replace(sl, prod, j, kit->keepers, kit->keeper_count);
+    sl_chosen_paths_use_recorded(sl, prod, j, kit->keepers, kit->keeper_count);
     sl_keeper_anonymise_labels(kit->keepers, kit->keeper_count);
 }

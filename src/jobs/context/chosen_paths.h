@@ -12,8 +12,9 @@ bool sl_chosen_paths_is_unrecorded(struct sl_journal *j, const struct sl_keeper_
 
 /* Replaces each chosen path in `keepers` by the keeper's recorded address and labels, and warns.
  * Pass a copy, not the keepers of the open vault. `j` may be NULL. */
-void sl_chosen_paths_replace(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
-                             struct sl_keeper_info *keepers, size_t count);
+void sl_chosen_paths_use_recorded(struct sl *sl, const struct sl_production *prod,
+                                  struct sl_journal *j, struct sl_keeper_info *keepers,
+                                  size_t count);
 /* Does the same for a vault that sl_members_build_capture_vault() has made from the open one. */
-void sl_chosen_paths_replace_in_kit(struct sl *sl, const struct sl_production *prod,
-                                    struct sl_journal *j, struct sl_vault *kit);
+void sl_chosen_paths_use_recorded_in_kit(struct sl *sl, const struct sl_production *prod,
+                                         struct sl_journal *j, struct sl_vault *kit);

@@ -130,7 +130,7 @@ sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_home_at *at, st
     struct sl_keeper_info *k = &v->keepers[keeper_index];
     char pin[SL_KEEPER_LABELS_MAX];
 
-    if (!sl_keeper_needs_host_key(k))
+    if (!sl_keeper_is_sftp_without_host_key(k))
         return SL_OK;
     if (at->known_hosts != NULL) {
         sl_rc rc = sl_file_read(sl, at->known_hosts, _("list of known servers"), &text, err);
@@ -146,8 +146,8 @@ sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_home_at *at, st
     return SL_OK;
 }
 
-sl_rc sl_credentials_check_outside_home(struct sl *sl, const struct sl_home_at *at,
-                                        const struct sl_keeper_info *k, struct sl_err *err)
+sl_rc sl_credentials_reject_keeper_in_home(struct sl *sl, const struct sl_home_at *at,
+                                           const struct sl_keeper_info *k, struct sl_err *err)
 {
     if (at->home == NULL || sl_keeper_is_server_url(k->url) ||
         !sl_file_is_within_folder(sl_context_os(sl), k->url, at->home))

@@ -31,8 +31,8 @@ sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_home_at *at, st
                                   size_t keeper_index, struct sl_err *err);
 
 /* Returns SL_E_USAGE for a keeper inside the home, because anyone who takes one has both. */
-sl_rc sl_credentials_check_outside_home(struct sl *sl, const struct sl_home_at *at,
-                                        const struct sl_keeper_info *k, struct sl_err *err);
+sl_rc sl_credentials_reject_keeper_in_home(struct sl *sl, const struct sl_home_at *at,
+                                           const struct sl_keeper_info *k, struct sl_err *err);
 
 /* Warns if this keeper is a folder on an unsuitable file system, such as NTFS. */
 void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info *k);

@@ -85,7 +85,8 @@ static sl_rc add_journal_body_entry(struct sl_entry_writer *writer, uint32_t kin
     return sl_entry_writer_add(writer, &content, err);
 }
 
-static sl_rc add_opened_entry(struct sl_entry_writer *writer, enum sl_role role, struct sl_err *err)
+static sl_rc add_session_start_entry(struct sl_entry_writer *writer, enum sl_role role,
+                                     struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
     struct sl_session_start_body opened = { .role = role };
@@ -96,7 +97,7 @@ static sl_rc add_opened_entry(struct sl_entry_writer *writer, enum sl_role role,
 
 /* A session that writes a testimony or a recovery record must store its author's bundle. The first
  * piece goes into the OPENED entry (BUNDLE-4). */
-static sl_rc add_opened_entry_with_bundle(struct sl_entry_writer *writer, struct sl_err *err)
+static sl_rc add_session_start_with_bundle(struct sl_entry_writer *writer, struct sl_err *err)
 {
     const struct sl_vault *v = writer->vault;
     const struct sl_reporter reporter = sl_production_reporter(writer->sl);
@@ -106,7 +107,7 @@ static sl_rc add_opened_entry_with_bundle(struct sl_entry_writer *writer, struct
     writer->bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
     SL_TRY(sl_bundle_write_own(&bundle_args, &writer->bundle, err));
     writer->bundle_rest = sl_buf_view(&writer->bundle);
-    return add_opened_entry(writer, v->role, err);
+    return add_session_start_entry(writer, v->role, err);
 }
 
 static sl_rc create_entry_writer(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
@@ -145,7 +146,7 @@ sl_rc sl_entry_writer_open(struct sl *sl, struct sl_home *home, const struct sl_
 
     SL_TRY(create_entry_writer(sl, home, v, j, NULL, &writer, err));
     if (!is_setup)
-        SL_TRY(add_opened_entry(writer, v->role, err));
+        SL_TRY(add_session_start_entry(writer, v->role, err));
     *ret = SL_TAKE(writer);
     return SL_OK;
 }
@@ -157,7 +158,7 @@ sl_rc sl_entry_writer_open_with_key(struct sl *sl, struct sl_home *home, const s
     SL_AUTO_FREE(entry_writer) *writer = NULL;
 
     SL_TRY(create_entry_writer(sl, home, v, j, name_key, &writer, err));
-    SL_TRY(add_opened_entry_with_bundle(writer, err));
+    SL_TRY(add_session_start_with_bundle(writer, err));
     *ret = SL_TAKE(writer);
     return SL_OK;
 }
@@ -170,7 +171,7 @@ sl_rc sl_entry_writer_open_date_only(struct sl *sl, struct sl_home *home, const 
 
     SL_TRY(create_entry_writer(sl, home, v, j, NULL, &writer, err));
     writer->session_writer->round_to_day = true;
-    SL_TRY(add_opened_entry_with_bundle(writer, err));
+    SL_TRY(add_session_start_with_bundle(writer, err));
     *ret = SL_TAKE(writer);
     return SL_OK;
 }
@@ -199,8 +200,9 @@ static sl_rc commit_to_spool(struct sl_entry_writer *writer, struct sl_err *err)
     return rc;
 }
 
-sl_rc sl_entry_writer_forward(struct sl_entry_writer *writer, struct sl_encrypted_entry *entry,
-                              uint32_t absent, struct sl_err *err)
+sl_rc sl_entry_writer_queue_encrypted(struct sl_entry_writer *writer,
+                                      struct sl_encrypted_entry *entry, uint32_t absent,
+                                      struct sl_err *err)
 {
     void *at = writer->entries;
 
@@ -226,10 +228,10 @@ static sl_rc encode_and_queue_entry(struct sl_entry_writer *writer,
 {
     SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
 
-    SL_TRY(sl_session_writer_make_entry(writer->session_writer, args, &out, err));
+    SL_TRY(sl_session_writer_sign_and_encrypt(writer->session_writer, args, &out, err));
     if (writer->vault->journal_identity != NULL)
-        SL_TRY(sl_remembered_collect_entry(writer->vault, out.copies, &writer->written, err));
-    return sl_entry_writer_forward(writer, &out, 0, err);
+        SL_TRY(sl_remembered_decrypt_into_set(writer->vault, out.copies, &writer->written, err));
+    return sl_entry_writer_queue_encrypted(writer, &out, 0, err);
 }
 
 sl_rc sl_entry_writer_add_salted(struct sl_entry_writer *writer, uint32_t kind,
@@ -282,7 +284,7 @@ sl_rc sl_entry_writer_add_author(struct sl_entry_writer *writer,
     return add_journal_body_entry(writer, SL_ENTRY_AUTHOR, &body, err);
 }
 
-sl_rc sl_entry_writer_close(struct sl_entry_writer *writer, struct sl_err *err)
+sl_rc sl_entry_writer_end_and_spool(struct sl_entry_writer *writer, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
     struct sl_session_end_body closed = { 0 };
@@ -303,7 +305,7 @@ static sl_rc announce_uploads_to_keeper(const struct sl_entry_writer *writer, si
     SL_TRY(sl_check_alloc(names, err));
     for (size_t i = 0; i < writer->count; i++)
         names[i] = writer->entries[i].names[slot];
-    sl_rc rc = sl_keeper_prepare_puts(k, names, writer->count, err);
+    sl_rc rc = sl_keeper_create_folders_for_puts(k, names, writer->count, err);
     free(names);
     return rc;
 }
@@ -320,13 +322,13 @@ static sl_rc copy_entries_to_received(struct sl_entry_writer *writer, size_t slo
         const struct sl_object *name = &writer->entries[i].names[slot];
         struct sl_view bytes;
         struct sl_id group;
-        stored = sl_spool_get(spool, &writer->vault->keepers[slot].id, false, name, buffer->object,
-                              &bytes, &group, NULL) == SL_OK &&
+        stored = sl_spool_read_and_verify(spool, &writer->vault->keepers[slot].id, false, name,
+                                          buffer->object, &bytes, &group, NULL) == SL_OK &&
                  sl_keeper_put_in_received(k, name, bytes, NULL) == SL_OK;
     }
     if (stored)
         __atomic_fetch_or(&writer->in_received, 1u << slot, __ATOMIC_RELAXED);
-    return sl_keeper_fail_received(k->display_name, SL_E_RETRY, err);
+    return sl_keeper_fail_only_received_copy(k->display_name, SL_E_RETRY, err);
 }
 
 /* Slot i of a session is keeper i of the vault. Calls for different keepers may run in parallel, so
@@ -353,8 +355,9 @@ static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, str
         rc = announce_uploads_to_keeper(writer, slot, k, err);
     }
     for (size_t i = 0; i < writer->count && rc == SL_OK; i++)
-        rc = sl_put_from_spool(spool, k, &writer->vault->keepers[slot].id,
-                               &writer->entries[i].names[slot], buffer, &copy_state, err);
+        rc = sl_put_from_spool_and_dequeue(spool, k, &writer->vault->keepers[slot].id,
+                                           &writer->entries[i].names[slot], buffer, &copy_state,
+                                           err);
     free(buffer);
     return rc;
 }
@@ -409,7 +412,7 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
 {
     struct sl_reporter reporter = sl_production_reporter(writer->sl);
 
-    SL_TRY(sl_spool_lock_batches(writer->spool, err));
+    SL_TRY(sl_spool_lock_and_load_batches(writer->spool, err));
     sl_connector_init(&writer->connector, sl_context_os(writer->sl), writer->vault,
                       SL_TIMEOUT_INTERACTIVE);
     writer->connector.reporter = &reporter;
@@ -418,10 +421,10 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
     sl_connector_clear(&writer->connector);
     struct sl_err cause = { 0 };
     /* A warning is enough, because the entries remain in the spool as a batch. */
-    if (sl_spool_finish_batches(writer->spool, &cause) != SL_OK)
+    if (sl_spool_queue_unsent_batch_rows(writer->spool, &cause) != SL_OK)
         sl_log(writer->sl, SL_SAY_WARNING, "%s", cause.text);
     SL_TRY(sl_check_cancelled(writer->sl, err));
-    if (sl_spool_delete_unneeded(writer->spool, &cause) != SL_OK)
+    if (sl_spool_prune_and_compact_ledger(writer->spool, &cause) != SL_OK)
         sl_log(writer->sl, SL_SAY_WARNING, "%s", cause.text);
     return SL_OK;
 }
@@ -442,8 +445,8 @@ static bool unspool_refused_if_delivered(struct sl_entry_writer *writer,
     /* If the removal fails, the next command removes the entry. */
     for (size_t i = 0; i < count && undelivered < count; i++)
         if ((writer->refused >> i & 1) != 0)
-            (void)sl_spool_dequeue(writer->spool, SL_COPY_MISSING, &no_group, &keepers[i].id,
-                                   &queued->names[i], NULL);
+            (void)sl_spool_record_state_and_remove(writer->spool, SL_COPY_MISSING, &no_group,
+                                                   &keepers[i].id, &queued->names[i], NULL);
     return undelivered < count;
 }
 
@@ -463,7 +466,7 @@ sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_
                       _("this is saved in your key folder, but nobody else has it yet\n"
                         "  when you have finished, write a reply file and send it back: safelight "
                         "mail reply --out FILE"));
-        return sl_fail_kind(err, SL_E_RETRY, "mail-reply-due");
+        return sl_set_error_kind(err, SL_E_RETRY, "mail-reply-due");
     }
     for (size_t i = 0; i < writer->count; i++) {
         if (unspool_refused_if_delivered(writer, &writer->entries[i]))
@@ -488,7 +491,7 @@ sl_rc sl_entries_publish(struct sl *sl, struct sl_production *prod, const struct
     SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_entry_writer_add(writer, &entries[i], err));
-    SL_TRY(sl_entry_writer_close(writer, err));
+    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_entry_writer_check_delivered(writer, err);
 }
@@ -503,7 +506,7 @@ sl_rc sl_entry_writer_authorise_kit(struct sl *sl, struct sl_production *prod,
     sl_sign_get_public_key(&machine->sign_key, key);
     SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
     SL_TRY(sl_entry_writer_add_author(writer, key, SL_ROLE_CAPTURE, alias, err));
-    SL_TRY(sl_entry_writer_close(writer, err));
+    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     const struct sl_bundle_args bundle_args = { prod->home, prod->vault, &prod->reporter,
                                                 .unsent = &writer->written };

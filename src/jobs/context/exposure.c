@@ -110,7 +110,7 @@ static sl_rc knew_of_revocation(struct sl_journal *j, const struct sl_journal_en
         SL_TRY(sl_entry_order_read(j, e, &revoked, err));
         *ret = !sl_entry_order_has_seen(j, &revoked, announcement->session, announcement->number);
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* Several entries can announce one locker. The locker exists from the earliest, so all of them must
@@ -135,8 +135,8 @@ sl_rc sl_exposure_is_after_revocation(struct sl_journal *j, const struct sl_id *
 }
 
 /* Sets *ret if locker `a` was created after some revocation, and locker `b` was not. */
-static sl_rc covers_more_revocations(struct sl_journal *j, const struct sl_id *a,
-                                     const struct sl_id *b, bool *ret, struct sl_err *err)
+static sl_rc is_newer_by_a_revocation(struct sl_journal *j, const struct sl_id *a,
+                                      const struct sl_id *b, bool *ret, struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
 
@@ -161,7 +161,7 @@ sl_rc sl_exposure_find_replacement(struct sl_journal *j, const struct sl_id *loc
         bool newer = false;
         if (other != own && other->depth == own->depth &&
             sl_id_equal(&other->chain_root, &own->chain_root))
-            SL_TRY(covers_more_revocations(j, &other->announced.id, locker, &newer, err));
+            SL_TRY(is_newer_by_a_revocation(j, &other->announced.id, locker, &newer, err));
         if (newer)
             *ret = other;
     }

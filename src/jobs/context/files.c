@@ -65,10 +65,10 @@ sl_rc sl_file_read_secret(struct sl *sl, const char *path, size_t max, struct sl
 
 /* Files that people exchange are never overwritten. Their commands have no --force option, so the
  * message suggests only another name. */
-static sl_rc prepare_new_file(struct sl *sl, const char *path, struct sl_stream_out *out,
-                              struct sl_err *err)
+static sl_rc init_output_or_fail_if_exists(struct sl *sl, const char *path,
+                                           struct sl_stream_out *out, struct sl_err *err)
 {
-    sl_rc rc = sl_stream_out_prepare(sl, path, false, out, err);
+    sl_rc rc = sl_stream_out_init_and_check_path(sl, path, false, out, err);
 
     if (rc == SL_E_USAGE && out->exists)
         return sl_fail(err, rc,
@@ -82,7 +82,7 @@ sl_rc sl_file_must_be_new(struct sl *sl, const char *path, struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(prepare_new_file(sl, path, &out, err));
+    SL_TRY(init_output_or_fail_if_exists(sl, path, &out, err));
     if (!out.uses_part_file)
         return SL_OK;
     SL_AUTO_FD folder = { out.os, sl_stream_open_parent_dir(out.os, path) };
@@ -96,14 +96,14 @@ static sl_rc write_new_file(struct sl *sl, const char *path, bool private, struc
 {
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(prepare_new_file(sl, path, &out, err));
+    SL_TRY(init_output_or_fail_if_exists(sl, path, &out, err));
     out.private = private;
     SL_TRY(sl_stream_out_open(sl, &out, err));
     SL_TRY(sl_stream_out_write(sl, &out, bytes, err));
-    return sl_stream_out_finish(&out, err);
+    return sl_stream_out_sync_and_rename(&out, err);
 }
 
-sl_rc sl_file_write(struct sl *sl, const char *path, struct sl_view bytes, struct sl_err *err)
+sl_rc sl_file_write_new(struct sl *sl, const char *path, struct sl_view bytes, struct sl_err *err)
 {
     return write_new_file(sl, path, false, bytes, err);
 }
@@ -146,7 +146,7 @@ sl_rc sl_file_write_armored(struct sl *sl, const char *path, enum sl_armor_text_
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
     SL_TRY(sl_armor_text_write(kind, bytes, &text, err));
-    return sl_file_write(sl, path, sl_buf_view(&text), err);
+    return sl_file_write_new(sl, path, sl_buf_view(&text), err);
 }
 
 /* ---- Contact files ---- */
@@ -184,7 +184,7 @@ static void alias_of_name(const char *name, char ret[SL_ALIAS_MAX + 1])
     ret[len > 0 && ret[len - 1] == '-' ? len - 1 : len] = '\0';
 }
 
-static sl_rc check_alias(struct sl_view alias, const char *path, struct sl_err *err)
+static sl_rc validate_contact_alias(struct sl_view alias, const char *path, struct sl_err *err)
 {
     return sl_note(err, sl_alias_check(alias, _("person"), err),
                    _("choosing a name for the person in '%s' (give one as ALIAS=FILE)"),
@@ -207,7 +207,7 @@ static sl_rc split_alias_and_path(const char *spec, struct sl_contact_file *ret,
     ret->ignore_file_name = alias.len == 0 && !given;
     if (given) {
         alias = (struct sl_view){ (const uint8_t *)spec, (size_t)(equals - spec) };
-        SL_TRY(check_alias(alias, path, err));
+        SL_TRY(validate_contact_alias(alias, path, err));
     }
     (void)snprintf(ret->alias, sizeof ret->alias, "%.*s", (int)alias.len, (const char *)alias.at);
     (void)snprintf(ret->path, sizeof ret->path, "%s", path);
@@ -229,7 +229,7 @@ sl_rc sl_file_read_contact(struct sl *sl, const char *spec, struct sl_contact_fi
     sl_verification_code_compute("card", sl_buf_view(&bytes), ret->code);
     if (ret->alias[0] == '\0')
         alias_of_name(ret->contact.name, ret->alias);
-    return check_alias(sl_view_of(ret->alias), ret->path, err);
+    return validate_contact_alias(sl_view_of(ret->alias), ret->path, err);
 }
 
 sl_rc sl_file_path_from_contact(struct sl *sl, const struct sl_contact_file *c, const char *folder,
@@ -274,8 +274,9 @@ sl_rc sl_file_encrypt_armored(struct sl_view secret, const struct sl_age_recipie
 
 /* A message may contain several age files. Decrypts the first one that is encrypted to this
  * identity. */
-static sl_rc decrypt_first_matching(struct sl_view message, struct sl_age_identity *identity,
-                                    struct sl_secret **ret, struct sl_err *err)
+static sl_rc decrypt_first_matching_age_file(struct sl_view message,
+                                             struct sl_age_identity *identity,
+                                             struct sl_secret **ret, struct sl_err *err)
 {
     struct sl_age_identity *const identities[] = { identity };
     sl_rc rc = SL_E_REFUSED;
@@ -291,8 +292,8 @@ static sl_rc decrypt_first_matching(struct sl_view message, struct sl_age_identi
     return rc;
 }
 
-sl_rc sl_file_read_encrypted(struct sl *sl, const char *path, struct sl_age_identity *identity,
-                             size_t max, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_file_read_and_decrypt(struct sl *sl, const char *path, struct sl_age_identity *identity,
+                               size_t max, struct sl_secret **ret, struct sl_err *err)
 {
     /* The limit is generous, because the age file may be inside a saved mail. */
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
@@ -300,14 +301,14 @@ sl_rc sl_file_read_encrypted(struct sl *sl, const char *path, struct sl_age_iden
     SL_TRY(sl_file_read(sl, path, _("file of this kind"), &file, err));
     if (file.len == 0)
         return sl_fail(err, SL_E_BROKEN, _("'%s' is empty"), sl_printable(path).text);
-    SL_TRY(decrypt_first_matching(sl_buf_view(&file), identity, ret, err));
+    SL_TRY(decrypt_first_matching_age_file(sl_buf_view(&file), identity, ret, err));
     if (sl_secret_expose(*ret).len > max)
         return sl_fail(err, SL_E_BROKEN, _("the content of '%s' is too large"),
                        sl_printable(path).text);
     return SL_OK;
 }
 
-bool sl_file_read_protected_key(struct sl *sl, const char *path, struct sl_buf *ret)
+bool sl_file_read_if_passphrase_protected(struct sl *sl, const char *path, struct sl_buf *ret)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(KEY_FILE_MAX);
     size_t header = 0;

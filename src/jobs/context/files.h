@@ -21,7 +21,7 @@ sl_rc sl_file_read(struct sl *sl, const char *path, const char *what, struct sl_
 sl_rc sl_file_read_secret(struct sl *sl, const char *path, size_t max, struct sl_secret **ret,
                           struct sl_err *err);
 /* Durably writes a new file ("-": standard output). Returns SL_E_USAGE if the file exists. */
-sl_rc sl_file_write(struct sl *sl, const char *path, struct sl_view bytes, struct sl_err *err);
+sl_rc sl_file_write_new(struct sl *sl, const char *path, struct sl_view bytes, struct sl_err *err);
 /* Does the same for a file that only its owner may read (mode 0600). */
 sl_rc sl_file_write_private(struct sl *sl, const char *path, struct sl_view bytes,
                             struct sl_err *err);
@@ -65,12 +65,12 @@ sl_rc sl_file_encrypt_armored(struct sl_view secret, const struct sl_age_recipie
                               struct sl_buf *ret, struct sl_err *err);
 /* Decrypts an age file, armoured or not. If the file contains several, it uses the first that
  * `identity` can decrypt. */
-sl_rc sl_file_read_encrypted(struct sl *sl, const char *path, struct sl_age_identity *identity,
-                             size_t max, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_file_read_and_decrypt(struct sl *sl, const char *path, struct sl_age_identity *identity,
+                               size_t max, struct sl_secret **ret, struct sl_err *err);
 /* Returns whether a file begins with a passphrase-encrypted identity, as the key file of a web page
  * does (docs/format/people.md). If so, *ret is that identity, still encrypted. The caller clears
  * *ret. */
-bool sl_file_read_protected_key(struct sl *sl, const char *path, struct sl_buf *ret);
+bool sl_file_read_if_passphrase_protected(struct sl *sl, const char *path, struct sl_buf *ret);
 
 /* Makes `path` absolute, because a relative path would change its meaning in another working
  * folder. Returns SL_E_USAGE if it cannot be resolved or is too long. */

@@ -12,8 +12,9 @@
 #include "journal/remembered.h"
 #include "transfer/received_reads.h"
 
-sl_rc sl_keepers_follow_changes(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                enum sl_timeout_policy policy, bool *changed, struct sl_err *err)
+sl_rc sl_keepers_adopt_added_and_moved(struct sl *sl, struct sl_production *prod,
+                                       struct sl_journal *j, enum sl_timeout_policy policy,
+                                       bool *changed, struct sl_err *err)
 {
     const size_t old_count = prod->vault->keeper_count;
 
@@ -21,8 +22,8 @@ sl_rc sl_keepers_follow_changes(struct sl *sl, struct sl_production *prod, struc
     *changed = prod->vault->keeper_count > old_count;
     /* If keepers were added, moves wait until the journal is loaded again, because the new keepers
      * may know of a later move. */
-    if (!*changed && sl_received_use_of(prod->vault) != SL_RECEIVED_ONLY)
-        sl_moved_keepers_try_addresses(sl, prod, j, policy != SL_TIMEOUT_SKIP_SLOW, changed);
+    if (!*changed && sl_received_copy_read_policy(prod->vault) != SL_RECEIVED_ONLY)
+        sl_moved_keepers_adopt_or_report(sl, prod, j, policy != SL_TIMEOUT_SKIP_SLOW, changed);
     return SL_OK;
 }
 
@@ -35,15 +36,16 @@ sl_rc sl_keepers_search_new_locations(struct sl *sl, struct sl_production *prod,
     struct sl_err cause = { 0 };
 
     *found = false;
-    if (sl_received_use_of(prod->vault) == SL_RECEIVED_ONLY)
+    if (sl_received_copy_read_policy(prod->vault) == SL_RECEIVED_ONLY)
         return SL_OK;
     if (sl_remembered_load_journal(prod->home, prod->vault, &remembered, &cause) == SL_OK)
-        sl_moved_keepers_try_addresses(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW, found);
+        sl_moved_keepers_adopt_or_report(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW,
+                                         found);
     else
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     if (*found || policy == SL_TIMEOUT_SKIP_SLOW)
         return SL_OK;
-    SL_TRY(sl_named_folder_search_disks(sl, prod, err));
+    SL_TRY(sl_named_folder_adopt_from_disks(sl, prod, err));
     *found = prod->vault->keeper_count > old_count;
     return SL_OK;
 }
@@ -58,7 +60,7 @@ sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
                                                          &prod->reporter, &j, &cause);
         if (rc != SL_OK)
             return rc == SL_E_RETRY ? SL_OK : sl_fail(err, rc, "%s", cause.text);
-        SL_TRY(sl_keepers_follow_changes(sl, prod, j, policy, &changed, err));
+        SL_TRY(sl_keepers_adopt_added_and_moved(sl, prod, j, policy, &changed, err));
     }
     return SL_OK;
 }
@@ -98,6 +100,6 @@ void sl_keepers_reset_unreachable(struct sl *sl, const struct sl_vault *v, size_
     struct sl_connector connector;
 
     sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
-    sl_connector_record_result(&connector, keeper_index, SL_OK, NULL);
+    sl_connector_record_reachability(&connector, keeper_index, SL_OK, NULL);
     sl_connector_clear(&connector);
 }

@@ -11,8 +11,9 @@
 /* Applies the KEEPER and MOVED entries of `j`. Keepers are only appended, so indices remain valid.
  * If *changed is true, free `j`, load the journal again and repeat: a new keeper may name
  * others. */
-sl_rc sl_keepers_follow_changes(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                enum sl_timeout_policy policy, bool *changed, struct sl_err *err);
+sl_rc sl_keepers_adopt_added_and_moved(struct sl *sl, struct sl_production *prod,
+                                       struct sl_journal *j, enum sl_timeout_policy policy,
+                                       bool *changed, struct sl_err *err);
 
 /* Loads the journal and applies its keeper changes, for a command that needs nothing else from it.
  * It succeeds without a change if the home cannot read the journal, or no keeper is reachable. */

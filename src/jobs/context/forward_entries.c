@@ -34,7 +34,7 @@ struct forwarder {
 /* An entry that seems to be at a keeper may then be only in a received copy (RECEIVED-5). */
 static bool has_read_received_copy(const struct forwarder *fwd)
 {
-    return sl_received_affected_keepers(fwd->vault) != 0;
+    return sl_received_keepers_with_copy_in_use(fwd->vault) != 0;
 }
 
 /* Uploads the entry and verifies the copy, as for a new entry. Somebody else may have copied the
@@ -48,11 +48,13 @@ static sl_rc send_spooled_entry(struct forwarder *fwd, size_t keeper_index,
     enum sl_copy_state copy_state;
     bool present = false;
 
-    sl_rc rc = sl_put_from_spool(fwd->spool, k, keeper, name, fwd->buffer, &copy_state, err);
+    sl_rc rc =
+        sl_put_from_spool_and_dequeue(fwd->spool, k, keeper, name, fwd->buffer, &copy_state, err);
     if (rc == SL_E_REFUSED && copy_state == SL_COPY_SPOOLED && !fwd->has_unfinished_rolls &&
         fwd->vault->role != SL_ROLE_ADMIN && !has_read_received_copy(fwd) &&
         sl_keeper_has_object(k, name, &present, NULL) == SL_OK && present)
-        return sl_spool_dequeue(fwd->spool, SL_COPY_ACCEPTED, &no_group, keeper, name, err);
+        return sl_spool_record_state_and_remove(fwd->spool, SL_COPY_ACCEPTED, &no_group, keeper,
+                                                name, err);
     fwd->sent += rc == SL_OK && copy_state != SL_COPY_SPOOLED ? 1 : 0;
     return rc;
 }
@@ -75,7 +77,8 @@ static void unspool_entries_held_elsewhere(struct forwarder *fwd, size_t keeper_
             continue;
         sl_object_derive_name_wrapped(&s.name_key, SL_OBJECT_ENTRY, keeper, e.number, 0, 0, &name);
         if (sl_spool_has(fwd->spool, keeper, false, &name))
-            (void)sl_spool_dequeue(fwd->spool, SL_COPY_MISSING, &no_group, keeper, &name, NULL);
+            (void)sl_spool_record_state_and_remove(fwd->spool, SL_COPY_MISSING, &no_group, keeper,
+                                                   &name, NULL);
     }
 }
 
@@ -102,8 +105,9 @@ static sl_rc send_spooled_to_keeper(struct forwarder *fwd, size_t keeper_index, 
 
 /* Warns if an upload timed out although the keeper answered a moment ago. The warning appears at
  * once, because each timeout makes the user wait a long time. */
-static void warn_if_stalled(struct sl *sl, const struct forwarder *fwd, size_t keeper_index,
-                            uint64_t elapsed_ns, const struct sl_err *cause)
+static void mark_and_warn_if_keeper_stalled(struct sl *sl, const struct forwarder *fwd,
+                                            size_t keeper_index, uint64_t elapsed_ns,
+                                            const struct sl_err *cause)
 {
     if (!sl_connector_counts_as_timeout(&fwd->journal->handle_pool->connector, elapsed_ns))
         return;
@@ -127,7 +131,8 @@ static void send_spooled_to_all(struct sl *sl, struct forwarder *fwd)
         sl_rc rc = send_spooled_to_keeper(fwd, i, &cause);
         k->may_use_entry_token = false;
         if (rc == SL_E_RETRY)
-            warn_if_stalled(sl, fwd, i, os->monotonic_ns(os->self) - start_ns, &cause);
+            mark_and_warn_if_keeper_stalled(sl, fwd, i, os->monotonic_ns(os->self) - start_ns,
+                                            &cause);
         else if (rc != SL_OK && !has_read_received_copy(fwd))
             unspool_entries_held_elsewhere(fwd, i);
     }

@@ -34,8 +34,8 @@ sl_rc sl_keeper_claims_read_entry(struct sl_journal *j, const struct sl_journal_
 
 /* If the vault has a keeper with the entry's id, shard number and address, records who added that
  * keeper and returns true. */
-static bool credit_matching_own_keeper(struct sl_keeper_claims *c,
-                                       const struct sl_keeper_claim *claim)
+static bool merge_claim_into_own_keeper(struct sl_keeper_claims *c,
+                                        const struct sl_keeper_claim *claim)
 {
     for (size_t i = 0; i < c->own_count; i++) {
         struct sl_keeper_claim *own = &c->own[i];
@@ -65,7 +65,7 @@ static sl_rc add_claim_from_entry(struct sl_journal *j, const struct sl_journal_
                    : e->fields->author.revoked ? SL_BACKED_BY_FORMER
                                                : SL_BACKED_BY_CURRENT,
     };
-    if (credit_matching_own_keeper(c, &claim) || claim.backing == SL_BACKED_BY_NOBODY)
+    if (merge_claim_into_own_keeper(c, &claim) || claim.backing == SL_BACKED_BY_NOBODY)
         return SL_OK;
     SL_TRY(sl_array_grow(&at, c->added_count, &c->added_capacity, sizeof claim, err));
     c->added = at;
@@ -128,8 +128,8 @@ static sl_rc mark_setup_keepers(struct sl_journal *j, struct sl_keeper_claims *c
     return SL_OK;
 }
 
-static sl_rc find_keeper_usage(const struct sl_journal *j, struct sl_keeper_claims *c,
-                               struct sl_err *err)
+static sl_rc find_evidence_keepers_were_used(const struct sl_journal *j, struct sl_keeper_claims *c,
+                                             struct sl_err *err)
 {
     const size_t count = c->own_count + c->added_count;
     struct sl_keeper_use **uses = calloc(count + 1, sizeof(void *));
@@ -140,7 +140,7 @@ static sl_rc find_keeper_usage(const struct sl_journal *j, struct sl_keeper_clai
         claim->use.slot = (struct sl_keeper_slot){ claim->info.id, claim->info.shard };
         uses[i] = &claim->use;
     }
-    sl_rc rc = sl_keeper_use_find_evidence(j, uses, count, err);
+    sl_rc rc = sl_keeper_use_flag_from_trusted_sessions(j, uses, count, err);
     free(uses);
     return rc;
 }
@@ -168,7 +168,8 @@ static sl_rc probe_folders_for_entries(struct sl *sl, struct sl_keeper_claims *c
 
 /* Every home must rank conflicting keepers by the same criteria, in this order. Claimed times have
  * no effect (DEED-23). */
-int sl_keeper_claims_compare(const struct sl_keeper_claim *a, const struct sl_keeper_claim *b)
+int sl_keeper_claims_compare_strength(const struct sl_keeper_claim *a,
+                                      const struct sl_keeper_claim *b)
 {
     const int criteria[] = {
         (b->backing != SL_BACKED_BY_NOBODY) - (a->backing != SL_BACKED_BY_NOBODY),
@@ -189,7 +190,7 @@ int sl_keeper_claims_compare(const struct sl_keeper_claim *a, const struct sl_ke
 
 static int compare_claim_strength(const void *a, const void *b)
 {
-    return sl_keeper_claims_compare(a, b);
+    return sl_keeper_claims_compare_strength(a, b);
 }
 
 sl_rc sl_keeper_claims_rank(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -201,7 +202,7 @@ sl_rc sl_keeper_claims_rank(struct sl *sl, struct sl_production *prod, struct sl
     if (j->control_only)
         SL_TRY(sl_journal_load_with_home(prod->home, prod->vault, false, policy, &prod->reporter,
                                          &with_rolls, err));
-    SL_TRY(find_keeper_usage(j->control_only ? with_rolls : j, c, err));
+    SL_TRY(find_evidence_keepers_were_used(j->control_only ? with_rolls : j, c, err));
     SL_TRY(mark_setup_keepers(j, c, err));
     SL_TRY(probe_folders_for_entries(sl, c, err));
     if (c->added_count > 0)

@@ -44,7 +44,8 @@ sl_rc sl_keeper_claims_rank(struct sl *sl, struct sl_production *prod, struct sl
                             enum sl_timeout_policy policy, struct sl_keeper_claims *c,
                             struct sl_err *err);
 /* Returns a negative value if `a` is the stronger claim. */
-int sl_keeper_claims_compare(const struct sl_keeper_claim *a, const struct sl_keeper_claim *b);
+int sl_keeper_claims_compare_strength(const struct sl_keeper_claim *a,
+                                      const struct sl_keeper_claim *b);
 
 /* Reads the body of a KEEPER entry. The views in *ret point into *buffer, which the caller
  * frees. */

@@ -89,9 +89,10 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
 
 /* The granted key is verified first, so that a false grant occupies neither a locker slot nor a
  * name in the vault. */
-static sl_rc accept_grant(struct sl_production *prod, struct sl_journal *j,
-                          const struct sl_journal_entry *e, const struct sl_journal_later_locker *l,
-                          struct sl_err *err)
+static sl_rc verify_and_save_granted_key(struct sl_production *prod, struct sl_journal *j,
+                                         const struct sl_journal_entry *e,
+                                         const struct sl_journal_later_locker *l,
+                                         struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
     struct sl_age_recipient recipient;
@@ -128,11 +129,11 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
         if (l == NULL || sl_vault_find_locker_by_id(prod->vault, &l->announced.id, 0) >= 0 ||
             sl_locker_keys_id_has_lock_mark(prod->home, prod->vault, &l->announced.id))
             continue;
-        if (!sl_later_locker_can_add_grant(prod->vault)) {
+        if (!sl_later_locker_has_slot_for_grant(prod->vault)) {
             omitted = l->local_name;
             continue;
         }
-        const sl_rc rc = accept_grant(prod, j, e, l, &cause);
+        const sl_rc rc = verify_and_save_granted_key(prod, j, e, l, &cause);
         if (rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", cause.text);
         if (rc != SL_OK)
@@ -150,7 +151,8 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
 
 /* Failures to save are ignored: a read-only home derives the same state from the journal next
  * time. */
-static void refresh_locker_state(struct sl_production *prod, struct sl_journal *j, int locker)
+static void update_locker_chain_and_readiness(struct sl_production *prod, struct sl_journal *j,
+                                              int locker)
 {
     struct sl_later_locker *known = &prod->vault->later[locker];
     const struct sl_journal_later_locker *l =
@@ -163,14 +165,14 @@ static void refresh_locker_state(struct sl_production *prod, struct sl_journal *
         (void)sl_later_locker_save(prod->home, prod->vault, locker, NULL);
     }
     if (!known->ready && sl_later_locker_is_writable(prod->vault, locker))
-        (void)sl_later_locker_verify_copies(prod, j, locker, &copies, NULL);
+        (void)sl_later_locker_verify_mark_ready(prod, j, locker, &copies, NULL);
 }
 
-void sl_later_lockers_refresh(struct sl_production *prod, struct sl_journal *j)
+void sl_later_lockers_update_readiness(struct sl_production *prod, struct sl_journal *j)
 {
     for (int i = 0; i < (int)prod->vault->locker_count; i++)
         if (prod->vault->later[i].is_later)
-            refresh_locker_state(prod, j, i);
+            update_locker_chain_and_readiness(prod, j, i);
 }
 
 sl_rc sl_later_lockers_add_granted(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -180,7 +182,7 @@ sl_rc sl_later_lockers_add_granted(struct sl *sl, struct sl_production *prod, st
         prod->vault->role == SL_ROLE_TRUSTEE)
         return SL_OK;
     SL_TRY(accept_new_grants(sl, prod, j, changed, err));
-    sl_later_lockers_refresh(prod, j);
+    sl_later_lockers_update_readiness(prod, j);
     return SL_OK;
 }
 
@@ -196,8 +198,8 @@ static const struct sl_id *find_locker_id_by_name(const struct sl_vault *v,
     return l != NULL ? &l->announced.id : NULL;
 }
 
-static sl_rc fail_if_name_ambiguous(const struct sl_journal *j, const char *name,
-                                    struct sl_err *err)
+static sl_rc fail_if_locker_name_ambiguous(const struct sl_journal *j, const char *name,
+                                           struct sl_err *err)
 {
     size_t count = 0;
 
@@ -209,7 +211,7 @@ static sl_rc fail_if_name_ambiguous(const struct sl_journal *j, const char *name
                   _("%zu lockers are called '%s'\n"
                     "  for their full names, see: safelight locker list"),
                   count, name);
-    return sl_fail_kind(err, SL_E_USAGE, "ambiguous-name");
+    return sl_set_error_kind(err, SL_E_USAGE, "ambiguous-name");
 }
 
 sl_rc sl_later_lockers_fail_if_locked(const struct sl_vault *v, const struct sl_journal *j,
@@ -219,9 +221,10 @@ sl_rc sl_later_lockers_fail_if_locked(const struct sl_vault *v, const struct sl_
         return SL_OK;
     const struct sl_id *id = find_locker_id_by_name(v, j, name);
     if (id == NULL)
-        return fail_if_name_ambiguous(j, name, err);
-    return sl_vault_find_locker_by_id(v, id, 0) >= 0 ? SL_OK
-                                                     : sl_production_fail_locked(v, name, err);
+        return fail_if_locker_name_ambiguous(j, name, err);
+    return sl_vault_find_locker_by_id(v, id, 0) >= 0
+               ? SL_OK
+               : sl_production_fail_locker_locked(v, name, err);
 }
 
 static sl_rc save_locker_for_request(struct sl_production *prod, struct sl_journal *j, int locker,
@@ -251,7 +254,7 @@ sl_rc sl_later_lockers_add_by_name(struct sl_production *prod, struct sl_journal
     *ret = name != NULL ? sl_vault_find_locker(prod->vault, name) : -1;
     if (*ret < 0 && id == NULL) {
         if (name != NULL)
-            SL_TRY(fail_if_name_ambiguous(j, name, err));
+            SL_TRY(fail_if_locker_name_ambiguous(j, name, err));
         return sl_production_find_locker(prod->vault, name, ret, err);
     }
     if (*ret < 0)
@@ -265,15 +268,15 @@ sl_rc sl_later_lockers_add_by_name(struct sl_production *prod, struct sl_journal
 
 /* ---- Reporting replacements ---- */
 
-static void report_replacement(struct sl *sl, const struct sl_journal *j, const char *old,
-                               const struct sl_journal_later_locker *l, bool readable_too)
+static void warn_of_replacement_locker(struct sl *sl, const struct sl_journal *j, const char *old,
+                                       const struct sl_journal_later_locker *l, bool readable_too)
 {
     const int locker = sl_vault_find_locker_by_id(j->vault, &l->announced.id, 0);
     size_t rolls = 0;
 
     if (locker < 0 || j->vault->locker_identities[locker] == NULL) {
         struct sl_err locked = { 0 };
-        (void)sl_production_fail_locked(j->vault, l->local_name, &locked);
+        (void)sl_production_fail_locker_locked(j->vault, l->local_name, &locked);
         sl_log(sl, SL_SAY_WARNING, _("newer rolls of '%s' are in its replacement '%s': %s"), old,
                l->local_name, locked.text);
         return;
@@ -290,17 +293,17 @@ static void report_replacement(struct sl *sl, const struct sl_journal *j, const 
                old, l->local_name, rolls, old);
 }
 
-static void report_replacements(struct sl *sl, const struct sl_journal *j, int old,
-                                bool readable_too)
+static void warn_of_replacement_lockers(struct sl *sl, const struct sl_journal *j, int old,
+                                        bool readable_too)
 {
     unsigned reported = 0;
 
     for (size_t i = 0; i < j->later_lockers.count && reported < REPORTED_MAX; i++) {
         const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
-        if (!sl_id_equal(&l->chain_root, sl_later_locker_chain_root(j->vault, old)) ||
+        if (!sl_id_equal(&l->chain_root, sl_later_locker_original_locker_id(j->vault, old)) ||
             l->depth <= j->vault->later[old].depth)
             continue;
-        report_replacement(sl, j, j->vault->lockers[old].alias, l, readable_too);
+        warn_of_replacement_locker(sl, j, j->vault->lockers[old].alias, l, readable_too);
         reported++;
     }
 }
@@ -318,9 +321,9 @@ void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, c
     (void)snprintf(name, sizeof name, "%.*s", len > SL_ALIAS_MAX ? 0 : (int)len, path);
     const int old = sl_vault_find_locker(j->vault, name);
     if (old >= 0 && (is_whole_locker || is_pattern))
-        report_replacements(sl, j, old, is_whole_locker && !included);
+        warn_of_replacement_lockers(sl, j, old, is_whole_locker && !included);
     /* A pattern without a locker, such as "*.MXF", applies to every unlocked locker. */
     for (int i = 0; old < 0 && is_pattern && i < (int)j->vault->locker_count; i++)
         if (j->vault->locker_identities[i] != NULL)
-            report_replacements(sl, j, i, false);
+            warn_of_replacement_lockers(sl, j, i, false);
 }

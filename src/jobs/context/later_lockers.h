@@ -11,7 +11,7 @@
 /* ---- Reading (later_lockers.c) ---- */
 
 /* Notes which of the later lockers that this home writes to have reached enough keepers. */
-void sl_later_lockers_refresh(struct sl_production *prod, struct sl_journal *j);
+void sl_later_lockers_update_readiness(struct sl_production *prod, struct sl_journal *j);
 /* Does the same, after adding the later lockers that were granted to this person. Sets *changed if
  * more can be read: the journal must then be loaded again. */
 sl_rc sl_later_lockers_add_granted(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -54,8 +54,9 @@ struct sl_later_locker_copies {
 };
 /* Counts the copies of a later locker's entries, and marks it ready for good once there are enough
  * (LATER-6). */
-sl_rc sl_later_locker_verify_copies(struct sl_production *prod, struct sl_journal *j, int locker,
-                                    struct sl_later_locker_copies *ret, struct sl_err *err);
+sl_rc sl_later_locker_verify_mark_ready(struct sl_production *prod, struct sl_journal *j,
+                                        int locker, struct sl_later_locker_copies *ret,
+                                        struct sl_err *err);
 /* For a command that does not send the spool first: copies the entries of this key folder's waiting
  * lockers to the reachable keepers, and verifies them. After a failure, a locker goes on
  * waiting. */

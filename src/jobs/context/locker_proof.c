@@ -63,9 +63,9 @@ static struct sl_later_locker_copies count_locker_copies(const struct sl_journal
     return copies;
 }
 
-static sl_rc verify_locker_copies(struct sl_production *prod, struct sl_journal *j, int locker,
-                                  bool replicate, struct sl_later_locker_copies *ret,
-                                  struct sl_err *err)
+static sl_rc verify_copies_and_mark_ready(struct sl_production *prod, struct sl_journal *j,
+                                          int locker, bool replicate,
+                                          struct sl_later_locker_copies *ret, struct sl_err *err)
 {
     struct sl_later_locker *l = &prod->vault->later[locker];
     char id[SL_ID_TEXT], name[SL_SECRET_FILE_NAME_MAX + 1];
@@ -77,7 +77,7 @@ static sl_rc verify_locker_copies(struct sl_production *prod, struct sl_journal 
     sl_id_text(&l->announced.id, id);
     (void)snprintf(name, sizeof name, "e-%s", id);
     const uint32_t saved = load_verified_keepers(prod, name);
-    copies &= saved | ~sl_received_affected_keepers(prod->vault);
+    copies &= saved | ~sl_received_keepers_with_copy_in_use(prod->vault);
     for (size_t i = 0; i < j->keeper_count; i++)
         if (!sl_journal_keeper_answered(&j->keepers[i]) && !sl_vault_keeper_is_lost(prod->vault, i))
             copies |= saved & (1u << i);
@@ -96,11 +96,12 @@ static sl_rc verify_locker_copies(struct sl_production *prod, struct sl_journal 
 
 /* The key folder that created the locker has its entries in the spool for the remaining keepers.
  * Any other key folder copies the entries to those keepers here. */
-sl_rc sl_later_locker_verify_copies(struct sl_production *prod, struct sl_journal *j, int locker,
-                                    struct sl_later_locker_copies *ret, struct sl_err *err)
+sl_rc sl_later_locker_verify_mark_ready(struct sl_production *prod, struct sl_journal *j,
+                                        int locker, struct sl_later_locker_copies *ret,
+                                        struct sl_err *err)
 {
-    return verify_locker_copies(prod, j, locker, !prod->vault->later[locker].created_here, ret,
-                                err);
+    return verify_copies_and_mark_ready(prod, j, locker, !prod->vault->later[locker].created_here,
+                                        ret, err);
 }
 
 void sl_later_lockers_replicate_own(struct sl_production *prod, struct sl_journal *j)
@@ -109,5 +110,5 @@ void sl_later_lockers_replicate_own(struct sl_production *prod, struct sl_journa
 
     for (int i = 0; i < (int)prod->vault->locker_count; i++)
         if (prod->vault->later[i].created_here && !prod->vault->later[i].ready)
-            (void)verify_locker_copies(prod, j, i, true, &copies, NULL);
+            (void)verify_copies_and_mark_ready(prod, j, i, true, &copies, NULL);
 }

@@ -66,7 +66,7 @@ sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journ
     if (next_command == NULL)
         next_command = default_command;
     if (j != NULL)
-        SL_TRY(sl_later_locker_verify_copies(prod, j, locker, &copies, err));
+        SL_TRY(sl_later_locker_verify_mark_ready(prod, j, locker, &copies, err));
     const int to_connect = needed - (int)copies.verified;
     if (to_add > 0)
         (void)sl_fail(err, SL_E_RETRY,
@@ -84,19 +84,19 @@ sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journ
                       name, to_connect > 0 ? to_connect : 1,
                       sl_production_list_keeper_names(v, remaining & ~copies.holders).text,
                       next_command);
-    return sl_fail_kind(err, SL_E_RETRY, "locker-unproved");
+    return sl_set_error_kind(err, SL_E_RETRY, "locker-unproved");
 }
 
 /* ---- Choosing the locker to write to ---- */
 
-static sl_rc fail_not_writable(const char *name, struct sl_err *err)
+static sl_rc fail_locker_not_writable(const char *name, struct sl_err *err)
 {
     (void)sl_fail(err, SL_E_REFUSED,
                   _("only the key folder that created locker '%s' can write to it\n"
                     "  use a kit that was made there; or the administrator replaces it:\n"
                     "  safelight locker new --instead-of %s"),
                   name, sl_shell_quoted(name).text);
-    return sl_fail_kind(err, SL_E_REFUSED, "not-writable");
+    return sl_set_error_kind(err, SL_E_REFUSED, "not-writable");
 }
 
 /* A locker and its replacements form a chain. Returns whether this is the first locker of its chain
@@ -106,7 +106,8 @@ static bool is_first_writable_in_chain(const struct sl_vault *v, int locker)
     if (!v->later[locker].is_later)
         return sl_vault_find_locker(v, v->lockers[locker].alias) == locker;
     for (int i = 0; i < locker; i++)
-        if (sl_id_equal(sl_later_locker_chain_root(v, i), sl_later_locker_chain_root(v, locker)) &&
+        if (sl_id_equal(sl_later_locker_original_locker_id(v, i),
+                        sl_later_locker_original_locker_id(v, locker)) &&
             sl_later_locker_is_writable(v, i))
             return false;
     return sl_later_locker_is_writable(v, locker);
@@ -138,44 +139,45 @@ sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool ready, int *lo
         successor != NULL ? sl_vault_find_locker_by_id(v, &successor->announced.id, 0) : -1;
     if (next >= 0 && sl_later_locker_is_writable(v, next) &&
         !(ready && is_waiting_for_copies(v, next)) &&
-        sl_id_equal(sl_later_locker_chain_root(v, next), sl_later_locker_chain_root(v, *locker)))
+        sl_id_equal(sl_later_locker_original_locker_id(v, next),
+                    sl_later_locker_original_locker_id(v, *locker)))
         *locker = next;
     return SL_OK;
 }
 
 /* Finds the newest writable replacement of a locker. *ret may be a locker that too few keepers have
  * yet, unless `ready` is set and there is an alternative. */
-static sl_rc follow_replacements(const struct sl_production_state *s, int locker, bool ready,
-                                 int *ret, struct sl_err *err)
+static sl_rc find_newest_replacement(const struct sl_production_state *s, int locker, bool ready,
+                                     int *ret, struct sl_err *err)
 {
     const struct sl_vault *v = s->prod->vault;
-    const int newest = sl_later_lockers_newest_writable(v, sl_later_locker_chain_root(v, locker),
-                                                        v->later[locker].depth, ready);
+    const int newest = sl_later_lockers_newest_writable(
+        v, sl_later_locker_original_locker_id(v, locker), v->later[locker].depth, ready);
 
     *ret = newest >= 0 ? newest : locker;
     return sl_later_locker_prefer_successor(s->known, ready, ret, err);
 }
 
-static sl_rc follow_replacements_by_name(const struct sl_production_state *s, const char *name,
-                                         bool ready, int *ret, struct sl_err *err)
+static sl_rc find_newest_locker_by_name(const struct sl_production_state *s, const char *name,
+                                        bool ready, int *ret, struct sl_err *err)
 {
     const struct sl_vault *v = s->prod->vault;
     const struct sl_journal_later_locker *l =
         name != NULL ? sl_journal_later_locker_by_name(s->known, name) : NULL;
     int named = name != NULL ? sl_vault_find_locker(v, name) : -1;
 
-    SL_TRY(sl_setup_hold_check(s->prod->home, v, err));
+    SL_TRY(sl_setup_hold_refuse_if_set(s->prod->home, v, err));
     if (named < 0 && l != NULL) {
         *ret = sl_later_lockers_newest_writable(v, &l->chain_root, l->depth, ready);
-        return *ret >= 0 ? SL_OK : fail_not_writable(l->local_name, err);
+        return *ret >= 0 ? SL_OK : fail_locker_not_writable(l->local_name, err);
     }
     SL_TRY(sl_production_find_locker(v, name, &named, err));
-    SL_TRY(follow_replacements(s, named, ready, ret, err));
-    return sl_later_locker_is_writable(v, *ret) ? SL_OK : fail_not_writable(name, err);
+    SL_TRY(find_newest_replacement(s, named, ready, ret, err));
+    return sl_later_locker_is_writable(v, *ret) ? SL_OK : fail_locker_not_writable(name, err);
 }
 
-static sl_rc check_locker_usable(struct sl *sl, const struct sl_production_state *s, int locker,
-                                 struct sl_err *err)
+static sl_rc require_locker_ready_unexposed(struct sl *sl, const struct sl_production_state *s,
+                                            int locker, struct sl_err *err)
 {
     const struct sl_vault *v = s->prod->vault;
 
@@ -184,8 +186,8 @@ static sl_rc check_locker_usable(struct sl *sl, const struct sl_production_state
     return sl_recipient_check_not_exposed(sl, s, locker, err);
 }
 
-static void report_if_replaced(struct sl *sl, const struct sl_vault *v, const char *name,
-                               int target)
+static void report_if_locker_replaced(struct sl *sl, const struct sl_vault *v, const char *name,
+                                      int target)
 {
     if (sl_vault_find_locker(v, name) != target)
         sl_log(sl, SL_SAY_INFO, _("locker '%s' was replaced: writing to '%s'"), name,
@@ -195,9 +197,9 @@ static void report_if_replaced(struct sl *sl, const struct sl_vault *v, const ch
 sl_rc sl_recipient_choose_locker(struct sl *sl, const struct sl_production_state *s,
                                  const char *name, int *ret, struct sl_err *err)
 {
-    SL_TRY(follow_replacements_by_name(s, name, false, ret, err));
-    SL_TRY(check_locker_usable(sl, s, *ret, err));
-    report_if_replaced(sl, s->prod->vault, name, *ret);
+    SL_TRY(find_newest_locker_by_name(s, name, false, ret, err));
+    SL_TRY(require_locker_ready_unexposed(sl, s, *ret, err));
+    report_if_locker_replaced(sl, s->prod->vault, name, *ret);
     return SL_OK;
 }
 
@@ -206,8 +208,8 @@ sl_rc sl_recipient_follow_replacement(struct sl *sl, const struct sl_production_
 {
     const struct sl_vault *v = s->prod->vault;
 
-    SL_TRY(follow_replacements(s, locker, false, ret, err));
-    SL_TRY(check_locker_usable(sl, s, *ret, err));
+    SL_TRY(find_newest_replacement(s, locker, false, ret, err));
+    SL_TRY(require_locker_ready_unexposed(sl, s, *ret, err));
     if (*ret != locker)
         sl_log(sl, SL_SAY_WARNING,
                _("this testimony came from an old page, and is encrypted anew to locker '%s'\n"
@@ -226,13 +228,13 @@ sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_sta
     int newest = -1;
 
     *warning = (struct sl_err){ 0 };
-    SL_TRY(follow_replacements_by_name(s, name, false, &newest, err));
+    SL_TRY(find_newest_locker_by_name(s, name, false, &newest, err));
     *ret = newest;
     if (!is_waiting_for_copies(v, newest)) {
-        report_if_replaced(sl, v, name, newest);
+        report_if_locker_replaced(sl, v, name, newest);
         return sl_recipient_exposure_warning(s, newest, warning, err);
     }
-    if (follow_replacements_by_name(s, name, true, ret, NULL) != SL_OK ||
+    if (find_newest_locker_by_name(s, name, true, ret, NULL) != SL_OK ||
         is_waiting_for_copies(v, *ret))
         return sl_later_locker_fail_not_ready(s->prod, s->known, newest, NULL, err);
     (void)sl_later_locker_fail_not_ready(s->prod, s->known, newest, NULL, &cause);
@@ -249,12 +251,12 @@ static sl_rc add_kit_locker(struct sl *sl, const struct sl_production_state *s, 
     const struct sl_vault *v = s->prod->vault;
     int locker = -1;
 
-    SL_TRY(follow_replacements_by_name(s, name, false, &locker, err));
+    SL_TRY(find_newest_locker_by_name(s, name, false, &locker, err));
     const char *target = v->lockers[locker].alias;
     for (size_t i = 0; i < to->count; i++)
         if (to->names[i] == target)
             return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), name);
-    SL_TRY(check_locker_usable(sl, s, locker, err));
+    SL_TRY(require_locker_ready_unexposed(sl, s, locker, err));
     if (v->later[locker].depth > 0)
         sl_log(sl, SL_SAY_INFO,
                _("locker '%s' was replaced: this kit writes to '%s', but the people who use the "

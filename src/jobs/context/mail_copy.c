@@ -28,7 +28,7 @@ static sl_rc fail_damaged_file(const char *path, struct sl_err *err)
                   _("'%s' is not a journal file or a reply file, or it was damaged on the way\n"
                     "  ask for it to be sent again, as an attachment"),
                   sl_printable(path).text);
-    return sl_fail_kind(err, SL_E_USAGE, "mail-damaged");
+    return sl_set_error_kind(err, SL_E_USAGE, "mail-damaged");
 }
 
 static sl_rc fail_other_production(const char *path, const struct sl_vault *v, struct sl_err *err)
@@ -37,7 +37,7 @@ static sl_rc fail_other_production(const char *path, const struct sl_vault *v, s
                   _("'%s' is not a mail file of production '%s': it is encrypted to another key\n"
                     "  check that you chose the right file and the right production"),
                   sl_printable(path).text, v->alias);
-    return sl_fail_kind(err, SL_E_REFUSED, "mail-foreign");
+    return sl_set_error_kind(err, SL_E_REFUSED, "mail-foreign");
 }
 
 static sl_rc fail_wrong_mail_kind(const char *path, enum sl_mail_kind actual, struct sl_err *err)
@@ -49,11 +49,11 @@ static sl_rc fail_wrong_mail_kind(const char *path, enum sl_mail_kind actual, st
                       : _("'%s' is a journal file, not a reply\n"
                           "  open it with: safelight mail open"),
                   sl_printable(path).text);
-    return sl_fail_kind(err, SL_E_USAGE,
-                        actual == SL_MAIL_REPLY ? "mail-is-reply" : "mail-is-journal");
+    return sl_set_error_kind(err, SL_E_USAGE,
+                             actual == SL_MAIL_REPLY ? "mail-is-reply" : "mail-is-journal");
 }
 
-static sl_rc save_if_age_attachment(void *ctx, struct sl_view part, struct sl_err *err)
+static sl_rc copy_part_if_age_attachment(void *ctx, struct sl_view part, struct sl_err *err)
 {
     struct sl_buf *found = ctx;
 
@@ -73,11 +73,12 @@ static sl_rc extract_encrypted_attachment(struct sl_buf *file, struct sl_err *er
         return SL_OK;
     SL_AUTO_CLEAR(buf) mail = *file;
     *file = sl_buf_upto(mail.len);
-    return sl_text_for_each_mail_part(sl_buf_view(&mail), save_if_age_attachment, file, err);
+    return sl_text_for_each_mail_part(sl_buf_view(&mail), copy_part_if_age_attachment, file, err);
 }
 
-sl_rc sl_mail_file_read(struct sl *sl, const char *path, const struct sl_vault *v,
-                        enum sl_mail_kind kind, struct sl_mail *ret, struct sl_err *err)
+sl_rc sl_mail_file_decrypt_and_verify(struct sl *sl, const char *path, const struct sl_vault *v,
+                                      enum sl_mail_kind kind, struct sl_mail *ret,
+                                      struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX), packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
     SL_AUTO_CLEAR(mail) m = { 0 };
@@ -105,15 +106,15 @@ sl_rc sl_mail_file_read(struct sl *sl, const char *path, const struct sl_vault *
     return SL_OK;
 }
 
-sl_rc sl_mail_file_write(struct sl *sl, const char *path, const struct sl_vault *v,
-                         struct sl_view content, uint8_t digest[SL_SHA256_BYTES], uint64_t *bytes,
-                         struct sl_err *err)
+sl_rc sl_mail_file_sign_encrypt_write(struct sl *sl, const char *path, const struct sl_vault *v,
+                                      struct sl_view content, uint8_t digest[SL_SHA256_BYTES],
+                                      uint64_t *bytes, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX), packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
 
     SL_TRY(sl_mail_compress_and_sign(content, &v->sign_key, &packed, digest, err));
     SL_TRY(sl_age_encrypt(&v->journal_recipient, 1, sl_buf_view(&packed), &file, err));
-    SL_TRY(sl_file_write(sl, path, sl_buf_view(&file), err));
+    SL_TRY(sl_file_write_new(sl, path, sl_buf_view(&file), err));
     *bytes = file.len;
     return SL_OK;
 }
@@ -130,7 +131,7 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
                       _("the sender of this file is not a member or trustee, as far as the journal "
                         "shows: nothing was saved\n"
                         "  call the person who should have sent it"));
-        return sl_fail_kind(err, SL_E_REFUSED, "mail-stranger");
+        return sl_set_error_kind(err, SL_E_REFUSED, "mail-stranger");
     }
     if (!sl_journal_is_key_revoked(j, file->sender))
         return SL_OK;
@@ -138,7 +139,7 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
                   _("this file was made with the key of '%s', which is revoked: nothing was saved\n"
                     "  somebody else may have that key: warn the others"),
                   sl_printable(alias).text);
-    return sl_fail_kind(err, SL_E_REFUSED, "mail-revoked");
+    return sl_set_error_kind(err, SL_E_REFUSED, "mail-revoked");
 }
 
 /* ---- The home's copy of the journal ---- */
@@ -162,7 +163,7 @@ static sl_rc read_saved_journal_copy(const struct sl_seen_folder *f, struct sl_m
         (void)sl_fail(err, SL_E_BROKEN,
                       _("the copy of the journal in this key folder is damaged\n"
                         "  delete it with `safelight mail forget`, and open a new journal file"));
-        return sl_fail_kind(err, SL_E_BROKEN, "mail-bad-copy");
+        return sl_set_error_kind(err, SL_E_BROKEN, "mail-bad-copy");
     }
     *ret = copy;
     copy = (struct sl_mail){ 0 };
@@ -181,8 +182,8 @@ sl_rc sl_mail_copy_read(const struct sl_production *prod, struct sl_mail *ret, s
 
 /* Entries are only ever added to the copy, so an old or incomplete journal file cannot remove any
  * (MAIL-7). */
-sl_rc sl_mail_copy_add(const struct sl_production *prod, const struct sl_mail *file,
-                       uint64_t missing, struct sl_err *err)
+sl_rc sl_mail_copy_merge_and_save(const struct sl_production *prod, const struct sl_mail *file,
+                                  uint64_t missing, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
     SL_AUTO_CLEAR(mail) old = { 0 }, merged = { 0 };
@@ -216,7 +217,7 @@ sl_rc sl_mail_load_journal(const struct sl_production *prod, const struct sl_mai
 {
     SL_AUTO_CLEAR(mail) own = { 0 }, all = { 0 };
 
-    SL_TRY(sl_mail_collect_outbox(prod, 0, &own, NULL, err));
+    SL_TRY(sl_mail_build_reply_from_spool(prod, 0, &own, NULL, err));
     SL_TRY(sl_mail_merge(&own, entries, &all, NULL, err));
     return sl_journal_load_mail(sl_home_os(prod->home), prod->home, prod->vault, &all, ret, err);
 }
@@ -236,7 +237,7 @@ sl_rc sl_mail_load_journal_with_file(const struct sl_production *prod, const str
     return SL_OK;
 }
 
-static void report_journal_date(struct sl *sl, const struct sl_journal *j)
+static void report_using_mailed_journal(struct sl *sl, const struct sl_journal *j)
 {
     const struct sl_os *os = sl_context_os(sl);
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
@@ -263,12 +264,12 @@ sl_rc sl_mail_fall_back_to_copy(struct sl *sl, const struct sl_production *prod,
 
     sl_rc rc = sl_mail_copy_read(prod, &copy, &cause);
     if (rc == SL_OK && copy.header.kind == 0)
-        return sl_fail_kind(err, SL_E_RETRY, "no-keeper");
+        return sl_set_error_kind(err, SL_E_RETRY, "no-keeper");
     if (rc == SL_OK)
         rc = sl_mail_load_journal(prod, &copy, &j, &cause);
     if (rc != SL_OK) {
         (void)sl_fail(err, rc, "%s", cause.text);
-        return sl_fail_kind(err, rc, cause.kind);
+        return sl_set_error_kind(err, rc, cause.kind);
     }
     /* The copy is out of date once more entries are missing than the user accepted (MAIL-8). */
     if (j->missing > copy.header.missing) {
@@ -276,9 +277,9 @@ sl_rc sl_mail_fall_back_to_copy(struct sl *sl, const struct sl_production *prod,
                       _("no keeper is reachable, and the journal that came by mail is out of date: "
                         "this key folder has seen newer entries\n"
                         "  connect a keeper, or ask for a new journal file: safelight mail open"));
-        return sl_fail_kind(err, SL_E_RETRY, "mail-outdated");
+        return sl_set_error_kind(err, SL_E_RETRY, "mail-outdated");
     }
-    report_journal_date(sl, j);
+    report_using_mailed_journal(sl, j);
     *ret = SL_TAKE(j);
     return SL_OK;
 }

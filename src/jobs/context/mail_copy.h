@@ -9,8 +9,8 @@
 #include "context/production.h"
 #include "format/mail_file.h"
 
-/* Works like sl_production_load_journal(), but uses the home's copy if no keeper is reachable. The
- * copy has no rolls, so this is only for commands about people, requests and motions
+/* Works like sl_production_load_and_sync_journal(), but uses the home's copy if no keeper is
+ * reachable. The copy has no rolls, so this is only for commands about people, requests and motions
  * (production.c). */
 sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *prod,
                                          struct sl_journal **ret, struct sl_err *err);
@@ -19,12 +19,13 @@ sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *pr
 
 /* Reads and decrypts a mail file of this kind and production, and verifies its signature. The
  * caller must still check who the sender is. */
-sl_rc sl_mail_file_read(struct sl *sl, const char *path, const struct sl_vault *v,
-                        enum sl_mail_kind kind, struct sl_mail *ret, struct sl_err *err);
+sl_rc sl_mail_file_decrypt_and_verify(struct sl *sl, const char *path, const struct sl_vault *v,
+                                      enum sl_mail_kind kind, struct sl_mail *ret,
+                                      struct sl_err *err);
 /* Signs and encrypts content, and writes it to a new file of *bytes bytes. */
-sl_rc sl_mail_file_write(struct sl *sl, const char *path, const struct sl_vault *v,
-                         struct sl_view content, uint8_t digest[SL_SHA256_BYTES], uint64_t *bytes,
-                         struct sl_err *err);
+sl_rc sl_mail_file_sign_encrypt_write(struct sl *sl, const char *path, const struct sl_vault *v,
+                                      struct sl_view content, uint8_t digest[SL_SHA256_BYTES],
+                                      uint64_t *bytes, struct sl_err *err);
 /* Returns SL_E_REFUSED unless the journal knows the sender as a person whose key is not revoked. */
 sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *file,
                            char alias[SL_ALIAS_MAX + 1], struct sl_err *err);
@@ -33,8 +34,8 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
 sl_rc sl_mail_copy_read(const struct sl_production *prod, struct sl_mail *ret, struct sl_err *err);
 /* Adds a file's entries to the home's copy. `missing` is the number of missing entries that the
  * user has accepted. */
-sl_rc sl_mail_copy_add(const struct sl_production *prod, const struct sl_mail *file,
-                       uint64_t missing, struct sl_err *err);
+sl_rc sl_mail_copy_merge_and_save(const struct sl_production *prod, const struct sl_mail *file,
+                                  uint64_t missing, struct sl_err *err);
 /* Deletes the copy. Returns SL_E_MISSING if there is none. */
 sl_rc sl_mail_copy_delete(const struct sl_production *prod, struct sl_err *err);
 
@@ -55,5 +56,5 @@ sl_rc sl_mail_fall_back_to_copy(struct sl *sl, const struct sl_production *prod,
 
 /* Collects this person's entries that wait in the spool, as a reply. Entries of rolls are not
  * included, because they must go with their shards; *has_rolls (may be NULL) is set if any wait. */
-sl_rc sl_mail_collect_outbox(const struct sl_production *prod, int64_t now, struct sl_mail *ret,
-                             bool *has_rolls, struct sl_err *err);
+sl_rc sl_mail_build_reply_from_spool(const struct sl_production *prod, int64_t now,
+                                     struct sl_mail *ret, bool *has_rolls, struct sl_err *err);

@@ -73,8 +73,8 @@ static sl_rc find_or_add_entry(struct sl_outbox *outbox, struct sl_buf *plain,
     return SL_OK;
 }
 
-static sl_rc add_spooled_entry(struct sl_outbox *outbox, const struct sl_id *keeper,
-                               const struct sl_object *name, struct sl_err *err)
+static sl_rc decrypt_spooled_entry_into_outbox(struct sl_outbox *outbox, const struct sl_id *keeper,
+                                               const struct sl_object *name, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_view bytes;
@@ -82,8 +82,8 @@ static sl_rc add_spooled_entry(struct sl_outbox *outbox, const struct sl_id *kee
     struct sl_id group;
     size_t index = 0;
 
-    sl_rc rc =
-        sl_spool_get(outbox->spool, keeper, false, name, outbox->object, &bytes, &group, err);
+    sl_rc rc = sl_spool_read_and_verify(outbox->spool, keeper, false, name, outbox->object, &bytes,
+                                        &group, err);
     /* If the entry is missing from the spool, another command has just sent it. */
     if (rc != SL_OK)
         return rc == SL_E_MISSING ? SL_OK : rc;
@@ -106,7 +106,7 @@ static sl_rc add_entries_spooled_for(struct sl_outbox *outbox, const struct sl_i
                                    NAMES_PER_BATCH, &count, err));
         for (size_t i = 0; i < count; i++)
             if (names[i].kind == SL_OBJECT_ENTRY)
-                SL_TRY(add_spooled_entry(outbox, keeper, &names[i], err));
+                SL_TRY(decrypt_spooled_entry_into_outbox(outbox, keeper, &names[i], err));
         if (count > 0)
             last = names[count - 1];
     }
@@ -123,8 +123,9 @@ static int compare_session_and_number(const void *a, const void *b)
 }
 
 /* Adds the session whose entries begin at *next, and moves *next past them. */
-static sl_rc add_session_to_reply(const struct sl_outbox *outbox, size_t *next,
-                                  struct sl_mail_writer *w, bool *has_rolls, struct sl_err *err)
+static sl_rc add_session_to_reply_if_own(const struct sl_outbox *outbox, size_t *next,
+                                         struct sl_mail_writer *w, bool *has_rolls,
+                                         struct sl_err *err)
 {
     const struct outbox_entry *first = &outbox->at[*next], *end = first;
     bool has_content = false, of_roll = false;
@@ -146,8 +147,8 @@ static sl_rc add_session_to_reply(const struct sl_outbox *outbox, size_t *next,
     return SL_OK;
 }
 
-sl_rc sl_mail_collect_outbox(const struct sl_production *prod, int64_t now, struct sl_mail *ret,
-                             bool *has_rolls, struct sl_err *err)
+sl_rc sl_mail_build_reply_from_spool(const struct sl_production *prod, int64_t now,
+                                     struct sl_mail *ret, bool *has_rolls, struct sl_err *err)
 {
     SL_AUTO_CLEAR(outbox) outbox = { .vault = prod->vault,
                                      .object = calloc(1, SL_SPOOL_BUFFER_BYTES) };
@@ -165,7 +166,7 @@ sl_rc sl_mail_collect_outbox(const struct sl_production *prod, int64_t now, stru
     memcpy(header.production, prod->vault->production, sizeof header.production);
     SL_TRY(sl_mail_writer_begin(&w, &header, err));
     for (size_t next = 0; next < outbox.count;)
-        SL_TRY(add_session_to_reply(&outbox, &next, &w, &any_roll, err));
+        SL_TRY(add_session_to_reply_if_own(&outbox, &next, &w, &any_roll, err));
     SL_TRY(sl_mail_parse_content(&w.content, ret, err));
     if (has_rolls != NULL)
         *has_rolls = any_roll;

@@ -26,7 +26,8 @@ bool sl_moved_keeper_url_is_server(const char *url)
 
 /* ---- Reading the MOVED entries ---- */
 
-static bool is_later_entry(const struct sl_journal_entry *a, const struct sl_journal_entry *b)
+static bool has_later_claimed_time(const struct sl_journal_entry *a,
+                                   const struct sl_journal_entry *b)
 {
     return a->claimed_time != b->claimed_time
                ? a->claimed_time > b->claimed_time
@@ -45,7 +46,7 @@ const struct sl_journal_entry *sl_moved_keeper_latest_entry(struct sl_journal *j
         struct sl_keeper_body move;
         if (e->kind != SL_ENTRY_MOVED || e->trust != SL_TRUST_YES ||
             /* Only the latest move counts (DEED-21). */
-            (last != NULL && !is_later_entry(e, last)) ||
+            (last != NULL && !has_later_claimed_time(e, last)) ||
             sl_journal_read_journal_body(j, e, &body, NULL) != SL_OK ||
             sl_keeper_moved_body_read(sl_buf_view(&body), &move, NULL) != SL_OK ||
             !sl_id_equal(&move.keeper.id, keeper))
@@ -95,7 +96,7 @@ sl_rc sl_moved_keeper_probe_address(struct sl *sl, const struct sl_vault *v, siz
                      _("the keeper's folder exists but contains no journal entries, so the "
                        "keeper's data is not at this location"));
     if (any) /* Mark the keeper as reachable, even if it failed at its old address. */
-        sl_connector_record_result(&connector, keeper_index, SL_OK, NULL);
+        sl_connector_record_reachability(&connector, keeper_index, SL_OK, NULL);
     sl_keeper_free(SL_TAKE(k)); /* Free the keeper first, because it borrows from the connector. */
     sl_connector_clear(&connector);
     return rc;
@@ -110,7 +111,7 @@ bool sl_moved_keeper_is_reachable(struct sl *sl, const struct sl_vault *v, size_
 
     sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
     if (sl_connector_open_keeper(&connector, keeper_index, &k, NULL) == SL_OK && !k->is_received)
-        sl_connector_record_result(
+        sl_connector_record_reachability(
             &connector, keeper_index,
             sl_keeper_list(k, SL_OBJECT_ENTRY, stop_at_first_object, &any, NULL, &cause), &cause);
     sl_keeper_free(k);
@@ -118,8 +119,8 @@ bool sl_moved_keeper_is_reachable(struct sl *sl, const struct sl_vault *v, size_
     return any;
 }
 
-sl_rc sl_moved_keeper_check_distinct(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
-                                     struct sl_err *err)
+sl_rc sl_moved_keeper_reject_shared_folder(struct sl *sl, const struct sl_vault *v,
+                                           size_t keeper_index, struct sl_err *err)
 {
     const struct sl_keeper_info *k = &v->keepers[keeper_index];
 
@@ -161,7 +162,7 @@ sl_rc sl_moved_keeper_save_address(struct sl_production *prod, size_t keeper_ind
         return sl_fail(err, SL_E_SYSTEM, _("keeper '%s' could not be saved in this key folder"),
                        to->alias);
     set_keeper_address(&saved_vault->keepers[saved_index], to);
-    return sl_home_save_vault(prod->home, saved_vault, prod->passphrase, err);
+    return sl_home_overwrite_vault(prod->home, saved_vault, prod->passphrase, err);
 }
 
 static void make_move_record_name(const struct sl_id *keeper, char ret[MOVE_RECORD_NAME_SIZE])
@@ -224,8 +225,8 @@ static void report_and_record_move(struct sl *sl, struct sl_production *prod, co
                cause.text);
 }
 
-static bool try_new_address(struct sl *sl, struct sl_production *prod, size_t keeper_index,
-                            const struct sl_keeper_info *to)
+static bool adopt_address_if_keeper_answers(struct sl *sl, struct sl_production *prod,
+                                            size_t keeper_index, const struct sl_keeper_info *to)
 {
     struct sl_keeper_info *k = &prod->vault->keepers[keeper_index], previous = *k;
     struct sl_err cause = { 0 };
@@ -247,8 +248,8 @@ static bool try_new_address(struct sl *sl, struct sl_production *prod, size_t ke
     return false;
 }
 
-void sl_moved_keepers_try_addresses(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                    bool include_servers, bool *changed)
+void sl_moved_keepers_adopt_or_report(struct sl *sl, struct sl_production *prod,
+                                      struct sl_journal *j, bool include_servers, bool *changed)
 {
     for (size_t i = 0; i < prod->vault->keeper_count; i++) {
         const struct sl_keeper_info *k = &prod->vault->keepers[i];
@@ -266,7 +267,7 @@ void sl_moved_keepers_try_addresses(struct sl *sl, struct sl_production *prod, s
         const bool reported = was_move_reported(prod, name, move);
         const bool moved = (reported || !is_server) &&
                            !sl_journal_keeper_answered(&j->keepers[i]) &&
-                           try_new_address(sl, prod, i, &to);
+                           adopt_address_if_keeper_answers(sl, prod, i, &to);
         if (!moved && !reported)
             report_and_record_move(sl, prod, name, &to, move, strcmp(to.url, k->url) == 0);
         prod->has_deferred_move |=
@@ -281,7 +282,7 @@ void sl_moved_keepers_try_addresses(struct sl *sl, struct sl_production *prod, s
     }
 }
 
-void sl_moved_keepers_assume_paths(struct sl_vault *v, struct sl_journal *j)
+void sl_moved_keepers_set_untested_paths(struct sl_vault *v, struct sl_journal *j)
 {
     struct sl_keeper_info to;
 

@@ -31,8 +31,8 @@ bool sl_moved_keeper_is_reachable(struct sl *sl, const struct sl_vault *v, size_
 
 /* Returns SL_E_USAGE if another keeper is also at this keeper's address. They would count as two,
  * but be lost together. */
-sl_rc sl_moved_keeper_check_distinct(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
-                                     struct sl_err *err);
+sl_rc sl_moved_keeper_reject_shared_folder(struct sl *sl, const struct sl_vault *v,
+                                           size_t keeper_index, struct sl_err *err);
 
 /* Saves only the keeper's address and labels in the home, because other commands may have changed
  * the home since it was read. */
@@ -43,12 +43,12 @@ sl_rc sl_moved_keeper_save_address(struct sl_production *prod, size_t keeper_ind
  * move. A server is tried only if an earlier command reported it, and is ignored without
  * `include_servers`. If the keeper answers there, the address is adopted and saved in the home, and
  * *changed is set; this affects only handles opened afterwards. */
-void sl_moved_keepers_try_addresses(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                    bool include_servers, bool *changed);
+void sl_moved_keepers_adopt_or_report(struct sl *sl, struct sl_production *prod,
+                                      struct sl_journal *j, bool include_servers, bool *changed);
 
 /* A kit cannot follow a move later. So before one is made, this gives each unreachable folder
  * keeper its latest recorded path. Do not save the vault afterwards (DEED-22). `j` may be NULL. */
-void sl_moved_keepers_assume_paths(struct sl_vault *v, struct sl_journal *j);
+void sl_moved_keepers_set_untested_paths(struct sl_vault *v, struct sl_journal *j);
 
 /* Returns whether opening this address may contact a host that it names (DEED-26). On Windows, the
  * folder "//host/share" does. The result is the same on every system, because kits travel. */

@@ -31,7 +31,8 @@ struct entry_sample {
     size_t count;
 };
 
-static sl_rc add_to_sample(void *ctx, const struct sl_object *name, uint64_t bytes, struct sl_err *)
+static sl_rc add_entry_name_to_sample(void *ctx, const struct sl_object *name, uint64_t bytes,
+                                      struct sl_err *)
 {
     struct entry_sample *s = ctx;
 
@@ -79,7 +80,8 @@ static sl_rc add_keeper_if_ours(struct sl *sl, const struct sl_vault *v, const s
 
     SL_TRY(sl_journal_buffers_init(&buffers, err));
     if (sl_keeper_open_any_copy(sl_context_os(sl), f->root, id, &k, &f->read_error) == SL_OK)
-        (void)sl_keeper_list(k, SL_OBJECT_ENTRY, add_to_sample, &sample, NULL, &f->read_error);
+        (void)sl_keeper_list(k, SL_OBJECT_ENTRY, add_entry_name_to_sample, &sample, NULL,
+                             &f->read_error);
     /* An on-set key folder has no journal key, so it can only compare the keeper's id. */
     const bool can_decrypt = v->journal_identity != NULL;
     bool ours = !can_decrypt && sample.count > 0 && sl_keepers_index_of(v, id) < v->keeper_count;
@@ -135,8 +137,8 @@ sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, cons
 
 /* ---- Reading the journal from the folder ---- */
 
-void sl_named_folder_borrow_slot(struct sl *sl, struct sl_vault *v, const char *root,
-                                 const struct sl_id *id, struct sl_named_folder_slot *ret)
+void sl_named_folder_set_temporary_keeper(struct sl *sl, struct sl_vault *v, const char *root,
+                                          const struct sl_id *id, struct sl_named_folder_slot *ret)
 {
     const size_t known = sl_keepers_index_of(v, id);
     const size_t keeper_index = known < SL_KEEPERS_MAX ? known : SL_KEEPERS_MAX - 1;
@@ -155,8 +157,8 @@ void sl_named_folder_borrow_slot(struct sl *sl, struct sl_vault *v, const char *
 
 /* A slot that was appended to the vault is not erased, so that a loaded journal can still fetch
  * entry bodies from that keeper. */
-void sl_named_folder_restore_slot(struct sl *sl, struct sl_vault *v,
-                                  const struct sl_named_folder_slot *slot)
+void sl_named_folder_undo_temporary_keeper(struct sl *sl, struct sl_vault *v,
+                                           const struct sl_named_folder_slot *slot)
 {
     v->keeper_count = slot->keeper_count;
     if (slot->keeper_index < v->keeper_count)
@@ -164,7 +166,8 @@ void sl_named_folder_restore_slot(struct sl *sl, struct sl_vault *v,
     sl_keepers_reset_unreachable(sl, v, slot->keeper_index);
 }
 
-static void copy_labels_if_same(const struct sl_keeper_info *recorded, struct sl_keeper_info *k)
+static void copy_labels_if_same_id_and_url(const struct sl_keeper_info *recorded,
+                                           struct sl_keeper_info *k)
 {
     if (sl_id_equal(&recorded->id, &k->id) && strcmp(recorded->url, k->url) == 0)
         memcpy(k->labels, recorded->labels, sizeof k->labels);
@@ -172,8 +175,8 @@ static void copy_labels_if_same(const struct sl_keeper_info *recorded, struct sl
 
 /* Labels such as device= describe a location, and a verdict relies on them. So they apply only if
  * the administrator recorded them for this very folder. */
-static sl_rc find_recorded_labels(struct sl_journal *j, struct sl_keeper_info *k,
-                                  struct sl_err *err)
+static sl_rc copy_keeper_labels_from_journal(struct sl_journal *j, struct sl_keeper_info *k,
+                                             struct sl_err *err)
 {
     /* About 60 KiB is too large for the stack. */
     struct sl_setup_entry *setup = malloc(sizeof *setup);
@@ -186,32 +189,32 @@ static sl_rc find_recorded_labels(struct sl_journal *j, struct sl_keeper_info *k
         const struct sl_journal_entry *e = &j->control.at[i];
         if (e->kind == SL_ENTRY_KEEPER && e->trust == SL_TRUST_YES &&
             sl_keeper_claims_read_entry(j, e, &buffer, &keeper_body, NULL) == SL_OK)
-            copy_labels_if_same(&keeper_body.keeper, k);
+            copy_labels_if_same_id_and_url(&keeper_body.keeper, k);
         if (e->is_setup && sl_journal_read_journal_body(j, e, &body, NULL) == SL_OK &&
             sl_setup_entry_read(sl_buf_view(&body), setup, NULL) == SL_OK)
             for (size_t n = 0; n < setup->keeper_count; n++)
-                copy_labels_if_same(&setup->keepers[n], k);
+                copy_labels_if_same_id_and_url(&setup->keepers[n], k);
     }
     free(setup);
     if (sl_moved_keeper_latest_entry(j, &k->id, &keeper_body.keeper) != NULL)
-        copy_labels_if_same(&keeper_body.keeper, k);
+        copy_labels_if_same_id_and_url(&keeper_body.keeper, k);
     return SL_OK;
 }
 
 /* Loads the journal from the folder together with the known keepers, because they may show that the
  * entry which added this keeper was cancelled. */
-static sl_rc read_journal_from_folder(struct sl *sl, struct sl_production *prod,
-                                      struct sl_keeper_info *named, struct sl_err *err)
+static sl_rc adopt_keepers_from_folder_journal(struct sl *sl, struct sl_production *prod,
+                                               struct sl_keeper_info *named, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_named_folder_slot slot;
 
-    sl_named_folder_borrow_slot(sl, prod->vault, named->url, &named->id, &slot);
+    sl_named_folder_set_temporary_keeper(sl, prod->vault, named->url, &named->id, &slot);
     sl_rc rc = sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,
                                          &prod->reporter, &j, err);
     if (rc == SL_OK)
-        rc = find_recorded_labels(j, named, err);
-    sl_named_folder_restore_slot(sl, prod->vault, &slot);
+        rc = copy_keeper_labels_from_journal(j, named, err);
+    sl_named_folder_undo_temporary_keeper(sl, prod->vault, &slot);
     if (rc != SL_OK || sl_keepers_index_of(prod->vault, &named->id) < prod->vault->keeper_count)
         return rc;
     return sl_added_keepers_adopt(sl, prod, j, SL_TIMEOUT_INTERACTIVE, err);
@@ -259,8 +262,9 @@ static sl_rc fail_unknown_keeper(const struct sl_production *prod,
                    sl_printable(named->url).text);
 }
 
-sl_rc sl_named_folder_use_keeper(struct sl *sl, struct sl_production *prod, const char *root,
-                                 const struct sl_id *id, bool force, struct sl_err *err)
+sl_rc sl_named_folder_save_as_keeper_path(struct sl *sl, struct sl_production *prod,
+                                          const char *root, const struct sl_id *id, bool force,
+                                          struct sl_err *err)
 {
     struct sl_vault *v = prod->vault;
     struct sl_keeper_info named = { .id = *id };
@@ -270,7 +274,7 @@ sl_rc sl_named_folder_use_keeper(struct sl *sl, struct sl_production *prod, cons
     if (should_keep_address(sl, v, &named, force))
         return SL_OK;
     if (v->journal_identity != NULL)
-        SL_TRY(read_journal_from_folder(sl, prod, &named, err));
+        SL_TRY(adopt_keepers_from_folder_journal(sl, prod, &named, err));
     const size_t keeper_index = sl_keepers_index_of(v, id);
     if (keeper_index == v->keeper_count)
         return fail_unknown_keeper(prod, &named, err);
@@ -295,12 +299,13 @@ sl_rc sl_named_folder_use_keeper(struct sl *sl, struct sl_production *prod, cons
     return SL_OK;
 }
 
-sl_rc sl_named_folder_use_all(struct sl *sl, struct sl_production *prod,
-                              const struct sl_named_folder *f, struct sl_err *err)
+sl_rc sl_named_folder_adopt_all_keepers(struct sl *sl, struct sl_production *prod,
+                                        const struct sl_named_folder *f, struct sl_err *err)
 {
     for (size_t i = 0; i < f->count; i++) {
         struct sl_err cause = { 0 };
-        const sl_rc rc = sl_named_folder_use_keeper(sl, prod, f->root, &f->ids[i], false, &cause);
+        const sl_rc rc =
+            sl_named_folder_save_as_keeper_path(sl, prod, f->root, &f->ids[i], false, &cause);
         if (rc == SL_E_MISSING || rc == SL_E_RETRY)
             sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
         else if (rc != SL_OK)
@@ -316,7 +321,7 @@ struct keeper_search {
     struct sl_production *prod;
 };
 
-static sl_rc use_unknown_keepers_in(void *ctx, const char *path, struct sl_err *err)
+static sl_rc adopt_unknown_keepers_in_folder(void *ctx, const char *path, struct sl_err *err)
 {
     const struct keeper_search *s = ctx;
     const struct sl_vault *v = s->prod->vault;
@@ -329,13 +334,14 @@ static sl_rc use_unknown_keepers_in(void *ctx, const char *path, struct sl_err *
         if (sl_keepers_index_of(v, &f.ids[i]) == v->keeper_count)
             f.ids[unknown++] = f.ids[i];
     f.count = unknown;
-    if (sl_received_use_of(v) != SL_RECEIVED_NEVER)
-        SL_TRY(
-            sl_received_learn_keepers(s->sl, s->prod, f.root, f.received, f.received_count, err));
-    return sl_named_folder_use_all(s->sl, s->prod, &f, err);
+    if (sl_received_copy_read_policy(v) != SL_RECEIVED_NEVER)
+        SL_TRY(sl_received_adopt_unknown_keepers(s->sl, s->prod, f.root, f.received,
+                                                 f.received_count, err));
+    return sl_named_folder_adopt_all_keepers(s->sl, s->prod, &f, err);
 }
 
-sl_rc sl_named_folder_search_disks(struct sl *sl, struct sl_production *prod, struct sl_err *err)
+sl_rc sl_named_folder_adopt_from_disks(struct sl *sl, struct sl_production *prod,
+                                       struct sl_err *err)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
     const size_t count = prod->vault->keeper_count;
@@ -345,7 +351,7 @@ sl_rc sl_named_folder_search_disks(struct sl *sl, struct sl_production *prod, st
     for (size_t i = 0; i < count; i++) {
         const char *url = prod->vault->keepers[i].url;
         if (!sl_keeper_is_server_url(url) && !sl_mounts_is_remote_or_fuse(&mounts, url))
-            SL_TRY(use_unknown_keepers_in(&s, url, err));
+            SL_TRY(adopt_unknown_keepers_in_folder(&s, url, err));
     }
-    return sl_mounts_each_removable(&mounts, use_unknown_keepers_in, &s, err);
+    return sl_mounts_each_removable(&mounts, adopt_unknown_keepers_in_folder, &s, err);
 }

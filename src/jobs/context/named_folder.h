@@ -24,16 +24,18 @@ sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, cons
 /* Makes the home use keeper `id` in `root`, and saves that. Without `force`, a keeper that answers
  * at its known address keeps it. An unknown keeper is taken from the journal, with any others that
  * the journal names. SL_E_MISSING: no trusted entry adds it. SL_E_RETRY: it is a new server. */
-sl_rc sl_named_folder_use_keeper(struct sl *sl, struct sl_production *prod, const char *root,
-                                 const struct sl_id *id, bool force, struct sl_err *err);
-/* Calls sl_named_folder_use_keeper() for each keeper in the folder, without `force`. Unusable ones
- * get a warning. */
-sl_rc sl_named_folder_use_all(struct sl *sl, struct sl_production *prod,
-                              const struct sl_named_folder *f, struct sl_err *err);
+sl_rc sl_named_folder_save_as_keeper_path(struct sl *sl, struct sl_production *prod,
+                                          const char *root, const struct sl_id *id, bool force,
+                                          struct sl_err *err);
+/* Calls sl_named_folder_save_as_keeper_path() for each keeper in the folder, without `force`.
+ * Unusable ones get a warning. */
+sl_rc sl_named_folder_adopt_all_keepers(struct sl *sl, struct sl_production *prod,
+                                        const struct sl_named_folder *f, struct sl_err *err);
 
 /* For a home that reaches none of its keepers: looks for keepers that it has never heard of, at the
  * paths of its own and on the connected disks, and uses them. */
-sl_rc sl_named_folder_search_disks(struct sl *sl, struct sl_production *prod, struct sl_err *err);
+sl_rc sl_named_folder_adopt_from_disks(struct sl *sl, struct sl_production *prod,
+                                       struct sl_err *err);
 
 /* Borrows a slot of the vault for keeper `id` in `root`, so that a journal can be loaded from
  * there. Do not save the vault, or write to its keepers, before the slot is restored. */
@@ -41,10 +43,10 @@ struct sl_named_folder_slot {
     size_t keeper_index, keeper_count;
     struct sl_keeper_info previous;
 };
-void sl_named_folder_borrow_slot(struct sl *sl, struct sl_vault *v, const char *root,
-                                 const struct sl_id *id, struct sl_named_folder_slot *ret);
-void sl_named_folder_restore_slot(struct sl *sl, struct sl_vault *v,
-                                  const struct sl_named_folder_slot *slot);
+void sl_named_folder_set_temporary_keeper(struct sl *sl, struct sl_vault *v, const char *root,
+                                          const struct sl_id *id, struct sl_named_folder_slot *ret);
+void sl_named_folder_undo_temporary_keeper(struct sl *sl, struct sl_vault *v,
+                                           const struct sl_named_folder_slot *slot);
 
 /* Call it before another folder becomes this keeper. The health is then not good until `repair` has
  * read that folder. */

@@ -52,7 +52,7 @@ static bool is_cancelled(void *ctx)
     return sl_check_cancelled(ctx, NULL) != SL_OK;
 }
 
-static void forward_message(void *ctx, enum sl_level level, const char *text)
+static void forward_message_to_log(void *ctx, enum sl_level level, const char *text)
 {
     sl_log(ctx, level, "%s", text);
 }
@@ -64,7 +64,7 @@ static void forward_progress(void *ctx, const struct sl_progress *p)
 
 struct sl_reporter sl_production_reporter(struct sl *sl)
 {
-    return (struct sl_reporter){ sl, is_cancelled, forward_message, forward_progress };
+    return (struct sl_reporter){ sl, is_cancelled, forward_message_to_log, forward_progress };
 }
 
 void sl_production_set_net_options(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v)
@@ -92,8 +92,8 @@ static sl_rc open_kit(struct sl *sl, const struct sl_home_at *at, struct sl_prod
     SL_AUTO_FREE(secret) *file = NULL;
 
     SL_TRY(sl_file_read_secret(sl, at->kit, SL_KIT_FILE_MAX, &file, err));
-    sl_rc rc = sl_home_parse_kit(sl_context_os(sl), sl_secret_expose(file), &at->from,
-                                 &ret->passphrase, &ret->vault, err);
+    sl_rc rc = sl_home_decrypt_and_parse_kit(sl_context_os(sl), sl_secret_expose(file), &at->from,
+                                             &ret->passphrase, &ret->vault, err);
     /* People copy kit files around, so a damaged one is a usage error: the user must obtain it
      * again. */
     if (rc == SL_E_BROKEN)
@@ -141,7 +141,7 @@ sl_rc sl_production_save_locker_key(struct sl_production *prod, int locker,
                                &prod->vault->locker_identities[locker], err);
 }
 
-static void warn_of_swap(struct sl *sl)
+static void warn_once_of_unencrypted_swap(struct sl *sl)
 {
     if (sl->warned_of_swap || !sl_swap_may_be_unencrypted(sl_context_os(sl)))
         return;
@@ -177,7 +177,7 @@ sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at 
     char path[PATH_SIZE];
 
     *ret = (struct sl_production){ .reporter = sl_production_reporter(sl) };
-    warn_of_swap(sl);
+    warn_once_of_unencrypted_swap(sl);
     SL_TRY(sl_production_home_path(at, path, sizeof path, err));
     if (at->kit != NULL && at->production != NULL)
         return sl_fail(err, SL_E_USAGE,
@@ -231,7 +231,7 @@ static sl_rc adopt_admin_role_if_appointed(struct sl *sl, struct sl_production *
 
     if (prod->vault->role != SL_ROLE_MEMBER || prod->vault->quorum_bytes == 0)
         return SL_OK;
-    sl_rc rc = sl_production_load_journal(sl, prod, false, &j, &cause);
+    sl_rc rc = sl_production_load_and_sync_journal(sl, prod, false, &j, &cause);
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
         return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK)
@@ -239,8 +239,9 @@ static sl_rc adopt_admin_role_if_appointed(struct sl *sl, struct sl_production *
     return SL_OK;
 }
 
-sl_rc sl_production_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role role,
-                            struct sl_production *ret, struct sl_err *err)
+sl_rc sl_production_open_requiring_role(struct sl *sl, const struct sl_home_at *at,
+                                        enum sl_role role, struct sl_production *ret,
+                                        struct sl_err *err)
 {
     SL_TRY(sl_production_open(sl, at, ret, err));
     if (role == SL_ROLE_ADMIN) {
@@ -271,8 +272,8 @@ void sl_production_clear(struct sl_production *prod)
 /* ---- Loading the journal ---- */
 
 /* Decrypts the locker key in a grant to this person, and saves it in the home. */
-static sl_rc accept_grant(struct sl_production *prod, struct sl_journal *j,
-                          const struct sl_journal_entry *e, struct sl_err *err)
+static sl_rc save_granted_locker_key(struct sl_production *prod, struct sl_journal *j,
+                                     const struct sl_journal_entry *e, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
 
@@ -295,7 +296,7 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
             !sl_constant_time_equal(e->fields->subject_key, own_key, sizeof own_key) ||
             sl_locker_keys_has_lock_mark(prod->home, prod->vault, e->locker))
             continue;
-        sl_rc rc = accept_grant(prod, j, e, &cause);
+        sl_rc rc = save_granted_locker_key(prod, j, e, &cause);
         if (rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", cause.text);
         if (rc != SL_OK)
@@ -401,7 +402,7 @@ static sl_rc load_journal_from_copies(struct sl *sl, struct sl_production *prod,
     if (rc != SL_E_RETRY || err == NULL || strcmp(err->kind, "no-keeper") != 0)
         return rc;
     struct sl_err cause = { 0 };
-    sl_received_allow(sl, prod, SL_RECEIVED_IF_AWAY);
+    sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_IF_AWAY);
     const sl_rc received_rc = load_journal_from_keepers(prod, options, ret, &cause);
     if (received_rc != SL_E_RETRY)
         *err = cause;
@@ -424,7 +425,7 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
         return load_journal_from_copies(sl, prod, options, ret, err);
     if (err == NULL || options.policy == SL_TIMEOUT_SKIP_SLOW)
         return rc;
-    sl_received_explain_unused(sl, prod);
+    sl_received_warn_why_copy_unused(sl, prod);
     const struct sl_err cause = *err;
     return SL_FAIL_AS(cause.kind, err, rc,
                       _("%s\n"
@@ -432,9 +433,9 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
                       cause.text);
 }
 
-static sl_rc load_and_apply_journal(struct sl *sl, struct sl_production *prod,
-                                    struct load_options options, struct sl_journal **ret,
-                                    struct sl_err *err)
+static sl_rc load_journal_and_adopt_changes(struct sl *sl, struct sl_production *prod,
+                                            struct load_options options, struct sl_journal **ret,
+                                            struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     const enum sl_timeout_policy policy = options.policy;
@@ -443,14 +444,14 @@ static sl_rc load_and_apply_journal(struct sl *sl, struct sl_production *prod,
     for (bool changed = true; changed;) {
         sl_journal_free(SL_TAKE(j));
         SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
-        SL_TRY(sl_keepers_follow_changes(sl, prod, j, policy, &changed, err));
+        SL_TRY(sl_keepers_adopt_added_and_moved(sl, prod, j, policy, &changed, err));
     }
-    sl_received_announce(sl, j);
+    sl_received_report_copy_in_use(sl, j);
     sl_duplicate_names_warn(sl, j);
     SL_TRY(accept_new_grants(sl, prod, j, &gained_access, err));
     SL_TRY(sl_later_lockers_add_granted(sl, prod, j, &gained_access, err));
-    SL_TRY(sl_append_rights_adopt(sl, prod, j, &gained_access, err));
-    sl_role_changes_apply(sl, prod, j);
+    SL_TRY(sl_append_rights_adopt_tokens(sl, prod, j, &gained_access, err));
+    sl_role_changes_adopt_from_journal(sl, prod, j);
     /* Load the journal again: new locker keys make more parts readable, and new tokens let this
      * home write to more keepers. */
     if (gained_access) {
@@ -460,39 +461,39 @@ static sl_rc load_and_apply_journal(struct sl *sl, struct sl_production *prod,
     if (policy != SL_TIMEOUT_SKIP_SLOW && sl_forward_spooled_entries(sl, prod, j)) {
         sl_journal_free(SL_TAKE(j));
         SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
-        sl_later_lockers_refresh(prod, j);
+        sl_later_lockers_update_readiness(prod, j);
     }
     SL_TRY(sl_rollback_check_and_record(j, prod->home, &prod->reporter, err));
     warn_of_journal_anomalies(sl, j);
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     *ret = SL_TAKE(j);
     return SL_OK;
 }
 
-sl_rc sl_production_load_journal_within(struct sl *sl, struct sl_production *prod, bool thorough,
-                                        enum sl_timeout_policy policy, struct sl_journal **ret,
-                                        struct sl_err *err)
+sl_rc sl_production_load_journal_with_timeout(struct sl *sl, struct sl_production *prod,
+                                              bool thorough, enum sl_timeout_policy policy,
+                                              struct sl_journal **ret, struct sl_err *err)
 {
-    return load_and_apply_journal(sl, prod, (struct load_options){ thorough, false, policy }, ret,
-                                  err);
+    return load_journal_and_adopt_changes(
+        sl, prod, (struct load_options){ thorough, false, policy }, ret, err);
 }
 
-static sl_rc load_and_forward_entries(struct sl *sl, struct sl_production *prod,
-                                      struct load_options options, struct sl_journal **ret,
-                                      struct sl_err *err)
+static sl_rc load_journal_and_update_keepers(struct sl *sl, struct sl_production *prod,
+                                             struct load_options options, struct sl_journal **ret,
+                                             struct sl_err *err)
 {
-    SL_TRY(load_and_apply_journal(sl, prod, options, ret, err));
-    sl_append_rights_publish(sl, prod, *ret);
+    SL_TRY(load_journal_and_adopt_changes(sl, prod, options, ret, err));
+    sl_append_rights_obtain_and_publish(sl, prod, *ret);
     sl_forward_to_lagging_keepers(sl, *ret);
     return SL_OK;
 }
 
-sl_rc sl_production_load_journal(struct sl *sl, struct sl_production *prod, bool thorough,
-                                 struct sl_journal **ret, struct sl_err *err)
+sl_rc sl_production_load_and_sync_journal(struct sl *sl, struct sl_production *prod, bool thorough,
+                                          struct sl_journal **ret, struct sl_err *err)
 {
     const struct load_options options = { .thorough = thorough, .policy = SL_TIMEOUT_INTERACTIVE };
 
-    return load_and_forward_entries(sl, prod, options, ret, err);
+    return load_journal_and_update_keepers(sl, prod, options, ret, err);
 }
 
 sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *prod,
@@ -500,7 +501,7 @@ sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *pr
 {
     const struct load_options options = { .mail_fallback = true, .policy = SL_TIMEOUT_INTERACTIVE };
 
-    return load_and_forward_entries(sl, prod, options, ret, err);
+    return load_journal_and_update_keepers(sl, prod, options, ret, err);
 }
 
 bool sl_production_is_own_key_revoked(const struct sl_vault *v, const struct sl_journal *j)

@@ -49,8 +49,9 @@ sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at 
                                          struct sl_production *ret, struct sl_err *err);
 /* Works like sl_production_open(), but returns SL_E_REFUSED unless the home belongs to a person,
  * who can request, grant or invite, with this role. A `role` of 0 accepts any. */
-sl_rc sl_production_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role role,
-                            struct sl_production *ret, struct sl_err *err);
+sl_rc sl_production_open_requiring_role(struct sl *sl, const struct sl_home_at *at,
+                                        enum sl_role role, struct sl_production *ret,
+                                        struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice on the alternatives, unless this is the administrator's
  * home. */
 sl_rc sl_production_require_admin(const struct sl_vault *v, struct sl_err *err);
@@ -58,12 +59,12 @@ sl_rc sl_production_require_admin(const struct sl_vault *v, struct sl_err *err);
 /* Loads the journal of an open production. It first follows added and moved keepers, which may
  * append to the vault's (follow_keepers.h). It adopts new grants to this person, and compares
  * the journal with the entries that this home saw before. The caller owns *ret. */
-sl_rc sl_production_load_journal(struct sl *sl, struct sl_production *prod, bool thorough,
-                                 struct sl_journal **ret, struct sl_err *err);
+sl_rc sl_production_load_and_sync_journal(struct sl *sl, struct sl_production *prod, bool thorough,
+                                          struct sl_journal **ret, struct sl_err *err);
 /* Does the same, waiting for keepers only as long as `policy` allows. */
-sl_rc sl_production_load_journal_within(struct sl *sl, struct sl_production *prod, bool thorough,
-                                        enum sl_timeout_policy policy, struct sl_journal **ret,
-                                        struct sl_err *err);
+sl_rc sl_production_load_journal_with_timeout(struct sl *sl, struct sl_production *prod,
+                                              bool thorough, enum sl_timeout_policy policy,
+                                              struct sl_journal **ret, struct sl_err *err);
 /* Returns whether the administrator has revoked this home's key. */
 bool sl_production_is_own_key_revoked(const struct sl_vault *v, const struct sl_journal *j);
 
@@ -109,13 +110,14 @@ sl_rc sl_production_resolve_path(const struct sl_production *prod, const struct 
 /* Loads the journal and resolves `path`, for a command that depends on its content. The parts are
  * read again from the keepers (sl_journal_reverify_parts()); if a keeper returns altered data, the
  * whole journal is loaded thoroughly. The caller owns *j, even after a failure. */
-sl_rc sl_production_load_and_resolve(struct sl *sl, struct sl_production *prod, const char *path,
-                                     struct sl_journal **j, struct sl_production_path *ret,
-                                     struct sl_err *err);
+sl_rc sl_production_load_journal_for_path(struct sl *sl, struct sl_production *prod,
+                                          const char *path, struct sl_journal **j,
+                                          struct sl_production_path *ret, struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, if this home does not have the locker's key. */
 sl_rc sl_production_require_unlocked(const struct sl_production *prod, int locker,
                                      struct sl_err *err);
 /* Returns SL_E_REFUSED with the message that the locker with this name is locked. */
-sl_rc sl_production_fail_locked(const struct sl_vault *v, const char *alias, struct sl_err *err);
+sl_rc sl_production_fail_locker_locked(const struct sl_vault *v, const char *alias,
+                                       struct sl_err *err);
 /* Counts the parts of rolls in lockers that are locked here. */
 uint64_t sl_production_count_locked_parts(const struct sl_journal *j);

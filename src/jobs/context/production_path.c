@@ -25,7 +25,8 @@ static struct sl_view next_path_component(const char **text)
     return out;
 }
 
-sl_rc sl_production_fail_locked(const struct sl_vault *v, const char *alias, struct sl_err *err)
+sl_rc sl_production_fail_locker_locked(const struct sl_vault *v, const char *alias,
+                                       struct sl_err *err)
 {
     if (v->quorum_bytes == 0)
         return sl_fail(err, SL_E_REFUSED, _("this key folder does not have the key of locker '%s'"),
@@ -43,7 +44,7 @@ sl_rc sl_production_require_unlocked(const struct sl_production *prod, int locke
 
     return v->locker_identities[locker] != NULL
                ? SL_OK
-               : sl_production_fail_locked(v, v->lockers[locker].alias, err);
+               : sl_production_fail_locker_locked(v, v->lockers[locker].alias, err);
 }
 
 /* If locker "camera" has no roll A017, "camera/A017" means the roll in its oldest replacement that
@@ -56,7 +57,8 @@ static void find_roll_in_replacements(const struct sl_journal *j, struct sl_view
 
     for (int i = 0; i < (int)v->locker_count; i++) {
         struct sl_roll roll;
-        if (!sl_id_equal(sl_later_locker_chain_root(v, i), sl_later_locker_chain_root(v, named)) ||
+        if (!sl_id_equal(sl_later_locker_original_locker_id(v, i),
+                         sl_later_locker_original_locker_id(v, named)) ||
             v->later[i].depth <= v->later[named].depth ||
             (path->roll != NULL && v->later[i].depth >= v->later[path->locker].depth) ||
             !sl_journal_find_roll(j, i, name, &roll))
@@ -83,7 +85,7 @@ static sl_rc fail_if_replacement_locked(const struct sl_journal *j, int locker, 
         return SL_OK;
     name.len = name.len > SL_ALIAS_MAX ? SL_ALIAS_MAX : name.len;
     (void)sl_message_escape(name, printable, sizeof printable);
-    (void)sl_production_fail_locked(v, l->local_name, &cause);
+    (void)sl_production_fail_locker_locked(v, l->local_name, &cause);
     return sl_fail(err, SL_E_MISSING, _("'%s' has no roll '%s', but its replacement may: %s"),
                    v->lockers[locker].alias, printable, cause.text);
 }
@@ -143,8 +145,9 @@ static void set_subpath(const char *at, struct sl_production_path *ret)
         ret->subpath.len--;
 }
 
-static sl_rc resolve_path(const struct sl_production *prod, const struct sl_journal *j,
-                          const char *path, struct sl_production_path *ret, struct sl_err *err)
+static sl_rc resolve_locker_roll_and_subpath(const struct sl_production *prod,
+                                             const struct sl_journal *j, const char *path,
+                                             struct sl_production_path *ret, struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];
 
@@ -196,16 +199,17 @@ sl_rc sl_production_resolve_path(const struct sl_production *prod, const struct 
                                  const char *path, struct sl_production_path *ret,
                                  struct sl_err *err)
 {
-    return sl_journal_error_or(j, resolve_path(prod, j, path, ret, err), err);
+    return sl_journal_io_error_or_rc(j, resolve_locker_roll_and_subpath(prod, j, path, ret, err),
+                                     err);
 }
 
-sl_rc sl_production_load_and_resolve(struct sl *sl, struct sl_production *prod, const char *path,
-                                     struct sl_journal **j, struct sl_production_path *ret,
-                                     struct sl_err *err)
+sl_rc sl_production_load_journal_for_path(struct sl *sl, struct sl_production *prod,
+                                          const char *path, struct sl_journal **j,
+                                          struct sl_production_path *ret, struct sl_err *err)
 {
     bool unchanged = true;
 
-    SL_TRY(sl_production_load_journal(sl, prod, false, j, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, j, err));
     SL_TRY(sl_production_resolve_path(prod, *j, path, ret, err));
     if (ret->locker >= 0)
         SL_TRY(sl_journal_reverify_parts(*j, ret->locker, ret->roll, &prod->reporter, &unchanged,
@@ -213,7 +217,7 @@ sl_rc sl_production_load_and_resolve(struct sl *sl, struct sl_production *prod, 
     if (unchanged)
         return SL_OK;
     sl_journal_free(SL_TAKE(*j));
-    SL_TRY(sl_production_load_journal(sl, prod, true, j, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, prod, true, j, err));
     return sl_production_resolve_path(prod, *j, path, ret, err);
 }
 

@@ -31,7 +31,7 @@ static bool mark_servers_unreachable(const struct sl_os *os, const struct sl_vau
     for (size_t i = 0; i < v->keeper_count; i++) {
         if (!sl_keeper_is_server_url(v->keepers[i].url))
             continue;
-        sl_connector_record_result(&connector, i, SL_E_RETRY, NULL);
+        sl_connector_record_reachability(&connector, i, SL_E_RETRY, NULL);
         any = true;
     }
     sl_connector_clear(&connector);
@@ -46,7 +46,7 @@ static bool has_locker_awaiting_copies(const struct sl_vault *v)
     return false;
 }
 
-static bool has_new_locker(const struct sl_journal *j)
+static bool has_unknown_or_unwritable_locker(const struct sl_journal *j)
 {
     for (size_t i = 0; i < j->later_lockers.count; i++) {
         const int locker =
@@ -67,8 +67,9 @@ static bool has_keeper_change(const struct sl_journal *j)
 
 /* Loads the journal without its rolls, and prints nothing. *ret stays NULL if the journal has a new
  * locker or a change of keepers that must be applied. */
-static sl_rc load_journal_if_no_changes(struct sl *sl, struct sl_production *prod, bool local_only,
-                                        struct sl_journal **ret, struct sl_err *err)
+static sl_rc load_journal_if_same_lockers_keepers(struct sl *sl, struct sl_production *prod,
+                                                  bool local_only, struct sl_journal **ret,
+                                                  struct sl_err *err)
 {
     SL_AUTO_FREE(keeper_tracker) *without_servers = NULL;
     SL_AUTO_FREE(journal) *j = NULL;
@@ -84,25 +85,26 @@ static sl_rc load_journal_if_no_changes(struct sl *sl, struct sl_production *pro
     const sl_rc rc = sl_journal_load_control_entries(prod->home, prod->vault, SL_TIMEOUT_SKIP_SLOW,
                                                      &quiet, &j, err);
     prod->vault->keeper_tracker = prod->keeper_tracker;
-    if (rc == SL_OK && !has_new_locker(j) && (skipped || !has_keeper_change(j)))
+    if (rc == SL_OK && !has_unknown_or_unwritable_locker(j) && (skipped || !has_keeper_change(j)))
         *ret = SL_TAKE(j);
     /* If no keeper answered, the keepers may have moved, so let the caller load the journal fully.
      * That does not wait for any server a second time. */
     return rc == SL_E_RETRY && !skipped ? SL_OK : rc;
 }
 
-static sl_rc load_and_apply_changes(struct sl *sl, struct sl_production *prod, bool local_only,
-                                    struct sl_journal **ret, struct sl_err *err)
+static sl_rc load_control_journal_apply_changes(struct sl *sl, struct sl_production *prod,
+                                                bool local_only, struct sl_journal **ret,
+                                                struct sl_err *err)
 {
     const bool was_control_only = prod->control_only;
 
     if (!has_locker_awaiting_copies(prod->vault))
-        SL_TRY(load_journal_if_no_changes(sl, prod, local_only, ret, err));
+        SL_TRY(load_journal_if_same_lockers_keepers(sl, prod, local_only, ret, err));
     if (*ret != NULL)
         return SL_OK;
     prod->control_only = true;
     const sl_rc rc =
-        sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret, err);
+        sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret, err);
     prod->control_only = was_control_only;
     return rc;
 }
@@ -116,11 +118,14 @@ static sl_rc load_journal_in_mode(struct sl *sl, struct sl_production *prod,
     switch (mode) {
     case SL_READ_OR_MAIL: return sl_production_load_journal_or_mail(sl, prod, ret, err);
     case SL_READ_QUICK:
-        return sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret, err);
+        return sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret,
+                                                       err);
     case SL_READ_CHANGES:
     case SL_READ_LOCAL_CHANGES:
-        return load_and_apply_changes(sl, prod, mode == SL_READ_LOCAL_CHANGES, ret, err);
-    default: return sl_production_load_journal(sl, prod, mode == SL_READ_THOROUGH, ret, err);
+        return load_control_journal_apply_changes(sl, prod, mode == SL_READ_LOCAL_CHANGES, ret,
+                                                  err);
+    default:
+        return sl_production_load_and_sync_journal(sl, prod, mode == SL_READ_THOROUGH, ret, err);
     }
 }
 
@@ -163,7 +168,7 @@ sl_rc sl_production_state_read(struct sl *sl, struct sl_production *prod,
         SL_TRY(sl_remembered_load_journal(prod->home, prod->vault, &ret->remembered, err));
     ret->known = ret->remembered;
     if (required || rc != SL_E_RETRY)
-        return sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
+        return sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
     return SL_OK;
 }
 

@@ -86,22 +86,22 @@ static sl_rc find_locker_key_in_journal(struct sl_journal *j, const struct sl_id
             *ret = candidate;
             return SL_OK;
         }
-        if (sl_entry_wins_tie(e, best)) {
+        if (sl_entry_has_lower_hash(e, best)) {
             best = e;
             *ret = candidate;
         }
     }
     if (best != NULL)
         return SL_OK;
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     return sl_fail(err, SL_E_MISSING,
                    _("the trustees cannot unlock the requested locker: its encrypted key is "
                      "neither in this key folder nor in the journal"));
 }
 
-sl_rc sl_quorum_find_locker_key(const struct sl_vault *v, struct sl_journal *j,
-                                const struct sl_id *locker, uint32_t epoch,
-                                struct sl_locker_key *ret, struct sl_err *err)
+sl_rc sl_quorum_find_encrypted_locker_key(const struct sl_vault *v, struct sl_journal *j,
+                                          const struct sl_id *locker, uint32_t epoch,
+                                          struct sl_locker_key *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < v->locker_count; i++)
         if (v->encrypted_keys[i].len > 0 && sl_id_equal(&v->lockers[i].id, locker) &&
@@ -126,7 +126,7 @@ struct acceptance_test { /* the test locker and the one request that every accep
 
 /* The id is only a name, so comparing it is not enough. Answers also unlock any locker with the
  * same ephemeral point C, and the key decrypts any locker with the same recipient. */
-static bool is_same_locker(const struct sl_locker_key *a, const struct sl_locker_key *b)
+static bool lockers_share_id_or_key(const struct sl_locker_key *a, const struct sl_locker_key *b)
 {
     return sl_id_equal(&a->locker, &b->locker) || strcmp(a->recipient, b->recipient) == 0 ||
            sl_constant_time_equal(a->c.bytes, b->c.bytes, sizeof a->c.bytes);
@@ -138,7 +138,7 @@ sl_rc sl_quorum_load_test_locker(const struct sl_vault *v, struct sl_locker_key 
     struct sl_locker_key real;
 
     SL_TRY(sl_locker_key_read(sl_buf_view(&v->test_locker), locker, err));
-    SL_TRY(sl_request_read(sl_buf_view(&v->test_request), request, err));
+    SL_TRY(sl_request_read_and_verify(sl_buf_view(&v->test_request), request, err));
     if (!sl_constant_time_equal(request->requester, v->admin, sizeof v->admin))
         return sl_fail(err, SL_E_REFUSED,
                        _("the trustees' shares cannot be tested: the request to unlock the "
@@ -148,7 +148,7 @@ sl_rc sl_quorum_load_test_locker(const struct sl_vault *v, struct sl_locker_key 
         if (v->later[i].is_later)
             continue;
         SL_TRY(sl_locker_key_read(sl_buf_view(&v->encrypted_keys[i]), &real, err));
-        if (is_same_locker(locker, &real))
+        if (lockers_share_id_or_key(locker, &real))
             return sl_fail(
                 err, SL_E_REFUSED,
                 _("the trustees' test locker is really locker '%s': nobody should answer the test "
@@ -183,8 +183,8 @@ sl_rc sl_quorum_verify_acceptance(const struct sl_vault *v, struct sl_view answe
     return SL_OK;
 }
 
-static void count_acceptance(struct sl_combiner *combiner, const struct acceptance_test *t,
-                             struct sl_view body)
+static void add_acceptance_to_combiner(struct sl_combiner *combiner,
+                                       const struct acceptance_test *t, struct sl_view body)
 {
     struct sl_acceptance_body acceptance;
     struct sl_answer a;
@@ -211,8 +211,8 @@ static sl_rc count_successor_acceptances(const struct sl_vault *v, const struct 
     return SL_OK;
 }
 
-sl_rc sl_quorum_collect_acceptances(const struct sl_vault *v, struct sl_journal *j,
-                                    struct sl_acceptances *ret, struct sl_err *err)
+sl_rc sl_quorum_count_and_test_acceptances(const struct sl_vault *v, struct sl_journal *j,
+                                           struct sl_acceptances *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
     struct sl_combiner combiner;
@@ -233,7 +233,7 @@ sl_rc sl_quorum_collect_acceptances(const struct sl_vault *v, struct sl_journal 
             continue;
         sl_rc rc = sl_journal_read_journal_body(j, e, &body, fetch_rc == SL_OK ? err : NULL);
         if (rc == SL_OK)
-            count_acceptance(&combiner, &t, sl_buf_view(&body));
+            add_acceptance_to_combiner(&combiner, &t, sl_buf_view(&body));
         else if (fetch_rc == SL_OK)
             fetch_rc = rc;
     }
@@ -253,7 +253,7 @@ void sl_quorum_acceptance_warning(const struct sl_vault *v, struct sl_journal *j
     ret[0] = '\0';
     if (v->quorum_bytes == 0)
         return;
-    sl_rc rc = sl_quorum_collect_acceptances(v, j, &acceptances, NULL);
+    sl_rc rc = sl_quorum_count_and_test_acceptances(v, j, &acceptances, NULL);
     if (rc == SL_OK && acceptances.unlocked)
         return;
     if (rc != SL_OK)

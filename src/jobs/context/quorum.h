@@ -23,9 +23,9 @@ unsigned sl_quorum_own_trustee_number(const struct sl_vault *v);
 /* Finds a locker's key as encrypted to the quorum: in this home, or else in the journal if `j` is
  * not NULL, but never in a request. Its proof is not checked here. Returns SL_E_MISSING if neither
  * has it. */
-sl_rc sl_quorum_find_locker_key(const struct sl_vault *v, struct sl_journal *j,
-                                const struct sl_id *locker, uint32_t epoch,
-                                struct sl_locker_key *ret, struct sl_err *err);
+sl_rc sl_quorum_find_encrypted_locker_key(const struct sl_vault *v, struct sl_journal *j,
+                                          const struct sl_id *locker, uint32_t epoch,
+                                          struct sl_locker_key *ret, struct sl_err *err);
 
 struct sl_acceptances {
     struct sl_quorum quorum;
@@ -36,8 +36,8 @@ struct sl_acceptances {
 };
 /* Collects the acceptances from the journal. It fails if there are too few and one could not be
  * fetched. */
-sl_rc sl_quorum_collect_acceptances(const struct sl_vault *v, struct sl_journal *j,
-                                    struct sl_acceptances *ret, struct sl_err *err);
+sl_rc sl_quorum_count_and_test_acceptances(const struct sl_vault *v, struct sl_journal *j,
+                                           struct sl_acceptances *ret, struct sl_err *err);
 /* Writes a warning if too few trustees have shown that they can unlock, so that a locker whose key
  * this home lacks might never be readable. Writes "" if enough have, or if there are no
  * trustees. */

@@ -22,7 +22,7 @@
 /* ---- The remembered folders ---- */
 
 /* Returns false if the list is full. */
-static bool append_folder(struct sl_received_folders *folders, struct sl_view path)
+static bool append_received_folder_once(struct sl_received_folders *folders, struct sl_view path)
 {
     for (size_t i = 0; i < folders->count; i++)
         if (sl_view_is(path, folders->at[i]))
@@ -53,7 +53,7 @@ static void append_remembered_folders(struct sl *sl, const struct sl_production 
     for (size_t start = 0, end = 0; end < text.len; end++) {
         if (text.at[end] != '\n')
             continue;
-        if (!append_folder(folders, (struct sl_view){ text.at + start, end - start }))
+        if (!append_received_folder_once(folders, (struct sl_view){ text.at + start, end - start }))
             sl_log(sl, SL_SAY_WARNING,
                    _("a key folder reads at most %u folders of received parcels, so the oldest is "
                      "no longer read"),
@@ -62,8 +62,9 @@ static void append_remembered_folders(struct sl *sl, const struct sl_production 
     }
 }
 
-static sl_rc save_folders(const struct sl_production *prod,
-                          const struct sl_received_folders *folders, struct sl_err *err)
+static sl_rc save_received_folder_paths(const struct sl_production *prod,
+                                        const struct sl_received_folders *folders,
+                                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_SECRET_FILE_BYTES_MAX);
 
@@ -77,7 +78,8 @@ static sl_rc save_folders(const struct sl_production *prod,
 
 /* ---- Reading received copies ---- */
 
-void sl_received_allow(struct sl *sl, struct sl_production *prod, enum sl_received_use use)
+void sl_received_allow_reading_copies(struct sl *sl, struct sl_production *prod,
+                                      enum sl_received_use use)
 {
     struct sl_received_settings *settings = sl_received_settings_of(prod->vault);
 
@@ -87,7 +89,7 @@ void sl_received_allow(struct sl *sl, struct sl_production *prod, enum sl_receiv
     append_remembered_folders(sl, prod, &settings->folders);
 }
 
-void sl_received_allow_folder(const struct sl_vault *v, const char *path, bool has_parcels)
+void sl_received_allow_reading_folder(const struct sl_vault *v, const char *path, bool has_parcels)
 {
     struct sl_received_settings *settings = sl_received_settings_of(v);
 
@@ -95,7 +97,7 @@ void sl_received_allow_folder(const struct sl_vault *v, const char *path, bool h
     if (has_parcels)
         (void)snprintf(settings->parcels, sizeof settings->parcels, "%s", path);
     else
-        (void)append_folder(&settings->folders, sl_view_of(path));
+        (void)append_received_folder_once(&settings->folders, sl_view_of(path));
 }
 
 sl_rc sl_received_allow_for_invitee(struct sl *sl, const struct sl_vault *v, const char **path,
@@ -105,7 +107,7 @@ sl_rc sl_received_allow_for_invitee(struct sl *sl, const struct sl_vault *v, con
 
     sl_received_settings_of(v)->use = SL_RECEIVED_IF_AWAY;
     if (*path != NULL && sl_named_folder_find_keepers(sl, v, *path, &named, NULL) == SL_OK) {
-        sl_received_allow_folder(v, named.root, named.received_count == 0);
+        sl_received_allow_reading_folder(v, named.root, named.received_count == 0);
         *path = NULL;
     }
     return sl_check_cancelled(sl, err);
@@ -126,8 +128,8 @@ sl_rc sl_received_read_only_from(struct sl *sl, struct sl_production *prod, cons
 
 /* ---- Adding a folder ---- */
 
-sl_rc sl_received_check_folder(struct sl *sl, struct sl_production *prod, const char *path,
-                               struct sl_err *err)
+sl_rc sl_received_reject_keeper_folder(struct sl *sl, struct sl_production *prod, const char *path,
+                                       struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
     const struct sl_vault *v = prod->vault;
@@ -137,14 +139,14 @@ sl_rc sl_received_check_folder(struct sl *sl, struct sl_production *prod, const 
         return sl_fail(err, SL_E_USAGE, _("the location of keeper '%s' contains a line break"),
                        sl_printable(path).text);
     for (size_t i = 0; i < v->keeper_count; i++)
-        SL_TRY(sl_keeper_check_can_receive(os, path, &v->keepers[i].id, err));
+        SL_TRY(sl_keeper_require_absent_or_received_copy(os, path, &v->keepers[i].id, err));
     if (sl_named_folder_find_keepers(sl, v, path, &named, NULL) == SL_OK && named.count > 0)
-        return sl_keeper_check_can_receive(os, named.root, &named.ids[0], err);
+        return sl_keeper_require_absent_or_received_copy(os, named.root, &named.ids[0], err);
     return sl_check_cancelled(sl, err);
 }
 
-sl_rc sl_received_learn_keepers(struct sl *sl, struct sl_production *prod, const char *root,
-                                const struct sl_id *ids, size_t count, struct sl_err *err)
+sl_rc sl_received_adopt_unknown_keepers(struct sl *sl, struct sl_production *prod, const char *root,
+                                        const struct sl_id *ids, size_t count, struct sl_err *err)
 {
     struct sl_vault *v = prod->vault;
 
@@ -153,18 +155,18 @@ sl_rc sl_received_learn_keepers(struct sl *sl, struct sl_production *prod, const
         struct sl_named_folder_slot slot;
         if (sl_keepers_index_of(v, &ids[i]) < v->keeper_count)
             continue;
-        sl_named_folder_borrow_slot(sl, v, root, &ids[i], &slot);
+        sl_named_folder_set_temporary_keeper(sl, v, root, &ids[i], &slot);
         const sl_rc rc = sl_journal_load_with_home(prod->home, v, false, SL_TIMEOUT_INTERACTIVE,
                                                    &prod->reporter, &j, err);
-        sl_named_folder_restore_slot(sl, v, &slot);
+        sl_named_folder_undo_temporary_keeper(sl, v, &slot);
         SL_TRY(rc);
         SL_TRY(sl_added_keepers_adopt(sl, prod, j, SL_TIMEOUT_INTERACTIVE, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_received_remember(struct sl *sl, struct sl_production *prod, const char *path,
-                           struct sl_err *err)
+sl_rc sl_received_save_path_and_keepers(struct sl *sl, struct sl_production *prod, const char *path,
+                                        struct sl_err *err)
 {
     struct sl_received_folders folders = { 0 };
     struct sl_named_folder named;
@@ -173,20 +175,20 @@ sl_rc sl_received_remember(struct sl *sl, struct sl_production *prod, const char
     if (named.received_count == 0)
         return SL_OK;
     if (prod->vault->journal_identity == NULL)
-        return sl_keeper_fail_received(sl_printable(named.root).text, SL_E_REFUSED, err);
-    (void)append_folder(&folders, sl_view_of(named.root));
+        return sl_keeper_fail_only_received_copy(sl_printable(named.root).text, SL_E_REFUSED, err);
+    (void)append_received_folder_once(&folders, sl_view_of(named.root));
     append_remembered_folders(sl, prod, &folders);
-    SL_TRY(save_folders(prod, &folders, err));
-    if (sl_received_use_of(prod->vault) != SL_RECEIVED_ONLY)
-        sl_received_allow(sl, prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(
-        sl_received_learn_keepers(sl, prod, named.root, named.received, named.received_count, err));
+    SL_TRY(save_received_folder_paths(prod, &folders, err));
+    if (sl_received_copy_read_policy(prod->vault) != SL_RECEIVED_ONLY)
+        sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_received_adopt_unknown_keepers(sl, prod, named.root, named.received,
+                                             named.received_count, err));
     return sl_keepers_update_from_journal(sl, prod, SL_TIMEOUT_INTERACTIVE, err);
 }
 
 /* ---- Messages ---- */
 
-void sl_received_announce(struct sl *sl, const struct sl_journal *j)
+void sl_received_report_copy_in_use(struct sl *sl, const struct sl_journal *j)
 {
     const char *folder = NULL;
     uint32_t silent = 0;
@@ -217,7 +219,7 @@ bool sl_received_is_connected(struct sl *sl, const struct sl_production *prod)
         if (sl_keeper_find_received(&config, &folders, &k, NULL) == SL_OK && k != NULL)
             return true;
     }
-    return sl_received_replaced_keepers(prod->vault) != 0;
+    return sl_received_keepers_replaced_by_copy(prod->vault) != 0;
 }
 
 void sl_received_warn_before_giving_up(struct sl *sl, const struct sl_production *prod)
@@ -229,9 +231,9 @@ void sl_received_warn_before_giving_up(struct sl *sl, const struct sl_production
                  "NAME"));
 }
 
-void sl_received_explain_unused(struct sl *sl, const struct sl_production *prod)
+void sl_received_warn_why_copy_unused(struct sl *sl, const struct sl_production *prod)
 {
-    const enum sl_received_use use = sl_received_use_of(prod->vault);
+    const enum sl_received_use use = sl_received_copy_read_policy(prod->vault);
     struct sl_received_folders folders = { 0 };
 
     append_remembered_folders(sl, prod, &folders);

@@ -35,7 +35,7 @@ static sl_rc fail_locker_replaced(const struct sl_vault *v, const char *old, con
                         "  ask the administrator for a new kit or page, or to add a witness's "
                         "file for you"),
                       old, successor);
-    return sl_fail_kind(err, SL_E_REFUSED, "locker-replaced");
+    return sl_set_error_kind(err, SL_E_REFUSED, "locker-replaced");
 }
 
 sl_rc sl_recipient_exposure_warning(const struct sl_production_state *s, int locker,
@@ -82,14 +82,14 @@ sl_rc sl_recipient_check_not_exposed(struct sl *sl, const struct sl_production_s
     SL_TRY(sl_exposure_find_seized_reader(s->known, &l->id, &reader, err));
     if (reader != NULL) {
         describe_revoked_reader(s->known, l->alias, reader, err);
-        return sl_fail_kind(err, SL_E_REFUSED, "locker-exposed");
+        return sl_set_error_kind(err, SL_E_REFUSED, "locker-exposed");
     }
     reader = sl_exposure_find_revoked_reader(s->known, &l->id);
     if (reader != NULL) {
         describe_revoked_reader(s->known, l->alias, reader, &warning);
         sl_log(sl, SL_SAY_WARNING, "%s", warning.text);
     }
-    return sl_journal_status(s->known, err);
+    return sl_journal_io_status(s->known, err);
 }
 
 sl_rc sl_recipient_check_not_revoked(struct sl *sl, const struct sl_production_state *s,
@@ -99,12 +99,12 @@ sl_rc sl_recipient_check_not_revoked(struct sl *sl, const struct sl_production_s
 
     if (s->known == NULL || !sl_journal_is_key_revoked(s->known, key)) {
         sl_production_warn_unreachable(sl, s);
-        return s->known != NULL ? sl_journal_status(s->known, err) : SL_OK;
+        return s->known != NULL ? sl_journal_io_status(s->known, err) : SL_OK;
     }
     (void)sl_journal_role_of(s->known, key, alias);
     (void)sl_fail(err, SL_E_REFUSED,
                   _("the key in this contact file was revoked, so nothing is encrypted to '%s'\n"
                     "  ask the person for a new contact file, made with a new key"),
                   sl_printable(alias).text);
-    return sl_fail_kind(err, SL_E_REFUSED, "contact-revoked");
+    return sl_set_error_kind(err, SL_E_REFUSED, "contact-revoked");
 }

@@ -19,12 +19,12 @@
 #include "journal/roles.h"
 #include "signing/signers.h"
 
-static void become_admin(struct sl *sl, struct sl_production *prod)
+static void save_own_role_as_admin(struct sl *sl, struct sl_production *prod)
 {
     struct sl_err cause = { 0 };
 
     prod->vault->role = SL_ROLE_ADMIN;
-    if (sl_home_save_vault(prod->home, prod->vault, prod->passphrase, &cause) != SL_OK) {
+    if (sl_home_overwrite_vault(prod->home, prod->vault, prod->passphrase, &cause) != SL_OK) {
         sl_log(sl, SL_SAY_WARNING,
                _("cannot save your new role as administrator in this key folder yet: %s"),
                cause.text);
@@ -54,7 +54,7 @@ static void save_new_trustees(struct sl *sl, struct sl_production *prod,
         memcpy(successors->trustees[i].alias, q->aliases[i], sizeof successors->trustees[i].alias);
         successors->trustees[i].recipient = q->motion->parsed.trustees[i].contact.recipient;
     }
-    if (sl_home_save_vault(prod->home, prod->vault, prod->passphrase, &cause) != SL_OK)
+    if (sl_home_overwrite_vault(prod->home, prod->vault, prod->passphrase, &cause) != SL_OK)
         sl_log(sl, SL_SAY_WARNING, _("cannot save the new trustees in this key folder yet: %s"),
                cause.text);
     else
@@ -151,11 +151,11 @@ static sl_rc republish_quorum_decisions(struct sl *sl, struct sl_production *pro
     if (quorum == sl_journal_quorum_chain(j)->quorum_count)
         return SL_OK;
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
-    sl_rc rc = sl_motions_each_evidence(j, quorum, own_key, republish_entry, &c, err);
+    sl_rc rc = sl_motions_each_passed_text_and_vote(j, quorum, own_key, republish_entry, &c, err);
     SL_AUTO_FREE(entry_writer) *writer = c.writer;
     if (rc != SL_OK || writer == NULL)
         return rc;
-    SL_TRY(sl_entry_writer_close(writer, err));
+    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
     /* Entries that no keeper accepts wait in the spool. */
     return sl_entry_writer_send(writer, err);
 }
@@ -200,7 +200,7 @@ static bool wipe_share_if_obsolete(struct sl *sl, struct sl_production *prod,
     return true;
 }
 
-static sl_rc count_production(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc increment_production_count(void *ctx, const char *alias, struct sl_err *err)
 {
     (void)alias;
     (void)err;
@@ -225,7 +225,7 @@ static sl_rc replace_personal_identity(struct sl_production *prod, struct sl_err
                                          &v->text_sign_key, err));
     sl_age_identity_free(v->person);
     v->person = SL_TAKE(new_identity);
-    return sl_home_save_vault(prod->home, v, prod->passphrase, err);
+    return sl_home_overwrite_vault(prod->home, v, prod->passphrase, err);
 }
 
 /* The pieces of a reshared share stay at the keepers for ever, encrypted to the trustee's contact
@@ -238,7 +238,8 @@ static void wipe_contact_private_key(struct sl *sl, struct sl_production *prod)
 
     /* Change the vault last. While it has the old identity, the next command repeats a wipe that
      * was interrupted. */
-    sl_rc rc = sl_home_list_productions(prod->home, count_production, &production_count, &cause);
+    sl_rc rc =
+        sl_home_list_productions(prod->home, increment_production_count, &production_count, &cause);
     if (rc == SL_OK && production_count == 1)
         rc = sl_home_identity_delete(prod->home, &cause);
     if (rc == SL_OK)
@@ -282,7 +283,8 @@ static void wipe_former_trustee_secrets(struct sl *sl, struct sl_production *pro
         wipe_contact_private_key(sl, prod);
 }
 
-void sl_role_changes_apply(struct sl *sl, struct sl_production *prod, const struct sl_journal *j)
+void sl_role_changes_adopt_from_journal(struct sl *sl, struct sl_production *prod,
+                                        const struct sl_journal *j)
 {
     char alias[SL_ALIAS_MAX + 1];
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
@@ -298,5 +300,5 @@ void sl_role_changes_apply(struct sl *sl, struct sl_production *prod, const stru
                _("the trustees have appointed a new administrator, who revoked your key: changes "
                  "to people and keepers from this key folder have no effect"));
     else if (is_admin && prod->vault->role == SL_ROLE_MEMBER)
-        become_admin(sl, prod);
+        save_own_role_as_admin(sl, prod);
 }

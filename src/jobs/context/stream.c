@@ -152,8 +152,8 @@ sl_rc sl_stream_out_check_not_input(const struct sl_stream_out *out, const struc
     return SL_OK;
 }
 
-sl_rc sl_stream_out_prepare(const struct sl *sl, const char *path, bool force,
-                            struct sl_stream_out *ret, struct sl_err *err)
+sl_rc sl_stream_out_init_and_check_path(const struct sl *sl, const char *path, bool force,
+                                        struct sl_stream_out *ret, struct sl_err *err)
 {
     struct stat st;
     bool found = false;
@@ -304,7 +304,7 @@ static int rename_to_final_path(const struct sl_stream_out *out)
     return os->renameat(os->self, SL_OS_CWD, out->part_path, SL_OS_CWD, out->path, true);
 }
 
-sl_rc sl_stream_out_finish(struct sl_stream_out *out, struct sl_err *err)
+sl_rc sl_stream_out_sync_and_rename(struct sl_stream_out *out, struct sl_err *err)
 {
     if (!out->uses_part_file)
         return SL_OK;

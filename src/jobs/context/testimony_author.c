@@ -41,7 +41,7 @@ static sl_rc fetch_signed_statement(struct sl_journal *j, const struct sl_journa
     return rc;
 }
 
-bool sl_testimony_author_differs(struct sl_journal *j, const struct sl_journal_entry *e)
+bool sl_testimony_author_is_false_claim(struct sl_journal *j, const struct sl_journal_entry *e)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
     struct sl_locker_text t;
@@ -60,7 +60,7 @@ static sl_rc find_statement_in_session(struct sl_journal *j, size_t session,
     struct sl_journal_entry e;
     struct sl_locker_text t;
 
-    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
          sl_journal_walk_next(&w, &e);) {
         if (!sl_testimony_key_read_if_trusted(j, e.index, &t.key))
             continue;
@@ -94,5 +94,5 @@ sl_rc sl_testimony_author_find(struct sl_journal *j, const struct sl_id *id,
                        : find_statement_in_session(j, i, ret, first_error == SL_OK ? err : NULL);
         first_error = first_error == SL_OK ? rc : first_error;
     }
-    return ret->trusted || first_error == SL_OK ? sl_journal_status(j, err) : first_error;
+    return ret->trusted || first_error == SL_OK ? sl_journal_io_status(j, err) : first_error;
 }

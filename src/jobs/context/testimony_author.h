@@ -11,7 +11,7 @@
 
 /* Returns whether the testimony in this entry names a key other than the entry's author
  * (TELL-16). */
-bool sl_testimony_author_differs(struct sl_journal *j, const struct sl_journal_entry *e);
+bool sl_testimony_author_is_false_claim(struct sl_journal *j, const struct sl_journal_entry *e);
 
 struct sl_testimony_author_result {
     struct sl_locker_text text; /* its name is the author's name in the journal, signed or not */

@@ -52,7 +52,7 @@ bool sl_testimony_key_find(struct sl_journal *j, const struct sl_id *id, struct 
         sl_testimony_key_id(sl_journal_session_at(j, i).summary.session, &key_id);
         if (!sl_id_equal(&key_id, id))
             continue;
-        for (struct sl_journal_walk w = sl_journal_walk_session(j, i);
+        for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, i);
              sl_journal_walk_next(&w, &e);) {
             if (!sl_testimony_key_read_if_trusted(j, e.index, &key))
                 continue;
@@ -96,7 +96,7 @@ sl_rc sl_testimony_key_ids_read(struct sl_journal *j, struct sl_testimony_key_id
         if (count == 0 || !sl_id_equal(&ret->at[count - 1], &ret->at[i]))
             ret->at[count++] = ret->at[i];
     ret->count = count;
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 static void format_statement_name(const struct sl_id *id, size_t bytes,
@@ -125,8 +125,8 @@ void sl_testimony_key_short_name(const struct sl_testimony_key_ids *ids, const s
 
 /* An ambiguous name is refused, because an attacker can try session keys until the eight digits of
  * a short name match somebody else's statement (TELL-12). */
-static sl_rc find_id_by_name(const struct sl_testimony_key_ids *ids, const char *name,
-                             struct sl_id *ret, struct sl_err *err)
+static sl_rc find_statement_id_by_name(const struct sl_testimony_key_ids *ids, const char *name,
+                                       struct sl_id *ret, struct sl_err *err)
 {
     const size_t len = strlen(name);
     size_t count = 0;
@@ -209,7 +209,7 @@ static sl_rc add_unlocked_statements(struct sl_production *prod, struct sl_journ
         sl_testimony_key_short_name(ids, &key.locker, name);
         SL_TRY(add_statement_as_locker(prod, &key, name, err));
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 sl_rc sl_testimony_keys_add_as_lockers(struct sl_production *prod, struct sl_journal *j,
@@ -222,7 +222,7 @@ sl_rc sl_testimony_keys_add_as_lockers(struct sl_production *prod, struct sl_jou
     SL_TRY(sl_testimony_key_ids_read(j, &ids, err));
     if (name == NULL)
         return add_unlocked_statements(prod, j, &ids, err);
-    SL_TRY(find_id_by_name(&ids, name, &id, err));
+    SL_TRY(find_statement_id_by_name(&ids, name, &id, err));
     if (!sl_testimony_key_find(j, &id, &key))
         return sl_fail(err, SL_E_RETRY,
                        _("no reachable keeper returns '%s', the testimony that you named\n"

@@ -67,7 +67,7 @@ static bool is_binary(struct sl_view text)
     const struct sl_view sample = { text.at, text.len < SAMPLE_BYTES ? text.len : SAMPLE_BYTES };
 
     for (size_t i = 0; i < sizeof SIGNATURES / sizeof *SIGNATURES; i++) {
-        if (sl_cut_starts_with(text, SIGNATURES[i]))
+        if (sl_cut_starts_with_nocase(text, SIGNATURES[i]))
             return true;
     }
     return count_control_chars(sample) > 1 + sample.len / 50;
@@ -75,13 +75,15 @@ static bool is_binary(struct sl_view text)
 
 static bool has_utf16_bom(struct sl_view text)
 {
-    return sl_cut_starts_with(text, "\xff\xfe") || sl_cut_starts_with(text, "\xfe\xff");
+    return sl_cut_starts_with_nocase(text, "\xff\xfe") ||
+           sl_cut_starts_with_nocase(text, "\xfe\xff");
 }
 
 /* Removes a byte order mark, white space, and the end-of-file character of DOS. */
-static struct sl_view strip_padding(struct sl_view text)
+static struct sl_view trim_bom_and_white_space(struct sl_view text)
 {
-    text = sl_xml_trim(sl_cut_skip_bytes(text, sl_cut_starts_with(text, "\xef\xbb\xbf") ? 3 : 0));
+    text = sl_xml_trim(
+        sl_cut_skip_bytes(text, sl_cut_starts_with_nocase(text, "\xef\xbb\xbf") ? 3 : 0));
     while (text.len > 0 && text.at[text.len - 1] == 0x1a)
         text.len--;
     return sl_xml_trim(text);
@@ -98,16 +100,16 @@ static sl_rc detect_format_and_parse(struct cut_parser *p, struct sl_view text, 
     if (!utf8 && memchr(text.at, '<', text.len < 4 ? text.len : 4) != NULL)
         SL_TRY(sl_xml_parser_needs_decoding(p->xml, text, &encoded, err));
     if (encoded)
-        return sl_cut_parse_xml(p, text, true, err);
+        return sl_cut_report_media_in_xml(p, text, true, err);
     if (!utf8 || count_control_chars(text) > 0 || text.at[text.len - 1] == 0) {
         SL_TRY(sl_cut_append_as_utf8(&repaired, text, err));
         text = sl_xml_trim(sl_buf_view(&repaired));
     }
-    if (sl_cut_starts_with(text, "<"))
-        return sl_cut_parse_xml(p, text, false, err);
-    if (sl_cut_starts_with(text, "{") || sl_cut_starts_with(text, "["))
-        return sl_cut_parse_otio(p, text, err);
-    return sl_cut_parse_edl(p, text, err);
+    if (sl_cut_starts_with_nocase(text, "<"))
+        return sl_cut_report_media_in_xml(p, text, false, err);
+    if (sl_cut_starts_with_nocase(text, "{") || sl_cut_starts_with_nocase(text, "["))
+        return sl_cut_report_media_in_otio(p, text, err);
+    return sl_cut_report_media_in_edl(p, text, err);
 }
 
 sl_rc sl_cut_parse(struct sl_xml_parser *xml, struct sl_view file, const char *display_name,
@@ -124,7 +126,7 @@ sl_rc sl_cut_parse(struct sl_xml_parser *xml, struct sl_view file, const char *d
         SL_TRY(sl_text_to_utf8(file, &converted, err));
         file = sl_buf_view(&converted);
     }
-    file = strip_padding(file);
+    file = trim_bom_and_white_space(file);
     if (file.len == 0)
         return append_export_advice(
             SL_FAIL_AS("cut-empty", err, SL_E_MISSING, _("the cut '%s' is empty"), display_name),

@@ -52,8 +52,8 @@ static bool is_timecode(struct sl_view field)
 {
     size_t groups = 0;
 
-    for (size_t digits = sl_cut_leading_digits(field); digits > 0;
-         digits = sl_cut_leading_digits(field)) {
+    for (size_t digits = sl_cut_count_leading_digits(field); digits > 0;
+         digits = sl_cut_count_leading_digits(field)) {
         if (++groups == 4)
             return digits >= 2;
         field = sl_cut_skip_bytes(field, digits + 1);
@@ -61,15 +61,15 @@ static bool is_timecode(struct sl_view field)
     return false;
 }
 
-static bool is_edit_type(struct sl_view field)
+static bool is_edl_edit_type(struct sl_view field)
 {
     return sl_cut_is_one_of(field, "c|d|k|kb|ko|w|fi|fo") ||
-           ((sl_cut_starts_with(field, "w") || sl_cut_starts_with(field, "d")) &&
-            sl_cut_leading_digits(sl_cut_skip_bytes(field, 1)) == field.len - 1);
+           ((sl_cut_starts_with_nocase(field, "w") || sl_cut_starts_with_nocase(field, "d")) &&
+            sl_cut_count_leading_digits(sl_cut_skip_bytes(field, 1)) == field.len - 1);
 }
 
 /* Identifies the fields from right to left, because a long reel name may contain spaces. */
-static struct event_line parse_event_line(struct sl_view text)
+static struct event_line parse_edl_event_line(struct sl_view text)
 {
     struct sl_view fields[FIELDS_MAX] = { next_token(&text, ' ', '\t') };
     struct event_line line = { .number = sl_view_number(fields[0]) };
@@ -79,14 +79,15 @@ static struct event_line parse_event_line(struct sl_view text)
          count++) {
         fields[count] = next_token(&text, ' ', '\t');
         line.timecodes = is_timecode(fields[count]) ? line.timecodes + 1 : 0;
-        if (is_edit_type(fields[count]))
+        if (is_edl_edit_type(fields[count]))
             type = count;
     }
     if (type < 2)
         return line;
     const struct sl_view track = fields[type - 1];
     const bool video = sl_cut_is_one_of(track, "v|b") || sl_cut_contains(track, "V");
-    line.is_audio = !video && (sl_cut_starts_with(track, "a") || sl_cut_is_one_of(track, "none"));
+    line.is_audio =
+        !video && (sl_cut_starts_with_nocase(track, "a") || sl_cut_is_one_of(track, "none"));
     line.transition = !sl_cut_is_one_of(fields[type], "c");
     /* Some EDLs have frame numbers instead of timecodes. */
     line.complete = line.timecodes == 4 ||
@@ -108,26 +109,27 @@ static bool path_contains_stem(struct sl_view file, struct sl_view name)
     return stem.len > 2 && memmem(file.at, file.len, stem.at, stem.len) != NULL;
 }
 
-static enum side guess_side_of_source_file(const struct event *e)
+static enum side guess_file_is_from_or_to_clip(const struct event *e)
 {
     const struct cut_reference *from = &e->sides[FROM], *to = &e->sides[TO];
 
-    if (sl_cut_is_generator_reel(from->reel) || path_contains_stem(e->files[0], to->name))
+    if (sl_cut_is_black_or_bars_reel(from->reel) || path_contains_stem(e->files[0], to->name))
         return e->lines == 2 || to->name.len > 0 ? TO : FROM;
-    if (sl_cut_is_generator_reel(to->reel) || path_contains_stem(e->files[0], from->name))
+    if (sl_cut_is_black_or_bars_reel(to->reel) || path_contains_stem(e->files[0], from->name))
         return FROM;
     if (path_contains_stem(e->files[0], to->reel))
         return TO;
     return path_contains_stem(e->files[0], from->reel) ? FROM : e->named_last;
 }
 
-static sl_rc report_and_reset_event(const struct cut_parser *p, struct event *e, struct sl_err *err)
+static sl_rc report_edl_event_clips_and_reset(const struct cut_parser *p, struct event *e,
+                                              struct sl_err *err)
 {
     struct cut_reference *from = &e->sides[FROM], *to = &e->sides[TO];
 
     /* In a fade from black, some programs name the only clip as FROM, although it is the incoming
      * (TO) clip. */
-    if (e->lines == 2 && sl_cut_is_generator_reel(from->reel) && to->name.len == 0) {
+    if (e->lines == 2 && sl_cut_is_black_or_bars_reel(from->reel) && to->name.len == 0) {
         to->name = from->name;
         to->path = sl_cut_first_nonempty(to->path, from->path);
         from->name.len = from->path.len = 0;
@@ -139,7 +141,7 @@ static sl_rc report_and_reset_event(const struct cut_parser *p, struct event *e,
     }
     for (size_t i = 0; i < e->file_count; i++) {
         struct cut_reference *side =
-            &e->sides[e->file_count == 1 ? guess_side_of_source_file(e) : i];
+            &e->sides[e->file_count == 1 ? guess_file_is_from_or_to_clip(e) : i];
         side->path = sl_cut_first_nonempty(side->path, e->files[i]);
     }
     /* An outgoing clip without a name is the clip of the previous event, which was already
@@ -148,17 +150,17 @@ static sl_rc report_and_reset_event(const struct cut_parser *p, struct event *e,
         views_equal(from->reel, e->previous_reel))
         from->reel.len = 0;
     for (const struct cut_reference *side = from; side <= to; side++) {
-        if (!sl_cut_is_generator_reel(side->reel) ||
+        if (!sl_cut_is_black_or_bars_reel(side->reel) ||
             sl_cut_has_media_extension(sl_cut_first_nonempty(side->path, side->name)))
-            SL_TRY(sl_cut_report_media(p, *side, err));
+            SL_TRY(sl_cut_decode_and_report_media(p, *side, err));
     }
     *e = (struct event){ .previous_reel = sl_cut_first_nonempty(to->reel, from->reel),
                          .sides = { { .is_audio = to->is_audio }, { .is_audio = to->is_audio } } };
     return SL_OK;
 }
 
-static sl_rc add_event_line(const struct cut_parser *p, struct event *e,
-                            const struct event_line *line, struct sl_err *err)
+static sl_rc continue_or_start_edl_event(const struct cut_parser *p, struct event *e,
+                                         const struct event_line *line, struct sl_err *err)
 {
     struct cut_reference *from = &e->sides[FROM];
     const bool continues = e->lines == 1 && e->number == line->number && from->name.len == 0 &&
@@ -169,7 +171,7 @@ static sl_rc add_event_line(const struct cut_parser *p, struct event *e,
         return SL_OK;
     }
     if (!continues)
-        SL_TRY(report_and_reset_event(p, e, err));
+        SL_TRY(report_edl_event_clips_and_reset(p, e, err));
     struct cut_reference *side = &e->sides[continues ? TO : FROM];
     e->number = line->number;
     e->lines++;
@@ -194,10 +196,10 @@ static void restore_full_reel_name(struct event *e, struct sl_view value)
     }
 }
 
-static sl_rc parse_event_comment(const struct cut_parser *p, struct event *e, struct sl_view text,
-                                 struct sl_err *err)
+static sl_rc parse_clip_name_in_edl_comment(const struct cut_parser *p, struct event *e,
+                                            struct sl_view text, struct sl_err *err)
 {
-    text = sl_cut_skip_bytes(text, sl_cut_starts_with(text, "*") ? 1 : 0);
+    text = sl_cut_skip_bytes(text, sl_cut_starts_with_nocase(text, "*") ? 1 : 0);
     const struct sl_view label = sl_xml_trim(sl_view_until(&text, ':')), value = sl_xml_trim(text);
     const bool is_name =
         sl_cut_is_one_of(label, "from clip name|clip name|to clip name|key clip name");
@@ -208,7 +210,7 @@ static sl_rc parse_event_comment(const struct cut_parser *p, struct event *e, st
         restore_full_reel_name(e, value);
     } else if (sl_cut_is_one_of(label, "source file|source file name|source path|file")) {
         if (e->file_count == 2)
-            SL_TRY(report_and_reset_event(p, e, err));
+            SL_TRY(report_edl_event_clips_and_reset(p, e, err));
         e->files[e->file_count++] = value;
     } else if (is_name ||
                sl_cut_is_one_of(
@@ -216,13 +218,14 @@ static sl_rc parse_event_comment(const struct cut_parser *p, struct event *e, st
                    "from clip|from file|otio reference from|to clip|to file|otio reference to")) {
         struct sl_view *from = is_name ? &e->sides[FROM].name : &e->sides[FROM].path;
         struct sl_view *to = is_name ? &e->sides[TO].name : &e->sides[TO].path;
-        const bool second = sl_cut_starts_with(label, "to ") || (e->lines == 2 && from->len > 0) ||
+        const bool second = sl_cut_starts_with_nocase(label, "to ") ||
+                            (e->lines == 2 && from->len > 0) ||
                             sl_cut_is_one_of(label, "key clip name|otio reference to");
         struct sl_view *slot = second ? to : from;
         /* The comments name more clips than the event has lines. Report the earlier clips now, so
          * that none is overwritten. */
         if (slot->len > 0)
-            SL_TRY(report_and_reset_event(p, e, err));
+            SL_TRY(report_edl_event_clips_and_reset(p, e, err));
         *slot = value;
         if (e->file_count == 0)
             e->named_last = second ? TO : FROM;
@@ -233,12 +236,13 @@ static sl_rc parse_event_comment(const struct cut_parser *p, struct event *e, st
 /* Sets p->format if the text has events, and every one of them can be read. */
 static sl_rc detect_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err)
 {
-    const bool header = sl_cut_starts_with(text, "title:") || sl_cut_starts_with(text, "fcm:");
+    const bool header =
+        sl_cut_starts_with_nocase(text, "title:") || sl_cut_starts_with_nocase(text, "fcm:");
     bool complete = false, unreadable = false;
     struct event_line line = { .number = UINT64_MAX };
 
     while (text.len > 0) {
-        line = parse_event_line(next_token(&text, '\n', '\r'));
+        line = parse_edl_event_line(next_token(&text, '\n', '\r'));
         complete |= line.valid && line.complete;
         unreadable |= !line.valid && line.timecodes == 4;
     }
@@ -250,7 +254,7 @@ static sl_rc detect_edl(struct cut_parser *p, struct sl_view text, struct sl_err
     return SL_OK;
 }
 
-sl_rc sl_cut_parse_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err)
+sl_rc sl_cut_report_media_in_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err)
 {
     struct event event = { 0 };
 
@@ -259,9 +263,9 @@ sl_rc sl_cut_parse_edl(struct cut_parser *p, struct sl_view text, struct sl_err 
         return SL_OK;
     while (text.len > 0) {
         const struct sl_view raw = next_token(&text, '\n', '\r');
-        const struct event_line line = parse_event_line(raw);
-        SL_TRY(line.valid ? add_event_line(p, &event, &line, err)
-                          : parse_event_comment(p, &event, raw, err));
+        const struct event_line line = parse_edl_event_line(raw);
+        SL_TRY(line.valid ? continue_or_start_edl_event(p, &event, &line, err)
+                          : parse_clip_name_in_edl_comment(p, &event, raw, err));
     }
-    return report_and_reset_event(p, &event, err);
+    return report_edl_event_clips_and_reset(p, &event, err);
 }

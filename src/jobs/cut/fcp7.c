@@ -21,15 +21,15 @@ static struct sl_view clip_item_name(const struct cut_tree *t, uint32_t item)
     return child_text(t, sl_cut_xml_has_name(t, item, "clipitem|clip") ? item : 0, "name");
 }
 
-static sl_rc report_file_element(const struct cut_parser *p, struct cut_tree *t, uint32_t use,
-                                 struct sl_err *err)
+static sl_rc report_media_of_file_element(const struct cut_parser *p, struct cut_tree *t,
+                                          uint32_t use, struct sl_err *err)
 {
     const uint32_t item = t->elements[use].parent;
     uint32_t file = sl_cut_xml_find_id(t, "file", sl_cut_xml_attribute(t, use, "id"));
 
     if (file == 0 || sl_cut_xml_child(t, use, "pathurl") != 0 || t->elements[file].end == file + 1)
         file = use;
-    if (!sl_cut_xml_mark_visited(t, file))
+    if (!sl_cut_xml_mark_if_unvisited(t, file))
         return SL_OK;
     const uint32_t media = sl_cut_xml_child(t, file, "media");
     const struct sl_view url = child_text(t, file, "pathurl"), name = child_text(t, file, "name");
@@ -47,28 +47,28 @@ static sl_rc report_file_element(const struct cut_parser *p, struct cut_tree *t,
     if (url.len == 0 && sl_cut_xml_child(t, file, "mediaSource") != 0 &&
         !sl_cut_has_media_extension(name))
         return SL_OK;
-    return sl_cut_report_media(p, ref, err);
+    return sl_cut_decode_and_report_media(p, ref, err);
 }
 
 /* A clip item without a <file> uses the files of its master clip. If there are none, only its name
  * is reported. */
-static sl_rc report_item_without_file(const struct cut_parser *p, struct cut_tree *t, uint32_t item,
-                                      struct sl_err *err)
+static sl_rc report_master_clip_or_item_name(const struct cut_parser *p, struct cut_tree *t,
+                                             uint32_t item, struct sl_err *err)
 {
     const uint32_t master = sl_cut_xml_find_id(t, "clip", child_text(t, item, "masterclipid"));
     const struct cut_reference ref = { .name = clip_item_name(t, item),
                                        .is_audio = is_on_audio_track(t, item) };
     bool found = false;
 
-    if (master != 0 && !sl_cut_xml_mark_visited(t, master))
+    if (master != 0 && !sl_cut_xml_mark_if_unvisited(t, master))
         return SL_OK;
     for (uint32_t e = master; e < t->elements[master].end; e++) {
         if (!sl_cut_xml_has_name(t, e, "file"))
             continue;
         found = true;
-        SL_TRY(report_file_element(p, t, e, err));
+        SL_TRY(report_media_of_file_element(p, t, e, err));
     }
-    return found ? SL_OK : sl_cut_report_media(p, ref, err);
+    return found ? SL_OK : sl_cut_decode_and_report_media(p, ref, err);
 }
 
 static sl_rc report_media_in_subtree(const struct cut_parser *p, struct cut_tree *t, uint32_t top,
@@ -76,10 +76,10 @@ static sl_rc report_media_in_subtree(const struct cut_parser *p, struct cut_tree
 {
     for (uint32_t e = top; e < t->elements[top].end; e++) {
         if (sl_cut_xml_has_name(t, e, "file"))
-            SL_TRY(report_file_element(p, t, e, err));
+            SL_TRY(report_media_of_file_element(p, t, e, err));
         else if (sl_cut_xml_has_name(t, e, "clipitem") &&
                  sl_cut_xml_child(t, e, "file|sequence|multiclip|effect") == 0)
-            SL_TRY(report_item_without_file(p, t, e, err));
+            SL_TRY(report_master_clip_or_item_name(p, t, e, err));
     }
     return SL_OK;
 }

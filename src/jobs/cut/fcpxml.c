@@ -8,8 +8,8 @@
 
 #include "cut/xml_tree.h"
 
-static sl_rc report_asset(const struct cut_parser *p, const struct cut_tree *t, uint32_t asset,
-                          struct sl_err *err)
+static sl_rc report_media_of_asset(const struct cut_parser *p, const struct cut_tree *t,
+                                   uint32_t asset, struct sl_err *err)
 {
     const uint32_t original = sl_cut_xml_child_with(t, asset, "kind", "original-media");
     const uint32_t file = original != 0 ? original : sl_cut_xml_child(t, asset, "media-rep");
@@ -25,7 +25,7 @@ static sl_rc report_asset(const struct cut_parser *p, const struct cut_tree *t, 
                     !sl_view_is(sl_cut_xml_attribute(t, asset, "hasVideo"), "1"),
     };
 
-    return sl_cut_report_media(p, ref, err);
+    return sl_cut_decode_and_report_media(p, ref, err);
 }
 
 /* `pending` is a work queue. It starts with `count` timelines, and has space for every element of
@@ -44,12 +44,12 @@ static sl_rc report_referenced_assets(const struct cut_parser *p, struct cut_tre
                 .name = sl_cut_first_nonempty(sl_cut_xml_attribute(t, e, "name"), id),
                 .is_audio = sl_cut_xml_has_name(t, e, "audio")
             };
-            if (sl_cut_xml_mark_visited(t, asset))
-                SL_TRY(report_asset(p, t, asset, err));
-            if (sl_cut_xml_mark_visited(t, media))
+            if (sl_cut_xml_mark_if_unvisited(t, asset))
+                SL_TRY(report_media_of_asset(p, t, asset, err));
+            if (sl_cut_xml_mark_if_unvisited(t, media))
                 pending[count++] = media;
             if (id.len > 0 && asset == 0 && media == 0 && sl_cut_xml_find_id(t, "effect", id) == 0)
-                SL_TRY(sl_cut_report_media(p, undefined, err));
+                SL_TRY(sl_cut_decode_and_report_media(p, undefined, err));
         }
     }
     return SL_OK;
@@ -61,7 +61,7 @@ static sl_rc report_all_assets(const struct cut_parser *p, const struct cut_tree
     for (uint32_t e = CUT_ROOT; e < t->count; e++) {
         if (!sl_cut_xml_has_name(t, e, "asset|media-rep"))
             continue;
-        SL_TRY(report_asset(p, t, e, err));
+        SL_TRY(report_media_of_asset(p, t, e, err));
         e = t->elements[e].end - 1;
     }
     return SL_OK;

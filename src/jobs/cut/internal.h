@@ -31,12 +31,12 @@ sl_rc sl_cut_fail_too_deep(const struct cut_parser *p, struct sl_err *err);
 /* ---- strings.c; comparisons ignore ASCII case ---- */
 
 struct sl_view sl_cut_skip_bytes(struct sl_view text, size_t count);
-bool sl_cut_starts_with(struct sl_view text, const char *prefix);
+bool sl_cut_starts_with_nocase(struct sl_view text, const char *prefix);
 /* `list` has '|' between its items. */
 bool sl_cut_is_one_of(struct sl_view text, const char *list);
 /* Unlike the other comparisons, this one is case-sensitive. */
 bool sl_cut_contains(struct sl_view text, const char *part);
-size_t sl_cut_leading_digits(struct sl_view text);
+size_t sl_cut_count_leading_digits(struct sl_view text);
 struct sl_view sl_cut_first_nonempty(struct sl_view preferred, struct sl_view other);
 /* Appends UTF-8 that is at most 3 times as long. Other bytes are read as Windows-1252, and control
  * characters that XML forbids become spaces. */
@@ -45,13 +45,15 @@ sl_rc sl_cut_append_as_utf8(struct sl_buf *out, struct sl_view text, struct sl_e
 /* ---- media.c ---- */
 
 bool sl_cut_has_media_extension(struct sl_view name);
-bool sl_cut_is_generator_reel(struct sl_view reel);
+bool sl_cut_is_black_or_bars_reel(struct sl_view reel);
 /* Decodes the reference and passes it to the caller, unless it is a generator or empty. */
-sl_rc sl_cut_report_media(const struct cut_parser *p, struct cut_reference ref, struct sl_err *err);
+sl_rc sl_cut_decode_and_report_media(const struct cut_parser *p, struct cut_reference ref,
+                                     struct sl_err *err);
 
 /* ---- the formats; each leaves p->format unchanged for a text that it does not recognise ---- */
 
-sl_rc sl_cut_parse_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err);
-sl_rc sl_cut_parse_otio(struct cut_parser *p, struct sl_view text, struct sl_err *err);
+sl_rc sl_cut_report_media_in_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err);
+sl_rc sl_cut_report_media_in_otio(struct cut_parser *p, struct sl_view text, struct sl_err *err);
 /* `encoded`: the text is still in the encoding that it declares. */
-sl_rc sl_cut_parse_xml(struct cut_parser *p, struct sl_view text, bool encoded, struct sl_err *err);
+sl_rc sl_cut_report_media_in_xml(struct cut_parser *p, struct sl_view text, bool encoded,
+                                 struct sl_err *err);

@@ -43,18 +43,18 @@ bool sl_cut_has_media_extension(struct sl_view name)
            sl_cut_is_one_of(extension, STILL_EXTENSIONS);
 }
 
-bool sl_cut_is_generator_reel(struct sl_view reel)
+bool sl_cut_is_black_or_bars_reel(struct sl_view reel)
 {
     return sl_cut_is_one_of(reel, "bl|blk|black|gen|bars|smptebars|slug|tone");
 }
 
 /* Ignores a final number, because editing programs number the clips that they generate: "Title
  * 02". */
-static bool is_generator_name(struct sl_view name)
+static bool is_name_of_generated_clip(struct sl_view name)
 {
     struct sl_view number = text_after_last(name, ' ');
 
-    if (number.len > 0 && sl_cut_leading_digits(number) == number.len)
+    if (number.len > 0 && sl_cut_count_leading_digits(number) == number.len)
         name.len -= number.len + 1;
     return sl_cut_is_one_of(name, GENERATOR_NAMES);
 }
@@ -64,11 +64,12 @@ static bool is_generator_name(struct sl_view name)
 static bool is_image_sequence(struct sl_view name)
 {
     const struct sl_view range = text_after_last(name, '['), width = text_after_last(name, '%');
-    const size_t first = sl_cut_leading_digits(range);
+    const size_t first = sl_cut_count_leading_digits(range);
 
-    return (first > 0 && sl_cut_starts_with(sl_cut_skip_bytes(range, first), "-")) ||
-           sl_cut_starts_with(sl_cut_skip_bytes(width, sl_cut_leading_digits(width)), "d") ||
-           sl_cut_contains(name, "##") || sl_cut_starts_with(name, ".all.");
+    return (first > 0 && sl_cut_starts_with_nocase(sl_cut_skip_bytes(range, first), "-")) ||
+           sl_cut_starts_with_nocase(sl_cut_skip_bytes(width, sl_cut_count_leading_digits(width)),
+                                     "d") ||
+           sl_cut_contains(name, "##") || sl_cut_starts_with_nocase(name, ".all.");
 }
 
 static enum sl_cut_kind guess_media_kind(const struct sl_cut_media *media, bool is_audio)
@@ -93,12 +94,12 @@ static struct sl_view decode_path(struct sl_view path, bool is_url, uint8_t out[
 {
     size_t len = 0;
 
-    is_url |= sl_cut_starts_with(path, "file:") || sl_cut_contains(path, "://");
-    if (sl_cut_starts_with(path, "file://localhost/"))
+    is_url |= sl_cut_starts_with_nocase(path, "file:") || sl_cut_contains(path, "://");
+    if (sl_cut_starts_with_nocase(path, "file://localhost/"))
         path = sl_cut_skip_bytes(path, strlen("file://localhost"));
-    else if (sl_cut_starts_with(path, "file:"))
+    else if (sl_cut_starts_with_nocase(path, "file:"))
         path = sl_cut_skip_bytes(
-            path, strlen(sl_cut_starts_with(path, "file:///") ? "file://" : "file:"));
+            path, strlen(sl_cut_starts_with_nocase(path, "file:///") ? "file://" : "file:"));
     for (size_t i = 0; i < path.len && len < CUT_VALUE_MAX; i++) {
         uint8_t c = path.at[i], escaped = 0;
         /* Escapes of control characters are not decoded, because "%04d" is a placeholder for a
@@ -115,16 +116,18 @@ static struct sl_view decode_path(struct sl_view path, bool is_url, uint8_t out[
     return sl_cut_skip_bytes((struct sl_view){ out, len }, drive ? 1 : 0);
 }
 
-sl_rc sl_cut_report_media(const struct cut_parser *p, struct cut_reference ref, struct sl_err *err)
+sl_rc sl_cut_decode_and_report_media(const struct cut_parser *p, struct cut_reference ref,
+                                     struct sl_err *err)
 {
     uint8_t decoded[CUT_VALUE_MAX];
     SL_AUTO_CLEAR(buf) strings = sl_buf_upto((size_t)3 * (3 * CUT_VALUE_MAX + 1));
     size_t start[3];
 
-    if (sl_cut_is_generator_reel(ref.reel) || sl_cut_is_one_of(ref.reel, "ax|aux|unknown|(null)"))
+    if (sl_cut_is_black_or_bars_reel(ref.reel) ||
+        sl_cut_is_one_of(ref.reel, "ax|aux|unknown|(null)"))
         ref.reel.len = 0;
     const struct sl_view label = sl_cut_first_nonempty(ref.path, ref.name);
-    if (ref.reel.len == 0 && (label.len == 0 || is_generator_name(label)))
+    if (ref.reel.len == 0 && (label.len == 0 || is_name_of_generated_clip(label)))
         return SL_OK;
     struct sl_view values[] = { decode_path(ref.path, ref.is_url, decoded), ref.name, ref.reel };
     for (size_t i = 0; i < 3; i++) {

@@ -26,12 +26,12 @@ static struct sl_view get_property(const struct cut_tree *t, uint32_t e, const c
                                  sl_cut_xml_attribute(t, e, name));
 }
 
-static int compare_originals(const void *a, const void *b)
+static int compare_originals_by_id(const void *a, const void *b)
 {
     return strcmp(((const struct original *)a)->id, ((const struct original *)b)->id);
 }
 
-static struct original read_original_property(const struct cut_tree *t, uint32_t e)
+static struct original get_kdenlive_id_and_original(const struct cut_tree *t, uint32_t e)
 {
     const bool no_proxy = sl_view_is(get_property(t, e, "kdenlive:proxy"), "-");
 
@@ -44,30 +44,30 @@ static sl_rc index_original_paths(const struct cut_tree *t, struct originals *al
                                   struct sl_err *err)
 {
     for (uint32_t e = CUT_ROOT; e < t->count; e++) {
-        const struct original entry = read_original_property(t, e);
+        const struct original entry = get_kdenlive_id_and_original(t, e);
         if (entry.id[0] == '\0' || entry.path.len == 0)
             continue;
         SL_TRY(sl_array_grow((void **)&all->at, all->count, &all->capacity, sizeof entry, err));
         all->at[all->count++] = entry;
     }
     if (all->count > 0)
-        qsort(all->at, all->count, sizeof *all->at, compare_originals);
+        qsort(all->at, all->count, sizeof *all->at, compare_originals_by_id);
     return SL_OK;
 }
 
 static struct sl_view find_kdenlive_original(const struct cut_tree *t, const struct originals *all,
                                              uint32_t e)
 {
-    const struct original own = read_original_property(t, e), *found = NULL;
+    const struct original own = get_kdenlive_id_and_original(t, e), *found = NULL;
 
     if (own.path.len == 0 && all->count > 0)
-        found = bsearch(&own, all->at, all->count, sizeof own, compare_originals);
+        found = bsearch(&own, all->at, all->count, sizeof own, compare_originals_by_id);
     return found != NULL ? found->path : own.path;
 }
 
-static bool is_generator_service(struct sl_view service)
+static bool is_mlt_generator_service(struct sl_view service)
 {
-    return sl_cut_starts_with(service, "frei0r.") ||
+    return sl_cut_starts_with_nocase(service, "frei0r.") ||
            sl_cut_is_one_of(service,
                             "color|colour|kdenlivetitle|qtext|pango|noise|tone|count|blipflash|"
                             "blank|glaxnimate|qml|webvfx|tractor");
@@ -79,9 +79,10 @@ static struct sl_view resource_file_path(struct sl_view resource, struct sl_view
 {
     struct sl_view rest = resource;
     const struct sl_view prefix = sl_view_until(&rest, ':');
-    const bool speed = sl_cut_leading_digits(prefix) > 0 || sl_cut_starts_with(prefix, "-");
+    const bool speed =
+        sl_cut_count_leading_digits(prefix) > 0 || sl_cut_starts_with_nocase(prefix, "-");
 
-    if (rest.len > 0 && is_generator_service(prefix))
+    if (rest.len > 0 && is_mlt_generator_service(prefix))
         return sl_view_of("");
     if (rest.len > 0 && ((speed && sl_cut_is_one_of(service, "timewarp")) ||
                          sl_cut_is_one_of(prefix, "avformat|plain")))
@@ -91,8 +92,9 @@ static struct sl_view resource_file_path(struct sl_view resource, struct sl_view
     return sl_cut_has_media_extension(file) ? file : resource;
 }
 
-static sl_rc report_producer(const struct cut_parser *p, const struct cut_tree *t,
-                             const struct originals *originals, uint32_t e, struct sl_err *err)
+static sl_rc report_media_of_mlt_producer(const struct cut_parser *p, const struct cut_tree *t,
+                                          const struct originals *originals, uint32_t e,
+                                          struct sl_err *err)
 {
     const struct sl_view service = get_property(t, e, "mlt_service"),
                          root = sl_cut_xml_attribute(t, CUT_ROOT, "root");
@@ -106,7 +108,7 @@ static sl_rc report_producer(const struct cut_parser *p, const struct cut_tree *
     /* Skip generated clips such as titles, unless they name a media file: then they are
      * placeholders for a clip that the editing program could not find. */
     if (path.len == 0 || (!sl_cut_has_media_extension(path) &&
-                          (is_generator_service(service) || strchr("<#", path.at[0]) != NULL ||
+                          (is_mlt_generator_service(service) || strchr("<#", path.at[0]) != NULL ||
                            sl_view_is(path, "black"))))
         return SL_OK;
     if (root.len > 0 && strchr("/\\", path.at[0]) == NULL && !sl_cut_contains(path, ":/") &&
@@ -122,7 +124,7 @@ static sl_rc report_producer(const struct cut_parser *p, const struct cut_tree *
                                       get_property(t, e, "shotcut:caption")),
         .is_audio = sl_view_is(get_property(t, e, "video_index"), "-1"),
     };
-    return sl_cut_report_media(p, ref, err);
+    return sl_cut_decode_and_report_media(p, ref, err);
 }
 
 static bool is_project_bin(const struct cut_tree *t, uint32_t e)
@@ -132,15 +134,15 @@ static bool is_project_bin(const struct cut_tree *t, uint32_t e)
 
 /* An id may be defined more than once. The `visited` flag of the returned element applies to all
  * its definitions. */
-static uint32_t find_producer(const struct cut_tree *t, struct sl_view id)
+static uint32_t find_mlt_producer_by_id(const struct cut_tree *t, struct sl_view id)
 {
     const uint32_t chain = sl_cut_xml_find_id(t, "chain", id);
 
     return chain != 0 ? chain : sl_cut_xml_find_id(t, "producer", id);
 }
 
-static sl_rc report_used_producers(const struct cut_parser *p, struct cut_tree *t,
-                                   const struct originals *originals, struct sl_err *err)
+static sl_rc report_mlt_media_in_timeline(const struct cut_parser *p, struct cut_tree *t,
+                                          const struct originals *originals, struct sl_err *err)
 {
     bool has_timeline = false;
 
@@ -148,16 +150,17 @@ static sl_rc report_used_producers(const struct cut_parser *p, struct cut_tree *
         if (!sl_cut_xml_has_name(t, e, "entry|track") || is_project_bin(t, t->elements[e].parent))
             continue;
         has_timeline = true;
-        (void)sl_cut_xml_mark_visited(t, find_producer(t, sl_cut_xml_attribute(t, e, "producer")));
+        (void)sl_cut_xml_mark_if_unvisited(
+            t, find_mlt_producer_by_id(t, sl_cut_xml_attribute(t, e, "producer")));
     }
     for (uint32_t e = CUT_ROOT; e < t->count; e++) {
         if (!sl_cut_xml_has_name(t, e, "producer|chain"))
             continue;
         const uint32_t parent = t->elements[e].parent,
-                       marked = find_producer(t, sl_cut_xml_attribute(t, e, "id"));
+                       marked = find_mlt_producer_by_id(t, sl_cut_xml_attribute(t, e, "id"));
         const bool in_track = parent != CUT_ROOT && !is_project_bin(t, parent);
         if (!has_timeline || in_track || (marked != 0 && t->elements[marked].visited))
-            SL_TRY(report_producer(p, t, originals, e, err));
+            SL_TRY(report_media_of_mlt_producer(p, t, originals, e, err));
     }
     return SL_OK;
 }
@@ -168,7 +171,7 @@ static sl_rc report_mlt_media(const struct cut_parser *p, struct cut_tree *t, st
     sl_rc rc = index_original_paths(t, &originals, err);
 
     if (rc == SL_OK)
-        rc = report_used_producers(p, t, &originals, err);
+        rc = report_mlt_media_in_timeline(p, t, &originals, err);
     free(originals.at);
     return rc;
 }

@@ -37,8 +37,8 @@ static struct sl_view next_json_token(struct sl_view *rest)
 
 /* Copies the JSON to `out` without unused fields, NaN and Infinity. If `out` is NULL, the text is
  * not OpenTimelineIO, and is only checked for deep nesting and truncation. */
-static sl_rc preprocess_json(const struct cut_parser *p, struct sl_view text, struct sl_buf *out,
-                             struct sl_err *err)
+static sl_rc copy_json_without_unused_fields(const struct cut_parser *p, struct sl_view text,
+                                             struct sl_buf *out, struct sl_err *err)
 {
     const bool must_close = out != NULL || (text.at[0] == '{' && text.at[text.len - 1] != '}');
     struct sl_view key = { 0 };
@@ -70,7 +70,8 @@ static sl_rc preprocess_json(const struct cut_parser *p, struct sl_view text, st
 
 static bool has_schema(const struct sl_json *object, const char *prefix)
 {
-    return sl_cut_starts_with(sl_view_of(sl_json_lenient_string(object, "OTIO_SCHEMA")), prefix);
+    return sl_cut_starts_with_nocase(sl_view_of(sl_json_lenient_string(object, "OTIO_SCHEMA")),
+                                     prefix);
 }
 
 static long long in_range_or_zero(double number, double max)
@@ -113,9 +114,9 @@ static const struct sl_json *active_media_reference(const struct sl_json *clip)
 
 /* This function is not inlined, so that its buffer does not take stack space at every level of its
  * recursive caller. */
-__attribute__((noinline)) static sl_rc report_clip(const struct cut_parser *p,
-                                                   const struct sl_json *clip, bool is_audio,
-                                                   struct sl_err *err)
+__attribute__((noinline)) static sl_rc report_media_of_otio_clip(const struct cut_parser *p,
+                                                                 const struct sl_json *clip,
+                                                                 bool is_audio, struct sl_err *err)
 {
     const struct sl_json *media = active_media_reference(clip);
     const struct sl_json *edl =
@@ -134,22 +135,22 @@ __attribute__((noinline)) static sl_rc report_clip(const struct cut_parser *p,
     if (ref.path.len == 0 && sl_cut_has_media_extension(media_name))
         ref.path = media_name;
     if (has_schema(media, "GeneratorReference.") ||
-        (ref.path.len == 0 && sl_cut_is_generator_reel(ref.reel)))
+        (ref.path.len == 0 && sl_cut_is_black_or_bars_reel(ref.reel)))
         return SL_OK;
     /* DaVinci Resolve writes plain paths in "target_url", and other programs write relative URLs. A
      * URL has no spaces or backslashes. */
     ref.is_url = !sl_cut_contains(ref.path, " ") && !sl_cut_contains(ref.path, "\\");
-    return sl_cut_report_media(p, ref, err);
+    return sl_cut_decode_and_report_media(p, ref, err);
 }
 
-/* NOLINTNEXTLINE(misc-no-recursion): preprocess_json() has limited the depth */
+/* NOLINTNEXTLINE(misc-no-recursion): copy_json_without_unused_fields() has limited the depth */
 static sl_rc report_clips_recursively(const struct cut_parser *p, const struct sl_json *item,
                                       bool is_audio, struct sl_err *err)
 {
     if (has_schema(item, "Timeline."))
         item = sl_json_lenient_field(item, "tracks");
     if (has_schema(item, "Clip."))
-        return report_clip(p, item, is_audio, err);
+        return report_media_of_otio_clip(p, item, is_audio, err);
     const struct sl_json *children =
         sl_json_array_length(item) > 0 ? item : sl_json_lenient_field(item, "children");
     is_audio |= strcmp(sl_json_lenient_string(item, "kind"), "Audio") == 0;
@@ -158,14 +159,14 @@ static sl_rc report_clips_recursively(const struct cut_parser *p, const struct s
     return SL_OK;
 }
 
-sl_rc sl_cut_parse_otio(struct cut_parser *p, struct sl_view text, struct sl_err *err)
+sl_rc sl_cut_report_media_in_otio(struct cut_parser *p, struct sl_view text, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) json = sl_buf_upto(text.len);
     SL_AUTO_FREE(json) *root = NULL;
 
     if (!sl_cut_contains(text, "\"OTIO_SCHEMA\""))
-        return preprocess_json(p, text, NULL, err);
-    SL_TRY(preprocess_json(p, text, &json, err));
+        return copy_json_without_unused_fields(p, text, NULL, err);
+    SL_TRY(copy_json_without_unused_fields(p, text, &json, err));
     SL_TRY(sl_json_lenient_parse(sl_buf_view(&json), &root, err));
     sl_buf_clear(&json);
     if (!sl_json_has_field(sl_json_array_length(root) > 0 ? sl_json_lenient_item(root, 0) : root,

@@ -13,7 +13,7 @@ struct sl_view sl_cut_skip_bytes(struct sl_view text, size_t count)
                             : sl_view_of("");
 }
 
-bool sl_cut_starts_with(struct sl_view text, const char *prefix)
+bool sl_cut_starts_with_nocase(struct sl_view text, const char *prefix)
 {
     size_t len = strlen(prefix);
 
@@ -36,7 +36,7 @@ bool sl_cut_contains(struct sl_view text, const char *part)
     return text.len > 0 && memmem(text.at, text.len, part, strlen(part)) != NULL;
 }
 
-size_t sl_cut_leading_digits(struct sl_view text)
+size_t sl_cut_count_leading_digits(struct sl_view text)
 {
     size_t count = 0;
 

@@ -73,7 +73,7 @@ struct sl_view sl_cut_xml_attribute(const struct cut_tree *t, uint32_t e, const 
     return sl_view_of("");
 }
 
-bool sl_cut_xml_mark_visited(struct cut_tree *t, uint32_t e)
+bool sl_cut_xml_mark_if_unvisited(struct cut_tree *t, uint32_t e)
 {
     const bool first = e != 0 && !t->elements[e].visited;
 
@@ -83,7 +83,7 @@ bool sl_cut_xml_mark_visited(struct cut_tree *t, uint32_t e)
 
 /* ---- finding elements by id ---- */
 
-static int compare_ids(const void *left, const void *right)
+static int compare_by_id_then_name(const void *left, const void *right)
 {
     const struct cut_id *a = left, *b = right;
     const int cmp = strcmp(a->id, b->id);
@@ -95,7 +95,8 @@ uint32_t sl_cut_xml_find_id(const struct cut_tree *t, const char *name, struct s
 {
     const struct cut_id key = { .name = name, .id = (const char *)id.at };
     const struct cut_id *found =
-        t->id_count > 0 ? bsearch(&key, t->ids, t->id_count, sizeof key, compare_ids) : NULL;
+        t->id_count > 0 ? bsearch(&key, t->ids, t->id_count, sizeof key, compare_by_id_then_name)
+                        : NULL;
 
     return found != NULL ? found->element : 0;
 }
@@ -113,9 +114,9 @@ static sl_rc build_id_index(struct cut_tree *t, struct sl_err *err)
             (struct cut_id){ element_name(t, e), (const char *)id.at, e, t->elements[e].end - e };
     }
     if (count > 0)
-        qsort(t->ids, count, sizeof *t->ids, compare_ids);
+        qsort(t->ids, count, sizeof *t->ids, compare_by_id_then_name);
     for (size_t i = 0; i < count; i++) {
-        if (t->id_count == 0 || compare_ids(&t->ids[t->id_count - 1], &t->ids[i]) != 0)
+        if (t->id_count == 0 || compare_by_id_then_name(&t->ids[t->id_count - 1], &t->ids[i]) != 0)
             t->ids[t->id_count++] = t->ids[i];
         else if (t->ids[i].size > t->ids[t->id_count - 1].size)
             t->ids[t->id_count - 1] = t->ids[i];
@@ -135,14 +136,14 @@ static sl_rc store_string(struct cut_tree *t, struct sl_view text, struct sl_err
         const size_t len = ampersand != NULL ? (size_t)(ampersand - text.at) + 1 : text.len;
         SL_TRY(sl_buf_put(&t->strings, (struct sl_view){ text.at, len }, err));
         text = sl_cut_skip_bytes(text, len);
-        if (sl_cut_starts_with(text, "#38;"))
+        if (sl_cut_starts_with_nocase(text, "#38;"))
             text = sl_cut_skip_bytes(text, strlen("#38;"));
     }
     return sl_buf_put(&t->strings, (struct sl_view){ (const uint8_t *)"", 1 }, err);
 }
 
-static sl_rc add_element(struct builder *b, const char *name, const struct sl_xml_attributes *attrs,
-                         struct sl_err *err)
+static sl_rc add_element_to_tree(struct builder *b, const char *name,
+                                 const struct sl_xml_attributes *attrs, struct sl_err *err)
 {
     struct cut_tree *t = &b->tree;
 
@@ -161,9 +162,9 @@ static sl_rc add_element(struct builder *b, const char *name, const struct sl_xm
     return store_string(t, sl_view_of(""), err);
 }
 
-static sl_rc on_element_start(void *ctx, const char *xml_namespace, const char *name,
-                              unsigned depth, const struct sl_xml_attributes *attrs,
-                              struct sl_err *err)
+static sl_rc open_tree_element(void *ctx, const char *xml_namespace, const char *name,
+                               unsigned depth, const struct sl_xml_attributes *attrs,
+                               struct sl_err *err)
 {
     static const struct cut_xml_format *const FORMATS[] = { &cut_fcp7, &cut_fcpxml, &cut_mlt,
                                                             NULL };
@@ -181,13 +182,13 @@ static sl_rc on_element_start(void *ctx, const char *xml_namespace, const char *
     if (b->format == NULL || b->ignored_depth != 0)
         return SL_OK;
     if (!sl_cut_is_one_of(sl_view_of(name), b->format->ignored))
-        return add_element(b, name, attrs, err);
+        return add_element_to_tree(b, name, attrs, err);
     b->ignored_depth = depth;
     return SL_OK;
 }
 
-static sl_rc on_element_end(void *ctx, const char *xml_namespace, const char *name, unsigned depth,
-                            struct sl_view text, struct sl_err *err)
+static sl_rc close_tree_element(void *ctx, const char *xml_namespace, const char *name,
+                                unsigned depth, struct sl_view text, struct sl_err *err)
 {
     struct builder *b = ctx;
     struct cut_element *e = &b->tree.elements[b->current];
@@ -206,35 +207,36 @@ static sl_rc on_element_end(void *ctx, const char *xml_namespace, const char *na
     return store_string(&b->tree, sl_xml_trim(text), err);
 }
 
-static sl_rc build_tree(struct builder *b, struct sl_xml_parser *parser, struct sl_view text,
-                        bool encoded, struct sl_err *err)
+static sl_rc parse_xml_into_tree(struct builder *b, struct sl_xml_parser *parser,
+                                 struct sl_view text, bool encoded, struct sl_err *err)
 {
     SL_AUTO_CLEAR(xml_document) xml = { .parser = parser,
                                         .bytes_max = INT32_MAX,
                                         .is_project = true };
 
-    xml.callbacks = (struct sl_xml_callbacks){ b, on_element_start, on_element_end };
+    xml.callbacks = (struct sl_xml_callbacks){ b, open_tree_element, close_tree_element };
     xml.needs_decoding = encoded;
-    SL_TRY(add_element(b, "", NULL, err));
-    SL_TRY(sl_xml_document_put(&xml, text, err));
+    SL_TRY(add_element_to_tree(b, "", NULL, err));
+    SL_TRY(sl_xml_document_parse_bytes(&xml, text, err));
     SL_TRY(sl_xml_document_end(&xml, err));
     return build_id_index(&b->tree, err);
 }
 
 /* Distinguishes a document that lost its end from a fragment, or one with a syntax error. */
-static bool is_truncated(const struct builder *b, struct sl_view text)
+static bool is_xml_truncated(const struct builder *b, struct sl_view text)
 {
-    const bool document = b->format != NULL || sl_cut_starts_with(text, "<?xml") ||
-                          sl_cut_starts_with(text, "<!DOCTYPE");
+    const bool document = b->format != NULL || sl_cut_starts_with_nocase(text, "<?xml") ||
+                          sl_cut_starts_with_nocase(text, "<!DOCTYPE");
 
     return document && !b->closed &&
            (!sl_cut_contains(text, b->end_tag) || text.at[text.len - 1] != '>');
 }
 
-sl_rc sl_cut_parse_xml(struct cut_parser *p, struct sl_view text, bool encoded, struct sl_err *err)
+sl_rc sl_cut_report_media_in_xml(struct cut_parser *p, struct sl_view text, bool encoded,
+                                 struct sl_err *err)
 {
     struct builder b = { .tree.strings = sl_buf_upto(INT32_MAX), .end_tag = "</" };
-    sl_rc rc = build_tree(&b, p->xml, text, encoded, NULL);
+    sl_rc rc = parse_xml_into_tree(&b, p->xml, text, encoded, NULL);
 
     if (p->xml->failure.rc != SL_OK) {
         rc = sl_xml_parser_status(p->xml, err);
@@ -244,7 +246,7 @@ sl_rc sl_cut_parse_xml(struct cut_parser *p, struct sl_view text, bool encoded, 
     } else if (rc == SL_E_BROKEN && b.too_deep) {
         rc = sl_cut_fail_too_deep(p, err);
     } else if (rc == SL_E_BROKEN) {
-        rc = is_truncated(&b, text) ? sl_cut_fail_truncated(p, err) : SL_OK;
+        rc = is_xml_truncated(&b, text) ? sl_cut_fail_truncated(p, err) : SL_OK;
     } else if (rc != SL_OK) {
         rc = sl_fail_memory(err);
     }

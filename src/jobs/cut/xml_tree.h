@@ -45,4 +45,4 @@ struct sl_view sl_cut_xml_attribute(const struct cut_tree *t, uint32_t e, const 
  * The one with the most content is the definition. */
 uint32_t sl_cut_xml_find_id(const struct cut_tree *t, const char *name, struct sl_view id);
 /* Returns true only the first time, and never for element 0. */
-bool sl_cut_xml_mark_visited(struct cut_tree *t, uint32_t e);
+bool sl_cut_xml_mark_if_unvisited(struct cut_tree *t, uint32_t e);

@@ -90,8 +90,8 @@ struct card_scan {
     int64_t newest_s;
 };
 
-static sl_rc scan_file_names(struct sl *sl, struct sl_card *card, struct card_scan *scan,
-                             struct sl_err *err)
+static sl_rc detect_camera_from_file_names(struct sl *sl, struct sl_card *card,
+                                           struct card_scan *scan, struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item item;
@@ -102,7 +102,7 @@ static sl_rc scan_file_names(struct sl *sl, struct sl_card *card, struct card_sc
     sl_card_walk_skip_denied(walk);
     SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     while (more) {
-        sl_camera_scan_item(scan->camera_scan, &item);
+        sl_camera_scan_classify_path(scan->camera_scan, &item);
         if (item.type == SL_CARD_FILE && !item.is_os_file && !item.is_mhl &&
             item.stamp.mtime_s > scan->newest_s)
             scan->newest_s = item.stamp.mtime_s;
@@ -156,15 +156,15 @@ static void make_roll_name_unique(struct disk_list *list, char roll[SL_PLUGGED_R
         memcpy(list->proposed_rolls[list->roll_count++], roll, SL_PLUGGED_ROLL);
 }
 
-static sl_rc identify_card(struct sl *sl, struct sl_card *card, struct sl_plugged *ret,
-                           struct sl_err *err)
+static sl_rc detect_camera_and_roll_name(struct sl *sl, struct sl_card *card,
+                                         struct sl_plugged *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(camera_scan) *camera_scan = NULL;
     struct card_scan scan = { .newest_s = 0 };
 
     SL_TRY(sl_camera_scan_new(&camera_scan, err));
     scan.camera_scan = camera_scan;
-    SL_TRY(scan_file_names(sl, card, &scan, err));
+    SL_TRY(detect_camera_from_file_names(sl, card, &scan, err));
     ret->card = strcmp(scan.report.id, "unknown") != 0;
     ret->half_cleared = scan.totals.fillers > 0;
     if (!ret->card)
@@ -178,7 +178,7 @@ static sl_rc identify_card(struct sl *sl, struct sl_card *card, struct sl_plugge
     return SL_OK;
 }
 
-static sl_rc report_mounted_disk(void *ctx, const char *folder, struct sl_err *err)
+static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, struct sl_err *err)
 {
     struct disk_list *list = ctx;
     const struct sl_os *os = sl_context_os(list->sl);
@@ -199,7 +199,7 @@ static sl_rc report_mounted_disk(void *ctx, const char *folder, struct sl_err *e
         disk.all_bytes = space.total_bytes;
         (void)os->disk_names(os->self, root_fd, disk.disk);
         disk.keepers = count_keeper_folders(os, card, ".", true);
-        rc = disk.keepers > 0 ? SL_OK : identify_card(list->sl, card, &disk, &cause);
+        rc = disk.keepers > 0 ? SL_OK : detect_camera_and_roll_name(list->sl, card, &disk, &cause);
         SL_TRY(sl_check_cancelled(list->sl, err));
         if (rc == SL_OK && space.in_memory && !disk.card)
             return SL_OK;
@@ -229,5 +229,5 @@ sl_rc sl_plugged_list(struct sl *sl, sl_plugged_each *callback, void *ctx, struc
     struct disk_list list = { .sl = sl, .callback = callback, .ctx = ctx };
 
     SL_TRY(sl_mounts_read(sl_context_os(sl), &mounts, err));
-    return sl_mounts_each_removable(&mounts, report_mounted_disk, &list, err);
+    return sl_mounts_each_removable(&mounts, inspect_and_report_mounted_disk, &list, err);
 }

@@ -84,8 +84,8 @@ static size_t parse_plugin_name(struct sl_view text, char ret[PLUGIN_NAME_BYTES]
 
 /* ---- Recipients ---- */
 
-static sl_rc add_recipient(struct sl_age_keys_recipients *recipients, struct sl_view text,
-                           struct sl_err *err)
+static sl_rc parse_and_add_recipient(struct sl_age_keys_recipients *recipients, struct sl_view text,
+                                     struct sl_err *err)
 {
     char plugin[PLUGIN_NAME_BYTES];
 
@@ -143,12 +143,13 @@ static sl_rc add_recipients_from_file(const struct sl *sl, const char *path,
     SL_TRY(sl_stream_out_check_not_input(out, &in, err));
     SL_TRY(read_recipients_file(sl, &in, &text, err));
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_TEXT_OUTPUT_MAX(SL_KEY_FILE_BYTES_MAX));
-    SL_TRY(sl_note(err, sl_text_normalise_file(sl_buf_view(&text), &plain, err), _("reading '%s'"),
-                   in.display_name.text));
+    SL_TRY(sl_note(err, sl_text_normalise_utf8_and_spaces(sl_buf_view(&text), &plain, err),
+                   _("reading '%s'"), in.display_name.text));
     struct sl_view rest = sl_buf_view(&plain);
     while (next_line(&rest, &line)) {
         line_number++;
-        sl_rc rc = is_empty_or_comment(line) ? SL_OK : add_recipient(recipients, line, err);
+        sl_rc rc =
+            is_empty_or_comment(line) ? SL_OK : parse_and_add_recipient(recipients, line, err);
         SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), line_number, in.display_name.text));
     }
     if (recipients->count == old_count)
@@ -166,7 +167,7 @@ sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_seal *job
     SL_TRY(sl_check_alloc(ret->list, err));
     for (size_t i = 0; i < job->recipient_count; i++) {
         const char *text = job->recipients[i];
-        SL_TRY(add_recipient(ret, sl_view_of(text), err));
+        SL_TRY(parse_and_add_recipient(ret, sl_view_of(text), err));
     }
     for (size_t i = 0; i < job->recipient_file_count; i++)
         SL_TRY(add_recipients_from_file(sl, job->recipient_files[i], out, ret, err));
@@ -204,8 +205,8 @@ static sl_rc read_secret_file(const struct sl *sl, struct sl_stream_in *in, stru
     return SL_OK;
 }
 
-static sl_rc add_identity(struct sl_age_keys_identities *ids, struct sl_view line,
-                          struct sl_err *err)
+static sl_rc parse_and_add_identity(struct sl_age_keys_identities *ids, struct sl_view line,
+                                    struct sl_err *err)
 {
     if (starts_with(line, "AGE-PLUGIN-"))
         return sl_fail(err, SL_E_USAGE,
@@ -242,7 +243,8 @@ static sl_rc normalize_secret_text(struct sl_view file, const char *file_name,
 {
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(file.len) + 1, buffer, err));
     struct sl_buf text = sl_buf_fixed(sl_secret_fill(*buffer), SL_TEXT_OUTPUT_MAX(file.len));
-    SL_TRY(sl_note(err, sl_text_normalise_file(file, &text, err), _("reading '%s'"), file_name));
+    SL_TRY(sl_note(err, sl_text_normalise_utf8_and_spaces(file, &text, err), _("reading '%s'"),
+                   file_name));
     *ret = sl_buf_view(&text);
     return SL_OK;
 }
@@ -255,7 +257,7 @@ static sl_rc add_identities_from_text(struct sl_age_keys_identities *ids, struct
 
     while (next_line(&text, &line)) {
         line_number++;
-        sl_rc rc = is_empty_or_comment(line) ? SL_OK : add_identity(ids, line, err);
+        sl_rc rc = is_empty_or_comment(line) ? SL_OK : parse_and_add_identity(ids, line, err);
         SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), line_number, file_name));
     }
     if (ids->count == old_count)
@@ -270,7 +272,8 @@ struct decrypt_context {
     struct sl_secret **text;
 };
 
-static sl_rc try_passphrase(void *ctx, const struct sl_secret *passphrase, struct sl_err *err)
+static sl_rc decrypt_key_file_with_passphrase(void *ctx, const struct sl_secret *passphrase,
+                                              struct sl_err *err)
 {
     const struct decrypt_context *decrypt = ctx;
 
@@ -278,9 +281,9 @@ static sl_rc try_passphrase(void *ctx, const struct sl_secret *passphrase, struc
                                           SL_AGE_WORK_MAX, decrypt->text, err);
 }
 
-static sl_rc add_encrypted_identities(const struct sl *sl, const struct sl_unseal *job,
-                                      struct sl_view file, const char *file_name,
-                                      struct sl_age_keys_identities *ids, struct sl_err *err)
+static sl_rc decrypt_and_add_identities(const struct sl *sl, const struct sl_unseal *job,
+                                        struct sl_view file, const char *file_name,
+                                        struct sl_age_keys_identities *ids, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) binary = sl_buf_upto(SL_KEY_FILE_BYTES_MAX);
     SL_AUTO_FREE(secret) *passphrase = NULL;
@@ -307,8 +310,9 @@ static sl_rc add_encrypted_identities(const struct sl *sl, const struct sl_unsea
                          "  decrypt it first: safelight decrypt"));
     (void)snprintf(prompt, sizeof prompt, _("passphrase of the private key file '%s'"), file_name);
     struct decrypt_context decrypt = { file, &text };
-    SL_TRY(sl_passphrase_read_and_check(sl_context_os(sl), &job->from, prompt, try_passphrase,
-                                        &decrypt, &passphrase, err));
+    SL_TRY(sl_passphrase_read_and_check(sl_context_os(sl), &job->from, prompt,
+                                        decrypt_key_file_with_passphrase, &decrypt, &passphrase,
+                                        err));
     SL_TRY(normalize_secret_text(sl_secret_expose(text), file_name, &plain, &file, err));
     return add_identities_from_text(ids, file, file_name, err);
 }
@@ -334,7 +338,7 @@ static sl_rc add_identities_from_file(const struct sl *sl, const struct sl_unsea
     }
     if (!encrypted)
         return add_identities_from_text(ids, file, in.display_name.text, err);
-    sl_rc rc = add_encrypted_identities(sl, job, file, in.display_name.text, ids, err);
+    sl_rc rc = decrypt_and_add_identities(sl, job, file, in.display_name.text, ids, err);
     return rc == SL_OK
                ? rc
                : sl_note(err, rc, _("decrypting the private key file '%s'"), in.display_name.text);

@@ -22,10 +22,10 @@
 #define PROGRESS_STEP (4u << 20) /* bytes between two progress reports */
 
 /* Only `encrypt` and `decrypt` have --force, so the advice to use it is added here. */
-static sl_rc check_output_path(const struct sl *sl, const char *path, bool force,
-                               struct sl_stream_out *out, struct sl_err *err)
+static sl_rc init_output_or_suggest_force(const struct sl *sl, const char *path, bool force,
+                                          struct sl_stream_out *out, struct sl_err *err)
 {
-    sl_rc rc = sl_stream_out_prepare(sl, path, force, out, err);
+    sl_rc rc = sl_stream_out_init_and_check_path(sl, path, force, out, err);
 
     if (rc != SL_E_USAGE || force || !out->exists)
         return rc;
@@ -124,7 +124,7 @@ static sl_rc encrypt_stream(struct file_stream *stream, struct sl_age_writer *wr
     }
     SL_TRY(sl_age_writer_finish(writer, stream->output, err));
     SL_TRY(flush_output(stream, err));
-    return sl_stream_out_finish(stream->out, err);
+    return sl_stream_out_sync_and_rename(stream->out, err);
 }
 
 /* The buffer holds plaintext and is wiped after use. It is allocated at full size, because growing
@@ -168,7 +168,7 @@ sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
                          "  give one with -r or -R, or encrypt with a passphrase with -p"));
     SL_TRY(check_stdin_used_once(job->in, job->recipient_files, job->recipient_file_count,
                                  &job->from, err));
-    SL_TRY(check_output_path(sl, job->out, job->force, &out, err));
+    SL_TRY(init_output_or_suggest_force(sl, job->out, job->force, &out, err));
     SL_TRY(sl_stream_in_open(sl, job->in, &in, err));
     SL_TRY(sl_stream_out_check_not_input(&out, &in, err));
     sl_rc rc = create_age_header(sl, job, &out, &header, &key, err);
@@ -198,7 +198,8 @@ struct header_context {
     struct sl_age_key *key;
 };
 
-static sl_rc try_passphrase(void *ctx, const struct sl_secret *passphrase, struct sl_err *err)
+static sl_rc unwrap_age_key_with_passphrase(void *ctx, const struct sl_secret *passphrase,
+                                            struct sl_err *err)
 {
     const struct header_context *attempt = ctx;
 
@@ -206,8 +207,8 @@ static sl_rc try_passphrase(void *ctx, const struct sl_secret *passphrase, struc
                                        SL_AGE_WORK_MAX, attempt->key, err);
 }
 
-static sl_rc unlock_with_passphrase(struct unlock_state *state, struct sl_view header,
-                                    struct sl_age_key *key, struct sl_err *err)
+static sl_rc ask_passphrase_and_unwrap_key(struct unlock_state *state, struct sl_view header,
+                                           struct sl_age_key *key, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *passphrase = NULL;
 
@@ -218,8 +219,8 @@ static sl_rc unlock_with_passphrase(struct unlock_state *state, struct sl_view h
               "  run the command without -i"));
     struct header_context attempt = { header, key };
     return sl_passphrase_read_and_check(sl_context_os(state->sl), &state->job->from,
-                                        _("passphrase of the file"), try_passphrase, &attempt,
-                                        &passphrase, err);
+                                        _("passphrase of the file"), unwrap_age_key_with_passphrase,
+                                        &attempt, &passphrase, err);
 }
 
 static sl_rc unlock_with_identities(struct unlock_state *state, struct sl_view header,
@@ -243,7 +244,7 @@ static sl_rc unlock_file_key(void *self, struct sl_view header, struct sl_age_ke
 
     SL_TRY(sl_age_header_needs_passphrase(header, &has_passphrase, err));
     if (has_passphrase)
-        SL_TRY(unlock_with_passphrase(state, header, key, err));
+        SL_TRY(ask_passphrase_and_unwrap_key(state, header, key, err));
     else
         SL_TRY(unlock_with_identities(state, header, key, err));
     state->unlocked = true;
@@ -290,7 +291,7 @@ static sl_rc explain_invalid_input(struct file_stream *stream, struct sl_buf *st
     /* Drop the incomplete last line, because half a line of Base64 would look invalid. */
     while (got > 0 && start->len > INPUT_BYTES / 2 && start->at[start->len - 1] != '\n')
         start->len--;
-    const char *advice = sl_text_armor_advice(sl_buf_view(start));
+    const char *advice = sl_text_explain_damaged_armor(sl_buf_view(start));
     return advice != NULL ? sl_fail(err, SL_E_BROKEN, "%s", advice) : SL_E_BROKEN;
 }
 
@@ -312,7 +313,7 @@ static sl_rc decrypt_stream(struct file_stream *stream, const struct unlock_stat
     if (rc == SL_E_BROKEN)
         return explain_invalid_input(stream, &start, chunk, got, err);
     SL_TRY(rc);
-    return sl_stream_out_finish(stream->out, err);
+    return sl_stream_out_sync_and_rename(stream->out, err);
 }
 
 /* If the input is damaged, keeps the output that was decrypted before the damage, and adds its path
@@ -342,8 +343,8 @@ sl_rc sl_unseal_file(struct sl *sl, const struct sl_unseal *job, struct sl_err *
         return sl_fail_memory(err);
     SL_TRY(check_stdin_used_once(job->in, job->identity_files, job->identity_file_count, &job->from,
                                  err));
-    SL_TRY(sl_windows_check_private_path(sl_context_os(sl), job->out, err));
-    SL_TRY(check_output_path(sl, job->out, job->force, &out, err));
+    SL_TRY(sl_windows_check_not_cloud_synced(sl_context_os(sl), job->out, err));
+    SL_TRY(init_output_or_suggest_force(sl, job->out, job->force, &out, err));
     SL_TRY(sl_stream_in_open(sl, job->in, &in, err));
     SL_TRY(sl_stream_out_check_not_input(&out, &in, err));
     SL_TRY(sl_age_reader_new(&key_provider, &reader, err));

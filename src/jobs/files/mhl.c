@@ -45,8 +45,8 @@ static void report_byte_progress(struct verifier *v, uint64_t done_bytes)
         sl_log_progress(v->sl, &v->progress);
 }
 
-static sl_rc on_finding(void *ctx, enum sl_mhl_finding finding, struct sl_view path,
-                        const char *detail, struct sl_err *err)
+static sl_rc report_mhl_finding(void *ctx, enum sl_mhl_finding finding, struct sl_view path,
+                                const char *detail, struct sl_err *err)
 {
     struct verifier *v = ctx;
     struct sl_mhl_finding_line line = { .what = sl_mhl_finding_name(finding),
@@ -61,7 +61,7 @@ static sl_rc on_finding(void *ctx, enum sl_mhl_finding finding, struct sl_view p
 
 /* The checker calls this when it reads a file to find out whether it is a missing file under a new
  * name. */
-static sl_rc on_moved_file_candidate(void *ctx, struct sl_view path, struct sl_err *err)
+static sl_rc show_moved_search_progress(void *ctx, struct sl_view path, struct sl_err *err)
 {
     struct verifier *v = ctx;
 
@@ -109,15 +109,17 @@ static sl_rc hash_file_or_warn(struct verifier *v, const struct sl_card_item *it
     return SL_OK;
 }
 
-static sl_rc verify_folder(struct verifier *v, const struct sl_card_item *item, struct sl_err *err)
+static sl_rc verify_folder_against_mhl(struct verifier *v, const struct sl_card_item *item,
+                                       struct sl_err *err)
 {
     if (v->adder != NULL)
-        SL_TRY(sl_mhl_generation_advance_to(v->adder, sl_card_item_path(item), err));
-    SL_TRY(sl_mhl_check_folder(v->check, sl_card_item_path(item), err));
-    return v->adder != NULL ? sl_mhl_generation_add_folder(v->adder, item, err) : SL_OK;
+        SL_TRY(sl_mhl_generation_commit_outside_path(v->adder, sl_card_item_path(item), err));
+    SL_TRY(sl_mhl_check_enter_folder(v->check, sl_card_item_path(item), err));
+    return v->adder != NULL ? sl_mhl_generation_begin_or_add_folder(v->adder, item, err) : SL_OK;
 }
 
-static sl_rc verify_file(struct verifier *v, const struct sl_card_item *item, struct sl_err *err)
+static sl_rc verify_file_against_mhl(struct verifier *v, const struct sl_card_item *item,
+                                     struct sl_err *err)
 {
     struct sl_view path = sl_card_item_path(item);
     static const struct sl_mhl_ignore default_ignores;
@@ -128,7 +130,7 @@ static sl_rc verify_file(struct verifier *v, const struct sl_card_item *item, st
 
     v->progress.name = item->path;
     if (v->adder != NULL)
-        SL_TRY(sl_mhl_generation_advance_to(v->adder, path, err));
+        SL_TRY(sl_mhl_generation_commit_outside_path(v->adder, path, err));
     SL_TRY(sl_mhl_check_needed_hashes(v->check, path, &hash_kinds, err));
     if (v->adder != NULL)
         hash_kinds |= sl_mhl_generation_needed_hashes(v->adder, path);
@@ -146,22 +148,23 @@ static sl_rc verify_file(struct verifier *v, const struct sl_card_item *item, st
     return SL_OK;
 }
 
-static sl_rc verify_item(struct verifier *v, const struct sl_card_item *item, struct sl_err *err)
+static sl_rc verify_item_against_mhl(struct verifier *v, const struct sl_card_item *item,
+                                     struct sl_err *err)
 {
     SL_TRY(sl_check_cancelled(v->sl, err));
     if (item->type == SL_CARD_FOLDER)
-        return verify_folder(v, item, err);
+        return verify_folder_against_mhl(v, item, err);
     if (!sl_card_type_is_skipped(item->type))
-        return verify_file(v, item, err);
+        return verify_file_against_mhl(v, item, err);
     v->result->skipped++;
     sl_log(v->sl, SL_SAY_WARNING, _("'%s' was left out: %s"), sl_printable(item->path).text,
            sl_card_type_text(item->type));
     return item->type == SL_CARD_DENIED || item->type == SL_CARD_MOUNT
-               ? sl_mhl_check_unreadable_folder(v->check, sl_card_item_path(item), err)
+               ? sl_mhl_check_note_unreadable_folder(v->check, sl_card_item_path(item), err)
                : SL_OK;
 }
 
-static sl_rc verify_all_items(struct verifier *v, struct sl_err *err)
+static sl_rc verify_all_items_against_mhl(struct verifier *v, struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item *item = malloc(sizeof *item);
@@ -174,7 +177,7 @@ static sl_rc verify_all_items(struct verifier *v, struct sl_err *err)
     while (rc == SL_OK && more) {
         rc = sl_card_walk_next(walk, item, &more, err);
         if (rc == SL_OK && more)
-            rc = verify_item(v, item, err);
+            rc = verify_item_against_mhl(v, item, err);
     }
     free(item);
     v->progress.name = NULL;
@@ -183,7 +186,7 @@ static sl_rc verify_all_items(struct verifier *v, struct sl_err *err)
     sl_log_progress(v->sl, &v->progress);
     if (v->adder != NULL)
         SL_TRY(sl_mhl_generation_finish_all(v->adder, err));
-    return sl_mhl_check_end(v->check, err);
+    return sl_mhl_check_end_and_report_missing(v->check, err);
 }
 
 /* `complete` means that every file was checked. An incomplete check is never reported as a
@@ -239,8 +242,8 @@ static sl_rc fail_with_mismatch(const struct sl_mhl_verified *result, const char
                    (unsigned long long)result->faults, advice_for_mismatch(result));
 }
 
-static sl_rc check_final_result(const struct verifier *v, const struct sl_mhl_verify *job,
-                                struct sl_err *err)
+static sl_rc fail_unless_mhl_check_passed(const struct verifier *v, const struct sl_mhl_verify *job,
+                                          struct sl_err *err)
 {
     const struct sl_mhl_verified *result = v->result;
     struct sl_printable_name dir = sl_printable(job->dir);
@@ -269,7 +272,7 @@ static sl_rc check_final_result(const struct verifier *v, const struct sl_mhl_ve
                    dir.text, (unsigned long long)result->unwritten);
 }
 
-static void on_history_not_written(void *ctx, struct sl_view root, const char *reason)
+static void warn_history_not_written(void *ctx, struct sl_view root, const char *reason)
 {
     struct verifier *v = ctx;
     char *name = malloc(SL_ESCAPED_BYTES(root.len));
@@ -300,7 +303,7 @@ static sl_rc start_mhl_generation(struct verifier *v, const struct sl_mhl_verify
                    .tool_version = SL_VERSION_TEXT,
                    .spill = &v->scratch.spill },
         .accept_folders = job->accept_folders,
-        .on_not_written = on_history_not_written,
+        .on_not_written = warn_history_not_written,
         .ctx = v,
     };
     return sl_mhl_generation_adder_new(&args, &v->adder, err);
@@ -348,9 +351,9 @@ static sl_rc verify_against_manifests(struct verifier *v, const struct sl_mhl_ve
     struct sl_mhl_check_args args = { .card = v->card,
                                       .locations = locations,
                                       .os = sl_context_os(v->sl),
-                                      .on_finding = on_finding,
+                                      .on_finding = report_mhl_finding,
                                       .ctx = v,
-                                      .on_reread = on_moved_file_candidate,
+                                      .on_reread = show_moved_search_progress,
                                       .check_cancel = check_cancel };
     struct sl_card_totals totals;
 
@@ -365,9 +368,9 @@ static sl_rc verify_against_manifests(struct verifier *v, const struct sl_mhl_ve
     SL_TRY(sl_mhl_check_new(&args, &v->check, err));
     if (job->write)
         SL_TRY(start_mhl_generation(v, job, err));
-    sl_rc rc = verify_all_items(v, err);
+    sl_rc rc = verify_all_items_against_mhl(v, err);
     fill_result_counts(v, rc == SL_OK);
-    return rc == SL_OK ? check_final_result(v, job, err) : rc;
+    return rc == SL_OK ? fail_unless_mhl_check_passed(v, job, err) : rc;
 }
 
 sl_rc sl_mhl_verify_tree(struct sl *sl, const struct sl_mhl_verify *job, sl_mhl_each_line *callback,
@@ -378,7 +381,7 @@ sl_rc sl_mhl_verify_tree(struct sl *sl, const struct sl_mhl_verify *job, sl_mhl_
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(digest_set) *hashes = NULL;
     SL_AUTO_CLEAR(pager) pager = { 0 };
-    SL_AUTO_CLEAR(mhl_locations) locations = sl_mhl_locations_empty(&pager);
+    SL_AUTO_CLEAR(mhl_locations) locations = sl_mhl_locations_make_empty(&pager);
 
     *ret = (struct sl_mhl_verified){ 0 };
     SL_TRY(sl_card_open(sl_context_os(sl), job->dir, &card, err));

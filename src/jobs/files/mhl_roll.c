@@ -20,7 +20,8 @@ struct head_search {
     bool saw_card_file;
 };
 
-static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
+static sl_rc find_mhl_chain_in_line(void *ctx, const struct sl_manifest_line *line,
+                                    struct sl_err *err)
 {
     struct head_search *search = ctx;
 
@@ -46,7 +47,7 @@ static sl_rc find_mhl_chain_head(struct sl *sl, struct sl_production *prod, stru
     single_part.part_count = 1;
     for (size_t i = roll->part_count; i-- > 0 && !search.saw_card_file && ret->generations == 0;) {
         single_part.first_part = roll->first_part + i;
-        sl_rc rc = sl_restore_list_files(&args, on_manifest_line, &search, err);
+        sl_rc rc = sl_restore_list_files(&args, find_mhl_chain_in_line, &search, err);
         /* SL_E_MISSING is normal for a part in which no file ends. */
         if (rc != SL_OK && rc != SL_E_MISSING)
             return rc;
@@ -63,8 +64,8 @@ sl_rc sl_mhl_roll_get_chain_head(struct sl *sl, const struct sl_home_at *at, con
 
     *ret = (struct sl_mhl_chain_head){ 0 };
     SL_TRY(sl_production_open(sl, at, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_and_resolve(sl, &prod, roll_path, &j, &path, err));
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_production_load_journal_for_path(sl, &prod, roll_path, &j, &path, err));
     if (path.roll == NULL || path.subpath.len > 0)
         return sl_fail(err, SL_E_USAGE, _("--roll needs a locker and a roll, such as camera/A001"));
     SL_TRY(sl_production_require_unlocked(&prod, path.locker, err));

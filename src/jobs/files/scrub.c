@@ -49,7 +49,7 @@ static void report_progress(struct scrubber *s, uint64_t file_done_bytes)
     sl_log_progress(s->sl, &s->progress);
 }
 
-static void on_frames_copied(void *ctx, uint64_t frames)
+static void report_frame_progress(void *ctx, uint64_t frames)
 {
     struct scrubber *s = ctx;
     double fraction = s->frames > 0 ? (double)frames / (double)s->frames : 0;
@@ -74,7 +74,7 @@ struct output_sink {
     int patch_errno;
 };
 
-static sl_rc on_sink_write(void *ctx, struct sl_view bytes, struct sl_err *err)
+static sl_rc write_scrubbed_bytes(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
     return write_output(((struct output_sink *)ctx)->scrubber, bytes, err);
 }
@@ -98,7 +98,7 @@ static sl_rc verify_no_metadata(struct scrubber *s, const struct sl_media_scrub_
 
     if (copy.fd < 0)
         return sl_fail_errno(err, _("the file's copy cannot be read"));
-    return sl_media_scrub_verify(os, &s->reporter, copy.fd, plan->kind, err);
+    return sl_media_scrub_verify_no_metadata(os, &s->reporter, copy.fd, plan->kind, err);
 }
 
 /* The rename failed or may not be durable. The copy is removed under either name, because the next
@@ -118,12 +118,12 @@ static sl_rc write_scrubbed_copy(struct scrubber *s, int file,
 {
     const struct sl_os *os = sl_context_os(s->sl);
     const struct timespec dates[2] = { { .tv_sec = FIXED_DATE_S }, { .tv_sec = FIXED_DATE_S } };
-    const struct sl_media_progress observer = { s, on_frames_copied };
+    const struct sl_media_progress observer = { s, report_frame_progress };
     struct output_sink sink = { .scrubber = s };
-    const struct sl_media_sink media_sink = { &sink, on_sink_write, rewrite_file_header };
+    const struct sl_media_sink media_sink = { &sink, write_scrubbed_bytes, rewrite_file_header };
 
     SL_TRY(sl_stream_out_open(s->sl, &s->out, err));
-    SL_TRY(sl_media_scrub_copy(os, &s->reporter, file, plan, &media_sink, &observer, err));
+    SL_TRY(sl_media_scrub_reencode_file(os, &s->reporter, file, plan, &media_sink, &observer, err));
     if (sink.patch_errno != 0) {
         errno = sink.patch_errno;
         return sl_fail_errno(err, _("cannot write '%s'"), s->out.display_name.text);
@@ -131,7 +131,7 @@ static sl_rc write_scrubbed_copy(struct scrubber *s, int file,
     SL_TRY(verify_no_metadata(s, plan, err));
     if (os->futimens(os->self, s->out.fd, dates) != 0)
         return sl_fail_errno(err, _("cannot set the date of '%s'"), s->out.display_name.text);
-    sl_rc rc = sl_stream_out_finish(&s->out, err);
+    sl_rc rc = sl_stream_out_sync_and_rename(&s->out, err);
     return rc != SL_OK && s->out.keep_part_file ? remove_failed_copy(s, rc, err) : rc;
 }
 
@@ -157,7 +157,8 @@ static const char *media_kind_name(enum sl_media_kind kind)
     return kind == SL_MEDIA_VIDEO ? "film" : kind == SL_MEDIA_AUDIO ? "sound" : "picture";
 }
 
-static sl_rc scrub_file(struct scrubber *s, struct sl_scrubbed_file *result, struct sl_err *err)
+static sl_rc copy_file_without_metadata(struct scrubber *s, struct sl_scrubbed_file *result,
+                                        struct sl_err *err)
 {
     SL_AUTO_FD file = { sl_context_os(s->sl), -1 };
     char path[SL_PATH_MAX + 1], name[sizeof result->name];
@@ -167,13 +168,13 @@ static sl_rc scrub_file(struct scrubber *s, struct sl_scrubbed_file *result, str
     SL_TRY(open_source_file(s, result->file, &file, err));
     SL_TRY(sl_media_scrub_make_plan(file.os, &s->reporter, file.fd, choice, &plan, err));
     (void)snprintf(name, sizeof name, "%zu.%s", s->result->made + 1,
-                   sl_media_scrub_extension(plan.kind));
+                   sl_media_scrub_output_extension(plan.kind));
     if ((size_t)snprintf(path, sizeof path, "%s/%s", s->job->out, name) >= sizeof path)
         return sl_fail(err, SL_E_USAGE, _("the name of the folder is too long"));
     s->frames = plan.info.frames;
     s->out_bytes = 0;
     if (!s->job->dry_run) {
-        SL_TRY(sl_stream_out_prepare(s->sl, path, false, &s->out, err));
+        SL_TRY(sl_stream_out_init_and_check_path(s->sl, path, false, &s->out, err));
         s->out.private = true;
         sl_rc rc = write_scrubbed_copy(s, file.fd, &plan, err);
         sl_stream_out_clear(&s->out);
@@ -214,7 +215,7 @@ static sl_rc require_empty_output_folder(struct scrubber *s, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc prepare_scrub(struct scrubber *s, struct sl_err *err)
+static sl_rc check_sandbox_and_output_folder(struct scrubber *s, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(s->sl);
     struct stat st;
@@ -240,7 +241,7 @@ static sl_rc prepare_scrub(struct scrubber *s, struct sl_err *err)
 
 /* Resets the folder's date, which would reveal when the copies were made. A folder that this run
  * created is removed if it has no copies. */
-static void finish_output_folder(const struct scrubber *s)
+static void backdate_or_remove_output_folder(const struct scrubber *s)
 {
     const struct sl_os *os = sl_context_os(s->sl);
     const struct timespec dates[2] = { { .tv_sec = FIXED_DATE_S }, { .tv_sec = FIXED_DATE_S } };
@@ -266,7 +267,7 @@ static sl_rc scrub_all_files(struct scrubber *s, sl_scrub_each *callback, void *
         s->progress.name = result.file;
         s->file_bytes = 0;
         report_progress(s, 0);
-        sl_rc rc = scrub_file(s, &result, &cause);
+        sl_rc rc = copy_file_without_metadata(s, &result, &cause);
         if (rc == SL_E_CANCELLED)
             return sl_fail(err, rc, _("stopped; finished copies: %zu of %zu"), s->result->made,
                            s->job->file_count);
@@ -293,9 +294,9 @@ sl_rc sl_scrub_files(struct sl *sl, const struct sl_scrub *job, sl_scrub_each *c
 
     s.reporter = (struct sl_reporter){ .ctx = &s, .is_cancelled = is_cancelled };
     *ret = (struct sl_scrubbed){ 0 };
-    sl_rc rc = prepare_scrub(&s, err);
+    sl_rc rc = check_sandbox_and_output_folder(&s, err);
     if (rc == SL_OK)
         rc = scrub_all_files(&s, callback, ctx, err);
-    finish_output_folder(&s);
+    backdate_or_remove_output_folder(&s);
     return rc;
 }

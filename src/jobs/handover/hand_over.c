@@ -109,7 +109,7 @@ sl_rc sl_hand_over_output_finish(struct sl_hand_over_output *output, struct sl_e
 
 /* ---- restore callbacks for a single clip ---- */
 
-static sl_rc on_clip_begin(void *ctx, uint64_t bytes, struct sl_err *err)
+static sl_rc open_output_for_clip(void *ctx, uint64_t bytes, struct sl_err *err)
 {
     struct sl_hand_over_output *output = ctx;
 
@@ -121,7 +121,7 @@ static sl_rc on_clip_begin(void *ctx, uint64_t bytes, struct sl_err *err)
                                 : sl_hand_over_output_open(output, output->ret->sealed_bytes, err);
 }
 
-static sl_rc on_clip_data(void *ctx, struct sl_view bytes, struct sl_err *err)
+static sl_rc encrypt_clip_data(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
     return sl_hand_over_output_write(ctx, bytes, err);
 }
@@ -131,14 +131,14 @@ static sl_rc encrypt_single_clip(struct sl_hand_over_output *output,
                                  const struct sl_restore_args *args, struct sl_err *err)
 {
     const struct sl_restore_sink sink = { .ctx = output,
-                                          .begin = on_clip_begin,
-                                          .put = on_clip_data };
+                                          .begin = open_output_for_clip,
+                                          .put = encrypt_clip_data };
 
     SL_TRY(sl_restore_stream_file(args, &sink, &output->ret->restored, err));
     if (output->job->dry_run)
         return SL_OK;
     SL_TRY(sl_hand_over_output_finish(output, err));
-    return sl_stream_out_finish(output->file, err);
+    return sl_stream_out_sync_and_rename(output->file, err);
 }
 
 /* ---- selecting the recipient and the files ---- */
@@ -177,9 +177,10 @@ static sl_rc fail_with_ls_hint(const struct sl_production *prod, const struct sl
                    sl_shell_quoted(path.roll->name).text);
 }
 
-static sl_rc select_files(struct sl *sl, struct sl_production *prod, const struct sl_hand_over *job,
-                          struct sl_selection *selection, struct sl_cut_report *report,
-                          struct sl_err *err)
+static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod,
+                                       const struct sl_hand_over *job,
+                                       struct sl_selection *selection, struct sl_cut_report *report,
+                                       struct sl_err *err)
 {
     const struct sl_restore restore_job = {
         .at = job->at,
@@ -201,11 +202,11 @@ static sl_rc select_files(struct sl *sl, struct sl_production *prod, const struc
         return fail_with_ls_hint(prod, selection->journal, restore_job.words[0], &cause, err);
     if (rc != SL_OK)
         return SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
-    SL_TRY(sl_selection_finish(sl, prod, selection, err));
+    SL_TRY(sl_selection_dedupe_and_total(sl, prod, selection, err));
     if (job->used_in_count == 0)
         return SL_OK;
-    SL_TRY(sl_used_in_filter_selection(sl, prod, &restore_job, selection, report, err));
-    return sl_selection_finish(sl, prod, selection, err);
+    SL_TRY(sl_used_in_keep_clips_of_cuts(sl, prod, &restore_job, selection, report, err));
+    return sl_selection_dedupe_and_total(sl, prod, selection, err);
 }
 
 /* A single file is encrypted directly. The clips of a cut must keep their names, so they always go
@@ -234,9 +235,9 @@ static sl_rc encrypt_selection(struct sl_hand_over_output *output, const struct 
     return sl_hand_over_write_archives(output, prod, selection, err);
 }
 
-static sl_rc run_hand_over(struct sl *sl, const struct sl_hand_over *job,
-                           struct sl_handed_over *ret, struct sl_cut_report *report,
-                           struct sl_err *err)
+static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_over *job,
+                                           struct sl_handed_over *ret, struct sl_cut_report *report,
+                                           struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
@@ -272,16 +273,16 @@ static sl_rc run_hand_over(struct sl *sl, const struct sl_hand_over *job,
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc,
                        _("reading the recipient's contact file"));
     SL_TRY(sl_hand_over_output_make_header(&output, err));
-    SL_TRY(sl_stream_out_prepare(sl, job->out, false, &out, err));
+    SL_TRY(sl_stream_out_init_and_check_path(sl, job->out, false, &out, err));
 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
     struct sl_scratch_spill scratch;
     SL_AUTO_CLEAR(pager) pager = { .spill =
                                        sl_scratch_spill_in_home(&scratch, prod.home, prod.vault),
                                    .max_cached = prod.low_memory ? SL_PAGER_LOW_MEMORY_PAGES : 0 };
     SL_AUTO_CLEAR(selection) selection = sl_selection_empty(&pager);
-    SL_TRY(select_files(sl, &prod, job, &selection, report, err));
+    SL_TRY(select_files_to_hand_over(sl, &prod, job, &selection, report, err));
     /* The selection is empty if the production stores none of the cut's clips. */
     if (selection.rolls.count == 0)
         return SL_OK;
@@ -300,7 +301,8 @@ sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_
                        struct sl_cut_report *report, struct sl_err *err)
 {
     *report = (struct sl_cut_report){ 0 };
-    SL_TRY(sl_used_in_outcome(report, run_hand_over(sl, job, ret, report, err), err));
+    SL_TRY(sl_used_in_fail_if_clips_missing(
+        report, encrypt_footage_for_recipient(sl, job, ret, report, err), err));
     return ret->written ? SL_OK
                         : sl_fail(err, SL_E_MISSING,
                                   _("nothing was encrypted: the cut uses no stored file"));

@@ -37,7 +37,7 @@ struct archive {
     bool all_selected, is_proxy_roll; /* the entire roll is selected; the roll holds proxy clips */
     struct sl_buf path, header;       /* path and tar header of the current item */
     struct sl_paged items, paths;
-    struct sl_name_index files; /* paths of the files, grouped by path_group_number() */
+    struct sl_name_index files; /* paths of the files, grouped by group_id_for_volume_and_roll() */
     size_t item_count;
     uint64_t tar_bytes_max;
     uint64_t volume_bytes[SL_HANDED_FILES_MAX]; /* size of each tar file (volume) */
@@ -79,7 +79,8 @@ static sl_rc set_current_roll(struct archive *archive, size_t roll, struct sl_er
     return SL_OK;
 }
 
-static sl_rc add_manifest_item(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
+static sl_rc add_manifest_line_as_tar_item(void *ctx, const struct sl_manifest_line *line,
+                                           struct sl_err *err)
 {
     struct archive *archive = ctx;
     struct tar_item item = { .path_offset = archive->paths.len,
@@ -138,14 +139,15 @@ static sl_rc collect_tar_items(struct archive *archive, struct sl_err *err)
         SL_TRY(set_current_roll(archive, roll, err));
         if (!archive->roll_restore.roll.complete && archive->roll_restore.args.paths != NULL)
             SL_TRY(check_selected_paths_exist(archive, err));
-        SL_TRY(sl_restore_list_files(&archive->roll_restore.args, add_manifest_item, archive, err));
+        SL_TRY(sl_restore_list_files(&archive->roll_restore.args, add_manifest_line_as_tar_item,
+                                     archive, err));
     }
     return SL_OK;
 }
 
 /* Reads an item, makes its roll the current one, and copies its path to archive->path. */
-static sl_rc load_item(struct archive *archive, size_t index, struct tar_item *ret,
-                       struct sl_err *err)
+static sl_rc load_tar_item_and_its_roll(struct archive *archive, size_t index, struct tar_item *ret,
+                                        struct sl_err *err)
 {
     sl_paged_read(&archive->items, index * sizeof *ret, ret, sizeof *ret);
     SL_TRY(set_current_roll(archive, ret->roll, err));
@@ -190,7 +192,7 @@ static sl_rc fail_item_too_large(const struct archive *archive, const struct tar
 
 /* Returns a number that identifies the files of one roll in one tar. Neither index ever decreases
  * from file to file, so their sum is unique. */
-static uint32_t path_group_number(size_t volume, size_t roll)
+static uint32_t group_id_for_volume_and_roll(size_t volume, size_t roll)
 {
     return (uint32_t)(volume + roll);
 }
@@ -220,7 +222,8 @@ static sl_rc assign_item_to_volume(struct archive *archive, struct tar_item *ite
     if (archive->volume_rolls[item->volume].end == 0)
         archive->volume_rolls[item->volume].first = item->roll;
     archive->volume_rolls[item->volume].end = item->roll + 1;
-    return sl_name_index_add(&archive->files, path_group_number(item->volume, item->roll),
+    return sl_name_index_add(&archive->files,
+                             group_id_for_volume_and_roll(item->volume, item->roll),
                              sl_buf_view(&archive->path), NULL, err);
 }
 
@@ -233,13 +236,13 @@ static sl_rc split_into_volumes(struct archive *archive, struct sl_err *err)
     archive->volume_bytes[0] = SL_TAR_END_BYTES;
     archive->volume_count = 1;
     for (size_t n = 0; n < archive->item_count; n++) {
-        SL_TRY(load_item(archive, n, &item, err));
+        SL_TRY(load_tar_item_and_its_roll(archive, n, &item, err));
         if (!item.is_folder)
             SL_TRY(assign_item_to_volume(archive, &item, err));
     }
     archive->first_folder_volume = archive->volume_count - 1;
     for (size_t n = archive->item_count; n-- > 0;) {
-        SL_TRY(load_item(archive, n, &item, err));
+        SL_TRY(load_tar_item_and_its_roll(archive, n, &item, err));
         if (!item.is_folder)
             continue;
         SL_TRY(assign_item_to_volume(archive, &item, err));
@@ -272,7 +275,7 @@ static sl_rc write_zeros(struct archive *archive, size_t count, struct sl_err *e
                : sl_hand_over_output_write(archive->output, (struct sl_view){ zeros, count }, err);
 }
 
-static sl_rc on_file_begin(void *ctx, const struct sl_restore_file *file, struct sl_err *err)
+static sl_rc begin_file_in_tar(void *ctx, const struct sl_restore_file *file, struct sl_err *err)
 {
     struct file_sink *state = ctx;
     struct archive *archive = state->archive;
@@ -286,7 +289,7 @@ static sl_rc on_file_begin(void *ctx, const struct sl_restore_file *file, struct
     return write_tar_header(archive, file->path, &item, err);
 }
 
-static sl_rc on_file_data(void *ctx, struct sl_view bytes, struct sl_err *err)
+static sl_rc write_file_data_to_tar(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
     struct file_sink *state = ctx;
 
@@ -295,12 +298,13 @@ static sl_rc on_file_data(void *ctx, struct sl_view bytes, struct sl_err *err)
     return state->bytes_left == 0 ? write_zeros(state->archive, state->padding, err) : SL_OK;
 }
 
-static sl_rc write_volume_files(struct archive *archive, size_t volume, struct sl_err *err)
+static sl_rc stream_files_into_tar_volume(struct archive *archive, size_t volume,
+                                          struct sl_err *err)
 {
     struct file_sink state = { .archive = archive };
     const struct sl_restore_sink sink = { .ctx = &state,
-                                          .file = on_file_begin,
-                                          .put = on_file_data };
+                                          .file = begin_file_in_tar,
+                                          .put = write_file_data_to_tar };
 
     for (size_t roll = archive->volume_rolls[volume].first;
          roll < archive->volume_rolls[volume].end; roll++) {
@@ -308,7 +312,7 @@ static sl_rc write_volume_files(struct archive *archive, size_t volume, struct s
         struct sl_restore_args args = archive->roll_restore.args;
         args.subfolder = NULL;
         args.paths = &archive->files;
-        args.path_group = path_group_number(volume, roll);
+        args.path_group = group_id_for_volume_and_roll(volume, roll);
         args.path_count =
             sl_name_index_lower_bound(&archive->files, args.path_group + 1, sl_view_of("")) -
             sl_name_index_lower_bound(&archive->files, args.path_group, sl_view_of(""));
@@ -323,10 +327,10 @@ static sl_rc write_tar_volume(struct archive *archive, size_t volume, uint64_t n
                               struct sl_err *err)
 {
     SL_TRY(sl_hand_over_output_open(archive->output, needed_bytes, err));
-    SL_TRY(write_volume_files(archive, volume, err));
+    SL_TRY(stream_files_into_tar_volume(archive, volume, err));
     for (size_t n = volume >= archive->first_folder_volume ? archive->item_count : 0; n-- > 0;) {
         struct tar_item item;
-        SL_TRY(load_item(archive, n, &item, err));
+        SL_TRY(load_tar_item_and_its_roll(archive, n, &item, err));
         if (item.is_folder && item.volume == volume)
             SL_TRY(write_tar_header(archive, sl_buf_view(&archive->path), &item, err));
     }
@@ -369,7 +373,7 @@ static sl_rc write_all_volumes(struct archive *archive, struct sl_stream_out *ou
 
 /* The caller has prepared the first output file. This function prepares the others, and gives all
  * of them their final names once all are written. */
-static sl_rc create_volume_files(struct archive *archive, struct sl_err *err)
+static sl_rc write_and_commit_tar_volumes(struct archive *archive, struct sl_err *err)
 {
     struct sl_hand_over_output *output = archive->output;
     struct sl_stream_out *first = output->file,
@@ -382,16 +386,16 @@ static sl_rc create_volume_files(struct archive *archive, struct sl_err *err)
         char name[SL_PATH_MAX + 1];
         sl_handed_name(output->job->out, (unsigned)i, name, sizeof name);
         outs[i - 1].fd = -1;
-        rc = sl_stream_out_prepare(output->sl, name, false, &outs[prepared++], err);
+        rc = sl_stream_out_init_and_check_path(output->sl, name, false, &outs[prepared++], err);
     }
     if (rc == SL_OK)
         rc = write_all_volumes(archive, outs, err);
     output->file = first;
     if (rc == SL_OK)
-        rc = sl_stream_out_finish(first, err);
+        rc = sl_stream_out_sync_and_rename(first, err);
     for (size_t i = 0; i < prepared; i++) {
         if (rc == SL_OK)
-            rc = sl_stream_out_finish(&outs[i], err);
+            rc = sl_stream_out_sync_and_rename(&outs[i], err);
         sl_stream_out_clear(&outs[i]);
     }
     free(outs);
@@ -424,5 +428,5 @@ sl_rc sl_hand_over_write_archives(struct sl_hand_over_output *output,
         output->total_bytes += archive.volume_bytes[i];
         ret->sealed_bytes += sl_hand_over_output_size(output, archive.volume_bytes[i]);
     }
-    return output->job->dry_run ? SL_OK : create_volume_files(&archive, err);
+    return output->job->dry_run ? SL_OK : write_and_commit_tar_volumes(&archive, err);
 }

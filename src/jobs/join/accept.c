@@ -81,7 +81,7 @@ static sl_rc unlock_identity(struct acceptance *a, struct sl_err *err)
     sl_rc rc = sl_identity_open_home(a->sl, at, false, &a->home, &cause);
     bool no_identity = rc == SL_E_MISSING || (rc == SL_OK && !sl_home_has_identity(a->home));
     if (no_identity &&
-        sl_file_read_protected_key(a->sl, a->job->invitation, &a->encrypted_identity))
+        sl_file_read_if_passphrase_protected(a->sl, a->job->invitation, &a->encrypted_identity))
         return sl_home_identity_decrypt(sl_context_os(a->sl), sl_buf_view(&a->encrypted_identity),
                                         &at->from, &a->me.passphrase, &a->me.person, err);
     if (rc != SL_OK)
@@ -105,8 +105,8 @@ static sl_rc decrypt_invitation_file(struct acceptance *a, struct sl_err *err)
 {
     SL_TRY(unlock_identity(a, err));
     sl_library_cache_passphrase(a->sl, a->me.passphrase);
-    sl_rc rc = sl_file_read_encrypted(a->sl, a->job->invitation, a->me.person, SL_INVITATION_MAX,
-                                      &a->plain, err);
+    sl_rc rc = sl_file_read_and_decrypt(a->sl, a->job->invitation, a->me.person, SL_INVITATION_MAX,
+                                        &a->plain, err);
     if (rc == SL_E_REFUSED && a->job->trustee)
         (void)sl_fail(
             err, rc,
@@ -123,7 +123,7 @@ static sl_rc decrypt_invitation_file(struct acceptance *a, struct sl_err *err)
               "  ask the administrator for an invitation made for your contact file"),
             sl_printable(a->job->invitation).text);
     if (rc == SL_E_REFUSED)
-        return sl_fail_kind(err, rc, "not-for-me");
+        return sl_set_error_kind(err, rc, "not-for-me");
     /* A damaged invitation is a usage error: people copy the file around and can get it again, so
      * the damage is no sign of failing storage. */
     if (rc != SL_OK)
@@ -159,7 +159,7 @@ static sl_rc read_and_check_invitation(struct acceptance *a, struct sl_accepted 
                                       "  accept it with: safelight person accept")
                                   : _("this invitation is for a trustee\n"
                                       "  accept it with: safelight trustee accept"));
-    return sl_fail_kind(err, SL_E_USAGE, "other-role");
+    return sl_set_error_kind(err, SL_E_USAGE, "other-role");
 }
 
 /* ---- Building the vault ---- */
@@ -187,7 +187,7 @@ static sl_rc copy_locker_keys_to_vault(struct acceptance *a, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc build_vault(struct acceptance *a, struct sl_err *err)
+static sl_rc build_vault_from_invitation(struct acceptance *a, struct sl_err *err)
 {
     SL_TRY(sl_vault_new(&a->vault, err));
     SL_TRY(sl_keeper_tracker_new(&a->keeper_tracker, err));
@@ -253,8 +253,8 @@ static void list_original_trustees(const struct sl_vault *v, struct sl_accepted 
 
 /* If the journal shows that the trustees were replaced, lists the new ones instead of the original
  * ones. */
-static void list_current_trustees(const struct sl_invitation_evidence *evidence,
-                                  struct sl_accepted *ret)
+static void list_new_trustees_if_replaced(const struct sl_invitation_evidence *evidence,
+                                          struct sl_accepted *ret)
 {
     ret->replaced = evidence->new_trustee_count > 0;
     if (ret->replaced)
@@ -264,10 +264,11 @@ static void list_current_trustees(const struct sl_invitation_evidence *evidence,
                             evidence->new_trustee_count, evidence->new_trustees[i]);
 }
 
-static sl_rc check_against_journal_file(struct acceptance *a, struct sl_invitation_evidence *ret,
-                                        struct sl_err *err)
+static sl_rc get_evidence_from_journal_file(struct acceptance *a,
+                                            struct sl_invitation_evidence *ret, struct sl_err *err)
 {
-    SL_TRY(sl_mail_file_read(a->sl, a->mail_path, a->vault, SL_MAIL_JOURNAL, &a->mail, err));
+    SL_TRY(sl_mail_file_decrypt_and_verify(a->sl, a->mail_path, a->vault, SL_MAIL_JOURNAL, &a->mail,
+                                           err));
     SL_TRY(
         sl_invitation_query_mail(a->sl, &a->invitation, &a->setup, a->vault, &a->mail, ret, err));
     a->mail_incomplete = ret->missing > 0 || a->mail.header.missing > 0;
@@ -276,19 +277,19 @@ static sl_rc check_against_journal_file(struct acceptance *a, struct sl_invitati
 
 /* Anybody who has a contact file can send an invitation, so the journal must confirm it (BACK-2).
  * An invitation to oneself needs no confirmation. */
-static sl_rc check_against_journal(struct acceptance *a, const struct sl_quorum *q,
-                                   struct sl_accepted *ret, struct sl_err *err)
+static sl_rc check_invitation_in_journal(struct acceptance *a, const struct sl_quorum *q,
+                                         struct sl_accepted *ret, struct sl_err *err)
 {
     struct sl_invitation_evidence evidence;
 
     SL_TRY(sl_received_allow_for_invitee(a->sl, a->vault, &a->mail_path, err));
     if (a->mail_path != NULL)
-        SL_TRY(check_against_journal_file(a, &evidence, err));
+        SL_TRY(get_evidence_from_journal_file(a, &evidence, err));
     else if (!a->invitation.forwarded)
         return check_first_admin_invitation(a, err);
     else if (a->record != NULL)
-        SL_TRY(sl_recovered_keepers_query(a->sl, a->record, &a->invitation, &a->setup, a->vault,
-                                          &evidence, err));
+        SL_TRY(sl_recovered_keepers_get_evidence(a->sl, a->record, &a->invitation, &a->setup,
+                                                 a->vault, &evidence, err));
     else
         SL_TRY(sl_forward_add_offline_advice(
             sl_invitation_query_keepers(a->sl, &a->invitation, &a->setup, a->vault, &evidence, err),
@@ -296,7 +297,7 @@ static sl_rc check_against_journal(struct acceptance *a, const struct sl_quorum 
     ret->keepers = evidence.keepers;
     ret->answered = evidence.answered;
     ret->revoked = evidence.revoked;
-    list_current_trustees(&evidence, ret);
+    list_new_trustees_if_replaced(&evidence, ret);
     if (!a->self_written)
         SL_TRY(sl_invitation_check_forwarded(&evidence, err));
     return q->count > 0 ? sl_invitation_check_lockers(a->vault, q, err) : SL_OK;
@@ -311,9 +312,9 @@ static sl_rc send_acknowledgement(struct acceptance *a, struct sl_production *pr
     SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_ARMOR_TEXT_MAX);
 
     if (a->job->out == NULL)
-        return sl_trustee_share_confirm(a->sl, prod, &a->share, err);
+        return sl_trustee_share_publish_acceptance(a->sl, prod, &a->share, err);
     SL_TRY(sl_invitation_write_ack_text(prod->vault, &a->share, &text, err));
-    return sl_file_write(a->sl, a->job->out, sl_buf_view(&text), err);
+    return sl_file_write_new(a->sl, a->job->out, sl_buf_view(&text), err);
 }
 
 static sl_rc claim_share_if_new_trustee(struct acceptance *a, struct sl_production *prod,
@@ -332,10 +333,10 @@ static sl_rc claim_share_if_new_trustee(struct acceptance *a, struct sl_producti
                        _("you accepted the invitation as a trustee, but are not finished: your "
                          "share of the key must be read from the journal and confirmed there\n"
                          "  run this next: safelight trustee accept"));
-    sl_rc rc = sl_trustee_share_claim(a->sl, prod, ret, &cause);
+    sl_rc rc = sl_trustee_share_accept_from_dealers(a->sl, prod, ret, &cause);
     if (rc == SL_OK || rc == SL_E_MISSING)
         return SL_OK;
-    return sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
+    return sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
 }
 
 /* ---- Storing the production ---- */
@@ -347,7 +348,7 @@ struct existing_production {
     enum sl_role role;
 };
 
-static sl_rc match_existing_production(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc note_alias_if_same_production(void *ctx, const char *alias, struct sl_err *err)
 {
     struct existing_production *existing = ctx;
     SL_AUTO_FREE(vault) *v = NULL;
@@ -429,7 +430,7 @@ static sl_rc store_new_production(struct acceptance *a, struct sl_production *pr
     SL_TRY(save_granted_lockers(a, prod, ret, err));
     SL_TRY(sl_remembered_save_bundle(a->home, a->vault, a->invitation.bundle, err));
     if (a->record != NULL)
-        SL_TRY(sl_copies_note_restored(a->home, a->vault, err));
+        SL_TRY(sl_copies_set_recoverable_by_phrase(a->home, a->vault, err));
     SL_TRY(
         sl_home_store_new_vault(a->home, a->vault, a->me.passphrase, a->job->at.low_memory, err));
     sl_identity_warn_weak_home_kdf(a->sl, a->me.passphrase, a->home);
@@ -438,7 +439,8 @@ static sl_rc store_new_production(struct acceptance *a, struct sl_production *pr
 
 /* Handles an invitation to a production that the home already has. The saved network proxy stays in
  * use, because a direct connection would reveal this person. Only --proxy replaces it. */
-static sl_rc update_existing_production(struct acceptance *a, const char *alias, struct sl_err *err)
+static sl_rc reuse_state_key_save_share_and_proxy(struct acceptance *a, const char *alias,
+                                                  struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *existing = NULL;
     SL_AUTO_FREE(secret) *share = NULL;
@@ -460,7 +462,7 @@ static sl_rc update_existing_production(struct acceptance *a, const char *alias,
     if (a->job->proxy == NULL)
         return SL_OK;
     memcpy(existing->net.proxy, a->vault->net.proxy, sizeof existing->net.proxy);
-    return sl_home_save_vault(a->home, existing, a->me.passphrase, err);
+    return sl_home_overwrite_vault(a->home, existing, a->me.passphrase, err);
 }
 
 /* Checks the quorum and the share as far as is possible without the journal. */
@@ -487,11 +489,12 @@ static sl_rc check_quorum_and_share(struct acceptance *a, struct sl_quorum *q,
     return SL_OK;
 }
 
-static sl_rc find_existing_production(struct acceptance *a, struct existing_production *existing,
-                                      struct sl_err *err)
+static sl_rc find_production_and_check_role(struct acceptance *a,
+                                            struct existing_production *existing,
+                                            struct sl_err *err)
 {
     if (a->home != NULL)
-        SL_TRY(sl_home_list_productions(a->home, match_existing_production, existing, err));
+        SL_TRY(sl_home_list_productions(a->home, note_alias_if_same_production, existing, err));
     /* A member whom the trustees appointed administrator may have invitations for both roles. */
     bool roles_compatible = existing->role != SL_ROLE_TRUSTEE &&
                             existing->role != SL_ROLE_CAPTURE &&
@@ -511,8 +514,8 @@ static sl_rc find_existing_production(struct acceptance *a, struct existing_prod
 
 /* A home that already has the production may know that the inviter's key is revoked, and must then
  * refuse the journal file (MAIL-4). */
-static sl_rc recheck_journal_file(struct acceptance *a, const struct sl_production *prod,
-                                  struct sl_err *err)
+static sl_rc recheck_journal_file_sender(struct acceptance *a, const struct sl_production *prod,
+                                         struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     char sender[SL_ALIAS_MAX + 1];
@@ -526,10 +529,11 @@ static sl_rc recheck_journal_file(struct acceptance *a, const struct sl_producti
 
 /* An incomplete journal file is not saved, because only `mail open` can ask the user to accept
  * missing entries (MAIL-8). */
-static sl_rc save_journal_file(struct acceptance *a, struct sl_production *prod, struct sl_err *err)
+static sl_rc save_journal_file_if_complete(struct acceptance *a, struct sl_production *prod,
+                                           struct sl_err *err)
 {
     if (!a->mail_incomplete)
-        return sl_mail_copy_add(prod, &a->mail, 0, err);
+        return sl_mail_copy_merge_and_save(prod, &a->mail, 0, err);
     const sl_rc rc = a->share.number > 0 ? send_acknowledgement(a, prod, err) : SL_OK;
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
@@ -538,12 +542,13 @@ static sl_rc save_journal_file(struct acceptance *a, struct sl_production *prod,
                     "opened\n"
                     "  open one with `safelight mail open`; a new trustee then runs: "
                     "safelight trustee accept"));
-    return sl_fail_kind(err, SL_E_RETRY, "mail-incomplete");
+    return sl_set_error_kind(err, SL_E_RETRY, "mail-incomplete");
 }
 
 /* Adds the invitation's keepers to those that the home already has (BACK-7). The merged list is
  * copied back, because the rest of the command may save its own vault. */
-static sl_rc merge_keepers(struct acceptance *a, struct sl_production *prod, struct sl_err *err)
+static sl_rc merge_invitation_keepers(struct acceptance *a, struct sl_production *prod,
+                                      struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) existing = { 0 };
     struct sl_home_at at = a->job->at;
@@ -556,7 +561,7 @@ static sl_rc merge_keepers(struct acceptance *a, struct sl_production *prod, str
     SL_TRY(sl_production_open_with_passphrase(a->sl, &at, a->me.passphrase, &existing, err));
     SL_TRY(sl_invitation_keepers_add(a->sl, &existing, a->vault, a->invitation.signer, check, err));
     if (a->record != NULL)
-        SL_TRY(sl_recovered_keepers_update(a->sl, &existing, a->record, err));
+        SL_TRY(sl_recovered_keepers_adopt_from_folder(a->sl, &existing, a->record, err));
     prod->moves_tried = existing.moves_tried;
     return sl_invitation_keepers_copy(a->sl, existing.vault, a->vault, err);
 }
@@ -570,9 +575,9 @@ static sl_rc accept_invitation(struct acceptance *a, struct sl_accepted *ret, st
     if (a->job->out != NULL)
         SL_TRY(sl_file_must_be_new(a->sl, a->job->out, err));
     SL_TRY(read_and_check_invitation(a, ret, err));
-    SL_TRY(build_vault(a, err));
+    SL_TRY(build_vault_from_invitation(a, err));
     SL_TRY(check_quorum_and_share(a, &q, ret, err));
-    SL_TRY(find_existing_production(a, &existing, err));
+    SL_TRY(find_production_and_check_role(a, &existing, err));
     ret->again = existing.alias[0] != '\0';
     list_original_trustees(a->vault, ret);
     prod.vault = a->vault;
@@ -581,23 +586,23 @@ static sl_rc accept_invitation(struct acceptance *a, struct sl_accepted *ret, st
     prod.low_memory = a->job->at.low_memory;
     if (a->job->confirm != NULL)
         SL_TRY(a->job->confirm(a->job->who, ret, err));
-    SL_TRY(check_against_journal(a, &q, ret, err));
+    SL_TRY(check_invitation_in_journal(a, &q, ret, err));
     SL_TRY(save_imported_identity(a, err));
     prod.home = a->home;
     if (ret->again) {
-        SL_TRY(update_existing_production(a, existing.alias, err));
-        SL_TRY(recheck_journal_file(a, &prod, err));
-        SL_TRY(merge_keepers(a, &prod, err));
+        SL_TRY(reuse_state_key_save_share_and_proxy(a, existing.alias, err));
+        SL_TRY(recheck_journal_file_sender(a, &prod, err));
+        SL_TRY(merge_invitation_keepers(a, &prod, err));
         SL_TRY(save_granted_lockers(a, &prod, ret, err));
         SL_TRY(sl_remembered_save_bundle(a->home, a->vault, a->invitation.bundle, err));
     } else {
         SL_TRY(store_new_production(a, &prod, ret, err));
         if (a->record != NULL)
-            SL_TRY(sl_recovered_keepers_update(a->sl, &prod, a->record, err));
+            SL_TRY(sl_recovered_keepers_adopt_from_folder(a->sl, &prod, a->record, err));
     }
     (void)snprintf(ret->production, sizeof ret->production, "%s", a->vault->alias);
     if (a->mail_path != NULL)
-        SL_TRY(save_journal_file(a, &prod, err));
+        SL_TRY(save_journal_file_if_complete(a, &prod, err));
     return a->share.number > 0 ? send_acknowledgement(a, &prod, err)
                                : claim_share_if_new_trustee(a, &prod, ret, err);
 }
@@ -649,12 +654,12 @@ static sl_rc resume_trustee_acceptance(struct sl *sl, const struct sl_accept *jo
 
     if (!job->trustee || job->out != NULL)
         return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
-    sl_rc rc = sl_production_open_as(sl, &job->at, SL_ROLE_TRUSTEE, &prod, err);
+    sl_rc rc = sl_production_open_requiring_role(sl, &job->at, SL_ROLE_TRUSTEE, &prod, err);
     /* No invitation was accepted in this home before. */
     if (rc == SL_E_MISSING && job->at.production == NULL)
         return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
     SL_TRY(rc);
-    rc = sl_trustee_share_claim(sl, &prod, ret, err);
+    rc = sl_trustee_share_accept_from_dealers(sl, &prod, ret, err);
     if (rc == SL_OK || rc == SL_E_RETRY)
         (void)snprintf(ret->production, sizeof ret->production, "%s", prod.vault->alias);
     ret->lockers = (unsigned)prod.vault->locker_count;

@@ -58,7 +58,7 @@ static sl_rc check_home_is_own(struct recovery *recovery, struct sl_err *err)
                      "  name a new key folder: --home FOLDER"));
 }
 
-static sl_rc save_identity(struct recovery *recovery, struct sl_err *err)
+static sl_rc save_identity_or_check_owner(struct recovery *recovery, struct sl_err *err)
 {
     const struct sl_home_at *at = &recovery->job->at;
 
@@ -113,7 +113,8 @@ static sl_rc write_contact_file(struct recovery *recovery, struct sl_person_show
 
 /* Several keepers in one folder may each have a record of the same production. Only the newest
  * record is kept. */
-static sl_rc keep_newest_record(void *ctx, struct sl_recovery_record *record, struct sl_err *err)
+static sl_rc keep_newest_per_production(void *ctx, struct sl_recovery_record *record,
+                                        struct sl_err *err)
 {
     struct recovery *recovery = ctx;
     size_t i = 0;
@@ -142,7 +143,7 @@ static sl_rc find_recovery_records(struct recovery *recovery, struct sl_err *err
     recovery->records = calloc(RECORDS_MAX, sizeof *recovery->records);
     SL_TRY(sl_check_alloc(recovery->records, err));
     return sl_recovery_record_find(recovery->sl, recovery->job->keeper, recovery->me.person,
-                                   keep_newest_record, recovery, err);
+                                   keep_newest_per_production, recovery, err);
 }
 
 /* A name given with --production applies only to the first production. */
@@ -184,7 +185,7 @@ sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_co
      * found. */
     SL_TRY(sl_recovery_phrase_ask_identity(sl, &job->words, job->keeper, &recovery.me.person, err));
     SL_TRY(find_recovery_records(&recovery, err));
-    SL_TRY(save_identity(&recovery, err));
+    SL_TRY(save_identity_or_check_owner(&recovery, err));
     SL_TRY(rejoin_productions(&recovery, ret, err));
     return job->out != NULL ? write_contact_file(&recovery, &ret->card, err) : SL_OK;
 }

@@ -13,8 +13,8 @@
 #include "members/signers_state.h"
 #include "trustees/motion_handover.h"
 
-sl_rc sl_trustee_share_confirm(struct sl *sl, struct sl_production *prod,
-                               const struct sl_share *share, struct sl_err *err)
+sl_rc sl_trustee_share_publish_acceptance(struct sl *sl, struct sl_production *prod,
+                                          const struct sl_share *share, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
@@ -31,14 +31,14 @@ sl_rc sl_trustee_share_confirm(struct sl *sl, struct sl_production *prod,
     if (sl_production_load_journal_or_mail(sl, prod, &j, &cause) != SL_OK)
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     return sl_forward_add_offline_advice(
-        sl_signers_publish_and_announce(sl, prod, j, &content, err),
+        sl_signers_publish_and_announce_key(sl, prod, j, &content, err),
         _("or offline: safelight trustee accept INVITATION --out FILE, and "
           "send FILE to the administrator"),
         err);
 }
 
-sl_rc sl_trustee_share_claim(struct sl *sl, struct sl_production *prod, struct sl_accepted *ret,
-                             struct sl_err *err)
+sl_rc sl_trustee_share_accept_from_dealers(struct sl *sl, struct sl_production *prod,
+                                           struct sl_accepted *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
 

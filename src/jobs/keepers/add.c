@@ -45,8 +45,8 @@ static uint8_t pick_rarest_shard_number(const uint8_t use[SL_SHARDS_MAX])
  * another copy of this home may be adding a keeper that we cannot see (DEED-25). A stolen key can
  * claim every number in its sessions. The fallback is then a number that no trusted session uses,
  * and finally any that is free in the vault (DEED-18). */
-static sl_rc pick_shard_number(const struct sl_vault *v, const struct sl_journal *j, uint8_t *ret,
-                               struct sl_err *err)
+static sl_rc pick_unused_shard_number(const struct sl_vault *v, const struct sl_journal *j,
+                                      uint8_t *ret, struct sl_err *err)
 {
     enum { FREE, IN_A_SESSION, IN_A_TRUSTED_SESSION, WITH_FOOTAGE, IN_THE_VAULT };
     uint8_t use[SL_SHARDS_MAX] = { FREE };
@@ -61,7 +61,7 @@ static sl_rc pick_shard_number(const struct sl_vault *v, const struct sl_journal
             if (use[s.summary.slots[i].shard] < level)
                 use[s.summary.slots[i].shard] = level;
     }
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     for (size_t i = 0; i < v->keeper_count; i++)
         use[v->keepers[i].shard] = IN_THE_VAULT;
     *ret = pick_rarest_shard_number(use);
@@ -122,7 +122,7 @@ static sl_rc append_keeper_to_vault(struct sl *sl, const struct sl_keeper_add *j
     v->keepers[keeper_index] = *spec;
     SL_TRY(read_credentials(sl, job, v, keeper_index, err));
     SL_TRY(sl_keeper_kind_of(v->keepers[keeper_index].url, &kind, err));
-    SL_TRY(sl_credentials_check_outside_home(sl, &job->at, &v->keepers[keeper_index], err));
+    SL_TRY(sl_credentials_reject_keeper_in_home(sl, &job->at, &v->keepers[keeper_index], err));
     SL_TRY(sl_credentials_pin_host_key(sl, &job->at, v, keeper_index, err));
     sl_credentials_warn_file_system(sl, &v->keepers[keeper_index]);
     sl_id_generate(&v->keepers[keeper_index].id);
@@ -192,12 +192,12 @@ static sl_rc create_and_save_keeper(struct sl *sl, struct sl_production *prod, s
     rc = sl_connector_test_upload(sl_context_os(sl), prod->vault, keeper_index, err);
     SL_TRY(sl_note(err, rc, _("testing the new keeper '%s'"),
                    prod->vault->keepers[keeper_index].alias));
-    (void)sl_append_rights_request(prod->vault, keeper_index, k);
-    return sl_home_save_vault(prod->home, prod->vault, prod->passphrase, err);
+    (void)sl_append_rights_obtain_token(prod->vault, keeper_index, k);
+    return sl_home_overwrite_vault(prod->home, prod->vault, prod->passphrase, err);
 }
 
-static sl_rc estimate_fill_size(const struct sl_journal *j, struct sl_filled *ret,
-                                struct sl_err *err)
+static sl_rc estimate_data_for_new_keeper(const struct sl_journal *j, struct sl_filled *ret,
+                                          struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
@@ -206,7 +206,7 @@ static sl_rc estimate_fill_size(const struct sl_journal *j, struct sl_filled *re
             ret->shards += e.pack_count;
     }
     ret->bytes = ret->shards * SL_SHARD_BYTES + ret->slips * SL_STORED_ENTRY_BYTES;
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* An existing name resumes an earlier run of the command, so the address must be the same as it was
@@ -262,11 +262,11 @@ static sl_rc publish_and_fill_keeper(struct sl *sl, const struct sl_keeper_add *
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
-    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
     if (!is_keeper_in_journal(j, &prod->vault->keepers[keeper_index])) {
         SL_TRY(publish_keeper_entry(sl, prod, j, keeper_index, err));
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+        SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
     }
     SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
     return sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
@@ -282,9 +282,9 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
 
     *ret = (struct sl_filled){ 0 };
     SL_TRY(sl_keeper_parse_spec(job->keeper, &spec, err));
-    SL_TRY(sl_production_open_as(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     /* All keepers must be known, so that the new shard number is really unused. */
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
     bool known = sl_production_find_keeper(prod.vault, spec.alias, &keeper_index, NULL) == SL_OK;
@@ -294,16 +294,16 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
         SL_TRY(check_same_address(prod.vault, keeper_index, &spec, err));
     } else {
         warn_if_half_unreachable(sl, j);
-        SL_TRY(pick_shard_number(prod.vault, j, &spec.shard, err));
+        SL_TRY(pick_unused_shard_number(prod.vault, j, &spec.shard, err));
         if (prod.vault->keeper_count == SL_KEEPERS_MAX)
-            SL_TRY(sl_added_keepers_free_slot(sl, &prod, j, err));
+            SL_TRY(sl_added_keepers_drop_weakest(sl, &prod, j, err));
         keeper_index = prod.vault->keeper_count;
         SL_TRY(append_keeper_to_vault(sl, job, prod.vault, &spec, err));
-        SL_TRY(sl_moved_keeper_check_distinct(sl, prod.vault, keeper_index, err));
+        SL_TRY(sl_moved_keeper_reject_shared_folder(sl, prod.vault, keeper_index, err));
     }
     if (job->dry_run)
         return known ? sl_keepers_fill(sl, &prod, j, keeper_index, true, ret, err)
-                     : estimate_fill_size(j, ret, err);
+                     : estimate_data_for_new_keeper(j, ret, err);
     /* This journal was loaded without the new keeper, and must be loaded again. */
     sl_journal_free(SL_TAKE(j));
     if (!known)

@@ -64,7 +64,8 @@ struct copy_merge {
     bool announced;
 };
 
-static sl_rc copy_if_missing(void *ctx, const struct sl_object *name, uint64_t, struct sl_err *err)
+static sl_rc copy_object_if_missing(void *ctx, const struct sl_object *name, uint64_t,
+                                    struct sl_err *err)
 {
     struct copy_merge *merge = ctx;
     const struct sl_view content = { merge->buffer, sl_object_bytes(name->kind) };
@@ -113,15 +114,16 @@ static sl_rc merge_into_chosen_copy(struct sl *sl, const struct sl_keeper_config
         .sl = sl, .all = all, .chosen = chosen, .buffer = malloc(SL_SHARD_BYTES)
     };
     SL_TRY(sl_check_alloc(merge.buffer, err));
-    sl_rc rc = sl_keeper_list(listed, SL_OBJECT_SHARD, copy_if_missing, &merge, NULL, err);
+    sl_rc rc = sl_keeper_list(listed, SL_OBJECT_SHARD, copy_object_if_missing, &merge, NULL, err);
     if (rc == SL_OK)
-        rc = sl_keeper_list(listed, SL_OBJECT_ENTRY, copy_if_missing, &merge, NULL, err);
+        rc = sl_keeper_list(listed, SL_OBJECT_ENTRY, copy_object_if_missing, &merge, NULL, err);
     free(merge.buffer);
     return rc;
 }
 
-static sl_rc merge_and_rename_copies(struct sl *sl, struct sl_production *prod, size_t keeper_index,
-                                     const char *root, unsigned *other_copies, struct sl_err *err)
+static sl_rc merge_and_retire_keeper_copies(struct sl *sl, struct sl_production *prod,
+                                            size_t keeper_index, const char *root,
+                                            unsigned *other_copies, struct sl_err *err)
 {
     struct sl_keeper_config config;
 
@@ -129,7 +131,7 @@ static sl_rc merge_and_rename_copies(struct sl *sl, struct sl_production *prod, 
     SL_TRY(sl_named_folder_reset_repair_round(prod, keeper_index, err));
     SL_TRY(sl_note(err, merge_into_chosen_copy(sl, &config, root, err),
                    _("completing the chosen copy; nothing was renamed")));
-    SL_TRY(sl_keeper_choose_copy(&config, root, other_copies, err));
+    SL_TRY(sl_keeper_rename_other_copies(&config, root, other_copies, err));
     sl_log(sl, SL_SAY_INFO, "%s",
            _("keep the renamed copy until a member has verified the chosen one: safelight repair"));
     return SL_OK;
@@ -148,7 +150,7 @@ static sl_rc choose_keeper_folder(struct sl *sl, struct sl_production *prod, siz
         sl_vault_keeper_config(sl_context_os(sl), prod->vault, keeper_index, &config);
         const sl_rc rc = sl_keeper_count_other_copies(&config, root, other_copies, &cause);
         if (rc == SL_OK && *other_copies > 0)
-            return merge_and_rename_copies(sl, prod, keeper_index, root, other_copies, err);
+            return merge_and_retire_keeper_copies(sl, prod, keeper_index, root, other_copies, err);
         if (rc != SL_E_MISSING)
             return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
     } else if (prod->vault->journal_identity == NULL ||
@@ -165,7 +167,7 @@ static sl_rc choose_keeper_folder(struct sl *sl, struct sl_production *prod, siz
               "  ask the administrator to run `safelight keeper move`, and for a new kit"),
             sl_printable(root).text);
     *other_copies = 0;
-    return sl_named_folder_use_keeper(sl, prod, root, &k.id, true, err);
+    return sl_named_folder_save_as_keeper_path(sl, prod, root, &k.id, true, err);
 }
 
 /* A received copy never becomes the keeper, so no address changes and no folder is renamed. */
@@ -174,7 +176,7 @@ static sl_rc choose_received_folder(struct sl *sl, struct sl_production *prod, c
 {
     size_t keeper_index = 0;
 
-    SL_TRY(sl_received_remember(sl, prod, root, err));
+    SL_TRY(sl_received_save_path_and_keepers(sl, prod, root, err));
     sl_log(sl, SL_SAY_INFO,
            _("'%s' has a copy from parcels: this key folder now reads from it, but it does not "
              "count as a keeper"),
@@ -197,7 +199,8 @@ sl_rc sl_keeper_choose_one(struct sl *sl, const struct sl_home_at *at, const cha
     for (size_t i = 0; i < named.count && !folder_contains_keeper(&named, v, alias, &keeper_index);
          i++)
         if (sl_keepers_index_of(v, &named.ids[i]) == v->keeper_count)
-            SL_TRY(sl_named_folder_use_keeper(sl, &prod, named.root, &named.ids[i], false, err));
+            SL_TRY(sl_named_folder_save_as_keeper_path(sl, &prod, named.root, &named.ids[i], false,
+                                                       err));
     *other_copies = 0;
     if (!folder_contains_keeper(&named, v, alias, &keeper_index))
         return named.received_count > 0 ? choose_received_folder(sl, &prod, alias, named.root, err)

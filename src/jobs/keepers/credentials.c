@@ -100,7 +100,7 @@ sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_
         rc = SL_OK;
     }
     if (rc == SL_OK)
-        sl_connector_record_result(&connector, keeper_index, SL_OK, NULL);
+        sl_connector_record_reachability(&connector, keeper_index, SL_OK, NULL);
     /* Free the keeper handle first, because it points into the connector. */
     sl_keeper_free(SL_TAKE(k));
     sl_connector_clear(&connector);
@@ -135,5 +135,5 @@ sl_rc sl_keepers_credentials_save(struct sl *sl, const struct sl_production *pro
      * credentials. */
     if (prod->vault->role == SL_ROLE_ADMIN && affected != 0)
         SL_TRY(sl_stale_credentials_note_change(sl, prod, keeper_index, affected, err));
-    return sl_home_save_vault(prod->home, current, prod->passphrase, err);
+    return sl_home_overwrite_vault(prod->home, current, prod->passphrase, err);
 }

@@ -19,9 +19,10 @@ struct fill_options {
     bool dry_run, quick;
 };
 
-static sl_rc fill_keeper(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                         size_t keeper_index, struct fill_options options, struct sl_filled *ret,
-                         struct sl_err *err)
+static sl_rc copy_missing_data_to_keeper(struct sl *sl, struct sl_production *prod,
+                                         struct sl_journal *j, size_t keeper_index,
+                                         struct fill_options options, struct sl_filled *ret,
+                                         struct sl_err *err)
 {
     struct sl_audit_args args = {
         .os = sl_context_os(sl),
@@ -65,8 +66,8 @@ static sl_rc fill_keeper(struct sl *sl, struct sl_production *prod, struct sl_jo
 sl_rc sl_keepers_fill(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                       size_t keeper_index, bool dry_run, struct sl_filled *ret, struct sl_err *err)
 {
-    return fill_keeper(sl, prod, j, keeper_index, (struct fill_options){ .dry_run = dry_run }, ret,
-                       err);
+    return copy_missing_data_to_keeper(sl, prod, j, keeper_index,
+                                       (struct fill_options){ .dry_run = dry_run }, ret, err);
 }
 
 /* Without another keeper to compare it with, a keeper seems complete even if it is far out of
@@ -167,13 +168,13 @@ static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, co
 
     *ret = (struct sl_filled){ 0 };
     SL_TRY(sl_production_open(sl, at, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &keeper_index, err));
     sl_received_settings_of(prod.vault)->excluded = 1u << keeper_index;
     if (!options.dry_run && prod.vault->journal_identity != NULL)
         SL_TRY(copy_from_own_received(sl, prod.vault, keeper_index, &options, &copied, err));
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
-    const sl_rc rc = fill_keeper(sl, &prod, j, keeper_index, options, ret, err);
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
+    const sl_rc rc = copy_missing_data_to_keeper(sl, &prod, j, keeper_index, options, ret, err);
     count_as_copied(&copied, ret);
     SL_TRY(rc);
     return check_other_keeper_answered(prod.vault, j, keeper_index, err);

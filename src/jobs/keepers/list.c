@@ -12,8 +12,8 @@
 #include "home/lost_keepers.h"
 #include "transfer/ledger_verified.h"
 
-static sl_rc count_object(void *ctx, const struct sl_object *name, uint64_t bytes,
-                          struct sl_err *err)
+static sl_rc increment_object_count(void *ctx, const struct sl_object *name, uint64_t bytes,
+                                    struct sl_err *err)
 {
     uint64_t *count = ctx;
 
@@ -56,9 +56,10 @@ static void count_shards_and_entries(const struct sl_os *os, struct sl_keeper *k
     struct sl_err cause = { 0 };
     struct timespec now = { 0 };
 
-    sl_rc rc = sl_keeper_list(k, SL_OBJECT_SHARD, count_object, &line->shards, NULL, &cause);
+    sl_rc rc =
+        sl_keeper_list(k, SL_OBJECT_SHARD, increment_object_count, &line->shards, NULL, &cause);
     if (rc == SL_OK)
-        rc = sl_keeper_list(k, SL_OBJECT_ENTRY, count_object, &line->slips, NULL, &cause);
+        rc = sl_keeper_list(k, SL_OBJECT_ENTRY, increment_object_count, &line->slips, NULL, &cause);
     line->listed = rc == SL_OK;
     if (line->listed && os->clock(os->self, &now) == 0)
         line->counted = now.tv_sec;
@@ -93,7 +94,8 @@ struct inspection {
     struct sl_keeper_location *locations;
 };
 
-static sl_rc inspect_keeper(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
+static sl_rc open_keeper_and_count_objects(void *ctx, size_t keeper_index, unsigned worker,
+                                           struct sl_err *err)
 {
     struct inspection *inspection = ctx;
     struct sl_keeper_line *line = &inspection->lines[keeper_index];
@@ -119,7 +121,7 @@ void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, boo
                                               .max_threads = prod->vault->net.connections > 0
                                                                  ? prod->vault->net.connections
                                                                  : SL_KEEPERS_MAX,
-                                              .query_keeper = inspect_keeper,
+                                              .query_keeper = open_keeper_and_count_objects,
                                               .ctx = &inspection };
     struct sl_connector_results results;
 

@@ -33,7 +33,7 @@ sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char 
     unsigned remaining = 0;
     size_t keeper_index = 0;
 
-    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &keeper_index, err));
     for (size_t i = 0; i < prod.vault->keeper_count; i++)
         remaining += i != keeper_index && !sl_vault_keeper_is_lost(prod.vault, i);

@@ -57,7 +57,8 @@ static sl_rc pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_
     /* Restore the original order of the labels, so that they do not look changed and cause a
      * journal entry. */
     *k = original;
-    return rc != SL_OK && sl_keeper_needs_host_key(k) ? sl_fail(err, rc, "%s", cause.text) : SL_OK;
+    return rc != SL_OK && sl_keeper_is_sftp_without_host_key(k) ? sl_fail(err, rc, "%s", cause.text)
+                                                                : SL_OK;
 }
 
 /* Reads the credentials from the --access file. With "@FILE[,labels]", FILE has both the address
@@ -83,8 +84,9 @@ static sl_rc read_credentials(struct sl *sl, const struct sl_keeper_move *job, s
 
 /* Sets the new address in the vault in memory. Labels that the user does not give again keep their
  * values. */
-static sl_rc apply_new_address(struct sl *sl, const struct sl_keeper_move *job, struct sl_vault *v,
-                               size_t keeper_index, unsigned *affected, struct sl_err *err)
+static sl_rc set_keeper_address_in_memory(struct sl *sl, const struct sl_keeper_move *job,
+                                          struct sl_vault *v, size_t keeper_index,
+                                          unsigned *affected, struct sl_err *err)
 {
     char text[SL_ALIAS_MAX + SL_KEEPER_URL_MAX + SL_KEEPER_LABELS_MAX + 3];
     struct sl_keeper_info *k = &v->keepers[keeper_index], to = { 0 };
@@ -102,7 +104,7 @@ static sl_rc apply_new_address(struct sl *sl, const struct sl_keeper_move *job, 
         SL_TRY(sl_keeper_inherit_labels(&to, k->labels, err));
         memcpy(k->labels, to.labels, sizeof k->labels);
     }
-    SL_TRY(sl_credentials_check_outside_home(sl, &job->at, k, err));
+    SL_TRY(sl_credentials_reject_keeper_in_home(sl, &job->at, k, err));
     return pin_host_key(sl, &job->at, v, keeper_index, labels_given, err);
 }
 
@@ -149,8 +151,8 @@ static sl_rc check_keeper_at_new_address(struct sl *sl, const struct sl_vault *v
 
 /* Other homes use the MOVED entry with the latest time (DEED-21), so the new entry must be dated
  * after the last one. */
-static sl_rc ensure_clock_after_entry(struct sl *sl, const struct sl_journal_entry *last,
-                                      const char *alias, struct sl_err *err)
+static sl_rc wait_for_clock_to_pass_entry(struct sl *sl, const struct sl_journal_entry *last,
+                                          const char *alias, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
     struct timespec now = { 0 };
@@ -182,7 +184,7 @@ static sl_rc publish_moved_entry(struct sl *sl, struct sl_production *prod, stru
         strcmp(recorded.labels, moved.keeper.labels) == 0)
         return SL_OK;
     if (last != NULL)
-        SL_TRY(ensure_clock_after_entry(sl, last, moved.keeper.alias, err));
+        SL_TRY(wait_for_clock_to_pass_entry(sl, last, moved.keeper.alias, err));
     SL_TRY(sl_keeper_moved_body_write(&moved, &body, err));
     content.journal_body = sl_buf_view(&body);
     return sl_entries_publish(sl, prod, j, &content, 1, err);
@@ -190,15 +192,15 @@ static sl_rc publish_moved_entry(struct sl *sl, struct sl_production *prod, stru
 
 /* ---- The command ---- */
 
-static sl_rc report_stale_credentials(struct sl *sl, const struct sl_keeper_move *job,
-                                      struct sl_production *prod, size_t keeper_index,
-                                      struct sl_err *err)
+static sl_rc list_who_needs_new_credentials(struct sl *sl, const struct sl_keeper_move *job,
+                                            struct sl_production *prod, size_t keeper_index,
+                                            struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
     if (job->due == NULL || prod->vault->role != SL_ROLE_ADMIN)
         return SL_OK;
-    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
     return sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->who, err);
 }
 
@@ -216,25 +218,26 @@ static sl_rc change_credentials(struct sl *sl, const struct sl_keeper_move *job,
                                        &affected, err));
     SL_TRY(sl_keepers_credentials_test(sl, prod->vault, keeper_index, err));
     SL_TRY(sl_keepers_credentials_save(sl, prod, keeper_index, affected, err));
-    return report_stale_credentials(sl, job, prod, keeper_index, err);
+    return list_who_needs_new_credentials(sl, job, prod, keeper_index, err);
 }
 
-static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
-                         struct sl_production *prod, size_t keeper_index, struct sl_err *err)
+static sl_rc change_and_publish_address(struct sl *sl, const struct sl_keeper_move *job,
+                                        struct sl_production *prod, size_t keeper_index,
+                                        struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     const struct sl_keeper_info *k = &prod->vault->keepers[keeper_index], before = *k;
     struct sl_err cause = { 0 };
     unsigned affected = 0;
 
-    SL_TRY(apply_new_address(sl, job, prod->vault, keeper_index, &affected, err));
+    SL_TRY(set_keeper_address_in_memory(sl, job, prod->vault, keeper_index, &affected, err));
     bool has_credentials = job->access != NULL || job->place[0] == '@';
     bool address_changes = strcmp(before.url, k->url) != 0;
     SL_TRY(check_keeper_at_new_address(sl, prod->vault, keeper_index, err));
     /* Check only a changed address, so that two keepers that already share a location can still get
      * new credentials or a new host key. */
     if (address_changes)
-        SL_TRY(sl_moved_keeper_check_distinct(sl, prod->vault, keeper_index, err));
+        SL_TRY(sl_moved_keeper_reject_shared_folder(sl, prod->vault, keeper_index, err));
     if (address_changes)
         sl_credentials_warn_file_system(sl, k);
     if (has_credentials) {
@@ -242,17 +245,17 @@ static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
         SL_TRY(sl_keepers_credentials_save(sl, prod, keeper_index, affected, err));
     }
     if (has_credentials && !address_changes && strcmp(before.labels, k->labels) == 0)
-        return report_stale_credentials(sl, job, prod, keeper_index, err);
+        return list_who_needs_new_credentials(sl, job, prod, keeper_index, err);
     /* Do not report or try the outdated address that the journal still has for this keeper. */
     prod->moves_tried |= 1u << keeper_index;
-    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
     sl_rc publish_rc = publish_moved_entry(sl, prod, j, keeper_index, &cause);
     /* After SL_E_RETRY the entry waits in the spool and is sent later, so the move continues. */
     if (publish_rc != SL_OK && publish_rc != SL_E_RETRY)
         return sl_fail(err, publish_rc, "%s", cause.text);
     SL_TRY(sl_moved_keeper_save_address(prod, keeper_index, err));
     sl_journal_free(SL_TAKE(j));
-    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
     SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
     if (has_credentials)
         SL_TRY(sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->who, err));
@@ -270,10 +273,10 @@ sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct
                          "--access FILE"),
                        sl_printable(job->alias).text);
     if (job->place != NULL)
-        SL_TRY(sl_production_open_as(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
+        SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
     else
         SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     SL_TRY(sl_keepers_find_by_name(sl, &prod, job->alias, &keeper_index, err));
-    return job->place != NULL ? move_keeper(sl, job, &prod, keeper_index, err)
+    return job->place != NULL ? change_and_publish_address(sl, job, &prod, keeper_index, err)
                               : change_credentials(sl, job, &prod, keeper_index, err);
 }

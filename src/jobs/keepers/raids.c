@@ -17,8 +17,8 @@ struct raid_list {
 
 /* `lost_together` is a mask of the keepers that would be lost with this one even if their labels
  * differ, or 0 if none are known. */
-static void add_keeper_to_raid(struct raid_list *r, const char *category, const char *name,
-                               unsigned keeper_index, uint32_t lost_together)
+static void add_keeper_to_loss_group(struct raid_list *r, const char *category, const char *name,
+                                     unsigned keeper_index, uint32_t lost_together)
 {
     if (name[0] == '\0')
         return;
@@ -56,12 +56,12 @@ static void find_failure_domains(const struct sl_vault *v,
 
     for (size_t i = 0; i < v->keeper_count; i++)
         keepers[i] = (struct sl_domain_keeper){ &v->keepers[i], &locations[i] };
-    sl_domain_find_shared(keepers, v->keeper_count, ret);
+    sl_domain_find_keepers_lost_together(keepers, v->keeper_count, ret);
 }
 
-void sl_keepers_list_raids(const struct sl_vault *v, const struct sl_keeper_line *lines,
-                           const struct sl_keeper_location *locations,
-                           struct sl_status_raid ret[SL_RAIDS_MAX], unsigned *count)
+void sl_keepers_group_by_shared_risk(const struct sl_vault *v, const struct sl_keeper_line *lines,
+                                     const struct sl_keeper_location *locations,
+                                     struct sl_status_raid ret[SL_RAIDS_MAX], unsigned *count)
 {
     struct raid_list r = { ret, count };
     unsigned n = (unsigned)v->keeper_count;
@@ -71,15 +71,15 @@ void sl_keepers_list_raids(const struct sl_vault *v, const struct sl_keeper_line
     find_failure_domains(v, locations, lost_together);
     for (unsigned i = 0; i < n; i++)
         if (!lines[i].lost && can_machine_erase_keeper(v, i, &lines[i]))
-            add_keeper_to_raid(&r, "machine", "-", i, 0);
+            add_keeper_to_loss_group(&r, "machine", "-", i, 0);
     for (unsigned i = 0; i < n; i++) {
         bool has_device_label = lines[i].device[0] != '\0';
         if (lines[i].lost)
             continue;
-        add_keeper_to_raid(&r, "device", has_device_label ? lines[i].device : lines[i].disk, i,
-                           lost_together[i]);
-        add_keeper_to_raid(&r, "operator", lines[i].operator_, i, 0);
-        add_keeper_to_raid(&r, "country", lines[i].country, i, 0);
+        add_keeper_to_loss_group(&r, "device", has_device_label ? lines[i].device : lines[i].disk,
+                                 i, lost_together[i]);
+        add_keeper_to_loss_group(&r, "operator", lines[i].operator_, i, 0);
+        add_keeper_to_loss_group(&r, "country", lines[i].country, i, 0);
     }
     for (unsigned i = 0; i < *count; i++)
         ret[i].taken = (unsigned)__builtin_popcount(ret[i].keepers);
@@ -88,8 +88,8 @@ void sl_keepers_list_raids(const struct sl_vault *v, const struct sl_keeper_line
 /* Returns how many keepers would still hold the least protected roll. A roll that already has too
  * few keepers would hide the raid's effect on the others, so it counts only if all rolls have too
  * few. */
-static unsigned count_survivors(const struct sl_status *status, const struct sl_table *sets,
-                                uint32_t lost_mask)
+static unsigned count_worst_roll_survivors(const struct sl_status *status,
+                                           const struct sl_table *sets, uint32_t lost_mask)
 {
     unsigned min_restorable = SL_KEEPERS_MAX, min_of_all = SL_KEEPERS_MAX;
 
@@ -106,7 +106,7 @@ static unsigned count_survivors(const struct sl_status *status, const struct sl_
     return min_restorable < SL_KEEPERS_MAX ? min_restorable : min_of_all;
 }
 
-void sl_keepers_count_survivors(struct sl_status *status, const struct sl_table *sets)
+void sl_keepers_count_raid_survivors(struct sl_status *status, const struct sl_table *sets)
 {
     status->here = 0;
     for (unsigned i = 0; i < status->keeper_count; i++)
@@ -116,9 +116,9 @@ void sl_keepers_count_survivors(struct sl_status *status, const struct sl_table 
     status->have_all = status->here;
     for (size_t i = 0; i < sets->count; i++)
         status->have_all &= sl_table_get_number(sets, i);
-    status->left = count_survivors(status, sets, 0);
+    status->left = count_worst_roll_survivors(status, sets, 0);
     for (unsigned i = 0; i < status->raid_count; i++) {
-        status->raids[i].left = count_survivors(status, sets, status->raids[i].keepers);
+        status->raids[i].left = count_worst_roll_survivors(status, sets, status->raids[i].keepers);
         status->raids[i].suffice = status->raids[i].left >= status->need;
     }
 }

@@ -144,7 +144,7 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
         SL_TRY(use_keepers_of_new_kit(sl, &job->at, job->newer, &prod, err));
     /* Loading the journal sends the waiting entries, so that they arrive before the footage. */
     if (prod.vault->person != NULL && prod.vault->journal_identity != NULL)
-        (void)sl_production_load_journal(sl, &prod, false, &j, NULL);
+        (void)sl_production_load_and_sync_journal(sl, &prod, false, &j, NULL);
     const struct sl_uploader_args args = { .os = sl_context_os(sl),
                                            .reporter = &prod.reporter,
                                            .home = prod.home,

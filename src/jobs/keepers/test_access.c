@@ -23,8 +23,8 @@ struct object_sample {
     size_t count;
 };
 
-static sl_rc add_to_sample(void *ctx, const struct sl_object *name, uint64_t bytes,
-                           struct sl_err *err)
+static sl_rc collect_first_object_names(void *ctx, const struct sl_object *name, uint64_t bytes,
+                                        struct sl_err *err)
 {
     struct object_sample *sample = ctx;
 
@@ -117,8 +117,8 @@ static bool can_verify_stored_entry(struct sl_keeper *k, const struct sl_object 
     return rc == SL_OK && sl_proof_is_sufficient(proof);
 }
 
-static sl_rc test_keeper(const struct sl_os *os, struct sl_keeper *k, struct sl_keeper_tested *ret,
-                         struct sl_err *err)
+static sl_rc test_keeper_speed_and_rights(const struct sl_os *os, struct sl_keeper *k,
+                                          struct sl_keeper_tested *ret, struct sl_err *err)
 {
     struct object_sample entries = { 0 }, shards = { 0 };
     struct sl_keeper_permissions permissions = { 0 };
@@ -126,8 +126,8 @@ static sl_rc test_keeper(const struct sl_os *os, struct sl_keeper *k, struct sl_
     struct sl_err cause = { 0 };
 
     SL_TRY(sl_check_alloc(buffer, err));
-    (void)sl_keeper_list(k, SL_OBJECT_ENTRY, add_to_sample, &entries, NULL, NULL);
-    (void)sl_keeper_list(k, SL_OBJECT_SHARD, add_to_sample, &shards, NULL, NULL);
+    (void)sl_keeper_list(k, SL_OBJECT_ENTRY, collect_first_object_names, &entries, NULL, NULL);
+    (void)sl_keeper_list(k, SL_OBJECT_SHARD, collect_first_object_names, &shards, NULL, NULL);
     measure_latency(os, k, &entries, buffer, ret);
     bool accepts_shards = measure_write_and_read_speed(os, k, &shards, buffer, ret);
     sl_rc rc = sl_keeper_test_permissions(k, &permissions, &cause);
@@ -184,7 +184,7 @@ static sl_rc connect_and_test(struct sl *sl, const struct sl_connector *connecto
     sl_rc rc = sl_connector_open_keeper(connector, keeper_index, &k, &cause);
     result->away = rc != SL_OK;
     if (!result->away)
-        return test_keeper(connector->os, k, result, err);
+        return test_keeper_speed_and_rights(connector->os, k, result, err);
     sl_keepers_copy_first_line(result->trouble, sizeof result->trouble, cause.text);
     if (rc == SL_E_REFUSED)
         warn_access_refused(sl, info, cause.text);

@@ -21,8 +21,8 @@ static const char *or_empty(const char *text)
     return text != NULL ? text : "";
 }
 
-static sl_rc read_address(struct sl *sl, const struct sl_keeper_trial *job,
-                          struct sl_pasted_address *ret, struct sl_err *err)
+static sl_rc parse_server_address(struct sl *sl, const struct sl_keeper_trial *job,
+                                  struct sl_pasted_address *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file = NULL;
     SL_AUTO_FREE(secret) *buffer = NULL;
@@ -38,9 +38,10 @@ static sl_rc read_address(struct sl *sl, const struct sl_keeper_trial *job,
     }
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(text.len) + 1, &buffer, err));
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(buffer), SL_TEXT_OUTPUT_MAX(text.len));
-    SL_TRY(sl_text_normalise_file(text, &plain, err));
+    SL_TRY(sl_text_normalise_utf8_and_spaces(text, &plain, err));
     SL_TRY(sl_pasted_address_parse(sl_buf_view(&plain), kind, ret, err));
-    return sl_pasted_address_complete(ret, or_empty(job->account), or_empty(job->folder), err);
+    return sl_pasted_address_add_account_and_folder(ret, or_empty(job->account),
+                                                    or_empty(job->folder), err);
 }
 
 static bool has_credential(const struct sl_secret *credentials, const char *name)
@@ -57,9 +58,9 @@ static void note_missing_field(struct sl_keeper_tried *result, const char *field
         result->missing[result->missing_count++] = field;
 }
 
-static sl_rc describe_address(const struct sl_pasted_address *address,
-                              const struct sl_secret *credentials, struct sl_keeper_tried *result,
-                              struct sl_err *err)
+static sl_rc find_kind_and_missing_fields(const struct sl_pasted_address *address,
+                                          const struct sl_secret *credentials,
+                                          struct sl_keeper_tried *result, struct sl_err *err)
 {
     const struct sl_net_url *u = &address->url;
     struct sl_keeper_info info = { 0 };
@@ -132,7 +133,7 @@ static sl_rc test_server(struct sl *sl, const struct sl_keeper_trial *job, struc
                                              .credentials = v->credentials[0] };
     rc = sl_server_test_run(&config, address, &test, err);
     sl_connector_clear(&connector);
-    SL_TRY(describe_address(address, v->credentials[0], ret, err));
+    SL_TRY(find_kind_and_missing_fields(address, v->credentials[0], ret, err));
     ret->tested = rc == SL_OK;
     ret->written = test.written;
     ret->left = test.probe_remains;
@@ -150,22 +151,23 @@ sl_rc sl_keeper_try_address(struct sl *sl, const struct sl_keeper_trial *job,
     *ret = (struct sl_keeper_tried){ .kind = "" };
     SL_TRY(sl_vault_new(&v, err));
     SL_TRY(configure_network(sl, job, v, err));
-    SL_TRY(sl_fail_kind(err, read_address(sl, job, &address, err), "bad-address"));
+    SL_TRY(sl_set_error_kind(err, parse_server_address(sl, job, &address, err), "bad-address"));
     /* The message does not repeat the link, because a link gives access. */
-    if (address.url.scheme[0] == '\0' && sl_cloud_link_matches(&address.url))
+    if (address.url.scheme[0] == '\0' && sl_cloud_link_is_file_sharing_url(&address.url))
         return SL_FAIL_AS("cloud-link", err, SL_E_USAGE,
                           _("a link to a cloud drive cannot be a keeper, but it can carry parcels\n"
                             "  offload to disks, run '%s', and upload the files of that folder"),
                           "safelight send --parcels DIR");
-    SL_TRY(sl_fail_kind(err, describe_address(&address, NULL, ret, err), "bad-address"));
+    SL_TRY(sl_set_error_kind(err, find_kind_and_missing_fields(&address, NULL, ret, err),
+                             "bad-address"));
     if (job->access == NULL)
         return SL_OK;
     struct sl_keeper_info *k = &v->keepers[v->keeper_count++];
     (void)snprintf(k->alias, sizeof k->alias, "%.*s", (int)SL_ALIAS_MAX, address.url.host);
     SL_TRY(sl_pasted_address_to_keeper(&address, k, err));
-    SL_TRY(sl_fail_kind(err, sl_credentials_load_file(sl, v, 0, job->access, NULL, 0, err),
-                        "bad-credentials"));
-    SL_TRY(describe_address(&address, v->credentials[0], ret, err));
+    SL_TRY(sl_set_error_kind(err, sl_credentials_load_file(sl, v, 0, job->access, NULL, 0, err),
+                             "bad-credentials"));
+    SL_TRY(find_kind_and_missing_fields(&address, v->credentials[0], ret, err));
     if (ret->missing_count > 0)
         return SL_FAIL_AS("incomplete", err, SL_E_USAGE,
                           _("the server was not tested, because this is missing: %s"),

@@ -43,7 +43,7 @@ static sl_rc fail_invalid_reply(struct sl_err *err)
                   _("this reply file contains an entry that Safelight would not put in one: "
                     "nothing was stored\n"
                     "  call the person who should have sent it"));
-    return sl_fail_kind(err, SL_E_REFUSED, "mail-invalid");
+    return sl_set_error_kind(err, SL_E_REFUSED, "mail-invalid");
 }
 
 static sl_rc verify_reply_entry(struct sl_mail_carrier *carrier, size_t index, struct sl_err *err)
@@ -79,8 +79,8 @@ static sl_rc is_entry_new(const struct sl_mail_carrier *carrier, const struct sl
 }
 
 /* MAIL-10: every entry of the reply is checked before any is stored. */
-static sl_rc check_reply_entries(struct sl_mail_carrier *carrier, uint64_t *added,
-                                 struct sl_err *err)
+static sl_rc verify_reply_and_mark_new(struct sl_mail_carrier *carrier, uint64_t *added,
+                                       struct sl_err *err)
 {
     carrier->is_new = calloc(carrier->reply.count + 1, sizeof *carrier->is_new);
     SL_TRY(sl_check_alloc(carrier->is_new, err));
@@ -97,14 +97,14 @@ static sl_rc check_reply_entries(struct sl_mail_carrier *carrier, uint64_t *adde
         *added += carrier->is_new[i] ? 1 : 0;
     }
     return *added > NEW_ENTRIES_MAX ? fail_invalid_reply(err)
-                                    : sl_journal_status(carrier->journal, err);
+                                    : sl_journal_io_status(carrier->journal, err);
 }
 
-static sl_rc rebuild_stored_entries(const struct sl_mail_carrier *carrier,
-                                    const struct sl_mail_entry *e,
-                                    const struct sl_name_key *name_key,
-                                    struct sl_encrypted_entry *out, uint32_t *absent_keepers,
-                                    struct sl_err *err)
+static sl_rc rebuild_entry_for_each_keeper(const struct sl_mail_carrier *carrier,
+                                           const struct sl_mail_entry *e,
+                                           const struct sl_name_key *name_key,
+                                           struct sl_encrypted_entry *out, uint32_t *absent_keepers,
+                                           struct sl_err *err)
 {
     const struct sl_vault *v = carrier->prod.vault;
 
@@ -126,7 +126,8 @@ static sl_rc rebuild_stored_entries(const struct sl_mail_carrier *carrier,
     return SL_OK;
 }
 
-static sl_rc forward_entry(struct sl_mail_carrier *carrier, size_t index, struct sl_err *err)
+static sl_rc verify_and_store_reply_entry(struct sl_mail_carrier *carrier, size_t index,
+                                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
     struct sl_name_key name_key = { 0 };
@@ -136,15 +137,15 @@ static sl_rc forward_entry(struct sl_mail_carrier *carrier, size_t index, struct
     SL_TRY(sl_secret_copy(
         (struct sl_view){ carrier->session.name_key, sizeof carrier->session.name_key },
         &name_key.bytes, err));
-    sl_rc rc = rebuild_stored_entries(carrier, &carrier->reply.entries[index], &name_key, &out,
-                                      &absent_keepers, err);
+    sl_rc rc = rebuild_entry_for_each_keeper(carrier, &carrier->reply.entries[index], &name_key,
+                                             &out, &absent_keepers, err);
     sl_secret_free(name_key.bytes);
     SL_TRY(rc);
     if ((size_t)__builtin_popcount(absent_keepers) == out.count)
         return sl_fail(err, SL_E_REFUSED,
                        _("this reply file was made for other keepers than this key folder has\n"
                          "  give it to somebody who has the production's earlier keepers"));
-    return sl_entry_writer_forward(carrier->writer, &out, absent_keepers, err);
+    return sl_entry_writer_queue_encrypted(carrier->writer, &out, absent_keepers, err);
 }
 
 static sl_rc store_new_entries(struct sl *sl, struct sl_mail_carrier *carrier, struct sl_err *err)
@@ -153,7 +154,7 @@ static sl_rc store_new_entries(struct sl *sl, struct sl_mail_carrier *carrier, s
                                 &carrier->writer, err));
     for (size_t i = 0; i < carrier->reply.count; i++)
         if (carrier->is_new[i])
-            SL_TRY(forward_entry(carrier, i, err));
+            SL_TRY(verify_and_store_reply_entry(carrier, i, err));
     SL_TRY(sl_entry_writer_commit(carrier->writer, err));
     SL_TRY(sl_entry_writer_send(carrier->writer, err));
     return sl_entry_writer_check_delivered(carrier->writer, err);
@@ -165,12 +166,13 @@ sl_rc sl_mail_carry(struct sl *sl, const struct sl_home_at *at, const char *in,
     SL_AUTO_CLEAR(mail_carrier) carrier = { 0 };
     struct sl_mail_report report = { 0 };
 
-    SL_TRY(sl_production_open_as(sl, at, 0, &carrier.prod, err));
-    SL_TRY(sl_mail_file_read(sl, in, carrier.prod.vault, SL_MAIL_REPLY, &carrier.reply, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &carrier.prod, err));
+    SL_TRY(sl_mail_file_decrypt_and_verify(sl, in, carrier.prod.vault, SL_MAIL_REPLY,
+                                           &carrier.reply, err));
     carrier.prod.control_only = true;
-    SL_TRY(sl_production_load_journal(sl, &carrier.prod, false, &carrier.journal, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, &carrier.prod, false, &carrier.journal, err));
     SL_TRY(sl_mail_check_sender(carrier.journal, &carrier.reply, report.sender, err));
-    SL_TRY(check_reply_entries(&carrier, &report.added, err));
+    SL_TRY(verify_reply_and_mark_new(&carrier, &report.added, err));
     if (report.added > 0)
         SL_TRY(store_new_entries(sl, &carrier, err));
     sl_verification_code_compute(

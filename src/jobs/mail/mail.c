@@ -36,7 +36,8 @@ static sl_rc write_mail_file(struct sl *sl, const struct sl_vault *v, const char
 {
     uint8_t digest[SL_SHA256_BYTES];
 
-    SL_TRY(sl_mail_file_write(sl, out, v, sl_buf_view(content), digest, &ret->bytes, err));
+    SL_TRY(sl_mail_file_sign_encrypt_write(sl, out, v, sl_buf_view(content), digest, &ret->bytes,
+                                           err));
     set_verification_code(digest, ret);
     if (ret->bytes > ATTACHMENT_BYTES_MAX)
         sl_log(sl, SL_SAY_WARNING, _("the file has %s, which some mail servers do not accept"),
@@ -74,13 +75,13 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
     struct sl_journal_mail_counts counts = { 0 };
 
     SL_TRY(sl_file_must_be_new(sl, out, err));
-    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     if (sl_production_is_own_key_revoked(prod.vault, j)) {
         (void)sl_fail(err, SL_E_REFUSED,
                       _("the key of this key folder is revoked, so nobody would open its file"));
-        return sl_fail_kind(err, SL_E_REFUSED, "mail-revoked");
+        return sl_set_error_kind(err, SL_E_REFUSED, "mail-revoked");
     }
     memcpy(header.production, prod.vault->production, sizeof header.production);
     report.missing = header.missing = j->missing;
@@ -100,9 +101,9 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
 
 /* ---- importing a journal file ---- */
 
-static sl_rc load_journal_with_file(struct sl *sl, const struct sl_production *prod,
-                                    const struct sl_mail *file, struct sl_journal **j,
-                                    struct sl_mail_report *ret, struct sl_err *err)
+static sl_rc load_journal_and_describe_mail(struct sl *sl, const struct sl_production *prod,
+                                            const struct sl_mail *file, struct sl_journal **j,
+                                            struct sl_mail_report *ret, struct sl_err *err)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     size_t added = 0;
@@ -117,7 +118,7 @@ static sl_rc load_journal_with_file(struct sl *sl, const struct sl_production *p
     /* The sender may know of missing entries that nothing in the file refers to, so the larger
      * count is used. */
     ret->missing = file->header.missing > (*j)->missing ? file->header.missing : (*j)->missing;
-    return sl_journal_status(*j, err);
+    return sl_journal_io_status(*j, err);
 }
 
 sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail_report *ret,
@@ -128,9 +129,9 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_mail_report report = { 0 };
 
-    SL_TRY(sl_production_open_as(sl, &job->at, 0, &prod, err));
-    SL_TRY(sl_mail_file_read(sl, job->in, prod.vault, SL_MAIL_JOURNAL, &file, err));
-    SL_TRY(load_journal_with_file(sl, &prod, &file, &j, &report, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
+    SL_TRY(sl_mail_file_decrypt_and_verify(sl, job->in, prod.vault, SL_MAIL_JOURNAL, &file, err));
+    SL_TRY(load_journal_and_describe_mail(sl, &prod, &file, &j, &report, err));
     *ret = report;
     /* MAIL-8: a file is refused if known entries would be missing, unless the user accepts that. */
     if (report.missing > 0 && !job->incomplete) {
@@ -140,14 +141,14 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
                         "  ask another person for a new file, made with all keepers connected\n"
                         "  if the others confirm that these entries are lost, add --incomplete"),
                       (uintmax_t)report.missing);
-        return sl_fail_kind(err, SL_E_REFUSED, "mail-incomplete");
+        return sl_set_error_kind(err, SL_E_REFUSED, "mail-incomplete");
     }
     if (job->dry_run)
         return SL_OK;
     if (job->confirm != NULL)
         SL_TRY(job->confirm(job->who, &report, err));
-    SL_TRY(sl_mail_copy_add(&prod, &file, j->missing, err));
-    sl_remembered_save_journal(j, prod.home, &prod.reporter);
+    SL_TRY(sl_mail_copy_merge_and_save(&prod, &file, j->missing, err));
+    sl_remembered_save_control_entries(j, prod.home, &prod.reporter);
     /* A reachable keeper is preferred to the imported copy of the journal. Recording these entries
      * as seen lets later commands notice a keeper that lacks them. */
     return sl_rollback_check_and_record(j, prod.home, &prod.reporter, err);
@@ -164,8 +165,8 @@ sl_rc sl_mail_reply(struct sl *sl, const struct sl_home_at *at, const char *out,
     bool has_unsent_rolls = false;
 
     SL_TRY(sl_file_must_be_new(sl, out, err));
-    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
-    SL_TRY(sl_mail_collect_outbox(&prod, report.made, &reply, &has_unsent_rolls, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
+    SL_TRY(sl_mail_build_reply_from_spool(&prod, report.made, &reply, &has_unsent_rolls, err));
     if (has_unsent_rolls)
         sl_log(sl, SL_SAY_WARNING,
                _("footage is waiting in this key folder, and a reply file does not contain it\n"
@@ -174,7 +175,7 @@ sl_rc sl_mail_reply(struct sl *sl, const struct sl_home_at *at, const char *out,
         (void)sl_fail(err, SL_E_MISSING,
                       _("there is nothing to reply: no answer or request is waiting in this key "
                         "folder"));
-        return sl_fail_kind(err, SL_E_MISSING, "mail-nothing");
+        return sl_set_error_kind(err, SL_E_MISSING, "mail-nothing");
     }
     report.entries = reply.count;
     SL_TRY(write_mail_file(sl, prod.vault, out, &reply.content, &report, err));
@@ -188,7 +189,7 @@ sl_rc sl_mail_forget(struct sl *sl, const struct sl_home_at *at, bool *had_copy,
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
 
-    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     sl_rc rc = sl_mail_copy_delete(&prod, err);
     if (rc != SL_OK && rc != SL_E_MISSING)
         return rc;
@@ -202,15 +203,15 @@ static sl_rc count_unsent_entries(const struct sl_production *prod, uint64_t *re
     SL_AUTO_CLEAR(mail) outbox = { 0 }, copy = { 0 }, merged = { 0 };
     size_t only_in_outbox = 0;
 
-    SL_TRY(sl_mail_collect_outbox(prod, 0, &outbox, NULL, err));
+    SL_TRY(sl_mail_build_reply_from_spool(prod, 0, &outbox, NULL, err));
     SL_TRY(sl_mail_copy_read(prod, &copy, err));
     SL_TRY(sl_mail_merge(&outbox, &copy, &merged, &only_in_outbox, err));
     *ret = only_in_outbox;
     return SL_OK;
 }
 
-static sl_rc find_journal_source(struct sl *sl, struct sl_production *prod,
-                                 struct sl_mail_state *ret, struct sl_err *err)
+static sl_rc detect_keepers_or_mail_source(struct sl *sl, struct sl_production *prod,
+                                           struct sl_mail_state *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
@@ -225,12 +226,12 @@ static sl_rc find_journal_source(struct sl *sl, struct sl_production *prod,
     }
     if (rc != SL_OK) {
         (void)sl_fail(err, rc, "%s", cause.text);
-        return sl_fail_kind(err, rc, cause.kind);
+        return sl_set_error_kind(err, rc, cause.kind);
     }
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
     ret->source = sl_journal_is_from_mail(j) ? SL_MAIL_FROM_COPY : SL_MAIL_FROM_KEEPERS;
     ret->newest = sl_journal_newest_entry_time(j, own_key, sl_members_unix_time(sl));
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 static sl_rc describe_role_and_trustees(const struct sl_vault *v, struct sl_mail_state *ret,
@@ -265,8 +266,8 @@ sl_rc sl_mail_state(struct sl *sl, const struct sl_home_at *at, struct sl_mail_s
     SL_AUTO_CLEAR(production) prod = { 0 };
     struct sl_mail_state state = { 0 };
 
-    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
-    SL_TRY(find_journal_source(sl, &prod, &state, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
+    SL_TRY(detect_keepers_or_mail_source(sl, &prod, &state, err));
     /* If the keepers answered, loading the journal has just sent the waiting entries to them. */
     if (state.source != SL_MAIL_FROM_KEEPERS)
         SL_TRY(count_unsent_entries(&prod, &state.waiting, err));

@@ -41,7 +41,7 @@ static sl_rc find_entry_by_id(const struct sl_journal *j, const char *id, sl_kin
         *ret = e;
         return SL_OK;
     }
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     return sl_fail(
         err, SL_E_MISSING,
         _("no reachable keeper has a roll with the id '%s', or such a withdrawal of consent\n"
@@ -51,7 +51,7 @@ static sl_rc find_entry_by_id(const struct sl_journal *j, const char *id, sl_kin
 
 static sl_rc check_roll_decidable(const struct sl_journal_entry *e, struct sl_err *err)
 {
-    if (sl_decision_is_applicable(e))
+    if (sl_decision_is_by_untrusted_key(e))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    e->trust == SL_TRUST_YES
@@ -65,7 +65,7 @@ static sl_rc check_withdrawal_decidable(const struct sl_journal *j,
                                         const struct sl_journal_entry *e,
                                         const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
 {
-    if (!sl_decision_is_applicable(e) ||
+    if (!sl_decision_is_by_untrusted_key(e) ||
         sl_journal_session_at(j, e->session).role == SL_ROLE_CAPTURE)
         return sl_fail(err, SL_E_REFUSED,
                        _("there is nothing to decide: this entry is not a withdrawal of consent by "
@@ -78,8 +78,9 @@ static sl_rc check_withdrawal_decidable(const struct sl_journal *j,
     return SL_OK;
 }
 
-static sl_rc encode_trusted_roll(const struct sl_journal *j, const struct sl_journal_entry *last,
-                                 struct sl_buf *body, uint64_t *sessions, struct sl_err *err)
+static sl_rc encode_sessions_to_trust(const struct sl_journal *j,
+                                      const struct sl_journal_entry *last, struct sl_buf *body,
+                                      uint64_t *sessions, struct sl_err *err)
 {
     /* The body of the entry takes about 56 KiB, too much for the stack. */
     struct sl_revocation_body *trusted = calloc(1, sizeof *trusted);
@@ -93,9 +94,9 @@ static sl_rc encode_trusted_roll(const struct sl_journal *j, const struct sl_jou
     return rc;
 }
 
-static sl_rc publish_decision(struct sl *sl, const struct sl_home_at *at, const char *id,
-                              sl_kind_set kinds, enum sl_decision decision,
-                              struct sl_kit_decided *ret, struct sl_err *err)
+static sl_rc publish_trust_decision(struct sl *sl, const struct sl_home_at *at, const char *id,
+                                    sl_kind_set kinds, enum sl_decision decision,
+                                    struct sl_kit_decided *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -104,14 +105,14 @@ static sl_rc publish_decision(struct sl *sl, const struct sl_home_at *at, const 
     struct sl_journal_entry e = { 0 };
 
     *ret = (struct sl_kit_decided){ 0 };
-    SL_TRY(sl_production_open_as(sl, at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_ADMIN, &prod, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, true, &j, err));
     /* The journal may have just shown that this administrator was replaced. */
     SL_TRY(sl_production_require_admin(prod.vault, err));
     if (decision != SL_DECISION_REJECT_UNKNOWN) {
         SL_TRY(find_entry_by_id(j, id, kinds, &e, d.entry, err));
         const struct sl_journal_session s = sl_journal_session_at(j, e.session);
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         ret->withdrawal = e.kind == SL_ENTRY_TESTIMONY;
         SL_TRY(ret->withdrawal ? check_withdrawal_decidable(j, &e, d.entry, err)
                                : check_roll_decidable(&e, err));
@@ -120,7 +121,7 @@ static sl_rc publish_decision(struct sl *sl, const struct sl_home_at *at, const 
         ret->work.claimed = e.claimed_time;
     }
     const bool trusts_roll = decision == SL_DECISION_ACCEPT && !ret->withdrawal;
-    SL_TRY(trusts_roll ? encode_trusted_roll(j, &e, &body, &ret->work.sessions, err)
+    SL_TRY(trusts_roll ? encode_sessions_to_trust(j, &e, &body, &ret->work.sessions, err)
                        : sl_decision_write(&d, &body, err));
     const struct sl_entry_content content = { .kind = trusts_roll ? SL_ENTRY_TRUSTED
                                                                   : SL_ENTRY_DECISION,
@@ -131,7 +132,8 @@ static sl_rc publish_decision(struct sl *sl, const struct sl_home_at *at, const 
 sl_rc sl_kit_decide(struct sl *sl, const struct sl_home_at *at, const char *entry,
                     enum sl_decision decision, struct sl_kit_decided *ret, struct sl_err *err)
 {
-    return publish_decision(sl, at, entry, SL_KIND(PART) | SL_KIND(TESTIMONY), decision, ret, err);
+    return publish_trust_decision(sl, at, entry, SL_KIND(PART) | SL_KIND(TESTIMONY), decision, ret,
+                                  err);
 }
 
 /* Marks a roll that was written with a revoked or unknown key as trusted. */
@@ -140,7 +142,8 @@ sl_rc sl_kit_believe_roll(struct sl *sl, const struct sl_home_at *at, const char
 {
     struct sl_kit_decided done;
 
-    const sl_rc rc = publish_decision(sl, at, entry, SL_KIND(PART), SL_DECISION_ACCEPT, &done, err);
+    const sl_rc rc =
+        publish_trust_decision(sl, at, entry, SL_KIND(PART), SL_DECISION_ACCEPT, &done, err);
     *ret = done.work;
     return rc;
 }

@@ -12,8 +12,8 @@
 
 /* Finds a revoked key that was still valid when the locker was created. With trustees, that key may
  * have unlocked it with an offline request, which the journal does not show. */
-static sl_rc find_possible_reader(struct sl_journal *j, const struct sl_id *locker,
-                                  const uint8_t **ret, struct sl_err *err)
+static sl_rc find_revoked_possible_reader(struct sl_journal *j, const struct sl_id *locker,
+                                          const uint8_t **ret, struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
     bool created_later = j->vault->quorum_bytes > 0;
@@ -34,8 +34,8 @@ static bool is_replacement_usable(const struct sl_vault *v,
     return known == NULL || !known->created_here || known->ready;
 }
 
-static sl_rc add_locker_if_exposed(struct sl_journal *j, const struct sl_id *id,
-                                   struct sl_exposure *exposure, struct sl_err *err)
+static sl_rc add_locker_if_revoked_can_read(struct sl_journal *j, const struct sl_id *id,
+                                            struct sl_exposure *exposure, struct sl_err *err)
 {
     const struct sl_journal_later_locker *successor = NULL;
     const uint8_t *reader = sl_exposure_find_revoked_reader(j, id);
@@ -46,7 +46,7 @@ static sl_rc add_locker_if_exposed(struct sl_journal *j, const struct sl_id *id,
     if (successor != NULL && is_replacement_usable(j->vault, successor))
         return SL_OK;
     if (reader == NULL)
-        SL_TRY(find_possible_reader(j, id, &reader, err));
+        SL_TRY(find_revoked_possible_reader(j, id, &reader, err));
     if (reader == NULL)
         return SL_OK;
     (void)snprintf(exposed.locker, sizeof exposed.locker, "%s", sl_journal_locker_name(j, id));
@@ -67,11 +67,12 @@ sl_rc sl_members_find_exposed_lockers(struct sl_journal *j, struct sl_exposure *
         return SL_OK;
     for (size_t i = 0; i < v->locker_count; i++)
         if (!v->later[i].is_later)
-            SL_TRY(add_locker_if_exposed(j, &v->lockers[i].id, ret, err));
+            SL_TRY(add_locker_if_revoked_can_read(j, &v->lockers[i].id, ret, err));
     for (size_t i = 0; i < j->later_lockers.count; i++)
         if (j->later_lockers.at[i].trusted)
-            SL_TRY(add_locker_if_exposed(j, &j->later_lockers.at[i].announced.id, ret, err));
-    return sl_journal_status(j, err);
+            SL_TRY(
+                add_locker_if_revoked_can_read(j, &j->later_lockers.at[i].announced.id, ret, err));
+    return sl_journal_io_status(j, err);
 }
 
 void sl_exposure_clear(struct sl_exposure *exposure)

@@ -24,7 +24,7 @@
 
 /* ---- Notes about copies ---- */
 
-static void hash_copy_note_args(struct sl_resume *resume)
+static void hash_resume_args_for_home_copy(struct sl_resume *resume)
 {
     sl_resume_hash_text_arg(resume, "copy");
     sl_resume_hash_arg(
@@ -33,8 +33,8 @@ static void hash_copy_note_args(struct sl_resume *resume)
 
 /* Records a step that is needed only once. `step` is a stored name: "way back" for the recovery
  * record, or "paper" for the written phrase. */
-static sl_rc mark_step_done(struct sl_home *h, const struct sl_vault *v, const char *step,
-                            struct sl_err *err)
+static sl_rc save_key_backup_step_as_done(struct sl_home *h, const struct sl_vault *v,
+                                          const char *step, struct sl_err *err)
 {
     SL_AUTO_CLEAR(resume) resume = { .home = h, .vault = v };
 
@@ -42,7 +42,7 @@ static sl_rc mark_step_done(struct sl_home *h, const struct sl_vault *v, const c
     return sl_resume_mark_finished(&resume, err);
 }
 
-static bool is_step_done(struct sl_home *h, const struct sl_vault *v, const char *step)
+static bool is_key_backup_step_done(struct sl_home *h, const struct sl_vault *v, const char *step)
 {
     SL_AUTO_CLEAR(resume) resume = { .home = h, .vault = v };
 
@@ -53,7 +53,7 @@ static bool is_step_done(struct sl_home *h, const struct sl_vault *v, const char
 sl_rc sl_copies_note_recovery_record(struct sl_home *h, const struct sl_vault *v,
                                      struct sl_err *err)
 {
-    return v->person == NULL ? SL_OK : mark_step_done(h, v, "way back", err);
+    return v->person == NULL ? SL_OK : save_key_backup_step_as_done(h, v, "way back", err);
 }
 
 /* The person who has written down their recovery phrase. */
@@ -62,7 +62,7 @@ struct phrase_owner {
     struct sl_view key;
 };
 
-static sl_rc mark_phrase_written(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc note_recovery_phrase_on_paper(void *ctx, const char *alias, struct sl_err *err)
 {
     const struct phrase_owner *owner = ctx;
     SL_AUTO_FREE(vault) *stub_vault = NULL;
@@ -70,7 +70,7 @@ static sl_rc mark_phrase_written(void *ctx, const char *alias, struct sl_err *er
     SL_TRY(sl_vault_new(&stub_vault, err));
     (void)snprintf(stub_vault->alias, sizeof stub_vault->alias, "%s", alias);
     SL_TRY(sl_age_identity_from_bytes(owner->key, &stub_vault->person, err));
-    return mark_step_done(owner->home, stub_vault, "paper", err);
+    return save_key_backup_step_as_done(owner->home, stub_vault, "paper", err);
 }
 
 sl_rc sl_copies_note_phrase_written(struct sl_home *h, const struct sl_age_identity *person,
@@ -80,18 +80,19 @@ sl_rc sl_copies_note_phrase_written(struct sl_home *h, const struct sl_age_ident
 
     SL_TRY(sl_age_identity_copy_secret(person, &key, err));
     struct phrase_owner owner = { h, sl_secret_expose(key) };
-    return sl_home_list_productions(h, mark_phrase_written, &owner, err);
+    return sl_home_list_productions(h, note_recovery_phrase_on_paper, &owner, err);
 }
 
 /* A successful recovery shows that both the phrase and the record exist. They count as a copy of
  * the key, so a restored home in RAM does not prevent "safe to format". A home on a disk never
  * prevents it. */
-sl_rc sl_copies_note_restored(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
+sl_rc sl_copies_set_recoverable_by_phrase(struct sl_home *h, const struct sl_vault *v,
+                                          struct sl_err *err)
 {
     if (!sl_vault_holds_locker_keys(v))
         return SL_OK;
-    SL_TRY(mark_step_done(h, v, "way back", err));
-    return mark_step_done(h, v, "paper", err);
+    SL_TRY(save_key_backup_step_as_done(h, v, "way back", err));
+    return save_key_backup_step_as_done(h, v, "paper", err);
 }
 
 sl_rc sl_copies_note_home_copy(struct sl_home *h, const struct sl_vault *v, bool made,
@@ -102,7 +103,7 @@ sl_rc sl_copies_note_home_copy(struct sl_home *h, const struct sl_vault *v, bool
     /* A home from an older version has no identity to encrypt the note to. */
     if (v->person == NULL)
         return SL_OK;
-    hash_copy_note_args(&resume);
+    hash_resume_args_for_home_copy(&resume);
     SL_TRY(sl_resume_load_note(&resume, err));
     if (resume.finished || (resume.interrupted && !made))
         return SL_OK;
@@ -116,13 +117,13 @@ bool sl_copies_was_home_copied(struct sl_home *h, const struct sl_vault *v)
 
     if (v->person == NULL)
         return false;
-    hash_copy_note_args(&resume);
+    hash_resume_args_for_home_copy(&resume);
     return sl_resume_load_note(&resume, NULL) == SL_OK && resume.finished;
 }
 
 bool sl_copies_can_recover_by_phrase(struct sl_home *h, const struct sl_vault *v)
 {
-    return is_step_done(h, v, "way back") && is_step_done(h, v, "paper");
+    return is_key_backup_step_done(h, v, "way back") && is_key_backup_step_done(h, v, "paper");
 }
 
 enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_vault *v)
@@ -135,7 +136,7 @@ enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_va
         return SL_KEY_HERE;
     if (sl_copies_can_recover_by_phrase(h, v))
         return SL_KEY_ELSEWHERE;
-    hash_copy_note_args(&resume);
+    hash_resume_args_for_home_copy(&resume);
     (void)sl_resume_load_note(&resume, NULL); /* An unreadable note is treated as no note. */
     return resume.finished ? SL_KEY_ELSEWHERE : resume.interrupted ? SL_KEY_PERHAPS : SL_KEY_HERE;
 }
@@ -158,7 +159,8 @@ void sl_copies_warn_if_key_in_ram(const struct sl *sl, struct sl_home *h, const 
                  "DIR"));
 }
 
-bool sl_copies_check_on_disk(const struct sl *sl, struct sl_home *copy, const struct sl_vault *v)
+bool sl_copies_is_on_disk_or_warn(const struct sl *sl, struct sl_home *copy,
+                                  const struct sl_vault *v)
 {
     if (!sl_home_is_on_ram_disk(copy, v, "."))
         return true;
@@ -176,7 +178,7 @@ struct other_home {
     bool has_common_note;
 };
 
-static sl_rc find_note_in_other_home(void *ctx, const char *name, struct sl_err *err)
+static sl_rc flag_if_other_home_has_resume_note(void *ctx, const char *name, struct sl_err *err)
 {
     struct other_home *other = ctx;
     char path[SL_PATH_MAX + 1u];
@@ -201,14 +203,15 @@ bool sl_copies_have_same_origin(const struct sl_os *os, const char *a, const cha
         sl_home_open(os, a, false, &home, NULL) != SL_OK)
         return false;
     (void)snprintf(stub_vault->alias, sizeof stub_vault->alias, "%s", alias);
-    return sl_secret_files_list(home, stub_vault, SL_SECRET_DIR_PROGRESS, find_note_in_other_home,
-                                &other, NULL) == SL_OK &&
+    return sl_secret_files_list(home, stub_vault, SL_SECRET_DIR_PROGRESS,
+                                flag_if_other_home_has_resume_note, &other, NULL) == SL_OK &&
            other.has_common_note;
 }
 
 /* ---- Making a copy ---- */
 
-sl_rc sl_copies_clone_vault(const struct sl_vault *from, struct sl_vault **ret, struct sl_err *err)
+sl_rc sl_copies_clone_with_new_state_key(const struct sl_vault *from, struct sl_vault **ret,
+                                         struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(vault) *copy = NULL;
@@ -222,8 +225,8 @@ sl_rc sl_copies_clone_vault(const struct sl_vault *from, struct sl_vault **ret, 
     return SL_OK;
 }
 
-sl_rc sl_copies_write_initial_notes(struct sl_home *home, struct sl_vault *copy, bool from_memory,
-                                    struct sl_err *err)
+sl_rc sl_copies_save_lost_keepers_and_copy_flag(struct sl_home *home, struct sl_vault *copy,
+                                                bool from_memory, struct sl_err *err)
 {
     for (size_t i = 0; i < copy->keeper_count; i++)
         if (sl_vault_keeper_is_lost(copy, i))
@@ -271,13 +274,13 @@ static sl_rc load_home_for_copy(struct sl_home_held *h, const struct sl_home_at 
     SL_AUTO_CLEAR(production) prod = { 0 };
 
     SL_TRY(sl_production_home_path(at, h->path, sizeof h->path, err));
-    SL_TRY(sl_production_open_as(h->sl, at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_setup_hold_check(prod.home, prod.vault, err));
-    SL_TRY(sl_copies_clone_vault(prod.vault, &h->copy, err));
+    SL_TRY(sl_production_open_requiring_role(h->sl, at, SL_ROLE_ADMIN, &prod, err));
+    SL_TRY(sl_setup_hold_refuse_if_set(prod.home, prod.vault, err));
+    SL_TRY(sl_copies_clone_with_new_state_key(prod.vault, &h->copy, err));
     h->key_status = sl_copies_only_key_status(prod.home, prod.vault);
     h->in_memory = sl_copies_is_only_key_in_ram(prod.home, prod.vault);
     h->has_recovery_record =
-        prod.vault->person != NULL && is_step_done(prod.home, prod.vault, "way back");
+        prod.vault->person != NULL && is_key_backup_step_done(prod.home, prod.vault, "way back");
     h->low_memory = prod.low_memory;
     if (prod.passphrase != NULL)
         SL_TRY(sl_home_choose_work_factor(prod.home, prod.low_memory, &h->work_factor, err));
@@ -326,9 +329,9 @@ static sl_rc detect_existing_copy(const struct sl_home_held *h, struct sl_home *
 }
 
 /* Finds the existing copy on `disk`, or else an unused folder for it. */
-static sl_rc find_folder_for_copy(const struct sl_home_held *h, const char *disk,
-                                  char ret[SL_KIT_PATH_BYTES], struct sl_home **home, bool *copied,
-                                  struct sl_err *err)
+static sl_rc open_or_create_folder_for_copy(const struct sl_home_held *h, const char *disk,
+                                            char ret[SL_KIT_PATH_BYTES], struct sl_home **home,
+                                            bool *copied, struct sl_err *err)
 {
     for (unsigned i = 1; i <= FOLDER_TRIES_MAX; i++) {
         SL_AUTO_FREE(home) *candidate = NULL;
@@ -354,15 +357,15 @@ sl_rc sl_home_held_copy(struct sl_home_held *h, const char *disk, char ret[SL_KI
     SL_AUTO_FREE(home) *original = NULL;
     bool copied = false;
 
-    SL_TRY(find_folder_for_copy(h, disk, ret, &home, &copied, err));
+    SL_TRY(open_or_create_folder_for_copy(h, disk, ret, &home, &copied, err));
     if (!copied) {
-        SL_TRY(sl_copies_write_initial_notes(home, h->copy, h->in_memory, err));
+        SL_TRY(sl_copies_save_lost_keepers_and_copy_flag(home, h->copy, h->in_memory, err));
         sl_home_inherit_work_factor(home, h->work_factor);
         SL_TRY(sl_home_store_new_vault(home, h->copy, h->passphrase, h->low_memory, err));
         sl_identity_warn_weak_home_kdf(h->sl, h->passphrase, home);
         SL_TRY(sl_home_verify_stored_vault(home, h->copy, h->passphrase, err));
     }
-    if (!sl_copies_check_on_disk(h->sl, home, h->copy))
+    if (!sl_copies_is_on_disk_or_warn(h->sl, home, h->copy))
         return SL_OK;
     /* Record the copy in the original home too, unless its disk is unplugged. */
     if (sl_home_open(sl_context_os(h->sl), h->path, false, &original, NULL) == SL_OK &&

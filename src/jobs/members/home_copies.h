@@ -26,7 +26,8 @@ sl_rc sl_copies_note_phrase_written(struct sl_home *h, const struct sl_age_ident
  * phrase. */
 bool sl_copies_can_recover_by_phrase(struct sl_home *h, const struct sl_vault *v);
 /* Notes that this home was just restored from the recovery phrase and a recovery record. */
-sl_rc sl_copies_note_restored(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);
+sl_rc sl_copies_set_recoverable_by_phrase(struct sl_home *h, const struct sl_vault *v,
+                                          struct sl_err *err);
 /* Returns whether losing this home would lose the film, as far as the home knows. */
 enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_vault *v);
 /* Returns true if this home is, or may be, the only key and is stored in memory (SAFE-23). */
@@ -35,16 +36,18 @@ bool sl_copies_is_only_key_in_ram(struct sl_home *h, const struct sl_vault *v);
 void sl_copies_warn_if_key_in_ram(const struct sl *sl, struct sl_home *h, const struct sl_vault *v);
 /* Returns true if the new home `copy` counts as a copy of the key. A home in memory does not count,
  * and causes a warning. */
-bool sl_copies_check_on_disk(const struct sl *sl, struct sl_home *copy, const struct sl_vault *v);
+bool sl_copies_is_on_disk_or_warn(const struct sl *sl, struct sl_home *copy,
+                                  const struct sl_vault *v);
 
 /* Duplicates everything in the home's vault file, but generates a new state key. The caller owns
  * *ret. */
-sl_rc sl_copies_clone_vault(const struct sl_vault *from, struct sl_vault **ret, struct sl_err *err);
+sl_rc sl_copies_clone_with_new_state_key(const struct sl_vault *from, struct sl_vault **ret,
+                                         struct sl_err *err);
 /* Writes a copy's other notes (lost keepers, and that another home exists) before the copy is
  * stored in its home. `from_memory` means that the original is the only key and is in memory, so
  * the copy cannot rely on it. */
-sl_rc sl_copies_write_initial_notes(struct sl_home *home, struct sl_vault *copy, bool from_memory,
-                                    struct sl_err *err);
+sl_rc sl_copies_save_lost_keepers_and_copy_flag(struct sl_home *home, struct sl_vault *copy,
+                                                bool from_memory, struct sl_err *err);
 
 /* Returns true if the homes at these paths are copies of each other for the production `alias`. */
 bool sl_copies_have_same_origin(const struct sl_os *os, const char *a, const char *b,

@@ -34,18 +34,18 @@ static sl_rc build_on_set_vault(struct sl *sl, const struct sl_home_make *job,
     from->journal = SL_TAKE(state.journal);
     SL_TRY(
         sl_recipient_lockers_for_kit(sl, &state, job->lockers, job->locker_count, &lockers, err));
-    sl_moved_keepers_assume_paths(from->vault, from->journal);
+    sl_moved_keepers_set_untested_paths(from->vault, from->journal);
     SL_TRY(sl_members_build_capture_vault(from->vault, from->vault->alias, lockers.names,
                                           lockers.count, to, err));
-    sl_chosen_paths_replace_in_kit(sl, from, from->journal, to);
+    sl_chosen_paths_use_recorded_in_kit(sl, from, from->journal, to);
     SL_TRY(sl_secret_new_random(SL_SESSION_KEY_BYTES, &to->state_key.bytes, err));
     return sl_sign_key_new(&to->sign_key, err);
 }
 
 /* Gives each locker the same state in the copy as in this home: unlocked, granted or locked. The
  * copy can lock them again by itself. */
-static sl_rc copy_locker_states(struct sl_production *from, struct sl_home *home,
-                                struct sl_err *err)
+static sl_rc copy_locker_keys_and_locks(struct sl_production *from, struct sl_home *home,
+                                        struct sl_err *err)
 {
     struct sl_vault *v = from->vault;
 
@@ -81,7 +81,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     /* The checklist lifts the setup hold only in this home, so a copy would stay on hold for
      * ever. */
     if (hold == SL_SETUP_HOLD_UNCONFIRMED)
-        return sl_setup_hold_check(prod.home, prod.vault, err);
+        return sl_setup_hold_refuse_if_set(prod.home, prod.vault, err);
     if (on_set)
         SL_TRY(sl_production_require_admin(prod.vault, err));
     if (on_set && prod.vault->quorum_bytes > 0)
@@ -98,7 +98,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
         sl_credentials_warn_if_shared(sl, to);
     } else {
         SL_TRY(sl_keepers_update_from_journal(sl, &prod, SL_TIMEOUT_SKIP_SLOW, err));
-        SL_TRY(sl_copies_clone_vault(prod.vault, &to, err));
+        SL_TRY(sl_copies_clone_with_new_state_key(prod.vault, &to, err));
     }
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
     SL_TRY(sl_home_open(sl_context_os(sl), job->out, true, &home, err));
@@ -111,9 +111,9 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     if (on_set)
         SL_TRY(sl_entry_writer_authorise_kit(sl, &prod, prod.journal, to, alias, err));
     else
-        SL_TRY(copy_locker_states(&prod, home, err));
+        SL_TRY(copy_locker_keys_and_locks(&prod, home, err));
     if (!on_set)
-        SL_TRY(sl_copies_write_initial_notes(
+        SL_TRY(sl_copies_save_lost_keepers_and_copy_flag(
             home, to, sl_copies_is_only_key_in_ram(prod.home, prod.vault), err));
     if (!on_set && passphrase != NULL) {
         unsigned work_factor = 0;
@@ -124,7 +124,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     SL_TRY(sl_home_store_new_vault(home, to, passphrase, job->at.low_memory, err));
     sl_identity_warn_weak_home_kdf(sl, passphrase, home);
     /* Without this note, the original home would keep reporting that it is the only key. */
-    if (!on_set && sl_copies_check_on_disk(sl, home, to))
+    if (!on_set && sl_copies_is_on_disk_or_warn(sl, home, to))
         (void)sl_copies_note_home_copy(prod.home, prod.vault, true, NULL);
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     return SL_OK;

@@ -215,8 +215,8 @@ void sl_identity_clear(struct sl_identity *identity)
     *identity = (struct sl_identity){ 0 };
 }
 
-static void describe_contact(const struct sl_contact_info *contact, struct sl_view bytes,
-                             struct sl_contact_shown *ret)
+static void fill_contact_name_and_codes(const struct sl_contact_info *contact, struct sl_view bytes,
+                                        struct sl_contact_shown *ret)
 {
     (void)snprintf(ret->person.name, sizeof ret->person.name, "%s", contact->name);
     sl_verification_code_compute("card", bytes, ret->person.words);
@@ -235,7 +235,7 @@ static sl_rc write_contact_file(struct sl *sl, const struct sl_person_new *job,
     SL_TRY(sl_contact_file_create(job->name, person, &bytes, err));
     SL_TRY(sl_contact_file_parse(sl_buf_view(&bytes), &contact, err));
     SL_TRY(sl_file_write_armored(sl, job->out, SL_ARMOR_TEXT_CONTACT, sl_buf_view(&bytes), err));
-    describe_contact(&contact, sl_buf_view(&bytes), ret);
+    fill_contact_name_and_codes(&contact, sl_buf_view(&bytes), ret);
     return SL_OK;
 }
 
@@ -289,7 +289,7 @@ sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_contact_info *c
     if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the contact file '%s'"),
                        sl_printable(path).text);
-    describe_contact(contact, sl_buf_view(&bytes), ret);
+    fill_contact_name_and_codes(contact, sl_buf_view(&bytes), ret);
     return SL_OK;
 }
 

@@ -50,7 +50,7 @@ bool sl_invitation_is_author_revoked(const struct sl_journal *j,
     return is_key_revoked(j, key, sl_journal_role_of(j, key, alias));
 }
 
-static void check_inviter_and_invitee(struct journal_check *check, const struct sl_journal *j)
+static void note_inviter_and_invitee_status(struct journal_check *check, const struct sl_journal *j)
 {
     char alias[SL_ALIAS_MAX + 1];
     enum sl_role invitee_role = sl_journal_role_of(j, check->invitation->invitee, alias);
@@ -114,13 +114,13 @@ static sl_rc fetch_omitted_locker_keys(struct journal_check *check, struct sl_jo
     return SL_OK;
 }
 
-static sl_rc load_and_check_journal(struct journal_check *check, struct sl_err *err)
+static sl_rc collect_invitation_evidence(struct journal_check *check, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_reporter reporter = sl_production_reporter(check->sl);
 
     SL_TRY(sl_journal_load_for_invitee(sl_context_os(check->sl), check->vault, &reporter, &j, err));
-    check_inviter_and_invitee(check, j);
+    note_inviter_and_invitee_status(check, j);
     note_new_trustees(check, j);
     note_reachable_keepers(check, j);
     return fetch_omitted_locker_keys(check, j, err);
@@ -162,7 +162,7 @@ static void switch_to_original_keepers(struct sl_vault *v, const struct sl_setup
     v->keeper_count = count;
 }
 
-static sl_rc query_original_keepers(struct journal_check *check, struct sl_err *err)
+static sl_rc get_evidence_at_setup_keepers(struct journal_check *check, struct sl_err *err)
 {
     struct sl_vault *v = check->vault;
     struct saved_keepers *saved = calloc(1, sizeof *saved);
@@ -178,7 +178,7 @@ static sl_rc query_original_keepers(struct journal_check *check, struct sl_err *
     v->keeper_tracker = NULL;
     switch_to_original_keepers(v, check->setup, saved);
     if (v->keeper_count > 0)
-        rc = load_and_check_journal(check, err);
+        rc = collect_invitation_evidence(check, err);
     memcpy(v->keepers, saved->keepers, sizeof saved->keepers);
     memcpy(v->credentials, saved->credentials, sizeof saved->credentials);
     v->keeper_count = saved->count;
@@ -199,10 +199,10 @@ sl_rc sl_invitation_query_keepers(struct sl *sl, const struct sl_invitation *inv
     struct sl_err cause = { 0 };
 
     *ret = (struct sl_invitation_evidence){ .keepers = (unsigned)setup->keeper_count };
-    sl_rc current_rc = load_and_check_journal(&check, err);
+    sl_rc current_rc = collect_invitation_evidence(&check, err);
     if (current_rc != SL_OK && current_rc != SL_E_RETRY)
         return current_rc;
-    sl_rc original_rc = query_original_keepers(&check, &cause);
+    sl_rc original_rc = get_evidence_at_setup_keepers(&check, &cause);
     if (original_rc != SL_OK && original_rc != SL_E_RETRY)
         return sl_fail(err, original_rc, "%s", cause.text);
     ret->answered = (unsigned)__builtin_popcount(check.answered);
@@ -228,19 +228,20 @@ sl_rc sl_invitation_query_mail(struct sl *sl, const struct sl_invitation *invita
                       _("the invitation and the journal file were made by different people: "
                         "nothing was saved\n"
                         "  ask the person who invited you for a journal file"));
-        return sl_fail_kind(err, SL_E_REFUSED, "mail-inviter");
+        return sl_set_error_kind(err, SL_E_REFUSED, "mail-inviter");
     }
     SL_TRY(sl_mail_merge(file, &(struct sl_mail){ 0 }, &entries, NULL, err));
     SL_TRY(sl_journal_load_mail(sl_context_os(sl), NULL, v, &entries, &j, err));
     *ret = (struct sl_invitation_evidence){ .keepers = (unsigned)setup->keeper_count,
                                             .missing = j->missing };
-    check_inviter_and_invitee(&check, j);
+    note_inviter_and_invitee_status(&check, j);
     note_new_trustees(&check, j);
     ret->inviter_trusted &= !check.inviter_revoked;
     return fetch_omitted_locker_keys(&check, j, err);
 }
 
-static sl_rc check_invitee(const struct sl_invitation_evidence *evidence, struct sl_err *err)
+static sl_rc require_known_unrevoked_invitee(const struct sl_invitation_evidence *evidence,
+                                             struct sl_err *err)
 {
     if (evidence->revoked)
         return sl_fail(
@@ -260,7 +261,7 @@ static sl_rc check_invitee(const struct sl_invitation_evidence *evidence, struct
 sl_rc sl_invitation_check_forwarded(const struct sl_invitation_evidence *evidence,
                                     struct sl_err *err)
 {
-    SL_TRY(check_invitee(evidence, err));
+    SL_TRY(require_known_unrevoked_invitee(evidence, err));
     if (!evidence->inviter_trusted)
         return sl_fail(err, SL_E_REFUSED,
                        _("the author of this invitation is not, or is no longer, part of this "
@@ -280,7 +281,7 @@ sl_rc sl_invitation_check_from_admin(struct sl *sl, const struct sl_invitation *
     sl_log(sl, SL_SAY_INFO, _("%u of the production's %u original keepers answered"),
            evidence->answered, evidence->keepers);
     if (!may_be_unseen)
-        SL_TRY(check_invitee(evidence, err));
+        SL_TRY(require_known_unrevoked_invitee(evidence, err));
     if (evidence->inviter_trusted)
         return SL_OK;
     if (invitation->share.len == 0)

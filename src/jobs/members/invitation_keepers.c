@@ -13,9 +13,10 @@
 #include "journal/remembered.h"
 #include "members/invitation_journal_check.h"
 
-static sl_rc set_keeper(struct sl *sl, struct sl_vault *v, size_t keeper_index,
-                        const struct sl_keeper_info *info, const struct sl_secret *credentials,
-                        struct sl_err *err)
+static sl_rc set_keeper_info_and_credentials(struct sl *sl, struct sl_vault *v, size_t keeper_index,
+                                             const struct sl_keeper_info *info,
+                                             const struct sl_secret *credentials,
+                                             struct sl_err *err)
 {
     v->keepers[keeper_index] = *info;
     sl_keepers_reset_unreachable(sl, v, keeper_index);
@@ -29,7 +30,8 @@ sl_rc sl_invitation_keepers_copy(struct sl *sl, const struct sl_vault *from, str
                                  struct sl_err *err)
 {
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        SL_TRY(set_keeper(sl, to, i, &from->keepers[i], from->credentials[i], err));
+        SL_TRY(set_keeper_info_and_credentials(sl, to, i, &from->keepers[i], from->credentials[i],
+                                               err));
     to->keeper_count = from->keeper_count;
     to->lost = from->lost;
     return SL_OK;
@@ -37,7 +39,8 @@ sl_rc sl_invitation_keepers_copy(struct sl *sl, const struct sl_vault *from, str
 
 /* No two keepers may have the same name or shard number (DEED-15). If the name is taken, `k` is
  * renamed; any other conflict causes a warning. */
-static bool can_add_keeper(struct sl *sl, const struct sl_vault *v, struct sl_keeper_info *k)
+static bool resolve_new_keeper_conflicts(struct sl *sl, const struct sl_vault *v,
+                                         struct sl_keeper_info *k)
 {
     bool ret = v->keeper_count < SL_KEEPERS_MAX;
     size_t same_name_index = 0;
@@ -93,12 +96,13 @@ static sl_rc merge_keepers(struct sl *sl, struct sl_vault *v, const struct sl_va
                      "  to add it, accept the invitation without --out"),
                    k.alias);
             continue;
-        } else if (can_add_keeper(sl, v, &k)) {
+        } else if (resolve_new_keeper_conflicts(sl, v, &k)) {
             v->keeper_count++;
         } else {
             continue;
         }
-        SL_TRY(set_keeper(sl, v, keeper_index, &k, invited->credentials[i], err));
+        SL_TRY(
+            set_keeper_info_and_credentials(sl, v, keeper_index, &k, invited->credentials[i], err));
         *changed |= 1u << keeper_index;
     }
     return SL_OK;
@@ -117,7 +121,7 @@ static sl_rc check_inviter_not_revoked(struct sl_production *prod,
         rc = sl_remembered_load_journal(prod->home, prod->vault, &j, err);
     SL_TRY(sl_note(err, rc, _("checking the invitation before its keepers are added")));
     if (!sl_invitation_is_author_revoked(j, key))
-        return sl_journal_status(j, err);
+        return sl_journal_io_status(j, err);
     return sl_fail(err, SL_E_REFUSED,
                    _("the key that wrote this invitation is revoked: its keepers were not added\n"
                      "  warn the others in the production, and ask one of them for an invitation"));
@@ -136,7 +140,7 @@ sl_rc sl_invitation_keepers_add(struct sl *sl, struct sl_production *existing,
         return SL_OK;
     if (check == SL_INVITER_AT_KEEPERS)
         SL_TRY(check_inviter_not_revoked(existing, inviter, err));
-    SL_TRY(sl_home_save_vault(existing->home, v, existing->passphrase, err));
+    SL_TRY(sl_home_overwrite_vault(existing->home, v, existing->passphrase, err));
     for (size_t i = 0; i < v->keeper_count; i++)
         if ((changed >> i & 1) != 0)
             sl_log(sl, SL_SAY_INFO, _("keeper '%s' was taken from the invitation: %s"),

@@ -126,7 +126,7 @@ static sl_rc write_encrypted_invitation(struct sl *sl, const struct sl_invite_ar
     SL_TRY(sl_file_encrypt_armored(sl_buf_view(&plain), &args->to->contact.recipient, &file, err));
     SL_TRY(sl_resume_note_output(args->resume, sl_buf_view(&file), code, args->to->contact.sign_key,
                                  err));
-    return sl_file_write(sl, args->out, sl_buf_view(&file), err);
+    return sl_file_write_new(sl, args->out, sl_buf_view(&file), err);
 }
 
 sl_rc sl_invite_write_file(struct sl *sl, const struct sl_invite_args *args,
@@ -278,10 +278,11 @@ sl_rc sl_invite_read_setup_body(struct sl_journal *j, struct sl_buf *plain, stru
 }
 
 /* Writes the entries to the spool only. The caller sends them with the writer in *ret. */
-static sl_rc write_member_and_grants(struct sl *sl, struct sl_production *prod,
-                                     struct sl_journal *j, const struct sl_contact_file *contact,
-                                     bool is_member, const int *grants, size_t count,
-                                     struct sl_entry_writer **ret, struct sl_err *err)
+static sl_rc spool_member_and_grant_entries(struct sl *sl, struct sl_production *prod,
+                                            struct sl_journal *j,
+                                            const struct sl_contact_file *contact, bool is_member,
+                                            const int *grants, size_t count,
+                                            struct sl_entry_writer **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
 
@@ -291,7 +292,7 @@ static sl_rc write_member_and_grants(struct sl *sl, struct sl_production *prod,
                                           contact->alias, err));
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_invite_write_grant_entry(writer, prod->vault, grants[i], contact, err));
-    SL_TRY(sl_entry_writer_close(writer, err));
+    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
     *ret = SL_TAKE(writer);
     return SL_OK;
 }
@@ -360,7 +361,8 @@ static sl_rc write_invitation_with_bundle(struct invite_run *run, struct sl_invi
     struct sl_keeper_info *keepers = malloc(sizeof args.vault->keepers);
     SL_TRY(sl_check_alloc(keepers, err));
     memcpy(keepers, args.vault->keepers, sizeof args.vault->keepers);
-    sl_chosen_paths_replace(run->sl, &run->prod, run->journal, keepers, args.vault->keeper_count);
+    sl_chosen_paths_use_recorded(run->sl, &run->prod, run->journal, keepers,
+                                 args.vault->keeper_count);
     args.keepers = keepers;
     const sl_rc rc = sl_invite_write_file(run->sl, &args, run->ret->words, err);
     free(keepers);
@@ -385,9 +387,9 @@ static sl_rc invite_member(struct invite_run *run, struct sl_err *err)
     SL_TRY(sl_invite_read_setup_body(run->journal, &plain, &args.setup_body, err));
     SL_TRY(sl_resume_mark_started(&run->resume, (struct sl_view){ 0 }, err));
     if (!run->resume.interrupted || !is_invitation_in_journal(run))
-        SL_TRY(write_member_and_grants(run->sl, &run->prod, run->journal, &run->contact,
-                                       run->is_member, run->grants, args.grant_count, &writer,
-                                       err));
+        SL_TRY(spool_member_and_grant_entries(run->sl, &run->prod, run->journal, &run->contact,
+                                              run->is_member, run->grants, args.grant_count,
+                                              &writer, err));
     SL_TRY(write_invitation_with_bundle(run, args, writer, err));
     if (writer != NULL) {
         SL_TRY(sl_entry_writer_send(writer, err));
@@ -401,7 +403,7 @@ static sl_rc invite_member(struct invite_run *run, struct sl_err *err)
 /* Any participant may invite a person again whose key is in the journal and is not revoked
  * (BACK-1). The administrator gives members an ordinary invitation instead, which every version can
  * read. */
-static sl_rc find_rejoin_role(struct invite_run *run, struct sl_err *err)
+static sl_rc decide_if_reinvitation(struct invite_run *run, struct sl_err *err)
 {
     const struct sl_vault *v = run->prod.vault;
     char known_alias[SL_ALIAS_MAX + 1];
@@ -456,7 +458,7 @@ static sl_rc reinvite_participant(struct invite_run *run, struct sl_err *err)
 
 /* Writes an invitation to the home's owner, with everything that the home has, including a
  * share. */
-static sl_rc invite_self(struct invite_run *run, struct sl_err *err)
+static sl_rc write_own_backup_invitation(struct invite_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_AUTO_FREE(secret) *share = NULL;
@@ -477,7 +479,7 @@ static sl_rc invite_self(struct invite_run *run, struct sl_err *err)
     return sl_resume_mark_finished(&run->resume, err);
 }
 
-static void report_verification_codes(struct invite_run *run)
+static void put_verification_codes_in_result(struct invite_run *run)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
@@ -515,7 +517,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
         SL_TRY(sl_file_path_from_contact(sl, &run.contact, NULL, ".invite", ret->out,
                                          sizeof ret->out, err));
     SL_TRY(sl_resume_check_output_path(resume, ret->out, err));
-    SL_TRY(sl_production_open_as(sl, &job->at, 0, &run.prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &run.prod, err));
 
     /* Look for an interrupted earlier run. Runs count as the same command if the key, the alias and
      * the lockers are the same. */
@@ -528,24 +530,25 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     for (size_t n = 0; n < job->grant_count; n++)
         sl_resume_hash_text_arg(resume, job->grants[n]);
     SL_TRY(sl_resume_load_note(resume, err));
-    SL_TRY(sl_resume_check_existing_output(resume, ret->out, &written, ret->words, err));
+    SL_TRY(sl_resume_accept_own_old_output(resume, ret->out, &written, ret->words, err));
 
     /* The journal shows whether the invited person is new, already a participant, or revoked. */
-    sl_received_allow(sl, &run.prod, SL_RECEIVED_IF_AWAY);
+    sl_received_allow_reading_copies(sl, &run.prod, SL_RECEIVED_IF_AWAY);
     SL_TRY(sl_production_state_read(sl, &run.prod, SL_READ_KEEPERS, &state, err));
     run.journal = SL_TAKE(state.journal);
     SL_TRY(sl_keepers_check_none_deferred(&run.prod, err));
     if (job->me) {
-        sl_rc rc = written ? sl_resume_mark_finished(resume, err) : invite_self(&run, err);
-        report_verification_codes(&run);
+        sl_rc rc =
+            written ? sl_resume_mark_finished(resume, err) : write_own_backup_invitation(&run, err);
+        put_verification_codes_in_result(&run);
         return rc;
     }
-    SL_TRY(find_rejoin_role(&run, err));
+    SL_TRY(decide_if_reinvitation(&run, err));
     if (run.rejoin_role == 0)
         SL_TRY(check_invitee_alias_and_key(run.journal, run.prod.vault, &run.contact,
                                            &run.is_member, err));
     SL_TRY(sl_recipient_check_not_revoked(sl, &state, run.contact.contact.sign_key, err));
-    report_verification_codes(&run);
+    put_verification_codes_in_result(&run);
     if (run.rejoin_role != 0)
         return written ? sl_resume_mark_finished(resume, err) : reinvite_participant(&run, err);
     return written ? finish_interrupted_invite(&run, err) : invite_member(&run, err);
@@ -566,11 +569,11 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
 
     *ret = (struct sl_granted){ 0 };
     SL_TRY(sl_file_read_contact(sl, job->card, &contact, err));
-    SL_TRY(sl_production_open_as(sl, &job->at, 0, &prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
     if (prod.vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee cannot grant lockers, only approve or refuse requests"));
-    sl_received_allow(sl, &prod, SL_RECEIVED_IF_AWAY);
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
     SL_TRY(sl_production_state_read(sl, &prod, SL_READ_KEEPERS, &state, err));
     struct sl_journal *j = state.journal;
     SL_TRY(find_lockers_to_grant(j, &lockers, &locker, err));
@@ -585,7 +588,7 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
     (void)snprintf(contact.alias, sizeof contact.alias, "%s", known_alias);
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", known_alias);
     memcpy(ret->words, contact.code, sizeof ret->words);
-    SL_TRY(write_member_and_grants(sl, &prod, j, &contact, true, &locker, 1, &writer, err));
+    SL_TRY(spool_member_and_grant_entries(sl, &prod, j, &contact, true, &locker, 1, &writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_entry_writer_check_delivered(writer, err);
 }

@@ -112,7 +112,7 @@ static sl_rc check_trustees_accepted(struct sl *sl, const struct sl_production *
 
     if (prod->vault->quorum_bytes == 0)
         return SL_OK;
-    SL_TRY(sl_quorum_collect_acceptances(prod->vault, j, &acceptances, err));
+    SL_TRY(sl_quorum_count_and_test_acceptances(prod->vault, j, &acceptances, err));
     ret->accepted = acceptances.count;
     ret->need = acceptances.quorum.need;
     ret->opened = acceptances.unlocked;
@@ -271,7 +271,7 @@ static sl_rc register_and_write_kit(struct kit_run *run, struct sl_err *err)
     return sl_file_write_private(run->sl, job->out, sl_secret_expose(file), err);
 }
 
-static sl_rc choose_lockers(struct kit_run *run, struct sl_err *err)
+static sl_rc load_journal_and_choose_lockers(struct kit_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production_state) state = { 0 };
 
@@ -296,24 +296,24 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
             _("name the lockers that the kit may write to, and the file to save the kit in"));
     SL_TRY(choose_kit_alias(job, ret->alias, err));
     SL_TRY(sl_resume_check_output_path(resume, job->out, err));
-    SL_TRY(sl_production_open_as(sl, &job->at, SL_ROLE_ADMIN, &run.prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &run.prod, err));
     ret->only_key = sl_copies_only_key_status(run.prod.home, run.prod.vault);
     sl_copies_warn_if_key_in_ram(sl, run.prod.home, run.prod.vault);
-    SL_TRY(choose_lockers(&run, err));
+    SL_TRY(load_journal_and_choose_lockers(&run, err));
     if (use_defaults)
         SL_TRY(pick_unused_kit_alias(&run, err));
 
     /* Look for an interrupted earlier run of this command. */
     SL_TRY(load_resume_note(&run, err));
-    SL_TRY(sl_resume_check_existing_output(resume, job->out, &written, unused_code, err));
+    SL_TRY(sl_resume_accept_own_old_output(resume, job->out, &written, unused_code, err));
 
     /* Build the kit's vault, with its lockers and its own keys. */
     SL_TRY(sl_keepers_check_none_deferred(&run.prod, err));
-    sl_moved_keepers_assume_paths(run.prod.vault, run.journal);
+    sl_moved_keepers_set_untested_paths(run.prod.vault, run.journal);
     SL_TRY(sl_vault_new(&run.kit, err));
     SL_TRY(sl_members_build_capture_vault(run.prod.vault, KIT_ALIAS, run.lockers.names,
                                           run.lockers.count, run.kit, err));
-    sl_chosen_paths_replace_in_kit(sl, &run.prod, run.journal, run.kit);
+    sl_chosen_paths_use_recorded_in_kit(sl, &run.prod, run.journal, run.kit);
     SL_TRY(restore_or_generate_keys(resume->keys, run.kit, err));
     sl_credentials_warn_if_shared(sl, run.kit);
 
@@ -375,8 +375,9 @@ static sl_rc write_revoked_entry(struct revocation *r, struct sl_err *err)
 
 /* Adds a session to those that remain trusted after the revocation, up to the first gap in its
  * entries. */
-static sl_rc add_trusted_session(struct revocation *r, const struct sl_journal *j, size_t session,
-                                 struct sl_kit_revoked *ret, struct sl_err *err)
+static sl_rc exempt_session_from_revocation(struct revocation *r, const struct sl_journal *j,
+                                            size_t session, struct sl_kit_revoked *ret,
+                                            struct sl_err *err)
 {
     uint64_t trusted_count = sl_journal_entries_before_gap(j, session);
 
@@ -392,7 +393,7 @@ static sl_rc add_trusted_session(struct revocation *r, const struct sl_journal *
         sl_journal_entry_at(j, sl_journal_entry_index(j, session, trusted_count - 1));
     SL_TRY(sl_journal_entry_hash(j, &e, s->hash, err));
     ret->sessions++;
-    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
          sl_journal_walk_next(&w, &e);)
         ret->parts += e.kind == SL_ENTRY_PART && e.number < trusted_count ? 1 : 0;
     return r->body->count == SL_REVOKED_SESSIONS_MAX ? write_revoked_entry(r, err) : SL_OK;
@@ -408,13 +409,13 @@ static sl_rc publish_revocation(struct sl *sl, struct sl_production *prod, struc
         if (sl_constant_time_equal(sl_journal_session_at(j, i).summary.author, key,
                                    SL_SIGN_PUBLIC_BYTES) &&
             sl_journal_session_at(j, i).trusted)
-            SL_TRY(add_trusted_session(r, j, i, ret, err));
+            SL_TRY(exempt_session_from_revocation(r, j, i, ret, err));
     /* A read error must stop the revocation, because any session that was skipped would become
      * untrusted. */
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     if (r->body->count > 0 || ret->sessions == 0)
         SL_TRY(write_revoked_entry(r, err));
-    SL_TRY(sl_entry_writer_close(r->writer, err));
+    SL_TRY(sl_entry_writer_end_and_spool(r->writer, err));
     SL_TRY(sl_entry_writer_send(r->writer, err));
     return sl_entry_writer_check_delivered(r->writer, err);
 }
@@ -484,7 +485,7 @@ sl_rc sl_kit_revoke_one(struct sl *sl, const struct sl_home_at *at, const char *
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
 
     *ret = (struct sl_kit_revoked){ 0 };
-    SL_TRY(sl_production_open_as(sl, at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_ADMIN, &prod, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, true, &j, err));
     return sl_revoke_by_name(sl, &prod, j, SL_ROLE_CAPTURE, alias, again, key, ret, err);
 }

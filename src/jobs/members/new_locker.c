@@ -30,8 +30,8 @@
 
 /* Looks up a locker's position in its chain of replacements. This also works for lockers from
  * setup. Returns false if the locker is unknown. */
-static bool describe_locker(const struct sl_journal *j, const struct sl_id *id,
-                            struct sl_later_locker *ret)
+static bool find_locker_chain_root_and_depth(const struct sl_journal *j, const struct sl_id *id,
+                                             struct sl_later_locker *ret)
 {
     const struct sl_later_locker *known = sl_later_locker_find_saved(j->vault, id);
     const struct sl_journal_later_locker *l = sl_journal_later_locker_by_id(j, id);
@@ -56,7 +56,7 @@ sl_rc sl_new_locker_find_replacement(struct sl_journal *j, const struct sl_id *o
 {
     const struct sl_journal_later_locker *successor = NULL;
     struct sl_later_locker old_locker;
-    int newest = describe_locker(j, old, &old_locker)
+    int newest = find_locker_chain_root_and_depth(j, old, &old_locker)
                      ? sl_later_lockers_newest_writable(j->vault, &old_locker.chain_root,
                                                         old_locker.depth, false)
                      : -1;
@@ -87,7 +87,7 @@ static bool is_locker_name_taken(const struct sl_journal *j, const char *name)
 
 /* Names a replacement after the first locker of its chain, with an unused number: "camera-2",
  * "camera-3". */
-static void name_replacement(const struct sl_journal *j, struct sl_later_locker *l)
+static void name_replacement_locker(const struct sl_journal *j, struct sl_later_locker *l)
 {
     size_t len = strnlen(l->root_name, SL_ALIAS_MAX - SUFFIX_BYTES);
     uint32_t number = l->depth;
@@ -107,16 +107,16 @@ static sl_rc fail_name_taken(const char *name, struct sl_err *err)
                     "  choose another name, or replace that locker:\n"
                     "  safelight locker new --instead-of %s"),
                   name, sl_shell_quoted(name).text);
-    return sl_fail_kind(err, SL_E_REFUSED, "name-taken");
+    return sl_set_error_kind(err, SL_E_REFUSED, "name-taken");
 }
 
 /* ---- The locker's key ---- */
 
 /* Generates the locker's key, encrypted to the trustees. The original quorum is read
  * from the journal, where those who unlock the locker will also read it. */
-static sl_rc generate_key_for_trustees(const struct sl_vault *v, struct sl_journal *j,
-                                       struct sl_locker_name *fields, struct sl_buf *encrypted_key,
-                                       struct sl_err *err)
+static sl_rc generate_locker_key_for_quorum(const struct sl_vault *v, struct sl_journal *j,
+                                            struct sl_locker_name *fields,
+                                            struct sl_buf *encrypted_key, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     const struct sl_journal_entry *setup_entry = sl_trusted_next_entry(j, SL_ENTRY_SETUP, NULL);
@@ -140,8 +140,8 @@ static sl_rc generate_key_for_trustees(const struct sl_vault *v, struct sl_journ
 }
 
 /* Without trustees, the locker's private key is generated for the administrator's home to keep. */
-static sl_rc generate_key_for_home(const struct sl_vault *v, struct sl_locker_name *fields,
-                                   struct sl_age_identity **ret, struct sl_err *err)
+static sl_rc generate_local_locker_key(const struct sl_vault *v, struct sl_locker_name *fields,
+                                       struct sl_age_identity **ret, struct sl_err *err)
 {
     char recipient[SL_AGE_RECIPIENT_TEXT];
 
@@ -165,8 +165,9 @@ static sl_rc create_locker(struct sl *sl, struct sl_production *prod, struct sl_
         return sl_fail(err, SL_E_REFUSED,
                        _("the trustees have appointed a new administrator, who revoked this key "
                          "folder's key: nobody would trust its entries"));
-    SL_TRY(v->quorum_bytes > 0 ? generate_key_for_trustees(v, j, &l.announced, &encrypted_key, err)
-                               : generate_key_for_home(v, &l.announced, &identity, err));
+    SL_TRY(v->quorum_bytes > 0
+               ? generate_locker_key_for_quorum(v, j, &l.announced, &encrypted_key, err)
+               : generate_local_locker_key(v, &l.announced, &identity, err));
     l.is_later = l.created_here = true;
     l.claimed_time = sl_members_unix_time(sl);
     memcpy(l.local_name, l.announced.name, sizeof l.local_name);
@@ -198,7 +199,7 @@ static sl_rc write_locker_key_entry(struct sl_entry_writer *writer, const struct
         return sl_entry_writer_add(writer, &content, err);
     }
     if (v->locker_identities[locker] == NULL)
-        return sl_production_fail_locked(v, v->lockers[locker].alias, err);
+        return sl_production_fail_locker_locked(v, v->lockers[locker].alias, err);
     sl_sign_get_public_key(&v->sign_key, me.contact.sign_key);
     sl_age_identity_to_recipient(v->person, &me.contact.recipient);
     return sl_invite_write_grant_entry(writer, v, locker, &me, err);
@@ -216,7 +217,7 @@ static sl_rc publish_locker(struct sl *sl, struct sl_production *prod, const str
     SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
     SL_TRY(write_locker_key_entry(writer, prod->vault, locker, err));
     SL_TRY(sl_entry_writer_add(writer, &name, err));
-    SL_TRY(sl_entry_writer_close(writer, err));
+    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
     return sl_entry_writer_send(writer, err);
 }
 
@@ -227,16 +228,16 @@ static sl_rc publish_and_verify_locker(struct sl *sl, struct sl_production *prod
     const struct sl_later_locker *l = &prod->vault->later[locker];
     struct sl_later_locker_copies copies;
 
-    SL_TRY(sl_later_locker_verify_copies(prod, *j, locker, &copies, err));
+    SL_TRY(sl_later_locker_verify_mark_ready(prod, *j, locker, &copies, err));
     /* Loading the journal has sent whatever an earlier run left in the spool. If a reachable keeper
      * still lacks the entries, they are written again: readers count a repeated locker once. */
     if (!l->ready && copies.unsent) {
         SL_AUTO_FREE(journal) *newer = NULL;
         SL_TRY(publish_locker(sl, prod, *j, locker, err));
-        SL_TRY(sl_production_load_journal(sl, prod, false, &newer, err));
+        SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &newer, err));
         sl_journal_free(*j);
         *j = SL_TAKE(newer);
-        SL_TRY(sl_later_locker_verify_copies(prod, *j, locker, &copies, err));
+        SL_TRY(sl_later_locker_verify_mark_ready(prod, *j, locker, &copies, err));
     }
     const char *replaced = sl_journal_locker_name(*j, &l->announced.replaces);
     (void)snprintf(ret->name, sizeof ret->name, "%s", l->local_name);
@@ -282,7 +283,7 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
     *ret = (struct sl_locker_made){ .again = locker >= 0 };
     if (ret->again)
         return publish_and_verify_locker(sl, prod, j, locker, ret, err);
-    if (!describe_locker(*j, old, &old_locker))
+    if (!find_locker_chain_root_and_depth(*j, old, &old_locker))
         return sl_fail(err, SL_E_MISSING, _("this key folder does not know the requested locker"));
     const int exposed = sl_later_lockers_newest_writable(prod->vault, &old_locker.chain_root,
                                                          old_locker.depth, false);
@@ -301,7 +302,7 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
         new_locker.depth = ahead->depth;
     }
     memcpy(new_locker.root_name, old_locker.root_name, sizeof new_locker.root_name);
-    name_replacement(*j, &new_locker);
+    name_replacement_locker(*j, &new_locker);
     SL_TRY(create_locker(sl, prod, *j, new_locker, &locker, err));
     return publish_and_verify_locker(sl, prod, j, locker, ret, err);
 }
@@ -317,7 +318,7 @@ static sl_rc replace_locker_by_name(struct sl *sl, struct sl_production *prod,
     return sl_new_locker_replace(sl, prod, j, &id, ret, err);
 }
 
-static sl_rc check_arguments(const struct sl_locker_new *job, struct sl_err *err)
+static sl_rc check_new_locker_arguments(const struct sl_locker_new *job, struct sl_err *err)
 {
     if ((job->name == NULL) == (job->instead_of == NULL))
         return sl_fail(err, SL_E_USAGE,
@@ -342,10 +343,10 @@ sl_rc sl_new_locker(struct sl *sl, const struct sl_locker_new *job, struct sl_lo
     struct sl_later_locker new_locker = { 0 };
 
     *ret = (struct sl_locker_made){ 0 };
-    SL_TRY(check_arguments(job, err));
+    SL_TRY(check_new_locker_arguments(job, err));
     SL_TRY(sl_new_locker_lock_home(sl, &job->at, &lock, err));
-    SL_TRY(sl_production_open_as(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     if (job->instead_of != NULL)
         return replace_locker_by_name(sl, &prod, &j, job->instead_of, ret, err);
 

@@ -18,8 +18,9 @@
 
 /* Returns whether an unrevoked kit was made before the locker was replaced. If the order is
  * unclear, the kit counts as old. */
-static bool is_old_kit(const struct sl_journal *j, const struct sl_journal_author *author,
-                       const struct sl_entry_order *replaced_at)
+static bool is_active_kit_made_before(const struct sl_journal *j,
+                                      const struct sl_journal_author *author,
+                                      const struct sl_entry_order *replaced_at)
 {
     if (author->role != SL_ROLE_CAPTURE || author->revoked)
         return false;
@@ -105,10 +106,10 @@ static sl_rc append_old_kit(const struct sl_journal *j, struct sl_old_kit kit,
     return SL_OK;
 }
 
-static sl_rc collect_old_kits(struct sl_journal *j, const char *replaced,
-                              const struct sl_journal_later_locker *replacement,
-                              const struct sl_entry_order *replaced_at, struct sl_old_key_use *use,
-                              struct sl_err *err)
+static sl_rc collect_kits_with_replaced_key(struct sl_journal *j, const char *replaced,
+                                            const struct sl_journal_later_locker *replacement,
+                                            const struct sl_entry_order *replaced_at,
+                                            struct sl_old_key_use *use, struct sl_err *err)
 {
     struct sl_journal_author *all = NULL;
     struct sl_old_kit kit = { 0 };
@@ -123,14 +124,14 @@ static sl_rc collect_old_kits(struct sl_journal *j, const char *replaced,
         (void)snprintf(kit.alias, sizeof kit.alias, "%s", all[i].alias);
         if (is_kit_listed(use, kit.alias))
             continue;
-        bool old = is_old_kit(j, &all[i], replaced_at);
+        bool old = is_active_kit_made_before(j, &all[i], replaced_at);
         if (!old && replacement != NULL)
             rc = did_kit_miss_replacement(j, &all[i], replacement, &old, err);
         if (old && rc == SL_OK)
             rc = append_old_kit(j, kit, use, err);
     }
     free(all);
-    return sl_journal_error_or(j, rc, err);
+    return sl_journal_io_error_or_rc(j, rc, err);
 }
 
 sl_rc sl_old_kits_add(struct sl_journal *j, const char *replaced,
@@ -141,7 +142,7 @@ sl_rc sl_old_kits_add(struct sl_journal *j, const char *replaced,
 
     if (replacement != NULL)
         SL_TRY(sl_entry_order_read(j, replacement->entry, &replaced_at, err));
-    return collect_old_kits(j, replaced, replacement, &replaced_at, use, err);
+    return collect_kits_with_replaced_key(j, replaced, replacement, &replaced_at, use, err);
 }
 
 /* ---- Rolls encrypted to a replaced locker ---- */
@@ -158,11 +159,11 @@ static bool is_by_old_kit(const struct sl_journal *j, size_t session,
     const struct sl_journal_author author = { .role = sl_journal_session_at(j, session).role,
                                               .added_time = e.claimed_time,
                                               .session = e.session };
-    return is_old_kit(j, &author, replaced_at);
+    return is_active_kit_made_before(j, &author, replaced_at);
 }
 
-static bool is_by_listed_kit(const struct sl_roll *r, const char *locker,
-                             const struct sl_old_key_use *use)
+static bool is_roll_by_listed_old_kit(const struct sl_roll *r, const char *locker,
+                                      const struct sl_old_key_use *use)
 {
     for (size_t i = 0; i < use->kit_count; i++)
         if (strcmp(use->kits[i].alias, r->author) == 0 && strcmp(use->kits[i].locker, locker) == 0)
@@ -178,9 +179,10 @@ static bool is_roll_listed(const struct sl_old_key_use *use, size_t count, size_
     return false;
 }
 
-static sl_rc collect_exposed_rolls(const struct sl_journal *j, const struct sl_id *replaced,
-                                   const char *name, const struct sl_entry_order *replaced_at,
-                                   struct sl_old_key_use *use, struct sl_err *err)
+static sl_rc collect_rolls_after_replacement(const struct sl_journal *j,
+                                             const struct sl_id *replaced, const char *name,
+                                             const struct sl_entry_order *replaced_at,
+                                             struct sl_old_key_use *use, struct sl_err *err)
 {
     const int locker = sl_vault_find_locker_by_id(j->vault, replaced, 0);
     /* If this home can read the replaced locker, an unreadable roll is in another one. */
@@ -195,7 +197,7 @@ static sl_rc collect_exposed_rolls(const struct sl_journal *j, const struct sl_i
         if (last.claimed_time < replaced_at->claimed_time ||
             sl_entry_order_has_seen(j, replaced_at, last.session, last.number) ||
             (!readable && !is_by_old_kit(j, last.session, replaced_at) &&
-             !is_by_listed_kit(&r, name, use)) ||
+             !is_roll_by_listed_old_kit(&r, name, use)) ||
             is_roll_listed(use, earlier, i))
             continue;
         struct sl_exposed_roll roll = { .index = i, .certain = readable };
@@ -205,12 +207,12 @@ static sl_rc collect_exposed_rolls(const struct sl_journal *j, const struct sl_i
         use->rolls = items;
         use->rolls[use->roll_count++] = roll;
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
-static sl_rc collect_old_key_uses(struct sl_journal *j,
-                                  const struct sl_journal_later_locker *replacement,
-                                  struct sl_old_key_use *use, struct sl_err *err)
+static sl_rc find_kits_and_rolls_with_old_key(struct sl_journal *j,
+                                              const struct sl_journal_later_locker *replacement,
+                                              struct sl_old_key_use *use, struct sl_err *err)
 {
     const char *replaced =
         replacement->depth > 0 ? sl_journal_locker_name(j, &replacement->announced.replaces) : NULL;
@@ -219,9 +221,9 @@ static sl_rc collect_old_key_uses(struct sl_journal *j,
     if (!replacement->trusted || replaced == NULL)
         return SL_OK;
     SL_TRY(sl_entry_order_read(j, replacement->entry, &replaced_at, err));
-    SL_TRY(collect_old_kits(j, replaced, replacement, &replaced_at, use, err));
-    return collect_exposed_rolls(j, &replacement->announced.replaces, replaced, &replaced_at, use,
-                                 err);
+    SL_TRY(collect_kits_with_replaced_key(j, replaced, replacement, &replaced_at, use, err));
+    return collect_rolls_after_replacement(j, &replacement->announced.replaces, replaced,
+                                           &replaced_at, use, err);
 }
 
 static const struct sl_journal_later_locker *
@@ -245,7 +247,7 @@ sl_rc sl_old_kits_find_with_rolls(struct sl_journal *j, struct sl_old_key_use *u
 {
     for (const struct sl_journal_later_locker *replacement = NULL;
          (replacement = next_locker_by_name(j, replacement)) != NULL;)
-        SL_TRY(collect_old_key_uses(j, replacement, use, err));
+        SL_TRY(find_kits_and_rolls_with_old_key(j, replacement, use, err));
     return SL_OK;
 }
 

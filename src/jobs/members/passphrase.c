@@ -17,11 +17,11 @@ static sl_rc replace_file_atomically(struct sl *sl, const char *path, struct sl_
 {
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(sl_stream_out_prepare(sl, path, true, &out, err));
+    SL_TRY(sl_stream_out_init_and_check_path(sl, path, true, &out, err));
     out.private = true;
     SL_TRY(sl_stream_out_open(sl, &out, err));
     SL_TRY(sl_stream_out_write(sl, &out, bytes, err));
-    return sl_stream_out_finish(&out, err);
+    return sl_stream_out_sync_and_rename(&out, err);
 }
 
 static sl_rc change_kit_passphrase(struct sl *sl, const struct sl_passphrase_new *job,
@@ -33,8 +33,8 @@ static sl_rc change_kit_passphrase(struct sl *sl, const struct sl_passphrase_new
     SL_AUTO_FREE(vault) *kit = NULL;
 
     SL_TRY(sl_file_read_secret(sl, job->at.kit, SL_KIT_FILE_MAX, &file, err));
-    sl_rc rc = sl_home_parse_kit(sl_context_os(sl), sl_secret_expose(file), &job->at.from, NULL,
-                                 &kit, err);
+    sl_rc rc = sl_home_decrypt_and_parse_kit(sl_context_os(sl), sl_secret_expose(file),
+                                             &job->at.from, NULL, &kit, err);
     if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading '%s'"),
                        sl_printable(job->at.kit).text);

@@ -68,7 +68,7 @@ static void add_last_write_and_roll_count(const struct sl_journal *j, const uint
         if (!sl_constant_time_equal(sl_journal_session_at(j, i).summary.author, key,
                                     SL_SIGN_PUBLIC_BYTES))
             continue;
-        for (struct sl_journal_walk w = sl_journal_walk_session(j, i);
+        for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, i);
              sl_journal_walk_next(&w, &e);)
             if (e.trust == SL_TRUST_YES && e.claimed_time > line->wrote)
                 line->wrote = e.claimed_time;
@@ -183,7 +183,7 @@ static sl_rc list_people(struct sl *sl, struct sl_home *home, const struct sl_va
     SL_TRY(sl_resume_load_invitation_codes(home, v, &codes, err));
     SL_TRY(read_keeper_move_times(j, &move_times, err));
     if (v->quorum_bytes > 0)
-        SL_TRY(sl_quorum_collect_acceptances(v, j, &acceptances, err));
+        SL_TRY(sl_quorum_count_and_test_acceptances(v, j, &acceptances, err));
     for (size_t i = 0; i < count; i++) {
         struct sl_person_line line;
         describe_person(j, &people[i], &line);
@@ -200,15 +200,16 @@ static sl_rc list_people(struct sl *sl, struct sl_home *home, const struct sl_va
         if (!line.accepted && (line.role != SL_PERSON_MEMBER || line.wrote == 0))
             (void)snprintf(line.invitation_words, sizeof line.invitation_words, "%s",
                            sl_resume_code_for_invitee(&codes, people[i].key));
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         SL_TRY(each(ctx, &line, err));
     }
     return SL_OK;
 }
 
-static sl_rc list_outdated_kits(struct sl_journal *j, const struct sl_journal_author *people,
-                                size_t count, size_t keeper_index, sl_person_each *each, void *ctx,
-                                struct sl_err *err)
+static sl_rc list_kits_lacking_keeper_address(struct sl_journal *j,
+                                              const struct sl_journal_author *people, size_t count,
+                                              size_t keeper_index, sl_person_each *each, void *ctx,
+                                              struct sl_err *err)
 {
     struct keeper_move_times move_times = { 0 };
 
@@ -219,7 +220,7 @@ static sl_rc list_outdated_kits(struct sl_journal *j, const struct sl_journal_au
             continue;
         describe_person(j, &people[i], &line);
         add_keepers_of_kit(j, &people[i], &move_times, &line);
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         if (!line.keepers[keeper_index].known || line.keepers[keeper_index].moved)
             SL_TRY(each(ctx, &line, err));
     }
@@ -235,7 +236,7 @@ sl_rc sl_person_list_outdated_kits(struct sl_journal *j, size_t keeper_index, sl
     if (each == NULL)
         return SL_OK;
     SL_TRY(sl_journal_list_authors(j, &people, &count, err));
-    sl_rc rc = list_outdated_kits(j, people, count, keeper_index, each, ctx, err);
+    sl_rc rc = list_kits_lacking_keeper_address(j, people, count, keeper_index, each, ctx, err);
     free(people);
     return rc;
 }
@@ -249,8 +250,8 @@ sl_rc sl_person_list(struct sl *sl, const struct sl_home_at *at, sl_person_each 
     size_t count = 0;
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     SL_TRY(sl_journal_list_authors(j, &people, &count, err));
     sl_rc rc = list_people(sl, prod.home, prod.vault, j, people, count, each, ctx, err);
     free(people);

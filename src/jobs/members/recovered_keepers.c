@@ -11,20 +11,20 @@
 #include "context/named_folder.h"
 #include "context/received.h"
 
-sl_rc sl_recovered_keepers_query(struct sl *sl, const struct sl_recovery_record *record,
-                                 const struct sl_invitation *invitation,
-                                 const struct sl_setup_entry *setup, struct sl_vault *v,
-                                 struct sl_invitation_evidence *ret, struct sl_err *err)
+sl_rc sl_recovered_keepers_get_evidence(struct sl *sl, const struct sl_recovery_record *record,
+                                        const struct sl_invitation *invitation,
+                                        const struct sl_setup_entry *setup, struct sl_vault *v,
+                                        struct sl_invitation_evidence *ret, struct sl_err *err)
 {
     const size_t keeper_index = sl_keepers_index_of(v, &record->keeper);
     struct sl_named_folder_slot slot;
 
-    sl_received_allow_folder(v, record->root, record->in_parcels);
+    sl_received_allow_reading_folder(v, record->root, record->in_parcels);
     if (keeper_index < v->keeper_count && sl_moved_keeper_is_reachable(sl, v, keeper_index))
         return sl_invitation_query_keepers(sl, invitation, setup, v, ret, err);
-    sl_named_folder_borrow_slot(sl, v, record->root, &record->keeper, &slot);
+    sl_named_folder_set_temporary_keeper(sl, v, record->root, &record->keeper, &slot);
     const sl_rc rc = sl_invitation_query_keepers(sl, invitation, setup, v, ret, err);
-    sl_named_folder_restore_slot(sl, v, &slot);
+    sl_named_folder_undo_temporary_keeper(sl, v, &slot);
     return rc;
 }
 
@@ -34,15 +34,16 @@ static sl_rc use_folder(struct sl *sl, struct sl_production *prod, const char *r
     struct sl_named_folder folder;
 
     SL_TRY(sl_named_folder_find_keepers(sl, prod->vault, root, &folder, err));
-    SL_TRY(sl_named_folder_use_all(sl, prod, &folder, err));
-    return folder.received_count > 0 ? sl_received_remember(sl, prod, root, err) : SL_OK;
+    SL_TRY(sl_named_folder_adopt_all_keepers(sl, prod, &folder, err));
+    return folder.received_count > 0 ? sl_received_save_path_and_keepers(sl, prod, root, err)
+                                     : SL_OK;
 }
 
 static sl_rc use_parcels(struct sl *sl, struct sl_production *prod,
                          const struct sl_recovery_record *record, struct sl_err *err)
 {
-    sl_received_allow_folder(prod->vault, record->root, true);
-    SL_TRY(sl_received_learn_keepers(sl, prod, record->root, &record->keeper, 1, err));
+    sl_received_allow_reading_folder(prod->vault, record->root, true);
+    SL_TRY(sl_received_adopt_unknown_keepers(sl, prod, record->root, &record->keeper, 1, err));
     sl_log(sl, SL_SAY_WARNING,
            _("the footage is still in the parcels\n"
              "  run this next: safelight receive %s FOLDER"),
@@ -50,8 +51,9 @@ static sl_rc use_parcels(struct sl *sl, struct sl_production *prod,
     return SL_OK;
 }
 
-sl_rc sl_recovered_keepers_update(struct sl *sl, struct sl_production *prod,
-                                  const struct sl_recovery_record *record, struct sl_err *err)
+sl_rc sl_recovered_keepers_adopt_from_folder(struct sl *sl, struct sl_production *prod,
+                                             const struct sl_recovery_record *record,
+                                             struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
@@ -59,7 +61,7 @@ sl_rc sl_recovered_keepers_update(struct sl *sl, struct sl_production *prod,
                               : use_folder(sl, prod, record->root, err));
     prod->control_only = true;
     const sl_rc rc =
-        sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_INTERACTIVE, &j, err);
+        sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, &j, err);
     prod->control_only = false;
     /* It is no failure if only newly learned servers remain: the next command contacts them. */
     return rc == SL_E_RETRY && prod->has_deferred_keepers ? SL_OK : rc;

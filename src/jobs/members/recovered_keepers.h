@@ -10,12 +10,13 @@
 
 /* Works like sl_invitation_query_keepers(), and also reads the folder in which the record was
  * found. */
-sl_rc sl_recovered_keepers_query(struct sl *sl, const struct sl_recovery_record *record,
-                                 const struct sl_invitation *invitation,
-                                 const struct sl_setup_entry *setup, struct sl_vault *v,
-                                 struct sl_invitation_evidence *ret, struct sl_err *err);
+sl_rc sl_recovered_keepers_get_evidence(struct sl *sl, const struct sl_recovery_record *record,
+                                        const struct sl_invitation *invitation,
+                                        const struct sl_setup_entry *setup, struct sl_vault *v,
+                                        struct sl_invitation_evidence *ret, struct sl_err *err);
 
 /* Makes the stored home use the keepers in the record's folder, and loads the journal, so that the
  * home learns of all later keepers, lockers and revocations. */
-sl_rc sl_recovered_keepers_update(struct sl *sl, struct sl_production *prod,
-                                  const struct sl_recovery_record *record, struct sl_err *err);
+sl_rc sl_recovered_keepers_adopt_from_folder(struct sl *sl, struct sl_production *prod,
+                                             const struct sl_recovery_record *record,
+                                             struct sl_err *err);

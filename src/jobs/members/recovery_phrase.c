@@ -173,7 +173,7 @@ static sl_rc read_phrase(const struct sl *sl, const struct sl_words_from *from,
     if (from->fd < 0)
         return prompt_for_phrase(sl_context_os(sl), input, err);
     sl_rc rc = read_phrase_from_fd(sl_context_os(sl), from->fd, input, err);
-    return rc == SL_E_USAGE ? sl_fail_kind(err, rc, "phrase-form") : rc;
+    return rc == SL_E_USAGE ? sl_set_error_kind(err, rc, "phrase-form") : rc;
 }
 
 static sl_rc phrase_input_new(struct sl_secret **buffer, struct phrase_input **ret,
@@ -194,31 +194,31 @@ struct phrase_check {
     const char *keeper;
 };
 
-static bool derive_identity(struct phrase_input *input,
-                            const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
-                            struct sl_age_identity **ret)
+static bool derive_identity_from_phrase(struct phrase_input *input,
+                                        const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
+                                        struct sl_age_identity **ret)
 {
     return sl_recovery_phrase_decode(numbers, input->key) &&
            sl_age_identity_from_bytes((struct sl_view){ input->key, sizeof input->key }, ret,
                                       NULL) == SL_OK;
 }
 
-static bool matches_contact(void *ctx, const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH])
+static bool phrase_matches_contact(void *ctx, const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH])
 {
     const struct phrase_check *check = ctx;
     SL_AUTO_FREE(age_identity) *person = NULL;
     uint8_t sign[SL_SIGN_PUBLIC_BYTES];
 
     /* Compare signing keys, because the age recipient ignores some bits of the phrase (WORDS-4). */
-    return derive_identity(check->input, numbers, &person) &&
+    return derive_identity_from_phrase(check->input, numbers, &person) &&
            sl_contact_derive_sign_public(person, sign, NULL) == SL_OK &&
            sl_constant_time_equal(sign, check->contact->sign_key, sizeof sign);
 }
 
 static bool input_matches_contact(struct phrase_input *input, const struct sl_contact_info *contact)
 {
-    return matches_contact(&(struct phrase_check){ .input = input, .contact = contact },
-                           input->phrase.numbers);
+    return phrase_matches_contact(&(struct phrase_check){ .input = input, .contact = contact },
+                                  input->phrase.numbers);
 }
 
 static sl_rc ignore_record(void *ctx, struct sl_recovery_record *record, struct sl_err *err)
@@ -229,13 +229,14 @@ static sl_rc ignore_record(void *ctx, struct sl_recovery_record *record, struct 
     return SL_OK;
 }
 
-static bool has_recovery_record(void *ctx, const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH])
+static bool phrase_finds_recovery_record(void *ctx,
+                                         const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH])
 {
     const struct phrase_check *check = ctx;
     SL_AUTO_FREE(age_identity) *person = NULL;
     struct sl_err cause = { 0 };
 
-    return derive_identity(check->input, numbers, &person) &&
+    return derive_identity_from_phrase(check->input, numbers, &person) &&
            sl_recovery_record_find(check->sl, check->keeper, person, ignore_record, NULL, &cause) ==
                SL_OK;
 }
@@ -253,7 +254,7 @@ static const char *describe_word_order(enum sl_phrase_order order)
 static bool correct_word_order(struct phrase_check *check, sl_phrase_confirm_fn *is_correct)
 {
     enum sl_phrase_order order =
-        sl_phrase_find_reading_order(check->input->phrase.numbers, is_correct, check);
+        sl_phrase_detect_and_fix_word_order(check->input->phrase.numbers, is_correct, check);
 
     if (order != SL_PHRASE_NO_ORDER)
         sl_log(check->sl, SL_SAY_INFO, _("%s; the order has been corrected"),
@@ -308,7 +309,8 @@ static bool correct_single_mistake(const struct sl *sl, struct phrase_input *inp
  * suggested. */
 static sl_rc fail_invalid_phrase(struct phrase_input *input, struct sl_err *err)
 {
-    enum sl_phrase_order order = sl_phrase_find_reading_order(input->phrase.numbers, NULL, NULL);
+    enum sl_phrase_order order =
+        sl_phrase_detect_and_fix_word_order(input->phrase.numbers, NULL, NULL);
     const char *mistake =
         _("one of these words is wrong, or two are swapped, so this is not a valid "
           "recovery phrase\n"
@@ -335,9 +337,9 @@ sl_rc sl_recovery_phrase_ask_identity(struct sl *sl, const struct sl_words_from 
     SL_TRY(read_phrase(sl, from, input, err));
     struct phrase_check check = { sl, input, &contact.contact, keeper };
     if (from->card == NULL && keeper != NULL)
-        (void)correct_word_order(&check, has_recovery_record);
+        (void)correct_word_order(&check, phrase_finds_recovery_record);
     if (from->card != NULL && !input_matches_contact(input, &contact.contact) &&
-        !correct_word_order(&check, matches_contact) &&
+        !correct_word_order(&check, phrase_matches_contact) &&
         !correct_single_mistake(sl, input, &contact.contact))
         return SL_FAIL_AS(
             "phrase-wrong", err, SL_E_REFUSED,
@@ -389,7 +391,7 @@ struct role_scan {
     bool has_production, is_trustee;
 };
 
-static sl_rc note_if_trustee(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc flag_if_may_be_trustee_in_production(void *ctx, const char *alias, struct sl_err *err)
 {
     struct role_scan *scan = ctx;
     SL_AUTO_FREE(vault) *v = NULL;
@@ -415,7 +417,7 @@ sl_rc sl_words_show(struct sl *sl, const struct sl_home_at *at, struct sl_key_wo
     struct role_scan roles = { .home = home,
                                .passphrase =
                                    me.passphrase != NULL ? me.passphrase : sl->passphrase };
-    SL_TRY(sl_home_list_productions(home, note_if_trustee, &roles, err));
+    SL_TRY(sl_home_list_productions(home, flag_if_may_be_trustee_in_production, &roles, err));
     /* Warn also without a production: a new trustee may write the phrase down before accepting. */
     if (roles.is_trustee || !roles.has_production)
         sl_recovery_phrase_warn_trustee(sl);
@@ -462,7 +464,7 @@ static bool is_same_phrase(void *ctx, const unsigned numbers[SL_RECOVERY_PHRASE_
 static sl_rc check_typed_phrase(unsigned *expected, struct phrase_input *input, struct sl_err *err)
 {
     enum sl_phrase_order order =
-        sl_phrase_find_reading_order(input->phrase.numbers, is_same_phrase, expected);
+        sl_phrase_detect_and_fix_word_order(input->phrase.numbers, is_same_phrase, expected);
     sl_rc rc =
         order == SL_PHRASE_NO_ORDER
             ? fail_if_words_differ(expected, input, err)
@@ -470,7 +472,7 @@ static sl_rc check_typed_phrase(unsigned *expected, struct phrase_input *input, 
                       _("%s\n  number the words on your paper from 1 to 24, and type them again"),
                       describe_word_order(order));
 
-    return sl_fail_kind(err, rc, sl_phrase_order_reason_code(order));
+    return sl_set_error_kind(err, rc, sl_phrase_order_reason_code(order));
 }
 
 /* Asks for the recovery phrase, and checks that it matches the home's owner. */

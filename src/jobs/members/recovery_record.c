@@ -42,7 +42,7 @@ sl_rc sl_recovery_invitation_init(const struct sl_production *prod, struct sl_vi
     *ret = (struct sl_recovery_invitation){ 0 };
     /* Refuse while setup has the production on hold, because a restored home would not be on
      * hold. */
-    SL_TRY(sl_setup_hold_check(prod->home, v, err));
+    SL_TRY(sl_setup_hold_refuse_if_set(prod->home, v, err));
     SL_TRY(make_own_contact(v, &ret->me, err));
     ret->args = (struct sl_invite_args){ .vault = v,
                                          .setup_body = setup_body,
@@ -88,7 +88,7 @@ static sl_rc is_name_key_used(const struct sl_journal *j, const struct sl_name_k
         SL_TRY(sl_keyring_unwrap_to_secret(&s.name_key, &session_key, err));
         *ret = sl_secret_equal(session_key, name_key->bytes);
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* Finds the highest record number whose name key a session in the journal uses, and derives the
@@ -137,7 +137,7 @@ static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
     /* Recovery expects the record to be entry 1 of its session, after the entry that opens the
      * session. */
     SL_TRY(sl_entry_writer_add(writer, &content, err));
-    SL_TRY(sl_entry_writer_close(writer, err));
+    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_entry_writer_check_delivered(writer, err);
 }
@@ -155,10 +155,10 @@ sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_wa
     struct sl_view setup_body = { 0 };
 
     *ret = (struct sl_way_back_left){ 0 };
-    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     if (prod.vault->role == SL_ROLE_TRUSTEE)
         sl_recovery_phrase_warn_trustee(sl);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
     SL_TRY(derive_next_record_keys(j, prod.vault, &keys, &ret->number, err));
     SL_TRY(sl_invite_read_setup_body(j, &setup_entry, &setup_body, err));

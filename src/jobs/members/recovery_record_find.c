@@ -43,9 +43,10 @@ static void record_search_clear(struct record_search *search)
 
 /* Checks that this person signed the record. Every reader of the journal learns the record's file
  * key, and could store a forged record under its name (BACK-6). */
-static sl_rc verify_record(struct record_search *search, const struct sl_recovery_keys *keys,
-                           const struct sl_stored_entry *stored, struct sl_buf *body,
-                           struct sl_err *err)
+static sl_rc verify_recovery_record(struct record_search *search,
+                                    const struct sl_recovery_keys *keys,
+                                    const struct sl_stored_entry *stored, struct sl_buf *body,
+                                    struct sl_err *err)
 {
     struct sl_age_identity *const me[] = { search->me };
     struct sl_invitation invitation;
@@ -98,7 +99,7 @@ static sl_rc decrypt_and_verify_record(struct record_search *search,
         &stored, err));
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &buffer, err));
     struct sl_buf body = sl_buf_fixed(sl_secret_fill(buffer), SL_STORED_ENTRY_BYTES);
-    SL_TRY(verify_record(search, keys, &stored, &body, err));
+    SL_TRY(verify_recovery_record(search, keys, &stored, &body, err));
     return sl_secret_copy(sl_buf_view(&body), &search->record.plain, err);
 }
 
@@ -106,8 +107,8 @@ static sl_rc decrypt_and_verify_record(struct record_search *search,
 
 /* Tries the highest record number first. An invalid record is skipped, and its error is kept in
  * case no valid one is found. */
-static sl_rc find_newest_record(struct record_search *search, struct sl_keeper *k,
-                                struct sl_err *err)
+static sl_rc report_newest_recovery_record(struct record_search *search, struct sl_keeper *k,
+                                           struct sl_err *err)
 {
     for (unsigned i = 0; i < SL_RECOVERY_RECORDS_MAX * SL_ATTEMPTS_MAX; i++) {
         const struct sl_recovery_keys *keys =
@@ -130,8 +131,8 @@ static sl_rc find_newest_record(struct record_search *search, struct sl_keeper *
     return SL_OK;
 }
 
-static sl_rc search_keeper_folder(struct record_search *search, const char *root,
-                                  const struct sl_id *id, struct sl_err *err)
+static sl_rc find_recovery_record_in_keeper(struct record_search *search, const char *root,
+                                            const struct sl_id *id, struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
     const struct sl_os *os = sl_context_os(search->sl);
@@ -144,7 +145,7 @@ static sl_rc search_keeper_folder(struct record_search *search, const char *root
                    : sl_keeper_open_any_copy(os, root, id, &k, &search->last_error);
     if (rc != SL_OK || k == NULL)
         return SL_OK; /* The error is reported only if no record is found anywhere. */
-    rc = find_newest_record(search, k, err);
+    rc = report_newest_recovery_record(search, k, err);
     sl_secret_free(SL_TAKE(search->record.plain));
     return rc;
 }
@@ -156,19 +157,21 @@ static bool parse_keeper_folder_name(const char *name, struct sl_id *ret)
     return strlen(name) == SL_ID_TEXT - 1 && sl_id_parse(sl_view_of(name), ret, NULL) == SL_OK;
 }
 
-static sl_rc search_dir_entries(struct record_search *search, const char *root,
-                                const struct sl_os_entry *names, size_t count, struct sl_err *err)
+static sl_rc find_records_in_keeper_folders(struct record_search *search, const char *root,
+                                            const struct sl_os_entry *names, size_t count,
+                                            struct sl_err *err)
 {
     struct sl_id id;
 
     for (size_t i = 0; i < count; i++)
         if (parse_keeper_folder_name(names[i].name, &id))
-            SL_TRY(search_keeper_folder(search, root, &id, err));
+            SL_TRY(find_recovery_record_in_keeper(search, root, &id, err));
     return SL_OK;
 }
 
 /* Searches every keeper's folder in `root`, because two productions may share one disk. */
-static sl_rc search_subfolders(struct record_search *search, const char *root, struct sl_err *err)
+static sl_rc find_records_in_subfolders(struct record_search *search, const char *root,
+                                        struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(search->sl);
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, root, O_RDONLY | O_DIRECTORY, 0, 0) };
@@ -180,7 +183,7 @@ static sl_rc search_subfolders(struct record_search *search, const char *root, s
     SL_TRY(sl_check_alloc(names, err));
     sl_rc rc = SL_OK;
     while (rc == SL_OK && (count = os->list(os->self, dir.fd, names, NAMES_AT_ONCE)) > 0)
-        rc = search_dir_entries(search, root, names, (size_t)count, err);
+        rc = find_records_in_keeper_folders(search, root, names, (size_t)count, err);
     free(names);
     SL_TRY(rc);
     return count < 0 ? sl_fail_errno(err, _("the contents of folder '%s' cannot be listed"),
@@ -196,13 +199,14 @@ static sl_rc search_parcels(struct record_search *search, const char *root, stru
     search->record.in_parcels = true;
     for (size_t i = 0; i < keepers.count; i++) {
         SL_TRY(sl_check_cancelled(search->sl, err));
-        SL_TRY(search_keeper_folder(search, root, &keepers.ids[i], err));
+        SL_TRY(find_recovery_record_in_keeper(search, root, &keepers.ids[i], err));
     }
     return SL_OK;
 }
 
 /* `path` is either one keeper's folder, or a folder that contains keepers' folders or parcels. */
-static sl_rc search_path(struct record_search *search, const char *path, struct sl_err *err)
+static sl_rc find_records_at_path(struct record_search *search, const char *path,
+                                  struct sl_err *err)
 {
     char root[SL_KEEPER_URL_MAX + 1];
     struct sl_id id;
@@ -217,11 +221,11 @@ static sl_rc search_path(struct record_search *search, const char *path, struct 
         root[len - 1] = '\0';
     char *slash = strrchr(root, '/');
     if (slash == NULL || !parse_keeper_folder_name(slash + 1, &id)) {
-        SL_TRY(search_subfolders(search, root, err));
+        SL_TRY(find_records_in_subfolders(search, root, err));
         return search->record_count > 0 ? SL_OK : search_parcels(search, root, err);
     }
     *slash = '\0';
-    return search_keeper_folder(search, slash == root ? "/" : root, &id, err);
+    return find_recovery_record_in_keeper(search, slash == root ? "/" : root, &id, err);
 }
 
 sl_rc sl_recovery_record_find(struct sl *sl, const char *path, struct sl_age_identity *me,
@@ -237,7 +241,7 @@ sl_rc sl_recovery_record_find(struct sl *sl, const char *path, struct sl_age_ide
     search.ciphertext = malloc(SL_STORED_ENTRY_BYTES);
     SL_TRY(sl_check_alloc(search.ciphertext, err));
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &search.plaintext, err));
-    SL_TRY(search_path(&search, path, err));
+    SL_TRY(find_records_at_path(&search, path, err));
     if (search.record_count > 0)
         return SL_OK;
     if (search.folder_count == 0)

@@ -204,7 +204,8 @@ sl_rc sl_resume_code_of_file(const struct sl_resume *resume, const char *path,
     return SL_OK;
 }
 
-void sl_resume_report_written(const struct sl_resume *resume, const char *path, const char *code)
+void sl_resume_log_already_written(const struct sl_resume *resume, const char *path,
+                                   const char *code)
 {
     sl_log(resume->sl, SL_SAY_INFO,
            code[0] != '\0' ? _("'%s' was already written by an earlier run of this command; its "
@@ -223,7 +224,7 @@ sl_rc sl_resume_check_output_path(struct sl_resume *resume, const char *path, st
                                            : sl_fail(err, rc, "%s", resume->output_error.text);
 }
 
-sl_rc sl_resume_check_existing_output(const struct sl_resume *resume, const char *path,
+sl_rc sl_resume_accept_own_old_output(const struct sl_resume *resume, const char *path,
                                       bool *written, char code[SL_WORDS_TEXT], struct sl_err *err)
 {
     *written = false;
@@ -233,12 +234,12 @@ sl_rc sl_resume_check_existing_output(const struct sl_resume *resume, const char
     if (*written && resume->interrupted)
         return SL_OK;
     if (*written)
-        sl_resume_report_written(resume, path, code);
+        sl_resume_log_already_written(resume, path, code);
     return sl_fail(err, resume->output_error.rc, "%s", resume->output_error.text);
 }
 
-sl_rc sl_resume_remove_leftover(const struct sl_resume *resume, const char *path,
-                                struct sl_err *err)
+sl_rc sl_resume_remove_own_output_file(const struct sl_resume *resume, const char *path,
+                                       struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
     const struct sl_os *os = sl_context_os(resume->sl);
@@ -259,8 +260,8 @@ struct code_scan {
     struct sl_resume_codes *codes;
 };
 
-static sl_rc keep_newest_code(struct sl_resume_codes *codes, const struct output_note *output,
-                              struct sl_err *err)
+static sl_rc keep_newest_code_per_invitee(struct sl_resume_codes *codes,
+                                          const struct output_note *output, struct sl_err *err)
 {
     void *at = codes->at;
     size_t i = 0;
@@ -294,7 +295,7 @@ static sl_rc collect_invitation_code(void *ctx, const char *name, struct sl_err 
     if (rc != SL_OK) /* A damaged note is skipped. */
         return rc == SL_E_SYSTEM ? rc : SL_OK;
     return parse_output_note(sl_secret_expose(text), &output) && output.has_invitee
-               ? keep_newest_code(scan->codes, &output, err)
+               ? keep_newest_code_per_invitee(scan->codes, &output, err)
                : SL_OK;
 }
 
@@ -325,7 +326,7 @@ const char *sl_resume_code_for_invitee(const struct sl_resume_codes *codes,
 
 /* ---- Notes about keepers' folders ---- */
 
-static void hash_keeper_args(struct sl_resume *resume, size_t keeper_index)
+static void hash_keeper_url_and_credentials(struct sl_resume *resume, size_t keeper_index)
 {
     const struct sl_secret *credentials = resume->vault->credentials[keeper_index];
 
@@ -365,7 +366,7 @@ sl_rc sl_resume_reuse_keeper_ids(struct sl_home *home, struct sl_vault *v, size_
     for (size_t i = first; i < v->keeper_count; i++) {
         SL_AUTO_CLEAR(resume) resume = { .home = home, .vault = v };
         struct sl_id noted;
-        hash_keeper_args(&resume, i);
+        hash_keeper_url_and_credentials(&resume, i);
         SL_TRY(sl_resume_load_note(&resume, err));
         struct sl_view id =
             resume.keys != NULL ? sl_secret_expose(resume.keys) : (struct sl_view){ 0 };
@@ -384,7 +385,7 @@ sl_rc sl_resume_note_keeper_ids(struct sl_home *home, const struct sl_vault *v, 
     for (size_t i = first; i < v->keeper_count; i++) {
         struct sl_resume resume = { .home = home, .vault = v };
         const struct sl_id *id = &v->keepers[i].id;
-        hash_keeper_args(&resume, i);
+        hash_keeper_url_and_credentials(&resume, i);
         SL_TRY(
             sl_resume_mark_started(&resume, (struct sl_view){ id->bytes, sizeof id->bytes }, err));
     }
@@ -393,7 +394,7 @@ sl_rc sl_resume_note_keeper_ids(struct sl_home *home, const struct sl_vault *v, 
 
 /* ---- Checking for any note ---- */
 
-static sl_rc detect_command_note(void *ctx, const char *name, struct sl_err *err)
+static sl_rc set_flag_if_command_note(void *ctx, const char *name, struct sl_err *err)
 {
     (void)err;
     *(bool *)ctx |= strncmp(name, COMMAND_PREFIX, strlen(COMMAND_PREFIX)) == 0;
@@ -408,7 +409,7 @@ bool sl_resume_has_any_note(struct sl_home *home, const char *alias)
     if (sl_vault_new(&stub_vault, NULL) != SL_OK)
         return false;
     (void)snprintf(stub_vault->alias, sizeof stub_vault->alias, "%s", alias);
-    return sl_secret_files_list(home, stub_vault, SL_SECRET_DIR_PROGRESS, detect_command_note, &any,
-                                NULL) == SL_OK &&
+    return sl_secret_files_list(home, stub_vault, SL_SECRET_DIR_PROGRESS, set_flag_if_command_note,
+                                &any, NULL) == SL_OK &&
            any;
 }

@@ -53,7 +53,7 @@ sl_rc sl_resume_check_output_path(struct sl_resume *resume, const char *path, st
  * earlier run wrote the file but did not finish. Any other existing file causes SL_E_USAGE and is
  * left alone. If a finished run of the same command wrote it, its verification code is printed
  * again. */
-sl_rc sl_resume_check_existing_output(const struct sl_resume *resume, const char *path,
+sl_rc sl_resume_accept_own_old_output(const struct sl_resume *resume, const char *path,
                                       bool *written, char code[SL_WORDS_TEXT], struct sl_err *err);
 
 /* Notes that a file is about to be written, with its verification code ("" if none). For an
@@ -69,11 +69,12 @@ sl_rc sl_resume_code_of_file(const struct sl_resume *resume, const char *path,
                              char ret[SL_WORDS_TEXT], struct sl_err *err);
 
 /* Prints that the file was written earlier, with its verification code. */
-void sl_resume_report_written(const struct sl_resume *resume, const char *path, const char *code);
+void sl_resume_log_already_written(const struct sl_resume *resume, const char *path,
+                                   const char *code);
 /* Removes the file if any command in this home wrote it for others. This cleans up after a failed
  * setup. Any other file is left alone. */
-sl_rc sl_resume_remove_leftover(const struct sl_resume *resume, const char *path,
-                                struct sl_err *err);
+sl_rc sl_resume_remove_own_output_file(const struct sl_resume *resume, const char *path,
+                                       struct sl_err *err);
 
 /* The keepers from index `first` on are about to be added. If an earlier command was about to
  * create a folder with the same address and credentials, the keeper gets that folder's id again. */

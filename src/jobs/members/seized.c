@@ -75,8 +75,8 @@ static sl_rc list_exposed_lockers(struct seizure *s, const struct sl_production_
     return SL_OK;
 }
 
-static void list_servers_and_unreachable(const struct sl_production_state *state,
-                                         struct sl_seized_done *result)
+static void list_remote_or_unreachable_keepers(const struct sl_production_state *state,
+                                               struct sl_seized_done *result)
 {
     const struct sl_vault *v = state->prod->vault;
 
@@ -93,7 +93,7 @@ static void list_servers_and_unreachable(const struct sl_production_state *state
     }
 }
 
-static sl_rc revoke_key(struct seizure *s, struct sl_err *err)
+static sl_rc revoke_key_and_reload_journal(struct seizure *s, struct sl_err *err)
 {
     struct sl_seized_done *result = s->result;
     struct sl_kit_revoked revoked = { 0 };
@@ -108,13 +108,13 @@ static sl_rc revoke_key(struct seizure *s, struct sl_err *err)
         return SL_OK;
     /* Reload the journal, because the next steps must see the revocation. */
     sl_journal_free(SL_TAKE(s->journal));
-    return sl_production_load_journal(s->sl, &s->prod, false, &s->journal, err);
+    return sl_production_load_and_sync_journal(s->sl, &s->prod, false, &s->journal, err);
 }
 
 /* Records the replacement for every exposed locker in the same chain of replacements, since one new
  * locker replaces them all. */
-static void note_replacement(struct seizure *s, const struct sl_id *chain_root,
-                             const struct sl_locker_made *made)
+static void mark_locker_chain_replaced(struct seizure *s, const struct sl_id *chain_root,
+                                       const struct sl_locker_made *made)
 {
     for (size_t i = 0; i < s->exposed.count; i++) {
         struct sl_seized_locker *l = &s->result->lockers[i];
@@ -144,7 +144,7 @@ static sl_rc find_existing_replacement(const struct seizure *s, const struct sl_
     return SL_OK;
 }
 
-static sl_rc replace_locker(struct seizure *s, size_t index, struct sl_err *err)
+static sl_rc replace_locker_and_list_old_kits(struct seizure *s, size_t index, struct sl_err *err)
 {
     const struct sl_exposed_locker *e = &s->exposed.at[index];
     const char *name = s->result->lockers[index].name;
@@ -157,9 +157,9 @@ static sl_rc replace_locker(struct seizure *s, size_t index, struct sl_err *err)
     else
         rc = sl_new_locker_replace(s->sl, &s->prod, &s->journal, &e->id, &made, &cause);
     if (rc != SL_OK && (rc != SL_E_RETRY || made.name[0] == '\0'))
-        return sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
+        return sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
     if (made.name[0] != '\0')
-        note_replacement(s, &e->chain_root, &made);
+        mark_locker_chain_replaced(s, &e->chain_root, &made);
     SL_TRY(sl_old_kits_add(s->journal, name, sl_journal_later_locker_by_name(s->journal, made.name),
                            &s->result->old, err));
     return SL_OK;
@@ -176,11 +176,11 @@ static bool is_newest_planned_in_chain(const struct seizure *s, size_t index)
     return s->exposed.at[index].state == SL_SEIZED_PLANNED;
 }
 
-static sl_rc replace_lockers(struct seizure *s, bool certain, struct sl_err *err)
+static sl_rc replace_exposed_lockers(struct seizure *s, bool certainly_exposed, struct sl_err *err)
 {
     for (size_t i = 0; i < s->exposed.count; i++)
-        if (s->exposed.at[i].certain == certain && is_newest_planned_in_chain(s, i))
-            SL_TRY(replace_locker(s, i, err));
+        if (s->exposed.at[i].certain == certainly_exposed && is_newest_planned_in_chain(s, i))
+            SL_TRY(replace_locker_and_list_old_kits(s, i, err));
     return SL_OK;
 }
 
@@ -231,7 +231,7 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
         SL_TRY(sl_new_locker_lock_home(sl, &job->at, &lock, err));
     /* Open the production in any role, so that a member also gets the advice about a seized trustee
      * or administrator. */
-    SL_TRY(sl_production_open_as(sl, &job->at, 0, &s.prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &s.prod, err));
     SL_TRY(sl_production_state_read(sl, &s.prod, SL_READ_THOROUGH, &state, err));
     s.journal = SL_TAKE(state.journal);
     ret->trustees = s.prod.vault->quorum_bytes > 0;
@@ -239,11 +239,11 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
     SL_TRY(sl_seized_check_revocable(ret, err));
     SL_TRY(sl_production_require_admin(s.prod.vault, err));
     SL_TRY(list_exposed_lockers(&s, &state, err));
-    list_servers_and_unreachable(&state, ret);
+    list_remote_or_unreachable_keepers(&state, ret);
 
-    SL_TRY(revoke_key(&s, err));
+    SL_TRY(revoke_key_and_reload_journal(&s, err));
     /* The table of lockers can fill up, so those that the key certainly reads come first. */
-    SL_TRY(replace_lockers(&s, true, err));
-    SL_TRY(replace_lockers(&s, false, err));
+    SL_TRY(replace_exposed_lockers(&s, true, err));
+    SL_TRY(replace_exposed_lockers(&s, false, err));
     return fail_if_replacement_pending(&s, err);
 }

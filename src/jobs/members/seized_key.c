@@ -53,7 +53,7 @@ static sl_rc select_unique_person(const struct sl_journal *j, const char *name,
 {
     const size_t matches = filter_people_by_name(j, name, people, count);
 
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     if (matches == 0)
         return sl_fail(err, SL_E_MISSING,
                        _("no person or kit is called '%s'\n"

@@ -15,7 +15,8 @@ void sl_exposed_lockers_clear(struct sl_exposed_lockers *list)
     *list = (struct sl_exposed_lockers){ 0 };
 }
 
-static struct sl_exposed_locker describe_locker(const struct sl_journal *j, const struct sl_id *id)
+static struct sl_exposed_locker make_planned_replacement_row(const struct sl_journal *j,
+                                                             const struct sl_id *id)
 {
     const struct sl_journal_later_locker *later = sl_journal_later_locker_by_id(j, id);
     const struct sl_later_locker *known = sl_later_locker_find_saved(j->vault, id);
@@ -76,7 +77,7 @@ static sl_rc add_locker_if_exposed(const struct sl_production_state *state, cons
     /* With trustees, the journal does not show all access: a request can be sent to them as a
      * file. */
     const bool journal_shows_all = state->complete && state->prod->vault->quorum_bytes == 0;
-    struct sl_exposed_locker l = describe_locker(state->known, id);
+    struct sl_exposed_locker l = make_planned_replacement_row(state->known, id);
     bool possible = false;
 
     l.certain = evidence == SL_EXPOSURE_TRUSTED;
@@ -94,15 +95,15 @@ static sl_rc add_locker_if_exposed(const struct sl_production_state *state, cons
 
 /* Adds a locker that the user named. Other lockers in its chain of replacements are replaced with
  * it, even if --only excluded them. */
-static sl_rc add_locker_by_name(const struct sl_journal *j, const char *name,
-                                struct sl_exposed_lockers *list, struct sl_err *err)
+static sl_rc plan_replacing_named_locker(const struct sl_journal *j, const char *name,
+                                         struct sl_exposed_lockers *list, struct sl_err *err)
 {
     const struct sl_journal_later_locker *later = sl_journal_later_locker_by_name(j, name);
     int locker_index = -1;
 
     if (later == NULL)
         SL_TRY(sl_production_find_locker(j->vault, name, &locker_index, err));
-    struct sl_exposed_locker named = describe_locker(
+    struct sl_exposed_locker named = make_planned_replacement_row(
         j, later != NULL ? &later->announced.id : &j->vault->lockers[locker_index].id);
     named.certain = true;
     for (size_t i = 0; i < list->count; i++)
@@ -128,8 +129,8 @@ sl_rc sl_seized_find_exposed_lockers(const struct sl_production_state *state,
         if (ret->at[i].state == SL_SEIZED_PLANNED)
             ret->at[i].state = SL_SEIZED_LEFT_OUT;
     for (size_t i = 0; i < job->only_count; i++)
-        SL_TRY(add_locker_by_name(j, job->only[i], ret, err));
+        SL_TRY(plan_replacing_named_locker(j, job->only[i], ret, err));
     for (size_t i = 0; i < job->locker_count; i++)
-        SL_TRY(add_locker_by_name(j, job->lockers[i], ret, err));
-    return sl_journal_status(j, err);
+        SL_TRY(plan_replacing_named_locker(j, job->lockers[i], ret, err));
+    return sl_journal_io_status(j, err);
 }

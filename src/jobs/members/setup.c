@@ -65,7 +65,7 @@ static sl_rc add_keeper(struct sl *sl, const struct sl_home_at *at, struct sl_va
     SL_TRY(sl_keeper_parse_spec(spec, k, err));
     SL_TRY(read_keeper_invitation(sl, v, err));
     SL_TRY(sl_keeper_kind_of(k->url, &kind, err));
-    SL_TRY(sl_credentials_check_outside_home(sl, at, k, err));
+    SL_TRY(sl_credentials_reject_keeper_in_home(sl, at, k, err));
     for (size_t i = 0; i < v->keeper_count; i++) {
         if (strcmp(v->keepers[i].alias, k->alias) == 0)
             return sl_fail(err, SL_E_USAGE,
@@ -149,7 +149,7 @@ static sl_rc generate_vault(struct sl *sl, const struct sl_init *job,
 }
 
 /* Encodes and salts the body of the setup entry. The production's id is derived from the result. */
-static sl_rc encode_setup_body(struct setup_run *run, struct sl_err *err)
+static sl_rc encode_setup_and_derive_id(struct setup_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_vault *v = run->vault;
@@ -178,7 +178,8 @@ static sl_rc encode_setup_body(struct setup_run *run, struct sl_err *err)
 }
 
 /* Every keeper must be reachable during setup. With `create`, its folder is created too. */
-static sl_rc connect_to_keepers(struct sl *sl, struct sl_vault *v, bool create, struct sl_err *err)
+static sl_rc probe_or_create_keeper_folders(struct sl *sl, struct sl_vault *v, bool create,
+                                            struct sl_err *err)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
@@ -191,7 +192,7 @@ static sl_rc connect_to_keepers(struct sl *sl, struct sl_vault *v, bool create, 
         if (!create)
             continue;
         /* Get the keeper's token for adding entries now, so that the invitations can include it. */
-        (void)sl_append_rights_request(v, i, k);
+        (void)sl_append_rights_obtain_token(v, i, k);
     }
     return SL_OK;
 }
@@ -262,7 +263,7 @@ static sl_rc write_initial_entries(struct sl_entry_writer *writer, const struct 
                                       run->salted_hash, err));
     SL_TRY(write_locker_entries(writer, run->vault, err));
     SL_TRY(write_grant_entries(writer, run, err));
-    return sl_entry_writer_close(writer, err);
+    return sl_entry_writer_end_and_spool(writer, err);
 }
 
 /* ---- The `init` command ---- */
@@ -277,9 +278,9 @@ static void wipe_locker_keys(struct sl_vault *v)
     }
 }
 
-static sl_rc store_production(struct setup_run *run, struct sl_home *home,
-                              const struct sl_secret *passphrase, struct sl_init_done *result,
-                              struct sl_err *err)
+static sl_rc store_production_and_invite(struct setup_run *run, struct sl_home *home,
+                                         const struct sl_secret *passphrase,
+                                         struct sl_init_done *result, struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
     const struct sl_os *os = sl_context_os(run->sl);
@@ -296,7 +297,7 @@ static sl_rc store_production(struct setup_run *run, struct sl_home *home,
         return sl_setup_fail_name_taken(run, err);
     SL_TRY(sl_setup_discard_old_spool(run, home, err));
     SL_TRY(sl_resume_note_keeper_ids(home, run->vault, 0, err));
-    SL_TRY(connect_to_keepers(run->sl, run->vault, true, err));
+    SL_TRY(probe_or_create_keeper_folders(run->sl, run->vault, true, err));
     SL_TRY(sl_resume_mark_started(&run->resume, (struct sl_view){ 0 }, err));
     SL_TRY(sl_entry_writer_open(run->sl, home, run->vault, NULL, true, &writer, err));
     SL_TRY(write_initial_entries(writer, run, err));
@@ -331,7 +332,7 @@ static sl_rc detect_earlier_setup(struct setup_run *run, bool *exists, struct sl
     char path[SL_PATH_MAX];
 
     SL_TRY(sl_production_home_path(&run->job->at, path, sizeof path, err));
-    SL_TRY(sl_windows_check_private_path(sl_context_os(run->sl), path, err));
+    SL_TRY(sl_windows_check_not_cloud_synced(sl_context_os(run->sl), path, err));
     if (sl_home_open(sl_context_os(run->sl), path, false, &home, NULL) != SL_OK)
         return SL_OK;
     run->started_before = sl_resume_has_any_note(home, alias);
@@ -356,10 +357,11 @@ static sl_rc create_production(struct setup_run *run, struct sl_init_done *resul
     if (home != NULL)
         SL_TRY(sl_resume_reuse_keeper_ids(home, run->vault, 0, err));
     SL_TRY(sl_setup_generate_shares(run, err));
-    SL_TRY(encode_setup_body(run, err));
+    SL_TRY(encode_setup_and_derive_id(run, err));
     SL_TRY(sl_setup_encrypt_locker_keys(run, err));
-    SL_TRY(connect_to_keepers(run->sl, run->vault, false, err));
-    return run->job->dry_run ? SL_OK : store_production(run, home, me.passphrase, result, err);
+    SL_TRY(probe_or_create_keeper_folders(run->sl, run->vault, false, err));
+    return run->job->dry_run ? SL_OK
+                             : store_production_and_invite(run, home, me.passphrase, result, err);
 }
 
 void sl_init_done_clear(struct sl_init_done *d)

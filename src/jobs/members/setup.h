@@ -51,8 +51,8 @@ sl_rc sl_setup_write_invitations(struct setup_run *run, struct sl_init_done *res
 
 /* Allocates the results for all invitations, and fills in what they share: the verification code of
  * the administrator's key. */
-sl_rc sl_setup_alloc_results(const struct setup_run *run, const struct sl_vault *v,
-                             struct sl_init_done *result, struct sl_err *err);
+sl_rc sl_setup_init_invitation_results(const struct setup_run *run, const struct sl_vault *v,
+                                       struct sl_init_done *result, struct sl_err *err);
 
 /* Makes one test write to each keeper, of the kind that a roll makes. Prints a warning for each
  * keeper that rejects it. */

@@ -166,7 +166,7 @@ static sl_rc remove_leftover_invitation(const struct setup_run *run,
 
     SL_TRY(sl_file_path_from_contact(run->sl, contact, run->job->invitations, ".invite", path,
                                      sizeof path, err));
-    SL_TRY(sl_resume_remove_leftover(&run->resume, path, err));
+    SL_TRY(sl_resume_remove_own_output_file(&run->resume, path, err));
     return sl_file_must_be_new(run->sl, path, err);
 }
 
@@ -263,7 +263,7 @@ static sl_rc create_test_locker(struct setup_run *run, struct sl_err *err)
     sl_age_recipient_to_text(&own_recipient, r.recipient);
     (void)snprintf(r.reason, sizeof r.reason, "%s", TEST_REASON);
     v->test_request = sl_buf_upto(SL_REQUEST_BYTES_MAX);
-    return sl_request_write(&r, &v->sign_key, &v->test_request, err);
+    return sl_request_write_and_sign(&r, &v->sign_key, &v->test_request, err);
 }
 
 sl_rc sl_setup_encrypt_locker_keys(struct setup_run *run, struct sl_err *err)
@@ -305,8 +305,8 @@ static sl_rc write_invitation(struct setup_run *run, const struct sl_contact_fil
     return SL_OK;
 }
 
-sl_rc sl_setup_alloc_results(const struct setup_run *run, const struct sl_vault *v,
-                             struct sl_init_done *result, struct sl_err *err)
+sl_rc sl_setup_init_invitation_results(const struct setup_run *run, const struct sl_vault *v,
+                                       struct sl_init_done *result, struct sl_err *err)
 {
     result->invitations =
         calloc(run->job->trustee_count + run->grantee_count + 1, sizeof *result->invitations);
@@ -319,7 +319,7 @@ sl_rc sl_setup_alloc_results(const struct setup_run *run, const struct sl_vault 
 sl_rc sl_setup_write_invitations(struct setup_run *run, struct sl_init_done *result,
                                  struct sl_err *err)
 {
-    SL_TRY(sl_setup_alloc_results(run, run->vault, result, err));
+    SL_TRY(sl_setup_init_invitation_results(run, run->vault, result, err));
     for (size_t i = 0; i < run->job->trustee_count; i++)
         SL_TRY(remove_leftover_invitation(run, &run->trustees[i], err));
     for (size_t i = 0; i < run->grantee_count; i++)

@@ -58,9 +58,9 @@ sl_rc sl_setup_fail_name_taken(const struct setup_run *run, struct sl_err *err)
 
 /* Adds an invitation to the result if its file is still where the first run wrote it. One that was
  * moved away is skipped. */
-static sl_rc report_existing_invitation(struct setup_run *run,
-                                        const struct sl_contact_file *contact, bool trustee,
-                                        struct sl_init_done *result, struct sl_err *err)
+static sl_rc add_old_invitation_to_result(struct setup_run *run,
+                                          const struct sl_contact_file *contact, bool trustee,
+                                          struct sl_init_done *result, struct sl_err *err)
 {
     struct sl_init_invited *invited = &result->invitations[result->invited];
 
@@ -69,7 +69,7 @@ static sl_rc report_existing_invitation(struct setup_run *run,
     if (!sl_resume_wrote_file(&run->resume, invited->out, invited->words))
         return SL_OK;
     if (run->resume.finished)
-        sl_resume_report_written(&run->resume, invited->out, invited->words);
+        sl_resume_log_already_written(&run->resume, invited->out, invited->words);
     (void)snprintf(invited->alias, sizeof invited->alias, "%s", contact->alias);
     memcpy(invited->card_words, contact->code, sizeof invited->card_words);
     invited->trustee = trustee;
@@ -77,14 +77,14 @@ static sl_rc report_existing_invitation(struct setup_run *run,
     return SL_OK;
 }
 
-static sl_rc report_existing_invitations(struct setup_run *run, struct sl_init_done *result,
-                                         struct sl_err *err)
+static sl_rc add_old_invitations_to_result(struct setup_run *run, struct sl_init_done *result,
+                                           struct sl_err *err)
 {
-    SL_TRY(sl_setup_alloc_results(run, run->resume.vault, result, err));
+    SL_TRY(sl_setup_init_invitation_results(run, run->resume.vault, result, err));
     for (size_t i = 0; i < run->job->trustee_count; i++)
-        SL_TRY(report_existing_invitation(run, &run->trustees[i], true, result, err));
+        SL_TRY(add_old_invitation_to_result(run, &run->trustees[i], true, result, err));
     for (size_t i = 0; i < run->grantee_count; i++)
-        SL_TRY(report_existing_invitation(run, &run->grantees[i].contact, false, result, err));
+        SL_TRY(add_old_invitation_to_result(run, &run->grantees[i].contact, false, result, err));
     return SL_OK;
 }
 
@@ -98,12 +98,12 @@ static sl_rc finish_interrupted_setup(struct setup_run *run, struct sl_productio
     SL_TRY(sl_resume_load_note(&run->resume, err));
     if (!run->resume.interrupted && !run->resume.finished)
         return sl_setup_fail_name_taken(run, err);
-    SL_TRY(report_existing_invitations(run, result, err));
+    SL_TRY(add_old_invitations_to_result(run, result, err));
     if (run->resume.finished)
         return sl_setup_fail_name_taken(run, err);
     sl_setup_test_keepers(run->sl, prod->vault);
     /* Loading the journal sends the entries that the first run left in the spool. */
-    SL_TRY(sl_production_load_journal(run->sl, prod, false, &j, err));
+    SL_TRY(sl_production_load_and_sync_journal(run->sl, prod, false, &j, err));
     return sl_resume_mark_finished(&run->resume, err);
 }
 
@@ -113,7 +113,7 @@ sl_rc sl_setup_resume(struct setup_run *run, struct sl_init_done *result, struct
 
     if (run->job->dry_run)
         return sl_setup_fail_name_taken(run, err);
-    sl_rc rc = sl_production_open_as(run->sl, &run->job->at, SL_ROLE_ADMIN, &prod, err);
+    sl_rc rc = sl_production_open_requiring_role(run->sl, &run->job->at, SL_ROLE_ADMIN, &prod, err);
     /* There is no terminal to ask for the passphrase, so only report that the name is taken. */
     if (rc == SL_E_USAGE)
         return sl_setup_fail_name_taken(run, err);
@@ -134,7 +134,8 @@ sl_rc sl_setup_discard_old_spool(const struct setup_run *run, struct sl_home *ho
         size_t count = 0;
         SL_TRY(sl_spool_list_names(spool, keeper, false, NULL, &entry, 1, &count, err));
         while (count > 0) {
-            SL_TRY(sl_spool_dequeue(spool, SL_COPY_MISSING, &none, keeper, &entry, err));
+            SL_TRY(sl_spool_record_state_and_remove(spool, SL_COPY_MISSING, &none, keeper, &entry,
+                                                    err));
             SL_TRY(sl_spool_list_names(spool, keeper, false, NULL, &entry, 1, &count, err));
         }
     }

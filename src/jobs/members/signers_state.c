@@ -52,7 +52,8 @@ void sl_signers_get_announced_keys(const struct sl_signers_state *state, const s
     for (unsigned number = 1; number <= ret->count; number++) {
         const struct sl_journal_entry *first = NULL, *e = NULL;
         while ((e = sl_trusted_next_entry(j, SL_ENTRY_SIGNING_KEY, e)) != NULL)
-            if (announces_trustee_key(e, &state->quorum, number) && sl_entry_wins_tie(e, first))
+            if (announces_trustee_key(e, &state->quorum, number) &&
+                sl_entry_has_lower_hash(e, first))
                 first = e;
         if (first == NULL)
             continue;
@@ -206,10 +207,10 @@ sl_rc sl_signers_get_own_listed_key(const struct sl_signers_state *state, const 
 
 /* Adds one trustee's answer to the tally. Sets *counted to `e` if the entry has a valid
  * signature. */
-static sl_rc count_signature(struct sl_journal *j, const struct sl_journal_entry *e,
-                             const struct sl_signers_file *signers_file, struct sl_view text,
-                             struct sl_signers_tally *tally,
-                             const struct sl_journal_entry **counted, struct sl_err *err)
+static sl_rc verify_and_tally_signature(struct sl_journal *j, const struct sl_journal_entry *e,
+                                        const struct sl_signers_file *signers_file,
+                                        struct sl_view text, struct sl_signers_tally *tally,
+                                        const struct sl_journal_entry **counted, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_ssh_signature signature;
@@ -246,9 +247,10 @@ sl_rc sl_signers_collect_signatures(struct sl_journal *j, const struct sl_quorum
         /* Any number of entries from one trustee are examined. With a limit, a thief with the key
          * could hide the owner's signature behind invalid entries (VOICE-17). */
         if (number > q->count || !sl_trusted_is_written_by(e, q->keys[number - 1]) ||
-            !sl_entry_wins_tie(e, counted[number]))
+            !sl_entry_has_lower_hash(e, counted[number]))
             continue;
-        if (count_signature(j, e, signers_file, text, ret, &counted[number], &cause) == SL_E_SYSTEM)
+        if (verify_and_tally_signature(j, e, signers_file, text, ret, &counted[number], &cause) ==
+            SL_E_SYSTEM)
             return sl_fail(err, SL_E_SYSTEM, "%s", cause.text);
     }
     ret->refused_mask &= ~ret->signed_mask;

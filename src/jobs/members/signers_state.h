@@ -96,9 +96,9 @@ sl_rc sl_signers_collect_signatures(struct sl_journal *j, const struct sl_quorum
 
 /* Writes an entry. For a trustee, it also announces the signing key unless the journal already has
  * it. */
-sl_rc sl_signers_publish_and_announce(struct sl *sl, struct sl_production *prod,
-                                      const struct sl_journal *j,
-                                      const struct sl_entry_content *entry, struct sl_err *err);
+sl_rc sl_signers_publish_and_announce_key(struct sl *sl, struct sl_production *prod,
+                                          const struct sl_journal *j,
+                                          const struct sl_entry_content *entry, struct sl_err *err);
 /* Appends an encrypted text for `acks`, which writes it to the journal. A trustee who is offline
  * cannot know about an appointed administrator, so such an administrator decrypts the text with the
  * journal key. */

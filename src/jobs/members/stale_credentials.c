@@ -62,7 +62,8 @@ sl_rc sl_stale_credentials_find_roles(const struct sl_secret *before, const stru
 
 /* ---- Recording the time of a change ---- */
 
-static void make_note_name(const struct sl_vault *v, size_t keeper_index, char ret[NOTE_NAME])
+static void credential_change_note_name(const struct sl_vault *v, size_t keeper_index,
+                                        char ret[NOTE_NAME])
 {
     char id[SL_ID_TEXT];
 
@@ -70,14 +71,14 @@ static void make_note_name(const struct sl_vault *v, size_t keeper_index, char r
     (void)snprintf(ret, NOTE_NAME, "w-%s", id);
 }
 
-static void read_change_times(const struct sl_production *prod, size_t keeper_index,
-                              struct change_times *ret)
+static void read_credential_change_times(const struct sl_production *prod, size_t keeper_index,
+                                         struct change_times *ret)
 {
     SL_AUTO_FREE(secret) *note = NULL;
     char name[NOTE_NAME];
 
     *ret = (struct change_times){ 0 };
-    make_note_name(prod->vault, keeper_index, name);
+    credential_change_note_name(prod->vault, keeper_index, name);
     if (sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, &note, NULL) !=
         SL_OK)
         return;
@@ -97,7 +98,7 @@ sl_rc sl_stale_credentials_note_change(struct sl *sl, const struct sl_production
     struct change_times changed;
     char name[NOTE_NAME];
 
-    read_change_times(prod, keeper_index, &changed);
+    read_credential_change_times(prod, keeper_index, &changed);
     if ((affected & SL_STALE_FOR_WRITERS) != 0)
         changed.for_writers = now;
     if ((affected & SL_STALE_FOR_READERS) != 0)
@@ -106,7 +107,7 @@ sl_rc sl_stale_credentials_note_change(struct sl *sl, const struct sl_production
     sl_writer_u64(&writer, (uint64_t)changed.for_writers);
     sl_writer_u64(&writer, (uint64_t)changed.for_readers);
     SL_TRY(sl_writer_finish(&writer));
-    make_note_name(prod->vault, keeper_index, name);
+    credential_change_note_name(prod->vault, keeper_index, name);
     return sl_secret_file_store(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name,
                                 sl_buf_view(&note), err);
 }
@@ -122,9 +123,9 @@ static bool has_stale_credentials(const struct sl_journal_author *author,
            author->added_time <= since;
 }
 
-static sl_rc report_stale_users(const struct sl_journal_author *people, size_t count,
-                                const struct change_times *changed, sl_person_each *each, void *ctx,
-                                struct sl_err *err)
+static sl_rc list_people_with_old_credentials(const struct sl_journal_author *people, size_t count,
+                                              const struct change_times *changed,
+                                              sl_person_each *each, void *ctx, struct sl_err *err)
 {
     for (size_t i = 0; i < count; i++) {
         struct sl_person_line line = { .role = people[i].role == SL_ROLE_CAPTURE ? SL_PERSON_KIT
@@ -152,12 +153,12 @@ sl_rc sl_stale_credentials_list_users(const struct sl_production *prod, const st
 
     if (each == NULL)
         return SL_OK;
-    read_change_times(prod, keeper_index, &changed);
+    read_credential_change_times(prod, keeper_index, &changed);
     if ((changed.for_writers != 0 || changed.for_readers != 0) &&
         sl_copies_was_home_copied(prod->home, prod->vault))
         SL_TRY(each(ctx, &copy, err));
     SL_TRY(sl_journal_list_authors(j, &people, &count, err));
-    sl_rc rc = report_stale_users(people, count, &changed, each, ctx, err);
+    sl_rc rc = list_people_with_old_credentials(people, count, &changed, each, ctx, err);
     free(people);
     return rc;
 }

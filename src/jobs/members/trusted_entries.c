@@ -56,9 +56,9 @@ bool sl_trusted_has_grant(const struct sl_journal *j, int locker,
 /* Fills and returns the row of the entry's locker. `rows` has the vault's lockers first, then those
  * created after setup. Returns NULL if the entry is about a witness's statement instead of a
  * locker. */
-static struct sl_locker_access *fill_row_for_locker(const struct sl_journal *j,
-                                                    const struct sl_journal_entry *e,
-                                                    struct sl_locker_access *rows)
+static struct sl_locker_access *init_access_row_for_entry_locker(const struct sl_journal *j,
+                                                                 const struct sl_journal_entry *e,
+                                                                 struct sl_locker_access *rows)
 {
     const struct sl_journal_later_locker *later =
         sl_journal_later_locker_by_id(j, &e->fields->locker);
@@ -87,11 +87,11 @@ sl_rc sl_trusted_list_locker_access(const struct sl_journal *j,
     SL_TRY(sl_check_alloc(list.at, err));
     while ((e = sl_trusted_next_entry(j, SL_ENTRY_GRANT, e)) != NULL)
         if (sl_constant_time_equal(e->fields->subject_key, key, SL_SIGN_PUBLIC_BYTES) &&
-            (row = fill_row_for_locker(j, e, list.at)) != NULL)
+            (row = init_access_row_for_entry_locker(j, e, list.at)) != NULL)
             row->granted = true;
     while ((e = sl_trusted_next_entry(j, SL_ENTRY_REQUEST, e)) != NULL)
         if (sl_trusted_is_written_by(e, key))
-            (void)fill_row_for_locker(j, e, list.at);
+            (void)init_access_row_for_entry_locker(j, e, list.at);
     for (size_t i = 0; i < max_rows; i++)
         if (list.at[i].name != NULL)
             list.at[list.count++] = list.at[i];

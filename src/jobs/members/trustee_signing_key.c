@@ -14,8 +14,8 @@
 
 /* Adds this trustee's public signing key and signs the result. The caller has set the number and
  * the epoch. */
-static sl_rc sign_announcement(const struct sl_vault *v, struct sl_signing_key_body *ret,
-                               struct sl_err *err)
+static sl_rc sign_own_key_announcement(const struct sl_vault *v, struct sl_signing_key_body *ret,
+                                       struct sl_err *err)
 {
     struct sl_sign_key key = { 0 };
 
@@ -28,8 +28,8 @@ static sl_rc sign_announcement(const struct sl_vault *v, struct sl_signing_key_b
 
 /* Builds the key announcement of one of the original trustees. Returns SL_E_REFUSED for anybody
  * else. */
-static sl_rc make_original_announcement(const struct sl_vault *v, struct sl_signing_key_body *ret,
-                                        struct sl_err *err)
+static sl_rc make_original_key_announcement(const struct sl_vault *v,
+                                            struct sl_signing_key_body *ret, struct sl_err *err)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_quorum q;
@@ -42,13 +42,13 @@ static sl_rc make_original_announcement(const struct sl_vault *v, struct sl_sign
         return sl_fail(err, SL_E_REFUSED,
                        _("you do not need to send your public signing key as a file: you became a "
                          "trustee by a vote, so the key is sent through the journal"));
-    return sign_announcement(v, ret, err);
+    return sign_own_key_announcement(v, ret, err);
 }
 
 /* Builds the key announcement of a trustee who was appointed by a motion. Returns SL_E_REFUSED if
  * no valid motion names this person. */
-static sl_rc make_successor_announcement(const struct sl_vault *v, const struct sl_journal *j,
-                                         struct sl_signing_key_body *ret, struct sl_err *err)
+static sl_rc make_successor_key_announcement(const struct sl_vault *v, const struct sl_journal *j,
+                                             struct sl_signing_key_body *ret, struct sl_err *err)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
@@ -56,7 +56,7 @@ static sl_rc make_successor_announcement(const struct sl_vault *v, const struct 
     *ret = (struct sl_signing_key_body){ 0 };
     if (j != NULL)
         ret->number = (uint8_t)sl_journal_trustee_number(j, own_key, &ret->epoch);
-    return ret->number > 0 ? sign_announcement(v, ret, err) : SL_E_REFUSED;
+    return ret->number > 0 ? sign_own_key_announcement(v, ret, err) : SL_E_REFUSED;
 }
 
 static bool is_original_key_announced(const struct sl_vault *v, const struct sl_journal *j,
@@ -87,9 +87,9 @@ static bool is_own_key_announced(const struct sl_vault *v, const struct sl_journ
     return false;
 }
 
-sl_rc sl_signers_publish_and_announce(struct sl *sl, struct sl_production *prod,
-                                      const struct sl_journal *j,
-                                      const struct sl_entry_content *entry, struct sl_err *err)
+sl_rc sl_signers_publish_and_announce_key(struct sl *sl, struct sl_production *prod,
+                                          const struct sl_journal *j,
+                                          const struct sl_entry_content *entry, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANNOUNCEMENT_BYTES);
     struct sl_entry_content entries[2] = { *entry, { .kind = SL_ENTRY_SIGNING_KEY } };
@@ -97,9 +97,9 @@ sl_rc sl_signers_publish_and_announce(struct sl *sl, struct sl_production *prod,
 
     if (prod->vault->role != SL_ROLE_TRUSTEE)
         return sl_entries_publish(sl, prod, j, entries, 1, err);
-    sl_rc rc = make_original_announcement(prod->vault, &announcement, err);
+    sl_rc rc = make_original_key_announcement(prod->vault, &announcement, err);
     if (rc == SL_E_REFUSED)
-        rc = make_successor_announcement(prod->vault, j, &announcement, err);
+        rc = make_successor_key_announcement(prod->vault, j, &announcement, err);
     if (rc == SL_E_REFUSED)
         return sl_entries_publish(sl, prod, j, entries, 1, err);
     SL_TRY(rc);
@@ -118,7 +118,7 @@ sl_rc sl_signers_encrypt_for_admin(const struct sl_vault *v, struct sl_view byte
     size_t count = 0;
     struct sl_request request;
 
-    SL_TRY(sl_request_read(sl_buf_view(&v->test_request), &request, err));
+    SL_TRY(sl_request_read_and_verify(sl_buf_view(&v->test_request), &request, err));
     if ((readers & SL_FOR_FIRST_ADMIN) != 0)
         SL_TRY(sl_age_recipient_parse(sl_view_of(request.recipient), &to[count++], err));
     if ((readers & SL_FOR_JOURNAL_KEY) != 0)
@@ -133,7 +133,7 @@ sl_rc sl_signers_write_announcement(const struct sl_vault *v, struct sl_buf *out
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANNOUNCEMENT_BYTES);
     struct sl_signing_key_body announcement;
 
-    SL_TRY(make_original_announcement(v, &announcement, err));
+    SL_TRY(make_original_key_announcement(v, &announcement, err));
     SL_TRY(sl_signing_key_body_write(&announcement, &body, err));
     return sl_signers_encrypt_for_admin(v, sl_buf_view(&body),
                                         SL_FOR_FIRST_ADMIN | SL_FOR_JOURNAL_KEY, out, err);

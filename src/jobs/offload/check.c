@@ -27,15 +27,16 @@ struct comparison {
     uint64_t differs_at;
 };
 
-static sl_rc decode_ciphertext(void *ctx, uint64_t at, size_t len, uint8_t *scratch,
-                               struct sl_view *ret, struct sl_err *err)
+static sl_rc read_ciphertext_from_shards(void *ctx, uint64_t at, size_t len, uint8_t *scratch,
+                                         struct sl_view *ret, struct sl_err *err)
 {
     struct comparison *c = ctx;
 
     return sl_shard_slices_read_payload(&c->slices, at, len, scratch, ret, err);
 }
 
-static sl_rc compare_plaintext(void *ctx, uint64_t offset, struct sl_view plain, struct sl_err *err)
+static sl_rc record_first_plaintext_mismatch(void *ctx, uint64_t offset, struct sl_view plain,
+                                             struct sl_err *err)
 {
     struct comparison *c = ctx;
     const uint8_t *expected = c->expected + (offset - c->expected_offset);
@@ -84,7 +85,7 @@ static sl_rc fail_reads_differ(const struct pack_range *range, const struct pack
                     "  do not format the card; try another reader or computer"),
                   sl_message_escape(path, shown, sizeof shown),
                   range->file_offset + at - range->offset);
-    return sl_fail_kind(err, SL_E_BROKEN, "card-read");
+    return sl_set_error_kind(err, SL_E_BROKEN, "card-read");
 }
 
 /* If the second read hits a bad area, the data of the first read is kept, and the verdict reports
@@ -101,10 +102,10 @@ static sl_rc compare_range_with_card(struct offload *o, struct sl_second_read *s
         size_t got = 0;
         if (sl_second_read_range(second, path, &range->stamp, range->file_offset + done,
                                  range->bytes - done, &c->expected, &got, &cause) != SL_OK)
-            return sl_unreadable_on_reread_error(o, path, &cause, err);
+            return sl_unreadable_add_bad_reread_or_fail(o, path, &cause, err);
         c->expected_offset = range->offset + done;
-        SL_TRY(
-            sl_pack_decrypt_range(decryptor, c->expected_offset, got, compare_plaintext, c, err));
+        SL_TRY(sl_pack_decrypt_range(decryptor, c->expected_offset, got,
+                                     record_first_plaintext_mismatch, c, err));
         if (c->differs)
             return fail_reads_differ(range, c->buffer, c->differs_at, err);
         done += got;
@@ -113,8 +114,9 @@ static sl_rc compare_range_with_card(struct offload *o, struct sl_second_read *s
 }
 
 /* Compares the pack with a second read of a generated file, such as the report. */
-static sl_rc compare_generated_range(struct sl_pack_decryptor *decryptor, struct comparison *c,
-                                     const struct pack_range *range, struct sl_err *err)
+static sl_rc compare_pack_to_generated_file(struct sl_pack_decryptor *decryptor,
+                                            struct comparison *c, const struct pack_range *range,
+                                            struct sl_err *err)
 {
     uint8_t piece[GENERATED_PIECE_BYTES];
     sl_rc rc = SL_OK;
@@ -126,8 +128,8 @@ static sl_rc compare_generated_range(struct sl_pack_decryptor *decryptor, struct
         c->expected = piece;
         c->expected_offset = range->offset + done;
         if (rc == SL_OK)
-            rc = sl_pack_decrypt_range(decryptor, c->expected_offset, len, compare_plaintext, c,
-                                       err);
+            rc = sl_pack_decrypt_range(decryptor, c->expected_offset, len,
+                                       record_first_plaintext_mismatch, c, err);
         done += len;
     }
     sl_wipe(piece, sizeof piece);
@@ -139,44 +141,46 @@ static sl_rc compare_generated_range(struct sl_pack_decryptor *decryptor, struct
     return rc;
 }
 
-static sl_rc compare_manifest(struct sl_pack_decryptor *decryptor, struct comparison *c,
-                              const struct pack_range *range, struct sl_err *err)
+static sl_rc compare_pack_to_manifest_bytes(struct sl_pack_decryptor *decryptor,
+                                            struct comparison *c, const struct pack_range *range,
+                                            struct sl_err *err)
 {
     c->expected = c->buffer->part->manifest.at;
     c->expected_offset = range->offset;
-    SL_TRY(
-        sl_pack_decrypt_range(decryptor, range->offset, range->bytes, compare_plaintext, c, err));
+    SL_TRY(sl_pack_decrypt_range(decryptor, range->offset, range->bytes,
+                                 record_first_plaintext_mismatch, c, err));
     return c->differs ? sl_fail(err, SL_E_BROKEN,
                                 _("the roll's manifest differs when it is read back: this "
                                   "computer's memory is faulty"))
                       : SL_OK;
 }
 
-static sl_rc verify_pack(struct offload *o, struct pack_buffer *buffer,
-                         struct sl_second_read *second, struct sl_err *err)
+static sl_rc decode_pack_and_compare_to_card(struct offload *o, struct pack_buffer *buffer,
+                                             struct sl_second_read *second, struct sl_err *err)
 {
     SL_AUTO_FREE(pack_decryptor) *decryptor = NULL;
     struct comparison c = { .buffer = buffer };
 
     SL_TRY(choose_shards_to_decode(o, buffer, &c.slices, err));
     SL_TRY(sl_pack_decryptor_new(buffer->pack->need, &buffer->pack->key, buffer->pack->nonce,
-                                 &buffer->pack->header, decode_ciphertext, &c, &decryptor, err));
+                                 &buffer->pack->header, read_ciphertext_from_shards, &c, &decryptor,
+                                 err));
     for (size_t i = 0; i < buffer->ranges.count; i++) {
         const struct pack_range *range = &buffer->ranges.at[i];
         if (range->generated != NULL && range->generated->rescue != NULL)
             continue; /* Recovered data is not compared, to spare a failing card a third read. */
         if (range->generated != NULL)
-            SL_TRY(compare_generated_range(decryptor, &c, range, err));
+            SL_TRY(compare_pack_to_generated_file(decryptor, &c, range, err));
         else if (range->path_bytes > 0)
             SL_TRY(compare_range_with_card(o, second, decryptor, &c, range, err));
         else
-            SL_TRY(compare_manifest(decryptor, &c, range, err));
+            SL_TRY(compare_pack_to_manifest_bytes(decryptor, &c, range, err));
     }
     return sl_pack_verify_padding(decryptor, buffer->content_bytes, err);
 }
 
-sl_rc sl_offload_check_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                             struct sl_err *err)
+sl_rc sl_offload_verify_pack_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                   struct sl_err *err)
 {
     struct offload *o = ctx;
     struct pack_buffer *buffer = item;
@@ -186,7 +190,7 @@ sl_rc sl_offload_check_stage(void *ctx, void *item, struct sl_pipeline *pipeline
     if (!buffer->is_empty) {
         if (*second == NULL)
             SL_TRY(sl_second_read_new(o->card, second, err));
-        sl_rc rc = verify_pack(o, buffer, *second, err);
+        sl_rc rc = decode_pack_and_compare_to_card(o, buffer, *second, err);
         if (rc != SL_OK)
             return sl_note(err, rc, _("checking pack %" PRIu64 " before sending it"),
                            buffer->pack->header.number);

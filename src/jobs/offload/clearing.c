@@ -19,7 +19,7 @@ static struct sl_clear_args make_clear_args(const struct offload *o)
 
 /* The card is identified by the medium's number and the walk hash, because two cards from one
  * manufacturer can have the same label and serial number. */
-void sl_offload_prepare_clearing(struct offload *o)
+void sl_offload_save_card_id_for_clearing(struct offload *o)
 {
     struct sl_os_medium medium = { 0 };
 
@@ -40,9 +40,9 @@ static sl_rc recheck_keepers_and_verdict(struct offload *o, struct sl_verdict *v
     o->answered_slots = 0;
     if (o->state.reused_bytes > 0)
         o->not_reverified = UINT32_MAX;
-    SL_TRY(sl_offload_recheck_keepers(o, err));
+    SL_TRY(sl_offload_check_earlier_uploads(o, err));
     SL_TRY(sl_offload_reverify_reused(o, err));
-    sl_offload_update_keeper_states(o);
+    sl_offload_recount_spool_and_copies(o);
     sl_offload_make_verdict(o, v);
     return SL_OK;
 }
@@ -117,7 +117,7 @@ static sl_rc recheck_and_clear_card(struct offload *o, struct sl_verdict *v,
           "it in the reader"));
     /* The resume state cannot be decrypted once the card is cleared. Retire it first, so that a
      * crash does not leave the roll listed as unfinished. */
-    (void)sl_state_retire(o->state_file, NULL);
+    (void)sl_state_rename_file_as_retired(o->state_file, NULL);
     sl_offload_close_card(o);
     return sl_clear_erase_card(&args, &attempt->card_now, &attempt->started, err);
 }
@@ -127,12 +127,13 @@ static sl_rc recheck_and_clear_card(struct offload *o, struct sl_verdict *v,
 static void withdraw_verdict_if_needed(bool half_cleared, bool changed, struct sl_verdict *v)
 {
     if (half_cleared)
-        sl_verdict_withdraw(v, "half-cleared", _("only partly overwritten"),
-                            _("footage can still be recovered from this card, because overwriting "
-                              "it did not finish: run the same offload with --clear again"));
+        sl_verdict_override_as_unsafe(
+            v, "half-cleared", _("only partly overwritten"),
+            _("footage can still be recovered from this card, because overwriting "
+              "it did not finish: run the same offload with --clear again"));
     else if (changed)
-        sl_verdict_withdraw(v, "card-changed", _("the card changed"),
-                            sl_clear_refusal_message(SL_CLEAR_CHANGED));
+        sl_verdict_override_as_unsafe(v, "card-changed", _("the card changed"),
+                                      sl_clear_refusal_message(SL_CLEAR_CHANGED));
 }
 
 /* A refusal or error fails the offload only if overwriting had already begun. */
@@ -170,5 +171,6 @@ sl_rc sl_offload_clear_card_if_wanted(struct offload *o, struct sl_verdict *v, s
     withdraw_verdict_if_needed(half_cleared, changed || strcmp(cause.kind, "card-changed") == 0, v);
     o->stopped |= half_cleared && rc == SL_E_CANCELLED;
     free(attempt);
-    return half_cleared ? sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind) : SL_OK;
+    return half_cleared ? sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind)
+                        : SL_OK;
 }

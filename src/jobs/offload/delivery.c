@@ -94,8 +94,8 @@ void sl_offload_add_pending_part(struct offload *o, struct pending_part *p)
 
 /* ---- callbacks of the upload queues ---- */
 
-void sl_offload_on_upload_result(void *ctx, const struct sl_upload_request *upload, size_t slot,
-                                 const struct sl_object *name, enum sl_copy_state state)
+void sl_offload_record_upload_result(void *ctx, const struct sl_upload_request *upload, size_t slot,
+                                     const struct sl_object *name, enum sl_copy_state state)
 {
     struct offload *o = ctx;
     struct pending_part *p = upload->user_data;
@@ -111,13 +111,13 @@ void sl_offload_on_upload_result(void *ctx, const struct sl_upload_request *uplo
         (p != NULL || sl_uploader_queue_status(o->uploader, slot)->state == SL_UPLOAD_UNREACHABLE);
     if (p == NULL) /* This upload is a journal entry, not a shard of a part. */
         return;
-    memcpy(sl_offload_listed_shard(o, upload, slot)->name, name->name, sizeof name->name);
+    memcpy(sl_offload_shard_in_packing_list(o, upload, slot)->name, name->name, sizeof name->name);
     p->stored_slots &= state == SL_COPY_MISSING ? ~(1u << slot) : UINT32_MAX;
     p->verified_slots &= state != SL_COPY_VERIFIED ? ~(1u << slot) : UINT32_MAX;
     p->shards_pending--;
 }
 
-void sl_offload_release_buffer(struct offload *o, struct pack_buffer *buffer)
+void sl_offload_recycle_sent_buffer(struct offload *o, struct pack_buffer *buffer)
 {
     if (!buffer->is_empty) {
         o->packs++;
@@ -127,17 +127,17 @@ void sl_offload_release_buffer(struct offload *o, struct pack_buffer *buffer)
     o->free_buffers[o->free_count++] = buffer;
 }
 
-void sl_offload_on_upload_released(void *ctx, const struct sl_upload_request *upload)
+void sl_offload_free_upload_memory(void *ctx, const struct sl_upload_request *upload)
 {
     if (upload->kind == SL_OBJECT_ENTRY)
         free(upload->memory);
     else
-        sl_offload_release_buffer(ctx, upload->memory);
+        sl_offload_recycle_sent_buffer(ctx, upload->memory);
 }
 
 /* ---- the thread that writes parts as entries ---- */
 
-static bool part_is_ready(const struct offload *o)
+static bool is_next_part_delivered(const struct offload *o)
 {
     const struct pending_part *p = o->pending_parts;
 
@@ -147,7 +147,7 @@ static bool part_is_ready(const struct offload *o)
 
 static bool part_writer_has_work(const struct offload *o)
 {
-    return part_is_ready(o) || sl_uploader_has_warnings(o->uploader) ||
+    return is_next_part_delivered(o) || sl_uploader_has_warnings(o->uploader) ||
            sl_offload_is_progress_due(o);
 }
 
@@ -162,7 +162,7 @@ static sl_rc report_and_write_ready_part(struct offload *o, struct sl_err *err)
     sl_offload_warn_if_spool_in_ram(o);
     sl_mutex_lock(o->mutex);
     bool progress_due = sl_offload_is_progress_due(o);
-    if (part_is_ready(o)) {
+    if (is_next_part_delivered(o)) {
         p = o->pending_parts;
         o->pending_parts = p->next;
         rc = check_part_is_stored(o, p, err);
@@ -227,7 +227,7 @@ void sl_offload_stop_part_writer(struct offload *o)
     sl_threads_join(SL_TAKE(o->part_writer));
 }
 
-sl_rc sl_offload_flush_parts(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_wait_for_part_entries(struct offload *o, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
@@ -237,7 +237,7 @@ sl_rc sl_offload_flush_parts(struct offload *o, struct sl_err *err)
         return rc;
     sl_mutex_lock(o->mutex);
     while (rc == SL_OK && o->pending_parts != NULL)
-        rc = sl_uploader_wait(o->uploader, SL_WAIT_FOR_END, err);
+        rc = sl_uploader_wait_one_tick(o->uploader, SL_WAIT_FOR_END, err);
     sl_mutex_unlock(o->mutex);
     return rc;
 }

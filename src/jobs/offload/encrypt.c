@@ -24,8 +24,8 @@ static void assign_slices_to_slots(const struct offload *o, struct pack_buffer *
     }
 }
 
-static struct sl_shard_output describe_shard(const struct offload *o,
-                                             const struct pack_buffer *buffer, size_t slot)
+static struct sl_shard_output shard_output_for_slot(const struct offload *o,
+                                                    const struct pack_buffer *buffer, size_t slot)
 {
     return (struct sl_shard_output){ { &o->session->tag_key, buffer->pack->header.number,
                                        o->session->session.slots[slot].shard },
@@ -37,15 +37,16 @@ sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *uplo
                                  uint8_t *to, struct sl_err *err)
 {
     const struct pack_buffer *buffer = upload->memory;
-    const struct sl_shard_output shard = describe_shard(ctx, buffer, slot);
+    const struct sl_shard_output shard = shard_output_for_slot(ctx, buffer, slot);
 
-    SL_TRY(sl_shard_recompute(buffer->pack->need, buffer->pack->payload, &shard, to, err));
+    SL_TRY(
+        sl_shard_recompute_and_verify(buffer->pack->need, buffer->pack->payload, &shard, to, err));
     return sl_offload_checksum_shard(ctx, upload, slot, &(struct sl_view){ to, SL_SHARD_BYTES }, 1,
                                      err);
 }
 
-sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                               struct sl_err *err)
+sl_rc sl_offload_encrypt_and_shard_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                         struct sl_err *err)
 {
     struct offload *o = ctx;
     struct pack_buffer *buffer = item;
@@ -64,7 +65,7 @@ sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeli
     assign_slices_to_slots(o, buffer);
     sl_offload_count_pack_read(o, buffer);
     for (size_t i = 0; i < o->slot_count; i++)
-        shards[i] = describe_shard(o, buffer, i);
+        shards[i] = shard_output_for_slot(o, buffer, i);
     /* With lazy parity, this call also test-decodes the k shards that check.c would otherwise
      * choose. */
     if (o->lazy_parity)

@@ -74,7 +74,7 @@ static void add_keeper_facts(const struct offload *o, struct sl_verdict_facts *f
  * theirs. So the advice is to remount the card; the repeated offload reads it again and sends
  * nothing twice. If the source is not a disk (a phone in the file manager), the cache cannot be
  * bypassed at all. */
-static void add_cached_read_facts(const struct offload *o, struct sl_verdict_facts *f)
+static void mark_unsafe_if_read_was_cached(const struct offload *o, struct sl_verdict_facts *f)
 {
     bool is_local_disk =
              o->card_location.disk[0] != '\0' && strncmp(o->card_location.disk, "net:", 4) != 0,
@@ -103,7 +103,8 @@ static void add_cached_read_facts(const struct offload *o, struct sl_verdict_fac
                     "reader, and offload it from there"));
 }
 
-static void add_hidden_files_fact(const struct sl_card_unread *unread, struct sl_verdict_facts *f)
+static void mark_unsafe_for_hidden_files(const struct sl_card_unread *unread,
+                                         struct sl_verdict_facts *f)
 {
     sl_verdict_set_reason_text(
         f, SL_UNSAFE_HIDDEN_DATA,
@@ -114,7 +115,7 @@ static void add_hidden_files_fact(const struct sl_card_unread *unread, struct sl
 
 /* Each message must be correct both for a card and for a disk that holds copies of several
  * cards. */
-static void add_unread_data_facts(const struct offload *o, struct sl_verdict_facts *f)
+static void mark_unsafe_if_data_was_unread(const struct offload *o, struct sl_verdict_facts *f)
 {
     const struct sl_card_unread unread = sl_card_find_unread_data(o->card, &o->identity.totals);
     struct sl_view name = sl_view_of(unread.name);
@@ -132,7 +133,7 @@ static void add_unread_data_facts(const struct offload *o, struct sl_verdict_fac
             _("this folder may be only part of the card, because a folder above it "
               "cannot be listed: offload the card's top folder, or try another reader"));
     else if (unread.kind == SL_UNREAD_HIDDEN_FILES)
-        add_hidden_files_fact(&unread, f);
+        mark_unsafe_for_hidden_files(&unread, f);
     else if (unread.kind == SL_UNREAD_BIND_MOUNT)
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_PARTIAL_CARD,
@@ -170,8 +171,8 @@ static const struct sl_offload_partition *find_offloaded_partition(const struct 
 
 /* Formatting a card erases all its partitions, so each must be offloaded in this run. With
  * `check_partitions`, the other partitions must also be safe already. */
-static void add_partition_facts(const struct offload *o, bool check_partitions,
-                                struct sl_verdict_facts *f)
+static void mark_unsafe_if_other_partitions(const struct offload *o, bool check_partitions,
+                                            struct sl_verdict_facts *f)
 {
     struct sl_os_volume *volumes = calloc(SL_OS_VOLUMES_MAX, sizeof *volumes);
     ssize_t count = volumes != NULL ? o->os->volumes(o->os->self, sl_card_fd(o->card), volumes,
@@ -179,7 +180,7 @@ static void add_partition_facts(const struct offload *o, bool check_partitions,
                                     : -1;
 
     /* In a guided offload, the user is asked about partitions instead (PAGE-8). */
-    if (count < 0 && !sl_unplug_applies(o))
+    if (count < 0 && !sl_unplug_is_guided_or_required(o))
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_OTHER_PARTITIONS,
             _("cannot check whether the card has more partitions: is it still inserted?"));
@@ -212,7 +213,7 @@ static void add_partition_facts(const struct offload *o, bool check_partitions,
     free(volumes);
 }
 
-static void add_card_read_facts(const struct offload *o, struct sl_verdict_facts *f)
+static void add_card_read_problems(const struct offload *o, struct sl_verdict_facts *f)
 {
     /* A later check of a roll of proxy clips must never call the card safe to format. */
     if (o->args->proxy_run != NULL)
@@ -221,11 +222,11 @@ static void add_card_read_facts(const struct offload *o, struct sl_verdict_facts
             _("this roll holds only proxy clips: the card's original clips are in another roll"));
     /* A guided offload need not bypass the cache, because it reads the card again after it was
      * unplugged (PAGE-7). */
-    if (!sl_unplug_applies(o))
-        add_cached_read_facts(o, f);
+    if (!sl_unplug_is_guided_or_required(o))
+        mark_unsafe_if_read_was_cached(o, f);
     sl_offload_mhl_add_facts(o, f);
     sl_unreadable_add_facts(o, f);
-    add_unread_data_facts(o, f);
+    mark_unsafe_if_data_was_unread(o, f);
     for (size_t i = 0; i < o->skipped && i < SKIPPED_SHOWN; i++)
         sl_verdict_set_reason_text(f, SL_UNSAFE_LEFT_OUT, "%s", o->skipped_shown[i]);
     if (o->skipped > SKIPPED_SHOWN)
@@ -238,19 +239,19 @@ static void add_card_read_facts(const struct offload *o, struct sl_verdict_facts
 
 void sl_offload_add_card_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
-    add_card_read_facts(o, f);
-    add_partition_facts(o, true, f);
+    add_card_read_problems(o, f);
+    mark_unsafe_if_other_partitions(o, true, f);
 }
 
-static void add_source_facts(const struct offload *o, bool check_partitions,
-                             struct sl_verdict_facts *f)
+static void add_card_and_partition_facts(const struct offload *o, bool check_partitions,
+                                         struct sl_verdict_facts *f)
 {
     if (o->unplug != NULL) {
         sl_unplug_add_card_facts(o->unplug, f);
         return;
     }
-    add_card_read_facts(o, f);
-    add_partition_facts(o, check_partitions, f);
+    add_card_read_problems(o, f);
+    mark_unsafe_if_other_partitions(o, check_partitions, f);
 }
 
 /* ---- remarks that do not affect the verdict ---- */
@@ -288,7 +289,7 @@ static void remark_on_roll_name_mixups(const struct offload *o, struct sl_verdic
             o->args->roll);
 }
 
-static void add_other_remarks(const struct offload *o, struct sl_verdict_facts *f)
+static void remark_on_clock_links_os_files(const struct offload *o, struct sl_verdict_facts *f)
 {
     const char *atime_remark = o->card != NULL ? sl_card_atime_remark(o->card) : NULL;
     struct timespec now = { 0 };
@@ -351,12 +352,12 @@ static struct sl_unplugged make_verdict_from_facts(const struct offload *o,
 /* ---- results for the rest of the offload ---- */
 
 /* Returns the verdict's flags, assuming that the user's answers in a guided offload are true. */
-static uint32_t verdict_flags_as_declared(const struct offload *o)
+static uint32_t verdict_flags_trusting_user_answers(const struct offload *o)
 {
     struct sl_verdict_facts f = { .guided = o->unplug != NULL,
                                   .cannot_bypass_cache = o->os->cannot_bypass_cache };
 
-    add_source_facts(o, true, &f);
+    add_card_and_partition_facts(o, true, &f);
     /* Only this run knows all of the card's partitions, so a later check of one roll must not call
      * the card safe. */
     if (o->args->partition_count > 0)
@@ -374,16 +375,17 @@ static uint32_t verdict_flags_as_declared(const struct offload *o)
  * offload. */
 uint32_t sl_offload_verdict_flags(const struct offload *o)
 {
-    return verdict_flags_as_declared(o) & ~(o->unplug != NULL ? SL_VERDICT_DECLARABLE : 0u);
+    return verdict_flags_trusting_user_answers(o) &
+           ~(o->unplug != NULL ? SL_VERDICT_DECLARABLE : 0u);
 }
 
-static void add_unplug_qualification(const struct offload *o, struct sl_qualification *ret)
+static void record_guided_offload_results(const struct offload *o, struct sl_qualification *ret)
 {
     struct sl_verdict_facts f = { 0 };
 
     add_keeper_facts(o, &f);
     ret->flags |= SL_QUALIFIED_UNPLUGGED;
-    ret->declared_flags = verdict_flags_as_declared(o) & SL_VERDICT_DECLARABLE;
+    ret->declared_flags = verdict_flags_trusting_user_answers(o) & SL_VERDICT_DECLARABLE;
     ret->read_back = sl_verdict_verified_keepers(&f);
     ret->unplugged_disks = sl_verdict_count_unplugged_disks(&f, ret->read_back);
     for (size_t i = 0; i < o->slot_count; i++)
@@ -407,7 +409,7 @@ static uint32_t slots_declared_off_card(const struct offload *o)
     return others >= o->args->vault->need ? slots : 0;
 }
 
-bool sl_offload_get_qualification(const struct offload *o, struct sl_qualification *ret)
+bool sl_offload_get_verdict_caveats(const struct offload *o, struct sl_qualification *ret)
 {
     const bool looks_like_proxies = sl_is_proxy_roll_name(o->args->roll) &&
                                     (sl_offload_verdict_flags(o) & SL_VERDICT_NOTHING_SKIPPED) == 0;
@@ -419,7 +421,7 @@ bool sl_offload_get_qualification(const struct offload *o, struct sl_qualificati
     ret->flags |= o->mhl.deleted > 0 ? SL_QUALIFIED_DELETED : 0;
     ret->declared_separate = slots_declared_off_card(o);
     if (o->unplug != NULL)
-        add_unplug_qualification(o, ret);
+        record_guided_offload_results(o, ret);
     return ret->flags != SL_QUALIFIED_CARD || ret->declared_separate != 0 || looks_like_proxies;
 }
 
@@ -474,7 +476,7 @@ static struct sl_unplugged collect_facts_and_decide(const struct offload *o, boo
     struct sl_verdict_facts f = { 0 };
 
     add_keeper_facts(o, &f);
-    add_source_facts(o, check_partitions, &f);
+    add_card_and_partition_facts(o, check_partitions, &f);
     if (o->args->locker_problem != NULL && o->args->locker_problem[0] != '\0')
         sl_verdict_set_reason_text(&f, SL_UNSAFE_LOCKER, "%s", o->args->locker_problem);
     if (o->args->key_in_memory)
@@ -487,7 +489,7 @@ static struct sl_unplugged collect_facts_and_decide(const struct offload *o, boo
             o->args->vault->lockers[o->args->locker].alias);
     sl_reports_remark_if_missing(o, &f);
     remark_on_roll_name_mixups(o, &f);
-    add_other_remarks(o, &f);
+    remark_on_clock_links_os_files(o, &f);
     return make_verdict_from_facts(o, &f, v);
 }
 
@@ -520,7 +522,7 @@ void sl_offload_make_dry_run_verdict(const struct offload *o, uint64_t bytes_eac
     (void)make_verdict_from_facts(o, &f, v);
 }
 
-void sl_offload_detect_disk_full(const struct offload *o, struct sl_err *err)
+void sl_offload_tag_error_if_disk_full(const struct offload *o, struct sl_err *err)
 {
     SL_AUTO_FD dir = { o->os, -1 };
     struct sl_os_space space = { 0 };
@@ -530,5 +532,5 @@ void sl_offload_detect_disk_full(const struct offload *o, struct sl_err *err)
             SL_OK)
         return;
     if (o->os->space(o->os->self, dir.fd, &space) == 0 && space.free_bytes < SL_SPOOL_BUFFER_BYTES)
-        (void)sl_fail_kind(err, err->rc, "disk-full");
+        (void)sl_set_error_kind(err, err->rc, "disk-full");
 }

@@ -31,7 +31,7 @@ sl_rc sl_generated_files_add(struct offload *o, const char *kind, const char *pa
     return SL_OK;
 }
 
-bool sl_generated_files_next(struct offload *o)
+bool sl_generated_files_select_next(struct offload *o)
 {
     struct reader *r = &o->reader;
     struct sl_card_item *item = r->item;

@@ -45,7 +45,7 @@ struct generated_files {
 sl_rc sl_generated_files_add(struct offload *o, const char *kind, const char *path, bool is_folder,
                              struct generated_file **ret, struct sl_err *err);
 /* Makes the next generated file the reader's current item. Returns false after the last. */
-bool sl_generated_files_next(struct offload *o);
+bool sl_generated_files_select_next(struct offload *o);
 /* Returns whether the current part must not end: the reader is inside a file that varies, and the
  * part has space for more. */
 bool sl_generated_forbids_part_end(const struct offload *o);

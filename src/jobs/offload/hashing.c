@@ -43,7 +43,7 @@ struct wait_target {
     uint64_t count;
 };
 
-static bool is_target_hashed(const void *ctx)
+static bool are_awaited_pieces_hashed(const void *ctx)
 {
     const struct wait_target *target = ctx;
 
@@ -72,7 +72,7 @@ static void hash_worker_thread(void *ctx, size_t number)
     sl_mutex_unlock(worker->mutex);
 }
 
-static void signal_worker_quit(void *ctx)
+static void tell_hash_worker_to_quit(void *ctx)
 {
     struct offload *o = ctx;
 
@@ -89,8 +89,8 @@ static sl_rc queue_for_hashing(struct offload *o, const struct iovec *iovecs, si
     if (worker->mutex == NULL)
         SL_TRY(sl_mutex_new(&worker->mutex, err));
     if (worker->thread == NULL)
-        SL_TRY(
-            sl_threads_start(1, hash_worker_thread, signal_worker_quit, o, &worker->thread, err));
+        SL_TRY(sl_threads_start(1, hash_worker_thread, tell_hash_worker_to_quit, o, &worker->thread,
+                                err));
     sl_mutex_lock(worker->mutex);
     while (!has_queue_space(worker))
         sl_mutex_wait_until(worker->mutex, has_queue_space, worker, 0);
@@ -123,8 +123,8 @@ void sl_hashing_wait(struct offload *o, uint64_t count)
     if (worker->mutex == NULL)
         return;
     sl_mutex_lock(worker->mutex);
-    while (!is_target_hashed(&target))
-        sl_mutex_wait_until(worker->mutex, is_target_hashed, &target, 0);
+    while (!are_awaited_pieces_hashed(&target))
+        sl_mutex_wait_until(worker->mutex, are_awaited_pieces_hashed, &target, 0);
     sl_mutex_unlock(worker->mutex);
 }
 
@@ -133,7 +133,7 @@ void sl_hashing_stop_worker(struct offload *o)
     struct hash_worker *worker = &o->hashing;
 
     if (worker->thread != NULL)
-        signal_worker_quit(o);
+        tell_hash_worker_to_quit(o);
     sl_threads_join(worker->thread);
     sl_mutex_free(worker->mutex);
     *worker = (struct hash_worker){ 0 };

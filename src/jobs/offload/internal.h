@@ -237,7 +237,7 @@ struct offload {
     uint64_t links; /* symbolic links whose targets are in the roll */
     char first_link[80];
     struct sl_table link_targets; /* for sl_card_link_is_internal() */
-    bool listing_adjusted;        /* sl_card_adjust_listing() is in effect */
+    bool listing_adjusted;        /* sl_card_set_listing_options() is in effect */
     bool os_files_changed;        /* operating system files differ from those in the roll */
     /* another roll name under which this card was started here, or "" */
     char other_name[SL_ALIAS_MAX + 1];
@@ -245,7 +245,7 @@ struct offload {
 
 /* keeper_precheck.c: checks the keepers before the card is read. A keeper without enough free space
  * is treated as unreachable. */
-sl_rc sl_offload_precheck_keepers(struct offload *o, bool resuming, struct sl_err *err);
+sl_rc sl_offload_check_keepers_and_space(struct offload *o, bool resuming, struct sl_err *err);
 /* Returns the estimated number of bytes that each keeper will receive. */
 uint64_t sl_offload_bytes_per_keeper(const struct offload *o);
 /* Returns false if a keeper is known to lack the space for the card and a roll of `bytes`. */
@@ -255,33 +255,33 @@ bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes);
 /* Starts the roll, or continues it after earlier runs. */
 void sl_offload_continue_proxy_roll(struct offload *o);
 /* Adds the files of the earlier runs to the roll's totals. */
-void sl_offload_count_earlier_proxies(struct offload *o);
+void sl_offload_load_proxy_roll_totals(struct offload *o);
 /* Returns true if this run does not end its roll. */
 bool sl_offload_more_proxies_follow(const struct offload *o);
 /* Returns whether an earlier run already recorded the current folder. */
-bool sl_offload_has_proxy_folder(const struct offload *o);
+bool sl_offload_folder_already_in_roll(const struct offload *o);
 /* Call this when everything is at the keepers or in the spool. Gives the spooled objects priority
  * over the rest of the spool, and passes the chain and the state to the caller. */
-void sl_offload_finish_proxy_run(struct offload *o);
+void sl_offload_prioritize_and_save_proxies(struct offload *o);
 
 /* clearing.c */
 /* Records which card this is, in case it is cleared at the end. */
-void sl_offload_prepare_clearing(struct offload *o);
+void sl_offload_save_card_id_for_clearing(struct offload *o);
 /* Call this after the verdict. Clears the card if that is requested and permitted. Fails if
  * clearing started but did not finish; *v is then not safe. */
 sl_rc sl_offload_clear_card_if_wanted(struct offload *o, struct sl_verdict *v, struct sl_err *err);
 
 /* read.c */
-sl_rc sl_offload_read_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                            struct sl_err *err);
+sl_rc sl_offload_read_card_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                 struct sl_err *err);
 sl_rc sl_offload_reader_init(struct offload *o, struct sl_err *err);
 void sl_offload_reader_clear(struct offload *o);
 /* Starts the manifest line for a part that begins in the middle of a file. */
-void sl_offload_continue_split_file(struct offload *o);
+void sl_offload_start_split_file_line(struct offload *o);
 /* Advances to the next item: first those of the card, then the generated files. */
-sl_rc sl_offload_next_item(struct offload *o, bool *more, struct sl_err *err);
+sl_rc sl_offload_next_file_or_folder(struct offload *o, bool *more, struct sl_err *err);
 /* Counts the finished item. Generated files are counted only in `items`. */
-void sl_offload_count_item(struct reader *r);
+void sl_offload_count_file_or_folder(struct reader *r);
 /* sl_offload_digest_current_item() adds the reader's finished item to the digest of everything
  * read. sl_offload_get_resume_digest() returns that digest for a part that ends at `split_offset`
  * in a file. */
@@ -294,7 +294,7 @@ void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split
 /* Closes everything that is open on the card, so that it can be unmounted. */
 void sl_offload_close_card(struct offload *o);
 /* Skips the current item: reports it, records it, and exempts it from the MHL check. */
-sl_rc sl_offload_skip_item(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_record_skipped_item(struct offload *o, struct sl_err *err);
 
 /* reuse.c */
 bool sl_offload_can_reuse(const struct offload *o);
@@ -310,11 +310,11 @@ size_t sl_offload_reuse_memory_bytes(const struct offload *o);
 void sl_offload_look_up_reused_file(struct offload *o);
 /* Reads the next piece of a reused file. Sets *full if the manifest line or the part cannot take
  * another reference; the caller must then end the part. */
-sl_rc sl_offload_read_reused_piece(struct offload *o, bool *full, struct sl_err *err);
+sl_rc sl_offload_hash_and_refer_to_reused(struct offload *o, bool *full, struct sl_err *err);
 /* Call this at the end of a file. Returns SL_E_BROKEN if a reused file differs from the match that
  * was found. Does nothing for other files. */
-sl_rc sl_offload_finish_reused_file(struct offload *o, const struct sl_content_digest *d,
-                                    struct sl_err *err);
+sl_rc sl_offload_verify_reused_file_hash(struct offload *o, const struct sl_content_digest *d,
+                                         struct sl_err *err);
 
 /* read.c: returns whether the current part should end. It should if it holds or reuses something
  * and has reached its limit, or if its manifest fills a stored entry while no pack is open that
@@ -328,7 +328,8 @@ sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err);
 sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool last,
                           struct sl_err *err);
 sl_rc sl_offload_begin_pack(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err);
-sl_rc sl_offload_submit_pack(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err);
+sl_rc sl_offload_push_pack_to_pipeline(struct offload *o, struct sl_pipeline *pipeline,
+                                       struct sl_err *err);
 /* Records a range of the buffer's pack. `range` gives its position; `path` is empty for the
  * manifest. */
 sl_rc sl_offload_add_pack_range(struct pack_buffer *buffer, struct sl_view path,
@@ -342,15 +343,15 @@ sl_rc sl_offload_acquire_buffer(struct offload *o, struct sl_pipeline *pipeline,
                                 struct pack_buffer **ret, struct sl_err *err);
 
 /* encrypt.c, check.c, send.c */
-sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                               struct sl_err *err);
+sl_rc sl_offload_encrypt_and_shard_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                         struct sl_err *err);
 /* Recomputes one shard for an upload queue if `lazy_parity` is set (transfer/upload.h). */
 sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *upload, size_t slot,
                                  uint8_t *to, struct sl_err *err);
-sl_rc sl_offload_check_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                             struct sl_err *err);
-sl_rc sl_offload_send_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                            struct sl_err *err);
+sl_rc sl_offload_verify_pack_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                   struct sl_err *err);
+sl_rc sl_offload_queue_upload_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                    struct sl_err *err);
 /* Hashes a shard once, for both the packing list and the read-back of a guided offload. Call this
  * before its upload has a result, without `mutex`. */
 sl_rc sl_offload_checksum_shard(struct offload *o, const struct sl_upload_request *upload,
@@ -360,21 +361,21 @@ sl_rc sl_offload_checksum_shard(struct offload *o, const struct sl_upload_reques
 /* packing_list.c */
 void sl_offload_open_packing_lists(struct offload *o);
 /* Returns the place of a shard in its part's list. */
-struct sl_listed_shard *sl_offload_listed_shard(const struct offload *o,
-                                                const struct sl_upload_request *upload,
-                                                size_t slot);
+struct sl_listed_shard *sl_offload_shard_in_packing_list(const struct offload *o,
+                                                         const struct sl_upload_request *upload,
+                                                         size_t slot);
 /* These two act on the newest part in `state`. */
-void sl_offload_prepare_packing_list(struct offload *o, const struct pending_part *p);
+void sl_offload_save_pending_packing_list(struct offload *o, const struct pending_part *p);
 void sl_offload_commit_packing_list(struct offload *o);
 
 /* delivery.c */
 /* Callbacks of the upload queues (transfer/upload.h), called with `mutex` locked. */
-void sl_offload_on_upload_result(void *ctx, const struct sl_upload_request *upload, size_t slot,
-                                 const struct sl_object *name, enum sl_copy_state state);
-void sl_offload_on_upload_released(void *ctx, const struct sl_upload_request *upload);
-void sl_offload_release_buffer(struct offload *o, struct pack_buffer *buffer);
+void sl_offload_record_upload_result(void *ctx, const struct sl_upload_request *upload, size_t slot,
+                                     const struct sl_object *name, enum sl_copy_state state);
+void sl_offload_free_upload_memory(void *ctx, const struct sl_upload_request *upload);
+void sl_offload_recycle_sent_buffer(struct offload *o, struct pack_buffer *buffer);
 /* Starts the thread that writes parts as entries while the pipeline runs. With one_thread,
- * sl_offload_flush_parts() writes them instead. */
+ * sl_offload_wait_for_part_entries() writes them instead. */
 sl_rc sl_offload_start_part_writer(struct offload *o, struct sl_err *err);
 void sl_offload_stop_part_writer(struct offload *o);
 /* Queues a part to wait for the delivery of its shards. `mutex` must be locked. */
@@ -383,7 +384,7 @@ void sl_offload_add_pending_part(struct offload *o, struct pending_part *p);
  * neither. */
 sl_rc sl_offload_flush_entries(struct offload *o, struct sl_err *err);
 /* Waits until every closed part is written as an entry. */
-sl_rc sl_offload_flush_parts(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_wait_for_part_entries(struct offload *o, struct sl_err *err);
 /* Passes the stored copies of an entry to the upload queues, which take ownership of them. */
 sl_rc sl_offload_send_entry(struct offload *o, struct sl_encrypted_entry *entry,
                             struct sl_err *err);
@@ -413,7 +414,7 @@ bool sl_offload_is_progress_due(const struct offload *o);
  * memory (`mutex` must be locked), and when the parts of an earlier run are resumed. */
 void sl_offload_count_pack_read(struct offload *o, struct pack_buffer *buffer);
 void sl_offload_count_pack_sent(struct offload *o, const struct pack_buffer *buffer);
-void sl_offload_count_resumed_bytes(struct offload *o);
+void sl_offload_set_progress_on_resume(struct offload *o);
 /* Counts bytes read from a reused file. */
 void sl_offload_count_reused_bytes(struct offload *o, uint64_t bytes, bool file_done);
 /* Reports that the user stopped the offload: what is saved, what must be read again, and how to
@@ -429,13 +430,13 @@ void sl_offload_write_verdict_entry(struct offload *o);
 /* Writes the pending mark of a misread roll, if there is one. */
 sl_rc sl_offload_write_misread_entry(struct offload *o, struct sl_err *err);
 /* Write the entries that begin and end a session. */
-sl_rc sl_offload_open_session(struct offload *o, bool resuming, struct sl_err *err);
-void sl_offload_close_session(struct offload *o);
+sl_rc sl_offload_write_session_start(struct offload *o, bool resuming, struct sl_err *err);
+void sl_offload_write_session_end(struct offload *o);
 
 /* resume_keepers.c: checks whether the keepers still hold what earlier runs sent. Asks every
  * reachable keeper that has not answered yet. If a keeper lacks anything, the roll's state records
  * that. */
-sl_rc sl_offload_recheck_keepers(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_check_earlier_uploads(struct offload *o, struct sl_err *err);
 /* Returns whether it is still unknown if this keeper has the data of earlier runs. */
 bool sl_offload_is_recheck_pending(const struct offload *o, size_t slot);
 
@@ -451,8 +452,8 @@ struct saved_run {
 sl_rc sl_offload_find_saved_run(struct offload *o, struct saved_run *ret, struct sl_err *err);
 /* Presents the card as it was when the roll was started, and reports whether the roll can be
  * resumed. */
-sl_rc sl_offload_adjust_card_listing(struct offload *o, const struct saved_run *saved,
-                                     bool *can_resume, struct sl_err *err);
+sl_rc sl_offload_list_card_as_in_saved_run(struct offload *o, const struct saved_run *saved,
+                                           bool *can_resume, struct sl_err *err);
 /* Presents the card as it is, for a new roll. */
 sl_rc sl_offload_reset_card_listing(struct offload *o, struct sl_err *err);
 
@@ -461,15 +462,15 @@ sl_rc sl_offload_reset_card_listing(struct offload *o, struct sl_err *err);
 void sl_offload_mark_misread(struct offload *o);
 /* Call this when the card's digest differs from that of an earlier run. Prepares the mark, unless
  * the difference has another explanation. */
-void sl_offload_maybe_mark_misread(struct offload *o);
+void sl_offload_mark_misread_if_certain(struct offload *o);
 /* Remembers if the card had unreadable areas. Call this before the state of a part is saved. */
 sl_rc sl_offload_record_if_unreadable(struct offload *o, struct sl_err *err);
 
 /* resume.c */
-sl_rc sl_offload_resume(struct offload *o, bool *found, struct sl_err *err);
+sl_rc sl_offload_resume_or_begin_roll(struct offload *o, bool *found, struct sl_err *err);
 
 /* offload.c: updates the count of spooled objects and the status of each keeper. */
-void sl_offload_update_keeper_states(struct offload *o);
+void sl_offload_recount_spool_and_copies(struct offload *o);
 
 /* facts.c */
 struct sl_unplugged sl_offload_make_verdict(const struct offload *o, struct sl_verdict *v);
@@ -482,7 +483,7 @@ void sl_offload_add_card_facts(const struct offload *o, struct sl_verdict_facts 
 uint32_t sl_offload_verdict_flags(const struct offload *o);
 /* Fills in the qualifications of the verdict that a later check must know. Returns false if there
  * are none, so that no entry is needed (BODY-28). */
-bool sl_offload_get_qualification(const struct offload *o, struct sl_qualification *ret);
+bool sl_offload_get_verdict_caveats(const struct offload *o, struct sl_qualification *ret);
 /* Returns the slots whose copies are fully verified so far, and which other machines may count as
  * safe copies once the card is formatted. */
 uint32_t sl_offload_verified_slots(const struct offload *o);
@@ -492,12 +493,12 @@ bool sl_offload_has_too_few_copies(const struct offload *o);
 struct sl_ledger_roll_record sl_offload_make_ledger_record(const struct offload *o);
 /* Sets the kind of the error *err to "disk-full" if the home's disk has no space for another
  * object. */
-void sl_offload_detect_disk_full(const struct offload *o, struct sl_err *err);
+void sl_offload_tag_error_if_disk_full(const struct offload *o, struct sl_err *err);
 
-/* memory.c: sl_offload_estimate_item_memory() accounts for one item of the first walk. After
+/* memory.c: sl_offload_add_to_memory_estimate() accounts for one item of the first walk. After
  * earlier rolls have been searched, the other functions give the number of shard buffers for the
  * upload queues and the number of pack buffers. */
-void sl_offload_estimate_item_memory(struct offload *o, const struct sl_card_item *item);
+void sl_offload_add_to_memory_estimate(struct offload *o, const struct sl_card_item *item);
 bool sl_offload_uses_lazy_parity(const struct offload *o); /* depends only on the keepers */
 size_t sl_offload_shard_buffer_count(const struct offload *o);
 size_t sl_offload_pack_buffer_count(const struct offload *o);

@@ -19,7 +19,8 @@ struct precheck {
     uint64_t free_bytes[SL_KEEPERS_MAX]; /* indexed by keeper slot */
 };
 
-static sl_rc probe_keeper(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
+static sl_rc get_keeper_location_and_space(void *ctx, size_t keeper_index, unsigned worker,
+                                           struct sl_err *err)
 {
     struct precheck *precheck = ctx;
     struct offload *o = precheck->o;
@@ -39,8 +40,8 @@ static sl_rc probe_keeper(void *ctx, size_t keeper_index, unsigned worker, struc
     return SL_OK;
 }
 
-static void record_probe_result(struct offload *o, struct keeper_slot *slot, sl_rc rc,
-                                const struct sl_err *cause)
+static void set_keeper_reachable_or_warn(struct offload *o, struct keeper_slot *slot, sl_rc rc,
+                                         const struct sl_err *cause)
 {
     struct sl_upload_status *queue = &slot->queue;
     char text[300];
@@ -64,7 +65,7 @@ static void probe_all_keepers(struct precheck *precheck)
     struct offload *o = precheck->o;
     struct sl_connector_query request = { .workers_per_keeper = 1,
                                           .max_threads = o->args->one_thread ? 1 : SL_KEEPERS_MAX,
-                                          .query_keeper = probe_keeper,
+                                          .query_keeper = get_keeper_location_and_space,
                                           .ctx = precheck };
     struct sl_connector_results results;
 
@@ -77,8 +78,8 @@ static void probe_all_keepers(struct precheck *precheck)
     sl_connector_query_keepers(&precheck->connector, &request, &results);
     sl_connector_clear(&precheck->connector);
     for (size_t i = 0; i < o->slot_count; i++)
-        record_probe_result(o, &o->slots[i], results.rc[o->slots[i].queue.keeper_index],
-                            &results.cause[o->slots[i].queue.keeper_index]);
+        set_keeper_reachable_or_warn(o, &o->slots[i], results.rc[o->slots[i].queue.keeper_index],
+                                     &results.cause[o->slots[i].queue.keeper_index]);
 }
 
 /* Each keeper receives one shard for each pack, and a few journal entries. */
@@ -105,7 +106,7 @@ static void find_keepers_sharing_disks(const struct offload *o, uint32_t ret[SL_
     for (size_t i = 0; i < o->slot_count; i++)
         domain_keepers[i] =
             (struct sl_domain_keeper){ o->slots[i].info, &o->slots[i].queue.location };
-    sl_domain_find_shared(domain_keepers, o->slot_count, ret);
+    sl_domain_find_keepers_lost_together(domain_keepers, o->slot_count, ret);
 }
 
 static bool is_keeper_unreachable(const struct offload *o, size_t slot)
@@ -164,7 +165,7 @@ bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes)
     return true;
 }
 
-sl_rc sl_offload_precheck_keepers(struct offload *o, bool resuming, struct sl_err *err)
+sl_rc sl_offload_check_keepers_and_space(struct offload *o, bool resuming, struct sl_err *err)
 {
     struct precheck precheck = { .o = o };
     uint64_t bytes_each = sl_offload_bytes_per_keeper(o), needed[SL_KEEPERS_MAX];
@@ -192,7 +193,7 @@ sl_rc sl_offload_precheck_keepers(struct offload *o, bool resuming, struct sl_er
                       _("the keeper has %s free, but this card needs %s on its disk: its data will "
                         "wait in the spool"),
                       free_space.text, sl_amount_format(needed[i]).text);
-        record_probe_result(o, &o->slots[i], SL_E_SYSTEM, &cause);
+        set_keeper_reachable_or_warn(o, &o->slots[i], SL_E_SYSTEM, &cause);
     }
     return SL_OK;
 }

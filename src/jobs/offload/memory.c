@@ -92,7 +92,7 @@ size_t sl_offload_max_manifest_bytes(const struct offload *o)
     return min_upload_memory(o) > UPLOAD_BYTES_TIGHT ? 512u << 10 : 2u << 20;
 }
 
-void sl_offload_estimate_item_memory(struct offload *o, const struct sl_card_item *item)
+void sl_offload_add_to_memory_estimate(struct offload *o, const struct sl_card_item *item)
 {
     if (item->type != SL_CARD_FILE || item->stamp.size < SMALL_FILE_BYTES)
         o->small_item_line_bytes += LINE_BYTES + sl_card_item_path(item).len;

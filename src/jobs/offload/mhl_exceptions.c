@@ -18,7 +18,7 @@ static sl_rc normalize_mhl_path(const char *path, struct sl_buf *ret, struct sl_
 
 /* If a path declared as deleted still exists, the user has made a mistake, which is reported before
  * anything is read. */
-sl_rc sl_offload_mhl_validate_deleted(const struct offload *o, struct sl_err *err)
+sl_rc sl_offload_check_deleted_are_gone(const struct offload *o, struct sl_err *err)
 {
     char shown[SL_ESCAPED_BYTES(90)];
 
@@ -71,7 +71,7 @@ bool sl_offload_mhl_is_declared_deleted(const struct offload *o, struct sl_view 
 /* An index that is newer than the manifest was rewritten, because damage does not change a file's
  * time. But a camera's clock is often behind the computer's, so new or deleted clips also count as
  * evidence that the card was in the camera again. */
-bool sl_offload_mhl_indexes_rewritten(const struct offload *o)
+bool sl_offload_camera_rewrote_indexes(const struct offload *o)
 {
     const struct offload_mhl *mhl = &o->mhl;
 

@@ -28,14 +28,14 @@ static bool path_equals_ignoring_case(const struct sl_card_item *item, const cha
     return item->path_bytes == strlen(name) && strcasecmp(item->path, name) == 0;
 }
 
-void sl_offload_mhl_scan_item(struct offload *o, const struct sl_card_item *item)
+void sl_offload_mhl_note_if_manifest(struct offload *o, const struct sl_card_item *item)
 {
     struct offload_mhl *mhl = &o->mhl;
     bool is_file = item->type == SL_CARD_FILE;
 
     /* sl_offload_mhl_begin() reports any error. */
     if (mhl->scan_error.rc == SL_OK)
-        (void)sl_mhl_locations_add_item(&mhl->locations, item, &mhl->scan_error);
+        (void)sl_mhl_locations_add_if_manifest(&mhl->locations, item, &mhl->scan_error);
     mhl->bytes += is_file && item->is_mhl ? item->stamp.size : 0;
     if (is_file && item->is_mhl && item->stamp.mtime_s > mhl->newest_s)
         mhl->newest_s = item->stamp.mtime_s;
@@ -60,14 +60,16 @@ static void record_mismatch(struct offload_mhl *mhl, const char *text)
     mhl->differing++;
 }
 
-static sl_rc on_mhl_finding(void *ctx, enum sl_mhl_finding finding, struct sl_view path,
-                            const char *detail, struct sl_err *err)
+static sl_rc classify_and_record_mhl_finding(void *ctx, enum sl_mhl_finding finding,
+                                             struct sl_view path, const char *detail,
+                                             struct sl_err *err)
 {
     struct offload_mhl *mhl = ctx;
     /* The reader's current item is the subject of the finding only if the file is new or
      * altered. */
     const struct sl_card_item *item = mhl->offload->reader.item;
-    const bool is_index = finding == SL_MHL_ALTERED && sl_camera_is_index(path, item->stamp.size);
+    const bool is_index =
+        finding == SL_MHL_ALTERED && sl_camera_is_index_file(path, item->stamp.size);
     char name[90], text[sizeof mhl->older_shown[0]];
 
     (void)err;
@@ -102,9 +104,9 @@ static sl_rc on_mhl_finding(void *ctx, enum sl_mhl_finding finding, struct sl_vi
     return SL_OK;
 }
 
-static void accept_or_report_old_indexes(struct offload_mhl *mhl)
+static void excuse_or_report_camera_indexes(struct offload_mhl *mhl)
 {
-    if (sl_offload_mhl_indexes_rewritten(mhl->offload))
+    if (sl_offload_camera_rewrote_indexes(mhl->offload))
         mhl->rewritten += mhl->older_indexes;
     else
         for (uint64_t i = 0; i < mhl->older_indexes; i++)
@@ -125,8 +127,8 @@ static bool is_mhl_check_active(const struct offload_mhl *mhl)
 
 /* Without the XML parser the check ends and the card is not safe to format, but the footage is
  * still saved. Any other failure ends the offload. */
-static sl_rc handle_check_failure(struct offload_mhl *mhl, const struct sl_err *cause,
-                                  struct sl_err *err)
+static sl_rc tolerate_xml_parser_failure(struct offload_mhl *mhl, const struct sl_err *cause,
+                                         struct sl_err *err)
 {
     if (!sl_xml_is_helper_failure(cause))
         return SL_FAIL_AS(cause->kind, err, cause->rc, "%s", cause->text);
@@ -144,7 +146,7 @@ sl_rc sl_offload_mhl_begin(struct offload *o, bool writes, struct sl_err *err)
     struct sl_mhl_check_args args = { .card = o->card,
                                       .locations = &mhl->locations,
                                       .os = o->os,
-                                      .on_finding = on_mhl_finding,
+                                      .on_finding = classify_and_record_mhl_finding,
                                       .ctx = mhl,
                                       .check_cancel = check_cancel,
                                       .reads_all = true };
@@ -161,7 +163,7 @@ sl_rc sl_offload_mhl_begin(struct offload *o, bool writes, struct sl_err *err)
     mhl->offload = o;
     mhl->writes_generation = writes && !mhl->folder_name_taken && o->args->proxy_run == NULL;
     if (mhl->locations.count > 0 && sl_mhl_check_new(&args, &mhl->check, &cause) != SL_OK)
-        SL_TRY(handle_check_failure(mhl, &cause, err));
+        SL_TRY(tolerate_xml_parser_failure(mhl, &cause, err));
     return sl_digest_set_new(&mhl->hashes, err);
 }
 
@@ -185,7 +187,7 @@ static unsigned hash_kinds_to_write(const struct offload *o)
 }
 
 /* Registers the new manifest and chain file, in the card's ascmhl folder or in a generated one. */
-static sl_rc register_generation_files(struct offload *o, uint32_t number, struct sl_err *err)
+static sl_rc add_new_mhl_files_to_roll(struct offload *o, uint32_t number, struct sl_err *err)
 {
     struct offload_mhl *mhl = &o->mhl;
     struct sl_view roll = sl_view_of(o->args->roll);
@@ -220,7 +222,7 @@ static sl_rc begin_mhl_generation(struct offload *o, struct sl_err *err)
         return SL_OK;
     if (mhl->extends_history && h.chain->count > 0)
         number = h.chain->links[h.chain->count - 1].number + 1;
-    SL_TRY(register_generation_files(o, number, err));
+    SL_TRY(add_new_mhl_files_to_roll(o, number, err));
     struct sl_mhl_writer_args args = { .now_s = o->state.started_s,
                                        .transfer = true,
                                        .hashes = hash_kinds_to_write(o),
@@ -238,7 +240,7 @@ static sl_rc begin_mhl_generation(struct offload *o, struct sl_err *err)
 
 /* ---- checking and recording each item ---- */
 
-sl_rc sl_offload_mhl_add_folder(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_mhl_check_and_add_folder(struct offload *o, struct sl_err *err)
 {
     struct offload_mhl *mhl = &o->mhl;
     const struct sl_card_item *item = o->reader.item;
@@ -247,8 +249,8 @@ sl_rc sl_offload_mhl_add_folder(struct offload *o, struct sl_err *err)
 
     if (o->reader.generated_item != NULL)
         return SL_OK;
-    if (is_mhl_check_active(mhl) && sl_mhl_check_folder(mhl->check, path, &cause) != SL_OK)
-        SL_TRY(handle_check_failure(mhl, &cause, err));
+    if (is_mhl_check_active(mhl) && sl_mhl_check_enter_folder(mhl->check, path, &cause) != SL_OK)
+        SL_TRY(tolerate_xml_parser_failure(mhl, &cause, err));
     if (mhl->writes_generation && mhl->writer == NULL)
         SL_TRY(begin_mhl_generation(o, err));
     return mhl->writer != NULL
@@ -256,18 +258,18 @@ sl_rc sl_offload_mhl_add_folder(struct offload *o, struct sl_err *err)
                : SL_OK;
 }
 
-sl_rc sl_offload_mhl_skip_item(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_mhl_note_if_unreadable(struct offload *o, struct sl_err *err)
 {
     const struct sl_card_item *item = o->reader.item;
 
     return is_mhl_check_active(&o->mhl) &&
                    (item->type == SL_CARD_OS_DENIED || item->type == SL_CARD_UNREADABLE)
-               ? sl_mhl_check_unreadable_folder(o->mhl.check, sl_card_item_path(item), err)
+               ? sl_mhl_check_note_unreadable_folder(o->mhl.check, sl_card_item_path(item), err)
                : SL_OK;
 }
 
 /* Starts only the extra hashes, because the offload always computes SHA-256 and XXH128. */
-sl_rc sl_offload_mhl_begin_file(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_mhl_start_file_hashes(struct offload *o, struct sl_err *err)
 {
     struct offload_mhl *mhl = &o->mhl;
     unsigned kinds = 0;
@@ -291,7 +293,7 @@ void sl_offload_mhl_hash_bytes(struct offload *o, struct sl_view bytes)
         sl_digest_set_update(o->mhl.hashes, bytes);
 }
 
-bool sl_offload_mhl_replaces_item(const struct offload *o)
+bool sl_offload_item_is_old_mhl_chain(const struct offload *o)
 {
     return o->reader.generated_item == NULL && o->mhl.extends_history &&
            strcmp(o->reader.item->path, o->mhl.chain_path) == 0;
@@ -315,8 +317,8 @@ static sl_rc add_file_to_generation(struct offload_mhl *mhl, const struct sl_car
     return sl_mhl_writer_add_file(mhl->writer, &file, err);
 }
 
-sl_rc sl_offload_mhl_end_file(struct offload *o, const struct sl_content_digest *d,
-                              struct sl_err *err)
+sl_rc sl_offload_mhl_check_and_add_file(struct offload *o, const struct sl_content_digest *d,
+                                        struct sl_err *err)
 {
     struct offload_mhl *mhl = &o->mhl;
     const struct sl_card_item *item = o->reader.item;
@@ -331,7 +333,7 @@ sl_rc sl_offload_mhl_end_file(struct offload *o, const struct sl_content_digest 
     memcpy(digests.at[SL_HASH_SHA256], d->sha256, sizeof d->sha256);
     digests.present |= SL_HASH_BIT(SL_HASH_XXH128) | SL_HASH_BIT(SL_HASH_SHA256);
     mhl->last_digests = digests;
-    if (sl_offload_mhl_replaces_item(o))
+    if (sl_offload_item_is_old_mhl_chain(o))
         memcpy(mhl->old_chain_hash, d->sha256, sizeof mhl->old_chain_hash);
     if (is_mhl_check_active(mhl))
         SL_TRY(sl_mhl_check_file(mhl->check, sl_card_item_path(item), item->stamp.size, &digests,
@@ -341,7 +343,7 @@ sl_rc sl_offload_mhl_end_file(struct offload *o, const struct sl_content_digest 
     /* Record the index's new hash as valid. MHL tools never compare a hash that is marked "failed",
      * so no copy of the index could be verified. */
     if (result == SL_MHL_FILE_ALTERED &&
-        sl_camera_is_index(sl_card_item_path(item), item->stamp.size))
+        sl_camera_is_index_file(sl_card_item_path(item), item->stamp.size))
         result = SL_MHL_FILE_REWRITTEN;
     return mhl->writer != NULL ? add_file_to_generation(mhl, item, &digests, result, err) : SL_OK;
 }
@@ -372,7 +374,8 @@ static sl_rc compute_manifest_c4_hash(struct offload_mhl *mhl, uint8_t ret[SL_HA
 }
 
 /* Copies the links of the card's MHL chain unchanged, and appends one for the new manifest. */
-static sl_rc build_extended_chain(struct offload *o, struct sl_mhl_chain *chain, struct sl_err *err)
+static sl_rc append_manifest_to_mhl_chain(struct offload *o, struct sl_mhl_chain *chain,
+                                          struct sl_err *err)
 {
     static const struct sl_view root = { (const uint8_t *)".", 1 };
     struct offload_mhl *mhl = &o->mhl;
@@ -398,9 +401,9 @@ static sl_rc end_mhl_generation(struct offload *o, struct sl_err *err)
     struct sl_mhl_chain_head chain_head;
 
     SL_TRY(sl_mhl_writer_end(mhl->writer, &hashes, err));
-    SL_TRY(build_extended_chain(o, &chain, err));
+    SL_TRY(append_manifest_to_mhl_chain(o, &chain, err));
     SL_TRY(sl_mhl_chain_write(&chain, &text, err));
-    if (!sl_mhl_chain_compute_head(&chain, (uint32_t)chain.count, &chain_head))
+    if (!sl_mhl_chain_hash_first_links(&chain, (uint32_t)chain.count, &chain_head))
         return sl_fail_memory(err);
     mhl->chain->chain_head.generations = chain_head.generations;
     memcpy(mhl->chain->chain_head.sha256, chain_head.sha256, sizeof chain_head.sha256);
@@ -418,8 +421,8 @@ sl_rc sl_offload_mhl_finish(struct offload *o, struct sl_err *err)
     if (mhl->check == NULL)
         return SL_OK;
     if (is_mhl_check_active(mhl))
-        SL_TRY(sl_mhl_check_end(mhl->check, err));
-    accept_or_report_old_indexes(mhl);
+        SL_TRY(sl_mhl_check_end_and_report_missing(mhl->check, err));
+    excuse_or_report_camera_indexes(mhl);
     mhl->counts = *sl_mhl_check_get_counts(mhl->check);
     return SL_OK;
 }

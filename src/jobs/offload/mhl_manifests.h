@@ -51,23 +51,23 @@ struct offload_mhl {
 };
 
 /* Call this for each item of the walk that precedes the read. */
-void sl_offload_mhl_scan_item(struct offload *o, const struct sl_card_item *item);
+void sl_offload_mhl_note_if_manifest(struct offload *o, const struct sl_card_item *item);
 /* Call this when reading starts at the card's first item, also when a roll is resumed. If `writes`
  * is set, a new generation is written. */
 sl_rc sl_offload_mhl_begin(struct offload *o, bool writes, struct sl_err *err);
-/* Call sl_offload_mhl_add_folder() for a folder. For a file, call sl_offload_mhl_begin_file(), then
- * sl_offload_mhl_hash_bytes() for each piece, then sl_offload_mhl_end_file(). Generated items are
- * ignored. */
-sl_rc sl_offload_mhl_add_folder(struct offload *o, struct sl_err *err);
+/* Call sl_offload_mhl_check_and_add_folder() for a folder. For a file, call
+ * sl_offload_mhl_start_file_hashes(), then sl_offload_mhl_hash_bytes() for each piece, then
+ * sl_offload_mhl_check_and_add_file(). Generated items are ignored. */
+sl_rc sl_offload_mhl_check_and_add_folder(struct offload *o, struct sl_err *err);
 /* Call this when the current item is skipped, so that an operating system file is not reported as
  * missing from a manifest. */
-sl_rc sl_offload_mhl_skip_item(struct offload *o, struct sl_err *err);
-sl_rc sl_offload_mhl_begin_file(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_mhl_note_if_unreadable(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_mhl_start_file_hashes(struct offload *o, struct sl_err *err);
 void sl_offload_mhl_hash_bytes(struct offload *o, struct sl_view bytes);
-sl_rc sl_offload_mhl_end_file(struct offload *o, const struct sl_content_digest *d,
-                              struct sl_err *err);
+sl_rc sl_offload_mhl_check_and_add_file(struct offload *o, const struct sl_content_digest *d,
+                                        struct sl_err *err);
 /* Returns whether the current item is the card's chain file, which our extended chain replaces. */
-bool sl_offload_mhl_replaces_item(const struct offload *o);
+bool sl_offload_item_is_old_mhl_chain(const struct offload *o);
 /* Returns whether the XML parser failed before a generation was begun. The card's chain file is
  * then not replaced, so such a run cannot share a roll with a normal one: the resume digests of its
  * parts have their first bit inverted. */
@@ -78,12 +78,12 @@ sl_rc sl_offload_mhl_finish(struct offload *o, struct sl_err *err);
 void sl_offload_mhl_reset(struct offload *o);
 
 /* Checks that the paths that the user declared as deleted (sl_offload_args) are really absent. */
-sl_rc sl_offload_mhl_validate_deleted(const struct offload *o, struct sl_err *err);
+sl_rc sl_offload_check_deleted_are_gone(const struct offload *o, struct sl_err *err);
 /* sl_offload_mhl_is_declared_deleted() returns whether the user declared a missing file as deleted.
- * sl_offload_mhl_indexes_rewritten() returns whether the camera itself changed the altered index
+ * sl_offload_camera_rewrote_indexes() returns whether the camera itself changed the altered index
  * files (SAFE-31). That is known only when the whole card has been read. */
 bool sl_offload_mhl_is_declared_deleted(const struct offload *o, struct sl_view path);
-bool sl_offload_mhl_indexes_rewritten(const struct offload *o);
+bool sl_offload_camera_rewrote_indexes(const struct offload *o);
 /* Returns whether an interrupted clearing explains this finding. */
 bool sl_offload_mhl_is_due_to_clearing(const struct offload *o, enum sl_mhl_finding finding);
 

@@ -37,7 +37,7 @@ static bool had_unreadable_areas(const struct offload *o)
 
 /* A different digest does not always mean a misread. It also changes if only one of the runs could
  * read a file, or if it covers generated files, which depend on the options. */
-void sl_offload_maybe_mark_misread(struct offload *o)
+void sl_offload_mark_misread_if_certain(struct offload *o)
 {
     const bool generated =
         o->args->proxy_run != NULL || (!o->state.complete && o->reader.card_done);

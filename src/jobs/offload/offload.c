@@ -32,10 +32,10 @@
 static const struct sl_pipeline_stage STAGES[] = {
     /* Each row has the stage's function, its number of threads, and the length of its input
      * queue. */
-    { sl_offload_read_stage, 1, 0 },
-    { sl_offload_encrypt_stage, ENCRYPT_WORKERS, PACK_BUFFERS_MAX },
-    { sl_offload_check_stage, CHECK_WORKERS, PACK_BUFFERS_MAX },
-    { sl_offload_send_stage, 1, PACK_BUFFERS_MAX },
+    { sl_offload_read_card_stage, 1, 0 },
+    { sl_offload_encrypt_and_shard_stage, ENCRYPT_WORKERS, PACK_BUFFERS_MAX },
+    { sl_offload_verify_pack_stage, CHECK_WORKERS, PACK_BUFFERS_MAX },
+    { sl_offload_queue_upload_stage, 1, PACK_BUFFERS_MAX },
 };
 
 /* ---- setting up a run ---- */
@@ -61,7 +61,7 @@ static sl_rc assign_keeper_slots(struct offload *o, struct sl_err *err)
 }
 
 /* The session covers only the keepers of this run. */
-static sl_rc create_session(struct offload *o, struct sl_err *err)
+static sl_rc create_session_writer(struct offload *o, struct sl_err *err)
 {
     struct sl_vault *subset = calloc(1, sizeof *subset);
 
@@ -131,7 +131,7 @@ static sl_rc compute_manifest_capacity(struct offload *o, struct sl_err *err)
 /* ---- the steps of a run ---- */
 
 /* Returns the worst state of any data that this run or an earlier one sent to the keeper. */
-static enum sl_copy_state keeper_copy_state(const struct offload *o, size_t slot)
+static enum sl_copy_state worst_copy_state_at_keeper(const struct offload *o, size_t slot)
 {
     const struct sl_upload_status *queue = &o->slots[slot].queue;
     uint32_t keeper_bit = 1u << queue->keeper_index;
@@ -152,9 +152,9 @@ static enum sl_copy_state keeper_copy_state(const struct offload *o, size_t slot
 
 /* A spool on an unplugged disk looks empty. So after counting the spool, this checks that the
  * resume state, which is in the same key folder, still exists. */
-void sl_offload_update_keeper_states(struct offload *o)
+void sl_offload_recount_spool_and_copies(struct offload *o)
 {
-    sl_uploader_count_spooled(o->uploader);
+    sl_uploader_update_spooled_counts(o->uploader);
     o->home_unavailable |= !sl_state_is_unchanged_on_disk(o->state_file);
     sl_offload_detect_spool_losses(o);
     for (size_t i = 0; i < o->slot_count; i++) {
@@ -162,7 +162,7 @@ void sl_offload_update_keeper_states(struct offload *o)
         sl_mutex_lock(o->mutex);
         slot->queue = *sl_uploader_queue_status(o->uploader, i);
         sl_mutex_unlock(o->mutex);
-        slot->copy_state = keeper_copy_state(o, i);
+        slot->copy_state = worst_copy_state_at_keeper(o, i);
         slot->reused_state =
             ((o->state.reused_unverified | o->not_reverified) >> slot->queue.keeper_index & 1) != 0
                 ? SL_COPY_UNREACHABLE
@@ -174,7 +174,7 @@ static bool needs_more_copies(void *ctx)
 {
     struct offload *o = ctx;
 
-    sl_offload_update_keeper_states(o);
+    sl_offload_recount_spool_and_copies(o);
     return (o->unplug == NULL || !o->unplug->finished) && sl_offload_has_too_few_copies(o);
 }
 
@@ -195,8 +195,8 @@ static sl_rc start_upload_queues(struct offload *o, struct sl_err *err)
         .one_thread = o->args->one_thread,
         .low_memory = o->args->low_memory,
         .ctx = o,
-        .on_result = sl_offload_on_upload_result,
-        .on_memory_released = sl_offload_on_upload_released,
+        .on_result = sl_offload_record_upload_result,
+        .on_memory_released = sl_offload_free_upload_memory,
         .generate_shard = sl_offload_uses_lazy_parity(o) ? sl_offload_recompute_shard : NULL,
         .needs_more_keepers = needs_more_copies
     };
@@ -205,21 +205,21 @@ static sl_rc start_upload_queues(struct offload *o, struct sl_err *err)
         args.queues[i] = o->slots[i].queue;
     if (o->spool == NULL)
         SL_TRY(sl_spool_open(args.home, args.vault, &o->spool, err));
-    return sl_uploader_new(&args, &o->uploader, err);
+    return sl_uploader_create_and_start(&args, &o->uploader, err);
 }
 
-static sl_rc run_pipeline(struct offload *o, bool resuming, struct sl_err *err)
+static sl_rc open_session_and_copy_card(struct offload *o, bool resuming, struct sl_err *err)
 {
-    SL_TRY(sl_offload_open_session(o, resuming, err));
+    SL_TRY(sl_offload_write_session_start(o, resuming, err));
     SL_TRY(sl_offload_write_misread_entry(o, err));
     SL_TRY(sl_offload_begin_part(o, err));
     if (o->reader.in_file)
-        sl_offload_continue_split_file(o);
+        sl_offload_start_split_file_line(o);
     SL_TRY(sl_offload_start_part_writer(o, err));
     sl_wipe_stack_deep(); /* The walk has left file names on the stack. */
     sl_rc rc = sl_pipeline_run(STAGES, sizeof STAGES / sizeof *STAGES, o->args->one_thread, o, err);
     if (rc == SL_OK)
-        rc = sl_offload_flush_parts(o, err);
+        rc = sl_offload_wait_for_part_entries(o, err);
     /* The part writer thread may be waiting for an upload, so stop the uploads before joining
      * it. */
     if (rc != SL_OK)
@@ -233,7 +233,7 @@ static sl_rc run_pipeline(struct offload *o, bool resuming, struct sl_err *err)
 static sl_rc finish_uploads(struct offload *o, bool should_warn, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
-    sl_rc rc = sl_uploader_finish(o->uploader, &cause);
+    sl_rc rc = sl_uploader_wait_for_uploads(o->uploader, &cause);
 
     if (rc != SL_OK && rc != SL_E_CANCELLED)
         return sl_fail(err, rc, "%s", cause.text);
@@ -277,15 +277,15 @@ static sl_rc check_card_unchanged(struct offload *o, struct sl_err *err)
                   _("the card changed during the offload\n"
                     "  do not format it; check that no keeper and no key folder is on the card, "
                     "and run the same offload again"));
-    return sl_fail_kind(err, SL_E_BROKEN, "card-changed");
+    return sl_set_error_kind(err, SL_E_BROKEN, "card-changed");
 }
 
 /* The upload queues hold the disks open, so they are closed while the user unplugs. */
 static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
 {
     sl_uploader_free(SL_TAKE(o->uploader));
-    SL_TRY(sl_unplug_run_steps(o, err));
-    SL_TRY(sl_offload_precheck_keepers(o, true, err));
+    SL_TRY(sl_unplug_guide_and_read_back(o, err));
+    SL_TRY(sl_offload_check_keepers_and_space(o, true, err));
     SL_TRY(start_upload_queues(o, err));
     if (o->unplug->content_differs && o->unplug->card != CARD_SAME) {
         sl_offload_mark_misread(o);
@@ -297,23 +297,23 @@ static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
 
 /* Finishes the uploads, checks that the card is unchanged, and sends the entries for the verdict
  * and for the end of the session. */
-static sl_rc end_session(struct offload *o, struct sl_err *err)
+static sl_rc finish_and_record_verdict(struct offload *o, struct sl_err *err)
 {
     sl_rc unchanged_rc = check_card_unchanged(o, err);
 
     if (unchanged_rc == SL_OK && o->args->proxy_run == NULL) {
         SL_TRY(finish_uploads(o, true, err));
-        SL_TRY(sl_offload_recheck_keepers(o, err));
+        SL_TRY(sl_offload_check_earlier_uploads(o, err));
         SL_TRY(sl_offload_reverify_reused(o, err));
         /* Check again, because the uploads may have taken hours. */
         unchanged_rc = check_card_unchanged(o, err);
     }
-    sl_offload_update_keeper_states(o);
+    sl_offload_recount_spool_and_copies(o);
     if (unchanged_rc == SL_OK && o->unplug != NULL)
         SL_TRY(unplug_and_read_back(o, err));
     if (unchanged_rc == SL_OK)
         sl_offload_write_verdict_entry(o);
-    sl_offload_close_session(o);
+    sl_offload_write_session_end(o);
     /* Every keeper gets the session's closing entry, even if the card changed. */
     sl_rc flush_rc = sl_offload_flush_entries(o, unchanged_rc == SL_OK ? err : NULL);
     SL_TRY(unchanged_rc);
@@ -322,8 +322,8 @@ static sl_rc end_session(struct offload *o, struct sl_err *err)
         SL_TRY(finish_uploads(o, false, err));
     sl_uploader_stop(o->uploader);
     /* A failure here leaves only harmless leftovers in the spool. */
-    (void)sl_spool_delete_unneeded(o->spool, NULL);
-    sl_offload_update_keeper_states(o);
+    (void)sl_spool_prune_and_compact_ledger(o->spool, NULL);
+    sl_offload_recount_spool_and_copies(o);
     /* Report the final state, because some programs read only the last progress report. */
     sl_offload_report_progress(o);
     if (o->unplug != NULL) {
@@ -365,7 +365,7 @@ static void record_verified_keepers(const struct offload *o)
     for (size_t i = 0; i < v->keeper_count; i++)
         if ((roll.verified >> i & 1) != 0)
             sl_ledger_mark_keeper_verified(o->args->home, v, &v->keepers[i].id);
-    sl_ledger_update_roll(o->args->home, v, o->state.last_part, &roll, false);
+    sl_ledger_save_roll_keeper_states(o->args->home, v, o->state.last_part, &roll, false);
 }
 
 /* A failure is only a warning: a leftover state just makes the next run check this card again. */
@@ -375,7 +375,7 @@ static void delete_resume_state(struct offload *o)
     char text[600];
 
     if (sl_state_delete(o->state_file, &cause) == SL_OK) {
-        (void)sl_spool_delete_unneeded(o->spool, NULL);
+        (void)sl_spool_prune_and_compact_ledger(o->spool, NULL);
         return;
     }
     (void)snprintf(text, sizeof text, _("the key folder still lists this roll as unfinished: %s"),
@@ -383,7 +383,7 @@ static void delete_resume_state(struct offload *o)
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-/* The context of on_card_item(). */
+/* The context of pass_item_to_scanners(). */
 struct card_scan {
     struct offload *o;
     struct sl_camera_scan *camera_scan;
@@ -398,20 +398,20 @@ static void warn_permission_denied(const struct offload *o, const struct sl_card
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-static void on_card_item(void *ctx, const struct sl_card_item *item)
+static void pass_item_to_scanners(void *ctx, const struct sl_card_item *item)
 {
     struct card_scan *s = ctx;
 
     if (item->type == SL_CARD_DENIED)
         warn_permission_denied(s->o, item);
-    sl_camera_scan_item(s->camera_scan, item);
-    sl_offload_mhl_scan_item(s->o, item);
-    sl_reports_scan_item(s->o, item);
-    sl_offload_estimate_item_memory(s->o, item);
+    sl_camera_scan_classify_path(s->camera_scan, item);
+    sl_offload_mhl_note_if_manifest(s->o, item);
+    sl_reports_note_clip_or_name_clash(s->o, item);
+    sl_offload_add_to_memory_estimate(s->o, item);
 }
 
-static sl_rc locate_card(const struct sl_os *os, const struct sl_card *card,
-                         struct sl_domain_card *ret, struct sl_err *err)
+static sl_rc identify_disk_of_card(const struct sl_os *os, const struct sl_card *card,
+                                   struct sl_domain_card *ret, struct sl_err *err)
 {
     struct sl_os_space space = { 0 };
     int fd = sl_card_fd(card);
@@ -432,7 +432,7 @@ bool sl_offload_locate_card(const struct sl_os *os, const char *path, struct sl_
 
     *ret = (struct sl_domain_card){ 0 };
     return sl_card_open(os, path, &card, NULL) == SL_OK &&
-           locate_card(os, card, ret, NULL) == SL_OK;
+           identify_disk_of_card(os, card, ret, NULL) == SL_OK;
 }
 
 /* Walks the card once to compute its identity, detect the camera and find its checksum manifests.
@@ -443,11 +443,12 @@ static sl_rc scan_and_identify_card(struct offload *o, struct sl_err *err)
     const struct sl_card_totals *t = &o->identity.totals;
     char text[300];
 
-    SL_TRY(locate_card(o->os, o->card, &o->card_location, err));
+    SL_TRY(identify_disk_of_card(o->os, o->card, &o->card_location, err));
     SL_TRY(sl_camera_scan_new(&camera_scan, err));
-    SL_TRY(sl_reports_prepare(o, err));
+    SL_TRY(sl_reports_create_thumbnail_extractor(o, err));
     struct card_scan card_scan = { o, camera_scan };
-    SL_TRY(sl_card_identify(o->card, &(struct sl_card_observer){ on_card_item, &card_scan },
+    SL_TRY(sl_card_identify(o->card,
+                            &(struct sl_card_observer){ pass_item_to_scanners, &card_scan },
                             &o->identity, err));
     if (t->files == 0 && t->fillers > 0)
         return sl_fail(err, SL_E_MISSING,
@@ -477,33 +478,33 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
         SL_TRY(sl_unplug_confirm_start(o, err));
         sl_unplug_store_proxies(o);
     }
-    sl_offload_prepare_clearing(o);
+    sl_offload_save_card_id_for_clearing(o);
     SL_TRY(sl_offload_reader_init(o, err));
-    SL_TRY(sl_offload_resume(o, &resuming, err));
+    SL_TRY(sl_offload_resume_or_begin_roll(o, &resuming, err));
     SL_TRY(sl_offload_find_reusable_files(o, err));
-    sl_offload_count_resumed_bytes(o);
-    SL_TRY(sl_offload_precheck_keepers(o, resuming, err));
-    SL_TRY(sl_unplug_require_keepers(o, err));
+    sl_offload_set_progress_on_resume(o);
+    SL_TRY(sl_offload_check_keepers_and_space(o, resuming, err));
+    SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
     sl_unplug_warn_of_home_disk(o);
     sl_offload_warn_of_memory_use(o);
     sl_offload_open_packing_lists(o);
     SL_TRY(start_upload_queues(o, err));
-    SL_TRY(create_session(o, err));
+    SL_TRY(create_session_writer(o, err));
     if (!o->state.complete) {
         SL_TRY(create_erasure_code(o, err));
         SL_TRY(alloc_pack_buffers(o, err));
         SL_TRY(compute_manifest_capacity(o, err));
         o->reader.next_part = o->state.next_part;
-        SL_TRY(run_pipeline(o, resuming, err));
+        SL_TRY(open_session_and_copy_card(o, resuming, err));
     } else { /* The roll is already complete, so this session only records the verdict. */
         o->verdict_only = true;
-        SL_TRY(sl_offload_open_session(o, true, err));
+        SL_TRY(sl_offload_write_session_start(o, true, err));
     }
     SL_TRY(sl_offload_flush_entries(o, err));
     sl_offload_commit_packing_list(o);
-    SL_TRY(end_session(o, err));
+    SL_TRY(finish_and_record_verdict(o, err));
     if (o->args->proxy_run != NULL) {
-        sl_offload_finish_proxy_run(o);
+        sl_offload_prioritize_and_save_proxies(o);
         return SL_OK;
     }
     record_verified_keepers(o);
@@ -561,10 +562,11 @@ static void free_offload(struct offload *o)
     free(o);
 }
 
-static sl_rc do_dry_run(struct offload *o, struct sl_verdict *v, struct sl_err *err)
+static sl_rc scan_card_for_dry_run_verdict(struct offload *o, struct sl_verdict *v,
+                                           struct sl_err *err)
 {
     SL_TRY(scan_and_identify_card(o, err));
-    SL_TRY(sl_offload_precheck_keepers(o, false, err));
+    SL_TRY(sl_offload_check_keepers_and_space(o, false, err));
     sl_offload_warn_of_memory_use(o);
     fill_verdict_totals(o, v);
     sl_offload_make_dry_run_verdict(o, sl_offload_bytes_per_keeper(o), v);
@@ -579,7 +581,7 @@ static sl_rc set_up_and_run_offload(const struct sl_offload_args *args, struct s
     SL_TRY(sl_check_alloc(o, err));
     o->args = args;
     o->os = args->os;
-    o->mhl.locations = sl_mhl_locations_empty(&o->mhl.pager);
+    o->mhl.locations = sl_mhl_locations_make_empty(&o->mhl.pager);
     o->spooled = sl_buf_upto(SIZE_MAX / 2);
     o->checksums = sl_buf_upto(SIZE_MAX / 2);
     o->start_ns = args->os->monotonic_ns(args->os->self);
@@ -602,17 +604,18 @@ static sl_rc set_up_and_run_offload(const struct sl_offload_args *args, struct s
     if (rc == SL_OK)
         rc = sl_card_exclude_paths(o->card, args->leave_out, args->leave_out_count, err);
     if (rc == SL_OK)
-        rc = sl_offload_mhl_validate_deleted(o, err);
+        rc = sl_offload_check_deleted_are_gone(o, err);
     if (rc == SL_OK)
         sl_card_allow_bad_areas(o->card);
     if (rc == SL_OK && args->low_memory)
         sl_card_use_less_memory(o->card);
     if (rc == SL_OK)
-        rc = args->dry_run ? do_dry_run(o, verdict, err) : offload_card(o, verdict, err);
+        rc = args->dry_run ? scan_card_for_dry_run_verdict(o, verdict, err)
+                           : offload_card(o, verdict, err);
     if (rc == SL_E_CANCELLED && !args->dry_run && !o->stopped)
         rc = sl_offload_fail_cancelled(o, err);
     if (rc == SL_E_SYSTEM)
-        sl_offload_detect_disk_full(o, err);
+        sl_offload_tag_error_if_disk_full(o, err);
     free_offload(o);
     return rc;
 }
@@ -631,6 +634,6 @@ sl_rc sl_offload_run(const struct sl_offload_args *args, struct sl_verdict *verd
     /* Without this callback, the run only copies, and a later guided offload verifies the copy
      * (SAFE-26). */
     if (args->unplug != NULL)
-        SL_TRY(sl_unplug_wait_for_keepers(&guided, err));
+        SL_TRY(sl_unplug_ask_to_connect_keepers(&guided, err));
     return set_up_and_run_offload(&guided, verdict, err);
 }

@@ -11,7 +11,7 @@
 #include "format/field_writer.h"
 #include "offload/internal.h"
 
-static void warn_of_missing_list(struct offload *o, const char *cause)
+static void warn_packing_list_not_saved(struct offload *o, const char *cause)
 {
     char text[1200];
 
@@ -26,7 +26,7 @@ static void warn_of_missing_list(struct offload *o, const char *cause)
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-static sl_rc count_list(void *ctx, const struct sl_id *id, struct sl_err *err)
+static sl_rc increment_packing_list_count(void *ctx, const struct sl_id *id, struct sl_err *err)
 {
     uint64_t *count = ctx;
 
@@ -46,8 +46,9 @@ void sl_offload_open_packing_lists(struct offload *o)
     if (o->args->vault->journal_identity != NULL || o->args->date_only)
         return;
     if (sl_packing_lists_open(o->args->home, o->args->vault, true, &lists, &cause) != SL_OK ||
-        sl_packing_lists_visit(lists, count_list, &o->packing.run, &cause) != SL_OK) {
-        warn_of_missing_list(o, cause.text);
+        sl_packing_lists_visit(lists, increment_packing_list_count, &o->packing.run, &cause) !=
+            SL_OK) {
+        warn_packing_list_not_saved(o, cause.text);
         return;
     }
     o->packing.lists = SL_TAKE(lists);
@@ -56,15 +57,16 @@ void sl_offload_open_packing_lists(struct offload *o)
         sl_offload_commit_packing_list(o);
 }
 
-struct sl_listed_shard *sl_offload_listed_shard(const struct offload *o,
-                                                const struct sl_upload_request *upload, size_t slot)
+struct sl_listed_shard *sl_offload_shard_in_packing_list(const struct offload *o,
+                                                         const struct sl_upload_request *upload,
+                                                         size_t slot)
 {
     struct pending_part *p = upload->user_data;
 
     return &p->listed[(size_t)(upload->number - p->first_pack) * o->slot_count + slot];
 }
 
-void sl_offload_prepare_packing_list(struct offload *o, const struct pending_part *p)
+void sl_offload_save_pending_packing_list(struct offload *o, const struct pending_part *p)
 {
     struct sl_packing_list list = { .roll = o->state.roll,
                                     .run = o->packing.run,
@@ -81,14 +83,15 @@ void sl_offload_prepare_packing_list(struct offload *o, const struct pending_par
     if (o->packing.lists == NULL)
         return;
     if (sl_view_is_all_zero(first)) {
-        warn_of_missing_list(o, _("an earlier version of Safelight began the roll"));
+        warn_packing_list_not_saved(o, _("an earlier version of Safelight began the roll"));
         return;
     }
     sl_session_roll_number(first.at, list.number);
     for (size_t i = 0; i < o->slot_count; i++)
         list.keepers[i] = o->slots[i].info->id;
-    if (sl_packing_lists_prepare(o->packing.lists, o->state.last_part, &list, &cause) != SL_OK)
-        warn_of_missing_list(o, cause.text);
+    if (sl_packing_lists_store_uncommitted(o->packing.lists, o->state.last_part, &list, &cause) !=
+        SL_OK)
+        warn_packing_list_not_saved(o, cause.text);
 }
 
 void sl_offload_commit_packing_list(struct offload *o)
@@ -99,6 +102,6 @@ void sl_offload_commit_packing_list(struct offload *o)
         return;
     const sl_rc rc = sl_packing_lists_commit(o->packing.lists, o->state.last_part, &cause);
     if (rc != SL_OK)
-        warn_of_missing_list(o, rc == SL_E_MISSING ? _("an earlier run did not list its data")
-                                                   : cause.text);
+        warn_packing_list_not_saved(
+            o, rc == SL_E_MISSING ? _("an earlier run did not list its data") : cause.text);
 }

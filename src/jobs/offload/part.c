@@ -82,7 +82,8 @@ sl_rc sl_offload_add_pack_range(struct pack_buffer *buffer, struct sl_view path,
     return SL_OK;
 }
 
-sl_rc sl_offload_submit_pack(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err)
+sl_rc sl_offload_push_pack_to_pipeline(struct offload *o, struct sl_pipeline *pipeline,
+                                       struct sl_err *err)
 {
     struct pack_buffer *buffer = o->reader.buffer;
 
@@ -111,7 +112,7 @@ static sl_rc put_large_manifest_in_pack(struct offload *o, struct sl_pipeline *p
     if (compressed.len <= sl_offload_manifest_capacity(r))
         return SL_OK;
     if (r->buffer != NULL && sl_pack_free_bytes(r->buffer->pack) < compressed.len)
-        SL_TRY(sl_offload_submit_pack(o, pipeline, err));
+        SL_TRY(sl_offload_push_pack_to_pipeline(o, pipeline, err));
     if (r->buffer == NULL)
         SL_TRY(sl_offload_begin_pack(o, pipeline, err));
     struct sl_pack *pack = r->buffer->pack;
@@ -123,8 +124,8 @@ static sl_rc put_large_manifest_in_pack(struct offload *o, struct sl_pipeline *p
     return SL_OK;
 }
 
-static sl_rc acquire_empty_buffer(struct offload *o, struct sl_pipeline *pipeline,
-                                  struct sl_err *err)
+static sl_rc acquire_buffer_without_pack(struct offload *o, struct sl_pipeline *pipeline,
+                                         struct sl_err *err)
 {
     struct pack_buffer *buffer = NULL;
 
@@ -166,8 +167,8 @@ sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool 
     sl_sha256_of(sl_buf_view(&p->manifest), p->manifest_hash);
     SL_TRY(put_large_manifest_in_pack(o, pipeline, err));
     if (r->buffer == NULL)
-        SL_TRY(acquire_empty_buffer(o, pipeline, err));
+        SL_TRY(acquire_buffer_without_pack(o, pipeline, err));
     r->buffer->closes_part = true;
     r->part = NULL;
-    return sl_offload_submit_pack(o, pipeline, err);
+    return sl_offload_push_pack_to_pipeline(o, pipeline, err);
 }

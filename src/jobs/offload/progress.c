@@ -77,7 +77,7 @@ void sl_offload_count_pack_sent(struct offload *o, const struct pack_buffer *buf
         o->newest_buffer = NULL;
 }
 
-void sl_offload_count_resumed_bytes(struct offload *o)
+void sl_offload_set_progress_on_resume(struct offload *o)
 {
     o->read_bytes = o->checked_bytes = o->done_bytes = o->saved_bytes = o->resumed_bytes;
     o->done_files = o->reader.files;

@@ -61,13 +61,13 @@ static sl_rc write_progress_file(struct sl_proxy_roll *proxies, struct sl_err *e
                                proxies->roll, sl_buf_view(&text), err);
 }
 
-static void tidy_spool(const struct sl_proxy_roll *proxies)
+static void delete_unneeded_spool_files(const struct sl_proxy_roll *proxies)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
 
     /* A failure here leaves only harmless leftovers in the spool. */
     if (sl_spool_open(proxies->args.home, proxies->args.vault, &spool, NULL) == SL_OK)
-        (void)sl_spool_delete_unneeded(spool, NULL);
+        (void)sl_spool_prune_and_compact_ledger(spool, NULL);
 }
 
 /* The progress file is saved before the resume state is deleted. After a crash, one of them
@@ -79,7 +79,7 @@ sl_rc sl_proxy_roll_save_progress(struct sl_proxy_roll *proxies, struct sl_err *
     SL_TRY(write_progress_file(proxies, err));
     if (state != NULL)
         SL_TRY(sl_state_delete(state, err));
-    tidy_spool(proxies);
+    delete_unneeded_spool_files(proxies);
     return SL_OK;
 }
 
@@ -141,7 +141,8 @@ static sl_rc scan_card_for_clips(struct sl_proxy_roll *proxies, const struct sl_
     SL_TRY(sl_card_open(args->os, args->card, &proxies->card, err));
     SL_TRY(sl_card_exclude_paths(proxies->card, args->leave_out, args->leave_out_count, err));
     sl_card_allow_bad_areas(proxies->card);
-    SL_TRY(sl_card_identify(proxies->card, &(struct sl_card_observer){ sl_proxy_scan_item, scan },
+    SL_TRY(sl_card_identify(proxies->card,
+                            &(struct sl_card_observer){ sl_proxy_scan_add_if_media, scan },
                             &identity, err));
     memcpy(proxies->identity, identity.card, sizeof proxies->identity);
     SL_TRY(sl_proxy_pairs_find(scan, &proxies->clips, err));
@@ -151,7 +152,7 @@ static sl_rc scan_card_for_clips(struct sl_proxy_roll *proxies, const struct sl_
                                                                        : sl_fail_memory(err);
 }
 
-static void count_proxies(struct sl_proxy_roll *proxies)
+static void count_found_and_missing_proxies(struct sl_proxy_roll *proxies)
 {
     for (size_t i = 0; i < proxies->clips.count; i++) {
         const struct sl_proxy_pair *clip = &proxies->clips.at[i];
@@ -256,8 +257,8 @@ static void derive_proxy_offload_args(struct sl_proxy_roll *proxies,
     proxies->args.unplugged = NULL;
 }
 
-sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
-                        struct sl_proxy_roll **ret, struct sl_err *err)
+sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, bool generate,
+                                  struct sl_proxy_roll **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(proxy_roll) *proxies = NULL;
     struct sl_err cause = { 0 };
@@ -279,7 +280,7 @@ sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
         return SL_OK;
     if (name_rc == SL_OK && !args->dry_run)
         load_progress_file(proxies);
-    count_proxies(proxies);
+    count_found_and_missing_proxies(proxies);
     /* An interrupted run may have left the proxy roll unfinished. */
     bool unfinished = proxies->chain.next_part > 0 && !proxies->ended;
     if (proxies->camera_proxies == 0 && !unfinished && (!generate || proxies->clips.count == 0))
@@ -309,8 +310,9 @@ void sl_proxy_roll_free(struct sl_proxy_roll *proxies)
     free(proxies);
 }
 
-sl_rc sl_proxy_roll_write_files(struct sl_proxy_roll *proxies, const struct sl_virtual_file *files,
-                                size_t count, bool more_follow, struct sl_err *err)
+sl_rc sl_proxy_roll_offload_files(struct sl_proxy_roll *proxies,
+                                  const struct sl_virtual_file *files, size_t count,
+                                  bool more_follow, struct sl_err *err)
 {
     SL_AUTO_FREE(virtual_card) *card = NULL;
     struct timespec now = { 0 };
@@ -359,8 +361,8 @@ static sl_rc store_camera_proxies(struct sl_proxy_roll *proxies, struct sl_err *
             files[count++] =
                 (struct sl_virtual_file){ .path = clip->roll_path, .real_path = clip->proxy };
     }
-    sl_rc rc = sl_proxy_roll_write_files(proxies, files, count,
-                                         proxies->generate && proxies->missing > 0, err);
+    sl_rc rc = sl_proxy_roll_offload_files(proxies, files, count,
+                                           proxies->generate && proxies->missing > 0, err);
     free(files);
     SL_TRY(rc);
     for (size_t i = 0; i < proxies->clips.count; i++)
@@ -421,7 +423,7 @@ void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe)
     proxies->ignore_stop = true;
     /* After a guided offload, the disks are ejected, so nothing more can be written. */
     if (card_is_safe && !proxies->guided && proxies->chain.next_part > 0 && !proxies->ended &&
-        sl_proxy_roll_write_files(proxies, NULL, 0, false, NULL) == SL_OK)
+        sl_proxy_roll_offload_files(proxies, NULL, 0, false, NULL) == SL_OK)
         (void)sl_proxy_roll_save_progress(proxies, NULL);
     /* Delete any resume state left by a run that was killed while storing proxies, because it can
      * no longer be resumed. */

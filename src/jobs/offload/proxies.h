@@ -16,8 +16,8 @@ struct sl_proxy_roll;
  * the card are left to its offload to report. Returns SL_E_USAGE if proxies are to be generated and
  * the roll's name is too long for the suffix. `args` and everything that it points to must outlive
  * *ret, which the caller owns. */
-sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
-                        struct sl_proxy_roll **ret, struct sl_err *err);
+sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, bool generate,
+                                  struct sl_proxy_roll **ret, struct sl_err *err);
 void sl_proxy_roll_free(struct sl_proxy_roll *proxies);
 SL_OWNED(proxy_roll)
 
@@ -42,5 +42,5 @@ void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe);
 
 /* Call this after the verdict was delivered. If the card's roll is safe and every clip has its
  * proxy, removes the record of which ones were sent, or with `retire` retires it as
- * sl_state_retire() does. */
+ * sl_state_rename_file_as_retired() does. */
 void sl_proxy_roll_drop_progress(struct sl_proxy_roll *proxies, bool retire);

@@ -31,10 +31,10 @@ void sl_offload_continue_proxy_roll(struct offload *o)
     s->reused_unverified = c->reused_unverified;
     s->accepted_unverified = c->accepted_unverified;
     s->started_s = c->started_s;
-    sl_offload_count_earlier_proxies(o);
+    sl_offload_load_proxy_roll_totals(o);
 }
 
-void sl_offload_count_earlier_proxies(struct offload *o)
+void sl_offload_load_proxy_roll_totals(struct offload *o)
 {
     if (o->args->proxy_run == NULL)
         return;
@@ -47,7 +47,7 @@ bool sl_offload_more_proxies_follow(const struct offload *o)
     return o->args->proxy_run != NULL && o->args->proxy_run->more_follow;
 }
 
-bool sl_offload_has_proxy_folder(const struct offload *o)
+bool sl_offload_folder_already_in_roll(const struct offload *o)
 {
     const struct sl_offload_proxy_run *run = o->args->proxy_run;
     const struct sl_card_item *item = o->reader.item;
@@ -60,7 +60,7 @@ bool sl_offload_has_proxy_folder(const struct offload *o)
     return known;
 }
 
-static void copy_state_to_chain(const struct offload *o, struct sl_offload_roll_chain *ret)
+static void save_roll_state_for_next_run(const struct offload *o, struct sl_offload_roll_chain *ret)
 {
     const struct sl_roll_state *s = &o->state;
 
@@ -78,7 +78,7 @@ static void copy_state_to_chain(const struct offload *o, struct sl_offload_roll_
     memcpy(ret->last_part, s->last_part, sizeof ret->last_part);
 }
 
-void sl_offload_finish_proxy_run(struct offload *o)
+void sl_offload_prioritize_and_save_proxies(struct offload *o)
 {
     const struct spooled_object *spooled = (const struct spooled_object *)o->spooled.at;
     struct timespec now = { 0 };
@@ -92,6 +92,6 @@ void sl_offload_finish_proxy_run(struct offload *o)
         (void)sl_spool_set_queue_time(o->spool, &spooled[i].keeper, &name, YEAR_1980_S + minutes,
                                       NULL);
     }
-    copy_state_to_chain(o, o->args->proxy_run->chain);
+    save_roll_state_for_next_run(o, o->args->proxy_run->chain);
     *o->args->proxy_run->state = SL_TAKE(o->state_file);
 }

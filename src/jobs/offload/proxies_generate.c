@@ -54,7 +54,7 @@ static void report_progress(const struct generator *gen, uint64_t clip_done_byte
         reporter->progress(reporter->ctx, &p);
 }
 
-static void on_frames_encoded(void *ctx, uint64_t frames)
+static void report_encoding_progress(void *ctx, uint64_t frames)
 {
     const struct generator *gen = ctx;
     double fraction = gen->frames > frames ? (double)frames / (double)gen->frames : 1.0;
@@ -90,7 +90,8 @@ static void report_failed_clip(struct generator *gen, const struct sl_proxy_pair
     report_message(gen, SL_SAY_WARNING, text);
 }
 
-static void warn_if_incomplete(const struct generator *gen, const struct sl_media_info *info)
+static void warn_if_proxy_is_incomplete(const struct generator *gen,
+                                        const struct sl_media_info *info)
 {
     const char *reason = sl_media_proxy_omission_text(info);
     char shown[300], text[700];
@@ -112,7 +113,7 @@ static int read_scratch_file(const void *ctx, uint64_t at, void *to, size_t coun
     return -1;
 }
 
-static void discard_batch(struct generator *gen)
+static void discard_proxy_batch(struct generator *gen)
 {
     for (size_t i = 0; i < gen->batch_count; i++)
         sl_scratch_free(gen->batch[i].text);
@@ -122,7 +123,7 @@ static void discard_batch(struct generator *gen)
 
 /* Stop requests are ignored here: storing takes seconds, while generating the proxies again would
  * take much longer. */
-static sl_rc store_batch(struct generator *gen, bool more_follow, struct sl_err *err)
+static sl_rc store_proxy_batch(struct generator *gen, bool more_follow, struct sl_err *err)
 {
     struct sl_proxy_roll *proxies = gen->proxies;
     struct sl_virtual_file files[BATCH_FILES_MAX];
@@ -136,17 +137,17 @@ static sl_rc store_batch(struct generator *gen, bool more_follow, struct sl_err 
                                       .ctx = gen->batch[i].text,
                                       .size = sl_scratch_bytes(gen->batch[i].text) };
     proxies->ignore_stop = true;
-    sl_rc rc = sl_proxy_roll_write_files(proxies, files, gen->batch_count, more_follow, err);
+    sl_rc rc = sl_proxy_roll_offload_files(proxies, files, gen->batch_count, more_follow, err);
     proxies->ignore_stop = false;
     for (size_t i = 0; rc == SL_OK && i < gen->batch_count; i++)
         proxies->is_stored[gen->batch[i].clip] = true;
     if (rc == SL_OK)
         rc = sl_proxy_roll_save_progress(proxies, err);
-    discard_batch(gen);
+    discard_proxy_batch(gen);
     return rc;
 }
 
-static bool is_batch_due(const struct generator *gen)
+static bool is_proxy_batch_full_or_old(const struct generator *gen)
 {
     const struct sl_os *os = gen->proxies->args.os;
 
@@ -185,9 +186,9 @@ static sl_rc generate_proxy(struct generator *gen, size_t clip_index, struct sl_
     SL_TRY(sl_scratch_new(proxies->args.home, proxies->args.vault, &content, err));
     gen->frames = info.frames;
     const struct sl_media_sink sink = { content, append_to_scratch, patch_scratch_start };
-    const struct sl_media_progress progress = { gen, on_frames_encoded };
+    const struct sl_media_progress progress = { gen, report_encoding_progress };
     SL_TRY(sl_media_make_proxy(os, proxies->reporter, clip.fd, &info, &sink, &progress, err));
-    warn_if_incomplete(gen, &info);
+    warn_if_proxy_is_incomplete(gen, &info);
     if (gen->batch_count == 0)
         gen->batch_start_ns = os->monotonic_ns(os->self);
     gen->batch_bytes += sl_scratch_bytes(content);
@@ -200,7 +201,7 @@ static sl_rc generate_proxy(struct generator *gen, size_t clip_index, struct sl_
 /* ---- generating all missing proxies ---- */
 
 /* Returns early, with SL_OK, if the user stops the run or the card is removed. */
-static sl_rc generate_all_proxies(struct generator *gen, struct sl_err *err)
+static sl_rc generate_and_store_proxies(struct generator *gen, struct sl_err *err)
 {
     struct sl_proxy_roll *proxies = gen->proxies;
 
@@ -220,13 +221,13 @@ static sl_rc generate_all_proxies(struct generator *gen, struct sl_err *err)
         if (rc != SL_OK)
             report_failed_clip(gen, gen->current, cause.text);
         gen->done_bytes += gen->current->bytes;
-        if (is_batch_due(gen))
-            SL_TRY(store_batch(gen, true, err));
+        if (is_proxy_batch_full_or_old(gen))
+            SL_TRY(store_proxy_batch(gen, true, err));
     }
     return SL_OK;
 }
 
-static void report_summary(const struct generator *gen)
+static void report_generated_proxy_count(const struct generator *gen)
 {
     const size_t total = gen->proxies->missing;
     char text[200];
@@ -270,14 +271,14 @@ void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies)
                        proxies->card_roll, proxies->missing);
         report_message(&gen, SL_SAY_INFO, text);
     }
-    sl_rc rc = sandbox_problem != NULL ? SL_OK : generate_all_proxies(&gen, &cause);
+    sl_rc rc = sandbox_problem != NULL ? SL_OK : generate_and_store_proxies(&gen, &cause);
     if (rc == SL_OK)
-        rc = store_batch(&gen, false, &cause);
-    discard_batch(&gen);
+        rc = store_proxy_batch(&gen, false, &cause);
+    discard_proxy_batch(&gen);
     sl_card_free(SL_TAKE(proxies->card));
     if (rc != SL_OK) {
         (void)snprintf(text, sizeof text, _("the proxy clips could not be stored: %s"), cause.text);
         report_message(&gen, SL_SAY_WARNING, text);
     }
-    report_summary(&gen);
+    report_generated_proxy_count(&gen);
 }

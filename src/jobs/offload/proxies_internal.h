@@ -32,7 +32,8 @@ struct sl_proxy_roll {
 };
 
 /* Writes these files to the roll. Without `more_follow`, this ends the roll. */
-sl_rc sl_proxy_roll_write_files(struct sl_proxy_roll *proxies, const struct sl_virtual_file *files,
-                                size_t count, bool more_follow, struct sl_err *err);
-/* Saves the progress needed to resume. Call this after each sl_proxy_roll_write_files(). */
+sl_rc sl_proxy_roll_offload_files(struct sl_proxy_roll *proxies,
+                                  const struct sl_virtual_file *files, size_t count,
+                                  bool more_follow, struct sl_err *err);
+/* Saves the progress needed to resume. Call this after each sl_proxy_roll_offload_files(). */
 sl_rc sl_proxy_roll_save_progress(struct sl_proxy_roll *proxies, struct sl_err *err);

@@ -81,13 +81,13 @@ static void record_denied_os_file(struct offload *o, const char *name)
     o->os_files_denied++;
 }
 
-sl_rc sl_offload_skip_item(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_record_skipped_item(struct offload *o, struct sl_err *err)
 {
     const struct sl_card_item *item = o->reader.item;
     bool internal = false;
     char shown[150];
 
-    SL_TRY(sl_offload_mhl_skip_item(o, err));
+    SL_TRY(sl_offload_mhl_note_if_unreadable(o, err));
     if (item->type == SL_CARD_UNREADABLE)
         return sl_unreadable_add_current_item(o, SL_UNREADABLE_ENTRY, err);
     if (item->type == SL_CARD_OS_DENIED) {
@@ -115,7 +115,7 @@ sl_rc sl_offload_skip_item(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_offload_count_item(struct reader *r)
+void sl_offload_count_file_or_folder(struct reader *r)
 {
     r->items++;
     if (r->generated_item != NULL || sl_card_type_is_skipped(r->item->type))
@@ -147,7 +147,7 @@ static void start_manifest_line(struct offload *o)
     l->generated_kind[0] = '\0';
     l->replaces = false;
     l->chain = (struct sl_manifest_chain){ 0 };
-    l->replaced = sl_offload_mhl_replaces_item(o);
+    l->replaced = sl_offload_item_is_old_mhl_chain(o);
     if (r->generated_item != NULL)
         sl_generated_fill_manifest_line(r->generated_item, l);
 }
@@ -186,31 +186,31 @@ static sl_rc finish_manifest_line(struct offload *o, struct sl_content_digest *d
     return sl_manifest_add_line(r->manifest, l, err);
 }
 
-static sl_rc finish_file(struct offload *o, struct sl_err *err)
+static sl_rc record_finished_file(struct offload *o, struct sl_err *err)
 {
     struct reader *r = &o->reader;
     struct sl_content_digest d;
 
     SL_TRY(finish_manifest_line(o, &d, err));
-    SL_TRY(sl_offload_finish_reused_file(o, &d, err));
-    SL_TRY(sl_offload_mhl_end_file(o, &d, err));
+    SL_TRY(sl_offload_verify_reused_file_hash(o, &d, err));
+    SL_TRY(sl_offload_mhl_check_and_add_file(o, &d, err));
     SL_TRY(sl_reports_add_item(o, &d, err));
     sl_offload_digest_current_item(o, d.sha256);
     sl_first_read_free(r->first_read);
     r->first_read = NULL;
     r->in_file = false;
-    sl_offload_count_item(r);
+    sl_offload_count_file_or_folder(r);
     return SL_OK;
 }
 
-static sl_rc begin_file(struct offload *o, struct sl_err *err)
+static sl_rc open_next_card_file(struct offload *o, struct sl_err *err)
 {
     struct reader *r = &o->reader;
 
     if (r->generated_item == NULL)
         SL_TRY(sl_first_read_open(o->card, sl_card_item_path(r->item), &r->item->stamp,
                                   &r->first_read, err));
-    SL_TRY(sl_offload_mhl_begin_file(o, err));
+    SL_TRY(sl_offload_mhl_start_file_hashes(o, err));
     sl_content_hash_restart(r->hash);
     r->file_offset = 0;
     r->in_file = true;
@@ -219,7 +219,7 @@ static sl_rc begin_file(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_offload_next_item(struct offload *o, bool *more, struct sl_err *err)
+sl_rc sl_offload_next_file_or_folder(struct offload *o, bool *more, struct sl_err *err)
 {
     static const uint8_t none[SL_SHA256_BYTES];
     struct reader *r = &o->reader;
@@ -239,33 +239,33 @@ sl_rc sl_offload_next_item(struct offload *o, bool *more, struct sl_err *err)
         SL_TRY(sl_reports_finish(o, err));
         SL_TRY(sl_offload_mhl_finish(o, err));
     }
-    *more = sl_generated_files_next(o);
-    return *more || r->compare_only ? SL_OK : sl_unreadable_rescue_next(o, more, err);
+    *more = sl_generated_files_select_next(o);
+    return *more || r->compare_only ? SL_OK : sl_unreadable_select_next_to_rescue(o, more, err);
 }
 
 /* Advances to the next item. A file is opened for reading; a folder or skipped item is handled
  * completely. */
-static sl_rc process_next_item(struct offload *o, struct sl_err *err)
+static sl_rc begin_next_card_item(struct offload *o, struct sl_err *err)
 {
     static const uint8_t none[SL_SHA256_BYTES];
     struct reader *r = &o->reader;
     bool more = false;
 
-    SL_TRY(sl_offload_next_item(o, &more, err));
+    SL_TRY(sl_offload_next_file_or_folder(o, &more, err));
     r->all_done = !more;
     if (!more)
         return SL_OK;
     if (r->item->type == SL_CARD_FILE)
-        return begin_file(o, err);
+        return open_next_card_file(o, err);
     sl_offload_digest_current_item(o, none);
-    sl_offload_count_item(r);
+    sl_offload_count_file_or_folder(r);
     if (sl_card_type_is_skipped(r->item->type))
-        return sl_offload_skip_item(o, err);
+        return sl_offload_record_skipped_item(o, err);
     if (r->item->listing_failed)
         SL_TRY(sl_unreadable_add_current_item(o, SL_UNREADABLE_FOLDER, err));
-    SL_TRY(sl_offload_mhl_add_folder(o, err));
+    SL_TRY(sl_offload_mhl_check_and_add_folder(o, err));
     SL_TRY(sl_reports_add_item(o, NULL, err));
-    if (sl_offload_has_proxy_folder(o))
+    if (sl_offload_folder_already_in_roll(o))
         return SL_OK;
     start_manifest_line(o);
     return sl_manifest_add_line(r->manifest, r->line, err);
@@ -316,7 +316,7 @@ static sl_rc check_file_unchanged(struct offload *o, struct sl_err *err)
 
 /* ---- deciding when a part ends ---- */
 
-static bool part_reached_limit(const struct offload *o)
+static bool part_at_time_or_pack_limit(const struct offload *o)
 {
     const struct reader *r = &o->reader;
     uint64_t ms = (o->os->monotonic_ns(o->os->self) - r->part_start_ns) / 1000000u;
@@ -343,7 +343,7 @@ bool sl_offload_should_end_part(const struct offload *o)
     const struct reader *r = &o->reader;
     bool reuses = r->part->journal_body.earlier_count > 0;
 
-    return ((reuses || r->part->pack_count > 0) && part_reached_limit(o)) ||
+    return ((reuses || r->part->pack_count > 0) && part_at_time_or_pack_limit(o)) ||
            (reuses && r->buffer == NULL && manifest_exceeds_entry(r));
 }
 
@@ -359,11 +359,11 @@ static sl_rc start_next_part(struct offload *o, struct sl_pipeline *pipeline, st
     SL_TRY(sl_offload_end_part(o, pipeline, false, err));
     SL_TRY(sl_offload_begin_part(o, err));
     if (r->in_file)
-        sl_offload_continue_split_file(o);
+        sl_offload_start_split_file_line(o);
     return SL_OK;
 }
 
-void sl_offload_continue_split_file(struct offload *o)
+void sl_offload_start_split_file_line(struct offload *o)
 {
     start_manifest_line(o);
     o->reader.line->from = o->reader.file_offset;
@@ -373,8 +373,8 @@ void sl_offload_continue_split_file(struct offload *o)
 
 /* Does one step of reading. Sets *submitted if a pack went to the next stage, because it was full
  * or its part ended. */
-static sl_rc advance_reader(struct offload *o, struct sl_pipeline *pipeline, bool *submitted,
-                            struct sl_err *err)
+static sl_rc read_card_one_step(struct offload *o, struct sl_pipeline *pipeline, bool *submitted,
+                                struct sl_err *err)
 {
     struct reader *r = &o->reader;
 
@@ -384,15 +384,15 @@ static sl_rc advance_reader(struct offload *o, struct sl_pipeline *pipeline, boo
             *submitted = true;
             return start_next_part(o, pipeline, err);
         }
-        return process_next_item(o, err);
+        return begin_next_card_item(o, err);
     }
     if (r->file_offset == r->item->stamp.size) {
         if (r->reused_file == NULL)
             SL_TRY(check_file_unchanged(o, err));
-        return finish_file(o, err);
+        return record_finished_file(o, err);
     }
     if (r->reused_file != NULL) {
-        SL_TRY(sl_offload_read_reused_piece(o, submitted, err));
+        SL_TRY(sl_offload_hash_and_refer_to_reused(o, submitted, err));
         return *submitted ? start_next_part(o, pipeline, err) : SL_OK;
     }
     if (r->buffer == NULL)
@@ -401,12 +401,13 @@ static sl_rc advance_reader(struct offload *o, struct sl_pipeline *pipeline, boo
         return read_piece_into_pack(o, err);
     *submitted = true;
     if (!sl_generated_forbids_part_end(o) &&
-        (part_reached_limit(o) || is_manifest_full(r) || manifest_exceeds_entry(r)))
+        (part_at_time_or_pack_limit(o) || is_manifest_full(r) || manifest_exceeds_entry(r)))
         return start_next_part(o, pipeline, err);
-    return sl_offload_submit_pack(o, pipeline, err);
+    return sl_offload_push_pack_to_pipeline(o, pipeline, err);
 }
 
-sl_rc sl_offload_read_stage(void *ctx, void *item, struct sl_pipeline *pipeline, struct sl_err *err)
+sl_rc sl_offload_read_card_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                 struct sl_err *err)
 {
     struct offload *o = ctx;
     bool submitted = false;
@@ -415,7 +416,7 @@ sl_rc sl_offload_read_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
     while (!submitted && !o->reader.all_done) {
         struct sl_err cause = { 0 };
         SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
-        if (advance_reader(o, pipeline, &submitted, &cause) != SL_OK)
+        if (read_card_one_step(o, pipeline, &submitted, &cause) != SL_OK)
             SL_TRY(sl_unreadable_skip_file_or_fail(o, &cause, err));
     }
     /* Leave no file names or footage on the stack, because this thread may now wait for a

@@ -55,7 +55,7 @@ static struct checksum make_object_checksum(const struct object_ref *object,
 
 /* Returns a special checksum, for no keeper, which records that all of a session's objects have
  * checksums. */
-static struct checksum make_session_marker(const struct sl_name_key *name_key)
+static struct checksum session_has_checksums_marker(const struct sl_name_key *name_key)
 {
     struct checksum mark = { 0 };
     struct sl_object name;
@@ -67,7 +67,8 @@ static struct checksum make_session_marker(const struct sl_name_key *name_key)
 
 /* ---- recording checksums ---- */
 
-static sl_rc queue_checksum(struct offload *o, const struct checksum *c, struct sl_err *err)
+static sl_rc save_checksum_for_read_back(struct offload *o, const struct checksum *c,
+                                         struct sl_err *err)
 {
     sl_mutex_lock(o->mutex);
     const sl_rc rc =
@@ -80,24 +81,24 @@ sl_rc sl_unplug_record_checksum(struct offload *o, size_t slot, enum sl_object_k
                                 uint64_t number, const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
                                 struct sl_err *err)
 {
-    if (!sl_unplug_applies(o))
+    if (!sl_unplug_is_guided_or_required(o))
         return SL_OK;
     const struct object_ref object = { &o->session->name_key, o->slots[slot].info, kind, number };
     const struct checksum c = make_object_checksum(&object, xxh128);
-    return queue_checksum(o, &c, err);
+    return save_checksum_for_read_back(o, &c, err);
 }
 
 sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err)
 {
-    if (!sl_unplug_applies(o))
+    if (!sl_unplug_is_guided_or_required(o))
         return SL_OK;
-    const struct checksum mark = make_session_marker(&o->session->name_key);
-    return queue_checksum(o, &mark, err);
+    const struct checksum mark = session_has_checksums_marker(&o->session->name_key);
+    return save_checksum_for_read_back(o, &mark, err);
 }
 
 sl_rc sl_unplug_save_checksums(struct offload *o, struct sl_err *err)
 {
-    if (!sl_unplug_applies(o))
+    if (!sl_unplug_is_guided_or_required(o))
         return SL_OK;
     sl_mutex_lock(o->mutex);
     SL_AUTO_CLEAR(buf) unsaved = o->checksums;
@@ -138,7 +139,7 @@ bool sl_unplug_are_checksums_missing(const struct offload *o)
         uint64_t packs = 0, entries = 0;
         if (sl_state_get_session(&o->state, i, &name_key, &packs, &entries, NULL) != SL_OK)
             return true;
-        const struct checksum mark = make_session_marker(&name_key);
+        const struct checksum mark = session_has_checksums_marker(&name_key);
         sl_secret_free(name_key.bytes);
         missing = entries > 0 && !is_checksum_recorded(o, &mark);
     }
@@ -181,8 +182,8 @@ static bool reopen_keeper(struct keeper_reader *r)
            r->keeper->duplicate_path[0] == '\0';
 }
 
-static enum sl_copy_state verify_object_once(const struct keeper_reader *r,
-                                             const struct object_ref *object)
+static enum sl_copy_state read_object_and_match_checksum(const struct keeper_reader *r,
+                                                         const struct object_ref *object)
 {
     const struct sl_view bytes = { r->buffer, sl_object_bytes(object->kind) };
     enum sl_copy_state state = SL_COPY_MISSING;
@@ -205,13 +206,14 @@ static enum sl_copy_state verify_object_once(const struct keeper_reader *r,
 
 /* If the object is not found, the keeper is reopened and asked again, so that an unplugged disk is
  * not mistaken for missing data. */
-static enum sl_copy_state verify_object(struct keeper_reader *r, const struct object_ref *object)
+static enum sl_copy_state verify_object_retry_if_missing(struct keeper_reader *r,
+                                                         const struct object_ref *object)
 {
     if (sl_reporter_check_cancelled(r->o->args->reporter, NULL) != SL_OK)
         return SL_COPY_UNREACHABLE;
-    enum sl_copy_state state = verify_object_once(r, object);
+    enum sl_copy_state state = read_object_and_match_checksum(r, object);
     if (state == SL_COPY_MISSING)
-        state = reopen_keeper(r) ? verify_object_once(r, object) : SL_COPY_UNREACHABLE;
+        state = reopen_keeper(r) ? read_object_and_match_checksum(r, object) : SL_COPY_UNREACHABLE;
     sl_unplug_report_progress(r->o, sl_object_bytes(object->kind));
     return state;
 }
@@ -229,10 +231,10 @@ static enum sl_copy_state verify_session_objects(struct keeper_reader *r, size_t
         return SL_COPY_UNREACHABLE;
     object.kind = SL_OBJECT_ENTRY;
     for (object.number = 0; object.number < entries && state == SL_COPY_VERIFIED; object.number++)
-        state = verify_object(r, &object);
+        state = verify_object_retry_if_missing(r, &object);
     object.kind = SL_OBJECT_SHARD;
     for (object.number = 0; object.number < packs && state == SL_COPY_VERIFIED; object.number++)
-        state = verify_object(r, &object);
+        state = verify_object_retry_if_missing(r, &object);
     sl_secret_free(name_key.bytes);
     return state;
 }
@@ -262,7 +264,7 @@ static void read_back_card_or_keeper(void *ctx, size_t task)
     struct unplug *u = job->o->unplug;
 
     if (task == 0 && u->card == CARD_PULLED)
-        sl_unplug_read_back_card(job->o);
+        sl_unplug_reread_and_verify_card(job->o);
     else if (task > 0 && (job->slots >> (task - 1) & 1) != 0)
         u->slots[task - 1].read_back = verify_roll_at_keeper(job->o, task - 1);
 }

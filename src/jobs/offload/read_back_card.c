@@ -31,7 +31,7 @@ static void choose_presence_test_file(struct offload *o, struct sl_card_item *it
         }
 }
 
-void sl_unplug_release_card(struct offload *o)
+void sl_unplug_close_card_for_removal(struct offload *o)
 {
     choose_presence_test_file(o, o->reader.item);
     sl_wipe(o->reader.item, sizeof *o->reader.item);
@@ -77,7 +77,7 @@ static sl_rc open_card_if_same(const struct offload *o, const char *path, struct
         memcmp(now.walk_hash, o->identity.walk_hash, sizeof now.walk_hash) == 0)
         o->unplug->content_differs = true;
     /* FAT has no time zone, so all times may have shifted since the roll was started. */
-    sl_card_adjust_listing(
+    sl_card_set_listing_options(
         card, (int64_t)((uint64_t)o->state.clock_s - (uint64_t)now.first_mtime_s), false);
     sl_wipe(&now, sizeof now);
     if (!same)
@@ -180,7 +180,7 @@ static sl_rc compare_card_with_roll(struct offload *o, struct sl_card_item *item
                      "offload again"));
 }
 
-void sl_unplug_read_back_card(struct offload *o)
+void sl_unplug_reread_and_verify_card(struct offload *o)
 {
     struct unplug *u = o->unplug;
     const sl_rc rc = compare_card_with_roll(o, o->reader.item, &u->card_error);

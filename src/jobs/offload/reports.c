@@ -20,7 +20,7 @@
 
 /* ---- before the card is read ---- */
 
-sl_rc sl_reports_prepare(struct offload *o, struct sl_err *err)
+sl_rc sl_reports_create_thumbnail_extractor(struct offload *o, struct sl_err *err)
 {
     const struct sl_offload_args *args = o->args;
 
@@ -29,12 +29,12 @@ sl_rc sl_reports_prepare(struct offload *o, struct sl_err *err)
                : sl_thumbnails_new(args, o->card, &o->reports.thumbnails, err);
 }
 
-void sl_reports_scan_item(struct offload *o, const struct sl_card_item *item)
+void sl_reports_note_clip_or_name_clash(struct offload *o, const struct sl_card_item *item)
 {
     const size_t len = strlen(FOLDER);
 
     if (o->reports.thumbnails != NULL)
-        sl_thumbnails_scan_item(o->reports.thumbnails, item);
+        sl_thumbnails_add_if_clip(o->reports.thumbnails, item);
     if (item->path_bytes < len || item->path_bytes >= len + FOLDER_NAMES_MAX ||
         strncasecmp(item->path, FOLDER, len) != 0)
         return;
@@ -118,7 +118,7 @@ static sl_rc create_report_writer(struct offload *o, struct sl_err *err)
 
     for (unsigned i = 0; i < r->camera.remark_count; i++)
         remarks[i] = r->camera.remarks[i];
-    if (r->deferred_items != NULL && sl_reports_describe_omitted(o, omitted))
+    if (r->deferred_items != NULL && sl_reports_omitted_thumbnails_text(o, omitted))
         remarks[facts.remark_count++] = omitted;
     for (size_t i = 0; i < o->slot_count; i++)
         keepers[i] = o->slots[i].info->alias;
@@ -159,8 +159,8 @@ struct item_record {
     uint8_t c4[SL_HASH_BYTES_MAX];
 };
 
-static sl_rc add_record_to_report(struct offload *o, const struct item_record *record,
-                                  const char *path, struct sl_err *err)
+static sl_rc add_file_or_folder_to_report(struct offload *o, const struct item_record *record,
+                                          const char *path, struct sl_err *err)
 {
     char sha256[2 * SL_SHA256_BYTES + 1] = { 0 }, xxh128[SL_MHL_DIGEST_TEXT_SIZE],
                                       c4[SL_MHL_DIGEST_TEXT_SIZE];
@@ -211,14 +211,14 @@ sl_rc sl_reports_add_item(struct offload *o, const struct sl_content_digest *d, 
         return sl_scratch_append(r->deferred_items, sl_card_item_path(item), err);
     }
     locale_t old_locale = sl_message_pause_translation();
-    sl_rc rc = add_record_to_report(o, &record, item->path, err);
+    sl_rc rc = add_file_or_folder_to_report(o, &record, item->path, err);
     sl_message_resume_translation(old_locale);
     return rc;
 }
 
 /* Adds every complete record in `bytes` to the report, and sets *used to their total length. */
-static sl_rc add_deferred_records(struct offload *o, struct sl_view bytes, size_t *used,
-                                  struct sl_err *err)
+static sl_rc add_deferred_items_to_report(struct offload *o, struct sl_view bytes, size_t *used,
+                                          struct sl_err *err)
 {
     char path[SL_PATH_MAX + 1];
     struct item_record record;
@@ -230,7 +230,7 @@ static sl_rc add_deferred_records(struct offload *o, struct sl_view bytes, size_
             break;
         memcpy(path, bytes.at + *used + sizeof record, record.path_bytes);
         path[record.path_bytes] = '\0';
-        SL_TRY(add_record_to_report(o, &record, path, err));
+        SL_TRY(add_file_or_folder_to_report(o, &record, path, err));
     }
     return SL_OK;
 }
@@ -249,7 +249,7 @@ static sl_rc write_deferred_report(struct offload *o, struct sl_err *err)
         size_t len = size - at < sizeof piece ? (size_t)(size - at) : sizeof piece;
         rc = sl_scratch_read(o->reports.deferred_items, at, piece, len, err);
         if (rc == SL_OK)
-            rc = add_deferred_records(o, (struct sl_view){ piece, len }, &used, err);
+            rc = add_deferred_items_to_report(o, (struct sl_view){ piece, len }, &used, err);
     }
     sl_wipe(piece, sizeof piece);
     return rc;
@@ -264,7 +264,7 @@ sl_rc sl_reports_finish(struct offload *o, struct sl_err *err)
     if (r->deferred_items != NULL) {
         if (sl_unreadable_has_any(o))
             sl_thumbnails_stop_reading_card(r->thumbnails);
-        sl_thumbnails_finish(r->thumbnails);
+        sl_thumbnails_finish_by_deadline(r->thumbnails);
         /* If the user stopped the run, write no incomplete report. The next run makes the missing
          * thumbnails. */
         SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
@@ -298,7 +298,7 @@ static sl_rc copy_report_with_verdict(const struct offload *o, unsigned format,
         size_t len = size - at < sizeof piece ? (size_t)(size - at) : sizeof piece;
         rc = sl_scratch_read(text, at, piece, len, err);
         if (rc == SL_OK)
-            rc = sl_report_copy_put(&copy, (struct sl_view){ piece, len }, err);
+            rc = sl_report_copy_put_with_verdict(&copy, (struct sl_view){ piece, len }, err);
         at += len;
     }
     if (rc == SL_OK)

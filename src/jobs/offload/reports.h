@@ -31,8 +31,8 @@ struct reports {
 };
 
 /* Call these for the walk that precedes the read. */
-sl_rc sl_reports_prepare(struct offload *o, struct sl_err *err);
-void sl_reports_scan_item(struct offload *o, const struct sl_card_item *item);
+sl_rc sl_reports_create_thumbnail_extractor(struct offload *o, struct sl_err *err);
+void sl_reports_note_clip_or_name_clash(struct offload *o, const struct sl_card_item *item);
 void sl_reports_set_camera(struct offload *o, const struct sl_camera_scan *camera_scan);
 /* Call this when reading starts at the card's first item. For a roll that is already complete, the
  * report is generated again only if a local copy is wanted. */
@@ -51,11 +51,11 @@ void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdic
 /* Adds a remark to the verdict if the roll has no report. */
 void sl_reports_remark_if_missing(const struct offload *o, struct sl_verdict_facts *facts);
 
-/* reports_clips.c: call these after sl_thumbnails_finish() */
+/* reports_clips.c: call these after sl_thumbnails_finish_by_deadline() */
 struct sl_report_clip sl_reports_describe_clip(const struct offload *o,
                                                const struct sl_thumbnail *thumb);
 sl_rc sl_reports_add_thumbnails(struct offload *o, struct sl_err *err);
 /* Returns whether some clips were omitted from the report's clip list, and writes a sentence about
  * that to `ret`. */
-bool sl_reports_describe_omitted(const struct offload *o, char ret[SL_REASON_TEXT]);
+bool sl_reports_omitted_thumbnails_text(const struct offload *o, char ret[SL_REASON_TEXT]);
 void sl_reports_warn_no_thumbnails(const struct offload *o);

@@ -80,7 +80,7 @@ sl_rc sl_reports_add_thumbnails(struct offload *o, struct sl_err *err)
     return rc;
 }
 
-bool sl_reports_describe_omitted(const struct offload *o, char ret[SL_REASON_TEXT])
+bool sl_reports_omitted_thumbnails_text(const struct offload *o, char ret[SL_REASON_TEXT])
 {
     const struct sl_thumbnail_list list = sl_thumbnails_get_list(o->reports.thumbnails);
 
@@ -131,6 +131,6 @@ void sl_reports_warn_no_thumbnails(const struct offload *o)
                            : missing_thumbnail_reason(result, list.sandbox));
         report_message(o, SL_SAY_INFO, text);
     }
-    if (sl_reports_describe_omitted(o, text))
+    if (sl_reports_omitted_thumbnails_text(o, text))
         report_message(o, SL_SAY_INFO, text);
 }

@@ -57,7 +57,8 @@ static sl_rc flush_gap_to_list(struct rescue *r, struct sl_err *err)
     return r->gap_count++ < GAPS_LISTED ? append_to_gap_list(r, row, err) : SL_OK;
 }
 
-static sl_rc record_gap(struct rescue *r, uint64_t from, uint64_t bytes, struct sl_err *err)
+static sl_rc record_unreadable_range(struct rescue *r, uint64_t from, uint64_t bytes,
+                                     struct sl_err *err)
 {
     if (r->gap_until != from) {
         SL_TRY(flush_gap_to_list(r, err));
@@ -85,7 +86,7 @@ static sl_rc try_read_range(struct rescue *r, uint64_t at, size_t bytes, bool *r
         sl_rc rc =
             sl_second_read_range(o->second_reads[CHECK_WORKERS], sl_view_of(r->path),
                                  &r->item.stamp, at + done, bytes - done, &piece, &got, &cause);
-        if (rc != SL_OK && !sl_card_is_bad_area(&cause))
+        if (rc != SL_OK && !sl_card_is_bad_sector_error(&cause))
             return sl_fail(err, rc, "%s", cause.text);
         if (rc != SL_OK) {
             r->failed_reads++;
@@ -115,14 +116,14 @@ static sl_rc read_range_by_halving(struct rescue *r, uint64_t at, size_t bytes, 
     if (readable)
         return SL_OK;
     if (!is_worth_halving(r, bytes))
-        return record_gap(r, at, bytes, err);
+        return record_unreadable_range(r, at, bytes, err);
     size_t half = (bytes / 2 + SL_PAGE_BYTES - 1) & ~(size_t)(SL_PAGE_BYTES - 1);
     half = half < bytes ? half : SL_PAGE_BYTES;
     SL_TRY(read_range_by_halving(r, at, half, err));
     return read_range_by_halving(r, at + half, bytes - half, err);
 }
 
-static sl_rc fill_window(struct rescue *r, uint64_t at, struct sl_err *err)
+static sl_rc read_around_bad_sectors(struct rescue *r, uint64_t at, struct sl_err *err)
 {
     uint64_t left = r->item.stamp.size - at;
     size_t bytes = left < SL_RESCUE_WINDOW_BYTES ? (size_t)left : SL_RESCUE_WINDOW_BYTES;
@@ -132,7 +133,7 @@ static sl_rc fill_window(struct rescue *r, uint64_t at, struct sl_err *err)
     r->failed_reads = 0;
     r->got_data = false;
     if (at < r->skip_to || r->lost_ns >= GIVE_UP_NS)
-        return record_gap(r, at, bytes, err);
+        return record_unreadable_range(r, at, bytes, err);
     SL_TRY(read_range_by_halving(r, at, bytes, err));
     if (r->got_data) {
         r->bad_windows = 0;
@@ -158,7 +159,7 @@ sl_rc sl_unreadable_rescue_read(struct rescue *r, uint64_t at, const struct iove
         for (size_t filled = 0; filled < to[i].iov_len && at < size;) {
             uint64_t window = at & ~(uint64_t)(SL_RESCUE_WINDOW_BYTES - 1);
             if (window != r->window_at)
-                SL_TRY(fill_window(r, window, err));
+                SL_TRY(read_around_bad_sectors(r, window, err));
             uint64_t end =
                 window + SL_RESCUE_WINDOW_BYTES < size ? window + SL_RESCUE_WINDOW_BYTES : size;
             size_t len = to[i].iov_len - filled;
@@ -197,8 +198,9 @@ static bool make_recovered_file_name(struct offload *o, const char *path, char r
     return false;
 }
 
-static void set_reader_item(struct offload *o, const struct generated_file *file, const char *path,
-                            const struct sl_card_stamp *stamp, uint32_t mode)
+static void point_reader_at_generated_file(struct offload *o, const struct generated_file *file,
+                                           const char *path, const struct sl_card_stamp *stamp,
+                                           uint32_t mode)
 {
     struct sl_card_item *item = o->reader.item;
 
@@ -241,7 +243,7 @@ static sl_rc probe_for_readable_data(struct rescue *r, bool *ret, struct sl_err 
     return SL_OK;
 }
 
-static sl_rc begin_rescue(struct offload *o, struct sl_err *err)
+static sl_rc begin_damaged_file_rescue(struct offload *o, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
     char text[300];
@@ -268,7 +270,7 @@ static sl_rc begin_rescue(struct offload *o, struct sl_err *err)
         err);
 }
 
-static sl_rc finish_recovered_file(struct offload *o, struct sl_err *err)
+static sl_rc report_gaps_of_recovered_file(struct offload *o, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
     char text[400], shown[200];
@@ -293,7 +295,8 @@ static sl_rc finish_recovered_file(struct offload *o, struct sl_err *err)
 
 /* Sets *recoverable if some of the next bad file is readable. The file is then the reader's current
  * item. */
-static sl_rc begin_next_recovery(struct offload *o, bool *recoverable, struct sl_err *err)
+static sl_rc begin_recovering_next_bad_file(struct offload *o, bool *recoverable,
+                                            struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
     char path[SL_PATH_MAX + 1];
@@ -319,11 +322,11 @@ static sl_rc begin_next_recovery(struct offload *o, bool *recoverable, struct sl
     r->skip_to = r->bad_windows = 0;
     r->gap_from = r->gap_until = r->missing_bytes = r->gap_count = 0;
     (void)snprintf(r->roll_path, sizeof r->roll_path, "%s", path);
-    set_reader_item(o, &r->clip, path, &r->item.stamp, r->item.mode);
+    point_reader_at_generated_file(o, &r->clip, path, &r->item.stamp, r->item.mode);
     return append_path_to_gap_list(r, "  kept as ", sl_view_of(path), err);
 }
 
-static sl_rc finish_gap_list(struct offload *o, struct sl_err *err)
+static sl_rc add_gap_list_file_to_roll(struct offload *o, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
     char path[SL_NAME_MAX + 1] = PARTLY ".txt";
@@ -339,11 +342,11 @@ static sl_rc finish_gap_list(struct offload *o, struct sl_err *err)
         (void)snprintf(path, sizeof path, PARTLY "%u.txt", i);
     }
     stamp.size = sl_scratch_bytes(r->gap_list.content);
-    set_reader_item(o, &r->gap_list, path, &stamp, 0644);
+    point_reader_at_generated_file(o, &r->gap_list, path, &stamp, 0644);
     return SL_OK;
 }
 
-sl_rc sl_unreadable_rescue_next(struct offload *o, bool *more, struct sl_err *err)
+sl_rc sl_unreadable_select_next_to_rescue(struct offload *o, bool *more, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
 
@@ -351,14 +354,14 @@ sl_rc sl_unreadable_rescue_next(struct offload *o, bool *more, struct sl_err *er
     if (!sl_unreadable_has_any(o) || r->ended)
         return SL_OK;
     if (!r->started)
-        SL_TRY(begin_rescue(o, err));
-    SL_TRY(finish_recovered_file(o, err));
+        SL_TRY(begin_damaged_file_rescue(o, err));
+    SL_TRY(report_gaps_of_recovered_file(o, err));
     while (!*more && r->next < sl_unreadable_count(o))
-        SL_TRY(begin_next_recovery(o, more, err));
+        SL_TRY(begin_recovering_next_bad_file(o, more, err));
     if (*more)
         return SL_OK;
     *more = true;
-    return finish_gap_list(o, err);
+    return add_gap_list_file_to_roll(o, err);
 }
 
 void sl_unreadable_rescue_clear(struct offload *o)

@@ -47,7 +47,7 @@ static sl_rc rehash_current_file(struct offload *o, uint64_t bytes, struct sl_er
     struct reader *r = &o->reader;
     struct sl_second_read *second = o->second_reads[CHECK_WORKERS];
 
-    SL_TRY(sl_offload_mhl_begin_file(o, err));
+    SL_TRY(sl_offload_mhl_start_file_hashes(o, err));
     sl_content_hash_restart(r->hash);
     if (r->generated_item != NULL)
         return rehash_generated_file(r, bytes, err);
@@ -66,7 +66,7 @@ static sl_rc rehash_current_file(struct offload *o, uint64_t bytes, struct sl_er
     return SL_OK;
 }
 
-static sl_rc replay_current_item(struct offload *o, struct sl_err *err)
+static sl_rc rehash_item_for_resume(struct offload *o, struct sl_err *err)
 {
     static const struct sl_content_digest none;
     struct reader *r = &o->reader;
@@ -78,18 +78,18 @@ static sl_rc replay_current_item(struct offload *o, struct sl_err *err)
         if (rehash_current_file(o, r->item->stamp.size, &cause) != SL_OK)
             return sl_unreadable_skip_file_or_fail(o, &cause, err);
         sl_content_hash_digest(r->hash, &d);
-        SL_TRY(sl_offload_mhl_end_file(o, &d, err));
+        SL_TRY(sl_offload_mhl_check_and_add_file(o, &d, err));
         SL_TRY(sl_reports_add_item(o, &d, err));
     } else if (sl_card_type_is_skipped(r->item->type)) {
-        SL_TRY(sl_offload_skip_item(o, err));
+        SL_TRY(sl_offload_record_skipped_item(o, err));
     } else {
         if (r->item->listing_failed)
             SL_TRY(sl_unreadable_add_current_item(o, SL_UNREADABLE_FOLDER, err));
-        SL_TRY(sl_offload_mhl_add_folder(o, err));
+        SL_TRY(sl_offload_mhl_check_and_add_folder(o, err));
         SL_TRY(sl_reports_add_item(o, NULL, err));
     }
     sl_offload_digest_current_item(o, d.sha256);
-    sl_offload_count_item(r);
+    sl_offload_count_file_or_folder(r);
     return SL_OK;
 }
 
@@ -114,22 +114,22 @@ static sl_rc resume_split_file(struct offload *o, struct sl_content_digest *part
 
 /* For a complete roll, reads the whole card again. Only the card's own files are compared, not the
  * generated ones. */
-static sl_rc compare_with_complete_roll(struct offload *o, bool *matches, struct sl_err *err)
+static sl_rc compare_card_with_complete_roll(struct offload *o, bool *matches, struct sl_err *err)
 {
     bool more = true;
 
     while (more) {
-        SL_TRY(sl_offload_next_item(o, &more, err));
+        SL_TRY(sl_offload_next_file_or_folder(o, &more, err));
         if (more)
-            SL_TRY(replay_current_item(o, err));
+            SL_TRY(rehash_item_for_resume(o, err));
     }
     *matches = memcmp(o->reader.card_digest, o->state.digest, sizeof o->state.digest) == 0;
     return SL_OK;
 }
 
 /* Sets *parser_changed if the card is the same, but only one of the runs had the XML parser. */
-static sl_rc replay_finished_parts(struct offload *o, bool *matches, bool *parser_changed,
-                                   struct sl_err *err)
+static sl_rc reread_and_compare_sent_parts(struct offload *o, bool *matches, bool *parser_changed,
+                                           struct sl_err *err)
 {
     struct reader *r = &o->reader;
     struct sl_content_digest partial = { 0 };
@@ -138,19 +138,19 @@ static sl_rc replay_finished_parts(struct offload *o, bool *matches, bool *parse
 
     *matches = false;
     r->compare_only = o->state.complete;
-    sl_offload_count_earlier_proxies(o);
+    sl_offload_load_proxy_roll_totals(o);
     SL_TRY(sl_offload_mhl_begin(o, !r->compare_only, err));
     SL_TRY(sl_reports_begin(o, err));
     if (r->compare_only)
-        return compare_with_complete_roll(o, matches, err);
+        return compare_card_with_complete_roll(o, matches, err);
     while (r->items < o->state.items) {
-        SL_TRY(sl_offload_next_item(o, &more, err));
+        SL_TRY(sl_offload_next_file_or_folder(o, &more, err));
         if (!more)
             return SL_OK;
-        SL_TRY(replay_current_item(o, err));
+        SL_TRY(rehash_item_for_resume(o, err));
     }
     if (o->state.offset > 0) {
-        SL_TRY(sl_offload_next_item(o, &more, err));
+        SL_TRY(sl_offload_next_file_or_folder(o, &more, err));
         if (!more || r->item->type != SL_CARD_FILE || r->item->stamp.size < o->state.offset ||
             (r->generated_item != NULL && r->generated_item->varies))
             return SL_OK;
@@ -218,7 +218,7 @@ static sl_rc begin_new_roll(struct offload *o, struct sl_err *err)
     return sl_reports_begin(o, err);
 }
 
-static sl_rc warn_and_restart(struct offload *o, const char *reason, struct sl_err *err)
+static sl_rc warn_and_reset_card_reader(struct offload *o, const char *reason, struct sl_err *err)
 {
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, reason);
     sl_offload_reader_clear(o);
@@ -258,45 +258,47 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
     bool can_resume = false, parser_changed = false;
 
     if (sl_state_session_count(&o->state) >= SL_STATE_SESSIONS_MAX)
-        return warn_and_restart(
+        return warn_and_reset_card_reader(
             o,
             _("this offload was interrupted too often to track what the keepers "
               "received: it starts again from the beginning"),
             err);
     if (sl_unplug_are_checksums_missing(o))
-        return warn_and_restart(
+        return warn_and_reset_card_reader(
             o,
             _("an earlier run without --unplug sent data that cannot be read back "
               "now: the offload starts again from the beginning"),
             err);
-    SL_TRY(sl_offload_adjust_card_listing(o, saved, &can_resume, err));
+    SL_TRY(sl_offload_list_card_as_in_saved_run(o, saved, &can_resume, err));
     if (!can_resume)
-        return warn_and_restart(
+        return warn_and_reset_card_reader(
             o,
             _("an operating system changed its own files on the card while the "
               "roll was unfinished: the offload starts again from the beginning"),
             err);
-    SL_TRY(sl_offload_recheck_keepers(o, err));
+    SL_TRY(sl_offload_check_earlier_uploads(o, err));
     if (reachable_keeper_lacks_data(o))
-        return warn_and_restart(
+        return warn_and_reset_card_reader(
             o,
             _("a keeper is missing data from an earlier run: the offload starts "
               "again from the beginning"),
             err);
     SL_TRY(sl_second_read_new(o->card, &o->second_reads[CHECK_WORKERS], err));
-    SL_TRY(replay_finished_parts(o, resuming, &parser_changed, err));
+    SL_TRY(reread_and_compare_sent_parts(o, resuming, &parser_changed, err));
     sl_second_read_wipe(o->second_reads[CHECK_WORKERS]);
     if (parser_changed)
-        return warn_and_restart(o,
-                                _("this run or an earlier one could not read the card's checksum "
-                                  "manifest (MHL): the offload starts again from the beginning"),
-                                err);
+        return warn_and_reset_card_reader(
+            o,
+            _("this run or an earlier one could not read the card's checksum "
+              "manifest (MHL): the offload starts again from the beginning"),
+            err);
     if (!*resuming) {
-        sl_offload_maybe_mark_misread(o);
-        return warn_and_restart(o,
-                                _("the card differs from the data that an earlier run sent: the "
-                                  "offload starts again from the beginning"),
-                                err);
+        sl_offload_mark_misread_if_certain(o);
+        return warn_and_reset_card_reader(
+            o,
+            _("the card differs from the data that an earlier run sent: the "
+              "offload starts again from the beginning"),
+            err);
     }
     /* Use a new roll id: if this key folder was restored from a backup, another copy of it may
      * already have continued the old roll. */
@@ -309,7 +311,7 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
     return SL_OK;
 }
 
-sl_rc sl_offload_resume(struct offload *o, bool *resuming, struct sl_err *err)
+sl_rc sl_offload_resume_or_begin_roll(struct offload *o, bool *resuming, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = { 0 };
     struct saved_run saved = { .found = SL_STATE_NONE, .bytes = &bytes };
@@ -324,11 +326,11 @@ sl_rc sl_offload_resume(struct offload *o, bool *resuming, struct sl_err *err)
             SL_TRY(rc);
     }
     if (saved.found == SL_STATE_DAMAGED)
-        SL_TRY(
-            warn_and_restart(o,
-                             _("the state saved by an earlier run is damaged: the offload starts "
-                               "again from the beginning"),
-                             err));
+        SL_TRY(warn_and_reset_card_reader(
+            o,
+            _("the state saved by an earlier run is damaged: the offload starts "
+              "again from the beginning"),
+            err));
     if (saved.found == SL_STATE_RESUMABLE) {
         o->parts_before = o->state.total_parts;
         SL_TRY(spool_unsent_entries(o, saved.entries, saved.entry_count, err));

@@ -17,15 +17,15 @@ static sl_rc open_resume_state(struct offload *o, const uint8_t card[SL_SHA256_B
 {
     const struct sl_vault *v = o->args->vault;
 
-    return sl_state_open_slot(o->args->home, v, card, &v->lockers[o->args->locker].id,
-                              o->args->roll, &o->state_file, &ret->found, &o->state, ret->bytes,
-                              ret->entries, &ret->entry_count, err);
+    return sl_state_lock_slot_and_load(o->args->home, v, card, &v->lockers[o->args->locker].id,
+                                       o->args->roll, &o->state_file, &ret->found, &o->state,
+                                       ret->bytes, ret->entries, &ret->entry_count, err);
 }
 
 /* If a resume state exists for one of these card identities, opens it instead of the empty state
  * that is open now. */
-static sl_rc try_legacy_ids(struct offload *o, const struct sl_card_legacy_id *ids, size_t count,
-                            struct saved_run *ret, struct sl_err *err)
+static sl_rc open_resume_state_by_legacy_id(struct offload *o, const struct sl_card_legacy_id *ids,
+                                            size_t count, struct saved_run *ret, struct sl_err *err)
 {
     const struct sl_id *locker = &o->args->vault->lockers[o->args->locker].id;
     size_t i = 0;
@@ -43,7 +43,7 @@ static sl_rc try_legacy_ids(struct offload *o, const struct sl_card_legacy_id *i
 
 /* Computing the identities of release 0.1 costs another walk. It is done only if this roll name has
  * a state that the card's current identity does not decrypt. */
-static sl_rc find_legacy_state(struct offload *o, struct saved_run *ret, struct sl_err *err)
+static sl_rc find_legacy_resume_state(struct offload *o, struct saved_run *ret, struct sl_err *err)
 {
     unsigned others = 0;
     size_t count = 0;
@@ -56,7 +56,7 @@ static sl_rc find_legacy_state(struct offload *o, struct saved_run *ret, struct 
     SL_TRY(sl_check_alloc(ids, err));
     sl_rc rc = sl_card_compute_legacy_ids(o->card, ids, &count, err);
     if (rc == SL_OK)
-        rc = try_legacy_ids(o, ids, count, ret, err);
+        rc = open_resume_state_by_legacy_id(o, ids, count, ret, err);
     sl_wipe(ids, SL_CARD_LEGACY_IDS_MAX * sizeof *ids);
     free(ids);
     return rc;
@@ -100,20 +100,20 @@ sl_rc sl_offload_find_saved_run(struct offload *o, struct saved_run *ret, struct
 {
     SL_TRY(open_resume_state(o, o->identity.card, ret, err));
     if (ret->found == SL_STATE_NONE)
-        SL_TRY(find_legacy_state(o, ret, err));
+        SL_TRY(find_legacy_resume_state(o, ret, err));
     return ret->found == SL_STATE_NONE ? warn_of_other_roll_name(o, err) : SL_OK;
 }
 
 static sl_rc adjust_listing_and_rehash(struct offload *o, int64_t time_shift_s,
                                        bool without_os_files, struct sl_err *err)
 {
-    sl_card_adjust_listing(o->card, time_shift_s, without_os_files);
+    sl_card_set_listing_options(o->card, time_shift_s, without_os_files);
     o->listing_adjusted = time_shift_s != 0 || without_os_files;
     return sl_card_hash_listing(o->card, o->identity.walk_hash, &o->identity.totals, err);
 }
 
-sl_rc sl_offload_adjust_card_listing(struct offload *o, const struct saved_run *saved,
-                                     bool *can_resume, struct sl_err *err)
+sl_rc sl_offload_list_card_as_in_saved_run(struct offload *o, const struct saved_run *saved,
+                                           bool *can_resume, struct sl_err *err)
 {
     static const uint8_t none[SL_SHA256_BYTES];
     const struct sl_roll_state *s = &o->state;

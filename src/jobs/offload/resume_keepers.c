@@ -98,8 +98,8 @@ static sl_rc query_object_exists(const struct holdings *h,
 }
 
 /* A listing may be incomplete, so each object that it omits is queried individually. */
-static sl_rc check_objects_by_listing(const struct holdings *h, const struct sent_objects *sent,
-                                      struct sl_err *err)
+static sl_rc check_objects_exist_by_listing(const struct holdings *h,
+                                            const struct sent_objects *sent, struct sl_err *err)
 {
     struct sl_object names[SL_ATTEMPTS_MAX];
 
@@ -132,7 +132,7 @@ struct query_job {
 /* Each of n workers queries every n-th object, newest first, because a keeper restored from a
  * backup lacks the newest. A refusal after a successful query means that the object is missing: S3
  * answers that way to credentials that may read but not list. */
-static sl_rc query_assigned_objects(struct query_job *job, size_t worker, struct sl_err *err)
+static sl_rc check_assigned_objects_exist(struct query_job *job, size_t worker, struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
     SL_AUTO_FREE(spool) *spool = NULL;
@@ -157,19 +157,20 @@ static sl_rc query_assigned_objects(struct query_job *job, size_t worker, struct
     return SL_OK;
 }
 
-static void query_worker_thread(void *ctx, size_t worker)
+static void check_objects_exist_thread(void *ctx, size_t worker)
 {
     struct query_job *job = ctx;
 
-    job->rc[worker] = query_assigned_objects(job, worker, &job->cause[worker]);
+    job->rc[worker] = check_assigned_objects_exist(job, worker, &job->cause[worker]);
     if (job->rc[worker] != SL_OK)
         atomic_store(&job->done, true);
 }
 
 /* Queries every object individually. If the workers' results differ, a missing object takes
  * precedence over other errors. */
-static sl_rc check_objects_by_query(const struct offload *o, size_t slot, const struct holdings *h,
-                                    const struct sent_objects *sent, struct sl_err *err)
+static sl_rc check_objects_exist_by_query(const struct offload *o, size_t slot,
+                                          const struct holdings *h, const struct sent_objects *sent,
+                                          struct sl_err *err)
 {
     struct query_job *job = calloc(1, sizeof *job);
     size_t worst = 0;
@@ -186,7 +187,7 @@ static sl_rc check_objects_by_query(const struct offload *o, size_t slot, const 
     job->workers = must_query_serially(o)        ? 1
                    : sent->count < QUERY_WORKERS ? (size_t)sent->count
                                                  : QUERY_WORKERS;
-    sl_threads_parallel_for(job->workers, job->workers, query_worker_thread, job);
+    sl_threads_parallel_for(job->workers, job->workers, check_objects_exist_thread, job);
     for (size_t i = 0; i < job->workers; i++)
         if (job->rc[i] == SL_E_MISSING || job->rc[worst] == SL_OK)
             worst = i;
@@ -198,15 +199,16 @@ static sl_rc check_objects_by_query(const struct offload *o, size_t slot, const 
     return rc;
 }
 
-static sl_rc check_sent_objects(const struct offload *o, size_t slot, const struct holdings *h,
-                                const struct sent_objects *sent, struct sl_err *err)
+static sl_rc check_keeper_has_sent_objects(const struct offload *o, size_t slot,
+                                           const struct holdings *h,
+                                           const struct sent_objects *sent, struct sl_err *err)
 {
-    return h->can_list ? check_objects_by_listing(h, sent, err)
-                       : check_objects_by_query(o, slot, h, sent, err);
+    return h->can_list ? check_objects_exist_by_listing(h, sent, err)
+                       : check_objects_exist_by_query(o, slot, h, sent, err);
 }
 
-static sl_rc check_all_sessions(const struct offload *o, size_t slot, const struct holdings *h,
-                                struct sl_err *err)
+static sl_rc check_keeper_has_all_sessions(const struct offload *o, size_t slot,
+                                           const struct holdings *h, struct sl_err *err)
 {
     for (size_t i = 0; i < sl_state_session_count(&o->state); i++) {
         struct sent_objects shards = { .kind = SL_OBJECT_SHARD },
@@ -214,9 +216,9 @@ static sl_rc check_all_sessions(const struct offload *o, size_t slot, const stru
         SL_TRY(sl_state_get_session(&o->state, i, &shards.name_key, &shards.count, &entries.count,
                                     err));
         entries.name_key = shards.name_key;
-        sl_rc rc = check_sent_objects(o, slot, h, &shards, err);
+        sl_rc rc = check_keeper_has_sent_objects(o, slot, h, &shards, err);
         if (rc == SL_OK)
-            rc = check_sent_objects(o, slot, h, &entries, err);
+            rc = check_keeper_has_sent_objects(o, slot, h, &entries, err);
         sl_secret_free(shards.name_key.bytes);
         SL_TRY(rc);
     }
@@ -227,15 +229,16 @@ static sl_rc check_all_sessions(const struct offload *o, size_t slot, const stru
  * one. */
 static sl_rc read_keeper_listings(struct holdings *h, struct sl_err *err)
 {
-    sl_rc rc = sl_inventory_list_keeper(h->shards, h->keeper, SL_OBJECT_SHARD, err);
+    sl_rc rc = sl_inventory_fill_from_keeper(h->shards, h->keeper, SL_OBJECT_SHARD, err);
 
     if (rc == SL_OK)
-        rc = sl_inventory_list_keeper(h->entries, h->keeper, SL_OBJECT_ENTRY, err);
+        rc = sl_inventory_fill_from_keeper(h->entries, h->keeper, SL_OBJECT_ENTRY, err);
     h->can_list = rc != SL_E_REFUSED;
     return rc == SL_E_RETRY || rc == SL_E_CANCELLED ? rc : SL_OK;
 }
 
-static sl_rc recheck_keeper(const struct recheck *recheck, size_t slot, struct sl_err *err)
+static sl_rc check_keeper_has_earlier_data(const struct recheck *recheck, size_t slot,
+                                           struct sl_err *err)
 {
     const struct offload *o = recheck->o;
     SL_AUTO_FREE(keeper) *k = NULL;
@@ -262,7 +265,7 @@ static sl_rc recheck_keeper(const struct recheck *recheck, size_t slot, struct s
         sl_keeper_free(k);
         h.keeper = k = NULL;
     }
-    return rc == SL_OK ? check_all_sessions(o, slot, &h, err) : rc;
+    return rc == SL_OK ? check_keeper_has_all_sessions(o, slot, &h, err) : rc;
 }
 
 /* A keeper that already lacks data, or whose copies this machine cannot verify, does not count for
@@ -275,12 +278,12 @@ static bool keeper_needs_recheck(const struct offload *o, size_t slot)
            (o->state.accepted_unverified & keeper_bit) == 0;
 }
 
-static void recheck_keeper_if_needed(void *ctx, size_t slot)
+static void check_earlier_data_if_needed(void *ctx, size_t slot)
 {
     struct recheck *recheck = ctx;
 
     if (keeper_needs_recheck(recheck->o, slot))
-        recheck->rc[slot] = recheck_keeper(recheck, slot, &recheck->cause[slot]);
+        recheck->rc[slot] = check_keeper_has_earlier_data(recheck, slot, &recheck->cause[slot]);
 }
 
 static void record_recheck_result(struct offload *o, size_t slot, sl_rc rc,
@@ -314,11 +317,11 @@ static bool any_keeper_needs_recheck(const struct offload *o)
 
 static bool needs_more_copies(struct offload *o)
 {
-    sl_offload_update_keeper_states(o);
+    sl_offload_recount_spool_and_copies(o);
     return sl_offload_has_too_few_copies(o);
 }
 
-sl_rc sl_offload_recheck_keepers(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_check_earlier_uploads(struct offload *o, struct sl_err *err)
 {
     if (o->parts_before == 0 || !any_keeper_needs_recheck(o))
         return SL_OK;
@@ -339,7 +342,7 @@ sl_rc sl_offload_recheck_keepers(struct offload *o, struct sl_err *err)
     vault->net.optional = o->uploader == NULL || !needs_more_copies(o);
     *recheck = (struct recheck){ .o = o, .vault = vault };
     sl_threads_parallel_for(o->slot_count, must_query_serially(o) ? 1 : KEEPERS_AT_ONCE,
-                            recheck_keeper_if_needed, recheck);
+                            check_earlier_data_if_needed, recheck);
     for (size_t i = 0; i < o->slot_count; i++)
         record_recheck_result(o, i, recheck->rc[i], &recheck->cause[i]);
     free(recheck);

@@ -33,7 +33,7 @@ static void register_pack_with_part(struct offload *o, struct pack_buffer *buffe
         p->packs_queued++;
         p->shards_pending += (unsigned)o->slot_count;
     } else {
-        sl_offload_release_buffer(o, buffer);
+        sl_offload_recycle_sent_buffer(o, buffer);
     }
     sl_mutex_wake_all(o->mutex);
     sl_mutex_unlock(o->mutex);
@@ -43,9 +43,9 @@ sl_rc sl_offload_checksum_shard(struct offload *o, const struct sl_upload_reques
                                 size_t slot, const struct sl_view *pieces, size_t count,
                                 struct sl_err *err)
 {
-    struct sl_listed_shard *listed = sl_offload_listed_shard(o, upload, slot);
+    struct sl_listed_shard *listed = sl_offload_shard_in_packing_list(o, upload, slot);
 
-    if (o->packing.lists == NULL && !sl_unplug_applies(o))
+    if (o->packing.lists == NULL && !sl_unplug_is_guided_or_required(o))
         return SL_OK;
     SL_TRY(sl_digest_xxh128_of_pieces(pieces, count, listed->xxh128, err));
     return sl_unplug_record_checksum(o, slot, SL_OBJECT_SHARD, upload->number, listed->xxh128, err);
@@ -73,7 +73,8 @@ static sl_rc queue_pack_shards(struct offload *o, struct pack_buffer *buffer,
     return sl_uploader_submit(o->uploader, &upload, err);
 }
 
-sl_rc sl_offload_send_stage(void *ctx, void *item, struct sl_pipeline *pipeline, struct sl_err *err)
+sl_rc sl_offload_queue_upload_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                    struct sl_err *err)
 {
     struct offload *o = ctx;
     struct pack_buffer *buffer = item;
@@ -82,13 +83,13 @@ sl_rc sl_offload_send_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
 
     (void)pipeline;
     SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
-    SL_TRY(sl_unplug_require_keepers(o, err));
+    SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
     if (!is_empty)
         SL_TRY(save_pack_header_in_part(p, buffer, err));
     register_pack_with_part(o, buffer, p);
     if (!is_empty)
         SL_TRY(queue_pack_shards(o, buffer, p, err));
-    return o->args->one_thread ? sl_offload_flush_parts(o, err) : SL_OK;
+    return o->args->one_thread ? sl_offload_wait_for_part_entries(o, err) : SL_OK;
 }
 
 sl_rc sl_offload_acquire_buffer(struct offload *o, struct sl_pipeline *pipeline,
@@ -98,7 +99,7 @@ sl_rc sl_offload_acquire_buffer(struct offload *o, struct sl_pipeline *pipeline,
 
     sl_mutex_lock(o->mutex);
     while (o->free_count == 0 && rc == SL_OK) {
-        rc = sl_uploader_wait(o->uploader, SL_WAIT_FOR_MEMORY, err);
+        rc = sl_uploader_wait_one_tick(o->uploader, SL_WAIT_FOR_MEMORY, err);
         if (rc == SL_OK && sl_pipeline_has_failed(pipeline))
             rc = sl_fail(err, SL_E_CANCELLED, _("stopped"));
     }

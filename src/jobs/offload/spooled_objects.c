@@ -116,7 +116,7 @@ sl_rc sl_offload_load_spooled_list(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-static void apply_spooled_object_state(struct offload *o, const struct spooled_object *object)
+static void flag_keeper_if_spooled_copy_bad(struct offload *o, const struct spooled_object *object)
 {
     struct sl_object name = { .kind = (enum sl_object_kind)object->kind };
 
@@ -147,7 +147,7 @@ void sl_offload_detect_spool_losses(struct offload *o)
     o->spooled_unverified = 0;
     for (size_t i = 0; i < o->spooled.len / sizeof(struct spooled_object) && !o->home_unavailable;
          i++)
-        apply_spooled_object_state(o, (const struct spooled_object *)o->spooled.at + i);
+        flag_keeper_if_spooled_copy_bad(o, (const struct spooled_object *)o->spooled.at + i);
     sl_mutex_unlock(o->mutex);
 }
 

@@ -65,7 +65,7 @@ static void shorten_deadline(struct sl_thumbnails *thumbs, uint64_t ns)
     sl_mutex_unlock(thumbs->mutex);
 }
 
-static bool should_stop(struct sl_thumbnails *thumbs)
+static bool is_cancelled_or_past_deadline(struct sl_thumbnails *thumbs)
 {
     sl_mutex_lock(thumbs->mutex);
     uint64_t deadline_ns = thumbs->deadline_ns;
@@ -78,7 +78,7 @@ static bool should_stop_clip(void *ctx)
 {
     const struct clip_timer *t = ctx;
 
-    return should_stop(t->thumbs) || now_ns(t->thumbs) >= t->deadline_ns;
+    return is_cancelled_or_past_deadline(t->thumbs) || now_ns(t->thumbs) >= t->deadline_ns;
 }
 
 /* ---- processing one clip ---- */
@@ -122,7 +122,7 @@ static enum sl_thumbnail_result extract_thumbnail(struct sl_thumbnails *thumbs,
     const struct sl_reporter reporter = { .ctx = &timer, .is_cancelled = should_stop_clip };
     SL_AUTO_CLEAR(buf) jpeg = sl_buf_upto(SL_THUMBNAIL_BYTES_MAX);
 
-    sl_rc rc = sl_preview_probe(thumbs->args->os, &reporter, clip, &thumb->info, NULL);
+    sl_rc rc = sl_preview_probe_clip_info(thumbs->args->os, &reporter, clip, &thumb->info, NULL);
     if (rc == SL_OK && !thumb->info.has_video)
         return thumb->info.audio_tracks > 0 && !thumb->info.has_unknown_video
                    ? SL_THUMBNAIL_AUDIO_ONLY
@@ -139,8 +139,8 @@ static enum sl_thumbnail_result extract_thumbnail(struct sl_thumbnails *thumbs,
     return thumb->info.has_video ? SL_THUMBNAIL_NO_PICTURE : SL_THUMBNAIL_BROKEN;
 }
 
-static enum sl_thumbnail_result open_and_process_clip(struct sl_thumbnails *thumbs,
-                                                      struct sl_thumbnail *thumb)
+static enum sl_thumbnail_result open_clip_and_make_thumbnail(struct sl_thumbnails *thumbs,
+                                                             struct sl_thumbnail *thumb)
 {
     const struct sl_os *os = thumbs->args->os;
     SL_AUTO_FD clip = { os, sl_card_open_path(thumbs->card, sl_view_of(thumb->path), O_NONBLOCK) };
@@ -154,26 +154,26 @@ static enum sl_thumbnail_result open_and_process_clip(struct sl_thumbnails *thum
         return got < 0 ? SL_THUMBNAIL_UNREADABLE : SL_THUMBNAIL_UNKNOWN_FORMAT;
     if (is_sandbox_unavailable(thumbs, false))
         return SL_THUMBNAIL_NO_SANDBOX;
-    sl_card_track_other_reader(thumbs->card, true);
+    sl_card_adjust_other_reader_count(thumbs->card, true);
     enum sl_thumbnail_result result = extract_thumbnail(thumbs, thumb, clip.fd);
-    sl_card_track_other_reader(thumbs->card, false);
+    sl_card_adjust_other_reader_count(thumbs->card, false);
     return result;
 }
 
 /* ---- processing all clips ---- */
 
-static void process_clips(void *ctx, size_t)
+static void extract_all_thumbnails(void *ctx, size_t)
 {
     struct sl_thumbnails *thumbs = ctx;
 
-    while (!should_stop(thumbs)) {
+    while (!is_cancelled_or_past_deadline(thumbs)) {
         sl_mutex_lock(thumbs->mutex);
         struct sl_thumbnail *thumb =
             thumbs->next < thumbs->clips.count ? &thumbs->results[thumbs->next++] : NULL;
         sl_mutex_unlock(thumbs->mutex);
         if (thumb == NULL)
             break;
-        thumb->result = open_and_process_clip(thumbs, thumb);
+        thumb->result = open_clip_and_make_thumbnail(thumbs, thumb);
     }
     sl_wipe_stack_deep(); /* The stack may hold file names and pictures. */
 }
@@ -209,9 +209,9 @@ void sl_thumbnails_free(struct sl_thumbnails *thumbs)
     free(thumbs);
 }
 
-void sl_thumbnails_scan_item(struct sl_thumbnails *thumbs, const struct sl_card_item *item)
+void sl_thumbnails_add_if_clip(struct sl_thumbnails *thumbs, const struct sl_card_item *item)
 {
-    sl_proxy_scan_item(thumbs->scan, item);
+    sl_proxy_scan_add_if_media(thumbs->scan, item);
 }
 
 /* If the key folder's disk is nearly full, the roll needs the remaining space. Thumbnails are then
@@ -229,7 +229,7 @@ static uint64_t thumbnail_space_limit(const struct sl_thumbnails *thumbs)
                                                             : SL_SCRATCH_IN_MEMORY_BYTES / 2;
 }
 
-static sl_rc list_clips(struct sl_thumbnails *thumbs, struct sl_err *err)
+static sl_rc prepare_clip_list_and_storage(struct sl_thumbnails *thumbs, struct sl_err *err)
 {
     SL_AUTO_FREE(proxy_scan) *scan = SL_TAKE(thumbs->scan);
 
@@ -245,11 +245,11 @@ static sl_rc list_clips(struct sl_thumbnails *thumbs, struct sl_err *err)
 sl_rc sl_thumbnails_start(struct sl_thumbnails *thumbs, bool *has_clips, struct sl_err *err)
 {
     if (thumbs->scan != NULL) {
-        SL_TRY(list_clips(thumbs, err));
+        SL_TRY(prepare_clip_list_and_storage(thumbs, err));
         thumbs->start_ns = now_ns(thumbs);
-        /* If there is no worker thread, sl_thumbnails_finish() processes the clips. */
+        /* If there is no worker thread, sl_thumbnails_finish_by_deadline() processes the clips. */
         if (thumbs->clips.count > 0 && !thumbs->args->one_thread)
-            (void)sl_threads_start(1, process_clips, NULL, thumbs, &thumbs->worker, NULL);
+            (void)sl_threads_start(1, extract_all_thumbnails, NULL, thumbs, &thumbs->worker, NULL);
     }
     *has_clips = thumbs->clips.count > 0 || thumbs->clips.omitted > 0;
     return SL_OK;
@@ -271,13 +271,13 @@ void sl_thumbnails_stop_reading_card(struct sl_thumbnails *thumbs)
     shorten_deadline(thumbs, 0);
 }
 
-void sl_thumbnails_finish(struct sl_thumbnails *thumbs)
+void sl_thumbnails_finish_by_deadline(struct sl_thumbnails *thumbs)
 {
     const uint64_t now = now_ns(thumbs), fraction_ns = (now - thumbs->start_ns) / WAIT_DIVISOR;
 
     if (!thumbs->args->report.all_clips)
         shorten_deadline(thumbs, now + (fraction_ns > WAIT_NS ? fraction_ns : WAIT_NS));
-    process_clips(thumbs, 1);
+    extract_all_thumbnails(thumbs, 1);
     sl_threads_join(SL_TAKE(thumbs->worker));
     shorten_deadline(thumbs, 0);
     for (size_t i = 0; thumbs->card_failing && i < thumbs->clips.count; i++)

@@ -52,7 +52,7 @@ void sl_thumbnails_free(struct sl_thumbnails *thumbs); /* also stops running wor
 SL_OWNED(thumbnails)
 
 /* Call this for each item of the walk that precedes the read. */
-void sl_thumbnails_scan_item(struct sl_thumbnails *thumbs, const struct sl_card_item *item);
+void sl_thumbnails_add_if_clip(struct sl_thumbnails *thumbs, const struct sl_card_item *item);
 /* Call this after the walk. Starts the work unless it has already started, and reports whether the
  * card has clips. */
 sl_rc sl_thumbnails_start(struct sl_thumbnails *thumbs, bool *has_clips, struct sl_err *err);
@@ -63,9 +63,9 @@ void sl_thumbnails_stop_reading_card(struct sl_thumbnails *thumbs);
 /* Call this when the card has been read. The calling thread helps with the remaining clips for a
  * short time, or until all are done if the user asked for that. Afterwards no program is running
  * and the results do not change. */
-void sl_thumbnails_finish(struct sl_thumbnails *thumbs);
+void sl_thumbnails_finish_by_deadline(struct sl_thumbnails *thumbs);
 
-/* The following functions may be called only after sl_thumbnails_finish(). */
+/* The following functions may be called only after sl_thumbnails_finish_by_deadline(). */
 struct sl_thumbnail_list sl_thumbnails_get_list(const struct sl_thumbnails *thumbs);
 /* Returns NULL if there is no such clip. */
 const struct sl_thumbnail *sl_thumbnails_find(const struct sl_thumbnails *thumbs, const char *path);

@@ -13,7 +13,7 @@
 #include "offload/internal.h"
 #include "offload/proxies.h"
 
-bool sl_unplug_applies(const struct offload *o)
+bool sl_unplug_is_guided_or_required(const struct offload *o)
 {
     return o->unplug != NULL || o->os->cannot_bypass_cache;
 }
@@ -57,7 +57,7 @@ struct sl_unplug_answer sl_unplug_prompt_step(const struct offload *o, enum sl_u
 
 static sl_rc fail_not_started(struct sl_err *err)
 {
-    return sl_fail_kind(
+    return sl_set_error_kind(
         err, sl_fail(err, SL_E_CANCELLED, _("stopped before copying: do not format the card")),
         "not-started");
 }
@@ -79,7 +79,7 @@ static uint32_t find_missing_keepers(const struct sl_offload_args *args)
     return missing;
 }
 
-sl_rc sl_unplug_wait_for_keepers(struct sl_offload_args *args, struct sl_err *err)
+sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_err *err)
 {
     struct sl_unplug_request request = { .step = SL_UNPLUG_CONNECT, .card = true };
     unsigned remaining = 0;
@@ -99,7 +99,7 @@ sl_rc sl_unplug_wait_for_keepers(struct sl_offload_args *args, struct sl_err *er
                   _("too few keepers are connected: %u of the %u that an offload needs\n"
                     "  do not format the card; connect more disks, and run the same offload again"),
                   remaining, args->vault->need + 1u);
-    return sl_fail_kind(err, SL_E_RETRY, "too-few");
+    return sl_set_error_kind(err, SL_E_RETRY, "too-few");
 }
 
 sl_rc sl_unplug_new(struct offload *o, struct sl_err *err)
@@ -202,7 +202,7 @@ void sl_unplug_warn_of_home_disk(const struct offload *o)
 
 /* ---- while copying ---- */
 
-sl_rc sl_unplug_require_keepers(struct offload *o, struct sl_err *err)
+sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
@@ -220,7 +220,7 @@ sl_rc sl_unplug_require_keepers(struct offload *o, struct sl_err *err)
                          o->slots[i].info->alias, queue->first_error);
     }
     sl_mutex_unlock(o->mutex);
-    return rc == SL_OK ? SL_OK : sl_fail_kind(err, rc, "keepers-away");
+    return rc == SL_OK ? SL_OK : sl_set_error_kind(err, rc, "keepers-away");
 }
 
 /* ---- facts for the verdict ---- */

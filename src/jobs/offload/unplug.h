@@ -50,10 +50,10 @@ struct unplug {
 /* ---- unplug.c ---- */
 
 /* Returns true in a guided offload, and in one that only a guided offload can finish (SAFE-26). */
-bool sl_unplug_applies(const struct offload *o);
+bool sl_unplug_is_guided_or_required(const struct offload *o);
 /* Waits until every keeper is connected, or adds the missing ones to args->without. A missing
  * keeper would fill the spool with its share of the card. */
-sl_rc sl_unplug_wait_for_keepers(struct sl_offload_args *args, struct sl_err *err);
+sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_err *err);
 sl_rc sl_unplug_new(struct offload *o, struct sl_err *err);
 void sl_unplug_free(struct unplug *u);
 /* Shows one step, about the keepers in `slots`. */
@@ -67,7 +67,7 @@ void sl_unplug_store_proxies(struct offload *o);
 /* On Windows, warns of each keeper whose disk cannot be ejected because it holds the home. */
 void sl_unplug_warn_of_home_disk(const struct offload *o);
 /* Fails if a keeper of a guided offload has disappeared or is full. Does nothing otherwise. */
-sl_rc sl_unplug_require_keepers(struct offload *o, struct sl_err *err);
+sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err);
 /* Replace the usual facts about the card, and about one keeper, with what the steps showed. */
 void sl_unplug_add_card_facts(const struct unplug *u, struct sl_verdict_facts *f);
 void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_keeper_facts *ret);
@@ -76,11 +76,11 @@ void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_k
 
 /* Guides the user through all steps, and reads everything back. Closes the card. Fails only if the
  * run is cancelled: a step that is skipped is merely missing from the facts. */
-sl_rc sl_unplug_run_steps(struct offload *o, struct sl_err *err);
+sl_rc sl_unplug_guide_and_read_back(struct offload *o, struct sl_err *err);
 /* Asks the user to eject the disks after the last entry (PAGE-10). */
 void sl_unplug_prompt_to_eject(struct offload *o);
 
-/* ---- read_back.c. The first four do nothing unless sl_unplug_applies(). ---- */
+/* ---- read_back.c. The first four do nothing unless sl_unplug_is_guided_or_required(). ---- */
 
 /* Records the checksum of an object for a keeper slot. Thread-safe; the mutex must not be held. */
 sl_rc sl_unplug_record_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
@@ -99,11 +99,11 @@ void sl_unplug_report_progress(struct offload *o, uint64_t bytes);
 /* ---- read_back_card.c ---- */
 
 /* Chooses `card_file`, and closes everything that is open on the card. */
-void sl_unplug_release_card(struct offload *o);
+void sl_unplug_close_card_for_removal(struct offload *o);
 bool sl_unplug_card_is_gone(const struct offload *o);
 /* Lists the card at `card_path` anew. Returns true if it seems to be the card that was copied. */
 bool sl_unplug_card_is_back(const struct offload *o);
 /* Looks for the card on every connected drive. If it is found, `ret` gets its path. */
 bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1]);
 /* Reads the whole card, and sets `card` unless it is pulled again or the run is cancelled. */
-void sl_unplug_read_back_card(struct offload *o);
+void sl_unplug_reread_and_verify_card(struct offload *o);

@@ -70,7 +70,7 @@ static struct device_set confirm_devices_absent(const struct offload *o, struct 
 
 /* ---- tracking the state of each disk ---- */
 
-static void set_pull_state(struct unplug *u, uint32_t slots, enum sl_pull_state pull)
+static void set_unplug_state_of_slots(struct unplug *u, uint32_t slots, enum sl_pull_state pull)
 {
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
         if ((slots >> i & 1) != 0)
@@ -99,7 +99,7 @@ static uint32_t slots_expected_connected(const struct offload *o)
 
 /* PAGE-5: a folder can still be listed from memory after its disk has gone. Only a keeper that
  * stores a new file now is known to be on another disk than the one in the user's hand. */
-static void test_keepers_writable(struct offload *o, uint32_t slots)
+static void mark_keepers_failing_write_test(struct offload *o, uint32_t slots)
 {
     for (size_t i = 0; i < o->slot_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
@@ -134,7 +134,7 @@ static void ask_to_reconnect_disks(struct offload *o, uint32_t slots)
         for (unsigned ms = 0; (slots &= ~connected_slots(o, slots)) != 0 && ms < RETURN_MS;
              ms += POLL_MS)
             o->os->sleep_ms(o->os->self, POLL_MS);
-    set_pull_state(o->unplug, slots, SL_PULL_GONE);
+    set_unplug_state_of_slots(o->unplug, slots, SL_PULL_GONE);
 }
 
 /* A keeper that is already missing before a step would seem to be on the disk that is unplugged in
@@ -167,7 +167,7 @@ static void guide_card_removal(struct offload *o)
         for (size_t i = 0; i < o->slot_count; i++)
             if ((gone.slots >> i & 1) != 0)
                 u->slots[i].overlap = SL_DOMAIN_ON_CARD;
-        test_keepers_writable(o, before & ~gone.slots);
+        mark_keepers_failing_write_test(o, before & ~gone.slots);
     }
 }
 
@@ -187,8 +187,8 @@ static void guide_disk_removals(struct offload *o)
             continue;
         for (size_t i = 0; i < o->slot_count; i++)
             u->slots[i].unplugged_with |= (gone >> i & 1) != 0 ? gone : 0;
-        test_keepers_writable(o, before & ~gone);
-        set_pull_state(u, gone, SL_PULL_RETURNED);
+        mark_keepers_failing_write_test(o, before & ~gone);
+        set_unplug_state_of_slots(u, gone, SL_PULL_RETURNED);
         ask_to_reconnect_disks(o, gone);
     }
 }
@@ -248,13 +248,13 @@ static void save_keeper_locations(struct offload *o)
     }
 }
 
-sl_rc sl_unplug_run_steps(struct offload *o, struct sl_err *err)
+sl_rc sl_unplug_guide_and_read_back(struct offload *o, struct sl_err *err)
 {
     struct unplug *u = o->unplug;
 
     save_keeper_locations(o);
     sl_offload_add_card_facts(o, &u->card_facts);
-    sl_unplug_release_card(o);
+    sl_unplug_close_card_for_removal(o);
     if (u->card_facts.reasons == 0)
         guide_card_removal(o);
     if (u->card == CARD_PULLED) {

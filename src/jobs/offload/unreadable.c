@@ -40,9 +40,9 @@ static struct unreadable_item *find_item_by_path(const struct unreadable_list *l
 }
 
 /* The offload's mutex must be held. Sets *is_new if the path was not in the list. */
-static sl_rc add_or_update_item(struct unreadable_list *list, struct sl_view path,
-                                const struct unreadable_item *record, bool *is_new,
-                                struct sl_err *err)
+static sl_rc add_or_update_unreadable_path(struct unreadable_list *list, struct sl_view path,
+                                           const struct unreadable_item *record, bool *is_new,
+                                           struct sl_err *err)
 {
     struct unreadable_item *existing = find_item_by_path(list, path);
     void *at = list->at;
@@ -99,14 +99,14 @@ static void describe_unreadable_item(enum sl_unreadable_kind kind, struct sl_vie
             shown);
 }
 
-static sl_rc record_and_warn(struct offload *o, struct sl_view path,
-                             const struct unreadable_item *record, struct sl_err *err)
+static sl_rc record_unreadable_and_warn(struct offload *o, struct sl_view path,
+                                        const struct unreadable_item *record, struct sl_err *err)
 {
     char text[SL_REASON_TEXT];
     bool is_new = false;
 
     sl_mutex_lock(o->mutex);
-    sl_rc rc = add_or_update_item(&o->unreadable, path, record, &is_new, err);
+    sl_rc rc = add_or_update_unreadable_path(&o->unreadable, path, record, &is_new, err);
     sl_mutex_unlock(o->mutex);
     describe_unreadable_item(record->kind, path, text);
     if (is_new)
@@ -122,7 +122,7 @@ sl_rc sl_unreadable_add_current_item(struct offload *o, enum sl_unreadable_kind 
                                             .stamp = item->stamp,
                                             .mode = item->mode };
 
-    return record_and_warn(o, sl_card_item_path(item), &record, err);
+    return record_unreadable_and_warn(o, sl_card_item_path(item), &record, err);
 }
 
 void sl_unreadable_mark_recovered(struct offload *o, size_t number)
@@ -137,9 +137,9 @@ void sl_unreadable_mark_recovered(struct offload *o, size_t number)
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_INFO, text);
 }
 
-static bool is_skippable_error(struct offload *o, const struct sl_err *cause)
+static bool is_bad_sector_on_present_card(struct offload *o, const struct sl_err *cause)
 {
-    return sl_card_is_bad_area(cause) && !sl_card_is_gone(o->card);
+    return sl_card_is_bad_sector_error(cause) && !sl_card_is_gone(o->card);
 }
 
 /* The skipped file gets no line in this part's manifest. Any of its data that is already in packs
@@ -150,7 +150,8 @@ sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *ca
     static const uint8_t none[SL_SHA256_BYTES];
     struct reader *r = &o->reader;
 
-    if (r->generated_item != NULL || r->item->type != SL_CARD_FILE || !is_skippable_error(o, cause))
+    if (r->generated_item != NULL || r->item->type != SL_CARD_FILE ||
+        !is_bad_sector_on_present_card(o, cause))
         return copy_error(cause, err);
     SL_TRY(sl_unreadable_add_current_item(o, SL_UNREADABLE_FILE, err));
     sl_hashing_wait(o, UINT64_MAX);
@@ -159,19 +160,20 @@ sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *ca
     sl_first_read_free(SL_TAKE(r->first_read));
     r->in_file = false;
     r->item->type = SL_CARD_UNREADABLE;
-    SL_TRY(sl_offload_mhl_skip_item(o, err));
+    SL_TRY(sl_offload_mhl_note_if_unreadable(o, err));
     sl_offload_digest_current_item(o, none);
-    sl_offload_count_item(r);
+    sl_offload_count_file_or_folder(r);
     return SL_OK;
 }
 
-sl_rc sl_unreadable_on_reread_error(struct offload *o, struct sl_view path,
-                                    const struct sl_err *cause, struct sl_err *err)
+sl_rc sl_unreadable_add_bad_reread_or_fail(struct offload *o, struct sl_view path,
+                                           const struct sl_err *cause, struct sl_err *err)
 {
     const struct unreadable_item record = { .kind = SL_UNREADABLE_SECOND_READ };
 
-    return is_skippable_error(o, cause) ? record_and_warn(o, path, &record, err)
-                                        : copy_error(cause, err);
+    return is_bad_sector_on_present_card(o, cause)
+               ? record_unreadable_and_warn(o, path, &record, err)
+               : copy_error(cause, err);
 }
 
 bool sl_unreadable_has_path(struct offload *o, struct sl_view path)

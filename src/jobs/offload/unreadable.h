@@ -65,8 +65,8 @@ void sl_unreadable_mark_recovered(struct offload *o, size_t number);
 sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *cause,
                                       struct sl_err *err);
 /* Like sl_unreadable_skip_file_or_fail(), for a failed second read of `path`. */
-sl_rc sl_unreadable_on_reread_error(struct offload *o, struct sl_view path,
-                                    const struct sl_err *cause, struct sl_err *err);
+sl_rc sl_unreadable_add_bad_reread_or_fail(struct offload *o, struct sl_view path,
+                                           const struct sl_err *cause, struct sl_err *err);
 /* Returns whether the first or second read of this file is known to have failed. */
 bool sl_unreadable_has_path(struct offload *o, struct sl_view path);
 size_t sl_unreadable_count(const struct offload *o); /* items recorded by name */
@@ -76,7 +76,7 @@ void sl_unreadable_clear(struct offload *o);
 
 /* Makes the recoverable data of the next bad file the reader's current item. The last item is the
  * list of missing ranges; after it, *more is false. */
-sl_rc sl_unreadable_rescue_next(struct offload *o, bool *more, struct sl_err *err);
+sl_rc sl_unreadable_select_next_to_rescue(struct offload *o, bool *more, struct sl_err *err);
 /* Like sl_generated_file_read(), for `clip`. */
 sl_rc sl_unreadable_rescue_read(struct rescue *r, uint64_t at, const struct iovec *to, int count,
                                 size_t *got, struct sl_err *err);

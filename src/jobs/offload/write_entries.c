@@ -52,8 +52,8 @@ static sl_rc save_resume_state(struct offload *o, const struct sl_encrypted_entr
 }
 
 /* `body` is the journal body, or NULL. */
-static sl_rc write_entry(struct offload *o, struct sl_entry_args args, const struct sl_buf *body,
-                         struct sl_err *err)
+static sl_rc make_save_and_send_entry(struct offload *o, struct sl_entry_args args,
+                                      const struct sl_buf *body, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_AUTO_CLEAR(encrypted_entry) entry = { 0 };
@@ -62,23 +62,23 @@ static sl_rc write_entry(struct offload *o, struct sl_entry_args args, const str
         SL_TRY(sl_stored_entry_salt_body(sl_buf_view(body), &journal_body, args.journal_body_hash,
                                          err));
     args.journal_body = sl_buf_view(&journal_body);
-    SL_TRY(sl_session_writer_make_entry(o->session, &args, &entry, err));
+    SL_TRY(sl_session_writer_sign_and_encrypt(o->session, &args, &entry, err));
     o->state.entries++;
     SL_TRY(save_resume_state(o, &entry, err));
     return sl_offload_send_entry(o, &entry, err);
 }
 
 /* Writes an entry that has only a journal body, which is the part that the journal key decrypts. */
-static sl_rc write_simple_entry(struct offload *o, uint32_t kind, const struct sl_buf *body,
-                                struct sl_err *err)
+static sl_rc write_entry_with_journal_body(struct offload *o, uint32_t kind,
+                                           const struct sl_buf *body, struct sl_err *err)
 {
-    return write_entry(o, (struct sl_entry_args){ .kind = kind }, body, err);
+    return make_save_and_send_entry(o, (struct sl_entry_args){ .kind = kind }, body, err);
 }
 
 /* BUNDLE-4: a session that writes a roll stores its author's bundle. The bundle precedes the parts,
  * so a keeper that lacks it does not count. */
-static sl_rc write_opening_and_bundle(struct offload *o, const struct sl_buf *opened,
-                                      struct sl_err *err)
+static sl_rc write_session_start_and_bundle(struct offload *o, const struct sl_buf *opened,
+                                            struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
     const struct sl_bundle_args bundle_args = { o->args->home, o->args->vault, o->args->reporter,
@@ -90,13 +90,13 @@ static sl_rc write_opening_and_bundle(struct offload *o, const struct sl_buf *op
     SL_TRY(sl_bundle_write_own(&bundle_args, &bundle, err));
     struct sl_view pieces = sl_buf_view(&bundle);
     (void)sl_bundle_attach_next_piece(&pieces, &args);
-    SL_TRY(write_entry(o, args, opened, err));
+    SL_TRY(make_save_and_send_entry(o, args, opened, err));
     for (args.kind = SL_ENTRY_BUNDLE; sl_bundle_attach_next_piece(&pieces, &args);)
-        SL_TRY(write_entry(o, args, NULL, err));
+        SL_TRY(make_save_and_send_entry(o, args, NULL, err));
     return SL_OK;
 }
 
-sl_rc sl_offload_open_session(struct offload *o, bool resuming, struct sl_err *err)
+sl_rc sl_offload_write_session_start(struct offload *o, bool resuming, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
     struct sl_session_start_body opened = { .role = o->args->vault->role, .resumes = resuming };
@@ -113,7 +113,7 @@ sl_rc sl_offload_open_session(struct offload *o, bool resuming, struct sl_err *e
     o->state.entries = 0;
     SL_TRY(sl_state_add_session(&o->state, &o->session->name_key, err));
     SL_TRY(sl_unplug_mark_session_checksummed(o, err));
-    return write_opening_and_bundle(o, &body, err);
+    return write_session_start_and_bundle(o, &body, err);
 }
 
 sl_rc sl_offload_write_misread_entry(struct offload *o, struct sl_err *err)
@@ -124,20 +124,20 @@ sl_rc sl_offload_write_misread_entry(struct offload *o, struct sl_err *err)
         return SL_OK;
     SL_TRY(sl_misread_mark_write(&o->misread, &body, err));
     o->misread_pending = false;
-    return write_simple_entry(o, SL_ENTRY_MISREAD, &body, err);
+    return write_entry_with_journal_body(o, SL_ENTRY_MISREAD, &body, err);
 }
 
 /* BODY-23: a qualification (a condition on the verdict) is the entry just before the verdict, and
  * must be durable before the verdict is written. */
-static sl_rc write_qualification_entry(struct offload *o, struct sl_err *err)
+static sl_rc write_verdict_caveats_entry(struct offload *o, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
     struct sl_qualification fields;
 
-    if (!sl_offload_get_qualification(o, &fields))
+    if (!sl_offload_get_verdict_caveats(o, &fields))
         return SL_OK;
     SL_TRY(sl_qualification_write(&fields, &body, err));
-    return write_simple_entry(o, SL_ENTRY_QUALIFICATION, &body, err);
+    return write_entry_with_journal_body(o, SL_ENTRY_QUALIFICATION, &body, err);
 }
 
 /* This entry lets another machine give a verdict later, by verifying keepers that this one cannot.
@@ -160,22 +160,22 @@ void sl_offload_write_verdict_entry(struct offload *o)
     memcpy(fields.last_part, o->state.last_part, sizeof fields.last_part);
     sl_rc rc = sl_verdict_body_write(&fields, &body, &cause);
     if (rc == SL_OK)
-        rc = write_qualification_entry(o, &cause);
+        rc = write_verdict_caveats_entry(o, &cause);
     if (rc == SL_OK)
-        rc = write_simple_entry(o, SL_ENTRY_VERDICT, &body, &cause);
+        rc = write_entry_with_journal_body(o, SL_ENTRY_VERDICT, &body, &cause);
     if (rc != SL_OK)
         o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, cause.text);
 }
 
 /* Writes the last entry of the session. A failure is ignored, because nothing depends on this
  * entry. */
-void sl_offload_close_session(struct offload *o)
+void sl_offload_write_session_end(struct offload *o)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
     struct sl_session_end_body closed = { .packs = o->reader.next_pack };
 
     if (sl_session_end_body_write(&closed, &body, NULL) == SL_OK)
-        (void)write_simple_entry(o, SL_ENTRY_CLOSED, &body, NULL);
+        (void)write_entry_with_journal_body(o, SL_ENTRY_CLOSED, &body, NULL);
 }
 
 /* ---- writing a part as an entry ---- */
@@ -235,7 +235,7 @@ static sl_rc build_part_entry(struct offload *o, const struct pending_part *p,
                                      args.journal_body_hash, err));
     args.encrypted_body = sl_buf_view(&encrypted);
     args.journal_body = sl_buf_view(&salted_body);
-    return sl_session_writer_make_entry(o->session, &args, entry, err);
+    return sl_session_writer_sign_and_encrypt(o->session, &args, entry, err);
 }
 
 sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, struct sl_err *err)
@@ -264,7 +264,7 @@ sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, str
     o->state.reused_bytes = p->reused_bytes;
     o->state.complete = p->last;
     SL_TRY(sl_offload_record_if_unreadable(o, err));
-    sl_offload_prepare_packing_list(o, p);
+    sl_offload_save_pending_packing_list(o, p);
     SL_TRY(save_resume_state(o, &entry, err));
     o->saved_bytes = p->bytes + p->offset;
     SL_TRY(sl_offload_send_entry(o, &entry, err));

@@ -18,7 +18,8 @@ static bool parse_range(struct sl_view text, uint64_t *first, uint64_t *last)
     return *first >= 1 && *first <= *last && *last != UINT64_MAX;
 }
 
-static sl_rc fail_unknown_number(const struct sl_packing *run, uint64_t number, struct sl_err *err)
+static sl_rc fail_unknown_parcel_number(const struct sl_packing *run, uint64_t number,
+                                        struct sl_err *err)
 {
     char series[SL_PARCEL_SERIES_TEXT];
 
@@ -33,7 +34,7 @@ static sl_rc fail_unknown_number(const struct sl_packing *run, uint64_t number, 
                    (unsigned long long)number, series, run->first - 1);
 }
 
-sl_rc sl_packing_plan_again(struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_queue_parcels_to_remake(struct sl_packing *run, struct sl_err *err)
 {
     const char *text = run->job->again + strspn(run->job->again, SEPARATORS);
 
@@ -45,9 +46,9 @@ sl_rc sl_packing_plan_again(struct sl_packing *run, struct sl_err *err)
             return sl_fail(err, SL_E_USAGE,
                            _("--again needs the numbers of parcels: --again 3,4,6-9"));
         if (last >= run->first)
-            return fail_unknown_number(run, last, err);
+            return fail_unknown_parcel_number(run, last, err);
         for (uint64_t number = first; number <= last; number++)
-            SL_TRY(sl_packing_queue_earlier(run, (uint32_t)number, err));
+            SL_TRY(sl_packing_queue_old_parcel_if_fits(run, (uint32_t)number, err));
         text += range.len;
         text += strspn(text, SEPARATORS);
     } while (*text != '\0');

@@ -4,7 +4,7 @@
  */
 #include "packing/run.h"
 
-static sl_rc mark_roll(struct sl_packing *run, const char *typed, struct sl_err *err)
+static sl_rc set_roll_as_arrived(struct sl_packing *run, const char *typed, struct sl_err *err)
 {
     size_t roll = 0;
 
@@ -24,7 +24,7 @@ static sl_rc mark_roll(struct sl_packing *run, const char *typed, struct sl_err 
                  "  if nobody else has sent it: safelight send --parcels DIR %s"),
                recorded->number, recorded->number);
     recorded->has_arrived = true;
-    sl_packing_summarise_roll(run, roll);
+    sl_packing_set_roll_packed_status(run, roll);
     return SL_OK;
 }
 
@@ -36,12 +36,12 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
     SL_AUTO_CLEAR(packing) run = { 0 };
 
     *ret = (struct sl_parcels_sent){ 0 };
-    SL_TRY(sl_packing_open(sl, &job, ret, &run, err));
+    SL_TRY(sl_packing_open_production_and_record(sl, &job, ret, &run, err));
     SL_TRY(sl_packing_index_packs(&run, err));
-    sl_packing_locate_packs(&run);
+    sl_packing_map_packs_to_parcels(&run);
     for (size_t i = 0; i < count; i++)
-        SL_TRY(mark_roll(&run, rolls[i], err));
-    SL_TRY(sl_packing_save(&run, err));
+        SL_TRY(set_roll_as_arrived(&run, rolls[i], err));
+    SL_TRY(sl_packing_save_parcel_record(&run, err));
     ret->has_result = true;
     return SL_OK;
 }

@@ -29,8 +29,8 @@ static int compare_names(const void *a, const void *b)
     return memcmp(a, b, SL_NAME_BYTES);
 }
 
-static sl_rc collect_name(void *ctx, const struct sl_object *name, uint64_t bytes,
-                          struct sl_err *err)
+static sl_rc collect_stored_entry_name(void *ctx, const struct sl_object *name, uint64_t bytes,
+                                       struct sl_err *err)
 {
     struct keeper_names *names = ctx;
 
@@ -45,9 +45,11 @@ static sl_rc collect_name(void *ctx, const struct sl_object *name, uint64_t byte
     return sl_check_cancelled(names->sl, err);
 }
 
-static sl_rc merge_names(struct sl_packing *run, const struct sl_id *keeper,
-                         struct keeper_names *names, struct sl_entry_listing *listing,
-                         struct sl_err *err)
+static sl_rc merge_entry_names_into_parcel_record(struct sl_packing *run,
+                                                  const struct sl_id *keeper,
+                                                  struct keeper_names *names,
+                                                  struct sl_entry_listing *listing,
+                                                  struct sl_err *err)
 {
     qsort(names->at, names->count, sizeof *names->at, compare_names);
     for (size_t i = 0; i < listing->known_count; i++) {
@@ -79,22 +81,23 @@ static sl_rc merge_names(struct sl_packing *run, const struct sl_id *keeper,
     return SL_OK;
 }
 
-static sl_rc list_keeper(struct sl_packing *run, size_t index, struct sl_entry_listing *listing,
-                         struct sl_err *err)
+static sl_rc list_stored_entries_at_keeper(struct sl_packing *run, size_t index,
+                                           struct sl_entry_listing *listing, struct sl_err *err)
 {
     __attribute__((cleanup(keeper_names_clear))) struct keeper_names names = { .sl = run->sl };
     const struct sl_keeper_info *info = &run->prod.vault->keepers[index];
     struct sl_keeper *keeper = sl_source_get_keeper(run->source, index);
     struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_keeper_list(keeper, SL_OBJECT_ENTRY, collect_name, &names, NULL, &cause);
+    sl_rc rc =
+        sl_keeper_list(keeper, SL_OBJECT_ENTRY, collect_stored_entry_name, &names, NULL, &cause);
     SL_TRY(sl_check_cancelled(run->sl, err));
     if (rc == SL_OK && keeper->list_error[0] != '\0')
         rc = sl_fail(&cause, SL_E_RETRY, "%s", keeper->list_error);
     if (names.count > 0)
-        SL_TRY(merge_names(run, &info->id, &names, listing, err));
+        SL_TRY(merge_entry_names_into_parcel_record(run, &info->id, &names, listing, err));
     if (rc != SL_OK)
-        sl_packing_leave_out(run, &cause);
+        sl_packing_warn_and_count_omission(run, &cause);
     else if (names.damaged > 0)
         sl_log(run->sl, SL_SAY_WARNING, _("keeper '%s' has damaged entries, which cannot be sent"),
                sl_printable(info->alias).text);
@@ -115,7 +118,7 @@ sl_rc sl_entry_listing_read(struct sl_packing *run, struct sl_entry_listing *ret
     for (size_t i = 0; i < run->prod.vault->keeper_count; i++) {
         if (sl_source_get_keeper(run->source, i) == NULL)
             continue;
-        SL_TRY(list_keeper(run, i, ret, err));
+        SL_TRY(list_stored_entries_at_keeper(run, i, ret, err));
         connected++;
     }
     if (connected == 0)

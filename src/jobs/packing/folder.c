@@ -42,7 +42,8 @@ static bool is_same_file(const struct stat *a, const struct stat *b)
     return a->st_dev == b->st_dev && a->st_ino == b->st_ino;
 }
 
-static sl_rc fail_unsuitable(const struct sl_packing *run, const char *reason, struct sl_err *err)
+static sl_rc fail_unsuitable_parcel_folder(const struct sl_packing *run, const char *reason,
+                                           struct sl_err *err)
 {
     return SL_FAIL_AS("parcels-folder", err, SL_E_USAGE,
                       _("parcels cannot go into '%s': %s\n"
@@ -51,8 +52,9 @@ static sl_rc fail_unsuitable(const struct sl_packing *run, const char *reason, s
 }
 
 /* Examines the folder or one of its ancestors, which was reached from `child`. */
-static sl_rc check_ancestor(const struct sl_packing *run, int dir, const struct stat *child,
-                            bool may_be_card, struct sl_err *err)
+static sl_rc reject_ancestor_if_keeper_or_card(const struct sl_packing *run, int dir,
+                                               const struct stat *child, bool may_be_card,
+                                               struct sl_err *err)
 {
     const struct sl_os *os = run->os;
     char id[SL_ID_TEXT];
@@ -63,7 +65,7 @@ static sl_rc check_ancestor(const struct sl_packing *run, int dir, const struct 
         if (os->fstatat(os->self, dir, id, &st) != 0)
             continue;
         if (is_same_file(&st, child))
-            return fail_unsuitable(run, _("it is inside a keeper's folder"), err);
+            return fail_unsuitable_parcel_folder(run, _("it is inside a keeper's folder"), err);
         may_be_card = false;
         if (run->job->courier)
             sl_log(run->sl, SL_SAY_WARNING,
@@ -74,13 +76,14 @@ static sl_rc check_ancestor(const struct sl_packing *run, int dir, const struct 
     for (size_t i = 0; i < sizeof CARD_FOLDERS / sizeof *CARD_FOLDERS; i++)
         if (os->fstatat(os->self, dir, CARD_FOLDERS[i], &st) == 0 &&
             (may_be_card || is_same_file(&st, child)))
-            return fail_unsuitable(run, _("it seems to be on a camera card"), err);
+            return fail_unsuitable_parcel_folder(run, _("it seems to be on a camera card"), err);
     return SL_OK;
 }
 
 /* A stray DCIM in the user's own folder must not rule out everything below that folder. So only the
  * folder, its parent and the top of its disk are taken for a card. */
-static sl_rc check_ancestors(const struct sl_packing *run, const char *path, struct sl_err *err)
+static sl_rc reject_path_in_keeper_or_card(const struct sl_packing *run, const char *path,
+                                           struct sl_err *err)
 {
     const struct sl_os *os = run->os;
     SL_AUTO_FD at = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
@@ -92,7 +95,7 @@ static sl_rc check_ancestors(const struct sl_packing *run, const char *path, str
         SL_AUTO_FD parent = { os, os->open(os->self, at.fd, "..", O_PATH | O_DIRECTORY, 0, 0) };
         const bool is_top = parent.fd < 0 || os->fstat(os->self, parent.fd, &above) != 0 ||
                             above.st_dev != current.st_dev || is_same_file(&above, &current);
-        SL_TRY(check_ancestor(run, at.fd, &child, depth <= 1 || is_top, err));
+        SL_TRY(reject_ancestor_if_keeper_or_card(run, at.fd, &child, depth <= 1 || is_top, err));
         if (is_top)
             break;
         child = current;
@@ -109,7 +112,8 @@ struct clip_search {
 };
 
 /* Some cameras create no folders. Their cards look like any disk with clips, so this only warns. */
-static sl_rc warn_of_clips(void *ctx, const struct sl_plugged *disk, struct sl_err *err)
+static sl_rc warn_if_disk_has_unencrypted_clips(void *ctx, const struct sl_plugged *disk,
+                                                struct sl_err *err)
 {
     const struct clip_search *search = ctx;
 
@@ -122,7 +126,7 @@ static sl_rc warn_of_clips(void *ctx, const struct sl_plugged *disk, struct sl_e
 }
 
 /* Whoever uploads or carries the whole folder would take the keys along. */
-static bool holds_keys(const struct sl_packing *run)
+static bool parcel_folder_contains_home_or_kit(const struct sl_packing *run)
 {
     const struct sl_home_at *at = &run->job->at;
     char kit_folder[SL_PATH_MAX + 1];
@@ -135,13 +139,13 @@ static bool holds_keys(const struct sl_packing *run)
     return sl_file_is_within_folder(run->os, kit_folder, run->job->folder);
 }
 
-static sl_rc fail_to_open(const struct sl_packing *run, struct sl_err *err)
+static sl_rc fail_cannot_use_parcel_folder(const struct sl_packing *run, struct sl_err *err)
 {
     return sl_fail_errno(err, _("cannot use the folder '%s' for parcels"),
                          sl_printable(run->job->folder).text);
 }
 
-sl_rc sl_packing_open_folder(struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_open_output_folder(struct sl_packing *run, struct sl_err *err)
 {
     const struct sl_os *os = run->os;
     const char *path = run->job->folder;
@@ -156,17 +160,18 @@ sl_rc sl_packing_open_folder(struct sl_packing *run, struct sl_err *err)
         run->folder.fd = os->open(os->self, SL_OS_CWD, path, FOLDER_FLAGS, 0, 0);
     }
     if (run->folder.fd < 0)
-        return fail_to_open(run, err);
-    if (holds_keys(run))
-        return fail_unsuitable(run, _("it contains your key folder or kit"), err);
-    SL_TRY(check_ancestors(run, path, err));
+        return fail_cannot_use_parcel_folder(run, err);
+    if (parcel_folder_contains_home_or_kit(run))
+        return fail_unsuitable_parcel_folder(run, _("it contains your key folder or kit"), err);
+    SL_TRY(reject_path_in_keeper_or_card(run, path, err));
     if (os->space(os->self, run->folder.fd, &space) == 0 && space.removable)
-        (void)sl_plugged_list(run->sl, warn_of_clips, &(struct clip_search){ run, path }, NULL);
+        (void)sl_plugged_list(run->sl, warn_if_disk_has_unencrypted_clips,
+                              &(struct clip_search){ run, path }, NULL);
     return SL_OK;
 }
 
 /* Returns the number of the parcel of our series that has exactly this name, or 0. */
-static uint32_t parse_own_name(const struct sl_packing *run, const char *name)
+static uint32_t parse_parcel_number_in_own_series(const struct sl_packing *run, const char *name)
 {
     char expected[SL_PARCEL_NAME_TEXT];
     struct sl_parcel_series series;
@@ -178,7 +183,7 @@ static uint32_t parse_own_name(const struct sl_packing *run, const char *name)
     return strcmp(name, expected) == 0 ? number : 0;
 }
 
-sl_rc sl_packing_list_folder(struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_scan_and_tidy_output_folder(struct sl_packing *run, struct sl_err *err)
 {
     struct sl_os_entry names[NAMES_PER_CALL];
     bool has_later_number = false;
@@ -195,7 +200,7 @@ sl_rc sl_packing_list_folder(struct sl_packing *run, struct sl_err *err)
     while (dir.fd >= 0 &&
            (count = run->os->list(run->os->self, dir.fd, names, NAMES_PER_CALL)) > 0) {
         for (ssize_t i = 0; i < count; i++) {
-            const uint32_t number = parse_own_name(run, names[i].name);
+            const uint32_t number = parse_parcel_number_in_own_series(run, names[i].name);
             if (number < run->first)
                 run->earlier[number].is_in_folder = true;
             else
@@ -203,20 +208,20 @@ sl_rc sl_packing_list_folder(struct sl_packing *run, struct sl_err *err)
         }
     }
     if (dir.fd < 0 || count < 0)
-        return fail_to_open(run, err);
+        return fail_cannot_use_parcel_folder(run, err);
     if (!run->job->dry_run)
         sl_parcel_remove_unfinished(run->os, run->folder.fd, &run->record.series);
     if (has_later_number && run->job->again == NULL) {
         sl_log(run->sl, SL_SAY_WARNING,
                _("the folder has parcels from another copy of this key folder: a new series "
                  "begins, so that no number is used twice"));
-        sl_parcel_record_restart(&run->record);
+        sl_parcel_record_start_new_series(&run->record);
         run->first = 1;
     }
     return SL_OK;
 }
 
-sl_rc sl_packing_create_folder(struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_create_output_folder(struct sl_packing *run, struct sl_err *err)
 {
     const struct sl_os *os = run->os;
 
@@ -224,11 +229,11 @@ sl_rc sl_packing_create_folder(struct sl_packing *run, struct sl_err *err)
         return SL_OK;
     if ((os->mkdirat(os->self, SL_OS_CWD, run->job->folder, 0777) != 0 && errno != EEXIST) ||
         (os->fsync(os->self, run->folder.fd) != 0 && errno != EINVAL))
-        return fail_to_open(run, err);
+        return fail_cannot_use_parcel_folder(run, err);
     sl_fd_clear(&run->folder);
     run->folder.fd = os->open(os->self, SL_OS_CWD, run->job->folder, FOLDER_FLAGS, 0, 0);
     run->folder_exists = run->folder.fd >= 0;
-    return run->folder_exists ? SL_OK : fail_to_open(run, err);
+    return run->folder_exists ? SL_OK : fail_cannot_use_parcel_folder(run, err);
 }
 
 uint64_t sl_packing_free_space(const struct sl_packing *run)

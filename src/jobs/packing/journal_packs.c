@@ -27,7 +27,7 @@ struct part_context {
 
 static int64_t session_start_time(const struct sl_journal *j, size_t session)
 {
-    struct sl_journal_walk walk = sl_journal_walk_session(j, session);
+    struct sl_journal_walk walk = sl_journal_begin_session_walk(j, session);
     struct sl_journal_entry first;
 
     return sl_journal_walk_next(&walk, &first) ? first.claimed_time : 0;
@@ -148,12 +148,12 @@ sl_rc sl_journal_packs_list(const struct sl_journal *j, const struct sl_roll *ro
     SL_TRY(sl_journal_list_roll_packs(j, roll, &distinct, err));
     if (ret->count > distinct.packs)
         SL_TRY(remove_repeated_packs(ret, err));
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 static bool session_lacks_entries(const struct sl_journal *j, size_t session)
 {
-    struct sl_journal_walk walk = sl_journal_walk_session(j, session);
+    struct sl_journal_walk walk = sl_journal_begin_session_walk(j, session);
     struct sl_journal_entry entry;
     uint64_t count = 0;
 
@@ -177,5 +177,5 @@ sl_rc sl_journal_packs_count(const struct sl_journal *j, const struct sl_roll *r
         *has_gaps |= session != previous && session_lacks_entries(j, session);
         previous = session;
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }

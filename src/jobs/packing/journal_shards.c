@@ -20,8 +20,9 @@ struct candidate {
 
 /* Lists the keepers that may hold a shard of the pack, best first. A shard that a restore exposed
  * as forged has valid tags, so its keeper is left out. */
-static size_t list_candidates(const struct sl_journal *j, const struct sl_pack_ref *pack,
-                              uint32_t forgers, struct candidate ret[SL_KEEPERS_MAX])
+static size_t rank_keepers_that_may_hold_pack(const struct sl_journal *j,
+                                              const struct sl_pack_ref *pack, uint32_t forgers,
+                                              struct candidate ret[SL_KEEPERS_MAX])
 {
     size_t count = 0;
 
@@ -93,7 +94,7 @@ static sl_rc read_shard(struct sl_journal_shards *reader, struct sl_pack_ref pac
     sl_rc rc = sl_fetcher_get_shards(reader->fetcher, &pack, &fetched, err);
     *ret = fetched.results[from.keeper_index].state;
     if (sl_copy_is_lost(*ret) && !fetched.results[from.keeper_index].unfilled)
-        sl_source_report_damage(reader->source, from.keeper_index);
+        sl_source_warn_of_damaged_keeper(reader->source, from.keeper_index);
     if (rc == SL_OK && fetched.count > 0)
         rc = each(ctx, &shard, (struct sl_view){ fetched.object[0], SL_SHARD_BYTES }, err);
     sl_fetcher_release_shards(reader->fetcher, &fetched);
@@ -122,7 +123,7 @@ sl_rc sl_journal_shards_read(struct sl_journal_shards *reader, size_t roll, stru
     const struct sl_item_id item = sl_item_id_make(pack.session.session, pack.number);
     const uint32_t forgers = sl_findings_affected_keepers(j->findings, SL_FOUND_FORGED_SHARD, item);
     struct candidate candidates[SL_KEEPERS_MAX];
-    const size_t count = list_candidates(j, &pack, forgers, candidates);
+    const size_t count = rank_keepers_that_may_hold_pack(j, &pack, forgers, candidates);
     bool has_shard[UINT8_MAX + 1] = { false };
     uint32_t absent = 0;
     unsigned good = 0;

@@ -18,8 +18,8 @@ static int compare_ids(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct sl_id));
 }
 
-static sl_rc link_packs_by_id(struct sl_packing *run, struct identified_pack *ids,
-                              struct sl_err *err)
+static sl_rc match_duplicate_and_recorded_packs(struct sl_packing *run, struct identified_pack *ids,
+                                                struct sl_err *err)
 {
     uint32_t count = 0;
 
@@ -66,8 +66,9 @@ sl_rc sl_packing_index_packs(struct sl_packing *run, struct sl_err *err)
     }
     run->packs = calloc(count + 1, sizeof *run->packs);
     struct identified_pack *ids = calloc(count + 1, sizeof *ids);
-    const sl_rc rc =
-        run->packs == NULL || ids == NULL ? sl_fail_memory(err) : link_packs_by_id(run, ids, err);
+    const sl_rc rc = run->packs == NULL || ids == NULL
+                         ? sl_fail_memory(err)
+                         : match_duplicate_and_recorded_packs(run, ids, err);
     free(ids);
     return rc;
 }
@@ -83,7 +84,7 @@ struct sl_packing_pack *sl_packing_find_pack(const struct sl_packing *run,
                                              uint32_t position)
 {
     const uint32_t index =
-        run->pack_of_record.at[sl_parcel_record_get_item(&run->record, parcel, position)];
+        run->pack_of_record.at[sl_parcel_record_pack_or_entry_at(&run->record, parcel, position)];
 
     return index != SL_PACKING_NO_PACK ? &run->packs[index] : NULL;
 }
@@ -99,8 +100,8 @@ size_t sl_packing_roll_of_pack(const struct sl_packing *run, const struct sl_pac
     return roll;
 }
 
-sl_rc sl_packing_record_pack(struct sl_packing *run, size_t roll, uint32_t index,
-                             struct sl_err *err)
+sl_rc sl_packing_add_pack_to_last_parcel(struct sl_packing *run, size_t roll, uint32_t index,
+                                         struct sl_err *err)
 {
     struct sl_packing_pack *pack = sl_packing_get_pack(run, roll, index);
     struct sl_id id;
@@ -111,10 +112,10 @@ sl_rc sl_packing_record_pack(struct sl_packing *run, size_t roll, uint32_t index
         SL_TRY(sl_number_list_add(&run->pack_of_record, pack->same_as, err));
         pack->recorded = (uint32_t)run->record.pack_count - 1;
     }
-    return sl_parcel_record_add_item(&run->record, pack->recorded, err);
+    return sl_parcel_record_add_to_last_parcel(&run->record, pack->recorded, err);
 }
 
-size_t sl_packing_count_rolls(const struct sl_packing *run, uint32_t recorded)
+size_t sl_packing_count_rolls_sharing_number(const struct sl_packing *run, uint32_t recorded)
 {
     size_t count = 0;
 
@@ -123,7 +124,7 @@ size_t sl_packing_count_rolls(const struct sl_packing *run, uint32_t recorded)
     return count;
 }
 
-static void locate_packs_of_parcel(struct sl_packing *run, uint32_t number)
+static void set_parcel_number_of_its_packs(struct sl_packing *run, uint32_t number)
 {
     const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
 
@@ -144,7 +145,7 @@ static void locate_packs_of_parcel(struct sl_packing *run, uint32_t number)
     }
 }
 
-void sl_packing_locate_packs(struct sl_packing *run)
+void sl_packing_map_packs_to_parcels(struct sl_packing *run)
 {
     struct sl_packing_pack *pack = run->packs;
 
@@ -153,10 +154,10 @@ void sl_packing_locate_packs(struct sl_packing *run)
             *pack =
                 (struct sl_packing_pack){ .same_as = pack->same_as, .recorded = pack->recorded };
     for (uint32_t number = 1; number <= run->record.parcel_count; number++)
-        locate_packs_of_parcel(run, number);
+        set_parcel_number_of_its_packs(run, number);
 }
 
-void sl_packing_summarise_roll(struct sl_packing *run, size_t roll)
+void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll)
 {
     const struct sl_source_roll *from = &run->source->rolls[roll];
     struct sl_parcels_roll *to = &run->result->rolls[run->result->roll_count++];
@@ -178,7 +179,8 @@ void sl_packing_summarise_roll(struct sl_packing *run, size_t roll)
     /* A roll that reuses packs can have all of them in parcels before its entries are. A roll that
      * the source knows only in part today may have been packed while other disks were here. Nothing
      * is claimed for a number that two rolls share. */
-    if (to->packed < to->packs || sl_packing_count_rolls(run, run->rolls[roll].recorded) > 1)
+    if (to->packed < to->packs ||
+        sl_packing_count_rolls_sharing_number(run, run->rolls[roll].recorded) > 1)
         recorded->is_packed = false;
     else if (from->is_finished && !from->has_gaps && (from->keepers & run->packed_keepers) != 0)
         recorded->is_packed = true;

@@ -18,7 +18,7 @@ static sl_rc fail_small_budget(uint64_t needed, struct sl_err *err)
                       megabytes_rounded_up(needed));
 }
 
-static sl_rc set_limits(struct sl_packing *run, struct sl_err *err)
+static sl_rc set_parcel_size_and_byte_budget(struct sl_packing *run, struct sl_err *err)
 {
     const struct sl_parcels_send *job = run->job;
     const uint64_t pack_content = (uint64_t)run->prod.vault->need * SL_SHARD_BYTES;
@@ -38,7 +38,7 @@ static sl_rc set_limits(struct sl_packing *run, struct sl_err *err)
     return SL_OK;
 }
 
-static bool is_carried(const struct sl_packing *run, uint32_t number)
+static bool was_parcel_written_for_courier(const struct sl_packing *run, uint32_t number)
 {
     return run->record.parcels[number - 1].state == SL_RECORDED_CARRIED;
 }
@@ -48,26 +48,26 @@ static bool is_last_courier_disk(const struct sl_packing *run)
 {
     uint32_t last = run->first - 1;
 
-    while (last > 0 && !is_carried(run, last))
+    while (last > 0 && !was_parcel_written_for_courier(run, last))
         last--;
     if (last == 0 || last < run->record.trip_first)
         return false;
     for (uint32_t number = run->record.parcels[last - 1].first; number <= last; number++)
-        if (is_carried(run, number) && !run->earlier[number].is_in_folder)
+        if (was_parcel_written_for_courier(run, number) && !run->earlier[number].is_in_folder)
             return false;
     return true;
 }
 
 /* A trip is the set of disks for one courier. It continues after a full disk or an interruption,
  * and when more is added to its last disk. Otherwise a new trip packs everything again. */
-static void choose_trip(struct sl_packing *run)
+static void continue_or_start_courier_trip(struct sl_packing *run)
 {
     uint32_t lowest = 0, highest = 0;
 
     run->trip_first =
         run->record.trip_is_open || is_last_courier_disk(run) ? run->record.trip_first : run->first;
     for (uint32_t number = 1; number < run->first; number++) {
-        if (number < run->trip_first || !is_carried(run, number) ||
+        if (number < run->trip_first || !was_parcel_written_for_courier(run, number) ||
             run->earlier[number].is_in_folder)
             continue;
         lowest = lowest != 0 ? lowest : number;
@@ -122,17 +122,17 @@ static void report_absent_rolls(struct sl_packing *run)
         const struct sl_recorded_roll *roll = &run->record.rolls[i];
         struct sl_err cause = { 0 };
         if (roll->has_arrived || (roll->is_packed && !run->job->courier) ||
-            sl_packing_count_rolls(run, i) > 0)
+            sl_packing_count_rolls_sharing_number(run, i) > 0)
             continue;
         (void)sl_fail(&cause, SL_E_RETRY,
                       _("roll %s cannot be found here, and is not sent\n"
                         "  plug in the disks that hold it"),
                       roll->number);
-        sl_packing_leave_out(run, &cause);
+        sl_packing_warn_and_count_omission(run, &cause);
     }
 }
 
-static sl_rc report_unknown_rolls(struct sl_packing *run, struct sl_err *err)
+static sl_rc warn_of_unlisted_or_absent_rolls(struct sl_packing *run, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
 
@@ -143,7 +143,7 @@ static sl_rc report_unknown_rolls(struct sl_packing *run, struct sl_err *err)
         (void)sl_fail(&cause, SL_E_RETRY,
                       _("the connected disks lack part of the journal, so rolls may be missing\n"
                         "  plug in the other disks, and run the command again"));
-        sl_packing_leave_out(run, &cause);
+        sl_packing_warn_and_count_omission(run, &cause);
     }
     /* Two kits may share the disks, and each uploads its own rolls. But a courier is expected to
      * carry everything. */
@@ -153,16 +153,16 @@ static sl_rc report_unknown_rolls(struct sl_packing *run, struct sl_err *err)
                       _("this computer has no usable packing list for some of the footage\n"
                         "  send it from the computer and kit that offloaded it, or with a member's "
                         "key folder"));
-        sl_packing_leave_out(run, &cause);
+        sl_packing_warn_and_count_omission(run, &cause);
     }
     return SL_OK;
 }
 
-sl_rc sl_packing_plan(struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *err)
 {
-    SL_TRY(set_limits(run, err));
+    SL_TRY(set_parcel_size_and_byte_budget(run, err));
     if (run->job->courier)
-        choose_trip(run);
+        continue_or_start_courier_trip(run);
     SL_TRY(sl_packing_choose_packs(run, err));
     SL_TRY(sl_packing_plan_entries(run, err));
     SL_TRY(sl_packing_plan_packs(run, err));
@@ -170,7 +170,7 @@ sl_rc sl_packing_plan(struct sl_packing *run, struct sl_err *err)
     if (run->queue.count > 0)
         label_new_parcels(run);
     if (run->job->roll_count == 0)
-        SL_TRY(report_unknown_rolls(run, err));
+        SL_TRY(warn_of_unlisted_or_absent_rolls(run, err));
     run->result->full = run->refused_bytes > 0 && run->is_limited_by_disk;
     if (run->queue.count == 0)
         return run->refused_bytes == 0 || run->result->full

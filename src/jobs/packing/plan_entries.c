@@ -22,7 +22,7 @@ static uint64_t smaller(uint64_t a, uint64_t b)
     return a < b ? a : b;
 }
 
-static struct footage preview_footage(const struct sl_packing *run)
+static struct footage estimate_footage_within_budget(const struct sl_packing *run)
 {
     const uint64_t pack_bytes = sl_packing_pack_bytes(run, 1);
     struct footage footage = { .first_run = run->first };
@@ -51,7 +51,7 @@ static size_t entries_per_parcel(const struct sl_packing *run)
 }
 
 /* Returns the size of all the parcels, twins included, that `count` entries need. */
-static uint64_t twin_bytes(const struct sl_packing *run, size_t count)
+static uint64_t bytes_of_entry_parcel_pairs(const struct sl_packing *run, size_t count)
 {
     const size_t capacity = entries_per_parcel(run), rest = count % capacity;
 
@@ -60,8 +60,10 @@ static uint64_t twin_bytes(const struct sl_packing *run, size_t count)
 }
 
 /* Notes which entries an earlier parcel holds, and queues it if it was never written. */
-static sl_rc review_earlier_parcel(struct sl_packing *run, struct sl_entry_listing *listing,
-                                   uint32_t number, bool counts_folder, struct sl_err *err)
+static sl_rc flag_entries_and_queue_unwritten_parcel(struct sl_packing *run,
+                                                     struct sl_entry_listing *listing,
+                                                     uint32_t number, bool counts_folder,
+                                                     struct sl_err *err)
 {
     const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
     const bool is_written = sl_parcel_record_is_written(parcel);
@@ -72,14 +74,14 @@ static sl_rc review_earlier_parcel(struct sl_packing *run, struct sl_entry_listi
         return SL_OK;
     for (uint32_t i = 0; i < parcel->items; i++) {
         struct sl_listed_entry *entry =
-            &listing->entries[sl_parcel_record_get_item(&run->record, parcel, i)];
+            &listing->entries[sl_parcel_record_pack_or_entry_at(&run->record, parcel, i)];
         entry->is_packed |= is_written;
         entry->is_included |= !is_written || (counts_folder && run->earlier[number].is_in_folder);
         is_needed |= !is_written && entry->is_connected;
     }
     if (!is_needed)
         return SL_OK;
-    SL_TRY(sl_packing_queue_earlier(run, number, err));
+    SL_TRY(sl_packing_queue_old_parcel_if_fits(run, number, err));
     if (!run->earlier[number].is_queued)
         run->result->left_bytes += sl_packing_parcel_bytes(run, number);
     return SL_OK;
@@ -98,8 +100,9 @@ static sl_rc choose_new_entries(struct sl_packing *run, struct sl_entry_listing 
         }
         if ((entry->is_packed || entry->is_included) && !run->record.entries[i].is_owed)
             continue;
-        if (!sl_packing_reserve(run, twin_bytes(run, chosen->count + 1) -
-                                         twin_bytes(run, chosen->count))) {
+        if (!sl_packing_reserve_from_budget(run,
+                                            bytes_of_entry_parcel_pairs(run, chosen->count + 1) -
+                                                bytes_of_entry_parcel_pairs(run, chosen->count))) {
             left++;
             continue;
         }
@@ -109,13 +112,13 @@ static sl_rc choose_new_entries(struct sl_packing *run, struct sl_entry_listing 
         kept += i >= listing->known_count;
     }
     run->record.entry_count = kept; /* The next run finds the others on the disks again. */
-    run->result->left_bytes += twin_bytes(run, left);
+    run->result->left_bytes += bytes_of_entry_parcel_pairs(run, left);
     return SL_OK;
 }
 
 /* Returns the first run whose entries may not have arrived. Those of earlier runs belong to no roll
  * that is still on its way, and a roll that was packed with or after them has arrived. */
-static uint32_t first_unconfirmed_run(const struct sl_parcel_record *record)
+static uint32_t first_run_not_known_to_have_arrived(const struct sl_parcel_record *record)
 {
     uint32_t after_arrived = 0, first_waiting = UINT32_MAX;
 
@@ -130,7 +133,8 @@ static uint32_t first_unconfirmed_run(const struct sl_parcel_record *record)
 }
 
 /* At least half of what is available, and the first pack, always remain for footage. */
-static uint64_t repeat_allowance(const struct sl_packing *run, const struct footage *footage)
+static uint64_t byte_budget_for_resent_entries(const struct sl_packing *run,
+                                               const struct footage *footage)
 {
     const uint64_t share = footage->bytes / REPEAT_DIVISOR;
 
@@ -148,9 +152,10 @@ static sl_rc choose_repeated_entries(struct sl_packing *run, const struct sl_ent
                                      struct sl_err *err)
 {
     const struct sl_recorded_entry *entries = run->record.entries, *previous = NULL;
-    const uint32_t unconfirmed = run->job->courier ? 0 : first_unconfirmed_run(&run->record);
-    const uint64_t before = twin_bytes(run, chosen->count);
-    const uint64_t allowance = repeat_allowance(run, footage);
+    const uint32_t unconfirmed =
+        run->job->courier ? 0 : first_run_not_known_to_have_arrived(&run->record);
+    const uint64_t before = bytes_of_entry_parcel_pairs(run, chosen->count);
+    const uint64_t allowance = byte_budget_for_resent_entries(run, footage);
     size_t start = 0, complete = chosen->count;
 
     while (start < listing->known_count && entries[start].first_run < footage->first_run)
@@ -164,19 +169,19 @@ static sl_rc choose_repeated_entries(struct sl_packing *run, const struct sl_ent
             !sl_id_equal(&previous->keeper, &entries[i].keeper))
             complete = chosen->count;
         previous = &entries[i];
-        if (twin_bytes(run, chosen->count + 1) - before > allowance) {
+        if (bytes_of_entry_parcel_pairs(run, chosen->count + 1) - before > allowance) {
             chosen->count = complete;
             run->result->needs_earlier = true;
             break;
         }
         SL_TRY(sl_number_list_add(chosen, (uint32_t)i, err));
     }
-    run->available -= twin_bytes(run, chosen->count) - before;
+    run->available -= bytes_of_entry_parcel_pairs(run, chosen->count) - before;
     return SL_OK;
 }
 
-static sl_rc add_twins(struct sl_packing *run, const uint32_t *entries, size_t count,
-                       struct sl_err *err)
+static sl_rc queue_entry_parcel_and_duplicate(struct sl_packing *run, const uint32_t *entries,
+                                              size_t count, struct sl_err *err)
 {
     const uint32_t first = (uint32_t)run->record.parcel_count + 1;
 
@@ -184,7 +189,7 @@ static sl_rc add_twins(struct sl_packing *run, const uint32_t *entries, size_t c
         SL_TRY(sl_parcel_record_add_parcel(&run->record, SL_PARCEL_RECORD_NO_ROLL, err));
         run->record.parcels[number - 1].twin = number == first ? first + 1 : first;
         for (size_t i = 0; i < count; i++)
-            SL_TRY(sl_parcel_record_add_item(&run->record, entries[i], err));
+            SL_TRY(sl_parcel_record_add_to_last_parcel(&run->record, entries[i], err));
         SL_TRY(sl_number_list_add(&run->queue, number, err));
     }
     return SL_OK;
@@ -211,7 +216,7 @@ sl_rc sl_packing_plan_entries(struct sl_packing *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_listing) listing = { 0 };
     SL_AUTO_CLEAR(number_list) chosen = { 0 };
-    const struct footage footage = preview_footage(run);
+    const struct footage footage = estimate_footage_within_budget(run);
     const size_t capacity = entries_per_parcel(run);
     /* A parcel in the folder of a finished upload may have been lost on its way. */
     const bool counts_folder = run->job->courier || !footage.has_new_packs;
@@ -219,13 +224,14 @@ sl_rc sl_packing_plan_entries(struct sl_packing *run, struct sl_err *err)
     SL_TRY(sl_entry_listing_read(run, &listing, err));
     report_rolls_without_entries(run, listing.keepers);
     for (uint32_t number = 1; number < run->first; number++)
-        SL_TRY(review_earlier_parcel(run, &listing, number, counts_folder, err));
+        SL_TRY(flag_entries_and_queue_unwritten_parcel(run, &listing, number, counts_folder, err));
     SL_TRY(choose_new_entries(run, &listing, &chosen, err));
     if (run->refused_bytes == 0)
         run->packed_keepers = listing.keepers;
     if (run->refused_bytes == 0 && (footage.bytes > 0 || chosen.count > 0))
         SL_TRY(choose_repeated_entries(run, &listing, &footage, &chosen, err));
     for (size_t i = 0; i < chosen.count; i += capacity)
-        SL_TRY(add_twins(run, chosen.at + i, (size_t)smaller(capacity, chosen.count - i), err));
+        SL_TRY(queue_entry_parcel_and_duplicate(run, chosen.at + i,
+                                                (size_t)smaller(capacity, chosen.count - i), err));
     return SL_OK;
 }

@@ -13,17 +13,18 @@ static sl_rc append_roll_once(struct sl_packing *run, size_t roll, struct sl_err
     return sl_number_list_add(&run->order, (uint32_t)roll, err);
 }
 
-static bool is_sent_unasked(const struct sl_packing *run, size_t roll)
+static bool is_roll_sent_by_default(const struct sl_packing *run, size_t roll)
 {
     const uint32_t recorded = run->rolls[roll].recorded;
 
     if (run->source->rolls[roll].only_on_request)
         return false;
     /* If two rolls share a number, nobody knows which of them has arrived. */
-    return !run->record.rolls[recorded].has_arrived || sl_packing_count_rolls(run, recorded) > 1;
+    return !run->record.rolls[recorded].has_arrived ||
+           sl_packing_count_rolls_sharing_number(run, recorded) > 1;
 }
 
-static sl_rc append_rolls(struct sl_packing *run, bool proxies, struct sl_err *err)
+static sl_rc append_rolls_to_send_order(struct sl_packing *run, bool proxies, struct sl_err *err)
 {
     for (size_t i = 0; i < run->job->roll_count; i++) {
         size_t roll = 0;
@@ -35,7 +36,7 @@ static sl_rc append_rolls(struct sl_packing *run, bool proxies, struct sl_err *e
     if (!proxies && run->job->roll_count > 0)
         return SL_OK;
     for (size_t roll = 0; roll < run->source->roll_count; roll++)
-        if (run->source->rolls[roll].is_proxy == proxies && is_sent_unasked(run, roll))
+        if (run->source->rolls[roll].is_proxy == proxies && is_roll_sent_by_default(run, roll))
             SL_TRY(append_roll_once(run, roll, err));
     return SL_OK;
 }
@@ -120,9 +121,9 @@ static void report_incomplete_roll(struct sl_packing *run, size_t index)
 
 sl_rc sl_packing_choose_packs(struct sl_packing *run, struct sl_err *err)
 {
-    SL_TRY(append_rolls(run, true, err));
-    SL_TRY(append_rolls(run, false, err));
-    sl_packing_locate_packs(run);
+    SL_TRY(append_rolls_to_send_order(run, true, err));
+    SL_TRY(append_rolls_to_send_order(run, false, err));
+    sl_packing_map_packs_to_parcels(run);
     for (size_t i = 0; i < run->order.count; i++) {
         const size_t roll = run->order.at[i];
         SL_TRY(find_waiting_packs(run, roll, err));
@@ -160,7 +161,7 @@ static sl_rc move_manifest_pack_forward(struct sl_packing *run, size_t roll, siz
 }
 
 /* A parcel holds packs of only one roll, so that a missing disk never holds up another roll. */
-static sl_rc plan_roll(struct sl_packing *run, size_t index, struct sl_err *err)
+static sl_rc assign_roll_packs_to_parcels(struct sl_packing *run, size_t index, struct sl_err *err)
 {
     const struct sl_packing_roll *roll = &run->rolls[index];
     const size_t capacity = (size_t)(run->parcel_bytes / SL_SHARD_BYTES / run->prod.vault->need);
@@ -171,12 +172,12 @@ static sl_rc plan_roll(struct sl_packing *run, size_t index, struct sl_err *err)
             SL_TRY(move_manifest_pack_forward(run, index, i, err));
         const uint32_t planned = sl_packing_get_pack(run, index, roll->waiting.at[i])->planned;
         if (planned != 0) {
-            SL_TRY(sl_packing_queue_earlier(run, planned, err));
+            SL_TRY(sl_packing_queue_old_parcel_if_fits(run, planned, err));
             if (run->earlier[planned].is_queued)
                 continue;
         }
-        if (!sl_packing_reserve(run, sl_packing_pack_bytes(run, used + 1) -
-                                         sl_packing_pack_bytes(run, used))) {
+        if (!sl_packing_reserve_from_budget(run, sl_packing_pack_bytes(run, used + 1) -
+                                                     sl_packing_pack_bytes(run, used))) {
             run->result->left_bytes += sl_packing_pack_bytes(run, 1);
             continue;
         }
@@ -184,7 +185,7 @@ static sl_rc plan_roll(struct sl_packing *run, size_t index, struct sl_err *err)
             SL_TRY(sl_parcel_record_add_parcel(&run->record, roll->recorded, err));
             SL_TRY(sl_number_list_add(&run->queue, (uint32_t)run->record.parcel_count, err));
         }
-        SL_TRY(sl_packing_record_pack(run, index, roll->waiting.at[i], err));
+        SL_TRY(sl_packing_add_pack_to_last_parcel(run, index, roll->waiting.at[i], err));
         used = used + 1 < capacity ? used + 1 : 0;
     }
     return SL_OK;
@@ -193,6 +194,6 @@ static sl_rc plan_roll(struct sl_packing *run, size_t index, struct sl_err *err)
 sl_rc sl_packing_plan_packs(struct sl_packing *run, struct sl_err *err)
 {
     for (size_t i = 0; i < run->order.count; i++)
-        SL_TRY(plan_roll(run, run->order.at[i], err));
+        SL_TRY(assign_roll_packs_to_parcels(run, run->order.at[i], err));
     return SL_OK;
 }

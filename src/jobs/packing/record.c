@@ -73,7 +73,8 @@ sl_rc sl_parcel_record_add_parcel(struct sl_parcel_record *r, uint32_t roll, str
     return SL_OK;
 }
 
-sl_rc sl_parcel_record_add_item(struct sl_parcel_record *r, uint32_t item, struct sl_err *err)
+sl_rc sl_parcel_record_add_to_last_parcel(struct sl_parcel_record *r, uint32_t item,
+                                          struct sl_err *err)
 {
     struct sl_recorded_parcel *parcel = &r->parcels[r->parcel_count - 1];
     struct sl_recorded_span *last = parcel->span_count > 0 ? &r->spans[r->span_count - 1] : NULL;
@@ -90,8 +91,9 @@ sl_rc sl_parcel_record_add_item(struct sl_parcel_record *r, uint32_t item, struc
     return SL_OK;
 }
 
-uint32_t sl_parcel_record_get_item(const struct sl_parcel_record *r,
-                                   const struct sl_recorded_parcel *parcel, uint32_t position)
+uint32_t sl_parcel_record_pack_or_entry_at(const struct sl_parcel_record *r,
+                                           const struct sl_recorded_parcel *parcel,
+                                           uint32_t position)
 {
     const struct sl_recorded_span *span = &r->spans[parcel->first_span];
 
@@ -100,7 +102,8 @@ uint32_t sl_parcel_record_get_item(const struct sl_parcel_record *r,
     return span->start + position;
 }
 
-struct sl_parcel_head sl_parcel_record_get_head(const struct sl_parcel_record *r, uint32_t number)
+struct sl_parcel_head sl_parcel_record_get_series_position(const struct sl_parcel_record *r,
+                                                           uint32_t number)
 {
     const struct sl_recorded_parcel *parcel = &r->parcels[number - 1];
 
@@ -112,7 +115,7 @@ struct sl_parcel_head sl_parcel_record_get_head(const struct sl_parcel_record *r
                                     .twin = parcel->twin };
 }
 
-void sl_parcel_record_restart(struct sl_parcel_record *r)
+void sl_parcel_record_start_new_series(struct sl_parcel_record *r)
 {
     sl_random_bytes(r->series.bytes, sizeof r->series.bytes);
     r->entry_count = r->span_count = r->parcel_count = 0;

@@ -76,13 +76,16 @@ sl_rc sl_parcel_record_add_pack(struct sl_parcel_record *r, const struct sl_id *
                                 struct sl_err *err);
 /* Append an empty parcel, and append a pack or an entry to the last parcel. */
 sl_rc sl_parcel_record_add_parcel(struct sl_parcel_record *r, uint32_t roll, struct sl_err *err);
-sl_rc sl_parcel_record_add_item(struct sl_parcel_record *r, uint32_t item, struct sl_err *err);
+sl_rc sl_parcel_record_add_to_last_parcel(struct sl_parcel_record *r, uint32_t item,
+                                          struct sl_err *err);
 /* Returns the pack or entry at `position` of a parcel, which must be less than its `items`. */
-uint32_t sl_parcel_record_get_item(const struct sl_parcel_record *r,
-                                   const struct sl_recorded_parcel *parcel, uint32_t position);
-struct sl_parcel_head sl_parcel_record_get_head(const struct sl_parcel_record *r, uint32_t number);
+uint32_t sl_parcel_record_pack_or_entry_at(const struct sl_parcel_record *r,
+                                           const struct sl_recorded_parcel *parcel,
+                                           uint32_t position);
+struct sl_parcel_head sl_parcel_record_get_series_position(const struct sl_parcel_record *r,
+                                                           uint32_t number);
 /* Starts a new series without parcels. The rolls that have arrived stay so. */
-void sl_parcel_record_restart(struct sl_parcel_record *r);
+void sl_parcel_record_start_new_series(struct sl_parcel_record *r);
 
 static inline bool sl_parcel_record_is_written(const struct sl_recorded_parcel *parcel)
 {

@@ -18,15 +18,15 @@
 /* A zero nonce is safe, because each salt gives a key that encrypts only one message. */
 static const uint8_t NONCE[SL_AEAD_NONCE_BYTES];
 
-static void derive_key(const struct sl_vault *v, const uint8_t salt[SALT_BYTES],
-                       uint8_t ret[SL_AEAD_KEY_BYTES])
+static void derive_parcel_record_key(const struct sl_vault *v, const uint8_t salt[SALT_BYTES],
+                                     uint8_t ret[SL_AEAD_KEY_BYTES])
 {
     sl_hkdf_sha256(sl_secret_expose(v->state_key.bytes), (struct sl_view){ salt, SALT_BYTES },
                    sl_view_of("safelight/1 parcel record"), ret, SL_AEAD_KEY_BYTES);
 }
 
-static sl_rc open_store(struct sl_home *home, const struct sl_vault *v, struct sl_filestore **ret,
-                        struct sl_err *err)
+static sl_rc open_parcel_record_filestore(struct sl_home *home, const struct sl_vault *v,
+                                          struct sl_filestore **ret, struct sl_err *err)
 {
     SL_AUTO_FD dir = { sl_home_os(home), -1 };
 
@@ -44,7 +44,7 @@ static bool decrypt_in_place(const struct sl_vault *v, struct sl_buf *file, stru
         return false;
     uint8_t *text = file->at + SALT_BYTES;
     *ret = (struct sl_view){ text, file->len - SALT_BYTES - SL_AEAD_TAG_BYTES };
-    derive_key(v, file->at, key);
+    derive_parcel_record_key(v, file->at, key);
     const bool is_authentic = sl_aead_open_oneshot(key, NONCE, *ret, text + ret->len, text);
     sl_wipe(key, sizeof key);
     return is_authentic;
@@ -58,7 +58,7 @@ sl_rc sl_parcel_record_load(struct sl_home *home, const struct sl_vault *v,
         sl_buf_upto(SALT_BYTES + SL_PARCEL_RECORD_BYTES_MAX + SL_AEAD_TAG_BYTES);
     struct sl_view plain;
 
-    sl_rc rc = open_store(home, v, &store, err);
+    sl_rc rc = open_parcel_record_filestore(home, v, &store, err);
     if (rc == SL_OK)
         rc = sl_filestore_read(store, RECORD_FILE, &file, err);
     if (rc != SL_OK && rc != SL_E_MISSING)
@@ -66,7 +66,7 @@ sl_rc sl_parcel_record_load(struct sl_home *home, const struct sl_vault *v,
     if (rc == SL_OK && decrypt_in_place(v, &file, &plain))
         return sl_parcel_record_decode(plain, ret, err);
     *ret = (struct sl_parcel_record){ .was_damaged = rc == SL_OK };
-    sl_parcel_record_restart(ret);
+    sl_parcel_record_start_new_series(ret);
     return SL_OK;
 }
 
@@ -99,10 +99,10 @@ sl_rc sl_parcel_record_save(struct sl_home *home, const struct sl_vault *v,
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_PARCEL_RECORD_BYTES_MAX);
     uint8_t salt[SALT_BYTES], key[SL_AEAD_KEY_BYTES], tag[SL_AEAD_TAG_BYTES];
 
-    SL_TRY(open_store(home, v, &store, err));
+    SL_TRY(open_parcel_record_filestore(home, v, &store, err));
     SL_TRY(sl_parcel_record_encode(r, &text, err));
     sl_random_bytes(salt, sizeof salt);
-    derive_key(v, salt, key);
+    derive_parcel_record_key(v, salt, key);
     sl_aead_seal_oneshot(key, NONCE, sl_buf_view(&text), text.at, tag);
     sl_wipe(key, sizeof key);
     const struct sl_view pieces[] = { { salt, sizeof salt },

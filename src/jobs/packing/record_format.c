@@ -57,7 +57,7 @@ sl_rc sl_parcel_record_encode(const struct sl_parcel_record *r, struct sl_buf *o
     return sl_writer_finish(&w);
 }
 
-static sl_rc fail_invalid(struct sl_err *err)
+static sl_rc fail_invalid_parcel_record(struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN, _("the record of parcels is invalid"));
 }
@@ -73,7 +73,7 @@ static sl_rc decode_roll(struct sl_cur *c, struct sl_parcel_record *r, struct sl
     r->rolls[index].first_run = sl_cur_u32(c);
     r->rolls[index].is_packed = sl_cur_u8(c) != 0;
     r->rolls[index].has_arrived = sl_cur_u8(c) != 0;
-    return index == next ? SL_OK : fail_invalid(err);
+    return index == next ? SL_OK : fail_invalid_parcel_record(err);
 }
 
 static sl_rc decode_entry(struct sl_cur *c, struct sl_parcel_record *r, struct sl_err *err)
@@ -95,7 +95,8 @@ static sl_rc decode_pack(struct sl_cur *c, struct sl_parcel_record *r, struct sl
     return sl_parcel_record_add_pack(r, &id, err);
 }
 
-static sl_rc decode_span(struct sl_cur *c, struct sl_parcel_record *r, struct sl_err *err)
+static sl_rc decode_range_of_packs_or_entries(struct sl_cur *c, struct sl_parcel_record *r,
+                                              struct sl_err *err)
 {
     const struct sl_recorded_parcel *parcel = &r->parcels[r->parcel_count - 1];
     const bool has_entries = parcel->roll == SL_PARCEL_RECORD_NO_ROLL;
@@ -104,9 +105,9 @@ static sl_rc decode_span(struct sl_cur *c, struct sl_parcel_record *r, struct sl
 
     if (count == 0 || start + count > (has_entries ? r->entry_count : r->pack_count) ||
         parcel->items + count > (has_entries ? SL_PARCEL_OBJECTS_MAX : SL_PARCEL_RECORD_PACKS_MAX))
-        return fail_invalid(err);
+        return fail_invalid_parcel_record(err);
     for (uint64_t item = start; item < start + count; item++)
-        SL_TRY(sl_parcel_record_add_item(r, (uint32_t)item, err));
+        SL_TRY(sl_parcel_record_add_to_last_parcel(r, (uint32_t)item, err));
     return SL_OK;
 }
 
@@ -131,12 +132,13 @@ static sl_rc decode_parcel(struct sl_cur *c, struct sl_parcel_record *r, struct 
     parcel->twin = sl_cur_u32(c);
     parcel->state = sl_cur_u8(c);
     sl_cur_copy(c, parcel->omitted, sizeof parcel->omitted);
-    SL_TRY(decode_rows(c, decode_span, r, err));
-    const struct sl_parcel_head head = sl_parcel_record_get_head(r, (uint32_t)r->parcel_count);
+    SL_TRY(decode_rows(c, decode_range_of_packs_or_entries, r, err));
+    const struct sl_parcel_head head =
+        sl_parcel_record_get_series_position(r, (uint32_t)r->parcel_count);
     if (!sl_parcel_head_is_valid(&head) || parcel->state > SL_RECORDED_CARRIED ||
         parcel->items == 0 ||
         (parcel->roll >= r->roll_count && parcel->roll != SL_PARCEL_RECORD_NO_ROLL))
-        return fail_invalid(err);
+        return fail_invalid_parcel_record(err);
     return SL_OK;
 }
 
@@ -154,7 +156,7 @@ sl_rc sl_parcel_record_decode(struct sl_view in, struct sl_parcel_record *ret, s
     SL_TRY(decode_rows(&c, decode_pack, &r, err));
     SL_TRY(decode_rows(&c, decode_parcel, &r, err));
     if (!sl_cur_done(&c) || r.trip_first > r.parcel_count || (r.trip_is_open && r.trip_first == 0))
-        return fail_invalid(err);
+        return fail_invalid_parcel_record(err);
     *ret = r;
     r = (struct sl_parcel_record){ 0 };
     return SL_OK;

@@ -19,8 +19,9 @@ void sl_number_list_clear(struct sl_number_list *list)
     *list = (struct sl_number_list){ 0 };
 }
 
-sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
-                      struct sl_parcels_sent *result, struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_open_production_and_record(struct sl *sl, const struct sl_parcels_send *job,
+                                            struct sl_parcels_sent *result, struct sl_packing *run,
+                                            struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
 
@@ -36,7 +37,7 @@ sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
                _("the record of earlier parcels is damaged: a new series begins, and every roll "
                  "is packed again\n"
                  "  to skip a roll that has arrived: safelight send --arrived ROLL"));
-    SL_TRY(sl_source_open(sl, &run->prod, &run->source, err));
+    SL_TRY(sl_source_open_sendable_rolls(sl, &run->prod, &run->source, err));
     result->rolls = calloc(run->source->roll_count + 1, sizeof *result->rolls);
     SL_TRY(sl_check_alloc(result->rolls, err));
     run->entry_buffer = malloc(SL_STORED_ENTRY_BYTES);
@@ -64,7 +65,7 @@ void sl_packing_clear(struct sl_packing *run)
     sl_production_clear(&run->prod);
 }
 
-sl_rc sl_packing_save(const struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_save_parcel_record(const struct sl_packing *run, struct sl_err *err)
 {
     if (run->job->dry_run)
         return SL_OK;
@@ -84,7 +85,7 @@ uint64_t sl_packing_parcel_bytes(const struct sl_packing *run, uint32_t number)
                                                     : sl_packing_pack_bytes(run, parcel->items);
 }
 
-bool sl_packing_reserve(struct sl_packing *run, uint64_t bytes)
+bool sl_packing_reserve_from_budget(struct sl_packing *run, uint64_t bytes)
 {
     if (run->refused_bytes == 0 && bytes > run->available)
         run->refused_bytes = bytes;
@@ -94,16 +95,17 @@ bool sl_packing_reserve(struct sl_packing *run, uint64_t bytes)
     return true;
 }
 
-sl_rc sl_packing_queue_earlier(struct sl_packing *run, uint32_t number, struct sl_err *err)
+sl_rc sl_packing_queue_old_parcel_if_fits(struct sl_packing *run, uint32_t number,
+                                          struct sl_err *err)
 {
     if (run->earlier[number].is_queued ||
-        !sl_packing_reserve(run, sl_packing_parcel_bytes(run, number)))
+        !sl_packing_reserve_from_budget(run, sl_packing_parcel_bytes(run, number)))
         return SL_OK;
     run->earlier[number].is_queued = true;
     return sl_number_list_add(&run->queue, number, err);
 }
 
-void sl_packing_leave_out(struct sl_packing *run, const struct sl_err *cause)
+void sl_packing_warn_and_count_omission(struct sl_packing *run, const struct sl_err *cause)
 {
     sl_log(run->sl, SL_SAY_WARNING, "%s", cause->text);
     run->result->left_out++;
@@ -115,6 +117,6 @@ void sl_packing_leave_out(struct sl_packing *run, const struct sl_err *cause)
 void sl_packing_leave_out_roll(struct sl_packing *run, size_t roll, const struct sl_err *cause)
 {
     if (!run->rolls[roll].is_left_out)
-        sl_packing_leave_out(run, cause);
+        sl_packing_warn_and_count_omission(run, cause);
     run->rolls[roll].is_left_out = true;
 }

@@ -74,29 +74,31 @@ struct sl_packing {
 /* ---- run.c ---- */
 
 /* Opens the production, the record and the source. Clear *run even after a failure. */
-sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
-                      struct sl_parcels_sent *result, struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_open_production_and_record(struct sl *sl, const struct sl_parcels_send *job,
+                                            struct sl_parcels_sent *result, struct sl_packing *run,
+                                            struct sl_err *err);
 void sl_packing_clear(struct sl_packing *run);
-sl_rc sl_packing_save(const struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_save_parcel_record(const struct sl_packing *run, struct sl_err *err);
 /* Return the size of a recorded parcel's file, and that of a parcel with so many packs. */
 uint64_t sl_packing_parcel_bytes(const struct sl_packing *run, uint32_t number);
 uint64_t sl_packing_pack_bytes(const struct sl_packing *run, size_t packs);
 /* Takes `bytes` from what is available. After one refusal it refuses everything, so that nothing
  * overtakes what is more urgent. */
-bool sl_packing_reserve(struct sl_packing *run, uint64_t bytes);
+bool sl_packing_reserve_from_budget(struct sl_packing *run, uint64_t bytes);
 /* Queues a parcel that an earlier run planned, if it fits and is not queued yet. */
-sl_rc sl_packing_queue_earlier(struct sl_packing *run, uint32_t number, struct sl_err *err);
+sl_rc sl_packing_queue_old_parcel_if_fits(struct sl_packing *run, uint32_t number,
+                                          struct sl_err *err);
 /* Warn that something cannot be packed, and make the run fail at its end. */
-void sl_packing_leave_out(struct sl_packing *run, const struct sl_err *cause);
+void sl_packing_warn_and_count_omission(struct sl_packing *run, const struct sl_err *cause);
 void sl_packing_leave_out_roll(struct sl_packing *run, size_t roll, const struct sl_err *cause);
 
 /* ---- folder.c ---- */
 
 /* Opens the folder for the parcels, or its parent, and refuses an unsuitable place. */
-sl_rc sl_packing_open_folder(struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_open_output_folder(struct sl_packing *run, struct sl_err *err);
 /* Finds the earlier parcels in the folder, and sets `earlier` and `first`. */
-sl_rc sl_packing_list_folder(struct sl_packing *run, struct sl_err *err);
-sl_rc sl_packing_create_folder(struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_scan_and_tidy_output_folder(struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_create_output_folder(struct sl_packing *run, struct sl_err *err);
 /* Returns how many bytes of parcels the disk can take, or UINT64_MAX if that is unknown. */
 uint64_t sl_packing_free_space(const struct sl_packing *run);
 
@@ -105,7 +107,7 @@ uint64_t sl_packing_free_space(const struct sl_packing *run);
 /* Creates `rolls` and `packs`. */
 sl_rc sl_packing_index_packs(struct sl_packing *run, struct sl_err *err);
 /* Updates the state of each pack from the record. */
-void sl_packing_locate_packs(struct sl_packing *run);
+void sl_packing_map_packs_to_parcels(struct sl_packing *run);
 struct sl_packing_pack *sl_packing_get_pack(const struct sl_packing *run, size_t roll,
                                             uint32_t pack);
 /* Returns the pack at `position` of a parcel, or NULL if the source does not know it today. */
@@ -116,18 +118,18 @@ struct sl_packing_pack *sl_packing_find_pack(const struct sl_packing *run,
 size_t sl_packing_roll_of_pack(const struct sl_packing *run, const struct sl_packing_pack *pack,
                                uint64_t *index);
 /* Appends a pack to the last parcel of the record. */
-sl_rc sl_packing_record_pack(struct sl_packing *run, size_t roll, uint32_t index,
-                             struct sl_err *err);
+sl_rc sl_packing_add_pack_to_last_parcel(struct sl_packing *run, size_t roll, uint32_t index,
+                                         struct sl_err *err);
 /* Counts the rolls of the source that have this recorded roll's number. */
-size_t sl_packing_count_rolls(const struct sl_packing *run, uint32_t recorded);
+size_t sl_packing_count_rolls_sharing_number(const struct sl_packing *run, uint32_t recorded);
 /* Appends a roll to the result, and notes in the record whether all of it is packed. */
-void sl_packing_summarise_roll(struct sl_packing *run, size_t roll);
+void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll);
 
 /* ---- plan.c, plan_packs.c, plan_entries.c and again.c ---- */
 
 /* Fills `queue`, and adds the new parcels to the record in memory. */
-sl_rc sl_packing_plan(struct sl_packing *run, struct sl_err *err);
-sl_rc sl_packing_plan_again(struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_queue_parcels_to_remake(struct sl_packing *run, struct sl_err *err);
 /* Fills `order`, and each roll's `waiting`. */
 sl_rc sl_packing_choose_packs(struct sl_packing *run, struct sl_err *err);
 sl_rc sl_packing_plan_entries(struct sl_packing *run, struct sl_err *err);

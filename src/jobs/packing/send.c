@@ -15,7 +15,7 @@ void sl_parcels_sent_clear(struct sl_parcels_sent *sent)
     *sent = (struct sl_parcels_sent){ 0 };
 }
 
-static sl_rc check_job(const struct sl_parcels_send *job, struct sl_err *err)
+static sl_rc validate_parcel_options(const struct sl_parcels_send *job, struct sl_err *err)
 {
     if (job->folder == NULL || job->folder[0] == '\0')
         return sl_fail(err, SL_E_USAGE, _("--parcels needs a folder"));
@@ -28,7 +28,7 @@ static sl_rc check_job(const struct sl_parcels_send *job, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc announce_and_write(struct sl_packing *run, struct sl_err *err)
+static sl_rc report_size_and_write_parcels(struct sl_packing *run, struct sl_err *err)
 {
     struct sl_parcels_sent *result = run->result;
 
@@ -49,14 +49,14 @@ static sl_rc announce_and_write(struct sl_packing *run, struct sl_err *err)
     return SL_OK;
 }
 
-static void summarise(struct sl_packing *run)
+static void put_series_and_rolls_in_result(struct sl_packing *run)
 {
     /* A first dry run saves no series, so the real run will have another. */
     if (run->first > 1 || (!run->job->dry_run && run->record.parcel_count > 0))
         sl_parcel_series_text(&run->record.series, run->result->series);
-    sl_packing_locate_packs(run);
+    sl_packing_map_packs_to_parcels(run);
     for (size_t i = 0; i < run->source->roll_count; i++)
-        sl_packing_summarise_roll(run, i);
+        sl_packing_set_roll_packed_status(run, i);
     run->result->has_result = true;
 }
 
@@ -86,18 +86,19 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
     SL_AUTO_CLEAR(packing) run = { 0 };
 
     *ret = (struct sl_parcels_sent){ 0 };
-    SL_TRY(check_job(job, err));
-    SL_TRY(sl_packing_open(sl, job, ret, &run, err));
+    SL_TRY(validate_parcel_options(job, err));
+    SL_TRY(sl_packing_open_production_and_record(sl, job, ret, &run, err));
     SL_TRY(sl_packing_index_packs(&run, err));
-    SL_TRY(sl_packing_open_folder(&run, err));
-    SL_TRY(sl_packing_list_folder(&run, err));
-    SL_TRY(job->again != NULL ? sl_packing_plan_again(&run, err) : sl_packing_plan(&run, err));
-    const sl_rc rc = run.queue.count > 0 ? announce_and_write(&run, err) : SL_OK;
+    SL_TRY(sl_packing_open_output_folder(&run, err));
+    SL_TRY(sl_packing_scan_and_tidy_output_folder(&run, err));
+    SL_TRY(job->again != NULL ? sl_packing_queue_parcels_to_remake(&run, err)
+                              : sl_packing_plan_parcels_to_write(&run, err));
+    const sl_rc rc = run.queue.count > 0 ? report_size_and_write_parcels(&run, err) : SL_OK;
     if (rc == SL_OK && job->courier && ret->left_bytes == 0)
         run.record.trip_is_open = false;
-    summarise(&run);
+    put_series_and_rolls_in_result(&run);
     /* The parcels that were finished before a failure count too. */
-    const sl_rc saved = sl_packing_save(&run, rc == SL_OK ? err : NULL);
+    const sl_rc saved = sl_packing_save_parcel_record(&run, rc == SL_OK ? err : NULL);
     SL_TRY(rc);
     SL_TRY(saved);
     return fail_if_incomplete(&run, err);

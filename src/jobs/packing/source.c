@@ -14,12 +14,12 @@
 #include "home/lost_keepers.h"
 #include "packing/source_journal.h"
 
-sl_rc sl_source_open(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
-                     struct sl_err *err)
+sl_rc sl_source_open_sendable_rolls(struct sl *sl, struct sl_production *prod,
+                                    struct sl_source **ret, struct sl_err *err)
 {
     if (prod->vault->journal_identity != NULL)
-        return sl_source_open_journal(sl, prod, ret, err);
-    return sl_source_open_lists(sl, prod, ret, err);
+        return sl_source_open_from_journal(sl, prod, ret, err);
+    return sl_source_open_from_packing_lists(sl, prod, ret, err);
 }
 
 void sl_source_free(struct sl_source *s)
@@ -117,7 +117,7 @@ struct sl_keeper *sl_source_get_keeper(struct sl_source *s, size_t keeper_index)
     return s->keepers[keeper_index];
 }
 
-void sl_source_report_damage(struct sl_source *s, size_t keeper_index)
+void sl_source_warn_of_damaged_keeper(struct sl_source *s, size_t keeper_index)
 {
     if ((s->damaged >> keeper_index & 1) == 0)
         sl_log(s->sl, SL_SAY_WARNING,

@@ -67,8 +67,8 @@ struct sl_source {
 };
 
 /* Opens the source that suits the production, which must outlive it. The caller owns *ret. */
-sl_rc sl_source_open(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
-                     struct sl_err *err);
+sl_rc sl_source_open_sendable_rolls(struct sl *sl, struct sl_production *prod,
+                                    struct sl_source **ret, struct sl_err *err);
 void sl_source_free(struct sl_source *s);
 SL_OWNED(source)
 
@@ -102,10 +102,10 @@ struct sl_keeper *sl_source_get_keeper(struct sl_source *s, size_t keeper_index)
 /* ---- for the implementations ---- */
 
 /* Opens the packing lists. No keeper is opened until a pack is read. */
-sl_rc sl_source_open_lists(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
-                           struct sl_err *err);
+sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *prod,
+                                        struct sl_source **ret, struct sl_err *err);
 /* Warns, once for each keeper, that it returned a damaged shard. */
-void sl_source_report_damage(struct sl_source *s, size_t keeper_index);
+void sl_source_warn_of_damaged_keeper(struct sl_source *s, size_t keeper_index);
 /* Fails as sl_source_read_pack() does, after `good` shards. `absent` has a bit for each keeper that
  * should hold another, but is not connected. */
 sl_rc sl_source_fail_too_few_shards(const struct sl_source *s, size_t roll, unsigned good,

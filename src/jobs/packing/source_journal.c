@@ -64,7 +64,7 @@ bool sl_source_holds_proxy_clips(const struct sl_roll *roll)
 }
 
 /* A misread roll is better than nothing, until the card has another complete roll. */
-static bool is_replaced(const struct sl_journal *j, const struct sl_roll *roll)
+static bool is_misread_with_good_successor(const struct sl_journal *j, const struct sl_roll *roll)
 {
     struct sl_roll next[2];
 
@@ -83,7 +83,7 @@ static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *rol
     memcpy(ret->number, roll->number, sizeof ret->number);
     ret->is_proxy = !roll->revoked && sl_source_holds_proxy_clips(roll);
     ret->is_finished = roll->complete;
-    ret->only_on_request = decision.rejected || is_replaced(j, roll) ||
+    ret->only_on_request = decision.rejected || is_misread_with_good_successor(j, roll) ||
                            (!roll->revoked && sl_given_up_has_roll(j, roll));
     for (size_t i = 0; i < roll->part_count; i++)
         ret->keepers |= sl_journal_roll_part(j, roll, i).held_by;
@@ -142,7 +142,7 @@ static void warn_of_unseen_rolls(struct sl_source *base, const struct sl_journal
     const bool may_hide_roll = (unsigned)__builtin_popcount(absent | unreadable) > j->vault->need;
     for (size_t i = 0; i < j->keeper_count; i++)
         if (j->keepers[i].lied > 0 || (may_hide_roll && (unreadable >> i & 1) != 0))
-            sl_source_report_damage(base, i);
+            sl_source_warn_of_damaged_keeper(base, i);
     if (may_hide_roll && absent != 0)
         sl_log(base->sl, SL_SAY_WARNING,
                _("rolls that only these keepers hold do NOT go into the parcels: %s\n"
@@ -162,13 +162,14 @@ static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_pack
         const struct sl_roll roll = get_journal_roll(s, i);
         sl_log(base->sl, SL_SAY_WARNING, _("roll %s is packed only if you name it: %s"),
                roll.number,
-               is_replaced(s->journal, &roll) ? _("it is misread, and its card has a later roll")
-               : roll.revoked                 ? _("the administrator rejected it")
-                                              : _("it was given up as lost"));
+               is_misread_with_good_successor(s->journal, &roll)
+                   ? _("it is misread, and its card has a later roll")
+               : roll.revoked ? _("the administrator rejected it")
+                              : _("it was given up as lost"));
     }
     warn_of_unseen_rolls(base, s->journal);
     *unknown_packs = 0;
-    return sl_journal_status(s->journal, err);
+    return sl_journal_io_status(s->journal, err);
 }
 
 /* ---- finding a roll by its name ---- */
@@ -178,8 +179,8 @@ struct matches {
     char numbers[(size_t)MATCHES_SHOWN * SL_ROLL_NUMBER_TEXT + sizeof " ..."];
 };
 
-static struct matches match_rolls(const struct journal_source *s, const char *typed,
-                                  bool only_on_request)
+static struct matches find_rolls_matching_name(const struct journal_source *s, const char *typed,
+                                               bool only_on_request)
 {
     struct matches found = { 0 };
 
@@ -201,11 +202,11 @@ static struct matches match_rolls(const struct journal_source *s, const char *ty
 static sl_rc find_roll(struct sl_source *base, const char *typed, size_t *ret, struct sl_err *err)
 {
     const struct journal_source *s = (struct journal_source *)base;
-    struct matches found = match_rolls(s, typed, false);
+    struct matches found = find_rolls_matching_name(s, typed, false);
 
     if (found.count == 0)
-        found = match_rolls(s, typed, true);
-    SL_TRY(sl_journal_status(s->journal, err));
+        found = find_rolls_matching_name(s, typed, true);
+    SL_TRY(sl_journal_io_status(s->journal, err));
     /* Choosing one of them could leave the card's newest clips behind. */
     if (found.count > 1)
         return sl_fail(err, SL_E_USAGE,
@@ -224,7 +225,7 @@ static sl_rc find_roll(struct sl_source *base, const char *typed, size_t *ret, s
                       : _("this key folder knows of no roll '%s'\n"
                           "  to list the rolls: safelight status"),
                   sl_printable(typed).text);
-    return sl_fail_kind(err, SL_E_MISSING, "no-roll");
+    return sl_set_error_kind(err, SL_E_MISSING, "no-roll");
 }
 
 /* ---- packs ---- */
@@ -248,8 +249,8 @@ static sl_rc locate_pack(struct journal_source *s, size_t roll, uint64_t index,
     SL_TRY(list_packs(s, roll, err));
     sl_table_get(&s->packs, (size_t)index, &pack);
     const struct sl_journal_session session = sl_journal_session_at(s->journal, pack.session);
-    *ret = sl_journal_locate_pack(&session, pack.number);
-    return sl_journal_status(s->journal, err);
+    *ret = sl_journal_make_pack_ref(&session, pack.number);
+    return sl_journal_io_status(s->journal, err);
 }
 
 /* The id is a name for the pack, derived with the session's key in the place of a keeper's id.
@@ -292,7 +293,7 @@ static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t in
     *ret = index;
     while (s->manifest_in_pack && *ret + 1 < s->packs.count && part_of_pack(s, *ret + 1) == number)
         ++*ret;
-    return sl_journal_status(s->journal, err);
+    return sl_journal_io_status(s->journal, err);
 }
 
 static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t index,
@@ -324,8 +325,8 @@ static const struct sl_source_kind JOURNAL_KIND = { .find_roll = find_roll,
                                                     .count_unknown_packs = report_skipped_rolls,
                                                     .free = free_source };
 
-sl_rc sl_source_open_journal(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
-                             struct sl_err *err)
+sl_rc sl_source_open_from_journal(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
+                                  struct sl_err *err)
 {
     struct journal_source *s = calloc(1, sizeof *s);
 
@@ -334,7 +335,7 @@ sl_rc sl_source_open_journal(struct sl *sl, struct sl_production *prod, struct s
                                   .listed_roll = SIZE_MAX,
                                   .examined_part = SIZE_MAX };
     SL_AUTO_FREE(source) *source = &s->base;
-    SL_TRY(sl_production_load_journal(sl, prod, false, &s->journal, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &s->journal, err));
     s->shards = (struct sl_journal_shards){ .source = source, .journal = s->journal };
     source->lacks_entries =
         s->journal->missing > sl_findings_given_up_entry_count(s->journal->findings);

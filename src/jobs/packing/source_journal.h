@@ -8,8 +8,8 @@
 #include "packing/source.h"
 
 /* Loads the journal, and lists its rolls. The caller owns *ret. */
-sl_rc sl_source_open_journal(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
-                             struct sl_err *err);
+sl_rc sl_source_open_from_journal(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
+                                  struct sl_err *err);
 
 /* Returns whether the roll is known to hold only proxy clips. */
 bool sl_source_holds_proxy_clips(const struct sl_roll *roll);

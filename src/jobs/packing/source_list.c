@@ -55,7 +55,7 @@ static int compare_numbers(uint64_t a, uint64_t b)
 
 /* ---- joining parts into rolls ---- */
 
-static sl_rc add_part(void *ctx, const struct sl_id *id, struct sl_err *err)
+static sl_rc add_part_from_packing_list(void *ctx, const struct sl_id *id, struct sl_err *err)
 {
     struct list_source *s = ctx;
     struct sl_packing_list list;
@@ -139,7 +139,7 @@ static sl_rc join_parts_into_rolls(struct list_source *s, struct sl_err *err)
     return SL_OK;
 }
 
-static void warn_of_gaps(const struct sl_source *s)
+static void warn_of_incomplete_packing_lists(const struct sl_source *s)
 {
     for (size_t i = 0; i < s->roll_count; i++)
         if (s->rolls[i].has_gaps)
@@ -151,7 +151,8 @@ static void warn_of_gaps(const struct sl_source *s)
 
 /* ---- reading a pack ---- */
 
-static sl_rc load_list(struct list_source *s, const struct listed_part *p, struct sl_err *err)
+static sl_rc load_packing_list_of_part(struct list_source *s, const struct listed_part *p,
+                                       struct sl_err *err)
 {
     if (s->loaded == p)
         return SL_OK;
@@ -162,8 +163,8 @@ static sl_rc load_list(struct list_source *s, const struct listed_part *p, struc
 }
 
 /* Loads the list that has an existing pack, and returns one shard for each keeper of that list. */
-static sl_rc look_up_pack(struct list_source *s, size_t roll, uint64_t pack,
-                          const struct sl_listed_shard **ret, struct sl_err *err)
+static sl_rc find_listed_shards_of_pack(struct list_source *s, size_t roll, uint64_t pack,
+                                        const struct sl_listed_shard **ret, struct sl_err *err)
 {
     size_t low = 0, high = s->part_count;
 
@@ -175,7 +176,7 @@ static sl_rc look_up_pack(struct list_source *s, size_t roll, uint64_t pack,
         else
             high = middle;
     }
-    SL_TRY(load_list(s, &s->parts[low], err));
+    SL_TRY(load_packing_list_of_part(s, &s->parts[low], err));
     *ret = s->list.shards + (size_t)(pack - s->parts[low].first_pack) * s->list.keeper_count;
     return SL_OK;
 }
@@ -186,7 +187,7 @@ static sl_rc get_pack_id(struct sl_source *base, size_t roll, uint64_t pack, str
 {
     const struct sl_listed_shard *shards = NULL;
 
-    SL_TRY(look_up_pack((struct list_source *)base, roll, pack, &shards, err));
+    SL_TRY(find_listed_shards_of_pack((struct list_source *)base, roll, pack, &shards, err));
     memcpy(ret->bytes, shards[0].name, sizeof ret->bytes);
     return SL_OK;
 }
@@ -197,7 +198,7 @@ static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t pa
     struct list_source *s = (struct list_source *)base;
     const struct sl_listed_shard *shards = NULL;
 
-    SL_TRY(look_up_pack(s, roll, pack, &shards, err));
+    SL_TRY(find_listed_shards_of_pack(s, roll, pack, &shards, err));
     *ret = s->list.manifest_in_pack ? s->loaded->first_pack + s->loaded->pack_count - 1 : pack;
     return SL_OK;
 }
@@ -220,10 +221,10 @@ static bool read_from_spool(struct list_source *s, const struct sl_source_shard 
 
     if (s->spool == NULL && sl_spool_open(prod->home, prod->vault, &s->spool, NULL) != SL_OK)
         return false;
-    return sl_spool_get(s->spool, &shard->keeper, false, &shard->name, s->buffer, ret, &group,
-                        NULL) == SL_OK ||
-           sl_spool_get(s->spool, &shard->keeper, true, &shard->name, s->buffer, ret, &group,
-                        NULL) == SL_OK;
+    return sl_spool_read_and_verify(s->spool, &shard->keeper, false, &shard->name, s->buffer, ret,
+                                    &group, NULL) == SL_OK ||
+           sl_spool_read_and_verify(s->spool, &shard->keeper, true, &shard->name, s->buffer, ret,
+                                    &group, NULL) == SL_OK;
 }
 
 /* Reads a shard from its keeper's disk, or else from the spool. *ret is empty if neither has a copy
@@ -267,7 +268,7 @@ static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t pack, sl_so
     if (s->buffer == NULL)
         s->buffer = malloc(SL_SPOOL_BUFFER_BYTES);
     SL_TRY(sl_check_alloc(s->buffer, err));
-    SL_TRY(look_up_pack(s, roll, pack, &listed, err));
+    SL_TRY(find_listed_shards_of_pack(s, roll, pack, &listed, err));
     for (size_t i = 0, keeper_index = 0; i < s->list.keeper_count && good < need; i++) {
         struct sl_source_shard shard = { s->list.keepers[i], { .kind = SL_OBJECT_SHARD } };
         struct sl_view bytes = { 0 };
@@ -280,7 +281,7 @@ static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t pack, sl_so
             SL_TRY(each(ctx, &shard, bytes, err));
             good++;
         } else if (is_still_connected(base, keeper_index)) {
-            sl_source_report_damage(base, keeper_index);
+            sl_source_warn_of_damaged_keeper(base, keeper_index);
         } else {
             absent |= 1u << keeper_index;
         }
@@ -304,13 +305,13 @@ static int compare_prefixes(const void *a, const void *b)
     return memcmp(a, b, PREFIX_BYTES);
 }
 
-static sl_rc collect_listed_prefixes(struct list_source *s, const struct sl_id *keeper,
-                                     struct sl_buf *ret, struct sl_err *err)
+static sl_rc collect_shard_name_prefixes(struct list_source *s, const struct sl_id *keeper,
+                                         struct sl_buf *ret, struct sl_err *err)
 {
     const struct sl_packing_list *list = &s->list;
 
     for (size_t part = 0; part < s->part_count; part++) {
-        SL_TRY(load_list(s, &s->parts[part], err));
+        SL_TRY(load_packing_list_of_part(s, &s->parts[part], err));
         for (size_t i = 0; i < (size_t)list->pack_count * list->keeper_count; i++)
             if (sl_id_equal(&list->keepers[i % list->keeper_count], keeper))
                 SL_TRY(
@@ -321,8 +322,8 @@ static sl_rc collect_listed_prefixes(struct list_source *s, const struct sl_id *
     return SL_OK;
 }
 
-static sl_rc count_if_unknown(void *ctx, const struct sl_object *name, uint64_t bytes,
-                              struct sl_err *err)
+static sl_rc count_shard_if_in_no_packing_list(void *ctx, const struct sl_object *name,
+                                               uint64_t bytes, struct sl_err *err)
 {
     struct unknown_count *count = ctx;
     const size_t listed = count->listed.len / PREFIX_BYTES;
@@ -345,13 +346,14 @@ static sl_rc count_unknown_packs(struct sl_source *base, uint64_t *ret, struct s
         struct sl_keeper *k = sl_source_get_keeper(base, i);
         if (k == NULL)
             continue;
-        SL_TRY(
-            collect_listed_prefixes((struct list_source *)base, &v->keepers[i].id, &listed, err));
+        SL_TRY(collect_shard_name_prefixes((struct list_source *)base, &v->keepers[i].id, &listed,
+                                           err));
         struct unknown_count count = { &base->prod->reporter, sl_buf_view(&listed), 0 };
-        const sl_rc rc = sl_keeper_list(k, SL_OBJECT_SHARD, count_if_unknown, &count, NULL, NULL);
+        const sl_rc rc = sl_keeper_list(k, SL_OBJECT_SHARD, count_shard_if_in_no_packing_list,
+                                        &count, NULL, NULL);
         SL_TRY(sl_reporter_check_cancelled(count.reporter, err));
         if (rc != SL_OK)
-            sl_source_report_damage(base, i);
+            sl_source_warn_of_damaged_keeper(base, i);
         max = count.shards > max ? count.shards : max;
     }
     *ret = max;
@@ -376,8 +378,8 @@ static const struct sl_source_kind LIST_SOURCE = { .get_pack_id = get_pack_id,
                                                    .count_unknown_packs = count_unknown_packs,
                                                    .free = free_list_source };
 
-sl_rc sl_source_open_lists(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
-                           struct sl_err *err)
+sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *prod,
+                                        struct sl_source **ret, struct sl_err *err)
 {
     struct list_source *s = calloc(1, sizeof *s);
     struct sl_err cause = { 0 };
@@ -388,11 +390,11 @@ sl_rc sl_source_open_lists(struct sl *sl, struct sl_production *prod, struct sl_
     *base = (struct sl_source){ .kind = &LIST_SOURCE, .sl = sl, .prod = prod };
     const sl_rc rc = sl_packing_lists_open(prod->home, prod->vault, false, &s->lists, &cause);
     if (rc == SL_OK)
-        SL_TRY(sl_packing_lists_visit(s->lists, add_part, s, err));
+        SL_TRY(sl_packing_lists_visit(s->lists, add_part_from_packing_list, s, err));
     else if (rc != SL_E_MISSING)
         return sl_fail(err, rc, "%s", cause.text);
     SL_TRY(join_parts_into_rolls(s, err));
-    warn_of_gaps(base);
+    warn_of_incomplete_packing_lists(base);
     *ret = SL_TAKE(base);
     return SL_OK;
 }

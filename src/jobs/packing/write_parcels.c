@@ -62,7 +62,8 @@ static sl_rc add_entries(struct open_parcel *parcel, struct sl_err *err)
 
     for (uint32_t i = 0; i < parcel->recorded->items; i++) {
         struct sl_recorded_entry *entry =
-            &run->record.entries[sl_parcel_record_get_item(&run->record, parcel->recorded, i)];
+            &run->record
+                 .entries[sl_parcel_record_pack_or_entry_at(&run->record, parcel->recorded, i)];
         const struct sl_object name = entry_name(entry);
         struct sl_err cause = { 0 };
         const sl_rc rc = sl_packing_read_entry(run, entry, &cause);
@@ -72,7 +73,7 @@ static sl_rc add_entries(struct open_parcel *parcel, struct sl_err *err)
             continue;
         }
         if (parcel->omitted.count == 0)
-            sl_packing_leave_out(run, &cause);
+            sl_packing_warn_and_count_omission(run, &cause);
         entry->is_owed = true;
         run->packed_keepers = 0;
         SL_TRY(sl_number_list_add(&parcel->omitted, i, err));
@@ -117,7 +118,7 @@ static sl_rc add_packs(struct open_parcel *parcel, struct sl_err *err)
         if (pack != NULL)
             sl_packing_leave_out_roll(run, roll, &cause);
         else if (parcel->omitted.count == 0)
-            sl_packing_leave_out(run, &cause);
+            sl_packing_warn_and_count_omission(run, &cause);
         sl_parcel_writer_drop_last(parcel->writer, parcel->pack_shards);
         SL_TRY(sl_number_list_add(&parcel->omitted, i, err));
     }
@@ -143,7 +144,7 @@ static sl_rc write_parcel(struct sl_packing *run, uint32_t number, struct sl_err
     __attribute__((cleanup(open_parcel_clear))) struct open_parcel parcel = { .run = run,
                                                                               .recorded =
                                                                                   recorded };
-    const struct sl_parcel_head head = sl_parcel_record_get_head(&run->record, number);
+    const struct sl_parcel_head head = sl_parcel_record_get_series_position(&run->record, number);
     const bool has_entries = recorded->roll == SL_PARCEL_RECORD_NO_ROLL;
     const bool was_written = sl_parcel_record_is_written(recorded);
     const size_t objects = (size_t)recorded->items * (has_entries ? 1u : run->prod.vault->need);
@@ -168,17 +169,17 @@ static sl_rc write_parcel(struct sl_packing *run, uint32_t number, struct sl_err
     return SL_OK;
 }
 
-static sl_rc write_queue(struct sl_packing *run, size_t *done, struct sl_err *err)
+static sl_rc write_queued_parcels(struct sl_packing *run, size_t *done, struct sl_err *err)
 {
     const size_t save_interval =
         1 + (run->record.pack_count + run->record.entry_count) / RECORD_ROWS_PER_PARCEL;
 
-    SL_TRY(sl_packing_create_folder(run, err));
+    SL_TRY(sl_packing_create_output_folder(run, err));
     while (*done < run->queue.count) {
         const uint32_t number = run->queue.at[*done];
         const uint64_t end = run->progress.done_bytes + sl_packing_parcel_bytes(run, number);
         if (*done % save_interval == 0) /* The first of these calls makes the plan durable. */
-            SL_TRY(sl_packing_save(run, err));
+            SL_TRY(sl_packing_save_parcel_record(run, err));
         SL_TRY(write_parcel(run, number, err));
         run->progress.done_bytes = end;
         run->progress.done_files = ++*done;
@@ -192,7 +193,7 @@ sl_rc sl_packing_write_parcels(struct sl_packing *run, struct sl_err *err)
     struct sl_err cause = { 0 };
     size_t done = 0;
 
-    const sl_rc rc = write_queue(run, &done, &cause);
+    const sl_rc rc = write_queued_parcels(run, &done, &cause);
     for (size_t i = done; i < run->queue.count; i++) {
         run->result->left_bytes += sl_packing_parcel_bytes(run, run->queue.at[i]);
         if (run->record.parcels[run->queue.at[i] - 1].roll == SL_PARCEL_RECORD_NO_ROLL)

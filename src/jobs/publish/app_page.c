@@ -22,7 +22,7 @@ sl_rc sl_app_page_write(struct sl *sl, const char *out, struct sl_app_page *ret,
                        _("this program was built without the app page\n"
                          "  install the Debian package, or run page/build and build the program "
                          "again"));
-    SL_TRY(sl_file_write(sl, out, page, err));
+    SL_TRY(sl_file_write_new(sl, out, page, err));
     sl_signers_fingerprint(page, ret->digits);
     sl_letter_sha256_hex(page, ret->sha256);
     return SL_OK;

@@ -178,8 +178,9 @@ static const char *parse_name_or_explain(const struct decryptor *decryptor, sl_r
     return NULL;
 }
 
-static sl_rc decrypt_name(const struct decryptor *decryptor,
-                          const struct sl_joint_encrypted_name *encrypted, struct sl_err *err)
+static sl_rc decrypt_name_and_add_signer(const struct decryptor *decryptor,
+                                         const struct sl_joint_encrypted_name *encrypted,
+                                         struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_JOINT_PLAIN_BYTES);
     uint8_t id[SL_SIGNER_ID_BYTES];
@@ -233,7 +234,7 @@ sl_rc sl_joint_signers_decrypt(struct sl *sl, const struct sl_production *prod, 
     SL_TRY(sl_age_identity_copy_secret(identity, &key, err));
     const struct decryptor decryptor = { sl, identity, key, ret, result };
     for (size_t i = 0; i < collected->count; i++)
-        SL_TRY(decrypt_name(&decryptor, &collected->names[i], err));
+        SL_TRY(decrypt_name_and_add_signer(&decryptor, &collected->names[i], err));
     qsort(ret->at, ret->count, sizeof *ret->at, compare_signers_by_name);
     for (unsigned id_digit = 0; id_digit < ANSWER_FILE_COUNT; id_digit++)
         SL_TRY(load_saved_answers(ret, id_digit, err));

@@ -56,7 +56,7 @@ static bool is_encrypted_name(struct sl_view file)
 /* LETTER-6: a copy in which one character was damaged still has the same ephemeral key or the same
  * final tag as the original. The two count once, but both are kept, because either may be the one
  * that decrypts. */
-static bool are_copies_of_one_name(const uint8_t *a, const uint8_t *b)
+static bool have_same_ephemeral_key_or_tag(const uint8_t *a, const uint8_t *b)
 {
     const size_t tag_offset = SL_JOINT_ENCRYPTED_BYTES - SL_AGE_TAG_BYTES;
 
@@ -84,7 +84,8 @@ static sl_rc append_encrypted_name(struct name_scan *scan, struct sl_view cipher
     return SL_OK;
 }
 
-static sl_rc count_encrypted_name(void *ctx, struct sl_view ciphertext, struct sl_err *err)
+static sl_rc count_and_collect_encrypted_name(void *ctx, struct sl_view ciphertext,
+                                              struct sl_err *err)
 {
     struct name_scan *scan = ctx;
     bool is_duplicate = false, is_identical = false;
@@ -96,7 +97,7 @@ static sl_rc count_encrypted_name(void *ctx, struct sl_view ciphertext, struct s
     }
     for (size_t i = 0; i < scan->collected->count && !is_identical; i++) {
         const uint8_t *earlier = scan->collected->names[i].ciphertext;
-        if (!are_copies_of_one_name(earlier, ciphertext.at))
+        if (!have_same_ephemeral_key_or_tag(earlier, ciphertext.at))
             continue;
         is_duplicate = true;
         is_identical = memcmp(earlier, ciphertext.at, ciphertext.len) == 0;
@@ -109,7 +110,7 @@ static sl_rc count_encrypted_name(void *ctx, struct sl_view ciphertext, struct s
 /* ---- scanning one file ---- */
 
 /* The files that `letter make` and `letter names` write may be in the same folder as the names. */
-static bool is_safelight_text_file(const char *path)
+static bool is_letter_or_signature_filename(const char *path)
 {
     const char *slash = strrchr(path, '/'), *dot = strrchr(path, '.');
     const char *name = slash != NULL ? slash + 1 : path;
@@ -120,7 +121,7 @@ static bool is_safelight_text_file(const char *path)
 
 /* Recognises one of our HTML pages by its content, under any file name. It must be skipped, because
  * its code contains the line with which an age file begins. */
-static bool is_safelight_page(struct sl_view file)
+static bool is_safelight_html_page(struct sl_view file)
 {
     static const char marker[] = "<script type=\"text/plain\" id=\"wasm\">";
 
@@ -140,8 +141,8 @@ static sl_rc read_scanned_file(const struct name_scan *scan, const struct stat *
     return sl_file_read(scan->folder.sl, scan->path, _("message"), ret, err);
 }
 
-static sl_rc scan_file_for_names(void *ctx, const char *path, const struct stat *st,
-                                 struct sl_err *err)
+static sl_rc collect_encrypted_names_in_file(void *ctx, const char *path, const struct stat *st,
+                                             struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_JOINT_FILE_MAX);
     struct name_scan *scan = ctx;
@@ -156,11 +157,11 @@ static sl_rc scan_file_for_names(void *ctx, const char *path, const struct stat 
         scan->counted->others++;
         return SL_OK;
     }
-    if (is_safelight_page(sl_buf_view(&file)))
+    if (is_safelight_html_page(sl_buf_view(&file)))
         return SL_OK;
     scan->found = scan->damaged = 0;
     SL_TRY(sl_text_for_each_age_file(sl_buf_view(&file), SL_JOINT_ENCRYPTED_BYTES,
-                                     count_encrypted_name, scan, err));
+                                     count_and_collect_encrypted_name, scan, err));
     scan->counted->damaged += scan->damaged;
     if (scan->damaged > 0)
         sl_log(
@@ -171,7 +172,7 @@ static sl_rc scan_file_for_names(void *ctx, const char *path, const struct stat 
                "  they were cut off or changed in transit: ask for them again, as files",
                scan->damaged),
             sl_printable(scan->path).text, scan->damaged);
-    if (scan->found > 0 || is_safelight_text_file(path))
+    if (scan->found > 0 || is_letter_or_signature_filename(path))
         return SL_OK;
     scan->counted->others++;
     sl_log(sl, SL_SAY_WARNING,
@@ -191,7 +192,7 @@ sl_rc sl_joint_collection_read(struct sl *sl, const char *folder,
 
     sl_rc rc = sl_release_folder_open(sl, folder, "letter", &scan.folder, err);
     if (rc == SL_OK)
-        rc = sl_release_folder_walk(&scan.folder, scan_file_for_names, &scan, err);
+        rc = sl_release_folder_walk(&scan.folder, collect_encrypted_names_in_file, &scan, err);
     sl_release_folder_clear(&scan.folder);
     return rc;
 }
@@ -239,10 +240,10 @@ sl_rc sl_joint_letter_file_read(struct sl *sl, const char *folder, const char *l
     return SL_OK;
 }
 
-sl_rc sl_joint_count_for_letter(struct sl *sl, const char *folder,
-                                const struct sl_joint_letter_file *letter,
-                                struct sl_joint_collection *collected, struct sl_joint_counted *ret,
-                                struct sl_err *err)
+sl_rc sl_joint_collect_and_require_names(struct sl *sl, const char *folder,
+                                         const struct sl_joint_letter_file *letter,
+                                         struct sl_joint_collection *collected,
+                                         struct sl_joint_counted *ret, struct sl_err *err)
 {
     SL_TRY(sl_joint_collection_read(sl, folder, collected, ret, err));
     ret->promised = letter->promise.min_names;
@@ -287,5 +288,5 @@ sl_rc sl_count_joint_names(struct sl *sl, const struct sl_joint_count *job,
     *ret = (struct sl_joint_counted){ 0 };
     SL_TRY(sl_joint_letter_file_read(sl, job->folder, job->letter, &letter, err));
     SL_TRY(verify_letter_signatures(sl, letter.path, job->voice, ret->voice_digits, err));
-    return sl_joint_count_for_letter(sl, job->folder, &letter, &collected, ret, err);
+    return sl_joint_collect_and_require_names(sl, job->folder, &letter, &collected, ret, err);
 }

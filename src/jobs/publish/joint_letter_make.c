@@ -69,9 +69,9 @@ static sl_rc read_letter_text(struct sl *sl, struct sl_letter_builder *builder, 
     return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
 }
 
-static sl_rc check_locker_is_suitable(const struct sl_vault *v, struct sl_err *err)
+static sl_rc require_single_locked_locker(const struct sl_vault *v, struct sl_err *err)
 {
-    SL_TRY(sl_joint_check_production(v, err));
+    SL_TRY(sl_joint_require_one_quorum_locker(v, err));
     if (v->locker_identities[0] == NULL)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
@@ -98,15 +98,16 @@ static sl_rc refuse_different_letter(struct sl *sl, const char *path, struct sl_
 
 /* Every error in the letter is detected here, before a signers file is created or any trustee is
  * asked to sign. */
-static sl_rc compose_letter(struct sl *sl, struct sl_letter_builder *builder,
-                            struct sl_joint_made *ret, struct sl_err *err)
+static sl_rc read_and_validate_joint_letter(struct sl *sl, struct sl_letter_builder *builder,
+                                            struct sl_joint_made *ret, struct sl_err *err)
 {
     struct sl_joint_promise promise = { .min_names = builder->job->names };
 
     SL_TRY(read_letter_text(sl, builder, err));
-    SL_TRY(sl_production_open_as(sl, &builder->job->at, 0, &builder->collector.prod, err));
+    SL_TRY(
+        sl_production_open_requiring_role(sl, &builder->job->at, 0, &builder->collector.prod, err));
     const struct sl_vault *v = builder->collector.prod.vault;
-    SL_TRY(check_locker_is_suitable(v, err));
+    SL_TRY(require_single_locked_locker(v, err));
     (void)snprintf(ret->locker, sizeof ret->locker, "%s", v->lockers[0].alias);
     promise.recipient = v->lockers[0].recipient;
     SL_TRY(sl_buf_put(&builder->letter, sl_view_of("\n"), err));
@@ -216,11 +217,12 @@ static sl_rc refuse_exposed_locker(struct sl_sign_collector *collector, struct s
                   _("the key of locker '%s' may be stolen, so a thief could read the names\n"
                     "  create a new production for a new letter"),
                   collector->prod.vault->lockers[0].alias);
-    return sl_fail_kind(err, SL_E_REFUSED, "locker-exposed");
+    return sl_set_error_kind(err, SL_E_REFUSED, "locker-exposed");
 }
 
 /* Nobody should encrypt their name to a locker that the trustees may be unable to unlock. */
-static void warn_if_unlock_may_fail(struct sl *sl, const struct sl_sign_collector *collector)
+static void warn_if_too_few_trustees_accepted(struct sl *sl,
+                                              const struct sl_sign_collector *collector)
 {
     char reason[SL_LOCKER_WARNING_SIZE] = "";
 
@@ -253,7 +255,7 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
         return sl_fail(
             err, SL_E_USAGE,
             _("specify where to write the letter and the page on which people sign it: --out DIR"));
-    SL_TRY(compose_letter(sl, &builder, ret, err));
+    SL_TRY(read_and_validate_joint_letter(sl, &builder, ret, err));
 
     /* A production that was set up for this letter has no signers file yet, so it is created
      * here. */
@@ -261,7 +263,7 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
                                     &builder.verify_page, &signers_result, err));
     sl_signers_fingerprint(sl_buf_view(&builder.signers_file), ret->voice_digits);
     SL_TRY(refuse_exposed_locker(&builder.collector, err));
-    warn_if_unlock_may_fail(sl, &builder.collector);
+    warn_if_too_few_trustees_accepted(sl, &builder.collector);
     if (!job->dry_run)
         SL_TRY(write_letter_files(sl, &builder, err));
 

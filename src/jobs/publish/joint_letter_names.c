@@ -23,8 +23,8 @@ static unsigned answer_priority(enum sl_joint_answer answer)
 
 /* LETTER-8: among similar names, one that is kept on the letter is preferred, because keeping both
  * could list one person twice. */
-static void find_similar_signer(const struct sl_joint_signers *signers,
-                                struct sl_joint_signer *signer)
+static void mark_possible_duplicate_signer(const struct sl_joint_signers *signers,
+                                           struct sl_joint_signer *signer)
 {
     const struct sl_joint_line *similar = NULL;
 
@@ -48,11 +48,12 @@ static unsigned count_remaining_signers(const struct sl_joint_signers *signers)
     return count;
 }
 
-static void count_answers(const struct sl_joint_signers *signers, struct sl_joint_named *ret)
+static void mark_duplicates_and_count_answers(const struct sl_joint_signers *signers,
+                                              struct sl_joint_named *ret)
 {
     for (size_t i = 0; i < signers->count; i++) {
         const struct sl_joint_line *line = &signers->at[i].line;
-        find_similar_signer(signers, &signers->at[i]);
+        mark_possible_duplicate_signer(signers, &signers->at[i]);
         ++*(line->answer == SL_JOINT_WAITS    ? &ret->waiting
             : line->answer == SL_JOINT_STRUCK ? &ret->struck
             : line->twice                     ? &ret->twice
@@ -110,8 +111,8 @@ static sl_rc set_answer_for_ids(const struct sl_joint_signers *signers,
     return SL_OK;
 }
 
-static sl_rc apply_answer_options(const struct sl_joint_signers *signers,
-                                  const struct sl_joint_names *job, struct sl_err *err)
+static sl_rc apply_keep_and_strike_options(const struct sl_joint_signers *signers,
+                                           const struct sl_joint_names *job, struct sl_err *err)
 {
     SL_TRY(set_answer_for_ids(signers, &job->keep, SL_JOINT_KEPT, err));
     SL_TRY(set_answer_for_ids(signers, &job->another, SL_JOINT_ANOTHER, err));
@@ -127,16 +128,16 @@ static sl_rc apply_answer_options(const struct sl_joint_signers *signers,
 /* The first pass asks about undecided names, and the second about kept names that may be
  * duplicates. It stops once too few names remain for the letter to be published, so that nobody is
  * contacted in vain. */
-static sl_rc prompt_for_answers(const struct sl_joint_signers *signers,
-                                const struct sl_joint_names *job, unsigned promised,
-                                struct sl_err *err)
+static sl_rc ask_which_signers_to_keep(const struct sl_joint_signers *signers,
+                                       const struct sl_joint_names *job, unsigned promised,
+                                       struct sl_err *err)
 {
     for (size_t step = 0; step < 2 * signers->count && count_remaining_signers(signers) >= promised;
          step++) {
         bool first_pass = step < signers->count;
         struct sl_joint_signer *signer = &signers->at[first_pass ? step : step - signers->count];
         enum sl_joint_answer answer = signer->line.answer;
-        find_similar_signer(signers, signer);
+        mark_possible_duplicate_signer(signers, signer);
         if (first_pass ? answer != SL_JOINT_WAITS : !signer->line.twice)
             continue;
         SL_TRY(job->ask(job->who, &signer->line, &answer, err));
@@ -196,7 +197,7 @@ static sl_rc write_name_list(struct sl *sl, const struct sl_joint_signers *signe
     free(names);
     SL_TRY(rc);
     SL_TRY(strcmp(out, "-") == 0
-               ? sl_file_write(sl, out, sl_buf_view(&text), err)
+               ? sl_file_write_new(sl, out, sl_buf_view(&text), err)
                : sl_letter_write_if_missing(sl, out, sl_buf_view(&text), &existed, err));
     if (text.len > SL_LETTER_MAX)
         sl_log(sl, SL_SAY_WARNING,
@@ -238,17 +239,18 @@ sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
      * letter, which also fixes the minimum number of signers. */
     *ret = (struct sl_joint_named){ 0 };
     SL_TRY(sl_joint_letter_file_read(sl, job->folder, job->letter, &letter, err));
-    SL_TRY(sl_joint_count_for_letter(sl, job->folder, &letter, &collected, &ret->counted, err));
+    SL_TRY(sl_joint_collect_and_require_names(sl, job->folder, &letter, &collected, &ret->counted,
+                                              err));
     const unsigned promised = letter.promise.min_names;
-    SL_TRY(sl_production_open_as(sl, &job->at, 0, &prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
     SL_TRY(find_letter_locker(&prod, &letter, &locker, err));
     SL_TRY(sl_joint_signers_decrypt(sl, &prod, locker, &letter, &collected, &signers, ret, err));
 
     /* People ask each signer to confirm. The program only records the answers. */
-    SL_TRY(apply_answer_options(&signers, job, err));
+    SL_TRY(apply_keep_and_strike_options(&signers, job, err));
     if (job->ask != NULL)
-        SL_TRY(prompt_for_answers(&signers, job, promised, err));
-    count_answers(&signers, ret);
+        SL_TRY(ask_which_signers_to_keep(&signers, job, promised, err));
+    mark_duplicates_and_count_answers(&signers, ret);
     for (size_t i = 0; job->each != NULL && i < signers.count; i++)
         SL_TRY(job->each(job->who, &signers.at[i].line, err));
 

@@ -29,7 +29,7 @@ int sl_joint_find_locker(const struct sl_vault *v, const struct sl_age_recipient
 
 /* If too few people sign a joint letter, its trustees delete their key folders. So no film may
  * depend on the same production. */
-sl_rc sl_joint_check_production(const struct sl_vault *v, struct sl_err *err)
+sl_rc sl_joint_require_one_quorum_locker(const struct sl_vault *v, struct sl_err *err)
 {
     if (v->locker_count == 1 && v->quorum_bytes > 0)
         return SL_OK;
@@ -38,8 +38,8 @@ sl_rc sl_joint_check_production(const struct sl_vault *v, struct sl_err *err)
                      "  create one: safelight init NAME --locker names --trustee CONTACT ..."));
 }
 
-sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_joint_promise *promise,
-                            struct sl_err *err)
+sl_rc sl_joint_check_letter_locker_key(const struct sl_vault *v,
+                                       const struct sl_joint_promise *promise, struct sl_err *err)
 {
     /* LETTER-4: the key in the letter must be that of this production's locker. */
     if (sl_joint_find_locker(v, &promise->recipient) < 0)
@@ -48,13 +48,13 @@ sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_joint_prom
             _("the signers' names will be encrypted with the key in the letter's last line, which "
               "is not your locker's key, so somebody else could read every name\n"
               "  tell the other trustees"));
-    return sl_joint_check_production(v, err);
+    return sl_joint_require_one_quorum_locker(v, err);
 }
 
-sl_rc sl_joint_list_check(const struct sl_vault *v, const struct sl_joint_list *list,
-                          const struct sl_joint_promise *promise, struct sl_err *err)
+sl_rc sl_joint_check_list_keeps_promise(const struct sl_vault *v, const struct sl_joint_list *list,
+                                        const struct sl_joint_promise *promise, struct sl_err *err)
 {
-    SL_TRY(sl_joint_letter_check(v, promise, err));
+    SL_TRY(sl_joint_check_letter_locker_key(v, promise, err));
     SL_TRY(sl_joint_check_enough_names(list->name_count, promise->min_names, err));
     /* LETTER-11: the list must state the same minimum number of signers as its letter. */
     if (list->promised == promise->min_names)
@@ -197,9 +197,9 @@ static sl_rc find_promise_in_journal(struct sl_journal *j,
     return SL_E_MISSING;
 }
 
-sl_rc sl_joint_list_check_in_home(const struct sl_production *prod, struct sl_journal *j,
-                                  const struct sl_signers_state *signers_state,
-                                  const struct sl_joint_list *list, struct sl_err *err)
+sl_rc sl_joint_check_list_against_letter(const struct sl_production *prod, struct sl_journal *j,
+                                         const struct sl_signers_state *signers_state,
+                                         const struct sl_joint_list *list, struct sl_err *err)
 {
     struct sl_joint_promise promise = { 0 };
     struct sl_err cause = { 0 };
@@ -219,7 +219,7 @@ sl_rc sl_joint_list_check_in_home(const struct sl_production *prod, struct sl_jo
             signers_state->own_number);
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", cause.text);
-    SL_TRY(sl_joint_list_check(prod->vault, list, &promise, err));
+    SL_TRY(sl_joint_check_list_keeps_promise(prod->vault, list, &promise, err));
     SL_TRY(raise_min_names_from_home(prod, 0, &highest, err));
     /* LETTER-9: the list must also reach the highest minimum in any letter that this trustee
      * signed. */
@@ -242,8 +242,9 @@ sl_rc sl_joint_check_name_count(unsigned collected, unsigned promised, sl_rc too
                    collected, promised);
 }
 
-sl_rc sl_joint_check_before_unlock(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                   int locker, const char *folder, struct sl_err *err)
+sl_rc sl_joint_require_names_to_unlock(struct sl *sl, struct sl_production *prod,
+                                       struct sl_journal *j, int locker, const char *folder,
+                                       struct sl_err *err)
 {
     SL_AUTO_CLEAR(joint_collection) collected = { 0 };
     const struct sl_journal_entry *e = NULL;

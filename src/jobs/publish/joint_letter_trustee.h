@@ -13,21 +13,21 @@
 /* Returns the index of the locker with this public key, or -1. */
 int sl_joint_find_locker(const struct sl_vault *v, const struct sl_age_recipient *recipient);
 /* Returns SL_E_REFUSED if the production is not suitable for a joint letter. */
-sl_rc sl_joint_check_production(const struct sl_vault *v, struct sl_err *err);
+sl_rc sl_joint_require_one_quorum_locker(const struct sl_vault *v, struct sl_err *err);
 
 /* Checks whether a trustee of this production may sign a joint letter with that last line. No I/O:
  * safelight.html also calls this. */
-sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_joint_promise *promise,
-                            struct sl_err *err);
+sl_rc sl_joint_check_letter_locker_key(const struct sl_vault *v,
+                                       const struct sl_joint_promise *promise, struct sl_err *err);
 /* Does the same for a list of names, given the last line of the signed letter that the list refers
  * to. */
-sl_rc sl_joint_list_check(const struct sl_vault *v, const struct sl_joint_list *list,
-                          const struct sl_joint_promise *promise, struct sl_err *err);
+sl_rc sl_joint_check_list_keeps_promise(const struct sl_vault *v, const struct sl_joint_list *list,
+                                        const struct sl_joint_promise *promise, struct sl_err *err);
 /* Does the same in a home, and looks up the letter itself: this trustee must have signed it, or the
  * journal must have enough signatures by the trustees in `signers_state`. `j` may be NULL. */
-sl_rc sl_joint_list_check_in_home(const struct sl_production *prod, struct sl_journal *j,
-                                  const struct sl_signers_state *signers_state,
-                                  const struct sl_joint_list *list, struct sl_err *err);
+sl_rc sl_joint_check_list_against_letter(const struct sl_production *prod, struct sl_journal *j,
+                                         const struct sl_signers_state *signers_state,
+                                         const struct sl_joint_list *list, struct sl_err *err);
 /* Stores the letter's promise in the home. Call it before this trustee signs the joint letter with
  * that hash. */
 sl_rc sl_joint_save_promise(const struct sl_production *prod,
@@ -40,5 +40,6 @@ sl_rc sl_joint_check_name_count(unsigned collected, unsigned promised, sl_rc too
 /* Call this before approving a request for that locker (-1 if this home does not have it). Returns
  * SL_E_REFUSED if a letter was signed for the locker and `folder` (may be NULL) has fewer names
  * than the letter promises. `j` may be NULL. */
-sl_rc sl_joint_check_before_unlock(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                   int locker, const char *folder, struct sl_err *err);
+sl_rc sl_joint_require_names_to_unlock(struct sl *sl, struct sl_production *prod,
+                                       struct sl_journal *j, int locker, const char *folder,
+                                       struct sl_err *err);

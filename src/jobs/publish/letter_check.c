@@ -120,7 +120,7 @@ static sl_rc verify_letter(struct sl *sl, const struct sl_letter_check *job,
     warn_if_misleading_text(sl, sl_buf_view(&letter));
     if (ret->filed)
         return SL_OK;
-    sl_verify_describe_unconfirmed(sl_buf_view(&signers_text), ret->sentence);
+    sl_verify_advise_fingerprint_check(sl_buf_view(&signers_text), ret->sentence);
     return sl_fail(err, SL_E_UNSAFE, "%s", ret->sentence);
 }
 

@@ -55,14 +55,14 @@ sl_rc sl_letter_read_normalised(struct sl *sl, const char *path, struct sl_buf *
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
 
     SL_TRY(sl_letter_read_as_utf8(sl, path, &file, err));
-    return sl_letter_normalise(sl_buf_view(&file), ret, normalised, err);
+    return sl_letter_normalise_line_endings(sl_buf_view(&file), ret, normalised, err);
 }
 
 sl_rc sl_letter_normalise_signers(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
-    SL_TRY(sl_text_normalise_file(file, &plain, err));
+    SL_TRY(sl_text_normalise_utf8_and_spaces(file, &plain, err));
     for (struct sl_view rest = sl_buf_view(&plain); rest.len > 0;) {
         struct sl_view line = sl_view_until(&rest, '\n');
         /* A signers file has no empty lines, so any that were added are dropped. */
@@ -234,7 +234,7 @@ sl_rc sl_letter_write_if_missing(struct sl *sl, const char *path, struct sl_view
                                  bool *existed, struct sl_err *err)
 {
     *existed = sl_letter_file_equals(sl, path, bytes);
-    return *existed ? SL_OK : sl_file_write(sl, path, bytes, err);
+    return *existed ? SL_OK : sl_file_write_new(sl, path, bytes, err);
 }
 
 sl_rc sl_letter_write_signature(struct sl *sl, const char *path,

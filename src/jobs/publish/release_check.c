@@ -223,8 +223,8 @@ static sl_rc verify_release_files(struct release_verifier *verifier, struct sl_e
 
 /* ---- withdrawals ---- */
 
-static sl_rc check_for_withdrawal(struct release_verifier *verifier, struct sl_view list,
-                                  struct sl_err *err)
+static sl_rc tally_withdrawal_signatures(struct release_verifier *verifier, struct sl_view list,
+                                         struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
     struct sl_release_withdrawal_votes votes;
@@ -242,7 +242,7 @@ static sl_rc check_for_withdrawal(struct release_verifier *verifier, struct sl_v
 
 /* TEXT-4: the title and other details are not shown if the signers file arrived with the film,
  * because anybody could have made that file. */
-static void copy_film_details(const struct release_verifier *verifier)
+static void copy_film_details_if_trusted(const struct release_verifier *verifier)
 {
     struct sl_release_checked *ret = verifier->ret;
 
@@ -256,7 +256,7 @@ static void copy_film_details(const struct release_verifier *verifier)
                        verifier->list->contacts[i]);
 }
 
-static sl_rc fill_check_result(struct release_verifier *verifier, struct sl_err *err)
+static sl_rc fill_result_and_give_verdict(struct release_verifier *verifier, struct sl_err *err)
 {
     struct sl_release_checked *ret = verifier->ret;
     struct sl_release_facts *facts = &verifier->facts;
@@ -294,10 +294,10 @@ static sl_rc verify_release(struct release_verifier *verifier,
         SL_TRY(sl_release_new(&verifier->list, err));
         SL_TRY(sl_release_read(sl_buf_view(&text), verifier->list, err));
         SL_TRY(verify_release_files(verifier, err));
-        SL_TRY(check_for_withdrawal(verifier, sl_buf_view(&text), err));
-        copy_film_details(verifier);
+        SL_TRY(tally_withdrawal_signatures(verifier, sl_buf_view(&text), err));
+        copy_film_details_if_trusted(verifier);
     }
-    return fill_check_result(verifier, err);
+    return fill_result_and_give_verdict(verifier, err);
 }
 
 sl_rc sl_check_release(struct sl *sl, const struct sl_release_check *job,

@@ -21,17 +21,17 @@ struct comparison {
     bool has_unchecked_page;
 };
 
-static sl_rc compare_listed_file(struct comparison *cmp, const struct sl_release_file *f,
-                                 struct sl_err *err)
+static sl_rc require_file_matches_listed_hash(struct comparison *cmp,
+                                              const struct sl_release_file *f, struct sl_err *err)
 {
     uint8_t actual[SL_SHA256_BYTES];
 
     sl_rc rc = sl_release_folder_hash_file(&cmp->folder, f->path, NULL, actual, err);
     /* The files that `release make` adds are not part of the film, and a copy that was watched
      * earlier does not have them. */
-    if (rc == SL_E_MISSING && sl_release_is_extra_file(f, cmp->signers_text))
+    if (rc == SL_E_MISSING && sl_release_is_generated_file(f, cmp->signers_text))
         return SL_OK;
-    if (rc == SL_E_MISSING && sl_release_is_uncheckable_page(f, cmp->signers_text)) {
+    if (rc == SL_E_MISSING && sl_release_is_uncheckable_voice_html(f, cmp->signers_text)) {
         cmp->has_unchecked_page = true;
         return SL_OK;
     }
@@ -80,13 +80,13 @@ static sl_rc compare_folder_with_list(struct comparison *cmp, struct sl_err *err
     SL_TRY(sl_release_folder_walk(&cmp->folder, refuse_unlisted_file, cmp, err));
     cmp->folder.progress.all_files = cmp->list->file_count;
     for (size_t i = 0; i < cmp->list->file_count; i++)
-        SL_TRY(compare_listed_file(cmp, &cmp->list->files[i], err));
+        SL_TRY(require_file_matches_listed_hash(cmp, &cmp->list->files[i], err));
     if (cmp->has_unchecked_page) {
         (void)sl_fail(err, SL_E_REFUSED,
                       _("the film's files match, but the release also includes 'voice.html', which "
                         "this build of Safelight cannot check\n"
                         "  ask a trustee who has the installed program to compare too"));
-        return sl_fail_kind(err, SL_E_REFUSED, "page-unchecked");
+        return sl_set_error_kind(err, SL_E_REFUSED, "page-unchecked");
     }
     sl_log(cmp->folder.sl, SL_SAY_INFO,
            _("the files to be released are exactly those of the film in '%s'"),

@@ -42,7 +42,7 @@ static bool has_name_and_content(const struct sl_release_file *f, const char *na
     return strcmp(f->path, name) == 0 && sl_constant_time_equal(hash, f->sha256, sizeof hash);
 }
 
-bool sl_release_is_extra_file(const struct sl_release_file *f, struct sl_view signers_text)
+bool sl_release_is_generated_file(const struct sl_release_file *f, struct sl_view signers_text)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
 
@@ -52,7 +52,8 @@ bool sl_release_is_extra_file(const struct sl_release_file *f, struct sl_view si
             has_name_and_content(f, "voice.html", sl_buf_view(&page)));
 }
 
-bool sl_release_is_uncheckable_page(const struct sl_release_file *f, struct sl_view signers_text)
+bool sl_release_is_uncheckable_voice_html(const struct sl_release_file *f,
+                                          struct sl_view signers_text)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
 

@@ -11,7 +11,8 @@
 struct sl_view sl_release_read_me_text(void);
 /* Returns true if `f` is one of these three files, byte for byte as this program writes it for that
  * VOICE.txt. */
-bool sl_release_is_extra_file(const struct sl_release_file *f, struct sl_view signers_text);
+bool sl_release_is_generated_file(const struct sl_release_file *f, struct sl_view signers_text);
 /* Returns true if `f` is named like the page, and this program cannot write the page to compare it
  * with. The app does not contain that page. */
-bool sl_release_is_uncheckable_page(const struct sl_release_file *f, struct sl_view signers_text);
+bool sl_release_is_uncheckable_voice_html(const struct sl_release_file *f,
+                                          struct sl_view signers_text);

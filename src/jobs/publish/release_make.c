@@ -113,8 +113,8 @@ static bool is_leftover_part_file(const char *path)
 }
 
 /* RELEASE-1: the list names every file except the texts about the release and their signatures. */
-static sl_rc add_file_to_list(void *ctx, const char *path, const struct stat *st,
-                              struct sl_err *err)
+static sl_rc add_file_to_release_list(void *ctx, const char *path, const struct stat *st,
+                                      struct sl_err *err)
 {
     struct release_builder *builder = ctx;
     struct sl_release *r = builder->list;
@@ -127,7 +127,7 @@ static sl_rc add_file_to_list(void *ctx, const char *path, const struct stat *st
                            ? _("'%s' is a link: replace it with the file itself, or remove it")
                            : _("'%s' is not a regular file: remove it"),
                        sl_printable(path).text);
-    SL_TRY(sl_release_path_check(sl_view_of(path), err));
+    SL_TRY(sl_release_check_portable_path(sl_view_of(path), err));
     if (r->file_count == SL_RELEASE_FILES_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("a release can have at most %u files, and this folder has more: pack many "
@@ -154,7 +154,7 @@ static sl_rc set_film_details(struct sl_release *r, const struct sl_release_make
         (void)sl_fail(
             err, SL_E_USAGE,
             _("specify the film and the cut (the version of the edit): --film TITLE --cut TEXT"));
-        return sl_fail_kind(err, SL_E_USAGE, "no-title");
+        return sl_set_error_kind(err, SL_E_USAGE, "no-title");
     }
     if (job->contact_count > SL_RELEASE_CONTACTS_MAX)
         return sl_fail(err, SL_E_USAGE, _("a release can name at most %u contacts"),
@@ -182,15 +182,15 @@ static sl_rc set_film_details(struct sl_release *r, const struct sl_release_make
 }
 
 /* Returns SL_E_USAGE if a different file already has that name. */
-static sl_rc write_extra_file(struct release_builder *builder, const char *name,
-                              struct sl_view text, struct sl_err *err)
+static sl_rc write_generated_release_file(struct release_builder *builder, const char *name,
+                                          struct sl_view text, struct sl_err *err)
 {
     char path[SL_PATH_MAX + 1];
 
     SL_TRY(sl_release_folder_path(&builder->folder, name, path, err));
     if (!sl_letter_file_equals(builder->folder.sl, path, text))
         SL_TRY(builder->job->dry_run ? sl_file_must_be_new(builder->folder.sl, path, err)
-                                     : sl_file_write(builder->folder.sl, path, text, err));
+                                     : sl_file_write_new(builder->folder.sl, path, text, err));
     builder->extra_files[builder->extra_count++] = name;
     return SL_OK;
 }
@@ -213,7 +213,7 @@ static sl_rc write_verification_page(struct release_builder *builder, struct sl_
                  "release does not include it"));
         return SL_OK;
     }
-    sl_rc rc = write_extra_file(builder, "voice.html", sl_buf_view(&page), err);
+    sl_rc rc = write_generated_release_file(builder, "voice.html", sl_buf_view(&page), err);
     return rc != SL_E_USAGE
                ? rc
                : sl_fail(err, rc,
@@ -252,7 +252,7 @@ static sl_rc write_handover_signatures(struct release_builder *builder, struct s
 
 /* A release that was started before the trustees were replaced still belongs to the trustees of
  * that time. */
-static sl_rc select_signing_trustees(struct release_builder *builder, struct sl_err *err)
+static sl_rc pick_signers_and_write_handover(struct release_builder *builder, struct sl_err *err)
 {
     uint32_t current_epoch = builder->collector.signers_state.quorum.epoch;
 
@@ -267,15 +267,15 @@ static sl_rc select_signing_trustees(struct release_builder *builder, struct sl_
 
 /* These files are for recipients who have no signers file. Anybody who was given one earlier uses
  * that one. */
-static sl_rc write_extra_files(struct release_builder *builder, struct sl_err *err)
+static sl_rc write_signers_page_and_read_me(struct release_builder *builder, struct sl_err *err)
 {
-    sl_rc rc = write_extra_file(builder, "VOICE.txt",
-                                sl_buf_view(&builder->collector.signers_state.file), err);
+    sl_rc rc = write_generated_release_file(
+        builder, "VOICE.txt", sl_buf_view(&builder->collector.signers_state.file), err);
     if (rc == SL_E_USAGE)
         return sl_fail(err, rc, _("'VOICE.txt' is not the film-makers' signers file: remove it"));
     SL_TRY(rc);
     SL_TRY(write_verification_page(builder, err));
-    rc = write_extra_file(builder, "READ-ME.txt", sl_release_read_me_text(), err);
+    rc = write_generated_release_file(builder, "READ-ME.txt", sl_release_read_me_text(), err);
     /* A different READ-ME.txt is the film-makers' own, and is kept. */
     return rc == SL_E_USAGE ? SL_OK : rc;
 }
@@ -283,9 +283,9 @@ static sl_rc write_extra_files(struct release_builder *builder, struct sl_err *e
 /* ---- hashing and searching the files in one pass ---- */
 
 /* RELEASE-2: a private name in a file is an error, or only a warning with --although. */
-static sl_rc report_private_name_match(const struct release_builder *builder, const char *path,
-                                       const struct sl_release_folder_search *search,
-                                       struct sl_err *err)
+static sl_rc fail_or_warn_of_private_name(const struct release_builder *builder, const char *path,
+                                          const struct sl_release_folder_search *search,
+                                          struct sl_err *err)
 {
     if (search->found == NULL)
         return SL_OK;
@@ -342,7 +342,7 @@ static void round_mtime_or_warn(struct release_builder *builder, const char *pat
            cause.text);
 }
 
-static bool is_extra_file(const struct release_builder *builder, const char *path)
+static bool is_generated_release_file(const struct release_builder *builder, const char *path)
 {
     for (unsigned i = 0; i < builder->extra_count; i++)
         if (strcmp(builder->extra_files[i], path) == 0)
@@ -350,17 +350,17 @@ static bool is_extra_file(const struct release_builder *builder, const char *pat
     return false;
 }
 
-static sl_rc hash_and_search_files(struct release_builder *builder, struct sl_err *err)
+static sl_rc hash_and_scan_for_private_names(struct release_builder *builder, struct sl_err *err)
 {
     for (size_t i = 0; i < builder->list->file_count; i++) {
         struct sl_release_file *f = &builder->list->files[i];
         struct sl_release_folder_search search = { .private_names = &builder->private_names };
-        if (!is_extra_file(builder, f->path))
+        if (!is_generated_release_file(builder, f->path))
             SL_TRY(check_path_for_private_names(builder, f->path, err));
-        SL_TRY(sl_release_folder_hash_file(&builder->folder, f->path,
-                                           is_extra_file(builder, f->path) ? NULL : &search,
-                                           f->sha256, err));
-        SL_TRY(report_private_name_match(builder, f->path, &search, err));
+        SL_TRY(sl_release_folder_hash_file(
+            &builder->folder, f->path, is_generated_release_file(builder, f->path) ? NULL : &search,
+            f->sha256, err));
+        SL_TRY(fail_or_warn_of_private_name(builder, f->path, &search, err));
         round_mtime_or_warn(builder, f->path);
     }
     sl_log(builder->folder.sl, SL_SAY_INFO,
@@ -376,24 +376,24 @@ static sl_rc write_release_list(struct release_builder *builder, struct sl_err *
     char path[SL_PATH_MAX + 1];
 
     SL_TRY(sl_release_folder_path(&builder->folder, SL_RELEASE_LIST_FILE, path, err));
-    SL_TRY(sl_file_write(builder->folder.sl, path, sl_buf_view(&builder->text), err));
+    SL_TRY(sl_file_write_new(builder->folder.sl, path, sl_buf_view(&builder->text), err));
     builder->ret->written = true;
     return SL_OK;
 }
 
-static sl_rc start_new_release(struct release_builder *builder, struct sl_err *err)
+static sl_rc hash_files_into_new_release_list(struct release_builder *builder, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) trial_text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
 
     SL_TRY(set_film_details(builder->list, builder->job, err));
-    SL_TRY(write_extra_files(builder, err));
-    SL_TRY(sl_release_folder_walk(&builder->folder, add_file_to_list, builder, err));
+    SL_TRY(write_signers_page_and_read_me(builder, err));
+    SL_TRY(sl_release_folder_walk(&builder->folder, add_file_to_release_list, builder, err));
     qsort(builder->list->files, builder->list->file_count, sizeof *builder->list->files,
           compare_files_by_path);
     /* Encoding the list now finds errors in it before hours are spent reading the files. */
     SL_TRY(sl_release_write(builder->list, &trial_text, err));
     SL_TRY(collect_private_names(&builder->collector, builder->job, &builder->private_names, err));
-    SL_TRY(hash_and_search_files(builder, err));
+    SL_TRY(hash_and_scan_for_private_names(builder, err));
     SL_TRY(sl_release_write(builder->list, &builder->text, err));
     return builder->job->dry_run || builder->job->if_silent > 0 ? SL_OK
                                                                 : write_release_list(builder, err);
@@ -406,7 +406,7 @@ static bool option_differs(const char *given, const char *stored)
     return given != NULL && strcmp(given, stored) != 0;
 }
 
-static sl_rc resume_release(struct release_builder *builder, struct sl_err *err)
+static sl_rc load_existing_release_list(struct release_builder *builder, struct sl_err *err)
 {
     const struct sl_release_make *job = builder->job;
     const struct sl_release *r = builder->list;
@@ -564,11 +564,12 @@ static sl_rc make_release(struct release_builder *builder, struct sl_err *err)
                        _("no keeper answers, so the trustees cannot be sent your request to sign "
                          "the release if your check-ins stop: nothing was written"));
     SL_TRY(sl_release_new(&builder->list, err));
-    SL_TRY(resuming ? resume_release(builder, err) : start_new_release(builder, err));
+    SL_TRY(resuming ? load_existing_release_list(builder, err)
+                    : hash_files_into_new_release_list(builder, err));
     builder->ret->files = builder->list->file_count;
     if (resuming)
         SL_TRY(verify_files_unchanged(builder, false, err));
-    SL_TRY(select_signing_trustees(builder, err));
+    SL_TRY(pick_signers_and_write_handover(builder, err));
     SL_TRY(request_release_signatures(builder, err));
     if (resuming)
         SL_TRY(verify_files_unchanged(builder, true, err));

@@ -48,7 +48,7 @@ match_pattern_at_start(const struct sl_name_search *search, struct sl_view data)
 }
 
 /* Adds one encoding of the name that was added last. */
-static sl_rc add_pattern(void *ctx, struct sl_view bytes, struct sl_err *err)
+static sl_rc add_encoded_name_to_search(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
     struct sl_name_search *search = ctx;
     void *array = search->patterns;
@@ -92,7 +92,8 @@ sl_rc sl_name_search_add(struct sl_name_search *search, const char *description,
     struct sl_name_search_term *term = &search->terms[search->count++];
     term->description = description;
     (void)snprintf(term->name, sizeof term->name, "%s", name);
-    return sl_text_for_each_word_variant(sl_view_of(term->name), add_pattern, search, err);
+    return sl_text_for_each_word_variant(sl_view_of(term->name), add_encoded_name_to_search, search,
+                                         err);
 }
 
 const struct sl_name_search_term *sl_name_search_find(const struct sl_name_search *search,

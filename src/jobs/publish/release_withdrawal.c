@@ -29,8 +29,8 @@ struct withdrawal_search {
     char found_path[SL_PATH_MAX + 1];
 };
 
-static sl_rc match_withdrawal_file(void *ctx, const char *path, const struct stat *st,
-                                   struct sl_err *err)
+static sl_rc note_path_if_withdrawal_text(void *ctx, const char *path, const struct stat *st,
+                                          struct sl_err *err)
 {
     struct withdrawal_search *s = ctx;
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
@@ -61,7 +61,7 @@ static sl_rc find_withdrawal_file(struct sl_release_folder *folder,
     if (sl_release_folder_has_file(folder, WITHDRAWAL_FILE))
         (void)snprintf(s.found_path, sizeof s.found_path, "%s", WITHDRAWAL_FILE);
     else
-        SL_TRY(sl_release_folder_walk(folder, match_withdrawal_file, &s, err));
+        SL_TRY(sl_release_folder_walk(folder, note_path_if_withdrawal_text, &s, err));
     memcpy(ret, s.found_path, sizeof s.found_path);
     return SL_OK;
 }
@@ -123,7 +123,7 @@ struct withdrawal_run {
     struct sl_buf text;
 };
 
-static sl_rc read_release_list(struct withdrawal_run *run, struct sl_err *err)
+static sl_rc read_release_hash_and_title(struct withdrawal_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_FREE(release) *list = NULL;
@@ -195,13 +195,14 @@ static sl_rc write_withdrawal_text(struct withdrawal_run *run, const char *path,
     if (reason == NULL) {
         (void)sl_fail(err, SL_E_USAGE,
                       _("give the reason for withdrawing the film: --reason TEXT"));
-        return sl_fail_kind(err, SL_E_USAGE, "no-reason");
+        return sl_set_error_kind(err, SL_E_USAGE, "no-reason");
     }
     SL_TRY(sl_utf8_check_length(sl_view_of(reason), SL_RELEASE_VALUE_MAX, _("the reason"), err));
     (void)snprintf(run->fields.reason, sizeof run->fields.reason, "%s", reason);
     SL_TRY(sl_withdrawal_write(&run->fields, &run->text, err));
-    return run->job->dry_run ? SL_OK
-                             : sl_file_write(run->folder.sl, path, sl_buf_view(&run->text), err);
+    return run->job->dry_run
+               ? SL_OK
+               : sl_file_write_new(run->folder.sl, path, sl_buf_view(&run->text), err);
 }
 
 static sl_rc request_withdrawal(struct withdrawal_run *run, struct sl_said_letter *ret,
@@ -292,7 +293,7 @@ static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_agains
     *ret = (struct sl_said_letter){ 0 };
     sl_rc rc = sl_release_folder_open(sl, job->folder, "release", &run.folder, err);
     if (rc == SL_OK)
-        rc = read_release_list(&run, err);
+        rc = read_release_hash_and_title(&run, err);
     if (rc == SL_OK)
         rc = sl_sign_collector_open(sl, &job->at, &run.collector, err);
     if (rc == SL_OK)

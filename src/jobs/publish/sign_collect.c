@@ -60,17 +60,17 @@ sl_rc sl_sign_text_send_request(struct sl *sl, struct sl_production *prod,
         trustees = sl_vault_trustees(prod->vault, &count);
     for (size_t i = 0; i < count; i++)
         recipients[content.recipient_count++] = trustees[i].recipient;
-    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
+    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
 }
 
 /* ---- collecting signatures ---- */
 
 /* A signature file that was delivered offline, and put next to the text, counts like a signature
  * from the journal. */
-static sl_rc check_signature_file(struct sl_sign_collector *collector, struct sl_view text,
-                                  unsigned number, const char *path,
-                                  struct sl_signers_tally *signatures, bool *exists,
-                                  struct sl_err *err)
+static sl_rc verify_and_tally_signature_file(struct sl_sign_collector *collector,
+                                             struct sl_view text, unsigned number, const char *path,
+                                             struct sl_signers_tally *signatures, bool *exists,
+                                             struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(4096);
     const struct sl_signers_file *signers_file = &collector->signers_state.parsed;
@@ -100,9 +100,9 @@ static sl_rc check_signature_file(struct sl_sign_collector *collector, struct sl
     return SL_OK;
 }
 
-static sl_rc collect_signatures(struct sl_sign_collector *collector,
-                                const struct sl_sign_text_args *args,
-                                struct sl_signers_tally *signatures, struct sl_err *err)
+static sl_rc tally_and_save_signatures(struct sl_sign_collector *collector,
+                                       const struct sl_sign_text_args *args,
+                                       struct sl_signers_tally *signatures, struct sl_err *err)
 {
     char path[SL_PATH_MAX + 1];
 
@@ -113,7 +113,8 @@ static sl_rc collect_signatures(struct sl_sign_collector *collector,
     for (unsigned i = 1; i <= collector->signers_state.quorum.count; i++) {
         bool exists = false;
         SL_TRY(sl_letter_signature_path(args->path, i, path, err));
-        SL_TRY(check_signature_file(collector, args->body.text, i, path, signatures, &exists, err));
+        SL_TRY(verify_and_tally_signature_file(collector, args->body.text, i, path, signatures,
+                                               &exists, err));
         if (exists || (signatures->signed_mask >> i & 1) == 0 || args->dry_run)
             continue;
         SL_TRY(sl_letter_write_signature(collector->sl, path, &signatures->signatures[i - 1],
@@ -148,8 +149,8 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
     struct sl_err cause = { 0 };
 
     *ret = (struct sl_sign_collector){ .sl = sl };
-    SL_TRY(sl_production_open_as(sl, at, 0, &ret->prod, err));
-    sl_rc rc = sl_production_load_journal(sl, &ret->prod, false, &ret->journal, &cause);
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &ret->prod, err));
+    sl_rc rc = sl_production_load_and_sync_journal(sl, &ret->prod, false, &ret->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
         return sl_fail(err, rc, "%s", cause.text);
     /* The command continues without the journal, because signatures may have arrived as files. */
@@ -175,7 +176,7 @@ sl_rc sl_sign_collect_or_request(struct sl_sign_collector *collector,
 {
     struct sl_signers_tally signatures = { 0 };
 
-    SL_TRY(collect_signatures(collector, args, &signatures, err));
+    SL_TRY(tally_and_save_signatures(collector, args, &signatures, err));
     fill_signature_result(collector, args, &signatures, ret);
     if (ret->signers >= ret->need)
         return SL_OK;
@@ -260,7 +261,7 @@ sl_rc sl_sign_collect_handover(struct sl_sign_collector *collector, const char *
         sl_signers_load_before(collector->sl, &previous.prod, collector->journal,
                                collector->signers_state.quorum.epoch, &previous.signers_state, err);
     if (rc == SL_OK && previous.signers_state.parsed.count > 0) {
-        rc = collect_signatures(&previous, &args, &signatures, err);
+        rc = tally_and_save_signatures(&previous, &args, &signatures, err);
         ret->need = previous.signers_state.parsed.need;
         ret->signers = (unsigned)__builtin_popcount(signatures.signed_mask);
     }

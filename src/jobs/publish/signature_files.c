@@ -67,7 +67,7 @@ static sl_rc read_signature_file(struct sl *sl, const char *path, struct sl_buf 
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SIGNATURE_FILE_MAX);
 
     SL_TRY(sl_file_read(sl, path, _("signature"), &file, err));
-    if (sl_text_normalise_file(sl_buf_view(&file), ret, NULL) == SL_OK)
+    if (sl_text_normalise_utf8_and_spaces(sl_buf_view(&file), ret, NULL) == SL_OK)
         return SL_OK;
     ret->len = 0;
     return sl_buf_put(ret, sl_buf_view(&file), err);

@@ -57,9 +57,9 @@ static sl_rc load_signed_successor(const struct sl_production *prod, struct sl_s
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
-sl_rc sl_signers_handover_check(const struct sl_production *prod,
-                                const struct sl_signers_handover *handover,
-                                struct sl_view successor, struct sl_err *err)
+sl_rc sl_signers_handover_check_may_sign(const struct sl_production *prod,
+                                         const struct sl_signers_handover *handover,
+                                         struct sl_view successor, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *already_signed = NULL;
 
@@ -82,8 +82,8 @@ sl_rc sl_signers_handover_check(const struct sl_production *prod,
                      "replace you, and cannot sign a second one"));
 }
 
-sl_rc sl_signers_handover_record(const struct sl_production *prod, struct sl_view successor,
-                                 struct sl_err *err)
+sl_rc sl_signers_handover_save_successor(const struct sl_production *prod, struct sl_view successor,
+                                         struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *already_signed = NULL;
 

@@ -20,10 +20,10 @@ void sl_signers_handover_clear(struct sl_signers_handover *handover);
 
 /* Checks whether this home's trustee should sign that VOICE.txt as the successor of their own. With
  * SL_E_REFUSED, `err` gives the reason. */
-sl_rc sl_signers_handover_check(const struct sl_production *prod,
-                                const struct sl_signers_handover *handover,
-                                struct sl_view successor, struct sl_err *err);
+sl_rc sl_signers_handover_check_may_sign(const struct sl_production *prod,
+                                         const struct sl_signers_handover *handover,
+                                         struct sl_view successor, struct sl_err *err);
 /* Records that the trustee signs it. Call this before the signature is sent, so that the trustee
  * never signs a second successor. */
-sl_rc sl_signers_handover_record(const struct sl_production *prod, struct sl_view successor,
-                                 struct sl_err *err);
+sl_rc sl_signers_handover_save_successor(const struct sl_production *prod, struct sl_view successor,
+                                         struct sl_err *err);

@@ -16,7 +16,7 @@ struct successor_search {
 
 /* A file that cannot be read, or is not a signers file, is skipped, because it says nothing about
  * who signed the text. */
-static sl_rc check_successor_candidate(void *ctx, const char *path, struct sl_err *err)
+static sl_rc note_if_successor_signers_file(void *ctx, const char *path, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_BUFFER_SIZE),
                        text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
@@ -36,7 +36,7 @@ static sl_rc check_successor_candidate(void *ctx, const char *path, struct sl_er
                                    &candidate_result, err);
     sl_signature_files_clear(&signatures);
     if (rc == SL_OK)
-        sl_verify_merge_successor(search->result, &candidate_result);
+        sl_verify_merge_successor_signers_result(search->result, &candidate_result);
     return rc;
 }
 
@@ -50,5 +50,5 @@ sl_rc sl_signers_successor_find(struct sl *sl, const char *text_path,
         return SL_OK;
     /* The size limit is doubled, because the file may have been saved as UTF-16. */
     return sl_signature_files_scan_folder(sl, text_path, (size_t)2 * SL_SIGNERS_FILE_MAX,
-                                          check_successor_candidate, &search, err);
+                                          note_if_successor_signers_file, &search, err);
 }

@@ -30,7 +30,7 @@ uint16_t sl_text_request_purpose(const struct sl_text_class *class)
 }
 
 /* A NUL is appended to the body, so that the text can be displayed as a C string. */
-static sl_rc parse_request_body(struct sl_text_request *request, struct sl_err *err)
+static sl_rc parse_and_classify_text_request(struct sl_text_request *request, struct sl_err *err)
 {
     size_t len = request->body.len;
 
@@ -79,7 +79,7 @@ static sl_rc read_request_from_entry(struct sl_journal *j, const struct sl_journ
         rc = read_signers_file_from_entry(j, e, &request->body, err);
     request->has_unread_entry |= rc == SL_E_BROKEN && !can_fetch_entry(j, e);
     SL_TRY(rc);
-    SL_TRY(parse_request_body(request, err));
+    SL_TRY(parse_and_classify_text_request(request, err));
     /* VOICE-10: the text must match the hash that its entry states. */
     if (!sl_constant_time_equal(request->history_key.hash, e->fields->subject_hash,
                                 sizeof e->fields->subject_hash))
@@ -129,8 +129,9 @@ static sl_rc add_waiting_period(struct waiting_periods *periods, const struct sl
 
 /* An entry that no keeper returns intact may set a waiting period, so it is assumed to set one. The
  * exception is an entry by a trustee or a revoked key, if somebody else also requests the text. */
-static bool unread_entry_may_delay(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
-                                   const struct waiting_periods *periods)
+static bool unread_entry_may_set_waiting_period(struct sl_journal *j,
+                                                const uint8_t hash[SL_SHA256_BYTES],
+                                                const struct waiting_periods *periods)
 {
     const struct sl_journal_entry *e = NULL;
 
@@ -144,14 +145,14 @@ static bool unread_entry_may_delay(struct sl_journal *j, const uint8_t hash[SL_S
     return false;
 }
 
-static bool is_preferred_entry(const struct sl_journal_entry *e, unsigned days,
-                               const struct sl_journal_entry *best, unsigned best_days)
+static bool has_stronger_waiting_period(const struct sl_journal_entry *e, unsigned days,
+                                        const struct sl_journal_entry *best, unsigned best_days)
 {
     if (best == NULL)
         return true;
     if (is_by_trustee_or_revoked(e) != is_by_trustee_or_revoked(best))
         return is_by_trustee_or_revoked(best);
-    return days != best_days ? days > best_days : sl_entry_wins_tie(e, best);
+    return days != best_days ? days > best_days : sl_entry_has_lower_hash(e, best);
 }
 
 /* Every entry that requests the text is tried, so that one with this hash but another text cannot
@@ -172,7 +173,7 @@ sl_rc sl_text_request_from_journal(struct sl_journal *j, const uint8_t hash[SL_S
         if (rc != SL_OK)
             continue;
         SL_TRY(add_waiting_period(&periods, e, request->text.wait_days, err));
-        if (!is_preferred_entry(e, request->text.wait_days, best, days))
+        if (!has_stronger_waiting_period(e, request->text.wait_days, best, days))
             continue;
         best = e;
         days = request->text.wait_days;
@@ -187,7 +188,7 @@ sl_rc sl_text_request_from_journal(struct sl_journal *j, const uint8_t hash[SL_S
     request->wait = *wait;
     *wait = (struct sl_check_in_wait){ 0 };
     request->has_unread_entry =
-        request->has_unread_entry && unread_entry_may_delay(j, hash, &periods);
+        request->has_unread_entry && unread_entry_may_set_waiting_period(j, hash, &periods);
     return rc == SL_OK && best == last ? SL_OK : read_request_from_entry(j, best, request, err);
 }
 
@@ -205,7 +206,7 @@ static sl_rc read_request_from_file(struct sl *sl, const char *path,
                _("a mail program had changed the text's line endings; they have been restored"));
     body.text = sl_buf_view(&letter);
     SL_TRY(sl_text_body_write(&body, &request->body, err));
-    SL_TRY(parse_request_body(request, err));
+    SL_TRY(parse_and_classify_text_request(request, err));
     /* A file states no purpose, so the purpose is derived from the text. */
     request->text.purpose = sl_text_request_purpose(&request->class);
     return SL_OK;

@@ -26,7 +26,7 @@ sl_rc sl_trustee_page_write(struct sl *sl, const char *out, struct sl_trustee_pa
                          "  on Linux you can use this instead: safelight trustee new --name NAME "
                          "--out CONTACT"));
     SL_TRY(rc);
-    SL_TRY(sl_file_write(sl, out, page, err));
+    SL_TRY(sl_file_write_new(sl, out, page, err));
     sl_signers_fingerprint(page, ret->digits);
     sl_letter_sha256_hex(page, ret->sha256);
     return SL_OK;

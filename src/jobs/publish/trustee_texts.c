@@ -28,8 +28,8 @@
 
 /* Checks that the text is of the kind that its request states, and follows the rules for that
  * kind. */
-static sl_rc check_text_content(const struct sl_production *prod, struct sl_journal *j,
-                                const struct sl_text_request *request, struct sl_err *err)
+static sl_rc check_rules_for_kind_of_text(const struct sl_production *prod, struct sl_journal *j,
+                                          const struct sl_text_request *request, struct sl_err *err)
 {
     const struct sl_withdrawal *withdrawal = &request->class.withdrawal;
 
@@ -40,10 +40,10 @@ static sl_rc check_text_content(const struct sl_production *prod, struct sl_jour
         return sl_fail(err, request->refusal.rc, "%s", request->refusal.text);
     switch (request->class.kind) {
     case SL_KIND_JOINT_LETTER:
-        return sl_joint_letter_check(prod->vault, &request->class.promise, err);
+        return sl_joint_check_letter_locker_key(prod->vault, &request->class.promise, err);
     case SL_KIND_NAME_LIST:
-        return sl_joint_list_check_in_home(prod, j, &request->handover->own, &request->class.list,
-                                           err);
+        return sl_joint_check_list_against_letter(prod, j, &request->handover->own,
+                                                  &request->class.list, err);
     case SL_KIND_WITHDRAWAL:
         if (withdrawal->is_objection || !sl_release_has_own_objection(prod, withdrawal))
             return SL_OK;
@@ -67,7 +67,8 @@ static sl_rc select_signers_file(const struct sl_production *prod, struct sl_tex
 
     request->is_successor_file = is_signers_file && was_replaced;
     if (request->is_successor_file)
-        SL_TRY(sl_signers_handover_check(prod, request->handover, request->text.text, err));
+        SL_TRY(
+            sl_signers_handover_check_may_sign(prod, request->handover, request->text.text, err));
     /* Replaced trustees sign no letters or releases (VOICE-14), but may still withdraw a film that
      * they released (WITHDRAW-2). */
     if (was_replaced && current->parsed.count > 0 &&
@@ -103,7 +104,7 @@ static sl_rc check_can_sign(const struct sl_production *prod, struct sl_journal 
     const struct sl_signers_state *signers_state = &request->handover->own;
     struct sl_sign_key key = { 0 };
 
-    SL_TRY(check_text_content(prod, j, request, err));
+    SL_TRY(check_rules_for_kind_of_text(prod, j, request, err));
     SL_TRY(select_signers_file(prod, request, err));
     /* VOICE-4: a trustee signs nothing while the signers file has a wrong key. */
     SL_TRY(sl_signers_validate_file(signers_state, j, &request->signers, err));
@@ -114,13 +115,14 @@ static sl_rc check_can_sign(const struct sl_production *prod, struct sl_journal 
 
 /* ---- listing texts ---- */
 
-static void record_text_shown(struct sl *sl, const struct sl_production *prod,
-                              const struct sl_text_request *request, struct sl_text_line *line)
+static void record_shown_and_load_answer(struct sl *sl, const struct sl_production *prod,
+                                         const struct sl_text_request *request,
+                                         struct sl_text_line *line)
 {
     enum sl_history_answer earlier = SL_HISTORY_UNANSWERED;
     struct sl_err cause = { 0 };
 
-    if (sl_history_record_shown(prod, &request->history_key, &earlier, &cause) != SL_OK)
+    if (sl_history_get_answer_or_mark_shown(prod, &request->history_key, &earlier, &cause) != SL_OK)
         sl_log(
             sl, SL_SAY_WARNING,
             _("cannot record in the key folder that you have seen this request to sign a text: %s"),
@@ -155,10 +157,10 @@ static void describe_requester(const struct sl_requesters *requesters,
     line->named = requester.named_at;
 }
 
-static sl_rc describe_text_request(struct sl *sl, const struct sl_production *prod,
-                                   const struct sl_requesters *requesters,
-                                   struct sl_text_request *request, struct sl_text_line *line,
-                                   struct sl_err *err)
+static sl_rc describe_text_and_record_shown(struct sl *sl, const struct sl_production *prod,
+                                            const struct sl_requesters *requesters,
+                                            struct sl_text_request *request,
+                                            struct sl_text_line *line, struct sl_err *err)
 {
     struct sl_journal *j = requesters->journal;
     const struct sl_quorum *q = &request->handover->own.quorum;
@@ -170,10 +172,11 @@ static sl_rc describe_text_request(struct sl *sl, const struct sl_production *pr
     line->purpose = purpose_name(request->text.purpose);
     if (request->entry != NULL)
         describe_requester(requesters, request->entry, line);
-    SL_TRY(request->wait.days > 0
-               ? sl_trustee_check_in_update_days(sl, prod, j, request->history_key.hash,
-                                                 &request->wait, line, err)
-               : sl_trustee_check_in_saved_days(sl, prod, request->history_key.hash, line, err));
+    SL_TRY(
+        request->wait.days > 0
+            ? sl_trustee_check_in_advance_timer(sl, prod, j, request->history_key.hash,
+                                                &request->wait, line, err)
+            : sl_trustee_check_in_describe_timer(sl, prod, request->history_key.hash, line, err));
     /* The key folder saved this waiting period before somebody else requested the text. It no
      * longer applies. */
     if (request->wait.days == 0 && line->wait_days <= request->ignored_wait_days) {
@@ -188,7 +191,7 @@ static sl_rc describe_text_request(struct sl *sl, const struct sl_production *pr
     line->hands_on = request->is_successor_file;
     if (rc == SL_OK)
         line->text = (const char *)request->text.text.at;
-    record_text_shown(sl, prod, request, line);
+    record_shown_and_load_answer(sl, prod, request, line);
     line->answered |=
         sl_trusted_has_own_entry(j, prod->vault, SL_ENTRY_SIGNATURE, request->history_key.hash);
     return SL_OK;
@@ -260,7 +263,7 @@ static sl_rc list_text_request(struct sl *sl, struct sl_production *prod,
                cause.text);
         return SL_OK;
     }
-    SL_TRY(describe_text_request(sl, prod, requesters, request, &line, err));
+    SL_TRY(describe_text_and_record_shown(sl, prod, requesters, request, &line, err));
     line.sent = row->sent;
     return each(ctx, &line, err);
 }
@@ -342,7 +345,7 @@ static sl_rc publish_signature(struct sl *sl, struct sl_production *prod, struct
     sl_random_bytes(fields.duress_field, sizeof fields.duress_field);
     SL_TRY(sl_signature_body_write(&fields, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);
-    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
+    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
 }
 
 static sl_rc add_offline_hint(sl_rc rc, const struct sl_text_request *request, struct sl_err *err)
@@ -375,7 +378,7 @@ static sl_rc sign_or_refuse_text(struct sl *sl, struct sl_production *prod, stru
         SL_TRY(
             sl_joint_save_promise(prod, request->history_key.hash, &request->class.promise, err));
     if (request->is_successor_file && job->yes)
-        SL_TRY(sl_signers_handover_record(prod, request->text.text, err));
+        SL_TRY(sl_signers_handover_save_successor(prod, request->text.text, err));
     sl_rc rc = job->out != NULL ? sl_letter_write_signature(sl, job->out, &signature, &existed, err)
                                 : publish_signature(sl, prod, j, request, &signature, err);
     if (job->yes && job->out == NULL)
@@ -414,7 +417,7 @@ static sl_rc check_and_confirm_text(struct sl *sl, struct sl_production *prod,
 
     if (job->yes)
         SL_TRY(check_can_sign(prod, requesters->journal, request, err));
-    SL_TRY(describe_text_request(sl, prod, requesters, request, &line, err));
+    SL_TRY(describe_text_and_record_shown(sl, prod, requesters, request, &line, err));
     if (job->yes) {
         SL_TRY(check_requester_not_revoked(&line, job->vouch, err));
         SL_TRY(sl_trustee_check_in_refuse_early(&line, job->now, err));

@@ -19,8 +19,8 @@ struct content { /* of one parcel */
     bool all_verified, any_needed, any_known_needed, has_shards, has_unusable;
 };
 
-static struct content examine_content(const struct sl_catalogue *c,
-                                      const struct sl_catalogue_parcel *p)
+static struct content summarise_parcel_object_states(const struct sl_catalogue *c,
+                                                     const struct sl_catalogue_parcel *p)
 {
     struct content content = { .all_verified = p->object_count > 0 && !p->label_damaged };
 
@@ -49,7 +49,7 @@ struct series {
 };
 
 /* The count comes from the highest parcel, so a wrong one is corrected by any later parcel. */
-static void find_bounds(struct series *s)
+static void find_parcel_number_range(struct series *s)
 {
     uint32_t highest = 0;
 
@@ -67,7 +67,7 @@ static void find_bounds(struct series *s)
     }
 }
 
-static void collect_facts(struct series *s)
+static void flag_completeness_of_each_parcel(struct series *s)
 {
     uint32_t next_unmarked = 0;
 
@@ -75,7 +75,7 @@ static void collect_facts(struct series *s)
         const struct sl_catalogue_parcel *p = &s->parcels[i];
         if (!p->ours)
             continue;
-        const struct content content = examine_content(s->catalogue, p);
+        const struct content content = summarise_parcel_object_states(s->catalogue, p);
         const bool complete = !p->label_damaged && !content.any_needed;
         const uint32_t number = p->head.number, end = p->label_damaged ? number : p->head.count;
 
@@ -92,7 +92,7 @@ static void collect_facts(struct series *s)
     }
 }
 
-static bool is_needed(const struct series *s, uint32_t number, bool all_packs_here)
+static bool must_resend_parcel(const struct series *s, uint32_t number, bool all_packs_here)
 {
     const uint8_t facts = s->facts[number];
 
@@ -107,14 +107,14 @@ static bool is_needed(const struct series *s, uint32_t number, bool all_packs_he
     return (facts & ONLY_SHARDS) == 0 || !all_packs_here;
 }
 
-static sl_rc list_ranges(const struct series *s, bool all_packs_here,
-                         struct sl_received_series *ret, struct sl_err *err)
+static sl_rc list_parcel_ranges_to_resend(const struct series *s, bool all_packs_here,
+                                          struct sl_received_series *ret, struct sl_err *err)
 {
     size_t capacity = 0;
 
     for (uint32_t number = 1; number <= s->count; number++) {
         /* While an earlier parcel is missing, there may be rolls that nobody here knows of. */
-        if (!is_needed(s, number, all_packs_here && ret->again_count == 0))
+        if (!must_resend_parcel(s, number, all_packs_here && ret->again_count == 0))
             continue;
         if (ret->again_count == 0 || ret->again[ret->again_count - 1].last + 1 != number) {
             void *ranges = ret->again;
@@ -137,8 +137,8 @@ static bool are_all_packs_here(const struct sl_parcels_received *result)
     return all;
 }
 
-static sl_rc add_series(struct series *s, struct sl_parcels_received *result, size_t *capacity,
-                        struct sl_err *err)
+static sl_rc add_series_with_resend_ranges(struct series *s, struct sl_parcels_received *result,
+                                           size_t *capacity, struct sl_err *err)
 {
     void *all = result->series;
 
@@ -151,28 +151,29 @@ static sl_rc add_series(struct series *s, struct sl_parcels_received *result, si
     s->facts = calloc((size_t)s->count + 1, sizeof *s->facts);
     if (s->facts == NULL)
         return sl_fail_memory(err);
-    collect_facts(s);
-    const sl_rc rc = list_ranges(s, are_all_packs_here(result), added, err);
+    flag_completeness_of_each_parcel(s);
+    const sl_rc rc = list_parcel_ranges_to_resend(s, are_all_packs_here(result), added, err);
     free(s->facts);
     return rc;
 }
 
-sl_rc sl_again_list_numbers(struct sl_catalogue *c, struct sl_parcels_received *result,
-                            struct sl_err *err)
+sl_rc sl_again_list_parcels_to_resend(struct sl_catalogue *c, struct sl_parcels_received *result,
+                                      struct sl_err *err)
 {
     size_t capacity = 0;
 
     for (size_t i = 0; i < c->parcel_count; i++)
-        c->parcels[i].was_complete |= examine_content(c, &c->parcels[i]).all_verified;
+        c->parcels[i].was_complete |=
+            summarise_parcel_object_states(c, &c->parcels[i]).all_verified;
     sl_catalogue_sort_parcels(c);
     for (size_t first = 0, end = 0; first < c->parcel_count; first = end) {
         end = sl_catalogue_end_of_series(c, first);
         struct series s = { .catalogue = c,
                             .parcels = &c->parcels[first],
                             .parcel_count = end - first };
-        find_bounds(&s);
+        find_parcel_number_range(&s);
         if (s.count > 0)
-            SL_TRY(add_series(&s, result, &capacity, err));
+            SL_TRY(add_series_with_resend_ranges(&s, result, &capacity, err));
     }
     return SL_OK;
 }

@@ -10,5 +10,5 @@
 
 /* Fills in the series of *result, whose rolls must have been judged. It also marks the catalogue's
  * complete parcels, and sorts them. */
-sl_rc sl_again_list_numbers(struct sl_catalogue *c, struct sl_parcels_received *result,
-                            struct sl_err *err);
+sl_rc sl_again_list_parcels_to_resend(struct sl_catalogue *c, struct sl_parcels_received *result,
+                                      struct sl_err *err);

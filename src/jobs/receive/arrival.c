@@ -23,7 +23,8 @@ static void sl_arrival_index_clear(struct sl_arrival_index *index)
 /* ---- Which packs and entries the destination covers ---- */
 
 /* All shards of one pack compare as equal, and so do all copies of one entry. */
-static int compare_content(const struct sl_catalogue_object *x, const struct sl_catalogue_object *y)
+static int compare_kind_session_then_number(const struct sl_catalogue_object *x,
+                                            const struct sl_catalogue_object *y)
 {
     if (x->name.kind != y->name.kind)
         return x->name.kind < y->name.kind ? -1 : 1;
@@ -32,16 +33,16 @@ static int compare_content(const struct sl_catalogue_object *x, const struct sl_
     return (x->number > y->number) - (x->number < y->number);
 }
 
-static int compare_rows(const void *a, const void *b)
+static int compare_pack_or_entry_then_shard(const void *a, const void *b)
 {
     struct sl_catalogue_object *const *x = a, *const *y = b;
-    const int order = compare_content(*x, *y);
+    const int order = compare_kind_session_then_number(*x, *y);
 
     return order != 0 ? order : (*x)->shard - (*y)->shard;
 }
 
 /* Marks the rows of the pack or entry that begins at row `first`, and returns the next row. */
-static size_t mark_covered(const struct sl_arrival_index *index, size_t first)
+static size_t mark_pack_or_entry_if_recoverable(const struct sl_arrival_index *index, size_t first)
 {
     const struct sl_catalogue_object *content = index->at[first];
     unsigned need = 1, have = 0;
@@ -50,7 +51,8 @@ static size_t mark_covered(const struct sl_arrival_index *index, size_t first)
 
     if (content->name.kind == SL_OBJECT_SHARD)
         need = sl_journal_session_at(index->journal, content->session).summary.need;
-    for (; end < index->count && compare_content(index->at[end], content) == 0; end++) {
+    for (; end < index->count && compare_kind_session_then_number(index->at[end], content) == 0;
+         end++) {
         const struct sl_catalogue_object *o = index->at[end];
         /* One shard can be here under several names, and counts once (SHARD-1). */
         if (o->state == SL_CATALOGUE_VERIFIED && o->shard != last_shard) {
@@ -72,15 +74,16 @@ static sl_rc build_index(const struct sl_catalogue *c, struct sl_arrival_index *
     for (size_t i = 0; i < c->object_count; i++)
         if (c->objects[i].identified)
             index->at[index->count++] = &c->objects[i];
-    qsort(index->at, index->count, sizeof(void *), compare_rows);
+    qsort(index->at, index->count, sizeof(void *), compare_pack_or_entry_then_shard);
     for (size_t i = 0; i < index->count;)
-        i = mark_covered(index, i);
+        i = mark_pack_or_entry_if_recoverable(index, i);
     return SL_OK;
 }
 
 /* Returns the session's first object of this kind with at least this number, or NULL. */
-static struct sl_catalogue_object *seek(const struct sl_arrival_index *index,
-                                        enum sl_object_kind kind, size_t session, uint64_t number)
+static struct sl_catalogue_object *
+find_first_object_from_number(const struct sl_arrival_index *index, enum sl_object_kind kind,
+                              size_t session, uint64_t number)
 {
     const struct sl_catalogue_object key = { .name.kind = kind,
                                              .session = (uint32_t)session,
@@ -89,7 +92,7 @@ static struct sl_catalogue_object *seek(const struct sl_arrival_index *index,
 
     for (size_t to = index->count; from < to;) {
         const size_t middle = from + (to - from) / 2;
-        if (compare_content(index->at[middle], &key) < 0)
+        if (compare_kind_session_then_number(index->at[middle], &key) < 0)
             from = middle + 1;
         else
             to = middle;
@@ -98,10 +101,11 @@ static struct sl_catalogue_object *seek(const struct sl_arrival_index *index,
     return o != NULL && o->name.kind == kind && o->session == session ? o : NULL;
 }
 
-static bool is_covered(const struct sl_arrival_index *index, enum sl_object_kind kind,
-                       size_t session, uint64_t number)
+static bool is_pack_or_entry_recoverable(const struct sl_arrival_index *index,
+                                         enum sl_object_kind kind, size_t session, uint64_t number)
 {
-    const struct sl_catalogue_object *o = seek(index, kind, session, number);
+    const struct sl_catalogue_object *o =
+        find_first_object_from_number(index, kind, session, number);
 
     return o != NULL && o->number == number && o->covered;
 }
@@ -114,19 +118,20 @@ struct roll_check {
     bool is_begun;
 };
 
-static sl_rc check_reused_part(void *ctx, const struct sl_journal *,
-                               const struct sl_journal_entry *part, struct sl_err *)
+static sl_rc flag_roll_if_reused_entry_missing(void *ctx, const struct sl_journal *,
+                                               const struct sl_journal_entry *part, struct sl_err *)
 {
     const struct roll_check *check = ctx;
 
     check->result->lacks_entries |=
-        !is_covered(check->index, SL_OBJECT_ENTRY, part->session, part->number);
+        !is_pack_or_entry_recoverable(check->index, SL_OBJECT_ENTRY, part->session, part->number);
     return SL_OK;
 }
 
 /* A session that was interrupted counts up to the roll's last part in it. The final session counts
  * as far as the journal or any label knows it. */
-static sl_rc check_entries(struct roll_check *check, const struct sl_roll *roll, struct sl_err *err)
+static sl_rc flag_roll_if_entries_missing(struct roll_check *check, const struct sl_roll *roll,
+                                          struct sl_err *err)
 {
     const struct sl_journal *j = check->index->journal;
     bool *lacks = &check->result->lacks_entries;
@@ -138,14 +143,16 @@ static sl_rc check_entries(struct roll_check *check, const struct sl_roll *roll,
         if (part.session != session)
             first_missing = 0;
         session = part.session;
-        while (is_covered(check->index, SL_OBJECT_ENTRY, session, first_missing))
+        while (is_pack_or_entry_recoverable(check->index, SL_OBJECT_ENTRY, session, first_missing))
             first_missing++;
         *lacks |= first_missing <= part.number;
-        SL_TRY(sl_journal_each_referenced_part(j, &part, check_reused_part, check, lacks, err));
+        SL_TRY(sl_journal_each_referenced_part(j, &part, flag_roll_if_reused_entry_missing, check,
+                                               lacks, err));
     }
     *lacks |= roll->part_count == 0 ||
               first_missing < sl_journal_session_at(j, session).entry_count ||
-              seek(check->index, SL_OBJECT_ENTRY, session, first_missing) != NULL;
+              find_first_object_from_number(check->index, SL_OBJECT_ENTRY, session,
+                                            first_missing) != NULL;
     return SL_OK;
 }
 
@@ -178,8 +185,8 @@ static sl_rc visit_packs(struct roll_check *check, const struct sl_roll *roll, p
     for (size_t i = 0; i < runs.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&runs, i);
         for (uint64_t n = 0; n < run.count; n++) {
-            struct sl_catalogue_object *o =
-                seek(check->index, SL_OBJECT_SHARD, run.session, run.first + n);
+            struct sl_catalogue_object *o = find_first_object_from_number(
+                check->index, SL_OBJECT_SHARD, run.session, run.first + n);
             if (o != NULL && o->number == run.first + n && o->covered)
                 each(check, o);
         }
@@ -195,8 +202,8 @@ static bool is_finished(const struct sl_journal *j, const struct sl_roll *roll)
     return roll->has_verdict || sl_journal_session_at(j, last.session).closed;
 }
 
-static enum sl_arrival decide_state(const struct sl_journal *j, const struct sl_roll *roll,
-                                    const struct roll_check *check)
+static enum sl_arrival classify_roll_arrival(const struct sl_journal *j, const struct sl_roll *roll,
+                                             const struct roll_check *check)
 {
     const struct sl_received_roll *counts = check->result;
 
@@ -253,7 +260,7 @@ static sl_rc count_missing_rolls(struct sl_receive_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_receive_judge_rolls(struct sl_receive_run *run, struct sl_err *err)
+sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(arrival_index) index = { .journal = run->journal };
     struct sl_parcels_received *result = run->result;
@@ -270,7 +277,7 @@ sl_rc sl_receive_judge_rolls(struct sl_receive_run *run, struct sl_err *err)
         struct roll_check check = { .index = &index,
                                     .result = &result->rolls[result->roll_count++] };
         memcpy(check.result->number, roll.number, sizeof check.result->number);
-        SL_TRY(check_entries(&check, &roll, err));
+        SL_TRY(flag_roll_if_entries_missing(&check, &roll, err));
         SL_TRY(visit_packs(&check, &roll, count_pack, err));
         if (check.result->arrived_packs == check.result->packs)
             SL_TRY(visit_packs(&check, &roll, mark_pack_of_whole_roll, err));
@@ -279,8 +286,8 @@ sl_rc sl_receive_judge_rolls(struct sl_receive_run *run, struct sl_err *err)
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct roll_check check = { .index = &index, .result = &result->rolls[i] };
         SL_TRY(visit_packs(&check, &roll, note_if_begun, err));
-        check.result->state = decide_state(j, &roll, &check);
+        check.result->state = classify_roll_arrival(j, &roll, &check);
     }
     SL_TRY(count_missing_rolls(run, err));
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }

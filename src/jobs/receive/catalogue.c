@@ -28,7 +28,7 @@ void sl_catalogue_clear(struct sl_catalogue *c)
     *c = (struct sl_catalogue){ 0 };
 }
 
-static sl_rc check_row_limit(size_t count, struct sl_err *err)
+static sl_rc fail_if_catalogue_full(size_t count, struct sl_err *err)
 {
     if (count < SL_CATALOGUE_ROWS_MAX)
         return SL_OK;
@@ -63,7 +63,7 @@ sl_rc sl_catalogue_add_object(struct sl_catalogue *c, const struct sl_id *keeper
         *ret = (uint32_t)(known - c->objects);
         return SL_OK;
     }
-    SL_TRY(check_row_limit(c->object_count, err));
+    SL_TRY(fail_if_catalogue_full(c->object_count, err));
     SL_TRY(sl_array_grow(&objects, c->object_count, &c->object_capacity, sizeof added, err));
     c->objects = objects;
     c->objects[c->object_count] = added;
@@ -79,7 +79,7 @@ sl_rc sl_catalogue_add_parcel(struct sl_catalogue *c, const struct sl_parcel_hea
     struct sl_catalogue_parcel added = { .head = *head };
     void *parcels = c->parcels;
 
-    SL_TRY(check_row_limit(c->parcel_count, err));
+    SL_TRY(fail_if_catalogue_full(c->parcel_count, err));
     SL_TRY(sl_array_grow(&parcels, c->parcel_count, &c->parcel_capacity, sizeof added, err));
     c->parcels = parcels;
     added.objects = calloc(capacity + 1, sizeof *added.objects);

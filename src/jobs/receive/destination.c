@@ -36,7 +36,7 @@ static uint64_t nanoseconds(struct timespec t)
 }
 
 /* The time of the last status change reveals a writer that has reset the modification time. */
-static uint64_t stamp_of_file(const struct stat *st)
+static uint64_t hash_mtime_and_ctime(const struct stat *st)
 {
     return (3 * nanoseconds(st->st_mtim) + nanoseconds(st->st_ctim)) << 1 | 1;
 }
@@ -50,12 +50,13 @@ static sl_rc mark_verified(struct sl_receive_run *run, struct sl_catalogue_objec
     if (run->os->fstatat(run->os->self, sl_filestore_dir_fd(run->destination), path.text, &st) != 0)
         return sl_fail_errno(err, _("cannot read '%s'"), path.text);
     o->state = SL_CATALOGUE_VERIFIED;
-    o->stamp = stamp_of_file(&st);
+    o->stamp = hash_mtime_and_ctime(&st);
     o->unusable = false;
     return SL_OK;
 }
 
-static void mark_lost(struct sl_receive_run *run, struct sl_catalogue_object *o)
+static void count_as_lost_if_once_verified(struct sl_receive_run *run,
+                                           struct sl_catalogue_object *o)
 {
     run->result->lost_objects += o->stamp != 0;
     o->stamp = 0;
@@ -70,7 +71,8 @@ struct listing {
     int dir;
 };
 
-static sl_rc list_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc add_existing_file_to_catalogue(void *ctx, const struct sl_os_entry *entry,
+                                            struct sl_err *err)
 {
     const struct listing *l = ctx;
     struct sl_receive_run *run = l->run;
@@ -85,13 +87,14 @@ static sl_rc list_file(void *ctx, const struct sl_os_entry *entry, struct sl_err
     SL_TRY(sl_catalogue_add_object(&run->catalogue, &l->keeper, &name, &index, err));
     struct sl_catalogue_object *o = &run->catalogue.objects[index];
     const bool unchanged = run->os->fstatat(run->os->self, l->dir, entry->name, &st) == 0 &&
-                           S_ISREG(st.st_mode) && stamp_of_file(&st) == o->stamp &&
+                           S_ISREG(st.st_mode) && hash_mtime_and_ctime(&st) == o->stamp &&
                            (uint64_t)st.st_size == sl_object_bytes(name.kind);
     o->state = unchanged && !run->job->read_all ? SL_CATALOGUE_VERIFIED : SL_CATALOGUE_UNCHECKED;
     return SL_OK;
 }
 
-static sl_rc list_subfolder(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc add_prefix_folder_to_catalogue(void *ctx, const struct sl_os_entry *entry,
+                                            struct sl_err *err)
 {
     struct listing l = *(const struct listing *)ctx;
     struct object_path path;
@@ -101,10 +104,12 @@ static sl_rc list_subfolder(void *ctx, const struct sl_os_entry *entry, struct s
     SL_TRY(sl_check_cancelled(l.run->sl, err));
     (void)snprintf(path.text, sizeof path.text, "%.34s/%.2s", l.path, entry->name);
     l.path = path.text;
-    return sl_filestore_list_with_fd(l.run->destination, l.path, &l.dir, list_file, &l, err);
+    return sl_filestore_list_with_fd(l.run->destination, l.path, &l.dir,
+                                     add_existing_file_to_catalogue, &l, err);
 }
 
-static sl_rc list_keeper(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc add_keeper_folder_to_catalogue(void *ctx, const struct sl_os_entry *entry,
+                                            struct sl_err *err)
 {
     static const char KINDS[] = { SL_OBJECT_ENTRY, SL_OBJECT_SHARD };
     struct object_path path;
@@ -114,29 +119,31 @@ static sl_rc list_keeper(void *ctx, const struct sl_os_entry *entry, struct sl_e
         return SL_OK;
     for (size_t i = 0; i < sizeof KINDS; i++) {
         (void)snprintf(path.text, sizeof path.text, "%.32s/%c", entry->name, KINDS[i]);
-        SL_TRY(sl_filestore_list(l.run->destination, path.text, list_subfolder, &l, err));
+        SL_TRY(sl_filestore_list(l.run->destination, path.text, add_prefix_folder_to_catalogue, &l,
+                                 err));
     }
     return SL_OK;
 }
 
-static bool needs_check(const struct sl_catalogue_object *o, enum sl_object_kind kind)
+static bool is_unchecked_and_verifiable(const struct sl_catalogue_object *o,
+                                        enum sl_object_kind kind)
 {
     return o->name.kind == kind && o->state == SL_CATALOGUE_UNCHECKED &&
            (kind == SL_OBJECT_ENTRY || o->identified);
 }
 
-sl_rc sl_receive_check_destination(struct sl_receive_run *run, enum sl_object_kind kind,
-                                   struct sl_err *err)
+sl_rc sl_receive_verify_existing_objects(struct sl_receive_run *run, enum sl_object_kind kind,
+                                         struct sl_err *err)
 {
     const struct sl_catalogue *c = &run->catalogue;
     const size_t bytes = sl_object_bytes(kind);
     struct sl_progress progress = { .task = "check" };
 
     for (size_t i = 0; i < c->object_count; i++)
-        progress.all_bytes += needs_check(&c->objects[i], kind) ? bytes : 0;
+        progress.all_bytes += is_unchecked_and_verifiable(&c->objects[i], kind) ? bytes : 0;
     for (size_t i = 0; i < c->object_count; i++) {
         struct sl_catalogue_object *o = &c->objects[i];
-        if (!needs_check(o, kind))
+        if (!is_unchecked_and_verifiable(o, kind))
             continue;
         SL_TRY(sl_check_cancelled(run->sl, err));
         const struct object_path path = path_of_object(o);
@@ -146,7 +153,7 @@ sl_rc sl_receive_check_destination(struct sl_receive_run *run, enum sl_object_ki
             SL_TRY(mark_verified(run, o, err));
         } else {
             o->state = SL_CATALOGUE_DAMAGED;
-            mark_lost(run, o);
+            count_as_lost_if_once_verified(run, o);
         }
         progress.done_bytes += bytes;
         sl_log_progress(run->sl, &progress);
@@ -201,7 +208,7 @@ sl_rc sl_receive_save_receipt(struct sl_receive_run *run, struct sl_err *err)
 
 /* ---- Opening the folder ---- */
 
-static sl_rc open_folder(struct sl_receive_run *run, struct sl_err *err)
+static sl_rc open_destination_folder(struct sl_receive_run *run, struct sl_err *err)
 {
     const struct sl_os *os = run->os;
     const struct sl_printable_name name = sl_printable(run->job->to);
@@ -243,7 +250,7 @@ static struct parent_path parent_of(const char *path)
 }
 
 /* A missing parent is not created, because it may be a disk that is not plugged in. */
-static sl_rc create_folder(struct sl_receive_run *run, struct sl_err *err)
+static sl_rc create_and_open_destination(struct sl_receive_run *run, struct sl_err *err)
 {
     const struct sl_os *os = run->os;
     const struct parent_path path = parent_of(run->job->to);
@@ -253,7 +260,7 @@ static sl_rc create_folder(struct sl_receive_run *run, struct sl_err *err)
         (os->mkdirat(os->self, SL_OS_CWD, run->job->to, 0700) != 0 && errno != EEXIST) ||
         os->fsync(os->self, parent.fd) != 0)
         return sl_fail_errno(err, _("cannot create folder '%s'"), sl_printable(run->job->to).text);
-    return open_folder(run, err);
+    return open_destination_folder(run, err);
 }
 
 sl_rc sl_receive_open_destination(struct sl_receive_run *run, struct sl_err *err)
@@ -270,15 +277,15 @@ sl_rc sl_receive_open_destination(struct sl_receive_run *run, struct sl_err *err
                        _("'%s' is inside the folder of the parcels, where others may delete it\n"
                          "  choose a folder that is not shared"),
                        sl_printable(job->to).text);
-    SL_TRY(sl_received_check_folder(run->sl, &run->prod, job->to, err));
+    SL_TRY(sl_received_reject_keeper_folder(run->sl, &run->prod, job->to, err));
     if (!exists)
         return SL_OK;
-    SL_TRY(open_folder(run, err));
+    SL_TRY(open_destination_folder(run, err));
     load_receipt(run);
-    SL_TRY(sl_filestore_list(run->destination, "", list_keeper, run, err));
+    SL_TRY(sl_filestore_list(run->destination, "", add_keeper_folder_to_catalogue, run, err));
     for (size_t i = 0; i < c->object_count; i++)
         if (c->objects[i].state == SL_CATALOGUE_ABSENT)
-            mark_lost(run, &c->objects[i]);
+            count_as_lost_if_once_verified(run, &c->objects[i]);
     return SL_OK;
 }
 
@@ -297,7 +304,7 @@ static sl_rc open_keeper(struct sl_receive_run *run, const struct sl_id *id, str
         }
     }
     if (run->destination == NULL)
-        SL_TRY(create_folder(run, err));
+        SL_TRY(create_and_open_destination(run, err));
     SL_TRY(sl_file_absolute_path(run->sl, run->job->to, root, sizeof root, err));
     SL_TRY(sl_keeper_open_received(run->os, root, id, true, ret, err));
     struct sl_receive_keeper *slot = &run->keepers[run->keepers_opened++ % SL_KEEPERS_MAX];
@@ -306,7 +313,8 @@ static sl_rc open_keeper(struct sl_receive_run *run, const struct sl_id *id, str
     return SL_OK;
 }
 
-static bool is_name_damaged(const struct sl_catalogue *c, const struct sl_catalogue_object *o)
+static bool is_name_taken_by_damaged_file(const struct sl_catalogue *c,
+                                          const struct sl_catalogue_object *o)
 {
     const struct sl_catalogue_object *known = sl_catalogue_find_object(c, &o->keeper, &o->name);
 
@@ -322,7 +330,8 @@ sl_rc sl_receive_store_object(struct sl_receive_run *run, struct sl_catalogue_ob
     uint32_t index = 0;
 
     /* As at a keeper, a damaged file stays, and the good copy gets another attempt's name. */
-    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && is_name_damaged(c, &object); attempt++)
+    for (uint32_t attempt = 0;
+         attempt < SL_ATTEMPTS_MAX && is_name_taken_by_damaged_file(c, &object); attempt++)
         sl_object_derive_name(&run->name_key, object.name.kind, &object.keeper, object.number,
                               object.shard, attempt, &object.name);
     SL_TRY(sl_catalogue_add_object(c, &object.keeper, &object.name, &index, err));

@@ -91,7 +91,8 @@ bool sl_receive_has_unextracted_parcels(const struct sl_receive_run *run)
     return !seen;
 }
 
-static sl_rc examine_file(struct sl_receive_run *run, const char *path, struct sl_err *err)
+static sl_rc add_file_to_catalogue_if_parcel(struct sl_receive_run *run, const char *path,
+                                             struct sl_err *err)
 {
     SL_AUTO_CLEAR(parcel_reader) reader = { 0 };
     struct sl_err cause = { 0 };
@@ -120,8 +121,8 @@ static sl_rc examine_file(struct sl_receive_run *run, const char *path, struct s
 }
 
 /* `path` has SL_PATH_MAX + 1 bytes. Each name in the folder is appended to it in turn. */
-static sl_rc search_folder(struct sl_receive_run *run, char *path, unsigned depth,
-                           struct sl_err *err)
+static sl_rc find_parcels_in_folder_tree(struct sl_receive_run *run, char *path, unsigned depth,
+                                         struct sl_err *err)
 {
     const struct sl_os *os = run->os;
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0) };
@@ -139,9 +140,9 @@ static sl_rc search_folder(struct sl_receive_run *run, char *path, unsigned dept
                 run->result->ignored++;
             else if (depth < DEPTH_MAX && os->fstatat(os->self, dir.fd, names[i].name, &st) == 0 &&
                      S_ISDIR(st.st_mode))
-                SL_TRY(search_folder(run, path, depth + 1, err));
+                SL_TRY(find_parcels_in_folder_tree(run, path, depth + 1, err));
             else
-                SL_TRY(examine_file(run, path, err));
+                SL_TRY(add_file_to_catalogue_if_parcel(run, path, err));
             path[len] = '\0';
         }
     }
@@ -161,9 +162,9 @@ sl_rc sl_receive_find_parcels(struct sl_receive_run *run, struct sl_err *err)
 
     (void)snprintf(path, sizeof path, "%s", run->job->from);
     if (run->os->fstatat(run->os->self, SL_OS_CWD, path, &st) == 0 && S_ISREG(st.st_mode))
-        SL_TRY(examine_file(run, path, err));
+        SL_TRY(add_file_to_catalogue_if_parcel(run, path, err));
     else
-        SL_TRY(search_folder(run, path, 0, err));
+        SL_TRY(find_parcels_in_folder_tree(run, path, 0, err));
     /* The sender has put the most urgent footage first, which matters if this run is stopped. */
     sl_catalogue_sort_parcels(&run->catalogue);
     return SL_OK;
@@ -173,8 +174,8 @@ sl_rc sl_receive_find_parcels(struct sl_receive_run *run, struct sl_err *err)
 
 enum ownership { OWNER_UNKNOWN, OWNER_OTHER, OWNER_THIS }; /* the later outweighs the earlier */
 
-static enum ownership find_owner(const struct sl_receive_run *run,
-                                 const struct sl_catalogue_parcel *p)
+static enum ownership classify_parcel_as_ours_or_foreign(const struct sl_receive_run *run,
+                                                         const struct sl_catalogue_parcel *p)
 {
     const struct sl_vault *v = run->prod.vault;
     enum ownership owner = p->ours ? OWNER_THIS : OWNER_UNKNOWN;
@@ -190,19 +191,20 @@ static enum ownership find_owner(const struct sl_receive_run *run,
     return owner;
 }
 
-static void recognise_series(struct sl_receive_run *run, struct sl_catalogue_parcel *parcels,
-                             size_t count)
+static void mark_own_parcels_in_series(struct sl_receive_run *run,
+                                       struct sl_catalogue_parcel *parcels, size_t count)
 {
     enum ownership series_owner = OWNER_UNKNOWN;
     char name[SL_PARCEL_SERIES_TEXT];
     size_t foreign = 0;
 
     for (size_t i = 0; i < count; i++) {
-        const enum ownership owner = find_owner(run, &parcels[i]);
+        const enum ownership owner = classify_parcel_as_ours_or_foreign(run, &parcels[i]);
         series_owner = owner > series_owner ? owner : series_owner;
     }
     for (size_t i = 0; i < count; i++) {
-        parcels[i].ours = series_owner == OWNER_THIS && find_owner(run, &parcels[i]) != OWNER_OTHER;
+        parcels[i].ours = series_owner == OWNER_THIS &&
+                          classify_parcel_as_ours_or_foreign(run, &parcels[i]) != OWNER_OTHER;
         foreign += !parcels[i].ours && parcels[i].object_count > 0;
     }
     run->result->foreign += foreign;
@@ -218,12 +220,12 @@ static void recognise_series(struct sl_receive_run *run, struct sl_catalogue_par
                _("parcels of series %s are skipped: they belong to another production"), name);
 }
 
-void sl_receive_recognise_parcels(struct sl_receive_run *run)
+void sl_receive_mark_own_parcels(struct sl_receive_run *run)
 {
     const struct sl_catalogue *c = &run->catalogue;
 
     for (size_t first = 0, end = 0; first < c->parcel_count; first = end) {
         end = sl_catalogue_end_of_series(c, first);
-        recognise_series(run, &c->parcels[first], end - first);
+        mark_own_parcels_in_series(run, &c->parcels[first], end - first);
     }
 }

@@ -51,15 +51,15 @@ struct sl_receive_run {
  * name, and an identified shard by its tags. For a valid entry, it sets o->number. */
 bool sl_receive_verify_object(struct sl_receive_run *run, struct sl_catalogue_object *o);
 /* Finds out which entry, or which shard of which pack, each name in the catalogue belongs to. */
-sl_rc sl_receive_identify_objects(struct sl_receive_run *run, struct sl_err *err);
+sl_rc sl_receive_match_objects_to_journal(struct sl_receive_run *run, struct sl_err *err);
 
 /* ---- destination.c ---- */
 
 /* Refuses an unsuitable folder. If it exists, reads its receipt and lists its files. */
 sl_rc sl_receive_open_destination(struct sl_receive_run *run, struct sl_err *err);
 /* Verifies the files of this kind that the receipt does not know in their present state. */
-sl_rc sl_receive_check_destination(struct sl_receive_run *run, enum sl_object_kind kind,
-                                   struct sl_err *err);
+sl_rc sl_receive_verify_existing_objects(struct sl_receive_run *run, enum sl_object_kind kind,
+                                         struct sl_err *err);
 /* Durably stores the object that was verified last. It may add a row to the catalogue. */
 sl_rc sl_receive_store_object(struct sl_receive_run *run, struct sl_catalogue_object object,
                               struct sl_err *err);
@@ -70,7 +70,7 @@ sl_rc sl_receive_save_receipt(struct sl_receive_run *run, struct sl_err *err);
 /* Adds the labels in the source and its subfolders to the catalogue. */
 sl_rc sl_receive_find_parcels(struct sl_receive_run *run, struct sl_err *err);
 /* Decides which parcels belong to this production, and reports the others. */
-void sl_receive_recognise_parcels(struct sl_receive_run *run);
+void sl_receive_mark_own_parcels(struct sl_receive_run *run);
 /* Returns whether an archive lists a parcel that no run has seen outside an archive. */
 bool sl_receive_has_unextracted_parcels(const struct sl_receive_run *run);
 
@@ -82,4 +82,4 @@ sl_rc sl_receive_unpack(struct sl_receive_run *run, enum sl_object_kind kind, st
 /* ---- arrival.c ---- */
 
 /* Decides for each roll whether it has arrived, and marks the objects that are covered. */
-sl_rc sl_receive_judge_rolls(struct sl_receive_run *run, struct sl_err *err);
+sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_err *err);

@@ -35,7 +35,8 @@ void sl_receipt_path(const uint8_t production[SL_PRODUCTION_BYTES], char ret[SL_
 
 /* Anybody can write a label. One that names nothing of this production is forgotten with its file,
  * so that it cannot ask for numbers for ever. */
-static bool is_worth_recording(const struct sl_catalogue *c, const struct sl_catalogue_parcel *p)
+static bool parcel_belongs_in_receipt(const struct sl_catalogue *c,
+                                      const struct sl_catalogue_parcel *p)
 {
     bool known = p->path == NULL || p->was_complete;
 
@@ -45,8 +46,8 @@ static bool is_worth_recording(const struct sl_catalogue *c, const struct sl_cat
 }
 
 /* Returns the next parcel to record after `previous` (NULL: the first), one for each number. */
-static const struct sl_catalogue_parcel *next_parcel(const struct sl_catalogue *c,
-                                                     const struct sl_catalogue_parcel *previous)
+static const struct sl_catalogue_parcel *
+next_parcel_for_receipt(const struct sl_catalogue *c, const struct sl_catalogue_parcel *previous)
 {
     const size_t start = previous != NULL ? (size_t)(previous - c->parcels) + 1 : 0;
 
@@ -54,19 +55,20 @@ static const struct sl_catalogue_parcel *next_parcel(const struct sl_catalogue *
         const struct sl_catalogue_parcel *p = &c->parcels[i];
         const bool repeated = previous != NULL && p->head.number == previous->head.number &&
                               sl_parcel_series_equal(&p->head.series, &previous->head.series);
-        if (!repeated && is_worth_recording(c, p))
+        if (!repeated && parcel_belongs_in_receipt(c, p))
             return p;
     }
     return NULL;
 }
 
 /* Numbers the objects to record from 1, leaves 0 for the others, and returns the count. */
-static uint32_t number_objects(const struct sl_catalogue *c, uint32_t *positions)
+static uint32_t assign_object_positions_in_receipt(const struct sl_catalogue *c,
+                                                   uint32_t *positions)
 {
     const struct sl_catalogue_parcel *p = NULL;
     uint32_t count = 0;
 
-    while ((p = next_parcel(c, p)) != NULL)
+    while ((p = next_parcel_for_receipt(c, p)) != NULL)
         for (size_t i = 0; i < p->object_count; i++)
             positions[p->objects[i]] = 1;
     for (size_t i = 0; i < c->object_count; i++)
@@ -111,11 +113,11 @@ sl_rc sl_receipt_encode(const struct sl_catalogue *c, const uint8_t production[S
     if (positions == NULL)
         return sl_fail_memory(err);
     sl_writer_magic(&w, MAGIC);
-    sl_writer_u32(&w, number_objects(c, positions));
+    sl_writer_u32(&w, assign_object_positions_in_receipt(c, positions));
     for (size_t i = 0; i < c->object_count; i++)
         if (positions[i] != 0)
             write_object(&w, &c->objects[i]);
-    while ((p = next_parcel(c, p)) != NULL)
+    while ((p = next_parcel_for_receipt(c, p)) != NULL)
         write_parcel(&w, p, positions);
     free(positions);
     compute_mac(production, sl_buf_view(out), mac);

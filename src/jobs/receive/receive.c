@@ -16,7 +16,7 @@
 /* Further damaged parcels are named only with --verbose. */
 #define DAMAGE_WARNINGS_MAX 20u
 
-static sl_rc start_run(struct sl_receive_run *run, struct sl_err *err)
+static sl_rc open_production_and_alloc_buffers(struct sl_receive_run *run, struct sl_err *err)
 {
     run->os = sl_context_os(run->sl);
     sl_catalogue_init(&run->catalogue);
@@ -73,7 +73,7 @@ static sl_rc load_journal(struct sl_receive_run *run, struct sl_err *err)
         return SL_OK;
     SL_TRY(sl_received_read_only_from(run->sl, prod, run->job->to, err));
     if (!run->job->dry_run)
-        SL_TRY(sl_received_remember(run->sl, prod, run->job->to, err));
+        SL_TRY(sl_received_save_path_and_keepers(run->sl, prod, run->job->to, err));
     if (!has_verified_entry(run, true))
         return SL_OK;
     SL_TRY(sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,
@@ -84,7 +84,7 @@ static sl_rc load_journal(struct sl_receive_run *run, struct sl_err *err)
 
 static sl_rc receive_entries(struct sl_receive_run *run, struct sl_err *err)
 {
-    SL_TRY(sl_receive_check_destination(run, SL_OBJECT_ENTRY, err));
+    SL_TRY(sl_receive_verify_existing_objects(run, SL_OBJECT_ENTRY, err));
     return sl_receive_unpack(run, SL_OBJECT_ENTRY, err);
 }
 
@@ -92,7 +92,7 @@ static sl_rc receive_shards(struct sl_receive_run *run, struct sl_err *err)
 {
     /* With the labels saved first, a user whose disk fills up can delete the unpacked parcels. */
     SL_TRY(sl_receive_save_receipt(run, err));
-    sl_rc rc = sl_receive_check_destination(run, SL_OBJECT_SHARD, err);
+    sl_rc rc = sl_receive_verify_existing_objects(run, SL_OBJECT_SHARD, err);
     if (rc == SL_OK)
         rc = sl_receive_unpack(run, SL_OBJECT_SHARD, err);
     /* If this fails too, the next run merely reads the stored shards again. */
@@ -179,19 +179,19 @@ sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
     SL_AUTO_CLEAR(receive_run) run = { .sl = sl, .job = job, .result = ret };
 
     *ret = (struct sl_parcels_received){ 0 };
-    SL_TRY(start_run(&run, err));
+    SL_TRY(open_production_and_alloc_buffers(&run, err));
     SL_TRY(sl_receive_open_destination(&run, err));
     SL_TRY(sl_receive_find_parcels(&run, err));
 
     SL_TRY(receive_entries(&run, err));
     SL_TRY(load_journal(&run, err));
-    SL_TRY(sl_receive_identify_objects(&run, err));
-    sl_receive_recognise_parcels(&run);
+    SL_TRY(sl_receive_match_objects_to_journal(&run, err));
+    sl_receive_mark_own_parcels(&run);
     SL_TRY(receive_shards(&run, err));
 
     count_and_report_parcels(&run);
-    SL_TRY(sl_receive_judge_rolls(&run, err));
-    SL_TRY(sl_again_list_numbers(&run.catalogue, ret, err));
+    SL_TRY(sl_receive_find_which_rolls_arrived(&run, err));
+    SL_TRY(sl_again_list_parcels_to_resend(&run.catalogue, ret, err));
     SL_TRY(sl_receive_save_receipt(&run, err));
     ret->ran = true;
     return fail_if_anything_missing(&run, err);

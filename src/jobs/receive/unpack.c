@@ -7,7 +7,8 @@
 #include "parcel/reader.h"
 #include "receive/internal.h"
 
-static bool is_wanted(const struct sl_catalogue_object *o, enum sl_object_kind kind)
+static bool is_unverified_object_of_kind(const struct sl_catalogue_object *o,
+                                         enum sl_object_kind kind)
 {
     return o->name.kind == kind && o->state != SL_CATALOGUE_VERIFIED;
 }
@@ -21,13 +22,13 @@ static uint64_t count_wanted_bytes(const struct sl_catalogue *c,
     if (p->path == NULL || (kind == SL_OBJECT_SHARD && !p->ours))
         return 0;
     for (size_t i = 0; i < p->object_count; i++)
-        count += is_wanted(&c->objects[p->objects[i]], kind);
+        count += is_unverified_object_of_kind(&c->objects[p->objects[i]], kind);
     return count * sl_object_bytes(kind);
 }
 
 /* The label's hash never admits or excludes an object. It only explains why one did not verify. */
-static void note_unverified(struct sl_catalogue_parcel *p, struct sl_catalogue_object *o,
-                            bool matches_label)
+static void flag_why_object_did_not_verify(struct sl_catalogue_parcel *p,
+                                           struct sl_catalogue_object *o, bool matches_label)
 {
     if (!matches_label)
         p->damaged = true;
@@ -50,7 +51,8 @@ static sl_rc unpack_object(struct sl_receive_run *run, struct sl_catalogue_parce
             sl_log(run->sl, SL_SAY_WARNING, "%s", cause.text);
         p->damaged = true;
     } else if (!sl_receive_verify_object(run, o)) {
-        note_unverified(p, o, sl_parcel_reader_matches_label(reader, index, run->buffer));
+        flag_why_object_did_not_verify(p, o,
+                                       sl_parcel_reader_matches_label(reader, index, run->buffer));
     } else if (run->job->dry_run) {
         o->in_source = true;
     } else {
@@ -75,7 +77,7 @@ static sl_rc unpack_parcel(struct sl_receive_run *run, struct sl_catalogue_parce
         const struct sl_parcel_object *listed = &reader.label.objects[i];
         struct sl_catalogue_object *o =
             sl_catalogue_find_object(&run->catalogue, &listed->keeper, &listed->object);
-        if (o == NULL || !is_wanted(o, kind))
+        if (o == NULL || !is_unverified_object_of_kind(o, kind))
             continue;
         SL_TRY(sl_check_cancelled(run->sl, err));
         SL_TRY(unpack_object(run, p, &reader, i, o, err));

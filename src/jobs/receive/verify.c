@@ -80,8 +80,8 @@ struct name_search { /* for the objects of one keeper, under the names of one at
     size_t unidentified;
 };
 
-static void identify_object(struct name_search *s, enum sl_object_kind kind, size_t session,
-                            uint64_t number, uint8_t shard)
+static void identify_object_by_derived_name(struct name_search *s, enum sl_object_kind kind,
+                                            size_t session, uint64_t number, uint8_t shard)
 {
     struct sl_object name;
 
@@ -97,11 +97,12 @@ static void identify_object(struct name_search *s, enum sl_object_kind kind, siz
     s->unidentified--;
 }
 
-static sl_rc search_session(struct name_search *s, const struct sl_journal_session *session,
-                            struct sl_err *err)
+static sl_rc identify_objects_of_session(struct name_search *s,
+                                         const struct sl_journal_session *session,
+                                         struct sl_err *err)
 {
     const struct sl_journal *j = s->run->journal;
-    struct sl_journal_walk walk = sl_journal_walk_session(j, session->index);
+    struct sl_journal_walk walk = sl_journal_begin_session_walk(j, session->index);
     struct sl_part_fields part;
     struct sl_journal_entry e;
     bool assigned = false;
@@ -115,18 +116,20 @@ static sl_rc search_session(struct name_search *s, const struct sl_journal_sessi
         if (e.number > next + EXTRA_ENTRIES)
             next = e.number - EXTRA_ENTRIES;
         for (; next < e.number + EXTRA_ENTRIES; next++)
-            identify_object(s, SL_OBJECT_ENTRY, session->index, next, 0);
+            identify_object_by_derived_name(s, SL_OBJECT_ENTRY, session->index, next, 0);
         if (e.kind != SL_ENTRY_PART || e.malformed || !has_shard)
             continue;
         SL_TRY(sl_journal_part_fields(j, &e, &part, err));
         for (uint32_t i = 0; i < e.pack_count; i++)
-            identify_object(s, SL_OBJECT_SHARD, session->index, part.first_pack + i, shard);
+            identify_object_by_derived_name(s, SL_OBJECT_SHARD, session->index, part.first_pack + i,
+                                            shard);
     }
     return sl_check_cancelled(s->run->sl, err);
 }
 
 /* Nearly every object has the name of the first attempt, so the others are rarely computed. */
-static sl_rc search_sessions(struct name_search *s, bool trusted, struct sl_err *err)
+static sl_rc identify_objects_of_each_session(struct name_search *s, bool trusted,
+                                              struct sl_err *err)
 {
     const struct sl_journal *j = s->run->journal;
 
@@ -134,13 +137,13 @@ static sl_rc search_sessions(struct name_search *s, bool trusted, struct sl_err 
         for (size_t i = 0; i < j->session_count && s->unidentified > 0; i++) {
             const struct sl_journal_session session = sl_journal_session_at(j, i);
             if (!session.outranked && (session.trusted && session.trusted_below > 0) == trusted)
-                SL_TRY(search_session(s, &session, err));
+                SL_TRY(identify_objects_of_session(s, &session, err));
         }
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
-sl_rc sl_receive_identify_objects(struct sl_receive_run *run, struct sl_err *err)
+sl_rc sl_receive_match_objects_to_journal(struct sl_receive_run *run, struct sl_err *err)
 {
     const struct sl_catalogue *c = &run->catalogue;
     const struct sl_vault *v = run->prod.vault;
@@ -153,8 +156,8 @@ sl_rc sl_receive_identify_objects(struct sl_receive_run *run, struct sl_err *err
             s.unidentified += sl_id_equal(&c->objects[i].keeper, &s.keeper->id);
         /* The last rolls of a seized kit are stored too. Trusted sessions come first, because a
          * thief's session can claim their names (SESSION-8). */
-        SL_TRY(search_sessions(&s, true, err));
-        SL_TRY(search_sessions(&s, false, err));
+        SL_TRY(identify_objects_of_each_session(&s, true, err));
+        SL_TRY(identify_objects_of_each_session(&s, false, err));
     }
     return SL_OK;
 }

@@ -52,21 +52,21 @@ static void report_files_clear(struct report_files *files)
     sl_workbook_free(files->workbook);
 }
 
-static sl_rc on_workbook_bytes(void *ctx, struct sl_view bytes, struct sl_err *err)
+static sl_rc write_workbook_bytes(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
     struct report_files *files = ctx;
 
     return sl_stream_out_write(files->sl, &files->out[KIND_WORKBOOK], bytes, err);
 }
 
-static sl_rc on_report_text(void *ctx, enum sl_report_format format, struct sl_view text,
-                            struct sl_err *err)
+static sl_rc write_report_text(void *ctx, enum sl_report_format format, struct sl_view text,
+                               struct sl_err *err)
 {
     struct report_files *files = ctx;
 
     if (format == SL_REPORT_CSV && files->wanted[KIND_WORKBOOK]) {
         if (files->workbook == NULL)
-            SL_TRY(sl_workbook_new(&(struct sl_report_sink){ files, on_workbook_bytes },
+            SL_TRY(sl_workbook_new(&(struct sl_report_sink){ files, write_workbook_bytes },
                                    &files->workbook, err));
         SL_TRY(sl_workbook_put_csv(files->workbook, text, err));
     }
@@ -78,12 +78,12 @@ static sl_rc finish_file(struct report_files *files, unsigned kind, struct sl_er
 {
     if (!files->wanted[kind])
         return SL_OK;
-    SL_TRY(sl_stream_out_finish(&files->out[kind], err));
+    SL_TRY(sl_stream_out_sync_and_rename(&files->out[kind], err));
     files->finished_count++;
     return SL_OK;
 }
 
-static sl_rc on_report_end(void *ctx, enum sl_report_format format, struct sl_err *err)
+static sl_rc finish_report_output(void *ctx, enum sl_report_format format, struct sl_err *err)
 {
     struct report_files *files = ctx;
 
@@ -100,7 +100,7 @@ static sl_rc check_output_folder(const struct sl_os *os, const char *dir, struct
 {
     SL_AUTO_FD fd = { os, os->open(os->self, SL_OS_CWD, dir, O_PATH | O_DIRECTORY, 0, 0) };
 
-    return fd.fd >= 0 ? sl_windows_check_private_path(os, dir, err)
+    return fd.fd >= 0 ? sl_windows_check_not_cloud_synced(os, dir, err)
                       : sl_fail(err, SL_E_USAGE,
                                 _("cannot write the report: '%s' is not an accessible folder"),
                                 sl_printable(dir).text);
@@ -168,7 +168,7 @@ static sl_rc create_numbered_files(struct report_files *files, const char *dir, 
         if (!files->wanted[k])
             continue;
         SL_TRY(format_report_path(dir, name, number, k, path, err));
-        SL_TRY(sl_stream_out_prepare(files->sl, path, false, &files->out[k], err));
+        SL_TRY(sl_stream_out_init_and_check_path(files->sl, path, false, &files->out[k], err));
         SL_TRY(sl_stream_out_open(files->sl, &files->out[k], err));
     }
     return SL_OK;
@@ -178,12 +178,12 @@ static sl_rc create_numbered_files(struct report_files *files, const char *dir, 
 
 /* The report files are created first, so that a write error appears before hours are spent reading
  * the card. */
-sl_rc sl_report_run_offload(struct sl *sl, struct sl_offload_args *args, struct sl_verdict *verdict,
-                            struct sl_err *err)
+sl_rc sl_report_offload_with_local_report(struct sl *sl, struct sl_offload_args *args,
+                                          struct sl_verdict *verdict, struct sl_err *err)
 {
     struct report_files *files = NULL;
-    struct sl_report_receiver sink = { .put = on_report_text,
-                                       .end = on_report_end,
+    struct sl_report_receiver sink = { .put = write_report_text,
+                                       .end = finish_report_output,
                                        .pictures = args->report.pictures };
 
     SL_TRY(sl_report_check_destination(sl, args, args->card, err));
@@ -229,16 +229,18 @@ unsigned sl_report_format_from_path(struct sl_view path)
     return kind;
 }
 
-static sl_rc on_stored_report_bytes(void *ctx, struct sl_view path, struct sl_view bytes,
-                                    struct sl_err *err)
+static sl_rc copy_stored_report_bytes(void *ctx, struct sl_view path, struct sl_view bytes,
+                                      struct sl_err *err)
 {
     struct report_fetch *fetch = ctx;
     unsigned kind = sl_report_format_from_path(path);
 
-    return kind < SL_REPORT_FORMATS ? sl_report_copy_put(&fetch->copies[kind], bytes, err) : SL_OK;
+    return kind < SL_REPORT_FORMATS
+               ? sl_report_copy_put_with_verdict(&fetch->copies[kind], bytes, err)
+               : SL_OK;
 }
 
-static sl_rc on_stored_report_end(void *ctx, struct sl_view path, struct sl_err *err)
+static sl_rc finish_stored_report_copy(void *ctx, struct sl_view path, struct sl_err *err)
 {
     struct report_fetch *fetch = ctx;
     unsigned kind = sl_report_format_from_path(path);
@@ -284,8 +286,8 @@ static sl_rc find_unsafe_rolls_of_card(const struct sl_audit_args *args, const s
     return SL_OK;
 }
 
-sl_rc sl_report_get_roll_status(const struct sl_audit_args *args, const struct sl_roll *roll,
-                                struct sl_report_roll_status *ret, struct sl_err *err)
+sl_rc sl_report_get_roll_verdict(const struct sl_audit_args *args, const struct sl_roll *roll,
+                                 struct sl_report_roll_status *ret, struct sl_err *err)
 {
     struct sl_checked *checked = &ret->checked;
     struct sl_audit_args card_args = *args;
@@ -347,7 +349,7 @@ static sl_rc open_report_outputs(const struct sl_report_get *job, const char *na
         return create_numbered_files(files, job->out, name, err);
     for (unsigned k = 0; k < OUTPUT_KINDS; k++)
         if (files->wanted[k])
-            SL_TRY(sl_stream_out_prepare(files->sl, NULL, false, &files->out[k], err));
+            SL_TRY(sl_stream_out_init_and_check_path(files->sl, NULL, false, &files->out[k], err));
     return SL_OK;
 }
 
@@ -361,10 +363,10 @@ sl_rc sl_report_export(struct sl *sl, const struct sl_report_get *job, const cha
     files->sl = sl;
     sl_rc rc = open_report_outputs(job, name, files, err);
     if (rc == SL_OK)
-        rc = writer(
-            ctx,
-            &(struct sl_report_receiver){ files, on_report_text, on_report_end, job->pictures },
-            err);
+        rc = writer(ctx,
+                    &(struct sl_report_receiver){ files, write_report_text, finish_report_output,
+                                                  job->pictures },
+                    err);
     for (unsigned k = 0; k < OUTPUT_KINDS && rc == SL_OK; k++)
         if (files->wanted[k] && files->out[k].uses_part_file)
             (void)snprintf(ret->files[ret->count++], sizeof ret->files[0], "%s",
@@ -393,12 +395,12 @@ struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_pr
                                    .low_memory = job->at.low_memory };
 }
 
-static sl_rc copy_stored_report(void *ctx, const struct sl_report_receiver *sink,
-                                struct sl_err *err)
+static sl_rc fetch_report_and_insert_verdict(void *ctx, const struct sl_report_receiver *sink,
+                                             struct sl_err *err)
 {
     struct report_fetch *fetch = ctx;
-    struct sl_restore_generated_sink reader = { fetch, on_stored_report_bytes,
-                                                on_stored_report_end };
+    struct sl_restore_generated_sink reader = { fetch, copy_stored_report_bytes,
+                                                finish_stored_report_copy };
 
     for (unsigned k = 0; k < SL_REPORT_FORMATS; k++)
         fetch->copies[k] = sl_report_copy_init(k, &fetch->status.verdict, sink);
@@ -426,9 +428,10 @@ sl_rc sl_report_fetch_by_path(struct sl *sl, const struct sl_production *prod, s
     SL_TRY(sl_check_alloc(fetch, err));
     fetch->args = sl_restore_setup_args(sl, prod, j, path->roll);
     fetch->args.one_thread = job->one_thread;
-    sl_rc rc = sl_report_get_roll_status(&audit_args, path->roll, &fetch->status, err);
+    sl_rc rc = sl_report_get_roll_verdict(&audit_args, path->roll, &fetch->status, err);
     if (rc == SL_OK)
-        rc = sl_report_export(sl, job, path->roll->name, copy_stored_report, fetch, ret, err);
+        rc = sl_report_export(sl, job, path->roll->name, fetch_report_and_insert_verdict, fetch,
+                              ret, err);
     if (rc == SL_OK) {
         ret->verdict = fetch->status.checked.verdict;
         ret->unplugged = fetch->status.checked.unplugged;
@@ -448,7 +451,7 @@ sl_rc sl_report_fetch(struct sl *sl, const struct sl_report_get *job, struct sl_
     if (job->out != NULL)
         SL_TRY(check_output_folder(sl_context_os(sl), job->out, err));
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_IF_AWAY);
-    SL_TRY(sl_production_load_and_resolve(sl, &prod, job->roll, &j, &path, err));
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
+    SL_TRY(sl_production_load_journal_for_path(sl, &prod, job->roll, &j, &path, err));
     return sl_report_fetch_by_path(sl, &prod, j, job, &path, ret, err);
 }

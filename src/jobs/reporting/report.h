@@ -13,8 +13,8 @@
 sl_rc sl_report_check_destination(struct sl *sl, const struct sl_offload_args *args,
                                   const char *card, struct sl_err *err);
 /* Call sl_offload_run() and, if requested, write a copy of the report with its verdict. */
-sl_rc sl_report_run_offload(struct sl *sl, struct sl_offload_args *args, struct sl_verdict *verdict,
-                            struct sl_err *err);
+sl_rc sl_report_offload_with_local_report(struct sl *sl, struct sl_offload_args *args,
+                                          struct sl_verdict *verdict, struct sl_err *err);
 
 /* ---- Shared by the report of one roll and the report of a set ---- */
 
@@ -30,15 +30,15 @@ struct sl_report_roll_status {
     struct sl_checked checked;
     const char *verified_keepers[SL_KEEPERS_MAX];
 };
-/* Returns the input for sl_report_get_roll_status(). `unlock_problem` is filled in, and must
+/* Returns the input for sl_report_get_roll_verdict(). `unlock_problem` is filled in, and must
  * outlive the result. */
 struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_production *prod,
                                                struct sl_journal *j,
                                                const struct sl_report_get *job,
                                                char unlock_problem[SL_LOCKER_WARNING_SIZE]);
 /* Gets the verdict as `status ROLL` would give it now. */
-sl_rc sl_report_get_roll_status(const struct sl_audit_args *args, const struct sl_roll *roll,
-                                struct sl_report_roll_status *ret, struct sl_err *err);
+sl_rc sl_report_get_roll_verdict(const struct sl_audit_args *args, const struct sl_roll *roll,
+                                 struct sl_report_roll_status *ret, struct sl_err *err);
 
 /* Opens the files `name`.html and so on, or standard output, has `writer` fill them, and lists them
  * in *ret. */
@@ -48,7 +48,7 @@ sl_rc sl_report_export(struct sl *sl, const struct sl_report_get *job, const cha
                        sl_report_writer *writer, void *ctx, struct sl_report_got *ret,
                        struct sl_err *err);
 
-/* sl_report_fetch() for a path that sl_production_load_and_resolve() has resolved. */
+/* sl_report_fetch() for a path that sl_production_load_journal_for_path() has resolved. */
 sl_rc sl_report_fetch_by_path(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
                               const struct sl_report_get *job,
                               const struct sl_production_path *path, struct sl_report_got *ret,

@@ -121,7 +121,7 @@ static void free_journal_and_selection(struct set_report *r)
 static sl_rc select_rolls(struct set_report *r, bool thorough, struct sl_err *err)
 {
     if (r->journal == NULL)
-        SL_TRY(sl_production_load_journal(r->sl, &r->prod, thorough, &r->journal, err));
+        SL_TRY(sl_production_load_and_sync_journal(r->sl, &r->prod, thorough, &r->journal, err));
     r->rolls = sl_table_new_numbers(r->journal->pager);
     r->may_miss_rolls = r->job->name_count == 0;
     for (size_t i = 0; r->job->name_count == 0 && i < sl_journal_total_roll_count(r->journal);
@@ -152,7 +152,7 @@ static sl_rc fail_empty_selection(const struct set_report *r, struct sl_err *err
 /* ---- The report's heading ---- */
 
 /* A roll can be absent from the journal, and the report then cannot even name it. */
-static void warn_of_absent_rolls(struct set_report *r)
+static void warn_if_rolls_might_be_missing(struct set_report *r)
 {
     const struct sl_vault *v = r->prod.vault;
     unsigned unreachable = 0;
@@ -198,20 +198,20 @@ static void make_heading(struct set_report *r)
                                                  .selection = r->selection,
                                                  .warning = r->warning,
                                                  .complete = true };
-    warn_of_absent_rolls(r);
+    warn_if_rolls_might_be_missing(r);
 }
 
 /* ---- Adding one roll ---- */
 
-static sl_rc on_stored_report_bytes(void *ctx, struct sl_view path, struct sl_view bytes,
-                                    struct sl_err *err)
+static sl_rc add_stored_report_to_set(void *ctx, struct sl_view path, struct sl_view bytes,
+                                      struct sl_err *err)
 {
     const unsigned kind = sl_report_format_from_path(path);
 
     return kind < SL_REPORT_FORMATS ? sl_report_set_put_stored_text(ctx, kind, bytes, err) : SL_OK;
 }
 
-static sl_rc on_stored_report_end(void *, struct sl_view, struct sl_err *)
+static sl_rc ignore_stored_report_end(void *, struct sl_view, struct sl_err *)
 {
     return SL_OK;
 }
@@ -219,7 +219,7 @@ static sl_rc on_stored_report_end(void *, struct sl_view, struct sl_err *)
 static sl_rc append_to_report_set(struct set_report *r, const struct sl_report_set_member *member,
                                   struct sl_err *err)
 {
-    SL_TRY(sl_journal_status(r->journal, err));
+    SL_TRY(sl_journal_io_status(r->journal, err));
     SL_TRY(sl_report_set_add_roll(r->set, member, err));
     if (r->job->each != NULL)
         r->job->each(r->job->who, &member->roll);
@@ -240,8 +240,8 @@ static sl_rc add_unreadable_roll(struct set_report *r, struct sl_report_set_memb
 static sl_rc add_roll_with_files(struct set_report *r, const struct sl_roll *roll,
                                  struct sl_report_set_member member, struct sl_err *err)
 {
-    const struct sl_restore_generated_sink reader = { r->set, on_stored_report_bytes,
-                                                      on_stored_report_end };
+    const struct sl_restore_generated_sink reader = { r->set, add_stored_report_to_set,
+                                                      ignore_stored_report_end };
     struct sl_restore_args args = sl_restore_setup_args(r->sl, &r->prod, r->journal, roll);
 
     args.one_thread = r->job->get.one_thread;
@@ -265,7 +265,7 @@ static sl_rc add_roll_to_report(struct set_report *r, const struct sl_roll *roll
                    roll->locker >= 0 ? r->prod.vault->lockers[roll->locker].alias : "",
                    roll->locker >= 0 ? "/" : "", roll->name);
     const struct sl_report_set_member without_verdict = member;
-    sl_rc rc = sl_report_get_roll_status(&r->audit_args, roll, &r->status, &cause);
+    sl_rc rc = sl_report_get_roll_verdict(&r->audit_args, roll, &r->status, &cause);
     if (rc == SL_OK) {
         verdict->roll = path;
         member.verdict_info = verdict;
@@ -303,7 +303,7 @@ static sl_rc write_set_report(void *ctx, const struct sl_report_receiver *sink, 
     for (size_t i = 0; i < r->rolls.count; i++) {
         const struct sl_roll roll =
             sl_journal_roll_at(r->journal, sl_table_get_number(&r->rolls, i));
-        SL_TRY(sl_journal_status(r->journal, err));
+        SL_TRY(sl_journal_io_status(r->journal, err));
         SL_TRY(add_roll_to_report(r, &roll, err));
     }
     for (size_t i = 0; i < r->job->name_count; i++) {
@@ -327,7 +327,7 @@ static sl_rc report_if_one_roll(struct set_report *r, struct sl_err *err)
     struct sl_err cause = { 0 };
 
     const sl_rc rc =
-        sl_production_load_and_resolve(r->sl, &r->prod, name, &r->journal, &path, &cause);
+        sl_production_load_journal_for_path(r->sl, &r->prod, name, &r->journal, &path, &cause);
     if ((rc == SL_E_MISSING || rc == SL_E_REFUSED) && r->journal != NULL &&
         sl_find_has_wildcards(name))
         return SL_OK;
@@ -340,7 +340,7 @@ static sl_rc report_if_one_roll(struct set_report *r, struct sl_err *err)
                                    &r->result->got, err);
 }
 
-static sl_rc report_rolls(struct set_report *r, struct sl_err *err)
+static sl_rc select_rolls_and_write_report(struct set_report *r, struct sl_err *err)
 {
     const struct sl_report_rolls *job = r->job;
     bool wanted[SL_REPORT_FORMATS], unchanged = true;
@@ -349,7 +349,7 @@ static sl_rc report_rolls(struct set_report *r, struct sl_err *err)
     if (job->day != NULL)
         SL_TRY(sl_report_day_parse(job->day, sl_members_unix_time(r->sl), r->result->day, err));
     SL_TRY(sl_production_open(r->sl, &job->get.at, &r->prod, err));
-    sl_received_allow(r->sl, &r->prod, SL_RECEIVED_IF_AWAY);
+    sl_received_allow_reading_copies(r->sl, &r->prod, SL_RECEIVED_IF_AWAY);
     if (job->day == NULL && job->name_count == 1) {
         SL_TRY(report_if_one_roll(r, err));
         if (r->result->single)
@@ -388,7 +388,8 @@ sl_rc sl_report_fetch_rolls(struct sl *sl, const struct sl_report_rolls *job,
     r->job = job;
     r->result = ret;
     r->locked = calloc(job->name_count + 1, sizeof *r->locked);
-    const sl_rc rc = r->locked != NULL ? report_rolls(r, err) : sl_fail_memory(err);
+    const sl_rc rc =
+        r->locked != NULL ? select_rolls_and_write_report(r, err) : sl_fail_memory(err);
     sl_report_set_free(r->set);
     free_journal_and_selection(r);
     sl_production_clear(&r->prod);

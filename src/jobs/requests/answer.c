@@ -42,8 +42,8 @@ struct request_search {
     struct prefix_matches by_hash, by_id;
 };
 
-static void add_match(struct prefix_matches *matches, const char *hash,
-                      const struct sl_journal_entry *entry)
+static void note_matching_request(struct prefix_matches *matches, const char *hash,
+                                  const struct sl_journal_entry *entry)
 {
     if (matches->count == 0 || strcmp(matches->hash, hash) != 0) {
         matches->count++;
@@ -61,31 +61,33 @@ static bool starts_with(const char *text, const char *prefix)
 
 /* A request that this trustee was shown counts as a match even if it has left the journal. Its
  * author may have replaced it with another, and can easily make a short prefix match. */
-static void match_shown_request(void *ctx, const char *hash, const char *id)
+static void match_prefix_to_shown_request(void *ctx, const char *hash, const char *id)
 {
     struct request_search *search = ctx;
 
     if (starts_with(hash, search->prefix))
-        add_match(&search->by_hash, hash, NULL);
+        note_matching_request(&search->by_hash, hash, NULL);
     if (starts_with(id, search->prefix))
-        add_match(&search->by_id, hash, NULL);
+        note_matching_request(&search->by_id, hash, NULL);
 }
 
 /* The ID of a text is its SHA-256. */
-static void match_text_entry(const struct sl_journal_entry *e, struct request_search *search)
+static void match_prefix_to_text_entry(const struct sl_journal_entry *e,
+                                       struct request_search *search)
 {
     char hash[SL_REQUEST_ID_TEXT] = "";
 
     sl_hex_encode((struct sl_view){ e->fields->subject_hash, sizeof e->fields->subject_hash },
                   hash);
     if (starts_with(hash, search->prefix))
-        add_match(&search->by_hash, hash, e);
+        note_matching_request(&search->by_hash, hash, e);
 }
 
 /* An author can choose any ID, so an untrusted request with a matching ID also makes the prefix
  * ambiguous. */
-static void match_request_entry(struct trustee_context *trustee, const struct sl_journal_entry *e,
-                                struct request_search *search)
+static void match_prefix_to_request_entry(struct trustee_context *trustee,
+                                          const struct sl_journal_entry *e,
+                                          struct request_search *search)
 {
     bool trusted = e->trust == SL_TRUST_YES;
     char hash[SL_REQUEST_ID_TEXT], id[SL_ID_TEXT];
@@ -95,9 +97,9 @@ static void match_request_entry(struct trustee_context *trustee, const struct sl
         sl_history_request_hash_hex(&loaded.request, hash);
         sl_id_text(&loaded.request.id, id);
         if (trusted && starts_with(hash, search->prefix))
-            add_match(&search->by_hash, hash, e);
+            note_matching_request(&search->by_hash, hash, e);
         if (starts_with(id, search->prefix))
-            add_match(&search->by_id, hash, trusted ? e : NULL);
+            note_matching_request(&search->by_id, hash, trusted ? e : NULL);
     }
     sl_buf_clear(&loaded.bytes);
 }
@@ -113,11 +115,11 @@ static sl_rc find_request_by_id(struct trustee_context *trustee, const char *id,
                        _("select a request by the first %u or more characters of its id, as "
                          "`safelight requests` shows it"),
                        SL_REQUEST_ID_MIN);
-    SL_TRY(sl_history_list_requests(&trustee->prod, match_shown_request, &search, err));
+    SL_TRY(sl_history_list_requests(&trustee->prod, match_prefix_to_shown_request, &search, err));
     for (size_t i = 0; i < trustee->journal->control.count; i++)
-        match_request_entry(trustee, &trustee->journal->control.at[i], &search);
+        match_prefix_to_request_entry(trustee, &trustee->journal->control.at[i], &search);
     while ((text = sl_trusted_next_entry(trustee->journal, SL_ENTRY_TEXT, text)) != NULL)
-        match_text_entry(text, &search);
+        match_prefix_to_text_entry(text, &search);
     const struct prefix_matches *matches =
         search.by_hash.count > 0 ? &search.by_hash : &search.by_id;
     if (matches->count > 1)
@@ -135,8 +137,9 @@ static sl_rc find_request_by_id(struct trustee_context *trustee, const char *id,
                                    : sl_requests_read_entry(trustee, matches->entry, loaded, err);
 }
 
-static sl_rc read_request_file(struct trustee_context *trustee, const struct sl_answer_job *job,
-                               struct loaded_request *loaded, struct sl_err *err)
+static sl_rc read_request_and_check_requester(struct trustee_context *trustee,
+                                              const struct sl_answer_job *job,
+                                              struct loaded_request *loaded, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file_text = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
     char alias[SL_ALIAS_MAX + 1], code[SL_VERIFICATION_CODE_BYTES];
@@ -168,8 +171,9 @@ static sl_rc read_request_file(struct trustee_context *trustee, const struct sl_
 
 /* ---- approving or refusing ---- */
 
-static sl_rc compute_answer(struct trustee_context *trustee, const struct loaded_request *loaded,
-                            bool approve, struct sl_answer *ret, struct sl_err *err)
+static sl_rc create_approval_or_refusal(struct trustee_context *trustee,
+                                        const struct loaded_request *loaded, bool approve,
+                                        struct sl_answer *ret, struct sl_err *err)
 {
     const struct sl_answer_args args = { &trustee->quorum, &loaded->subject.key, &loaded->request };
     struct sl_share share = { 0 };
@@ -184,8 +188,10 @@ static sl_rc compute_answer(struct trustee_context *trustee, const struct loaded
     return rc;
 }
 
-static sl_rc send_answer(struct trustee_context *trustee, const struct loaded_request *loaded,
-                         const struct sl_answer *answer, const char *out, struct sl_err *err)
+static sl_rc write_answer_to_journal_or_file(struct trustee_context *trustee,
+                                             const struct loaded_request *loaded,
+                                             const struct sl_answer *answer, const char *out,
+                                             struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(4096), journal_body = sl_buf_upto(4096);
     struct sl_age_recipient recipient;
@@ -205,8 +211,8 @@ static sl_rc send_answer(struct trustee_context *trustee, const struct loaded_re
     memcpy(fields.duress_field, answer->mark, sizeof fields.duress_field);
     SL_TRY(sl_answer_journal_body_write(&fields, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);
-    return sl_signers_publish_and_announce(trustee->sl, &trustee->prod, trustee->journal, &content,
-                                           err);
+    return sl_signers_publish_and_announce_key(trustee->sl, &trustee->prod, trustee->journal,
+                                               &content, err);
 }
 
 static sl_rc add_offline_hint(sl_rc rc, const struct sl_answer_job *job, const char *id,
@@ -238,7 +244,7 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
     if (sl_trustee_texts_is_offline_job(job))
         return sl_trustee_texts_answer(trustee->sl, &trustee->prod, &trustee->requesters, NULL, job,
                                        ret, err);
-    SL_TRY(job->in != NULL ? read_request_file(trustee, job, loaded, err)
+    SL_TRY(job->in != NULL ? read_request_and_check_requester(trustee, job, loaded, err)
                            : find_request_by_id(trustee, job->id, loaded, err));
     if (loaded->is_text_to_sign)
         return sl_trustee_texts_answer(trustee->sl, &trustee->prod, &trustee->requesters,
@@ -262,8 +268,8 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
     if (job->yes) {
         SL_TRY(sl_requester_check_not_voted_out(trustee->sl, &trustee->state, &loaded->request,
                                                 job->vouch, err));
-        SL_TRY(sl_joint_check_before_unlock(trustee->sl, &trustee->prod, trustee->journal,
-                                            loaded->subject.locker, job->names, err));
+        SL_TRY(sl_joint_require_names_to_unlock(trustee->sl, &trustee->prod, trustee->journal,
+                                                loaded->subject.locker, job->names, err));
     }
     if (job->yes && job->confirm_subject != NULL)
         SL_TRY(job->confirm_subject(job->who, &ret->line, &ret->subject, err));
@@ -272,8 +278,8 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
     if (ret->line.said_yes && !job->yes)
         sl_log(trustee->sl, SL_SAY_WARNING,
                _("you have already given your approval, and an approval cannot be revoked"));
-    SL_TRY(compute_answer(trustee, loaded, job->yes, &answer, err));
-    sl_rc rc = send_answer(trustee, loaded, &answer, job->out, err);
+    SL_TRY(create_approval_or_refusal(trustee, loaded, job->yes, &answer, err));
+    sl_rc rc = write_answer_to_journal_or_file(trustee, loaded, &answer, job->out, err);
     /* With SL_E_RETRY, the answer waits in the spool, so it is recorded as given. */
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
@@ -302,12 +308,12 @@ sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct s
         return sl_fail(err, SL_E_USAGE, _("specify where to write the answer: --out FILE"));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
-    sl_rc rc = sl_requests_open_context(sl, &job->at, job->in != NULL, &trustee, err);
+    sl_rc rc = sl_requests_open_trustee_production(sl, &job->at, job->in != NULL, &trustee, err);
     if (rc == SL_OK)
         rc = find_and_answer_request(&trustee, job, &loaded, ret, err);
     /* A local error in reading the journal's tables must not be reported as a missing request. */
     if (rc != SL_OK)
-        rc = sl_journal_error_or(trustee.journal, rc, err);
+        rc = sl_journal_io_error_or_rc(trustee.journal, rc, err);
     sl_buf_clear(&loaded.bytes);
     sl_requests_clear_context(&trustee);
     return rc;

@@ -58,7 +58,8 @@ static const struct sl_journal_entry *find_entry_with_request(struct trustee_con
 
     while ((e = sl_trusted_next_entry_about(trustee->journal, SL_ENTRY_REQUEST, hash, e)) != NULL) {
         struct loaded_request loaded = { 0 };
-        if (sl_trusted_is_written_by(e, listed->fields->author.key) && sl_entry_wins_tie(e, best) &&
+        if (sl_trusted_is_written_by(e, listed->fields->author.key) &&
+            sl_entry_has_lower_hash(e, best) &&
             sl_requests_read_entry(trustee, e, &loaded, NULL) == SL_OK &&
             sl_constant_time_equal(loaded.request.hash, hash, sizeof loaded.request.hash))
             best = e;
@@ -144,8 +145,8 @@ static sl_rc list_pending_motions(struct trustee_context *trustee,
                                    err);
 }
 
-static sl_rc open_and_list_production(struct request_lister *lister, const char *alias,
-                                      struct trustee_context *trustee, struct sl_err *err)
+static sl_rc open_production_and_list_pending(struct request_lister *lister, const char *alias,
+                                              struct trustee_context *trustee, struct sl_err *err)
 {
     struct sl_home_at at = *lister->at;
 
@@ -172,13 +173,13 @@ static sl_rc open_and_list_production(struct request_lister *lister, const char 
 
 /* Unreachable keepers or a damaged file in one production must not hide the requests of the
  * others. */
-static sl_rc try_list_production(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc try_list_requests_in_production(void *ctx, const char *alias, struct sl_err *err)
 {
     struct request_lister *lister = ctx;
     struct trustee_context trustee = { .sl = lister->sl };
     struct sl_err cause = { 0 };
 
-    sl_rc rc = open_and_list_production(lister, alias, &trustee, &cause);
+    sl_rc rc = open_production_and_list_pending(lister, alias, &trustee, &cause);
     sl_requests_clear_context(&trustee);
     if (rc == SL_OK)
         return SL_OK;
@@ -193,10 +194,10 @@ static sl_rc try_list_production(void *ctx, const char *alias, struct sl_err *er
     return SL_OK;
 }
 
-static sl_rc list_all_productions(struct request_lister *lister, struct sl_home *home,
-                                  struct sl_err *err)
+static sl_rc list_requests_in_all_productions(struct request_lister *lister, struct sl_home *home,
+                                              struct sl_err *err)
 {
-    SL_TRY(sl_home_list_productions(home, try_list_production, lister, err));
+    SL_TRY(sl_home_list_productions(home, try_list_requests_in_production, lister, err));
     lister->on_request = NULL;
     lister->on_subject = NULL;
     if ((lister->on_text != NULL || lister->on_motion != NULL) && lister->has_new_keepers)
@@ -205,10 +206,10 @@ static sl_rc list_all_productions(struct request_lister *lister, struct sl_home 
                  "(safelight keeper list); the next command contacts them, and shows the texts "
                  "that are waiting for your signature"));
     else if (lister->on_text != NULL)
-        SL_TRY(sl_home_list_productions(home, try_list_production, lister, err));
+        SL_TRY(sl_home_list_productions(home, try_list_requests_in_production, lister, err));
     lister->on_text = NULL;
     if (lister->on_motion != NULL && !lister->has_new_keepers)
-        SL_TRY(sl_home_list_productions(home, try_list_production, lister, err));
+        SL_TRY(sl_home_list_productions(home, try_list_requests_in_production, lister, err));
     if (lister->first_error.rc != SL_OK)
         return sl_fail(err, lister->first_error.rc, "%s", lister->first_error.text);
     return lister->trustee_of_count > 0
@@ -224,10 +225,10 @@ static sl_rc count_production(void *ctx, const char *alias, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc list_single_production(struct request_lister *lister, struct sl_err *err)
+static sl_rc list_requests_in_one_production(struct request_lister *lister, struct sl_err *err)
 {
     struct trustee_context trustee = { 0 };
-    sl_rc rc = sl_requests_open_context(lister->sl, lister->at, false, &trustee, err);
+    sl_rc rc = sl_requests_open_trustee_production(lister->sl, lister->at, false, &trustee, err);
 
     if (rc == SL_OK)
         rc = list_unlock_requests(&trustee, lister, err);
@@ -239,17 +240,17 @@ static sl_rc list_single_production(struct request_lister *lister, struct sl_err
     return rc;
 }
 
-static sl_rc list_pending_items(struct request_lister *lister, struct sl_err *err)
+static sl_rc list_pending_requests_and_motions(struct request_lister *lister, struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
     unsigned production_count = 0;
 
     if (lister->at->production != NULL || lister->at->kit != NULL)
-        return list_single_production(lister, err);
+        return list_requests_in_one_production(lister, err);
     SL_TRY(sl_identity_open_home(lister->sl, lister->at, false, &home, err));
     SL_TRY(sl_home_list_productions(home, count_production, &production_count, err));
-    sl_rc rc = production_count > 1 ? list_all_productions(lister, home, err)
-                                    : list_single_production(lister, err);
+    sl_rc rc = production_count > 1 ? list_requests_in_all_productions(lister, home, err)
+                                    : list_requests_in_one_production(lister, err);
     sl_secret_free(lister->passphrase);
     return rc;
 }
@@ -266,7 +267,7 @@ sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err
                                      .on_motion = job->order,
                                      .ctx = job->who };
 
-    return list_pending_items(&lister, err);
+    return list_pending_requests_and_motions(&lister, err);
 }
 
 /* Lists all the unlock requests and texts that wait for this trustee. */
@@ -277,7 +278,7 @@ sl_rc sl_asked_list(struct sl *sl, const struct sl_home_at *at, sl_request_each 
         .sl = sl, .at = at, .all = true, .on_request = each, .on_text = text, .ctx = ctx
     };
 
-    return list_pending_items(&lister, err);
+    return list_pending_requests_and_motions(&lister, err);
 }
 
 /* Lists only each person's newest unlock requests and texts. */
@@ -288,7 +289,7 @@ sl_rc sl_asked_newest(struct sl *sl, const struct sl_home_at *at, sl_request_eac
         .sl = sl, .at = at, .on_request = each, .on_text = text, .ctx = ctx
     };
 
-    return list_pending_items(&lister, err);
+    return list_pending_requests_and_motions(&lister, err);
 }
 
 sl_rc sl_request_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each, void *ctx,

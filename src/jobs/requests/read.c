@@ -32,9 +32,9 @@ sl_rc sl_requests_load_journal(struct trustee_context *trustee, bool offline, st
                                               &trustee->state, &read_error);
     trustee->journal = trustee->state.journal;
     if (rc != SL_OK && trustee->state.known == NULL)
-        return sl_fail_kind(err, sl_fail(err, rc, "%s", read_error.text), read_error.kind);
+        return sl_set_error_kind(err, sl_fail(err, rc, "%s", read_error.text), read_error.kind);
     if (trustee->journal == NULL && !offline)
-        return sl_fail_kind(err, sl_fail(err, cause->rc, "%s", cause->text), cause->kind);
+        return sl_set_error_kind(err, sl_fail(err, cause->rc, "%s", cause->text), cause->kind);
     if (trustee->journal == NULL)
         sl_log(trustee->sl, SL_SAY_WARNING, "%s", cause->text);
     /* The quorum is read after the journal, which may have shown that the trustees were
@@ -43,14 +43,14 @@ sl_rc sl_requests_load_journal(struct trustee_context *trustee, bool offline, st
     trustee->sources = (struct sl_subject_sources){ .vault = trustee->prod.vault,
                                                     .quorum = &trustee->quorum,
                                                     .requesters = &trustee->requesters };
-    return sl_requesters_load(trustee->journal, &trustee->requesters, err);
+    return sl_requesters_load_lookalikes(trustee->journal, &trustee->requesters, err);
 }
 
-sl_rc sl_requests_open_context(struct sl *sl, const struct sl_home_at *at, bool offline,
-                               struct trustee_context *trustee, struct sl_err *err)
+sl_rc sl_requests_open_trustee_production(struct sl *sl, const struct sl_home_at *at, bool offline,
+                                          struct trustee_context *trustee, struct sl_err *err)
 {
     *trustee = (struct trustee_context){ .sl = sl };
-    SL_TRY(sl_production_open_as(sl, at, SL_ROLE_TRUSTEE, &trustee->prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_TRUSTEE, &trustee->prod, err));
     return sl_requests_load_journal(trustee, offline, err);
 }
 
@@ -63,9 +63,9 @@ sl_rc sl_requests_verify(struct trustee_context *trustee, struct loaded_request 
 {
     const struct sl_vault *v = trustee->prod.vault;
 
-    SL_TRY(sl_request_read(sl_buf_view(&loaded->bytes), &loaded->request, err));
+    SL_TRY(sl_request_read_and_verify(sl_buf_view(&loaded->bytes), &loaded->request, err));
     if (!sl_constant_time_equal(loaded->request.production, v->production, sizeof v->production))
-        return sl_fail_kind(
+        return sl_set_error_kind(
             err,
             sl_fail(err, SL_E_REFUSED,
                     _("this request to the trustees belongs to another production")),
@@ -96,14 +96,15 @@ sl_rc sl_requests_read_entry(struct trustee_context *trustee, const struct sl_jo
 
 /* Answers are encrypted to the requester, so only the record in the key folder shows how this
  * trustee answered. */
-static void describe_earlier_answer(struct trustee_context *trustee,
-                                    const struct loaded_request *loaded,
-                                    struct sl_request_line *line)
+static void record_shown_and_load_answer(struct trustee_context *trustee,
+                                         const struct loaded_request *loaded,
+                                         struct sl_request_line *line)
 {
     enum sl_history_answer earlier = SL_HISTORY_UNANSWERED;
     struct sl_err cause = { 0 };
 
-    if (sl_history_record_shown(&trustee->prod, &loaded->request, &earlier, &cause) != SL_OK)
+    if (sl_history_get_answer_or_mark_shown(&trustee->prod, &loaded->request, &earlier, &cause) !=
+        SL_OK)
         sl_log(trustee->sl, SL_SAY_WARNING,
                _("cannot record in the key folder that you have seen this request: %s"),
                cause.text);
@@ -116,8 +117,8 @@ static void describe_earlier_answer(struct trustee_context *trustee,
 
 /* ---- describing one request ---- */
 
-static unsigned count_other_locker_requests(const struct trustee_context *trustee,
-                                            const struct loaded_request *loaded)
+static unsigned count_other_requests_for_locker(const struct trustee_context *trustee,
+                                                const struct loaded_request *loaded)
 {
     const struct sl_journal_entry *e = NULL;
     unsigned count = 0;
@@ -156,8 +157,8 @@ void sl_requests_describe(struct trustee_context *trustee, const struct loaded_r
      * request expires. */
     line->expired = sl_request_check_not_expired(&loaded->request,
                                                  sl_members_unix_time(trustee->sl), NULL) != SL_OK;
-    line->others = count_other_locker_requests(trustee, loaded);
+    line->others = count_other_requests_for_locker(trustee, loaded);
     line->need = trustee->quorum.need;
     line->trustees = trustee->quorum.count;
-    describe_earlier_answer(trustee, loaded, line);
+    record_shown_and_load_answer(trustee, loaded, line);
 }

@@ -36,7 +36,7 @@ bool sl_restore_has_case_collision(const struct restore *r, struct sl_view path)
                    compare_hashes) != NULL;
 }
 
-static sl_rc add_collision(struct restore *r, struct sl_view path, struct sl_err *err)
+static sl_rc remember_case_collision(struct restore *r, struct sl_view path, struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
 
@@ -87,7 +87,7 @@ static sl_rc collect_roll_paths(struct restore *r, struct sl_external_sort *rows
     return SL_OK;
 }
 
-static sl_rc find_collisions_in_roll(struct restore *r, struct sl_err *err)
+static sl_rc find_case_collisions_in_roll(struct restore *r, struct sl_err *err)
 {
     SL_AUTO_CLEAR(external_sort) rows = { .spill = r->folders.spill };
     struct path_row previous = { 0 };
@@ -98,7 +98,7 @@ static sl_rc find_collisions_in_roll(struct restore *r, struct sl_err *err)
         SL_TRY(sl_external_sort_next(&rows, &next, err));
         const char *path = (const char *)next.at + sizeof previous.key;
         if (compare_hashes(previous.key, next.at) == 0 && strcmp(previous.path, path) != 0)
-            SL_TRY(add_collision(r, sl_view_of(path), err));
+            SL_TRY(remember_case_collision(r, sl_view_of(path), err));
         memcpy(&previous, next.at, next.len);
     }
     return SL_OK;
@@ -107,7 +107,7 @@ static sl_rc find_collisions_in_roll(struct restore *r, struct sl_err *err)
 /* The rolls "A001" and "a001" are restored one after the other, so their collision can only be seen
  * on the disk. The first `len` bytes of args->subfolder name the folder of a locker or of the
  * roll. */
-static sl_rc find_collision_on_disk(struct restore *r, size_t len, struct sl_err *err)
+static sl_rc find_subfolder_case_collision(struct restore *r, size_t len, struct sl_err *err)
 {
     char path[PATH_TEXT];
     const char *name = NULL;
@@ -118,7 +118,8 @@ static sl_rc find_collision_on_disk(struct restore *r, size_t len, struct sl_err
                               : -1;
     if (parent_fd < 0 || !sl_restore_exists_in_other_case(r, parent_fd, name))
         return SL_OK;
-    return add_collision(r, (struct sl_view){ (const uint8_t *)r->args->subfolder, len }, err);
+    return remember_case_collision(r, (struct sl_view){ (const uint8_t *)r->args->subfolder, len },
+                                   err);
 }
 
 sl_rc sl_restore_find_case_collisions(struct restore *r, struct sl_err *err)
@@ -129,10 +130,10 @@ sl_rc sl_restore_find_case_collisions(struct restore *r, struct sl_err *err)
         return SL_OK;
     r->case_collisions = sl_buf_upto(SIZE_MAX / 2);
     if (subfolder != NULL && strchr(subfolder, '/') != NULL)
-        SL_TRY(find_collision_on_disk(r, strcspn(subfolder, "/"), err));
+        SL_TRY(find_subfolder_case_collision(r, strcspn(subfolder, "/"), err));
     if (subfolder != NULL)
-        SL_TRY(find_collision_on_disk(r, strlen(subfolder), err));
-    SL_TRY(find_collisions_in_roll(r, err));
+        SL_TRY(find_subfolder_case_collision(r, strlen(subfolder), err));
+    SL_TRY(find_case_collisions_in_roll(r, err));
     if (r->case_collisions.len > 0)
         qsort(r->case_collisions.at, r->case_collisions.len / SL_SHA256_BYTES, SL_SHA256_BYTES,
               compare_hashes);

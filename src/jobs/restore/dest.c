@@ -74,7 +74,7 @@ static bool try_create_temp_dir(struct restore *r)
     return false;
 }
 
-sl_rc sl_restore_dest_open(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_create_and_prepare_dest(struct restore *r, struct sl_err *err)
 {
     const struct sl_os *os = r->os;
     char name[DISPLAY_PATH_TEXT];
@@ -213,13 +213,13 @@ static bool hash_file_prefix(struct restore *r, int parent_fd, const char *name,
 
 /* Returns whether the existing file is the card's original, which the generated file of line `l`
  * replaces. An earlier run restores the original if the roll is still incomplete. */
-static bool is_replaceable_original(struct restore *r, const struct plan_line *l, int parent_fd,
-                                    const char *name)
+static bool is_original_of_generated_file(struct restore *r, const struct plan_line *l,
+                                          int parent_fd, const char *name)
 {
     SL_AUTO_FREE(sha256) *hash = NULL;
     uint8_t actual[SL_SHA256_BYTES];
 
-    const struct plan_extra *extra = sl_restore_line_extra(r->plan, l);
+    const struct plan_extra *extra = sl_restore_get_generated_file_info(r->plan, l);
     if (!extra->replaces || sl_sha256_new(&hash, NULL) != SL_OK ||
         !hash_file_prefix(r, parent_fd, name, UINT64_MAX, hash))
         return false;
@@ -238,8 +238,8 @@ static bool is_extended_mhl_chain(struct restore *r, const struct plan_line *l, 
     SL_AUTO_FREE(sha256) *hash = NULL;
     uint8_t actual[SL_SHA256_BYTES];
 
-    if (strcmp(sl_restore_line_extra(r->plan, l)->generated_kind, "mhl") != 0 || l->from > 0 ||
-        l->until < l->size || l->size < len || bytes <= l->size ||
+    if (strcmp(sl_restore_get_generated_file_info(r->plan, l)->generated_kind, "mhl") != 0 ||
+        l->from > 0 || l->until < l->size || l->size < len || bytes <= l->size ||
         sl_sha256_new(&hash, NULL) != SL_OK ||
         !hash_file_prefix(r, parent_fd, name, l->size - len, hash))
         return false;
@@ -258,8 +258,9 @@ sl_rc sl_restore_rename_temp_file(struct restore *r, const struct plan_line *l, 
     int parent_fd = sl_restore_open_parent(r, path, true, &name);
     if (parent_fd >= 0 && sl_restore_exists_in_other_case(r, parent_fd, name))
         return sl_restore_fail_case_collision(r, path, err);
-    if (parent_fd < 0 || rename_with_fallbacks(r, temp, parent_fd, name,
-                                               is_replaceable_original(r, l, parent_fd, name)) != 0)
+    if (parent_fd < 0 ||
+        rename_with_fallbacks(r, temp, parent_fd, name,
+                              is_original_of_generated_file(r, l, parent_fd, name)) != 0)
         return sl_fail_errno(err, _("cannot write '%s'"), sl_restore_display_path(path, text));
     return SL_OK;
 }
@@ -313,8 +314,8 @@ bool sl_restore_dest_has_file(struct restore *r, const char *path, uint64_t byte
            S_ISREG(st.st_mode) && (uint64_t)st.st_size == bytes;
 }
 
-sl_rc sl_restore_check_existing_file(struct restore *r, const struct plan_line *l, const char *path,
-                                     bool *ret, struct sl_err *err)
+sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line *l,
+                                       const char *path, bool *ret, struct sl_err *err)
 {
     const char *name = NULL;
     char text[DISPLAY_PATH_TEXT];
@@ -335,7 +336,7 @@ sl_rc sl_restore_check_existing_file(struct restore *r, const struct plan_line *
             return SL_OK;
         if (sl_restore_exists_in_other_case(r, parent_fd, name))
             return sl_restore_fail_case_collision(r, path, err);
-        if (is_replaceable_original(r, l, parent_fd, name))
+        if (is_original_of_generated_file(r, l, parent_fd, name))
             return SL_OK;
         *ret = is_extended_mhl_chain(r, l, parent_fd, name, (uint64_t)st.st_size);
         if (*ret)

@@ -120,7 +120,7 @@ sl_rc sl_restore_set_folder_metadata(struct restore *r, struct sl_err *err)
         if (apply_folder_metadata(r, &folder, &cause) == SL_OK)
             continue;
         r->result->failed_files++;
-        sl_restore_report_failure(r, &cause);
+        sl_restore_record_failure_and_warn(r, &cause);
     }
     return SL_OK;
 }

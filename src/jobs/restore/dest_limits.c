@@ -30,7 +30,7 @@ static bool has_two_second_mtimes(const struct restore *r, int fd)
 
 /* Finds the limits by creating test files, because no system call reports them for a FUSE file
  * system. */
-static void probe_with_test_files(struct restore *r)
+static void detect_fat_limits_by_test_files(struct restore *r)
 {
     static const char name_with_colon[] = "a:b", plain[] = "a";
     const struct sl_os *os = r->os;
@@ -58,7 +58,7 @@ sl_rc sl_restore_probe_dest_limits(struct restore *r, struct sl_err *err)
         return SL_OK;
     }
     if (!r->in_browser) {
-        probe_with_test_files(r);
+        detect_fat_limits_by_test_files(r);
         return SL_OK;
     }
     r->allowed_names = calloc(ALLOWED_NAME_SLOTS, sizeof *r->allowed_names);
@@ -67,8 +67,8 @@ sl_rc sl_restore_probe_dest_limits(struct restore *r, struct sl_err *err)
 
 /* ---- checking one file's size ---- */
 
-sl_rc sl_restore_check_size_limit(const struct restore *r, const struct plan_line *l,
-                                  struct sl_err *err)
+sl_rc sl_restore_check_fat_size_limit(const struct restore *r, const struct plan_line *l,
+                                      struct sl_err *err)
 {
     if (r->is_fat && l->type == SL_MANIFEST_FILE && l->size > UINT32_MAX)
         return sl_fail(err, SL_E_SYSTEM, _("the file is %s, but FAT allows at most 4 GiB per file"),
@@ -121,10 +121,10 @@ static sl_rc find_unstorable_in_plan(const struct restore *r, struct unstorable_
         struct sl_view name = sl_restore_line_path(r->plan, l);
         char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
         if (l->until < l->size || !sl_restore_wants_path(r, name) ||
-            sl_restore_skips_generated(r, l) || sl_restore_line_is_replaced(r, l) ||
+            sl_restore_skips_generated(r, l) || sl_restore_is_replaced_by_generated(r, l) ||
             sl_restore_dest_path(r, name, path, sizeof path, NULL) != SL_OK)
             continue;
-        if (sl_restore_check_size_limit(r, l, NULL) != SL_OK)
+        if (sl_restore_check_fat_size_limit(r, l, NULL) != SL_OK)
             count_unstorable_file(f, path);
         else if (r->ignores_case)
             SL_TRY(remember_for_case_check(f, path, err));

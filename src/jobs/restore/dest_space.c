@@ -30,7 +30,7 @@ static sl_rc count_bytes_to_write(struct restore *r, uint64_t *bytes, struct sl_
                 *bytes += l->until - l->from;
         }
     }
-    return sl_restore_path_index_status(r, err);
+    return sl_restore_path_index_io_status(r, err);
 }
 
 sl_rc sl_restore_count_bytes_needed(const struct sl_restore_args *args, uint64_t *ret,
@@ -42,7 +42,7 @@ sl_rc sl_restore_count_bytes_needed(const struct sl_restore_args *args, uint64_t
     SL_TRY(sl_restore_new_state(args, false, &unused_result, &r, err));
     r->dest.fd =
         args->os->open(args->os->self, SL_OS_CWD, args->dest, O_RDONLY | O_DIRECTORY, 0, 0);
-    return sl_journal_error_or(args->journal, count_bytes_to_write(r, ret, err), err);
+    return sl_journal_io_error_or_rc(args->journal, count_bytes_to_write(r, ret, err), err);
 }
 
 /* If the whole roll fits, no manifest needs to be read. If it does not, or the roll is incomplete,

@@ -73,9 +73,9 @@ sl_rc sl_restore_decryptor_for_shards(const struct sl_restore_pack *p, const uin
 /* Selects the k shards to decode: those that `chosen` indexes, or the first k fetched if it is
  * NULL. Partly fetched shards are always data shards, and keep their own positions. A data shard
  * that was not fetched is never read, so any valid pointer will do for it. */
-static void select_decoder_inputs(const struct pack_fetch *fetch, const unsigned *chosen,
-                                  uint8_t shard_numbers[SL_NEED_MAX],
-                                  const uint8_t *from[SL_NEED_MAX])
+static void select_shards_to_decode(const struct pack_fetch *fetch, const unsigned *chosen,
+                                    uint8_t shard_numbers[SL_NEED_MAX],
+                                    const uint8_t *from[SL_NEED_MAX])
 {
     const struct sl_fetched_shards *fetched = &fetch->pack_job->fetched;
 
@@ -103,13 +103,14 @@ static sl_rc acquire_pack_buffer(struct restore *r, struct pack_job *pack_job,
     size_t at = pipeline != NULL ? pack_job->step % r->pack_buffer_count : 0;
 
     if (pipeline != NULL)
-        SL_TRY(sl_restore_wait_for_turn(r, pack_job->step, r->pack_buffer_count, pipeline, err));
+        SL_TRY(sl_restore_wait_for_earlier_packs(r, pack_job->step, r->pack_buffer_count, pipeline,
+                                                 err));
     pack_job->content = r->pack_buffers + at * sl_pack_content_bytes(r->need_max);
     r->buffer_used[at] = true;
     return SL_OK;
 }
 
-static void release_shard_pages(void *ctx, size_t at, size_t bytes)
+static void release_shard_memory_range(void *ctx, size_t at, size_t bytes)
 {
     const struct sl_fetched_shards *fetched = ctx;
 
@@ -128,11 +129,12 @@ static sl_rc decode_and_decrypt(struct pack_fetch *fetch, const unsigned *chosen
     uint8_t shard_numbers[SL_NEED_MAX];
     struct sl_shard_slices slices;
 
-    select_decoder_inputs(fetch, chosen, shard_numbers, from);
+    select_shards_to_decode(fetch, chosen, shard_numbers, from);
     SL_TRY(sl_restore_decryptor_for_shards(&p, shard_numbers, from, &slices, &decryptor, err));
     if (fetch->consumes_shards)
-        return sl_pack_decrypt_and_release(decryptor, fetch->pack_job->content, release_shard_pages,
-                                           &fetch->pack_job->fetched, err);
+        return sl_pack_decrypt_and_release_input(decryptor, fetch->pack_job->content,
+                                                 release_shard_memory_range,
+                                                 &fetch->pack_job->fetched, err);
     return sl_pack_decrypt_into(decryptor, fetch->wanted.from,
                                 fetch->wanted.until - fetch->wanted.from,
                                 fetch->pack_job->content + fetch->wanted.from, err);
@@ -155,7 +157,7 @@ static void identify_forged_shards(struct pack_fetch *fetch, const unsigned *cho
     const uint8_t *from[SL_NEED_MAX];
     uint8_t shard_numbers[SL_NEED_MAX], *slice = malloc(SL_SLICE_BYTES);
 
-    select_decoder_inputs(fetch, chosen, shard_numbers, from);
+    select_shards_to_decode(fetch, chosen, shard_numbers, from);
     for (unsigned i = 0; i < fetched->count && slice != NULL; i++) {
         struct sl_shard_result *result = &fetched->results[fetched->keeper_index[i]];
         if (sl_shard_rebuild_slice(fetch->plan->need, shard_numbers, from, fetched->number[i],
@@ -173,7 +175,7 @@ static void identify_forged_shards(struct pack_fetch *fetch, const unsigned *cho
 }
 
 /* Fetches all remaining shards of the pack, and searches for k that decrypt. */
-static sl_rc try_shard_combinations(struct pack_fetch *fetch, struct sl_err *err)
+static sl_rc find_shards_that_decrypt(struct pack_fetch *fetch, struct sl_err *err)
 {
     unsigned chosen[SL_NEED_MAX];
 
@@ -225,7 +227,8 @@ static sl_rc salvage_damaged_pack(struct pack_fetch *fetch, struct sl_err *err)
         return SL_E_BROKEN;
     /* Only one pack is salvaged at a time, because that takes extra memory. */
     if (fetch->pipeline != NULL)
-        SL_TRY(sl_restore_wait_for_turn(fetch->r, pack_job->step, 1, fetch->pipeline, err));
+        SL_TRY(
+            sl_restore_wait_for_earlier_packs(fetch->r, pack_job->step, 1, fetch->pipeline, err));
     uint8_t *payload = malloc((size_t)fetch->plan->need * SL_SLICE_BYTES);
     SL_TRY(sl_check_alloc(payload, err));
     fetch->payload = payload;
@@ -304,7 +307,8 @@ static void keep_earlier_failures(struct sl_fetched_shards *now,
 
 /* Fetches only the leaves of the wanted range, and sets *ret if they decrypt. Otherwise, as when a
  * data shard is unavailable or forged, the caller must fetch whole shards. */
-static sl_rc try_partial_fetch(struct pack_fetch *fetch, bool *ret, struct sl_err *err)
+static sl_rc fetch_and_decrypt_needed_leaves(struct pack_fetch *fetch, bool *ret,
+                                             struct sl_err *err)
 {
     struct sl_fetched_shards *fetched = &fetch->pack_job->fetched;
     uint64_t leaves[SL_NEED_MAX] = { 0 };
@@ -349,7 +353,7 @@ static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err
     if (rc == SL_E_BROKEN && fetch->consumes_shards)
         fetch->suspects_forgery = true;
     else if (rc == SL_E_BROKEN)
-        return try_shard_combinations(fetch, err);
+        return find_shards_that_decrypt(fetch, err);
     /* The keeper with the forged shard may not have been asked this time, so fetch and compare all
      * shards. */
     if (rc == SL_OK && fetch->suspects_forgery) {
@@ -367,7 +371,8 @@ static sl_rc add_shards_from_spool(struct pack_fetch *fetch, struct sl_err *err)
     if (pack_job->fetched.count >= fetch->plan->need || args->home == NULL ||
         args->whole_shards_only)
         return SL_OK;
-    SL_TRY(sl_fetch_spool_shards(args->home, args->vault, &fetch->pack, &pack_job->fetched, err));
+    SL_TRY(
+        sl_fetch_shards_from_spool(args->home, args->vault, &fetch->pack, &pack_job->fetched, err));
     pack_job->used_spool = pack_job->fetched.extra_count > 0;
     /* Shards from the spool cannot be released page by page; only the fetcher's own buffers can. */
     fetch->consumes_shards &= !pack_job->used_spool;
@@ -399,9 +404,9 @@ static sl_rc fetch_and_decrypt_whole(struct pack_fetch *fetch, struct sl_err *er
     return rc;
 }
 
-sl_rc sl_restore_fetch_pack(struct restore *r, const struct plan_step *step,
-                            struct pack_job *pack_job, struct sl_pipeline *pipeline,
-                            struct sl_err *err)
+sl_rc sl_restore_fetch_and_decrypt_pack(struct restore *r, const struct plan_step *step,
+                                        struct pack_job *pack_job, struct sl_pipeline *pipeline,
+                                        struct sl_err *err)
 {
     const struct plan *p = step->owner;
     struct pack_fetch fetch = { .r = r,
@@ -410,7 +415,7 @@ sl_rc sl_restore_fetch_pack(struct restore *r, const struct plan_step *step,
                                 .pack_index = step->pack_index,
                                 .pipeline = pipeline,
                                 .wanted = step->wanted,
-                                .pack = sl_journal_locate_pack(
+                                .pack = sl_journal_make_pack_ref(
                                     &p->session, p->part.packs[step->pack_index].number) };
     bool done = false;
 
@@ -424,18 +429,18 @@ sl_rc sl_restore_fetch_pack(struct restore *r, const struct plan_step *step,
     /* Only decryption shows which keeper lies about a disputed pack, so all shards are compared
      * with the data that decrypts. */
     fetch.suspects_forgery = sl_restore_is_disputed(r->args->journal, &fetch.pack);
-    sl_rc rc = fetch.suspects_forgery ? SL_OK : try_partial_fetch(&fetch, &done, err);
+    sl_rc rc = fetch.suspects_forgery ? SL_OK : fetch_and_decrypt_needed_leaves(&fetch, &done, err);
     if (rc == SL_OK && !done) {
         rc = fetch_and_decrypt_whole(&fetch, err);
         if (rc == SL_E_BROKEN && fetch.consumes_shards && fetch.suspects_forgery)
             rc = fetch_and_decrypt_whole(&fetch, err);
     }
-    sl_restore_record_findings(r->args->journal, &fetch.pack, &pack_job->fetched,
-                               pack_job->forged_mask, rc == SL_OK && fetch.suspects_forgery);
+    sl_restore_record_bad_shards(r->args->journal, &fetch.pack, &pack_job->fetched,
+                                 pack_job->forged_mask, rc == SL_OK && fetch.suspects_forgery);
     return rc;
 }
 
-void sl_restore_add_keeper_results(struct restore *r, const struct pack_job *pack_job)
+void sl_restore_count_shards_per_keeper(struct restore *r, const struct pack_job *pack_job)
 {
     r->salvaged_mask |= pack_job->salvaged_mask;
     r->used_spool |= pack_job->used_spool;
@@ -458,8 +463,8 @@ void sl_restore_add_keeper_results(struct restore *r, const struct pack_job *pac
 
 /* ---- the pipeline's fetch stage ---- */
 
-sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                             struct sl_err *err)
+sl_rc sl_restore_fetch_and_decrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                         struct sl_err *err)
 {
     struct restore *r = ctx;
     struct pack_job *pack_job = item;
@@ -468,7 +473,8 @@ sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline
 
     if (rc != SL_OK)
         return rc;
-    rc = sl_restore_fetch_pack(r, &r->plan->steps[pack_job->step], pack_job, pipeline, &cause);
+    rc = sl_restore_fetch_and_decrypt_pack(r, &r->plan->steps[pack_job->step], pack_job, pipeline,
+                                           &cause);
     /* A local error or a cancellation stops the restore. A keeper's failure affects only this
      * pack. */
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)

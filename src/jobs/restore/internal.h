@@ -240,10 +240,10 @@ sl_rc sl_restore_plan_from_entry(struct restore *r, const struct sl_journal_entr
 sl_rc sl_restore_plan_read_manifest(struct restore *r, struct plan *p, struct sl_err *err);
 /* *ret is a 1-based index in the plan's extras, or in its other parts, each of which is listed
  * once. */
-sl_rc sl_restore_plan_add_extra(struct plan *p, const struct plan_extra *extra, size_t *ret,
-                                struct sl_err *err);
-sl_rc sl_restore_plan_add_part(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
-                               struct sl_err *err);
+sl_rc sl_restore_plan_add_generated_info(struct plan *p, const struct plan_extra *extra,
+                                         size_t *ret, struct sl_err *err);
+sl_rc sl_restore_plan_find_or_add_part(struct plan *p, const uint8_t entry[SL_SHA256_BYTES],
+                                       size_t *ret, struct sl_err *err);
 sl_rc sl_restore_plan_add_line(struct plan *p, const struct plan_line *l, struct sl_view path,
                                struct sl_err *err);
 sl_rc sl_restore_plan_add_extent(struct plan *p, const struct plan_extent *x, struct sl_err *err);
@@ -257,11 +257,12 @@ struct sl_view sl_restore_line_path(const struct plan *p, const struct plan_line
 /* Returns whether the path, or a folder above it, was requested. */
 bool sl_restore_wants_path(const struct restore *r, struct sl_view path);
 /* SL_E_SYSTEM: the list of paths could not be read back, so some matches were missed. */
-sl_rc sl_restore_path_index_status(const struct restore *r, struct sl_err *err);
+sl_rc sl_restore_path_index_io_status(const struct restore *r, struct sl_err *err);
 bool sl_restore_wants_whole_roll(const struct restore *r);
-const struct plan_extra *sl_restore_line_extra(const struct plan *p, const struct plan_line *l);
+const struct plan_extra *sl_restore_get_generated_file_info(const struct plan *p,
+                                                            const struct plan_line *l);
 /* MANIFEST-19: returns true if a generated file replaces this one and the roll contains it. */
-bool sl_restore_line_is_replaced(const struct restore *r, const struct plan_line *l);
+bool sl_restore_is_replaced_by_generated(const struct restore *r, const struct plan_line *l);
 /* Returns true for a file that is skipped because it is not part of the card. The roll's report is
  * restored only if its own path is requested, or through stream_generated.c. */
 bool sl_restore_skips_generated(const struct restore *r, const struct plan_line *l);
@@ -270,7 +271,7 @@ bool sl_restore_skips_generated(const struct restore *r, const struct plan_line 
 sl_rc sl_restore_plan_join_parts(struct restore *r, size_t *part, struct sl_err *err);
 
 /* plan_wanted.c: marks the lines whose data must be fetched, and creates the requested folders. */
-sl_rc sl_restore_plan_mark_wanted(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_mark_files_make_folders(struct restore *r, struct sl_err *err);
 
 /* plan_pack_order.c */
 /* Plans the sequence of packs for all wanted lines, and may reorder the lines. Uses the journal. */
@@ -284,19 +285,19 @@ sl_rc sl_restore_find_extent_pack(struct restore *r, const struct plan_extent *x
  * failure. Without `fetches_content`, only manifests will be read. */
 sl_rc sl_restore_new_state(const struct sl_restore_args *args, bool fetches_content,
                            struct sl_restored *ret, struct restore **out, struct sl_err *err);
-void sl_restore_free_state(struct restore **owner);
-#define AUTO_RESTORE __attribute__((cleanup(sl_restore_free_state))) struct restore
+void sl_restore_save_findings_and_free(struct restore **owner);
+#define AUTO_RESTORE __attribute__((cleanup(sl_restore_save_findings_and_free))) struct restore
 /* Frees the open files of the current plan. */
-void sl_restore_free_open_files(struct restore *r);
+void sl_restore_discard_open_files(struct restore *r);
 
 /* pipeline.c */
-/* Waits until fewer than `count` packs before this step are in progress. SL_E_CANCELLED: the
- * pipeline failed meanwhile. */
-sl_rc sl_restore_wait_for_turn(struct restore *r, size_t step, size_t count,
-                               struct sl_pipeline *pipeline, struct sl_err *err);
+/* Waits until fewer than `max_in_progress` packs before this step are in progress. SL_E_CANCELLED:
+ * the pipeline failed meanwhile. */
+sl_rc sl_restore_wait_for_earlier_packs(struct restore *r, size_t step, size_t max_in_progress,
+                                        struct sl_pipeline *pipeline, struct sl_err *err);
 /* The first stage: emits packs in the order of the plan's steps. */
-sl_rc sl_restore_schedule_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                                struct sl_err *err);
+sl_rc sl_restore_queue_next_pack_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                       struct sl_err *err);
 /* Runs the pipeline over all the plan's steps. */
 sl_rc sl_restore_run_pipeline(struct restore *r, const struct sl_pipeline_stage *stages,
                               size_t count, struct sl_err *err);
@@ -306,15 +307,15 @@ void sl_restore_mark_pack_done(struct restore *r);
 /* keeper_reports.c */
 /* Starts to count the roll's shards that each keeper does not list; later calls do nothing. The
  * count uses the journal's keeper handles, so wait for it before fetching an entry. */
-sl_rc sl_restore_start_shard_count(struct restore *r, struct sl_err *err);
-void sl_restore_await_shard_count(struct restore *r);
+sl_rc sl_restore_start_missing_shard_count(struct restore *r, struct sl_err *err);
+void sl_restore_await_missing_shard_count(struct restore *r);
 /* Copies the journal's findings about each keeper into the report. */
-void sl_restore_copy_journal_findings(struct restore *r);
+void sl_restore_copy_keeper_status(struct restore *r);
 /* Adds the missing and withheld shards to the report. Call it once, after the count has ended. */
-void sl_restore_report_missing_shards(struct restore *r);
+void sl_restore_tally_missing_shards(struct restore *r);
 
 /* same_name_rolls.c: reports other rolls of this name, as a warning if `files_missing`. */
-void sl_restore_report_same_name(const struct restore *r, bool files_missing);
+void sl_restore_report_same_name_rolls(const struct restore *r, bool files_missing);
 
 /* memory.c: decides how many packs are in progress at once, for a roll of `packs` packs, and
  * returns the number of shard buffers. */
@@ -324,16 +325,16 @@ sl_rc sl_restore_alloc_pack_buffers(struct restore *r, struct sl_err *err);
 void sl_restore_wipe_pack_buffers(struct restore *r);
 
 /* fetch.c */
-sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                             struct sl_err *err);
+sl_rc sl_restore_fetch_and_decrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                         struct sl_err *err);
 /* Fetches and decrypts the wanted range of one pack into the pack job. When a path was requested,
  * only the necessary leaves are fetched if possible. If `pipeline` is not NULL, it waits for its
  * turn before decrypting. */
-sl_rc sl_restore_fetch_pack(struct restore *r, const struct plan_step *step,
-                            struct pack_job *pack_job, struct sl_pipeline *pipeline,
-                            struct sl_err *err);
+sl_rc sl_restore_fetch_and_decrypt_pack(struct restore *r, const struct plan_step *step,
+                                        struct pack_job *pack_job, struct sl_pipeline *pipeline,
+                                        struct sl_err *err);
 /* Adds the keepers' results for this pack to the report. One thread at a time. */
-void sl_restore_add_keeper_results(struct restore *r, const struct pack_job *pack_job);
+void sl_restore_count_shards_per_keeper(struct restore *r, const struct pack_job *pack_job);
 /* Warns if packs had to be pieced together from damaged shards. */
 void sl_restore_warn_if_salvaged(const struct restore *r);
 
@@ -364,16 +365,16 @@ bool sl_restore_is_in_one_pack(const struct plan *p, const struct plan_line *l);
 /* Returns the line's open file: a new one, or the one continued from the previous part. NULL: out
  * of memory. */
 struct open_file *sl_restore_open_output_file(struct restore *r, struct plan_line *l);
-void sl_restore_free_open_file(struct restore *r, struct open_file *f);
-sl_rc sl_restore_write_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                             struct sl_err *err);
-sl_rc sl_restore_finish_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                              struct sl_err *err);
+void sl_restore_discard_open_file(struct restore *r, struct open_file *f);
+sl_rc sl_restore_write_large_files_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                         struct sl_err *err);
+sl_rc sl_restore_verify_and_commit_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                         struct sl_err *err);
 /* Compares the hash so far with the manifest, at the end of a line. */
 sl_rc sl_restore_check_file_hash(const struct restore *r, const struct plan_line *l,
                                  struct sl_err *err);
 /* Finishes the remaining lines that need no pack: folders, empty files and existing files. */
-void sl_restore_finish_remaining(struct restore *r);
+void sl_restore_commit_last_empty_files(struct restore *r);
 
 /* dest_paths.c: paths confined to the destination */
 /* SL_E_REFUSED: the name is reserved for our temporary files. */
@@ -427,7 +428,7 @@ int sl_restore_give_owner_access(const struct restore *r, int fd);
 sl_rc sl_restore_set_folder_metadata(struct restore *r, struct sl_err *err);
 
 /* dest.c: files */
-sl_rc sl_restore_dest_open(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_create_and_prepare_dest(struct restore *r, struct sl_err *err);
 /* Call this before setting the folders' times, because the destination itself may be one of those
  * folders. */
 void sl_restore_remove_temp_dir(struct restore *r);
@@ -445,10 +446,10 @@ sl_rc sl_restore_init_rename_queue(struct restore *r, struct sl_err *err);
 sl_rc sl_restore_dest_sync(struct restore *r, struct sl_err *err);
 /* Sets the mode and time of a complete, verified file, and queues it to get its name before the
  * plan is freed. On failure the caller still owns `temp`. */
-sl_rc sl_restore_queue_rename(struct restore *r, struct plan_line *l, int fd, const char *temp,
-                              struct sl_err *err);
+sl_rc sl_restore_set_attrs_queue_rename(struct restore *r, struct plan_line *l, int fd,
+                                        const char *temp, struct sl_err *err);
 /* Syncs, renames and counts the queued files, and reports failures. */
-void sl_restore_flush_renames(struct restore *r);
+void sl_restore_sync_and_rename_queued(struct restore *r);
 void sl_restore_flush_renames_if_due(struct restore *r);
 /* Adds the queued files to the progress counters. */
 void sl_restore_count_queued_files(const struct restore *r, uint64_t *files, uint64_t *bytes);
@@ -465,8 +466,8 @@ sl_rc sl_restore_fail_case_collision(const struct restore *r, const char *path, 
 /* dest_limits.c: names and sizes that FAT and exFAT cannot store. */
 sl_rc sl_restore_probe_dest_limits(struct restore *r, struct sl_err *err);
 /* SL_E_SYSTEM: the destination cannot store a file of this size. */
-sl_rc sl_restore_check_size_limit(const struct restore *r, const struct plan_line *l,
-                                  struct sl_err *err);
+sl_rc sl_restore_check_fat_size_limit(const struct restore *r, const struct plan_line *l,
+                                      struct sl_err *err);
 /* Warns, before anything is written, about files of the roll that cannot be restored here. */
 sl_rc sl_restore_warn_of_unstorable(struct restore *r, struct sl_err *err);
 
@@ -477,11 +478,11 @@ bool sl_restore_dest_has_file(struct restore *r, const char *path, uint64_t byte
 /* Checks whether the correct file already exists, as far as this line covers it. Anything else
  * there is an error, except the card's own file that this one replaces (restored while the roll was
  * incomplete). */
-sl_rc sl_restore_check_existing_file(struct restore *r, const struct plan_line *l, const char *path,
-                                     bool *ret, struct sl_err *err);
+sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line *l,
+                                       const char *path, bool *ret, struct sl_err *err);
 void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
                                    const struct sl_err *cause);
 /* Counts a file that was restored or already existed. */
 void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bool already_existed);
 /* Counts and reports a failure that belongs to no manifest line. */
-void sl_restore_report_failure(struct restore *r, const struct sl_err *cause);
+void sl_restore_record_failure_and_warn(struct restore *r, const struct sl_err *cause);

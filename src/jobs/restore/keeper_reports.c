@@ -33,7 +33,7 @@ static void count_unlisted_shards(void *ctx, size_t keeper_index)
 
 /* The count runs in the background if possible, because the keepers' listings are long and fetching
  * does not depend on them. */
-sl_rc sl_restore_start_shard_count(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_start_missing_shard_count(struct restore *r, struct sl_err *err)
 {
     size_t count = r->args->vault->keeper_count, max_connections = r->args->vault->net.connections;
 
@@ -47,12 +47,12 @@ sl_rc sl_restore_start_shard_count(struct restore *r, struct sl_err *err)
     return sl_reporter_check_cancelled(r->args->reporter, err);
 }
 
-void sl_restore_await_shard_count(struct restore *r)
+void sl_restore_await_missing_shard_count(struct restore *r)
 {
     sl_threads_join(SL_TAKE(r->count_threads));
 }
 
-void sl_restore_copy_journal_findings(struct restore *r)
+void sl_restore_copy_keeper_status(struct restore *r)
 {
     const struct sl_journal *j = r->args->journal;
 
@@ -79,7 +79,7 @@ static void count_withheld_as_lies(struct restore *r)
     }
 }
 
-void sl_restore_report_missing_shards(struct restore *r)
+void sl_restore_tally_missing_shards(struct restore *r)
 {
     for (size_t i = 0; i < r->args->vault->keeper_count; i++) {
         struct sl_keeper_report *report = &r->result->keepers[i];

@@ -31,7 +31,8 @@ static void copy_line_extents(const struct file_walk *walk, const struct plan *p
     walk->line->from = l->from;
 }
 
-static sl_rc walk_part_lines(struct restore *r, const struct file_walk *walk, struct sl_err *err)
+static sl_rc walk_part_manifest_lines(struct restore *r, const struct file_walk *walk,
+                                      struct sl_err *err)
 {
     const struct plan *p = r->plan;
     struct sl_manifest_line *line = walk->line;
@@ -40,7 +41,7 @@ static sl_rc walk_part_lines(struct restore *r, const struct file_walk *walk, st
         const struct plan_line *l = &p->lines[i];
         struct sl_view path = sl_restore_line_path(p, l);
         if (!walk->with_extents && (l->until < l->size || !sl_restore_wants_path(r, path) ||
-                                    sl_restore_line_is_replaced(r, l)))
+                                    sl_restore_is_replaced_by_generated(r, l)))
             continue;
         r->found = true;
         line->type = l->type;
@@ -52,19 +53,19 @@ static sl_rc walk_part_lines(struct restore *r, const struct file_walk *walk, st
         line->size = l->size;
         line->until = l->until;
         memcpy(line->sha256, l->sha256, sizeof line->sha256);
-        memcpy(line->generated_kind, sl_restore_line_extra(p, l)->generated_kind,
+        memcpy(line->generated_kind, sl_restore_get_generated_file_info(p, l)->generated_kind,
                sizeof line->generated_kind);
-        line->chain = sl_restore_line_extra(p, l)->chain_head;
-        line->replaced = sl_restore_line_extra(p, l)->replaced;
+        line->chain = sl_restore_get_generated_file_info(p, l)->chain_head;
+        line->replaced = sl_restore_get_generated_file_info(p, l)->replaced;
         if (walk->with_extents)
             copy_line_extents(walk, p, l);
         SL_TRY(walk->callback(walk->ctx, line, err));
     }
-    return sl_restore_path_index_status(r, err);
+    return sl_restore_path_index_io_status(r, err);
 }
 
-static sl_rc walk_roll_lines(const struct sl_restore_args *args, struct file_walk *walk,
-                             struct sl_err *err)
+static sl_rc walk_roll_manifest_lines(const struct sl_restore_args *args, struct file_walk *walk,
+                                      struct sl_err *err)
 {
     struct sl_restored ret = { 0 };
     AUTO_RESTORE *r = NULL;
@@ -83,7 +84,7 @@ static sl_rc walk_roll_lines(const struct sl_restore_args *args, struct file_wal
         if (rc == SL_OK)
             rc = sl_restore_plan_load_part(r, i, err);
         if (rc == SL_OK)
-            rc = walk_part_lines(r, walk, err);
+            rc = walk_part_manifest_lines(r, walk, err);
     }
     free(walk->line);
     if (rc == SL_OK && !r->found)
@@ -95,12 +96,13 @@ static sl_rc walk_roll_lines(const struct sl_restore_args *args, struct file_wal
 sl_rc sl_restore_list_files(const struct sl_restore_args *args, sl_restore_line_fn *callback,
                             void *ctx, struct sl_err *err)
 {
-    return walk_roll_lines(args, &(struct file_walk){ .callback = callback, .ctx = ctx }, err);
+    return walk_roll_manifest_lines(args, &(struct file_walk){ .callback = callback, .ctx = ctx },
+                                    err);
 }
 
 sl_rc sl_restore_list_extents(const struct sl_restore_args *args, sl_restore_line_fn *callback,
                               void *ctx, struct sl_err *err)
 {
-    return walk_roll_lines(
+    return walk_roll_manifest_lines(
         args, &(struct file_walk){ .callback = callback, .ctx = ctx, .with_extents = true }, err);
 }

@@ -45,7 +45,7 @@ static void inspect_existing_mhl_file(struct restore *r, const struct plan_line 
     bool matches = false;
 
     if (l->type != SL_MANIFEST_FILE ||
-        strcmp(sl_restore_line_extra(r->plan, l)->generated_kind, "mhl") != 0 ||
+        strcmp(sl_restore_get_generated_file_info(r->plan, l)->generated_kind, "mhl") != 0 ||
         sl_restore_dest_path(r, sl_restore_line_path(r->plan, l), path, sizeof path, NULL) != SL_OK)
         return;
     int parent_fd = sl_restore_open_parent(r, path, false, &name);
@@ -55,7 +55,8 @@ static void inspect_existing_mhl_file(struct restore *r, const struct plan_line 
     if (dot != NULL && strcmp(dot, ".mhl") == 0)
         ret->has_own_manifest = true;
     else if (l->from == 0 && l->until == l->size)
-        ret->has_other_chain |= sl_restore_check_existing_file(r, l, path, &matches, NULL) != SL_OK;
+        ret->has_other_chain |=
+            sl_restore_existing_file_matches(r, l, path, &matches, NULL) != SL_OK;
 }
 
 static sl_rc fail_mhl_conflict(const struct restore *r, struct sl_err *err)
@@ -84,7 +85,8 @@ sl_rc sl_restore_check_mhl_conflict(struct restore *r, struct sl_err *err)
             return SL_OK;
         for (size_t n = 0; n < r->plan->count; n++) {
             const struct plan_line *l = &r->plan->lines[n];
-            reached_card_files |= sl_restore_line_extra(r->plan, l)->generated_kind[0] == '\0';
+            reached_card_files |=
+                sl_restore_get_generated_file_info(r->plan, l)->generated_kind[0] == '\0';
             inspect_existing_mhl_file(r, l, &existing);
         }
     }

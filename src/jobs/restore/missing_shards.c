@@ -67,7 +67,7 @@ static sl_rc query_object_presence(struct shard_lookup *lookup, const struct sl_
 static sl_rc read_keeper_listing(struct shard_lookup *lookup, struct sl_err *err)
 {
     SL_TRY(sl_inventory_new(lookup->storage, &lookup->listing, err));
-    return sl_inventory_list_keeper(lookup->listing, lookup->keeper, SL_OBJECT_SHARD, err);
+    return sl_inventory_fill_from_keeper(lookup->listing, lookup->keeper, SL_OBJECT_SHARD, err);
 }
 
 static sl_rc get_object_presence(struct shard_lookup *lookup, const struct sl_object *o,
@@ -115,9 +115,10 @@ static sl_rc record_absent_pack(struct sl_table *runs, size_t session, uint64_t 
 
 /* Shards that were never assigned to the keeper, because it was added after the offload, are
  * counted as `unfilled` and not as missing. */
-static sl_rc count_missing_in_roll(const struct sl_journal *j, struct shard_lookup *lookup,
-                                   const struct sl_keeper_info *keeper, const struct sl_roll *roll,
-                                   struct sl_restore_missing *ret, struct sl_err *err)
+static sl_rc count_missing_shards_in_roll(const struct sl_journal *j, struct shard_lookup *lookup,
+                                          const struct sl_keeper_info *keeper,
+                                          const struct sl_roll *roll,
+                                          struct sl_restore_missing *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(pack_runs) packs = { 0 };
 
@@ -129,7 +130,7 @@ static sl_rc count_missing_in_roll(const struct sl_journal *j, struct shard_look
         uint8_t shard = 0;
         bool assigned = false,
              has_shard = sl_fetch_find_shard_number(&s.summary, keeper, &shard, &assigned);
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         sl_keyring_set_mac_key(lookup->name_mac, &s.name_key);
         for (uint64_t p = 0; p < r.count; p++) {
             enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
@@ -165,7 +166,8 @@ sl_rc sl_restore_count_missing_shards(const struct sl_journal *j, size_t keeper_
                                  .queries_left = max_queries_before_listing(j, keeper_index) };
 
     SL_TRY(shard_lookup_init(j, keeper_index, &lookup, err));
-    return count_missing_in_roll(j, &lookup, &j->vault->keepers[keeper_index], roll, ret, err);
+    return count_missing_shards_in_roll(j, &lookup, &j->vault->keepers[keeper_index], roll, ret,
+                                        err);
 }
 
 static sl_rc count_missing_in_all_rolls(const struct sl_journal *j, size_t keeper_index,
@@ -175,8 +177,8 @@ static sl_rc count_missing_in_all_rolls(const struct sl_journal *j, size_t keepe
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct sl_restore_missing in_roll = { 0 };
-        SL_TRY(count_missing_in_roll(j, lookup, &j->vault->keepers[keeper_index], &roll, &in_roll,
-                                     err));
+        SL_TRY(count_missing_shards_in_roll(j, lookup, &j->vault->keepers[keeper_index], &roll,
+                                            &in_roll, err));
         to->sum.missing += in_roll.missing;
         to->sum.unfilled += in_roll.unfilled;
         to->sum.wrong_length += in_roll.wrong_length;
@@ -215,8 +217,9 @@ void sl_restore_missing_all_clear(struct sl_restore_missing_all *missing)
     sl_pack_runs_clear(&missing->packs);
 }
 
-sl_rc sl_restore_probe_random_shard(const struct sl_journal *j, size_t keeper_index,
-                                    const struct sl_pack_runs *packs, bool *ret, struct sl_err *err)
+sl_rc sl_restore_keeper_has_random_shard(const struct sl_journal *j, size_t keeper_index,
+                                         const struct sl_pack_runs *packs, bool *ret,
+                                         struct sl_err *err)
 {
     const struct sl_keeper_info *keeper = &j->vault->keepers[keeper_index];
     struct sl_pack_run r = { 0 };
@@ -234,7 +237,7 @@ sl_rc sl_restore_probe_random_shard(const struct sl_journal *j, size_t keeper_in
         r = sl_pack_run_at(packs, i);
     }
     const struct sl_journal_session s = sl_journal_session_at(j, r.session);
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     (void)sl_fetch_find_shard_number(&s.summary, keeper, &shard, &assigned);
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && !*ret; attempt++) {
         struct sl_object o;

@@ -112,7 +112,7 @@ static bool dest_allows_name(const struct restore *r, const char *name)
 
 /* ---- choosing a substitute name ---- */
 
-static bool is_unsafe_character(struct sl_view character, uint32_t point, bool at_an_end)
+static bool is_unsafe_in_file_name(struct sl_view character, uint32_t point, bool at_an_end)
 {
     char shown[SL_ESCAPED_BYTES(4)];
 
@@ -133,7 +133,7 @@ static void replace_unsafe_characters(const char *name, bool ascii_only, char re
         const uint32_t point = sl_utf8_decode_char(rest, &bytes);
         const struct sl_view character = { rest.at, bytes > 0 ? bytes : 1 };
         if (bytes == 0 ||
-            is_unsafe_character(character, point, len == 0 || character.len == rest.len) ||
+            is_unsafe_in_file_name(character, point, len == 0 || character.len == rest.len) ||
             (ascii_only && (point >= 0x80 || point == '.'))) {
             ret[len++] = '_';
         } else {

@@ -13,28 +13,28 @@ struct turn {
     size_t step, count;
 };
 
-static bool has_turn_come(const void *turn)
+static bool are_enough_earlier_packs_done(const void *turn)
 {
     const struct turn *t = turn;
 
     return t->step - t->r->finished_steps < t->count;
 }
 
-sl_rc sl_restore_wait_for_turn(struct restore *r, size_t step, size_t count,
-                               struct sl_pipeline *pipeline, struct sl_err *err)
+sl_rc sl_restore_wait_for_earlier_packs(struct restore *r, size_t step, size_t max_in_progress,
+                                        struct sl_pipeline *pipeline, struct sl_err *err)
 {
-    const struct turn turn = { r, step, count };
+    const struct turn turn = { r, step, max_in_progress };
 
     sl_mutex_lock(r->mutex);
-    while (!has_turn_come(&turn) && !sl_pipeline_has_failed(pipeline))
-        sl_mutex_wait_until(r->mutex, has_turn_come, &turn, FAILURE_POLL_MS);
-    bool is_ready = has_turn_come(&turn);
+    while (!are_enough_earlier_packs_done(&turn) && !sl_pipeline_has_failed(pipeline))
+        sl_mutex_wait_until(r->mutex, are_enough_earlier_packs_done, &turn, FAILURE_POLL_MS);
+    bool is_ready = are_enough_earlier_packs_done(&turn);
     sl_mutex_unlock(r->mutex);
     return is_ready ? SL_OK : sl_fail(err, SL_E_CANCELLED, _("stopped"));
 }
 
-sl_rc sl_restore_schedule_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                                struct sl_err *err)
+sl_rc sl_restore_queue_next_pack_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                       struct sl_err *err)
 {
     struct restore *r = ctx;
 
@@ -44,7 +44,7 @@ sl_rc sl_restore_schedule_stage(void *ctx, void *item, struct sl_pipeline *pipel
         sl_pipeline_end_input(pipeline);
         return SL_OK;
     }
-    SL_TRY(sl_restore_wait_for_turn(r, r->next_step, r->pack_job_count, pipeline, err));
+    SL_TRY(sl_restore_wait_for_earlier_packs(r, r->next_step, r->pack_job_count, pipeline, err));
     struct pack_job *pack_job = &r->pack_jobs[r->next_step % r->pack_job_count];
     pack_job->step = r->next_step++;
     return sl_pipeline_push(pipeline, pack_job, err);

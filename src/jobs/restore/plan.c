@@ -45,20 +45,21 @@ bool sl_restore_wants_path(const struct restore *r, struct sl_view path)
     return path.len == requested.len || path.at[requested.len] == '/';
 }
 
-sl_rc sl_restore_path_index_status(const struct restore *r, struct sl_err *err)
+sl_rc sl_restore_path_index_io_status(const struct restore *r, struct sl_err *err)
 {
     return r->args->paths != NULL ? sl_name_index_status(r->args->paths, err) : SL_OK;
 }
 
-const struct plan_extra *sl_restore_line_extra(const struct plan *p, const struct plan_line *l)
+const struct plan_extra *sl_restore_get_generated_file_info(const struct plan *p,
+                                                            const struct plan_line *l)
 {
     static const struct plan_extra none;
 
     return l->extra > 0 ? &p->extras[l->extra - 1] : &none;
 }
 
-sl_rc sl_restore_plan_add_extra(struct plan *p, const struct plan_extra *extra, size_t *ret,
-                                struct sl_err *err)
+sl_rc sl_restore_plan_add_generated_info(struct plan *p, const struct plan_extra *extra,
+                                         size_t *ret, struct sl_err *err)
 {
     void *extras = p->extras;
 
@@ -69,8 +70,8 @@ sl_rc sl_restore_plan_add_extra(struct plan *p, const struct plan_extra *extra, 
     return SL_OK;
 }
 
-static sl_rc add_extra_fields(struct plan *p, const struct sl_manifest_line *source, size_t *ret,
-                              struct sl_err *err)
+static sl_rc add_generated_file_fields(struct plan *p, const struct sl_manifest_line *source,
+                                       size_t *ret, struct sl_err *err)
 {
     struct plan_extra extra = { .replaced = source->replaced,
                                 .replaces = source->replaces,
@@ -80,17 +81,17 @@ static sl_rc add_extra_fields(struct plan *p, const struct sl_manifest_line *sou
         return SL_OK;
     memcpy(extra.generated_kind, source->generated_kind, sizeof extra.generated_kind);
     memcpy(extra.replaced_hash, source->replaced_hash, sizeof extra.replaced_hash);
-    return sl_restore_plan_add_extra(p, &extra, ret, err);
+    return sl_restore_plan_add_generated_info(p, &extra, ret, err);
 }
 
-bool sl_restore_line_is_replaced(const struct restore *r, const struct plan_line *l)
+bool sl_restore_is_replaced_by_generated(const struct restore *r, const struct plan_line *l)
 {
-    return sl_restore_line_extra(r->plan, l)->replaced && r->args->roll->complete;
+    return sl_restore_get_generated_file_info(r->plan, l)->replaced && r->args->roll->complete;
 }
 
 bool sl_restore_skips_generated(const struct restore *r, const struct plan_line *l)
 {
-    const char *generated_kind = sl_restore_line_extra(r->plan, l)->generated_kind;
+    const char *generated_kind = sl_restore_get_generated_file_info(r->plan, l)->generated_kind;
 
     return (r->args->card_only && generated_kind[0] != '\0') ||
            (sl_restore_wants_whole_roll(r) && strcmp(generated_kind, SL_MANIFEST_REPORT) == 0);
@@ -98,8 +99,8 @@ bool sl_restore_skips_generated(const struct restore *r, const struct plan_line 
 
 /* A linear search is enough, because MANIFEST-23 limits the number of parts that a manifest refers
  * to. */
-sl_rc sl_restore_plan_add_part(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
-                               struct sl_err *err)
+sl_rc sl_restore_plan_find_or_add_part(struct plan *p, const uint8_t entry[SL_SHA256_BYTES],
+                                       size_t *ret, struct sl_err *err)
 {
     void *at = p->other_parts;
     size_t i = p->other_count;
@@ -157,14 +158,14 @@ static sl_rc add_manifest_line(void *plan, const struct sl_manifest_line *source
                            .extent_count = source->extent_count };
 
     memcpy(l.sha256, source->sha256, sizeof l.sha256);
-    SL_TRY(add_extra_fields(p, source, &l.extra, err));
+    SL_TRY(add_generated_file_fields(p, source, &l.extra, err));
     SL_TRY(
         sl_restore_plan_add_line(p, &l, (struct sl_view){ source->path, source->path_bytes }, err));
     for (size_t i = 0; i < source->extent_count; i++) {
         const struct sl_extent *x = &source->extents[i];
         struct plan_extent extent = { .pack = x->pack, .offset = x->offset, .bytes = x->bytes };
         if (sl_extent_is_in_earlier_part(x))
-            SL_TRY(sl_restore_plan_add_part(p, x->entry, &extent.other_part, err));
+            SL_TRY(sl_restore_plan_find_or_add_part(p, x->entry, &extent.other_part, err));
         SL_TRY(sl_restore_plan_add_extent(p, &extent, err));
     }
     return SL_OK;
@@ -183,8 +184,8 @@ static sl_rc fetch_manifest_from_pack(struct restore *r, struct plan *p, struct 
                                     { at, at + p->part.manifest_bytes } };
 
     SL_TRY(sl_restore_alloc_pack_buffers(r, err));
-    sl_rc rc = sl_restore_fetch_pack(r, &last, pack_job, NULL, err);
-    sl_restore_add_keeper_results(r, pack_job);
+    sl_rc rc = sl_restore_fetch_and_decrypt_pack(r, &last, pack_job, NULL, err);
+    sl_restore_count_shards_per_keeper(r, pack_job);
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading the roll's file list"));
     *ret = (struct sl_view){ pack_job->content + p->part.manifest_offset, p->part.manifest_bytes };

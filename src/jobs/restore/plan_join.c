@@ -67,8 +67,8 @@ static sl_rc append_plan_extents(struct plan *p, const struct plan *next, size_t
     for (size_t i = 0; i < next->extent_count; i++) {
         struct plan_extent x = next->extents[i];
         if (x.other_part > 0)
-            SL_TRY(sl_restore_plan_add_part(p, next->other_parts[x.other_part - 1].entry,
-                                            &x.other_part, err));
+            SL_TRY(sl_restore_plan_find_or_add_part(p, next->other_parts[x.other_part - 1].entry,
+                                                    &x.other_part, err));
         else
             x.other_part = next_index;
         SL_TRY(sl_restore_plan_add_extent(p, &x, err));
@@ -107,7 +107,8 @@ static sl_rc append_plan_lines(struct plan *p, const struct plan *next, size_t n
             continue;
         l.first_extent += p->extent_count;
         if (l.extra > 0)
-            SL_TRY(sl_restore_plan_add_extra(p, &next->extras[l.extra - 1], &l.extra, err));
+            SL_TRY(
+                sl_restore_plan_add_generated_info(p, &next->extras[l.extra - 1], &l.extra, err));
         SL_TRY(sl_restore_plan_add_line(p, &l, sl_restore_line_path(next, &next->lines[i]), err));
     }
     return append_plan_extents(p, next, next_index, err);
@@ -115,8 +116,8 @@ static sl_rc append_plan_lines(struct plan *p, const struct plan *next, size_t n
 
 /* Appends the part of entry `e` to the plan if possible, and sets *ret if it did. *manifest_bytes
  * is the running total of the uncompressed manifests. */
-static sl_rc try_join_part(struct restore *r, const struct sl_journal_entry *e,
-                           uint64_t *manifest_bytes, bool *ret, struct sl_err *err)
+static sl_rc try_append_part_to_plan(struct restore *r, const struct sl_journal_entry *e,
+                                     uint64_t *manifest_bytes, bool *ret, struct sl_err *err)
 {
     struct plan *p = r->plan;
     AUTO_PLAN *next = NULL;
@@ -132,7 +133,7 @@ static sl_rc try_join_part(struct restore *r, const struct sl_journal_entry *e,
         return SL_OK;
     *manifest_bytes += next->part.manifest_raw_bytes;
     SL_TRY(sl_journal_entry_hash(r->args->journal, e, hash, err));
-    SL_TRY(sl_restore_plan_add_part(p, hash, &next_index, err));
+    SL_TRY(sl_restore_plan_find_or_add_part(p, hash, &next_index, err));
     SL_TRY(append_plan_lines(p, next, next_index, err));
     p->other_parts[next_index - 1].load_attempted = true;
     p->other_parts[next_index - 1].plan = SL_TAKE(next);
@@ -149,7 +150,7 @@ sl_rc sl_restore_plan_join_parts(struct restore *r, size_t *part, struct sl_err 
         SL_TRY(sl_reporter_check_cancelled(r->args->reporter, err));
         const struct sl_journal_entry next =
             sl_journal_roll_part(r->args->journal, roll, *part + 1);
-        SL_TRY(try_join_part(r, &next, &manifest_bytes, &joined, err));
+        SL_TRY(try_append_part_to_plan(r, &next, &manifest_bytes, &joined, err));
         *part += joined ? 1 : 0;
     }
     return SL_OK;

@@ -5,7 +5,7 @@
  */
 #include "restore/internal.h"
 
-static void mark_file_if_needed(struct restore *r, struct plan_line *l)
+static void mark_wanted_unless_at_dest(struct restore *r, struct plan_line *l)
 {
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     struct sl_err cause = { 0 };
@@ -13,9 +13,9 @@ static void mark_file_if_needed(struct restore *r, struct plan_line *l)
 
     sl_rc rc = sl_restore_dest_path(r, sl_restore_line_path(r->plan, l), path, sizeof path, &cause);
     if (rc == SL_OK)
-        rc = sl_restore_check_size_limit(r, l, &cause);
+        rc = sl_restore_check_fat_size_limit(r, l, &cause);
     if (rc == SL_OK && !r->args->dry_run)
-        rc = sl_restore_check_existing_file(r, l, path, &exists, &cause);
+        rc = sl_restore_existing_file_matches(r, l, path, &exists, &cause);
     if (rc != SL_OK) {
         sl_restore_report_failed_file(r, l, &cause);
         return;
@@ -27,7 +27,7 @@ static void mark_file_if_needed(struct restore *r, struct plan_line *l)
         sl_restore_count_done_file(r, l, exists);
 }
 
-static void restore_folder(struct restore *r, struct plan_line *l)
+static void create_restored_folder(struct restore *r, struct plan_line *l)
 {
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     struct sl_err cause = { 0 };
@@ -40,7 +40,8 @@ static void restore_folder(struct restore *r, struct plan_line *l)
         return;
     }
     sl_restore_warn_if_renamed(r, l, path);
-    r->result->folders += sl_restore_line_extra(r->plan, l)->generated_kind[0] == '\0' ? 1 : 0;
+    r->result->folders +=
+        sl_restore_get_generated_file_info(r->plan, l)->generated_kind[0] == '\0' ? 1 : 0;
 }
 
 /* Returns true if the file was requested by its own path, and not only through a folder above
@@ -56,7 +57,7 @@ static bool is_explicitly_requested(const struct restore *r, const struct plan_l
                                : sl_name_index_has(args->paths, args->path_group, path);
 }
 
-sl_rc sl_restore_plan_mark_wanted(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_mark_files_make_folders(struct restore *r, struct sl_err *err)
 {
     struct plan *p = r->plan;
 
@@ -69,11 +70,11 @@ sl_rc sl_restore_plan_mark_wanted(struct restore *r, struct sl_err *err)
         r->found = true;
         r->found_files += l->until == l->size && is_explicitly_requested(r, l) ? 1 : 0;
         if (l->type == SL_MANIFEST_FOLDER)
-            restore_folder(r, l);
-        else if (sl_restore_line_is_replaced(r, l))
+            create_restored_folder(r, l);
+        else if (sl_restore_is_replaced_by_generated(r, l))
             r->result->bytes += l->until == l->size ? l->size : 0;
         else
-            mark_file_if_needed(r, l);
+            mark_wanted_unless_at_dest(r, l);
     }
-    return sl_restore_path_index_status(r, err);
+    return sl_restore_path_index_io_status(r, err);
 }

@@ -116,11 +116,12 @@ void sl_reader_prefetch_leaves(struct sl_reader *reader, struct reader_pack *p, 
             first++;
         }
         p->users++;
-        sl_reader_start_load(reader, load);
+        sl_reader_start_fetching_leaves(reader, load);
     }
 }
 
-void sl_reader_complete_load(struct sl_reader *reader, struct leaf_load *load, const uint8_t *bytes)
+void sl_reader_cache_loaded_leaves(struct sl_reader *reader, struct leaf_load *load,
+                                   const uint8_t *bytes)
 {
     for (unsigned i = 0; i < load->count; i++) {
         struct cache_slot *slot = find_leaf_slot(reader, load->pack, load->slice, load->first + i);

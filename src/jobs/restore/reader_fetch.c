@@ -162,14 +162,14 @@ static void free_load_if_done(struct sl_reader *reader, struct leaf_load *load)
     if (load->pending > 0)
         return;
     if (!load->finished)
-        sl_reader_complete_load(reader, load, NULL);
+        sl_reader_cache_loaded_leaves(reader, load, NULL);
     for (unsigned i = 0; i < load->response_count; i++)
         free_request(reader, load->responses[i]);
     load->pack->users--;
     free(load);
 }
 
-void sl_reader_start_load(struct sl_reader *reader, struct leaf_load *load)
+void sl_reader_start_fetching_leaves(struct sl_reader *reader, struct leaf_load *load)
 {
     unsigned keeper_index = 0;
 
@@ -194,7 +194,8 @@ void sl_reader_ask_others_if_late(struct sl_reader *reader, struct leaf_load *lo
 
 /* ---- keepers that return altered data ---- */
 
-static void report_lying_keeper(struct sl_reader *reader, unsigned keeper_index, const char *reason)
+static void avoid_and_warn_of_lying_keeper(struct sl_reader *reader, unsigned keeper_index,
+                                           const char *reason)
 {
     struct request_queue *queue = &reader->queues[keeper_index];
     uint64_t now = sl_reader_now_ns(reader),
@@ -216,7 +217,7 @@ static void report_lying_keeper(struct sl_reader *reader, unsigned keeper_index,
 
 void sl_reader_report_forged_shard(struct sl_reader *reader, unsigned keeper_index)
 {
-    report_lying_keeper(
+    avoid_and_warn_of_lying_keeper(
         reader, keeper_index,
         _("a keeper's shard is wrong: it is correctly authenticated, but does not fit the other "
           "shards of its pack"));
@@ -226,7 +227,7 @@ void sl_reader_report_forged_shard(struct sl_reader *reader, unsigned keeper_ind
 
 /* Rebuilds the wanted leaves from the leaves at the same position in k other shards. The mutex is
  * released during the computation. */
-static void decode_leaves(struct sl_reader *reader, struct leaf_load *load)
+static void rebuild_and_cache_leaves(struct sl_reader *reader, struct leaf_load *load)
 {
     SL_AUTO_FREE(shard_coder) *coder = NULL;
     unsigned need = load->pack->ref.session.need;
@@ -247,7 +248,7 @@ static void decode_leaves(struct sl_reader *reader, struct leaf_load *load)
     load->pending--;
     if (!load->finished) {
         load->error = done ? SL_OK : SL_E_RETRY;
-        sl_reader_complete_load(reader, load, done ? to : NULL);
+        sl_reader_cache_loaded_leaves(reader, load, done ? to : NULL);
     }
     release_buffer(reader, to);
 }
@@ -263,7 +264,7 @@ static void back_off_slow_keeper(struct sl_reader *reader, const struct leaf_loa
                 sl_reader_now_ns(reader) + KEEPER_BACKOFF_MS * UINT64_C(1000000);
 }
 
-static void on_request_succeeded(struct sl_reader *reader, struct leaf_request *request)
+static void deliver_fetched_leaves(struct sl_reader *reader, struct leaf_request *request)
 {
     struct leaf_load *load = request->load;
     struct request_queue *queue = &reader->queues[request->keeper_index];
@@ -275,7 +276,7 @@ static void on_request_succeeded(struct sl_reader *reader, struct leaf_request *
         return;
     }
     if (load->shard_numbers[request->keeper_index] == load->slice) {
-        sl_reader_complete_load(reader, load, request->bytes + SL_SHARD_HEADER_BYTES);
+        sl_reader_cache_loaded_leaves(reader, load, request->bytes + SL_SHARD_HEADER_BYTES);
         free_request(reader, request);
         return;
     }
@@ -283,11 +284,11 @@ static void on_request_succeeded(struct sl_reader *reader, struct leaf_request *
     if (load->response_count < load->pack->ref.session.need)
         return;
     back_off_slow_keeper(reader, load);
-    decode_leaves(reader, load);
+    rebuild_and_cache_leaves(reader, load);
 }
 
-static void on_request_failed(struct sl_reader *reader, struct leaf_request *request, sl_rc rc,
-                              const struct sl_err *cause)
+static void note_failure_and_try_others(struct sl_reader *reader, struct leaf_request *request,
+                                        sl_rc rc, const struct sl_err *cause)
 {
     struct leaf_load *load = request->load;
     enum sl_copy_state copy_state = sl_copy_state_from_error(rc);
@@ -297,7 +298,7 @@ static void on_request_failed(struct sl_reader *reader, struct leaf_request *req
         reader->queues[request->keeper_index].backoff_until_ns =
             sl_reader_now_ns(reader) + KEEPER_BACKOFF_MS * UINT64_C(1000000);
     if (copy_state == SL_COPY_ALTERED)
-        report_lying_keeper(reader, request->keeper_index, cause->text);
+        avoid_and_warn_of_lying_keeper(reader, request->keeper_index, cause->text);
     if (copy_state == SL_COPY_MISSING)
         load->pack->missing_mask |= 1u << request->keeper_index;
     /* SL_E_RETRY is never replaced by another error, because an unreachable keeper may return. */
@@ -359,16 +360,16 @@ static sl_rc read_leaves_from_any_copy(struct sl_reader *reader, struct worker *
     do {
         rc = read_and_verify_leaves(worker, request, &name, cached_header, ret, err);
     } while ((rc == SL_E_BROKEN || rc == SL_E_SYSTEM) &&
-             sl_keeper_try_other_copy(worker->keeper, &name));
+             sl_keeper_switch_to_next_object_copy(worker->keeper, &name));
     return rc;
 }
 
 /* A shard has a different object name for each upload attempt. Tries each name until one gives
  * valid leaves, and otherwise returns the most serious error. */
-static sl_rc read_leaves_from_any_attempt(struct sl_reader *reader, struct worker *worker,
-                                          const struct leaf_request *request,
-                                          const struct reader_shard_header *cached_header,
-                                          struct reader_shard_header *ret, struct sl_err *err)
+static sl_rc read_leaves_under_any_shard_name(struct sl_reader *reader, struct worker *worker,
+                                              const struct leaf_request *request,
+                                              const struct reader_shard_header *cached_header,
+                                              struct reader_shard_header *ret, struct sl_err *err)
 {
     sl_rc worst = SL_E_MISSING;
 
@@ -423,7 +424,8 @@ static sl_rc fetch_with_reconnect(struct sl_reader *reader, struct worker *worke
         SL_TRY(ensure_connected(reader, worker, request->keeper_index, err));
         bool is_new_connection = worker->is_new_connection;
         worker->is_new_connection = false;
-        sl_rc rc = read_leaves_from_any_attempt(reader, worker, request, cached_header, ret, err);
+        sl_rc rc =
+            read_leaves_under_any_shard_name(reader, worker, request, cached_header, ret, err);
         if (rc != SL_E_RETRY)
             return rc;
         close_connection(worker);
@@ -443,8 +445,8 @@ static void cache_shard_header(struct reader_pack *p, unsigned keeper_index,
         *p->shard_headers[keeper_index] = *header;
 }
 
-static void process_request(struct sl_reader *reader, struct worker *worker,
-                            struct leaf_request *request)
+static void fetch_requested_leaves(struct sl_reader *reader, struct worker *worker,
+                                   struct leaf_request *request)
 {
     struct leaf_load *load = request->load;
     unsigned keeper_index = request->keeper_index,
@@ -473,9 +475,9 @@ static void process_request(struct sl_reader *reader, struct worker *worker,
     load->pending_others -= load->shard_numbers[keeper_index] != load->slice ? 1 : 0;
     if (rc == SL_OK) {
         cache_shard_header(load->pack, keeper_index, &header);
-        on_request_succeeded(reader, request);
+        deliver_fetched_leaves(reader, request);
     } else {
-        on_request_failed(reader, request, rc, &cause);
+        note_failure_and_try_others(reader, request, rc, &cause);
     }
     free_load_if_done(reader, load);
     if (max_connections > 0)
@@ -510,7 +512,7 @@ static void run_fetch_worker(void *ctx, size_t number)
     if (reader->args.vault->net.connections == 0 && reader->queues[keeper_index].was_reachable)
         (void)!ensure_connected(reader, &worker, keeper_index, NULL);
     while ((request = wait_for_request(&reader->queues[keeper_index], &reader->quit)) != NULL)
-        process_request(reader, &worker, request);
+        fetch_requested_leaves(reader, &worker, request);
     close_connection(&worker);
     sl_aead_free(worker.tag_cipher);
     sl_secret_free(worker.key.bytes);

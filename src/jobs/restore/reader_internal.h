@@ -105,7 +105,7 @@ struct reader_pack {
     bool undecryptable;   /* no combination of its shards decrypts */
 };
 
-sl_rc sl_reader_init_packs(struct sl_reader *reader, struct sl_err *err);
+sl_rc sl_reader_init_pack_slots(struct sl_reader *reader, struct sl_err *err);
 void sl_reader_clear_packs(struct sl_reader *reader);
 /* Returns the pack that holds an extent, reserved for the caller until sl_reader_release_pack().
  * Uses the journal if the pack's part is not cached. */
@@ -159,8 +159,8 @@ void sl_reader_prefetch_leaves(struct sl_reader *reader, struct reader_pack *p, 
                                unsigned first, unsigned last);
 /* Completes a fetch: its leaves are at `bytes`, or are unavailable (NULL). Call it with the mutex
  * held. */
-void sl_reader_complete_load(struct sl_reader *reader, struct leaf_load *load,
-                             const uint8_t *bytes);
+void sl_reader_cache_loaded_leaves(struct sl_reader *reader, struct leaf_load *load,
+                                   const uint8_t *bytes);
 /* Copies bytes of the payload, waiting until they arrive. */
 sl_rc sl_reader_read_payload(struct sl_reader *reader, struct reader_pack *p, uint64_t at,
                              size_t len, uint8_t *to, struct sl_err *err);
@@ -190,7 +190,7 @@ struct request_queue { /* one keeper's request queue */
 sl_rc sl_reader_start_workers(struct sl_reader *reader, struct sl_err *err);
 void sl_reader_stop_workers(struct sl_reader *reader);
 /* Call these with the mutex held: */
-void sl_reader_start_load(struct sl_reader *reader, struct leaf_load *load);
+void sl_reader_start_fetching_leaves(struct sl_reader *reader, struct leaf_load *load);
 /* Call this while a thread is waiting for the load. */
 void sl_reader_ask_others_if_late(struct sl_reader *reader, struct leaf_load *load);
 /* Reports a shard that has valid tags but does not belong to its pack. */

@@ -46,7 +46,7 @@ static sl_rc stat_roll(const struct sl_reader *reader, size_t index, struct sl_l
 {
     const struct sl_roll roll = sl_journal_roll_at(reader->args.journal, index);
 
-    SL_TRY(sl_journal_status(reader->args.journal, err));
+    SL_TRY(sl_journal_io_status(reader->args.journal, err));
     *ret = (struct sl_look_thing){ .id = make_node_id(&roll, 0),
                                    .folder = true,
                                    .mtime_s = roll.claimed_time };
@@ -256,7 +256,7 @@ static sl_rc find_roll(const struct sl_reader *reader, int locker, struct sl_vie
         if (needs_number ? sl_view_is(rest, "1") : sl_view_is(name, roll.name))
             return stat_roll(reader, i, ret, err);
     }
-    return sl_journal_error_or(j, fail_not_found(err), err);
+    return sl_journal_io_error_or_rc(j, fail_not_found(err), err);
 }
 
 static sl_rc list_locker_rolls(const struct sl_reader *reader, int locker, uint64_t from,
@@ -267,7 +267,7 @@ static sl_rc list_locker_rolls(const struct sl_reader *reader, int locker, uint6
     const size_t end = sl_journal_seek_roll(j, locker, sl_view_of(""), true);
     struct sl_look_thing info;
 
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     for (; from < end - first; from++) {
         /* Hide a misread roll, so that an editing program does not link to its clips. */
         if (sl_journal_roll_at(j, first + from).withheld)
@@ -294,8 +294,9 @@ static void child_range_clear(struct child_range *children)
 
 #define AUTO_CHILD_RANGE __attribute__((cleanup(child_range_clear))) struct child_range
 
-static sl_rc find_children(struct sl_reader *reader, uint64_t folder, struct sl_view name,
-                           struct child_range *ret, struct sl_err *err)
+static sl_rc seek_name_among_children(struct sl_reader *reader, uint64_t folder,
+                                      struct sl_view name, struct child_range *ret,
+                                      struct sl_err *err)
 {
     struct reader_node n;
     size_t node = 0;
@@ -321,7 +322,7 @@ sl_rc sl_reader_lookup_name(struct sl_reader *reader, uint64_t folder, struct sl
         return find_locker(reader, name, ret, err);
     if (is_unlocked_locker_id(reader, folder))
         return find_roll(reader, (int)(folder - FIRST_LOCKER_ID), name, ret, err);
-    SL_TRY(find_children(reader, folder, name, &children, err));
+    SL_TRY(seek_name_among_children(reader, folder, name, &children, err));
     return children.name_matches ? stat_node(reader, children.tree, children.first + 1, ret, err)
                                  : fail_not_found(err);
 }
@@ -339,7 +340,7 @@ sl_rc sl_reader_list_folder(struct sl_reader *reader, uint64_t folder, uint64_t 
             from++;
         return SL_OK;
     }
-    SL_TRY(find_children(reader, folder, sl_view_of(""), &children, err));
+    SL_TRY(seek_name_among_children(reader, folder, sl_view_of(""), &children, err));
     for (; from < children.end - children.first; from++) {
         SL_TRY(stat_node(reader, children.tree, children.first + from + 1, &info, err));
         if (!callback(ctx, from, &info))
@@ -488,7 +489,7 @@ static sl_rc compute_locker_mtimes(struct sl_reader *reader, struct sl_err *err)
                                               : reader->locker_mtimes[r.locker];
     }
     sl_journal_shrink_memory(j);
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 static sl_rc init_reader(struct sl_reader *reader, struct sl_err *err)
@@ -497,7 +498,7 @@ static sl_rc init_reader(struct sl_reader *reader, struct sl_err *err)
     SL_TRY(sl_mutex_new(&reader->tree_mutex, err));
     SL_TRY(sl_mutex_new(&reader->mutex, err));
     SL_TRY(compute_locker_mtimes(reader, err));
-    SL_TRY(sl_reader_init_packs(reader, err));
+    SL_TRY(sl_reader_init_pack_slots(reader, err));
     SL_TRY(sl_reader_init_cache(reader, err));
     return sl_reader_start_workers(reader, err);
 }

@@ -142,7 +142,7 @@ static sl_rc init_pack_slot(struct reader_pack *p, const struct reader_part *fro
     p->part.packs[0] = part->packs[i];
     p->part.packs[0].header = sl_buf_view(&p->header);
     p->session = s->index + 1;
-    p->ref = sl_journal_locate_pack(s, number);
+    p->ref = sl_journal_make_pack_ref(s, number);
     return SL_OK;
 }
 
@@ -269,7 +269,8 @@ static sl_rc decrypt_pack_range(struct sl_reader *reader, struct reader_pack *p,
 
 /* ---- packs that do not decrypt although every tag is valid ---- */
 
-static void exclude_keepers(struct sl_reader *reader, struct reader_pack *p, uint32_t keeper_mask)
+static void exclude_keepers_and_evict_leaves(struct sl_reader *reader, struct reader_pack *p,
+                                             uint32_t keeper_mask)
 {
     sl_mutex_lock(reader->mutex);
     p->excluded_mask = keeper_mask;
@@ -277,8 +278,9 @@ static void exclude_keepers(struct sl_reader *reader, struct reader_pack *p, uin
     sl_reader_evict_pack_leaves(reader, p);
 }
 
-static sl_rc retry_excluding_keepers(struct sl_reader *reader, struct reader_pack *p,
-                                     uint64_t offset, size_t bytes, uint8_t *to, struct sl_err *err)
+static sl_rc retry_decrypt_excluding_keepers(struct sl_reader *reader, struct reader_pack *p,
+                                             uint64_t offset, size_t bytes, uint8_t *to,
+                                             struct sl_err *err)
 {
     size_t count = reader->args.vault->keeper_count;
 
@@ -286,7 +288,7 @@ static sl_rc retry_excluding_keepers(struct sl_reader *reader, struct reader_pac
     for (size_t distance = 0; distance < count; distance++) {
         for (size_t i = 0; i + distance < count; i++) {
             SL_TRY(sl_reporter_check_cancelled(reader->args.reporter, err));
-            exclude_keepers(reader, p, 1u << i | 1u << (i + distance));
+            exclude_keepers_and_evict_leaves(reader, p, 1u << i | 1u << (i + distance));
             if (decrypt_pack_range(reader, p, offset, bytes, to, NULL) != SL_OK)
                 continue;
             sl_mutex_lock(reader->mutex);
@@ -300,7 +302,7 @@ static sl_rc retry_excluding_keepers(struct sl_reader *reader, struct reader_pac
             return SL_OK;
         }
     }
-    exclude_keepers(reader, p, 0);
+    exclude_keepers_and_evict_leaves(reader, p, 0);
     p->undecryptable = true;
     return sl_fail(err, SL_E_BROKEN,
                    _("pack %ju of the footage is damaged: it cannot be decrypted from any "
@@ -314,14 +316,14 @@ sl_rc sl_reader_read_pack(struct sl_reader *reader, struct reader_pack *p, uint6
     sl_mutex_lock(p->decrypt_mutex);
     sl_rc rc = decrypt_pack_range(reader, p, offset, bytes, to, err);
     if (rc == SL_E_BROKEN && !p->fetch_failed && !p->undecryptable)
-        rc = retry_excluding_keepers(reader, p, offset, bytes, to, err);
+        rc = retry_decrypt_excluding_keepers(reader, p, offset, bytes, to, err);
     sl_mutex_unlock(p->decrypt_mutex);
     return rc;
 }
 
 /* ---- setup and cleanup ---- */
 
-sl_rc sl_reader_init_packs(struct sl_reader *reader, struct sl_err *err)
+sl_rc sl_reader_init_pack_slots(struct sl_reader *reader, struct sl_err *err)
 {
 
     size_t max_packs = reader->args.low_memory ? READER_PACKS_LOW : READER_PACKS;

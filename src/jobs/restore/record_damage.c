@@ -32,9 +32,9 @@ static bool all_keepers_answered(const struct sl_vault *v, const struct sl_pack_
     return true;
 }
 
-void sl_restore_record_findings(const struct sl_journal *j, const struct sl_pack_ref *pack,
-                                const struct sl_fetched_shards *fetched, uint32_t forged_mask,
-                                bool compared)
+void sl_restore_record_bad_shards(const struct sl_journal *j, const struct sl_pack_ref *pack,
+                                  const struct sl_fetched_shards *fetched, uint32_t forged_mask,
+                                  bool compared)
 {
     for (size_t i = 0; i < j->vault->keeper_count; i++) {
         const struct sl_shard_result *result = &fetched->results[i];

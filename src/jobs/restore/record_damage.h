@@ -12,9 +12,9 @@ bool sl_restore_is_disputed(const struct sl_journal *j, const struct sl_pack_ref
 
 /* `forged_mask`: the keepers whose shard decryption showed to be forged. `compared`: the pack was
  * decrypted, and every shard in `fetched` was compared with it. */
-void sl_restore_record_findings(const struct sl_journal *j, const struct sl_pack_ref *pack,
-                                const struct sl_fetched_shards *fetched, uint32_t forged_mask,
-                                bool compared);
+void sl_restore_record_bad_shards(const struct sl_journal *j, const struct sl_pack_ref *pack,
+                                  const struct sl_fetched_shards *fetched, uint32_t forged_mask,
+                                  bool compared);
 
 /* For a mount, which reads single leaves and may run for days: these save at once. */
 void sl_restore_record_damaged(const struct sl_journal *j, const struct sl_pack_ref *pack,

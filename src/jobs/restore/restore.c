@@ -18,10 +18,10 @@
 
 static const struct sl_pipeline_stage STAGES[] = {
     /* Each row has the stage's function, its number of workers, and the length of its queue. */
-    { sl_restore_schedule_stage, 1, 0 },
-    { sl_restore_fetch_stage, FETCH_WORKERS, PACK_JOBS_MAX },
-    { sl_restore_write_stage, 1, PACK_JOBS_MAX },
-    { sl_restore_finish_stage, 1, PACK_JOBS_MAX },
+    { sl_restore_queue_next_pack_stage, 1, 0 },
+    { sl_restore_fetch_and_decrypt_stage, FETCH_WORKERS, PACK_JOBS_MAX },
+    { sl_restore_write_large_files_stage, 1, PACK_JOBS_MAX },
+    { sl_restore_verify_and_commit_stage, 1, PACK_JOBS_MAX },
 };
 
 /* Restores the part *part and those that can be joined to it, and sets *part to the last of
@@ -30,21 +30,21 @@ static sl_rc restore_next_parts(struct restore *r, size_t *part, struct sl_err *
 {
     /* Loading a plan needs the journal's connections, which the background count of shards also
      * uses. */
-    sl_restore_await_shard_count(r);
+    sl_restore_await_missing_shard_count(r);
     SL_TRY(sl_restore_plan_load_part(r, *part, err));
     SL_TRY(sl_restore_plan_join_parts(r, part, err));
-    SL_TRY(sl_restore_plan_mark_wanted(r, err));
+    SL_TRY(sl_restore_mark_files_make_folders(r, err));
     if (!r->args->dry_run)
         SL_TRY(sl_restore_plan_pack_order(r, err));
-    SL_TRY(sl_restore_start_shard_count(r, err));
+    SL_TRY(sl_restore_start_missing_shard_count(r, err));
     if (r->args->dry_run)
         return SL_OK;
     r->write_cursor = r->finish_cursor = (struct plan_cursor){ 0 };
     sl_rc rc = sl_restore_run_pipeline(r, STAGES, sizeof STAGES / sizeof *STAGES, err);
     if (rc == SL_OK)
-        sl_restore_finish_remaining(r);
+        sl_restore_commit_last_empty_files(r);
     /* Complete files get their final names even if the pipeline failed. */
-    sl_restore_flush_renames(r);
+    sl_restore_sync_and_rename_queued(r);
     return rc;
 }
 
@@ -67,7 +67,7 @@ static sl_rc restore_all_parts(struct restore *r, struct sl_err *err)
     for (size_t i = 0; i < roll->part_count; i++) {
         struct sl_err cause = { 0 };
         sl_rc rc = restore_next_parts(r, &i, &cause);
-        sl_restore_free_open_files(r);
+        sl_restore_discard_open_files(r);
         if (rc == SL_OK)
             continue;
         if (rc != SL_E_BROKEN && rc != SL_E_REFUSED)
@@ -89,17 +89,17 @@ static void discard_unfinished_file(struct restore *r)
     r->result->failed_files++;
     (void)sl_fail(&cause, SL_E_BROKEN, _("'%s' was not restored: its end is missing"),
                   sl_restore_display_path(r->continued_file->path, name));
-    sl_restore_report_failure(r, &cause);
-    sl_restore_free_open_file(r, SL_TAKE(r->continued_file));
+    sl_restore_record_failure_and_warn(r, &cause);
+    sl_restore_discard_open_file(r, SL_TAKE(r->continued_file));
 }
 
 static sl_rc decide_restore_result(const struct restore *r, struct sl_err *err)
 {
     const struct sl_roll *roll = r->args->roll;
 
-    SL_TRY(sl_restore_path_index_status(r, err));
+    SL_TRY(sl_restore_path_index_io_status(r, err));
     if (sl_restore_wants_whole_roll(r))
-        sl_restore_report_same_name(r, r->rebuild_failed || !roll->complete);
+        sl_restore_report_same_name_rolls(r, r->rebuild_failed || !roll->complete);
     if (!r->found && roll->complete && !sl_restore_wants_whole_roll(r) && !r->rebuild_failed)
         return sl_fail(err, SL_E_MISSING, _("roll '%s' has no such file or folder"), roll->name);
     if (r->rebuild_failed)
@@ -130,7 +130,7 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
     SL_TRY(sl_restore_new_state(args, !args->dry_run, ret, &r, err));
     r->total_bytes = args->roll->bytes;
     if (!args->dry_run) {
-        SL_TRY(sl_restore_dest_open(r, err));
+        SL_TRY(sl_restore_create_and_prepare_dest(r, err));
         SL_TRY(sl_restore_find_case_collisions(r, err));
         SL_TRY(sl_restore_check_mhl_conflict(r, err));
         SL_TRY(sl_restore_dest_check_space(r, err));
@@ -145,16 +145,16 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
         SL_TRY(sl_restore_dest_sync(r, err));
     }
     /* The count of missing shards has not started yet if the roll has no readable part. */
-    SL_TRY(sl_restore_start_shard_count(r, err));
+    SL_TRY(sl_restore_start_missing_shard_count(r, err));
 
     /* The report needs the count, to distinguish shards that a keeper does not list from those that
      * it listed but did not return. */
-    sl_restore_await_shard_count(r);
+    sl_restore_await_missing_shard_count(r);
     /* A local error in reading the journal's tables must not be reported as an unreachable
      * keeper. */
-    SL_TRY(sl_journal_status(args->journal, err));
+    SL_TRY(sl_journal_io_status(args->journal, err));
     /* Update the report, because fetching the parts may have shown that keepers altered entries. */
-    sl_restore_copy_journal_findings(r);
-    sl_restore_report_missing_shards(r);
-    return sl_journal_error_or(args->journal, decide_restore_result(r, err), err);
+    sl_restore_copy_keeper_status(r);
+    sl_restore_tally_missing_shards(r);
+    return sl_journal_io_error_or_rc(args->journal, decide_restore_result(r, err), err);
 }

@@ -166,6 +166,6 @@ sl_rc sl_restore_find_missing_shards(const struct sl_journal *j, size_t keeper_i
 
 /* Checks whether the keeper has its shard of one randomly chosen pack of `packs`; true if there are
  * no packs. Threading and failures are as for sl_restore_count_missing_shards(). */
-sl_rc sl_restore_probe_random_shard(const struct sl_journal *j, size_t keeper_index,
-                                    const struct sl_pack_runs *packs, bool *ret,
-                                    struct sl_err *err);
+sl_rc sl_restore_keeper_has_random_shard(const struct sl_journal *j, size_t keeper_index,
+                                         const struct sl_pack_runs *packs, bool *ret,
+                                         struct sl_err *err);

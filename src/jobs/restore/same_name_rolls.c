@@ -56,7 +56,7 @@ static void report_same_name_in_locker(const struct restore *r, int locker, bool
 
 /* Another offload of the card, "A001~2" or "camera-2/A001", may have the files that are damaged or
  * missing here. */
-void sl_restore_report_same_name(const struct restore *r, bool files_missing)
+void sl_restore_report_same_name_rolls(const struct restore *r, bool files_missing)
 {
     const struct sl_vault *v = r->args->vault;
 

@@ -8,10 +8,10 @@
 #include "restore/internal.h"
 #include "transfer/findings.h"
 
-void sl_restore_free_open_files(struct restore *r)
+void sl_restore_discard_open_files(struct restore *r)
 {
     for (size_t i = 0; r->plan != NULL && i < r->plan->count; i++) {
-        sl_restore_free_open_file(r, r->plan->lines[i].file);
+        sl_restore_discard_open_file(r, r->plan->lines[i].file);
         r->plan->lines[i].file = NULL;
     }
 }
@@ -34,13 +34,13 @@ static sl_rc create_shard_fetcher(struct restore *r, bool fetches_content, size_
     return sl_fetcher_new(&args, &r->fetcher, err);
 }
 
-void sl_restore_free_state(struct restore **owner)
+void sl_restore_save_findings_and_free(struct restore **owner)
 {
     struct restore *r = *owner;
 
     if (r == NULL)
         return;
-    sl_restore_await_shard_count(r);
+    sl_restore_await_missing_shard_count(r);
     sl_fetcher_free(r->fetcher);
     if (r->fetches_content)
         sl_restore_warn_if_salvaged(r);
@@ -52,8 +52,8 @@ void sl_restore_free_state(struct restore **owner)
               "  connect the keepers, and run: safelight send"));
 
     sl_findings_save_or_warn(r->args->journal->findings);
-    sl_restore_free_open_files(r);
-    sl_restore_free_open_file(r, r->continued_file);
+    sl_restore_discard_open_files(r);
+    sl_restore_discard_open_file(r, r->continued_file);
     sl_restore_plan_free(r->plan);
     sl_restore_dest_close(r);
     sl_restore_wipe_pack_buffers(r);
@@ -84,7 +84,7 @@ static sl_rc find_max_shards_needed(const struct sl_restore_args *args, unsigned
         *ret = need > *ret ? need : *ret;
     }
     *pack_count = packs.packs;
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 sl_rc sl_restore_new_state(const struct sl_restore_args *args, bool fetches_content,
@@ -108,7 +108,7 @@ sl_rc sl_restore_new_state(const struct sl_restore_args *args, bool fetches_cont
     SL_TRY(sl_mutex_new(&r->mutex, err));
     SL_TRY(find_max_shards_needed(args, &r->need_max, &packs, err));
     SL_TRY(sl_sha256_new(&r->hash, err));
-    sl_restore_copy_journal_findings(r);
+    sl_restore_copy_keeper_status(r);
     sl_restore_budget_memory(r, packs, &shard_buffers);
     if (fetches_content)
         SL_TRY(sl_restore_alloc_pack_buffers(r, err));

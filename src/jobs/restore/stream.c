@@ -50,7 +50,8 @@ static sl_rc begin_streamed_file(struct restore *r, const struct plan_line *l, s
     return r->sink->file(r->sink->ctx, &file, err);
 }
 
-static sl_rc finish_streamed_file(struct restore *r, const struct plan_line *l, struct sl_err *err)
+static sl_rc verify_and_count_streamed_file(struct restore *r, const struct plan_line *l,
+                                            struct sl_err *err)
 {
     SL_TRY(sl_restore_check_file_hash(r, l, err));
     if (l->until < l->size)
@@ -63,7 +64,8 @@ static sl_rc finish_streamed_file(struct restore *r, const struct plan_line *l, 
 
 /* Streams all wanted data up to the end of this pack. If `pack_job` is NULL, streams the remaining
  * empty files, which need no pack. */
-static sl_rc stream_pack(struct restore *r, const struct pack_job *pack_job, struct sl_err *err)
+static sl_rc stream_files_in_pack_to_sink(struct restore *r, const struct pack_job *pack_job,
+                                          struct sl_err *err)
 {
     struct plan_cursor *cursor = &r->write_cursor;
     const struct plan *p = r->plan;
@@ -88,12 +90,13 @@ static sl_rc stream_pack(struct restore *r, const struct pack_job *pack_job, str
             SL_TRY(r->sink->put(r->sink->ctx, bytes, err));
             cursor->offset += e->bytes;
         }
-        SL_TRY(finish_streamed_file(r, l, err));
+        SL_TRY(verify_and_count_streamed_file(r, l, err));
     }
     return SL_OK;
 }
 
-static sl_rc stream_stage(void *ctx, void *item, struct sl_pipeline *pipeline, struct sl_err *err)
+static sl_rc stream_packs_in_order_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                         struct sl_err *err)
 {
     struct restore *r = ctx;
     struct pack_job *pack_job = item;
@@ -102,8 +105,8 @@ static sl_rc stream_stage(void *ctx, void *item, struct sl_pipeline *pipeline, s
     r->reorder_slots[pack_job->step % PACK_JOBS_MAX] = pack_job;
     while ((pack_job = r->reorder_slots[r->next_write % PACK_JOBS_MAX]) != NULL) {
         r->reorder_slots[r->next_write++ % PACK_JOBS_MAX] = NULL;
-        sl_restore_add_keeper_results(r, pack_job);
-        SL_TRY(stream_pack(r, pack_job, err));
+        sl_restore_count_shards_per_keeper(r, pack_job);
+        SL_TRY(stream_files_in_pack_to_sink(r, pack_job, err));
         sl_restore_mark_pack_done(r);
     }
     return SL_OK;
@@ -111,12 +114,12 @@ static sl_rc stream_stage(void *ctx, void *item, struct sl_pipeline *pipeline, s
 
 static const struct sl_pipeline_stage STAGES[] = {
     /* Each row has the stage's function, its number of workers, and the length of its queue. */
-    { sl_restore_schedule_stage, 1, 0 },
-    { sl_restore_fetch_stage, FETCH_WORKERS, PACK_JOBS_MAX },
-    { stream_stage, 1, PACK_JOBS_MAX },
+    { sl_restore_queue_next_pack_stage, 1, 0 },
+    { sl_restore_fetch_and_decrypt_stage, FETCH_WORKERS, PACK_JOBS_MAX },
+    { stream_packs_in_order_stage, 1, PACK_JOBS_MAX },
 };
 
-static size_t count_wanted_lines(const struct plan *p)
+static size_t count_wanted_manifest_lines(const struct plan *p)
 {
     size_t wanted = 0;
 
@@ -127,17 +130,17 @@ static size_t count_wanted_lines(const struct plan *p)
 
 sl_rc sl_restore_stream_part(struct restore *r, struct sl_err *err)
 {
-    size_t wanted = count_wanted_lines(r->plan);
+    size_t wanted = count_wanted_manifest_lines(r->plan);
 
     SL_TRY(sl_restore_plan_pack_order(r, err));
     /* sl_restore_plan_pack_order() could not locate a file's packs, and has already reported the
      * reason. */
-    if (count_wanted_lines(r->plan) < wanted)
+    if (count_wanted_manifest_lines(r->plan) < wanted)
         return sl_restore_fail_missing_data(
             r, _("this file cannot be rebuilt from the data at the keepers"), err);
     /* Start at the first line, because sl_restore_plan_pack_order() may have reordered the
      * lines. */
     r->write_cursor.line = r->write_cursor.extent = 0;
     SL_TRY(sl_restore_run_pipeline(r, STAGES, sizeof STAGES / sizeof *STAGES, err));
-    return stream_pack(r, NULL, err);
+    return stream_files_in_pack_to_sink(r, NULL, err);
 }

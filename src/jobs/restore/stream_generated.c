@@ -27,8 +27,8 @@ static sl_rc find_first_generated_part(struct restore *r, size_t *ret, struct sl
     while (i > 0 && !reached_card_files) {
         SL_TRY(sl_restore_plan_load_part(r, --i, err));
         for (size_t n = 0; n < r->plan->count && !reached_card_files; n++)
-            reached_card_files =
-                sl_restore_line_extra(r->plan, &r->plan->lines[n])->generated_kind[0] == '\0';
+            reached_card_files = sl_restore_get_generated_file_info(r->plan, &r->plan->lines[n])
+                                     ->generated_kind[0] == '\0';
     }
     *ret = i;
     return SL_OK;
@@ -47,15 +47,15 @@ static sl_rc fetch_pack_of_extent(struct generated_stream *stream, const struct 
     stream->has_pack = false;
     /* Decrypt the whole pack, because the next files are probably in it too. */
     step.wanted = (struct span){ 0, sl_pack_content_bytes(step.owner->need) };
-    sl_rc rc = sl_restore_fetch_pack(r, &step, &r->pack_jobs[0], NULL, err);
-    sl_restore_add_keeper_results(r, &r->pack_jobs[0]);
+    sl_rc rc = sl_restore_fetch_and_decrypt_pack(r, &step, &r->pack_jobs[0], NULL, err);
+    sl_restore_count_shards_per_keeper(r, &r->pack_jobs[0]);
     stream->has_pack = rc == SL_OK;
     stream->current = step;
     return rc;
 }
 
-static sl_rc stream_file(struct generated_stream *stream, const struct plan_line *l,
-                         struct sl_err *err)
+static sl_rc fetch_stream_and_verify_file(struct generated_stream *stream,
+                                          const struct plan_line *l, struct sl_err *err)
 {
     struct restore *r = stream->r;
     struct sl_view path = sl_restore_line_path(r->plan, l);
@@ -77,7 +77,8 @@ static sl_rc stream_file(struct generated_stream *stream, const struct plan_line
 static bool is_file_of_wanted_kind(const struct generated_stream *stream, const struct plan_line *l)
 {
     return l->type == SL_MANIFEST_FILE &&
-           strcmp(sl_restore_line_extra(stream->r->plan, l)->generated_kind, stream->kind) == 0;
+           strcmp(sl_restore_get_generated_file_info(stream->r->plan, l)->generated_kind,
+                  stream->kind) == 0;
 }
 
 /* Loads the entries of the other parts that hold the files' packs. This uses the journal, so it is
@@ -103,12 +104,13 @@ static sl_rc stream_wanted_files(struct generated_stream *stream, struct sl_err 
         if (!is_file_of_wanted_kind(stream, l))
             continue;
         stream->found = true;
-        SL_TRY(stream_file(stream, l, err));
+        SL_TRY(fetch_stream_and_verify_file(stream, l, err));
     }
     return SL_OK;
 }
 
-static sl_rc stream_part(struct generated_stream *stream, size_t part, struct sl_err *err)
+static sl_rc stream_generated_files_of_part(struct generated_stream *stream, size_t part,
+                                            struct sl_err *err)
 {
     SL_TRY(sl_restore_plan_load_part(stream->r, part, err));
     SL_TRY(locate_needed_packs(stream, err));
@@ -126,7 +128,7 @@ sl_rc sl_restore_stream_generated(const struct sl_restore_args *args, const char
     struct generated_stream stream = { .r = r, .kind = kind, .sink = sink };
     SL_TRY(find_first_generated_part(r, &i, err));
     for (; i < args->roll->part_count; i++)
-        SL_TRY(stream_part(&stream, i, err));
+        SL_TRY(stream_generated_files_of_part(&stream, i, err));
     if (stream.found)
         return SL_OK;
     return sl_fail(err, SL_E_MISSING,

@@ -20,7 +20,7 @@ static sl_rc find_requested_file(const struct restore *r, struct plan_line **ret
             continue;
         if (l->type != SL_MANIFEST_FILE)
             return sl_fail(err, SL_E_USAGE, _("this is a folder, not a file"));
-        if (!starts_in_next_part && !sl_restore_line_is_replaced(r, l))
+        if (!starts_in_next_part && !sl_restore_is_replaced_by_generated(r, l))
             *ret = l;
     }
     return SL_OK;
@@ -48,7 +48,7 @@ static sl_rc stream_file_from_part(struct restore *r, bool *finished, struct sl_
     return SL_OK;
 }
 
-static sl_rc stream_from_all_parts(struct restore *r, struct sl_err *err)
+static sl_rc stream_one_file_from_all_parts(struct restore *r, struct sl_err *err)
 {
     const struct sl_roll *roll = r->args->roll;
     /* This keeps the error of an unreadable part, which may have held the file. */
@@ -88,7 +88,7 @@ sl_rc sl_restore_stream_file(const struct sl_restore_args *args, const struct sl
 
     SL_TRY(sl_restore_new_state(args, !args->dry_run, ret, &r, err));
     r->sink = sink;
-    sl_rc rc = stream_from_all_parts(r, err);
+    sl_rc rc = stream_one_file_from_all_parts(r, err);
     for (unsigned i = 0; i < ret->keeper_count; i++)
         ret->keepers[i].lacks_shards += r->missing[i];
     return rc;

@@ -15,14 +15,14 @@ static sl_rc stream_files_from_part(struct restore *r, struct sl_err *err)
         bool starts_in_next_part = l->until == 0 && l->size > 0;
         l->wanted = l->type == SL_MANIFEST_FILE && !starts_in_next_part &&
                     sl_restore_wants_path(r, sl_restore_line_path(p, l)) &&
-                    !sl_restore_line_is_replaced(r, l) && !sl_restore_skips_generated(r, l);
+                    !sl_restore_is_replaced_by_generated(r, l) && !sl_restore_skips_generated(r, l);
         any |= l->wanted;
     }
-    SL_TRY(sl_restore_path_index_status(r, err));
+    SL_TRY(sl_restore_path_index_io_status(r, err));
     return any ? sl_restore_stream_part(r, err) : SL_OK;
 }
 
-static sl_rc stream_from_all_parts(struct restore *r, struct sl_err *err)
+static sl_rc stream_wanted_files_of_roll(struct restore *r, struct sl_err *err)
 {
     const struct sl_roll *roll = r->args->roll;
     uint64_t files_before = r->result->files;
@@ -50,7 +50,7 @@ sl_rc sl_restore_stream_files(const struct sl_restore_args *args,
 
     SL_TRY(sl_restore_new_state(args, true, ret, &r, err));
     r->sink = sink;
-    sl_rc rc = stream_from_all_parts(r, err);
+    sl_rc rc = stream_wanted_files_of_roll(r, err);
     for (unsigned i = 0; i < ret->keeper_count; i++)
         ret->keepers[i].lacks_shards += r->missing[i];
     return rc;

@@ -8,7 +8,7 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-void sl_restore_report_failure(struct restore *r, const struct sl_err *cause)
+void sl_restore_record_failure_and_warn(struct restore *r, const struct sl_err *cause)
 {
     r->write_failed |= cause->rc == SL_E_SYSTEM;
     r->rebuild_failed |= cause->rc != SL_E_SYSTEM;
@@ -18,8 +18,8 @@ void sl_restore_report_failure(struct restore *r, const struct sl_err *cause)
 
 /* Returns true if this file already failed in the previous part, and remembers its path for the
  * next. A split file has a line in each part, but counts as one failure. */
-static bool track_repeated_failure(struct restore *r, const struct plan_line *l,
-                                   struct sl_view path)
+static bool note_failure_and_test_if_repeat(struct restore *r, const struct plan_line *l,
+                                            struct sl_view path)
 {
     bool is_repeat = l->from > 0 && path.len == r->failed_split_path.len &&
                      memcmp(path.at, r->failed_split_path.at, path.len) == 0;
@@ -37,7 +37,7 @@ void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
     struct sl_err message;
     char name[150];
 
-    if (!l->failed && track_repeated_failure(r, l, sl_restore_line_path(r->plan, l))) {
+    if (!l->failed && note_failure_and_test_if_repeat(r, l, sl_restore_line_path(r->plan, l))) {
         l->failed = true;
         return;
     }
@@ -47,14 +47,14 @@ void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
     (void)sl_fail(&message, cause->rc, _("'%s' was not restored: %s"),
                   sl_message_escape(sl_restore_line_path(r->plan, l), name, sizeof name),
                   cause->text);
-    sl_restore_report_failure(r, &message);
+    sl_restore_record_failure_and_warn(r, &message);
 }
 
 void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bool already_existed)
 {
     if (l->until < l->size)
         return; /* A split file is counted with its last part. */
-    const struct plan_extra *extra = sl_restore_line_extra(r->plan, l);
+    const struct plan_extra *extra = sl_restore_get_generated_file_info(r->plan, l);
     if (extra->generated_kind[0] != '\0' && !extra->replaces) {
         r->result->made_files++;
         return;
@@ -103,8 +103,8 @@ static sl_rc write_single_pack_file(struct restore *r, const struct plan_line *l
 
 /* Handles a file that is empty or entirely in one pack: checks its hash, then writes it and queues
  * it for renaming. */
-static sl_rc commit_single_pack_file(struct restore *r, struct plan_line *l,
-                                     const struct pack_job *pack_job, struct sl_err *err)
+static sl_rc verify_and_write_one_pack_file(struct restore *r, struct plan_line *l,
+                                            const struct pack_job *pack_job, struct sl_err *err)
 {
     SL_AUTO_FD fd = { r->os, -1 };
     char temp[TEMP_NAME_TEXT];
@@ -113,13 +113,14 @@ static sl_rc commit_single_pack_file(struct restore *r, struct plan_line *l,
     SL_TRY(sl_restore_create_temp_file(r, l, temp, &fd.fd, err));
     sl_rc rc = write_single_pack_file(r, l, pack_job, fd.fd, err);
     if (rc == SL_OK)
-        rc = sl_restore_queue_rename(r, l, fd.fd, temp, err);
+        rc = sl_restore_set_attrs_queue_rename(r, l, fd.fd, temp, err);
     if (rc != SL_OK)
         sl_restore_remove_temp_file(r, temp);
     return rc;
 }
 
-static sl_rc commit_multi_pack_file(struct restore *r, struct plan_line *l, struct sl_err *err)
+static sl_rc verify_and_commit_large_file(struct restore *r, struct plan_line *l,
+                                          struct sl_err *err)
 {
     /* The write stage does not open a split file that has no bytes in this part. */
     if (l->file == NULL)
@@ -134,20 +135,21 @@ static sl_rc commit_multi_pack_file(struct restore *r, struct plan_line *l, stru
     /* The file continues in the next part, so keep it open. */
     if (rc == SL_OK && l->until < l->size) {
         f->until = l->until;
-        sl_restore_free_open_file(r, r->continued_file);
+        sl_restore_discard_open_file(r, r->continued_file);
         r->continued_file = SL_TAKE(l->file);
         return SL_OK;
     }
     if (rc == SL_OK)
-        rc = sl_restore_queue_rename(r, l, f->fd.fd, f->temp, err);
+        rc = sl_restore_set_attrs_queue_rename(r, l, f->fd.fd, f->temp, err);
     if (rc == SL_OK)
         f->temp[0] = '\0';
-    sl_restore_free_open_file(r, f);
+    sl_restore_discard_open_file(r, f);
     l->file = NULL;
     return rc;
 }
 
-static void finish_file(struct restore *r, struct plan_line *l, const struct pack_job *pack_job)
+static void verify_and_commit_file(struct restore *r, struct plan_line *l,
+                                   const struct pack_job *pack_job)
 {
     struct sl_err cause = { 0 };
 
@@ -156,8 +158,8 @@ static void finish_file(struct restore *r, struct plan_line *l, const struct pac
     if (!l->wanted || l->type != SL_MANIFEST_FILE || starts_in_next_part)
         return;
     sl_rc rc = sl_restore_is_in_one_pack(r->plan, l)
-                   ? commit_single_pack_file(r, l, pack_job, &cause)
-                   : commit_multi_pack_file(r, l, &cause);
+                   ? verify_and_write_one_pack_file(r, l, pack_job, &cause)
+                   : verify_and_commit_large_file(r, l, &cause);
     if (rc != SL_OK)
         sl_restore_report_failed_file(r, l, &cause);
 }
@@ -170,8 +172,8 @@ static void reset_hash_at_file_start(struct restore *r, const struct plan_line *
 
 /* If the pack could not be fetched, a file within that one pack fails here. For a larger file, the
  * write stage has already recorded the error. */
-static void hash_extent(struct restore *r, struct plan_line *l, const struct pack_job *pack_job,
-                        const struct plan_extent *e)
+static void hash_extent_or_fail_file(struct restore *r, struct plan_line *l,
+                                     const struct pack_job *pack_job, const struct plan_extent *e)
 {
     struct sl_err cause = { 0 };
 
@@ -189,7 +191,7 @@ static void hash_extent(struct restore *r, struct plan_line *l, const struct pac
     l->wanted = false;
 }
 
-static void finish_files_in_pack(struct restore *r, const struct pack_job *pack_job)
+static void verify_and_commit_files_in_pack(struct restore *r, const struct pack_job *pack_job)
 {
     struct plan *p = r->plan;
     struct plan_cursor *cursor = &r->finish_cursor;
@@ -205,13 +207,13 @@ static void finish_files_in_pack(struct restore *r, const struct pack_job *pack_
             const struct plan_extent *e = &p->extents[l->first_extent + cursor->extent];
             if (e->step > pack_job->step)
                 return;
-            hash_extent(r, l, pack_job, e);
+            hash_extent_or_fail_file(r, l, pack_job, e);
         }
-        finish_file(r, l, pack_job);
+        verify_and_commit_file(r, l, pack_job);
     }
 }
 
-void sl_restore_finish_remaining(struct restore *r)
+void sl_restore_commit_last_empty_files(struct restore *r)
 {
     struct plan *p = r->plan;
     struct plan_cursor *cursor = &r->finish_cursor;
@@ -223,7 +225,7 @@ void sl_restore_finish_remaining(struct restore *r)
             continue;
         if (l->wanted)
             reset_hash_at_file_start(r, l);
-        finish_file(r, l, NULL);
+        verify_and_commit_file(r, l, NULL);
     }
 }
 
@@ -239,22 +241,22 @@ static void report_progress(struct restore *r)
         r->args->reporter->progress(r->args->reporter->ctx, &p);
 }
 
-sl_rc sl_restore_finish_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                              struct sl_err *err)
+sl_rc sl_restore_verify_and_commit_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                         struct sl_err *err)
 {
     struct restore *r = ctx;
     struct pack_job *pack_job = item;
 
     (void)pipeline;
     (void)err;
-    finish_files_in_pack(r, pack_job);
+    verify_and_commit_files_in_pack(r, pack_job);
     /* Rename at once after the last pack, because a keeper that hangs may delay the end of the
      * pipeline. */
     if (pack_job->step + 1 == r->plan->step_count)
-        sl_restore_flush_renames(r);
+        sl_restore_sync_and_rename_queued(r);
     else
         sl_restore_flush_renames_if_due(r);
-    sl_restore_add_keeper_results(r, pack_job);
+    sl_restore_count_shards_per_keeper(r, pack_job);
     sl_restore_mark_pack_done(r);
     report_progress(r);
     return SL_OK;

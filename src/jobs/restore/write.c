@@ -21,7 +21,7 @@ bool sl_restore_is_in_one_pack(const struct plan *p, const struct plan_line *l)
            (l->extent_count == 0 || first[l->extent_count - 1].step == first->step);
 }
 
-void sl_restore_free_open_file(struct restore *r, struct open_file *f)
+void sl_restore_discard_open_file(struct restore *r, struct open_file *f)
 {
     if (f == NULL)
         return;
@@ -71,8 +71,8 @@ static void write_extent(struct restore *r, struct plan_line *l, const struct pa
 }
 
 /* Writes this pack's share of the files that span several packs. */
-static sl_rc write_pack_extents(struct restore *r, const struct pack_job *pack_job,
-                                struct sl_err *err)
+static sl_rc write_multi_pack_file_extents(struct restore *r, const struct pack_job *pack_job,
+                                           struct sl_err *err)
 {
     struct plan *p = r->plan;
     struct plan_cursor *cursor = &r->write_cursor;
@@ -96,8 +96,8 @@ static sl_rc write_pack_extents(struct restore *r, const struct pack_job *pack_j
     return SL_OK;
 }
 
-sl_rc sl_restore_write_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                             struct sl_err *err)
+sl_rc sl_restore_write_large_files_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                         struct sl_err *err)
 {
     struct restore *r = ctx;
     struct pack_job *pack_job = item;
@@ -105,7 +105,7 @@ sl_rc sl_restore_write_stage(void *ctx, void *item, struct sl_pipeline *pipeline
     r->reorder_slots[pack_job->step % PACK_JOBS_MAX] = pack_job;
     while ((pack_job = r->reorder_slots[r->next_write % PACK_JOBS_MAX]) != NULL) {
         r->reorder_slots[r->next_write++ % PACK_JOBS_MAX] = NULL;
-        SL_TRY(write_pack_extents(r, pack_job, err));
+        SL_TRY(write_multi_pack_file_extents(r, pack_job, err));
         SL_TRY(sl_pipeline_push(pipeline, pack_job, err));
     }
     return SL_OK;

@@ -140,7 +140,8 @@ static sl_rc add_extent(struct reuse_search *search, const struct sl_extent *x, 
     return SL_OK;
 }
 
-static void begin_candidate(struct candidate_builder *b, const struct sl_manifest_line *line)
+static void begin_candidate_if_size_on_card(struct candidate_builder *b,
+                                            const struct sl_manifest_line *line)
 {
     struct reuse_search *search = b->search;
     struct card_size key = { .size = line->size };
@@ -158,8 +159,8 @@ static void begin_candidate(struct candidate_builder *b, const struct sl_manifes
     b->until = 0;
 }
 
-static sl_rc finish_candidate(struct candidate_builder *b, const struct sl_manifest_line *line,
-                              struct sl_err *err)
+static sl_rc save_reuse_candidate(struct candidate_builder *b, const struct sl_manifest_line *line,
+                                  struct sl_err *err)
 {
     struct reuse_search *search = b->search;
     void *at = search->candidates;
@@ -174,7 +175,8 @@ static sl_rc finish_candidate(struct candidate_builder *b, const struct sl_manif
     return SL_OK;
 }
 
-static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
+static sl_rc collect_reuse_candidate(void *ctx, const struct sl_manifest_line *line,
+                                     struct sl_err *err)
 {
     struct candidate_builder *b = ctx;
     struct reuse_search *search = b->search;
@@ -183,7 +185,7 @@ static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *line, st
     if (line->type != SL_MANIFEST_FILE || line->generated_kind[0] != '\0')
         return SL_OK;
     if (line->from == 0 || !b->open || b->until != line->from || b->file.size != line->size)
-        begin_candidate(b, line);
+        begin_candidate_if_size_on_card(b, line);
     if (!b->open)
         return SL_OK;
     if (search->extent_count + line->extent_count > search->extents_max) {
@@ -194,7 +196,7 @@ static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *line, st
     for (size_t i = 0; i < line->extent_count; i++)
         SL_TRY(add_extent(search, &line->extents[i], err));
     b->until = line->until;
-    return b->until == line->size ? finish_candidate(b, line, err) : SL_OK;
+    return b->until == line->size ? save_reuse_candidate(b, line, err) : SL_OK;
 }
 
 struct roll_sort_key {
@@ -213,7 +215,7 @@ static int compare_newest_first(const void *a, const void *b, void *ctx)
     return memcmp(x->id.bytes, y->id.bytes, sizeof x->id.bytes);
 }
 
-static int compare_candidates(const void *a, const void *b)
+static int compare_size_path_then_age(const void *a, const void *b)
 {
     const struct candidate *x = a, *y = b;
 
@@ -225,8 +227,8 @@ static int compare_candidates(const void *a, const void *b)
 }
 
 /* A roll that cannot be read is skipped. Its files are then sent again instead of being reused. */
-static sl_rc index_roll_files(struct reuse_search *search, const struct sl_roll *roll,
-                              struct sl_err *err)
+static sl_rc collect_candidates_from_roll(struct reuse_search *search, const struct sl_roll *roll,
+                                          struct sl_err *err)
 {
     struct candidate_builder b = { .search = search };
     struct sl_restore_args args = { .os = search->args->os,
@@ -239,14 +241,15 @@ static sl_rc index_roll_files(struct reuse_search *search, const struct sl_roll 
                                     .low_memory = search->args->low_memory };
     struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_restore_list_extents(&args, on_manifest_line, &b, &cause);
+    sl_rc rc = sl_restore_list_extents(&args, collect_reuse_candidate, &b, &cause);
     if (b.open)
         search->extent_count = b.file.first;
     return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", cause.text) : SL_OK;
 }
 
 /* Returns whether the whole roll is smaller than the smallest file that is searched for. */
-static bool is_roll_too_small(const struct reuse_search *search, const struct sl_roll *r)
+static bool is_roll_below_smallest_card_file(const struct reuse_search *search,
+                                             const struct sl_roll *r)
 {
     return r->complete && r->bytes < search->sizes[0].size;
 }
@@ -258,7 +261,7 @@ sl_rc sl_reuse_index_candidates(struct reuse_search *search, struct sl_err *err)
 
     for (size_t i = 0; i < j->roll_count; i++) {
         const struct sl_roll r = sl_journal_roll_at(j, i);
-        if (r.locker == search->args->locker && !is_roll_too_small(search, &r))
+        if (r.locker == search->args->locker && !is_roll_below_smallest_card_file(search, &r))
             SL_TRY(sl_table_add(&rolls, &(struct roll_sort_key){ r.claimed_time, r.id, i }, err));
     }
     SL_TRY(sl_table_sort(&rolls, compare_newest_first, NULL, err));
@@ -269,10 +272,10 @@ sl_rc sl_reuse_index_candidates(struct reuse_search *search, struct sl_err *err)
         struct roll_sort_key next;
         sl_table_get(&rolls, i, &next);
         const struct sl_roll r = sl_journal_roll_at(j, next.index);
-        SL_TRY(index_roll_files(search, &r, err));
+        SL_TRY(collect_candidates_from_roll(search, &r, err));
     }
     if (search->candidate_count > 0)
         qsort(search->candidates, search->candidate_count, sizeof *search->candidates,
-              compare_candidates);
-    return sl_journal_status(j, err);
+              compare_size_path_then_age);
+    return sl_journal_io_status(j, err);
 }

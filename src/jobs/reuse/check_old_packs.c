@@ -30,7 +30,8 @@ struct part_check {
     struct sl_part part;
 };
 
-static sl_rc hash_piece(void *ctx, uint64_t offset, struct sl_view plain, struct sl_err *err)
+static sl_rc add_plaintext_to_sha256(void *ctx, uint64_t offset, struct sl_view plain,
+                                     struct sl_err *err)
 {
     (void)offset;
     (void)err;
@@ -38,9 +39,9 @@ static sl_rc hash_piece(void *ctx, uint64_t offset, struct sl_view plain, struct
     return SL_OK;
 }
 
-static sl_rc open_pack(const struct part_check *check, const struct sl_verified_pack *p,
-                       struct sl_shard_slices *slices, struct sl_pack_decryptor **ret,
-                       struct sl_err *err)
+static sl_rc create_pack_decryptor(const struct part_check *check, const struct sl_verified_pack *p,
+                                   struct sl_shard_slices *slices, struct sl_pack_decryptor **ret,
+                                   struct sl_err *err)
 {
     struct sl_restore_pack pack = { .vault = check->search->args->vault,
                                     .session = &check->session.summary,
@@ -75,7 +76,8 @@ static size_t first_range_in_pack(const struct part_check *check, uint64_t pack)
 
 /* If a pack cannot be decrypted or holds other data, its ranges stay unverified, and their files
  * are sent again. */
-static sl_rc compare_pack_ranges(void *ctx, const struct sl_verified_pack *p, struct sl_err *err)
+static sl_rc mark_ranges_matching_card_hash(void *ctx, const struct sl_verified_pack *p,
+                                            struct sl_err *err)
 {
     const struct part_check *check = ctx;
     SL_AUTO_FREE(pack_decryptor) *decryptor = NULL;
@@ -83,7 +85,7 @@ static sl_rc compare_pack_ranges(void *ctx, const struct sl_verified_pack *p, st
     struct sl_shard_slices slices;
 
     SL_TRY(sl_sha256_new(&hash, err));
-    if (open_pack(check, p, &slices, &decryptor, NULL) != SL_OK)
+    if (create_pack_decryptor(check, p, &slices, &decryptor, NULL) != SL_OK)
         return SL_OK;
     for (size_t i = first_range_in_pack(check, p->pack); i < check->count; i++) {
         struct expected_range *range = &check->search->ranges[check->indexes[i]];
@@ -91,8 +93,8 @@ static sl_rc compare_pack_ranges(void *ctx, const struct sl_verified_pack *p, st
         if (range->extent.pack != p->pack)
             break;
         sl_sha256_restart(hash);
-        if (sl_pack_decrypt_range(decryptor, range->extent.offset, range->extent.bytes, hash_piece,
-                                  hash, NULL) != SL_OK)
+        if (sl_pack_decrypt_range(decryptor, range->extent.offset, range->extent.bytes,
+                                  add_plaintext_to_sha256, hash, NULL) != SL_OK)
             continue;
         sl_sha256_get_digest(hash, actual);
         if (memcmp(actual, range->sha256, sizeof actual) == 0)
@@ -119,7 +121,7 @@ static sl_rc verify_part_packs(struct part_check *check, struct sl_verifier *ver
         packs[count++] = pack;
     }
     return sl_verifier_check_packs(verifier, check->session.index, packs, count,
-                                   compare_pack_ranges, check, err);
+                                   mark_ranges_matching_card_hash, check, err);
 }
 
 static bool part_belongs_to_locker(const struct sl_part *part, const struct sl_locker_info *locker)
@@ -127,7 +129,8 @@ static bool part_belongs_to_locker(const struct sl_part *part, const struct sl_l
     return sl_id_equal(&part->locker, &locker->id) && part->epoch == locker->epoch;
 }
 
-static sl_rc verify_part(struct part_check *check, struct sl_verifier *verifier, struct sl_err *err)
+static sl_rc verify_part_entry_and_packs(struct part_check *check, struct sl_verifier *verifier,
+                                         struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct reuse_search *search = check->search;
@@ -140,7 +143,7 @@ static sl_rc verify_part(struct part_check *check, struct sl_verifier *verifier,
         return SL_OK;
     sl_rc rc = sl_journal_decrypt_part(search->journal, &e, &body, NULL);
     check->session = sl_journal_session_at(search->journal, e.session);
-    SL_TRY(sl_journal_status(search->journal, err));
+    SL_TRY(sl_journal_io_status(search->journal, err));
     unsigned need = check->session.summary.need;
     /* The verdict assumes that the production's k keepers are enough to restore, so packs that need
      * more cannot be reused. */
@@ -149,7 +152,7 @@ static sl_rc verify_part(struct part_check *check, struct sl_verifier *verifier,
                                 &search->args->vault->lockers[search->args->locker]) ||
         need > search->args->vault->need)
         return SL_OK;
-    check->entry_verified = sl_verifier_check_entry(verifier, &e);
+    check->entry_verified = sl_verifier_verify_entry_at_keepers(verifier, &e);
     return verify_part_packs(check, verifier, err);
 }
 
@@ -168,8 +171,8 @@ static uint32_t keepers_holding_file(const struct reuse_search *search,
 
 /* A keeper counts for a roll only if it has all of it, so one common set of keepers must hold every
  * reused file. A file that would make this set too small is sent again instead. Returns the set. */
-static uint32_t select_reusable_files(struct reuse_search *search,
-                                      const struct sl_verifier *verifier)
+static uint32_t keep_files_on_common_keepers(struct reuse_search *search,
+                                             const struct sl_verifier *verifier)
 {
     uint32_t common = ~search->args->unverified;
     size_t kept = 0;
@@ -190,7 +193,7 @@ static uint32_t select_reusable_files(struct reuse_search *search,
 
 /* ---- checking all parts ---- */
 
-static int compare_range_positions(const void *a, const void *b, void *ctx)
+static int compare_part_pack_then_offset(const void *a, const void *b, void *ctx)
 {
     const struct reuse_search *search = ctx;
     const struct sl_reuse_extent *x = &search->ranges[*(const uint32_t *)a].extent;
@@ -228,13 +231,14 @@ static sl_rc verify_all_parts(struct reuse_search *search, struct sl_verifier *v
             to++;
         *check =
             (struct part_check){ .search = search, .indexes = indexes + from, .count = to - from };
-        rc = verify_part(check, verifier, err);
+        rc = verify_part_entry_and_packs(check, verifier, err);
     }
     free(check);
     return rc;
 }
 
-sl_rc sl_reuse_verify_old_packs(struct reuse_search *search, uint32_t *verified, struct sl_err *err)
+sl_rc sl_reuse_keep_verified_files(struct reuse_search *search, uint32_t *verified,
+                                   struct sl_err *err)
 {
     uint32_t *indexes = calloc(search->range_count + 1, sizeof *indexes);
     struct sl_audit_args args = {
@@ -254,13 +258,13 @@ sl_rc sl_reuse_verify_old_packs(struct reuse_search *search, uint32_t *verified,
     SL_TRY(sl_check_alloc(indexes, err));
     for (size_t i = 0; i < search->range_count; i++)
         indexes[i] = (uint32_t)i;
-    qsort_r(indexes, search->range_count, sizeof *indexes, compare_range_positions, search);
+    qsort_r(indexes, search->range_count, sizeof *indexes, compare_part_pack_then_offset, search);
     sl_rc rc =
         sl_verifier_new(&args, "check", count_distinct_packs(search, indexes), &verifier, err);
     if (rc == SL_OK)
         rc = verify_all_parts(search, verifier, indexes, err);
     free(indexes);
     SL_TRY(rc);
-    *verified = select_reusable_files(search, verifier);
+    *verified = keep_files_on_common_keepers(search, verifier);
     return SL_OK;
 }

@@ -67,5 +67,5 @@ sl_rc sl_reuse_match_card_files(struct reuse_search *search, struct sl_err *err)
 
 /* check_old_packs.c: fills `verified` in each element of `ranges`, removes from `files` those that
  * too few keepers hold, and sets *verified to the keepers that hold all remaining files. */
-sl_rc sl_reuse_verify_old_packs(struct reuse_search *search, uint32_t *verified,
-                                struct sl_err *err);
+sl_rc sl_reuse_keep_verified_files(struct reuse_search *search, uint32_t *verified,
+                                   struct sl_err *err);

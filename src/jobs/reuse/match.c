@@ -105,8 +105,8 @@ static bool candidate_has_size(const struct reuse_search *search, size_t at, uin
 
 /* Returns the newest candidate with the same size and path, or else any with the same size, or
  * NULL. */
-static const struct candidate *guess_candidate(const struct reuse_search *search,
-                                               const struct sl_card_item *item)
+static const struct candidate *guess_matching_stored_file(const struct reuse_search *search,
+                                                          const struct sl_card_item *item)
 {
     uint64_t path_hash = sl_reuse_hash_path(sl_card_item_path(item)), size = item->stamp.size;
     size_t at = candidate_lower_bound(search, size, path_hash),
@@ -156,11 +156,11 @@ static sl_rc add_matched_file(struct matcher *m, size_t first,
 
 /* Hashes the file along the extents of the likeliest candidate. If the hash matches another
  * candidate instead, hashes it again along that one's extents. */
-static sl_rc match_file(struct reuse_search *search, void *ctx, uint64_t number,
-                        const struct sl_card_item *item, struct sl_err *err)
+static sl_rc match_file_to_stored_copy(struct reuse_search *search, void *ctx, uint64_t number,
+                                       const struct sl_card_item *item, struct sl_err *err)
 {
     struct matcher *m = ctx;
-    const struct candidate *candidate = guess_candidate(search, item);
+    const struct candidate *candidate = guess_matching_stored_file(search, item);
     size_t first = search->range_count;
     uint8_t sha256[SL_SHA256_BYTES];
 
@@ -175,7 +175,8 @@ static sl_rc match_file(struct reuse_search *search, void *ctx, uint64_t number,
             if (err != NULL)
                 *err = cause;
             search->range_count = first;
-            bool can_skip = sl_card_is_bad_area(&cause) && !sl_card_is_gone(search->args->card);
+            bool can_skip =
+                sl_card_is_bad_sector_error(&cause) && !sl_card_is_gone(search->args->card);
             /* An unreadable area is ignored here. The offload handles it when it reads the file. */
             return can_skip ? SL_OK : cause.rc;
         }
@@ -187,7 +188,7 @@ static sl_rc match_file(struct reuse_search *search, void *ctx, uint64_t number,
     return SL_OK;
 }
 
-static uint64_t bytes_to_read(const struct reuse_search *search)
+static uint64_t total_bytes_with_candidates(const struct reuse_search *search)
 {
     uint64_t bytes = 0;
 
@@ -204,7 +205,7 @@ sl_rc sl_reuse_match_card_files(struct reuse_search *search, struct sl_err *err)
     struct matcher m = { .search = search, .piece = sl_aligned_alloc(PIECE_BYTES) };
     sl_rc rc = SL_OK;
 
-    search->all_bytes = bytes_to_read(search);
+    search->all_bytes = total_bytes_with_candidates(search);
     if (m.piece == NULL)
         rc = sl_fail_memory(err);
     if (rc == SL_OK)
@@ -212,7 +213,7 @@ sl_rc sl_reuse_match_card_files(struct reuse_search *search, struct sl_err *err)
     if (rc == SL_OK)
         rc = sl_sha256_new(&m.range_hash, err);
     if (rc == SL_OK)
-        rc = sl_reuse_for_each_card_file(search, match_file, &m, err);
+        rc = sl_reuse_for_each_card_file(search, match_file_to_stored_copy, &m, err);
     if (m.piece != NULL)
         sl_wipe(m.piece, PIECE_BYTES); /* The buffer contains footage. */
     free(m.piece);

@@ -43,8 +43,8 @@ static void search_clear(struct reuse_search *search)
 }
 
 /* Moves the selected files to the result, with only the extents that they use. */
-static sl_rc build_result(struct reuse_search *search, uint32_t verified, struct sl_reuse *ret,
-                          struct sl_err *err)
+static sl_rc collect_reusable_files(struct reuse_search *search, uint32_t verified,
+                                    struct sl_reuse *ret, struct sl_err *err)
 {
     size_t count = 0;
 
@@ -178,7 +178,7 @@ static sl_rc detect_roll_name_mixups(const struct reuse_search *search, struct s
             sl_view_is((struct sl_view){ (const uint8_t *)r.name, strcspn(r.name, "~") },
                        args->name);
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 static sl_rc find_reusable_files(struct reuse_search *search, struct sl_reuse *ret,
@@ -200,9 +200,9 @@ static sl_rc find_reusable_files(struct reuse_search *search, struct sl_reuse *r
     SL_TRY(detect_roll_name_mixups(search, ret, err));
     if (search->file_count == 0)
         return SL_OK;
-    if (sl_reuse_verify_old_packs(search, &verified, &cause) != SL_OK)
+    if (sl_reuse_keep_verified_files(search, &verified, &cause) != SL_OK)
         return report_search_failure(search, &cause, err);
-    return build_result(search, verified, ret, err);
+    return collect_reusable_files(search, verified, ret, err);
 }
 
 sl_rc sl_reuse_find_files(const struct sl_reuse_args *args, struct sl_reuse **ret,

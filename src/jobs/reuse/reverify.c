@@ -16,7 +16,8 @@ struct reverify_state {
 };
 
 /* Several threads call this concurrently, so it uses atomic operations. */
-static sl_rc on_pack_verified(void *ctx, const struct sl_verified_pack *p, struct sl_err *err)
+static sl_rc intersect_verified_keepers(void *ctx, const struct sl_verified_pack *p,
+                                        struct sl_err *err)
 {
     struct reverify_state *state = ctx;
 
@@ -35,15 +36,16 @@ static sl_rc verify_pack_sequence(struct reverify_state *state, struct sl_part_p
     uint64_t packs[SL_PART_PACKS_MAX];
 
     SL_TRY(sl_journal_find_part_by_hash(state->journal, run.entry, &e, &found, err));
-    state->verified &=
-        found && e.trust == SL_TRUST_YES ? sl_verifier_check_entry(state->verifier, &e) : 0;
+    state->verified &= found && e.trust == SL_TRUST_YES
+                           ? sl_verifier_verify_entry_at_keepers(state->verifier, &e)
+                           : 0;
     for (uint32_t done = 0, count = 0; done < run.pack_count && state->verified != 0;
          done += count) {
         uint64_t before = state->packs;
         for (count = 0; count < SL_PART_PACKS_MAX && done + count < run.pack_count; count++)
             packs[count] = run.first_pack + done + count;
-        SL_TRY(sl_verifier_check_packs(state->verifier, e.session, packs, count, on_pack_verified,
-                                       state, err));
+        SL_TRY(sl_verifier_check_packs(state->verifier, e.session, packs, count,
+                                       intersect_verified_keepers, state, err));
         if (state->packs != before + count)
             state->verified = 0;
     }
@@ -88,7 +90,7 @@ static sl_rc verify_reused_packs(const struct sl_reuse_args *args, struct sl_jou
         for (size_t n = 0; n < fields.earlier_count && state.verified != 0; n++)
             SL_TRY(verify_pack_sequence(&state, sl_journal_part_reference_at(j, &fields, n), err));
     }
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     *verified = state.verified;
     return SL_OK;
 }
@@ -109,5 +111,5 @@ sl_rc sl_reuse_reverify_roll(const struct sl_reuse_args *args, const struct sl_i
         if (sl_id_equal(&r.id, roll) && r.part_count >= parts)
             return verify_reused_packs(args, j, &r, verified, err);
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }

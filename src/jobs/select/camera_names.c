@@ -108,8 +108,8 @@ static bool folder_matches(const char *pattern, const char *folder)
     return sl_camera_match_pattern(pattern, path, true, &found);
 }
 
-static bool apply_naming_rule(const struct naming_rule *rule, const char *folder, char *key,
-                              struct sl_clip_traits *traits)
+static bool rewrite_clip_key_if_rule_matches(const struct naming_rule *rule, const char *folder,
+                                             char *key, struct sl_clip_traits *traits)
 {
     struct sl_camera_match found;
 
@@ -129,20 +129,20 @@ static bool apply_naming_rule(const struct naming_rule *rule, const char *folder
     return true;
 }
 
-static bool apply_naming_rules(const struct naming_rule *rules, const char *folder, char *key,
-                               struct sl_clip_traits *traits)
+static bool rewrite_clip_key_by_rules(const struct naming_rule *rules, const char *folder,
+                                      char *key, struct sl_clip_traits *traits)
 {
     /* Cameras number their clips, so a name without digits needs no rule. This test saves time on
      * most words of a scanned text. */
     if (strpbrk(key, "0123456789") == NULL)
         return false;
     for (const struct naming_rule *rule = rules; rule->name != NULL; rule++)
-        if (apply_naming_rule(rule, folder, key, traits) && !rule->continues)
+        if (rewrite_clip_key_if_rule_matches(rule, folder, key, traits) && !rule->continues)
             return true;
     return false;
 }
 
-static bool may_be_video(const struct sl_clip_traits *traits)
+static bool might_be_video(const struct sl_clip_traits *traits)
 {
     return traits->extension[0] == '\0' || traits->role == SL_CLIP_VIDEO ||
            traits->role == SL_CLIP_PROXY;
@@ -150,16 +150,16 @@ static bool may_be_video(const struct sl_clip_traits *traits)
 
 void sl_camera_name_to_clip_key(const char *folder, char *key, struct sl_clip_traits *traits)
 {
-    if (may_be_video(traits) && apply_naming_rules(VIDEO_RULES, folder, key, traits))
+    if (might_be_video(traits) && rewrite_clip_key_by_rules(VIDEO_RULES, folder, key, traits))
         return;
     const bool is_audio = traits->extension[0] == '\0' || traits->role == SL_CLIP_SOUND;
-    (void)apply_naming_rules(is_audio ? SOUND_RULES : OTHER_RULES, folder, key, traits);
+    (void)rewrite_clip_key_by_rules(is_audio ? SOUND_RULES : OTHER_RULES, folder, key, traits);
 }
 
 bool sl_camera_name_guess_clip_key(char *key, struct sl_clip_traits *traits)
 {
-    return may_be_video(traits) && traits->part == 0 &&
-           apply_naming_rules(GUESS_RULES, "/", key, traits);
+    return might_be_video(traits) && traits->part == 0 &&
+           rewrite_clip_key_by_rules(GUESS_RULES, "/", key, traits);
 }
 
 bool sl_camera_name_is_photo(const char *folder, const char *stem)

@@ -68,7 +68,7 @@ static bool is_char_in_set(char c, const char *set)
 
 /* Returns true for a folder name that any card may have, including DCIM's subfolders such as
  * "100canon". `name` must have a slash on each side. */
-static bool is_generic_folder(const char *name, size_t len)
+static bool is_folder_common_to_all_cards(const char *name, size_t len)
 {
     const size_t digits = strspn(name, DIGITS);
 
@@ -89,7 +89,7 @@ bool sl_card_hints_mention_roll(const char *hints, const char *roll)
 
     for (const char *at = hints; len > 0 && (at = strstr(at + 1, roll)) != NULL;) {
         if (at[-1] == '/' && at[len] == '/')
-            return !is_generic_folder(at, len);
+            return !is_folder_common_to_all_cards(at, len);
         if (resembles_card_label(roll, len) && is_char_in_set(at[-1], "/ _-.") &&
             is_char_in_set(at[len], "/ _-.~"))
             return true;
@@ -105,7 +105,7 @@ unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders,
          folders = end) {
         const size_t len = (size_t)(end - folders) - 1;
         if (memmem(hints, strlen(hints), folders, len + 2) != NULL &&
-            (generic || !is_generic_folder(folders + 1, len)))
+            (generic || !is_folder_common_to_all_cards(folders + 1, len)))
             shared++;
     }
     return shared;
@@ -144,7 +144,7 @@ enum sl_other_card sl_card_hints_suggest_other_card(const char *hints, const cha
         if (is_char_in_set(at[-1], "/ _-.") && is_same_label_series(at, word_len, roll) &&
             strncmp(key, at, word_len) != 0)
             found = SL_OTHER_CARD_MAYBE;
-        if (at[-1] != '/' || strncmp(key, at, len) == 0 || is_generic_folder(at, len))
+        if (at[-1] != '/' || strncmp(key, at, len) == 0 || is_folder_common_to_all_cards(at, len))
             continue;
         if (is_same_label_series(at, len, roll))
             return SL_OTHER_CARD_YES;

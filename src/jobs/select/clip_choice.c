@@ -21,7 +21,7 @@ static unsigned max_unsigned(unsigned a, unsigned b)
 
 /* Scores how well each candidate's roll and folders match the path in the cut, and returns the best
  * card score. A proxy clip counts too, because it shows which card has the original. */
-static unsigned score_candidates(struct sl_clip_match *m)
+static unsigned score_candidates_by_path(struct sl_clip_match *m)
 {
     char text[SL_PATH_MAX + 1];
     unsigned best = 0;
@@ -82,8 +82,8 @@ static enum sl_other_card reject_candidates_on_other_cards(struct sl_clip_match 
     return other_card;
 }
 
-static bool is_other_span_of_clip(const struct sl_clip_index_entry *primary,
-                                  const struct sl_clip_index_entry *f)
+static bool is_other_file_of_split_clip(const struct sl_clip_index_entry *primary,
+                                        const struct sl_clip_index_entry *f)
 {
     return f->traits.part != primary->traits.part && f->traits.role == primary->traits.role &&
            f->traits.codec == primary->traits.codec &&
@@ -97,7 +97,7 @@ static bool belongs_to_same_clip(const struct sl_clip_candidate *primary,
 
     /* Folders are not compared here, because a camera may start a new folder in the middle of a
      * clip. */
-    if (is_other_span_of_clip(&primary->file, &c->file))
+    if (is_other_file_of_split_clip(&primary->file, &c->file))
         return true;
     if (c->file.folder_id != primary->file.folder_id)
         return false;
@@ -112,7 +112,7 @@ static bool belongs_to_same_clip(const struct sl_clip_candidate *primary,
 }
 
 /* The candidates in [first, end) all have the same clip key, and are in the same roll. */
-static void choose_clips_in_roll(struct sl_clip_match *m, size_t first, size_t end)
+static void choose_best_ranked_clips_in_roll(struct sl_clip_match *m, size_t first, size_t end)
 {
     struct sl_clip_candidate *candidates = m->candidates;
     unsigned rank = 0, folder_score = 0;
@@ -163,7 +163,7 @@ static void drop_duplicate_offloads(struct sl_clip_match *m)
 
 /* A long take may continue on the next card. Only a name that is unlikely to recur shows that it is
  * the same take. */
-static void add_spans_on_other_cards(struct sl_clip_match *m, size_t primary)
+static void add_clip_parts_on_other_cards(struct sl_clip_match *m, size_t primary)
 {
     struct sl_clip_candidate *candidates = m->candidates;
     char key[SL_NAME_INDEX_NAME_MAX + 1];
@@ -174,7 +174,7 @@ static void add_spans_on_other_cards(struct sl_clip_match *m, size_t primary)
          k++)
         if (candidates[k].primary == 0 && candidates[k].key_row == candidates[primary].key_row &&
             candidates[k].file.card_id != candidates[primary].file.card_id &&
-            is_other_span_of_clip(&candidates[primary].file, &candidates[k].file))
+            is_other_file_of_split_clip(&candidates[primary].file, &candidates[k].file))
             candidates[k].primary = primary + 1;
 }
 
@@ -198,7 +198,7 @@ static bool has_proxy_without_original(const struct sl_clip_match *m, unsigned b
 enum sl_used_reason sl_clip_match_choose_files(struct sl_clip_match *m, enum sl_used_kind kind)
 {
     const struct sl_clip_candidate *candidates = m->candidates;
-    const unsigned best = score_candidates(m);
+    const unsigned best = score_candidates_by_path(m);
     const enum sl_other_card other_card = reject_candidates_on_other_cards(m, kind, best);
     bool has_video = false;
     size_t clips = 0;
@@ -208,14 +208,14 @@ enum sl_used_reason sl_clip_match_choose_files(struct sl_clip_match *m, enum sl_
         while (end < m->count && candidates[end].key_row == candidates[first].key_row &&
                candidates[end].file.roll == candidates[first].file.roll)
             end++;
-        choose_clips_in_roll(m, first, end);
+        choose_best_ranked_clips_in_roll(m, first, end);
     }
     drop_duplicate_offloads(m);
     for (size_t i = 0; i < m->count; i++) {
         has_video |=
             candidates[i].file.traits.role == SL_CLIP_VIDEO && candidates[i].card_score == best;
         if (candidates[i].primary == i + 1) {
-            add_spans_on_other_cards(m, i);
+            add_clip_parts_on_other_cards(m, i);
             clips++;
         }
     }

@@ -74,7 +74,7 @@ static sl_rc store_text(struct builder *b, const char *text, struct sl_clip_inde
     return sl_paged_append(&b->index->data, text, ret->bytes, err);
 }
 
-static sl_rc flush_pending_row(struct builder *b, struct sl_err *err)
+static sl_rc add_pending_files_to_clip_index(struct builder *b, struct sl_err *err)
 {
     if (b->pending.files.bytes > 0)
         SL_TRY(sl_name_index_add(&b->index->rows, 0, sl_view_of(b->key), &b->pending, err));
@@ -90,7 +90,7 @@ static sl_rc set_current_folder(struct builder *b, const char *path, struct sl_e
     if (b->row_template.folder.bytes > 0 && strlen(b->folder) == len &&
         memcmp(b->folder, path, len) == 0)
         return SL_OK;
-    SL_TRY(flush_pending_row(b, err));
+    SL_TRY(add_pending_files_to_clip_index(b, err));
     (void)snprintf(b->folder, sizeof b->folder, "%.*s", (int)len, path);
     SL_TRY(sl_card_hints_folders_of_path(path, normalised, err));
     b->row_template.is_p2 = sl_card_hints_strip_p2_folder(normalised);
@@ -111,7 +111,7 @@ static sl_rc index_manifest_line(void *ctx, const struct sl_manifest_line *l, st
     if (l->type != SL_MANIFEST_FILE || l->generated_kind[0] != '\0' || l->path_bytes > SL_PATH_MAX)
         return SL_OK;
     (void)snprintf(path, sizeof path, "%.*s", (int)l->path_bytes, (const char *)l->path);
-    SL_TRY(sl_clip_name_describe_file(path, &file, err));
+    SL_TRY(sl_clip_name_get_key_and_traits(path, &file, err));
     for (const char *c = file.stem; *c != '\0'; c++)
         word_count += *c == ' ' ? 1 : 0;
     if (word_count > index->max_words)
@@ -120,7 +120,7 @@ static sl_rc index_manifest_line(void *ctx, const struct sl_manifest_line *l, st
     if (b->pending.files.bytes == 0 || file.traits.role != SL_CLIP_FRAME ||
         b->pending.traits.role != SL_CLIP_FRAME || strcmp(b->key, file.key) != 0 ||
         strcmp(b->pending.traits.extension, file.traits.extension) != 0) {
-        SL_TRY(flush_pending_row(b, err));
+        SL_TRY(add_pending_files_to_clip_index(b, err));
         b->pending = b->row_template;
         b->pending.traits = file.traits;
         b->pending.files.at = index->data.len;
@@ -192,7 +192,7 @@ sl_rc sl_clip_index_build(struct sl *sl, const struct sl_production *prod,
         ret->may_be_incomplete |=
             rc != SL_OK && (unsigned)__builtin_popcount(item.roll.verified_keepers |
                                                         item.roll.read_back) >= prod->vault->need;
-        SL_TRY(flush_pending_row(&b, err));
+        SL_TRY(add_pending_files_to_clip_index(&b, err));
     }
     unsigned unreachable = 0;
     for (size_t i = 0; i < selection->journal->keeper_count; i++)

@@ -14,8 +14,9 @@
 
 static const struct sl_clip_key ANY_FILE = { .scope = SL_CLIP_ANY };
 
-static unsigned rank_candidate(const struct sl_clip_match *m, enum sl_used_kind kind,
-                               const struct sl_clip_key *key, const struct sl_clip_candidate *c)
+static unsigned rank_candidate_by_media_kind(const struct sl_clip_match *m, enum sl_used_kind kind,
+                                             const struct sl_clip_key *key,
+                                             const struct sl_clip_candidate *c)
 {
     const struct sl_clip_traits *traits = &c->file.traits;
 
@@ -50,7 +51,7 @@ static sl_rc add_candidate(struct sl_clip_match *m, enum sl_used_kind kind,
 
     c.same_extension = !key->derived && key->traits.extension[0] != '\0' &&
                        strcmp(key->traits.extension, c.file.traits.extension) == 0;
-    c.rank = rank_candidate(m, kind, key, &c);
+    c.rank = rank_candidate_by_media_kind(m, kind, key, &c);
     SL_TRY(sl_array_grow((void **)&m->candidates, m->count, &m->capacity, sizeof c, err));
     m->candidates[m->count++] = c;
     return SL_OK;
@@ -71,7 +72,7 @@ static sl_rc find_candidates_by_name(struct sl_clip_match *m, enum sl_used_kind 
 {
     const struct sl_name_index *rows = &m->index->rows;
 
-    SL_TRY(sl_clip_name_lookup_keys(name, &m->keys, err));
+    SL_TRY(sl_clip_name_make_lookup_keys(name, &m->keys, err));
     for (size_t i = 0; name[0] != '\0' && i < m->keys.count && !has_usable_candidate(m); i++) {
         const struct sl_view key = sl_view_of(m->keys.at[i].key);
         const size_t first = sl_name_index_lower_bound(rows, 0, key);
@@ -176,8 +177,9 @@ static sl_rc is_editor_generated_copy(const char *path, bool *ret, struct sl_err
     return SL_OK;
 }
 
-static sl_rc find_candidates(struct sl_clip_match *m, const struct sl_cut_reference *ref,
-                             const char *reel, struct sl_err *err)
+static sl_rc find_stored_files_for_reference(struct sl_clip_match *m,
+                                             const struct sl_cut_reference *ref, const char *reel,
+                                             struct sl_err *err)
 {
     const char *written = ref->path[0] != '\0' ? ref->path : ref->name;
     char name[SL_CLIP_KEY_BYTES];
@@ -230,7 +232,7 @@ sl_rc sl_clip_match_resolve_reference(struct sl_clip_match *m, const struct sl_c
     (void)snprintf(m->hints, sizeof m->hints, "%s%s%s", folders, reel, reel[0] != '\0' ? "/" : "");
     m->origin =
         m->hints[1] == '\0' ? 0 : sl_clip_index_hash_name(folders[1] != '\0' ? folders : reel);
-    SL_TRY(find_candidates(m, ref, reel, err));
+    SL_TRY(find_stored_files_for_reference(m, ref, reel, err));
     record_referring_cuts(m, ref);
     const enum sl_used_reason chosen = sl_clip_match_choose_files(m, ref->kind);
     if (m->reason == SL_USED_CERTAIN || chosen >= SL_USED_NOT_STORED)

@@ -94,7 +94,7 @@ sl_rc sl_clip_name_normalise(const char *text, char *ret, size_t capacity, struc
     return sl_text_for_each_word_in_name(sl_view_of(text), append_word, &builder, err);
 }
 
-/* Leaves one byte free, because truncate_to_series_key() may append a '#'. */
+/* Leaves one byte free, because replace_number_with_hash_sign() may append a '#'. */
 static void copy_key(char to[SL_CLIP_KEY_BYTES], const char *from)
 {
     const size_t len = strnlen(from, SL_CLIP_KEY_BYTES - 2);
@@ -115,8 +115,8 @@ static size_t skip_back_over(const char *text, size_t end, const char *set)
 #define SEPARATORS " ._-"
 
 /* The resulting `folder` begins and ends with a slash. */
-static sl_rc split_path(const char *path, char folder[SL_SCANNED_NAME_BYTES],
-                        char name[SL_CLIP_KEY_BYTES], struct sl_err *err)
+static sl_rc normalise_and_split_path(const char *path, char folder[SL_SCANNED_NAME_BYTES],
+                                      char name[SL_CLIP_KEY_BYTES], struct sl_err *err)
 {
     folder[0] = '/';
     SL_TRY(sl_clip_name_normalise(path, folder + 1, SL_SCANNED_NAME_BYTES - 1, err));
@@ -182,14 +182,14 @@ static uint64_t parse_leading_number(const char *text)
 
 /* Removes the frame number, which begins at `at`, so that all frames of a sequence get the same
  * key. A name that is only a number becomes "#". */
-static void truncate_to_sequence_key(char *key, size_t at)
+static void strip_frame_number(char *key, size_t at)
 {
     key[skip_back_over(key, at, SEPARATORS)] = '\0';
     if (key[0] == '\0')
         memcpy(key, "#", 2);
 }
 
-static void truncate_to_series_key(char *key, size_t at)
+static void replace_number_with_hash_sign(char *key, size_t at)
 {
     memcpy(key + skip_back_over(key, at, SEPARATORS), "#", 2);
 }
@@ -229,11 +229,11 @@ static void classify_frame_or_still(const char *folder, struct sl_clip_file *fil
 
     if (is_sequence_frame(folder, file->stem, at, file->traits.extension)) {
         file->traits.role = SL_CLIP_FRAME;
-        truncate_to_sequence_key(file->key, at);
+        strip_frame_number(file->key, at);
     } else if (at < end && end - at <= NUMBER_DIGITS_MAX) {
         file->traits.number = parse_leading_number(file->stem + at);
         copy_key(file->series, file->stem);
-        truncate_to_series_key(file->series, at);
+        replace_number_with_hash_sign(file->series, at);
     }
 }
 
@@ -244,11 +244,12 @@ static void strip_proxy_folder(char *folder)
         folder[strlen(folder) - strlen("proxy/")] = '\0';
 }
 
-sl_rc sl_clip_name_describe_file(const char *path, struct sl_clip_file *ret, struct sl_err *err)
+sl_rc sl_clip_name_get_key_and_traits(const char *path, struct sl_clip_file *ret,
+                                      struct sl_err *err)
 {
     char folder[SL_SCANNED_NAME_BYTES];
 
-    SL_TRY(split_path(path, folder, ret->stem, err));
+    SL_TRY(normalise_and_split_path(path, folder, ret->stem, err));
     ret->traits = split_off_extension(ret->stem);
     ret->series[0] = '\0';
     copy_key(ret->key, ret->stem);
@@ -285,7 +286,7 @@ struct frame_pattern {
 
 /* Finds a placeholder for frame numbers at the end of a name: "####", "@@@@", "%04d", "$F4", or
  * "[0001-0240]", whose brackets became spaces when the name was normalised. */
-static bool find_frame_pattern(const char *name, struct frame_pattern *ret)
+static bool find_frame_number_placeholder(const char *name, struct frame_pattern *ret)
 {
     const size_t end = strlen(name), digits = skip_back_over(name, end, DIGITS);
     size_t at = skip_back_over(name, end, "#@");
@@ -313,19 +314,19 @@ static bool find_frame_pattern(const char *name, struct frame_pattern *ret)
     return at < digits - 1 && (at == 0 || name[at - 1] == ' ');
 }
 
-static void add_pattern_keys(struct sl_clip_keys *keys, const struct sl_clip_key *exact,
-                             const struct frame_pattern *pattern)
+static void add_keys_for_frame_pattern(struct sl_clip_keys *keys, const struct sl_clip_key *exact,
+                                       const struct frame_pattern *pattern)
 {
     struct sl_clip_key key = *exact;
 
     key.scope = SL_CLIP_FRAMES;
-    truncate_to_sequence_key(key.key, pattern->at);
+    strip_frame_number(key.key, pattern->at);
     add_key(keys, &key);
     key = *exact;
     key.scope = SL_CLIP_SERIES;
     key.first = pattern->first;
     key.last = pattern->last;
-    truncate_to_series_key(key.key, pattern->at);
+    replace_number_with_hash_sign(key.key, pattern->at);
     add_key(keys, &key);
 }
 
@@ -352,15 +353,15 @@ static void add_frame_keys(struct sl_clip_keys *keys, const struct sl_clip_key *
     const size_t end = strlen(exact->key), at = skip_back_over(exact->key, end, DIGITS);
     struct frame_pattern pattern;
 
-    if (find_frame_pattern(exact->key, &pattern)) {
-        add_pattern_keys(keys, exact, &pattern);
+    if (find_frame_number_placeholder(exact->key, &pattern)) {
+        add_keys_for_frame_pattern(keys, exact, &pattern);
         if (extend_pattern_over_digits(exact->key, &pattern))
-            add_pattern_keys(keys, exact, &pattern);
+            add_keys_for_frame_pattern(keys, exact, &pattern);
     } else if (end - at >= 4 && (exact->traits.role == SL_CLIP_STILL ||
                                  (exact->traits.extension[0] == '\0' && at > 0))) {
         struct sl_clip_key key = *exact;
         key.scope = SL_CLIP_FRAMES;
-        truncate_to_sequence_key(key.key, at);
+        strip_frame_number(key.key, at);
         add_key(keys, &key);
     }
 }
@@ -396,12 +397,13 @@ static bool strip_media_extension(struct sl_clip_key *key)
     return true;
 }
 
-sl_rc sl_clip_name_lookup_keys(const char *written, struct sl_clip_keys *ret, struct sl_err *err)
+sl_rc sl_clip_name_make_lookup_keys(const char *written, struct sl_clip_keys *ret,
+                                    struct sl_err *err)
 {
     char folder[SL_SCANNED_NAME_BYTES];
     struct sl_clip_key full_name = { .scope = SL_CLIP_ANY };
 
-    SL_TRY(split_path(written, folder, full_name.key, err));
+    SL_TRY(normalise_and_split_path(written, folder, full_name.key, err));
     strip_proxy_folder(folder);
     struct sl_clip_key key = full_name;
     key.traits = split_off_extension(key.key);

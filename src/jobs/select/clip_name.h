@@ -42,7 +42,8 @@ struct sl_clip_file {
     char series[SL_CLIP_KEY_BYTES];
 };
 /* Describes the stored file with this path in its roll. Fails only if out of memory. */
-sl_rc sl_clip_name_describe_file(const char *path, struct sl_clip_file *ret, struct sl_err *err);
+sl_rc sl_clip_name_get_key_and_traits(const char *path, struct sl_clip_file *ret,
+                                      struct sl_err *err);
 
 enum sl_clip_scope { SL_CLIP_ANY, SL_CLIP_PARTS, SL_CLIP_FRAMES, SL_CLIP_SERIES };
 struct sl_clip_key {
@@ -59,7 +60,8 @@ struct sl_clip_keys { /* about 17 KiB */
 };
 /* Lists the keys to try for a name or path as a person, a cut or sl_name_scanner_scan_text() gives
  * it. The name as written is first, so there is at least one. Fails only if out of memory. */
-sl_rc sl_clip_name_lookup_keys(const char *written, struct sl_clip_keys *ret, struct sl_err *err);
+sl_rc sl_clip_name_make_lookup_keys(const char *written, struct sl_clip_keys *ret,
+                                    struct sl_err *err);
 /* Returns whether `key` can mean a stored file that has the same text as its `key` or `series`. */
 bool sl_clip_name_key_matches(const struct sl_clip_key *key, const struct sl_clip_traits *file);
 

@@ -12,7 +12,7 @@
 
 sl_rc sl_clip_search_init(const char *name, struct sl_clip_search *ret, struct sl_err *err)
 {
-    SL_TRY(sl_clip_name_lookup_keys(name, &ret->keys, err));
+    SL_TRY(sl_clip_name_make_lookup_keys(name, &ret->keys, err));
     ret->best = RANK_NONE;
     ret->is_sequence = false;
     for (size_t i = 0; i < ret->keys.count; i++)
@@ -22,7 +22,8 @@ sl_rc sl_clip_search_init(const char *name, struct sl_clip_search *ret, struct s
 
 /* A companion file is restored with the video, whatever extension was typed: Panasonic P2's XML
  * file, or the sound of a frame sequence. */
-static bool is_companion_file(const struct sl_clip_key *key, const struct sl_clip_file *file)
+static bool is_index_or_sound_of_clip(const struct sl_clip_key *key,
+                                      const struct sl_clip_file *file)
 {
     return (file->traits.role == SL_CLIP_INDEX && key->traits.role != SL_CLIP_OTHER) ||
            (file->traits.role == SL_CLIP_SOUND && key->scope == SL_CLIP_FRAMES);
@@ -39,7 +40,8 @@ static bool extension_matches(const struct sl_clip_key *key, const struct sl_cli
            strcmp(key->traits.extension, file->traits.extension) == 0;
 }
 
-static unsigned rank_file(const struct sl_clip_keys *keys, const struct sl_clip_file *file)
+static unsigned rank_file_by_name_match(const struct sl_clip_keys *keys,
+                                        const struct sl_clip_file *file)
 {
     /* A proxy clip matches only by its own name, so that it never replaces a missing original with
      * another name. */
@@ -52,7 +54,7 @@ static unsigned rank_file(const struct sl_clip_keys *keys, const struct sl_clip_
         const char *stored = key->scope == SL_CLIP_SERIES ? file->series : file->key;
         if (strcmp(key->key, stored) != 0 || !sl_clip_name_key_matches(key, &file->traits))
             continue;
-        if (is_companion_file(key, file))
+        if (is_index_or_sound_of_clip(key, file))
             return 2 * i;
         /* The extension of a proxy clip or a converted copy says nothing about its original. */
         if (extension_matches(key, file) ||
@@ -68,7 +70,7 @@ static bool confirms_named_file_exists(const struct sl_clip_search *search,
                                        const struct sl_clip_key *key,
                                        const struct sl_clip_file *file)
 {
-    if (is_companion_file(key, file) ||
+    if (is_index_or_sound_of_clip(key, file) ||
         (file->traits.role == SL_CLIP_SOUND && key->traits.role == SL_CLIP_VIDEO))
         return false;
     if (key->scope != SL_CLIP_FRAMES || search->is_sequence)
@@ -79,9 +81,9 @@ static bool confirms_named_file_exists(const struct sl_clip_search *search,
     return false;
 }
 
-bool sl_clip_search_consider_file(struct sl_clip_search *search, const struct sl_clip_file *file)
+bool sl_clip_search_update_best_rank(struct sl_clip_search *search, const struct sl_clip_file *file)
 {
-    const unsigned rank = rank_file(&search->keys, file);
+    const unsigned rank = rank_file_by_name_match(&search->keys, file);
 
     if (rank < search->best &&
         (rank == RANK_PROXY ||
@@ -93,7 +95,7 @@ bool sl_clip_search_consider_file(struct sl_clip_search *search, const struct sl
 bool sl_clip_search_is_best_match(const struct sl_clip_search *search,
                                   const struct sl_clip_file *file)
 {
-    const unsigned rank = rank_file(&search->keys, file);
+    const unsigned rank = rank_file_by_name_match(&search->keys, file);
 
     return search->best != RANK_NONE && rank <= search->best && rank / 2 == search->best / 2;
 }

@@ -16,6 +16,7 @@ struct sl_clip_search {
 /* Fails only if out of memory. */
 sl_rc sl_clip_search_init(const char *name, struct sl_clip_search *ret, struct sl_err *err);
 /* Takes a stored file into account. False if it will certainly not be chosen. */
-bool sl_clip_search_consider_file(struct sl_clip_search *search, const struct sl_clip_file *file);
+bool sl_clip_search_update_best_rank(struct sl_clip_search *search,
+                                     const struct sl_clip_file *file);
 bool sl_clip_search_is_best_match(const struct sl_clip_search *search,
                                   const struct sl_clip_file *file);

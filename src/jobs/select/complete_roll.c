@@ -79,7 +79,7 @@ static bool contains_all_files(const struct roll_content *superset,
     return true;
 }
 
-static bool may_be_complete_copy(const struct sl_roll *other, const struct sl_roll *roll)
+static bool is_complete_roll_of_same_name(const struct sl_roll *other, const struct sl_roll *roll)
 {
     return other->index != roll->index && other->complete && !other->misread &&
            sl_journal_same_roll_name(other, roll);
@@ -100,7 +100,7 @@ sl_rc sl_complete_roll_find(struct sl *sl, const struct sl_production *prod, str
          i-- > first && ret->index == roll->index && rc == SL_OK;) {
         const struct sl_roll candidate = sl_journal_roll_at(j, i);
         struct roll_content other = { 0 };
-        if (!may_be_complete_copy(&candidate, roll))
+        if (!is_complete_roll_of_same_name(&candidate, roll))
             continue;
         if (!own_is_read)
             rc = collect_file_hashes(sl, prod, j, roll, &own, err);
@@ -114,5 +114,5 @@ sl_rc sl_complete_roll_find(struct sl *sl, const struct sl_production *prod, str
         free(other.files);
     }
     free(own.files);
-    return sl_journal_error_or(j, rc, err);
+    return sl_journal_io_error_or_rc(j, rc, err);
 }

@@ -58,7 +58,7 @@ static sl_rc add_reference(struct cut_reader *r, enum sl_cut_reference_source so
     return sl_name_index_add(r->list, source, sl_view_of(text), &row, err);
 }
 
-static sl_rc on_parsed_media(void *ctx, const struct sl_cut_media *m, struct sl_err *err)
+static sl_rc add_media_as_reference(void *ctx, const struct sl_cut_media *m, struct sl_err *err)
 {
     const enum sl_used_kind kind = m->kind == SL_CUT_VIDEO   ? SL_USED_VIDEO
                                    : m->kind == SL_CUT_SOUND ? SL_USED_SOUND
@@ -118,7 +118,7 @@ static bool matches_stored_file(const struct cut_reader *r, enum sl_used_kind *k
     return found;
 }
 
-static sl_rc flush_unmatched_name(struct cut_reader *r, struct sl_err *err)
+static sl_rc add_unmatched_name_as_reference(struct cut_reader *r, struct sl_err *err)
 {
     if (r->unmatched[0] != '\0')
         SL_TRY(add_reference(r, SL_FROM_SCAN, r->unmatched_kind, "", "", r->unmatched, err));
@@ -144,8 +144,8 @@ static sl_rc add_scanned_reference(struct cut_reader *r, const struct sl_scanned
                          path, reel, scanned->written, err);
 }
 
-static sl_rc on_scanned_name(void *ctx, const struct sl_scanned_name *scanned, bool *matched,
-                             struct sl_err *err)
+static sl_rc add_name_as_reference(void *ctx, const struct sl_scanned_name *scanned, bool *matched,
+                                   struct sl_err *err)
 {
     struct cut_reader *r = ctx;
     const size_t len = strlen(scanned->written), unmatched_len = strlen(r->unmatched);
@@ -153,14 +153,14 @@ static sl_rc on_scanned_name(void *ctx, const struct sl_scanned_name *scanned, b
 
     if ((scanned->is_whole_value && !scanned->labelled) || len >= unmatched_len ||
         strcmp(r->unmatched + unmatched_len - len, scanned->written) != 0)
-        SL_TRY(flush_unmatched_name(r, err));
+        SL_TRY(add_unmatched_name_as_reference(r, err));
     if (scanned->is_reel)
         return r->file->format != NULL ? SL_OK
                                        : add_reference(r, SL_FROM_EXTRA_SCAN, SL_USED_VIDEO, "",
                                                        scanned->written, "", err);
     if (!is_plausible_clip_name(scanned))
         return SL_OK;
-    SL_TRY(sl_clip_name_lookup_keys(scanned->name, &r->keys, err));
+    SL_TRY(sl_clip_name_make_lookup_keys(scanned->name, &r->keys, err));
     const enum sl_used_kind written_kind = media_kind_of_role(r->keys.at[0].traits.role);
     *matched = matches_stored_file(r, &stored_kind);
     if (*matched) {
@@ -188,7 +188,8 @@ static const char *resolve_fcpxml_bundle(const struct sl_os *os, const char *pat
     return os->fstatat(os->self, SL_OS_CWD, inner, &st) == 0 ? inner : path;
 }
 
-sl_rc sl_cut_references_check_files(struct sl *sl, const struct sl_restore *job, struct sl_err *err)
+sl_rc sl_cut_references_check_readable(struct sl *sl, const struct sl_restore *job,
+                                       struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
 
@@ -232,12 +233,12 @@ static sl_rc read_references_from_cut(struct cut_reader *r, struct sl_err *err)
 
     SL_TRY(sl_file_read(r->sl, resolve_fcpxml_bundle(sl_context_os(r->sl), r->file->path, inner),
                         _("edit file"), &text, err));
-    SL_TRY(sl_cut_parse(&xml, sl_buf_view(&text), shown.text, on_parsed_media, r, &r->file->format,
-                        err));
+    SL_TRY(sl_cut_parse(&xml, sl_buf_view(&text), shown.text, add_media_as_reference, r,
+                        &r->file->format, err));
     const bool parsed = r->file->references > 0;
-    SL_TRY(sl_name_scanner_scan_text(sl_buf_view(&text), r->index->max_words, on_scanned_name, r,
-                                     err));
-    SL_TRY(flush_unmatched_name(r, err));
+    SL_TRY(sl_name_scanner_scan_text(sl_buf_view(&text), r->index->max_words, add_name_as_reference,
+                                     r, err));
+    SL_TRY(add_unmatched_name_as_reference(r, err));
     if (!parsed && r->file->references > 0)
         r->file->format = NULL;
     if (r->file->format == NULL)

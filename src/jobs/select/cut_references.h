@@ -27,8 +27,8 @@ struct sl_cut_reference { /* must not be moved */
 #define SL_LATER_CUTS (UINT64_C(1) << 63) /* the bit that all cuts after the 63rd share */
 
 /* Fails for a file that is absent or too large, without reading any. */
-sl_rc sl_cut_references_check_files(struct sl *sl, const struct sl_restore *job,
-                                    struct sl_err *err);
+sl_rc sl_cut_references_check_readable(struct sl *sl, const struct sl_restore *job,
+                                       struct sl_err *err);
 /* Parses and scans the job's cuts, and describes each in `files`. The caller clears *ret, even
  * after a failure. */
 sl_rc sl_cut_references_read(struct sl *sl, const struct sl_restore *job,

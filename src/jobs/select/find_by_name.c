@@ -52,7 +52,8 @@ static const char *skip_locker_component(const char *query, const struct sl_vaul
     if (rest != NULL || v->later[locker].depth == 0 || !sl_find_has_wildcards(query))
         return rest;
     for (int i = 0; i < (int)v->locker_count && rest == NULL; i++)
-        if (sl_id_equal(sl_later_locker_chain_root(v, i), sl_later_locker_chain_root(v, locker)) &&
+        if (sl_id_equal(sl_later_locker_original_locker_id(v, i),
+                        sl_later_locker_original_locker_id(v, locker)) &&
             v->later[i].depth < v->later[locker].depth)
             rest = skip_matching_component(query, v->lockers[i].alias);
     return rest;
@@ -142,7 +143,7 @@ static struct term_variants term_variants_for_roll(const struct sl_find_term *te
 
 /* Returns as many of the last components of `path` as `query` has: two for
  * "100CANON/MVI_0002.MP4". */
-static const char *last_components_like(const char *path, const char *query)
+static const char *path_tail_with_depth_of_query(const char *path, const char *query)
 {
     const char *tail = path + strlen(path);
     size_t components = 1;
@@ -169,7 +170,7 @@ static bool term_matches_path(const struct sl_find_term *term, const struct term
     bool found = false;
 
     for (size_t i = 0; i < TERM_VARIANTS_MAX && variants->at[i] != NULL && !found; i++) {
-        const char *tail = last_components_like(path, variants->at[i]);
+        const char *tail = path_tail_with_depth_of_query(path, variants->at[i]);
         bool named = !term->is_path && (folder ? strcmp(variants->at[i], tail) == 0
                                                : name_matches(variants->at[i], tail));
         found = named || (variants->has_wildcards &&
@@ -189,7 +190,8 @@ static bool is_in_named_folder(const struct term_variants *variants, const char 
         char pattern[SL_PATH_MAX + 3];
         (void)snprintf(pattern, sizeof pattern, "%.*s/*", (int)(slash - variants->at[i]),
                        variants->at[i]);
-        if (fnmatch(pattern, last_components_like(path, pattern), FNM_PATHNAME | FNM_CASEFOLD) == 0)
+        if (fnmatch(pattern, path_tail_with_depth_of_query(path, pattern),
+                    FNM_PATHNAME | FNM_CASEFOLD) == 0)
             return true;
     }
     return false;
@@ -212,11 +214,11 @@ static sl_rc report_match(struct name_search *search, const struct sl_find_match
 
 /* Reports a file that matches only because it belongs to the named clip. Such files are not added
  * to a term that matched an exact path or wildcards, and never outrank a matching folder. */
-static sl_rc report_indirect_match(struct name_search *search, const char *path,
-                                   struct sl_find_match *found, struct sl_err *err)
+static sl_rc report_other_file_of_named_clip(struct name_search *search, const char *path,
+                                             struct sl_find_match *found, struct sl_err *err)
 {
     const struct term_state *state = &search->states[found->term_index];
-    const char *name = last_components_like(search->terms[found->term_index].text, "");
+    const char *name = path_tail_with_depth_of_query(search->terms[found->term_index].text, "");
 
     if (state->best == SL_FIND_PATH || state->best == SL_FIND_PATTERN ||
         (state->best == SL_FIND_FOLDER && is_below_folder(path, name)) ||
@@ -242,10 +244,11 @@ static sl_rc match_term_against_file(struct name_search *search, size_t term_ind
                                                         folder, &found.match_kind));
     const bool candidate = state->clip != NULL && from_card && !folder &&
                            is_in_named_folder(&search->variants[term_index], path) &&
-                           sl_clip_search_consider_file(state->clip, &search->file);
+                           sl_clip_search_update_best_rank(state->clip, &search->file);
 
     if (search->second_pass)
-        return candidate && !direct ? report_indirect_match(search, path, &found, err) : SL_OK;
+        return candidate && !direct ? report_other_file_of_named_clip(search, path, &found, err)
+                                    : SL_OK;
     search->revisit[search->roll->index] |= candidate && !direct;
     if (!direct)
         return SL_OK;
@@ -253,7 +256,8 @@ static sl_rc match_term_against_file(struct name_search *search, size_t term_ind
     return report_match(search, &found, err);
 }
 
-static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *l, struct sl_err *err)
+static sl_rc match_line_against_terms(void *ctx, const struct sl_manifest_line *l,
+                                      struct sl_err *err)
 {
     struct name_search *search = ctx;
     char path[SL_PATH_MAX + 1];
@@ -263,7 +267,7 @@ static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *l, struc
     memcpy(path, l->path, l->path_bytes);
     path[l->path_bytes] = '\0';
     if (search->seeks_clips)
-        SL_TRY(sl_clip_name_describe_file(path, &search->file, err));
+        SL_TRY(sl_clip_name_get_key_and_traits(path, &search->file, err));
     for (size_t i = 0; i < search->count; i++)
         if (term_applies_to_roll(&search->terms[i], search->roll))
             SL_TRY(match_term_against_file(search, i, l, path, err));
@@ -294,14 +298,15 @@ static sl_rc report_uncertain_matches(struct name_search *search, struct sl_err 
     return SL_OK;
 }
 
-static sl_rc run_search_pass(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
-                             struct name_search *search, struct sl_err *err)
+static sl_rc match_terms_in_each_roll(struct sl *sl, const struct sl_production *prod,
+                                      struct sl_journal *j, struct name_search *search,
+                                      struct sl_err *err)
 {
     for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         struct sl_err cause = { 0 };
         search->current_roll = sl_journal_roll_at(j, i);
         search->roll = &search->current_roll;
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         if (search->second_pass ? !search->revisit[i]
                                 : !any_term_applies_to_roll(search, search->roll))
             continue;
@@ -309,7 +314,7 @@ static sl_rc run_search_pass(struct sl *sl, const struct sl_production *prod, st
             search->variants[k] =
                 term_variants_for_roll(&search->terms[k], prod->vault, search->roll);
         struct sl_restore_args args = sl_restore_setup_args(sl, prod, j, search->roll);
-        sl_rc rc = sl_restore_list_files(&args, on_manifest_line, search, &cause);
+        sl_rc rc = sl_restore_list_files(&args, match_line_against_terms, search, &cause);
         if (rc != SL_OK && rc != SL_E_MISSING && rc != SL_E_BROKEN && rc != SL_E_REFUSED)
             return sl_fail(err, rc, "%s", cause.text);
         if (rc == SL_E_BROKEN)
@@ -320,10 +325,10 @@ static sl_rc run_search_pass(struct sl *sl, const struct sl_production *prod, st
     return SL_OK;
 }
 
-static sl_rc init_term_state(const struct sl_find_term *term, struct term_state *ret,
-                             struct sl_err *err)
+static sl_rc init_clip_search_for_term(const struct sl_find_term *term, struct term_state *ret,
+                                       struct sl_err *err)
 {
-    const char *name = last_components_like(term->text, "");
+    const char *name = path_tail_with_depth_of_query(term->text, "");
 
     if (name[0] == '\0' || strpbrk(name, "*?") != NULL)
         return SL_OK;
@@ -341,14 +346,14 @@ static sl_rc search_rolls(struct sl *sl, const struct sl_production *prod, struc
                           struct name_search *search, struct sl_err *err)
 {
     for (size_t i = 0; i < search->count; i++) {
-        SL_TRY(init_term_state(&search->terms[i], &search->states[i], err));
+        SL_TRY(init_clip_search_for_term(&search->terms[i], &search->states[i], err));
         search->seeks_clips |= search->states[i].clip != NULL;
     }
-    SL_TRY(run_search_pass(sl, prod, j, search, err));
+    SL_TRY(match_terms_in_each_roll(sl, prod, j, search, err));
     if (!search->seeks_clips)
         return SL_OK;
     search->second_pass = true;
-    SL_TRY(run_search_pass(sl, prod, j, search, err));
+    SL_TRY(match_terms_in_each_roll(sl, prod, j, search, err));
     if (search->found_anywhere && search->unreadable_roll.name[0] != '\0')
         sl_log(sl, SL_SAY_WARNING,
                _("roll '%s' could not be searched: it may have another clip with this name"),
@@ -419,7 +424,7 @@ static void insert_suggestion(struct suggestions *suggestions, const struct sl_f
 
 /* Writes the file name in lower case, cut to the length that sl_edit_distance() can compare. The
  * extension is removed if `typed` has none. */
-static void comparable_file_name(struct sl_view path, const char *typed,
+static void lower_case_base_name(struct sl_view path, const char *typed,
                                  char ret[SL_EDIT_DISTANCE_WORD_MAX + 2])
 {
     const uint8_t *slash = memrchr(path.at, '/', path.len);
@@ -445,8 +450,8 @@ static sl_rc suggest_if_similar(void *ctx, const struct sl_find_match *found, st
         insert_suggestion(suggestions, found, 0);
         return SL_OK;
     }
-    comparable_file_name(sl_view_of(suggestions->name), suggestions->name, typed);
-    comparable_file_name((struct sl_view){ found->line->path, found->line->path_bytes },
+    lower_case_base_name(sl_view_of(suggestions->name), suggestions->name, typed);
+    lower_case_base_name((struct sl_view){ found->line->path, found->line->path_bytes },
                          suggestions->name, name);
     unsigned distance = sl_edit_distance(typed, name);
     if (distance <= (strlen(typed) < 6 ? 1u : 2u))

@@ -123,8 +123,8 @@ struct good_roll_search {
     bool confirmed; /* a better verified roll has the same content */
 };
 
-static bool may_be_good_copy(const struct sl_journal *j, const struct sl_roll *roll,
-                             struct sl_roll other)
+static bool is_better_verified_same_name_roll(const struct sl_journal *j,
+                                              const struct sl_roll *roll, struct sl_roll other)
 {
     const uint64_t added = other.bytes > roll->bytes ? other.bytes - roll->bytes : 0;
 
@@ -146,7 +146,7 @@ static sl_rc find_good_copy_in_locker(struct good_roll_search *s, int locker, st
         SL_AUTO_CLEAR(table) files = sl_table_new(j->pager, sizeof(struct file_summary));
         const struct sl_roll other = sl_journal_roll_at(j, i);
         bool differs = false;
-        if (!may_be_good_copy(j, roll, other))
+        if (!is_better_verified_same_name_roll(j, roll, other))
             continue;
         if (s->files.count == 0)
             SL_TRY(list_file_summaries(s->args, roll, &s->files, err));
@@ -165,7 +165,7 @@ static sl_rc find_good_copy_by_name(struct sl_restore_args args, struct sl_misre
                                     struct sl_err *err)
 {
     const struct sl_roll *roll = args.roll;
-    const struct sl_id *root_locker = sl_later_locker_chain_root(args.vault, roll->locker);
+    const struct sl_id *root_locker = sl_later_locker_original_locker_id(args.vault, roll->locker);
     struct good_roll_search s = {
         .args = args, .files = sl_table_new(args.journal->pager, sizeof(struct file_summary))
     };
@@ -175,7 +175,7 @@ static sl_rc find_good_copy_by_name(struct sl_restore_args args, struct sl_misre
                  : verification_level_of(args.journal, roll) == UNVERIFIED ? SAME_SIZES
                                                                            : SAME_TIMES;
     for (int i = 0; i < (int)args.vault->locker_count && rc == SL_OK; i++)
-        if (sl_id_equal(sl_later_locker_chain_root(args.vault, i), root_locker))
+        if (sl_id_equal(sl_later_locker_original_locker_id(args.vault, i), root_locker))
             rc = find_good_copy_in_locker(&s, i, err);
     sl_table_clear(&s.files);
     if (s.best != NO_MATCH && (roll->misread || !s.confirmed))
@@ -204,8 +204,9 @@ static size_t find_verified_successor(const struct sl_journal *j, struct sl_roll
                : SIZE_MAX;
 }
 
-sl_rc sl_misread_assess(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
-                        const struct sl_roll *roll, struct sl_misread *ret, struct sl_err *err)
+sl_rc sl_misread_detect_and_find_good(struct sl *sl, const struct sl_production *prod,
+                                      struct sl_journal *j, const struct sl_roll *roll,
+                                      struct sl_misread *ret, struct sl_err *err)
 {
     struct sl_misread m = { .is_misread = roll->misread,
                             .good_index =
@@ -223,7 +224,7 @@ sl_rc sl_misread_assess(struct sl *sl, const struct sl_production *prod, struct 
         else
             memcpy(m.good_path, good.number, sizeof good.number);
     }
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     *ret = m;
     return SL_OK;
 }
@@ -264,7 +265,7 @@ sl_rc sl_misread_refuse(struct sl *sl, const struct sl_production *prod, struct 
     char path[SL_ROLL_PATH_TEXT];
     struct sl_misread m;
 
-    SL_TRY(sl_misread_assess(sl, prod, j, roll, &m, err));
+    SL_TRY(sl_misread_detect_and_find_good(sl, prod, j, roll, &m, err));
     (void)snprintf(path, sizeof path, "%s/%s%s", prod->vault->lockers[roll->locker].alias,
                    roll->name, strchr(roll->name, '~') == NULL ? "~1" : "");
     return SL_FAIL_AS("misread", err, SL_E_BROKEN,
@@ -273,13 +274,13 @@ sl_rc sl_misread_refuse(struct sl *sl, const struct sl_production *prod, struct 
                       describe_misread_roll(roll, &m).text, sl_shell_quoted(path).text);
 }
 
-sl_rc sl_misread_withhold_all(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
-                              struct sl_err *err)
+sl_rc sl_misread_hide_rolls_and_warn(struct sl *sl, const struct sl_production *prod,
+                                     struct sl_journal *j, struct sl_err *err)
 {
     for (size_t i = 0; i < j->roll_count; i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct sl_misread m;
-        SL_TRY(sl_misread_assess(sl, prod, j, &roll, &m, err));
+        SL_TRY(sl_misread_detect_and_find_good(sl, prod, j, &roll, &m, err));
         if (!m.is_misread)
             continue;
         sl_journal_withhold_roll(j, i);

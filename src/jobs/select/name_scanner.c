@@ -168,8 +168,8 @@ static sl_rc report_event_reel(struct name_scanner *scanner, struct sl_err *err)
     return scanner->callback(scanner->ctx, &scanned, &matched, err);
 }
 
-static sl_rc detect_edl_event(struct name_scanner *scanner, const char *word, unsigned gap,
-                              struct sl_err *err)
+static sl_rc report_reel_if_edl_event(struct name_scanner *scanner, const char *word, unsigned gap,
+                                      struct sl_err *err)
 {
     if ((gap & SL_GAP_LINE) != 0)
         scanner->line_word_count = 0;
@@ -183,8 +183,8 @@ static sl_rc detect_edl_event(struct name_scanner *scanner, const char *word, un
     return report_event_reel(scanner, err);
 }
 
-static sl_rc on_word(void *ctx, const char *word, const char *written, unsigned gap,
-                     struct sl_err *err)
+static sl_rc scan_word_for_clip_names(void *ctx, const char *word, const char *written,
+                                      unsigned gap, struct sl_err *err)
 {
     struct name_scanner *scanner = ctx;
     struct word *w = &scanner->words[scanner->count % (SL_SCANNED_NAME_WORDS + 1)];
@@ -192,7 +192,7 @@ static sl_rc on_word(void *ctx, const char *word, const char *written, unsigned 
     if (scanner->count > 0)
         SL_TRY(report_names_ending_here(scanner, gap, err));
     track_path_components(scanner, gap);
-    SL_TRY(detect_edl_event(scanner, word, gap, err));
+    SL_TRY(report_reel_if_edl_event(scanner, word, gap, err));
     (void)snprintf(w->text, sizeof w->text, "%s", word);
     (void)snprintf(w->written, sizeof w->written, "%s", written);
     w->gap = gap;
@@ -211,7 +211,7 @@ sl_rc sl_name_scanner_scan_text(struct sl_view file, size_t max_words, sl_scanne
     scanner->ctx = ctx;
     max_words += ADDED_WORDS;
     scanner->max_words = max_words < SL_SCANNED_NAME_WORDS ? max_words : SL_SCANNED_NAME_WORDS;
-    sl_rc rc = sl_text_for_each_word(file, on_word, scanner, err);
+    sl_rc rc = sl_text_for_each_word(file, scan_word_for_clip_names, scanner, err);
     free(scanner);
     return rc;
 }

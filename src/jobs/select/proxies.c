@@ -97,7 +97,7 @@ sl_rc sl_proxies_hide_other_rolls(struct sl_journal *j, struct sl_err *err)
     return sl_journal_filter_rolls(j, rename_proxy_roll_to_original, &keeps_originals, err);
 }
 
-static bool rename_proxy_roll_keep_all(const struct sl_journal *j, struct sl_roll *roll,
+static bool use_original_name_if_proxy(const struct sl_journal *j, struct sl_roll *roll,
                                        void *keeps_originals)
 {
     (void)rename_proxy_roll_to_original(j, roll, keeps_originals);
@@ -118,7 +118,7 @@ sl_rc sl_proxies_merge_with_originals(struct sl_journal *j, struct sl_name_index
         SL_TRY(sl_name_index_add(proxy_rolls, (uint32_t)roll.locker, card, &i, err));
     }
     SL_TRY(sl_name_index_build(proxy_rolls, err));
-    return sl_journal_filter_rolls(j, rename_proxy_roll_keep_all, &keeps_originals, err);
+    return sl_journal_filter_rolls(j, use_original_name_if_proxy, &keeps_originals, err);
 }
 
 /* ---- converting the user's arguments ---- */

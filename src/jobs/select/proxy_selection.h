@@ -15,6 +15,6 @@ void sl_proxy_selection_clear(struct sl_proxy_selection *s);
 /* Reduces the finished selection to proxy clips and sound files, and warns about clips that have no
  * proxy. *ret must outlive the use of `selection`, and must not be moved. SL_E_MISSING: nothing is
  * left. */
-sl_rc sl_proxy_selection_apply(struct sl *sl, const struct sl_production *prod,
-                               struct sl_selection *selection, struct sl_proxy_selection *ret,
-                               struct sl_err *err);
+sl_rc sl_proxy_selection_swap_in_proxies(struct sl *sl, const struct sl_production *prod,
+                                         struct sl_selection *selection,
+                                         struct sl_proxy_selection *ret, struct sl_err *err);

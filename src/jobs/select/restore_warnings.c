@@ -10,11 +10,11 @@
 #include "context/received.h"
 #include "restore/restore.h"
 
-void sl_restore_warn_of_keepers(struct sl *sl, const struct sl_vault *v,
-                                const struct sl_restored *r,
-                                const uint64_t unrepairable[SL_KEEPERS_MAX])
+void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
+                                       const struct sl_restored *r,
+                                       const uint64_t unrepairable[SL_KEEPERS_MAX])
 {
-    const uint32_t replaced = sl_received_replaced_keepers(v);
+    const uint32_t replaced = sl_received_keepers_replaced_by_copy(v);
 
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_keeper_report *k = &r->keepers[i];
@@ -27,12 +27,12 @@ void sl_restore_warn_of_keepers(struct sl *sl, const struct sl_vault *v,
                        k->alias, sl_amount_format_shards(k->lied_shards, k->lied_slips).text);
             continue;
         }
-        if ((sl_received_affected_keepers(v) >> i & 1) != 0)
+        if ((sl_received_keepers_with_copy_in_use(v) >> i & 1) != 0)
             sl_log(sl, SL_SAY_WARNING,
                    _("keeper '%s' lacks data that came in parcels\n"
                      "  to copy it there, run: safelight keeper fill %s"),
                    k->alias, sl_shell_quoted(k->alias).text);
-        if (k->away && replaced == 0) /* Otherwise sl_received_announce() has named it. */
+        if (k->away && replaced == 0) /* Otherwise sl_received_report_copy_in_use() has named it. */
             sl_log(sl, SL_SAY_WARNING, _("keeper '%s' is unreachable: %s"), k->alias,
                    k->first_trouble);
         if (k->lied_shards + k->lied_slips > 0)
@@ -56,7 +56,7 @@ void sl_restore_warn_of_all_faults(struct sl *sl, const struct sl_vault *v,
 {
     static const uint64_t none[SL_KEEPERS_MAX];
 
-    sl_restore_warn_of_keepers(sl, v, r, none);
+    sl_restore_warn_of_faulty_keepers(sl, v, r, none);
 }
 
 /* Names the lockers that replace the requested ones. This is done after a failure too,

@@ -86,7 +86,8 @@ struct sl_roll sl_selection_journal_roll(const struct sl_selection *selection, s
 
 sl_rc sl_selection_io_status(const struct sl_selection *selection, struct sl_err *err)
 {
-    return sl_journal_error_or(selection->journal, sl_pager_status(selection->pager, err), err);
+    return sl_journal_io_error_or_rc(selection->journal, sl_pager_status(selection->pager, err),
+                                     err);
 }
 
 /* Sets *ret to the roll's position in the selection. */
@@ -150,7 +151,7 @@ static bool is_roll_in_locker(const struct resolver *resolver, const struct sl_r
             sl_later_locker_replaces(resolver->prod->vault, roll->locker, locker));
 }
 
-static sl_rc select_locker(struct resolver *resolver, int locker, struct sl_err *err)
+static sl_rc select_all_rolls_of_locker(struct resolver *resolver, int locker, struct sl_err *err)
 {
     const struct sl_journal *j = resolver->journal;
     size_t rolls = 0;
@@ -261,8 +262,8 @@ static sl_rc refuse_misread_unless_explicit(struct resolver *resolver, const cha
     struct sl_misread misread;
     size_t at = 0;
 
-    SL_TRY(sl_misread_assess(resolver->sl, resolver->prod, resolver->selection->journal, path->roll,
-                             &misread, err));
+    SL_TRY(sl_misread_detect_and_find_good(
+        resolver->sl, resolver->prod, resolver->selection->journal, path->roll, &misread, err));
     if (!misread.is_misread)
         return SL_OK;
     if (!has_tilde_suffix(arg, path->subpath))
@@ -275,7 +276,8 @@ static sl_rc refuse_misread_unless_explicit(struct resolver *resolver, const cha
     return SL_OK;
 }
 
-static sl_rc resolve_path(struct resolver *resolver, const char *arg, struct sl_err *err)
+static sl_rc select_path_or_add_search_term(struct resolver *resolver, const char *arg,
+                                            struct sl_err *err)
 {
     struct sl_production_path path;
     struct sl_err cause = { 0 };
@@ -296,7 +298,7 @@ static sl_rc resolve_path(struct resolver *resolver, const char *arg, struct sl_
     }
     SL_TRY(sl_production_require_unlocked(resolver->prod, path.locker, err));
     if (path.roll == NULL)
-        return select_locker(resolver, path.locker, err);
+        return select_all_rolls_of_locker(resolver, path.locker, err);
     if (path.roll->revoked && !resolver->job->revoked)
         return sl_revoked_roll_refuse(resolver->journal, path.roll, err);
     sl_revoked_roll_warn(resolver->sl, path.roll);
@@ -309,13 +311,13 @@ static sl_rc resolve_path(struct resolver *resolver, const char *arg, struct sl_
     return add_search_term(resolver, path.subpath, path.roll, &cause, err);
 }
 
-static sl_rc resolve_argument(struct resolver *resolver, const char *arg, struct sl_err *err)
+static sl_rc select_by_argument(struct resolver *resolver, const char *arg, struct sl_err *err)
 {
     if (!resolver->selection->proxies)
-        return resolve_path(resolver, arg, err);
+        return select_path_or_add_search_term(resolver, arg, err);
     char *copy = sl_proxies_strip_roll_suffix(arg);
     SL_TRY(sl_check_alloc(copy, err));
-    sl_rc rc = resolve_path(resolver, copy, err);
+    sl_rc rc = select_path_or_add_search_term(resolver, copy, err);
     free(copy);
     return rc;
 }
@@ -461,7 +463,7 @@ static bool is_proxy_fallback_term(const struct resolver *resolver, size_t term)
 
 /* Fails if a term matches nothing. If several do not match, the last is the error, and the others
  * become warnings. */
-static sl_rc check_all_terms_found(struct resolver *resolver, struct sl_err *err)
+static sl_rc select_unmatched_as_rolls_or_fail(struct resolver *resolver, struct sl_err *err)
 {
     struct sl_err missing = { 0 };
 
@@ -489,7 +491,7 @@ static sl_rc search_and_select_terms(struct resolver *resolver, struct sl_err *e
     SL_TRY(sl_find_files_by_name(resolver->sl, resolver->prod, resolver->selection->journal,
                                  resolver->terms, resolver->count, record_search_hit, resolver,
                                  err));
-    SL_TRY(check_all_terms_found(resolver, err));
+    SL_TRY(select_unmatched_as_rolls_or_fail(resolver, err));
     struct same_name_state *seen = calloc(resolver->count + 1, sizeof *seen);
     SL_TRY(sl_check_alloc(seen, err));
     const sl_rc rc = select_best_hits(resolver, seen, err);
@@ -525,9 +527,9 @@ static sl_rc select_all_rolls(struct resolver *resolver, struct sl_err *err)
                : sl_fail(err, SL_E_MISSING, _("there is no roll that this key folder can read"));
 }
 
-static sl_rc resolve_all_arguments(struct sl *sl, struct sl_production *prod,
-                                   const struct sl_restore *job, struct sl_selection *ret,
-                                   struct sl_err *err)
+static sl_rc build_selection_from_arguments(struct sl *sl, struct sl_production *prod,
+                                            const struct sl_restore *job, struct sl_selection *ret,
+                                            struct sl_err *err)
 {
     const char *const *args = job->words != NULL ? job->words : &job->what;
     size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
@@ -552,7 +554,7 @@ static sl_rc resolve_all_arguments(struct sl *sl, struct sl_production *prod,
     if (rc == SL_OK && count == 0)
         rc = select_all_rolls(&resolver, err);
     for (size_t i = 0; rc == SL_OK && i < count; i++)
-        rc = resolve_argument(&resolver, args[i], err);
+        rc = select_by_argument(&resolver, args[i], err);
     if (rc == SL_OK)
         rc = search_and_select_terms(&resolver, err);
     resolver_clear(&resolver);
@@ -605,10 +607,11 @@ static sl_rc offer_complete_roll(struct sl *sl, const struct sl_production *prod
     return SL_OK;
 }
 
-static sl_rc load_journal(struct sl *sl, struct sl_production *prod, const struct sl_restore *job,
-                          bool thorough, struct sl_selection *ret, struct sl_err *err)
+static sl_rc load_journal_and_merge_proxies(struct sl *sl, struct sl_production *prod,
+                                            const struct sl_restore *job, bool thorough,
+                                            struct sl_selection *ret, struct sl_err *err)
 {
-    SL_TRY(sl_production_load_journal(sl, prod, thorough, &ret->journal, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, prod, thorough, &ret->journal, err));
     if (!job->proxies)
         return SL_OK;
     ret->proxies = ret->in_folders = true;
@@ -626,16 +629,16 @@ sl_rc sl_selection_resolve_args(struct sl *sl, struct sl_production *prod,
 {
     bool unchanged = true;
 
-    SL_TRY(load_journal(sl, prod, job, false, ret, err));
-    SL_TRY(resolve_all_arguments(sl, prod, job, ret, err));
+    SL_TRY(load_journal_and_merge_proxies(sl, prod, job, false, ret, err));
+    SL_TRY(build_selection_from_arguments(sl, prod, job, ret, err));
     SL_TRY(refetch_selected_entries(prod, ret, &unchanged, err));
     /* A keeper's copy disagrees with the cache, so read the whole journal from the keepers and
      * resolve the arguments again. */
     if (!unchanged) {
         clear_rolls_and_paths(ret);
         sl_journal_free(SL_TAKE(ret->journal));
-        SL_TRY(load_journal(sl, prod, job, true, ret, err));
-        SL_TRY(resolve_all_arguments(sl, prod, job, ret, err));
+        SL_TRY(load_journal_and_merge_proxies(sl, prod, job, true, ret, err));
+        SL_TRY(build_selection_from_arguments(sl, prod, job, ret, err));
     }
     SL_TRY(sl_selection_drop_misread(sl, prod, job->used_in_count > 0, ret, err));
     for (size_t i = 0; i < ret->rolls.count && !ret->proxies; i++) {

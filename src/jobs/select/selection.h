@@ -22,8 +22,9 @@ struct sl_selection_roll {
     bool numbered;  /* named as NAME~N, so it is delivered even if it is misread */
     /* another locker has a roll with this name, so its folder is "camera/A001" */
     bool name_is_shared;
-    uint32_t group;        /* group number of its paths */
-    size_t count;          /* number of its paths; without duplicates after sl_selection_finish() */
+    uint32_t group; /* group number of its paths */
+    /* number of its paths; without duplicates after sl_selection_dedupe_and_total() */
+    size_t count;
     size_t single_row;     /* the row of its path, if there is exactly one */
     uint64_t files, bytes; /* size of the selection */
 };
@@ -35,7 +36,7 @@ struct sl_selection {
     /* of struct sl_selection_roll; paged, because an argument may match every roll */
     struct sl_table rolls;
     /* by journal index: the roll's position in `rolls`, plus 1; valid until
-     * sl_selection_finish() */
+     * sl_selection_dedupe_and_total() */
     struct sl_table positions;
     bool in_folders; /* each roll gets its own folder, even if there is only one */
     bool proxies;    /* the journal has its proxy rolls under the names of their originals */
@@ -64,8 +65,8 @@ sl_rc sl_selection_add_roll(struct sl_selection *selection, const struct sl_roll
 sl_rc sl_selection_drop_misread(struct sl *sl, const struct sl_production *prod, bool for_cut,
                                 struct sl_selection *selection, struct sl_err *err);
 /* Finish the selection: compute its size, and choose each roll's folder. */
-sl_rc sl_selection_finish(struct sl *sl, const struct sl_production *prod,
-                          struct sl_selection *selection, struct sl_err *err);
+sl_rc sl_selection_dedupe_and_total(struct sl *sl, const struct sl_production *prod,
+                                    struct sl_selection *selection, struct sl_err *err);
 /* Return the selection's roll number `index`, as its selection record or as the journal has it. */
 struct sl_selection_roll sl_selection_roll_at(const struct sl_selection *selection, size_t index);
 struct sl_roll sl_selection_journal_roll(const struct sl_selection *selection, size_t index);

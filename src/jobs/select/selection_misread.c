@@ -38,7 +38,7 @@ sl_rc sl_selection_drop_misread(struct sl *sl, const struct sl_production *prod,
         struct sl_selection_roll r = sl_selection_roll_at(selection, i);
         const struct sl_roll roll = sl_selection_journal_roll(selection, i);
         struct sl_misread m;
-        SL_TRY(sl_misread_assess(sl, prod, selection->journal, &roll, &m, err));
+        SL_TRY(sl_misread_detect_and_find_good(sl, prod, selection->journal, &roll, &m, err));
         if (m.is_misread && r.numbered)
             sl_misread_warn(sl, &roll, &m);
         if (!m.is_misread || r.numbered)

@@ -119,7 +119,7 @@ static sl_rc select_chosen_candidates(struct selector *s, struct sl_used_media *
     return SL_OK;
 }
 
-static sl_rc add_media_to_report(struct selector *s, struct sl_err *err)
+static sl_rc report_media_and_select_files(struct selector *s, struct sl_err *err)
 {
     const struct sl_cut_reference *ref = &s->reference;
     const enum sl_used_reason reason = s->match.reason;
@@ -201,7 +201,7 @@ static sl_rc select_used_clips(struct sl *sl, const struct sl_restore *job, stru
 {
     SL_AUTO_CLEAR(name_index) references = sl_name_index_new(s->from->pager, 0);
 
-    SL_TRY(sl_cut_references_check_files(sl, job, err));
+    SL_TRY(sl_cut_references_check_readable(sl, job, err));
     s->report->files = calloc(job->used_in_count, sizeof *s->report->files);
     SL_TRY(sl_check_alloc(s->report->files, err));
     s->report->file_count = job->used_in_count;
@@ -212,15 +212,15 @@ static sl_rc select_used_clips(struct sl *sl, const struct sl_restore *job, stru
         SL_TRY(sl_clip_match_resolve_reference(&s->match, &s->reference, err));
         SL_TRY(sl_selection_io_status(s->from, err));
         if (!is_redundant_reference(s))
-            SL_TRY(add_media_to_report(s, err));
+            SL_TRY(report_media_and_select_files(s, err));
     }
     mark_shared_clips_ambiguous(s);
     return sl_selection_io_status(s->from, err);
 }
 
-sl_rc sl_used_in_filter_selection(struct sl *sl, const struct sl_production *prod,
-                                  const struct sl_restore *job, struct sl_selection *selection,
-                                  struct sl_cut_report *report, struct sl_err *err)
+sl_rc sl_used_in_keep_clips_of_cuts(struct sl *sl, const struct sl_production *prod,
+                                    const struct sl_restore *job, struct sl_selection *selection,
+                                    struct sl_cut_report *report, struct sl_err *err)
 {
     SL_AUTO_CLEAR(clip_index) index = { 0 };
     struct sl_selection used = sl_selection_empty(selection->pager);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `--used-in`: reduces a selection to the clips that cuts use. A command calls
- * sl_used_in_filter_selection() and sl_selection_finish(), delivers the selected files, and ends
- * with sl_used_in_outcome().
+ * sl_used_in_keep_clips_of_cuts() and sl_selection_dedupe_and_total(), delivers the selected files,
+ * and ends with sl_used_in_fail_if_clips_missing().
  */
 #pragma once
 
@@ -12,20 +12,21 @@
 
 /* Reads the job's cuts, and reduces the finished selection, possibly to no roll at all. Missing
  * clips are not a failure here. *report starts zeroed, and the caller clears it. */
-sl_rc sl_used_in_filter_selection(struct sl *sl, const struct sl_production *prod,
-                                  const struct sl_restore *job, struct sl_selection *selection,
-                                  struct sl_cut_report *report, struct sl_err *err);
+sl_rc sl_used_in_keep_clips_of_cuts(struct sl *sl, const struct sl_production *prod,
+                                    const struct sl_restore *job, struct sl_selection *selection,
+                                    struct sl_cut_report *report, struct sl_err *err);
 
 /* The `file_done` of a restore of that selection: counts a file in its clip. */
 struct sl_used_in_progress {
     const struct sl_selection *selection;
     struct sl_cut_report *report;
 };
-void sl_used_in_count_file(void *progress, uint32_t path_group, struct sl_view path);
+void sl_used_in_count_restored_file(void *progress, uint32_t path_group, struct sl_view path);
 
 /* Returns the command's result, given the result `delivered` of delivering the files. If that is a
  * failure, it is returned unchanged, and media with uncounted files becomes missing. Otherwise:
  *   - SL_E_MISSING: video is missing, or a cut yields nothing.
  *   - SL_E_BROKEN: the only missing video is not uploaded yet.
  *   - SL_OK: also for an empty report. */
-sl_rc sl_used_in_outcome(struct sl_cut_report *report, sl_rc delivered, struct sl_err *err);
+sl_rc sl_used_in_fail_if_clips_missing(struct sl_cut_report *report, sl_rc delivered,
+                                       struct sl_err *err);

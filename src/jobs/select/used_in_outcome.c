@@ -24,7 +24,7 @@ void sl_cut_report_clear(struct sl_cut_report *report)
     *report = (struct sl_cut_report){ 0 };
 }
 
-void sl_used_in_count_file(void *progress, uint32_t path_group, struct sl_view path)
+void sl_used_in_count_restored_file(void *progress, uint32_t path_group, struct sl_view path)
 {
     const struct sl_used_in_progress *p = progress;
     const struct sl_name_index *paths = &p->selection->paths;
@@ -65,7 +65,8 @@ static const char *format_first_and_count(struct tally t, char *text, size_t siz
     return text;
 }
 
-sl_rc sl_used_in_outcome(struct sl_cut_report *report, sl_rc delivered, struct sl_err *err)
+sl_rc sl_used_in_fail_if_clips_missing(struct sl_cut_report *report, sl_rc delivered,
+                                       struct sl_err *err)
 {
     struct tally missing = { 0 }, waiting = { 0 };
     char text[sizeof err->text];

@@ -140,13 +140,14 @@ static void withdraw_verdict(struct sl_checked *result, const char *kind, const 
 {
     if (!is_safe_or_kept(result))
         return;
-    sl_verdict_withdraw(&result->verdict, kind, _("not yet safe"), reason);
+    sl_verdict_override_as_unsafe(&result->verdict, kind, _("not yet safe"), reason);
     result->unplugged = (struct sl_unplugged){ 0 };
 }
 
 /* Fills run->result. An unsafe or damaged roll is not a failure; being unable to reach a verdict
  * is. */
-static sl_rc check_roll(struct check_run *run, const struct sl_roll *roll, struct sl_err *err)
+static sl_rc verify_roll_and_set_verdict(struct check_run *run, const struct sl_roll *roll,
+                                         struct sl_err *err)
 {
     struct sl_misread misread = { 0 };
     struct sl_err cause = { 0 };
@@ -156,9 +157,10 @@ static sl_rc check_roll(struct check_run *run, const struct sl_roll *roll, struc
     if (rc != SL_OK && rc != SL_E_UNSAFE && rc != SL_E_BROKEN)
         return sl_fail(err, rc, "%s", cause.text);
     if (rc == SL_E_BROKEN && sl_given_up_has_roll(run->args->journal, roll))
-        sl_verdict_withdraw(&run->result->verdict, "given-up", _("damaged, and given up as lost"),
-                            _("this roll was given up as lost; unless a later roll of the card is "
-                              "safe, offload the card again"));
+        sl_verdict_override_as_unsafe(
+            &run->result->verdict, "given-up", _("damaged, and given up as lost"),
+            _("this roll was given up as lost; unless a later roll of the card is "
+              "safe, offload the card again"));
     if (run->journal_err.rc != SL_OK)
         withdraw_verdict(run->result, "journal",
                          _("other journal entries are damaged, and restoring this roll may need "
@@ -167,7 +169,8 @@ static sl_rc check_roll(struct check_run *run, const struct sl_roll *roll, struc
     if (!run->use_known_results && is_safe_or_kept(run->result))
         (void)sl_state_delete_by_roll_id(run->args->home, run->args->vault, &roll->id, NULL);
     if (roll->misread || !run->use_known_results)
-        SL_TRY(sl_misread_assess(run->sl, run->prod, run->args->journal, roll, &misread, err));
+        SL_TRY(sl_misread_detect_and_find_good(run->sl, run->prod, run->args->journal, roll,
+                                               &misread, err));
     /* The roll only looks misread and may come from another card, so it keeps its verdict. */
     if (misread.is_misread && !roll->misread)
         sl_misread_warn(run->sl, roll, &misread);
@@ -187,7 +190,7 @@ static bool makes_card_unsafe(const struct sl_checked *result)
 
 static sl_rc report_roll_result(struct check_run *run, struct sl_err *err)
 {
-    SL_TRY(sl_journal_status(run->args->journal, err));
+    SL_TRY(sl_journal_io_status(run->args->journal, err));
     run->found_count++;
     if (makes_card_unsafe(run->result))
         record_unsafe_roll(run, run->result->unbuilt + run->result->lost > 0 ? SL_E_BROKEN
@@ -223,15 +226,15 @@ static sl_rc withdraw_earlier_verdicts(struct check_run *run, struct sl_paged *r
 
 /* A card is not safe while a later offload of it is unsafe, so all rolls with one name are checked
  * before any is reported. */
-static sl_rc check_same_name_rolls(struct check_run *run, size_t first, size_t end,
-                                   struct sl_err *err)
+static sl_rc verify_and_report_same_name_rolls(struct check_run *run, size_t first, size_t end,
+                                               struct sl_err *err)
 {
     SL_AUTO_CLEAR(paged) results = { .pager = run->args->journal->pager };
     bool any_safe = false;
 
     for (size_t i = first; i < end; i++) {
         const struct sl_roll roll = sl_journal_roll_at(run->args->journal, i);
-        SL_TRY(check_roll(run, &roll, err));
+        SL_TRY(verify_roll_and_set_verdict(run, &roll, err));
         SL_TRY(sl_paged_append(&results, run->result, sizeof *run->result, err));
         any_safe |= run->result->verdict.safe && !run->result->verdict.kept;
         if (any_safe && makes_card_unsafe(run->result))
@@ -256,16 +259,17 @@ static size_t find_end_of_same_name_rolls(const struct sl_journal *j, const stru
     return end;
 }
 
-static sl_rc check_requested_rolls(struct check_run *run, size_t count, struct sl_err *err)
+static sl_rc verify_and_report_requested_rolls(struct check_run *run, size_t count,
+                                               struct sl_err *err)
 {
     for (size_t i = 0, end = 0; i < count; i = end) {
         const struct sl_roll roll = sl_journal_roll_at(run->args->journal, i);
         end = run->query == NULL ? find_end_of_same_name_rolls(run->args->journal, &roll) : i + 1;
-        SL_TRY(sl_journal_status(run->args->journal, err));
+        SL_TRY(sl_journal_io_status(run->args->journal, err));
         if (end > i + 1) {
-            SL_TRY(check_same_name_rolls(run, i, end, err));
+            SL_TRY(verify_and_report_same_name_rolls(run, i, end, err));
         } else if (is_roll_requested(run, &roll)) {
-            SL_TRY(check_roll(run, &roll, err));
+            SL_TRY(verify_roll_and_set_verdict(run, &roll, err));
             SL_TRY(report_roll_result(run, err));
         }
     }
@@ -284,7 +288,7 @@ static sl_rc check_journal_and_rolls(struct check_run *run,
     }
     /* Untrusted rolls are checked only if the user names them. Otherwise the thief of a kit could
      * make every check fail. */
-    SL_TRY(check_requested_rolls(
+    SL_TRY(verify_and_report_requested_rolls(
         run, run->query != NULL ? sl_journal_total_roll_count(j) : sl_journal_trusted_roll_count(j),
         err));
     if (run->journal_err.rc != SL_OK && run->worst != SL_E_BROKEN)
@@ -293,12 +297,12 @@ static sl_rc check_journal_and_rolls(struct check_run *run,
         run->args->reporter->report(run->args->reporter->ctx, SL_SAY_WARNING,
                                     run->journal_err.text);
     if (run->found_count == 0 && run->query != NULL)
-        return sl_fail_kind(err,
-                            sl_fail(err, SL_E_MISSING,
-                                    _("this key folder knows of no roll '%s'\n"
-                                      "  to list the rolls: safelight status"),
-                                    sl_printable(run->query).text),
-                            "no-roll");
+        return sl_set_error_kind(err,
+                                 sl_fail(err, SL_E_MISSING,
+                                         _("this key folder knows of no roll '%s'\n"
+                                           "  to list the rolls: safelight status"),
+                                         sl_printable(run->query).text),
+                                 "no-roll");
     /* A check of no rolls must fail, because success means "safe to format". */
     if (run->found_count == 0)
         return sl_fail(err, SL_E_MISSING, _("there are no rolls to check yet"));
@@ -336,8 +340,8 @@ static sl_rc collect_spool_facts(const struct sl_production *prod, struct sl_ver
 
 /* The verdict here is never "safe": a capture machine forgets a roll once it is safe, and needs the
  * card to decrypt the state of an unfinished one. */
-static sl_rc report_from_local_state(const struct sl_production *prod, const char *query,
-                                     sl_check_each *callback, void *ctx, struct sl_err *err)
+static sl_rc report_unsafe_from_local_state(const struct sl_production *prod, const char *query,
+                                            sl_check_each *callback, void *ctx, struct sl_err *err)
 {
     const char *slash = strrchr(query, '/'), *name = slash != NULL ? slash + 1 : query;
     struct sl_verdict_facts facts = { .basis = SL_BASIS_WRITE_ONLY,
@@ -376,8 +380,8 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (job->recall && job->roll != NULL && prod.vault->journal_identity == NULL)
-        return report_from_local_state(&prod, job->roll, callback, ctx, err);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+        return report_unsafe_from_local_state(&prod, job->roll, callback, ctx, err);
+    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     sl_quorum_acceptance_warning(prod.vault, j, unlock_problem);
     if (!job->recall)
         sl_misplaced_files_warn(sl, j);
@@ -412,8 +416,8 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
     if (job->journal != NULL)
         *job->journal = journal_result;
     if (run.faulty_keepers != 0)
-        sl_holdings_invalidate(&prod, j, run.faulty_keepers);
+        sl_holdings_invalidate_listings(&prod, j, run.faulty_keepers);
     sl_same_card_clear(&run.card);
     free(run.result);
-    return sl_journal_error_or(j, rc, err);
+    return sl_journal_io_error_or_rc(j, rc, err);
 }

@@ -23,7 +23,8 @@ sl_rc sl_health_survey_keepers(const struct sl_production *prod, struct sl_journ
     return sl_survey_production_health(survey, ret, err);
 }
 
-void sl_health_allow_for_new_keepers(const struct sl_production *prod, struct sl_health *health)
+void sl_health_advise_repair_if_new_keeper(const struct sl_production *prod,
+                                           struct sl_health *health)
 {
     if (prod->has_deferred_keepers && health->next == SL_STEP_ADD_KEEPER)
         health->next = SL_STEP_REPAIR;

@@ -17,4 +17,5 @@ sl_rc sl_health_survey_keepers(const struct sl_production *prod, struct sl_journ
 
 /* Removes the advice to add a keeper if this command has just learnt of a new one. Only the next
  * command connects to that keeper. */
-void sl_health_allow_for_new_keepers(const struct sl_production *prod, struct sl_health *health);
+void sl_health_advise_repair_if_new_keeper(const struct sl_production *prod,
+                                           struct sl_health *health);

@@ -57,8 +57,8 @@ static int compare_by_start_time(const void *a, const void *b, void *unused)
     return memcmp(x->last_part_hash, y->last_part_hash, SL_SHA256_BYTES);
 }
 
-static sl_rc compute_recent_checkpoints(const struct sl_journal *j, struct recent_checkpoints *ret,
-                                        struct sl_err *err)
+static sl_rc compute_recent_roll_chain_hashes(const struct sl_journal *j,
+                                              struct recent_checkpoints *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) rolls = sl_table_new(j->pager, sizeof(struct roll_summary));
     struct checkpoint current = { 0 };
@@ -84,7 +84,7 @@ static sl_rc compute_recent_checkpoints(const struct sl_journal *j, struct recen
         if (rolls.count - 1 - i < ret->count)
             ret->items[rolls.count - 1 - i] = current;
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* Returns a bit mask of the keepers whose copy of the whole roll is verified, according to the
@@ -93,7 +93,7 @@ static uint32_t get_verified_keepers(const struct sl_production *prod,
                                      const struct roll_summary *roll)
 {
     struct sl_ledger_roll_record local =
-        sl_ledger_get_roll_cached(prod->home, prod->vault, roll->last_part_hash);
+        sl_ledger_get_roll_keeper_states_cached(prod->home, prod->vault, roll->last_part_hash);
 
     return local.verified | (roll->verified_keepers & ~local.failed);
 }
@@ -126,9 +126,9 @@ static void load_listing_times(const struct sl_production *prod,
 }
 
 /* Errors are ignored: if a result is not saved, the keeper is simply listed again next time. */
-static void record_listing_results(const struct sl_production *prod,
-                                   const struct checkpoint *newest, uint32_t complete,
-                                   uint32_t incomplete)
+static void save_keeper_completeness_in_ledger(const struct sl_production *prod,
+                                               const struct checkpoint *newest, uint32_t complete,
+                                               uint32_t incomplete)
 {
     SL_AUTO_FREE(ledger) *ledger = NULL;
     struct sl_ledger_fact facts[SL_KEEPERS_MAX];
@@ -145,13 +145,13 @@ static void record_listing_results(const struct sl_production *prod,
         (void)sl_ledger_compact(ledger, false, NULL);
 }
 
-void sl_holdings_invalidate(const struct sl_production *prod, const struct sl_journal *j,
-                            uint32_t keepers)
+void sl_holdings_invalidate_listings(const struct sl_production *prod, const struct sl_journal *j,
+                                     uint32_t keepers)
 {
     struct recent_checkpoints recent;
 
-    if (compute_recent_checkpoints(j, &recent, NULL) == SL_OK)
-        record_listing_results(prod, &recent.items[0], 0, keepers);
+    if (compute_recent_roll_chain_hashes(j, &recent, NULL) == SL_OK)
+        save_keeper_completeness_in_ledger(prod, &recent.items[0], 0, keepers);
 }
 
 /* ---- Querying the keepers ---- */
@@ -170,7 +170,8 @@ struct holdings_query {
     bool listed_now[SL_KEEPERS_MAX]; /* The keeper returned a full listing in this run. */
 };
 
-static sl_rc query_keeper(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
+static sl_rc find_what_keeper_is_missing(void *ctx, size_t keeper_index, unsigned worker,
+                                         struct sl_err *err)
 {
     struct holdings_query *query = ctx;
     struct sl_keeper *keeper = query->j->keepers[keeper_index].handle;
@@ -184,8 +185,8 @@ static sl_rc query_keeper(void *ctx, size_t keeper_index, unsigned worker, struc
         return sl_fail(err, SL_E_RETRY, "%s", query->j->keepers[keeper_index].first_error);
     sl_keepers_describe_location(keeper, line, &query->locations[keeper_index]);
     if (!query->list_all && query->listed_at[keeper_index] != 0 &&
-        sl_restore_probe_random_shard(query->j, keeper_index, &query->packs, &has_sample, err) ==
-            SL_E_RETRY)
+        sl_restore_keeper_has_random_shard(query->j, keeper_index, &query->packs, &has_sample,
+                                           err) == SL_E_RETRY)
         return SL_E_RETRY;
     if (has_sample) {
         line->shards = query->packs.packs;
@@ -198,7 +199,7 @@ static sl_rc query_keeper(void *ctx, size_t keeper_index, unsigned worker, struc
     return SL_OK;
 }
 
-static void mark_complete_rolls(struct holdings_query *query, size_t keeper_index)
+static void mark_rolls_complete_at_keeper(struct holdings_query *query, size_t keeper_index)
 {
     const struct sl_restore_missing_all *gaps = &query->gaps[keeper_index];
 
@@ -233,7 +234,7 @@ static void fill_keeper_reports(struct holdings_query *query,
         if (report->away)
             continue;
         const bool listed_now = query->listed_now[i], has_all = query->gaps[i].rolls.count == 0;
-        mark_complete_rolls(query, i);
+        mark_rolls_complete_at_keeper(query, i);
         line->counted = listed_now ? now : query->listed_at[i];
         *complete |= has_all && listed_now ? 1u << i : 0;
         *incomplete |= !has_all && query->listed_at[i] != 0 ? 1u << i : 0;
@@ -254,38 +255,38 @@ static sl_rc collect_trusted_packs(const struct sl_journal *j, struct sl_pack_ru
     return sl_pack_runs_sort_and_merge(ret, err);
 }
 
-static sl_rc query_all_keepers(const struct sl_production *prod, struct holdings_query *query,
-                               struct sl_err *err)
+static sl_rc list_keepers_and_record_results(const struct sl_production *prod,
+                                             struct holdings_query *query, struct sl_err *err)
 {
     struct sl_connector *connector = &query->j->handle_pool->connector;
     size_t limit = prod->vault->net.connections;
     const struct sl_connector_query request = { .keepers = UINT32_MAX,
                                                 .workers_per_keeper = 1,
                                                 .max_threads = limit > 0 ? limit : SL_KEEPERS_MAX,
-                                                .query_keeper = query_keeper,
+                                                .query_keeper = find_what_keeper_is_missing,
                                                 .ctx = query };
     struct recent_checkpoints recent;
     struct timespec now = { 0 };
     struct sl_connector_results results;
     uint32_t complete = 0, incomplete = 0;
 
-    SL_TRY(compute_recent_checkpoints(query->j, &recent, err));
+    SL_TRY(compute_recent_roll_chain_hashes(query->j, &recent, err));
     load_listing_times(prod, &recent, query->listed_at);
     /* Use the interactive timeout, because the user is waiting for these listings. */
     sl_connector_set_timeout(connector, SL_TIMEOUT_INTERACTIVE);
     sl_connector_query_keepers(connector, &request, &results);
     (void)query->j->os->clock(query->j->os->self, &now);
     fill_keeper_reports(query, &results, now.tv_sec, &complete, &incomplete);
-    SL_TRY(sl_journal_status(query->j, err));
-    record_listing_results(prod, &recent.items[0], complete, incomplete);
+    SL_TRY(sl_journal_io_status(query->j, err));
+    save_keeper_completeness_in_ledger(prod, &recent.items[0], complete, incomplete);
     return SL_OK;
 }
 
 /* Every name in a listing is looked up, which is faster in memory. A long journal first releases
  * some of its memory, because the keepers' threads cannot use the gaps that loading it left in the
  * heap. */
-static struct sl_inventory_args plan_listing_memory(const struct sl_production *prod,
-                                                    const struct sl_journal *j)
+static struct sl_inventory_args shrink_journal_and_budget_listing(const struct sl_production *prod,
+                                                                  const struct sl_journal *j)
 {
     const size_t connection_bytes = sl_handle_pool_estimate_memory(prod->vault, 1);
 
@@ -307,13 +308,13 @@ sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_jour
                                     .status = status,
                                     .locations = survey->locations,
                                     .complete_masks = complete_masks,
-                                    .inventory_args = plan_listing_memory(prod, j) };
+                                    .inventory_args = shrink_journal_and_budget_listing(prod, j) };
 
     *complete_masks = sl_table_new_numbers(j->pager);
     SL_TRY(sl_table_grow(complete_masks, sl_journal_trusted_roll_count(j), err));
     sl_rc rc = collect_trusted_packs(j, &query.packs, err);
     if (rc == SL_OK)
-        rc = query_all_keepers(prod, &query, err);
+        rc = list_keepers_and_record_results(prod, &query, err);
     survey->home = prod->home;
     survey->journal = j;
     for (size_t i = 0; i < j->keeper_count; i++) {

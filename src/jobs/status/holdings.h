@@ -22,5 +22,5 @@ sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_jour
 
 /* Record that these keepers (a bit mask by index) lack data or lied, so that the next status lists
  * them again. */
-void sl_holdings_invalidate(const struct sl_production *prod, const struct sl_journal *j,
-                            uint32_t keepers);
+void sl_holdings_invalidate_listings(const struct sl_production *prod, const struct sl_journal *j,
+                                     uint32_t keepers);

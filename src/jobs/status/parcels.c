@@ -18,7 +18,7 @@ void sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
 
     *ret = (struct sl_parcels_overview){ .journal = journal };
     if (journal == NULL)
-        rc = sl_source_open_lists(sl, prod, &ret->lists, &cause);
+        rc = sl_source_open_from_packing_lists(sl, prod, &ret->lists, &cause);
     if (rc == SL_OK) {
         ret->roll_count =
             journal != NULL ? sl_journal_total_roll_count(journal) : ret->lists->roll_count;
@@ -40,7 +40,7 @@ sl_rc sl_parcels_overview_get_roll(const struct sl_parcels_overview *overview, s
 {
     if (overview->journal != NULL) {
         const struct sl_roll roll = sl_journal_roll_at(overview->journal, index);
-        SL_TRY(sl_journal_status(overview->journal, err));
+        SL_TRY(sl_journal_io_status(overview->journal, err));
         memcpy(ret->number, roll.number, sizeof ret->number);
         ret->is_proxy = sl_source_holds_proxy_clips(&roll);
         ret->is_finished = roll.complete;

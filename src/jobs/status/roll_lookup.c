@@ -22,7 +22,7 @@ uint32_t sl_roll_lookup_keepers_on_cards(const struct sl_os *os, const struct sl
             continue;
         if (sl_vault_open_keeper(os, v, i, false, &keeper, NULL) != SL_OK)
             *unreachable |= 1u << i;
-        else if (sl_card_may_contain_folder(os, sl_keeper_folder_fd(keeper)))
+        else if (sl_card_folder_might_be_on_card(os, sl_keeper_folder_fd(keeper)))
             ret |= 1u << i;
     }
     return ret;
@@ -44,5 +44,5 @@ sl_rc sl_roll_lookup_known_verdict(const struct sl_audit_args *args, const struc
                                              NULL) != SL_OK ||
              missing.missing + missing.unfilled + missing.wrong_length > 0))
             updated_args.incomplete_keepers |= 1u << i;
-    return sl_audit_check_from_records(&updated_args, roll, ret, err);
+    return sl_audit_check_using_past_results(&updated_args, roll, ret, err);
 }

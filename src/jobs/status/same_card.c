@@ -83,7 +83,7 @@ static sl_rc collect_card_file(void *ctx, const struct sl_manifest_line *line, s
     return SL_OK;
 }
 
-static int compare_card_files(const void *a, const void *b)
+static int compare_name_size_then_content(const void *a, const void *b)
 {
     const struct card_file *x = a, *y = b;
 
@@ -101,7 +101,8 @@ static void merge_groups_sharing_files(struct roll_groups *groups)
     size_t first = 0;
 
     if (groups->file_count > 0)
-        qsort(groups->files, groups->file_count, sizeof *groups->files, compare_card_files);
+        qsort(groups->files, groups->file_count, sizeof *groups->files,
+              compare_name_size_then_content);
     for (size_t i = 1; i < groups->file_count; i++) {
         const struct card_file *f = &groups->files[i];
         if (f->name_hash != f[-1].name_hash || f->size != f[-1].size)
@@ -115,8 +116,9 @@ static void merge_groups_sharing_files(struct roll_groups *groups)
 
 /* Collects the card's files from the current roll's manifest. Returns SL_E_MISSING if they cannot
  * identify the card: the locker is locked, or there are no files or too many. */
-static sl_rc read_roll_manifest(struct roll_groups *groups, const struct sl_audit_args *args,
-                                const struct sl_roll *roll, struct sl_err *err)
+static sl_rc collect_card_files_of_roll(struct roll_groups *groups,
+                                        const struct sl_audit_args *args,
+                                        const struct sl_roll *roll, struct sl_err *err)
 {
     const size_t old_count = groups->file_count;
     struct sl_restore_args restore_args = { .os = args->os,
@@ -141,7 +143,7 @@ static sl_rc group_rolls_by_card(struct roll_groups *groups, const struct sl_aud
         struct sl_err cause = { 0 };
         const struct sl_roll roll =
             sl_journal_roll_at(args->journal, groups->rolls[groups->current_roll].roll);
-        sl_rc rc = read_roll_manifest(groups, args, &roll, &cause);
+        sl_rc rc = collect_card_files_of_roll(groups, args, &roll, &cause);
         if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", cause.text);
         if (rc != SL_OK || strcmp(roll.number, number) == 0)
@@ -170,7 +172,7 @@ static sl_rc find_same_name_rolls(struct roll_groups *groups, const struct sl_jo
         groups->rolls[groups->count] = (struct grouped_roll){ i, groups->count };
         groups->count++;
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 static sl_rc select_rolls_of_card(struct roll_groups *groups, const struct sl_audit_args *args,

@@ -84,8 +84,8 @@ static sl_rc estimate_max_roll_size(const struct sl_journal *j, const struct sl_
     return SL_OK;
 }
 
-static sl_rc assess_rolls(struct sl *sl, const struct sl_production *prod,
-                          struct sl_status_rolls *rolls, struct sl_err *err)
+static sl_rc compute_roll_sizes_and_verdicts(struct sl *sl, const struct sl_production *prod,
+                                             struct sl_status_rolls *rolls, struct sl_err *err)
 {
     struct sl_journal *j = rolls->journal;
     char unlock_problem[SL_LOCKER_WARNING_SIZE];
@@ -112,7 +112,7 @@ static sl_rc assess_rolls(struct sl *sl, const struct sl_production *prod,
             sl_audit_summarize_roll(overview, &roll, ~complete_keepers, &assessment.verdict, err));
         SL_TRY(sl_table_add(&rolls->assessments, &assessment, err));
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 static sl_rc fail_no_such_roll(size_t roll_index, struct sl_err *err)
@@ -133,7 +133,7 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t roll_index,
     const struct sl_roll roll = sl_journal_roll_at(rolls->journal, roll_index);
     const uint32_t complete_keepers = sl_table_get_number(&rolls->complete_masks, roll_index);
     sl_table_get(&rolls->assessments, roll_index, &assessment);
-    SL_TRY(sl_journal_status(rolls->journal, err));
+    SL_TRY(sl_journal_io_status(rolls->journal, err));
     sl_members_describe_roll(&result, rolls->journal, &roll);
     for (unsigned i = 0; i < status->keeper_count; i++)
         result.keepers_full += (complete_keepers >> i & 1) != 0 && !status->keepers[i].lost;
@@ -156,7 +156,7 @@ sl_rc sl_status_roll_unplugged(const struct sl_status_rolls *rolls, size_t roll_
     if (roll_index >= rolls->status->roll_count)
         return fail_no_such_roll(roll_index, err);
     sl_table_get(&rolls->assessments, roll_index, &assessment);
-    SL_TRY(sl_journal_status(rolls->journal, err));
+    SL_TRY(sl_journal_io_status(rolls->journal, err));
     *ret = assessment.verdict.unplugged;
     return SL_OK;
 }
@@ -167,7 +167,7 @@ sl_rc sl_status_roll_misread(const struct sl_status_rolls *rolls, size_t roll_in
     if (roll_index >= rolls->status->roll_count + rolls->status->revoked_count)
         return fail_no_such_roll(roll_index, err);
     *ret = sl_journal_roll_at(rolls->journal, roll_index).misread;
-    return sl_journal_status(rolls->journal, err);
+    return sl_journal_io_status(rolls->journal, err);
 }
 
 size_t sl_status_parcels_count(const struct sl_status_rolls *rolls)
@@ -209,7 +209,7 @@ sl_rc sl_status_revoked_at(const struct sl_status_rolls *rolls, size_t roll_inde
         return fail_no_such_roll(roll_index, err);
     const struct sl_roll roll =
         sl_journal_roll_at(rolls->journal, rolls->status->roll_count + roll_index);
-    SL_TRY(sl_journal_status(rolls->journal, err));
+    SL_TRY(sl_journal_io_status(rolls->journal, err));
     sl_revoked_roll_describe(ret, rolls->journal, &roll);
     return SL_OK;
 }
@@ -257,7 +257,7 @@ static void fill_keeper_reachability(struct sl_status *status)
         memcpy(status->keepers[i].first_trouble, status->lines[i].trouble,
                sizeof status->lines[i].trouble);
     }
-    sl_keepers_count_survivors(status, &(struct sl_table){ 0 });
+    sl_keepers_count_raid_survivors(status, &(struct sl_table){ 0 });
 }
 
 static bool can_decrypt_entry(struct sl_journal *j, const struct sl_journal_entry *e)
@@ -305,7 +305,7 @@ static void list_conflicting_dealers(const struct sl_journal *j, struct sl_statu
     const unsigned max = sizeof status->torn / sizeof *status->torn;
 
     for (size_t q = 0; q < chain->quorum_count; q++) {
-        uint32_t conflicting = sl_motions_double_handovers(j, q);
+        uint32_t conflicting = sl_motions_trustees_in_two_handovers(j, q);
         for (unsigned i = 0; i < chain->quorums[q].block.count && status->torn_count < max; i++)
             if ((conflicting >> (i + 1) & 1) != 0)
                 (void)snprintf(status->torn[status->torn_count++], sizeof *status->torn, "%s",
@@ -322,7 +322,7 @@ static sl_rc fill_trustee_status(const struct sl_production *prod, struct sl_jou
 
     if (prod->vault->quorum_bytes == 0)
         return SL_OK;
-    SL_TRY(sl_quorum_collect_acceptances(prod->vault, j, &acceptances, err));
+    SL_TRY(sl_quorum_count_and_test_acceptances(prod->vault, j, &acceptances, err));
     status->quorum = acceptances.quorum.need;
     status->trustee_count = acceptances.quorum.count;
     status->accepted = acceptances.count;
@@ -386,8 +386,8 @@ static void fill_journal_counts(const struct sl_journal *j, struct sl_status *st
 /* A raid has the same effect on all rolls that the same keepers hold, so each set of keepers is
  * evaluated once. No command can complete a roll that was given up as lost, so its missing shards
  * must not lead to advice (REPAIR-12). */
-static sl_rc compute_raid_outcomes(struct sl_status *status, const struct sl_status_rolls *rolls,
-                                   struct sl_err *err)
+static sl_rc count_keepers_surviving_raids(struct sl_status *status,
+                                           const struct sl_status_rolls *rolls, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) keeper_sets = sl_table_new_numbers(rolls->journal->pager);
     uint32_t complete = UINT32_MAX;
@@ -405,7 +405,7 @@ static sl_rc compute_raid_outcomes(struct sl_status *status, const struct sl_sta
         if ((complete >> i & 1) != 0)
             status->keepers[i].lacks_shards = 0;
     SL_TRY(sl_table_sort_unique_numbers(&keeper_sets, err));
-    sl_keepers_count_survivors(status, &keeper_sets);
+    sl_keepers_count_raid_survivors(status, &keeper_sets);
     return SL_OK;
 }
 
@@ -413,7 +413,7 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
                                  struct sl_status *status, struct sl_status_rolls *rolls,
                                  struct sl_err *err)
 {
-    SL_TRY(sl_production_load_journal(sl, prod, list_all, &rolls->journal, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, prod, list_all, &rolls->journal, err));
     /* Read the settings again, because the journal may have added or moved keepers. */
     fill_production_settings(prod, status);
     fill_journal_counts(rolls->journal, status);
@@ -423,13 +423,13 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
                                      &rolls->complete_masks, err));
     SL_TRY(sl_check_cancelled(sl, err));
     SL_TRY(sl_survey_production_health(&rolls->survey, &rolls->health, err));
-    sl_health_allow_for_new_keepers(prod, &rolls->health);
+    sl_health_advise_repair_if_new_keeper(prod, &rolls->health);
     if (list_all || rolls->health.level == SL_HEALTH_DAMAGED)
         sl_misplaced_files_warn(sl, rolls->journal);
-    sl_keepers_list_raids(prod->vault, status->lines, rolls->survey.locations, status->raids,
-                          &status->raid_count);
-    SL_TRY(compute_raid_outcomes(status, rolls, err));
-    return assess_rolls(sl, prod, rolls, err);
+    sl_keepers_group_by_shared_risk(prod->vault, status->lines, rolls->survey.locations,
+                                    status->raids, &status->raid_count);
+    SL_TRY(count_keepers_surviving_raids(status, rolls, err));
+    return compute_roll_sizes_and_verdicts(sl, prod, rolls, err);
 }
 
 static sl_rc collect_write_only_status(struct sl *sl, struct sl_production *prod,
@@ -439,8 +439,8 @@ static sl_rc collect_write_only_status(struct sl *sl, struct sl_production *prod
 
     sl_keepers_inspect_all(sl, prod, false, status->lines, locations);
     SL_TRY(sl_check_cancelled(sl, err));
-    sl_keepers_list_raids(prod->vault, status->lines, locations, status->raids,
-                          &status->raid_count);
+    sl_keepers_group_by_shared_risk(prod->vault, status->lines, locations, status->raids,
+                                    &status->raid_count);
     fill_keeper_reachability(status);
     return SL_OK;
 }
@@ -454,7 +454,7 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
 
     *status = (struct sl_status){ 0 };
     SL_TRY(sl_production_open(sl, at, &prod, err));
-    sl_received_allow(sl, &prod, SL_RECEIVED_IF_AWAY);
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
     fill_production_settings(&prod, status);
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     SL_TRY(status->can_read ? collect_full_status(sl, &prod, list_all, status, &rolls, err)

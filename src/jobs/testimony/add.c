@@ -59,7 +59,7 @@ static bool is_full_id(const char *text)
 
 /* Expands the id given with --about. A user who cannot read the testimonies must give all of its
  * digits. */
-static sl_rc resolve_about_option(struct add_run *run, struct sl_err *err)
+static sl_rc expand_about_testimony_id(struct add_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_entries) entries = { 0 };
     SL_AUTO_CLEAR(testimony_list) testimonies = { 0 };
@@ -85,7 +85,7 @@ static sl_rc resolve_about_option(struct add_run *run, struct sl_err *err)
 }
 
 /* A kit knows neither the trustees nor the members, so it can submit only to a locker. */
-static sl_rc choose_audience(struct add_run *run, struct sl_err *err)
+static sl_rc choose_testimony_readers(struct add_run *run, struct sl_err *err)
 {
     const char *reader = run->job->reader;
     struct sl_contact_file contact;
@@ -120,14 +120,15 @@ static sl_rc choose_locker(struct add_run *run, bool any_plain, struct sl_err *e
                                               err);
 }
 
-static sl_rc open_and_resolve_options(struct add_run *run, bool any_plain, struct sl_err *err)
+static sl_rc open_and_choose_reader_and_locker(struct add_run *run, bool any_plain,
+                                               struct sl_err *err)
 {
     SL_TRY(sl_production_open(run->sl, &run->job->at, &run->prod, err));
     SL_TRY(sl_production_state_read(run->sl, &run->prod, SL_READ_IF_REACHABLE, &run->state, err));
-    SL_TRY(choose_audience(run, err));
+    SL_TRY(choose_testimony_readers(run, err));
     SL_TRY(choose_locker(run, any_plain, err));
     SL_TRY(sl_production_home_path(&run->job->at, run->home_path, sizeof run->home_path, err));
-    return resolve_about_option(run, err);
+    return expand_about_testimony_id(run, err);
 }
 
 static sl_rc create_draft(struct add_run *run, struct sl_testimony_draft *draft, struct sl_err *err)
@@ -158,8 +159,8 @@ static sl_rc submit_draft(struct add_run *run, struct sl_testimony_draft *draft,
 
 /* One saved chat may contain the encrypted testimonies of several people. Each is submitted
  * separately, because each needs its own consent. */
-static sl_rc submit_all_in_message(struct add_run *run, struct sl_testimony_draft *draft,
-                                   struct sl_err *err)
+static sl_rc submit_each_testimony_in_message(struct add_run *run, struct sl_testimony_draft *draft,
+                                              struct sl_err *err)
 {
     SL_TRY(submit_draft(run, draft, err));
     for (size_t index = 1; draft->mail.len > 0; index++) {
@@ -185,7 +186,7 @@ static sl_rc submit_encrypted_file(struct add_run *run, const char *path, struct
 
     SL_TRY(create_draft(run, &draft, err));
     SL_TRY(sl_testimony_import_file(&draft, path, err));
-    return submit_all_in_message(run, &draft, err);
+    return submit_each_testimony_in_message(run, &draft, err);
 }
 
 /* All unencrypted inputs are read before any is submitted, so an error in one of them leaves no
@@ -204,7 +205,7 @@ static sl_rc submit_plain_inputs(struct add_run *run, const bool *encrypted, str
     }
     if (run->job->file_count == 0)
         SL_TRY(sl_testimony_draft_add_input(&draft, "-", err));
-    return has_input ? submit_all_in_message(run, &draft, err) : SL_OK;
+    return has_input ? submit_each_testimony_in_message(run, &draft, err) : SL_OK;
 }
 
 /* Submits the inputs as one or more testimonies. */
@@ -225,7 +226,7 @@ sl_rc sl_record_tell(struct sl *sl, const struct sl_record_add *job, sl_record_e
         encrypted[i] = sl_testimony_is_encrypted_file(sl, job->files[i]);
         any_plain |= !encrypted[i] && !sl_stream_is_stdio_path(job->files[i]);
     }
-    SL_TRY(open_and_resolve_options(&run, any_plain, err));
+    SL_TRY(open_and_choose_reader_and_locker(&run, any_plain, err));
     SL_TRY(submit_plain_inputs(&run, encrypted, err));
     for (size_t i = 0; i < job->file_count; i++)
         if (encrypted[i])

@@ -50,7 +50,7 @@ static sl_rc unlock_file_key(void *self, struct sl_view header, struct sl_age_ke
     return sl_age_header_unwrap_key(header, &fetch->identity, 1, key, err);
 }
 
-static sl_rc on_file_begin(void *ctx, uint64_t bytes, struct sl_err *err)
+static sl_rc begin_attachment_output(void *ctx, uint64_t bytes, struct sl_err *err)
 {
     struct attachment_fetch *fetch = ctx;
     uint64_t plain_bytes = sl_view_number(sl_testimony_get_field(&fetch->file->content, "bytes"));
@@ -68,7 +68,7 @@ static sl_rc hash_and_write_plaintext(struct attachment_fetch *fetch, struct sl_
     return fetch->output != NULL ? sl_export_output_write(fetch->output, bytes, err) : SL_OK;
 }
 
-static sl_rc on_file_bytes(void *ctx, struct sl_view bytes, struct sl_err *err)
+static sl_rc write_attachment_bytes(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
     struct attachment_fetch *fetch = ctx;
 
@@ -113,9 +113,11 @@ static sl_rc init_attachment_fetch(struct attachment_fetch *fetch, const struct 
     return sl_age_reader_new(&key_provider, &fetch->reader, err);
 }
 
-static sl_rc fetch_from_roll(struct sl_testimony_record *record,
-                             const struct sl_testimony_entry *file, const struct sl_roll *roll,
-                             struct sl_export_output *output, const char *name, struct sl_err *err)
+static sl_rc fetch_and_verify_attachment(struct sl_testimony_record *record,
+                                         const struct sl_testimony_entry *file,
+                                         const struct sl_roll *roll,
+                                         struct sl_export_output *output, const char *name,
+                                         struct sl_err *err)
 {
     AUTO_ATTACHMENT_FETCH fetch = { .output = output, .name = name, .file = file };
     char path[SL_ATTACHMENT_NAME_TEXT + 4];
@@ -127,8 +129,8 @@ static sl_rc fetch_from_roll(struct sl_testimony_record *record,
         memcpy(path + strlen(path), ".age", sizeof ".age");
     SL_TRY(init_attachment_fetch(&fetch, record->prod.vault, err));
     const struct sl_restore_sink sink = { .ctx = &fetch,
-                                          .begin = on_file_begin,
-                                          .put = on_file_bytes };
+                                          .begin = begin_attachment_output,
+                                          .put = write_attachment_bytes };
     const struct sl_restore_args args = { .os = record->journal->os,
                                           .reporter = &record->prod.reporter,
                                           .vault = record->prod.vault,
@@ -158,16 +160,16 @@ sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
 
     for (size_t nth = 1;
          found && sl_testimony_find_attachment_roll(record->journal, file, nth, &next) &&
-         fetch_from_roll(record, file, &roll, NULL, name, NULL) != SL_OK;
+         fetch_and_verify_attachment(record, file, &roll, NULL, name, NULL) != SL_OK;
          nth++)
         roll = next;
-    SL_TRY(sl_journal_status(record->journal, err));
+    SL_TRY(sl_journal_io_status(record->journal, err));
     if (!found)
         return sl_fail(err, SL_E_MISSING,
                        _("the attached file '%s' was not uploaded with its testimony, or is in a "
                          "locker that is locked here"),
                        name);
-    return fetch_from_roll(record, file, &roll, output, name, err);
+    return fetch_and_verify_attachment(record, file, &roll, output, name, err);
 }
 
 /* The entry's writer chose the name and may be hostile. Only NUMBER.EXTENSION is accepted, so that

@@ -138,8 +138,8 @@ static bool id_list_contains_review(struct sl_view after, const struct sl_consen
 
 /* A review replaces exactly the reviews that its field "after" lists, and only if its sequence
  * number follows theirs (TELL-8). */
-static void replace_listed_reviews(struct sl_consent_reviews *reviews,
-                                   struct sl_consent_review *review)
+static void mark_listed_reviews_replaced(struct sl_consent_reviews *reviews,
+                                         struct sl_consent_review *review)
 {
     const struct sl_view after = sl_testimony_get_field(&review->item->content, "after");
     const unsigned consent = get_allowed_consent(review->item);
@@ -164,8 +164,8 @@ static void replace_listed_reviews(struct sl_consent_reviews *reviews,
 /* A review with only a sequence number replaces those with lower numbers (TELL-9). Nothing shows
  * which of them its writer saw, so it never replaces a withdrawal that lists its own
  * predecessors. */
-static void replace_earlier_reviews(struct sl_consent_reviews *reviews,
-                                    struct sl_consent_review *review)
+static void mark_earlier_reviews_replaced(struct sl_consent_reviews *reviews,
+                                          struct sl_consent_review *review)
 {
     review->in_sequence = review->sequence == 1;
     for (const struct sl_consent_review *old = reviews->at; old < review; old++)
@@ -186,8 +186,8 @@ sl_rc sl_consent_get_current_reviews(const struct sl_testimony_entries *entries,
         if (can_only_restrict_consent(review->item))
             review->withdraws = true;
         else
-            (has_only_sequence_number(review) ? replace_earlier_reviews
-                                              : replace_listed_reviews)(ret, review);
+            (has_only_sequence_number(review) ? mark_earlier_reviews_replaced
+                                              : mark_listed_reviews_replaced)(ret, review);
     }
     for (size_t i = 0; i < ret->count; i++)
         if (!ret->at[i].replaced)
@@ -264,7 +264,7 @@ find_untrusted_withdrawal(const struct sl_testimony_entries *entries,
 {
     for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
          item++)
-        if (sl_decision_is_applicable(item->entry) && item->decision == decision &&
+        if (sl_decision_is_by_untrusted_key(item->entry) && item->decision == decision &&
             is_review_of(item, testimony->submission) &&
             (testimony->consent & consent & ~get_allowed_consent(item)) != 0 &&
             !is_superseded(entries, testimony->submission, item))
@@ -278,9 +278,9 @@ static const char *get_author_name(const struct sl_testimony_entry *item)
                                                  : _("unknown key");
 }
 
-sl_rc sl_consent_check_undecided(const struct sl_testimony_entries *entries,
-                                 const struct sl_testimony_item *testimony, unsigned consent,
-                                 struct sl_err *err)
+sl_rc sl_consent_fail_if_undecided(const struct sl_testimony_entries *entries,
+                                   const struct sl_testimony_item *testimony, unsigned consent,
+                                   struct sl_err *err)
 {
     const struct sl_testimony_entry *item =
         find_untrusted_withdrawal(entries, testimony, consent, SL_UNDECIDED);
@@ -289,7 +289,7 @@ sl_rc sl_consent_check_undecided(const struct sl_testimony_entries *entries,
     if (item == NULL)
         return SL_OK;
     sl_decision_format_id(item->entry->fields->hash, id);
-    return sl_fail_kind(
+    return sl_set_error_kind(
         err,
         sl_fail(err, SL_E_REFUSED,
                 _("testimony %.12s is held back: '%s' withdrew consent, with a key that is "

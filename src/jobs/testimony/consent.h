@@ -48,9 +48,9 @@ bool sl_consent_is_withdrawal(const struct sl_testimony_item *testimony, unsigne
 
 /* SL_E_REFUSED, with advice: a revoked or unknown key withdrew some of `consent`, and the
  * administrator has not decided whether that counts. */
-sl_rc sl_consent_check_undecided(const struct sl_testimony_entries *entries,
-                                 const struct sl_testimony_item *testimony, unsigned consent,
-                                 struct sl_err *err);
+sl_rc sl_consent_fail_if_undecided(const struct sl_testimony_entries *entries,
+                                   const struct sl_testimony_item *testimony, unsigned consent,
+                                   struct sl_err *err);
 /* Warn if such a withdrawal was rejected: the administrator may have rejected all work of its key
  * without seeing it. */
 void sl_consent_warn_if_rejected(struct sl *sl, const struct sl_testimony_entries *entries,

@@ -70,8 +70,8 @@ static sl_rc check_undecided_withdrawal(const struct exporter *e,
 {
     const unsigned fund = SL_CONSENT_FUND | (e->job->files ? SL_CONSENT_FILES : 0u);
 
-    return sl_consent_check_undecided(&e->record.entries, testimony,
-                                      e->job->court ? SL_CONSENT_COURT : fund, err);
+    return sl_consent_fail_if_undecided(&e->record.entries, testimony,
+                                        e->job->court ? SL_CONSENT_COURT : fund, err);
 }
 
 static bool is_selected(const struct exporter *e, const struct sl_testimony_item *testimony)
@@ -82,7 +82,7 @@ static bool is_selected(const struct exporter *e, const struct sl_testimony_item
     return false;
 }
 
-static sl_rc select_by_ids(struct exporter *e, struct sl_err *err)
+static sl_rc select_by_ids_requiring_consent(struct exporter *e, struct sl_err *err)
 {
     const struct sl_record_export *job = e->job;
 
@@ -129,21 +129,21 @@ static sl_rc select_all_with_consent(struct exporter *e, struct sl_err *err)
     if (first_blocked == NULL || check_undecided_withdrawal(e, first_blocked, &cause) == SL_OK)
         return SL_OK;
     if (e->count == 0)
-        return sl_fail_kind(
+        return sl_set_error_kind(
             err, sl_fail(err, SL_E_REFUSED, _("nothing can be exported yet: %s"), cause.text),
             "undecided");
     sl_log(e->sl, SL_SAY_WARNING, "%s", cause.text);
     return SL_OK;
 }
 
-static sl_rc select_testimonies(struct exporter *e, struct sl_err *err)
+static sl_rc select_testimonies_with_consent(struct exporter *e, struct sl_err *err)
 {
     const struct sl_testimony_list *list = &e->record.testimonies;
 
     e->selected = calloc(list->count + 1, sizeof *e->selected);
     SL_TRY(sl_check_alloc(e->selected, err));
     if (e->job->id_count > 0)
-        return select_by_ids(e, err);
+        return select_by_ids_requiring_consent(e, err);
     if (e->record.entries.locked_count > 0)
         sl_log(e->sl, SL_SAY_WARNING,
                _("some testimonies cannot be read in this key folder, and are not exported\n"
@@ -192,7 +192,7 @@ static bool has_unreviewed_addition(const struct exporter *e,
 /* Sorts by verified timestamp, so that a statement from March comes before its denial from June.
  * Ties are sorted by the date of the event, and then by submission. Items without a date come
  * last. */
-static int compare_by_date(const void *a, const void *b)
+static int compare_by_timestamp_then_event(const void *a, const void *b)
 {
     const struct export_item *x = a, *y = b;
     const char *day[] = { x->view.line.as.date, y->view.line.as.date };
@@ -210,8 +210,8 @@ static int compare_by_date(const void *a, const void *b)
 
 /* A funder gets only the summary, with the summary's own timestamp. The original text's timestamp
  * could be used to identify that text. */
-static sl_rc find_item_timestamp(const struct exporter *e, struct export_item *item,
-                                 struct sl_err *err)
+static sl_rc find_text_or_summary_timestamp(const struct exporter *e, struct export_item *item,
+                                            struct sl_err *err)
 {
     struct sl_timestamps_hashes hashes;
     int64_t unverified_time = e->job->court ? item->view.line.dated_unchecked : 0;
@@ -230,14 +230,14 @@ static sl_rc find_item_timestamp(const struct exporter *e, struct export_item *i
     return SL_OK;
 }
 
-static sl_rc sort_and_describe_items(struct exporter *e, struct sl_err *err)
+static sl_rc sort_and_describe_testimonies(struct exporter *e, struct sl_err *err)
 {
     for (size_t i = 0; i < e->count; i++) {
         SL_TRY(sl_testimony_make_public_view(&e->record, e->selected[i].testimony,
                                              &e->selected[i].view, err));
-        SL_TRY(find_item_timestamp(e, &e->selected[i], err));
+        SL_TRY(find_text_or_summary_timestamp(e, &e->selected[i], err));
     }
-    qsort(e->selected, e->count, sizeof *e->selected, compare_by_date);
+    qsort(e->selected, e->count, sizeof *e->selected, compare_by_timestamp_then_event);
     e->view_items = calloc(e->count + 1, sizeof *e->view_items);
     SL_TRY(sl_check_alloc(e->view_items, err));
     for (size_t i = 0; i < e->count; i++) {
@@ -257,8 +257,8 @@ static sl_rc sort_and_describe_items(struct exporter *e, struct sl_err *err)
 
 /* ---- Writing the export ---- */
 
-static sl_rc write_attachments(struct exporter *e, struct sl_export_output *output, size_t i,
-                               struct sl_err *err)
+static sl_rc write_attachments_with_proofs(struct exporter *e, struct sl_export_output *output,
+                                           size_t i, struct sl_err *err)
 {
     const struct sl_testimony_item *testimony = e->selected[i].testimony;
     char name[SL_ATTACHMENT_NAME_TEXT], path[SL_ATTACHMENT_NAME_TEXT + 24];
@@ -269,7 +269,7 @@ static sl_rc write_attachments(struct exporter *e, struct sl_export_output *outp
                            _("a file attached to this testimony has an invalid name"));
         (void)snprintf(path, sizeof path, "%zu/%s", i + 1, name);
         SL_TRY(sl_testimony_fetch_attachment(&e->record, testimony->files[k], output, path, err));
-        SL_TRY(sl_export_proofs_write_item(&e->proofs, testimony->files[k], path, err));
+        SL_TRY(sl_export_proofs_write_if_timestamped(&e->proofs, testimony->files[k], path, err));
         e->result->files++;
     }
     return SL_OK;
@@ -328,15 +328,15 @@ static sl_rc write_text_with_proof(struct exporter *e, struct sl_export_output *
     (void)snprintf(path, sizeof path, "%zu/text.txt", i + 1);
     SL_TRY(sl_export_output_add_file(output, path, sl_buf_view(&text), err));
     (void)snprintf(path, sizeof path, "%zu/text", i + 1);
-    return sl_export_proofs_write_item(
+    return sl_export_proofs_write_if_timestamped(
         &e->proofs, e->job->court ? testimony->submission : testimony->review, path, err);
 }
 
 typedef sl_rc render_view_fn(const struct sl_export_views *views, struct sl_buf *out,
                              struct sl_err *err);
 
-static sl_rc write_view_file(struct exporter *e, struct sl_export_output *output, const char *name,
-                             render_view_fn *render, struct sl_err *err)
+static sl_rc render_file_into_export(struct exporter *e, struct sl_export_output *output,
+                                     const char *name, render_view_fn *render, struct sl_err *err)
 {
     const struct sl_export_views views = { e->view_items, e->count, e->job->court,
                                            !e->coverage.complete };
@@ -351,14 +351,15 @@ static sl_rc write_export(struct exporter *e, struct sl_export_output *output, s
 {
     for (size_t i = 0; i < e->count; i++) {
         SL_TRY(write_text_with_proof(e, output, i, err));
-        SL_TRY(e->job->court ? write_attachments(e, output, i, err)
+        SL_TRY(e->job->court ? write_attachments_with_proofs(e, output, i, err)
                              : write_scrubbed_attachments(e, output, i, err));
     }
-    SL_TRY(sl_export_proofs_finish(e->sl, &e->proofs, err));
+    SL_TRY(sl_export_proofs_write_timestamps(e->sl, &e->proofs, err));
     if (!e->coverage.complete)
-        SL_TRY(write_view_file(e, output, "incomplete.txt", sl_export_view_write_notice, err));
-    SL_TRY(write_view_file(e, output, "table.csv", sl_export_view_write_csv, err));
-    SL_TRY(write_view_file(e, output, "index.html", sl_export_view_write_html, err));
+        SL_TRY(render_file_into_export(e, output, "incomplete.txt", sl_export_view_write_incomplete,
+                                       err));
+    SL_TRY(render_file_into_export(e, output, "table.csv", sl_export_view_write_csv, err));
+    SL_TRY(render_file_into_export(e, output, "index.html", sl_export_view_write_html, err));
     return sl_export_output_finish(output, err);
 }
 
@@ -390,13 +391,13 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
     *ret = (struct sl_record_exported){ 0 };
     SL_TRY(check_export_options(sl, job, err));
     SL_TRY(sl_testimony_record_load(sl, &job->at, &e.record, err));
-    SL_TRY(sl_majority_check_for_export(sl, &e.record, job->incomplete, &e.coverage, err));
+    SL_TRY(sl_majority_require_keepers_read(sl, &e.record, job->incomplete, &e.coverage, err));
     ret->silent = e.coverage.keepers - e.coverage.answered;
     ret->incomplete = !e.coverage.complete;
-    SL_TRY(select_testimonies(&e, err));
+    SL_TRY(select_testimonies_with_consent(&e, err));
     for (size_t i = 0; i < e.count; i++)
         sl_consent_warn_if_rejected(sl, &e.record.entries, e.selected[i].testimony);
-    SL_TRY(sort_and_describe_items(&e, err));
+    SL_TRY(sort_and_describe_testimonies(&e, err));
     SL_TRY(sl_export_proofs_init(&e.record, &output, job->court, &e.proofs, err));
     const struct sl_production_state state =
         sl_production_state_of(&e.record.prod, e.record.journal);

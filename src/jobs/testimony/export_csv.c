@@ -36,22 +36,23 @@ static bool starts_like_formula(const char *text)
     return false;
 }
 
-static void put_escaped(struct sl_writer *writer, const char *text, enum sl_csv_kind kind)
+static void put_csv_escaped(struct sl_writer *writer, const char *text, enum sl_csv_kind kind)
 {
     if (writer->rc == SL_OK)
         writer->rc = sl_csv_append_escaped(writer->out, sl_view_of(text), kind, writer->err);
 }
 
-static void put_quoted(struct sl_writer *writer, const char *text, enum sl_csv_kind kind)
+static void put_quoted_without_formula(struct sl_writer *writer, const char *text,
+                                       enum sl_csv_kind kind)
 {
     put_raw(writer, starts_like_formula(text) ? "\" " : "\"");
-    put_escaped(writer, text, kind);
+    put_csv_escaped(writer, text, kind);
     put_raw(writer, "\"");
 }
 
-static void put_cell(struct sl_writer *writer, const char *text)
+static void put_csv_cell_and_comma(struct sl_writer *writer, const char *text)
 {
-    put_quoted(writer, text, SL_CSV_NAME);
+    put_quoted_without_formula(writer, text, SL_CSV_NAME);
     put_raw(writer, ",");
 }
 
@@ -74,12 +75,12 @@ static void put_attachment_cells(struct sl_writer *writer, const struct sl_expor
     for (size_t i = 0; i < line->file_count; i++) {
         (void)snprintf(text, sizeof text, "%s%s%u/%.32s", i > 0 ? "|" : "",
                        SL_EXPORT_FILES_PREFIX(views->for_court), number, line->files[i].name);
-        put_escaped(writer, text, SL_CSV_NAME);
+        put_csv_escaped(writer, text, SL_CSV_NAME);
     }
     put_raw(writer, "\",\"");
     for (size_t i = 0; views->for_court && i < line->file_count; i++) {
         put_raw(writer, i > 0 ? "|" : "");
-        put_escaped(writer, line->files[i].sha256, SL_CSV_NAME);
+        put_csv_escaped(writer, line->files[i].sha256, SL_CSV_NAME);
     }
     put_raw(writer, "\"");
 }
@@ -92,9 +93,9 @@ static void put_title_cell(struct sl_writer *writer, unsigned number, const char
     put_raw(writer, "\"");
     put_number_unless_zero(writer, number);
     put_raw(writer, ". ");
-    put_escaped(writer, act[0] != '\0' ? act : _("What happened"), SL_CSV_NAME);
+    put_csv_escaped(writer, act[0] != '\0' ? act : _("What happened"), SL_CSV_NAME);
     put_raw(writer, date[0] != '\0' ? " - " : "");
-    put_escaped(writer, date, SL_CSV_NAME);
+    put_csv_escaped(writer, date, SL_CSV_NAME);
     put_raw(writer, "\",");
 }
 
@@ -118,17 +119,18 @@ sl_rc sl_export_view_write_csv(const struct sl_export_views *views, struct sl_bu
     for (size_t i = 0; i < views->count; i++) {
         const struct sl_record_line *line = views->items[i].line;
         const char *code = "";
-        const char *act = sl_export_view_describe_abuse(line->as.act, &code);
+        const char *act = sl_export_view_abuse_text_and_code(line->as.act, &code);
         sl_record_solar(line->as.date, solar);
         put_number_unless_zero(&writer, (unsigned)i + 1);
         put_raw(&writer, ",");
-        put_cell(&writer, line->as.date);
-        put_cell(&writer, line->as.until);
-        put_cell(&writer, solar);
-        put_cell(&writer, act);
-        put_cell(&writer, code);
-        put_cell(&writer, line->as.who);
-        put_quoted(&writer, views->for_court ? line->text : line->as.summary, SL_CSV_PROSE);
+        put_csv_cell_and_comma(&writer, line->as.date);
+        put_csv_cell_and_comma(&writer, line->as.until);
+        put_csv_cell_and_comma(&writer, solar);
+        put_csv_cell_and_comma(&writer, act);
+        put_csv_cell_and_comma(&writer, code);
+        put_csv_cell_and_comma(&writer, line->as.who);
+        put_quoted_without_formula(&writer, views->for_court ? line->text : line->as.summary,
+                                   SL_CSV_PROSE);
         put_raw(&writer, ",");
         put_number_unless_zero(&writer, views->items[i].adds_to);
         put_raw(&writer, ",");
@@ -137,7 +139,7 @@ sl_rc sl_export_view_write_csv(const struct sl_export_views *views, struct sl_bu
         put_timestamp_dates(&writer, &views->items[i]);
         put_raw(&writer, ",");
         put_title_cell(&writer, (unsigned)i + 1, act, line->as.date);
-        put_quoted(&writer, line->as.summary, SL_CSV_PROSE);
+        put_quoted_without_formula(&writer, line->as.summary, SL_CSV_PROSE);
         put_raw(&writer, "\r\n");
     }
     return sl_writer_finish(&writer);

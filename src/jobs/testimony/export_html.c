@@ -21,7 +21,7 @@ static const char HTML_HEAD[] =
     "img{max-width:100%;max-height:24em}small{word-break:break-all;color:#444}\n"
     "</style>\n";
 
-const char *sl_export_view_describe_abuse(const char *act_name, const char **code)
+const char *sl_export_view_abuse_text_and_code(const char *act_name, const char **code)
 {
     struct sl_record_act act;
 
@@ -39,7 +39,7 @@ static void put_raw(struct sl_writer *writer, const char *text)
     sl_writer_view(writer, sl_view_of(text));
 }
 
-static void put_escaped(struct sl_writer *writer, const char *text)
+static void put_html_escaped(struct sl_writer *writer, const char *text)
 {
     for (; *text != '\0'; text++) {
         const char *entity = *text == '<'   ? "&lt;"
@@ -53,12 +53,12 @@ static void put_escaped(struct sl_writer *writer, const char *text)
     }
 }
 
-static void put_paragraph(struct sl_writer *writer, const char *text)
+static void put_html_paragraph(struct sl_writer *writer, const char *text)
 {
     if (text[0] == '\0')
         return;
     put_raw(writer, "<p dir=\"auto\">");
-    put_escaped(writer, text);
+    put_html_escaped(writer, text);
     put_raw(writer, "</p>\n");
 }
 
@@ -71,7 +71,7 @@ static void put_event_dates(struct sl_writer *writer, const struct sl_record_sor
     sl_record_solar(review->date, solar);
     (void)snprintf(text, sizeof text, "%s%s%s (%s)", review->date,
                    review->until[0] != '\0' ? " - " : "", review->until, solar);
-    put_paragraph(writer, text);
+    put_html_paragraph(writer, text);
 }
 
 static bool has_image_extension(const char *name)
@@ -97,34 +97,34 @@ static void put_attachment_links(struct sl_writer *writer, const struct sl_expor
         (void)snprintf(path, sizeof path, "%s%u/%.32s", SL_EXPORT_FILES_PREFIX(views->for_court),
                        number, f->name);
         put_raw(writer, "<p><a href=\"");
-        put_escaped(writer, path);
+        put_html_escaped(writer, path);
         put_raw(writer, "\">");
-        put_escaped(writer, path);
+        put_html_escaped(writer, path);
         put_raw(writer, "</a> ");
         put_raw(writer, sl_amount_format(f->bytes).text);
         put_raw(writer, views->for_court ? "<br><small>SHA-256 " : "<small>");
-        put_escaped(writer, f->sha256);
+        put_html_escaped(writer, f->sha256);
         put_raw(writer, "</small></p>\n");
         if (!has_image_extension(f->name))
             continue;
         put_raw(writer, "<img alt=\"\" src=\"");
-        put_escaped(writer, path);
+        put_html_escaped(writer, path);
         put_raw(writer, "\">\n");
     }
 }
 
 /* A court gets the summary too, because a lawyer may not know the author's language. The labels
  * prevent it from being mistaken for the testimony. */
-static void put_summary(struct sl_writer *writer, const struct sl_record_line *line)
+static void put_reviewer_summary_html(struct sl_writer *writer, const struct sl_record_line *line)
 {
     if (line->as.summary[0] == '\0')
         return;
-    put_paragraph(writer, _("Summary by the person who reviewed this testimony:"));
+    put_html_paragraph(writer, _("Summary by the person who reviewed this testimony:"));
     put_raw(writer, "<div class=\"text\">");
-    put_paragraph(writer, line->as.summary);
+    put_html_paragraph(writer, line->as.summary);
     put_raw(writer, "</div>\n");
     if (line->text[0] != '\0')
-        put_paragraph(writer, _("In the author's own words:"));
+        put_html_paragraph(writer, _("In the author's own words:"));
 }
 
 static void put_testimony_section(struct sl_writer *writer, const struct sl_export_views *views,
@@ -136,51 +136,51 @@ static void put_testimony_section(struct sl_writer *writer, const struct sl_expo
 
     (void)snprintf(text, sizeof text, "<section><h2>%zu. ", i + 1);
     put_raw(writer, text);
-    put_escaped(writer, sl_export_view_describe_abuse(line->as.act, &code));
+    put_html_escaped(writer, sl_export_view_abuse_text_and_code(line->as.act, &code));
     put_raw(writer, "</h2>\n");
     put_event_dates(writer, &line->as);
-    put_paragraph(writer, line->as.who);
+    put_html_paragraph(writer, line->as.who);
     if (views->items[i].adds_to > 0) {
         (void)snprintf(text, sizeof text, _("This testimony adds to testimony number %u."),
                        views->items[i].adds_to);
-        put_paragraph(writer, text);
+        put_html_paragraph(writer, text);
     }
     if (views->items[i].amended)
-        put_paragraph(writer,
-                      _("There is a later addition or correction to this text. It has not been "
-                        "reviewed yet, and is not shown here."));
+        put_html_paragraph(
+            writer, _("There is a later addition or correction to this text. It has not been "
+                      "reviewed yet, and is not shown here."));
     if (views->for_court)
-        put_summary(writer, line);
+        put_reviewer_summary_html(writer, line);
     put_raw(writer, "<div class=\"text\">");
-    put_paragraph(writer, views->for_court ? line->text : line->as.summary);
+    put_html_paragraph(writer, views->for_court ? line->text : line->as.summary);
     put_raw(writer, "</div>\n");
     put_attachment_links(writer, views, (unsigned)i + 1);
     if (views->items[i].unverified_day[0] != '\0') {
         (void)snprintf(text, sizeof text,
                        _("The date %s could not be checked: a root certificate was not trusted."),
                        views->items[i].unverified_day);
-        put_paragraph(writer, text);
+        put_html_paragraph(writer, text);
     }
     if (views->items[i].verified_day[0] != '\0') {
         (void)snprintf(text, sizeof text,
                        _("Two timestamp authorities certify that this testimony existed by %s."),
                        views->items[i].verified_day);
-        put_paragraph(writer, text);
+        put_html_paragraph(writer, text);
     }
     put_raw(writer, "</section>\n");
 }
 
-static const char *incomplete_notice(void)
+static const char *incomplete_export_notice(void)
 {
     return _("This export is incomplete: some of the stored data could not be read. An author may "
              "have withdrawn consent, or corrected a text. Ask the sender before you use it.");
 }
 
-sl_rc sl_export_view_write_notice(const struct sl_export_views *views, struct sl_buf *out,
-                                  struct sl_err *err)
+sl_rc sl_export_view_write_incomplete(const struct sl_export_views *views, struct sl_buf *out,
+                                      struct sl_err *err)
 {
     (void)views;
-    SL_TRY(sl_buf_put(out, sl_view_of(incomplete_notice()), err));
+    SL_TRY(sl_buf_put(out, sl_view_of(incomplete_export_notice()), err));
     return sl_buf_put(out, sl_view_of("\n"), err);
 }
 
@@ -192,27 +192,27 @@ sl_rc sl_export_view_write_html(const struct sl_export_views *views, struct sl_b
 
     put_raw(&writer, HTML_HEAD);
     put_raw(&writer, "<title>");
-    put_escaped(&writer, _("What happened"));
+    put_html_escaped(&writer, _("What happened"));
     put_raw(&writer, "</title></head><body>\n<h1>");
-    put_escaped(&writer, _("What happened"));
+    put_html_escaped(&writer, _("What happened"));
     put_raw(&writer, "</h1>\n");
-    put_paragraph(&writer, views->incomplete ? incomplete_notice() : "");
-    put_paragraph(&writer,
-                  views->for_court
-                      ? _("These are the witnesses' own words. Names are aliases. Dates are "
-                          "given in two calendars.")
-                      : _("These are summaries, shown with the consent of the people that they "
-                          "are about. Names are aliases. Dates are given in two calendars."));
+    put_html_paragraph(&writer, views->incomplete ? incomplete_export_notice() : "");
+    put_html_paragraph(
+        &writer, views->for_court
+                     ? _("These are the witnesses' own words. Names are aliases. Dates are "
+                         "given in two calendars.")
+                     : _("These are summaries, shown with the consent of the people that they "
+                         "are about. Names are aliases. Dates are given in two calendars."));
     for (size_t i = 0; i < views->count; i++) {
         put_testimony_section(&writer, views, i);
         any_timestamp |=
             views->items[i].verified_day[0] != '\0' || views->items[i].unverified_day[0] != '\0';
     }
     if (any_timestamp)
-        put_paragraph(&writer,
-                      _("This page is not proof. To verify the files next to it, run check.sh. A "
-                        "timestamp proves that a text existed by that date. It does not prove that "
-                        "the text is true, or that no other text was written."));
+        put_html_paragraph(
+            &writer, _("This page is not proof. To verify the files next to it, run check.sh. A "
+                       "timestamp proves that a text existed by that date. It does not prove that "
+                       "the text is true, or that no other text was written."));
     put_raw(&writer, "</body></html>\n");
     return sl_writer_finish(&writer);
 }

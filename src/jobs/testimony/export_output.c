@@ -44,7 +44,7 @@ sl_rc sl_export_output_open_folder(struct sl *sl, const char *dir, bool must_be_
                                    struct sl_export_output *ret, struct sl_err *err)
 {
     *ret = (struct sl_export_output){ .sl = sl, .dir = dir, .out.fd = -1 };
-    SL_TRY(sl_windows_check_private_path(sl_context_os(sl), dir, err));
+    SL_TRY(sl_windows_check_not_cloud_synced(sl_context_os(sl), dir, err));
     return make_folder(sl, dir, must_be_new, err);
 }
 
@@ -62,7 +62,7 @@ sl_rc sl_export_output_open_archive(struct sl *sl, const struct sl_production_st
     SL_TRY(sl_file_read_contact(sl, contact_path, &contact, err));
     SL_TRY(sl_recipient_check_not_revoked(sl, state, contact.contact.sign_key, err));
     SL_TRY(sl_file_must_be_new(sl, path, err));
-    SL_TRY(sl_stream_out_prepare(sl, path, false, &ret->out, err));
+    SL_TRY(sl_stream_out_init_and_check_path(sl, path, false, &ret->out, err));
     SL_TRY(sl_stream_out_open(sl, &ret->out, err));
     SL_TRY(sl_age_header_create(&contact.contact.recipient, 1, &header, &key, err));
     sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, false, &ret->writer, err);
@@ -112,7 +112,7 @@ static sl_rc create_file_in_folder(struct sl_export_output *output, const char *
     if ((size_t)snprintf(path, sizeof path, "%s/%s", output->dir, name) >= sizeof path)
         return sl_fail(err, SL_E_USAGE, _("the path of the folder is too long"));
     SL_TRY(sl_file_must_be_new(output->sl, path, err));
-    SL_TRY(sl_stream_out_prepare(output->sl, path, false, &output->out, err));
+    SL_TRY(sl_stream_out_init_and_check_path(output->sl, path, false, &output->out, err));
     output->out.private = true;
     return sl_stream_out_open(output->sl, &output->out, err);
 }
@@ -150,7 +150,7 @@ sl_rc sl_export_output_end_file(struct sl_export_output *output, struct sl_err *
     if (output->writer != NULL)
         return encrypt_and_write(output, (struct sl_view){ zeros, sl_tar_padding(output->bytes) },
                                  err);
-    SL_TRY(sl_stream_out_finish(&output->out, err));
+    SL_TRY(sl_stream_out_sync_and_rename(&output->out, err));
     sl_stream_out_clear(&output->out);
     output->out = (struct sl_stream_out){ .fd = -1 };
     return SL_OK;
@@ -173,5 +173,5 @@ sl_rc sl_export_output_finish(struct sl_export_output *output, struct sl_err *er
     SL_TRY(encrypt_and_write(output, (struct sl_view){ zeros, sizeof zeros }, err));
     SL_TRY(sl_age_writer_finish(output->writer, &output->ciphertext, err));
     SL_TRY(sl_stream_out_write(output->sl, &output->out, sl_buf_view(&output->ciphertext), err));
-    return sl_stream_out_finish(&output->out, err);
+    return sl_stream_out_sync_and_rename(&output->out, err);
 }

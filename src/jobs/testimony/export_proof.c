@@ -31,10 +31,10 @@ void sl_export_proofs_clear(struct sl_export_proofs *proofs)
     *proofs = (struct sl_export_proofs){ 0 };
 }
 
-static sl_rc write_body_proof(struct sl_export_proofs *proofs,
-                              const struct sl_testimony_entry *item,
-                              const struct sl_timestamps_hashes *hashes, const char *name,
-                              struct sl_err *err)
+static sl_rc write_salt_and_body_file(struct sl_export_proofs *proofs,
+                                      const struct sl_testimony_entry *item,
+                                      const struct sl_timestamps_hashes *hashes, const char *name,
+                                      struct sl_err *err)
 {
     SL_AUTO_WIPED bytes = { 0 };
     char path[SL_ATTACHMENT_NAME_TEXT + 32];
@@ -93,9 +93,9 @@ static sl_rc write_entry_proof(struct sl_export_proofs *proofs,
     return sl_export_output_add_file(proofs->output, path, sl_buf_view(&bytes), err);
 }
 
-sl_rc sl_export_proofs_write_item(struct sl_export_proofs *proofs,
-                                  const struct sl_testimony_entry *item, const char *name,
-                                  struct sl_err *err)
+sl_rc sl_export_proofs_write_if_timestamped(struct sl_export_proofs *proofs,
+                                            const struct sl_testimony_entry *item, const char *name,
+                                            struct sl_err *err)
 {
     struct sl_export_proof_item proof = { .item = item };
     void *array = proofs->at;
@@ -112,7 +112,7 @@ sl_rc sl_export_proofs_write_item(struct sl_export_proofs *proofs,
     SL_TRY(sl_array_grow(&array, proofs->count, &proofs->capacity, sizeof *proofs->at, err));
     proofs->at = array;
     proofs->at[proofs->count++] = proof;
-    return write_body_proof(proofs, item, &proof.hashes, name, err);
+    return write_salt_and_body_file(proofs, item, &proof.hashes, name, err);
 }
 
 /* If the person who requested a timestamp could not read the text, the page of hashes has only the
@@ -147,7 +147,8 @@ static void drop_unusable_timestamp(struct sl *sl, struct sl_export_proof_item *
     proof->date.unverified = NULL;
 }
 
-static bool is_first_use_of_root(const struct sl_timestamps_entry *page, size_t reply_index)
+static bool is_first_use_of_root_certificate(const struct sl_timestamps_entry *page,
+                                             size_t reply_index)
 {
     const struct sl_buf *root = &page->replies[reply_index].root;
 
@@ -166,7 +167,7 @@ static sl_rc write_root_certificates(struct sl_export_output *output,
     size_t written = 0;
 
     for (size_t i = 0; i < page->data.proof_count; i++) {
-        if (!is_first_use_of_root(page, i))
+        if (!is_first_use_of_root_certificate(page, i))
             continue;
         (void)snprintf(path, sizeof path, "dates/%zu/root-%zu.pem", number, ++written);
         SL_TRY(sl_export_output_add_file(output, path, sl_buf_view(&page->replies[i].root), err));
@@ -216,11 +217,12 @@ static sl_rc write_timestamp_page(struct sl_export_output *output,
     return write_root_certificates(output, page, number, err);
 }
 
-sl_rc sl_export_proofs_finish(struct sl *sl, struct sl_export_proofs *proofs, struct sl_err *err)
+sl_rc sl_export_proofs_write_timestamps(struct sl *sl, struct sl_export_proofs *proofs,
+                                        struct sl_err *err)
 {
     for (size_t i = 0; i < proofs->count; i++)
         drop_unusable_timestamp(sl, &proofs->at[i]);
-    SL_TRY(sl_export_proofs_choose_pages(sl, proofs, err));
+    SL_TRY(sl_export_proofs_choose_timestamps(sl, proofs, err));
     for (size_t i = 0; i < proofs->count; i++)
         if (needs_entry_proof(&proofs->at[i]))
             SL_TRY(write_entry_proof(proofs, proofs->at[i].item, &proofs->at[i].hashes,

@@ -32,13 +32,14 @@ sl_rc sl_export_proofs_init(struct sl_testimony_record *record, struct sl_export
 void sl_export_proofs_clear(struct sl_export_proofs *proofs);
 /* Write the proof next to the file `name` ("1/text", "1/2.jpg"). Writes nothing if the file has no
  * timestamp. */
-sl_rc sl_export_proofs_write_item(struct sl_export_proofs *proofs,
-                                  const struct sl_testimony_entry *item, const char *name,
-                                  struct sl_err *err);
+sl_rc sl_export_proofs_write_if_timestamped(struct sl_export_proofs *proofs,
+                                            const struct sl_testimony_entry *item, const char *name,
+                                            struct sl_err *err);
 /* Write the pages, the entries that they need, and the script. Warns about unverified replies. */
-sl_rc sl_export_proofs_finish(struct sl *sl, struct sl_export_proofs *proofs, struct sl_err *err);
+sl_rc sl_export_proofs_write_timestamps(struct sl *sl, struct sl_export_proofs *proofs,
+                                        struct sl_err *err);
 
 /* Fill proofs->pages so that they reveal as little as possible about other texts, and warn of what
  * they still reveal. May move a proof to another page of the same day. In export_proof_pages.c. */
-sl_rc sl_export_proofs_choose_pages(struct sl *sl, struct sl_export_proofs *proofs,
-                                    struct sl_err *err);
+sl_rc sl_export_proofs_choose_timestamps(struct sl *sl, struct sl_export_proofs *proofs,
+                                         struct sl_err *err);

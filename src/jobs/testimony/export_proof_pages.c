@@ -14,7 +14,7 @@
 
 /* Verified pages come first. A verifier uses the first page that contains a text's hash, and a
  * forged date must not hide a valid one. */
-static int compare_pages_by_time(const void *a, const void *b)
+static int compare_verified_first_then_time(const void *a, const void *b)
 {
     const struct sl_timestamps_entry *x = *(const struct sl_timestamps_entry *const *)a,
                                      *y = *(const struct sl_timestamps_entry *const *)b;
@@ -26,7 +26,8 @@ static int compare_pages_by_time(const void *a, const void *b)
     return memcmp(x->hash, y->hash, sizeof x->hash);
 }
 
-static void add_page_if_new(struct sl_export_proofs *proofs, const struct sl_timestamps_entry *page)
+static void add_timestamp_page_if_new(struct sl_export_proofs *proofs,
+                                      const struct sl_timestamps_entry *page)
 {
     size_t i = 0;
 
@@ -36,29 +37,30 @@ static void add_page_if_new(struct sl_export_proofs *proofs, const struct sl_tim
         proofs->pages[proofs->page_count++] = page;
 }
 
-static void collect_used_pages(struct sl_export_proofs *proofs)
+static void collect_used_timestamp_pages(struct sl_export_proofs *proofs)
 {
     proofs->page_count = 0;
     for (size_t i = 0; i < proofs->count; i++) {
-        add_page_if_new(proofs, proofs->at[i].date.verified);
-        add_page_if_new(proofs, proofs->at[i].date.unverified);
+        add_timestamp_page_if_new(proofs, proofs->at[i].date.verified);
+        add_timestamp_page_if_new(proofs, proofs->at[i].date.unverified);
     }
-    qsort(proofs->pages, proofs->page_count, sizeof(void *), compare_pages_by_time);
+    qsort(proofs->pages, proofs->page_count, sizeof(void *), compare_verified_first_then_time);
 }
 
 /* ---- Merging two timestamped pages of the same day ---- */
 
-static const struct sl_timestamps_entry **get_page_slot(struct sl_export_proof_item *proof,
-                                                        const struct sl_timestamps_entry *page)
+static const struct sl_timestamps_entry **
+verified_or_unverified_slot(struct sl_export_proof_item *proof,
+                            const struct sl_timestamps_entry *page)
 {
     return page->verified_time > 0 ? &proof->date.verified : &proof->date.unverified;
 }
 
 /* Returns true if the page `to` can replace `from` without changing any text's date or revealing
  * another journal entry. */
-static bool can_replace_page(struct sl_export_proofs *proofs,
-                             const struct sl_timestamps_entry *from,
-                             const struct sl_timestamps_entry *to)
+static bool same_day_page_covers_all_texts(struct sl_export_proofs *proofs,
+                                           const struct sl_timestamps_entry *from,
+                                           const struct sl_timestamps_entry *to)
 {
     if (from == to || (from->verified_time > 0) != (to->verified_time > 0) ||
         sl_timestamps_page_time(from) / DAY_S != sl_timestamps_page_time(to) / DAY_S)
@@ -67,7 +69,7 @@ static bool can_replace_page(struct sl_export_proofs *proofs,
         const struct sl_timestamps_hashes *hashes = &proofs->at[i].hashes;
         const uint8_t *line =
             sl_timestamp_page_has_line(&from->data, hashes->text) ? hashes->text : hashes->entry;
-        if (*get_page_slot(&proofs->at[i], from) == from &&
+        if (*verified_or_unverified_slot(&proofs->at[i], from) == from &&
             !sl_timestamp_page_has_line(&to->data, line))
             return false;
     }
@@ -81,11 +83,11 @@ static bool replace_with_same_day_page(struct sl_export_proofs *proofs, size_t p
     const struct sl_timestamps_entry *from = proofs->pages[page_index];
 
     for (size_t k = page_index + 1; k < proofs->page_count; k++) {
-        if (!can_replace_page(proofs, from, proofs->pages[k]))
+        if (!same_day_page_covers_all_texts(proofs, from, proofs->pages[k]))
             continue;
         for (size_t i = 0; i < proofs->count; i++)
-            if (*get_page_slot(&proofs->at[i], from) == from)
-                *get_page_slot(&proofs->at[i], from) = proofs->pages[k];
+            if (*verified_or_unverified_slot(&proofs->at[i], from) == from)
+                *verified_or_unverified_slot(&proofs->at[i], from) = proofs->pages[k];
         return true;
     }
     return false;
@@ -105,16 +107,16 @@ static int compare_line_hashes(const void *a, const void *b)
     return memcmp(x->bytes, y->bytes, sizeof x->bytes);
 }
 
-static void append_page_line(struct page_line *lines, size_t *count, const uint8_t *bytes,
-                             const uint8_t *page_hash)
+static void append_timestamped_hash(struct page_line *lines, size_t *count, const uint8_t *bytes,
+                                    const uint8_t *page_hash)
 {
     memcpy(lines[*count].bytes, bytes, SL_SHA256_BYTES);
     lines[(*count)++].page_hash = page_hash;
 }
 
 /* Counts the hashes that appear on two different pages and belong to nothing in the export. */
-static sl_rc count_shared_lines(const struct sl_export_proofs *proofs, size_t *ret,
-                                struct sl_err *err)
+static sl_rc count_unexported_repeated_hashes(const struct sl_export_proofs *proofs, size_t *ret,
+                                              struct sl_err *err)
 {
     struct page_line *lines =
         calloc(proofs->page_count * SL_TIMESTAMP_LINES + 2 * proofs->count + 1, sizeof *lines);
@@ -123,11 +125,11 @@ static sl_rc count_shared_lines(const struct sl_export_proofs *proofs, size_t *r
     SL_TRY(sl_check_alloc(lines, err));
     for (size_t i = 0; i < proofs->page_count; i++)
         for (size_t k = 0; k < SL_TIMESTAMP_LINES; k++)
-            append_page_line(lines, &count, proofs->pages[i]->data.lines[k],
-                             proofs->pages[i]->hash);
+            append_timestamped_hash(lines, &count, proofs->pages[i]->data.lines[k],
+                                    proofs->pages[i]->hash);
     for (size_t i = 0; i < proofs->count; i++) {
-        append_page_line(lines, &count, proofs->at[i].hashes.text, NULL);
-        append_page_line(lines, &count, proofs->at[i].hashes.entry, NULL);
+        append_timestamped_hash(lines, &count, proofs->at[i].hashes.text, NULL);
+        append_timestamped_hash(lines, &count, proofs->at[i].hashes.entry, NULL);
     }
     qsort(lines, count, sizeof *lines, compare_line_hashes);
     *ret = 0;
@@ -144,23 +146,23 @@ static sl_rc count_shared_lines(const struct sl_export_proofs *proofs, size_t *r
     return SL_OK;
 }
 
-sl_rc sl_export_proofs_choose_pages(struct sl *sl, struct sl_export_proofs *proofs,
-                                    struct sl_err *err)
+sl_rc sl_export_proofs_choose_timestamps(struct sl *sl, struct sl_export_proofs *proofs,
+                                         struct sl_err *err)
 {
     bool dropped = false;
     size_t shared = 0;
 
-    collect_used_pages(proofs);
+    collect_used_timestamp_pages(proofs);
     for (size_t i = 0; i < proofs->page_count; i++)
         dropped |= replace_with_same_day_page(proofs, i);
     if (dropped) {
-        collect_used_pages(proofs);
+        collect_used_timestamp_pages(proofs);
         sl_log(sl, SL_SAY_INFO, "%s",
                _("some testimonies were timestamped twice on one day: only the later timestamp is "
                  "exported, because the recipient could compare the two and work out how many "
                  "other testimonies exist"));
     }
-    SL_TRY(count_shared_lines(proofs, &shared, err));
+    SL_TRY(count_unexported_repeated_hashes(proofs, &shared, err));
     if (shared > 0)
         sl_log(sl, SL_SAY_WARNING,
                _("this export reveals roughly how many other testimonies exist: its recipient can "

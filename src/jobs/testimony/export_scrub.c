@@ -42,21 +42,21 @@ static sl_rc reopen_for_reading(struct scrubber *s, size_t index, struct sl_fd *
     return file->fd >= 0 ? SL_OK : sl_fail_errno(err, _("the file's copy cannot be read"));
 }
 
-static sl_rc fetch_original(struct scrubber *s, struct sl_testimony_record *record,
-                            const struct sl_testimony_entry *file, struct sl_err *err)
+static sl_rc fetch_attachment_to_ram_file(struct scrubber *s, struct sl_testimony_record *record,
+                                          const struct sl_testimony_entry *file, struct sl_err *err)
 {
     char name[SL_ATTACHMENT_NAME_TEXT];
 
     if (!sl_testimony_attachment_name(file, name))
         return sl_fail(err, SL_E_BROKEN,
                        _("a file attached to this testimony has an invalid name"));
-    SL_TRY(sl_testimony_create_ram_file(&s->ram_files, name, &s->original.fd, err));
+    SL_TRY(sl_testimony_new_ram_attachment(&s->ram_files, name, &s->original.fd, err));
     SL_AUTO_CLEAR(export_output) output = sl_export_output_from_fd(s->sl, s->original.fd);
     SL_TRY(sl_testimony_fetch_attachment(record, file, &output, name, err));
     return reopen_for_reading(s, 0, &s->original, err);
 }
 
-static sl_rc append_to_copy(void *ctx, struct sl_view bytes, struct sl_err *err)
+static sl_rc append_to_scrubbed_copy(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
     struct scrubber *s = ctx;
 
@@ -78,17 +78,17 @@ static sl_rc make_scrubbed_copy(struct scrubber *s, const struct sl_reporter *re
                                 struct sl_media_scrub_plan *plan, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(s->sl);
-    const struct sl_media_sink sink = { s, append_to_copy, rewrite_file_header };
+    const struct sl_media_sink sink = { s, append_to_scrubbed_copy, rewrite_file_header };
 
     SL_TRY(sl_media_scrub_make_plan(os, reporter, s->original.fd,
                                     (struct sl_media_track_choice){ 0 }, plan, err));
-    SL_TRY(sl_testimony_create_ram_file(&s->ram_files, "", &s->copy.fd, err));
-    SL_TRY(sl_media_scrub_copy(os, reporter, s->original.fd, plan, &sink, NULL, err));
+    SL_TRY(sl_testimony_new_ram_attachment(&s->ram_files, "", &s->copy.fd, err));
+    SL_TRY(sl_media_scrub_reencode_file(os, reporter, s->original.fd, plan, &sink, NULL, err));
     errno = s->patch_errno;
     if (s->patch_errno != 0)
         return sl_fail_errno(err, _("cannot store the testimony in memory"));
     SL_TRY(reopen_for_reading(s, 1, &s->copy, err));
-    return sl_media_scrub_verify(os, reporter, s->copy.fd, plan->kind, err);
+    return sl_media_scrub_verify_no_metadata(os, reporter, s->copy.fd, plan->kind, err);
 }
 
 static sl_rc write_copy_to_export(struct scrubber *s, struct sl_export_output *output,
@@ -123,7 +123,7 @@ sl_rc sl_testimony_scrub_attachment(struct sl_testimony_record *record,
     struct sl_err cause = { 0 };
     char path[2 * SL_ATTACHMENT_NAME_TEXT + 32];
 
-    SL_TRY(fetch_original(&s, record, file, err));
+    SL_TRY(fetch_attachment_to_ram_file(&s, record, file, err));
     sl_rc rc = make_scrubbed_copy(&s, &record->prod.reporter, &plan, &cause);
     struct sl_view name = sl_testimony_get_field(&file->content, "name");
     if (rc == SL_E_USAGE || rc == SL_E_BROKEN) {
@@ -141,7 +141,7 @@ sl_rc sl_testimony_scrub_attachment(struct sl_testimony_record *record,
                (const char *)name.at, (const char *)file->about.at, plan.notes[i]);
     result.bytes = s.copy_bytes;
     (void)snprintf(result.name, sizeof result.name, "%u.%s", args->number,
-                   sl_media_scrub_extension(plan.kind));
+                   sl_media_scrub_output_extension(plan.kind));
     (void)snprintf(path, sizeof path, "%s/%s", args->folder, result.name);
     SL_TRY(write_copy_to_export(&s, args->output, path, err));
     *ret = result;

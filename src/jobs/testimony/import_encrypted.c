@@ -67,7 +67,8 @@ static void extractor_clear(struct extractor *extractor)
     sl_testimony_wiped_buf_clear(&extractor->text);
 }
 
-static sl_rc on_tar_file_begin(void *ctx, const char *name, uint64_t bytes, struct sl_err *err)
+static sl_rc begin_extracting_to_ram(void *ctx, const char *name, uint64_t bytes,
+                                     struct sl_err *err)
 {
     struct extractor *extractor = ctx;
 
@@ -77,10 +78,10 @@ static sl_rc on_tar_file_begin(void *ctx, const char *name, uint64_t bytes, stru
     if (extractor->in_text)
         return sl_testimony_wiped_buf_new((size_t)bytes + 1, &extractor->text, err);
     extractor->offset = 0;
-    return sl_testimony_create_ram_file(extractor->draft, name, &extractor->file.fd, err);
+    return sl_testimony_new_ram_attachment(extractor->draft, name, &extractor->file.fd, err);
 }
 
-static sl_rc on_tar_file_bytes(void *ctx, struct sl_view bytes, struct sl_err *err)
+static sl_rc store_extracted_bytes(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
     struct extractor *extractor = ctx;
 
@@ -93,7 +94,7 @@ static sl_rc on_tar_file_bytes(void *ctx, struct sl_view bytes, struct sl_err *e
     return SL_OK;
 }
 
-static sl_rc on_tar_file_end(void *ctx, struct sl_err *err)
+static sl_rc add_extracted_file_to_draft(void *ctx, struct sl_err *err)
 {
     struct extractor *extractor = ctx;
     struct sl_testimony_draft *draft = extractor->draft;
@@ -147,8 +148,8 @@ static sl_rc importer_init(struct sl_testimony_draft *draft, struct importer *im
     importer->extractor =
         (struct extractor){ .draft = draft, .file = { sl_context_os(draft->sl), -1 } };
     importer->extractor.tar.sink =
-        (struct sl_tar_reader_sink){ &importer->extractor, on_tar_file_begin, on_tar_file_bytes,
-                                     on_tar_file_end };
+        (struct sl_tar_reader_sink){ &importer->extractor, begin_extracting_to_ram,
+                                     store_extracted_bytes, add_extracted_file_to_draft };
     SL_TRY(sl_testimony_wiped_buf_new(PLAINTEXT_BYTES, &importer->plaintext, err));
     return sl_age_reader_new(&key_provider, &importer->reader, err);
 }
@@ -171,8 +172,8 @@ static sl_rc finish_import(struct importer *importer, struct sl_err *err)
                                          : sl_fail(err, SL_E_BROKEN, _("the file is empty"));
 }
 
-static sl_rc import_from_memory(struct sl_testimony_draft *draft, struct sl_view rest,
-                                struct sl_err *err)
+static sl_rc decrypt_tar_bytes_into_draft(struct sl_testimony_draft *draft, struct sl_view rest,
+                                          struct sl_err *err)
 {
     AUTO_IMPORTER importer = { 0 };
 
@@ -191,7 +192,7 @@ sl_rc sl_testimony_import_message(struct sl_testimony_draft *draft, struct sl_vi
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(text.len));
 
     SL_TRY(sl_text_extract_age_file(text, &bytes, err));
-    SL_TRY(import_from_memory(draft, sl_buf_view(&bytes), err));
+    SL_TRY(decrypt_tar_bytes_into_draft(draft, sl_buf_view(&bytes), err));
     bytes.len = 0;
     if (draft->mail.at != NULL ||
         sl_text_extract_nth_age_file(text, 1, &bytes, NULL) == SL_E_MISSING)
@@ -206,11 +207,11 @@ sl_rc sl_testimony_import_nth_block(struct sl_testimony_draft *draft, struct sl_
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(mail.len));
 
     SL_TRY(sl_text_extract_nth_age_file(mail, index, &bytes, err));
-    return import_from_memory(draft, sl_buf_view(&bytes), err);
+    return decrypt_tar_bytes_into_draft(draft, sl_buf_view(&bytes), err);
 }
 
-static sl_rc import_from_stream(struct sl_testimony_draft *draft, struct sl_stream_in *in,
-                                struct sl_err *err)
+static sl_rc decrypt_tar_stream_into_draft(struct sl_testimony_draft *draft,
+                                           struct sl_stream_in *in, struct sl_err *err)
 {
     AUTO_IMPORTER importer = { 0 };
     uint8_t chunk[4096];
@@ -239,7 +240,7 @@ sl_rc sl_testimony_import_file(struct sl_testimony_draft *draft, const char *pat
          * decoder unchanged. */
         rc = sl_testimony_import_message(draft, sl_buf_view(&text), err);
     } else {
-        rc = import_from_stream(draft, &in, err);
+        rc = decrypt_tar_stream_into_draft(draft, &in, err);
     }
     return rc == SL_OK ? rc : sl_note(err, rc, _("decrypting '%s'"), sl_printable(path).text);
 }

@@ -73,8 +73,8 @@ sl_rc sl_testimony_draft_add_input(struct sl_testimony_draft *draft, const char 
 sl_rc sl_testimony_draft_add_text(struct sl_testimony_draft *draft, struct sl_view text,
                                   const char *name, struct sl_err *err);
 /* Create an attachment in the RAM-only folder. The caller writes to *fd and closes it. */
-sl_rc sl_testimony_create_ram_file(struct sl_testimony_draft *draft, const char *file_name, int *fd,
-                                   struct sl_err *err);
+sl_rc sl_testimony_new_ram_attachment(struct sl_testimony_draft *draft, const char *file_name,
+                                      int *fd, struct sl_err *err);
 
 /* Read an attachment to get its length and hash. */
 sl_rc sl_testimony_hash_attachment(struct sl_testimony_draft *draft,

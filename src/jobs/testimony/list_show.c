@@ -34,8 +34,8 @@ sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_home_at *at,
                        _("a kit cannot read testimony\n"
                          "  a person with access must run this command with their own key folder"));
     SL_TRY(sl_production_open(sl, at, &ret->prod, err));
-    sl_received_allow(sl, &ret->prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &ret->prod, false, &ret->journal, err));
+    sl_received_allow_reading_copies(sl, &ret->prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_production_load_and_sync_journal(sl, &ret->prod, false, &ret->journal, err));
     SL_TRY(sl_testimony_keys_add_as_lockers(&ret->prod, ret->journal, NULL, err));
     SL_TRY(sl_testimony_entries_read(sl, &ret->prod, ret->journal, &ret->entries, err));
     SL_TRY(sl_testimony_list_from_entries(&ret->entries, &ret->testimonies, err));
@@ -53,7 +53,7 @@ static sl_rc report_testimony(struct sl *sl, const struct sl_testimony_record *r
     SL_AUTO_CLEAR(testimony_view) view = { 0 };
     struct sl_err cause = { 0 };
 
-    if (sl_consent_check_undecided(&record->entries, testimony, SL_CONSENT_ALL, &cause) != SL_OK)
+    if (sl_consent_fail_if_undecided(&record->entries, testimony, SL_CONSENT_ALL, &cause) != SL_OK)
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     SL_TRY(sl_testimony_make_public_view(record, testimony, &view, err));
     return callback(ctx, &view.line, err);
@@ -73,7 +73,7 @@ static sl_rc list_locked_statements(struct sl *sl, const struct sl_testimony_rec
         char name[SL_TESTIMONY_KEY_NAME_SIZE];
         if (e->trust != SL_TRUST_YES ||
             sl_testimony_key_from_entry(record->journal, e, &key, NULL) != SL_OK ||
-            sl_testimony_author_differs(record->journal, e))
+            sl_testimony_author_is_false_claim(record->journal, e))
             continue;
         sl_testimony_key_short_name(&ids, &key.locker, name);
         sl_log(sl, SL_SAY_INFO,

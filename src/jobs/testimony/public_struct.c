@@ -113,7 +113,7 @@ sl_rc sl_testimony_make_public_view(const struct sl_testimony_record *record,
     SL_TRY(sl_check_alloc(ret->files, err));
     SL_TRY(sl_testimony_wiped_buf_new(string_buffer_size(testimony), &ret->strings, err));
     describe_attachments(record, testimony, ret);
-    SL_TRY(sl_journal_status(record->journal, err));
+    SL_TRY(sl_journal_io_status(record->journal, err));
     ret->line = (struct sl_record_line){
         .id = copy_field(ret, testimony->submission, "id"),
         .about = copy_field(ret, testimony->submission, "about"),

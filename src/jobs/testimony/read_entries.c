@@ -30,7 +30,8 @@ static int find_locker_by_identity(const struct sl_vault *v, const struct sl_age
 }
 
 /* A statement has its own key, whose id is derived from the session that wrote it (TELL-3). */
-static bool has_own_key(const struct sl_journal *j, const struct sl_journal_entry *e, int locker)
+static bool is_statement_with_own_key(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                      int locker)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
     struct sl_id id;
@@ -49,9 +50,9 @@ bool sl_testimony_entry_is_about(const struct sl_testimony_entry *item,
 
 /* The fingerprint distinguishes testimonies with the same id (TELL-10). It is a keyed hash, because
  * reviews are exported and must not identify a journal entry (TELL-4). */
-static sl_rc compute_fingerprint(const struct sl_age_identity *identity,
-                                 const struct sl_journal_entry *e, char ret[SL_RECORD_ID_TEXT],
-                                 struct sl_err *err)
+static sl_rc compute_testimony_fingerprint(const struct sl_age_identity *identity,
+                                           const struct sl_journal_entry *e,
+                                           char ret[SL_RECORD_ID_TEXT], struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *key = NULL;
     uint8_t bytes[SL_ID_BYTES];
@@ -79,15 +80,15 @@ static sl_rc decrypt_testimony_entry(struct sl_production *prod, struct sl_journ
     SL_TRY(sl_testimony_wiped_buf_new(scratch.len + 1, &body, err));
     SL_TRY(sl_buf_put(&body, sl_buf_view(&scratch), err));
     SL_TRY(sl_testimony_read(sl_buf_view(&body), &ret->content, err));
-    SL_TRY(compute_fingerprint(identity, e, ret->fingerprint, err));
+    SL_TRY(compute_testimony_fingerprint(identity, e, ret->fingerprint, err));
     ret->id = sl_testimony_get_field(&ret->content, "id");
     ret->about = sl_testimony_get_field(&ret->content, "about");
     ret->kind = sl_testimony_get_field(&ret->content, "what");
     ret->entry = e;
-    ret->decision =
-        sl_decision_is_applicable(e) ? sl_decision_on_entry(j, e, e->fields->hash) : SL_UNDECIDED;
+    ret->decision = sl_decision_is_by_untrusted_key(e) ? sl_decision_on_entry(j, e, e->fields->hash)
+                                                       : SL_UNDECIDED;
     ret->locker = find_locker_by_identity(prod->vault, identity);
-    ret->has_own_key = has_own_key(j, e, ret->locker);
+    ret->has_own_key = is_statement_with_own_key(j, e, ret->locker);
     ret->body = body;
     body = (struct sl_buf){ 0 };
     return SL_OK;

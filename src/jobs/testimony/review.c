@@ -79,8 +79,9 @@ static sl_rc validate_consent(const char *consent, struct sl_err *err)
 /* Only changed fields are validated, so that a forged value or one from a newer version cannot
  * prevent a withdrawal. Consent requires that somebody has spoken with the witness; otherwise the
  * police could plant a testimony and have it published. */
-static sl_rc validate_review(const struct sl_record_sorted *previous,
-                             const struct sl_record_sorted *review, struct sl_err *err)
+static sl_rc validate_changed_review_fields(const struct sl_record_sorted *previous,
+                                            const struct sl_record_sorted *review,
+                                            struct sl_err *err)
 {
     static const char *const sources[] = { "", "self", "colleague", "public", "unheard", NULL };
 
@@ -187,9 +188,9 @@ static bool is_withdrawal_already_written(const struct sl_testimony_item *testim
            strcmp(review->summary, previous->summary) == 0;
 }
 
-static sl_rc confirm_existing_withdrawal(struct sl *sl, struct sl_testimony_record *record,
-                                         const struct sl_testimony_entry *review,
-                                         struct sl_err *err)
+static sl_rc check_majority_has_withdrawal(struct sl *sl, struct sl_testimony_record *record,
+                                           const struct sl_testimony_entry *review,
+                                           struct sl_err *err)
 {
     struct sl_majority_withdrawal written = { .count = 1 };
 
@@ -283,7 +284,7 @@ sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, stru
     struct sl_record_sorted review = *previous;
     review.may = job->may != NULL ? job->may : review.may;
     SL_TRY(job->ask(job->who, &view.line, &review, err));
-    SL_TRY(validate_review(previous, &review, err));
+    SL_TRY(validate_changed_review_fields(previous, &review, err));
     if (count > 1 &&
         !can_apply_to_all_duplicates(&record.testimonies, testimony->submission, previous, &review))
         return sl_testimony_fail_ambiguous_id(job->id, count, err);
@@ -296,7 +297,7 @@ sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, stru
         return sl_review_write(sl, &record, testimony->submission,
                                testimony->submission->fingerprint, &review, written, err);
     if (count == 1 && is_withdrawal_already_written(testimony, previous, &review))
-        return confirm_existing_withdrawal(sl, &record, testimony->review, err);
+        return check_majority_has_withdrawal(sl, &record, testimony->review, err);
     drop_long_fields(sl, previous, &review);
     return withdraw_consent(sl, &record, testimony->submission, count > 1, &review, err);
 }

@@ -56,8 +56,8 @@ struct hash_list {
 
 /* All hashes of one text go on the same page (the list of hashes that is timestamped). If they do
  * not fit, the text is counted as left for the next run. */
-static bool count_text_if_it_fits(struct timestamp_run *run, const struct hash_list *list,
-                                  size_t hash_count)
+static bool count_text_as_included_or_deferred(struct timestamp_run *run,
+                                               const struct hash_list *list, size_t hash_count)
 {
     if (list->count + hash_count > SL_TIMESTAMP_LINES) {
         run->result->left++;
@@ -82,8 +82,8 @@ static void count_unverified_timestamp(struct timestamp_run *run,
 /* Untrusted texts are included too, because a timestamp proves only that a text exists. A hash with
  * a verified timestamp is never repeated (DATED-8). An unverified timestamp may be forged, so it
  * does not prevent a new one. */
-static sl_rc add_readable_entry_hashes(struct timestamp_run *run, struct hash_list *list,
-                                       struct sl_err *err)
+static sl_rc add_undated_readable_hashes(struct timestamp_run *run, struct hash_list *list,
+                                         struct sl_err *err)
 {
     const struct sl_testimony_entries *entries = &run->record.entries;
 
@@ -96,7 +96,7 @@ static sl_rc add_readable_entry_hashes(struct timestamp_run *run, struct hash_li
         const bool needs_entry_hash =
             sl_timestamps_find_earliest(&run->record.timestamps, &hashes, SL_BY_ENTRY_HASH)
                 .verified == NULL;
-        if (!count_text_if_it_fits(run, list, needs_entry_hash ? 2 : 1))
+        if (!count_text_as_included_or_deferred(run, list, needs_entry_hash ? 2 : 1))
             continue;
         count_unverified_timestamp(run, &hashes, SL_BY_TEXT_HASH | SL_BY_ENTRY_HASH);
         if (needs_entry_hash)
@@ -108,8 +108,8 @@ static sl_rc add_readable_entry_hashes(struct timestamp_run *run, struct hash_li
 
 /* A testimony that cannot be decrypted here is timestamped by the hash of its journal entry. This
  * proves that a statement existed before it was unlocked. */
-static sl_rc add_locked_entry_hashes(struct timestamp_run *run, struct hash_list *list,
-                                     struct sl_err *err)
+static sl_rc add_undated_locked_hashes(struct timestamp_run *run, struct hash_list *list,
+                                       struct sl_err *err)
 {
     const struct sl_testimony_entries *entries = &run->record.entries;
 
@@ -118,7 +118,7 @@ static sl_rc add_locked_entry_hashes(struct timestamp_run *run, struct hash_list
         SL_TRY(sl_timestamps_hash_entry(run->record.prod.vault, entries->locked[i], &hashes, err));
         if (sl_timestamps_find_earliest(&run->record.timestamps, &hashes, SL_BY_ENTRY_HASH)
                     .verified != NULL ||
-            !count_text_if_it_fits(run, list, 1))
+            !count_text_as_included_or_deferred(run, list, 1))
             continue;
         count_unverified_timestamp(run, &hashes, SL_BY_ENTRY_HASH);
         memcpy(list->at[list->count++], hashes.entry, sizeof hashes.entry);
@@ -131,9 +131,9 @@ static sl_rc build_page_of_hashes(struct timestamp_run *run, struct sl_err *err)
     struct hash_list list = { .at = calloc(SL_TIMESTAMP_LINES, sizeof *list.at) };
 
     SL_TRY(sl_check_alloc(list.at, err));
-    sl_rc rc = add_readable_entry_hashes(run, &list, err);
+    sl_rc rc = add_undated_readable_hashes(run, &list, err);
     if (rc == SL_OK)
-        rc = add_locked_entry_hashes(run, &list, err);
+        rc = add_undated_locked_hashes(run, &list, err);
     if (rc == SL_OK)
         rc = sl_timestamp_page_fill((const uint8_t(*)[SL_SHA256_BYTES])list.at, list.count,
                                     &run->page.data, err);
@@ -260,7 +260,7 @@ static bool is_time_confirmed(const struct timestamp_run *run, size_t authority_
 
 /* A text is timestamped only once, so a wrong time would be permanent. A time that is a year ahead
  * could make a statement look newer than its denial. */
-static void accept_plausible_replies(struct timestamp_run *run)
+static void keep_replies_with_confirmed_time(struct timestamp_run *run)
 {
     const struct sl_os *os = sl_context_os(run->sl);
     struct timespec now = { 0 };
@@ -319,7 +319,7 @@ static bool is_stored_with_roots(const struct sl_timestamps *all,
 
 /* A timestamped page that was stored without its root certificates is stored again with them, so
  * that other key folders have them too. */
-static sl_rc republish_pages_with_roots(struct timestamp_run *run, struct sl_err *err)
+static sl_rc republish_timestamps_with_root_certs(struct timestamp_run *run, struct sl_err *err)
 {
     const struct sl_timestamps *all = &run->record.timestamps;
 
@@ -340,7 +340,7 @@ static sl_rc republish_pages_with_roots(struct timestamp_run *run, struct sl_err
 
 /* Verifying the page also checks that the signers are two different authorities: one company may
  * answer at two addresses. */
-static sl_rc verify_and_publish_page(struct timestamp_run *run, struct sl_err *err)
+static sl_rc verify_and_publish_timestamps(struct timestamp_run *run, struct sl_err *err)
 {
     if (run->page.data.proof_count == 0)
         return sl_fail(err, SL_E_RETRY,
@@ -371,7 +371,7 @@ sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_recor
     run->sl = sl;
     run->result = ret;
     SL_TRY(sl_testimony_record_load(sl, at, &run->record, err));
-    SL_TRY(republish_pages_with_roots(run, err));
+    SL_TRY(republish_timestamps_with_root_certs(run, err));
     SL_TRY(build_page_of_hashes(run, err));
     if (ret->texts == 0)
         return SL_OK;
@@ -382,6 +382,6 @@ sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_recor
                  "  they keep that timestamp, and a second one is being requested"),
                run->unverified_count, sl_timestamps_format_day(run->earliest_unverified).text);
     SL_TRY(request_from_all_authorities(run, err));
-    accept_plausible_replies(run);
-    return verify_and_publish_page(run, err);
+    keep_replies_with_confirmed_time(run);
+    return verify_and_publish_timestamps(run, err);
 }

@@ -39,8 +39,8 @@ static sl_rc open_roots_folder(struct sl_timestamp_roots *store, bool create, st
 
 /* The file name is a keyed hash. Otherwise the replies in an export could be matched to a key
  * folder without its passphrase. */
-static sl_rc derive_file_name(const struct sl_vault *v, struct sl_view reply, char ret[NAME_TEXT],
-                              struct sl_err *err)
+static sl_rc derive_root_file_name(const struct sl_vault *v, struct sl_view reply,
+                                   char ret[NAME_TEXT], struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *key = NULL;
     uint8_t hash[SL_SHA256_BYTES], keyed[SL_SHA256_BYTES];
@@ -61,19 +61,19 @@ bool sl_timestamp_roots_find(struct sl_timestamp_roots *store, struct sl_view re
     char name[NAME_TEXT];
 
     return open_roots_folder(store, false, NULL) == SL_OK &&
-           derive_file_name(v, reply, name, NULL) == SL_OK &&
+           derive_root_file_name(v, reply, name, NULL) == SL_OK &&
            sl_filestore_read(store->filestore, name, &file, NULL) == SL_OK &&
            sl_age_decrypt(sl_buf_view(&file), &v->journal_identity, 1, root, NULL) == SL_OK;
 }
 
-static sl_rc write_root_file(struct sl_timestamp_roots *store, struct sl_view reply,
-                             struct sl_view root, struct sl_err *err)
+static sl_rc save_encrypted_root_certificate(struct sl_timestamp_roots *store, struct sl_view reply,
+                                             struct sl_view root, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX);
     char name[NAME_TEXT];
 
     SL_TRY(open_roots_folder(store, true, err));
-    SL_TRY(derive_file_name(store->prod->vault, reply, name, err));
+    SL_TRY(derive_root_file_name(store->prod->vault, reply, name, err));
     SL_TRY(sl_age_encrypt(&store->prod->vault->journal_recipient, 1, root, &file, err));
     const struct sl_view bytes = sl_buf_view(&file);
     return sl_filestore_replace(store->filestore, name, &bytes, 1, err);
@@ -84,7 +84,7 @@ void sl_timestamp_roots_save(struct sl_timestamp_roots *store, struct sl_view re
 {
     struct sl_err cause = { 0 };
 
-    if (write_root_file(store, reply, root, &cause) == SL_OK || store->warned)
+    if (save_encrypted_root_certificate(store, reply, root, &cause) == SL_OK || store->warned)
         return;
     store->warned = true;
     sl_log(store->sl, SL_SAY_WARNING,

@@ -33,7 +33,8 @@ struct signer_set {
 };
 
 /* If one authority signed several times, its earliest time is kept. */
-static void add_signer(struct signer_set *signers, const struct sl_timestamp *stamp)
+static void add_authority_with_earliest_time(struct signer_set *signers,
+                                             const struct sl_timestamp *stamp)
 {
     for (size_t i = 0; i < signers->count; i++) {
         if (strcmp(signers->stamps[i].signer, stamp->signer) != 0)
@@ -89,9 +90,9 @@ void sl_timestamps_entry_clear(struct sl_timestamps_entry *page)
 
 /* A root certificate in the journal entry is never trusted, because any member can write one. It is
  * only passed on to exports (DATED-7). */
-static sl_rc verify_reply(struct sl_timestamps_entry *page, size_t reply_index,
-                          struct sl_view roots, struct sl_timestamp_roots *saved_roots,
-                          struct sl_err *err)
+static sl_rc verify_reply_and_save_root(struct sl_timestamps_entry *page, size_t reply_index,
+                                        struct sl_view roots,
+                                        struct sl_timestamp_roots *saved_roots, struct sl_err *err)
 {
     const struct sl_view bytes = page->data.proofs[reply_index].bytes;
     struct sl_timestamps_reply *reply = &page->replies[reply_index];
@@ -126,11 +127,11 @@ sl_rc sl_timestamps_verify_page(struct sl_timestamps_entry *page, struct sl_view
         const struct sl_timestamps_reply *reply = &page->replies[i];
         if (page->data.proofs[i].kind != SL_TIMESTAMP_RFC3161)
             continue;
-        SL_TRY(verify_reply(page, i, roots, saved_roots, err));
+        SL_TRY(verify_reply_and_save_root(page, i, roots, saved_roots, err));
         if (reply->state == SL_REPLY_VERIFIED)
-            add_signer(&verified, &reply->stamp);
+            add_authority_with_earliest_time(&verified, &reply->stamp);
         if (reply->state != SL_REPLY_NONE)
-            add_signer(&all, &reply->stamp);
+            add_authority_with_earliest_time(&all, &reply->stamp);
     }
     page->verified_time = second_earliest_time(&verified);
     page->unverified_time =
@@ -171,7 +172,7 @@ sl_rc sl_timestamps_read(struct sl_journal *j, struct sl_view roots,
         if (sl_timestamps_page_time(page) <= 0)
             sl_timestamps_entry_clear(&ret->at[--ret->count]);
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* ---- A testimony's salted hashes ---- */
@@ -207,7 +208,7 @@ sl_rc sl_timestamps_hash_testimony(const struct sl_vault *v, const struct sl_tes
 
 /* Several entries may hold the same timestamped page of hashes. A trusted entry ranks highest, so
  * that a revoked key cannot replace the page with a damaged copy. */
-static unsigned rank_page_copy(const struct sl_timestamps_entry *page)
+static unsigned rank_page_by_trust_and_roots(const struct sl_timestamps_entry *page)
 {
     unsigned roots = 0;
 
@@ -216,9 +217,9 @@ static unsigned rank_page_copy(const struct sl_timestamps_entry *page)
     return roots + (page->trusted ? SL_TIMESTAMP_PROOFS_MAX : 0);
 }
 
-static bool is_better_page(const struct sl_timestamps_entry *page,
-                           const struct sl_timestamps_entry *other,
-                           const struct sl_timestamps_hashes *hashes)
+static bool is_earlier_or_better_proof_page(const struct sl_timestamps_entry *page,
+                                            const struct sl_timestamps_entry *other,
+                                            const struct sl_timestamps_hashes *hashes)
 {
     if (other == NULL || sl_timestamps_page_time(page) != sl_timestamps_page_time(other))
         return other == NULL || sl_timestamps_page_time(page) < sl_timestamps_page_time(other);
@@ -227,7 +228,7 @@ static bool is_better_page(const struct sl_timestamps_entry *page,
     const bool has_text_hash = sl_timestamp_page_has_line(&page->data, hashes->text);
     return has_text_hash != sl_timestamp_page_has_line(&other->data, hashes->text)
                ? has_text_hash
-               : rank_page_copy(page) > rank_page_copy(other);
+               : rank_page_by_trust_and_roots(page) > rank_page_by_trust_and_roots(other);
 }
 
 struct sl_timestamps_match sl_timestamps_find_earliest(const struct sl_timestamps *timestamps,
@@ -244,7 +245,7 @@ struct sl_timestamps_match sl_timestamps_find_earliest(const struct sl_timestamp
               sl_timestamp_page_has_line(&page->data, hashes->text)) ||
              ((hash_kinds & SL_BY_ENTRY_HASH) != 0 &&
               sl_timestamp_page_has_line(&page->data, hashes->entry))) &&
-            is_better_page(page, *best, hashes))
+            is_earlier_or_better_proof_page(page, *best, hashes))
             *best = page;
     }
     if (found.verified != NULL && found.unverified != NULL &&

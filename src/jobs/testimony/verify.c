@@ -100,8 +100,8 @@ static bool content_matches_proof(const struct export_item *item,
 
 /* Fills item->proof. If the content does not match its proof, *fault receives the reason; otherwise
  * it stays NULL. */
-static sl_rc read_item_and_proof(struct sl_verify_state *v, struct export_item *item,
-                                 const char **fault, struct sl_err *err)
+static sl_rc check_content_against_proof(struct sl_verify_state *v, struct export_item *item,
+                                         const char **fault, struct sl_err *err)
 {
     char path[SL_VERIFY_NAME_TEXT];
     uint8_t hash[SL_SHA256_BYTES];
@@ -136,15 +136,15 @@ static sl_rc read_item_and_proof(struct sl_verify_state *v, struct export_item *
 /* Returns the first page that has the proof's hash and was signed by two authorities, or else the
  * one with the most signers, or NULL. Every page with one of the proof's hashes is marked as
  * used. */
-static const struct sl_verify_page *find_timestamp_page(struct sl_verify_state *v,
-                                                        const struct sl_verify_proof *proof)
+static const struct sl_verify_page *
+find_best_timestamp_and_mark_used(struct sl_verify_state *v, const struct sl_verify_proof *proof)
 {
     const struct sl_verify_page *best = NULL;
 
     for (size_t i = 0; i < v->page_count; i++) {
         struct sl_verify_page *page = &v->pages[i];
-        const bool has_hash = sl_verify_page_has_hash(sl_buf_view(&page->lines), proof->line);
-        if (has_hash || sl_verify_page_has_hash(sl_buf_view(&page->lines), proof->hash))
+        const bool has_hash = sl_verify_hash_list_contains(sl_buf_view(&page->lines), proof->line);
+        if (has_hash || sl_verify_hash_list_contains(sl_buf_view(&page->lines), proof->hash))
             page->used = true;
         if (has_hash && (best == NULL || (best->count < 2 && page->count > best->count)))
             best = page;
@@ -154,7 +154,8 @@ static const struct sl_verify_page *find_timestamp_page(struct sl_verify_state *
 
 /* Returns why the item does not belong in its folder, or NULL. The first item of a folder sets the
  * statement's id, and the first of the export decides between summaries and originals. */
-static const char *check_item_belongs_here(struct statements *all, const struct export_item *item)
+static const char *add_to_statement_or_explain_mismatch(struct statements *all,
+                                                        const struct export_item *item)
 {
     struct statement *s = &all->at[all->count - 1];
 
@@ -186,13 +187,13 @@ static sl_rc verify_export_item(struct sl_verify_state *v, struct statements *al
 
     (void)snprintf(item.path, sizeof item.path, "%u/%s", name->number, name->item);
     SL_TRY(sl_verify_check_numbering(v, last_file, name->index, item.path, err));
-    SL_TRY(read_item_and_proof(v, &item, &fault, err));
+    SL_TRY(check_content_against_proof(v, &item, &fault, err));
     if (fault != NULL)
         return sl_verify_report_wrong(v, item.path, fault, err);
-    const struct sl_verify_page *page = find_timestamp_page(v, &item.proof);
+    const struct sl_verify_page *page = find_best_timestamp_and_mark_used(v, &item.proof);
     if (page == NULL)
         return sl_verify_report_wrong(v, item.path, _("it is not what was dated"), err);
-    fault = check_item_belongs_here(all, &item);
+    fault = add_to_statement_or_explain_mismatch(all, &item);
     /* A timestamp counts only if two authorities have signed it (DATED-5). */
     if (fault == NULL && page->count < 2)
         fault = page->count == 0 ? _("nobody whom this machine knows has dated it")

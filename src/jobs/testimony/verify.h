@@ -38,9 +38,9 @@ struct sl_verify_name {
 /* Classify a path, relative to the top of an export, by the fixed pattern of names. */
 struct sl_verify_name sl_verify_classify_path(const char *path, bool is_folder);
 
-bool sl_verify_is_valid_page(struct sl_view page);
-/* `page` must have passed sl_verify_is_valid_page(). */
-bool sl_verify_page_has_hash(struct sl_view page, const uint8_t line[SL_SHA256_BYTES]);
+bool sl_verify_is_well_formed_hash_list(struct sl_view page);
+/* `page` must have passed sl_verify_is_well_formed_hash_list(). */
+bool sl_verify_hash_list_contains(struct sl_view page, const uint8_t line[SL_SHA256_BYTES]);
 
 struct sl_verify_proof {
     struct sl_testimony content;

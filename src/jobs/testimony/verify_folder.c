@@ -122,8 +122,9 @@ static sl_rc add_export_name(struct sl_verify_state *v, const struct sl_verify_n
     return SL_OK;
 }
 
-static sl_rc check_file_name(struct sl_verify_state *v, const struct sl_fd *folder,
-                             const char *path, const char *base_name, struct sl_err *err)
+static sl_rc record_or_report_export_file(struct sl_verify_state *v, const struct sl_fd *folder,
+                                          const char *path, const char *base_name,
+                                          struct sl_err *err)
 {
     const struct sl_verify_name name = sl_verify_classify_path(path, false);
 
@@ -175,7 +176,7 @@ static sl_rc scan_export_folder(struct sl_verify_state *v, const struct sl_fd *f
                                _("the file of root certificates comes from the export itself, so "
                                  "it cannot be trusted\n"
                                  "  get the certificates from the timestamp authorities"));
-            SL_TRY(check_file_name(v, folder, path, entry.name, err));
+            SL_TRY(record_or_report_export_file(v, folder, path, entry.name, err));
         } else {
             const struct sl_verify_name name = sl_verify_classify_path(path, true);
             if (name.kind == SL_VERIFY_PATH_UNKNOWN) {
@@ -190,7 +191,7 @@ static sl_rc scan_export_folder(struct sl_verify_state *v, const struct sl_fd *f
     return got == 0 ? SL_OK : sl_fail_errno(err, _("a folder of the export cannot be listed"));
 }
 
-static int compare_export_names(const void *a, const void *b)
+static int compare_pages_first_then_number(const void *a, const void *b)
 {
     const struct sl_verify_name *x = a, *y = b;
 
@@ -213,6 +214,6 @@ sl_rc sl_verify_file_names(struct sl_verify_state *v, struct sl_err *err)
         if (!exists_in_folder(&v->export_dir, REQUIRED_FILES[i]))
             SL_TRY(sl_verify_report_wrong(v, REQUIRED_FILES[i], _("it is missing"), err));
     if (v->name_count > 0)
-        qsort(v->names, v->name_count, sizeof *v->names, compare_export_names);
+        qsort(v->names, v->name_count, sizeof *v->names, compare_pages_first_then_number);
     return SL_OK;
 }

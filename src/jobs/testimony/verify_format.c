@@ -92,7 +92,7 @@ struct sl_verify_name sl_verify_classify_path(const char *path, bool is_folder)
 
 /* ---- Pages of hashes ---- */
 
-bool sl_verify_is_valid_page(struct sl_view page)
+bool sl_verify_is_well_formed_hash_list(struct sl_view page)
 {
     if (page.len != SL_TIMESTAMP_PAGE_BYTES)
         return false;
@@ -103,7 +103,7 @@ bool sl_verify_is_valid_page(struct sl_view page)
     return true;
 }
 
-bool sl_verify_page_has_hash(struct sl_view page, const uint8_t line[SL_SHA256_BYTES])
+bool sl_verify_hash_list_contains(struct sl_view page, const uint8_t line[SL_SHA256_BYTES])
 {
     char digits[LINE_DIGITS + 1];
 

@@ -77,7 +77,7 @@ static sl_rc verify_timestamp_page(struct sl_verify_state *v, size_t folder_inde
     const sl_rc rc = sl_verify_read_file(v, path, &page->lines, err);
     if (rc != SL_OK && rc != SL_E_MISSING && rc != SL_E_BROKEN)
         return rc;
-    if (rc != SL_OK || !sl_verify_is_valid_page(sl_buf_view(&page->lines))) {
+    if (rc != SL_OK || !sl_verify_is_well_formed_hash_list(sl_buf_view(&page->lines))) {
         page->lines.len = 0;
         return sl_verify_report_wrong(v, path, _("it is missing, or is not a list of 256 hashes"),
                                       err);

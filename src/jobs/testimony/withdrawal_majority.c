@@ -81,7 +81,7 @@ static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
     bool unsent = false;
 
     /* With every keeper marked as lost, a received copy alone would pass as half of them. */
-    if (coverage->answered == 0 && sl_received_replaced_keepers(record->prod.vault) != 0) {
+    if (coverage->answered == 0 && sl_received_keepers_replaced_by_copy(record->prod.vault) != 0) {
         (void)snprintf(ret, REASON_TEXT, "%s",
                        _("no keeper answers, and the copy from parcels has nothing that was "
                          "written after they were packed\n"
@@ -114,9 +114,9 @@ static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
     return SL_OK;
 }
 
-sl_rc sl_majority_check_for_export(struct sl *sl, struct sl_testimony_record *record,
-                                   bool allow_incomplete, struct sl_majority_coverage *ret,
-                                   struct sl_err *err)
+sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record *record,
+                                       bool allow_incomplete, struct sl_majority_coverage *ret,
+                                       struct sl_err *err)
 {
     char reason[REASON_TEXT];
 
@@ -158,8 +158,8 @@ static sl_rc find_keepers_with_withdrawal(struct sl *sl, struct sl_production *p
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(testimony_entries) entries = { 0 };
 
-    sl_received_allow(sl, prod, SL_RECEIVED_NEVER);
-    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+    sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_NEVER);
+    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
     SL_TRY(sl_testimony_entries_read(sl, prod, j, &entries, err));
     *ret = get_reachable_keepers(j);
     for (size_t i = 0; i < withdrawal->count; i++)

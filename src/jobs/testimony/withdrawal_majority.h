@@ -15,9 +15,9 @@ struct sl_majority_coverage { /* how much of the journal an export has read */
 
 /* Warn about the keepers that did not answer. Returns SL_E_RETRY if a withdrawal may have been
  * missed; with `allow_incomplete`, that is only a warning. */
-sl_rc sl_majority_check_for_export(struct sl *sl, struct sl_testimony_record *record,
-                                   bool allow_incomplete, struct sl_majority_coverage *ret,
-                                   struct sl_err *err);
+sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record *record,
+                                       bool allow_incomplete, struct sl_majority_coverage *ret,
+                                       struct sl_err *err);
 
 /* the ids of a withdrawal's entries: one for each locker, and the person's own */
 struct sl_majority_withdrawal {

@@ -21,8 +21,8 @@
 
 /* Testimony must not be encrypted to a locker that too few trustees can unlock. If that may be so,
  * `ret` receives a warning. */
-static void describe_unlock_risk(const struct sl_production_state *state, int locker,
-                                 char ret[SL_LOCKER_WARNING_SIZE])
+static void describe_missing_acceptances(const struct sl_production_state *state, int locker,
+                                         char ret[SL_LOCKER_WARNING_SIZE])
 {
     const struct sl_vault *v = state->prod->vault;
 
@@ -44,7 +44,7 @@ static sl_rc write_witness_page(struct sl *sl, const struct sl_age_recipient *to
 
     sl_age_recipient_to_text(to, recipient);
     SL_TRY(sl_browser_page_write_testimony(sl_view_of(recipient), &page, err));
-    SL_TRY(sl_file_write(sl, out, sl_buf_view(&page), err));
+    SL_TRY(sl_file_write_new(sl, out, sl_buf_view(&page), err));
     sl_signers_fingerprint(sl_buf_view(&page), ret->digits);
     sl_letter_sha256_hex(sl_buf_view(&page), ret->sha256);
     return SL_OK;
@@ -68,7 +68,7 @@ sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
     SL_TRY(sl_testimony_default_locker(prod.vault, &name, err));
     SL_TRY(sl_recipient_choose_locker(sl, &state, name, &locker, err));
     sl_production_warn_unreachable(sl, &state);
-    describe_unlock_risk(&state, locker, ret->doubt);
+    describe_missing_acceptances(&state, locker, ret->doubt);
     SL_TRY(write_witness_page(sl, &prod.vault->lockers[locker].recipient, job->out, ret, err));
     (void)snprintf(ret->locker, sizeof ret->locker, "%s", prod.vault->lockers[locker].alias);
     return SL_OK;

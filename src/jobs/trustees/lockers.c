@@ -43,7 +43,7 @@ static sl_rc list_vault_locker(const struct sl_vault *v, const struct sl_journal
     const struct sl_journal_later_locker *announced = sl_journal_later_locker_by_id(j, &l->id);
     const struct sl_journal_later_locker *replacement = sl_journal_replacement_locker(j, &l->id);
     const int own_replacement = sl_later_lockers_newest_writable(
-        v, sl_later_locker_chain_root(v, locker), later->depth, false);
+        v, sl_later_locker_original_locker_id(v, locker), later->depth, false);
     const bool may_write = sl_later_locker_is_writable(v, locker);
     char recipient[SL_AGE_RECIPIENT_TEXT];
 
@@ -111,8 +111,8 @@ sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each 
 
 /* Finds the grants, approvals and pending requests at the keepers with which a thief of this key
  * folder could unlock the locker again. */
-static void find_remaining_access(struct sl *sl, struct sl_production *prod, int locker,
-                                  struct sl_closed_locker *ret)
+static void find_ways_to_unlock_again(struct sl *sl, struct sl_production *prod, int locker,
+                                      struct sl_closed_locker *ret)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(unlock_state) unlock = { .sl = sl, .prod = prod, .locker = locker };
@@ -123,7 +123,8 @@ static void find_remaining_access(struct sl *sl, struct sl_production *prod, int
         return;
     ret->still_granted = is_locker_granted_to_me(prod->vault, j, locker);
     unlock.journal = j;
-    if (prod->vault->quorum_bytes == 0 || sl_unlock_load_answers(&unlock, NULL) != SL_OK)
+    if (prod->vault->quorum_bytes == 0 ||
+        sl_unlock_load_requests_and_answers(&unlock, NULL) != SL_OK)
         return;
     ret->still_answered = sl_combiner_approvals_needed(&unlock.answers) == 0;
     ret->still_asked = !ret->still_answered &&
@@ -138,11 +139,11 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
     int index = -1;
 
     *ret = (struct sl_closed_locker){ 0 };
-    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     if (sl_later_lockers_add_by_name(&prod, NULL, locker, false, &index, NULL) != SL_OK) {
         /* The journal may grant a locker that this key folder has not seen yet. */
         SL_AUTO_FREE(journal) *j = NULL;
-        (void)sl_production_load_journal(sl, &prod, false, &j, NULL);
+        (void)sl_production_load_and_sync_journal(sl, &prod, false, &j, NULL);
         SL_TRY(sl_later_lockers_add_by_name(&prod, j, locker, false, &index, err));
     }
     if (sl_vault_holds_locker_keys(prod.vault))
@@ -157,6 +158,6 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
     sl_rc delete_rc =
         sl_unlock_delete_requests(&prod, index, &ret->requests, rc == SL_OK ? err : NULL);
     SL_TRY(rc != SL_OK ? rc : delete_rc);
-    find_remaining_access(sl, &prod, index, ret);
+    find_ways_to_unlock_again(sl, &prod, index, ret);
     return SL_OK;
 }

@@ -121,7 +121,7 @@ sl_rc sl_motion_check_approvable(const struct sl_journal *j, const struct sl_mot
 
     if (q == NULL)
         return sl_fail(err, SL_E_REFUSED, _("this production has no trustees to vote on a motion"));
-    SL_TRY(sl_motion_text_check_quorum(motion, &q->block, err));
+    SL_TRY(sl_motion_text_check_fits_quorum(motion, &q->block, err));
     if (!sl_motion_matches_admins(j, motion))
         return sl_fail(
             err, SL_E_REFUSED,
@@ -129,8 +129,8 @@ sl_rc sl_motion_check_approvable(const struct sl_journal *j, const struct sl_mot
     return check_appointed_keys(j, motion, has_trustee_support, err);
 }
 
-void sl_motion_warn_before_vote(struct sl *sl, const struct sl_journal *j,
-                                const struct sl_journal_motion *motion)
+void sl_motion_warn_of_suspect_keys(struct sl *sl, const struct sl_journal *j,
+                                    const struct sl_journal_motion *motion)
 {
     struct sl_err cause = { 0 };
     char alias[SL_ALIAS_MAX + 1];
@@ -170,8 +170,9 @@ static sl_rc count_pending_admin_vote(void *ctx, const struct sl_journal_motion 
     return SL_OK;
 }
 
-sl_rc sl_motion_check_table_limits(const struct sl_vault *v, const struct sl_journal *j,
-                                   const struct sl_motion_text *motion, struct sl_err *err)
+sl_rc sl_motion_check_admin_and_quorum_limits(const struct sl_vault *v, const struct sl_journal *j,
+                                              const struct sl_motion_text *motion,
+                                              struct sl_err *err)
 {
     const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
     const struct sl_journal_quorum *current = sl_journal_current_quorum(j);
@@ -180,7 +181,7 @@ sl_rc sl_motion_check_table_limits(const struct sl_vault *v, const struct sl_jou
     sl_sign_get_public_key(&v->sign_key, own_key);
     struct pending_votes pending = { (size_t)(current - chain->quorums),
                                      sl_quorum_trustee_number(&current->block, own_key), 0 };
-    SL_TRY(sl_motions_each(j, count_pending_admin_vote, &pending, err));
+    SL_TRY(sl_motions_each_newest_first(j, count_pending_admin_vote, &pending, err));
     const bool full = motion->replaces_trustees
                           ? chain->quorum_count == SL_QUORUMS_MAX
                           : chain->admin_count + pending.admin_motions >= SL_ADMINS_MAX;

@@ -231,20 +231,20 @@ static sl_rc reshare_own_share(struct sl *sl, struct sl_production *prod, struct
 
     sl_rc rc = sl_quorum_load_own_share(prod, &share, err);
     if (rc == SL_OK)
-        rc = sl_reshare_dealing_write(&handover->motion->parsed, &handover->old_quorum->block,
-                                      &share, &body, err);
+        rc = sl_reshare_split_share_into_dealing(&handover->motion->parsed,
+                                                 &handover->old_quorum->block, &share, &body, err);
     sl_share_clear(&share);
     SL_TRY(rc);
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
+    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
 }
 
 /* ---- handing over to the new trustees ---- */
 
 /* The key folder records the new quorum before the handover is published. Keepers could hide the
  * entry later, and a second handover to other trustees would create two quorums. */
-static sl_rc record_handover_target(const struct sl_production *prod,
-                                    const struct sl_quorum *new_quorum, struct sl_err *err)
+static sl_rc record_only_allowed_handover(const struct sl_production *prod,
+                                          const struct sl_quorum *new_quorum, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_QUORUM_BYTES_MAX);
     SL_AUTO_FREE(secret) *stored = NULL;
@@ -273,8 +273,8 @@ static uint32_t other_handovers_mask(const struct sl_journal *j,
                                      const struct sl_journal_quorum *from,
                                      const struct sl_journal_quorum *except)
 {
-    return sl_motions_other_handovers(j, (size_t)(from - sl_journal_quorum_chain(j)->quorums),
-                                      except);
+    return sl_motions_trustees_in_other_handovers(
+        j, (size_t)(from - sl_journal_quorum_chain(j)->quorums), except);
 }
 
 bool sl_motion_has_handed_over(const struct sl_vault *v, const struct sl_journal *j)
@@ -326,7 +326,9 @@ sl_rc sl_motion_warn_omitted_admins(struct sl *sl, const struct sl_vault *v,
                                          (size_t)(current - sl_journal_quorum_chain(j)->quorums),
                                          own_trustee_number(current, v) };
 
-    return check.own_number > 0 ? sl_motions_each(j, warn_if_admin_omitted, &check, err) : SL_OK;
+    return check.own_number > 0
+               ? sl_motions_each_newest_first(j, warn_if_admin_omitted, &check, err)
+               : SL_OK;
 }
 
 /* DEAL-7: a trustee hands over only once, and only if the motion names every current
@@ -363,13 +365,14 @@ static sl_rc publish_handover_vote(struct sl *sl, struct sl_production *prod, st
 
     sl_rc rc = sl_quorum_load_own_share(prod, &share, err);
     if (rc == SL_OK)
-        rc = sl_vote_write(&handover->old_quorum->block, &share, &prod->vault->sign_key,
-                           handover->motion->parsed.hash, &handover->new_quorum.block, &body, err);
+        rc = sl_vote_create_and_sign(&handover->old_quorum->block, &share, &prod->vault->sign_key,
+                                     handover->motion->parsed.hash, &handover->new_quorum.block,
+                                     &body, err);
     sl_share_clear(&share);
     SL_TRY(rc);
-    SL_TRY(record_handover_target(prod, &handover->new_quorum.block, err));
+    SL_TRY(record_only_allowed_handover(prod, &handover->new_quorum.block, err));
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
+    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
 }
 
 /* ---- `approve` for a motion that has passed ---- */

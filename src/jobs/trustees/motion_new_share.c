@@ -58,8 +58,9 @@ static sl_rc load_or_combine_share(const struct sl_production *prod,
 
 /* DEAL-6: if a share is already stored, it must belong to this new quorum. Otherwise nothing is
  * accepted. */
-static sl_rc store_share(struct sl_production *prod, const struct sl_quorum *new_quorum,
-                         const struct sl_share *share, struct sl_err *err)
+static sl_rc store_share_or_verify_existing(struct sl_production *prod,
+                                            const struct sl_quorum *new_quorum,
+                                            const struct sl_share *share, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
     SL_AUTO_CLEAR(share) stored = { 0 };
@@ -84,14 +85,14 @@ static sl_rc store_share_and_accept(struct sl *sl, struct sl_production *prod, s
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_VOTE_BYTES_MAX);
     struct sl_entry_content content = { .kind = SL_ENTRY_VOTE };
 
-    SL_TRY(store_share(prod, new_quorum, share, err));
+    SL_TRY(store_share_or_verify_existing(prod, new_quorum, share, err));
     if ((handover->new_quorum.accepted >> share->number & 1) != 0 &&
         sl_quorum_equal(&handover->new_quorum.block, new_quorum))
         return SL_OK;
-    SL_TRY(sl_vote_write(new_quorum, share, &prod->vault->sign_key, handover->motion->parsed.hash,
-                         new_quorum, &body, err));
+    SL_TRY(sl_vote_create_and_sign(new_quorum, share, &prod->vault->sign_key,
+                                   handover->motion->parsed.hash, new_quorum, &body, err));
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
+    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
 }
 
 sl_rc sl_motion_accept_new_share(struct sl *sl, struct sl_production *prod, struct sl_journal *j,

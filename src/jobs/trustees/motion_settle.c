@@ -84,7 +84,7 @@ static sl_rc collect_replaced_admins(void *ctx, const struct sl_journal_motion *
  * revoked yet. */
 static sl_rc find_replaced_admins(struct takeover *takeover, struct sl_err *err)
 {
-    SL_TRY(sl_motions_each(takeover->journal, collect_replaced_admins, takeover, err));
+    SL_TRY(sl_motions_each_newest_first(takeover->journal, collect_replaced_admins, takeover, err));
     return takeover->is_appointed
                ? SL_OK
                : sl_fail(err, SL_E_REFUSED,
@@ -111,8 +111,9 @@ static bool is_cancellable_change(const struct sl_journal *j, const struct sl_jo
 
 /* Adds the entry's session to the list, or updates it, so that each session records its earliest
  * change. */
-static sl_rc add_change_to_session(struct takeover *takeover, const struct sl_journal_entry *e,
-                                   int64_t seen_since, struct sl_err *err)
+static sl_rc note_earliest_change_in_session(struct takeover *takeover,
+                                             const struct sl_journal_entry *e, int64_t seen_since,
+                                             struct sl_err *err)
 {
     void *array = takeover->sessions;
 
@@ -136,7 +137,7 @@ static bool is_setup_session(const struct sl_journal *j, size_t session)
 {
     struct sl_journal_entry e;
 
-    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
          sl_journal_walk_next(&w, &e);)
         if (e.is_setup)
             return true;
@@ -145,7 +146,7 @@ static bool is_setup_session(const struct sl_journal *j, size_t session)
 
 /* Sessions that others saw last, or never, come first, because they are the likeliest to be a
  * thief's. */
-static int compare_suspicious_first(const void *a, const void *b)
+static int compare_last_seen_session_first(const void *a, const void *b)
 {
     const struct admin_session *x = a, *y = b;
 
@@ -156,7 +157,7 @@ static int compare_suspicious_first(const void *a, const void *b)
     return (int)(y->first->session > x->first->session) * 2 - 1;
 }
 
-static sl_rc find_admin_sessions(struct takeover *takeover, struct sl_err *err)
+static sl_rc find_cancellable_admin_sessions(struct takeover *takeover, struct sl_err *err)
 {
     const struct sl_journal *j = takeover->journal;
     SL_AUTO_CLEAR(table) seen_since = { 0 };
@@ -166,13 +167,13 @@ static sl_rc find_admin_sessions(struct takeover *takeover, struct sl_err *err)
         const struct sl_journal_entry *e = &j->control.at[i];
         if (is_cancellable_change(j, e) && is_replaced_admin(takeover, e->fields->author.key) &&
             !is_setup_session(j, e->session))
-            SL_TRY(add_change_to_session(
+            SL_TRY(note_earliest_change_in_session(
                 takeover, e, sl_journal_first_seen_time_of(&seen_since, e->session), err));
     }
     if (takeover->session_count > 0)
         qsort(takeover->sessions, takeover->session_count, sizeof *takeover->sessions,
-              compare_suspicious_first);
-    return sl_journal_status(j, err);
+              compare_last_seen_session_first);
+    return sl_journal_io_status(j, err);
 }
 
 /* ---- describing the changes ---- */
@@ -254,7 +255,7 @@ static const struct sl_journal_entry *next_change_in_session(const struct sl_jou
     return next;
 }
 
-static sl_rc list_admin_sessions(const struct takeover *takeover, struct sl_err *err)
+static sl_rc report_old_admin_changes(const struct takeover *takeover, struct sl_err *err)
 {
     for (size_t i = 0; i < takeover->session_count && takeover->job->each != NULL; i++) {
         const struct sl_journal_entry *e = takeover->sessions[i].first;
@@ -263,7 +264,7 @@ static sl_rc list_admin_sessions(const struct takeover *takeover, struct sl_err 
         (void)snprintf(shown.who, sizeof shown.who, "%s", e->fields->author.alias);
         for (; e != NULL; e = next_change_in_session(takeover->journal, e))
             describe_change(takeover, e, &shown);
-        SL_TRY(sl_journal_status(takeover->journal, err));
+        SL_TRY(sl_journal_io_status(takeover->journal, err));
         SL_TRY(takeover->job->each(takeover->job->who, &shown, err));
     }
     return SL_OK;
@@ -302,11 +303,11 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
     unsigned cancel_count = job->undone;
 
     *ret = (struct sl_order_settled){ 0 };
-    SL_TRY(sl_production_open_as(sl, &job->at, 0, &takeover.prod, err));
-    SL_TRY(sl_production_load_journal(sl, &takeover.prod, true, &takeover.journal, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &takeover.prod, err));
+    SL_TRY(sl_production_load_and_sync_journal(sl, &takeover.prod, true, &takeover.journal, err));
     SL_TRY(find_replaced_admins(&takeover, err));
-    SL_TRY(find_admin_sessions(&takeover, err));
-    SL_TRY(list_admin_sessions(&takeover, err));
+    SL_TRY(find_cancellable_admin_sessions(&takeover, err));
+    SL_TRY(report_old_admin_changes(&takeover, err));
     ret->runs = (unsigned)takeover.session_count;
     if (takeover.old_count == 0 || job->dry_run)
         return SL_OK;

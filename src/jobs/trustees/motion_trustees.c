@@ -46,7 +46,8 @@ static int64_t last_activity_time(const struct sl_journal *j,
 
 /* Chooses the trustees who wrote to the journal most recently, because they are the likeliest to be
  * available. */
-static uint32_t choose_default_dealers(const struct sl_journal *j, const struct sl_quorum *q)
+static uint32_t choose_recently_active_dealers(const struct sl_journal *j,
+                                               const struct sl_quorum *q)
 {
     uint32_t dealers = 0;
 
@@ -148,8 +149,8 @@ static unsigned motion_progress_rank(const struct sl_journal_motion *motion)
 
 /* Running the same command again continues the existing motion, even if the default choice of
  * dealers has changed since. */
-static sl_rc match_existing_motion(void *ctx, const struct sl_journal_motion *motion,
-                                   struct sl_err *err)
+static sl_rc keep_motion_if_same_trustees(void *ctx, const struct sl_journal_motion *motion,
+                                          struct sl_err *err)
 {
     struct trustee_proposal *proposal = ctx;
     const bool same_dealers =
@@ -170,7 +171,7 @@ static sl_rc match_existing_motion(void *ctx, const struct sl_journal_motion *mo
     return SL_OK;
 }
 
-static sl_rc fail_if_motion_pending(const struct sl_order_shown *line, struct sl_err *err)
+static sl_rc fail_unless_motion_carried_out(const struct sl_order_shown *line, struct sl_err *err)
 {
     if (strcmp(line->next, "done") == 0)
         return SL_OK;
@@ -187,7 +188,7 @@ static sl_rc fail_if_motion_pending(const struct sl_order_shown *line, struct sl
 static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *proposal,
                                   struct sl_order_shown *ret, struct sl_err *err)
 {
-    SL_TRY(sl_production_open_as(sl, &proposal->job->at, 0, &proposal->prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &proposal->job->at, 0, &proposal->prod, err));
     SL_TRY(sl_production_load_journal_or_mail(sl, &proposal->prod, &proposal->journal, err));
     const struct sl_journal_quorum *q = sl_journal_current_quorum(proposal->journal);
     if (q == NULL)
@@ -199,9 +200,10 @@ static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *propos
     if (proposal->job->dealers != NULL)
         SL_TRY(parse_dealers_option(proposal->job->dealers, q, &proposal->motion.dealers, err));
     else
-        proposal->motion.dealers = choose_default_dealers(proposal->journal, &q->block);
-    SL_TRY(sl_journal_status(proposal->journal, err));
-    SL_TRY(sl_motions_each(proposal->journal, match_existing_motion, proposal, err));
+        proposal->motion.dealers = choose_recently_active_dealers(proposal->journal, &q->block);
+    SL_TRY(sl_journal_io_status(proposal->journal, err));
+    SL_TRY(sl_motions_each_newest_first(proposal->journal, keep_motion_if_same_trustees, proposal,
+                                        err));
     if (proposal->has_existing)
         proposal->motion = proposal->existing.parsed;
     SL_TRY(
@@ -210,7 +212,7 @@ static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *propos
             ? sl_motion_describe(&proposal->prod, proposal->journal, &proposal->existing, ret, err)
             : sl_motion_propose(sl, &proposal->prod, proposal->journal, &proposal->motion,
                                 proposal->job->dry_run, ret, err));
-    return proposal->job->dry_run ? SL_OK : fail_if_motion_pending(ret, err);
+    return proposal->job->dry_run ? SL_OK : fail_unless_motion_carried_out(ret, err);
 }
 
 /* Proposes a motion to replace the trustees, or reports the progress of the existing one. */

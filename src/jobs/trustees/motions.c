@@ -97,7 +97,8 @@ struct lister {
     void *ctx;
 };
 
-static sl_rc list_motion(void *ctx, const struct sl_journal_motion *motion, struct sl_err *err)
+static sl_rc describe_motion_to_callback(void *ctx, const struct sl_journal_motion *motion,
+                                         struct sl_err *err)
 {
     const struct lister *lister = ctx;
     struct sl_order_shown line;
@@ -109,7 +110,8 @@ static sl_rc list_motion(void *ctx, const struct sl_journal_motion *motion, stru
 sl_rc sl_motion_describe_each(const struct sl_production *prod, struct sl_journal *j,
                               sl_order_each *each, void *ctx, struct sl_err *err)
 {
-    return sl_motions_each(j, list_motion, &(struct lister){ prod, j, each, ctx }, err);
+    return sl_motions_each_newest_first(j, describe_motion_to_callback,
+                                        &(struct lister){ prod, j, each, ctx }, err);
 }
 
 /* Calls `each` for every listed motion of the production. */
@@ -119,7 +121,7 @@ sl_rc sl_order_list(struct sl *sl, const struct sl_home_at *at, sl_order_each *e
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
 
-    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     prod.control_only = true;
     SL_TRY(sl_production_load_journal_or_mail(sl, &prod, &j, err));
     return sl_motion_describe_each(&prod, j, each, ctx, err);
@@ -137,7 +139,7 @@ static sl_rc write_motion_file(struct sl *sl, const struct sl_journal_motion *mo
     *proposal = motion->parsed;
     sl_rc rc = sl_motion_text_write(proposal, &text, err);
     free(proposal);
-    return rc == SL_OK ? sl_file_write(sl, out, sl_buf_view(&text), err) : rc;
+    return rc == SL_OK ? sl_file_write_new(sl, out, sl_buf_view(&text), err) : rc;
 }
 
 /* Describes the motion whose id begins with `id`, and writes its text to `out` unless that is
@@ -152,7 +154,7 @@ sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id,
     *ret = (struct sl_order_shown){ 0 };
     if (out != NULL)
         SL_TRY(sl_file_must_be_new(sl, out, err));
-    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     prod.control_only = true;
     SL_TRY(sl_production_load_journal_or_mail(sl, &prod, &j, err));
     if (strlen(id) >= ID_PREFIX_MIN)
@@ -186,7 +188,7 @@ static sl_rc publish_motion(struct sl *sl, struct sl_production *prod, struct sl
             err, SL_E_REFUSED,
             _("the key of this key folder was revoked, so the trustees would not see its motion\n"
               "  call one of them, or anybody else in the production"));
-    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
+    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
 }
 
 /* Describes a motion that is not in the journal yet, as if it had been proposed. */
@@ -239,8 +241,8 @@ struct appointment_search {
     bool found;
 };
 
-static sl_rc match_admin_appointment(void *ctx, const struct sl_journal_motion *motion,
-                                     struct sl_err *err)
+static sl_rc note_motion_if_it_appointed_key(void *ctx, const struct sl_journal_motion *motion,
+                                             struct sl_err *err)
 {
     struct appointment_search *search = ctx;
 
@@ -262,7 +264,7 @@ static sl_rc find_admin_appointment(const struct sl_journal *j,
 {
     struct appointment_search search = { .key = key };
 
-    SL_TRY(sl_motions_each(j, match_admin_appointment, &search, err));
+    SL_TRY(sl_motions_each_newest_first(j, note_motion_if_it_appointed_key, &search, err));
     return search.found ? sl_motions_find_by_hash(j, search.hash, ret, err) : SL_OK;
 }
 
@@ -278,7 +280,7 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
 
     *ret = (struct sl_order_shown){ 0 };
     SL_TRY(sl_file_read_contact(sl, job->card, &contact, err));
-    SL_TRY(sl_production_open_as(sl, &job->at, 0, &prod, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
     SL_TRY(sl_production_load_journal_or_mail(sl, &prod, &j, err));
 
     /* The motion is derived from the contact file and the current administrators, so proposing it
@@ -315,11 +317,12 @@ static sl_rc publish_vote(struct sl *sl, struct sl_production *prod, struct sl_j
     SL_TRY(sl_quorum_load_current(prod->vault, &q, err));
     sl_rc rc = sl_quorum_load_own_share(prod, &share, err);
     if (rc == SL_OK)
-        rc = sl_vote_write(&q, &share, &prod->vault->sign_key, proposal->hash, NULL, &body, err);
+        rc = sl_vote_create_and_sign(&q, &share, &prod->vault->sign_key, proposal->hash, NULL,
+                                     &body, err);
     sl_share_clear(&share);
     SL_TRY(rc);
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
+    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
 }
 
 /* DEAL-7: a trustee who has handed over to new trustees may no longer vote for an administrator. */
@@ -332,8 +335,8 @@ static sl_rc check_can_vote(struct sl *sl, const struct sl_vault *v, const struc
                          "trustees: only they can appoint an administrator"));
     if (motion->passed)
         return SL_OK;
-    SL_TRY(sl_motion_check_table_limits(v, j, &motion->parsed, err));
-    sl_motion_warn_before_vote(sl, j, motion);
+    SL_TRY(sl_motion_check_admin_and_quorum_limits(v, j, &motion->parsed, err));
+    sl_motion_warn_of_suspect_keys(sl, j, motion);
     return motion->parsed.replaces_trustees
                ? sl_motion_warn_omitted_admins(sl, v, j, &motion->parsed, err)
                : SL_OK;

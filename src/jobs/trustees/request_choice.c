@@ -25,7 +25,7 @@ sl_rc sl_request_choose_in_file(struct sl *sl, const char *prefix, struct sl_vie
             return sl_fail_memory(err);
         if (rc == SL_E_MISSING || rc == SL_E_USAGE)
             break;
-        if (rc != SL_OK || sl_request_read(sl_buf_view(&bytes), &r, NULL) != SL_OK) {
+        if (rc != SL_OK || sl_request_read_and_verify(sl_buf_view(&bytes), &r, NULL) != SL_OK) {
             if (i > 0 || prefix != NULL)
                 sl_log(sl, SL_SAY_WARNING,
                        _("the file also contains a damaged request: ask for it again"));

@@ -89,8 +89,9 @@ static sl_rc find_request_subject(struct sl_subject_sources *sources, const stru
     struct sl_locker_text text;
 
     const sl_rc attachment_rc =
-        file_text.len > 0 ? sl_locker_text_find(file_text, sources->quorum, r, &text, &cause)
-                          : SL_E_MISSING;
+        file_text.len > 0
+            ? sl_locker_text_find_and_verify(file_text, sources->quorum, r, &text, &cause)
+            : SL_E_MISSING;
     if (attachment_rc == SL_E_REFUSED || attachment_rc == SL_E_SYSTEM)
         return sl_fail(err, attachment_rc, "%s", cause.text);
     const struct sl_journal_later_locker *later = sl_journal_later_locker_by_id(j, &r->locker);
@@ -98,11 +99,13 @@ static sl_rc find_request_subject(struct sl_subject_sources *sources, const stru
         (void)snprintf(ret->name, sizeof ret->name, "%s", later->local_name);
         ret->shown.later = true;
         ret->shown.revoked = !later->trusted;
-        return sl_quorum_find_locker_key(v, j, &r->locker, r->locker_epoch, &ret->key, err);
+        return sl_quorum_find_encrypted_locker_key(v, j, &r->locker, r->locker_epoch, &ret->key,
+                                                   err);
     }
     if (ret->locker >= 0) {
         (void)snprintf(ret->name, sizeof ret->name, "%s", v->lockers[ret->locker].alias);
-        return sl_quorum_find_locker_key(v, j, &r->locker, r->locker_epoch, &ret->key, err);
+        return sl_quorum_find_encrypted_locker_key(v, j, &r->locker, r->locker_epoch, &ret->key,
+                                                   err);
     }
     if (j != NULL)
         SL_TRY(sl_testimony_author_find(j, &r->locker, &found, err));
@@ -112,7 +115,8 @@ static sl_rc find_request_subject(struct sl_subject_sources *sources, const stru
         set_subject_from_attachment(sources, &text, ret);
         return SL_OK;
     }
-    sl_rc rc = sl_quorum_find_locker_key(v, j, &r->locker, r->locker_epoch, &ret->key, err);
+    sl_rc rc =
+        sl_quorum_find_encrypted_locker_key(v, j, &r->locker, r->locker_epoch, &ret->key, err);
     return rc == SL_E_MISSING && file_text.len > 0 ? sl_fail(err, rc, "%s", cause.text) : rc;
 }
 

@@ -17,7 +17,8 @@
 
 /* ---- identifying a requester ---- */
 
-sl_rc sl_requesters_load(struct sl_journal *j, struct sl_requesters *ret, struct sl_err *err)
+sl_rc sl_requesters_load_lookalikes(struct sl_journal *j, struct sl_requesters *ret,
+                                    struct sl_err *err)
 {
     *ret = (struct sl_requesters){ .journal = j };
     return j == NULL ? SL_OK
@@ -69,8 +70,8 @@ bool sl_requester_is_member(const struct sl_journal *j, const struct sl_vault *v
 
 /* Without a keeper, the first administrator is the only requester who needs no --vouch. After a
  * motion, even that key may have been voted out. */
-static sl_rc check_first_admin_offline(const struct sl_production_state *state,
-                                       const struct sl_request *r, struct sl_err *err)
+static sl_rc refuse_possibly_replaced_admin(const struct sl_production_state *state,
+                                            const struct sl_request *r, struct sl_err *err)
 {
     char code[SL_VERIFICATION_CODE_BYTES];
 
@@ -98,7 +99,7 @@ sl_rc sl_requester_check_allowed(const struct sl_production_state *state,
     const struct sl_journal *j = state->known;
 
     if (j == NULL || sl_requester_is_member(j, state->prod->vault, r, alias))
-        return vouch ? SL_OK : check_first_admin_offline(state, r, err);
+        return vouch ? SL_OK : refuse_possibly_replaced_admin(state, r, err);
     enum sl_role role = sl_journal_role_of(j, r->requester, alias);
     if (role == 0 || (role == SL_ROLE_MEMBER && vouch))
         return SL_OK;
@@ -127,8 +128,8 @@ struct votes_against {
     bool passed, has_own_vote;
 };
 
-static sl_rc count_votes_against_admin(void *ctx, const struct sl_journal_motion *motion,
-                                       struct sl_err *)
+static sl_rc note_votes_to_replace_admin(void *ctx, const struct sl_journal_motion *motion,
+                                         struct sl_err *)
 {
     struct votes_against *votes = ctx;
     const struct sl_journal_quorum *q = sl_journal_current_quorum(votes->journal);
@@ -163,7 +164,7 @@ sl_rc sl_requester_check_not_voted_out(struct sl *sl, const struct sl_production
         return SL_OK;
     sl_sign_get_public_key(&state->prod->vault->sign_key, own_key);
     votes.own_number = sl_journal_trustee_number(state->known, own_key, &epoch);
-    SL_TRY(sl_motions_each(state->known, count_votes_against_admin, &votes, err));
+    SL_TRY(sl_motions_each_newest_first(state->known, note_votes_to_replace_admin, &votes, err));
     if (votes.passed)
         return sl_fail(err, SL_E_REFUSED,
                        _("the trustees have voted out the administrator '%s', who sent this "
@@ -193,7 +194,7 @@ static int compare_newest_first(const struct sl_requester_entry *x,
     return memcmp(x->entry->fields->hash, y->entry->fields->hash, sizeof x->entry->fields->hash);
 }
 
-static int compare_by_author(const void *a, const void *b)
+static int compare_by_author_then_newest(const void *a, const void *b)
 {
     const struct sl_requester_entry *x = a, *y = b;
     int cmp = memcmp(x->author, y->author, SL_SIGN_PUBLIC_BYTES);
@@ -201,7 +202,7 @@ static int compare_by_author(const void *a, const void *b)
     return cmp != 0 ? cmp : compare_newest_first(x, y);
 }
 
-static int compare_by_rank(const void *a, const void *b)
+static int compare_by_rank_then_newest(const void *a, const void *b)
 {
     const struct sl_requester_entry *x = a, *y = b;
 
@@ -214,7 +215,7 @@ static int compare_by_request_hash(const void *a, const void *b)
     int cmp = memcmp(x->entry->fields->subject_hash, y->entry->fields->subject_hash,
                      sizeof x->entry->fields->subject_hash);
 
-    return cmp != 0 ? cmp : compare_by_rank(a, b);
+    return cmp != 0 ? cmp : compare_by_rank_then_newest(a, b);
 }
 
 static int compare_by_author_and_hash(const void *a, const void *b)
@@ -227,8 +228,8 @@ static int compare_by_author_and_hash(const void *a, const void *b)
 
 /* Keeps the first of adjacent rows that have the same request hash and, unless `across_authors` is
  * set, the same author. Returns the new count. */
-static size_t remove_duplicate_rows(struct sl_requester_entry *rows, size_t count,
-                                    bool across_authors)
+static size_t remove_duplicate_requests(struct sl_requester_entry *rows, size_t count,
+                                        bool across_authors)
 {
     size_t kept = 0;
 
@@ -243,7 +244,7 @@ static size_t remove_duplicate_rows(struct sl_requester_entry *rows, size_t coun
     return kept;
 }
 
-static void rank_rows_per_author(struct sl_requester_entry *rows, size_t count)
+static void number_requests_per_author(struct sl_requester_entry *rows, size_t count)
 {
     for (size_t i = 0, end = 0; i < count; i = end) {
         while (end < count &&
@@ -272,9 +273,9 @@ sl_rc sl_requesters_list_entries(const struct sl_journal *j, uint32_t kind, bool
     /* A request that one person repeated counts once. Each person's requests are then ranked, the
      * newest first. */
     qsort(rows, found, sizeof *rows, compare_by_author_and_hash);
-    found = remove_duplicate_rows(rows, found, false);
-    qsort(rows, found, sizeof *rows, compare_by_author);
-    rank_rows_per_author(rows, found);
+    found = remove_duplicate_requests(rows, found, false);
+    qsort(rows, found, sizeof *rows, compare_by_author_then_newest);
+    number_requests_per_author(rows, found);
     for (size_t i = 0; i < found; i++)
         if (all || rows[i].rank < SL_ASKED_NEWEST)
             rows[shown++] = rows[i];
@@ -284,9 +285,9 @@ sl_rc sl_requesters_list_entries(const struct sl_journal *j, uint32_t kind, bool
      * list. */
     if (kind == SL_ENTRY_TEXT) {
         qsort(rows, shown, sizeof *rows, compare_by_request_hash);
-        shown = remove_duplicate_rows(rows, shown, true);
+        shown = remove_duplicate_requests(rows, shown, true);
     }
-    qsort(rows, shown, sizeof *rows, compare_by_rank);
+    qsort(rows, shown, sizeof *rows, compare_by_rank_then_newest);
     *ret = rows;
     *count = shown;
     return SL_OK;

@@ -18,7 +18,8 @@ struct sl_requesters {
     struct sl_journal_author *lookalikes;
     size_t count;
 };
-sl_rc sl_requesters_load(struct sl_journal *j, struct sl_requesters *ret, struct sl_err *err);
+sl_rc sl_requesters_load_lookalikes(struct sl_journal *j, struct sl_requesters *ret,
+                                    struct sl_err *err);
 void sl_requesters_clear(struct sl_requesters *requesters);
 
 struct sl_requester {

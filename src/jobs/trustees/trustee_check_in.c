@@ -85,11 +85,11 @@ static sl_rc alloc_and_read_timer(struct sl *sl, const struct sl_production *pro
     return rc;
 }
 
-sl_rc sl_trustee_check_in_update_days(struct sl *sl, const struct sl_production *prod,
-                                      const struct sl_journal *j,
-                                      const uint8_t hash[SL_SHA256_BYTES],
-                                      const struct sl_check_in_wait *wait,
-                                      struct sl_text_line *line, struct sl_err *err)
+sl_rc sl_trustee_check_in_advance_timer(struct sl *sl, const struct sl_production *prod,
+                                        const struct sl_journal *j,
+                                        const uint8_t hash[SL_SHA256_BYTES],
+                                        const struct sl_check_in_wait *wait,
+                                        struct sl_text_line *line, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
     struct sl_check_in_timer *timer = NULL;
@@ -100,18 +100,18 @@ sl_rc sl_trustee_check_in_update_days(struct sl *sl, const struct sl_production 
      * it. */
     timer->wait_days = wait->days > timer->wait_days ? wait->days : timer->wait_days;
     if (os->clock(os->self, &now) == 0) { /* If the clock cannot be read, no time is counted. */
-        sl_check_in_timer_update(timer, j, wait, now.tv_sec);
-        if (sl_journal_status(j, NULL) == SL_OK)
+        sl_check_in_timer_advance_or_reset(timer, j, wait, now.tv_sec);
+        if (sl_journal_io_status(j, NULL) == SL_OK)
             save_check_in_timer(sl, prod, hash, timer);
     }
     describe_check_in_timer(timer, line);
     free(timer);
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
-sl_rc sl_trustee_check_in_saved_days(struct sl *sl, const struct sl_production *prod,
-                                     const uint8_t hash[SL_SHA256_BYTES], struct sl_text_line *line,
-                                     struct sl_err *err)
+sl_rc sl_trustee_check_in_describe_timer(struct sl *sl, const struct sl_production *prod,
+                                         const uint8_t hash[SL_SHA256_BYTES],
+                                         struct sl_text_line *line, struct sl_err *err)
 {
     struct sl_check_in_timer *timer = NULL;
 

@@ -23,8 +23,9 @@ sl_rc sl_history_record_answer(const struct sl_production *prod, const struct sl
                                enum sl_history_answer answer, struct sl_err *err);
 /* Sets *ret to the earlier answer to a request that is being shown, and records that it was shown
  * if that is new. */
-sl_rc sl_history_record_shown(const struct sl_production *prod, const struct sl_request *r,
-                              enum sl_history_answer *ret, struct sl_err *err);
+sl_rc sl_history_get_answer_or_mark_shown(const struct sl_production *prod,
+                                          const struct sl_request *r, enum sl_history_answer *ret,
+                                          struct sl_err *err);
 
 /* Returns the earlier answer to the request, and records nothing. */
 enum sl_history_answer sl_history_get_answer(const struct sl_production *prod,

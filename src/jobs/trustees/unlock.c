@@ -48,7 +48,7 @@ static void describe_trustee_answers(const struct sl_unlock_state *unlock, struc
     }
 }
 
-static void describe_request(const struct sl_unlock_request *r, struct sl_opening *ret)
+static void fill_request_id_and_code(const struct sl_unlock_request *r, struct sl_opening *ret)
 {
     sl_history_request_hash_hex(&r->request, ret->request);
     sl_verification_code_compute("request", sl_buf_view(&r->bytes), ret->words);
@@ -108,11 +108,12 @@ static sl_rc fail_no_pending_request(const struct sl_unlock_state *unlock,
                         "machine's clock)\n"
                         "  ask with: safelight unlock %s --reason TEXT"),
                       job->locker, sl_shell_quoted(job->locker).text);
-    return sl_fail_kind(err, SL_E_USAGE, "no-reason");
+    return sl_set_error_kind(err, SL_E_USAGE, "no-reason");
 }
 
-static sl_rc send_or_report_request(struct sl_unlock_state *unlock, const struct sl_open *job,
-                                    struct sl_opening *ret, struct sl_err *err)
+static sl_rc send_request_or_report_pending(struct sl_unlock_state *unlock,
+                                            const struct sl_open *job, struct sl_opening *ret,
+                                            struct sl_err *err)
 {
     int64_t now = sl_members_unix_time(unlock->sl);
     const struct sl_unlock_request *pending = sl_unlock_find_pending_request(unlock, now);
@@ -135,11 +136,11 @@ static sl_rc send_or_report_request(struct sl_unlock_state *unlock, const struct
         /* With SL_E_RETRY, the request waits in the spool, so it counts as made. */
         if (rc != SL_OK && rc != SL_E_RETRY)
             return rc;
-        describe_request(&unlock->requests[unlock->count - 1], ret);
+        fill_request_id_and_code(&unlock->requests[unlock->count - 1], ret);
         ret->asked = true;
         return rc;
     }
-    describe_request(pending, ret);
+    fill_request_id_and_code(pending, ret);
     if (job->out != NULL)
         return sl_unlock_write_request_file(unlock, pending, job->out, err);
     return fail_waiting_for_trustees(unlock, ret, err);
@@ -151,7 +152,7 @@ static sl_rc unlock_or_request(struct sl_unlock_state *unlock, const struct sl_o
     /* The first error in an answer file is kept for later, so that the other files still count. */
     sl_rc first_rc = SL_OK;
 
-    SL_TRY(sl_unlock_load_answers(unlock, err));
+    SL_TRY(sl_unlock_load_requests_and_answers(unlock, err));
     for (size_t i = 0; i < job->in_count; i++) {
         struct sl_err cause = { 0 };
         sl_rc rc = sl_unlock_import_answers(unlock, job->in[i], &cause);
@@ -164,7 +165,7 @@ static sl_rc unlock_or_request(struct sl_unlock_state *unlock, const struct sl_o
     }
     describe_trustee_answers(unlock, ret);
     if (sl_combiner_approvals_needed(&unlock->answers) > 0)
-        return first_rc == SL_OK ? send_or_report_request(unlock, job, ret, err) : first_rc;
+        return first_rc == SL_OK ? send_request_or_report_pending(unlock, job, ret, err) : first_rc;
     if (first_rc != SL_OK)
         sl_log(unlock->sl, SL_SAY_WARNING, "%s", err->text);
     if (job->in_count > 0)
@@ -182,7 +183,7 @@ static sl_rc read_reason_file(struct sl *sl, const char *path, struct sl_buf *re
     sl_rc rc = sl_file_read(sl, path, _("reason"), &file, err);
     if (rc != SL_OK)
         return rc == SL_E_BROKEN ? SL_E_USAGE : rc;
-    rc = sl_text_normalise_file(sl_buf_view(&file), ret, err);
+    rc = sl_text_normalise_utf8_and_spaces(sl_buf_view(&file), ret, err);
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading the reason in '%s'"), sl_printable(path).text);
     while (ret->len > 0 && ret->at[ret->len - 1] == '\n')
@@ -201,8 +202,8 @@ static sl_rc read_reason_file(struct sl *sl, const char *path, struct sl_buf *re
 
 /* The journal is loaded if needed. Only the journal knows statements, and lockers created after
  * setup that this key folder has not used yet. */
-static sl_rc find_locker_by_name(struct sl_unlock_state *unlock, const char *name,
-                                 struct sl_journal **j, struct sl_err *err)
+static sl_rc find_locker_in_vault_or_journal(struct sl_unlock_state *unlock, const char *name,
+                                             struct sl_journal **j, struct sl_err *err)
 {
     struct sl_production *prod = unlock->prod;
     const bool may_request = prod->vault->role != SL_ROLE_TRUSTEE;
@@ -250,8 +251,8 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
     SL_TRY(sl_unlock_check_reason_length(job->reason, err));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
-    SL_TRY(sl_production_open_as(sl, &job->at, 0, &prod, err));
-    SL_TRY(find_locker_by_name(&unlock, job->locker, &j, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
+    SL_TRY(find_locker_in_vault_or_journal(&unlock, job->locker, &j, err));
     ret->open = ret->was_open = prod.vault->locker_identities[unlock.locker] != NULL;
     if (ret->was_open)
         return SL_OK;

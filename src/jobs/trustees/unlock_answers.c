@@ -63,7 +63,7 @@ static sl_rc add_own_request(struct sl_unlock_state *unlock, struct sl_view byte
     struct sl_unlock_request r = { .bytes = sl_buf_upto(SL_REQUEST_BYTES_MAX) };
     void *array = unlock->requests;
 
-    if (sl_request_read(bytes, &r.request, NULL) != SL_OK ||
+    if (sl_request_read_and_verify(bytes, &r.request, NULL) != SL_OK ||
         !is_own_request_for_locker(unlock, &r.request) ||
         find_request_by_hash(unlock, r.request.hash) != NULL)
         return SL_OK;
@@ -149,7 +149,7 @@ static sl_rc verify_and_count_answer(struct sl_unlock_state *unlock, struct sl_v
     return rc;
 }
 
-static sl_rc load_journal_answers(struct sl_unlock_state *unlock, struct sl_err *err)
+static sl_rc load_and_count_journal_answers(struct sl_unlock_state *unlock, struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
 
@@ -169,7 +169,7 @@ static sl_rc load_journal_answers(struct sl_unlock_state *unlock, struct sl_err 
     return SL_OK;
 }
 
-static sl_rc load_saved_answer(void *ctx, const char *name, struct sl_err *err)
+static sl_rc load_and_count_saved_answer(void *ctx, const char *name, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
     struct sl_unlock_state *unlock = ctx;
@@ -183,21 +183,21 @@ static sl_rc load_saved_answer(void *ctx, const char *name, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_unlock_load_answers(struct sl_unlock_state *unlock, struct sl_err *err)
+sl_rc sl_unlock_load_requests_and_answers(struct sl_unlock_state *unlock, struct sl_err *err)
 {
     const struct sl_vault *v = unlock->prod->vault;
     const struct sl_locker_info *l = &v->lockers[unlock->locker];
 
     SL_TRY(sl_quorum_load_current(v, &unlock->quorum, err));
-    SL_TRY(sl_quorum_find_locker_key(v, unlock->journal, &l->id, l->epoch, &unlock->encrypted_key,
-                                     err));
+    SL_TRY(sl_quorum_find_encrypted_locker_key(v, unlock->journal, &l->id, l->epoch,
+                                               &unlock->encrypted_key, err));
     SL_TRY(sl_combiner_init(&unlock->quorum, &unlock->encrypted_key, &unlock->answers, err));
     SL_TRY(sl_secret_files_list(unlock->prod->home, v, SL_SECRET_DIR_REQUESTS, load_saved_request,
                                 unlock, err));
     SL_TRY(load_journal_requests(unlock, err));
-    SL_TRY(sl_secret_files_list(unlock->prod->home, v, SL_SECRET_DIR_REQUESTS, load_saved_answer,
-                                unlock, err));
-    return load_journal_answers(unlock, err);
+    SL_TRY(sl_secret_files_list(unlock->prod->home, v, SL_SECRET_DIR_REQUESTS,
+                                load_and_count_saved_answer, unlock, err));
+    return load_and_count_journal_answers(unlock, err);
 }
 
 /* ---- answers that arrive as files ---- */
@@ -217,7 +217,7 @@ static sl_rc decrypt_answer(const struct sl_unlock_state *unlock, struct sl_view
 
 /* Returns true for an answer to an unknown request, or a trustee's signing key. Both occur in
  * acknowledgements, which the administrator's key also decrypts. */
-static bool is_unrelated_text(struct sl_unlock_state *unlock, struct sl_view bytes)
+static bool is_unrelated_answer_or_signing_key(struct sl_unlock_state *unlock, struct sl_view bytes)
 {
     struct sl_signing_key_body signing_key;
     struct sl_answer answer;
@@ -236,8 +236,8 @@ static sl_rc import_encrypted_answer(struct sl_unlock_state *unlock, struct sl_v
     char id[SL_ID_TEXT], name[FILE_NAME_BYTES];
 
     sl_rc rc = decrypt_answer(unlock, encrypted, &bytes, err);
-    *unrelated =
-        rc == SL_E_REFUSED || (rc == SL_OK && is_unrelated_text(unlock, sl_buf_view(&bytes)));
+    *unrelated = rc == SL_E_REFUSED ||
+                 (rc == SL_OK && is_unrelated_answer_or_signing_key(unlock, sl_buf_view(&bytes)));
     if (rc == SL_E_REFUSED)
         return sl_fail(err, rc,
                        _("this trustee's answer is encrypted for somebody else, or does not match "
@@ -347,7 +347,7 @@ sl_rc sl_unlock_write_request_file(struct sl_unlock_state *unlock,
     (void)snprintf(name, sizeof name, "r-%s", id);
     SL_TRY(sl_secret_file_store(unlock->prod->home, unlock->prod->vault, SL_SECRET_DIR_REQUESTS,
                                 name, sl_buf_view(&r->bytes), err));
-    return sl_file_write(unlock->sl, out, sl_buf_view(&file_text), err);
+    return sl_file_write_new(unlock->sl, out, sl_buf_view(&file_text), err);
 }
 
 /* The request is encrypted to the trustees and the requester. Other readers of the journal see only
@@ -397,7 +397,7 @@ sl_rc sl_unlock_send_new_request(struct sl_unlock_state *unlock, const char *rea
     r.expires = expires;
     /* The key is stored before the request is sent, because the answers are useless without it. */
     SL_TRY(sl_unlock_generate_answer_key(unlock->prod, &r, err));
-    SL_TRY(sl_request_write(&r, &unlock->prod->vault->sign_key, &bytes, err));
+    SL_TRY(sl_request_write_and_sign(&r, &unlock->prod->vault->sign_key, &bytes, err));
     SL_TRY(add_own_request(unlock, sl_buf_view(&bytes), err));
     const struct sl_unlock_request *added = find_request_by_hash(unlock, r.hash);
     if (added == NULL)

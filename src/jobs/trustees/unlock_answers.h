@@ -34,7 +34,7 @@ struct sl_unlock_state { /* all of this person's requests for one locker */
 };
 /* Finds the locker and the quorum, checks the locker's proof, and collects the requests and
  * answers. The caller clears *unlock, also after a failure. */
-sl_rc sl_unlock_load_answers(struct sl_unlock_state *unlock, struct sl_err *err);
+sl_rc sl_unlock_load_requests_and_answers(struct sl_unlock_state *unlock, struct sl_err *err);
 void sl_unlock_state_clear(struct sl_unlock_state *unlock);
 
 /* Reads the answers in a file, and stores the valid ones. Returns SL_E_REFUSED if an answer is

@@ -107,7 +107,7 @@ static sl_rc is_file_about_locker(const struct request_cleanup *cleanup, const c
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? rc : SL_OK;
     if (strncmp(name, "r-", 2) == 0)
-        *ret = sl_request_read(sl_secret_expose(bytes), &r, NULL) == SL_OK &&
+        *ret = sl_request_read_and_verify(sl_secret_expose(bytes), &r, NULL) == SL_OK &&
                sl_id_equal(&r.locker, &cleanup->locker->id) &&
                r.locker_epoch == cleanup->locker->epoch;
     if (strncmp(name, "a-", 2) == 0)

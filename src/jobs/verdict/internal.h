@@ -10,12 +10,12 @@
 /* Adds one sentence to the verdict, truncated to the length of a reason. Sentences beyond
  * SL_REASON_MAX are only counted, so add the most important first. With a reason code in `code`,
  * the sentence is a reason that prevents "safe to format"; with NULL it is a remark. */
-void sl_verdict_add_message(struct sl_verdict *v, const char *code, const char *fmt, ...)
+void sl_verdict_add_reason_or_remark(struct sl_verdict *v, const char *code, const char *fmt, ...)
     SL_PRINTF(3, 4);
 
 /* Counts the keepers whose copies are verified, and adds a sentence for each problem of the others.
  * Returns the number of different disks that hold verified copies. */
-unsigned sl_verdict_evaluate_keepers(const struct sl_verdict_facts *f, struct sl_verdict *v);
+unsigned sl_verdict_count_disks_add_reasons(const struct sl_verdict_facts *f, struct sl_verdict *v);
 
 /* Adds a sentence if a step of a guided offload is missing for this keeper, or found damage. */
 void sl_verdict_explain_unplug_state(const struct sl_verdict_facts *f,
@@ -23,7 +23,7 @@ void sl_verdict_explain_unplug_state(const struct sl_verdict_facts *f,
                                      struct sl_verdict *v);
 /* On a system whose reads may all come from a cache, adds the reason that only a guided offload can
  * be safe (SAFE-25). */
-void sl_verdict_require_uncached_read(const struct sl_verdict_facts *f, struct sl_verdict *v);
+void sl_verdict_add_reason_if_cached(const struct sl_verdict_facts *f, struct sl_verdict *v);
 /* Call this once `safe` is decided. Returns the user's claims about unplugging on which the verdict
  * depends. */
 struct sl_unplugged sl_verdict_add_unplug_condition(const struct sl_verdict_facts *f,

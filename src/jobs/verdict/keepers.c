@@ -36,7 +36,7 @@ uint32_t sl_verdict_verified_keepers(const struct sl_verdict_facts *f)
 static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict *v)
 {
     if (c->declared > 0)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, NULL,
             N_("not checked: whether %u keeper really is on the disk that you declared "
                "with device=",
@@ -45,13 +45,13 @@ static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict
                c->declared),
             c->declared);
     if (c->contradicted > 0)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, NULL,
             _("this machine detects that %u of these keepers share a disk: if so, "
               "losing that disk loses all of them"),
             c->contradicted);
     if (c->shared > 0)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, NULL,
             N_("%u keeper shares a disk or server with another, so both count as one; "
                "if they are separate, declare device= for each",
@@ -60,7 +60,7 @@ static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict
                c->shared),
             c->shared);
     if (c->unknown > 0 && v->proved > 1)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, NULL,
             N_("the disk of %u keeper cannot be identified: it may be shared with any "
                "other keeper, so it does not count as another disk; declare the disk "
@@ -74,7 +74,7 @@ static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict
 
 /* Returns the number of disks that count only because the user declared them. Returns 0 if there
  * are enough disks without any declaration. */
-static unsigned count_declared_disks(const struct sl_verdict_facts *f)
+static unsigned count_relied_on_declared_disks(const struct sl_verdict_facts *f)
 {
     struct sl_domain_keeper detected[SL_KEEPERS_MAX], declared[SL_KEEPERS_MAX];
     size_t detected_count = 0, declared_count = 0;
@@ -101,14 +101,15 @@ static unsigned count_declared_disks(const struct sl_verdict_facts *f)
 static void add_shared_disk_remark(unsigned disks, struct sl_verdict *v)
 {
     if (disks < v->proved)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, NULL,
             _("some keepers are on one disk, or were unplugged together, so they count "
               "as one: unplug only one disk at a time"));
 }
 
 /* In a guided offload, keepers that were unplugged together count as one disk (PAGE-5). */
-static unsigned count_unplugged_disks(const struct sl_verdict_facts *f, struct sl_verdict *v)
+static unsigned set_loss_tolerance_from_unplugged(const struct sl_verdict_facts *f,
+                                                  struct sl_verdict *v)
 {
     const unsigned disks = sl_verdict_count_unplugged_disks(f, sl_verdict_verified_keepers(f));
 
@@ -118,7 +119,7 @@ static unsigned count_unplugged_disks(const struct sl_verdict_facts *f, struct s
     return disks;
 }
 
-static unsigned count_verified_disks(const struct sl_verdict_facts *f, struct sl_verdict *v)
+static unsigned count_disks_and_fill_verdict(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX];
     unsigned declared_uncached = 0, declared_off_card = 0;
@@ -139,16 +140,16 @@ static unsigned count_verified_disks(const struct sl_verdict_facts *f, struct sl
         declared_off_card += k->card_relation == SL_DOMAIN_DECLARED_SEPARATE ? 1 : 0;
     }
     if (f->guided)
-        return count_unplugged_disks(f, v);
+        return set_loss_tolerance_from_unplugged(f, v);
     unsigned disks = sl_domain_count_independent(domain_keepers, v->proved, &c);
     v->may_be_lost = disks > f->need ? disks - f->need : 0;
-    v->said_disks = disks > f->need ? count_declared_disks(f) : 0;
+    v->said_disks = disks > f->need ? count_relied_on_declared_disks(f) : 0;
     if (f->unplugged_together)
         add_shared_disk_remark(disks, v);
     else
         add_disk_remarks(&c, v);
     if (declared_uncached > 0)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, NULL,
             N_("not checked: whether ZFS really does not cache the files of %u keeper "
                "in memory, as you declared with primarycache=",
@@ -157,13 +158,13 @@ static unsigned count_verified_disks(const struct sl_verdict_facts *f, struct sl
                declared_uncached),
             declared_uncached);
     if (declared_off_card > 0 && f->basis != SL_BASIS_OFFLOAD)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, NULL,
             _("the machine that offloaded the card detected keepers on the card's own "
               "disk (%u): they count only because of what was declared with device="),
             declared_off_card);
     else if (declared_off_card > 0)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, NULL,
             N_("this machine detects %u keeper on the card's own disk: it counts only because you "
                "declared (device=) that formatting the card does not erase it",
@@ -176,16 +177,16 @@ static unsigned count_verified_disks(const struct sl_verdict_facts *f, struct sl
 
 /* The copies must be on one more disk than restoring needs, so that any one disk may be lost
  * (SAFE-9). */
-static void require_enough_disks(unsigned disks, struct sl_verdict *v)
+static void add_reason_if_too_few_disks(unsigned disks, struct sl_verdict *v)
 {
     if (disks == 0)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, "too-few",
             _("no keeper's copy is verified; %u keepers on different disks are needed, "
               "so that one can be lost"),
             v->need + 1);
     else if (disks <= v->need)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, "too-few",
             N_("the copies are verified on only %u disk; %u keepers on different disks "
                "are needed, so that one can be lost",
@@ -226,7 +227,7 @@ static void explain_unverified_copy(const struct sl_verdict_facts *f,
                                     struct sl_verdict *v)
 {
     if (f->basis == SL_BASIS_OFFLOAD)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, code,
             code == NULL ? _("keeper '%s' did not confirm that it still has the data from an "
                              "earlier run; to verify it, run: safelight check ROLL")
@@ -235,7 +236,7 @@ static void explain_unverified_copy(const struct sl_verdict_facts *f,
             k->keeper.info->alias);
     else if (f->basis != SL_BASIS_WRITE_ONLY)
         /* A write-only machine asks no keeper, so it has nothing to report. */
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, code,
             k->unreachable
                 ? _("keeper '%s' is unreachable, so its copy could not be verified")
@@ -249,21 +250,22 @@ static void explain_missing_data(const struct sl_verdict_facts *f, const struct 
     const char *alias = k->keeper.info->alias;
 
     if (f->basis == SL_BASIS_OFFLOAD)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, code,
             _("keeper '%s' is missing part of this roll: it lost data, an earlier run left it out, "
               "both it and the spool were full, or data that waited in the spool is gone"),
             alias);
     else if (f->lost_packs > 0)
         /* Do not suggest `keeper fill`, which would fail for packs that cannot be rebuilt. */
-        sl_verdict_add_message(v, code, _("keeper '%s' is missing part of this roll"), alias);
+        sl_verdict_add_reason_or_remark(v, code, _("keeper '%s' is missing part of this roll"),
+                                        alias);
     else if (k->shards + k->entries > 0)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, code, _("keeper '%s' is missing %s; to refill it, run: safelight keeper fill %s"),
             alias, sl_amount_format_shards(k->shards, k->entries).text,
             sl_shell_quoted(alias).text);
     else
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, code,
             _("keeper '%s' was added later and has not been filled yet; run: safelight "
               "keeper fill %s"),
@@ -282,7 +284,7 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
     case SL_COPY_CACHED:
         /* Only a user who may read a container file can empty its cache, so the message suggests a
          * command for root. */
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, code,
             k->from_earlier_run
                 ? _("an earlier run could not verify the copy at keeper '%s', because it was "
@@ -298,7 +300,7 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
             alias);
         break;
     case SL_COPY_ACCEPTED:
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, code,
             _("keeper '%s' accepted the data, but this write-only machine cannot verify "
               "it: a member can verify it with `safelight check ROLL`"),
@@ -308,8 +310,8 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
     case SL_COPY_UNREACHABLE: explain_unverified_copy(f, k, code, v); break;
     case SL_COPY_MISSING: explain_missing_data(f, k, code, v); break;
     case SL_COPY_ALTERED:
-        sl_verdict_add_message(v, code, _("keeper '%s' holds altered data: %s"), alias,
-                               sl_amount_format_shards(k->shards, k->entries).text);
+        sl_verdict_add_reason_or_remark(v, code, _("keeper '%s' holds altered data: %s"), alias,
+                                        sl_amount_format_shards(k->shards, k->entries).text);
         break;
     }
 }
@@ -320,7 +322,7 @@ static void explain_spooled_objects(const struct sl_verdict_facts *f,
 {
     bool suggest_repeat = code != NULL && f->basis == SL_BASIS_OFFLOAD;
 
-    sl_verdict_add_message(
+    sl_verdict_add_reason_or_remark(
         v, code,
         N_("%" PRIu64 " object waits in the spool until its copy at keeper '%s' is "
            "verified; when the keeper works again,%s run: safelight send%s",
@@ -338,12 +340,12 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
     const char *alias = k->keeper.info->alias;
 
     if (k->left_out || k->card_relation == SL_DOMAIN_ON_CARD) {
-        sl_verdict_add_message(v, NULL,
-                               k->left_out
-                                   ? _("keeper '%s' was left out, as you requested")
-                                   : _("keeper '%s' does not count: it is on the same disk as the "
-                                       "card, so formatting may erase it"),
-                               alias);
+        sl_verdict_add_reason_or_remark(
+            v, NULL,
+            k->left_out ? _("keeper '%s' was left out, as you requested")
+                        : _("keeper '%s' does not count: it is on the same disk as the "
+                            "card, so formatting may erase it"),
+            alias);
         return;
     }
     if (k->spooled > 0)
@@ -351,7 +353,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
     if (f->guided && (k->pull == SL_PULL_RETURNED || !sl_copy_is_lost(k->state)))
         sl_verdict_explain_unplug_state(f, k, enough, v);
     else if (f->cannot_bypass_cache && k->state == SL_COPY_CACHED)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, NULL,
             _("the copy at keeper '%s' was read back and matches, but Windows may have "
               "read it from its cache"),
@@ -359,7 +361,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
     else if (k->spooled == 0 || k->state != SL_COPY_UNREACHABLE)
         explain_copy_state(f, k, blocking_reason_code(f, k, k->state, enough), v);
     if (k->reused_state != SL_COPY_VERIFIED)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, blocking_reason_code(f, k, k->reused_state, enough),
             _("part of this card is stored in earlier rolls, and that part is not verified at "
               "keeper '%s'; when the keeper works again, run: safelight check ROLL"),
@@ -383,13 +385,13 @@ static bool has_enough_cached_copies(const struct sl_verdict_facts *f)
     return copies > f->need;
 }
 
-unsigned sl_verdict_evaluate_keepers(const struct sl_verdict_facts *f, struct sl_verdict *v)
+unsigned sl_verdict_count_disks_add_reasons(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
-    unsigned disks = count_verified_disks(f, v);
+    unsigned disks = count_disks_and_fill_verdict(f, v);
     const bool copied = has_enough_cached_copies(f);
 
     if (f->basis <= SL_BASIS_PAST_RESULTS && !copied)
-        require_enough_disks(disks, v);
+        add_reason_if_too_few_disks(disks, v);
     for (size_t i = 0; i < f->keeper_count && f->basis != SL_BASIS_DRY_RUN; i++)
         explain_keeper_problems(f, &f->keepers[i], copied || disks > f->need, v);
     return disks;

@@ -21,7 +21,7 @@ unsigned sl_verdict_count_unplugged_disks(const struct sl_verdict_facts *f, uint
 
     for (; count < f->keeper_count && !f->keepers[count].left_out; count++)
         domain_keepers[count] = f->keepers[count].keeper;
-    sl_domain_find_shared(domain_keepers, count, lost_with);
+    sl_domain_find_keepers_lost_together(domain_keepers, count, lost_with);
     for (size_t i = 0; i < count; i++)
         lost_with[i] |= f->keepers[i].unplugged_with;
     for (size_t via = 0; via < count; via++)
@@ -35,19 +35,19 @@ unsigned sl_verdict_count_unplugged_disks(const struct sl_verdict_facts *f, uint
     return disks;
 }
 
-static void explain_read_back_result(const struct sl_keeper_facts *k, bool enough,
+static void explain_failed_read_back(const struct sl_keeper_facts *k, bool enough,
                                      struct sl_verdict *v)
 {
     /* Lost or altered data always prevents "safe to format", because this machine can send it again
      * (SAFE-14). */
     if (sl_copy_is_lost(k->state))
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, k->state == SL_COPY_ALTERED ? "keeper-lies" : "keeper-lacks",
             _("the disk of keeper '%s' lost or altered data while it was unplugged: run "
               "the same offload again, and replace the disk if this happens twice"),
             k->keeper.info->alias);
     else if (k->state != SL_COPY_VERIFIED)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, enough ? NULL : "not-read-back",
             _("keeper '%s' does not count: its disk was not read back to the end"),
             k->keeper.info->alias);
@@ -64,26 +64,27 @@ void sl_verdict_explain_unplug_state(const struct sl_verdict_facts *f,
         return;
     switch (k->pull) {
     case SL_PULL_NONE:
-        sl_verdict_add_message(v, enough ? NULL : "not-pulled",
-                               _("keeper '%s' does not count: its disk was not unplugged"), alias);
+        sl_verdict_add_reason_or_remark(v, enough ? NULL : "not-pulled",
+                                        _("keeper '%s' does not count: its disk was not unplugged"),
+                                        alias);
         break;
     case SL_PULL_UNRESPONSIVE:
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, enough ? NULL : "unresponsive",
             _("keeper '%s' does not count: it could not store a test file while another "
               "disk or the card was unplugged, so it is full, or on that same disk"),
             alias);
         break;
     case SL_PULL_GONE:
-        sl_verdict_add_message(v, enough ? NULL : "not-back",
-                               _("keeper '%s' does not count: its disk was not plugged in again"),
-                               alias);
+        sl_verdict_add_reason_or_remark(
+            v, enough ? NULL : "not-back",
+            _("keeper '%s' does not count: its disk was not plugged in again"), alias);
         break;
-    case SL_PULL_RETURNED: explain_read_back_result(k, enough, v); break;
+    case SL_PULL_RETURNED: explain_failed_read_back(k, enough, v); break;
     }
 }
 
-void sl_verdict_require_uncached_read(const struct sl_verdict_facts *f, struct sl_verdict *v)
+void sl_verdict_add_reason_if_cached(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     bool cached = false;
 
@@ -92,14 +93,14 @@ void sl_verdict_require_uncached_read(const struct sl_verdict_facts *f, struct s
     if (!f->cannot_bypass_cache || f->guided || f->basis > SL_BASIS_PAST_RESULTS)
         return;
     if (f->basis == SL_BASIS_OFFLOAD)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, "no-proof",
             _("on Windows, a copy is proved only after the card and the disks were "
               "unplugged: run the same offload again with --unplug, or on Linux"));
     else if (cached || !f->was_guided)
         /* The overview of all rolls reads no copy, so it does not get here for the roll of a guided
          * offload, and can repeat that offload's conditional verdict. */
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, "no-proof",
             _("on Windows, this command cannot prove that the copies are on the disks: "
               "offload the card with --unplug, or run 'safelight check' on Linux"));
@@ -141,7 +142,7 @@ struct sl_unplugged sl_verdict_add_unplug_condition(const struct sl_verdict_fact
         v->said_disks = ret.disks;
     if (v->said_disks == 0)
         v->said_disks = 1;
-    sl_verdict_add_message(
+    sl_verdict_add_reason_or_remark(
         v, NULL,
         _("not checked: whether the card and the disks were really unplugged, and "
           "whether the whole card was offered as one drive; the person who offloaded it "

@@ -165,8 +165,9 @@ void sl_verdict_reasons_from_flags(struct sl_verdict_facts *f, uint32_t flags)
 /* ---- Composing the messages ---- */
 
 SL_PRINTF(4, 0)
-static void append_message(char texts[SL_REASON_MAX][SL_REASON_TEXT], unsigned *count,
-                           unsigned *omitted, const char *fmt, va_list ap)
+static void append_message_or_count_omitted(char texts[SL_REASON_MAX][SL_REASON_TEXT],
+                                            unsigned *count, unsigned *omitted, const char *fmt,
+                                            va_list ap)
 {
     if (*count < SL_REASON_MAX) {
         (void)vsnprintf(texts[(*count)++], sizeof texts[0], fmt, ap);
@@ -177,15 +178,15 @@ static void append_message(char texts[SL_REASON_MAX][SL_REASON_TEXT], unsigned *
     (void)snprintf(texts[SL_REASON_MAX - 1], sizeof texts[0], _("and %u more"), *omitted + 1);
 }
 
-void sl_verdict_add_message(struct sl_verdict *v, const char *code, const char *fmt, ...)
+void sl_verdict_add_reason_or_remark(struct sl_verdict *v, const char *code, const char *fmt, ...)
 {
     va_list ap;
 
     va_start(ap, fmt);
     if (code == NULL) {
-        append_message(v->remarks, &v->remark_count, &v->more_remarks, fmt, ap);
+        append_message_or_count_omitted(v->remarks, &v->remark_count, &v->more_remarks, fmt, ap);
     } else {
-        append_message(v->reasons, &v->reason_count, &v->more_reasons, fmt, ap);
+        append_message_or_count_omitted(v->reasons, &v->reason_count, &v->more_reasons, fmt, ap);
         (void)snprintf(v->reason_kinds[v->reason_count - 1], sizeof v->reason_kinds[0], "%s",
                        v->more_reasons > 0 ? "more" : code);
     }
@@ -201,16 +202,17 @@ static void add_reason_messages(const struct sl_verdict_facts *f, enum sl_verdic
 
     for (unsigned i = 0; i < f->message_count; i++)
         if (f->messages[i].reason == reason) {
-            sl_verdict_add_message(v, info.code, "%s", f->messages[i].text);
+            sl_verdict_add_reason_or_remark(v, info.code, "%s", f->messages[i].text);
             has_message = true;
         }
     if (!has_message && info.code != NULL)
-        sl_verdict_add_message(v, info.code, "%s", info.message != NULL ? info.message : info.code);
+        sl_verdict_add_reason_or_remark(v, info.code, "%s",
+                                        info.message != NULL ? info.message : info.code);
 }
 
 /* The text never claims that remote keepers are safe from a raid. They may be in the same room, and
  * only the user knows that. */
-static void write_location_text(struct sl_verdict *v)
+static void set_verdict_copy_location_text(struct sl_verdict *v)
 {
     if (v->far == 0)
         (void)snprintf(
@@ -244,7 +246,7 @@ static bool has_complete_local_copy(const struct sl_verdict_facts *f)
     return (f->reasons & incomplete) == 0 && kept >= f->need;
 }
 
-static void write_summary(const struct sl_verdict_facts *f, struct sl_verdict *v)
+static void set_verdict_summary_text(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     char *to = v->margin;
     const size_t capacity = sizeof v->margin;
@@ -276,7 +278,7 @@ static void write_summary(const struct sl_verdict_facts *f, struct sl_verdict *v
                                                   : _("not yet safe"));
 }
 
-static void write_verdict_sentence(struct sl_verdict *v, bool unplugged)
+static void compose_verdict_sentence(struct sl_verdict *v, bool unplugged)
 {
     (void)snprintf(v->sentence, sizeof v->sentence,
                    unplugged && v->kept ? _("kept, if everything was really unplugged: %s; %s")
@@ -288,15 +290,15 @@ static void write_verdict_sentence(struct sl_verdict *v, bool unplugged)
                    v->margin, v->place);
 }
 
-void sl_verdict_withdraw(struct sl_verdict *v, const char *code, const char *summary,
-                         const char *message)
+void sl_verdict_override_as_unsafe(struct sl_verdict *v, const char *code, const char *summary,
+                                   const char *message)
 {
     v->safe = v->kept = false;
     v->said_disks = 0;
     v->place[0] = '\0';
-    sl_verdict_add_message(v, code, "%s", message);
+    sl_verdict_add_reason_or_remark(v, code, "%s", message);
     (void)snprintf(v->margin, sizeof v->margin, "%s", summary);
-    write_verdict_sentence(v, false);
+    compose_verdict_sentence(v, false);
 }
 
 /* ---- Deciding the verdict ---- */
@@ -307,11 +309,13 @@ static void add_card_and_roll_reasons(const struct sl_verdict_facts *f, struct s
         if ((f->reasons >> reason & 1) != 0)
             add_reason_messages(f, reason, v);
     if (f->lost_packs > 0)
-        sl_verdict_add_message(v, "damaged", _("%s cannot be rebuilt from the reachable keepers"),
-                               sl_amount_format_packs(f->lost_packs, 0).text);
+        sl_verdict_add_reason_or_remark(v, "damaged",
+                                        _("%s cannot be rebuilt from the reachable keepers"),
+                                        sl_amount_format_packs(f->lost_packs, 0).text);
     if (f->lost_entries > 0)
-        sl_verdict_add_message(v, "damaged", _("%s cannot be read from any reachable keeper"),
-                               sl_amount_format_packs(0, f->lost_entries).text);
+        sl_verdict_add_reason_or_remark(v, "damaged",
+                                        _("%s cannot be read from any reachable keeper"),
+                                        sl_amount_format_packs(0, f->lost_entries).text);
 }
 
 /* A roll of proxy clips is never the whole card, so that reason alone does not prevent the verdict
@@ -333,17 +337,17 @@ struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct s
     v->need = f->need;
     v->left_out = f->basis == SL_BASIS_DRY_RUN;
     add_card_and_roll_reasons(f, v);
-    sl_verdict_require_uncached_read(f, v);
+    sl_verdict_add_reason_if_cached(f, v);
     add_reason_messages(f, SL_REMARK, v);
-    const unsigned disks = sl_verdict_evaluate_keepers(f, v);
+    const unsigned disks = sl_verdict_count_disks_add_reasons(f, v);
     const bool enough = disks > f->need;
     if (f->basis == SL_BASIS_WRITE_ONLY)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, "cannot-prove",
             _("to learn whether the card may be formatted, run the same offload again "
               "with the card, or ask a member to run: safelight check"));
     if (f->basis == SL_BASIS_PAST_RESULTS && v->reason_count > 0 && !f->cannot_bypass_cache)
-        sl_verdict_add_message(
+        sl_verdict_add_reason_or_remark(
             v, "repeated",
             _("this result is based on earlier verification; to verify what the keepers "
               "hold now, run: safelight check"));
@@ -356,10 +360,10 @@ struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct s
                   : f->source == SL_SOURCE_FOLDER && v->safe;
     v->said_disks = v->safe ? v->said_disks : 0;
     const struct sl_unplugged unplugged = sl_verdict_add_unplug_condition(f, disks, v);
-    write_summary(f, v);
+    set_verdict_summary_text(f, v);
     v->place[0] = '\0';
     if (v->safe || v->kept)
-        write_location_text(v);
-    write_verdict_sentence(v, unplugged.card);
+        set_verdict_copy_location_text(v);
+    compose_verdict_sentence(v, unplugged.card);
     return unplugged;
 }

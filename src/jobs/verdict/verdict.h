@@ -128,8 +128,8 @@ struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct s
 /* Withdraws a "safe" verdict because of something that happened to the card afterwards. Adds the
  * reason `message` with the reason code `code`, and replaces the verdict's summary with the short
  * text `summary`. */
-void sl_verdict_withdraw(struct sl_verdict *v, const char *code, const char *summary,
-                         const char *message);
+void sl_verdict_override_as_unsafe(struct sl_verdict *v, const char *code, const char *summary,
+                                   const char *message);
 
 /* Returns a bit mask, by index, of the keepers whose copies are fully verified and would survive
  * formatting the card. */

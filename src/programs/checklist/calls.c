@@ -17,7 +17,7 @@ static sl_rc find_invited_person(struct sl_checklist_cmd *cmd, struct sl_checkli
 {
     *ret = sl_checklist_find_person(cmd->list, cmd->job->subject);
     if (*ret == NULL || (*ret)->role == SL_CHECKLIST_KIT_USER)
-        return sl_checklist_fail_no_row(cmd->job->subject, err);
+        return sl_checklist_fail_no_person_or_keeper(cmd->job->subject, err);
     if ((*ret)->progress.invitation_code[0] != '\0')
         return SL_OK;
     return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
@@ -67,12 +67,12 @@ sl_rc sl_checklist_confirm_code(struct sl_checklist_cmd *cmd, struct sl_err *err
     if (person->progress.confirmed)
         return SL_OK;
     person->progress.sent = person->progress.confirmed = true;
-    if (sl_checklist_request_is_ready(cmd, person))
-        sl_checklist_ask_trustees_again(cmd->list);
+    if (sl_checklist_can_forward_request(cmd, person))
+        sl_checklist_reset_trustee_answers(cmd->list);
     return SL_OK;
 }
 
-sl_rc sl_checklist_note_code_mismatch(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_mark_compromised(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct sl_checklist_person *person = NULL;
 
@@ -102,7 +102,7 @@ static void reset_keeper_for_restart(struct sl_checklist_keeper *k, struct sl_se
 
 /* Once kits were allowed, the old production may have footage. So its keys are kept, and the new
  * production gets another name. */
-static void keep_previous_production(struct sl_checklist_cmd *cmd)
+static void keep_old_and_name_new_production(struct sl_checklist_cmd *cmd)
 {
     struct sl_checklist *list = cmd->list;
 
@@ -136,7 +136,7 @@ sl_rc sl_checklist_restart(struct sl_checklist_cmd *cmd, struct sl_err *)
     sl_journal_free(SL_TAKE(cmd->journal));
     sl_production_clear(&cmd->prod);
     if (list->hold_lifted)
-        keep_previous_production(cmd);
+        keep_old_and_name_new_production(cmd);
     list->discarding = !list->hold_lifted;
     list->created = list->hold_lifted = list->compromised = list->unreachable = false;
     list->answer_count = 0;

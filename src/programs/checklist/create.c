@@ -123,7 +123,8 @@ static sl_rc add_trustee_argument(const struct sl_checklist_cmd *cmd, struct ini
     return SL_OK;
 }
 
-static sl_rc run_init(struct sl_checklist_cmd *cmd, struct init_args *args, struct sl_err *err)
+static sl_rc init_production_from_checklist(struct sl_checklist_cmd *cmd, struct init_args *args,
+                                            struct sl_err *err)
 {
     const struct sl_checklist *list = cmd->list;
     const bool single_trustee = list->situation == SL_SITUATION_ABROAD;
@@ -182,20 +183,20 @@ sl_rc sl_checklist_create_production(struct sl_checklist_cmd *cmd, struct sl_err
     cmd->list->creating = true;
     /* Saving puts the production on hold before it exists, so that nothing is encrypted to
      * unconfirmed trustees. */
-    SL_TRY(sl_checklist_save(cmd, err));
+    SL_TRY(sl_checklist_save_set_hold_and_prune(cmd, err));
 
     struct init_args *args = calloc(1, sizeof *args);
     SL_TRY(sl_check_alloc(args, err));
-    const sl_rc rc = run_init(cmd, args, err);
+    const sl_rc rc = init_production_from_checklist(cmd, args, err);
     for (size_t i = 0; i < args->job.trustee_count; i++)
         sl_buf_clear(&args->contacts[i]);
     free(args);
     if (rc != SL_OK) {
         /* `init` may have created the production although it failed. */
         if (sl_checklist_open_production(cmd, NULL) == SL_OK)
-            (void)sl_checklist_save(cmd, NULL);
+            (void)sl_checklist_save_set_hold_and_prune(cmd, NULL);
         return rc;
     }
     SL_TRY(sl_checklist_open_production(cmd, err));
-    return sl_checklist_read_journal(cmd, err);
+    return sl_checklist_update_from_journal(cmd, err);
 }

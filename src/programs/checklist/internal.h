@@ -31,7 +31,7 @@ typedef sl_rc sl_checklist_step(struct sl_checklist_cmd *cmd, struct sl_err *err
 sl_checklist_step sl_checklist_load;
 /* Stores the list, and then makes the production's hold (which blocks its use) and the home's other
  * files agree with it. */
-sl_checklist_step sl_checklist_save;
+sl_checklist_step sl_checklist_save_set_hold_and_prune;
 sl_checklist_step sl_checklist_delete;
 struct sl_checklist_file_names {
     char contact[SL_ID_TEXT + 8];    /* exists only in memory */
@@ -43,15 +43,15 @@ struct sl_checklist_file_names sl_checklist_file_names_of(const struct sl_checkl
 
 /* ---- rows.c ---- */
 
-sl_checklist_step sl_checklist_start, sl_checklist_change_settings, sl_checklist_add_person,
-    sl_checklist_remove_row;
+sl_checklist_step sl_checklist_new_with_defaults, sl_checklist_change_settings,
+    sl_checklist_add_person, sl_checklist_remove_person_or_keeper;
 /* Returns NULL if no person has that name. */
 struct sl_checklist_person *sl_checklist_find_person(struct sl_checklist *list, const char *name);
 /* Returns NULL if no keeper has that name. */
 struct sl_checklist_keeper *sl_checklist_find_keeper(struct sl_checklist *list, const char *name);
 struct sl_checklist_person *sl_checklist_find_key_owner(struct sl_checklist *list,
                                                         const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
-sl_rc sl_checklist_fail_no_row(const char *name, struct sl_err *err);
+sl_rc sl_checklist_fail_no_person_or_keeper(const char *name, struct sl_err *err);
 bool sl_checklist_names_alike(const char *a, const char *b);
 /* Writes "name-2", with the name shortened if necessary. */
 void sl_checklist_numbered_name(const char *name, unsigned number, char ret[SL_ALIAS_MAX + 1]);
@@ -67,7 +67,7 @@ sl_checklist_step sl_checklist_add_keeper;
 sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view invitation,
                                  struct sl_err *err);
 /* Fills in the report's raids, and the number of keepers needed to restore. */
-sl_checklist_step sl_checklist_assess_raids;
+sl_checklist_step sl_checklist_assess_raids_and_need;
 
 /* ---- create.c ---- */
 
@@ -82,7 +82,7 @@ sl_rc sl_checklist_encode_contact(const struct sl_checklist_person *person, stru
 /* ---- journal.c ---- */
 
 /* Notes acceptances, kits and revocations. It is no failure if no keeper answers. */
-sl_checklist_step sl_checklist_read_journal;
+sl_checklist_step sl_checklist_update_from_journal;
 /* Invites the editors whose contact files are here. Without trustees, grants them the lockers once
  * they are confirmed. */
 sl_checklist_step sl_checklist_admit_editors;
@@ -91,14 +91,14 @@ sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checkli
 
 /* ---- calls.c ---- */
 
-sl_checklist_step sl_checklist_confirm_code, sl_checklist_note_code_mismatch, sl_checklist_restart;
+sl_checklist_step sl_checklist_confirm_code, sl_checklist_mark_compromised, sl_checklist_restart;
 sl_rc sl_checklist_check_not_compromised(const struct sl_checklist *list, struct sl_err *err);
 
 /* ---- take.c, take_contact.c, take_answers.c ---- */
 
 sl_checklist_step sl_checklist_import_file;
-void sl_checklist_note_imported(struct sl_checklist_cmd *cmd, const char *kind, const char *name,
-                                bool already_known);
+void sl_checklist_add_import_to_report(struct sl_checklist_cmd *cmd, const char *kind,
+                                       const char *name, bool already_known);
 sl_rc sl_checklist_fail_unknown_sender(struct sl_checklist_cmd *cmd, const char *kind,
                                        struct sl_err *err);
 sl_rc sl_checklist_fail_damaged_file(struct sl_err *err);
@@ -111,7 +111,7 @@ sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view b
 sl_rc sl_checklist_import_answers(struct sl_checklist_cmd *cmd, const struct sl_buf *texts,
                                   size_t count, struct sl_err *err);
 /* A request has become ready for the trustees, so each of them is to be asked. */
-void sl_checklist_ask_trustees_again(struct sl_checklist *list);
+void sl_checklist_reset_trustee_answers(struct sl_checklist *list);
 
 /* ---- next_step.c ---- */
 
@@ -125,9 +125,9 @@ struct sl_checklist_tally sl_checklist_count_trustees(const struct sl_checklist 
  * to this production. */
 bool sl_checklist_enough_confirmed(const struct sl_checklist *list);
 /* Returns whether this is an editor whose request goes to the trustees. */
-bool sl_checklist_request_is_ready(const struct sl_checklist_cmd *cmd,
-                                   const struct sl_checklist_person *person);
-bool sl_checklist_any_request_is_ready(const struct sl_checklist_cmd *cmd);
+bool sl_checklist_can_forward_request(const struct sl_checklist_cmd *cmd,
+                                      const struct sl_checklist_person *person);
+bool sl_checklist_can_forward_any_request(const struct sl_checklist_cmd *cmd);
 const char *sl_checklist_person_next_step(const struct sl_checklist_cmd *cmd,
                                           const struct sl_checklist_person *person);
 const char *sl_checklist_keeper_next_step(const struct sl_checklist_keeper *k);

@@ -28,7 +28,7 @@ static bool is_kit_of_person(struct sl_checklist *list, const struct sl_journal_
             sl_view_number(sl_view_of(kit->alias + len + 1)) != UINT64_MAX);
 }
 
-static sl_rc update_kit_progress(struct sl_checklist_cmd *cmd, struct sl_err *err)
+static sl_rc mark_people_who_have_kits(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct sl_journal_author *all = NULL;
     size_t count = 0;
@@ -47,7 +47,7 @@ static sl_rc update_kit_progress(struct sl_checklist_cmd *cmd, struct sl_err *er
     return SL_OK;
 }
 
-sl_rc sl_checklist_read_journal(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_update_from_journal(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct sl_checklist *list = cmd->list;
     struct sl_acceptances acceptances = { 0 };
@@ -56,10 +56,11 @@ sl_rc sl_checklist_read_journal(struct sl_checklist_cmd *cmd, struct sl_err *err
     sl_journal_free(SL_TAKE(cmd->journal));
     if (!list->created || list->compromised)
         return SL_OK;
-    sl_rc rc = sl_production_load_journal_within(cmd->sl, &cmd->prod, false, SL_TIMEOUT_SKIP_SLOW,
-                                                 &cmd->journal, &cause);
+    sl_rc rc = sl_production_load_journal_with_timeout(cmd->sl, &cmd->prod, false,
+                                                       SL_TIMEOUT_SKIP_SLOW, &cmd->journal, &cause);
     if (rc == SL_OK && cmd->prod.vault->quorum_bytes > 0)
-        rc = sl_quorum_collect_acceptances(cmd->prod.vault, cmd->journal, &acceptances, &cause);
+        rc = sl_quorum_count_and_test_acceptances(cmd->prod.vault, cmd->journal, &acceptances,
+                                                  &cause);
     list->unreachable = rc != SL_OK;
     if (list->unreachable) {
         sl_journal_free(SL_TAKE(cmd->journal));
@@ -78,13 +79,14 @@ sl_rc sl_checklist_read_journal(struct sl_checklist_cmd *cmd, struct sl_err *err
                 ? number == 0 /* A motion has replaced this trustee. */
                 : sl_journal_is_key_revoked(cmd->journal, person->contact.sign_key);
     }
-    return update_kit_progress(cmd, err);
+    return mark_people_who_have_kits(cmd, err);
 }
 
 /* ---- Editors ---- */
 
-static sl_rc require_journal(const struct sl_checklist_cmd *cmd,
-                             const struct sl_checklist_person *person, struct sl_err *err)
+static sl_rc fail_if_no_keeper_reachable(const struct sl_checklist_cmd *cmd,
+                                         const struct sl_checklist_person *person,
+                                         struct sl_err *err)
 {
     if (cmd->journal != NULL)
         return SL_OK;
@@ -148,7 +150,7 @@ static sl_rc invite_or_grant_editor(struct sl_checklist_cmd *cmd,
     const struct sl_checklist_file_names file = sl_checklist_file_names_of(cmd, person);
     char name[SL_ALIAS_MAX + 1], contact[sizeof name + sizeof file.contact];
 
-    SL_TRY(require_journal(cmd, person, err));
+    SL_TRY(fail_if_no_keeper_reachable(cmd, person, err));
     SL_TRY(sl_checklist_encode_contact(person, &text, err));
     choose_journal_alias(cmd->journal, person, name);
     (void)snprintf(contact, sizeof contact, "%s=%s", name, file.contact);
@@ -158,7 +160,7 @@ static sl_rc invite_or_grant_editor(struct sl_checklist_cmd *cmd,
         sl_memory_files_register(cmd->sl, files);
     SL_TRY(person->progress.confirmed ? grant_footage_lockers(cmd, person, contact, err)
                                       : invite_editor(cmd, person, contact, err));
-    return sl_checklist_save(cmd, err);
+    return sl_checklist_save_set_hold_and_prune(cmd, err);
 }
 
 sl_rc sl_checklist_admit_editors(struct sl_checklist_cmd *cmd, struct sl_err *err)
@@ -186,8 +188,8 @@ sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checkli
 
     if (!cmd->list->created || cmd->list->compromised || !person->has_contact)
         return SL_OK;
-    SL_TRY(sl_checklist_read_journal(cmd, err));
-    SL_TRY(require_journal(cmd, person, err));
+    SL_TRY(sl_checklist_update_from_journal(cmd, err));
+    SL_TRY(fail_if_no_keeper_reachable(cmd, person, err));
     if (person->progress.revoked ||
         sl_journal_role_of(cmd->journal, person->contact.sign_key, name) == 0)
         return SL_OK;

@@ -55,8 +55,9 @@ static sl_rc parse_keeper_address(const char *name, const char *address, const c
 
 /* Makes all of the checks of `init` that need no connection, because `init` may run only days
  * later. */
-static sl_rc set_keeper_address(struct sl_checklist_cmd *cmd, struct sl_checklist_keeper *row,
-                                const char *address, struct sl_err *err)
+static sl_rc set_address_and_credentials(struct sl_checklist_cmd *cmd,
+                                         struct sl_checklist_keeper *row, const char *address,
+                                         struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *v = NULL;
     const struct sl_keeper_kind *kind = NULL;
@@ -71,7 +72,7 @@ static sl_rc set_keeper_address(struct sl_checklist_cmd *cmd, struct sl_checklis
         SL_TRY(parse_keeper_address(row->info.alias, invited_url, k->labels, k, err));
     }
     SL_TRY(sl_keeper_kind_of(k->url, &kind, err));
-    SL_TRY(sl_credentials_check_outside_home(cmd->sl, &cmd->at, k, err));
+    SL_TRY(sl_credentials_reject_keeper_in_home(cmd->sl, &cmd->at, k, err));
     if (cmd->job->access != NULL)
         SL_TRY(sl_credentials_load_file(cmd->sl, v, 0, cmd->job->access, NULL, 0, err));
     SL_TRY(sl_credentials_pin_host_key(cmd->sl, &cmd->at, v, 0, err));
@@ -104,7 +105,7 @@ sl_rc sl_checklist_add_keeper(struct sl_checklist_cmd *cmd, struct sl_err *err)
     SL_TRY(find_or_add_keeper(cmd->list, name, &row, err));
     SL_TRY(sl_checklist_parse_language(job->language, &row->language, err));
     if (job->subject[len] == '=')
-        return set_keeper_address(cmd, row, job->subject + len + 1, err);
+        return set_address_and_credentials(cmd, row, job->subject + len + 1, err);
     if (job->access != NULL || (job->labels != NULL && row->info.url[0] != '\0'))
         return sl_fail(err, SL_E_USAGE, _("give the keeper with its address, as NAME=PLACE"));
     if (job->labels == NULL)
@@ -118,8 +119,8 @@ sl_rc sl_checklist_add_keeper(struct sl_checklist_cmd *cmd, struct sl_err *err)
 
 /* Finds the keeper that --for names, or else the only one without an address. *ret is NULL if the
  * user must choose. */
-static sl_rc find_row_for_invitation(struct sl_checklist_cmd *cmd, struct sl_checklist_keeper **ret,
-                                     struct sl_err *err)
+static sl_rc find_keeper_for_invitation(struct sl_checklist_cmd *cmd,
+                                        struct sl_checklist_keeper **ret, struct sl_err *err)
 {
     struct sl_checklist *list = cmd->list;
     unsigned waiting = 0;
@@ -159,7 +160,7 @@ sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view in
     if (!already_known) {
         SL_TRY(sl_checklist_check_not_created(cmd->list, err));
         if (row == NULL)
-            SL_TRY(find_row_for_invitation(cmd, &row, err));
+            SL_TRY(find_keeper_for_invitation(cmd, &row, err));
         if (row == NULL)
             return sl_checklist_fail_unknown_sender(cmd, "keeper", err);
         SL_TRY(sl_keeper_inherit_labels(&k, row->info.labels, err));
@@ -169,7 +170,7 @@ sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view in
         sl_secret_free(row->credentials);
         row->credentials = SL_TAKE(credentials);
     }
-    sl_checklist_note_imported(cmd, "keeper", row->info.alias, already_known);
+    sl_checklist_add_import_to_report(cmd, "keeper", row->info.alias, already_known);
     return SL_OK;
 }
 
@@ -200,7 +201,7 @@ static void describe_planned_keeper(const struct sl_keeper_info *k, struct sl_ke
 
 /* Returns whether a seizure of this machine would leave no keeper, unless disks were carried away
  * first. */
-static bool relies_on_disks(const struct sl_checklist_report *report)
+static bool raid_leaves_only_removed_disks(const struct sl_checklist_report *report)
 {
     for (unsigned i = 0; i < report->raid_count; i++)
         if (strcmp(report->raids[i].what, "machine") == 0)
@@ -212,8 +213,9 @@ static bool relies_on_disks(const struct sl_checklist_report *report)
  * the film survive a raid. */
 static unsigned default_keepers_needed(const struct sl_checklist_report *report, unsigned keepers)
 {
-    unsigned need =
-        keepers == 0 || relies_on_disks(report) ? sl_raid_propose_need(keepers) : (keepers + 1) / 2;
+    unsigned need = keepers == 0 || raid_leaves_only_removed_disks(report)
+                        ? sl_raid_propose_need(keepers)
+                        : (keepers + 1) / 2;
 
     for (unsigned i = 0; i < report->raid_count; i++)
         if (report->raids[i].left > 0 && report->raids[i].left < need)
@@ -221,7 +223,7 @@ static unsigned default_keepers_needed(const struct sl_checklist_report *report,
     return need;
 }
 
-sl_rc sl_checklist_assess_raids(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_assess_raids_and_need(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *v = NULL;
     const struct sl_checklist *list = cmd->list;
@@ -246,8 +248,8 @@ sl_rc sl_checklist_assess_raids(struct sl_checklist_cmd *cmd, struct sl_err *err
         report->disks |= p->lines[i].far ? 0 : 1u << i;
     }
     report->keepers_in_use = keepers;
-    sl_keepers_list_raids(list->created ? cmd->prod.vault : v, p->lines, p->locations,
-                          report->raids, &report->raid_count);
+    sl_keepers_group_by_shared_risk(list->created ? cmd->prod.vault : v, p->lines, p->locations,
+                                    report->raids, &report->raid_count);
     free(p);
     for (unsigned i = 0; i < report->raid_count; i++)
         report->raids[i].left = keepers - report->raids[i].taken;

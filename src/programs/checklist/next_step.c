@@ -37,15 +37,15 @@ bool sl_checklist_enough_confirmed(const struct sl_checklist *list)
 }
 
 /* The administrator vouches for a forwarded request, so its key must be confirmed first. */
-bool sl_checklist_request_is_ready(const struct sl_checklist_cmd *cmd,
-                                   const struct sl_checklist_person *person)
+bool sl_checklist_can_forward_request(const struct sl_checklist_cmd *cmd,
+                                      const struct sl_checklist_person *person)
 {
     const struct sl_checklist_progress *progress = &person->progress;
     struct sl_request r;
 
     return progress->confirmed && !progress->revoked && progress->request_bytes > 0 &&
-           sl_request_read((struct sl_view){ progress->request, progress->request_bytes }, &r,
-                           NULL) == SL_OK &&
+           sl_request_read_and_verify(
+               (struct sl_view){ progress->request, progress->request_bytes }, &r, NULL) == SL_OK &&
            sl_request_check_not_expired(&r, sl_members_unix_time(cmd->sl), NULL) == SL_OK;
 }
 
@@ -55,7 +55,7 @@ struct editor_summary {
     bool expected; /* an editor has not made a request yet */
 };
 
-static struct editor_summary summarise_editors(const struct sl_checklist_cmd *cmd)
+static struct editor_summary summarise_editor_requests(const struct sl_checklist_cmd *cmd)
 {
     struct editor_summary summary = { 0 };
 
@@ -63,7 +63,7 @@ static struct editor_summary summarise_editors(const struct sl_checklist_cmd *cm
         const struct sl_checklist_person *person = &cmd->list->people[i];
         if (person->role != SL_CHECKLIST_EDITOR || person->progress.revoked)
             continue;
-        const bool ready = sl_checklist_request_is_ready(cmd, person);
+        const bool ready = sl_checklist_can_forward_request(cmd, person);
         summary.ready |= ready;
         summary.waiting |= ready && !person->progress.forwarded;
         summary.expected |= !ready && !person->progress.forwarded;
@@ -71,9 +71,9 @@ static struct editor_summary summarise_editors(const struct sl_checklist_cmd *cm
     return summary;
 }
 
-bool sl_checklist_any_request_is_ready(const struct sl_checklist_cmd *cmd)
+bool sl_checklist_can_forward_any_request(const struct sl_checklist_cmd *cmd)
 {
-    return summarise_editors(cmd).ready;
+    return summarise_editor_requests(cmd).ready;
 }
 
 static const char *next_step_for_trustee(const struct sl_checklist_cmd *cmd,
@@ -81,7 +81,7 @@ static const char *next_step_for_trustee(const struct sl_checklist_cmd *cmd,
 {
     if (!progress->accepted)
         return "wait-acceptance";
-    if (progress->answered || !summarise_editors(cmd).waiting)
+    if (progress->answered || !summarise_editor_requests(cmd).waiting)
         return "done";
     return progress->forwarded ? "wait-answer" : "send-request";
 }
@@ -97,7 +97,7 @@ static const char *next_step_for_editor(const struct sl_checklist_cmd *cmd,
         return "done";
     if (person->progress.request_bytes > 0 && tally.answered >= tally.quorum)
         return "send-answers";
-    return sl_checklist_request_is_ready(cmd, person) ? "wait-answers" : "wait-request";
+    return sl_checklist_can_forward_request(cmd, person) ? "wait-answers" : "wait-request";
 }
 
 static const char *next_step_for_kit_user(const struct sl_checklist *list,
@@ -127,7 +127,8 @@ const char *sl_checklist_person_next_step(const struct sl_checklist_cmd *cmd,
     if (progress->invitation_code[0] == '\0')
         return "wait-create";
     if (!progress->sent && !progress->accepted)
-        return trustee && summarise_editors(cmd).expected ? "wait-editor" : "send-invitation";
+        return trustee && summarise_editor_requests(cmd).expected ? "wait-editor"
+                                                                  : "send-invitation";
     if (!progress->confirmed)
         return "call";
     return trustee ? next_step_for_trustee(cmd, progress) : next_step_for_editor(cmd, person);
@@ -155,7 +156,7 @@ enum sl_outgoing_file sl_checklist_file_to_send(const struct sl_checklist_cmd *c
     if (!progress->accepted)
         return progress->invitation_code[0] != '\0' ? SL_OUTGOING_INVITATION : SL_OUTGOING_NONE;
     if (trustee)
-        return summarise_editors(cmd).ready ? SL_OUTGOING_REQUEST : SL_OUTGOING_NONE;
+        return summarise_editor_requests(cmd).ready ? SL_OUTGOING_REQUEST : SL_OUTGOING_NONE;
     return progress->confirmed && cmd->list->answer_count > 0 ? SL_OUTGOING_ANSWERS
                                                               : SL_OUTGOING_NONE;
 }

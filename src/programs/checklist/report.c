@@ -31,13 +31,13 @@ static void describe_request(const struct sl_checklist_cmd *cmd,
     const struct sl_view bytes = { person->progress.request, person->progress.request_bytes };
     struct sl_request r;
 
-    if (bytes.len == 0 || sl_request_read(bytes, &r, NULL) != SL_OK)
+    if (bytes.len == 0 || sl_request_read_and_verify(bytes, &r, NULL) != SL_OK)
         return;
     const int locker = sl_vault_find_locker_by_id(cmd->prod.vault, &r.locker, r.locker_epoch);
     if (locker >= 0)
         memcpy(row->request_locker, cmd->prod.vault->lockers[locker].alias, SL_ALIAS_MAX + 1);
     /* Hide the code of an unconfirmed or expired request, so that nobody reads it to a trustee. */
-    if (sl_checklist_request_is_ready(cmd, person))
+    if (sl_checklist_can_forward_request(cmd, person))
         sl_verification_code_compute("request", bytes, row->request_code);
     row->answers = sl_checklist_count_trustees(cmd->list).answered;
 }
@@ -174,7 +174,7 @@ sl_rc sl_checklist_fill_report(struct sl_checklist_cmd *cmd, struct sl_err *err)
          report->keeper_count++)
         describe_keeper(&list->keepers[report->keeper_count],
                         &report->keepers[report->keeper_count]);
-    SL_TRY(sl_checklist_assess_raids(cmd, err));
+    SL_TRY(sl_checklist_assess_raids_and_need(cmd, err));
     if (!list->created)
         list_missing_for_create(list, report);
     list_missing_for_kit(list, report);

@@ -13,19 +13,19 @@ static sl_checklist_step *const STEPS[SL_CHECKLIST_CLOSE + 1] = {
     [SL_CHECKLIST_SET] = sl_checklist_change_settings,
     [SL_CHECKLIST_PERSON] = sl_checklist_add_person,
     [SL_CHECKLIST_KEEPER] = sl_checklist_add_keeper,
-    [SL_CHECKLIST_REMOVE] = sl_checklist_remove_row,
+    [SL_CHECKLIST_REMOVE] = sl_checklist_remove_person_or_keeper,
     [SL_CHECKLIST_TAKE] = sl_checklist_import_file,
     [SL_CHECKLIST_CREATE] = sl_checklist_create_production,
     [SL_CHECKLIST_MESSAGE] = sl_checklist_compose_message,
     [SL_CHECKLIST_SENT] = sl_checklist_mark_sent,
     [SL_CHECKLIST_CONFIRM] = sl_checklist_confirm_code,
-    [SL_CHECKLIST_DIFFER] = sl_checklist_note_code_mismatch,
+    [SL_CHECKLIST_DIFFER] = sl_checklist_mark_compromised,
     [SL_CHECKLIST_RESTART] = sl_checklist_restart,
 };
 
 static sl_rc create_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    SL_TRY(sl_checklist_start(cmd, err));
+    SL_TRY(sl_checklist_new_with_defaults(cmd, err));
     SL_TRY(sl_identity_open_home(cmd->sl, &cmd->at, true, &cmd->home, err));
     SL_TRY(sl_identity_load_or_create(cmd->sl, cmd->home, &cmd->at, "maker", &cmd->me, err));
     SL_TRY(sl_setup_files_lock(cmd->home, &cmd->lock, err));
@@ -90,18 +90,18 @@ static sl_rc admit_editors_or_warn(struct sl_checklist_cmd *cmd, struct sl_err *
     return sl_check_cancelled(cmd->sl, err);
 }
 
-static sl_rc run_action(struct sl_checklist_cmd *cmd, struct sl_err *err)
+static sl_rc open_checklist_and_run_action(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     const enum sl_checklist_action action = cmd->job->action;
 
     SL_TRY(action == SL_CHECKLIST_START ? create_checklist(cmd, err) : open_checklist(cmd, err));
     if (action_needs_journal(cmd))
-        SL_TRY(sl_checklist_read_journal(cmd, err));
+        SL_TRY(sl_checklist_update_from_journal(cmd, err));
     /* Saving also finishes the work of an interrupted command. */
-    SL_TRY(sl_checklist_save(cmd, err));
+    SL_TRY(sl_checklist_save_set_hold_and_prune(cmd, err));
     if (STEPS[action] != NULL)
         SL_TRY(STEPS[action](cmd, err));
-    SL_TRY(sl_checklist_save(cmd, err));
+    SL_TRY(sl_checklist_save_set_hold_and_prune(cmd, err));
     SL_TRY(admit_editors_or_warn(cmd, err));
     SL_TRY(sl_checklist_fill_report(cmd, err));
     return action == SL_CHECKLIST_CLOSE ? sl_checklist_delete(cmd, err) : SL_OK;
@@ -121,7 +121,7 @@ sl_rc sl_checklist_run(struct sl *sl, const struct sl_checklist_job *job,
     SL_TRY(sl_check_alloc(cmd.report, err));
     /* Remember the passphrase, so that the commands that the steps run do not ask for it again. */
     sl_keep_passphrase(sl);
-    const sl_rc rc = run_action(&cmd, err);
+    const sl_rc rc = open_checklist_and_run_action(&cmd, err);
     sl_journal_free(cmd.journal);
     sl_production_clear(&cmd.prod);
     sl_checklist_free(cmd.list);

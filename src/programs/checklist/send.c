@@ -20,14 +20,15 @@ struct recipient {
     enum sl_outgoing_file outgoing;
 };
 
-static sl_rc find_recipient(struct sl_checklist_cmd *cmd, struct recipient *ret, struct sl_err *err)
+static sl_rc find_recipient_and_file_to_send(struct sl_checklist_cmd *cmd, struct recipient *ret,
+                                             struct sl_err *err)
 {
     const char *name = cmd->job->subject;
 
     *ret = (struct recipient){ sl_checklist_find_person(cmd->list, name),
                                sl_checklist_find_keeper(cmd->list, name), SL_OUTGOING_NONE };
     if (ret->person == NULL && ret->keeper == NULL)
-        return sl_checklist_fail_no_row(name, err);
+        return sl_checklist_fail_no_person_or_keeper(name, err);
     SL_TRY(sl_checklist_check_not_compromised(cmd->list, err));
     if (ret->person != NULL)
         ret->outgoing = sl_checklist_file_to_send(cmd, ret->person);
@@ -74,26 +75,26 @@ static void compose_person_message(struct sl_checklist_cmd *cmd,
                   is_invitation && is_editor ? SL_MESSAGE_INVITE_EDITOR : main_part[outgoing]);
     if (is_invitation && is_editor && cmd->list->situation != SL_SITUATION_ALONE)
         add_paragraph(cmd->report, person->language, SL_MESSAGE_RETURN_REQUEST);
-    if (is_invitation && !is_editor && sl_checklist_any_request_is_ready(cmd))
+    if (is_invitation && !is_editor && sl_checklist_can_forward_any_request(cmd))
         add_paragraph(cmd->report, person->language, SL_MESSAGE_WITH_REQUEST);
 }
 
 /* ---- The attached file ---- */
 
-static sl_rc append_requests(const struct sl_checklist_cmd *cmd, struct sl_buf *file,
-                             struct sl_err *err)
+static sl_rc append_ready_editor_requests(const struct sl_checklist_cmd *cmd, struct sl_buf *file,
+                                          struct sl_err *err)
 {
     for (size_t i = 0; i < cmd->list->person_count; i++) {
         const struct sl_checklist_person *person = &cmd->list->people[i];
         const struct sl_view request = { person->progress.request, person->progress.request_bytes };
-        if (sl_checklist_request_is_ready(cmd, person))
+        if (sl_checklist_can_forward_request(cmd, person))
             SL_TRY(sl_armor_text_write(SL_ARMOR_TEXT_REQUEST, request, file, err));
     }
     return SL_OK;
 }
 
-static sl_rc write_attachment(struct sl_checklist_cmd *cmd, const struct recipient *to,
-                              struct sl_err *err)
+static sl_rc write_file_to_send(struct sl_checklist_cmd *cmd, const struct recipient *to,
+                                struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX);
     const char *out = cmd->job->out;
@@ -110,25 +111,25 @@ static sl_rc write_attachment(struct sl_checklist_cmd *cmd, const struct recipie
         SL_TRY(sl_setup_file_read(cmd->home, sl_checklist_file_names_of(cmd, to->person).invitation,
                                   &file, err));
     if (to->person->role == SL_CHECKLIST_TRUSTEE)
-        SL_TRY(append_requests(cmd, &file, err));
+        SL_TRY(append_ready_editor_requests(cmd, &file, err));
     for (size_t i = 0; to->outgoing == SL_OUTGOING_ANSWERS && i < cmd->list->answer_count; i++)
         SL_TRY(sl_armor_text_write(
             SL_ARMOR_TEXT_ANSWER,
             (struct sl_view){ cmd->list->answers[i].bytes, SL_CHECKLIST_ANSWER_BYTES }, &file,
             err));
-    return sl_file_write(cmd->sl, out, sl_buf_view(&file), err);
+    return sl_file_write_new(cmd->sl, out, sl_buf_view(&file), err);
 }
 
 sl_rc sl_checklist_compose_message(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct recipient to;
 
-    SL_TRY(find_recipient(cmd, &to, err));
+    SL_TRY(find_recipient_and_file_to_send(cmd, &to, err));
     if (to.person != NULL)
         compose_person_message(cmd, to.person, to.outgoing);
     else
         add_paragraph(cmd->report, to.keeper->language, SL_MESSAGE_ASK_KEEPER);
-    return cmd->job->out != NULL ? write_attachment(cmd, &to, err) : SL_OK;
+    return cmd->job->out != NULL ? write_file_to_send(cmd, &to, err) : SL_OK;
 }
 
 sl_rc sl_checklist_mark_sent(struct sl_checklist_cmd *cmd, struct sl_err *err)
@@ -136,7 +137,7 @@ sl_rc sl_checklist_mark_sent(struct sl_checklist_cmd *cmd, struct sl_err *err)
     const struct sl_checklist_tally tally = sl_checklist_count_trustees(cmd->list);
     struct recipient to;
 
-    SL_TRY(find_recipient(cmd, &to, err));
+    SL_TRY(find_recipient_and_file_to_send(cmd, &to, err));
     if (to.person == NULL) {
         to.keeper->asked = true;
         return SL_OK;
@@ -146,7 +147,7 @@ sl_rc sl_checklist_mark_sent(struct sl_checklist_cmd *cmd, struct sl_err *err)
     progress->sent |= to.outgoing == SL_OUTGOING_INVITATION || to.outgoing == SL_OUTGOING_KIT;
     progress->forwarded |=
         to.person->role == SL_CHECKLIST_TRUSTEE
-            ? sl_checklist_any_request_is_ready(cmd)
+            ? sl_checklist_can_forward_any_request(cmd)
             : to.outgoing == SL_OUTGOING_ANSWERS && tally.answered >= tally.quorum;
     return SL_OK;
 }

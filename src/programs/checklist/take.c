@@ -11,8 +11,8 @@
 #include "checklist/internal.h"
 #include "text/text.h"
 
-void sl_checklist_note_imported(struct sl_checklist_cmd *cmd, const char *kind, const char *name,
-                                bool already_known)
+void sl_checklist_add_import_to_report(struct sl_checklist_cmd *cmd, const char *kind,
+                                       const char *name, bool already_known)
 {
     struct sl_checklist_report *report = cmd->report;
     unsigned i = 0;
@@ -61,7 +61,8 @@ struct file_import {
     struct sl_err first_error; /* its rc is SL_OK if nothing has failed */
 };
 
-static void record_item_error(struct file_import *import, sl_rc rc, const struct sl_err *cause)
+static void keep_first_error_warn_of_rest(struct file_import *import, sl_rc rc,
+                                          const struct sl_err *cause)
 {
     if (rc == SL_OK ||
         (import->first_error.rc != SL_OK && strcmp(cause->text, import->first_error.text) == 0))
@@ -90,8 +91,8 @@ static size_t extract_texts_of_kind(struct file_import *import, enum sl_armor_te
         sl_buf_clear(&ret[count]);
         if (rc == SL_E_MISSING || rc == SL_E_USAGE) /* The file has no more texts of this kind. */
             break;
-        record_item_error(import, rc == SL_E_BROKEN ? sl_checklist_fail_damaged_file(&cause) : rc,
-                          &cause);
+        keep_first_error_warn_of_rest(
+            import, rc == SL_E_BROKEN ? sl_checklist_fail_damaged_file(&cause) : rc, &cause);
     }
     return count;
 }
@@ -103,16 +104,17 @@ static void import_texts_of_kind(struct file_import *import, enum sl_armor_text_
     const size_t count = extract_texts_of_kind(import, kind, texts);
 
     if (kind == SL_ARMOR_TEXT_ANSWER && count > 0)
-        record_item_error(import, sl_checklist_import_answers(import->cmd, texts, count, &cause),
-                          &cause);
+        keep_first_error_warn_of_rest(
+            import, sl_checklist_import_answers(import->cmd, texts, count, &cause), &cause);
     for (size_t i = 0; i < count; i++) {
         if (kind == SL_ARMOR_TEXT_CONTACT)
-            record_item_error(import,
-                              sl_checklist_import_contact(import->cmd, sl_buf_view(&texts[i]),
-                                                          count == 1, &cause),
-                              &cause);
+            keep_first_error_warn_of_rest(import,
+                                          sl_checklist_import_contact(import->cmd,
+                                                                      sl_buf_view(&texts[i]),
+                                                                      count == 1, &cause),
+                                          &cause);
         else if (kind == SL_ARMOR_TEXT_REQUEST)
-            record_item_error(
+            keep_first_error_warn_of_rest(
                 import, sl_checklist_import_request(import->cmd, sl_buf_view(&texts[i]), &cause),
                 &cause);
         sl_buf_clear(&texts[i]);
@@ -132,7 +134,7 @@ static sl_rc import_keeper_invitation(struct file_import *import, struct sl_err 
 }
 
 /* A trustee who has a key folder may accept with a reply file of `safelight mail`. */
-static sl_rc import_reply_file(void *ctx, struct sl_view part, struct sl_err *err)
+static sl_rc carry_reply_file_to_keepers(void *ctx, struct sl_view part, struct sl_err *err)
 {
     struct sl_checklist_cmd *cmd = ctx;
     const struct sl_memory_file files[] = { { .path = "reply", .bytes = part }, { 0 } };
@@ -142,11 +144,12 @@ static sl_rc import_reply_file(void *ctx, struct sl_view part, struct sl_err *er
         return SL_OK;
     SL_AUTO_CLEAR(memory_files) registered = sl_memory_files_register(cmd->sl, files);
     SL_TRY(sl_mail_carry(registered.sl, &cmd->at, files[0].path, &result, err));
-    sl_checklist_note_imported(cmd, "reply", result.sender, result.added == 0);
-    return sl_checklist_read_journal(cmd, err);
+    sl_checklist_add_import_to_report(cmd, "reply", result.sender, result.added == 0);
+    return sl_checklist_update_from_journal(cmd, err);
 }
 
-static sl_rc import_all_items(struct sl_checklist_cmd *cmd, struct sl_view file, struct sl_err *err)
+static sl_rc import_all_texts_and_save_checklist(struct sl_checklist_cmd *cmd, struct sl_view file,
+                                                 struct sl_err *err)
 {
     struct file_import import = { .cmd = cmd, .file = file };
     struct sl_err cause = { 0 };
@@ -154,10 +157,11 @@ static sl_rc import_all_items(struct sl_checklist_cmd *cmd, struct sl_view file,
     import_texts_of_kind(&import, SL_ARMOR_TEXT_CONTACT);
     import_texts_of_kind(&import, SL_ARMOR_TEXT_REQUEST);
     import_texts_of_kind(&import, SL_ARMOR_TEXT_ANSWER);
-    record_item_error(&import, import_keeper_invitation(&import, &cause), &cause);
-    record_item_error(&import, sl_text_for_each_mail_part(file, import_reply_file, cmd, &cause),
-                      &cause);
-    SL_TRY(sl_checklist_save(cmd, err));
+    keep_first_error_warn_of_rest(&import, import_keeper_invitation(&import, &cause), &cause);
+    keep_first_error_warn_of_rest(
+        &import, sl_text_for_each_mail_part(file, carry_reply_file_to_keepers, cmd, &cause),
+        &cause);
+    SL_TRY(sl_checklist_save_set_hold_and_prune(cmd, err));
     if (import.first_error.rc != SL_OK)
         return SL_FAIL_AS(import.first_error.kind, err, import.first_error.rc, "%s",
                           import.first_error.text);
@@ -171,9 +175,9 @@ sl_rc sl_checklist_import_file(struct sl_checklist_cmd *cmd, struct sl_err *err)
     SL_TRY(sl_checklist_check_not_compromised(cmd->list, err));
     sl_rc rc = sl_file_read(cmd->sl, cmd->job->subject, _("file of this kind"), &file, err);
     if (rc == SL_E_BROKEN) /* The file is too large to be anything that setup expects. */
-        rc = sl_fail_kind(err, SL_E_USAGE, "unknown-file");
+        rc = sl_set_error_kind(err, SL_E_USAGE, "unknown-file");
     if (rc == SL_OK && file.len > 0)
-        rc = import_all_items(cmd, sl_buf_view(&file), err);
+        rc = import_all_texts_and_save_checklist(cmd, sl_buf_view(&file), err);
     if (rc != SL_OK || cmd->report->imported_count > 0)
         return rc;
     return SL_FAIL_AS("unknown-file", err, SL_E_USAGE,

@@ -11,7 +11,7 @@
 
 /* ---- Requests ---- */
 
-void sl_checklist_ask_trustees_again(struct sl_checklist *list)
+void sl_checklist_reset_trustee_answers(struct sl_checklist *list)
 {
     for (size_t i = 0; i < list->person_count; i++)
         if (list->people[i].role == SL_CHECKLIST_TRUSTEE)
@@ -33,7 +33,7 @@ sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view b
     const struct sl_vault *v = cmd->prod.vault;
     struct sl_request r, earlier;
 
-    if (bytes.len > SL_REQUEST_BYTES_MAX || sl_request_read(bytes, &r, NULL) != SL_OK)
+    if (bytes.len > SL_REQUEST_BYTES_MAX || sl_request_read_and_verify(bytes, &r, NULL) != SL_OK)
         return sl_checklist_fail_damaged_file(err);
     struct sl_checklist_person *person = sl_checklist_find_key_owner(cmd->list, r.requester);
     if (!cmd->list->created ||
@@ -45,14 +45,14 @@ sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view b
         return SL_FAIL_AS("rejected-key", err, SL_E_REFUSED,
                           _("this request is signed with the revoked key of '%s'"), person->name);
     const bool has_earlier =
-        sl_request_read((struct sl_view){ progress->request, progress->request_bytes }, &earlier,
-                        NULL) == SL_OK;
+        sl_request_read_and_verify((struct sl_view){ progress->request, progress->request_bytes },
+                                   &earlier, NULL) == SL_OK;
     if (has_earlier && sl_constant_time_equal(earlier.hash, r.hash, sizeof r.hash)) {
-        sl_checklist_note_imported(cmd, "request", person->name, true);
+        sl_checklist_add_import_to_report(cmd, "request", person->name, true);
         return SL_OK;
     }
     if (sl_request_check_not_expired(&r, sl_members_unix_time(cmd->sl), err) != SL_OK)
-        return sl_fail_kind(err, SL_E_REFUSED, "expired");
+        return sl_set_error_kind(err, SL_E_REFUSED, "expired");
     /* Only one locker's request is forwarded. The call confirmed the editor on that day only, and
      * somebody who steals the key later must not get the administrator to vouch for more. */
     const int locker = sl_vault_find_locker_by_id(v, &r.locker, r.locker_epoch);
@@ -63,14 +63,14 @@ sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view b
     progress->request_bytes = bytes.len;
     progress->accepted = true;
     if (progress->confirmed)
-        sl_checklist_ask_trustees_again(cmd->list);
-    sl_checklist_note_imported(cmd, "request", person->name, false);
+        sl_checklist_reset_trustee_answers(cmd->list);
+    sl_checklist_add_import_to_report(cmd, "request", person->name, false);
     return SL_OK;
 }
 
 /* ---- Acceptances ---- */
 
-static bool is_for_administrator(const struct sl_vault *v, struct sl_view text)
+static bool can_administrator_decrypt(const struct sl_vault *v, struct sl_view text)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     struct sl_age_identity *const keys[] = { v->person, v->journal_identity };
@@ -95,7 +95,8 @@ static void acceptance_files_clear(struct acceptance_files *acks)
         sl_buf_clear(&acks->texts[i]);
 }
 
-static sl_rc add_acceptance(struct acceptance_files *acks, struct sl_view text, struct sl_err *err)
+static sl_rc add_acceptance_as_memory_file(struct acceptance_files *acks, struct sl_view text,
+                                           struct sl_err *err)
 {
     const size_t i = acks->count++;
 
@@ -108,8 +109,8 @@ static sl_rc add_acceptance(struct acceptance_files *acks, struct sl_view text, 
     return SL_OK;
 }
 
-static sl_rc record_acceptances(struct sl_checklist_cmd *cmd, struct acceptance_files *acks,
-                                struct sl_err *err)
+static sl_rc write_acceptances_to_journal(struct sl_checklist_cmd *cmd,
+                                          struct acceptance_files *acks, struct sl_err *err)
 {
     SL_AUTO_CLEAR(memory_files) registered = sl_memory_files_register(cmd->sl, acks->files);
     const sl_rc rc =
@@ -130,7 +131,7 @@ static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view t
 
     for (size_t i = 0; i < list->answer_count; i++)
         if (memcmp(list->answers[i].bytes, text.at, text.len) == 0) {
-            sl_checklist_note_imported(cmd, "answer", list->answers[i].trustee, true);
+            sl_checklist_add_import_to_report(cmd, "answer", list->answers[i].trustee, true);
             return SL_OK;
         }
     for (size_t i = 0; i < list->person_count; i++)
@@ -142,7 +143,8 @@ static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view t
     if (from == NULL)
         from = sl_checklist_find_person(list, cmd->job->owner);
     if (from == NULL || from->role != SL_CHECKLIST_TRUSTEE)
-        return sl_checklist_fail_no_row(from != NULL ? from->name : cmd->job->owner, err);
+        return sl_checklist_fail_no_person_or_keeper(from != NULL ? from->name : cmd->job->owner,
+                                                     err);
     if (list->answer_count == SL_CHECKLIST_ANSWERS_MAX)
         return SL_FAIL_AS("too-many", err, SL_E_REFUSED,
                           _("a checklist holds at most %u answers: send this one to the editor "
@@ -151,7 +153,7 @@ static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view t
     memcpy(list->answers[list->answer_count].trustee, from->name, sizeof from->name);
     memcpy(list->answers[list->answer_count++].bytes, text.at, text.len);
     from->progress.forwarded = from->progress.answered = true;
-    sl_checklist_note_imported(cmd, "answer", from->name, false);
+    sl_checklist_add_import_to_report(cmd, "answer", from->name, false);
     return SL_OK;
 }
 
@@ -164,16 +166,16 @@ sl_rc sl_checklist_import_answers(struct sl_checklist_cmd *cmd, const struct sl_
     if (!cmd->list->created)
         return sl_checklist_fail_foreign_file(err);
     for (size_t i = 0; i < count; i++) {
-        acks.for_admin[i] = is_for_administrator(cmd->prod.vault, sl_buf_view(&texts[i]));
+        acks.for_admin[i] = can_administrator_decrypt(cmd->prod.vault, sl_buf_view(&texts[i]));
         if (acks.for_admin[i])
-            SL_TRY(add_acceptance(&acks, sl_buf_view(&texts[i]), err));
+            SL_TRY(add_acceptance_as_memory_file(&acks, sl_buf_view(&texts[i]), err));
         else if (texts[i].len != SL_CHECKLIST_ANSWER_BYTES)
             /* A text of another size is no answer, but part of an acceptance for another
              * administrator. */
             return sl_checklist_fail_foreign_file(err);
     }
     if (acks.count > 0)
-        SL_TRY(record_acceptances(cmd, &acks, err));
+        SL_TRY(write_acceptances_to_journal(cmd, &acks, err));
     for (size_t i = 0, next = 0; i < count; i++) {
         if (!acks.for_admin[i]) {
             SL_TRY(store_trustee_answer(cmd, sl_buf_view(&texts[i]), from, err));
@@ -183,7 +185,7 @@ sl_rc sl_checklist_import_answers(struct sl_checklist_cmd *cmd, const struct sl_
         from = sl_checklist_find_person(cmd->list, ack->alias);
         if (from != NULL)
             from->progress.accepted |= ack->accepted;
-        sl_checklist_note_imported(cmd, "acceptance", ack->alias, ack->known);
+        sl_checklist_add_import_to_report(cmd, "acceptance", ack->alias, ack->known);
     }
     return SL_OK;
 }

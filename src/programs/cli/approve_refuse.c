@@ -92,7 +92,7 @@ struct preview {
 };
 
 /* Opens a JSON object with the key `subject`, and returns the writer. */
-static struct sl_json_writer *begin_preview(struct preview *preview, const char *subject)
+static struct sl_json_writer *begin_preview_json(struct preview *preview, const char *subject)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&preview->c->out, "approve");
 
@@ -102,7 +102,7 @@ static struct sl_json_writer *begin_preview(struct preview *preview, const char 
 }
 
 /* Closes the JSON object, and returns SL_E_CANCELLED so that no answer is sent. */
-static sl_rc end_preview(struct sl_json_writer *writer, struct sl_err *err)
+static sl_rc end_preview_and_cancel(struct sl_json_writer *writer, struct sl_err *err)
 {
     sl_json_end(writer);
     return sl_fail(err, SL_E_CANCELLED, "%s", _("no answer was given"));
@@ -112,13 +112,13 @@ static sl_rc preview_unlock_request(void *ctx, const struct sl_request_line *req
                                     const struct sl_request_subject *subject, struct sl_err *err)
 {
     struct preview *preview = ctx;
-    struct sl_json_writer *writer = begin_preview(preview, "would_approve");
+    struct sl_json_writer *writer = begin_preview_json(preview, "would_approve");
     struct sl_cli_request_text text;
 
     sl_cli_describe_request(request, subject, &text);
     sl_cli_print(&preview->c->out, "%s", text.text);
     sl_cli_request_json(writer, request, subject);
-    return end_preview(writer, err);
+    return end_preview_and_cancel(writer, err);
 }
 
 static sl_rc preview_text_to_sign(void *ctx, const struct sl_text_line *request, struct sl_err *err)
@@ -127,23 +127,23 @@ static sl_rc preview_text_to_sign(void *ctx, const struct sl_text_line *request,
     struct preview *preview = ctx;
 
     SL_TRY(sl_cli_describe_text_to_sign(request, &text, err));
-    struct sl_json_writer *writer = begin_preview(preview, "would_sign");
+    struct sl_json_writer *writer = begin_preview_json(preview, "would_sign");
     sl_cli_print(&preview->c->out, "%s", (const char *)text.at);
     sl_cli_text_to_sign_json(writer, request);
-    return end_preview(writer, err);
+    return end_preview_and_cancel(writer, err);
 }
 
 static sl_rc preview_motion(void *ctx, const struct sl_order_shown *motion, struct sl_err *err)
 {
     struct preview *preview = ctx;
-    struct sl_json_writer *writer = begin_preview(preview, "would_vote");
+    struct sl_json_writer *writer = begin_preview_json(preview, "would_vote");
 
     sl_cli_print_motion(motion, &preview->c->out, false);
     sl_cli_motion_json(writer, motion);
-    return end_preview(writer, err);
+    return end_preview_and_cancel(writer, err);
 }
 
-static sl_rc preview_approval(struct sl_cli *c, struct sl_answer_job job, struct sl_err *err)
+static sl_rc dry_run_approval(struct sl_cli *c, struct sl_answer_job job, struct sl_err *err)
 {
     struct preview preview = { .c = c };
     struct sl_answered result = { 0 };
@@ -240,7 +240,7 @@ sl_rc sl_cli_run_approve_or_refuse(struct sl_cli *c, bool approve, struct sl_err
 
     SL_TRY(parse_answer_args(c, &args, &job, err));
     if (args.dry_run)
-        return preview_approval(c, job, err);
+        return dry_run_approval(c, job, err);
     job.confirm_subject = args.skip_confirmation ? NULL : confirm_unlock_request;
     job.confirm_text = args.skip_confirmation ? NULL : confirm_text_to_sign;
     job.confirm_order = args.skip_confirmation ? NULL : confirm_motion;

@@ -259,7 +259,7 @@ void sl_cli_append_option_value(struct sl_cli *c, const struct sl_cli_option *op
     list[(*option->count)++] = value;
 }
 
-static const char *get_option_value(const char *name)
+static const char *get_optarg_converting_paths(const char *name)
 {
     for (size_t i = 0; i < sizeof PATH_OPTIONS / sizeof *PATH_OPTIONS; i++)
         if (strcmp(name, PATH_OPTIONS[i]) == 0)
@@ -277,9 +277,9 @@ static sl_rc apply_command_option(struct sl_cli *c, const struct sl_cli_option *
     if (option->flag != NULL)
         *option->flag = true;
     if (option->text != NULL)
-        *option->text = get_option_value(option->name);
+        *option->text = get_optarg_converting_paths(option->name);
     if (option->list != NULL)
-        sl_cli_append_option_value(c, option, get_option_value(option->name));
+        sl_cli_append_option_value(c, option, get_optarg_converting_paths(option->name));
     if (option->number != NULL)
         return sl_cli_parse_number(optarg, option->max, option_name, option->number, err);
     if (option->fd == NULL)

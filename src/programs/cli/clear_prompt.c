@@ -25,26 +25,27 @@ static void explain_card_overwrite(struct sl_cli_out *o, const struct sl_clear_a
     const struct sl_cli_safe_text card = sl_cli_escape(about->card);
 
     if (about->roll == NULL)
-        sl_cli_explain(
+        sl_cli_print_wrapped_stderr(
             o,
             _("\n"
               "no clip is left on card '%s', but footage can still be recovered from it\n"),
             card.text);
     else
-        sl_cli_explain(o,
-                       about->offered
-                           ? _("\n"
+        sl_cli_print_wrapped_stderr(
+            o,
+            about->offered ? _("\n"
                                "roll %s is safe; its card '%s' can now be overwritten with zeros, "
                                "so that nothing can be recovered from it\n")
                            : _("\n"
                                "as soon as roll %s is safe, its card '%s' will be overwritten with "
                                "zeros, so that nothing can be recovered from it\n"),
-                       about->roll, card.text);
-    sl_cli_explain(o,
-                   _("  %s; clips %llu; clips deleted from it earlier will also be unrecoverable\n"
-                     "  all %s will be overwritten: about %u to %u minutes\n"),
-                   about->maker, (unsigned long long)about->clips,
-                   sl_amount_format(about->bytes).text, about->least_min, about->most_min);
+            about->roll, card.text);
+    sl_cli_print_wrapped_stderr(
+        o,
+        _("  %s; clips %llu; clips deleted from it earlier will also be unrecoverable\n"
+          "  all %s will be overwritten: about %u to %u minutes\n"),
+        about->maker, (unsigned long long)about->clips, sl_amount_format(about->bytes).text,
+        about->least_min, about->most_min);
 }
 
 /* Without a terminal, --clear itself counts as the confirmation. A card without clips always needs

@@ -90,7 +90,7 @@ void sl_cli_keepers_json(struct sl_json_writer *writer, const struct sl_keeper_r
 /* Describes a keeper and what it holds: in two or three lines, or as fields of an open JSON
  * object. */
 void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l);
-void sl_cli_keeper_line_json(struct sl_json_writer *writer, const struct sl_keeper_line *l);
+void sl_cli_keeper_details_json(struct sl_json_writer *writer, const struct sl_keeper_line *l);
 
 /* Warns that this home is the only key to the film, and shows how to copy it. Prints nothing if
  * there is another key. */

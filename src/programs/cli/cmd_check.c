@@ -56,7 +56,7 @@ static const char *keeper_state_text(const struct sl_checked *r, const struct sl
 
 /* Prints which offload made this roll, because the camera may have recorded more on the card since
  * then. A write-only machine does not know the date of the offload. */
-static void print_roll_origin(struct sl_cli_out *o, const struct sl_checked *r)
+static void print_roll_author_and_date(struct sl_cli_out *o, const struct sl_checked *r)
 {
     if (r->verdict.number[0] != '\0')
         sl_cli_print_wrapped(o, _("  roll number %s, offloaded by %s\n"), r->verdict.number,
@@ -87,7 +87,7 @@ static void print_checked_roll(struct sl_cli_out *o, const struct sl_checked *r,
                                const char *heading)
 {
     sl_cli_print(o, "%s\n", heading);
-    print_roll_origin(o, r);
+    print_roll_author_and_date(o, r);
     for (unsigned i = 0; i < r->keeper_count; i++)
         sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(r->keepers[i].alias).text,
                      keeper_state_text(r, &r->keepers[i]));

@@ -99,7 +99,8 @@ static sl_rc run_entry_list(struct sl_cli *c, struct sl_err *err)
     return rc;
 }
 
-static sl_rc run_entry_show(struct sl_cli *c, const struct sl_entry_show *job, struct sl_err *err)
+static sl_rc export_journal_entry(struct sl_cli *c, const struct sl_entry_show *job,
+                                  struct sl_err *err)
 {
     SL_TRY(sl_cli_reserve_stdout(&c->out, job->out == NULL ? "-" : job->out, err));
     SL_TRY(sl_entry_show_one(c->sl, job, err));
@@ -127,8 +128,8 @@ static sl_rc run_entry_verify(struct sl_cli *c, const char *file, const struct e
     return SL_OK;
 }
 
-static sl_rc parse_options(struct sl_cli *c, struct entry_args *args, unsigned *subcommand,
-                           struct sl_err *err)
+static sl_rc parse_entry_options(struct sl_cli *c, struct entry_args *args, unsigned *subcommand,
+                                 struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
         { "out", .text = &args->show.out },   { "care", .flag = &args->show.care },
@@ -163,13 +164,13 @@ sl_rc sl_cmd_entry(struct sl_cli *c, struct sl_err *err)
     unsigned subcommand = SUB_LIST;
     const char *operand = NULL;
 
-    SL_TRY(parse_options(c, &args, &subcommand, err));
+    SL_TRY(parse_entry_options(c, &args, &subcommand, err));
     if (subcommand == SUB_LIST) {
         SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
         return run_entry_list(c, err);
     }
     SL_TRY(sl_cli_get_args(c, 1, 1, subcommand == SUB_SHOW ? "ID" : "FILE", &operand, err));
     args.show.id = operand;
-    return subcommand == SUB_SHOW ? run_entry_show(c, &args.show, err)
+    return subcommand == SUB_SHOW ? export_journal_entry(c, &args.show, err)
                                   : run_entry_verify(c, operand, &args, err);
 }

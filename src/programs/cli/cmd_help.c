@@ -79,7 +79,7 @@ static void print_command_group(struct sl_cli *c, enum sl_cli_group group)
 
 /* The help pages are the same on every system, so on Windows a note follows any page that mentions
  * a Linux feature. */
-static void print_windows_note(struct sl_cli *c, const char *page)
+static void print_windows_note_if_needed(struct sl_cli *c, const char *page)
 {
     if (sl_on_windows && (strstr(page, "/var/tmp") != NULL || strstr(page, "/media") != NULL ||
                           strstr(page, "XDG") != NULL || strstr(page, "SIGUSR1") != NULL))
@@ -115,7 +115,7 @@ sl_rc sl_cli_show_help(struct sl_cli *c, const char *name, struct sl_err *err)
 
     if (name == NULL) {
         print_command_list(c);
-        print_windows_note(c, common_options_help());
+        print_windows_note_if_needed(c, common_options_help());
         write_commands_json(writer);
         return SL_OK;
     }
@@ -126,7 +126,7 @@ sl_rc sl_cli_show_help(struct sl_cli *c, const char *name, struct sl_err *err)
         &c->out, "safelight %s: %s\n%s", name, command->help(),
         _("For the options of every command, such as --home, --passphrase-file and --json,\n"
           "see: safelight help\n"));
-    print_windows_note(c, command->help());
+    print_windows_note_if_needed(c, command->help());
     return SL_OK;
 }
 

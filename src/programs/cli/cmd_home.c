@@ -49,7 +49,8 @@ static sl_rc check_new_home_options(const struct sl_home_make *job, struct sl_er
     return SL_OK;
 }
 
-static sl_rc run_home_forget(struct sl_cli *c, const struct sl_home_make *job, struct sl_err *err)
+static sl_rc delete_journal_cache(struct sl_cli *c, const struct sl_home_make *job,
+                                  struct sl_err *err)
 {
     struct sl_home_forgotten deleted;
 
@@ -89,7 +90,7 @@ sl_rc sl_cmd_home(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     job.at = c->at;
     if (subcommand == SUB_FORGET)
-        return run_home_forget(c, &job, err);
+        return delete_journal_cache(c, &job, err);
     job.kind = subcommand == SUB_ON_SET ? SL_HOME_ON_SET : SL_HOME_ABROAD;
     SL_TRY(check_new_home_options(&job, err));
     SL_TRY(sl_home_make_one(c->sl, &job, err));

@@ -66,8 +66,8 @@ const char *sl_cmd_init_help(void)
              "      --dry-run            check everything; create nothing\n");
 }
 
-static sl_rc parse_options(struct sl_cli *c, struct sl_init *job, bool *store_recovery,
-                           struct sl_err *err)
+static sl_rc parse_init_options(struct sl_cli *c, struct sl_init *job, bool *store_recovery,
+                                struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
         { "keeper", .list = &job->keepers, .count = &job->keeper_count },
@@ -93,7 +93,8 @@ static sl_rc parse_options(struct sl_cli *c, struct sl_init *job, bool *store_re
     return SL_OK;
 }
 
-static struct sl_cli_invitation get_invitation(const struct sl_init_done *result, unsigned index)
+static struct sl_cli_invitation get_printable_invitation(const struct sl_init_done *result,
+                                                         unsigned index)
 {
     const struct sl_init_invited *invited = &result->invitations[index];
 
@@ -120,7 +121,7 @@ static void print_init_result(struct sl_cli_out *o, const struct sl_init *job,
                  job->need, job->keeper_count);
     sl_cli_print_quorum(o, result->quorum, result->trustees);
     for (unsigned i = 0; i < result->invited; i++) {
-        struct sl_cli_invitation invitation = get_invitation(result, i);
+        struct sl_cli_invitation invitation = get_printable_invitation(result, i);
         sl_cli_print_invitation(o, &invitation);
     }
     if (result->invited > 0)
@@ -151,7 +152,7 @@ static void write_init_json(struct sl_json_writer *writer, const struct sl_init 
     sl_json_put_u64(writer, "trustees", result->trustees);
     sl_json_begin_array(writer, "invitations");
     for (unsigned i = 0; i < result->invited; i++) {
-        struct sl_cli_invitation invitation = get_invitation(result, i);
+        struct sl_cli_invitation invitation = get_printable_invitation(result, i);
         sl_json_begin_object(writer, NULL);
         sl_cli_invitation_json(writer, &invitation);
         sl_json_end(writer);
@@ -189,18 +190,19 @@ static void explain_stick_passphrase(struct sl_cli *c, const struct sl_cli_init_
     if (plan->job.at.no_passphrase || plan->job.dry_run || plan->home[0] == '\0')
         return;
     if (os->fstatat(os->self, SL_OS_CWD, plan->home, &st) == 0)
-        sl_cli_explain(
+        sl_cli_print_wrapped_stderr(
             &c->out,
             _("\n"
               "That USB stick already has a key folder. Its passphrase will also unlock '%s'.\n"),
             film.text);
     else
-        sl_cli_explain(&c->out,
-                       _("\n"
-                         "First choose the passphrase for the USB sticks. It unlocks the film. "
-                         "Write it down with the label: %s, to see the film. Keep that paper away "
-                         "from this machine and from the sticks.\n"),
-                       film.text);
+        sl_cli_print_wrapped_stderr(
+            &c->out,
+            _("\n"
+              "First choose the passphrase for the USB sticks. It unlocks the film. "
+              "Write it down with the label: %s, to see the film. Keep that paper away "
+              "from this machine and from the sticks.\n"),
+            film.text);
 }
 
 static sl_rc run_interactive_init(struct sl_cli *c, const struct sl_init *given,
@@ -241,7 +243,7 @@ sl_rc sl_cmd_init(struct sl_cli *c, struct sl_err *err)
     struct sl_init job = { 0 };
     bool store_recovery = false;
 
-    SL_TRY(parse_options(c, &job, &store_recovery, err));
+    SL_TRY(parse_init_options(c, &job, &store_recovery, err));
     if (optind == c->argc && has_no_setup_options(&job) && sl_cli_can_ask(&c->out))
         return run_interactive_init(c, &job, store_recovery, err);
     SL_TRY(sl_cli_get_args(c, 1, 1, "ALIAS", &job.at.production, err));

@@ -52,7 +52,7 @@ struct keep_args {
     uint64_t quota;
 };
 
-static sl_rc parse_options(struct sl_cli *c, struct keep_args *args, struct sl_err *err)
+static sl_rc parse_keep_options(struct sl_cli *c, struct keep_args *args, struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
         { "root", .text = &args->root },        { "listen", .text = &args->listen },
@@ -113,7 +113,8 @@ static void print_raw_bytes(void *ctx, const void *bytes, size_t count)
 
 /* Only the line of credentials goes to standard output, so that the user can redirect it into a
  * file. */
-static sl_rc run_keep_invite(struct sl_cli *c, const struct keep_args *args, struct sl_err *err)
+static sl_rc create_and_print_credentials(struct sl_cli *c, const struct keep_args *args,
+                                          struct sl_err *err)
 {
     struct sl_keep_invite job = { args->root, args->address, args->name, args->quota };
     SL_AUTO_CLEAR(keep_invited) invitation = { 0 };
@@ -133,8 +134,8 @@ static sl_rc run_keep_invite(struct sl_cli *c, const struct keep_args *args, str
     return SL_OK;
 }
 
-static sl_rc run_keep_renew(struct sl_cli *c, const struct keep_args *args, const char *name,
-                            struct sl_err *err)
+static sl_rc renew_and_print_credentials(struct sl_cli *c, const struct keep_args *args,
+                                         const char *name, struct sl_err *err)
 {
     SL_AUTO_CLEAR(keep_invited) invitation = { 0 };
 
@@ -180,7 +181,8 @@ static sl_rc show_hosted_production(void *ctx, const struct sl_keep_line *line, 
     return SL_OK;
 }
 
-static sl_rc run_keep_list(struct sl_cli *c, const struct keep_args *args, struct sl_err *err)
+static sl_rc list_hosted_productions(struct sl_cli *c, const struct keep_args *args,
+                                     struct sl_err *err)
 {
     struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "keep", "list");
 
@@ -203,8 +205,8 @@ static sl_rc print_status_page_address(struct sl_cli *c, const struct keep_args 
     return SL_OK;
 }
 
-static sl_rc run_keep_revoke(struct sl_cli *c, const struct keep_args *args, const char *name,
-                             struct sl_err *err)
+static sl_rc revoke_hosted_production(struct sl_cli *c, const struct keep_args *args,
+                                      const char *name, struct sl_err *err)
 {
     SL_TRY(sl_keep_revoke_one(c->sl, args->root, name, err));
     sl_cli_print_wrapped(&c->out,
@@ -223,18 +225,18 @@ sl_rc sl_cmd_keep(struct sl_cli *c, struct sl_err *err)
     unsigned subcommand = SUB_SERVE;
     const char *name = NULL;
 
-    SL_TRY(parse_options(c, &args, err));
+    SL_TRY(parse_keep_options(c, &args, err));
     if (optind < c->argc)
         SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, &subcommand, err));
     SL_TRY(check_subcommand_options(&args, subcommand, err));
     unsigned operand_count = subcommand == SUB_REVOKE || subcommand == SUB_RENEW ? 1 : 0;
     SL_TRY(sl_cli_get_args(c, operand_count, operand_count, "NAME", &name, err));
     switch (subcommand) {
-    case SUB_INVITE: return run_keep_invite(c, &args, err);
-    case SUB_LIST: return run_keep_list(c, &args, err);
+    case SUB_INVITE: return create_and_print_credentials(c, &args, err);
+    case SUB_LIST: return list_hosted_productions(c, &args, err);
     case SUB_PAGE: return print_status_page_address(c, &args, err);
-    case SUB_REVOKE: return run_keep_revoke(c, &args, name, err);
-    case SUB_RENEW: return run_keep_renew(c, &args, name, err);
+    case SUB_REVOKE: return revoke_hosted_production(c, &args, name, err);
+    case SUB_RENEW: return renew_and_print_credentials(c, &args, name, err);
     default: return run_keeper_server(c, &args, err);
     }
 }

@@ -93,8 +93,8 @@ static sl_rc show_outdated_kit(void *ctx, const struct sl_person_line *kit, stru
     return sl_cli_flush_if_full(rows->out, err);
 }
 
-static sl_rc show_fill_result(struct sl_cli *c, struct sl_json_writer *writer, bool dry_run,
-                              const struct sl_filled *f, sl_rc rc)
+static sl_rc show_keeper_fill_result(struct sl_cli *c, struct sl_json_writer *writer, bool dry_run,
+                                     const struct sl_filled *f, sl_rc rc)
 {
     if (rc != SL_OK && rc != SL_E_BROKEN && rc != SL_E_UNSAFE)
         return rc;
@@ -144,7 +144,7 @@ void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
         sl_cli_print(o, "    %s\n", l->note);
 }
 
-void sl_cli_keeper_line_json(struct sl_json_writer *writer, const struct sl_keeper_line *l)
+void sl_cli_keeper_details_json(struct sl_json_writer *writer, const struct sl_keeper_line *l)
 {
     sl_json_put_string(writer, "kind", l->kind);
     sl_cli_json_name(writer, "place", "place64", l->place);
@@ -177,7 +177,7 @@ static sl_rc show_listed_keeper(void *ctx, const struct sl_keeper_line *l, struc
     sl_cli_json_name(rows->writer, "name", "name64", l->alias);
     sl_json_put_bool(rows->writer, "away", l->away);
     sl_json_put_bool(rows->writer, "lost", l->lost);
-    sl_cli_keeper_line_json(rows->writer, l);
+    sl_cli_keeper_details_json(rows->writer, l);
     sl_cli_json_message(rows->writer, "trouble", l->trouble);
     sl_json_end(rows->writer);
     return sl_cli_flush_if_full(rows->out, err);
@@ -293,7 +293,7 @@ static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args
 
     if (args->subcommand == SUB_ADD)
         sl_json_end(rows.writer);
-    return show_fill_result(c, rows.writer, args->dry_run, &filled, rc);
+    return show_keeper_fill_result(c, rows.writer, args->dry_run, &filled, rc);
 }
 
 struct move_output {
@@ -408,7 +408,7 @@ static sl_rc list_or_test_keepers(struct sl_cli *c, const struct keeper_args *ar
     return rc;
 }
 
-static sl_rc run_keeper_choose(struct sl_cli *c, struct sl_err *err)
+static sl_rc choose_among_cloned_keepers(struct sl_cli *c, struct sl_err *err)
 {
     const char *operands[2] = { NULL, NULL };
     unsigned renamed_count = 0;
@@ -519,7 +519,7 @@ sl_rc sl_cmd_keeper(struct sl_cli *c, struct sl_err *err)
     if (args.subcommand == SUB_LOST)
         return mark_keeper_lost(c, err);
     if (args.subcommand == SUB_CHOOSE || args.subcommand == SUB_MOVE)
-        return args.subcommand == SUB_CHOOSE ? run_keeper_choose(c, err)
+        return args.subcommand == SUB_CHOOSE ? choose_among_cloned_keepers(c, err)
                                              : run_keeper_move(c, args.access, err);
     bool adds_or_fills = args.subcommand <= SUB_FILL;
     SL_TRY(sl_cli_get_args(c, adds_or_fills ? 1 : 0, args.subcommand == SUB_LIST ? 0 : 1, "NAME",

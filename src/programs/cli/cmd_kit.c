@@ -171,7 +171,7 @@ static sl_rc list_kits(struct sl_cli *c, struct sl_err *err)
     return sl_cli_list_members_or_kits(c, writer, true, err);
 }
 
-static sl_rc parse_options(struct sl_cli *c, struct kit_args *args, struct sl_err *err)
+static sl_rc parse_kit_options(struct sl_cli *c, struct kit_args *args, struct sl_err *err)
 {
     struct sl_kit_make *job = &args->job;
     const struct sl_cli_option options[] = {
@@ -212,7 +212,7 @@ sl_rc sl_cmd_kit(struct sl_cli *c, struct sl_err *err)
     struct kit_args args = { .job.new_from.fd = -1 };
     struct sl_kit_make *job = &args.job;
 
-    SL_TRY(parse_options(c, &args, err));
+    SL_TRY(parse_kit_options(c, &args, err));
     SL_TRY(sl_cli_get_all_args(c, "LOCKER...", &job->lockers, &job->locker_count, err));
     const char *first = job->lockers[0], *second = job->lockers[1];
     /* A locker may also be named "revoke", "believe" or "list". The argument is a subcommand only

@@ -82,7 +82,7 @@ static void print_signing_page_advice(struct sl_cli_out *o, const struct sl_join
         sl_cli_escape(result->page).text, result->page_digits, result->voice_digits);
 }
 
-static sl_rc run_letter_make(struct sl_cli *c, struct sl_joint_make *job, struct sl_err *err)
+static sl_rc create_joint_letter(struct sl_cli *c, struct sl_joint_make *job, struct sl_err *err)
 {
     struct sl_joint_made result;
 
@@ -153,6 +153,6 @@ sl_rc sl_cmd_letter(struct sl_cli *c, struct sl_err *err)
         SL_TRY(sl_cli_check_option_allowed(rules[i].given, rules[i].subcommand == subcommand,
                                            rules[i].option, SUBCOMMANDS[subcommand], err));
     names_job->out = make_job.out;
-    return subcommand == SUB_MAKE ? run_letter_make(c, &make_job, err)
+    return subcommand == SUB_MAKE ? create_joint_letter(c, &make_job, err)
                                   : sl_cli_letter_run_names(c, &names, err);
 }

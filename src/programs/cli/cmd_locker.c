@@ -175,7 +175,8 @@ static sl_rc grant_locker(struct sl_cli *c, struct sl_json_writer *writer, const
 
 /* People lock a locker because this key folder may be seized. Print each way in which a thief could
  * still unlock it. */
-static void print_remaining_access(struct sl_cli_out *o, const struct sl_closed_locker *result)
+static void print_remaining_ways_to_unlock(struct sl_cli_out *o,
+                                           const struct sl_closed_locker *result)
 {
     if (result->requests > 0)
         sl_cli_print_wrapped(
@@ -217,7 +218,7 @@ static sl_rc run_locker_close(struct sl_cli *c, struct sl_json_writer *writer, c
                  result.was_open ? _("locker '%s' is now locked on this machine\n")
                                  : _("locker '%s' was already locked on this machine\n"),
                  sl_cli_escape(locker).text);
-    print_remaining_access(&c->out, &result);
+    print_remaining_ways_to_unlock(&c->out, &result);
     sl_cli_json_name(writer, "locker", "locker64", locker);
     sl_json_put_bool(writer, "was_open", result.was_open);
     sl_json_put_u64(writer, "requests", result.requests);

@@ -54,8 +54,8 @@ static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item, co
         sl_cli_print(o, _("%10s  the good roll is %s\n"), "", sl_cli_escape(item->good_roll).text);
 }
 
-static sl_rc print_listed_item(struct sl_cli_out *o, const struct sl_list_line *item,
-                               struct sl_err *err)
+static sl_rc print_listed_path_with_details(struct sl_cli_out *o, const struct sl_list_line *item,
+                                            struct sl_err *err)
 {
     struct sl_view path = { .at = (const uint8_t *)item->path, .len = item->path_bytes };
     char *name = malloc(SL_ESCAPED_BYTES(path.len));
@@ -77,7 +77,7 @@ static sl_rc print_listed_item(struct sl_cli_out *o, const struct sl_list_line *
     return SL_OK;
 }
 
-static void write_item_json(struct sl_json_writer *writer, const struct sl_list_line *item)
+static void write_listed_path_json(struct sl_json_writer *writer, const struct sl_list_line *item)
 {
     static const char *const type_names[] = { "locker", "roll", "folder", "file" };
 
@@ -116,18 +116,18 @@ static void write_item_json(struct sl_json_writer *writer, const struct sl_list_
     sl_json_end(writer);
 }
 
-static sl_rc show_listed_item(void *ctx, const struct sl_list_line *item, struct sl_err *err)
+static sl_rc show_listed_path(void *ctx, const struct sl_list_line *item, struct sl_err *err)
 {
     struct listing *listing = ctx;
 
     if (listing->out->json) {
-        write_item_json(listing->writer, item);
+        write_listed_path_json(listing->writer, item);
     } else if (listing->nul_separated) {
         sl_cli_write_stdout(listing->out,
                             (struct sl_view){ (const uint8_t *)item->path, item->path_bytes });
         sl_cli_write_stdout(listing->out, (struct sl_view){ (const uint8_t *)"", 1 });
     } else {
-        SL_TRY(print_listed_item(listing->out, item, err));
+        SL_TRY(print_listed_path_with_details(listing->out, item, err));
     }
     return sl_cli_flush_if_full(listing->out, err);
 }
@@ -153,7 +153,7 @@ sl_rc sl_cmd_ls(struct sl_cli *c, struct sl_err *err)
     listing.writer = sl_cli_json_begin(&c->out, "ls");
     sl_json_begin_array(listing.writer, "entries");
     sl_rc rc = (proxies ? sl_list_proxies : sl_list_all)(c->sl, &c->at, patterns, count, recursive,
-                                                         show_listed_item, &listing, err);
+                                                         show_listed_path, &listing, err);
     sl_json_end(listing.writer);
     return rc;
 }

@@ -70,7 +70,7 @@ static void write_mail_report_json(const struct mail_args *args, enum subcommand
     }
 }
 
-static sl_rc run_mail_make(struct sl_cli *c, const struct mail_args *args, struct sl_err *err)
+static sl_rc create_journal_file(struct sl_cli *c, const struct mail_args *args, struct sl_err *err)
 {
     struct sl_mail_report made;
 
@@ -117,7 +117,7 @@ static sl_rc confirm_verification_code(void *ctx, const struct sl_mail_report *r
         _("nothing was accepted"), err);
 }
 
-static sl_rc run_mail_open(struct sl_cli *c, const struct mail_args *args, struct sl_err *err)
+static sl_rc import_journal_file(struct sl_cli *c, const struct mail_args *args, struct sl_err *err)
 {
     const struct sl_mail_open job = { .at = c->at,
                                       .in = args->in,
@@ -140,7 +140,7 @@ static sl_rc run_mail_open(struct sl_cli *c, const struct mail_args *args, struc
     return SL_OK;
 }
 
-static sl_rc run_mail_reply(struct sl_cli *c, const struct mail_args *args, struct sl_err *err)
+static sl_rc create_reply_file(struct sl_cli *c, const struct mail_args *args, struct sl_err *err)
 {
     struct sl_mail_report made;
 
@@ -154,7 +154,8 @@ static sl_rc run_mail_reply(struct sl_cli *c, const struct mail_args *args, stru
     return SL_OK;
 }
 
-static sl_rc run_mail_carry(struct sl_cli *c, const struct mail_args *args, struct sl_err *err)
+static sl_rc store_reply_file_at_keepers(struct sl_cli *c, const struct mail_args *args,
+                                         struct sl_err *err)
 {
     struct sl_mail_report carried;
 
@@ -167,7 +168,8 @@ static sl_rc run_mail_carry(struct sl_cli *c, const struct mail_args *args, stru
     return SL_OK;
 }
 
-static sl_rc run_mail_forget(struct sl_cli *c, const struct mail_args *args, struct sl_err *err)
+static sl_rc delete_mailed_journal(struct sl_cli *c, const struct mail_args *args,
+                                   struct sl_err *err)
 {
     bool existed = false;
 
@@ -179,7 +181,7 @@ static sl_rc run_mail_forget(struct sl_cli *c, const struct mail_args *args, str
     return SL_OK;
 }
 
-static sl_rc show_mail_state(struct sl_cli *c, struct sl_err *err)
+static sl_rc show_whether_mail_files_are_needed(struct sl_cli *c, struct sl_err *err)
 {
     static const char *const sources[] = { "none", "outdated", "mail", "keepers" };
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "mail");
@@ -217,8 +219,8 @@ static sl_rc show_mail_state(struct sl_cli *c, struct sl_err *err)
 
 /* Refuses the options that this subcommand does not take, and requires --out if it writes a
  * file. */
-static sl_rc check_options(const struct mail_args *args, const char *subcommand, bool writes_file,
-                           bool is_open_command, struct sl_err *err)
+static sl_rc check_mail_options_allowed(const struct mail_args *args, const char *subcommand,
+                                        bool writes_file, bool is_open_command, struct sl_err *err)
 {
     SL_TRY(sl_cli_check_option_allowed(args->out != NULL, writes_file, "--out", subcommand, err));
     SL_TRY(sl_cli_check_option_allowed(args->code_compared, is_open_command, "--yes", subcommand,
@@ -235,7 +237,8 @@ static sl_rc check_options(const struct mail_args *args, const char *subcommand,
 sl_rc sl_cmd_mail(struct sl_cli *c, struct sl_err *err)
 {
     static sl_rc (*const handlers[])(struct sl_cli *, const struct mail_args *, struct sl_err *) = {
-        run_mail_make, run_mail_open, run_mail_reply, run_mail_carry, run_mail_forget,
+        create_journal_file,         import_journal_file,   create_reply_file,
+        store_reply_file_at_keepers, delete_mailed_journal,
     };
     struct mail_args args = { 0 };
     const struct sl_cli_option options[] = {
@@ -249,13 +252,13 @@ sl_rc sl_cmd_mail(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     if (optind == c->argc) {
-        SL_TRY(check_options(&args, "mail", false, false, err));
-        return show_mail_state(c, err);
+        SL_TRY(check_mail_options_allowed(&args, "mail", false, false, err));
+        return show_whether_mail_files_are_needed(c, err);
     }
     SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, &subcommand, err));
-    SL_TRY(check_options(&args, SUBCOMMANDS[subcommand],
-                         subcommand == SUB_MAKE || subcommand == SUB_REPLY, subcommand == SUB_OPEN,
-                         err));
+    SL_TRY(check_mail_options_allowed(&args, SUBCOMMANDS[subcommand],
+                                      subcommand == SUB_MAKE || subcommand == SUB_REPLY,
+                                      subcommand == SUB_OPEN, err));
     const unsigned file_count = subcommand == SUB_OPEN || subcommand == SUB_CARRY ? 1 : 0;
     SL_TRY(sl_cli_get_args(c, file_count, file_count, file_count > 0 ? "FILE" : "", &args.in, err));
     SL_TRY(sl_cli_reserve_stdout(&c->out, args.out, err));

@@ -239,7 +239,8 @@ static sl_rc list_motions(struct sl_cli *c, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc run_motion_show(struct sl_cli *c, const char *id, const char *out, struct sl_err *err)
+static sl_rc show_and_export_motion(struct sl_cli *c, const char *id, const char *out,
+                                    struct sl_err *err)
 {
     struct sl_order_shown motion = { 0 };
 
@@ -339,10 +340,11 @@ static sl_rc ask_undo_count(void *ctx, unsigned session_count, unsigned *undo_co
         return sl_fail(err, SL_E_USAGE,
                        _("--undo N is missing: how many of the previous administrator's changes to "
                          "cancel, from the top of the list (0: none)"));
-    sl_cli_explain(&s->c->out, "%s",
-                   _("Cancelling a change by the previous administrator undoes it for everyone, "
-                     "with all later changes from the same command. The previous administrator's "
-                     "key will be permanently revoked.\n"));
+    sl_cli_print_wrapped_stderr(
+        &s->c->out, "%s",
+        _("Cancelling a change by the previous administrator undoes it for everyone, "
+          "with all later changes from the same command. The previous administrator's "
+          "key will be permanently revoked.\n"));
     SL_TRY(sl_cli_ask(
         s->c,
         _("how many of the previous administrator's changes to cancel, from the top of the list"),
@@ -351,8 +353,8 @@ static sl_rc ask_undo_count(void *ctx, unsigned session_count, unsigned *undo_co
     return SL_OK;
 }
 
-static sl_rc run_motion_settle(struct sl_cli *c, unsigned undo_count, bool dry_run,
-                               struct sl_err *err)
+static sl_rc revoke_previous_admin(struct sl_cli *c, unsigned undo_count, bool dry_run,
+                                   struct sl_err *err)
 {
     struct settle_output s = { .c = c, .writer = sl_cli_json_begin(&c->out, c->command) };
     struct sl_order_settled result = { 0 };
@@ -422,9 +424,9 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_check_option_allowed(out != NULL, strcmp(operands[0], "show") == 0, "--out",
                                        operands[0], err));
     if (strcmp(operands[0], "show") == 0 && count == 2 && undo_count == UINT_MAX && !dry_run)
-        return run_motion_show(c, operands[1], out, err);
+        return show_and_export_motion(c, operands[1], out, err);
     if (strcmp(operands[0], "settle") == 0 && count == 1)
-        return run_motion_settle(c, undo_count, dry_run, err);
+        return revoke_previous_admin(c, undo_count, dry_run, err);
     if (strcmp(operands[0], "maker") == 0 && count == 2 && undo_count == UINT_MAX)
         return propose_new_admin(c, operands[1], dry_run, err);
     trustees_job.at = c->at;

@@ -30,7 +30,7 @@ struct mount_context {
     const char *dir;
 };
 
-static sl_rc on_mounted(void *ctx, uint64_t lockers, uint64_t rolls, struct sl_err *err)
+static sl_rc print_mounted_summary(void *ctx, uint64_t lockers, uint64_t rolls, struct sl_err *err)
 {
     const struct mount_context *m = ctx;
     struct sl_cli_out *o = &m->cli->out;
@@ -48,7 +48,7 @@ static sl_rc on_mounted(void *ctx, uint64_t lockers, uint64_t rolls, struct sl_e
 sl_rc sl_cmd_mount(struct sl_cli *c, struct sl_err *err)
 {
     struct mount_context m = { .cli = c };
-    struct sl_mount job = { .ready = on_mounted, .who = &m };
+    struct sl_mount job = { .ready = print_mounted_summary, .who = &m };
 
     SL_TRY(sl_cli_parse_options(c, NULL, err));
     SL_TRY(sl_cli_get_args(c, 1, 1, "DIR", &m.dir, err));

@@ -190,7 +190,7 @@ static void add_card_to_verdict_line(struct sl_verdict_line *line, const struct 
         line, with_path ? name : card->roll, q->results[i].safe);
     sl_verdict_line_add_conditions(line, q->results[i].labelled_disks, &q->results[i].unplugged);
     if (q->results[i].clear_refused)
-        sl_verdict_line_add_uncleared(line, card->roll);
+        sl_verdict_line_add_uncleared_card(line, card->roll);
 }
 
 /* Sets the last line of output. A card that is not finished yet counts as unsafe. If other cards
@@ -218,8 +218,9 @@ static void print_card_verdict(const struct card_queue *q, size_t i)
 
 /* Records and prints the result of one card. If the queue has only one card, main() prints its
  * error. */
-static sl_rc on_card_finished(void *ctx, const struct sl_queued *card, const struct sl_verdict *v,
-                              const struct sl_err *outcome, struct sl_err *err)
+static sl_rc record_and_print_card_result(void *ctx, const struct sl_queued *card,
+                                          const struct sl_verdict *v, const struct sl_err *outcome,
+                                          struct sl_err *err)
 {
     struct card_queue *q = ctx;
     struct sl_cli_out *o = &q->cli->out;
@@ -290,7 +291,7 @@ static sl_rc adopt_resumed_roll_name(void *ctx, size_t card_index, const char *r
                            roll);
     /* The queue points to this buffer, so it gets the new name too. */
     (void)snprintf(card->roll, sizeof card->roll, "%s", roll);
-    sl_cli_explain(
+    sl_cli_print_wrapped_stderr(
         &q->cli->out,
         _("card '%s' was started here as roll '%s', which is not safe yet: resuming that roll\n"),
         sl_cli_escape(card->folder).text, roll);
@@ -316,7 +317,7 @@ static void print_restore_hint(const struct card_queue *q, const struct sl_offlo
         sl_cli_format_command(c, "restore ", roll.text, command);
     else
         (void)snprintf(command, sizeof command, "safelight restore %s", roll.text);
-    sl_cli_explain(
+    sl_cli_print_wrapped_stderr(
         &c->out,
         job->at.kit == NULL
             ? _("to restore it: %s DIR\n")
@@ -326,17 +327,18 @@ static void print_restore_hint(const struct card_queue *q, const struct sl_offlo
 
 /* Fails if a card should have been overwritten but was not, even though all cards are safe. The
  * person who carries that card must know that its footage can still be recovered. */
-static sl_rc require_cards_cleared(const struct card_queue *q, struct sl_err *err)
+static sl_rc fail_if_card_not_overwritten(const struct card_queue *q, struct sl_err *err)
 {
     for (size_t i = 0; i < q->reported; i++)
         if (q->results[i].clear_refused) {
             q->cli->out.verdict_remains_valid = true;
-            return sl_fail_kind(err,
-                                sl_fail(err, SL_E_REFUSED,
-                                        _("footage can still be recovered from the card of roll "
-                                          "'%s': it was not overwritten"),
-                                        q->cards[i].roll),
-                                "not-cleared");
+            return sl_set_error_kind(
+                err,
+                sl_fail(err, SL_E_REFUSED,
+                        _("footage can still be recovered from the card of roll "
+                          "'%s': it was not overwritten"),
+                        q->cards[i].roll),
+                "not-cleared");
         }
     return SL_OK;
 }
@@ -349,7 +351,8 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
     update_verdict_line(q);
     if (q->count > 1)
         sl_json_begin_array(writer, "cards");
-    sl_rc rc = sl_offload_queue(q->cli->sl, job, q->cards, q->count, on_card_finished, q, err);
+    sl_rc rc =
+        sl_offload_queue(q->cli->sl, job, q->cards, q->count, record_and_print_card_result, q, err);
     sl_cli_erase_progress(&q->cli->out);
     if (q->count > 1)
         sl_json_end(writer);
@@ -357,7 +360,7 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
         print_restore_hint(q, job);
     if (q->count > 1 && q->reported > 0 && !job->dry_run)
         print_all_card_verdicts(q);
-    return rc == SL_OK ? require_cards_cleared(q, err) : rc;
+    return rc == SL_OK ? fail_if_card_not_overwritten(q, err) : rc;
 }
 
 /* The arguments that are not part of struct sl_offload. */
@@ -431,8 +434,8 @@ static sl_rc parse_mhl_hash_option(const char *value, struct sl_mhl_wish *ret, s
                            "is always included)"));
 }
 
-static sl_rc parse_options(struct sl_cli *c, struct sl_offload *job, struct offload_args *args,
-                           struct sl_err *err)
+static sl_rc parse_offload_options(struct sl_cli *c, struct sl_offload *job,
+                                   struct offload_args *args, struct sl_err *err)
 {
     const char *hash = NULL;
     bool unplug = false;
@@ -501,7 +504,7 @@ static sl_rc offload_detected_cards(struct sl_cli *c, const struct sl_offload *b
 }
 
 /* Finishes overwriting a card that has no clips left, and therefore nothing to offload. */
-static sl_rc resume_clearing_card(struct sl_cli *c, const char *card, struct sl_err *err)
+static sl_rc resume_overwriting_card(struct sl_cli *c, const char *card, struct sl_err *err)
 {
     struct sl_verdict_line unsafe_line = { 0 }, safe_line = { 0 };
     struct sl_cleared cleared;
@@ -526,7 +529,7 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
     struct offload_args args = { 0 };
 
     sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
-    SL_TRY(parse_options(c, &job, &args, err));
+    SL_TRY(parse_offload_options(c, &job, &args, err));
     if (args.roll_to_forget != NULL) {
         SL_TRY(sl_cli_check_option_allowed(args.roll_count > 0, false, "--roll", "--forget", err));
         return forget_unfinished_roll(c, &job, args.roll_to_forget, err);
@@ -542,7 +545,7 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
     /* sl_clear_rest() has no dry run, so --dry-run always needs --to and --roll. */
     if (job.clear && !job.dry_run && args.card_count == 1 && job.locker == NULL &&
         args.roll_count == 0)
-        return resume_clearing_card(c, args.cards[0], err);
+        return resume_overwriting_card(c, args.cards[0], err);
     SL_TRY(check_offload_args(&job, &args, err));
     return offload_cards(c, &job, &args, err);
 }

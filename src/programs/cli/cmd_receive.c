@@ -80,8 +80,8 @@ static void print_roll(struct sl_cli_out *o, const struct sl_received_roll *roll
                              roll->number);
 }
 
-static sl_rc print_numbers(struct sl_cli_out *o, const struct sl_received_series *s,
-                           struct sl_err *err)
+static sl_rc print_parcel_numbers_to_resend(struct sl_cli_out *o,
+                                            const struct sl_received_series *s, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)RANGES_PER_LINE * RANGE_TEXT);
 
@@ -117,7 +117,7 @@ static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive 
         }
     }
     for (size_t i = 0; i < r->series_count; i++)
-        SL_TRY(print_numbers(o, &r->series[i], err));
+        SL_TRY(print_parcel_numbers_to_resend(o, &r->series[i], err));
     return SL_OK;
 }
 

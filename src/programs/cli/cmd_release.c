@@ -70,8 +70,8 @@ const char *sl_cmd_release_help(void)
              "      --reason TEXT     the reason for the withdrawal; it is public\n");
 }
 
-static void show_signatures(struct sl_cli *c, const struct sl_letter_checked *result,
-                            struct sl_json_writer *writer)
+static void print_signature_results(struct sl_cli *c, const struct sl_letter_checked *result,
+                                    struct sl_json_writer *writer)
 {
     sl_json_begin_array(writer, "signatures");
     for (unsigned i = 0; i < sizeof result->signatures / sizeof *result->signatures; i++) {
@@ -109,7 +109,7 @@ static void show_text_verification(struct sl_cli *c, const struct sl_letter_chec
                      _("  This text claims to be a translation of the text with this SHA-256:\n"
                        "  %s\n"),
                      result->original);
-    show_signatures(c, result, writer);
+    print_signature_results(c, result, writer);
     sl_json_put_string(writer, "sentence", result->sentence);
     sl_json_put_bool(writer, "filed", result->filed);
     sl_json_put_bool(writer, "person", result->person);
@@ -176,7 +176,7 @@ static sl_rc parse_if_silent_option(struct release_args *args, struct sl_err *er
                : sl_fail(err, SL_E_USAGE, _("--if-silent must be at least one day"));
 }
 
-static sl_rc parse_options(struct sl_cli *c, struct release_args *args, struct sl_err *err)
+static sl_rc parse_release_options(struct sl_cli *c, struct release_args *args, struct sl_err *err)
 {
     struct sl_release_make *job = &args->make;
     const struct sl_cli_option options[] = {
@@ -208,7 +208,7 @@ sl_rc sl_cmd_release(struct sl_cli *c, struct sl_err *err)
     const char *path = NULL;
     unsigned subcommand = 0;
 
-    SL_TRY(parse_options(c, &args, err));
+    SL_TRY(parse_release_options(c, &args, err));
     SL_TRY(sl_cli_parse_subcommand(c, subcommands, &subcommand, err));
     SL_TRY(check_subcommand_options(&args, subcommand, subcommands[subcommand], err));
     SL_TRY(sl_cli_get_args(c, 1, 1, subcommand == SUB_CHECK ? "DIR or TEXT" : "DIR", &path, err));

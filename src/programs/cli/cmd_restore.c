@@ -104,10 +104,11 @@ static sl_rc ask_which_roll_to_restore(void *ctx, const char *requested, const c
     struct roll_choice choice = { ctx, requested, complete };
     char typed[SL_CLI_ANSWER_BYTES];
 
-    sl_cli_explain(&choice.cli->out,
-                   _("Roll '%s' lacks files that could not be read from its card. The card was "
-                     "offloaded again as '%s', which has the same files and the missing ones.\n"),
-                   requested, complete);
+    sl_cli_print_wrapped_stderr(
+        &choice.cli->out,
+        _("Roll '%s' lacks files that could not be read from its card. The card was "
+          "offloaded again as '%s', which has the same files and the missing ones.\n"),
+        requested, complete);
     SL_TRY(sl_cli_ask(choice.cli, _("roll to restore"), complete, validate_roll_choice, &choice,
                       typed, err));
     *use_complete = strcmp(sl_user_path_to_internal(typed), complete) == 0;

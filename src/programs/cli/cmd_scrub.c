@@ -84,7 +84,7 @@ static sl_rc show_scrubbed_file(void *ctx, const struct sl_scrubbed_file *f, str
 
 /* This warning appears in every run, because users may think that a file without metadata reveals
  * nothing. */
-static void show_remaining_risks(struct sl_cli_out *o, struct sl_json_writer *writer)
+static void show_what_scrub_cannot_remove(struct sl_cli_out *o, struct sl_json_writer *writer)
 {
     static const char *const risks[] = { "faces", "voices", "papers", "hum", "sensor" };
 
@@ -143,6 +143,6 @@ sl_rc sl_cmd_scrub(struct sl_cli *c, struct sl_err *err)
     sl_json_put_u64(output.rows.writer, "made", result.made);
     sl_json_put_u64(output.rows.writer, "left_out", result.left_out);
     if (result.made > 0)
-        show_remaining_risks(&c->out, output.rows.writer);
+        show_what_scrub_cannot_remove(&c->out, output.rows.writer);
     return rc;
 }

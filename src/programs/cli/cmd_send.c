@@ -53,8 +53,8 @@ const char *sl_cmd_send_help(void)
 
 /* Prints the one command with which the keeper's owner copies the files from the disk. The owner
  * needs no password. */
-static void print_disk_instructions(struct sl_cli *c, const struct sl_disk_loaded *result,
-                                    const char *keeper)
+static void print_copy_from_disk_command(struct sl_cli *c, const struct sl_disk_loaded *result,
+                                         const char *keeper)
 {
     /* Only an absolute path is quoted. Any other destination is left for the owner's shell to
      * expand. */
@@ -93,7 +93,7 @@ static sl_rc copy_spool_to_disk(struct sl_cli *c, const char *option_value, stru
     if (result.waiting == 0)
         sl_cli_print(&c->out, _("no data is waiting for keeper '%s'\n"), keeper);
     else
-        print_disk_instructions(c, &result, keeper);
+        print_copy_from_disk_command(c, &result, keeper);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
     sl_json_put_u64(writer, "objects", result.objects);
     sl_json_put_u64(writer, "bytes", result.bytes);

@@ -55,7 +55,7 @@ static const char *const ACTIONS[] = { "show",    "start",  "set",     "person",
                                        "remove",  "take",   "create",  "message", "sent",
                                        "confirm", "differ", "restart", "close",   NULL };
 
-static sl_rc check_options(const struct sl_checklist_job *job, struct sl_err *err)
+static sl_rc check_setup_options_allowed(const struct sl_checklist_job *job, struct sl_err *err)
 {
     const enum sl_checklist_action action = job->action;
     const struct {
@@ -85,7 +85,8 @@ static sl_rc check_options(const struct sl_checklist_job *job, struct sl_err *er
     return SL_OK;
 }
 
-static sl_rc parse_subcommand(struct sl_cli *c, struct sl_checklist_job *job, struct sl_err *err)
+static sl_rc parse_setup_action_and_subject(struct sl_cli *c, struct sl_checklist_job *job,
+                                            struct sl_err *err)
 {
     unsigned action = SL_CHECKLIST_SHOW;
 
@@ -130,8 +131,8 @@ sl_rc sl_cmd_setup(struct sl_cli *c, struct sl_err *err)
     job.at = c->at;
     job.need = need != UINT_MAX ? &need : NULL;
     job.quorum = quorum != UINT_MAX ? &quorum : NULL;
-    SL_TRY(parse_subcommand(c, &job, err));
-    SL_TRY(check_options(&job, err));
+    SL_TRY(parse_setup_action_and_subject(c, &job, err));
+    SL_TRY(check_setup_options_allowed(&job, err));
     SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
 
     struct sl_json_writer *writer =

@@ -413,7 +413,7 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
                      (unsigned long long)s->entries, (unsigned long long)s->sessions);
     } else {
         sl_cli_print(o, "%s", _("this key folder is write-only, so it cannot read the journal\n"));
-        SL_TRY(sl_status_parcels_print_list(o, s, view.rolls, err));
+        SL_TRY(sl_status_parcels_print_local_rolls(o, s, view.rolls, err));
     }
     print_journal_problems(o, s);
     sl_cli_print_wrapped(
@@ -460,7 +460,7 @@ static sl_rc write_rolls_json(struct sl_json_writer *writer, struct status_view 
         if (r.misread)
             sl_json_put_bool(writer, "misread", true);
         sl_json_put_bool(writer, "small_copies", r.has_proxies);
-        sl_status_parcels_write_state(writer, &r.parcels);
+        sl_status_parcels_delivery_json(writer, &r.parcels);
         sl_cli_health_roll_json(writer, &r.health, view.status->keeper_count);
         sl_json_end(writer);
     }
@@ -492,7 +492,7 @@ static sl_rc write_revoked_rolls_json(struct sl_json_writer *writer, struct stat
         sl_json_put_i64(writer, "claimed", r.claimed);
         sl_json_put_string(writer, "entry", r.entry);
         sl_json_put_bool(writer, "rejected", r.rejected);
-        sl_status_parcels_write_state(writer, &parcels);
+        sl_status_parcels_delivery_json(writer, &parcels);
         sl_json_end(writer);
     }
     sl_json_end(writer);
@@ -560,7 +560,7 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     for (unsigned i = 0; i < s->keeper_count; i++) {
         sl_json_begin_object(writer, NULL);
         sl_cli_keeper_report_json(writer, &s->keepers[i]);
-        sl_cli_keeper_line_json(writer, &s->lines[i]);
+        sl_cli_keeper_details_json(writer, &s->lines[i]);
         sl_json_end(writer);
     }
     sl_json_end(writer);
@@ -587,7 +587,7 @@ static sl_rc show_status(void *ctx, const struct sl_status *s, const struct sl_s
         sl_cli_health_print_for_status(c, sl_status_health(rolls), sl_status_health_detail(rolls));
     SL_TRY(write_rolls_json(writer, view, err));
     SL_TRY(write_revoked_rolls_json(writer, view, err));
-    return sl_status_parcels_write_list(writer, rolls, err);
+    return sl_status_parcels_local_rolls_json(writer, rolls, err);
 }
 
 sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)

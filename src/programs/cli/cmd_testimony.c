@@ -239,8 +239,8 @@ static const char *repeated_option_advice(const char *option)
 
 /* Parses options like sl_cli_parse_options(), but refuses two different values for one option.
  * Keeping only the last value would silently drop a reported act, a consent or a recipient. */
-static sl_rc parse_single_value_options(struct sl_cli *c, const struct sl_cli_option *options,
-                                        struct sl_err *err)
+static sl_rc parse_options_refusing_repeats(struct sl_cli *c, const struct sl_cli_option *options,
+                                            struct sl_err *err)
 {
     struct sl_cli_option as_lists[SL_CLI_OPTIONS_MAX + 1] = { 0 };
     const char *const *values[SL_CLI_OPTIONS_MAX] = { 0 };
@@ -262,8 +262,8 @@ static sl_rc parse_single_value_options(struct sl_cli *c, const struct sl_cli_op
     return SL_OK;
 }
 
-static sl_rc parse_options(struct sl_cli *c, struct sl_cli_testimony_args *args,
-                           unsigned *subcommand, struct sl_err *err)
+static sl_rc parse_testimony_options(struct sl_cli *c, struct sl_cli_testimony_args *args,
+                                     unsigned *subcommand, struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
         { "kit", .text = &c->at.kit },
@@ -285,7 +285,7 @@ static sl_rc parse_options(struct sl_cli *c, struct sl_cli_testimony_args *args,
         { 0 },
     };
 
-    SL_TRY(parse_single_value_options(c, options, err));
+    SL_TRY(parse_options_refusing_repeats(c, options, err));
     SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, subcommand, err));
     const struct {
         const char *value, *option;
@@ -323,7 +323,7 @@ sl_rc sl_cmd_testimony(struct sl_cli *c, struct sl_err *err)
     unsigned subcommand = SUB_LIST;
     const char *id = NULL;
 
-    SL_TRY(parse_options(c, &args, &subcommand, err));
+    SL_TRY(parse_testimony_options(c, &args, &subcommand, err));
     struct sl_json_writer *writer =
         sl_cli_json_begin_subcommand(&c->out, c->command, SUBCOMMANDS[subcommand]);
     c->accepts_kit = subcommand == SUB_ADD;

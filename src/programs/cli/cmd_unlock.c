@@ -38,7 +38,7 @@ const char *sl_cmd_unlock_help(void)
 /* sl_open_locker() refuses a request whose reason is longer than this. */
 #define REASON_BYTES_MAX 600u
 
-static sl_rc parse_options(struct sl_cli *c, struct sl_open *job, struct sl_err *err)
+static sl_rc parse_unlock_options(struct sl_cli *c, struct sl_open *job, struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
         { "reason", .text = &job->reason },
@@ -146,7 +146,7 @@ static sl_rc request_or_collect_approvals(struct sl_cli *c, const struct sl_open
     sl_rc rc = sl_open_locker(c->sl, job, ret, err);
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-reason") != 0)
         return rc;
-    sl_cli_explain(&c->out, "%.*s\n", (int)strcspn(err->text, "\n"), err->text);
+    sl_cli_print_wrapped_stderr(&c->out, "%.*s\n", (int)strcspn(err->text, "\n"), err->text);
     SL_TRY(sl_cli_ask_text(c, _("reason for unlocking the locker (the trustees will read this)"),
                            REASON_BYTES_MAX, typed, err));
     with_reason.reason = typed;
@@ -158,7 +158,7 @@ sl_rc sl_cmd_unlock(struct sl_cli *c, struct sl_err *err)
     struct sl_open job = { .expires_days = SL_EXPIRES_DAYS };
     struct sl_opening state = { 0 };
 
-    SL_TRY(parse_options(c, &job, err));
+    SL_TRY(parse_unlock_options(c, &job, err));
     SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
     sl_rc rc = request_or_collect_approvals(c, &job, &state, err);
     bool request_written = rc == SL_OK && job.out != NULL && !state.open;

@@ -41,7 +41,7 @@ static const char *getenv_nonempty(const char *name)
     return value != NULL && value[0] != '\0' ? value : NULL;
 }
 
-static sl_rc print_address(void *ctx, const char *address, struct sl_err *err)
+static sl_rc print_one_time_window_url(void *ctx, const char *address, struct sl_err *err)
 {
     struct sl_cli_out *o = ctx;
 
@@ -88,7 +88,7 @@ sl_rc sl_cmd_web(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_get_args(c, 0, 1, "[KIT | CARD]", &job.given, err));
     SL_TRY(sl_cli_check_option_allowed(print_only, !c->out.json, "--print", "--json", err));
     job.at = c->at;
-    job.print = print_only ? print_address : NULL;
+    job.print = print_only ? print_one_time_window_url : NULL;
     sl_rc rc = sl_cli_serve_web(c, &job, &result, err);
     if (rc != SL_OK && job.display && !print_only && !c->out.stderr_is_tty && !c->out.json)
         notify_desktop_of_error(c->out.os, err);

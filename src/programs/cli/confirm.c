@@ -60,7 +60,8 @@ sl_rc sl_cli_require_yes(struct sl_cli *c, const char *question, const char *can
         answer = len < 0 ? SL_CLI_ANSWER_OTHER : sl_cli_parse_yes(typed);
         /* People type "y" out of habit, so it must not confirm an irreversible action. */
         if (answer == SL_CLI_ANSWER_SHORT_YES)
-            sl_cli_explain(&c->out, _("Type the full word to confirm: %s\n"), _("yes"));
+            sl_cli_print_wrapped_stderr(&c->out, _("Type the full word to confirm: %s\n"),
+                                        _("yes"));
     }
     if (answer != SL_CLI_ANSWER_YES)
         return sl_fail(err, SL_E_CANCELLED, _("%s: you did not type yes"), cancel_message);

@@ -40,21 +40,22 @@ static sl_rc collect_card_from_disk(void *ctx, const struct sl_plugged *disk, st
 
     (void)err;
     if (disk->half_cleared && disk->clips == 0)
-        sl_cli_explain(scan->out,
-                       _("footage can still be recovered from '%s': overwriting was interrupted; "
-                         "to resume: safelight offload %s --clear\n"),
-                       shown.text, sl_shell_quoted(disk->folder).text);
+        sl_cli_print_wrapped_stderr(
+            scan->out,
+            _("footage can still be recovered from '%s': overwriting was interrupted; "
+              "to resume: safelight offload %s --clear\n"),
+            shown.text, sl_shell_quoted(disk->folder).text);
     if (disk->trouble[0] != '\0') {
-        sl_cli_explain(scan->out, _("'%s' is skipped because it cannot be read: %s\n"), shown.text,
-                       disk->trouble);
+        sl_cli_print_wrapped_stderr(scan->out, _("'%s' is skipped because it cannot be read: %s\n"),
+                                    shown.text, disk->trouble);
         found->has_other_cards = true;
     } else if (disk->card && disk->clips == 0 && scan->empty_count < SL_CLI_CARDS_MAX) {
         (void)snprintf(scan->empty_cards[scan->empty_count++], sizeof scan->empty_cards[0], "%s",
                        shown.text);
     } else if (disk->clips > 0 &&
                (found->count == SL_CLI_CARDS_MAX || strlen(disk->folder) > SL_PATH_MAX)) {
-        sl_cli_explain(scan->out, _("card '%s' is skipped: offload it after the other cards\n"),
-                       shown.text);
+        sl_cli_print_wrapped_stderr(
+            scan->out, _("card '%s' is skipped: offload it after the other cards\n"), shown.text);
         found->has_other_cards = true;
     } else if (disk->clips > 0) {
         struct sl_cli_found_card *card = &found->cards[found->count++];
@@ -83,7 +84,7 @@ static sl_rc scan_for_cards(struct sl_cli *c, struct sl_cli_found_cards *ret, st
                        _("no card is plugged in\n"
                          "  to see what is plugged in: safelight cards"));
     for (unsigned i = 0; i < scan.empty_count; i++)
-        sl_cli_explain(
+        sl_cli_print_wrapped_stderr(
             &c->out,
             _("card '%s' is skipped because it has no clips: to save its files, give its path\n"),
             scan.empty_cards[i]);
@@ -95,9 +96,9 @@ static sl_rc scan_for_cards(struct sl_cli *c, struct sl_cli_found_cards *ret, st
 
 static void print_card_summary(struct sl_cli_out *o, const struct sl_cli_found_card *card)
 {
-    sl_cli_explain(o, _("card '%s': %s; clips %llu, %s\n"), sl_cli_escape(card->folder).text,
-                   card->vendor, (unsigned long long)card->clips,
-                   sl_amount_format(card->bytes).text);
+    sl_cli_print_wrapped_stderr(
+        o, _("card '%s': %s; clips %llu, %s\n"), sl_cli_escape(card->folder).text, card->vendor,
+        (unsigned long long)card->clips, sl_amount_format(card->bytes).text);
 }
 
 struct roll_names {
@@ -157,18 +158,20 @@ sl_rc sl_cli_find_cards(struct sl_cli *c, const char *roll, struct sl_cli_found_
     if (c->at.kit == NULL)
         SL_TRY(sl_cli_find_kit(c, ret->cards[0].folder, ret->kit, err));
     if (ret->kit[0] != '\0')
-        sl_cli_explain(&c->out,
-                       N_("the card will be encrypted with the kit '%s'\n",
-                          "the cards will be encrypted with the kit '%s'\n", ret->count),
-                       sl_cli_escape(ret->kit).text);
+        sl_cli_print_wrapped_stderr(&c->out,
+                                    N_("the card will be encrypted with the kit '%s'\n",
+                                       "the cards will be encrypted with the kit '%s'\n",
+                                       ret->count),
+                                    sl_cli_escape(ret->kit).text);
     if (ret->count > 1)
-        sl_cli_explain(&c->out,
-                       _("\n"
-                         "%u cards are plugged in. They will be offloaded one after another, once "
-                         "each has a name.\n"
-                         "Press Enter to accept the suggested name, type - to skip a card, or "
-                         "press Ctrl-C to cancel all.\n"),
-                       ret->count);
+        sl_cli_print_wrapped_stderr(
+            &c->out,
+            _("\n"
+              "%u cards are plugged in. They will be offloaded one after another, once "
+              "each has a name.\n"
+              "Press Enter to accept the suggested name, type - to skip a card, or "
+              "press Ctrl-C to cancel all.\n"),
+            ret->count);
     for (unsigned i = 0; i < ret->count; i++)
         SL_TRY(ask_roll_name(c, i == 0 ? roll : NULL, &names, i, err));
     ret->count = names.named_count;
@@ -189,7 +192,7 @@ struct folder_check {
     bool has_new;
 };
 
-static sl_rc detect_new_folder(void *ctx, const char *folder, struct sl_err *err)
+static sl_rc note_if_newly_mounted(void *ctx, const char *folder, struct sl_err *err)
 {
     struct folder_check *check = ctx;
     struct sl_view rest = check->known;
@@ -210,5 +213,5 @@ bool sl_cli_other_cards_connected(const struct sl_cli *c, const struct sl_cli_fo
     struct folder_check check = { .known = sl_buf_view(&found->folders) };
 
     return found->has_other_cards ||
-           sl_plugged_folders(c->sl, detect_new_folder, &check, NULL) != SL_OK || check.has_new;
+           sl_plugged_folders(c->sl, note_if_newly_mounted, &check, NULL) != SL_OK || check.has_new;
 }

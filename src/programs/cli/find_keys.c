@@ -69,9 +69,9 @@ static sl_rc add_home_to_menu(void *ctx, const struct sl_plugged_home *home, str
         return SL_OK;
     if (add_menu_item(menu, home->path, home->production) && sl_cli_can_ask(&menu->cli->out) &&
         !menu->cli->home_given)
-        sl_cli_explain(&menu->cli->out, _("%u. the key folder of production '%s', in '%s'\n"),
-                       menu->count, sl_cli_escape(home->production).text,
-                       sl_cli_escape(home->path).text);
+        sl_cli_print_wrapped_stderr(
+            &menu->cli->out, _("%u. the key folder of production '%s', in '%s'\n"), menu->count,
+            sl_cli_escape(home->production).text, sl_cli_escape(home->path).text);
     return SL_OK;
 }
 
@@ -135,7 +135,7 @@ static sl_rc fail_with_suggested_commands(const struct key_menu *menu, struct sl
 }
 
 /* These commands run on set, where a home that can decrypt should not be. They should use a kit. */
-static bool is_on_set_command(const struct sl_cli_command *command)
+static bool is_offload_or_send_command(const struct sl_cli_command *command)
 {
     return strcmp(command->name, "offload") == 0 || strcmp(command->name, "send") == 0;
 }
@@ -146,7 +146,7 @@ sl_rc sl_cli_find_home_and_retry(struct sl_cli *c, const struct sl_cli_command *
     struct key_menu homes = { .cli = c };
     unsigned choice = 0;
 
-    if (is_on_set_command(command) ||
+    if (is_offload_or_send_command(command) ||
         sl_plugged_homes(c->sl, add_home_to_menu, &homes, NULL) != SL_OK || homes.count == 0)
         return err->rc;
     if (c->home_given || !sl_cli_can_ask(&c->out))
@@ -173,8 +173,8 @@ static sl_rc add_kit_to_menu(void *ctx, const char *path, struct sl_err *err)
 
     (void)err;
     if (add_menu_item(menu, path, ""))
-        sl_cli_explain(&menu->cli->out, _("%u. the kit '%s'\n"), menu->count,
-                       sl_cli_escape(path).text);
+        sl_cli_print_wrapped_stderr(&menu->cli->out, _("%u. the kit '%s'\n"), menu->count,
+                                    sl_cli_escape(path).text);
     return SL_OK;
 }
 

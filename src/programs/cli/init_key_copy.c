@@ -34,7 +34,7 @@ struct disk_menu {
     unsigned count;
 };
 
-static bool folder_contains_path(const char *folder, const char *path)
+static bool is_path_below_folder(const char *folder, const char *path)
 {
     size_t len = strlen(folder);
 
@@ -43,7 +43,7 @@ static bool folder_contains_path(const char *folder, const char *path)
 
 /* Explains why a disk is unsuitable, because it may be the one that the user has just plugged
  * in. */
-static sl_rc add_disk_if_suitable(void *ctx, const struct sl_plugged *disk, struct sl_err *err)
+static sl_rc offer_disk_for_key_copy(void *ctx, const struct sl_plugged *disk, struct sl_err *err)
 {
     struct disk_menu *menu = ctx;
     struct sl_cli_out *o = &menu->cli->out;
@@ -52,29 +52,32 @@ static sl_rc add_disk_if_suitable(void *ctx, const struct sl_plugged *disk, stru
     struct stat st;
 
     (void)err;
-    if (folder_contains_path(disk->folder, menu->plan->home) &&
+    if (is_path_below_folder(disk->folder, menu->plan->home) &&
         o->os->fstatat(o->os->self, SL_OS_CWD, menu->plan->home, &st) == 0) {
         (void)snprintf(menu->home_disk, sizeof menu->home_disk, "%s", disk->disk);
-        sl_cli_explain(o, _("'%s' holds the original key folder, so the copy needs another disk\n"),
-                       folder.text);
+        sl_cli_print_wrapped_stderr(
+            o, _("'%s' holds the original key folder, so the copy needs another disk\n"),
+            folder.text);
     } else if (disk->card)
-        sl_cli_explain(o, _("'%s' is a camera card, and will not be used\n"), folder.text);
+        sl_cli_print_wrapped_stderr(o, _("'%s' is a camera card, and will not be used\n"),
+                                    folder.text);
     else if (disk->trouble[0] != '\0')
-        sl_cli_explain(o, _("'%s' cannot be read, and will not be used\n"), folder.text);
+        sl_cli_print_wrapped_stderr(o, _("'%s' cannot be read, and will not be used\n"),
+                                    folder.text);
     else if (disk->keepers > 0)
-        sl_cli_explain(o, _("'%s' stores footage, so it must not also hold the key\n"),
-                       folder.text);
+        sl_cli_print_wrapped_stderr(o, _("'%s' stores footage, so it must not also hold the key\n"),
+                                    folder.text);
     else if (disk->free_bytes < HOME_FREE_BYTES_MIN)
-        sl_cli_explain(o, _("'%s' has too little space: only %s is free\n"), folder.text,
-                       sl_amount_format(disk->free_bytes).text);
+        sl_cli_print_wrapped_stderr(o, _("'%s' has too little space: only %s is free\n"),
+                                    folder.text, sl_amount_format(disk->free_bytes).text);
     else if (sl_cli_init_check_writable(o->os, disk->folder, &cause) != SL_OK)
-        sl_cli_explain(o, "%s\n", cause.text);
+        sl_cli_print_wrapped_stderr(o, "%s\n", cause.text);
     else if (menu->count < SL_CLI_INIT_DISKS_MAX && strlen(disk->folder) <= SL_PATH_MAX) {
         struct copy_disk *item = &menu->disks[menu->count++];
         (void)snprintf(item->folder, sizeof item->folder, "%s", disk->folder);
         (void)snprintf(item->physical_disk, sizeof item->physical_disk, "%s", disk->disk);
-        sl_cli_explain(o, _("%u. '%s' can hold the copy of the key folder\n"), menu->count,
-                       folder.text);
+        sl_cli_print_wrapped_stderr(o, _("%u. '%s' can hold the copy of the key folder\n"),
+                                    menu->count, folder.text);
     }
     return SL_OK;
 }
@@ -89,7 +92,7 @@ static sl_rc validate_disk_choice(void *ctx, const char *typed, struct sl_err *e
     return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), 0u, menu->count);
 }
 
-static sl_rc validate_disk_label(void *ctx, const char *typed, struct sl_err *err)
+static sl_rc reject_empty_or_yes_as_label(void *ctx, const char *typed, struct sl_err *err)
 {
     (void)ctx;
     if (typed[0] != '\0' && sl_cli_parse_yes(typed) == SL_CLI_ANSWER_OTHER)
@@ -114,17 +117,18 @@ static sl_rc confirm_disk_is_separate(struct disk_menu *menu, const struct copy_
     if (disk->physical_disk[0] == '\0' || (strcmp(disk->physical_disk, menu->home_disk) != 0 &&
                                            strcmp(disk->physical_disk, system_disk) != 0))
         return SL_OK;
-    sl_cli_explain(o, "%s",
-                   _("This machine cannot tell whether that disk is separate from its own disk and "
-                     "from the one with the key folder. If it is a separate disk, type the label "
-                     "written on it. If not, press Ctrl-C.\n"));
+    sl_cli_print_wrapped_stderr(
+        o, "%s",
+        _("This machine cannot tell whether that disk is separate from its own disk and "
+          "from the one with the key folder. If it is a separate disk, type the label "
+          "written on it. If not, press Ctrl-C.\n"));
     (void)snprintf(question, sizeof question, _("label on the disk of '%s'"),
                    sl_cli_escape(disk->folder).text);
-    return sl_cli_ask(menu->cli, question, NULL, validate_disk_label, NULL, typed, err);
+    return sl_cli_ask(menu->cli, question, NULL, reject_empty_or_yes_as_label, NULL, typed, err);
 }
 
 /* Returns the menu number of the disk that the user chose earlier, or 0 if it is not listed. */
-static unsigned find_planned_disk(const struct disk_menu *menu)
+static unsigned find_planned_copy_disk_in_menu(const struct disk_menu *menu)
 {
     for (unsigned i = 0; i < menu->count; i++)
         if (strcmp(menu->disks[i].folder, menu->plan->copy_disk) == 0)
@@ -141,9 +145,9 @@ static sl_rc ask_disk_for_copy(struct disk_menu *menu, bool use_planned,
 
     while (choice == 0) {
         menu->count = 0;
-        SL_TRY(sl_plugged_list(menu->cli->sl, add_disk_if_suitable, menu, err));
+        SL_TRY(sl_plugged_list(menu->cli->sl, offer_disk_for_key_copy, menu, err));
         SL_TRY(sl_cli_init_list_unmounted(menu->cli, err));
-        choice = use_planned ? find_planned_disk(menu) : 0;
+        choice = use_planned ? find_planned_copy_disk_in_menu(menu) : 0;
         if (choice > 0)
             break;
         if (menu->count == 0) {
@@ -170,12 +174,12 @@ static sl_rc copy_home_to_second_disk(struct sl_cli *c, const struct sl_cli_init
     const struct copy_disk *target = NULL;
     bool use_planned = plan->copy_disk[0] != '\0';
 
-    sl_cli_explain(&c->out,
-                   _("\n"
-                     "This key folder is the only key: if it is lost, the film is lost. It will be "
-                     "copied to a second USB stick, with the same passphrase; any old stick will "
-                     "do. If no port is free, unplug the first stick. Until the copy exists, this "
-                     "machine gets no kit and cannot say that a card is safe to format.\n"));
+    sl_cli_print_wrapped_stderr(
+        &c->out, _("\n"
+                   "This key folder is the only key: if it is lost, the film is lost. It will be "
+                   "copied to a second USB stick, with the same passphrase; any old stick will "
+                   "do. If no port is free, unplug the first stick. Until the copy exists, this "
+                   "machine gets no kit and cannot say that a card is safe to format.\n"));
     for (;;) {
         struct sl_err cause = { 0 };
         SL_TRY(ask_disk_for_copy(&menu, use_planned, &target, err));
@@ -211,9 +215,9 @@ static sl_rc show_and_test_recovery_phrase(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_recovery_show_phrase(c, NULL, err));
     SL_TRY(sl_cli_flush(&c->out, err));
-    sl_cli_explain(&c->out, "%s",
-                   _("\n"
-                     "Now type the recovery phrase from your paper.\n"));
+    sl_cli_print_wrapped_stderr(&c->out, "%s",
+                                _("\n"
+                                  "Now type the recovery phrase from your paper.\n"));
     for (;;) {
         struct sl_err cause = { 0 };
         sl_rc rc = sl_words_test(c->sl, &c->at, &terminal, &cause);
@@ -229,16 +233,17 @@ static sl_rc show_and_test_recovery_phrase(struct sl_cli *c, struct sl_err *err)
 
 /* If a recovery record is stored, the recovery phrase can replace a second USB stick. Sets *ret if
  * the user wrote the phrase down correctly. */
-static sl_rc offer_recovery_phrase(struct sl_cli *c, const struct sl_cli_init_plan *plan, bool *ret,
-                                   struct sl_err *err)
+static sl_rc offer_phrase_as_key_backup(struct sl_cli *c, const struct sl_cli_init_plan *plan,
+                                        bool *ret, struct sl_err *err)
 {
     const struct sl_home_at saved_at = c->at;
     char typed[SL_CLI_ANSWER_BYTES];
 
-    sl_cli_explain(&c->out, _("\nThis key folder is the only key: if it is lost, the film is lost. "
-                              "You stored a recovery record at the keepers, so a 24-word recovery "
-                              "phrase can restore the key folder. You can write that phrase down "
-                              "instead of making a copy on a second USB stick.\n"));
+    sl_cli_print_wrapped_stderr(
+        &c->out, _("\nThis key folder is the only key: if it is lost, the film is lost. "
+                   "You stored a recovery record at the keepers, so a 24-word recovery "
+                   "phrase can restore the key folder. You can write that phrase down "
+                   "instead of making a copy on a second USB stick.\n"));
     SL_TRY(sl_cli_ask(
         c, _("type yes to write down the recovery phrase, or press Enter to make the copy"), NULL,
         validate_yes_or_empty, NULL, typed, err));
@@ -265,11 +270,12 @@ static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_ini
     job.at.home = plan->home;
     job.at.production = plan->production;
     if (!job.new_no_passphrase)
-        sl_cli_explain(&c->out,
-                       _("\nNow choose a different passphrase for this machine. Every offload asks "
-                         "for this passphrase, but it cannot decrypt the film. Write it down with "
-                         "the label: %s, to offload.\n"),
-                       sl_cli_escape(plan->production).text);
+        sl_cli_print_wrapped_stderr(
+            &c->out,
+            _("\nNow choose a different passphrase for this machine. Every offload asks "
+              "for this passphrase, but it cannot decrypt the film. Write it down with "
+              "the label: %s, to offload.\n"),
+            sl_cli_escape(plan->production).text);
     sl_rc rc = sl_kit_make_here(c->sl, &job, &result, err);
     if (rc == SL_OK)
         return SL_OK;
@@ -294,7 +300,7 @@ static sl_rc back_up_home_key(struct sl_cli *c, const struct sl_cli_init_plan *p
     if (sl_home_held_key(home) == SL_KEY_ELSEWHERE)
         return SL_OK;
     if (sl_home_held_way_back(home) && plan->copy_disk[0] == '\0')
-        rc = offer_recovery_phrase(c, plan, phrase_written, err);
+        rc = offer_phrase_as_key_backup(c, plan, phrase_written, err);
     if (rc == SL_OK && !*phrase_written)
         rc = copy_home_to_second_disk(c, plan, home, copy_path, err);
     if (rc != SL_E_CANCELLED)
@@ -386,7 +392,7 @@ static sl_rc list_home_if_kit_missing(void *ctx, const struct sl_plugged_home *h
     if (os->fstatat(os->self, SL_OS_CWD, plan->kit, &st) == 0)
         return SL_OK;
     menu->count++;
-    sl_cli_explain(
+    sl_cli_print_wrapped_stderr(
         &menu->cli->out,
         _("%u. production '%s' has its key folder in '%s', and this machine has no kit for it\n"),
         menu->count, sl_cli_escape(home->production).text, sl_cli_escape(home->path).text);

@@ -52,7 +52,7 @@ static struct disk *keeper_disk(struct planner *p, unsigned i)
 
 /* Derives a keeper name from the disk's label, with '-' for each character that a name may not
  * contain. Uses "disk-N" if the result is invalid or taken. */
-static void derive_disk_name(struct planner *p, struct disk *d)
+static void derive_keeper_name_from_disk(struct planner *p, struct disk *d)
 {
     const char *slash = strrchr(d->folder, '/');
     size_t len = 0;
@@ -79,7 +79,8 @@ sl_rc sl_cli_init_check_writable(const struct sl_os *os, const char *folder, str
                          sl_cli_escape(folder).text);
 }
 
-static sl_rc add_disk_if_suitable(void *ctx, const struct sl_plugged *disk, struct sl_err *err)
+static sl_rc add_disk_to_menu_if_usable(void *ctx, const struct sl_plugged *disk,
+                                        struct sl_err *err)
 {
     struct planner *p = ctx;
     struct sl_cli_out *o = &p->cli->out;
@@ -88,38 +89,40 @@ static sl_rc add_disk_if_suitable(void *ctx, const struct sl_plugged *disk, stru
 
     (void)err;
     if (disk->card)
-        sl_cli_explain(o, _("'%s' is a camera card, and will not be used\n"), folder.text);
+        sl_cli_print_wrapped_stderr(o, _("'%s' is a camera card, and will not be used\n"),
+                                    folder.text);
     else if (disk->trouble[0] != '\0')
-        sl_cli_explain(o, _("'%s' cannot be read, and will not be used\n"), folder.text);
+        sl_cli_print_wrapped_stderr(o, _("'%s' cannot be read, and will not be used\n"),
+                                    folder.text);
     else if (disk->free_bytes < FREE_BYTES_MIN)
-        sl_cli_explain(o, _("'%s' has too little space: only %s is free\n"), folder.text,
-                       sl_amount_format(disk->free_bytes).text);
+        sl_cli_print_wrapped_stderr(o, _("'%s' has too little space: only %s is free\n"),
+                                    folder.text, sl_amount_format(disk->free_bytes).text);
     else if (sl_cli_init_check_writable(o->os, disk->folder, &cause) != SL_OK)
-        sl_cli_explain(o, "%s\n", cause.text);
+        sl_cli_print_wrapped_stderr(o, "%s\n", cause.text);
     else if (p->count < SL_CLI_INIT_DISKS_MAX && strlen(disk->folder) <= SL_PATH_MAX) {
         struct disk *d = &p->disks[p->count];
         (void)snprintf(d->folder, sizeof d->folder, "%s", disk->folder);
         (void)snprintf(d->physical_disk, sizeof d->physical_disk, "%s", disk->disk);
         d->free_bytes = disk->free_bytes;
         d->in_use = disk->keepers > 0;
-        derive_disk_name(p, d);
+        derive_keeper_name_from_disk(p, d);
         p->count++;
-        sl_cli_explain(
+        sl_cli_print_wrapped_stderr(
             o, _("%u. '%s': free %s%s\n"), p->count, folder.text,
             sl_amount_format(d->free_bytes).text,
             d->in_use
                 ? _("; this disk already has a production's folder, perhaps from a failed setup")
                 : "");
         if (disk->warning[0] != '\0')
-            sl_cli_explain(o, _("  warning: %s\n"), disk->warning);
+            sl_cli_print_wrapped_stderr(o, _("  warning: %s\n"), disk->warning);
     }
     return SL_OK;
 }
 
 static sl_rc print_unmounted_disk(void *ctx, const struct sl_unmounted *disk, struct sl_err *)
 {
-    sl_cli_explain(ctx, _("%s is plugged in, but not mounted: %s\n"),
-                   sl_cli_unmounted_name(disk).text, disk->reason);
+    sl_cli_print_wrapped_stderr(ctx, _("%s is plugged in, but not mounted: %s\n"),
+                                sl_cli_unmounted_name(disk).text, disk->reason);
     return SL_OK;
 }
 
@@ -128,9 +131,9 @@ sl_rc sl_cli_init_list_unmounted(struct sl_cli *c, struct sl_err *err)
     return sl_plugged_unmounted(c->sl, print_unmounted_disk, &c->out, err);
 }
 
-static sl_rc scan_disks(struct planner *p, struct sl_err *err)
+static sl_rc list_disks_and_require_two(struct planner *p, struct sl_err *err)
 {
-    SL_TRY(sl_plugged_list(p->cli->sl, add_disk_if_suitable, p, err));
+    SL_TRY(sl_plugged_list(p->cli->sl, add_disk_to_menu_if_usable, p, err));
     SL_TRY(sl_cli_init_list_unmounted(p->cli, err));
     if (p->count == 0)
         return sl_fail(
@@ -178,8 +181,8 @@ static sl_rc validate_contact_file(void *ctx, const char *typed, struct sl_err *
 
     unquote_path(typed, path);
     SL_TRY(sl_card_look(p->cli->sl, path, &contact, err));
-    sl_cli_explain(&p->cli->out, _("  contact file of %s, verification code: %s\n"), contact.name,
-                   contact.words);
+    sl_cli_print_wrapped_stderr(&p->cli->out, _("  contact file of %s, verification code: %s\n"),
+                                contact.name, contact.words);
     return SL_OK;
 }
 
@@ -209,18 +212,19 @@ static sl_rc ask_number(struct planner *p, const char *question, unsigned sugges
     return SL_OK;
 }
 
-static sl_rc ask_trustees(struct planner *p, struct sl_err *err)
+static sl_rc ask_trustees_and_quorum(struct planner *p, struct sl_err *err)
 {
     struct sl_cli_init_plan *plan = p->plan;
     char typed[SL_CLI_ANSWER_BYTES], question[80];
     unsigned count = 0;
 
-    sl_cli_explain(&p->cli->out,
-                   _("\n"
-                     "With trustees, nobody can unlock the film alone, and no card is safe to "
-                     "format until they have accepted. Without trustees, the key folder that can "
-                     "read everything goes on a USB stick to be carried away, with a copy on a "
-                     "second stick. Only a write-only kit stays on this machine.\n"));
+    sl_cli_print_wrapped_stderr(
+        &p->cli->out,
+        _("\n"
+          "With trustees, nobody can unlock the film alone, and no card is safe to "
+          "format until they have accepted. Without trustees, the key folder that can "
+          "read everything goes on a USB stick to be carried away, with a copy on a "
+          "second stick. Only a write-only kit stays on this machine.\n"));
     SL_TRY(sl_cli_ask(p->cli, _("number of trustees who gave you a contact file"), "0",
                       validate_trustee_count, NULL, typed, err));
     (void)sl_cli_parse_number_list(typed, 0, SL_TRUSTEES_MAX, &count, 1);
@@ -234,10 +238,11 @@ static sl_rc ask_trustees(struct planner *p, struct sl_err *err)
     plan->job.trustee_count = count;
     if (count == 0)
         return SL_OK;
-    sl_cli_explain(&p->cli->out,
-                   _("\nChoose how many trustees are needed to unlock the film. With a low number, "
-                     "someone who arrests a few trustees can unlock it. With a high number, a few "
-                     "arrests can block it for ever.\n"));
+    sl_cli_print_wrapped_stderr(
+        &p->cli->out,
+        _("\nChoose how many trustees are needed to unlock the film. With a low number, "
+          "someone who arrests a few trustees can unlock it. With a high number, a few "
+          "arrests can block it for ever.\n"));
     return ask_number(p, _("trustees needed to unlock the film"), count / 2 + 1,
                       (struct range){ 2, count - 1 }, &plan->job.quorum, err);
 }
@@ -261,7 +266,7 @@ static unsigned find_smallest_disk(const struct planner *p)
     return best + 1;
 }
 
-static sl_rc ask_key_disk(struct planner *p, struct sl_err *err)
+static sl_rc ask_which_disk_holds_key(struct planner *p, struct sl_err *err)
 {
     if (p->plan->job.trustee_count > 0)
         return SL_OK;
@@ -325,10 +330,11 @@ static sl_rc ask_keeper_disks(struct planner *p, struct sl_err *err)
         (unsigned)sl_cli_parse_number_list(typed, 1, p->count, p->keepers, SL_CLI_INIT_DISKS_MAX);
     for (unsigned i = 0; p->key_disk > 0 && i < p->keeper_count; i++)
         if (strcmp(keeper_disk(p, i)->physical_disk, p->disks[p->key_disk - 1].physical_disk) == 0)
-            sl_cli_explain(&p->cli->out,
-                           _("'%s' may be a partition of the disk that will hold the key: anyone "
-                             "who took that disk would have both the film and the key\n"),
-                           sl_cli_escape(keeper_disk(p, i)->folder).text);
+            sl_cli_print_wrapped_stderr(
+                &p->cli->out,
+                _("'%s' may be a partition of the disk that will hold the key: anyone "
+                  "who took that disk would have both the film and the key\n"),
+                sl_cli_escape(keeper_disk(p, i)->folder).text);
     return SL_OK;
 }
 
@@ -369,7 +375,7 @@ static sl_rc ask_labels_of_ambiguous_disks(struct planner *p, struct sl_err *err
         if (!shares_physical_disk(p, i))
             continue;
         if (!explained)
-            sl_cli_explain(
+            sl_cli_print_wrapped_stderr(
                 &p->cli->out,
                 _("\n"
                   "This machine cannot tell some of these disks apart. They may be partitions of "
@@ -444,28 +450,31 @@ static sl_rc ask_tolerated_disk_losses(struct planner *p, struct sl_err *err)
     unsigned total = p->keeper_count, lost = 1;
     const unsigned need = sl_raid_propose_need(total);
 
-    sl_cli_explain(
+    sl_cli_print_wrapped_stderr(
         &p->cli->out, "%s",
         _("\n"
           "The more disks you can afford to lose, the more space the film takes in total:\n"));
     for (unsigned i = 1; i < total; i++)
-        sl_cli_explain(&p->cli->out,
-                       _("  to survive the loss of %u of the disks: %u.%u times the film's size\n"),
-                       i, total / (total - i), total * 10 / (total - i) % 10);
+        sl_cli_print_wrapped_stderr(
+            &p->cli->out,
+            _("  to survive the loss of %u of the disks: %u.%u times the film's size\n"), i,
+            total / (total - i), total * 10 / (total - i) % 10);
     if (total > 2)
-        sl_cli_explain(
+        sl_cli_print_wrapped_stderr(
             &p->cli->out,
             _("With %u, the film can survive a raid on the set: back up to %u disks there, and "
               "keep %u up to date in another place. With a lower number, it cannot.\n"),
             total - need, need + 1, need);
     else
-        sl_cli_explain(&p->cli->out, "%s",
-                       _("Each backup needs both disks, so a raid on the set would take the film. "
-                         "A third disk prevents that.\n"));
-    sl_cli_explain(&p->cli->out,
-                   _("With %u, one disk and a key that can read the film are enough to see it. "
-                     "Store them apart.\n"),
-                   total - 1);
+        sl_cli_print_wrapped_stderr(
+            &p->cli->out, "%s",
+            _("Each backup needs both disks, so a raid on the set would take the film. "
+              "A third disk prevents that.\n"));
+    sl_cli_print_wrapped_stderr(
+        &p->cli->out,
+        _("With %u, one disk and a key that can read the film are enough to see it. "
+          "Store them apart.\n"),
+        total - 1);
     SL_TRY(ask_number(p, _("how many disks may be lost"), total - need,
                       (struct range){ 1, total - 1 }, &lost, err));
     p->plan->job.need = total - lost;
@@ -585,9 +594,9 @@ sl_rc sl_cli_init_ask_plan(struct sl_cli *c, struct sl_cli_init_plan *ret, struc
 {
     struct planner p = { .cli = c, .plan = ret };
 
-    SL_TRY(scan_disks(&p, err));
-    SL_TRY(ask_trustees(&p, err));
-    SL_TRY(ask_key_disk(&p, err));
+    SL_TRY(list_disks_and_require_two(&p, err));
+    SL_TRY(ask_trustees_and_quorum(&p, err));
+    SL_TRY(ask_which_disk_holds_key(&p, err));
     SL_TRY(ask_key_copy_disk(&p, err));
     SL_TRY(ask_keeper_disks(&p, err));
     SL_TRY(ask_labels_of_ambiguous_disks(&p, err));

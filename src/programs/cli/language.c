@@ -53,7 +53,7 @@ static bool find_folder_near_program(const struct sl_os *os, const char *program
            os->fstatat(os->self, SL_OS_CWD, ret, &st) == 0 && S_ISDIR(st.st_mode);
 }
 
-static void choose_locale(const struct sl_os *os, const char *program)
+static void set_locale_with_fallback(const struct sl_os *os, const char *program)
 {
     const char *locale = locale_from_environment(), *language = getenv_nonempty("LANGUAGE");
     char bundled_locale[SL_PATH_MAX + 1];
@@ -73,7 +73,7 @@ void sl_cli_select_language(const struct sl_os *os, const char *program, bool ma
 {
     char bundled_translations[SL_PATH_MAX + 1];
 
-    choose_locale(os, program);
+    set_locale_with_fallback(os, program);
     if (machine_output)
         (void)setlocale(LC_MESSAGES, "C");
     else

@@ -19,7 +19,8 @@ struct name_printer {
 
 /* ---- counting the encrypted names ---- */
 
-static void write_name_counts(struct sl_json_writer *writer, const struct sl_joint_counted *result)
+static void write_name_counts_json(struct sl_json_writer *writer,
+                                   const struct sl_joint_counted *result)
 {
     sl_json_put_string(writer, "sha256", result->sha256);
     sl_json_put_u64(writer, "promised", result->promised);
@@ -73,7 +74,7 @@ static sl_rc count_encrypted_names(struct sl_cli *c, const struct sl_cli_letter_
         return rc;
     struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "letter", "names");
     print_name_counts(&c->out, &result);
-    write_name_counts(writer, &result);
+    write_name_counts_json(writer, &result);
     sl_json_put_string(writer, "voice_digits", result.voice_digits);
     return rc;
 }
@@ -102,7 +103,8 @@ static const char *signer_status_name(const struct sl_joint_line *signer)
     }
 }
 
-static sl_rc report_signer(void *ctx, const struct sl_joint_line *signer, struct sl_err *err)
+static sl_rc print_joint_letter_signer(void *ctx, const struct sl_joint_line *signer,
+                                       struct sl_err *err)
 {
     struct name_printer *printer = ctx;
     struct sl_cli_out *o = &printer->cli->out;
@@ -146,8 +148,8 @@ static sl_rc parse_signer_decision(void *ctx, const char *typed, struct sl_err *
         _("type keep (the name stays on the letter), strike (remove the name), or later"));
 }
 
-static sl_rc ask_signer_decision(void *ctx, const struct sl_joint_line *signer,
-                                 enum sl_joint_answer *ret, struct sl_err *err)
+static sl_rc ask_keep_or_strike_signer(void *ctx, const struct sl_joint_line *signer,
+                                       enum sl_joint_answer *ret, struct sl_err *err)
 {
     struct name_printer *printer = ctx;
     struct sl_cli_out *o = &printer->cli->out;
@@ -155,8 +157,9 @@ static sl_rc ask_signer_decision(void *ctx, const struct sl_joint_line *signer,
     char typed[SL_CLI_ANSWER_BYTES];
 
     if (!printer->explained)
-        sl_cli_explain(o, "%s  %s\n%s", confirmation_advice_text(), confirmation_question_text(),
-                       _("Each answer is saved at once, so Ctrl-C loses nothing.\n"));
+        sl_cli_print_wrapped_stderr(o, "%s  %s\n%s", confirmation_advice_text(),
+                                    confirmation_question_text(),
+                                    _("Each answer is saved at once, so Ctrl-C loses nothing.\n"));
     printer->explained = true;
     sl_cli_print_stderr(o, "\n%s\n  %s\n", signer->name, signer->reach);
     if (signer->like != NULL)
@@ -230,16 +233,16 @@ sl_rc sl_cli_letter_run_names(struct sl_cli *c, struct sl_cli_letter_names_args 
                                         sl_cli_json_begin_subcommand(&c->out, "letter", "names") };
     job->at = c->at;
     job->who = &printer;
-    job->each = args->list ? report_signer : NULL;
+    job->each = args->list ? print_joint_letter_signer : NULL;
     job->ask =
-        !has_decisions && !args->list && sl_cli_can_ask(&c->out) ? ask_signer_decision : NULL;
+        !has_decisions && !args->list && sl_cli_can_ask(&c->out) ? ask_keep_or_strike_signer : NULL;
     if (args->list)
         sl_json_begin_array(printer.writer, "names");
     sl_rc rc = sl_open_joint_names(c->sl, job, &result, err);
     if (args->list)
         sl_json_end(printer.writer);
     if (result.counted.promised > 0)
-        write_name_counts(printer.writer, &result.counted);
+        write_name_counts_json(printer.writer, &result.counted);
     if (result.opened)
         report_name_totals(&printer, args, &result);
     return rc;

@@ -19,7 +19,7 @@
 
 /* If descriptor 0, 1 or 2 is closed, the next opened file would get its number. So each closed one
  * is opened on /dev/null in the wrong direction, where any use of it fails. */
-static void reserve_standard_fds(const struct sl_os *os)
+static void open_null_on_closed_std_fds(const struct sl_os *os)
 {
     for (int fd = 0; fd < 3; fd++) {
         struct stat st;
@@ -29,7 +29,7 @@ static void reserve_standard_fds(const struct sl_os *os)
 }
 
 /* Reads the defaults from the environment. Options override them later. */
-static void read_environment(struct sl_cli *c)
+static void load_defaults_from_environment(struct sl_cli *c)
 {
     const char *safelight_home = getenv("SAFELIGHT_HOME"), *xdg_data_home = getenv("XDG_DATA_HOME");
     const char *user_dir = getenv("HOME"), *tmp = getenv("TMPDIR");
@@ -142,19 +142,21 @@ static sl_rc dispatch_command_line(struct sl_cli *c, struct sl_err *err)
     return run_command(c, err);
 }
 
-static void on_message(void *ctx, enum sl_level level, const char *text)
+static void print_library_message(void *ctx, enum sl_level level, const char *text)
 {
     sl_cli_report_message(ctx, level, text);
 }
 
-static void on_progress(void *ctx, const struct sl_progress *p)
+static void show_library_progress(void *ctx, const struct sl_progress *p)
 {
     sl_cli_report_progress(ctx, p);
 }
 
 static sl_rc start_library_and_run(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_talk callbacks = { .who = &c->out, .say = on_message, .progress = on_progress };
+    struct sl_talk callbacks = { .who = &c->out,
+                                 .say = print_library_message,
+                                 .progress = show_library_progress };
 
     SL_TRY(sl_start(&callbacks, &c->sl, err));
     sl_cli_signals_install(c->sl, c->out.os);
@@ -181,13 +183,13 @@ int main(int argc, char **argv)
     struct sl_err err = { 0 };
 
     sl_memory_tune_malloc(false);
-    reserve_standard_fds(os);
+    open_null_on_closed_std_fds(os);
     sl_cli_select_language(os, argc > 0 ? argv[0] : "", has_option(argc, argv, NULL, "--json"));
     (void)signal(SIGPIPE, SIG_IGN);
     /* Exceeding the file size limit then gives a write error, as a full disk does. */
     (void)signal(SIGXFSZ, SIG_IGN);
     sl_cli_out_init(&c.out, os, no_colour == NULL || no_colour[0] == '\0');
-    read_environment(&c);
+    load_defaults_from_environment(&c);
     sl_rc rc = start_library_and_run(&c, &err);
     if (rc != SL_OK)
         sl_cli_report_final_error(&c.out, &err);

@@ -34,8 +34,8 @@ static const char *describe_role(const struct sl_person_line *member)
     }
 }
 
-static void print_lockers(struct sl_cli_out *o, const struct sl_person_line *member, bool granted,
-                          const char *heading)
+static void print_member_lockers(struct sl_cli_out *o, const struct sl_person_line *member,
+                                 bool granted, const char *heading)
 {
     unsigned count = 0;
 
@@ -49,8 +49,8 @@ static void print_lockers(struct sl_cli_out *o, const struct sl_person_line *mem
 
 enum keeper_knowledge { KEEPER_KNOWN, KEEPER_MOVED, KEEPER_UNKNOWN };
 
-static void print_keepers(struct sl_cli_out *o, const struct sl_person_line *member,
-                          enum keeper_knowledge filter, const char *heading)
+static void print_member_keepers(struct sl_cli_out *o, const struct sl_person_line *member,
+                                 enum keeper_knowledge filter, const char *heading)
 {
     unsigned count = 0;
 
@@ -79,15 +79,16 @@ static void print_member(struct sl_cli_out *o, const struct sl_person_line *memb
         sl_cli_print(o, _("  last active %s\n"), sl_cli_format_date(member->wrote).text);
     if (member->rolls > 0)
         sl_cli_print(o, _("  rolls: %llu\n"), (unsigned long long)member->rolls);
-    print_lockers(o, member, true, _("  granted lockers:"));
-    print_lockers(o, member, false, _("  requested lockers:"));
+    print_member_lockers(o, member, true, _("  granted lockers:"));
+    print_member_lockers(o, member, false, _("  requested lockers:"));
     for (unsigned i = 0; i < member->offloaded_count; i++)
         sl_cli_print(o, "%s %s%s", i == 0 ? _("  offloaded to lockers:") : "",
                      sl_cli_escape(member->offloaded[i]).text,
                      i + 1 == member->offloaded_count ? "\n" : "");
-    print_keepers(o, member, KEEPER_KNOWN, _("  writes to the keepers:"));
-    print_keepers(o, member, KEEPER_MOVED, _("  has old addresses for keepers that moved later:"));
-    print_keepers(o, member, KEEPER_UNKNOWN, _("  does not know the keepers added later:"));
+    print_member_keepers(o, member, KEEPER_KNOWN, _("  writes to the keepers:"));
+    print_member_keepers(o, member, KEEPER_MOVED,
+                         _("  has old addresses for keepers that moved later:"));
+    print_member_keepers(o, member, KEEPER_UNKNOWN, _("  does not know the keepers added later:"));
 }
 
 static void write_keepers_json(struct sl_json_writer *writer, const struct sl_person_line *member)
@@ -138,7 +139,8 @@ static void write_member_json(struct sl_json_writer *writer, const struct sl_per
     sl_json_end(writer);
 }
 
-static sl_rc report_member(void *ctx, const struct sl_person_line *member, struct sl_err *err)
+static sl_rc show_listed_member_or_kit(void *ctx, const struct sl_person_line *member,
+                                       struct sl_err *err)
 {
     struct member_printer *printer = ctx;
 
@@ -156,7 +158,7 @@ sl_rc sl_cli_list_members_or_kits(struct sl_cli *c, struct sl_json_writer *write
     struct member_printer printer = { .out = &c->out, .writer = writer, .lists_kits = kits };
 
     sl_json_begin_array(writer, kits ? "kits" : "people");
-    sl_rc rc = sl_person_list(c->sl, &c->at, report_member, &printer, err);
+    sl_rc rc = sl_person_list(c->sl, &c->at, show_listed_member_or_kit, &printer, err);
     sl_json_end(writer);
     /* Only the list of kits can be empty: there is always an administrator. */
     if (rc == SL_OK && printer.count == 0)

@@ -104,7 +104,8 @@ sl_rc sl_cli_flush_if_full(struct sl_cli_out *o, struct sl_err *err)
 }
 
 SL_PRINTF(3, 0)
-static void format_and_print(struct sl_cli_out *o, bool wrap_sentences, const char *fmt, va_list ap)
+static void format_wrap_and_print(struct sl_cli_out *o, bool wrap_sentences, const char *fmt,
+                                  va_list ap)
 {
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(STDOUT_BUFFER_MAX);
     const struct sl_cli_wrap_layout text_layout = { o->columns, SL_CLI_WRAP_INDENT };
@@ -141,7 +142,7 @@ void sl_cli_print(struct sl_cli_out *o, const char *fmt, ...)
     va_list ap;
 
     va_start(ap, fmt);
-    format_and_print(o, false, fmt, ap);
+    format_wrap_and_print(o, false, fmt, ap);
     va_end(ap);
 }
 
@@ -150,7 +151,7 @@ void sl_cli_print_wrapped(struct sl_cli_out *o, const char *fmt, ...)
     va_list ap;
 
     va_start(ap, fmt);
-    format_and_print(o, true, fmt, ap);
+    format_wrap_and_print(o, true, fmt, ap);
     va_end(ap);
 }
 
@@ -213,7 +214,7 @@ void sl_cli_json_message(struct sl_json_writer *writer, const char *key, const c
     free(shown);
 }
 
-static bool is_path_key(const char *key)
+static bool is_json_key_for_path(const char *key)
 {
     static const char *const keys[] = { "card",   "dest",      "dir",  "disk", "file",
                                         "folder", "kit",       "out",  "page", "path",
@@ -232,7 +233,7 @@ void sl_cli_json_name(struct sl_json_writer *writer, const char *key, const char
 
     if (name == NULL)
         return;
-    if (is_path_key(key) && strlen(name) < sizeof path) {
+    if (is_json_key_for_path(key) && strlen(name) < sizeof path) {
         name = memcpy(path, name, strlen(name) + 1);
         sl_user_path_for_json(path);
     }

@@ -125,7 +125,7 @@ int sl_cli_exit_code(sl_rc rc);       /* listed in safelight(1) */
 const char *sl_cli_rc_name(sl_rc rc); /* "ok", "usage", ...: for JSON, never translated */
 /* Prepares the text that signal handlers print when the user asks to stop. `erase` is the sequence
  * that erases the progress display. */
-void sl_cli_prepare_stop_messages(struct sl_cli_out *o, const char *erase);
+void sl_cli_set_texts_for_stop_signals(struct sl_cli_out *o, const char *erase);
 
 /* ---- the verdict ---- */
 

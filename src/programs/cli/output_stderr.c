@@ -45,7 +45,7 @@ void sl_cli_print_stderr(struct sl_cli_out *o, const char *fmt, ...)
     free(text);
 }
 
-static void print_json_message(struct sl_cli_out *o, const char *level, const char *text)
+static void print_json_message_to_stderr(struct sl_cli_out *o, const char *level, const char *text)
 {
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(LINE_MAX_BYTES);
     struct sl_err err = { 0 };
@@ -59,8 +59,8 @@ static void print_json_message(struct sl_cli_out *o, const char *level, const ch
         sl_cli_write_stderr(o, (const char *)line.at, line.len);
 }
 
-static void print_text_message(struct sl_cli_out *o, const char *prefix, const char *text,
-                               const char *suffix)
+static void print_wrapped_message_to_stderr(struct sl_cli_out *o, const char *prefix,
+                                            const char *text, const char *suffix)
 {
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(LINE_MAX_BYTES);
     const struct sl_cli_wrap_layout layout = { o->stderr_is_tty ? o->columns : 0,
@@ -81,7 +81,7 @@ static void print_text_message(struct sl_cli_out *o, const char *prefix, const c
 
 /* Returns whether this warning was already printed, and remembers it if not. Without this, a run
  * over many rolls would warn about the same unreachable keeper for each roll. */
-static bool check_repeated_warning(struct sl_cli_out *o, const char *text)
+static bool test_and_mark_warning_printed(struct sl_cli_out *o, const char *text)
 {
     struct sl_view warning = { (const uint8_t *)text, strlen(text) + 1 };
 
@@ -102,12 +102,13 @@ void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char
 
     if ((level == SL_SAY_DETAIL && !o->verbose) || (level != SL_SAY_WARNING && o->quiet))
         return;
-    if (level == SL_SAY_WARNING && check_repeated_warning(o, text))
+    if (level == SL_SAY_WARNING && test_and_mark_warning_printed(o, text))
         return;
     if (o->progress == SL_CLI_PROGRESS_JSON)
-        print_json_message(o, level_names[level], text);
+        print_json_message_to_stderr(o, level_names[level], text);
     else
-        print_text_message(o, highlight ? "\033[33m" : "", text, highlight ? "\033[0m" : "");
+        print_wrapped_message_to_stderr(o, highlight ? "\033[33m" : "", text,
+                                        highlight ? "\033[0m" : "");
 }
 
 void sl_cli_warn(struct sl_cli_out *o, const char *fmt, ...)
@@ -124,10 +125,10 @@ void sl_cli_warn(struct sl_cli_out *o, const char *fmt, ...)
 void sl_cli_report_error(struct sl_cli_out *o, const struct sl_err *err)
 {
     if (o->progress == SL_CLI_PROGRESS_JSON)
-        print_json_message(o, "error", err->text);
+        print_json_message_to_stderr(o, "error", err->text);
     else
-        print_text_message(o, o->stderr_colours ? "\033[31m" : "", err->text,
-                           o->stderr_colours ? "\033[0m" : "");
+        print_wrapped_message_to_stderr(o, o->stderr_colours ? "\033[31m" : "", err->text,
+                                        o->stderr_colours ? "\033[0m" : "");
 }
 
 void sl_cli_report_final_error(struct sl_cli_out *o, const struct sl_err *err)
@@ -196,7 +197,7 @@ static void log_progress_if_due(struct sl_cli_out *o, const struct sl_progress *
         return;
     o->next_line_ns = now + LOG_INTERVAL_NS;
     sl_cli_bar_format_for_log(&o->bar, progress, now, &line);
-    print_text_message(o, "", line.text, "");
+    print_wrapped_message_to_stderr(o, "", line.text, "");
 }
 
 static void print_json_progress(struct sl_cli_out *o, const struct sl_progress *progress,
@@ -210,7 +211,7 @@ static void print_json_progress(struct sl_cli_out *o, const struct sl_progress *
 
 /* The messages for the first and the second stop signal both end with the verdict: either may be
  * the program's last output, and a warning may come between them. */
-void sl_cli_prepare_stop_messages(struct sl_cli_out *o, const char *erase)
+void sl_cli_set_texts_for_stop_signals(struct sl_cli_out *o, const char *erase)
 {
     struct sl_cli_verdict_text verdict = { "" };
     char text[SL_CLI_SIGNAL_TEXT_BYTES];
@@ -230,8 +231,8 @@ void sl_cli_prepare_stop_messages(struct sl_cli_out *o, const char *erase)
 }
 
 /* Prepares the text that the handlers print if a signal arrives before the next progress update. */
-static void prepare_signal_messages(struct sl_cli_out *o, const struct sl_progress *progress,
-                                    uint64_t now, bool panel)
+static void set_texts_for_signal_handlers(struct sl_cli_out *o, const struct sl_progress *progress,
+                                          uint64_t now, bool panel)
 {
     SL_AUTO_CLEAR(buf) json = sl_buf_upto(LINE_MAX_BYTES);
     struct sl_cli_line line = { .columns = SL_CLI_BAR_COLUMNS };
@@ -251,7 +252,7 @@ static void prepare_signal_messages(struct sl_cli_out *o, const struct sl_progre
     sl_cli_bar_format_for_log(&o->bar, progress, now, &line);
     (void)snprintf(text, sizeof text, "%ssafelight: %s\n", erase, line.text);
     sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_PROGRESS, sl_view_of(text));
-    sl_cli_prepare_stop_messages(o, erase);
+    sl_cli_set_texts_for_stop_signals(o, erase);
 }
 
 void sl_cli_report_progress(struct sl_cli_out *o, const struct sl_progress *progress)
@@ -263,7 +264,8 @@ void sl_cli_report_progress(struct sl_cli_out *o, const struct sl_progress *prog
 
     if (!sl_cli_bar_update(&o->bar, progress, now, REDRAW_INTERVAL_MS))
         return;
-    prepare_signal_messages(o, progress, now, can_move_cursor && (bar_requested || automatic));
+    set_texts_for_signal_handlers(o, progress, now,
+                                  can_move_cursor && (bar_requested || automatic));
     if (o->progress == SL_CLI_PROGRESS_JSON)
         print_json_progress(o, progress, now);
     else if (sl_cli_signals_stop_requested())

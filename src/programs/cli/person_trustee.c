@@ -61,7 +61,8 @@ static void report_contact(struct sl_cli *c, const struct person_args *args, con
     sl_json_put_string(args->writer, "recipient", person->recipient);
 }
 
-static sl_rc run_new_contact(struct sl_cli *c, const struct person_args *args, struct sl_err *err)
+static sl_rc create_keys_and_contact_file(struct sl_cli *c, const struct person_args *args,
+                                          struct sl_err *err)
 {
     struct sl_person_new job = { .at = c->at, .name = args->name, .out = args->out };
     struct sl_contact_shown contact = { 0 };
@@ -179,8 +180,8 @@ static sl_rc confirm_invitation_codes(void *ctx, const struct sl_accepted *resul
 
 /* Reports the acceptance of a share that the previous trustees passed on. There is no invitation,
  * and so no code to print. */
-static sl_rc report_inherited_share(struct sl_cli *c, const struct person_args *args,
-                                    const struct sl_accepted *result, sl_rc rc)
+static sl_rc report_inherited_share_ack(struct sl_cli *c, const struct person_args *args,
+                                        const struct sl_accepted *result, sl_rc rc)
 {
     if (result->number > 0)
         print_acknowledgement_status(c, args, rc == SL_OK);
@@ -190,7 +191,8 @@ static sl_rc report_inherited_share(struct sl_cli *c, const struct person_args *
 
 /* For --dry-run: cancels the acceptance of an invitation at the point where the user would be asked
  * to confirm it. */
-static sl_rc stop_before_storing(void *ctx, const struct sl_accepted *result, struct sl_err *err)
+static sl_rc cancel_acceptance_for_dry_run(void *ctx, const struct sl_accepted *result,
+                                           struct sl_err *err)
 {
     (void)result;
     *(bool *)ctx = true;
@@ -205,7 +207,7 @@ static sl_rc preview_invitation(struct sl_cli *c, const struct person_args *args
 
     if (job.invitation == NULL)
         return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
-    job.confirm = stop_before_storing;
+    job.confirm = cancel_acceptance_for_dry_run;
     job.who = &checked;
     sl_rc rc = sl_accept_invitation(c->sl, &job, &result, err);
     if (!checked)
@@ -249,7 +251,7 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
     if (result.handed_on)
         sl_cli_recovery_report_production(c, args->writer, &result);
     if (job.invitation == NULL)
-        return report_inherited_share(c, args, &result, rc);
+        return report_inherited_share_ack(c, args, &result, rc);
     sl_cli_print_verification_code(&c->out, _("verification code (invitation):   "), result.words);
     sl_cli_print_verification_code(&c->out, _("verification code (inviter):      "),
                                    result.maker_words);
@@ -447,8 +449,8 @@ static sl_rc parse_person_args(struct sl_cli *c, struct person_args *args, unsig
 sl_rc sl_cli_run_person_or_trustee(struct sl_cli *c, bool trustee, struct sl_err *err)
 {
     static sl_rc (*const handlers[])(struct sl_cli *, const struct person_args *,
-                                     struct sl_err *) = { run_new_contact, run_accept_invitation,
-                                                          run_show_contact };
+                                     struct sl_err *) = { create_keys_and_contact_file,
+                                                          run_accept_invitation, run_show_contact };
     struct person_args args = { .is_trustee = trustee, .recovery.fd = -1 };
     unsigned subcommand = SUB_NEW;
 

@@ -34,7 +34,7 @@ static enum section section_for_media(const struct sl_used_media *media)
 }
 
 /* Returns NULL if the section's heading is explanation enough. */
-static const char *describe_reason(enum sl_used_reason reason)
+static const char *describe_clip_match_problem(enum sl_used_reason reason)
 {
     switch (reason) {
     case SL_USED_SEVERAL: return _("several clips fit, and the cut does not say which one it uses");
@@ -79,14 +79,14 @@ static void print_media_result(struct sl_cli_out *o, const struct sl_cut_report 
     print_escaped_name(o, "  ", media->path[0] != '\0' ? media->path : media->name, "");
     if (media->reel[0] != '\0' && strcmp(media->reel, media->name) != 0)
         print_escaped_name(o, " (", media->reel, ")");
-    const char *reason = describe_reason(media->reason);
+    const char *reason = describe_clip_match_problem(media->reason);
     sl_cli_print(o, "%s%s\n", reason != NULL ? ": " : "", reason != NULL ? reason : "");
     for (size_t i = 0; i < media->clip_count; i++)
         print_escaped_name(o, "    ", report->clips[media->clips[i]].path, "\n");
 }
 
-static void print_section(struct sl_cli_out *o, const struct sl_cut_report *report,
-                          enum section section, const char *heading)
+static void print_cut_report_section(struct sl_cli_out *o, const struct sl_cut_report *report,
+                                     enum section section, const char *heading)
 {
     size_t count = 0;
 
@@ -142,8 +142,8 @@ void sl_cli_print_cut(struct sl_cli_out *o, struct sl_json_writer *writer,
     if (report->file_count == 0)
         return;
     write_cut_json(writer, report);
-    print_section(o, report, FOUND, restored ? _("restored clips") : _("clips found"));
-    print_section(o, report, AMBIGUOUS, _("ambiguous clips, to check when you relink"));
-    print_section(o, report, MISSING_OTHER, _("missing sound and stills"));
-    print_section(o, report, MISSING_VIDEO, _("missing video"));
+    print_cut_report_section(o, report, FOUND, restored ? _("restored clips") : _("clips found"));
+    print_cut_report_section(o, report, AMBIGUOUS, _("ambiguous clips, to check when you relink"));
+    print_cut_report_section(o, report, MISSING_OTHER, _("missing sound and stills"));
+    print_cut_report_section(o, report, MISSING_VIDEO, _("missing video"));
 }

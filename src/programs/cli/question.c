@@ -28,7 +28,7 @@ bool sl_cli_can_ask(struct sl_cli_out *o)
     return !o->json && o->stderr_is_tty && isatty(0) == 1;
 }
 
-void sl_cli_explain(struct sl_cli_out *o, const char *fmt, ...)
+void sl_cli_print_wrapped_stderr(struct sl_cli_out *o, const char *fmt, ...)
 {
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(EXPLANATION_MAX);
     const struct sl_cli_wrap_layout layout = { o->columns < COLUMNS_MAX ? o->columns : COLUMNS_MAX,
@@ -101,16 +101,16 @@ sl_rc sl_cli_ask(struct sl_cli *c, const char *question, const char *default_ans
 
     for (;;) {
         if (default_answer != NULL)
-            sl_cli_explain(&c->out, "%s [%s]:", question, default_answer);
+            sl_cli_print_wrapped_stderr(&c->out, "%s [%s]:", question, default_answer);
         else
-            sl_cli_explain(&c->out, "%s:", question);
+            sl_cli_print_wrapped_stderr(&c->out, "%s:", question);
         sl_cli_print_stderr(&c->out, " ");
         SL_TRY(sl_cli_read_line(c, typed, err));
         if (typed[0] == '\0' && default_answer != NULL)
             (void)snprintf(typed, sizeof typed, "%s", default_answer);
         if (validate == NULL || validate(ctx, typed, &problem) == SL_OK)
             break;
-        sl_cli_explain(&c->out, "  %s\n", problem.text);
+        sl_cli_print_wrapped_stderr(&c->out, "  %s\n", problem.text);
     }
     memcpy(ret, typed, sizeof typed);
     return SL_OK;

@@ -16,7 +16,7 @@ bool sl_cli_can_ask(struct sl_cli_out *o);
 
 /* Prints sentences to standard error. A line that is too long for the terminal is wrapped between
  * words, and keeps its indentation. */
-void sl_cli_explain(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
+void sl_cli_print_wrapped_stderr(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
 
 /* Reads one line from standard input, without the spaces around it. Fails like
  * sl_cli_ask(). */

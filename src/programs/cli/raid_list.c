@@ -21,7 +21,7 @@ struct sl_raid_advice sl_cli_raid_advice(const struct sl_status_raid *raid,
                                          .movable = (unsigned)__builtin_popcount(movable),
                                          .surviving = raid->left };
 
-    return sl_raid_advise(&facts);
+    return sl_raid_plan_keeper_changes(&facts);
 }
 
 static void print_raid_advice(struct sl_cli_out *o, struct sl_raid_advice advice,

@@ -97,7 +97,8 @@ struct restore_printer {
     struct sl_json_writer *writer;
 };
 
-static sl_rc on_production_restored(void *ctx, const struct sl_accepted *result, struct sl_err *err)
+static sl_rc print_rejoined_production(void *ctx, const struct sl_accepted *result,
+                                       struct sl_err *err)
 {
     struct restore_printer *printer = ctx;
 
@@ -139,7 +140,7 @@ sl_rc sl_cli_recovery_restore_person(struct sl_cli *c, const struct sl_back *arg
     struct sl_back job = *args;
     struct sl_back_come result;
 
-    job.film = on_production_restored;
+    job.film = print_rejoined_production;
     job.who = &printer;
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));

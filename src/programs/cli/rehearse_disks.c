@@ -53,8 +53,8 @@ static sl_rc parse_disk_choice(void *ctx, const char *typed, struct sl_err *err)
 }
 
 /* The chosen folders point into `storage`. A dry run takes every disk. */
-static sl_rc choose_disks(struct sl_cli *c, bool dry_run, struct sl_buf *storage, const char **ret,
-                          struct sl_err *err)
+static sl_rc ask_which_disks_to_test(struct sl_cli *c, bool dry_run, struct sl_buf *storage,
+                                     const char **ret, struct sl_err *err)
 {
     struct disk_menu menu = { .out = &c->out, .folders = storage };
     char typed[SL_CLI_ANSWER_BYTES];
@@ -75,16 +75,17 @@ static sl_rc choose_disks(struct sl_cli *c, bool dry_run, struct sl_buf *storage
     return SL_OK;
 }
 
-static sl_rc confirm_pull_test(void *ctx, const char *folder, bool *ret, struct sl_err *err)
+static sl_rc ask_to_run_unplug_test(void *ctx, const char *folder, bool *ret, struct sl_err *err)
 {
     struct sl_cli *c = ctx;
     char typed[SL_CLI_ANSWER_BYTES];
 
-    sl_cli_explain(&c->out,
-                   _("\n'%s' is empty, so it can take one more test: you pull it out while files "
-                     "are written to it. It may need formatting afterwards. Use only a spare USB "
-                     "stick, and be sure which one it is.\n"),
-                   sl_cli_escape(folder).text);
+    sl_cli_print_wrapped_stderr(
+        &c->out,
+        _("\n'%s' is empty, so it can take one more test: you pull it out while files "
+          "are written to it. It may need formatting afterwards. Use only a spare USB "
+          "stick, and be sure which one it is.\n"),
+        sl_cli_escape(folder).text);
     do
         SL_TRY(sl_cli_ask(c, _("Type yes to start this test, or press Enter to skip it"), NULL,
                           NULL, NULL, typed, err));
@@ -93,15 +94,16 @@ static sl_rc confirm_pull_test(void *ctx, const char *folder, bool *ret, struct 
     return SL_OK;
 }
 
-static void print_pull_instruction(void *ctx, enum sl_disktest_step step)
+static void print_unplug_or_replug_prompt(void *ctx, enum sl_disktest_step step)
 {
     struct sl_cli *c = ctx;
 
-    sl_cli_explain(&c->out, "\n%s\n",
-                   step == SL_DISK_PULL_NOW
-                       ? _("Pull the USB stick out now. Do not eject it first.")
-                       : _("Plug the USB stick in again, and open it in the file manager. Do not "
-                           "let the computer repair or format it yet."));
+    sl_cli_print_wrapped_stderr(
+        &c->out, "\n%s\n",
+        step == SL_DISK_PULL_NOW
+            ? _("Pull the USB stick out now. Do not eject it first.")
+            : _("Plug the USB stick in again, and open it in the file manager. Do not "
+                "let the computer repair or format it yet."));
 }
 
 /* ---- results ---- */
@@ -194,8 +196,8 @@ sl_rc sl_cli_rehearse_disks(struct sl_cli *c, const char *report_folder, unsigne
         .disks = disks,
         .bytes = megabytes > 0 ? megabytes * UINT64_C(1000000) : SL_DISK_TEST_BYTES,
         .dry_run = dry_run,
-        .may_pull = sl_cli_can_ask(&c->out) ? confirm_pull_test : NULL,
-        .instruct = print_pull_instruction,
+        .may_pull = sl_cli_can_ask(&c->out) ? ask_to_run_unplug_test : NULL,
+        .instruct = print_unplug_or_replug_prompt,
         .ctx = c,
     };
     char report[SL_PATH_MAX];
@@ -203,7 +205,7 @@ sl_rc sl_cli_rehearse_disks(struct sl_cli *c, const char *report_folder, unsigne
     SL_TRY(sl_cli_get_args(c, 0, SL_DISK_TEST_MAX, "FOLDER...", folders, err));
     SL_TRY(sl_disktest_choose_report_path(c->sl, report_folder, report, err));
     if (folders[0] == NULL)
-        SL_TRY(choose_disks(c, dry_run, &storage, folders, err));
+        SL_TRY(ask_which_disks_to_test(c, dry_run, &storage, folders, err));
     for (; folders[test.count] != NULL; test.count++)
         disks[test.count].folder = folders[test.count];
     SL_TRY(sl_disktest_run(c->sl, &test, err));

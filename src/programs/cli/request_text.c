@@ -26,7 +26,8 @@ static void append_text(struct sl_cli_request_text *out, const char *fmt, ...)
     va_end(ap);
 }
 
-static void append_reason(struct sl_cli_request_text *out, const char *reason, bool is_statement)
+static void append_escaped_request_reason(struct sl_cli_request_text *out, const char *reason,
+                                          bool is_statement)
 {
     char escaped[ESCAPED_REASON_BYTES];
 
@@ -149,7 +150,7 @@ void sl_cli_describe_request(const struct sl_request_line *request,
         append_text(
             ret, _("  this requester has made %u requests; to see all: safelight requests --all\n"),
             request->sent);
-    append_reason(ret, request->reason, subject->statement);
+    append_escaped_request_reason(ret, request->reason, subject->statement);
     append_request_dates(ret, request);
     sl_words_numbers(request->words, numbers);
     if (requester.text[0] != '\0')

@@ -31,7 +31,7 @@ struct plan_printer {
     bool courier;
 };
 
-static void print_plan(void *ctx, size_t parcels, uint64_t bytes)
+static void print_planned_parcel_count_and_size(void *ctx, size_t parcels, uint64_t bytes)
 {
     const struct plan_printer *printer = ctx;
     struct sl_cli *c = printer->cli;
@@ -64,7 +64,7 @@ static void print_roll(struct sl_cli *c, const struct sl_parcels_roll *roll)
 }
 
 /* Prints the numbers in the form that --again accepts. */
-static void print_numbers(struct sl_cli *c, const uint32_t *numbers, size_t count)
+static void print_parcel_number_ranges(struct sl_cli *c, const uint32_t *numbers, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         if (i == 0 || numbers[i] != numbers[i - 1] + 1)
@@ -111,7 +111,7 @@ static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
     if (sent->parcel_count > 0 && !job->dry_run) {
         sl_cli_print(&c->out, _("written: %s, series %s, numbers:"),
                      sl_amount_format(sent->bytes).text, sent->series);
-        print_numbers(c, sent->numbers, sent->parcel_count);
+        print_parcel_number_ranges(c, sent->numbers, sent->parcel_count);
         sl_cli_print_wrapped(
             &c->out, "%s",
             job->courier
@@ -177,7 +177,7 @@ static sl_rc make_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
                                    .again = options->again,
                                    .courier = options->courier,
                                    .dry_run = options->dry_run,
-                                   .planned = print_plan,
+                                   .planned = print_planned_parcel_count_and_size,
                                    .ctx = &printer };
 
     if (optind < c->argc)
@@ -195,8 +195,8 @@ static sl_rc make_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
     return rc;
 }
 
-static sl_rc mark_arrived(struct sl_cli *c, bool dry_run, struct sl_parcels_sent *sent,
-                          struct sl_err *err)
+static sl_rc mark_named_rolls_arrived(struct sl_cli *c, bool dry_run, struct sl_parcels_sent *sent,
+                                      struct sl_err *err)
 {
     const char *const *rolls = NULL;
     size_t count = 0;
@@ -231,7 +231,7 @@ sl_rc sl_cli_send_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
     if (!options->arrived && options->folder == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("these options need a folder for the parcels: add --parcels DIR"));
-    const sl_rc rc = options->arrived ? mark_arrived(c, options->dry_run, &sent, err)
+    const sl_rc rc = options->arrived ? mark_named_rolls_arrived(c, options->dry_run, &sent, err)
                                       : make_parcels(c, options, &sent, err);
     if (!sent.has_result)
         return rc;

@@ -7,7 +7,7 @@
 #include "cli/serve.h"
 
 /* Scripts and monitors look for the process by the name of the command. */
-static void restore_process_name(void)
+static void set_process_name_to_safelight(void)
 {
     (void)prctl(PR_SET_NAME, "safelight");
 }
@@ -15,13 +15,13 @@ static void restore_process_name(void)
 sl_rc sl_cli_serve_keep(struct sl_cli *c, const struct sl_keep *job, struct sl_kept *ret,
                         struct sl_err *err)
 {
-    restore_process_name();
+    set_process_name_to_safelight();
     return sl_keep_serve(c->sl, job, ret, err);
 }
 
 sl_rc sl_cli_serve_web(struct sl_cli *c, const struct sl_web *job, struct sl_web_done *ret,
                        struct sl_err *err)
 {
-    restore_process_name();
+    set_process_name_to_safelight();
     return sl_web_open(c->sl, job, ret, err);
 }

@@ -12,7 +12,7 @@
 
 /* ---- the checklist as text ---- */
 
-static const char *describe_step(const char *step)
+static const char *describe_checklist_step(const char *step)
 {
     const char *const steps[][2] = {
         { "ask", _("send the first message (setup message, then setup sent)") },
@@ -51,7 +51,8 @@ static const char *describe_step(const char *step)
     return step;
 }
 
-static struct sl_cli_raid_keepers summarise_keepers(const struct sl_checklist_report *report)
+static struct sl_cli_raid_keepers
+get_keepers_for_raid_advice(const struct sl_checklist_report *report)
 {
     struct sl_cli_raid_keepers k = { .need = report->need,
                                      .count = report->keepers_in_use,
@@ -79,7 +80,7 @@ static void print_redundancy(struct sl_cli_out *o, const struct sl_checklist_rep
 
 void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklist_report *report)
 {
-    const struct sl_cli_raid_keepers keepers = summarise_keepers(report);
+    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(report);
 
     sl_cli_print_wrapped(o, _("checklist of '%s'\n"), report->production);
     if (report->keeper_count > report->need)
@@ -93,7 +94,8 @@ void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklis
         sl_cli_print_wrapped(o, "locker %s\n", report->lockers[i]);
     for (unsigned i = 0; i < report->person_count; i++) {
         const struct sl_checklist_person_row *p = &report->people[i];
-        sl_cli_print_wrapped(o, "%s %s: %s\n", p->role, p->name, describe_step(p->next_step));
+        sl_cli_print_wrapped(o, "%s %s: %s\n", p->role, p->name,
+                             describe_checklist_step(p->next_step));
         if (p->invitation_code[0] != '\0' && !p->confirmed && strcmp(p->next_step, "restart") != 0)
             sl_cli_print_verification_code(o, _("code of the invitation:"), p->invitation_code);
         if (p->request_code[0] != '\0')
@@ -101,11 +103,11 @@ void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklis
     }
     for (unsigned i = 0; i < report->keeper_count; i++)
         sl_cli_print_wrapped(o, "keeper %s: %s\n", report->keepers[i].name,
-                             describe_step(report->keepers[i].next_step));
+                             describe_checklist_step(report->keepers[i].next_step));
     const char *const *missing =
         report->create_missing[0] != NULL ? report->create_missing : report->kit_missing;
     for (; *missing != NULL; missing++)
-        sl_cli_print_wrapped(o, _("still needed: %s\n"), describe_step(*missing));
+        sl_cli_print_wrapped(o, _("still needed: %s\n"), describe_checklist_step(*missing));
     if (report->kit_missing[0] == NULL && !report->home_copied)
         sl_cli_print_wrapped(o, _("still needed: %s\n"),
                              _("a copy of this key folder abroad (safelight home abroad)"));
@@ -151,10 +153,10 @@ static void write_person_json(struct sl_json_writer *writer,
     sl_json_end(writer);
 }
 
-static void write_keepers_json(struct sl_json_writer *writer,
-                               const struct sl_checklist_report *report)
+static void write_keepers_and_raids_json(struct sl_json_writer *writer,
+                                         const struct sl_checklist_report *report)
 {
-    const struct sl_cli_raid_keepers keepers = summarise_keepers(report);
+    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(report);
 
     sl_json_begin_array(writer, "keepers");
     for (unsigned i = 0; i < report->keeper_count; i++) {
@@ -200,7 +202,7 @@ void sl_cli_setup_checklist_json(struct sl_json_writer *writer,
     for (unsigned i = 0; i < report->person_count; i++)
         write_person_json(writer, &report->people[i]);
     sl_json_end(writer);
-    write_keepers_json(writer, report);
+    write_keepers_and_raids_json(writer, report);
     if (report->message[0] != '\0')
         sl_json_put_string(writer, "message", report->message);
 }

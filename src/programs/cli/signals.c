@@ -47,7 +47,7 @@ void sl_cli_signals_set_text(enum sl_cli_signals_text kind, struct sl_view text)
     atomic_store(&prepared_texts[kind].current, next);
 }
 
-static void write_prepared_text(enum sl_cli_signals_text kind)
+static void write_signal_text_to_stderr(enum sl_cli_signals_text kind)
 {
     struct atomic_text *t = &prepared_texts[kind].text[atomic_load(&prepared_texts[kind].current)];
     size_t len = atomic_load_explicit(&t->len, memory_order_relaxed);
@@ -78,41 +78,41 @@ static void install_handler(int signal_number, void (*handler)(int), int flags, 
 
 /* Prints the last line only if standard error would not block. SA_RESETHAND has restored the
  * default action, so raising the signal again ends the program. */
-static void on_second_stop_signal(int signal_number)
+static void quit_on_second_stop_signal(int signal_number)
 {
     const struct sl_os *os = atomic_load(&handler_os);
 
     if (os->wait_ready(os->self, 2, true, 0) == 1)
-        write_prepared_text(SL_CLI_SIGNAL_TEXT_LAST);
+        write_signal_text_to_stderr(SL_CLI_SIGNAL_TEXT_LAST);
     (void)raise(signal_number);
 }
 
-static void on_stop_signal(int signal_number)
+static void request_stop_on_signal(int signal_number)
 {
     int saved_errno = errno;
 
-    install_handler(signal_number, on_second_stop_signal, (int)SA_RESETHAND, false);
+    install_handler(signal_number, quit_on_second_stop_signal, (int)SA_RESETHAND, false);
     sl_stop(atomic_load(&library));
     if (!atomic_exchange(&stop_requested, true))
-        write_prepared_text(SL_CLI_SIGNAL_TEXT_STOPPING);
+        write_signal_text_to_stderr(SL_CLI_SIGNAL_TEXT_STOPPING);
     errno = saved_errno;
 }
 
-static void on_progress_signal(int signal_number)
+static void print_progress_on_signal(int signal_number)
 {
     int saved_errno = errno;
 
     (void)signal_number;
-    write_prepared_text(SL_CLI_SIGNAL_TEXT_PROGRESS);
+    write_signal_text_to_stderr(SL_CLI_SIGNAL_TEXT_PROGRESS);
     errno = saved_errno;
 }
 
-static void on_pause_signal(int signal_number)
+static void erase_progress_and_suspend(int signal_number)
 {
     int saved_errno = errno;
 
     (void)signal_number;
-    write_prepared_text(SL_CLI_SIGNAL_TEXT_PAUSE);
+    write_signal_text_to_stderr(SL_CLI_SIGNAL_TEXT_PAUSE);
     (void)raise(SIGSTOP);
     errno = saved_errno;
 }
@@ -135,10 +135,10 @@ void sl_cli_signals_install(struct sl *sl, const struct sl_os *os)
     atomic_store(&library, sl);
     atomic_store(&handler_os, os);
     sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_PROGRESS, sl_view_of(no_progress));
-    install_handler(SIGINT, on_stop_signal, (int)SA_RESETHAND, false);
-    install_handler(SIGTERM, on_stop_signal, (int)SA_RESETHAND, false);
-    install_handler(SIGHUP, on_stop_signal, (int)SA_RESETHAND, true);
-    install_handler(SIGUSR1, on_progress_signal, SA_RESTART, false);
-    install_handler(SIGTSTP, on_pause_signal, SA_RESTART, true);
+    install_handler(SIGINT, request_stop_on_signal, (int)SA_RESETHAND, false);
+    install_handler(SIGTERM, request_stop_on_signal, (int)SA_RESETHAND, false);
+    install_handler(SIGHUP, request_stop_on_signal, (int)SA_RESETHAND, true);
+    install_handler(SIGUSR1, print_progress_on_signal, SA_RESTART, false);
+    install_handler(SIGTSTP, erase_progress_and_suspend, SA_RESTART, true);
     sl_cli_signals_block(false);
 }

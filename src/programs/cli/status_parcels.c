@@ -24,8 +24,9 @@ static bool depends_on_local_disks(const struct sl_status *s, uint32_t holders)
     return folders > 0 && servers < s->need;
 }
 
-static const char *describe_state(const struct sl_status *s, const struct sl_status_parcels *roll,
-                                  uint32_t holders)
+static const char *describe_roll_delivery_state(const struct sl_status *s,
+                                                const struct sl_status_parcels *roll,
+                                                uint32_t holders)
 {
     if (roll->state == SL_PARCELS_ARRIVED)
         return _("arrived, as you were told");
@@ -40,11 +41,11 @@ void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status *
     sl_cli_print(o,
                  roll->is_proxy ? _("    parcels: %s (proxy clips, not a card)\n")
                                 : _("    parcels: %s\n"),
-                 describe_state(s, roll, holders));
+                 describe_roll_delivery_state(s, roll, holders));
 }
 
-sl_rc sl_status_parcels_print_list(struct sl_cli_out *o, const struct sl_status *s,
-                                   const struct sl_status_rolls *rolls, struct sl_err *err)
+sl_rc sl_status_parcels_print_local_rolls(struct sl_cli_out *o, const struct sl_status *s,
+                                          const struct sl_status_rolls *rolls, struct sl_err *err)
 {
     const size_t count = sl_status_parcels_count(rolls);
 
@@ -57,13 +58,13 @@ sl_rc sl_status_parcels_print_list(struct sl_cli_out *o, const struct sl_status 
                      !roll.is_finished ? _("  %s: %s (its offload is unfinished)\n")
                      : roll.is_proxy   ? _("  %s: %s (proxy clips, not a card)\n")
                                        : "  %s: %s\n",
-                     roll.number, describe_state(s, &roll, UINT32_MAX));
+                     roll.number, describe_roll_delivery_state(s, &roll, UINT32_MAX));
     }
     return SL_OK;
 }
 
-void sl_status_parcels_write_state(struct sl_json_writer *writer,
-                                   const struct sl_status_parcels *roll)
+void sl_status_parcels_delivery_json(struct sl_json_writer *writer,
+                                     const struct sl_status_parcels *roll)
 {
     sl_json_put_string(writer, "parcels",
                        roll->state == SL_PARCELS_ARRIVED  ? "arrived"
@@ -71,8 +72,8 @@ void sl_status_parcels_write_state(struct sl_json_writer *writer,
                                                           : "only-here");
 }
 
-sl_rc sl_status_parcels_write_list(struct sl_json_writer *writer,
-                                   const struct sl_status_rolls *rolls, struct sl_err *err)
+sl_rc sl_status_parcels_local_rolls_json(struct sl_json_writer *writer,
+                                         const struct sl_status_rolls *rolls, struct sl_err *err)
 {
     struct sl_status_parcels roll;
     sl_rc rc = SL_OK;
@@ -83,7 +84,7 @@ sl_rc sl_status_parcels_write_list(struct sl_json_writer *writer,
          i++) {
         sl_json_begin_object(writer, NULL);
         sl_json_put_string(writer, "number", roll.number);
-        sl_status_parcels_write_state(writer, &roll);
+        sl_status_parcels_delivery_json(writer, &roll);
         sl_json_put_bool(writer, "proxy", roll.is_proxy);
         sl_json_put_bool(writer, "finished", roll.is_finished);
         sl_json_end(writer);

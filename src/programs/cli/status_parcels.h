@@ -13,11 +13,11 @@
 void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status *s,
                                   const struct sl_status_parcels *roll, uint32_t holders);
 /* Prints the rolls that a write-only key knows. */
-sl_rc sl_status_parcels_print_list(struct sl_cli_out *o, const struct sl_status *s,
-                                   const struct sl_status_rolls *rolls, struct sl_err *err);
+sl_rc sl_status_parcels_print_local_rolls(struct sl_cli_out *o, const struct sl_status *s,
+                                          const struct sl_status_rolls *rolls, struct sl_err *err);
 
 /* Write the field "parcels" of one roll, and the array "parcel_rolls". */
-void sl_status_parcels_write_state(struct sl_json_writer *writer,
-                                   const struct sl_status_parcels *roll);
-sl_rc sl_status_parcels_write_list(struct sl_json_writer *writer,
-                                   const struct sl_status_rolls *rolls, struct sl_err *err);
+void sl_status_parcels_delivery_json(struct sl_json_writer *writer,
+                                     const struct sl_status_parcels *roll);
+sl_rc sl_status_parcels_local_rolls_json(struct sl_json_writer *writer,
+                                         const struct sl_status_rolls *rolls, struct sl_err *err);

@@ -21,7 +21,7 @@ unsigned sl_cli_count_keepers_not_lost(const struct sl_status *status)
     return count;
 }
 
-static struct sl_cli_raid_keepers summarise_keepers(const struct sl_status *status)
+static struct sl_cli_raid_keepers get_keepers_for_raid_advice(const struct sl_status *status)
 {
     struct sl_cli_raid_keepers k = { .need = status->need,
                                      .count = sl_cli_count_keepers_not_lost(status),
@@ -78,7 +78,7 @@ static void suggest_command(const struct step_sink *sink, const char *command_na
     sink->on_step(sink->ctx, command, actor);
 }
 
-static bool survives_any_raid(const struct sl_status *status)
+static bool survives_each_single_raid(const struct sl_status *status)
 {
     bool survives = status->left > status->need;
 
@@ -91,7 +91,7 @@ static bool survives_any_raid(const struct sl_status *status)
  * away. */
 static bool needs_new_keeper(const struct sl_status *status)
 {
-    const struct sl_cli_raid_keepers keepers = summarise_keepers(status);
+    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status);
     bool needed = (unsigned)__builtin_popcount(status->here) <= status->need;
 
     for (unsigned i = 0; i < status->raid_count; i++) {
@@ -138,7 +138,8 @@ static const char *describe_remaining_safety(const struct sl_status *status)
 {
     unsigned reachable = (unsigned)__builtin_popcount(status->here);
 
-    return survives_any_raid(status) ? _("the film would survive any one of the raids listed here")
+    return survives_each_single_raid(status)
+               ? _("the film would survive any one of the raids listed here")
            : status->left > status->need  ? _("one raid could still destroy the film")
            : status->left == status->need ? _("one more loss would destroy the film")
            : reachable < status->need
@@ -175,7 +176,7 @@ void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *status, uint32
                         uint32_t blocked, bool has_received_copy)
 {
     struct step_sink sink = { c, print_next_step, &c->out, distrusted, blocked };
-    const struct sl_cli_raid_keepers keepers = summarise_keepers(status);
+    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status);
 
     /* A raid is omitted if all of its keepers are already unreachable. */
     for (unsigned i = 0; i < status->raid_count; i++)
@@ -204,7 +205,7 @@ void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_writer *writer,
                        const struct sl_status *status, uint32_t distrusted, uint32_t blocked)
 {
     struct step_sink sink = { c, write_next_step_json, writer, distrusted, blocked };
-    const struct sl_cli_raid_keepers keepers = summarise_keepers(status);
+    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status);
 
     sl_cli_raid_list_json(writer, status->raids, status->raid_count, &keepers);
     sl_json_put_u64(writer, "left", status->left);

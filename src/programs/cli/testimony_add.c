@@ -17,8 +17,8 @@ struct submission_printer {
     struct sl_json_writer *writer;
 };
 
-static sl_rc on_testimony_submitted(void *ctx, const struct sl_record_added *testimony,
-                                    struct sl_err *err)
+static sl_rc print_submitted_testimony(void *ctx, const struct sl_record_added *testimony,
+                                       struct sl_err *err)
 {
     struct submission_printer *printer = ctx;
 
@@ -46,12 +46,12 @@ static bool reads_from_terminal(const struct sl_record_add *job)
 
 static void print_witness_instructions(struct sl_cli *c)
 {
-    sl_cli_explain(&c->out,
-                   _("Are you safe now? If not, this can wait. What happened? Write as much or as "
-                     "little as you like. Do not write any names, not even your own, or where "
-                     "anyone lives or hides. To finish, press Ctrl-D on an empty line.\n"));
+    sl_cli_print_wrapped_stderr(
+        &c->out, _("Are you safe now? If not, this can wait. What happened? Write as much or as "
+                   "little as you like. Do not write any names, not even your own, or where "
+                   "anyone lives or hides. To finish, press Ctrl-D on an empty line.\n"));
     if (sl_on_windows)
-        sl_cli_explain(&c->out, _("After Ctrl-D, press Enter.\n"));
+        sl_cli_print_wrapped_stderr(&c->out, _("After Ctrl-D, press Enter.\n"));
 }
 
 /* Safelight leaves no readable copy itself, but the terminal and the input files still hold the
@@ -72,9 +72,10 @@ static void warn_about_plaintext_traces(struct sl_cli *c, const struct sl_record
 }
 
 /* Warns before the statement is written, because an adversary could use it as a confession. */
-static sl_rc warn_about_statement_risk(struct sl_cli *c, const char *reader, struct sl_err *err)
+static sl_rc warn_and_confirm_statement_risk(struct sl_cli *c, const char *reader,
+                                             struct sl_err *err)
 {
-    sl_cli_explain(
+    sl_cli_print_wrapped_stderr(
         &c->out,
         _("Anyone who gets this statement by force can use it as your own admission that you knew "
           "about the film. The safest statement is one that is never written.\n"));
@@ -107,11 +108,11 @@ sl_rc sl_cli_testimony_add(struct sl_cli *c, const struct sl_cli_testimony_args 
         SL_TRY(sl_cli_get_all_args(c, "FILE...", &job.files, &job.file_count, err));
     job.typed = reads_from_terminal(&job);
     if (job.reader != NULL && c->at.kit == NULL)
-        SL_TRY(warn_about_statement_risk(c, job.reader, err));
+        SL_TRY(warn_and_confirm_statement_risk(c, job.reader, err));
     if (job.typed)
         print_witness_instructions(c);
     sl_json_begin_array(writer, "told");
-    sl_rc rc = sl_record_tell(c->sl, &job, on_testimony_submitted, &printer, err);
+    sl_rc rc = sl_record_tell(c->sl, &job, print_submitted_testimony, &printer, err);
     sl_json_end(writer);
     if (rc == SL_OK || rc == SL_E_UNSAFE)
         warn_about_plaintext_traces(c, &job, job.typed);

@@ -10,8 +10,8 @@
 #include "base/message.h"
 #include "cli/testimony.h"
 
-static void print_page_written(struct sl_cli *c, const char *out,
-                               const struct sl_tell_page_made *result)
+static void print_witness_page_instructions(struct sl_cli *c, const char *out,
+                                            const struct sl_tell_page_made *result)
 {
     struct sl_cli_safe_text locker = sl_cli_escape(result->locker);
 
@@ -36,7 +36,7 @@ sl_rc sl_cli_testimony_write_page(struct sl_cli *c, struct sl_json_writer *write
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     SL_TRY(sl_cli_reserve_stdout(&c->out, args->out, err));
     SL_TRY(sl_make_tell_page(c->sl, &job, &result, err));
-    print_page_written(c, args->out, &result);
+    print_witness_page_instructions(c, args->out, &result);
     if (args->locker == NULL && strcmp(result.locker, "notes") != 0)
         sl_cli_warn(&c->out,
                     _("'%s' is the only locker: everyone who can unlock it, including an editor, "

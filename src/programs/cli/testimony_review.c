@@ -31,7 +31,7 @@ struct review_form {
 
 /* ---- validating answers ---- */
 
-static bool answer_has_value(const char *typed)
+static bool is_neither_empty_nor_unknown(const char *typed)
 {
     return strcmp(typed, UNKNOWN_ANSWER) != 0 && typed[0] != '\0';
 }
@@ -41,7 +41,7 @@ static sl_rc validate_date(void *ctx, const char *typed, struct sl_err *err)
     char first[SL_RECORD_DAY], last[SL_RECORD_DAY];
 
     (void)ctx;
-    return answer_has_value(typed) ? sl_record_days(typed, first, last, err) : SL_OK;
+    return is_neither_empty_nor_unknown(typed) ? sl_record_days(typed, first, last, err) : SL_OK;
 }
 
 static sl_rc validate_answer_length(void *ctx, const char *typed, struct sl_err *err)
@@ -50,12 +50,13 @@ static sl_rc validate_answer_length(void *ctx, const char *typed, struct sl_err 
     return sl_utf8_check_length(sl_view_of(typed), SUMMARY_MAX, _("the answer"), err);
 }
 
-static sl_rc validate_choice(void *ctx, const char *typed, struct sl_err *err)
+static sl_rc validate_optional_menu_number(void *ctx, const char *typed, struct sl_err *err)
 {
     const unsigned *max = ctx;
     unsigned number = 0;
 
-    if (!answer_has_value(typed) || sl_cli_parse_number_list(typed, 0, *max, &number, 1) == 1)
+    if (!is_neither_empty_nor_unknown(typed) ||
+        sl_cli_parse_number_list(typed, 0, *max, &number, 1) == 1)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), 0u, *max);
 }
@@ -66,7 +67,7 @@ static sl_rc ask_optional(struct review_form *form, const char *question, const 
 {
     SL_TRY(sl_cli_ask(form->cli, question, current[0] != '\0' ? current : UNKNOWN_ANSWER, validate,
                       ctx, ret, err));
-    if (!answer_has_value(ret))
+    if (!is_neither_empty_nor_unknown(ret))
         ret[0] = '\0';
     return SL_OK;
 }
@@ -103,7 +104,8 @@ static sl_rc confirm_if_future_date(struct review_form *form, const char *typed,
     return SL_OK;
 }
 
-static sl_rc check_date_option(struct review_form *form, const char *typed, struct sl_err *err)
+static sl_rc refuse_unconfirmed_future_date(struct review_form *form, const char *typed,
+                                            struct sl_err *err)
 {
     bool accepted = false;
 
@@ -174,7 +176,7 @@ static sl_rc ask_incident_type(struct review_form *form, struct sl_record_sorted
             (void)snprintf(current, sizeof current, "%u", count + 1);
     }
     SL_TRY(ask_optional(form, _("what was done in the incident (a number from the list)"), current,
-                        validate_choice, &count, typed, err));
+                        validate_optional_menu_number, &count, typed, err));
     if (sl_cli_parse_number_list(typed, 1, count, &number, 1) == 1 &&
         sl_record_act_at(number - 1, &act))
         (void)snprintf(form->act, sizeof form->act, "%s", act.word);
@@ -192,7 +194,7 @@ static sl_rc ask_choice(struct review_form *form, const char *question, const ch
     for (unsigned i = 0; i < count; i++)
         if (strcmp(choices[i], *ret) == 0)
             (void)snprintf(current, sizeof current, "%u", i);
-    SL_TRY(ask_optional(form, question, current, validate_choice, &max, typed, err));
+    SL_TRY(ask_optional(form, question, current, validate_optional_menu_number, &max, typed, err));
     (void)sl_cli_parse_number_list(typed, 0, max, &number, 1);
     *ret = choices[number];
     return SL_OK;
@@ -211,7 +213,7 @@ static sl_rc ask_source_and_consent(struct review_form *form, struct sl_record_s
                    sources, 4, &review->heard, err));
     if (strcmp(review->heard, "unheard") == 0) {
         review->may = "";
-        sl_cli_explain(
+        sl_cli_print_wrapped_stderr(
             &form->cli->out,
             _("Nobody may see this testimony until the witness has been asked for consent.\n"));
         return SL_OK;
@@ -283,8 +285,8 @@ static sl_rc apply_review_options(struct review_form *form, struct sl_record_sor
     return SL_OK;
 }
 
-static sl_rc fill_in_review(void *ctx, const struct sl_record_line *testimony,
-                            struct sl_record_sorted *review, struct sl_err *err)
+static sl_rc fill_review_by_prompt_or_options(void *ctx, const struct sl_record_line *testimony,
+                                              struct sl_record_sorted *review, struct sl_err *err)
 {
     struct review_form *form = ctx;
 
@@ -299,7 +301,9 @@ sl_rc sl_cli_testimony_review(struct sl_cli *c, const struct sl_cli_testimony_ar
     const bool has_options = args->date != NULL || args->until != NULL || args->act != NULL ||
                              args->affected_person != NULL || args->summary != NULL ||
                              args->spoken_with != NULL || args->audience != NULL;
-    struct sl_record_sorting job = { .at = c->at, .id = id, .ask = fill_in_review, .who = &form };
+    struct sl_record_sorting job = {
+        .at = c->at, .id = id, .ask = fill_review_by_prompt_or_options, .who = &form
+    };
 
     job.may = args->audience != NULL && strcmp(args->audience, "nobody") == 0 ? "" : args->audience;
     form.interactive = !has_options;
@@ -307,8 +311,8 @@ sl_rc sl_cli_testimony_review(struct sl_cli *c, const struct sl_cli_testimony_ar
         return sl_fail(err, SL_E_USAGE,
                        _("cannot ask questions without a terminal: give the details with --date, "
                          "--act and the other options"));
-    SL_TRY(check_date_option(&form, args->date, err));
-    SL_TRY(check_date_option(&form, args->until, err));
+    SL_TRY(refuse_unconfirmed_future_date(&form, args->date, err));
+    SL_TRY(refuse_unconfirmed_future_date(&form, args->until, err));
     form.summary_from_file = malloc(SL_RECORD_TEXT);
     SL_TRY(sl_check_alloc(form.summary_from_file, err));
     sl_rc rc = args->summary != NULL

@@ -62,7 +62,7 @@ static void append_check_in_status(const struct sl_text_line *request, char head
 }
 
 /* Describes who requests the signature, and what effect signing would have. */
-static void format_request_header(const struct sl_text_line *request, char ret[HEADER_BYTES])
+static void describe_signing_request(const struct sl_text_line *request, char ret[HEADER_BYTES])
 {
     const char *own_answer = request->said_yes  ? _("  you have signed this text\n")
                              : request->said_no ? _("  you have refused this request\n")
@@ -129,7 +129,7 @@ sl_rc sl_cli_describe_text_to_sign(const struct sl_text_line *request, struct sl
 {
     char header[HEADER_BYTES];
 
-    format_request_header(request, header);
+    describe_signing_request(request, header);
     SL_TRY(append_bytes(out, header, strlen(header), err));
     for (const char *at = request->text; at != NULL && *at != '\0';) {
         const char *end = strchr(at, '\n');

@@ -96,12 +96,12 @@ static void print_step_question(struct sl_cli_out *o, const struct sl_unplug_req
     char names[NAMES_BYTES];
 
     join_keeper_names(request, names);
-    sl_cli_explain(o, "\n%s",
-                   request->again ? _("Safelight did not see that happen; type stop to give up\n")
-                                  : "");
+    sl_cli_print_wrapped_stderr(
+        o, "\n%s",
+        request->again ? _("Safelight did not see that happen; type stop to give up\n") : "");
     if (request->keeper_count > 0)
-        sl_cli_explain(o, _("keepers: %s\n"), names);
-    sl_cli_explain(o, "%s:", question_for_step(request->step));
+        sl_cli_print_wrapped_stderr(o, _("keepers: %s\n"), names);
+    sl_cli_print_wrapped_stderr(o, "%s:", question_for_step(request->step));
     sl_cli_print_stderr(o, " ");
 }
 

@@ -16,7 +16,7 @@ void sl_cli_set_verdict_line(struct sl_cli_out *o, const struct sl_verdict_line 
     o->verdict_line = *cards;
     /* While progress is displayed, its next redraw prepares the stop messages instead. */
     if (o->display == SL_CLI_DISPLAY_NONE)
-        sl_cli_prepare_stop_messages(o, "");
+        sl_cli_set_texts_for_stop_signals(o, "");
 }
 
 /* Bold and colour are separate escape sequences, because every terminal understands that form. */
@@ -74,7 +74,7 @@ sl_rc sl_cli_print_verdict_line(struct sl_cli_out *o, sl_rc rc)
 
 /* Returns how many verified disks must be moved elsewhere, so that this roll survives a raid
  * here. */
-static unsigned count_disks_to_move(const struct sl_verdict *v)
+static unsigned count_disks_to_move_off_site(const struct sl_verdict *v)
 {
     const unsigned local = v->proved - v->far;
     const struct sl_raid_facts facts = { .need = v->need,
@@ -83,12 +83,12 @@ static unsigned count_disks_to_move(const struct sl_verdict *v)
                                          .movable = local,
                                          .surviving = v->far };
 
-    return v->safe || v->kept ? sl_raid_advise(&facts).move : 0;
+    return v->safe || v->kept ? sl_raid_plan_keeper_changes(&facts).move : 0;
 }
 
 void sl_cli_print_safety_margin(struct sl_cli_out *o, const struct sl_verdict *v)
 {
-    const unsigned move = count_disks_to_move(v);
+    const unsigned move = count_disks_to_move_off_site(v);
 
     sl_cli_print_wrapped(o, "  %s\n", v->margin);
     if (v->place[0] != '\0')
@@ -142,7 +142,7 @@ void sl_cli_verdict_json(struct sl_json_writer *writer, const struct sl_verdict 
     sl_json_put_u64(writer, "proved", v->proved);
     sl_json_put_u64(writer, "may_be_lost", v->may_be_lost);
     sl_json_put_u64(writer, "far", v->far);
-    sl_json_put_u64(writer, "move_disks", count_disks_to_move(v));
+    sl_json_put_u64(writer, "move_disks", count_disks_to_move_off_site(v));
     sl_json_put_u64(writer, "said_disks", v->said_disks);
     sl_cli_unplugged_json(writer, unplugged);
 }

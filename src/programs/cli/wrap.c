@@ -28,7 +28,7 @@ static bool is_char_in_set(uint8_t byte, const char *set)
 
 /* Messages show these commands without quotes. A command extends to the end of its line or
  * clause. */
-static bool starts_with_command(struct sl_view text)
+static bool starts_with_shell_command(struct sl_view text)
 {
     static const char *const programs[] = { "safelight ", "ssh-keygen ", "ssh-keyscan ",
                                             "udisksctl ", "apt " };
@@ -71,7 +71,7 @@ static size_t unbreakable_prefix_length(struct sl_view line)
     while (at < line.len) {
         bool at_word_start = at == 0 || is_char_in_set(line.at[at - 1], " (");
         size_t quoted = at_word_start ? quoted_prefix_length(skip_bytes(line, at)) : 0;
-        in_command |= at_word_start && starts_with_command(skip_bytes(line, at));
+        in_command |= at_word_start && starts_with_shell_command(skip_bytes(line, at));
         if (quoted == 0 && line.at[at] == ' ' &&
             (!in_command || is_char_in_set(line.at[at - 1], ",;:)")))
             break;

@@ -33,7 +33,7 @@ uint32_t sl_agent_message_length(const uint8_t header[SL_AGENT_HEADER_BYTES])
     return read_u32_be(&c);
 }
 
-static bool is_login_request(struct sl_view data, const char *user)
+static bool is_ssh_login_request_for_user(struct sl_view data, const char *user)
 {
     struct sl_cur c = sl_cur_over(data);
     const struct sl_view session_id = read_ssh_string(&c);
@@ -51,7 +51,7 @@ static bool is_login_request(struct sl_view data, const char *user)
            sl_view_is(method, "publickey") && has_signature == 1;
 }
 
-bool sl_agent_request_is_allowed(struct sl_view request, const char *user)
+bool sl_agent_request_is_list_or_login(struct sl_view request, const char *user)
 {
     struct sl_cur c = sl_cur_over(request);
     const uint8_t type = sl_cur_u8(&c);
@@ -61,6 +61,6 @@ bool sl_agent_request_is_allowed(struct sl_view request, const char *user)
     (void)read_ssh_string(&c); /* Skip the public key. */
     const struct sl_view data = read_ssh_string(&c);
     const uint32_t flags = read_u32_be(&c);
-    return sl_cur_done(&c) && is_login_request(data, user) &&
+    return sl_cur_done(&c) && is_ssh_login_request_for_user(data, user) &&
            (flags == 0 || flags == SSH_AGENT_RSA_SHA2_256 || flags == SSH_AGENT_RSA_SHA2_512);
 }

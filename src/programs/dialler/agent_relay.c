@@ -32,7 +32,7 @@ int sl_agent_connect(const char *path, struct sl_fd *agent)
 
 /* Receives one message of the agent protocol. *ret includes the header, and is valid until the next
  * call. */
-static bool receive_message(int from, size_t limit, struct sl_view *ret)
+static bool receive_ssh_agent_message(int from, size_t limit, struct sl_view *ret)
 {
     static uint8_t buffer[SL_AGENT_HEADER_BYTES + REPLY_BYTES_MAX];
 
@@ -55,19 +55,19 @@ static bool wait_for_reply(int stream, int agent)
     return TEMP_FAILURE_RETRY(poll(events, 2, -1)) > 0 && events[0].revents == 0;
 }
 
-void sl_agent_relay(int stream, int agent, const char *user)
+void sl_agent_relay_allowed_requests(int stream, int agent, const char *user)
 {
     static const uint8_t SSH_AGENT_FAILURE[] = { 0, 0, 0, 1, 5 };
 
     for (unsigned i = 0; i < REQUESTS_MAX; i++) {
         struct sl_view request, reply = { SSH_AGENT_FAILURE, sizeof SSH_AGENT_FAILURE };
-        if (!receive_message(stream, REQUEST_BYTES_MAX, &request))
+        if (!receive_ssh_agent_message(stream, REQUEST_BYTES_MAX, &request))
             return;
         const struct sl_view body = { request.at + SL_AGENT_HEADER_BYTES,
                                       request.len - SL_AGENT_HEADER_BYTES };
-        if (sl_agent_request_is_allowed(body, user) &&
+        if (sl_agent_request_is_list_or_login(body, user) &&
             !(sl_socket_send_all(agent, request) && wait_for_reply(stream, agent) &&
-              receive_message(agent, REPLY_BYTES_MAX, &reply)))
+              receive_ssh_agent_message(agent, REPLY_BYTES_MAX, &reply)))
             return;
         if (!sl_socket_send_all(stream, reply))
             return;

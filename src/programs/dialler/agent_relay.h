@@ -11,4 +11,4 @@
 int sl_agent_connect(const char *path, struct sl_fd *agent);
 /* Returns when either socket ends, or when `stream` has sent too much. A forbidden request is
  * answered with SSH_AGENT_FAILURE. */
-void sl_agent_relay(int stream, int agent, const char *user);
+void sl_agent_relay_allowed_requests(int stream, int agent, const char *user);

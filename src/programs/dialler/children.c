@@ -21,7 +21,7 @@
 #define INHERITED_FDS     3
 
 /* Moves `fds` to SL_HELPER_SOCKET and the numbers after it, and closes all later descriptors. */
-static bool keep_only_descriptors(const int fds[INHERITED_FDS])
+static bool renumber_fds_and_close_others(const int fds[INHERITED_FDS])
 {
     const int end = SL_HELPER_SOCKET + INHERITED_FDS;
     int copies[INHERITED_FDS];
@@ -39,7 +39,7 @@ static bool keep_only_descriptors(const int fds[INHERITED_FDS])
 }
 
 /* Forks a child that dies with the dialler and has a socket to it. Returns what fork() returns. */
-static pid_t fork_child(int helper_fd, int exec_error_fd, struct sl_dial_child *ret)
+static pid_t fork_child_with_socket(int helper_fd, int exec_error_fd, struct sl_dial_child *ret)
 {
     SL_AUTO_FD ours = { .fd = -1 };
     SL_AUTO_FD theirs = { .fd = -1 };
@@ -54,7 +54,7 @@ static pid_t fork_child(int helper_fd, int exec_error_fd, struct sl_dial_child *
     const pid_t pid = fork();
     if (pid == 0) {
         if (prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0) != 0 || getppid() != parent ||
-            !keep_only_descriptors((const int[]){ helper_fd, theirs.fd, exec_error_fd }))
+            !renumber_fds_and_close_others((const int[]){ helper_fd, theirs.fd, exec_error_fd }))
             _exit(EXIT_FAILURE);
         ours.fd = theirs.fd = -1;
     } else if (pid > 0) {
@@ -75,7 +75,7 @@ int sl_dial_child_start_program(const struct sl_program_command *program, int he
      * even if the program were missing. */
     if (access(program->path, F_OK) != 0 || !sl_socket_pair(SOCK_SEQPACKET, &error_in, &error_out))
         return errno;
-    const pid_t pid = fork_child(helper_fd, error_out.fd, ret);
+    const pid_t pid = fork_child_with_socket(helper_fd, error_out.fd, ret);
     if (pid < 0)
         return errno;
     if (pid == 0) {
@@ -88,7 +88,7 @@ int sl_dial_child_start_program(const struct sl_program_command *program, int he
     }
     sl_fd_clear(&error_out);
     if (sl_socket_receive_packet(error_in.fd, &error, sizeof error, NULL, 0))
-        (void)sl_dial_child_stop(ret);
+        (void)sl_dial_child_kill_and_reap(ret);
     return error;
 }
 
@@ -97,7 +97,7 @@ int sl_dial_child_start_worker(sl_dial_task *task, const struct sl_dial_target *
 {
     const struct itimerval limit = { .it_value = { timeout_ms / 1000,
                                                    (suseconds_t)(timeout_ms % 1000) * 1000 } };
-    const pid_t pid = fork_child(-1, -1, ret);
+    const pid_t pid = fork_child_with_socket(-1, -1, ret);
 
     if (pid != 0)
         return pid < 0 ? errno : 0;
@@ -107,7 +107,7 @@ int sl_dial_child_start_worker(sl_dial_task *task, const struct sl_dial_target *
     _exit(EXIT_SUCCESS);
 }
 
-bool sl_dial_child_stop(struct sl_dial_child *child)
+bool sl_dial_child_kill_and_reap(struct sl_dial_child *child)
 {
     int status = 0;
 

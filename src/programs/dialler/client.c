@@ -55,14 +55,14 @@ int sl_dial_client_start(const struct sl_program_command *program,
 
 void sl_dial_client_free(struct sl_dial_client *client)
 {
-    (void)sl_dial_child_stop(&client->network);
-    (void)sl_dial_child_stop(&client->worker);
+    (void)sl_dial_child_kill_and_reap(&client->network);
+    (void)sl_dial_child_kill_and_reap(&client->worker);
     sl_fd_clear(&client->reports);
     free(client);
 }
 
 /* Sends the result of a request. The descriptor `fd` is attached only if `error` is 0. */
-static bool send_answer(int to, int error, int fd)
+static bool send_error_or_descriptor(int to, int error, int fd)
 {
     const struct sl_dial_answer answer = { error };
 
@@ -76,8 +76,8 @@ static void connect_in_worker(const struct sl_dial_target *target)
 
     int error = sl_dial_resolve(target->host, target->port, &addresses);
     if (error == 0)
-        error = sl_dial_connect(&addresses, &connection);
-    (void)send_answer(SL_DIALLER_SOCKET, error, connection);
+        error = sl_dial_connect_to_fastest_address(&addresses, &connection);
+    (void)send_error_or_descriptor(SL_DIALLER_SOCKET, error, connection);
 }
 
 static void relay_agent_in_worker(const struct sl_dial_target *target)
@@ -89,10 +89,10 @@ static void relay_agent_in_worker(const struct sl_dial_target *target)
     int error = sl_agent_connect(target->agent, &agent);
     if (error == 0 && !sl_socket_pair(SOCK_STREAM, &ours, &theirs))
         error = errno;
-    if (!send_answer(SL_DIALLER_SOCKET, error, theirs.fd) || error != 0)
+    if (!send_error_or_descriptor(SL_DIALLER_SOCKET, error, theirs.fd) || error != 0)
         return;
     sl_fd_clear(&theirs);
-    sl_agent_relay(ours.fd, agent.fd, target->user);
+    sl_agent_relay_allowed_requests(ours.fd, agent.fd, target->user);
 }
 
 static uint64_t now_ms(void)
@@ -106,10 +106,10 @@ static uint64_t now_ms(void)
 static bool stop_worker(struct sl_dial_client *client)
 {
     client->state = IDLE;
-    return sl_dial_child_stop(&client->worker);
+    return sl_dial_child_kill_and_reap(&client->worker);
 }
 
-static int start_connecting(struct sl_dial_client *client, unsigned ms)
+static int start_connect_worker(struct sl_dial_client *client, unsigned ms)
 {
     if (client->target.host[0] == '\0')
         return EPERM;
@@ -141,11 +141,11 @@ static int start_agent_relay(struct sl_dial_client *client)
 
 /* Sends the server's address to the main process. That process counts keepers at one address as a
  * single copy, so it must learn of every address. */
-static int report_connection(struct sl_dial_client *client, int connection)
+static int send_server_address(struct sl_dial_client *client, int connection)
 {
     struct sl_dial_report report;
 
-    if (!sl_dial_describe_connection(connection, &report))
+    if (!sl_dial_get_peer_address(connection, &report))
         return ECONNRESET;
     if (memcmp(&report, &client->last_report, sizeof report) != 0 &&
         !sl_socket_send_packet(client->reports.fd, &report, sizeof report, NULL, 0))
@@ -168,14 +168,14 @@ static bool forward_worker_answer(struct sl_dial_client *client)
         client->state = RELAYING;
     } else {
         (void)stop_worker(client);
-        answer.error = report_connection(client, stream.fd);
+        answer.error = send_server_address(client, stream.fd);
         if (answer.error == 0)
             client->login_end_ms = now_ms() + SL_DIAL_LOGIN_MS;
     }
-    return send_answer(client->network.socket.fd, answer.error, stream.fd);
+    return send_error_or_descriptor(client->network.socket.fd, answer.error, stream.fd);
 }
 
-static bool serve_request(struct sl_dial_client *client)
+static bool serve_connect_or_agent_request(struct sl_dial_client *client)
 {
     struct sl_dial_request request;
 
@@ -183,9 +183,10 @@ static bool serve_request(struct sl_dial_client *client)
         !sl_socket_receive_packet(client->network.socket.fd, &request, sizeof request, NULL, 0) ||
         (request.type != SL_DIAL_CONNECTION && request.type != SL_DIAL_AGENT))
         return false;
-    const int error = request.type == SL_DIAL_AGENT ? start_agent_relay(client)
-                                                    : start_connecting(client, request.timeout_ms);
-    return error == 0 || send_answer(client->network.socket.fd, error, -1);
+    const int error = request.type == SL_DIAL_AGENT
+                          ? start_agent_relay(client)
+                          : start_connect_worker(client, request.timeout_ms);
+    return error == 0 || send_error_or_descriptor(client->network.socket.fd, error, -1);
 }
 
 static struct pollfd pollfd_for_child(const struct sl_dial_child *child)
@@ -201,13 +202,13 @@ void sl_dial_client_prepare_poll(const struct sl_dial_client *client,
     events[WORKER] = pollfd_for_child(&client->worker);
 }
 
-bool sl_dial_client_serve(struct sl_dial_client *client,
-                          const struct pollfd events[SL_DIAL_CLIENT_EVENTS])
+bool sl_dial_client_dispatch_poll_events(struct sl_dial_client *client,
+                                         const struct pollfd events[SL_DIAL_CLIENT_EVENTS])
 {
     if (events[REPORTS].revents != 0)
         return false;
     if (events[NETWORK].revents != 0)
-        return serve_request(client);
+        return serve_connect_or_agent_request(client);
     if (events[WORKER].revents == 0)
         return true;
     if (client->state != RELAYING)

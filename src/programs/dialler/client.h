@@ -25,5 +25,5 @@ void sl_dial_client_free(struct sl_dial_client *client);
  * main process has finished with it, or the network process has ended or broken the protocol. */
 void sl_dial_client_prepare_poll(const struct sl_dial_client *client,
                                  struct pollfd events[SL_DIAL_CLIENT_EVENTS]);
-bool sl_dial_client_serve(struct sl_dial_client *client,
-                          const struct pollfd events[SL_DIAL_CLIENT_EVENTS]);
+bool sl_dial_client_dispatch_poll_events(struct sl_dial_client *client,
+                                         const struct pollfd events[SL_DIAL_CLIENT_EVENTS]);

@@ -21,14 +21,14 @@ struct race {
 
 /* Keeps the most useful error. One that only means that this machine has no IPv6 or no IPv4 never
  * replaces an earlier one. */
-static void record_failure(struct race *race, int error)
+static void keep_best_connect_error(struct race *race, int error)
 {
     if (race->error == 0 ||
         (error != EAFNOSUPPORT && error != EADDRNOTAVAIL && error != ENETUNREACH))
         race->error = error;
 }
 
-static bool start_attempt(struct race *race, const union sl_dial_address *address)
+static bool start_connect_attempt(struct race *race, const union sl_dial_address *address)
 {
     const int family = address->any.sa_family;
     const socklen_t size = family == AF_INET ? sizeof address->v4 : sizeof address->v6;
@@ -38,14 +38,14 @@ static bool start_attempt(struct race *race, const union sl_dial_address *addres
         race->attempts[race->running++] = (struct pollfd){ .fd = fd, .events = POLLOUT };
         return true;
     }
-    record_failure(race, errno);
+    keep_best_connect_error(race, errno);
     if (fd >= 0)
         (void)close(fd);
     return false;
 }
 
 /* Removes one attempt that has ended. Returns its socket if it is connected, otherwise -1. */
-static int finish_attempt(struct race *race)
+static int remove_ended_attempt(struct race *race)
 {
     for (size_t i = 0; i < race->running; i++) {
         const struct pollfd attempt = race->attempts[i];
@@ -57,27 +57,27 @@ static int finish_attempt(struct race *race)
             error = errno;
         if (error == 0)
             return attempt.fd;
-        record_failure(race, error);
+        keep_best_connect_error(race, error);
         (void)close(attempt.fd);
         break;
     }
     return -1;
 }
 
-int sl_dial_connect(const struct sl_dial_addresses *addresses, int *ret)
+int sl_dial_connect_to_fastest_address(const struct sl_dial_addresses *addresses, int *ret)
 {
     struct race race = { 0 };
     int winner = -1;
 
     for (size_t next = 0; winner < 0 && (next < addresses->count || race.running > 0);) {
-        if (next < addresses->count && !start_attempt(&race, &addresses->at[next++]))
+        if (next < addresses->count && !start_connect_attempt(&race, &addresses->at[next++]))
             continue;
         const int ms = next < addresses->count ? HEAD_START_MS : -1;
         if (TEMP_FAILURE_RETRY(poll(race.attempts, race.running, ms)) < 0) {
-            record_failure(&race, errno);
+            keep_best_connect_error(&race, errno);
             break;
         }
-        winner = finish_attempt(&race);
+        winner = remove_ended_attempt(&race);
     }
     while (race.running > 0)
         (void)close(race.attempts[--race.running].fd);
@@ -101,7 +101,7 @@ static bool format_address(const union sl_dial_address *address, char ret[INET6_
     return inet_ntop(AF_INET6, v6, ret, INET6_ADDRSTRLEN) != NULL;
 }
 
-bool sl_dial_describe_connection(int connection, struct sl_dial_report *ret)
+bool sl_dial_get_peer_address(int connection, struct sl_dial_report *ret)
 {
     union sl_dial_address remote = { 0 }, local = { 0 };
     struct sl_dial_report report = { 0 };

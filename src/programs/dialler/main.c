@@ -25,7 +25,7 @@ struct dialler {
 };
 
 /* Returns how many clients the limit on descriptors allows. poll() obeys that limit too. */
-static size_t raise_descriptor_limit(void)
+static size_t raise_fd_limit_and_get_max_clients(void)
 {
     const rlim_t spare = 16;
     struct rlimit limit;
@@ -38,7 +38,7 @@ static size_t raise_descriptor_limit(void)
     return clients < CLIENTS_MAX ? clients : CLIENTS_MAX;
 }
 
-static void add_client(struct dialler *d, size_t capacity)
+static void receive_target_and_start_client(struct dialler *d, size_t capacity)
 {
     struct sl_dial_target target;
     int fds[2];
@@ -73,13 +73,14 @@ static bool run_event_loop(struct dialler *d, size_t capacity)
         if ((d->events[0].revents & ~POLLIN) != 0)
             return true;
         for (size_t i = d->count; i-- > 0;) {
-            if (!sl_dial_client_serve(d->clients[i], &d->events[1 + i * SL_DIAL_CLIENT_EVENTS])) {
+            if (!sl_dial_client_dispatch_poll_events(d->clients[i],
+                                                     &d->events[1 + i * SL_DIAL_CLIENT_EVENTS])) {
                 sl_dial_client_free(d->clients[i]);
                 d->clients[i] = d->clients[--d->count];
             }
         }
         if (d->events[0].revents != 0)
-            add_client(d, capacity);
+            receive_target_and_start_client(d, capacity);
     }
 }
 
@@ -95,7 +96,7 @@ int main(void)
     const struct sl_hello hello = sl_hello_create(confined);
     if (!sl_socket_send_packet(SL_HELPER_SOCKET, &hello, sizeof hello, NULL, 0) || !confined)
         return EXIT_FAILURE;
-    const bool finished = run_event_loop(&d, raise_descriptor_limit());
+    const bool finished = run_event_loop(&d, raise_fd_limit_and_get_max_clients());
     while (d.count > 0)
         sl_dial_client_free(d.clients[--d.count]);
     return finished ? EXIT_SUCCESS : EXIT_FAILURE;

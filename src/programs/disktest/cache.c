@@ -30,8 +30,9 @@ static enum sl_disktest_result check_unaligned_read_fails(const struct sl_diskte
     return errno == EINVAL ? SL_DISK_PASSED : SL_DISK_UNKNOWN;
 }
 
-static sl_rc measure_read_pass(const struct sl_disktest_work *work, int fd, enum pass pass,
-                               struct measurement *m, struct sl_err *err)
+static sl_rc read_file_counting_device_bytes(const struct sl_disktest_work *work, int fd,
+                                             enum pass pass, struct measurement *m,
+                                             struct sl_err *err)
 {
     const struct sl_disktest_probes *probes = work->test->probes;
     const uint64_t bytes = work->facts->probe_bytes;
@@ -55,7 +56,7 @@ static sl_rc measure_read_pass(const struct sl_disktest_work *work, int fd, enum
 
 /* The device's counter of bytes read includes other programs' reads. It is evidence only if it
  * hardly changes during the buffered read, and rises by about the size of each unbuffered read. */
-static void evaluate_read_counters(struct sl_disktest_facts *f)
+static void set_cache_results_from_counters(struct sl_disktest_facts *f)
 {
     const uint64_t bytes = f->probe_bytes, noise = bytes / 4;
     const uint64_t first = f->unbuffered_bytes[0], second = f->unbuffered_bytes[1];
@@ -85,7 +86,7 @@ sl_rc sl_disktest_check_cache_bypass(struct sl_disktest_work *work, int fd, uint
     f->probe_bytes = bytes - bytes % SL_DISK_CHUNK;
     f->results[SL_DISK_UNALIGNED] = check_unaligned_read_fails(work, fd);
     for (enum pass pass = FILL_CACHE; pass < PASS_COUNT; pass++)
-        SL_TRY(measure_read_pass(work, fd, pass, &m, err));
+        SL_TRY(read_file_counting_device_bytes(work, fd, pass, &m, err));
     f->buffered_bytes = m.device_bytes[BUFFERED];
     f->unbuffered_bytes[0] = m.device_bytes[UNBUFFERED];
     f->unbuffered_bytes[1] = m.device_bytes[UNBUFFERED_AGAIN];
@@ -93,6 +94,6 @@ sl_rc sl_disktest_check_cache_bypass(struct sl_disktest_work *work, int fd, uint
     if (m.error != 0)
         f->results[SL_DISK_UNBUFFERED] = SL_DISK_FAILED;
     else if (!m.counter_failed)
-        evaluate_read_counters(f);
+        set_cache_results_from_counters(f);
     return SL_OK;
 }

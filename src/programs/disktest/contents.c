@@ -31,7 +31,7 @@ struct root_search {
     struct sl_disktest_contents *contents;
 };
 
-static sl_rc match_disk_root(void *ctx, const char *root, struct sl_err *err)
+static sl_rc record_root_if_same_device(void *ctx, const char *root, struct sl_err *err)
 {
     struct root_search *s = ctx;
     const struct sl_os *os = s->os;
@@ -48,8 +48,8 @@ static sl_rc match_disk_root(void *ctx, const char *root, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc scan_file_names(struct sl *sl, struct sl_disktest_contents *contents,
-                             struct sl_err *err)
+static sl_rc detect_footage_and_largest_file(struct sl *sl, struct sl_disktest_contents *contents,
+                                             struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(card_walk) *walk = NULL;
@@ -64,7 +64,7 @@ static sl_rc scan_file_names(struct sl *sl, struct sl_disktest_contents *content
     sl_card_walk_skip_denied(walk);
     SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     for (unsigned seen = 0; more && seen < ITEMS_MAX; seen++) {
-        sl_camera_scan_item(camera, &item);
+        sl_camera_scan_classify_path(camera, &item);
         has_files |= item.type != SL_CARD_FOLDER && !item.is_os_file;
         if (item.stamp.size > contents->largest_bytes) {
             contents->largest_bytes = item.stamp.size;
@@ -94,8 +94,8 @@ sl_rc sl_disktest_scan_contents(struct sl *sl, const char *folder, int fd,
     if (sl->os->fstat(sl->os->self, fd, &search.folder) != 0)
         return sl_fail_errno(err, _("cannot open '%s'"), sl_printable(folder).text);
     (void)snprintf(ret->root, sizeof ret->root, "%s", folder);
-    SL_TRY(sl_plugged_folders(sl, match_disk_root, &search, err));
-    SL_TRY(scan_file_names(sl, ret, err));
-    ret->has_footage |= sl_card_may_contain_folder(sl->os, fd);
+    SL_TRY(sl_plugged_folders(sl, record_root_if_same_device, &search, err));
+    SL_TRY(detect_footage_and_largest_file(sl, ret, err));
+    ret->has_footage |= sl_card_folder_might_be_on_card(sl->os, fd);
     return SL_OK;
 }

@@ -14,14 +14,14 @@
 /* The small test files and the pull test (pull.c) need this much extra free space. */
 #define MARGIN_BYTES (16u << 20)
 
-static uint64_t test_file_size(const struct sl_disktest *test)
+static uint64_t get_test_file_size(const struct sl_disktest *test)
 {
     return (test->bytes + SL_DISK_CHUNK - 1) / SL_DISK_CHUNK * SL_DISK_CHUNK;
 }
 
 /* A driver can give its file system any name, which might identify the user. So only these known
  * names appear in the report. */
-static const char *sanitise_file_system_name(const char *type)
+static const char *known_file_system_or_unknown(const char *type)
 {
     static const char *const known[] = { "exfat", "vfat",  "fat",  "fat32",  "ntfs",
                                          "refs",  "udf",   "ext2", "ext3",   "ext4",
@@ -45,11 +45,12 @@ static bool is_virtual_device(const char *device)
 }
 
 /* Opens the disk and records its file system, partitions and contents. Nothing is written. */
-static sl_rc inspect_disk(struct sl_disktest_work *work, char devices[SL_OS_DISK_TEXT],
-                          struct sl_disktest_contents *contents, struct sl_err *err)
+static sl_rc open_disk_and_collect_facts(struct sl_disktest_work *work,
+                                         char devices[SL_OS_DISK_TEXT],
+                                         struct sl_disktest_contents *contents, struct sl_err *err)
 {
     const struct sl_os *os = work->os;
-    const uint64_t needed = test_file_size(work->test) + MARGIN_BYTES;
+    const uint64_t needed = get_test_file_size(work->test) + MARGIN_BYTES;
     struct sl_disktest_facts *f = work->facts;
     struct sl_os_volume volumes[SL_OS_VOLUMES_MAX];
     struct sl_os_space space = { 0 };
@@ -66,7 +67,7 @@ static sl_rc inspect_disk(struct sl_disktest_work *work, char devices[SL_OS_DISK
     const ssize_t partitions = os->volumes(os->self, fd, volumes, SL_OS_VOLUMES_MAX);
     work->test->probes->file_system(os, fd, type);
 
-    f->file_system = sanitise_file_system_name(type);
+    f->file_system = known_file_system_or_unknown(type);
     f->results[SL_DISK_IDENTITY] = devices[0] != '\0' ? SL_DISK_PASSED : SL_DISK_UNKNOWN;
     f->results[SL_DISK_PARTITIONS] = partitions >= 0 ? SL_DISK_PASSED : SL_DISK_UNKNOWN;
     f->partitions = partitions > 0 ? (unsigned)partitions : 0;
@@ -89,12 +90,13 @@ static sl_rc inspect_disk(struct sl_disktest_work *work, char devices[SL_OS_DISK
     return SL_OK;
 }
 
-static sl_rc test_disk_read_only(struct sl_disktest_work *work,
-                                 const struct sl_disktest_contents *contents, struct sl_err *err)
+static sl_rc test_cache_bypass_on_largest_file(struct sl_disktest_work *work,
+                                               const struct sl_disktest_contents *contents,
+                                               struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FD file = { work->os, -1 };
-    const uint64_t wanted = test_file_size(work->test), size = contents->largest_bytes;
+    const uint64_t wanted = get_test_file_size(work->test), size = contents->largest_bytes;
 
     SL_TRY(sl_card_open(work->os, contents->root, &card, err));
     if (size > 0)
@@ -104,8 +106,8 @@ static sl_rc test_disk_read_only(struct sl_disktest_work *work,
 
 /* The disk is inspected again after the question, because the user may swap the USB stick or copy
  * files to it before answering. */
-static sl_rc offer_pull_test(struct sl_disktest_work *work, char devices[SL_OS_DISK_TEXT],
-                             struct sl_err *err)
+static sl_rc offer_and_run_unplug_test(struct sl_disktest_work *work, char devices[SL_OS_DISK_TEXT],
+                                       struct sl_err *err)
 {
     struct sl_disktest_contents contents;
     bool agreed = false;
@@ -115,11 +117,11 @@ static sl_rc offer_pull_test(struct sl_disktest_work *work, char devices[SL_OS_D
     if (!agreed)
         return SL_OK;
     work->facts->results[SL_DISK_PULL] = SL_DISK_UNKNOWN;
-    SL_TRY(inspect_disk(work, devices, &contents, err));
+    SL_TRY(open_disk_and_collect_facts(work, devices, &contents, err));
     if (!work->facts->spare || !sl_disktest_create_work_dir(work))
         return SL_OK;
     const sl_rc rc = work->os->fsync(work->os->self, work->parent.fd) == 0
-                         ? sl_disktest_run_pull_test(work, err)
+                         ? sl_disktest_test_unplug_during_write(work, err)
                          : SL_OK;
     sl_disktest_remove_work_dir(work);
     return rc;
@@ -129,16 +131,17 @@ static sl_rc test_disk_by_writing(struct sl_disktest_work *work, struct sl_err *
 {
     SL_AUTO_FD file = { work->os, -1 };
 
-    SL_TRY(sl_disktest_check_file_calls(work, test_file_size(work->test), err));
+    SL_TRY(sl_disktest_test_file_operations(work, get_test_file_size(work->test), err));
     if (work->facts->results[SL_DISK_READ_BACK] == SL_DISK_PASSED)
         file.fd = work->os->open(work->os->self, work->dir.fd, SL_DISK_TEST_FILE, O_RDONLY, 0, 0);
-    return sl_disktest_check_cache_bypass(work, file.fd, test_file_size(work->test), err);
+    return sl_disktest_check_cache_bypass(work, file.fd, get_test_file_size(work->test), err);
 }
 
 /* `buffers` has space for two chunks of SL_DISK_CHUNK bytes. If it is NULL, the disk is only
  * inspected. */
-static sl_rc test_disk(struct sl *sl, const struct sl_disktest *test, struct sl_disktest_disk *disk,
-                       uint8_t *buffers, struct sl_err *err)
+static sl_rc inspect_and_test_disk(struct sl *sl, const struct sl_disktest *test,
+                                   struct sl_disktest_disk *disk, uint8_t *buffers,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(disktest_work) work = { .sl = sl,
                                           .os = sl->os,
@@ -149,13 +152,13 @@ static sl_rc test_disk(struct sl *sl, const struct sl_disktest *test, struct sl_
                                           .dir = { sl->os, -1 } };
     struct sl_disktest_contents contents = { 0 };
 
-    SL_TRY(inspect_disk(&work, disk->devices, &contents, err));
+    SL_TRY(open_disk_and_collect_facts(&work, disk->devices, &contents, err));
     if (buffers == NULL)
         return SL_OK;
     work.pattern = buffers;
     work.buffer = buffers + SL_DISK_CHUNK;
     if (disk->facts.read_only)
-        return test_disk_read_only(&work, &contents, err);
+        return test_cache_bypass_on_largest_file(&work, &contents, err);
     if (!sl_disktest_record_result(&work, SL_DISK_CREATE, sl_disktest_create_work_dir(&work)))
         return SL_OK;
     const sl_rc rc = test_disk_by_writing(&work, err);
@@ -164,7 +167,7 @@ static sl_rc test_disk(struct sl *sl, const struct sl_disktest *test, struct sl_
     if (!disk->facts.spare || test->may_pull == NULL ||
         disk->facts.results[SL_DISK_REMOVE] != SL_DISK_PASSED)
         return SL_OK;
-    return offer_pull_test(&work, disk->devices, err);
+    return offer_and_run_unplug_test(&work, disk->devices, err);
 }
 
 /* Each argument is a list of device names, such as "sda+sdb". */
@@ -181,7 +184,7 @@ static bool have_common_device(const char *first, const char *second)
     return false;
 }
 
-static void number_physical_disks(const struct sl_disktest *test)
+static void assign_physical_disk_numbers(const struct sl_disktest *test)
 {
     unsigned count = 0;
 
@@ -197,19 +200,20 @@ static void number_physical_disks(const struct sl_disktest *test)
 sl_rc sl_disktest_run(struct sl *sl, const struct sl_disktest *test, struct sl_err *err)
 {
     for (size_t i = 0; i < test->count; i++)
-        SL_TRY(test_disk(sl, test, &test->disks[i], NULL, err));
-    number_physical_disks(test);
+        SL_TRY(inspect_and_test_disk(sl, test, &test->disks[i], NULL, err));
+    assign_physical_disk_numbers(test);
     if (test->dry_run)
         return SL_OK;
     uint8_t *buffers = sl_aligned_alloc_small_pages((size_t)2 * SL_DISK_CHUNK);
     sl_rc rc = sl_check_alloc(buffers, err);
     for (size_t i = 0; rc == SL_OK && i < test->count; i++)
-        rc = test_disk(sl, test, &test->disks[i], buffers, err);
+        rc = inspect_and_test_disk(sl, test, &test->disks[i], buffers, err);
     free(buffers);
     return rc;
 }
 
-static bool has_result(const struct sl_disktest *test, enum sl_disktest_result result)
+static bool any_disk_check_has_result(const struct sl_disktest *test,
+                                      enum sl_disktest_result result)
 {
     for (size_t i = 0; i < test->count; i++)
         for (unsigned check = 0; check < SL_DISK_CHECK_COUNT; check++)
@@ -220,12 +224,12 @@ static bool has_result(const struct sl_disktest *test, enum sl_disktest_result r
 
 sl_rc sl_disktest_outcome(const struct sl_disktest *test, struct sl_err *err)
 {
-    if (has_result(test, SL_DISK_FAILED))
+    if (any_disk_check_has_result(test, SL_DISK_FAILED))
         return SL_FAIL_AS(
             "disk-failed", err, SL_E_SYSTEM,
             _("the disk test did not pass: a check failed\n"
               "  close other programs and test again, or try another disk or reader"));
-    if (has_result(test, SL_DISK_UNKNOWN))
+    if (any_disk_check_has_result(test, SL_DISK_UNKNOWN))
         return SL_FAIL_AS("disk-unknown", err, SL_E_SYSTEM,
                           _("the disk test did not pass: the result of a check is unknown\n"
                             "  this does not mean that the disk is faulty"));

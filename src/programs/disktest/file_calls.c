@@ -99,8 +99,8 @@ static sl_rc read_back_test_file(struct sl_disktest_work *work, uint64_t bytes, 
     return SL_OK;
 }
 
-sl_rc sl_disktest_check_file_calls(struct sl_disktest_work *work, uint64_t bytes,
-                                   struct sl_err *err)
+sl_rc sl_disktest_test_file_operations(struct sl_disktest_work *work, uint64_t bytes,
+                                       struct sl_err *err)
 {
     errno = 0;
     (void)sl_disktest_record_result(work, SL_DISK_CREATE,

@@ -62,10 +62,10 @@ sl_rc sl_disktest_report_progress(const struct sl_disktest_work *work, const cha
 /* ---- the checks: file_calls.c, cache.c, pull.c ---- */
 
 /* Leaves SL_DISK_TEST_FILE in the work folder if SL_DISK_READ_BACK passes. */
-sl_rc sl_disktest_check_file_calls(struct sl_disktest_work *work, uint64_t bytes,
-                                   struct sl_err *err);
+sl_rc sl_disktest_test_file_operations(struct sl_disktest_work *work, uint64_t bytes,
+                                       struct sl_err *err);
 /* Tests whether unbuffered reads reach the disk. It reads the first `bytes` of an open file, and
  * writes nothing. `fd` is -1 if there is no file to read. */
 sl_rc sl_disktest_check_cache_bypass(struct sl_disktest_work *work, int fd, uint64_t bytes,
                                      struct sl_err *err);
-sl_rc sl_disktest_run_pull_test(struct sl_disktest_work *work, struct sl_err *err);
+sl_rc sl_disktest_test_unplug_during_write(struct sl_disktest_work *work, struct sl_err *err);

@@ -39,7 +39,7 @@ static uint64_t now_ms(const struct sl_os *os)
 
 /* Uses the same steps as a keeper that stores a shard: write, flush, rename, and flush the
  * folder. */
-static bool store_numbered_file(struct sl_disktest_work *work, unsigned number)
+static bool write_numbered_file_durably(struct sl_disktest_work *work, unsigned number)
 {
     const struct sl_os *os = work->os;
     SL_AUTO_FD file = { os, sl_disktest_create_file(work, "next") };
@@ -54,7 +54,7 @@ static bool store_numbered_file(struct sl_disktest_work *work, unsigned number)
            os->fsync(os->self, work->dir.fd) == 0;
 }
 
-static bool is_file_intact(struct sl_disktest_work *work, unsigned number)
+static bool numbered_file_matches_pattern(struct sl_disktest_work *work, unsigned number)
 {
     const struct sl_os *os = work->os;
     SL_AUTO_FD file = { os, os->open(os->self, work->dir.fd, numbered_file_name(number).text,
@@ -78,7 +78,7 @@ static sl_rc write_files_until_unplugged(struct sl_disktest_work *work, bool *in
     const uint64_t files = files_that_fit < FILES_MAX ? files_that_fit : FILES_MAX;
     for (unsigned number = 1; number <= files && now_ms(os) - start < UNPLUG_TIMEOUT_MS; number++) {
         SL_TRY(sl_check_cancelled(work->sl, err));
-        if (!store_numbered_file(work, number)) {
+        if (!write_numbered_file_durably(work, number)) {
             *interrupted = number > FILES_BEFORE_PROMPT && errno != ENOSPC;
             break;
         }
@@ -107,8 +107,8 @@ static sl_rc try_open_work_dir(void *ctx, const char *root, struct sl_err *err)
 /* Waits until some disk has the work folder or, if `present` is false, until no disk has it. On
  * return the folder is open if it exists. It is closed during the wait, so that the system can
  * unmount the stick. */
-static sl_rc wait_for_stick(struct sl_disktest_work *work, bool present, unsigned timeout_ms,
-                            struct sl_err *err)
+static sl_rc wait_for_stick_plugged_or_pulled(struct sl_disktest_work *work, bool present,
+                                              unsigned timeout_ms, struct sl_err *err)
 {
     const uint64_t start = now_ms(work->os);
 
@@ -121,7 +121,7 @@ static sl_rc wait_for_stick(struct sl_disktest_work *work, bool present, unsigne
     return SL_OK;
 }
 
-sl_rc sl_disktest_run_pull_test(struct sl_disktest_work *work, struct sl_err *err)
+sl_rc sl_disktest_test_unplug_during_write(struct sl_disktest_work *work, struct sl_err *err)
 {
     struct sl_disktest_facts *f = work->facts;
     bool interrupted = false;
@@ -130,14 +130,14 @@ sl_rc sl_disktest_run_pull_test(struct sl_disktest_work *work, struct sl_err *er
     SL_TRY(write_files_until_unplugged(work, &interrupted, err));
     /* Wait until the stick is unmounted. Before that, its files could be read from the cache. */
     if (interrupted)
-        SL_TRY(wait_for_stick(work, false, UNPLUG_TIMEOUT_MS, err));
+        SL_TRY(wait_for_stick_plugged_or_pulled(work, false, UNPLUG_TIMEOUT_MS, err));
     if (work->dir.fd >= 0) {
         sl_log(work->sl, SL_SAY_WARNING,
                _("the USB stick was not seen to be pulled out: leave it plugged in now"));
         return SL_OK;
     }
     work->test->instruct(work->test->ctx, SL_DISK_PLUG_IN);
-    SL_TRY(wait_for_stick(work, true, REPLUG_TIMEOUT_MS, err));
+    SL_TRY(wait_for_stick_plugged_or_pulled(work, true, REPLUG_TIMEOUT_MS, err));
     if (work->dir.fd < 0) {
         sl_log(work->sl, SL_SAY_WARNING,
                _("the USB stick was not found again: if it is plugged in and open, it has lost "
@@ -145,7 +145,7 @@ sl_rc sl_disktest_run_pull_test(struct sl_disktest_work *work, struct sl_err *er
         return SL_OK;
     }
     for (unsigned number = 1; number <= f->flushed_files; number++) {
-        f->lost_files += is_file_intact(work, number) ? 0 : 1;
+        f->lost_files += numbered_file_matches_pattern(work, number) ? 0 : 1;
         SL_TRY(sl_disktest_report_progress(work, "verify", (uint64_t)number * FILE_BYTES,
                                            (uint64_t)f->flushed_files * FILE_BYTES, err));
     }

@@ -43,7 +43,8 @@ sl_rc sl_disktest_choose_report_path(struct sl *sl, const char *folder, char ret
      * built-in disk do not make it a camera card. */
     const bool listed = sl_disktest_scan_contents(sl, folder, dir.fd, &contents, NULL) == SL_OK;
     SL_TRY(sl_check_cancelled(sl, err));
-    if (contents.plugged ? !listed || contents.has_footage : sl_card_may_contain_folder(os, dir.fd))
+    if (contents.plugged ? !listed || contents.has_footage
+                         : sl_card_folder_might_be_on_card(os, dir.fd))
         return sl_fail(err, SL_E_USAGE,
                        _("the report cannot be saved in '%s': it may be on a camera card\n"
                          "  choose another folder with --dir"),
@@ -73,8 +74,8 @@ static const char *yes_no(bool value)
     return value ? "yes" : "no";
 }
 
-static bool write_disk_section(const struct sl_fd *file, unsigned number,
-                               const struct sl_disktest_facts *f)
+static bool write_disk_facts_to_report(const struct sl_fd *file, unsigned number,
+                                       const struct sl_disktest_facts *f)
 {
     bool written =
         write_formatted(file,
@@ -115,7 +116,7 @@ sl_rc sl_disktest_write_report(struct sl *sl, const struct sl_disktest *test, co
     bool written = file.fd >= 0 && write_formatted(&file, "Safelight %s disk test\nSystem: %s\n",
                                                    SL_VERSION_TEXT, version);
     for (unsigned i = 0; written && i < test->count; i++)
-        written = write_disk_section(&file, i + 1, &test->disks[i].facts);
+        written = write_disk_facts_to_report(&file, i + 1, &test->disks[i].facts);
     if (written && os->fsync(os->self, file.fd) == 0)
         return SL_OK;
     const sl_rc rc = sl_fail_errno(err, _("cannot write '%s'"), sl_printable(path).text);

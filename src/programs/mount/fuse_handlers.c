@@ -52,7 +52,7 @@ static struct fuse_entry_param make_entry_param(fuse_req_t req, const struct sl_
                                       .entry_timeout = CACHE_TIMEOUT_S };
 }
 
-static void on_lookup(fuse_req_t req, fuse_ino_t folder, const char *name)
+static void reply_to_lookup(fuse_req_t req, fuse_ino_t folder, const char *name)
 {
     struct sl_look_thing info = { 0 };
     sl_rc rc = sl_look_find(fuse_req_userdata(req), folder, name, &info, NULL);
@@ -65,7 +65,7 @@ static void on_lookup(fuse_req_t req, fuse_ino_t folder, const char *name)
     (void)fuse_reply_entry(req, &e);
 }
 
-static void on_getattr(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
+static void reply_to_getattr(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
 {
     struct sl_look_thing info = { 0 };
     sl_rc rc = sl_look_at(fuse_req_userdata(req), id, &info, NULL);
@@ -106,7 +106,7 @@ static bool append_dir_entry(struct readdir_reply *reply, const char *name,
     return true;
 }
 
-static bool on_folder_child(void *ctx, uint64_t number, const struct sl_look_thing *info)
+static bool add_child_to_listing(void *ctx, uint64_t number, const struct sl_look_thing *info)
 {
     return append_dir_entry(ctx, info->name, info, number + 3);
 }
@@ -129,7 +129,7 @@ static void reply_with_listing(fuse_req_t req, fuse_ino_t folder, size_t size, o
         (void)append_dir_entry(&reply, "..", &dot, 2);
     if (rc == SL_OK)
         rc = sl_look_names(fuse_req_userdata(req), folder, off > 2 ? (uint64_t)off - 2 : 0,
-                           on_folder_child, &reply, NULL);
+                           add_child_to_listing, &reply, NULL);
     if (rc == SL_OK)
         (void)fuse_reply_buf(req, reply.at, reply.used);
     else
@@ -137,21 +137,21 @@ static void reply_with_listing(fuse_req_t req, fuse_ino_t folder, size_t size, o
     free(reply.at);
 }
 
-static void on_readdir(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off,
-                       struct fuse_file_info *fi)
+static void reply_to_readdir(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off,
+                             struct fuse_file_info *fi)
 {
     (void)fi;
     reply_with_listing(req, folder, size, off, false);
 }
 
-static void on_readdirplus(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off,
-                           struct fuse_file_info *fi)
+static void reply_to_readdirplus(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off,
+                                 struct fuse_file_info *fi)
 {
     (void)fi;
     reply_with_listing(req, folder, size, off, true);
 }
 
-static void on_opendir(fuse_req_t req, fuse_ino_t folder, struct fuse_file_info *fi)
+static void open_folder_with_caching(fuse_req_t req, fuse_ino_t folder, struct fuse_file_info *fi)
 {
     (void)folder;
     fi->cache_readdir = 1;
@@ -166,7 +166,7 @@ static struct sl_look_pace *read_ahead_state_of(const struct fuse_file_info *fi)
     return (struct sl_look_pace *)(uintptr_t)fi->fh; /* NOLINT: libfuse keeps it as a number */
 }
 
-static void on_open(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
+static void open_file_read_only(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
 {
     struct sl_look_pace *read_ahead = NULL;
 
@@ -209,8 +209,8 @@ static void wipe_and_release_buffer(char *buffer, size_t size)
     free(buffer);
 }
 
-static void on_read(fuse_req_t req, fuse_ino_t id, size_t size, off_t off,
-                    struct fuse_file_info *fi)
+static void reply_with_file_data(fuse_req_t req, fuse_ino_t id, size_t size, off_t off,
+                                 struct fuse_file_info *fi)
 {
     char *to = acquire_read_buffer(size);
     size_t got = 0;
@@ -225,14 +225,14 @@ static void on_read(fuse_req_t req, fuse_ino_t id, size_t size, off_t off,
     wipe_and_release_buffer(to, size);
 }
 
-static void on_release(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
+static void free_read_ahead_on_close(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
 {
     (void)id;
     free(read_ahead_state_of(fi));
     (void)fuse_reply_err(req, 0);
 }
 
-static void on_statfs(fuse_req_t req, fuse_ino_t id)
+static void reply_with_fixed_statfs(fuse_req_t req, fuse_ino_t id)
 {
     const struct statvfs none = { .f_bsize = 65536, .f_frsize = 65536, .f_namemax = SL_NAME_MAX };
 
@@ -241,13 +241,13 @@ static void on_statfs(fuse_req_t req, fuse_ino_t id)
 }
 
 const struct fuse_lowlevel_ops sl_mount_fuse_ops = {
-    .lookup = on_lookup,
-    .getattr = on_getattr,
-    .opendir = on_opendir,
-    .readdir = on_readdir,
-    .readdirplus = on_readdirplus,
-    .open = on_open,
-    .read = on_read,
-    .release = on_release,
-    .statfs = on_statfs,
+    .lookup = reply_to_lookup,
+    .getattr = reply_to_getattr,
+    .opendir = open_folder_with_caching,
+    .readdir = reply_to_readdir,
+    .readdirplus = reply_to_readdirplus,
+    .open = open_file_read_only,
+    .read = reply_with_file_data,
+    .release = free_read_ahead_on_close,
+    .statfs = reply_with_fixed_statfs,
 };

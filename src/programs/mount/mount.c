@@ -51,7 +51,7 @@ static void discard_fuse_log_message(enum fuse_log_level level, const char *form
 
 /* Checks only that /dev/fuse exists. A user who may not open it can still mount, because
  * fusermount3 opens it for them. */
-static sl_rc check_fuse_device(const struct sl_os *os, struct sl_err *err)
+static sl_rc check_fuse_device_exists(const struct sl_os *os, struct sl_err *err)
 {
     struct stat st;
 
@@ -140,7 +140,7 @@ static bool count_locker_and_rolls(void *ctx, uint64_t number, const struct sl_l
     return sl_look_names(c->m->reader, info->id, 0, increment_count, &c->rolls, NULL) == SL_OK;
 }
 
-static sl_rc serve_until_stopped(struct mount_state *m, struct sl_err *err)
+static sl_rc serve_fuse_then_unmount(struct mount_state *m, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(m->sl);
     struct sl_threads *loop_thread = NULL, *wake_thread = NULL;
@@ -166,12 +166,12 @@ sl_rc sl_mount_serve(struct sl *sl, const struct sl_mount *job, struct sl_err *e
     struct mount_state m = { .sl = sl, .job = job };
     const struct sl_os *os = sl_context_os(sl);
 
-    SL_TRY(sl_mount_prepare_mount_point(os, job->dir, err));
-    SL_TRY(check_fuse_device(os, err));
+    SL_TRY(sl_mount_clear_stale_and_check_dir(os, job->dir, err));
+    SL_TRY(check_fuse_device_exists(os, err));
     SL_TRY(sl_look_open(sl, &job->look, &m.reader, err));
     sl_rc rc = mount_fuse_session(&m, err);
     if (rc == SL_OK) {
-        rc = serve_until_stopped(&m, err);
+        rc = serve_fuse_then_unmount(&m, err);
         /* This does nothing if the file system is already unmounted. */
         fuse_session_unmount(m.session);
         fuse_session_destroy(m.session);

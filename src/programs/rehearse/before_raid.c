@@ -29,7 +29,7 @@ void sl_rehearse_start_progress(struct sl_rehearsal *r, const char *task, uint64
         (struct sl_progress){ .task = task, .all_bytes = bytes, .all_files = files, .name = NULL };
 }
 
-sl_rc sl_rehearse_on_progress(void *ctx, uint64_t bytes, const char *path, struct sl_err *err)
+sl_rc sl_rehearse_report_bytes_read(void *ctx, uint64_t bytes, const char *path, struct sl_err *err)
 {
     struct sl_rehearsal *r = ctx;
 
@@ -42,13 +42,13 @@ sl_rc sl_rehearse_on_progress(void *ctx, uint64_t bytes, const char *path, struc
 
 /* ---- preparing the card ---- */
 
-static sl_rc on_sample_progress(void *ctx, uint64_t done, uint64_t total, const char *name,
-                                struct sl_err *err)
+static sl_rc show_sample_card_progress(void *ctx, uint64_t done, uint64_t total, const char *name,
+                                       struct sl_err *err)
 {
     struct sl_rehearsal *r = ctx;
 
     sl_rehearse_start_progress(r, "card", total, 0);
-    return sl_rehearse_on_progress(r, done, name, err);
+    return sl_rehearse_report_bytes_read(r, done, name, err);
 }
 
 static sl_rc make_sample_card(struct sl_rehearsal *r, int dir, struct sl_err *err)
@@ -67,7 +67,7 @@ static sl_rc make_sample_card(struct sl_rehearsal *r, int dir, struct sl_err *er
             : _("making a sample camera card with ffmpeg: several short clips, and one clip of %s"),
         sl_rehearse_format_size((uint64_t)clip_mb << 20, size_text));
     const struct sl_work_path card = sl_rehearse_work_path(r, SL_WORK_CARD);
-    return sl_sample_create_card(r->os, dir, card.path, clip_mb, on_sample_progress, r, err);
+    return sl_sample_create_card(r->os, dir, card.path, clip_mb, show_sample_card_progress, r, err);
 }
 
 static sl_rc copy_user_card(struct sl_rehearsal *r, int dir, struct sl_err *err)
@@ -85,7 +85,7 @@ static sl_rc copy_user_card(struct sl_rehearsal *r, int dir, struct sl_err *err)
         _("copying your card '%s': the rehearsal uses only the copy, and never changes your card"),
         sl_printable(r->job->card).text);
     sl_rehearse_start_progress(r, "card", totals.bytes, totals.files);
-    SL_TRY(sl_card_copy(r->os, card, dir, sl_rehearse_on_progress, r, &copied, err));
+    SL_TRY(sl_card_copy(r->os, card, dir, sl_rehearse_report_bytes_read, r, &copied, err));
     if (sl_card_atime_remark(card) != NULL)
         sl_log(r->sl, SL_SAY_WARNING, "%s", sl_card_atime_remark(card));
     if (copied.left_out > 0)
@@ -97,12 +97,12 @@ static sl_rc copy_user_card(struct sl_rehearsal *r, int dir, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_rehearse_prepare_card(struct sl_rehearsal *r, struct sl_err *err)
+sl_rc sl_rehearse_create_and_hash_card(struct sl_rehearsal *r, struct sl_err *err)
 {
     SL_AUTO_FD dir = { r->os, -1 };
     char size_text[32];
     struct sl_snapshot_job snapshot_job = { r->os, r->work_dir.fd, SL_WORK_SNAPSHOT,
-                                            sl_rehearse_on_progress, r };
+                                            sl_rehearse_report_bytes_read, r };
 
     SL_TRY(sl_tree_create_folder(r->os, r->work_dir.fd, SL_WORK_CARD, err));
     SL_TRY(sl_tree_open_folder(r->os, r->work_dir.fd, SL_WORK_CARD, &dir.fd, err));
@@ -130,7 +130,7 @@ static void report_verdict_reasons(const struct sl_rehearsal *r, enum sl_level l
 
 /* The verdict "do not format" fails the rehearsal, unless the work folder's file system cannot
  * bypass its cache. No copy can be verified on such a file system. */
-static sl_rc check_offload_result(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
+static sl_rc expect_safe_and_complete_offload(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
 {
     const struct sl_verdict *v = &r->verdict;
 
@@ -161,7 +161,7 @@ static sl_rc check_offload_result(struct sl_rehearsal *r, sl_rc rc, struct sl_er
 }
 
 /* Offloads a small audio card to the second locker, which stays locked for the whole rehearsal. */
-static sl_rc offload_audio_card(struct sl_rehearsal *r, struct sl_err *err)
+static sl_rc create_and_offload_audio_card(struct sl_rehearsal *r, struct sl_err *err)
 {
     SL_AUTO_FD dir = { r->os, -1 };
     SL_AUTO_FD file = { r->os, -1 };
@@ -195,18 +195,19 @@ sl_rc sl_rehearse_offload(struct sl_rehearsal *r, struct sl_err *err)
     const struct sl_offload job = {
         .at = r->on_set, .card = card.path, .locker = SL_CAMERA_LOCKER, .roll = SL_CAMERA_ROLL
     };
-    SL_TRY(check_offload_result(r, sl_offload_card(r->sl, &job, &r->verdict, err), err));
+    SL_TRY(
+        expect_safe_and_complete_offload(r, sl_offload_card(r->sl, &job, &r->verdict, err), err));
     sl_log(r->sl, SL_SAY_INFO,
            _("verdict of the simulated offload: %s\n"
              "  a rehearsal is not a backup: this verdict does not apply to any real card"),
            r->verdict.sentence);
     sl_story_print_offload(r);
-    return offload_audio_card(r, err);
+    return create_and_offload_audio_card(r, err);
 }
 
 /* ---- checking what a raider would find ---- */
 
-static sl_rc check_keeper_contents(struct sl_rehearsal *r, struct sl_err *err)
+static sl_rc expect_only_shards_and_entries(struct sl_rehearsal *r, struct sl_err *err)
 {
     struct sl_raid_keeper_view *view = &r->keeper_view;
 
@@ -237,7 +238,8 @@ struct locker_check {
 
 /* Counts a violation if the locker is unlocked, has the previous locker's key, or matches any
  * private key that a person holds. */
-static sl_rc try_keys_on_locker(void *ctx, const struct sl_locker_line *line, struct sl_err *err)
+static sl_rc count_locker_secrecy_violations(void *ctx, const struct sl_locker_line *line,
+                                             struct sl_err *err)
 {
     struct locker_check *check = ctx;
 
@@ -268,7 +270,8 @@ static sl_rc expect_nobody_can_unlock(struct sl_rehearsal *r, const struct sl_ra
 
     for (size_t i = 0; i < sizeof people / sizeof *people; i++) {
         struct locker_check check = { .keys = keys };
-        SL_TRY(sl_locker_list(r->quiet, &r->at[people[i]], try_keys_on_locker, &check, err));
+        SL_TRY(sl_locker_list(r->quiet, &r->at[people[i]], count_locker_secrecy_violations, &check,
+                              err));
         if (check.locker_count != 2 || check.violations > 0)
             return sl_fail(
                 err, SL_E_BROKEN,
@@ -315,7 +318,7 @@ sl_rc sl_rehearse_check_secrecy(struct sl_rehearsal *r, struct sl_err *err)
 {
     SL_AUTO_CLEAR(raid_keys) keys = { 0 };
 
-    SL_TRY(check_keeper_contents(r, err));
+    SL_TRY(expect_only_shards_and_entries(r, err));
     SL_TRY(expect_no_keys_on_set(r, &keys, err));
     return expect_nobody_can_unlock(r, &keys, err);
 }

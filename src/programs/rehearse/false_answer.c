@@ -34,8 +34,8 @@
 
 /* ---- files in the rehearsal's folder ---- */
 
-static sl_rc read_file(struct sl_rehearsal *r, const char *name, char ret[TEXT_MAX + 1],
-                       struct sl_err *err)
+static sl_rc read_work_dir_file(struct sl_rehearsal *r, const char *name, char ret[TEXT_MAX + 1],
+                                struct sl_err *err)
 {
     SL_AUTO_FD fd = { r->os, -1 };
 
@@ -47,8 +47,8 @@ static sl_rc read_file(struct sl_rehearsal *r, const char *name, char ret[TEXT_M
     return SL_OK;
 }
 
-static sl_rc write_file(struct sl_rehearsal *r, const char *name, struct sl_view text,
-                        struct sl_err *err)
+static sl_rc create_work_dir_file(struct sl_rehearsal *r, const char *name, struct sl_view text,
+                                  struct sl_err *err)
 {
     SL_AUTO_FD fd = { r->os, -1 };
 
@@ -64,7 +64,7 @@ static sl_rc load_person_identity(struct sl_rehearsal *r, enum sl_actor person,
     char name[64], text[TEXT_MAX + 1];
 
     (void)snprintf(name, sizeof name, SL_WORK_PEOPLE "/%s/identity.txt", sl_rehearse_alias(person));
-    SL_TRY(read_file(r, name, text, err));
+    SL_TRY(read_work_dir_file(r, name, text, err));
     const char *at = strstr(text, "AGE-SECRET-KEY-");
     sl_rc rc =
         at != NULL && strlen(at) >= SL_AGE_IDENTITY_TEXT - 1
@@ -143,8 +143,9 @@ static sl_rc decrypt_with_request_key(struct sl_rehearsal *r, const char *name,
     return sl_age_decrypt(encrypted, &key, 1, ret, err);
 }
 
-static sl_rc decrypt_answer(struct sl_rehearsal *r, struct sl_age_identity *editor,
-                            struct sl_view encrypted, struct sl_buf *ret, struct sl_err *err)
+static sl_rc decrypt_with_any_request_key(struct sl_rehearsal *r, struct sl_age_identity *editor,
+                                          struct sl_view encrypted, struct sl_buf *ret,
+                                          struct sl_err *err)
 {
     struct sl_os_entry entries[LIST_BATCH];
     char path[128];
@@ -191,9 +192,9 @@ sl_rc sl_rehearse_forge_answer(struct sl_rehearsal *r, enum sl_actor trustee, co
 
     SL_TRY(load_person_identity(r, trustee, &trustee_key, err));
     SL_TRY(load_person_identity(r, SL_ACTOR_EDITOR, &editor, err));
-    SL_TRY(read_file(r, from, text, err));
+    SL_TRY(read_work_dir_file(r, from, text, err));
     SL_TRY(decode_answer_text(text, &encrypted, err));
-    SL_TRY(decrypt_answer(r, editor, sl_buf_view(&encrypted), &answer, err));
+    SL_TRY(decrypt_with_any_request_key(r, editor, sl_buf_view(&encrypted), &answer, err));
     if (answer.len != ANSWER_BYTES)
         return sl_fail(err, SL_E_BROKEN, _("a trustee's answer file is malformed"));
     answer.at[RESPONSE_OFFSET] ^= 1;
@@ -201,5 +202,5 @@ sl_rc sl_rehearse_forge_answer(struct sl_rehearsal *r, enum sl_actor trustee, co
     sl_age_identity_to_recipient(editor, &recipient);
     SL_TRY(sl_age_encrypt(&recipient, 1, sl_buf_view(&answer), &reencrypted, err));
     SL_TRY(encode_answer_text(sl_buf_view(&reencrypted), &out, err));
-    return write_file(r, to, sl_buf_view(&out), err);
+    return create_work_dir_file(r, to, sl_buf_view(&out), err);
 }

@@ -227,8 +227,8 @@ struct walk {
 static sl_rc walk_folder(struct walk *w, int dir, const char *name, unsigned depth,
                          struct sl_err *err);
 
-static sl_rc visit_folder_entry(struct walk *w, int folder, const char *name, unsigned depth,
-                                struct sl_err *err)
+static sl_rc recurse_or_call_file_callback(struct walk *w, int folder, const char *name,
+                                           unsigned depth, struct sl_err *err)
 {
     size_t len = strlen(w->path);
     struct stat st;
@@ -261,7 +261,7 @@ static sl_rc walk_folder(struct walk *w, int dir, const char *name, unsigned dep
     SL_TRY(sl_tree_open_folder(w->os, dir, name, &folder.fd, err));
     while ((count = w->os->list(w->os->self, folder.fd, names, LIST_BATCH)) > 0) {
         for (ssize_t i = 0; i < count; i++)
-            SL_TRY(visit_folder_entry(w, folder.fd, names[i].name, depth, err));
+            SL_TRY(recurse_or_call_file_callback(w, folder.fd, names[i].name, depth, err));
     }
     return count < 0 ? sl_fail_errno(err, _("a folder cannot be listed")) : SL_OK;
 }

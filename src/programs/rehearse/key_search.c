@@ -158,7 +158,8 @@ static void make_key_encodings(struct key_encoding to[ENCODINGS_PER_KEY],
     sl_wipe(hex, sizeof hex);
 }
 
-static sl_rc search_file_for_keys(void *ctx, const struct sl_tree_file *file, struct sl_err *err)
+static sl_rc count_key_matches_in_file(void *ctx, const struct sl_tree_file *file,
+                                       struct sl_err *err)
 {
     struct key_search *s = ctx;
     SL_AUTO_FD fd = { s->os, -1 };
@@ -197,7 +198,7 @@ sl_rc sl_raid_search_for_keys(const struct sl_os *os, int dir, const char *name,
     for (unsigned i = 0; rc == SL_OK && i < keys->count; i++)
         make_key_encodings(s.patterns + (size_t)i * ENCODINGS_PER_KEY, keys->secret[i]);
     if (rc == SL_OK)
-        rc = sl_tree_walk(os, dir, name, search_file_for_keys, &s, err);
+        rc = sl_tree_walk(os, dir, name, count_key_matches_in_file, &s, err);
     if (rc == SL_OK)
         *ret = s.matches;
     if (s.patterns != NULL)

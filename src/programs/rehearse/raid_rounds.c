@@ -21,7 +21,8 @@ static void format_keeper_path(unsigned number, char ret[64])
 
 /* The first keeper's folder is removed, as if its disk were seized. The second keeper's folder is
  * only emptied, as if its disk were formatted. */
-static sl_rc wipe_keepers(struct sl_rehearsal *r, const struct sl_raid *raid, struct sl_err *err)
+static sl_rc erase_raided_keepers(struct sl_rehearsal *r, const struct sl_raid *raid,
+                                  struct sl_err *err)
 {
     char name[64];
 
@@ -94,7 +95,7 @@ static sl_rc simulate_raid(struct sl_rehearsal *r, struct sl_raid *raid, struct 
     for (size_t i = 0; i < sizeof seized / sizeof *seized; i++)
         SL_TRY(sl_tree_remove(r->os, r->work_dir.fd, seized[i], false, err));
     SL_TRY(tamper_with_keeper(r, raid, err));
-    SL_TRY(wipe_keepers(r, raid, err));
+    SL_TRY(erase_raided_keepers(r, raid, err));
     report_raid(r, raid);
     sl_story_print_losses(r, raid);
     return SL_OK;
@@ -127,7 +128,7 @@ static sl_rc unlock_restore_and_compare(struct sl_rehearsal *r, struct sl_raid *
                                         struct sl_err *err)
 {
     struct sl_snapshot_job snapshot_job = { r->os, r->work_dir.fd, SL_WORK_SNAPSHOT,
-                                            sl_rehearse_on_progress, r };
+                                            sl_rehearse_report_bytes_read, r };
     bool raided = raid->wiped[0] != 0 || raid->takes_every_disk;
 
     SL_TRY(sl_rehearse_unlock_locker(r, raid, err));

@@ -120,8 +120,9 @@ static sl_rc append_zeros(struct tamper_state *state, int fd, uint64_t offset, s
     return SL_OK;
 }
 
-static sl_rc alter_object(struct tamper_state *state, const struct sl_tree_file *file,
-                          enum alteration kind, const char *last_intact, struct sl_err *err)
+static sl_rc corrupt_keeper_object(struct tamper_state *state, const struct sl_tree_file *file,
+                                   enum alteration kind, const char *last_intact,
+                                   struct sl_err *err)
 {
     SL_AUTO_FD fd = { state->os, -1 };
     struct stat st;
@@ -162,7 +163,7 @@ static sl_rc alter_every_third_object(void *ctx, const struct sl_tree_file *file
         return SL_OK;
     }
     enum alteration kind = (enum alteration)((*altered)++ % ALTER_KIND_COUNT);
-    return alter_object(state, file, kind, state->last_intact[is_shard], err);
+    return corrupt_keeper_object(state, file, kind, state->last_intact[is_shard], err);
 }
 
 sl_rc sl_raid_tamper_with_keeper(const struct sl_os *os, int dir, const char *name,

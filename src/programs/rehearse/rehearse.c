@@ -22,16 +22,22 @@ static void forward_message_as_detail(void *ctx, enum sl_level level, const char
 static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
 {
     sl_rc (*const steps[])(struct sl_rehearsal * r, struct sl_err * err) = {
-        sl_rehearse_prepare_card, sl_rehearse_set_up_production, sl_rehearse_export_signers,
-        sl_rehearse_offload,      sl_rehearse_send_parcels,      sl_rehearse_check_secrecy,
-        sl_rehearse_run_raids,    sl_rehearse_release_film,      sl_rehearse_run_last_raid,
+        sl_rehearse_create_and_hash_card,
+        sl_rehearse_set_up_production,
+        sl_rehearse_export_signers,
+        sl_rehearse_offload,
+        sl_rehearse_send_parcels,
+        sl_rehearse_check_secrecy,
+        sl_rehearse_run_raids,
+        sl_rehearse_release_film,
+        sl_rehearse_run_last_raid,
     };
 
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
         SL_TRY(steps[i](r, err));
         SL_TRY(sl_check_cancelled(r->sl, err));
     }
-    SL_TRY(sl_rehearse_report_results(r, err));
+    SL_TRY(sl_rehearse_print_and_check_results(r, err));
     sl_log(r->sl, SL_SAY_INFO,
            _("rehearsal passed: the footage was restored bit for bit four times, and forcing the "
              "director to withdraw the film had no effect"));

@@ -42,8 +42,8 @@ sl_rc sl_rehearse_export_signers(struct sl_rehearsal *r, struct sl_err *err)
 
 /* Prefers the largest file of at most FILM_BYTES_MAX bytes. If all files are larger, it prefers the
  * smallest. */
-static bool is_better_film_clip(const struct sl_card_item *candidate,
-                                const struct sl_card_item *best)
+static bool has_better_size_for_sample_film(const struct sl_card_item *candidate,
+                                            const struct sl_card_item *best)
 {
     uint64_t size = candidate->stamp.size, best_size = best->stamp.size;
 
@@ -54,8 +54,8 @@ static bool is_better_film_clip(const struct sl_card_item *candidate,
     return size > FILM_BYTES_MAX ? size < best_size : size > best_size;
 }
 
-static sl_rc choose_film_clip(struct sl_card *restored, struct sl_card_item *ret,
-                              struct sl_err *err)
+static sl_rc choose_sample_film_by_size(struct sl_card *restored, struct sl_card_item *ret,
+                                        struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item candidate;
@@ -67,7 +67,7 @@ static sl_rc choose_film_clip(struct sl_card *restored, struct sl_card_item *ret
         SL_TRY(sl_card_walk_next(walk, &candidate, &more, err));
         if (!more)
             break;
-        if (candidate.type == SL_CARD_FILE && is_better_film_clip(&candidate, ret))
+        if (candidate.type == SL_CARD_FILE && has_better_size_for_sample_film(&candidate, ret))
             *ret = candidate;
     }
     return ret->path_bytes > 0
@@ -85,7 +85,7 @@ static sl_rc copy_clip_as_film(struct sl_rehearsal *r, struct sl_err *err)
 
     const struct sl_work_path restored = sl_rehearse_work_path(r, SL_WORK_RESTORED);
     SL_TRY(sl_card_open(r->os, restored.path, &card, err));
-    SL_TRY(choose_film_clip(card, &clip, err));
+    SL_TRY(choose_sample_film_by_size(card, &clip, err));
     SL_TRY(sl_tree_create_folder(r->os, r->work_dir.fd, SL_WORK_FILM, err));
     SL_TRY(sl_tree_open_folder(r->os, r->work_dir.fd, SL_WORK_FILM, &film_dir.fd, err));
     from.fd = sl_card_open_path(card, sl_card_item_path(&clip), 0);

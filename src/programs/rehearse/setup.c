@@ -58,7 +58,7 @@ static struct sl_work_path mail_file_path(const struct sl_rehearsal *r, enum sl_
 
 /* ---- creating folders and contact files ---- */
 
-static sl_rc make_folders(struct sl_rehearsal *r, struct sl_err *err)
+static sl_rc create_rehearsal_folders(struct sl_rehearsal *r, struct sl_err *err)
 {
     static const char *const folders[] = { SL_WORK_PEOPLE, SL_WORK_MAIL, SL_WORK_CAPTURE,
                                            SL_WORK_KEEPERS };
@@ -146,8 +146,8 @@ static sl_rc invite_editor(struct sl_rehearsal *r, const struct contact_codes *c
                              err);
 }
 
-static sl_rc accept_invitation(struct sl_rehearsal *r, enum sl_actor person,
-                               const char *expected_code, struct sl_err *err)
+static sl_rc accept_invitation_and_check_code(struct sl_rehearsal *r, enum sl_actor person,
+                                              const char *expected_code, struct sl_err *err)
 {
     struct sl_accepted accepted;
 
@@ -222,7 +222,7 @@ sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err)
     struct contact_codes contacts = { 0 };
     struct sl_invited editor;
 
-    SL_TRY(make_folders(r, err));
+    SL_TRY(create_rehearsal_folders(r, err));
     SL_TRY(create_contact_files(r, &contacts, err));
     SL_TRY(create_production(r, &result, err));
     sl_log(r->sl, SL_SAY_INFO,
@@ -242,12 +242,12 @@ sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err)
         enum sl_actor person = SL_ACTOR_ANA + i;
         SL_TRY(require_same_code(result.invitations[i].card_words, contacts.codes[person], person,
                                  err));
-        SL_TRY(accept_invitation(r, person, result.invitations[i].words, err));
+        SL_TRY(accept_invitation_and_check_code(r, person, result.invitations[i].words, err));
         if (i + 2 == SL_REHEARSE_QUORUM) /* The quorum still lacks exactly one acceptance. */
             SL_TRY(expect_kit_refused(r, i + 1, err));
     }
     SL_TRY(invite_editor(r, &contacts, &editor, err));
-    SL_TRY(accept_invitation(r, SL_ACTOR_EDITOR, editor.words, err));
+    SL_TRY(accept_invitation_and_check_code(r, SL_ACTOR_EDITOR, editor.words, err));
     SL_TRY(expect_kit_created(r, err));
     sl_log(r->sl, SL_SAY_INFO,
            _("the footage goes into two lockers (sets of footage, each with its own key): "

@@ -86,9 +86,9 @@ static sl_rc request_camera_locker(struct sl_rehearsal *r, const struct sl_raid 
 
 /* The request that a trustee is shown before approving must be exactly the one that the editor
  * made. A trustee who has to vouch for the key knows no alias for it. */
-static sl_rc check_trustee_sees_request(const struct sl_opening *request,
-                                        const struct sl_request_line *shown, bool vouched,
-                                        struct sl_err *err)
+static sl_rc expect_shown_request_matches(const struct sl_opening *request,
+                                          const struct sl_request_line *shown, bool vouched,
+                                          struct sl_err *err)
 {
     if ((vouched || strcmp(shown->who, sl_rehearse_alias(SL_ACTOR_EDITOR)) == 0) &&
         strcmp(shown->locker, SL_CAMERA_LOCKER) == 0 && strcmp(shown->reason, REASON) == 0 &&
@@ -116,7 +116,7 @@ static sl_rc approve_as_trustee(struct sl_rehearsal *r, const struct sl_raid *ra
     const struct sl_work_path in = sl_rehearse_work_path(r, REQUEST_FILE);
     const struct sl_work_path out = sl_rehearse_work_path(r, name);
     /* With no keeper left, a trustee cannot look up the editor's key, and must vouch for it.
-     * check_trustee_sees_request() compares their verification codes. */
+     * expect_shown_request_matches() compares their verification codes. */
     const struct sl_answer_job job = { .at = r->at[person],
                                        .id = raid->uses_files ? NULL : request->request,
                                        .in = raid->uses_files ? in.path : NULL,
@@ -125,7 +125,7 @@ static sl_rc approve_as_trustee(struct sl_rehearsal *r, const struct sl_raid *ra
                                        .yes = true };
     sl_rc rc = sl_answer_request(r->quiet, &job, &answer, err);
     SL_TRY(sl_note(err, rc, _("trustee '%s' approves the request"), sl_rehearse_alias(person)));
-    return check_trustee_sees_request(request, &answer.line, job.vouch, err);
+    return expect_shown_request_matches(request, &answer.line, job.vouch, err);
 }
 
 /* ---- collecting the answers ---- */
@@ -209,8 +209,8 @@ struct locker_counts {
     unsigned unlocked, locked;
 };
 
-static sl_rc count_locker_if_as_expected(void *ctx, const struct sl_locker_line *locker,
-                                         struct sl_err *err)
+static sl_rc count_unlocked_camera_or_locked_audio(void *ctx, const struct sl_locker_line *locker,
+                                                   struct sl_err *err)
 {
     struct locker_counts *counts = ctx;
 
@@ -232,8 +232,8 @@ sl_rc sl_rehearse_expect_audio_locked(struct sl_rehearsal *r, struct sl_err *err
     struct sl_opening state = { 0 };
     struct sl_err cause = { 0 };
 
-    SL_TRY(sl_locker_list(r->quiet, &r->at[SL_ACTOR_EDITOR], count_locker_if_as_expected, &counts,
-                          err));
+    SL_TRY(sl_locker_list(r->quiet, &r->at[SL_ACTOR_EDITOR], count_unlocked_camera_or_locked_audio,
+                          &counts, err));
     if (counts.unlocked != 1 || counts.locked != 1)
         return sl_fail(err, SL_E_BROKEN,
                        _("in the rehearsal, the editor's key folder should list only locker '%s' "

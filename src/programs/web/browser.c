@@ -62,7 +62,7 @@ sl_rc web_browser_create_profile(struct web_browser *browser, const struct web_r
     return browser->is_firefox ? write_profile_file(browser, "user.js", text, err) : SL_OK;
 }
 
-bool web_browser_is_running(struct web_browser *browser)
+bool web_browser_poll_running(struct web_browser *browser)
 {
     int group = browser->child.process.id;
 
@@ -80,7 +80,7 @@ void sl_web_browser_clear(struct web_browser *browser)
     sl_child_clear(&browser->child);
     if (browser->folder[0] == '\0')
         return;
-    web_runtime_remove(browser->runtime, browser->folder);
+    web_runtime_delete_or_unmount(browser->runtime, browser->folder);
     sl_fd_clear(&browser->folder_lock);
     browser->folder[0] = '\0';
 }

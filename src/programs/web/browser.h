@@ -26,6 +26,6 @@ sl_rc web_browser_find(const struct sl_os *os, const struct sl_web *options,
 sl_rc web_browser_create_profile(struct web_browser *browser, const struct web_runtime *runtime,
                                  unsigned port, const char *address, struct sl_err *err);
 sl_rc web_browser_start(struct web_browser *browser, unsigned port, struct sl_err *err);
-bool web_browser_is_running(struct web_browser *browser);
+bool web_browser_poll_running(struct web_browser *browser);
 /* Stops the browser, and removes everything that it wrote. */
 void sl_web_browser_clear(struct web_browser *browser);

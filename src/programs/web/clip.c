@@ -62,7 +62,7 @@ static bool is_mounted(const struct web_server *server, const char *name)
 
 /* Returns HTTP 202 if the mount is not ready yet, and 410 if its run has ended; the run's result
  * then gives the reason. */
-unsigned web_handle_issue_ticket(const struct web_request *request)
+unsigned web_handle_issue_file_access_ticket(const struct web_request *request)
 {
     struct web_server *server = request->server;
     struct web_ticket ticket = { 0 };
@@ -70,11 +70,11 @@ unsigned web_handle_issue_ticket(const struct web_request *request)
     struct stat st;
 
     sl_spinlock_lock(server->os, &server->spinlock);
-    const struct web_run *run = web_run_find(request);
+    const struct web_run *run = web_run_find_requested(request);
     bool is_mount = run != NULL && (run->job->flags & WEB_MOUNT) != 0 && !run->ended;
     if (is_mount || (run != NULL && (run->job->flags & WEB_PAGE) != 0)) {
         ticket.run_id = run->id;
-        web_run_file_name(run, name);
+        web_run_temp_file_name(run, name);
     }
     sl_spinlock_unlock(&server->spinlock);
     if (ticket.run_id == 0)
@@ -91,7 +91,7 @@ unsigned web_handle_issue_ticket(const struct web_request *request)
     web_token_generate(ticket.token);
     sl_json_put_string(request->writer, "ticket", ticket.token);
     sl_spinlock_lock(server->os, &server->spinlock);
-    bool still_visible = web_run_find(request) != NULL;
+    bool still_visible = web_run_find_requested(request) != NULL;
     if (still_visible)
         server->tickets[server->tickets_issued++ % WEB_TICKETS_MAX] = ticket;
     sl_spinlock_unlock(&server->spinlock);

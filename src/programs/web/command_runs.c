@@ -20,7 +20,7 @@
 #define STDERR_LINE_MAX      65536u
 #define PROGRESS_PREFIX      "{\"task\""
 
-void web_run_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT])
+void web_run_temp_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT])
 {
     bool mount = run->job != NULL && (run->job->flags & WEB_MOUNT) != 0;
 
@@ -32,8 +32,8 @@ void web_run_clear(struct web_server *server, struct web_run *run)
     char name[WEB_NAME_TEXT];
 
     sl_child_clear(&run->child);
-    web_run_file_name(run, name);
-    web_runtime_remove(server->runtime, name);
+    web_run_temp_file_name(run, name);
+    web_runtime_delete_or_unmount(server->runtime, name);
     web_upload_remove(server, run);
     if (run->result.len > 0)
         sl_wipe(run->result.at, run->result.len);
@@ -70,7 +70,7 @@ void web_run_detach_window(struct web_run *run)
 
 /* ---- collecting a run's output ---- */
 
-static void process_stderr_lines(struct web_run *run, struct sl_view data)
+static void parse_progress_warnings_and_prompts(struct web_run *run, struct sl_view data)
 {
     while (data.len > 0) {
         bool line_complete = memchr(data.at, '\n', data.len) != NULL;
@@ -97,7 +97,7 @@ static void read_child_output(const struct sl_os *os, struct web_run *run, int f
            (got = os->read(os->self, fd, buffer, sizeof buffer)) > 0) {
         const struct sl_view data = { buffer, (size_t)got };
         if (fd == run->child.process.stderr_fd)
-            process_stderr_lines(run, data);
+            parse_progress_warnings_and_prompts(run, data);
         else if (sl_buf_put(&run->result, data, NULL) != SL_OK)
             /* Nothing is appended after lost data, so an incomplete result can never be valid
              * JSON. */
@@ -116,7 +116,7 @@ static void reveal_runs_with_same_key(struct web_server *server, const struct we
             run->session = server->session;
 }
 
-void web_run_poll(struct web_server *server, struct web_run *run)
+void web_run_poll_output_and_exit(struct web_server *server, struct web_run *run)
 {
     if (run->ended)
         return;
@@ -166,7 +166,7 @@ static bool start_child_process(struct web_server *server, struct web_run *run, 
 /* Removes the runs that the new run replaces. A card has one run and one verdict at a time. A
  * window has one mount, and one page of each kind. A job without a subject, such as `send`, keeps
  * only its last result. Returns false if another window has already started a conflicting run. */
-static bool replace_conflicting_runs(struct web_server *server, const struct web_run *new_run)
+static bool try_clear_conflicting_runs(struct web_server *server, const struct web_run *new_run)
 {
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++) {
         if (run->id == 0 || run == new_run || run->job != new_run->job)
@@ -228,7 +228,7 @@ unsigned web_handle_start_run(const struct web_request *request)
         status = 400;
     else
         run->window = (run->job->flags & WEB_SHARED) != 0 ? NULL : request->window;
-    if (status == 200 && !replace_conflicting_runs(server, run))
+    if (status == 200 && !try_clear_conflicting_runs(server, run))
         status = 409;
     if (status == 200 && !start_child_process(server, run, sl_buf_view(&args), request->input))
         status = 503;
@@ -245,7 +245,7 @@ bool web_run_is_visible(const struct web_server *server, const struct web_run *r
            (run->window == window || (run->job->flags & WEB_SHARED) != 0);
 }
 
-struct web_run *web_run_find(const struct web_request *request)
+struct web_run *web_run_find_requested(const struct web_request *request)
 {
     int64_t id = 0;
 
@@ -262,11 +262,11 @@ struct web_run *web_run_find(const struct web_request *request)
  * is empty or truncated. */
 unsigned web_handle_run_result(const struct web_request *request)
 {
-    struct web_run *run = web_run_find(request);
+    struct web_run *run = web_run_find_requested(request);
 
     if (run == NULL)
         return 404;
-    web_run_poll(request->server, run);
+    web_run_poll_output_and_exit(request->server, run);
     if (!run->ended)
         return 202;
     request->reply->body = sl_buf_upto(RESULT_MAX);
@@ -280,7 +280,7 @@ unsigned web_handle_run_result(const struct web_request *request)
 
 unsigned web_handle_stop_run(const struct web_request *request)
 {
-    struct web_run *run = web_run_find(request);
+    struct web_run *run = web_run_find_requested(request);
 
     if (run == NULL)
         return 404;
@@ -290,7 +290,7 @@ unsigned web_handle_stop_run(const struct web_request *request)
 
 unsigned web_handle_forget_run(const struct web_request *request)
 {
-    struct web_run *run = web_run_find(request);
+    struct web_run *run = web_run_find_requested(request);
 
     if (run == NULL || !run->ended)
         return 404;

@@ -20,7 +20,7 @@ struct disk_item {
     struct sl_view name, id;
 };
 
-static bool read_next_item(struct sl_view *rest, struct disk_item *ret)
+static bool read_next_listed_disk(struct sl_view *rest, struct disk_item *ret)
 {
     if (rest->len == 0)
         return false;
@@ -29,18 +29,19 @@ static bool read_next_item(struct sl_view *rest, struct disk_item *ret)
     return true;
 }
 
-static sl_rc append_item(void *list, const char *name, struct sl_view id, struct sl_err *err)
+static sl_rc append_disk_to_list(void *list, const char *name, struct sl_view id,
+                                 struct sl_err *err)
 {
     SL_TRY(sl_buf_put(list, (struct sl_view){ (const uint8_t *)name, strlen(name) + 1 }, err));
     SL_TRY(sl_buf_put(list, id, err));
     return sl_buf_put(list, (struct sl_view){ (const uint8_t *)"", 1 }, err);
 }
 
-static bool list_has_item(const struct sl_buf *list, const struct disk_item *wanted)
+static bool list_has_disk(const struct sl_buf *list, const struct disk_item *wanted)
 {
     struct sl_view rest = sl_buf_view(list);
 
-    for (struct disk_item item; read_next_item(&rest, &item);)
+    for (struct disk_item item; read_next_listed_disk(&rest, &item);)
         if (sl_view_is(item.name, (const char *)wanted->name.at) &&
             sl_view_is(item.id, (const char *)wanted->id.at))
             return true;
@@ -49,20 +50,20 @@ static bool list_has_item(const struct sl_buf *list, const struct disk_item *wan
 
 /* Returns whether `list` has an item that is missing from `other`. With a `name`, only items of
  * that name count. */
-static bool has_item_not_in_other(const struct sl_buf *list, const struct sl_buf *other,
-                                  const char *name)
+static bool has_disk_not_in_other_list(const struct sl_buf *list, const struct sl_buf *other,
+                                       const char *name)
 {
     struct sl_view rest = sl_buf_view(list);
 
-    for (struct disk_item item; read_next_item(&rest, &item);)
-        if ((name == NULL || sl_view_is(item.name, name)) && !list_has_item(other, &item))
+    for (struct disk_item item; read_next_listed_disk(&rest, &item);)
+        if ((name == NULL || sl_view_is(item.name, name)) && !list_has_disk(other, &item))
             return true;
     return false;
 }
 
 static bool lists_differ(const struct sl_buf *a, const struct sl_buf *b, const char *name)
 {
-    return has_item_not_in_other(a, b, name) || has_item_not_in_other(b, a, name);
+    return has_disk_not_in_other_list(a, b, name) || has_disk_not_in_other_list(b, a, name);
 }
 
 static void swap_buffers(struct sl_buf *a, struct sl_buf *b)
@@ -79,7 +80,7 @@ bool web_is_connected_disk(const struct web_server *server, const char *folder)
 {
     struct sl_view rest = sl_buf_view(&server->mounts);
 
-    for (struct disk_item item; read_next_item(&rest, &item);)
+    for (struct disk_item item; read_next_listed_disk(&rest, &item);)
         if (sl_view_is(item.name, folder))
             return true;
     return false;
@@ -89,7 +90,7 @@ bool web_is_on_connected_disk(const struct web_server *server, const char *path)
 {
     struct sl_view rest = sl_buf_view(&server->mounts);
 
-    for (struct disk_item item; read_next_item(&rest, &item);)
+    for (struct disk_item item; read_next_listed_disk(&rest, &item);)
         if (strncmp(path, (const char *)item.name.at, item.name.len) == 0 &&
             (path[item.name.len] == '/' || path[item.name.len] == '\0'))
             return true;
@@ -100,19 +101,19 @@ bool web_is_on_connected_disk(const struct web_server *server, const char *path)
 
 /* Returns whether a disk was mounted. Comparing the ids also detects a card that replaced another
  * at the same folder between two polls. */
-static bool detect_mount_changes(struct web_server *server)
+static bool refresh_mounts_and_detect_new(struct web_server *server)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
     SL_AUTO_CLEAR(buf) current = sl_buf_upto(LIST_MAX);
 
     if (sl_mounts_read(server->os, &mounts, NULL) != SL_OK ||
-        sl_mounts_each_removable_id(&mounts, append_item, &current, NULL) != SL_OK ||
+        sl_mounts_each_removable_id(&mounts, append_disk_to_list, &current, NULL) != SL_OK ||
         !lists_differ(&current, &server->mounts, NULL))
         return false;
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
         if (run->id != 0 && (run->job->flags & WEB_CARD) != 0)
             run->disk_removed |= lists_differ(&current, &server->mounts, run->disk);
-    const bool added = has_item_not_in_other(&current, &server->mounts, NULL);
+    const bool added = has_disk_not_in_other_list(&current, &server->mounts, NULL);
     swap_buffers(&current, &server->mounts);
     server->mount_changes++;
     return added;
@@ -120,7 +121,7 @@ static bool detect_mount_changes(struct web_server *server)
 
 /* Returns whether a removable volume was plugged in. This finds disks that fail to mount, which
  * never appear in the mount table. */
-static bool detect_volume_changes(struct web_server *server)
+static bool refresh_volumes_and_detect_new(struct web_server *server)
 {
     SL_AUTO_CLEAR(buf) current = sl_buf_upto(LIST_MAX);
     struct sl_os_removable volumes[SL_OS_VOLUMES_MAX];
@@ -130,10 +131,10 @@ static bool detect_volume_changes(struct web_server *server)
     for (size_t i = 0; i < count; i++) {
         char size[24];
         (void)snprintf(size, sizeof size, "%" PRIu64, volumes[i].bytes);
-        if (append_item(&current, volumes[i].device, sl_view_of(size), NULL) != SL_OK)
+        if (append_disk_to_list(&current, volumes[i].device, sl_view_of(size), NULL) != SL_OK)
             return false;
     }
-    const bool added = has_item_not_in_other(&current, &server->volumes, NULL);
+    const bool added = has_disk_not_in_other_list(&current, &server->volumes, NULL);
     server->volume_changes += lists_differ(&current, &server->volumes, NULL) ? 1 : 0;
     swap_buffers(&current, &server->volumes);
     return added;
@@ -142,11 +143,11 @@ static bool detect_volume_changes(struct web_server *server)
 void web_detect_disk_changes(struct web_server *server)
 {
     const unsigned changes_before = server->mount_changes;
-    bool added = detect_mount_changes(server);
+    bool added = refresh_mounts_and_detect_new(server);
 
     if (server->mount_changes != changes_before ||
         server->os->monotonic_ns(server->os->self) - server->volumes_ns >= VOLUME_POLL_NS)
-        added |= detect_volume_changes(server);
+        added |= refresh_volumes_and_detect_new(server);
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
         run->superseded |= run->disk_removed && added;
 }

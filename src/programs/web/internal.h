@@ -130,14 +130,14 @@ bool web_decode_field(const struct sl_json *fields, const char *key, char ret[SL
 
 /* ---- session.c ---- */
 
-web_route web_handle_state, web_handle_close_window;
+web_route web_reply_with_session_state, web_handle_close_window;
 /* Creates a window for this start token. Returns NULL if the token is invalid or already used. */
 struct web_window *web_window_create_for_token(struct web_server *server, struct sl_view token);
-struct web_window *web_window_find(struct web_server *server, struct sl_view key);
+struct web_window *web_window_find_and_touch(struct web_server *server, struct sl_view key);
 int64_t web_now_s(const struct web_server *server);
 /* Polls the runs, the disks and the clock. Takes the spinlock. Returns false when the server is not
  * needed any more. */
-bool web_poll_server(struct web_server *server);
+bool web_poll_and_check_still_needed(struct web_server *server);
 
 /* ---- disks.c ---- */
 
@@ -161,12 +161,12 @@ bool web_path_has_no_dotdot(const char *path);
 
 web_route web_handle_start_run, web_handle_run_result, web_handle_stop_run, web_handle_forget_run;
 /* Returns the run that a request names, if its window may see it. */
-struct web_run *web_run_find(const struct web_request *request);
+struct web_run *web_run_find_requested(const struct web_request *request);
 bool web_run_is_visible(const struct web_server *server, const struct web_run *run,
                         const struct web_window *window);
 /* Writes the name of the run's file or mount point in the runtime folder. */
-void web_run_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT]);
-void web_run_poll(struct web_server *server, struct web_run *run);
+void web_run_temp_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT]);
+void web_run_poll_output_and_exit(struct web_server *server, struct web_run *run);
 void web_run_interrupt(struct web_run *run);
 /* Detaches a run from its window: nobody is waiting for it any more. */
 void web_run_detach_window(struct web_run *run);
@@ -174,7 +174,7 @@ void web_run_clear(struct web_server *server, struct web_run *run);
 
 /* ---- upload.c ---- */
 
-web_route web_handle_upload;
+web_route web_receive_upload_chunk;
 /* Writes the files that the request lists under "upload" for its run, and empties the window's
  * buffer. Returns false if the window has not sent exactly these. */
 bool web_upload_move_to_run(const struct web_request *request, struct web_run *run);
@@ -201,7 +201,7 @@ void web_warnings_clear(struct web_warnings *warnings);
 
 /* ---- keys.c; called without the spinlock ---- */
 
-web_route web_handle_list_keys, web_handle_passphrase_advice;
+web_route web_handle_list_keys, web_rate_or_suggest_passphrase;
 
 /* ---- clip.c; called without the spinlock ---- */
 
@@ -209,7 +209,7 @@ struct web_clip {
     struct sl_fd file;
     uint64_t offset;
 };
-web_route web_handle_issue_ticket;
+web_route web_handle_issue_file_access_ticket;
 unsigned web_clip_open(struct web_server *server, struct sl_view ticket, struct sl_view range,
                        struct web_clip *ret, struct sl_httpd_reply *reply);
 /* Parses an HTTP Range header with a single range, within `size` bytes. Returns false for any other

@@ -269,13 +269,13 @@ static bool append_keeper_args(const struct args_builder *builder)
 /* Appends the run's own path in the runtime folder. `kind` is "folder" for its mount point, "file"
  * for its output, or "text" for an input file. A text goes into a file because an argument would be
  * visible in the process list. */
-static bool append_run_temp_path(const struct args_builder *builder, const char *kind)
+static bool prepare_and_append_temp_path(const struct args_builder *builder, const char *kind)
 {
     const struct web_server *server = builder->request->server;
     char name[WEB_NAME_TEXT];
     struct sl_view text;
 
-    web_run_file_name(builder->run, name);
+    web_run_temp_file_name(builder->run, name);
     if (strcmp(kind, "folder") == 0 &&
         server->os->mkdirat(server->os->self, server->runtime->dir.fd, name, 0700) != 0)
         return false;
@@ -290,7 +290,7 @@ static bool append_run_temp_path(const struct args_builder *builder, const char 
 /* Appends the path of a file that the window has sent (upload.c). `number` is "" for the first. */
 static bool append_upload_path(const struct args_builder *builder, const char *number)
 {
-    return append_run_temp_path(builder, "file") && append_text(builder, ".") &&
+    return prepare_and_append_temp_path(builder, "file") && append_text(builder, ".") &&
            append_text(builder, number[0] != '\0' ? number : "0");
 }
 
@@ -330,7 +330,7 @@ static bool is_server_url(const char *location)
     return scheme > 0 && strncmp(location + scheme, "://", 3) == 0;
 }
 
-static bool expand_placeholder(const struct args_builder *builder, const char *key)
+static bool validate_and_expand_placeholder(const struct args_builder *builder, const char *key)
 {
     const struct web_server *server = builder->request->server;
     char value[SL_PATH_MAX + 1];
@@ -340,7 +340,7 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
     if (strcmp(key, "home") == 0)
         return create_and_append_home(builder);
     if (strcmp(key, "folder") == 0 || strcmp(key, "file") == 0 || strcmp(key, "text") == 0)
-        return append_run_temp_path(builder, key);
+        return prepare_and_append_temp_path(builder, key);
     if (strncmp(key, "upload", strlen("upload")) == 0)
         return append_upload_path(builder, key + strlen("upload"));
     if (strcmp(key, "contacts") == 0)
@@ -416,7 +416,7 @@ static bool expand_arg_pattern(const struct args_builder *builder, const char *p
             break;
         field = sl_view_until(&field, '?');
         (void)snprintf(key, sizeof key, "%.*s", (int)field.len, field.at);
-        if (!expand_placeholder(builder, key))
+        if (!validate_and_expand_placeholder(builder, key))
             return false;
     }
     return end_arg(builder);

@@ -30,7 +30,7 @@ static void write_kit_json(const struct key_lister *lister, const char *path, bo
     sl_json_end(lister->writer);
 }
 
-static sl_rc list_found_kit(void *ctx, const char *path, struct sl_err *)
+static sl_rc write_kit_json_unless_clicked(void *ctx, const char *path, struct sl_err *)
 {
     const struct key_lister *lister = ctx;
 
@@ -39,8 +39,8 @@ static sl_rc list_found_kit(void *ctx, const char *path, struct sl_err *)
     return SL_OK;
 }
 
-static void write_home_json(const struct key_lister *lister, const char *path,
-                            const char *production)
+static void write_home_json_unless_filtered(const struct key_lister *lister, const char *path,
+                                            const char *production)
 {
     if (lister->settings->production[0] != '\0' &&
         strcmp(lister->settings->production, production) != 0)
@@ -52,20 +52,20 @@ static void write_home_json(const struct key_lister *lister, const char *path,
     sl_json_end(lister->writer);
 }
 
-static sl_rc list_own_production(void *ctx, const char *production, struct sl_err *)
+static sl_rc write_own_production_json(void *ctx, const char *production, struct sl_err *)
 {
     const struct key_lister *lister = ctx;
 
-    write_home_json(lister, lister->settings->home, production);
+    write_home_json_unless_filtered(lister, lister->settings->home, production);
     return SL_OK;
 }
 
-static sl_rc list_plugged_home(void *ctx, const struct sl_plugged_home *home, struct sl_err *)
+static sl_rc write_plugged_home_json(void *ctx, const struct sl_plugged_home *home, struct sl_err *)
 {
     const struct key_lister *lister = ctx;
 
     if (strcmp(home->path, lister->settings->home) != 0)
-        write_home_json(lister, home->path, home->production);
+        write_home_json_unless_filtered(lister, home->path, home->production);
     return SL_OK;
 }
 
@@ -96,7 +96,7 @@ static sl_rc list_checklists_on_disk(void *ctx, const char *disk, struct sl_err 
     return SL_OK;
 }
 
-static sl_rc list_drive_label(void *ctx, const char *disk, struct sl_err *)
+static sl_rc write_drive_label_json(void *ctx, const char *disk, struct sl_err *)
 {
     const struct key_lister *lister = ctx;
     char name[WEB_DRIVE_TEXT];
@@ -121,9 +121,10 @@ unsigned web_handle_list_keys(const struct web_request *request)
     if (lister.settings->kit[0] != '\0')
         write_kit_json(&lister, lister.settings->kit, true);
     bool ok = sl_home_open(server->os, at.home, false, &home, NULL) != SL_OK ||
-              sl_home_list_productions(home, list_own_production, &lister, NULL) == SL_OK;
-    ok &= sl_kit_list_near(server->sl, &at, NULL, list_found_kit, &lister, NULL) == SL_OK;
-    ok &= sl_plugged_homes(server->sl, list_plugged_home, &lister, NULL) == SL_OK;
+              sl_home_list_productions(home, write_own_production_json, &lister, NULL) == SL_OK;
+    ok &= sl_kit_list_near(server->sl, &at, NULL, write_kit_json_unless_clicked, &lister, NULL) ==
+          SL_OK;
+    ok &= sl_plugged_homes(server->sl, write_plugged_home_json, &lister, NULL) == SL_OK;
     sl_json_end(request->writer);
     sl_json_put_name(request->writer, "home", "home64", sl_view_of(at.home));
     sl_json_begin_array(request->writer, "setups");
@@ -131,7 +132,7 @@ unsigned web_handle_list_keys(const struct web_request *request)
     ok &= sl_plugged_folders(server->sl, list_checklists_on_disk, &lister, NULL) == SL_OK;
     sl_json_end(request->writer);
     sl_json_begin_array(request->writer, "drives");
-    ok &= sl_plugged_folders(server->sl, list_drive_label, &lister, NULL) == SL_OK;
+    ok &= sl_plugged_folders(server->sl, write_drive_label_json, &lister, NULL) == SL_OK;
     sl_json_end(request->writer);
     /* For each number of disks, this array suggests how many of them should be needed to restore
      * the film. */
@@ -145,7 +146,7 @@ unsigned web_handle_list_keys(const struct web_request *request)
 /* Checks the strength of the passphrase in the request, or suggests a random one if there is none.
  * The window needs this check because a command accepts a weak passphrase from a pipe, with only a
  * warning. */
-unsigned web_handle_passphrase_advice(const struct web_request *request)
+unsigned web_rate_or_suggest_passphrase(const struct web_request *request)
 {
     char passphrase[SL_VERIFICATION_CODE_BYTES];
 

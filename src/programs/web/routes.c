@@ -20,16 +20,16 @@ static const struct route {
     web_route *handle;
     bool may_block; /* The handler may wait for a disk, so it runs without the spinlock. */
 } ROUTES[] = {
-    { "/state", web_handle_state, false },
+    { "/state", web_reply_with_session_state, false },
     { "/run", web_handle_start_run, false },
-    { "/upload", web_handle_upload, false },
+    { "/upload", web_receive_upload_chunk, false },
     { "/answer", web_handle_run_result, false },
     { "/stop", web_handle_stop_run, false },
     { "/forget", web_handle_forget_run, false },
     { "/leave", web_handle_close_window, false },
     { "/keys", web_handle_list_keys, true },
-    { "/ticket", web_handle_issue_ticket, true },
-    { "/passphrase", web_handle_passphrase_advice, true },
+    { "/ticket", web_handle_issue_file_access_ticket, true },
+    { "/passphrase", web_rate_or_suggest_passphrase, true },
     { "/reply", web_handle_step_reply, false },
 };
 
@@ -73,8 +73,8 @@ static unsigned set_reply_text(struct sl_httpd_reply *reply, const char *text)
     return sl_buf_put(&reply->body, sl_view_of(text), NULL) == SL_OK ? 200 : 503;
 }
 
-static unsigned handle_get(struct web_server *server, const struct sl_httpd_request *http,
-                           struct http_exchange *exchange, struct sl_httpd_reply *reply)
+static unsigned serve_page_or_clip(struct web_server *server, const struct sl_httpd_request *http,
+                                   struct http_exchange *exchange, struct sl_httpd_reply *reply)
 {
     const size_t len = strlen(TICKET_PREFIX);
 
@@ -91,15 +91,17 @@ static unsigned handle_get(struct web_server *server, const struct sl_httpd_requ
 
 /* Authenticates the window and finds the route. Returns 0 if the body should now be read, or else
  * the reply's HTTP status. */
-static unsigned begin_post(struct web_server *server, const struct sl_httpd_request *http,
-                           struct http_exchange *exchange, struct sl_httpd_reply *reply)
+static unsigned authenticate_and_route_post(struct web_server *server,
+                                            const struct sl_httpd_request *http,
+                                            struct http_exchange *exchange,
+                                            struct sl_httpd_reply *reply)
 {
     bool is_new_window = sl_view_is(http->target, "/enter");
 
     sl_spinlock_lock(server->os, &server->spinlock);
     const struct web_window *window = is_new_window
                                           ? web_window_create_for_token(server, http->token)
-                                          : web_window_find(server, http->token);
+                                          : web_window_find_and_touch(server, http->token);
     if (window != NULL)
         memcpy(exchange->key, window->key, sizeof exchange->key);
     sl_spinlock_unlock(&server->spinlock);
@@ -120,8 +122,8 @@ static unsigned begin_post(struct web_server *server, const struct sl_httpd_requ
     return 0;
 }
 
-static void on_request_headers(void *ctx, const struct sl_httpd_request *http, void **state,
-                               struct sl_httpd_reply *reply)
+static void check_and_route_request(void *ctx, const struct sl_httpd_request *http, void **state,
+                                    struct sl_httpd_reply *reply)
 {
     reply->status = check_origin_and_account(ctx, http);
     reply->omit_headers = reply->status != 0;
@@ -131,9 +133,9 @@ static void on_request_headers(void *ctx, const struct sl_httpd_request *http, v
     if (*state == NULL)
         reply->status = 503;
     else if (strcmp(http->method, "GET") == 0)
-        reply->status = handle_get(ctx, http, *state, reply);
+        reply->status = serve_page_or_clip(ctx, http, *state, reply);
     else if (strcmp(http->method, "POST") == 0)
-        reply->status = begin_post(ctx, http, *state, reply);
+        reply->status = authenticate_and_route_post(ctx, http, *state, reply);
     else
         reply->status = 405;
     reply->allow = reply->status == 405 ? "GET, POST" : NULL;
@@ -145,7 +147,7 @@ static unsigned dispatch_to_route(struct http_exchange *exchange, struct web_req
     unsigned status = 401;
 
     sl_spinlock_lock(server->os, &server->spinlock);
-    request->window = web_window_find(server, sl_view_of(exchange->key));
+    request->window = web_window_find_and_touch(server, sl_view_of(exchange->key));
     bool may_block = request->window != NULL && exchange->route->may_block;
     if (may_block) {
         exchange->settings = request->window->settings;
@@ -160,7 +162,7 @@ static unsigned dispatch_to_route(struct http_exchange *exchange, struct web_req
 
 /* The body begins with one line of JSON. The rest goes to the command unchanged, and is never
  * parsed here. */
-static void on_request_body(void *ctx, void *state, struct sl_httpd_reply *reply)
+static void parse_body_and_run_route(void *ctx, void *state, struct sl_httpd_reply *reply)
 {
     SL_AUTO_FREE(json) *fields = NULL;
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(REPLY_MAX);
@@ -196,7 +198,7 @@ static ssize_t read_clip(void *, void *state, uint64_t offset, uint8_t *buffer, 
                            (off_t)(clip->offset + offset));
 }
 
-static void on_request_end(void *, void *state)
+static void free_request_state(void *, void *state)
 {
     struct http_exchange *exchange = state;
 
@@ -210,6 +212,6 @@ static void on_request_end(void *, void *state)
 
 struct sl_httpd_handler web_make_http_handler(struct web_server *server)
 {
-    return (struct sl_httpd_handler){ server, on_request_headers, on_request_body, read_clip,
-                                      on_request_end };
+    return (struct sl_httpd_handler){ server, check_and_route_request, parse_body_and_run_route,
+                                      read_clip, free_request_state };
 }

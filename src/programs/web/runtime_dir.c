@@ -44,7 +44,7 @@ void sl_web_runtime_clear(struct web_runtime *runtime)
         sl_fd_clear(&runtime->dir);
 }
 
-static int open_file(const struct web_runtime *runtime, const char *name, int flags)
+static int open_runtime_file(const struct web_runtime *runtime, const char *name, int flags)
 {
     return runtime->dir.os->open(runtime->dir.os->self, runtime->dir.fd, name, flags,
                                  (flags & O_CREAT) != 0 ? 0600 : 0, 0);
@@ -59,7 +59,8 @@ static sl_rc fail_to_write(const struct web_runtime *runtime, struct sl_err *err
 sl_rc web_runtime_write_file(const struct web_runtime *runtime, const char *name,
                              struct sl_view bytes, struct sl_err *err)
 {
-    SL_AUTO_FD f = { runtime->dir.os, open_file(runtime, name, O_WRONLY | O_CREAT | O_EXCL) };
+    SL_AUTO_FD f = { runtime->dir.os,
+                     open_runtime_file(runtime, name, O_WRONLY | O_CREAT | O_EXCL) };
 
     if (f.fd < 0 || sl_os_pwrite_all(f.os, f.fd, bytes.at, bytes.len, 0) != 0)
         return fail_to_write(runtime, err);
@@ -75,7 +76,7 @@ static bool starts_with(const char *name, const char *prefix)
 static void overwrite_with_zeros(const struct web_runtime *runtime, const char *name)
 {
     static const uint8_t zeros[16384];
-    SL_AUTO_FD f = { runtime->dir.os, open_file(runtime, name, O_WRONLY | O_NOFOLLOW) };
+    SL_AUTO_FD f = { runtime->dir.os, open_runtime_file(runtime, name, O_WRONLY | O_NOFOLLOW) };
     struct stat st;
 
     if (f.fd < 0 || f.os->fstat(f.os->self, f.fd, &st) != 0)
@@ -90,7 +91,7 @@ static void overwrite_with_zeros(const struct web_runtime *runtime, const char *
 
 /* Never deletes inside a mount. A mount that outlived its server is unmounted, which leaves an
  * empty folder to remove. */
-void web_runtime_remove(const struct web_runtime *runtime, const char *name)
+void web_runtime_delete_or_unmount(const struct web_runtime *runtime, const char *name)
 {
     const struct sl_os *os = runtime->dir.os;
     char path[WEB_PATH_TEXT];
@@ -114,7 +115,7 @@ void web_runtime_remove(const struct web_runtime *runtime, const char *name)
 static bool any_file_matches(const struct web_runtime *runtime,
                              bool (*predicate)(const struct web_runtime *runtime, const char *name))
 {
-    SL_AUTO_FD dir = { runtime->dir.os, open_file(runtime, ".", O_RDONLY | O_DIRECTORY) };
+    SL_AUTO_FD dir = { runtime->dir.os, open_runtime_file(runtime, ".", O_RDONLY | O_DIRECTORY) };
     struct sl_os_entry names[NAMES_PER_READ];
     ssize_t got = 0;
 
@@ -128,12 +129,13 @@ static bool any_file_matches(const struct web_runtime *runtime,
 /* Always returns false, so that any_file_matches() visits every name. */
 static bool remove_if_leftover(const struct web_runtime *runtime, const char *name)
 {
-    SL_AUTO_FD window = { runtime->dir.os,
-                          starts_with(name, "window-") ? open_file(runtime, name, O_RDONLY) : -1 };
+    SL_AUTO_FD window = { runtime->dir.os, starts_with(name, "window-")
+                                               ? open_runtime_file(runtime, name, O_RDONLY)
+                                               : -1 };
     bool in_use = window.fd >= 0 && window.os->lock(window.os->self, window.fd) != 0;
 
     if (strchr(name, '-') != NULL && !in_use)
-        web_runtime_remove(runtime, name);
+        web_runtime_delete_or_unmount(runtime, name);
     return false;
 }
 
@@ -149,7 +151,7 @@ sl_rc web_runtime_lock_start_stop(const struct web_runtime *runtime, struct sl_f
 {
     const struct sl_os *os = runtime->dir.os;
 
-    *ret = (struct sl_fd){ os, open_file(runtime, "turn", O_RDWR | O_CREAT) };
+    *ret = (struct sl_fd){ os, open_runtime_file(runtime, "turn", O_RDWR | O_CREAT) };
     if (ret->fd < 0)
         return fail_to_write(runtime, err);
     for (unsigned i = 0; os->lock(os->self, ret->fd) != 0; i++) {
@@ -167,7 +169,7 @@ sl_rc web_runtime_find_or_claim_server(const struct web_runtime *runtime, struct
 {
     const struct sl_os *os = runtime->dir.os;
 
-    *ret = (struct sl_fd){ os, open_file(runtime, "serves", O_RDWR | O_CREAT) };
+    *ret = (struct sl_fd){ os, open_runtime_file(runtime, "serves", O_RDWR | O_CREAT) };
     *port = 0;
     if (ret->fd >= 0 && os->lock(os->self, ret->fd) == 0)
         return SL_OK;
@@ -209,7 +211,7 @@ bool web_runtime_consume_token(const struct web_runtime *runtime, struct sl_view
     if (!sl_hex_decode(token, bytes, sizeof bytes))
         return false;
     (void)snprintf(name, sizeof name, "enter-%.*s", (int)token.len, (const char *)token.at);
-    SL_AUTO_FD f = { os, open_file(runtime, name, O_RDONLY) };
+    SL_AUTO_FD f = { os, open_runtime_file(runtime, name, O_RDONLY) };
     return f.fd >= 0 && os->unlinkat(os->self, runtime->dir.fd, name, 0) == 0 &&
            os->fstat(os->self, f.fd, &st) == 0 && st.st_size == sizeof *ret &&
            sl_os_pread_all(os, f.fd, ret, sizeof *ret, 0) == sizeof *ret;

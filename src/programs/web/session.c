@@ -23,7 +23,7 @@ int64_t web_now_s(const struct web_server *server)
 
 /* ---- the idle timeout ---- */
 
-static void record_activity(struct web_server *server)
+static void reset_idle_timer(struct web_server *server)
 {
     server->has_activity = true;
     server->activity_ns = server->os->monotonic_ns(server->os->self);
@@ -40,7 +40,7 @@ static void end_session_if_idle(struct web_server *server)
     for (const struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
         if (run->id != 0 && !run->ended && (run->job->flags & WEB_CARD) != 0 &&
             run->steps_answered == run->steps_asked)
-            record_activity(server);
+            reset_idle_timer(server);
     if (!server->has_activity || (server->os->monotonic_ns(server->os->self) - server->activity_ns <
                                       idle_limit_s * SECOND_NS &&
                                   web_now_s(server) - server->activity_s <= idle_limit_s))
@@ -71,12 +71,12 @@ struct web_window *web_window_create_for_token(struct web_server *server, struct
         return NULL;
     web_token_generate(window->key);
     end_session_if_idle(server);
-    record_activity(server);
+    reset_idle_timer(server);
     window->last_request_ns = server->activity_ns;
     return window;
 }
 
-struct web_window *web_window_find(struct web_server *server, struct sl_view key)
+struct web_window *web_window_find_and_touch(struct web_server *server, struct sl_view key)
 {
     for (struct web_window *window = server->windows; window < server->windows + WEB_WINDOWS_MAX;
          window++)
@@ -126,7 +126,7 @@ static unsigned prune_and_count_windows(struct web_server *server)
 
 /* ---- polling, and reporting the state ---- */
 
-bool web_poll_server(struct web_server *server)
+bool web_poll_and_check_still_needed(struct web_server *server)
 {
     sl_spinlock_lock(server->os, &server->spinlock);
     web_detect_disk_changes(server);
@@ -135,7 +135,7 @@ bool web_poll_server(struct web_server *server)
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++) {
         if (run->id == 0)
             continue;
-        web_run_poll(server, run);
+        web_run_poll_output_and_exit(server, run);
         bool shared = (run->job->flags & WEB_SHARED) != 0;
         needed |= !run->ended || (shared && !run->result_fetched && !run->superseded);
         if (run->ended && !shared && run->window == NULL)
@@ -166,14 +166,14 @@ static void write_run_json(struct sl_json_writer *writer, const struct web_run *
 
 /* Checks the idle timeout before it records activity, so that the click that wakes a laptop cannot
  * extend an expired session. */
-unsigned web_handle_state(const struct web_request *request)
+unsigned web_reply_with_session_state(const struct web_request *request)
 {
     struct web_server *server = request->server;
     bool user_active = false;
 
     end_session_if_idle(server);
     if (sl_json_get_bool(request->fields, "touched", &user_active, NULL) == SL_OK && user_active)
-        record_activity(server);
+        reset_idle_timer(server);
     sl_json_put_u64(request->writer, "session", server->session);
     sl_json_put_bool(request->writer, "guided", server->os->cannot_bypass_cache);
     sl_json_put_bool(request->writer, "no_mount", !web_system_get_features().mount);

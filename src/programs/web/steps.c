@@ -71,7 +71,7 @@ static unsigned reply_with_card_path(const struct web_request *request, struct w
 unsigned web_handle_step_reply(const struct web_request *request)
 {
     static const char *const REPLIES[] = { "yes", "no", "folder", "stop" };
-    struct web_run *run = web_run_find(request);
+    struct web_run *run = web_run_find_requested(request);
     int64_t number = 0;
 
     if (run == NULL || run->ended || run->stop_requested)

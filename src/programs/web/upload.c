@@ -19,11 +19,11 @@ static void format_upload_name(const struct web_run *run, unsigned index,
 {
     char name[WEB_NAME_TEXT];
 
-    web_run_file_name(run, name);
+    web_run_temp_file_name(run, name);
     (void)snprintf(ret, UPLOAD_NAME_TEXT, "%s.%u", name, index);
 }
 
-unsigned web_handle_upload(const struct web_request *request)
+unsigned web_receive_upload_chunk(const struct web_request *request)
 {
     struct sl_buf *upload = &request->window->upload;
     int64_t offset = 0;
@@ -97,6 +97,6 @@ void web_upload_remove(const struct web_server *server, struct web_run *run)
     sl_buf_clear(&run->piped_upload);
     for (unsigned i = 0; i < run->upload_count; i++) {
         format_upload_name(run, i, name);
-        web_runtime_remove(server->runtime, name);
+        web_runtime_delete_or_unmount(server->runtime, name);
     }
 }

@@ -104,7 +104,7 @@ static sl_rc start_server(struct web_process *process, struct sl_err *err)
 
     web_runtime_remove_leftovers(&process->runtime);
     SL_TRY(web_system_prepare(process->server.os, err));
-    (void)web_poll_server(&process->server);
+    (void)web_poll_and_check_still_needed(&process->server);
     (void)snprintf(address, sizeof address, "127.0.0.1:%u", process->server.options->port);
     sl_rc rc = sl_httpd_new(process->server.os, address, (struct sl_view){ 0 }, &handler,
                             &process->httpd, err);
@@ -122,7 +122,7 @@ static sl_rc start_server(struct web_process *process, struct sl_err *err)
 
 /* Holds the start/stop lock throughout, so that the server that we find cannot exit before our
  * token is stored. */
-static sl_rc open_window(struct web_process *process, struct sl_err *err)
+static sl_rc ensure_server_and_open_window(struct web_process *process, struct sl_err *err)
 {
     SL_AUTO_FD start_stop_lock = { process->server.os, -1 };
     const struct sl_web *options = process->server.options;
@@ -154,7 +154,7 @@ static sl_rc open_window(struct web_process *process, struct sl_err *err)
 /* ---- shutdown ---- */
 
 /* Returns false if the browser never used its start token. */
-static bool close_browser(struct web_process *process)
+static bool close_browser_and_test_if_connected(struct web_process *process)
 {
     bool connected = !web_runtime_consume_token(&process->runtime, sl_view_of(process->token),
                                                 &process->settings);
@@ -165,13 +165,16 @@ static bool close_browser(struct web_process *process)
 
 /* Returns whether the server can exit. If so, *start_stop_lock stays held, so that no new window
  * joins a server that is exiting. */
-static bool poll_and_check_shutdown(struct web_process *process, struct sl_fd *start_stop_lock)
+static bool poll_and_lock_if_server_can_exit(struct web_process *process,
+                                             struct sl_fd *start_stop_lock)
 {
     sl_httpd_enforce_deadlines(process->httpd);
-    if (web_poll_server(&process->server) || web_runtime_has_unused_token(&process->runtime))
+    if (web_poll_and_check_still_needed(&process->server) ||
+        web_runtime_has_unused_token(&process->runtime))
         return false;
     if (web_runtime_lock_start_stop(&process->runtime, start_stop_lock, NULL) == SL_OK &&
-        !web_runtime_has_unused_token(&process->runtime) && !web_poll_server(&process->server))
+        !web_runtime_has_unused_token(&process->runtime) &&
+        !web_poll_and_check_still_needed(&process->server))
         return true;
     sl_fd_clear(start_stop_lock);
     return false;
@@ -179,7 +182,7 @@ static bool poll_and_check_shutdown(struct web_process *process, struct sl_fd *s
 
 /* First interrupts every run and waits until it has reported what it stored. After that, no video
  * request can still be blocked on a mount, and the HTTP server can stop. */
-static void stop_server(struct web_process *process, struct sl_fd *start_stop_lock)
+static void stop_runs_and_server(struct web_process *process, struct sl_fd *start_stop_lock)
 {
     struct web_server *server = &process->server;
 
@@ -192,7 +195,7 @@ static void stop_server(struct web_process *process, struct sl_fd *start_stop_lo
             if (run->id == 0)
                 continue;
             web_run_interrupt(run);
-            web_run_poll(server, run);
+            web_run_poll_output_and_exit(server, run);
             any_running |= !run->ended;
         }
         sl_spinlock_unlock(&server->spinlock);
@@ -206,17 +209,17 @@ static void stop_server(struct web_process *process, struct sl_fd *start_stop_lo
     web_runtime_remove_leftovers(&process->runtime);
 }
 
-static sl_rc run_main_loop(struct web_process *process, struct sl_fd *start_stop_lock,
-                           struct sl_err *err)
+static sl_rc poll_until_no_longer_needed(struct web_process *process, struct sl_fd *start_stop_lock,
+                                         struct sl_err *err)
 {
     const struct sl_os *os = process->server.os;
     bool connected = true;
 
     while (sl_check_cancelled(process->server.sl, NULL) == SL_OK) {
-        bool browser_running = web_browser_is_running(&process->browser);
+        bool browser_running = web_browser_poll_running(&process->browser);
         if (!browser_running && process->browser.folder[0] != '\0')
-            connected = close_browser(process);
-        if (process->httpd != NULL ? poll_and_check_shutdown(process, start_stop_lock)
+            connected = close_browser_and_test_if_connected(process);
+        if (process->httpd != NULL ? poll_and_lock_if_server_can_exit(process, start_stop_lock)
                                    : !browser_running)
             break;
         os->sleep_ms(os->self, POLL_MS);
@@ -239,7 +242,7 @@ static sl_rc set_up_and_open_window(struct web_process *process, struct sl_err *
         SL_TRY(web_browser_find(server->os, server->options, &process->browser, err));
     SL_TRY(
         web_system_open_runtime_dir(server->os, server->options->runtime, &process->runtime, err));
-    return open_window(process, err);
+    return ensure_server_and_open_window(process, err);
 }
 
 /* Opens a window, and serves all windows if no other process does. Returns when this process is no
@@ -262,13 +265,13 @@ sl_rc sl_web_open(struct sl *sl, const struct sl_web *options, struct sl_web_don
     atomic_flag_clear(&process->server.spinlock.locked);
     sl_rc rc = set_up_and_open_window(process, err);
     if (rc == SL_OK)
-        rc = run_main_loop(process, &start_stop_lock, err);
+        rc = poll_until_no_longer_needed(process, &start_stop_lock, err);
     if (rc == SL_OK)
         *ret = (struct sl_web_done){ process->server.port, process->httpd != NULL };
     if (process->browser.folder[0] != '\0')
-        (void)close_browser(process);
+        (void)close_browser_and_test_if_connected(process);
     if (process->httpd != NULL)
-        stop_server(process, &start_stop_lock);
+        stop_runs_and_server(process, &start_stop_lock);
     sl_fd_clear(&process->server_lock);
     sl_buf_clear(&process->server.mounts);
     sl_buf_clear(&process->server.volumes);

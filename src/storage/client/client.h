@@ -27,4 +27,4 @@ struct sl_client {
 extern const struct sl_client sl_keep_client, sl_s3_client, sl_sftp_client, sl_dav_client;
 
 /* Records that the server has responded, and the key that it showed. */
-void sl_client_record_peer(struct sl_keeper *k, const struct sl_net_peer *peer);
+void sl_client_save_responding_server_key(struct sl_keeper *k, const struct sl_net_peer *peer);

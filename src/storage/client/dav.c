@@ -208,7 +208,8 @@ struct stat_query {
     unsigned matches;
 };
 
-static sl_rc on_stat_resource(void *ctx, const struct sl_dav_resource *resource, struct sl_err *err)
+static sl_rc copy_resource_to_stat(void *ctx, const struct sl_dav_resource *resource,
+                                   struct sl_err *err)
 {
     struct stat_query *query = ctx;
     char name[2];
@@ -250,7 +251,7 @@ sl_rc sl_dav_stat(struct dav_keeper *d, enum sl_access_role role, const char *pa
 
     (void)snprintf(query.path, sizeof query.path, "%s%s%s", d->path, path,
                    len > 0 && path[len - 1] == '/' ? "" : "/");
-    SL_TRY(sl_dav_propfind(d, role, path, false, on_stat_resource, &query, NULL, err));
+    SL_TRY(sl_dav_propfind(d, role, path, false, copy_resource_to_stat, &query, NULL, err));
     if (query.matches != 1)
         return sl_fail(
             err, SL_E_BROKEN,
@@ -348,8 +349,9 @@ static void dav_free(struct sl_keeper *k)
 
 /* Finds a credential for `role`, or else that of any other role. A WebDAV login identifies an
  * account, and is not tied to one kind of operation. */
-static bool find_credential(const struct sl_secret *credentials, enum sl_access_role role,
-                            const char *name, struct sl_view *ret)
+static bool find_credential_preferring_role(const struct sl_secret *credentials,
+                                            enum sl_access_role role, const char *name,
+                                            struct sl_view *ret)
 {
     static const enum sl_access_role roles[] = { SL_ACCESS_WRITE, SL_ACCESS_READ, SL_ACCESS_AUDIT };
 
@@ -365,10 +367,10 @@ static sl_rc read_login(struct dav_login *login, const struct sl_secret *credent
                         enum sl_access_role role, const char *user, struct sl_err *err)
 {
     struct sl_view name = { 0 }, password = { 0 };
-    bool has_password =
-        find_credential(credentials, role, "password", &password) && password.len > 0;
+    bool has_password = find_credential_preferring_role(credentials, role, "password", &password) &&
+                        password.len > 0;
 
-    if (!find_credential(credentials, role, "user", &name))
+    if (!find_credential_preferring_role(credentials, role, "user", &name))
         name = sl_view_of(user);
     if (name.len == 0 && has_password)
         return sl_fail(err, SL_E_USAGE,
@@ -434,7 +436,7 @@ static sl_rc build_base_url(struct dav_keeper *d, const struct sl_net_url *u, bo
         (void)snprintf(port, sizeof port, ":%u", u->port);
     struct sl_view path = { (const uint8_t *)d->path, len };
     int url_len = -1;
-    if (sl_net_url_escape(path, true, escaped, sizeof escaped))
+    if (sl_net_url_percent_encode(path, true, escaped, sizeof escaped))
         url_len =
             snprintf(d->base_url, sizeof d->base_url, "%s://%s%s%s%s%s", tls ? "https" : "http",
                      bracket, u->host, bracket[0] != '\0' ? "]" : "", port, escaped);
@@ -446,8 +448,8 @@ static sl_rc build_base_url(struct dav_keeper *d, const struct sl_net_url *u, bo
 }
 
 /* Sets up the handle from the URL, labels and credentials, without using the network. */
-static sl_rc configure_keeper(struct dav_keeper *d, const struct sl_keeper_config *config,
-                              struct sl_err *err)
+static sl_rc load_dav_url_tls_and_logins(struct dav_keeper *d,
+                                         const struct sl_keeper_config *config, struct sl_err *err)
 {
     struct sl_net_url u = { 0 };
     bool proxied = config->net != NULL && config->net->proxy[0] != '\0';
@@ -505,7 +507,7 @@ static sl_rc check_folder_exists(struct dav_keeper *d, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc create_keeper_folder(struct dav_keeper *d, struct sl_err *err)
+static sl_rc create_folder_and_test_no_overwrite(struct dav_keeper *d, struct sl_err *err)
 {
     char path[SL_DAV_PATH_TEXT];
 
@@ -524,10 +526,11 @@ static sl_rc dav_open(struct sl_keeper *k, const struct sl_keeper_config *config
 
     d->os = config->os;
     d->settings = config->net;
-    SL_TRY(configure_keeper(d, config, err));
-    SL_TRY(config->create ? create_keeper_folder(d, err) : check_folder_exists(d, err));
-    sl_net_get_peer(d->net, &peer);
-    sl_client_record_peer(k, &peer);
+    SL_TRY(load_dav_url_tls_and_logins(d, config, err));
+    SL_TRY(config->create ? create_folder_and_test_no_overwrite(d, err)
+                          : check_folder_exists(d, err));
+    sl_net_get_peer_fingerprint(d->net, &peer);
+    sl_client_save_responding_server_key(k, &peer);
     return SL_OK;
 }
 

@@ -51,7 +51,8 @@ static bool get_child_name(struct listing *l, const struct sl_dav_resource *reso
     return name[0] != '\0';
 }
 
-static sl_rc on_prefix_folder(void *ctx, const struct sl_dav_resource *resource, struct sl_err *err)
+static sl_rc note_prefix_folder_exists(void *ctx, const struct sl_dav_resource *resource,
+                                       struct sl_err *err)
 {
     struct listing *l = ctx;
     char name[64];
@@ -67,7 +68,8 @@ static sl_rc on_prefix_folder(void *ctx, const struct sl_dav_resource *resource,
     return SL_OK;
 }
 
-static sl_rc on_object_file(void *ctx, const struct sl_dav_resource *resource, struct sl_err *err)
+static sl_rc list_file_if_object(void *ctx, const struct sl_dav_resource *resource,
+                                 struct sl_err *err)
 {
     struct listing *l = ctx;
     char name[64];
@@ -112,12 +114,12 @@ static sl_rc list_objects(struct dav_keeper *d, struct listing *l, struct sl_err
     char rest[8];
 
     (void)snprintf(rest, sizeof rest, "%c/", (char)l->kind);
-    SL_TRY(list_folder(d, l, rest, on_prefix_folder, err));
+    SL_TRY(list_folder(d, l, rest, note_prefix_folder_exists, err));
     for (l->prefix = 0; l->prefix < PREFIX_COUNT; l->prefix++) {
         if (!l->has_prefix[l->prefix])
             continue;
         (void)snprintf(rest, sizeof rest, "%c/%02x/", (char)l->kind, l->prefix);
-        SL_TRY(list_folder(d, l, rest, on_object_file, err));
+        SL_TRY(list_folder(d, l, rest, list_file_if_object, err));
     }
     return SL_OK;
 }
@@ -155,7 +157,8 @@ struct temp_scan {
     size_t count;
 };
 
-static sl_rc on_temp_file(void *ctx, const struct sl_dav_resource *resource, struct sl_err *err)
+static sl_rc collect_temp_file_or_lock(void *ctx, const struct sl_dav_resource *resource,
+                                       struct sl_err *err)
 {
     struct temp_scan *scan = ctx;
     char name[SL_ID_TEXT + 2];
@@ -186,7 +189,8 @@ void sl_dav_remove_stale_temps(struct dav_keeper *d)
 
     sl_dav_build_path(d, "t/", path);
     build_server_path(d, path, scan.server_path);
-    if (sl_dav_propfind(d, SL_ACCESS_WRITE, path, true, on_temp_file, &scan, &now_s, NULL) != SL_OK)
+    if (sl_dav_propfind(d, SL_ACCESS_WRITE, path, true, collect_temp_file_or_lock, &scan, &now_s,
+                        NULL) != SL_OK)
         return;
     for (size_t i = 0; i < scan.count; i++) {
         if (now_s < 0 || now_s - scan.found[i].modified_s <= TEMP_MAX_AGE_S)
@@ -197,7 +201,7 @@ void sl_dav_remove_stale_temps(struct dav_keeper *d)
     }
 }
 
-sl_rc sl_dav_prepare_temp_dir(struct dav_keeper *d, struct sl_err *err)
+sl_rc sl_dav_create_or_clean_temp_dir(struct dav_keeper *d, struct sl_err *err)
 {
     char path[SL_DAV_PATH_TEXT];
     bool existed = false;

@@ -31,7 +31,8 @@ struct lock_stamp {
     int64_t modified_s;
 };
 
-static sl_rc on_lock_resource(void *ctx, const struct sl_dav_resource *resource, struct sl_err *err)
+static sl_rc save_lock_modified_time(void *ctx, const struct sl_dav_resource *resource,
+                                     struct sl_err *err)
 {
     struct lock_stamp *stamp = ctx;
 
@@ -62,8 +63,8 @@ sl_rc sl_dav_try_lock(struct dav_keeper *d, const struct sl_object *o,
     *ret = !existed;
     if (!existed)
         return SL_OK;
-    sl_rc rc =
-        sl_dav_propfind(d, SL_ACCESS_WRITE, path, false, on_lock_resource, &stamp, NULL, err);
+    sl_rc rc = sl_dav_propfind(d, SL_ACCESS_WRITE, path, false, save_lock_modified_time, &stamp,
+                               NULL, err);
     if (rc == SL_E_MISSING) /* The other writer has just released the lock. */
         return SL_OK;
     SL_TRY(rc);

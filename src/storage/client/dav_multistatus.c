@@ -49,8 +49,8 @@ static void reset_properties(struct sl_dav_resource *resource)
     resource->modified_s = -1;
 }
 
-static void begin_element(struct parser *parser, const char *xmlns, const char *name,
-                          unsigned depth)
+static void reset_state_for_dav_element(struct parser *parser, const char *xmlns, const char *name,
+                                        unsigned depth)
 {
     if (depth == DEPTH_ROOT)
         parser->is_multistatus = is_dav_element(xmlns, name, "multistatus");
@@ -80,7 +80,7 @@ static void parse_property(struct parser *parser, const char *xmlns, const char 
 }
 
 /* Copies the properties of a successful <propstat> into the resource. */
-static void commit_properties(struct parser *parser)
+static void copy_propstat_to_resource(struct parser *parser)
 {
     parser->resource.is_folder |= parser->pending.is_folder;
     if (parser->pending.bytes != UINT64_MAX)
@@ -91,8 +91,8 @@ static void commit_properties(struct parser *parser)
         parser->resource.modified_s = parser->pending.modified_s;
 }
 
-static void end_response_child(struct parser *parser, const char *xmlns, const char *name,
-                               struct sl_view text)
+static void apply_href_status_or_propstat(struct parser *parser, const char *xmlns,
+                                          const char *name, struct sl_view text)
 {
     if (is_dav_element(xmlns, name, "href") && text.len <= SL_DAV_HREF_MAX &&
         (text.len == 0 || memchr(text.at, '\0', text.len) == NULL)) {
@@ -103,16 +103,16 @@ static void end_response_child(struct parser *parser, const char *xmlns, const c
     if (is_dav_element(xmlns, name, "status"))
         parser->response_failed = !is_success_status(text);
     if (is_dav_element(xmlns, name, "propstat") && !parser->propstat_failed)
-        commit_properties(parser);
+        copy_propstat_to_resource(parser);
 }
 
-static sl_rc on_xml_element(void *ctx, const char *xmlns, const char *name, unsigned depth,
-                            struct sl_view text, struct sl_err *err)
+static sl_rc parse_multistatus_element(void *ctx, const char *xmlns, const char *name,
+                                       unsigned depth, struct sl_view text, struct sl_err *err)
 {
     struct parser *parser = ctx;
 
     if (text.at == NULL)
-        begin_element(parser, xmlns, name, depth);
+        reset_state_for_dav_element(parser, xmlns, name, depth);
     if (!parser->is_multistatus)
         return sl_fail(err, SL_E_BROKEN, _("the response is not from a WebDAV server"));
     if (text.at == NULL || depth == DEPTH_ROOT || !parser->in_response)
@@ -124,7 +124,7 @@ static sl_rc on_xml_element(void *ctx, const char *xmlns, const char *name, unsi
     if (depth == DEPTH_PROP && is_dav_element(xmlns, name, "status"))
         parser->propstat_failed = !is_success_status(text);
     if (depth == DEPTH_PROPSTAT)
-        end_response_child(parser, xmlns, name, text);
+        apply_href_status_or_propstat(parser, xmlns, name, text);
     if (depth == DEPTH_RESPONSE && !parser->response_failed)
         return parser->each(parser->ctx, &parser->resource, err);
     return SL_OK;
@@ -135,7 +135,7 @@ sl_rc sl_dav_multistatus_parse(struct sl_view in, sl_dav_resource_fn *each, void
 {
     struct parser parser = { .each = each, .ctx = ctx };
 
-    return sl_xml_read(in, on_xml_element, &parser, err);
+    return sl_xml_read(in, parse_multistatus_element, &parser, err);
 }
 
 /* ---- dates ---- */
@@ -208,7 +208,7 @@ bool sl_dav_child_name(const char *href, const char *host, const char *path, cha
     size_t len = strlen(path);
 
     if (!skip_matching_host(&href, host) ||
-        !sl_net_url_unescape(sl_view_of(href), decoded, sizeof decoded))
+        !sl_net_url_percent_decode(sl_view_of(href), decoded, sizeof decoded))
         return false;
     size_t decoded_len = strlen(decoded);
     /* The href is the folder itself, without its trailing '/'. */

@@ -217,8 +217,9 @@ sl_rc sl_dav_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_
 
 /* ---- writing ---- */
 
-static sl_rc upload_once(struct dav_keeper *d, const char *temp_path, const struct sl_view *pieces,
-                         size_t count, struct sl_err *err)
+static sl_rc upload_once_and_check_size(struct dav_keeper *d, const char *temp_path,
+                                        const struct sl_view *pieces, size_t count,
+                                        struct sl_err *err)
 {
     size_t bytes = sl_pieces_total_bytes(pieces, count);
     struct sl_dav_resource resource;
@@ -255,7 +256,7 @@ static sl_rc upload_with_retries(struct dav_keeper *d, const struct sl_view *pie
     for (unsigned attempt = 1;; attempt++) {
         uint64_t start_ns = d->os->monotonic_ns(d->os->self);
         sl_dav_random_temp_path(d, temp_path);
-        sl_rc rc = upload_once(d, temp_path, pieces, count, err);
+        sl_rc rc = upload_once_and_check_size(d, temp_path, pieces, count, err);
         if (rc == SL_OK)
             return rc;
         timeouts += d->os->monotonic_ns(d->os->self) - start_ns >= timeout_ns;
@@ -285,8 +286,9 @@ static sl_rc make_parent_folders(struct dav_keeper *d, const struct sl_object *o
 
 /* Succeeds if the object already exists with the same content. This is used when its name is taken,
  * or when the outcome of a MOVE is unknown. */
-static sl_rc check_existing_object(struct dav_keeper *d, const struct sl_object *o,
-                                   const struct sl_view *pieces, size_t count, struct sl_err *err)
+static sl_rc check_stored_object_is_identical(struct dav_keeper *d, const struct sl_object *o,
+                                              const struct sl_view *pieces, size_t count,
+                                              struct sl_err *err)
 {
     struct comparison c = { .pieces = pieces, .count = count };
     sl_rc rc = download_and_compare(d, o, &c, err);
@@ -324,11 +326,11 @@ static sl_rc move_under_lock(struct dav_keeper *d, const struct sl_object *o, co
 
 /* Another writer holds the lock, and may already have stored the object. *finished is false if the
  * caller should wait and try again. */
-static sl_rc handle_busy_lock(struct dav_keeper *d, const struct sl_object *o,
-                              const struct sl_view *pieces, size_t count, bool *finished,
-                              struct sl_err *err)
+static sl_rc check_if_lock_holder_stored_it(struct dav_keeper *d, const struct sl_object *o,
+                                            const struct sl_view *pieces, size_t count,
+                                            bool *finished, struct sl_err *err)
 {
-    sl_rc rc = check_existing_object(d, o, pieces, count, err);
+    sl_rc rc = check_stored_object_is_identical(d, o, pieces, count, err);
 
     *finished = rc != SL_E_RETRY;
     return *finished
@@ -358,13 +360,13 @@ static sl_rc move_to_final_name(struct dav_keeper *d, const struct sl_object *o,
         if (*moved)
             return SL_OK;
         if (rc == SL_OK && !locked) {
-            rc = handle_busy_lock(d, o, pieces, count, &finished, err);
+            rc = check_if_lock_holder_stored_it(d, o, pieces, count, &finished, err);
             if (finished || lock_wait.holders_seen > SL_DAV_LOCK_HOLDERS_MAX)
                 return rc;
             waits++; /* Waiting for the lock does not count as a failed attempt. */
         } else if (response.status == 412 || (response.status == 404 && made_parents)) {
             /* A 404 can mean that an earlier MOVE succeeded and its response was lost. */
-            return check_existing_object(d, o, pieces, count, err);
+            return check_stored_object_is_identical(d, o, pieces, count, err);
         } else if (!made_parents &&
                    (rc != SL_OK || response.status == 403 || response.status == 404 ||
                     response.status == 409 || sl_net_is_retryable_status(response.status))) {
@@ -389,7 +391,7 @@ sl_rc sl_dav_put(struct sl_keeper *k, const struct sl_object *name, const struct
     char temp_path[SL_DAV_PATH_TEXT];
     bool moved = false;
 
-    SL_TRY(sl_dav_prepare_temp_dir(d, err));
+    SL_TRY(sl_dav_create_or_clean_temp_dir(d, err));
     SL_TRY(upload_with_retries(d, pieces, count, temp_path, err));
     sl_rc rc = move_to_final_name(d, name, temp_path, pieces, count, &moved, err);
     if (!moved && rc != SL_E_CANCELLED)

@@ -16,8 +16,8 @@ static const struct sl_view CONTENT_ONE = { (const uint8_t *)"one", PROBE_BYTES 
 
 /* Sets *ret to whether a GET of `path` returns exactly these bytes. Network errors, such as
  * SL_E_RETRY, are returned. */
-static sl_rc check_file_content(struct dav_keeper *d, const char *path, const struct sl_view *bytes,
-                                bool *ret, struct sl_err *err)
+static sl_rc remote_file_equals_bytes(struct dav_keeper *d, const char *path,
+                                      const struct sl_view *bytes, bool *ret, struct sl_err *err)
 {
     uint8_t got[PROBE_BYTES];
     struct sl_net_response response = { 0 };
@@ -32,8 +32,9 @@ static sl_rc check_file_content(struct dav_keeper *d, const char *path, const st
 
 /* ---- testing that the server does not overwrite ---- */
 
-static sl_rc test_conflicting_moves(struct dav_keeper *d, const char *first, const char *second,
-                                    const char *target, struct sl_err *err)
+static sl_rc test_move_does_not_overwrite(struct dav_keeper *d, const char *first,
+                                          const char *second, const char *target,
+                                          struct sl_err *err)
 {
     struct sl_net_response response = { 0 };
     bool kept = false;
@@ -48,7 +49,7 @@ static sl_rc test_conflicting_moves(struct dav_keeper *d, const char *first, con
     if (response.status != 201 && response.status != 204)
         return sl_dav_fail_response(d, &response, err);
     SL_TRY(sl_dav_move(d, second, target, true, &response, err));
-    SL_TRY(check_file_content(d, target, &CONTENT_ONE, &kept, err));
+    SL_TRY(remote_file_equals_bytes(d, target, &CONTENT_ONE, &kept, err));
     if (response.status != 412 || !kept)
         return sl_fail(err, SL_E_REFUSED,
                        _("this server overwrites existing files even when asked not to (HTTP %u)\n"
@@ -61,11 +62,11 @@ sl_rc sl_dav_test_no_overwrite(struct dav_keeper *d, struct sl_err *err)
 {
     char first[SL_DAV_PATH_TEXT], second[SL_DAV_PATH_TEXT], target[SL_DAV_PATH_TEXT];
 
-    SL_TRY(sl_dav_prepare_temp_dir(d, err));
+    SL_TRY(sl_dav_create_or_clean_temp_dir(d, err));
     sl_dav_random_temp_path(d, first);
     sl_dav_random_temp_path(d, second);
     sl_dav_random_temp_path(d, target);
-    sl_rc rc = test_conflicting_moves(d, first, second, target, err);
+    sl_rc rc = test_move_does_not_overwrite(d, first, second, target, err);
     sl_dav_delete(d, second);
     sl_dav_delete(d, target);
     if (rc != SL_OK)
@@ -131,7 +132,7 @@ sl_rc sl_dav_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions 
     bool same = false;
 
     SL_TRY(test_list_permission(d, p, err));
-    sl_rc rc = sl_dav_prepare_temp_dir(d, err);
+    sl_rc rc = sl_dav_create_or_clean_temp_dir(d, err);
     if (rc != SL_OK && !is_server_refusal(rc))
         return rc;
     sl_dav_random_temp_path(d, probe);
@@ -141,11 +142,11 @@ sl_rc sl_dav_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions 
         p->overwrite = p->remove = SL_PERMISSION_NO;
         return SL_OK;
     }
-    SL_TRY(check_file_content(d, probe, &CONTENT_ONE, &same, err));
+    SL_TRY(remote_file_equals_bytes(d, probe, &CONTENT_ONE, &same, err));
     p->read = p->verify = permission_from_bool(same);
     SL_TRY(sl_dav_write_file(d, probe, &CONTENT_TWO, 1, &response, err));
     if (same)
-        SL_TRY(check_file_content(d, probe, &CONTENT_TWO, &same, err));
+        SL_TRY(remote_file_equals_bytes(d, probe, &CONTENT_TWO, &same, err));
     p->overwrite =
         permission_from_bool(p->read == SL_PERMISSION_YES ? same : response.status / 100 == 2);
     return test_delete_permission(d, probe, p, err);
@@ -161,7 +162,7 @@ sl_rc sl_dav_measure_speed(struct sl_keeper *k, struct sl_view bytes, uint8_t *r
     struct sl_dav_resource resource;
     char probe[SL_DAV_PATH_TEXT];
 
-    sl_rc rc = sl_dav_prepare_temp_dir(d, err);
+    sl_rc rc = sl_dav_create_or_clean_temp_dir(d, err);
     if (rc != SL_OK && is_server_refusal(rc) && err != NULL)
         ret->refusal = *err;
     if (rc != SL_OK)

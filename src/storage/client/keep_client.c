@@ -60,8 +60,9 @@ struct keep_request {
     struct sl_buf *append_to;
 };
 
-static sl_rc send_request(struct keep_keeper *k, const struct keep_request *request,
-                          struct sl_net_response *ret, struct sl_err *err)
+static sl_rc send_request_with_bearer_token(struct keep_keeper *k,
+                                            const struct keep_request *request,
+                                            struct sl_net_response *ret, struct sl_err *err)
 {
     char url[URL_TEXT], target[SL_KEEP_TARGET_TEXT], auth_header[HEADER_TEXT];
     const char *headers[HEADERS_MAX] = { auth_header, request->header };
@@ -129,8 +130,8 @@ static sl_rc fail_no_token(const char *action, struct sl_err *err)
 }
 
 /* Chooses the least privileged token that we have among those in the bit set `allowed`. */
-static sl_rc choose_token(const struct keep_keeper *k, unsigned allowed, const char *action,
-                          enum token *ret, struct sl_err *err)
+static sl_rc choose_weakest_allowed_token(const struct keep_keeper *k, unsigned allowed,
+                                          const char *action, enum token *ret, struct sl_err *err)
 {
     static const enum token preference[TOKENS] = { TOKEN_AUDIT, TOKEN_READ, TOKEN_WRITE,
                                                    TOKEN_ENTRY };
@@ -162,8 +163,9 @@ static void keep_free(struct sl_keeper *keeper)
     free(k);
 }
 
-static sl_rc parse_server_url(struct keep_keeper *k, const struct sl_keeper_config *config,
-                              struct sl_err *err)
+static sl_rc set_base_url_and_certificate_pin(struct keep_keeper *k,
+                                              const struct sl_keeper_config *config,
+                                              struct sl_err *err)
 {
     char server[SL_ENDPOINT_TEXT];
     struct sl_endpoint e;
@@ -209,10 +211,10 @@ static sl_rc fetch_free_space(struct keep_keeper *k, uint64_t *ret, struct sl_er
     struct keep_request request = { .method = "GET", .append_to = &text };
     struct sl_net_response response = { 0 };
 
-    SL_TRY(
-        choose_token(k, FOOTAGE_TOKENS, _("ask the keeper for its status"), &request.token, err));
+    SL_TRY(choose_weakest_allowed_token(k, FOOTAGE_TOKENS, _("ask the keeper for its status"),
+                                        &request.token, err));
     request.target = (struct sl_keep_target){ .kind = SL_KEEP_FOLDER, .folder = k->folder };
-    SL_TRY(send_request(k, &request, &response, err));
+    SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
     if (response.status == 404)
         return sl_fail(err, SL_E_MISSING, _("the keeper has no folder for this production"));
     if (response.status != 200)
@@ -225,9 +227,10 @@ static sl_rc create_keeper_folder(struct keep_keeper *k, struct sl_err *err)
     struct keep_request request = { .method = "PUT" };
     struct sl_net_response response = { 0 };
 
-    SL_TRY(choose_token(k, TOKEN_BIT(TOKEN_WRITE), _("write files"), &request.token, err));
+    SL_TRY(choose_weakest_allowed_token(k, TOKEN_BIT(TOKEN_WRITE), _("write files"), &request.token,
+                                        err));
     request.target = (struct sl_keep_target){ .kind = SL_KEEP_FOLDER, .folder = k->folder };
-    SL_TRY(send_request(k, &request, &response, err));
+    SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
     if (response.status == 409)
         return SL_FAIL_AS(
             "invitation-used", err, SL_E_REFUSED,
@@ -245,14 +248,14 @@ static sl_rc keep_open(struct sl_keeper *keeper, const struct sl_keeper_config *
 
     k->os = config->os;
     k->folder = *config->folder;
-    SL_TRY(parse_server_url(k, config, err));
+    SL_TRY(set_base_url_and_certificate_pin(k, config, err));
     SL_TRY(load_tokens(k, config->credentials, err));
     SL_TRY(sl_net_new(config->os, config->net, &k->trust, &k->net, err));
     if (config->create)
         SL_TRY(create_keeper_folder(k, err));
     SL_TRY(fetch_free_space(k, &ignored, err));
-    sl_net_get_peer(k->net, &peer);
-    sl_client_record_peer(keeper, &peer);
+    sl_net_get_peer_fingerprint(k->net, &peer);
+    sl_client_save_responding_server_key(keeper, &peer);
     return SL_OK;
 }
 
@@ -270,8 +273,8 @@ static sl_rc keep_put(struct sl_keeper *keeper, const struct sl_object *name,
 
     if (keeper->may_use_entry_token && name->kind == SL_OBJECT_ENTRY)
         allowed |= TOKEN_BIT(TOKEN_ENTRY);
-    SL_TRY(choose_token(k, allowed, _("write files"), &request.token, err));
-    SL_TRY(send_request(k, &request, &response, err));
+    SL_TRY(choose_weakest_allowed_token(k, allowed, _("write files"), &request.token, err));
+    SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
     if (response.status == 404)
         return sl_fail(err, SL_E_RETRY,
                        _("this production's folder has disappeared from the keeper"));
@@ -280,9 +283,9 @@ static sl_rc keep_put(struct sl_keeper *keeper, const struct sl_object *name,
                : fail_http_status(response.status, err);
 }
 
-static sl_rc keep_get_digest(struct sl_keeper *keeper, const struct sl_object *name,
-                             const uint8_t nonce[SL_KEEP_NONCE_BYTES],
-                             struct sl_remote_evidence *ret, struct sl_err *err)
+static sl_rc keep_request_proof_of_storage(struct sl_keeper *keeper, const struct sl_object *name,
+                                           const uint8_t nonce[SL_KEEP_NONCE_BYTES],
+                                           struct sl_remote_evidence *ret, struct sl_err *err)
 {
     struct keep_keeper *k = as_keep_keeper(keeper);
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEEP_ANSWER_MAX);
@@ -294,8 +297,9 @@ static sl_rc keep_get_digest(struct sl_keeper *keeper, const struct sl_object *n
                                     .append_to = &text };
     struct sl_net_response response = { 0 };
 
-    SL_TRY(choose_token(k, FOOTAGE_TOKENS, _("verify stored files"), &request.token, err));
-    SL_TRY(send_request(k, &request, &response, err));
+    SL_TRY(choose_weakest_allowed_token(k, FOOTAGE_TOKENS, _("verify stored files"), &request.token,
+                                        err));
+    SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
     ret->forbidden = response.status == 403;
     if (response.status != 200)
         return ret->forbidden ? SL_OK : fail_http_status(response.status, err);
@@ -315,9 +319,10 @@ static sl_rc keep_has_object(struct sl_keeper *keeper, const struct sl_object *n
                                     .append_to = &text };
     struct sl_net_response response = { 0 };
 
-    SL_TRY(choose_token(k, FOOTAGE_TOKENS, _("verify stored files"), &request.token, err));
+    SL_TRY(choose_weakest_allowed_token(k, FOOTAGE_TOKENS, _("verify stored files"), &request.token,
+                                        err));
     /* The request has no nonce, so the server does not read the object. */
-    SL_TRY(send_request(k, &request, &response, err));
+    SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
     *ret = response.status == 200;
     return *ret || response.status == 404 || response.status == 410
                ? SL_OK
@@ -336,12 +341,12 @@ static sl_rc fetch_range(struct keep_keeper *k, const struct sl_object *name, ui
                                     .capacity = count };
     struct sl_net_response response = { 0 };
 
-    SL_TRY(choose_token(k, TOKEN_BIT(TOKEN_READ), _("read"), &request.token, err));
+    SL_TRY(choose_weakest_allowed_token(k, TOKEN_BIT(TOKEN_READ), _("read"), &request.token, err));
     (void)snprintf(header, sizeof header, "Range: bytes=%" PRIu64 "-%" PRIu64, from,
                    from + count - 1);
     (void)snprintf(range, sizeof range, "bytes %" PRIu64 "-%" PRIu64 "/%zu", from, from + count - 1,
                    size);
-    SL_TRY(send_request(k, &request, &response, err));
+    SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
     if (response.status != 206)
         return fail_http_status(response.status, err);
     if (response.bytes != count || strcmp(response.range, range) != 0)
@@ -365,7 +370,8 @@ static sl_rc keep_get(struct sl_keeper *k, const struct sl_object *name, uint64_
 
 /* Returns the name of the object that the tests of permissions and speed use. The server never
  * deletes, so each folder reuses one name for each kind. */
-static struct sl_object probe_object_name(const struct keep_keeper *k, enum sl_object_kind kind)
+static struct sl_object derive_test_object_name(const struct keep_keeper *k,
+                                                enum sl_object_kind kind)
 {
     static const char purpose[] = "safelight/1 keep probe";
     struct sl_object probe = { .kind = kind };
@@ -384,8 +390,8 @@ struct listing {
     uint64_t count;
 };
 
-static sl_rc on_listed_object(void *ctx, const struct sl_object *name, uint64_t bytes,
-                              struct sl_err *err)
+static sl_rc forward_object_unless_probe(void *ctx, const struct sl_object *name, uint64_t bytes,
+                                         struct sl_err *err)
 {
     struct listing *l = ctx;
 
@@ -395,20 +401,20 @@ static sl_rc on_listed_object(void *ctx, const struct sl_object *name, uint64_t 
     return l->each(l->ctx, name, bytes, err);
 }
 
-static sl_rc list_page(struct keep_keeper *k, struct sl_keep_target *target, struct listing *l,
-                       bool *more, struct sl_err *err)
+static sl_rc fetch_and_report_listing_page(struct keep_keeper *k, struct sl_keep_target *target,
+                                           struct listing *l, bool *more, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_KEEP_PAGE_BYTES);
     struct keep_request request = { .method = "GET", .target = *target, .append_to = &page };
     struct sl_net_response response = { 0 };
 
-    SL_TRY(choose_token(k, TOKEN_BIT(TOKEN_AUDIT) | TOKEN_BIT(TOKEN_READ), _("list stored files"),
-                        &request.token, err));
-    SL_TRY(send_request(k, &request, &response, err));
+    SL_TRY(choose_weakest_allowed_token(k, TOKEN_BIT(TOKEN_AUDIT) | TOKEN_BIT(TOKEN_READ),
+                                        _("list stored files"), &request.token, err));
+    SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
     if (response.status != 200)
         return fail_http_status(response.status, err);
-    SL_TRY(sl_keep_listing_read_page(sl_buf_view(&page), target, on_listed_object, l, target, more,
-                                     err));
+    SL_TRY(sl_keep_listing_read_page(sl_buf_view(&page), target, forward_object_unless_probe, l,
+                                     target, more, err));
     return l->count <= LIST_NAMES_MAX
                ? SL_OK
                : sl_fail(err, SL_E_BROKEN,
@@ -420,13 +426,13 @@ static sl_rc keep_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_ke
                        void *ctx, uint64_t *foreign_count, struct sl_err *err)
 {
     struct keep_keeper *k = as_keep_keeper(keeper);
-    struct listing l = { .probe = probe_object_name(k, kind), .each = each, .ctx = ctx };
+    struct listing l = { .probe = derive_test_object_name(k, kind), .each = each, .ctx = ctx };
     struct sl_keep_target target = { .kind = SL_KEEP_LIST, .folder = k->folder };
     bool more = true;
 
     target.object.kind = kind;
     while (more)
-        SL_TRY(list_page(k, &target, &l, &more, err));
+        SL_TRY(fetch_and_report_listing_page(k, &target, &l, &more, err));
     *foreign_count = 0; /* The server lists only valid object names. */
     return SL_OK;
 }
@@ -457,7 +463,7 @@ static sl_rc keep_enable_entry_token(struct sl_keeper *keeper, struct sl_err *er
     if (k->token[TOKEN_WRITE] == NULL || k->token[TOKEN_READ] == NULL)
         return fail_no_token(_("write and read stored files"), err);
     (void)sl_keep_token_read(sl_secret_expose(k->token[TOKEN_READ]), read_token);
-    sl_rc rc = send_request(k, &request, &response, err);
+    sl_rc rc = send_request_with_bearer_token(k, &request, &response, err);
     sl_wipe(read_token, sizeof read_token);
     SL_TRY(rc);
     if (response.status == 404 || response.status == 405)
@@ -471,8 +477,9 @@ static sl_rc keep_enable_entry_token(struct sl_keeper *keeper, struct sl_err *er
 
 /* Sends the request with each token that we have. The operation is permitted if any token
  * succeeds. */
-static enum sl_keeper_permission
-test_with_all_tokens(struct keep_keeper *k, struct keep_request *request, unsigned denied_status)
+static enum sl_keeper_permission test_if_any_token_permits(struct keep_keeper *k,
+                                                           struct keep_request *request,
+                                                           unsigned denied_status)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEEP_PAGE_BYTES);
     enum sl_keeper_permission permission = SL_PERMISSION_UNKNOWN;
@@ -483,7 +490,8 @@ test_with_all_tokens(struct keep_keeper *k, struct keep_request *request, unsign
         sl_buf_clear(&text);
         request->append_to = &text;
         request->token = (enum token)i;
-        if (k->token[i] == NULL || send_request(k, request, &response, NULL) != SL_OK)
+        if (k->token[i] == NULL ||
+            send_request_with_bearer_token(k, request, &response, NULL) != SL_OK)
             continue;
         if (response.status >= 200 && response.status < 300)
             permission = SL_PERMISSION_YES;
@@ -508,14 +516,14 @@ static enum sl_keeper_permission test_put_permission(struct keep_keeper *k,
     };
 
     memset(bytes, fill, SL_STORED_ENTRY_BYTES);
-    return test_with_all_tokens(k, &request, 409);
+    return test_if_any_token_permits(k, &request, 409);
 }
 
 static sl_rc keep_test_permissions(struct sl_keeper *keeper, struct sl_keeper_permissions *ret,
                                    struct sl_err *err)
 {
     struct keep_keeper *k = as_keep_keeper(keeper);
-    struct sl_object probe = probe_object_name(k, SL_OBJECT_ENTRY);
+    struct sl_object probe = derive_test_object_name(k, SL_OBJECT_ENTRY);
     uint8_t nonce[SL_KEEP_NONCE_BYTES], *bytes = malloc(SL_STORED_ENTRY_BYTES);
     struct sl_view body = { nonce, sizeof nonce };
     struct keep_request request = { .method = "GET", .target = target_for_object(k, &probe) };
@@ -525,19 +533,19 @@ static sl_rc keep_test_permissions(struct sl_keeper *keeper, struct sl_keeper_pe
     ret->overwrite = test_put_permission(k, &probe, 1, bytes);
     free(bytes);
     request.header = "Range: bytes=0-0";
-    ret->read = test_with_all_tokens(k, &request, 403);
+    ret->read = test_if_any_token_permits(k, &request, 403);
     request.header = NULL;
     request.method = "DELETE";
-    ret->remove = test_with_all_tokens(k, &request, 405);
+    ret->remove = test_if_any_token_permits(k, &request, 405);
     sl_random_bytes(nonce, sizeof nonce);
     request.method = "POST";
     request.body = &body;
     request.body_count = 1;
-    ret->verify = test_with_all_tokens(k, &request, 403);
+    ret->verify = test_if_any_token_permits(k, &request, 403);
     request = (struct keep_request){ .method = "GET" };
     request.target = (struct sl_keep_target){ .kind = SL_KEEP_LIST, .folder = k->folder };
     request.target.object.kind = SL_OBJECT_ENTRY;
-    ret->list = test_with_all_tokens(k, &request, 403);
+    ret->list = test_if_any_token_permits(k, &request, 403);
     return SL_OK;
 }
 
@@ -546,7 +554,7 @@ static sl_rc keep_measure_speed(struct sl_keeper *keeper, struct sl_view bytes,
                                 struct sl_err *err)
 {
     struct keep_keeper *k = as_keep_keeper(keeper);
-    struct sl_object probe = probe_object_name(k, SL_OBJECT_SHARD);
+    struct sl_object probe = derive_test_object_name(k, SL_OBJECT_SHARD);
     struct keep_request request = { .method = "GET",
                                     .target = target_for_object(k, &probe),
                                     .buffer = read_buffer,
@@ -563,7 +571,7 @@ static sl_rc keep_measure_speed(struct sl_keeper *keeper, struct sl_view bytes,
         return SL_OK;
     request.token = TOKEN_READ;
     start_ns = k->os->monotonic_ns(k->os->self);
-    SL_TRY(send_request(k, &request, &response, err));
+    SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
     if (response.status == 200 && response.bytes == SL_SHARD_BYTES)
         ret->read_ns = k->os->monotonic_ns(k->os->self) - start_ns;
     return SL_OK;
@@ -580,6 +588,6 @@ const struct sl_client sl_keep_client = {
     .kind.get_free_space = keep_get_free_space,
     .kind.test_permissions = keep_test_permissions,
     .kind.measure_speed = keep_measure_speed,
-    .get_digest = keep_get_digest,
+    .get_digest = keep_request_proof_of_storage,
     .enable_entry_token = keep_enable_entry_token,
 };

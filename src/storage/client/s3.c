@@ -69,7 +69,8 @@ static sl_rc parse_bucket_and_prefix(struct s3_keeper *k, const struct sl_net_ur
     return SL_OK;
 }
 
-static sl_rc parse_labels(struct s3_keeper *k, const char *labels, struct sl_err *err)
+static sl_rc parse_style_region_and_lock_labels(struct s3_keeper *k, const char *labels,
+                                                struct sl_err *err)
 {
     char style[16], days[16], region[SL_S3_REGION_MAX + 2];
 
@@ -118,15 +119,16 @@ static sl_rc build_host_header(struct s3_keeper *k, const struct sl_net_url *u, 
     return SL_OK;
 }
 
-static sl_rc configure_keeper(struct s3_keeper *k, const struct sl_keeper_config *config,
-                              struct sl_err *err)
+static sl_rc load_s3_bucket_and_tls_settings(struct s3_keeper *k,
+                                             const struct sl_keeper_config *config,
+                                             struct sl_err *err)
 {
     struct sl_s3_key keys = { 0 };
     struct sl_endpoint e;
 
     SL_TRY(sl_endpoint_from_config(config, &e, err));
     SL_TRY(parse_bucket_and_prefix(k, &e.url, config->folder, err));
-    SL_TRY(parse_labels(k, config->labels, err));
+    SL_TRY(parse_style_region_and_lock_labels(k, config->labels, err));
     if (!sl_s3_find_credentials(k, S3_ROLE_ANY, &keys))
         return sl_fail(err, SL_E_USAGE,
                        _("an S3 keeper requires an access-key and a secret-key\n"
@@ -176,7 +178,7 @@ static sl_rc s3_open(struct sl_keeper *keeper, const struct sl_keeper_config *co
     k->os = config->os;
     k->settings = config->net;
     k->credentials = config->credentials;
-    SL_TRY(configure_keeper(k, config, err));
+    SL_TRY(load_s3_bucket_and_tls_settings(k, config, err));
     return config->create ? test_bucket_access(k, err) : SL_OK;
 }
 
@@ -194,12 +196,12 @@ const struct sl_client sl_s3_client = {
     .kind.open = s3_open,
     .kind.free = s3_free,
     .kind.ping = s3_ping,
-    .kind.get_status_note = sl_s3_get_status_note,
+    .kind.get_status_note = sl_s3_describe_deletion_protection,
     .kind.put = sl_s3_put,
     .kind.get = sl_s3_get,
     .kind.list = sl_s3_list,
     .kind.test_permissions = sl_s3_test_permissions,
     .kind.measure_speed = sl_s3_measure_speed,
-    .get_digest = sl_s3_get_digest,
+    .get_digest = sl_s3_get_md5_from_etag,
     .read_back = sl_s3_read_back,
 };

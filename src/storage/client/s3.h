@@ -95,10 +95,10 @@ bool sl_s3_is_denied(const struct s3_response *response);
 int64_t sl_s3_unix_time(const struct s3_keeper *k);
 
 /* Returns true for a 400 that may be caused by a header that this store rejects or requires. */
-bool sl_s3_may_be_header_error(const struct s3_response *response);
+bool sl_s3_is_unexplained_bad_request(const struct s3_response *response);
 /* Sends a PUT with the configured object lock and the checksum that the store requires. */
-sl_rc sl_s3_upload(struct s3_keeper *k, const struct s3_call *call, struct s3_response *ret,
-                   struct sl_err *err);
+sl_rc sl_s3_upload_negotiating_checksum(struct s3_keeper *k, const struct s3_call *call,
+                                        struct s3_response *ret, struct sl_err *err);
 /* Returns true if the ETag shows that the store itself computed the MD5 of these pieces. An ETag
  * does not count if the MD5 was sent with the upload. */
 bool sl_s3_etag_matches(const struct sl_net_response *http, const struct sl_view *pieces,
@@ -129,9 +129,9 @@ void sl_s3_page_clear(struct s3_page *p);
 
 sl_rc sl_s3_put(struct sl_keeper *k, const struct sl_object *name, const struct sl_view *pieces,
                 size_t count, struct sl_err *err);
-sl_rc sl_s3_get_digest(struct sl_keeper *k, const struct sl_object *name,
-                       const uint8_t[SL_KEEP_NONCE_BYTES], struct sl_remote_evidence *ret,
-                       struct sl_err *err);
+sl_rc sl_s3_get_md5_from_etag(struct sl_keeper *k, const struct sl_object *name,
+                              const uint8_t[SL_KEEP_NONCE_BYTES], struct sl_remote_evidence *ret,
+                              struct sl_err *err);
 sl_rc sl_s3_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
                       bool *forbidden, struct sl_err *err);
 sl_rc sl_s3_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from, size_t count,
@@ -142,4 +142,5 @@ sl_rc sl_s3_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions *
                              struct sl_err *err);
 sl_rc sl_s3_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, uint8_t *read_buffer,
                           struct sl_keeper_speed *ret, struct sl_err *err);
-sl_rc sl_s3_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT], struct sl_err *err);
+sl_rc sl_s3_describe_deletion_protection(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+                                         struct sl_err *err);

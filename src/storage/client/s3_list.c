@@ -99,8 +99,8 @@ static sl_rc add_object_to_page(struct page_parser *parser, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc end_page_field(struct page_parser *parser, const char *name, struct sl_view text,
-                            struct sl_err *err)
+static sl_rc apply_listing_item_or_paging_field(struct page_parser *parser, const char *name,
+                                                struct sl_view text, struct sl_err *err)
 {
     if (strcmp(name, "Contents") == 0)
         return add_object_to_page(parser, err);
@@ -123,8 +123,8 @@ static sl_rc end_page_field(struct page_parser *parser, const char *name, struct
     return SL_OK;
 }
 
-static sl_rc on_xml_element(void *ctx, const char *xmlns, const char *name, unsigned depth,
-                            struct sl_view text, struct sl_err *err)
+static sl_rc parse_s3_listing_element(void *ctx, const char *xmlns, const char *name,
+                                      unsigned depth, struct sl_view text, struct sl_err *err)
 {
     struct page_parser *parser = ctx;
 
@@ -140,7 +140,7 @@ static sl_rc on_xml_element(void *ctx, const char *xmlns, const char *name, unsi
         return SL_OK;
     if (depth == 2) {
         parser->in_contents = false;
-        return end_page_field(parser, name, text, err);
+        return apply_listing_item_or_paging_field(parser, name, text, err);
     }
     if (depth == 3 && parser->in_contents && strcmp(name, "Key") == 0) {
         parser->has_key = true;
@@ -155,7 +155,7 @@ sl_rc sl_s3_page_parse(struct sl_view in, const char *root, enum sl_object_kind 
                        struct s3_page *ret, struct sl_err *err)
 {
     struct page_parser parser = { .root = root, .kind = kind };
-    sl_rc rc = sl_xml_read(in, on_xml_element, &parser, err);
+    sl_rc rc = sl_xml_read(in, parse_s3_listing_element, &parser, err);
 
     if (rc == SL_OK && !parser.saw_is_truncated)
         rc = sl_fail(err, SL_E_BROKEN,
@@ -189,7 +189,7 @@ struct listing {
     char prefix[S3_KEY_TEXT], token[S3_TOKEN_MAX + 1];
 };
 
-static sl_rc fetch_page(struct listing *l, struct s3_page *ret, struct sl_err *err)
+static sl_rc fetch_listing_page(struct listing *l, struct s3_page *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(S3_PAGE_MAX);
     struct s3_response response = { 0 };
@@ -212,7 +212,8 @@ static sl_rc fetch_page(struct listing *l, struct s3_page *ret, struct sl_err *e
     return sl_s3_page_parse(sl_buf_view(&body), l->keeper->root, l->kind, ret, err);
 }
 
-static sl_rc report_page_objects(struct listing *l, const struct s3_page *p, struct sl_err *err)
+static sl_rc check_order_and_report_objects(struct listing *l, const struct s3_page *p,
+                                            struct sl_err *err)
 {
     for (size_t i = 0; i < p->count; i++) {
         const struct s3_entry *e = &p->entries[i];
@@ -230,7 +231,8 @@ static sl_rc report_page_objects(struct listing *l, const struct s3_page *p, str
 
 /* Stores the continuation token. To stop an endless listing, it fails if the token repeats or after
  * too many empty pages. */
-static sl_rc advance_to_next_page(struct listing *l, const struct s3_page *p, struct sl_err *err)
+static sl_rc accept_continuation_token(struct listing *l, const struct s3_page *p,
+                                       struct sl_err *err)
 {
     l->empty_pages = p->count > 0 ? 0 : l->empty_pages + 1;
     if (strcmp(l->token, p->next_token) == 0)
@@ -246,12 +248,12 @@ static sl_rc list_all_pages(struct listing *l, struct sl_err *err)
 {
     for (bool more = true; more;) {
         struct s3_page p = { 0 };
-        SL_TRY(fetch_page(l, &p, err));
-        sl_rc rc = report_page_objects(l, &p, err);
+        SL_TRY(fetch_listing_page(l, &p, err));
+        sl_rc rc = check_order_and_report_objects(l, &p, err);
         l->foreign_count += p.foreign_count;
         more = p.has_more;
         if (rc == SL_OK && more)
-            rc = advance_to_next_page(l, &p, err);
+            rc = accept_continuation_token(l, &p, err);
         sl_s3_page_clear(&p);
         SL_TRY(rc);
     }

@@ -133,8 +133,8 @@ static sl_rc reject_expiring_or_archived(const struct s3_response *response, str
 
 /* Checks an object's length, and gets its ETag. A failed HEAD has no body that explains the error,
  * so a GET for one byte follows and decides the result. */
-static sl_rc stat_object(struct s3_keeper *k, const struct sl_object *name, struct s3_response *ret,
-                         struct sl_err *err)
+static sl_rc check_object_size_and_get_etag(struct s3_keeper *k, const struct sl_object *name,
+                                            struct s3_response *ret, struct sl_err *err)
 {
     char key[S3_KEY_TEXT];
     uint8_t byte = 0;
@@ -159,11 +159,11 @@ sl_rc sl_s3_get(struct sl_keeper *keeper, const struct sl_object *name, uint64_t
     struct s3_keeper *k = as_s3_keeper(keeper);
     struct s3_response response = { 0 };
     struct sl_err ignored = { 0 };
-    sl_rc rc = count == 0 ? stat_object(k, name, &response, err)
+    sl_rc rc = count == 0 ? check_object_size_and_get_etag(k, name, &response, err)
                           : read_range(k, name, from, count, to, &response, err);
 
     if (rc == SL_E_REFUSED && sl_s3_is_denied(&response) && k->has_read_access &&
-        stat_object(k, name, &response, &ignored) == SL_E_MISSING)
+        check_object_size_and_get_etag(k, name, &response, &ignored) == SL_E_MISSING)
         rc = fail_missing_or_denied(name, err);
     return rc;
 }
@@ -230,7 +230,7 @@ static sl_rc compare_stored_object(struct s3_keeper *k, const struct sl_object *
                                    struct sl_err *err)
 {
     struct s3_response response = { 0 };
-    sl_rc rc = stat_object(k, name, &response, err);
+    sl_rc rc = check_object_size_and_get_etag(k, name, &response, err);
 
     if (rc == SL_E_REFUSED && sl_s3_is_denied(&response)) {
         *ret = MATCH_FORBIDDEN;
@@ -252,12 +252,12 @@ static sl_rc compare_stored_object(struct s3_keeper *k, const struct sl_object *
 
 /* ---- evidence for the main process ---- */
 
-sl_rc sl_s3_get_digest(struct sl_keeper *k, const struct sl_object *name,
-                       const uint8_t[SL_KEEP_NONCE_BYTES], struct sl_remote_evidence *ret,
-                       struct sl_err *err)
+sl_rc sl_s3_get_md5_from_etag(struct sl_keeper *k, const struct sl_object *name,
+                              const uint8_t[SL_KEEP_NONCE_BYTES], struct sl_remote_evidence *ret,
+                              struct sl_err *err)
 {
     struct s3_response response = { 0 };
-    sl_rc rc = stat_object(as_s3_keeper(k), name, &response, err);
+    sl_rc rc = check_object_size_and_get_etag(as_s3_keeper(k), name, &response, err);
 
     ret->forbidden = rc == SL_E_REFUSED && sl_s3_is_denied(&response);
     if (rc != SL_OK)
@@ -299,13 +299,14 @@ static sl_rc send_object(struct s3_keeper *k, const struct sl_object *name,
     build_object_key(k, name, key);
     if (if_absent)
         call.headers[call.header_count++] = (struct sl_s3_pair){ "if-none-match", "*" };
-    return sl_s3_upload(k, &call, ret, err);
+    return sl_s3_upload_negotiating_checksum(k, &call, ret, err);
 }
 
 /* Handles an upload whose name is already taken. An existing object with the same content counts as
  * success. */
-static sl_rc check_existing_object(struct s3_keeper *k, const struct sl_object *name,
-                                   const struct sl_view *pieces, size_t count, struct sl_err *err)
+static sl_rc check_stored_object_is_identical(struct s3_keeper *k, const struct sl_object *name,
+                                              const struct sl_view *pieces, size_t count,
+                                              struct sl_err *err)
 {
     uint8_t *scratch = malloc(SL_KEEPER_SCRATCH_BYTES);
     char text[SL_OBJECT_TEXT];
@@ -354,8 +355,8 @@ static sl_rc query_object_exists(struct s3_keeper *k, const struct sl_object *na
  * The store either answers 412, or overwrites the object with the same bytes. This is done only for
  * a handle's second object: most handles store just one, and a store that gives neither answer must
  * not receive everything twice. */
-static void detect_conditional_put(struct s3_keeper *k, const struct sl_object *name,
-                                   const struct sl_view *pieces, size_t count)
+static void reupload_to_test_if_none_match(struct s3_keeper *k, const struct sl_object *name,
+                                           const struct sl_view *pieces, size_t count)
 {
     struct s3_response response = { 0 };
     struct sl_err ignored = { 0 };
@@ -380,7 +381,7 @@ sl_rc sl_s3_put(struct sl_keeper *keeper, const struct sl_object *name,
     if (k->if_none_match != S3_CONDITION_HONOURED)
         SL_TRY(query_object_exists(k, name, &exists, err));
     if (exists)
-        return check_existing_object(k, name, pieces, count, err);
+        return check_stored_object_is_identical(k, name, pieces, count, err);
     SL_TRY(send_object(k, name, pieces, count, k->if_none_match != S3_CONDITION_IGNORED, &response,
                        err));
     /* The store does not implement If-None-Match. */
@@ -390,7 +391,7 @@ sl_rc sl_s3_put(struct sl_keeper *keeper, const struct sl_object *name,
     }
     if (response.http.status == 412) {
         k->if_none_match = S3_CONDITION_HONOURED;
-        return check_existing_object(k, name, pieces, count, err);
+        return check_stored_object_is_identical(k, name, pieces, count, err);
     }
     if (!s3_is_success(&response))
         return sl_s3_fail_response(k, &response, _("store an object"), err);
@@ -400,6 +401,6 @@ sl_rc sl_s3_put(struct sl_keeper *keeper, const struct sl_object *name,
             err, SL_E_BROKEN,
             _("the server answered an upload with HTTP %u but no ETag: is this an S3 server?"),
             response.http.status);
-    detect_conditional_put(k, name, pieces, count);
+    reupload_to_test_if_none_match(k, name, pieces, count);
     return SL_OK;
 }

@@ -26,8 +26,8 @@ static struct sl_view body_from_text(const char *text)
     return sl_view_of(text);
 }
 
-static sl_rc put_probe(struct probe *p, struct sl_view body, enum s3_role role, bool if_absent,
-                       struct s3_response *ret, struct sl_err *err)
+static sl_rc upload_test_object(struct probe *p, struct sl_view body, enum s3_role role,
+                                bool if_absent, struct s3_response *ret, struct sl_err *err)
 {
     struct s3_call call = {
         .method = "PUT", .role = role, .key = p->key, .body = &body, .body_count = 1
@@ -35,10 +35,10 @@ static sl_rc put_probe(struct probe *p, struct sl_view body, enum s3_role role, 
 
     if (if_absent)
         call.headers[call.header_count++] = (struct sl_s3_pair){ "if-none-match", "*" };
-    SL_TRY(sl_s3_upload(p->keeper, &call, ret, err));
+    SL_TRY(sl_s3_upload_negotiating_checksum(p->keeper, &call, ret, err));
     if (if_absent && ret->http.status == 501) { /* The store does not implement If-None-Match. */
         p->keeper->if_none_match = S3_CONDITION_IGNORED;
-        return put_probe(p, body, role, false, ret, err);
+        return upload_test_object(p, body, role, false, ret, err);
     }
     if (s3_is_success(ret))
         p->content = body;
@@ -59,8 +59,8 @@ static sl_rc permission_from_response(const struct s3_keeper *k, const struct s3
     return SL_OK;
 }
 
-static sl_rc test_write_permission(struct probe *p, struct sl_keeper_permissions *ret,
-                                   struct sl_err *err)
+static sl_rc test_write_and_overwrite(struct probe *p, struct sl_keeper_permissions *ret,
+                                      struct sl_err *err)
 {
     struct s3_keeper *k = p->keeper;
     struct s3_response response = { 0 };
@@ -69,17 +69,17 @@ static sl_rc test_write_permission(struct probe *p, struct sl_keeper_permissions
     ret->write = ret->overwrite = SL_PERMISSION_NO;
     if (!sl_s3_find_credentials(k, S3_ROLE_WRITER, &keys))
         return SL_OK;
-    SL_TRY(put_probe(p, body_from_text("one"), S3_ROLE_WRITER,
-                     k->if_none_match != S3_CONDITION_IGNORED, &response, err));
+    SL_TRY(upload_test_object(p, body_from_text("one"), S3_ROLE_WRITER,
+                              k->if_none_match != S3_CONDITION_IGNORED, &response, err));
     SL_TRY(permission_from_response(k, &response, _("store an object"), &ret->write, err));
     if (ret->write != SL_PERMISSION_YES)
         return SL_OK;
-    SL_TRY(put_probe(p, body_from_text("two"), S3_ROLE_WRITER, true, &response, err));
+    SL_TRY(upload_test_object(p, body_from_text("two"), S3_ROLE_WRITER, true, &response, err));
     if (response.http.status == 412)
         k->if_none_match = S3_CONDITION_HONOURED;
     else if (s3_is_success(&response))
         k->if_none_match = S3_CONDITION_IGNORED;
-    SL_TRY(put_probe(p, body_from_text("three"), S3_ROLE_WRITER, false, &response, err));
+    SL_TRY(upload_test_object(p, body_from_text("three"), S3_ROLE_WRITER, false, &response, err));
     if (s3_is_success(&response))
         ret->overwrite = SL_PERMISSION_YES;
     return SL_OK;
@@ -142,8 +142,8 @@ struct version {
     bool in_version;
 };
 
-static sl_rc on_version_element(void *ctx, const char *xmlns, const char *name, unsigned depth,
-                                struct sl_view text, struct sl_err *err)
+static sl_rc parse_version_id_element(void *ctx, const char *xmlns, const char *name,
+                                      unsigned depth, struct sl_view text, struct sl_err *err)
 {
     struct version *v = ctx;
 
@@ -174,7 +174,7 @@ static sl_rc find_probe_version(struct probe *p, struct version *ret, struct sl_
     SL_TRY(sl_s3_send_request(p->keeper, &call, &response, err));
     if (!s3_is_success(&response))
         return SL_OK;
-    return sl_xml_read(sl_buf_view(&body), on_version_element, ret, err);
+    return sl_xml_read(sl_buf_view(&body), parse_version_id_element, ret, err);
 }
 
 static sl_rc try_delete_as_role(struct probe *p, enum s3_role role, enum sl_keeper_permission *ret,
@@ -216,7 +216,7 @@ static sl_rc test_delete_permission(struct probe *p, struct sl_keeper_permission
     return SL_OK;
 }
 
-static void init_random_probe(struct s3_keeper *k, struct probe *p)
+static void init_test_object_with_random_key(struct s3_keeper *k, struct probe *p)
 {
     char text[SL_KEEPER_TEMP_TEXT];
 
@@ -231,8 +231,8 @@ sl_rc sl_s3_test_permissions(struct sl_keeper *keeper, struct sl_keeper_permissi
 {
     struct probe p;
 
-    init_random_probe(as_s3_keeper(keeper), &p);
-    SL_TRY(test_write_permission(&p, ret, err));
+    init_test_object_with_random_key(as_s3_keeper(keeper), &p);
+    SL_TRY(test_write_and_overwrite(&p, ret, err));
     SL_TRY(test_read_permission(&p, ret, err));
     SL_TRY(test_list_permission(p.keeper, ret, err));
     SL_TRY(test_verify_permission(&p, ret, err));
@@ -255,12 +255,12 @@ sl_rc sl_s3_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, uint8_
                             .buffer = read_buffer,
                             .capacity = SL_SHARD_BYTES };
 
-    init_random_probe(k, &p);
+    init_test_object_with_random_key(k, &p);
     if (!sl_s3_find_credentials(k, S3_ROLE_WRITER, &keys))
         return SL_OK;
     uint64_t start_ns = k->os->monotonic_ns(k->os->self);
-    SL_TRY(put_probe(&p, bytes, S3_ROLE_WRITER, k->if_none_match != S3_CONDITION_IGNORED, &response,
-                     err));
+    SL_TRY(upload_test_object(&p, bytes, S3_ROLE_WRITER, k->if_none_match != S3_CONDITION_IGNORED,
+                              &response, err));
     SL_TRY(permission_from_response(k, &response, _("store an object"), &permissions.write, err));
     if (permissions.write != SL_PERMISSION_YES) {
         (void)sl_s3_fail_response(k, &response, _("store an object"), &ret->refusal);
@@ -283,8 +283,8 @@ struct bucket_settings {
     bool has_object_lock, has_versioning;
 };
 
-static sl_rc on_setting_element(void *ctx, const char *xmlns, const char *name, unsigned depth,
-                                struct sl_view text, struct sl_err *err)
+static sl_rc parse_bucket_setting_element(void *ctx, const char *xmlns, const char *name,
+                                          unsigned depth, struct sl_view text, struct sl_err *err)
 {
     struct bucket_settings *b = ctx;
     bool enabled = text.len == 7 && memcmp(text.at, "Enabled", 7) == 0;
@@ -316,11 +316,11 @@ static sl_rc fetch_bucket_setting(struct s3_keeper *k, const char *setting, bool
         return *known || sl_s3_is_denied(&response) || response.http.status == 501
                    ? SL_OK
                    : sl_s3_fail_response(k, &response, _("read the bucket's settings"), err);
-    return sl_xml_read(sl_buf_view(&body), on_setting_element, ret, err);
+    return sl_xml_read(sl_buf_view(&body), parse_bucket_setting_element, ret, err);
 }
 
-sl_rc sl_s3_get_status_note(struct sl_keeper *keeper, char ret[SL_KEEPER_NOTE_TEXT],
-                            struct sl_err *err)
+sl_rc sl_s3_describe_deletion_protection(struct sl_keeper *keeper, char ret[SL_KEEPER_NOTE_TEXT],
+                                         struct sl_err *err)
 {
     struct s3_keeper *k = as_s3_keeper(keeper);
     struct bucket_settings b = { 0 };

@@ -51,8 +51,8 @@ static void set_field_if_empty(struct sl_view text, char ret[S3_FIELD_TEXT])
         (void)sl_message_escape(text, ret, S3_FIELD_TEXT);
 }
 
-static sl_rc on_error_element(void *ctx, const char *xmlns, const char *name, unsigned depth,
-                              struct sl_view text, struct sl_err *err)
+static sl_rc parse_s3_error_element(void *ctx, const char *xmlns, const char *name, unsigned depth,
+                                    struct sl_view text, struct sl_err *err)
 {
     struct s3_response *response = ctx;
 
@@ -143,7 +143,7 @@ static sl_rc fail_http_status(const struct s3_response *response, const char *ac
 }
 
 /* Recognises the temporary errors with status 400: data that was lost or changed in transit. */
-static bool is_transfer_error(const struct s3_response *response)
+static bool is_lost_or_damaged_body_error(const struct s3_response *response)
 {
     return response->http.status == 400 &&
            (strcmp(response->code, "RequestTimeout") == 0 ||
@@ -159,9 +159,9 @@ static bool is_session_token_error(const struct s3_response *response)
            strcmp(response->code, "TokenRefreshRequired") == 0;
 }
 
-bool sl_s3_may_be_header_error(const struct s3_response *response)
+bool sl_s3_is_unexplained_bad_request(const struct s3_response *response)
 {
-    return response->http.status == 400 && !is_transfer_error(response) &&
+    return response->http.status == 400 && !is_lost_or_damaged_body_error(response) &&
            !is_session_token_error(response) &&
            strcmp(response->code, "AuthorizationHeaderMalformed") != 0;
 }
@@ -201,11 +201,11 @@ sl_rc sl_s3_fail_response(const struct s3_keeper *k, const struct s3_response *r
     if ((response->http.status >= 300 && response->http.status <= 399) ||
         response->endpoint[0] != '\0' || strcmp(code, "AuthorizationHeaderMalformed") == 0)
         return fail_wrong_endpoint(k, response, err);
-    if (is_transfer_error(response))
+    if (is_lost_or_damaged_body_error(response))
         return sl_fail(err, SL_E_RETRY,
                        _("the data was incomplete or damaged when it reached the server (%s)"),
                        code);
-    if (k->lock_days > 0 && sl_s3_may_be_header_error(response))
+    if (k->lock_days > 0 && sl_s3_is_unexplained_bad_request(response))
         return sl_fail(
             err, SL_E_REFUSED,
             _("the server refused the request to %s (%s): does bucket '%s' support object lock?\n"
@@ -266,7 +266,7 @@ static void parse_error_body(const struct s3_call *call, size_t out_start,
             b->len > from ? (struct sl_view){ b->at + from, b->len - from } : (struct sl_view){ 0 };
     }
     /* If the body is not valid XML, only the HTTP status is used. */
-    if (xml.len > 0 && sl_xml_read(xml, on_error_element, ret, &ignored) != SL_OK)
+    if (xml.len > 0 && sl_xml_read(xml, parse_s3_error_element, ret, &ignored) != SL_OK)
         ret->code[0] = ret->region[0] = ret->endpoint[0] = '\0';
 }
 
@@ -307,8 +307,8 @@ static sl_rc send_signed_request(struct s3_keeper *k, const struct s3_call *call
     lines->all[call->header_count + 2] = s->authorization;
     lines->all[call->header_count + 3] = s->token;
     SL_TRY(sl_net_send_request(k->net, &request, &ret->http, err));
-    sl_net_get_peer(k->net, &peer);
-    sl_client_record_peer(&k->keeper, &peer);
+    sl_net_get_peer_fingerprint(k->net, &peer);
+    sl_client_save_responding_server_key(&k->keeper, &peer);
     if (!s3_is_success(ret))
         parse_error_body(call, start, &error_buf, ret);
     return SL_OK;

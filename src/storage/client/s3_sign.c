@@ -41,7 +41,7 @@ struct query_param {
     char name[256], text[PAIR_TEXT]; /* "name=value" */
 };
 
-static int compare_params(const struct query_param *a, const struct query_param *b)
+static int compare_by_name_then_value(const struct query_param *a, const struct query_param *b)
 {
     int cmp = strcmp(a->name, b->name);
 
@@ -62,15 +62,15 @@ static sl_rc write_canonical_query(const struct sl_s3_request *request, struct s
         bool found = false;
         for (size_t i = 0; i < request->query_count; i++) {
             struct query_param param = { 0 };
-            if (!sl_net_url_escape(sl_view_of(request->query[i].name), false, param.name,
-                                   sizeof param.name))
+            if (!sl_net_url_percent_encode(sl_view_of(request->query[i].name), false, param.name,
+                                           sizeof param.name))
                 return fail_too_long(err);
             size_t at = (size_t)snprintf(param.text, sizeof param.text, "%s=", param.name);
-            if (!sl_net_url_escape(sl_view_of(request->query[i].value), false, param.text + at,
-                                   sizeof param.text - at))
+            if (!sl_net_url_percent_encode(sl_view_of(request->query[i].value), false,
+                                           param.text + at, sizeof param.text - at))
                 return fail_too_long(err);
-            if ((n == 0 || compare_params(&param, &last) > 0) &&
-                (!found || compare_params(&param, &next) < 0)) {
+            if ((n == 0 || compare_by_name_then_value(&param, &last) > 0) &&
+                (!found || compare_by_name_then_value(&param, &next) < 0)) {
                 next = param;
                 found = true;
             }
@@ -164,7 +164,7 @@ static sl_rc build_canonical_parts(const struct sl_s3_request *request, const st
     sl_hex_encode((struct sl_view){ request->body_sha256, SL_SHA256_BYTES }, p->content);
     (void)snprintf(p->scope, sizeof p->scope, "%.8s/%s/s3/aws4_request", p->stamp, key->region);
     if (request->header_count > SL_S3_PAIRS_MAX || strlen(key->region) > SL_S3_REGION_MAX ||
-        !sl_net_url_escape(sl_view_of(request->path), true, p->path, sizeof p->path))
+        !sl_net_url_percent_encode(sl_view_of(request->path), true, p->path, sizeof p->path))
         return fail_too_long(err);
     SL_TRY(write_canonical_query(request, &p->query, err));
     for (size_t i = 0; i < count; i++)
@@ -196,8 +196,8 @@ static void hash_request(const struct sl_s3_request *request, const struct canon
 
 /* Derives the signing key for the day, region and service, and signs `text`. The intermediate keys
  * can sign any request on that day, so they are wiped. */
-static void make_signature(const struct sl_s3_key *key, const struct canonical_parts *p,
-                           const char *text, uint8_t ret[SL_SHA256_BYTES])
+static void derive_sigv4_key_and_sign(const struct sl_s3_key *key, const struct canonical_parts *p,
+                                      const char *text, uint8_t ret[SL_SHA256_BYTES])
 {
     uint8_t first[4 + SL_S3_KEY_MAX] = "AWS4", step[2][SL_SHA256_BYTES];
     char day[9];
@@ -214,9 +214,10 @@ static void make_signature(const struct sl_s3_key *key, const struct canonical_p
     sl_wipe(step, sizeof step);
 }
 
-static sl_rc write_signed_request(const struct sl_s3_key *key, const struct sl_s3_request *request,
-                                  const struct canonical_parts *p, struct sl_s3_signed_request *ret,
-                                  struct sl_err *err)
+static sl_rc sign_and_format_auth_headers(const struct sl_s3_key *key,
+                                          const struct sl_s3_request *request,
+                                          const struct canonical_parts *p,
+                                          struct sl_s3_signed_request *ret, struct sl_err *err)
 {
     char request_hash[2 * SL_SHA256_BYTES + 1] = "", signature[2 * SL_SHA256_BYTES + 1] = "";
     char text[sizeof ALGORITHM + SL_S3_TIMESTAMP_TEXT + sizeof p->scope + sizeof request_hash + 4];
@@ -224,7 +225,7 @@ static sl_rc write_signed_request(const struct sl_s3_key *key, const struct sl_s
 
     hash_request(request, p, request_hash);
     (void)snprintf(text, sizeof text, ALGORITHM "\n%s\n%s\n%s", p->stamp, p->scope, request_hash);
-    make_signature(key, p, text, mac);
+    derive_sigv4_key_and_sign(key, p, text, mac);
     sl_hex_encode((struct sl_view){ mac, sizeof mac }, signature);
     int target_len =
         snprintf(ret->target, sizeof ret->target, "%s%s%.*s", p->path, p->query.len > 0 ? "?" : "",
@@ -260,5 +261,5 @@ sl_rc sl_s3_sign(const struct sl_s3_key *key, const struct sl_s3_request *reques
     if (key->token.len >= SL_S3_VALUE_TEXT)
         return fail_too_long(err);
     SL_TRY(build_canonical_parts(request, key, &p, err));
-    return write_signed_request(key, request, &p, ret, err);
+    return sign_and_format_auth_headers(key, request, &p, ret, err);
 }

@@ -58,7 +58,7 @@ static bool receive_job(struct sl_serve_state *s, struct sl_serve_job *job)
     return true;
 }
 
-bool sl_serve_next_call(struct sl_serve_state *s)
+bool sl_serve_receive_run_and_answer_call(struct sl_serve_state *s)
 {
     __attribute__((cleanup(job_clear))) struct sl_serve_job job = { .reply.type = SL_REPLY_DONE };
     struct sl_remote_reply *reply = &job.reply;
@@ -67,7 +67,7 @@ bool sl_serve_next_call(struct sl_serve_state *s)
     if (!receive_job(s, &job))
         return false;
     sl_serve_configure_network(s, &job.call);
-    reply->rc = job.call.operation >= SL_OP_TIMESTAMP ? sl_serve_standalone_job(&job, &err)
+    reply->rc = job.call.operation >= SL_OP_TIMESTAMP ? sl_serve_job_without_open_keeper(&job, &err)
                                                       : sl_serve_keeper_job(s, &job, &err);
     reply->text = sl_view_of(reply->rc == SL_OK ? job.text : err.text);
     if (reply->rc != SL_OK) {
@@ -78,6 +78,6 @@ bool sl_serve_next_call(struct sl_serve_state *s)
         reply->has_responded = s->keeper->has_responded;
         memcpy(reply->key, s->keeper->key, sizeof reply->key);
     }
-    return sl_serve_send_reply(s, reply) &&
+    return sl_serve_send_reply_with_progress(s, reply) &&
            s->send(s->ctx, (struct sl_view){ job.result, reply->payload_bytes });
 }

@@ -27,7 +27,7 @@ struct sl_serve_state { /* set the first five members, and leave the others zero
 };
 
 /* Receives one call, carries it out and replies. Returns false if the process should end. */
-bool sl_serve_next_call(struct sl_serve_state *s);
+bool sl_serve_receive_run_and_answer_call(struct sl_serve_state *s);
 /* Closes the keeper. */
 void sl_serve_state_clear(struct sl_serve_state *s);
 
@@ -47,7 +47,7 @@ struct sl_serve_job { /* one call */
 
 /* serve_progress.c: applies a call's network settings; sends a reply with the latest progress. */
 void sl_serve_configure_network(struct sl_serve_state *s, const struct sl_remote_call_header *call);
-bool sl_serve_send_reply(struct sl_serve_state *s, struct sl_remote_reply *reply);
+bool sl_serve_send_reply_with_progress(struct sl_serve_state *s, struct sl_remote_reply *reply);
 /* serve_keeper.c has the operations on a keeper, and serve_requests.c the others. */
 sl_rc sl_serve_keeper_job(struct sl_serve_state *s, struct sl_serve_job *job, struct sl_err *err);
-sl_rc sl_serve_standalone_job(struct sl_serve_job *job, struct sl_err *err);
+sl_rc sl_serve_job_without_open_keeper(struct sl_serve_job *job, struct sl_err *err);

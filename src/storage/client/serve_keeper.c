@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "client/serve.h"
 
-void sl_client_record_peer(struct sl_keeper *k, const struct sl_net_peer *peer)
+void sl_client_save_responding_server_key(struct sl_keeper *k, const struct sl_net_peer *peer)
 {
     k->has_responded = true;
     memcpy(k->key, peer->key, sizeof peer->key);
@@ -56,33 +56,33 @@ struct batch {
     uint8_t names[SL_LIST_ITEMS_MAX * SL_LIST_ITEM_BYTES];
 };
 
-static sl_rc send_batch(struct batch *b, struct sl_err *err)
+static sl_rc send_batch_of_object_names(struct batch *b, struct sl_err *err)
 {
     struct sl_remote_reply reply = { .type = SL_REPLY_NAMES, .names = { b->names, b->len } };
 
     b->len = 0;
-    return reply.names.len == 0 || sl_serve_send_reply(b->server, &reply)
+    return reply.names.len == 0 || sl_serve_send_reply_with_progress(b->server, &reply)
                ? SL_OK
                : sl_fail(err, SL_E_CANCELLED, _("stopped"));
 }
 
-static sl_rc add_to_batch(void *ctx, const struct sl_object *name, uint64_t bytes,
-                          struct sl_err *err)
+static sl_rc batch_name_and_send_if_full(void *ctx, const struct sl_object *name, uint64_t bytes,
+                                         struct sl_err *err)
 {
     struct batch *b = ctx;
 
     sl_remote_encode_list_item(name, bytes, b->names + b->len);
     b->len += SL_LIST_ITEM_BYTES;
-    return b->len == sizeof b->names ? send_batch(b, err) : SL_OK;
+    return b->len == sizeof b->names ? send_batch_of_object_names(b, err) : SL_OK;
 }
 
 static sl_rc list_in_batches(struct sl_serve_state *s, struct sl_serve_job *job, struct sl_err *err)
 {
     struct batch batch = { .server = s };
-    sl_rc rc = s->keeper->kind->list(s->keeper, job->call.object_kind, add_to_batch, &batch,
-                                     &job->reply.number, err);
+    sl_rc rc = s->keeper->kind->list(s->keeper, job->call.object_kind, batch_name_and_send_if_full,
+                                     &batch, &job->reply.number, err);
 
-    SL_TRY(send_batch(&batch, err));
+    SL_TRY(send_batch_of_object_names(&batch, err));
     return rc;
 }
 

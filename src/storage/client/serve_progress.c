@@ -5,7 +5,7 @@
  */
 #include "client/serve.h"
 
-bool sl_serve_send_reply(struct sl_serve_state *s, struct sl_remote_reply *reply)
+bool sl_serve_send_reply_with_progress(struct sl_serve_state *s, struct sl_remote_reply *reply)
 {
     uint8_t bytes[2 + SL_REPLY_MAX];
 
@@ -30,19 +30,20 @@ static bool send_progress_and_check_stop(void *ctx)
 
     if (now - s->reported_ns >= SL_PROGRESS_MS * UINT64_C(1000000)) {
         s->reported_ns = now;
-        (void)sl_serve_send_reply(s, &(struct sl_remote_reply){ .type = SL_REPLY_PROGRESS });
+        (void)sl_serve_send_reply_with_progress(
+            s, &(struct sl_remote_reply){ .type = SL_REPLY_PROGRESS });
     }
     return s->disconnected;
 }
 
-static void on_stall(void *ctx, const char *, unsigned seconds)
+static void save_stalled_seconds(void *ctx, const char *, unsigned seconds)
 {
     struct sl_serve_state *s = ctx;
 
     s->stalled_s = seconds;
 }
 
-static bool wait_for_rate_limit(void *ctx, bool is_upload, size_t bytes)
+static bool request_bandwidth_from_main(void *ctx, bool is_upload, size_t bytes)
 {
     struct sl_serve_state *s = ctx;
     const size_t chunk_max = sl_net_chunk_bytes_for_rate(&s->settings, is_upload);
@@ -53,7 +54,8 @@ static bool wait_for_rate_limit(void *ctx, bool is_upload, size_t bytes)
                                            .requested_bytes =
                                                (uint32_t)(bytes < chunk_max ? bytes : chunk_max) };
         uint8_t granted = 0;
-        s->disconnected = !sl_serve_send_reply(s, &request) || !s->receive(s->ctx, &granted, 1);
+        s->disconnected =
+            !sl_serve_send_reply_with_progress(s, &request) || !s->receive(s->ctx, &granted, 1);
         bytes -= request.requested_bytes;
     }
     return !s->disconnected;
@@ -81,7 +83,7 @@ void sl_serve_configure_network(struct sl_serve_state *s, const struct sl_remote
     settings->progress_ns = &s->progress_ns;
     settings->acked_bytes = &s->acked_bytes;
     settings->is_cancelled = send_progress_and_check_stop;
-    settings->on_stall = on_stall;
-    settings->throttle = wait_for_rate_limit;
+    settings->on_stall = save_stalled_seconds;
+    settings->throttle = request_bandwidth_from_main;
     settings->ctx = settings->stall_ctx = s;
 }

@@ -66,7 +66,7 @@ static sl_rc fetch_certificate_fingerprint(const struct sl_keeper_config *config
     return SL_OK;
 }
 
-static sl_rc find_fingerprint(struct sl_serve_job *job, struct sl_err *err)
+static sl_rc find_server_key_fingerprint(struct sl_serve_job *job, struct sl_err *err)
 {
     char text[SL_SSH_PIN_TEXT] = "";
     struct sl_endpoint e;
@@ -109,12 +109,12 @@ static sl_rc compact_ssh_key(struct sl_serve_job *job, struct sl_err *err)
     return set_job_result(job, sl_secret_expose(key), err);
 }
 
-sl_rc sl_serve_standalone_job(struct sl_serve_job *job, struct sl_err *err)
+sl_rc sl_serve_job_without_open_keeper(struct sl_serve_job *job, struct sl_err *err)
 {
     switch (job->call.operation) {
     case SL_OP_TIMESTAMP: return post_timestamp_request(job, err);
     case SL_OP_FINGERPRINT:
-    case SL_OP_KNOWN_KEY: return find_fingerprint(job, err);
+    case SL_OP_KNOWN_KEY: return find_server_key_fingerprint(job, err);
     case SL_OP_SFTP_HOME: return find_sftp_home(job, err);
     default: assert(job->call.operation == SL_OP_COMPACT_KEY); return compact_ssh_key(job, err);
     }

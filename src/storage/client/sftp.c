@@ -32,7 +32,7 @@ static sl_rc load_private_key(struct sftp_keeper *k, enum sftp_role role, struct
     return rc == SL_E_USAGE ? sl_sftp_fail_not_base64("key", err) : rc;
 }
 
-static bool has_one_login(const struct sl_secret *credentials)
+static bool reader_and_writer_share_login(const struct sl_secret *credentials)
 {
     static const char *const names[] = { "key", "key-words", "password" };
     bool same = true;
@@ -43,9 +43,9 @@ static bool has_one_login(const struct sl_secret *credentials)
     return same;
 }
 
-static sl_rc load_credentials(struct sftp_keeper *k, struct sl_err *err)
+static sl_rc load_ssh_keys_and_known_hosts(struct sftp_keeper *k, struct sl_err *err)
 {
-    k->has_one_login = has_one_login(k->credentials);
+    k->has_one_login = reader_and_writer_share_login(k->credentials);
     SL_TRY(load_private_key(k, SFTP_WRITER, err));
     SL_TRY(k->has_one_login ? SL_OK : load_private_key(k, SFTP_READER, err));
     return sl_sftp_decode_known_hosts(k->credentials, &k->known_hosts, err);
@@ -105,15 +105,15 @@ static sl_rc ensure_connected(struct sftp_keeper *k, enum sftp_role role, struct
     };
     if (login->key != NULL)
         args.key = sl_secret_expose(login->key);
-    SL_TRY(sl_ssh_open(&args, &login->ssh, err));
+    SL_TRY(sl_ssh_open_sftp_session(&args, &login->ssh, err));
     k->ssh = login->ssh;
-    sl_ssh_get_peer(k->ssh, &peer);
-    sl_client_record_peer(&k->keeper, &peer);
+    sl_ssh_get_peer_fingerprint(k->ssh, &peer);
+    sl_client_save_responding_server_key(&k->keeper, &peer);
     return SL_OK;
 }
 
-sl_rc sl_sftp_run_job(struct sftp_keeper *k, enum sftp_role role, sftp_job job, void *arg,
-                      struct sl_err *err)
+sl_rc sl_sftp_connect_and_run_with_retries(struct sftp_keeper *k, enum sftp_role role, sftp_job job,
+                                           void *arg, struct sl_err *err)
 {
     unsigned timeout_ms =
         k->net != NULL && k->net->stall_ms > 0 ? k->net->stall_ms : SL_NET_STALL_MS;
@@ -164,7 +164,8 @@ static sl_rc create_keeper_folder(struct sftp_keeper *k, struct sl_err *err)
 
     sl_rc rc = sl_ssh_mkdir(k->ssh, k->base, err);
     if (rc != SL_OK && rc != SL_E_REFUSED)
-        return sl_ssh_was_permission_denied(k->ssh) ? sl_fail_kind(err, rc, "no-permission") : rc;
+        return sl_ssh_was_permission_denied(k->ssh) ? sl_set_error_kind(err, rc, "no-permission")
+                                                    : rc;
     SL_TRY(sl_ssh_sync_folders(k->ssh, paths, 1, &synced, err));
     k->no_folder_sync = k->no_folder_sync || !synced;
     return SL_OK;
@@ -206,15 +207,16 @@ static void sftp_free(struct sl_keeper *keeper)
     free(k);
 }
 
-static sl_rc configure_keeper(struct sftp_keeper *k, const struct sl_keeper_config *config,
-                              struct sl_err *err)
+static sl_rc load_sftp_url_and_credentials(struct sftp_keeper *k,
+                                           const struct sl_keeper_config *config,
+                                           struct sl_err *err)
 {
     k->os = config->os;
     k->net = config->net;
     k->credentials = config->credentials;
     SL_TRY(parse_server_url(k, config, err));
     sl_keeper_get_label(config->labels, "host-key", k->host_key, sizeof k->host_key);
-    return load_credentials(k, err);
+    return load_ssh_keys_and_known_hosts(k, err);
 }
 
 static sl_rc sftp_open(struct sl_keeper *k, const struct sl_keeper_config *config,
@@ -222,9 +224,9 @@ static sl_rc sftp_open(struct sl_keeper *k, const struct sl_keeper_config *confi
 {
     bool create = config->create;
 
-    SL_TRY(configure_keeper(as_sftp_keeper(k), config, err));
-    return sl_sftp_run_job(as_sftp_keeper(k), create ? SFTP_WRITER : SFTP_READER,
-                           find_or_create_folder, &create, err);
+    SL_TRY(load_sftp_url_and_credentials(as_sftp_keeper(k), config, err));
+    return sl_sftp_connect_and_run_with_retries(
+        as_sftp_keeper(k), create ? SFTP_WRITER : SFTP_READER, find_or_create_folder, &create, err);
 }
 
 static sl_rc fetch_home_dir(struct sftp_keeper *k, void *arg, struct sl_err *err)
@@ -241,17 +243,17 @@ sl_rc sl_sftp_find_home_dir(const struct sl_keeper_config *config, struct sl_net
 
     if (k == NULL)
         return sl_fail_memory(err);
-    sl_rc rc = configure_keeper(k, config, err);
+    sl_rc rc = load_sftp_url_and_credentials(k, config, err);
     if (rc == SL_OK)
-        rc = sl_sftp_run_job(k, SFTP_WRITER, fetch_home_dir, ret, err);
+        rc = sl_sftp_connect_and_run_with_retries(k, SFTP_WRITER, fetch_home_dir, ret, err);
     sftp_free(&k->keeper);
     return rc;
 }
 
 /* ---- objects ---- */
 
-static struct sftp_upload describe_upload(const struct sl_object *name,
-                                          const struct sl_view *pieces, size_t count)
+static struct sftp_upload make_upload_args(const struct sl_object *name,
+                                           const struct sl_view *pieces, size_t count)
 {
     struct sftp_upload upload = {
         .kind = name->kind, .prefix = name->name[0], .pieces = pieces, .count = count
@@ -264,9 +266,10 @@ static struct sftp_upload describe_upload(const struct sl_object *name,
 static sl_rc sftp_put(struct sl_keeper *k, const struct sl_object *name,
                       const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    struct sftp_upload upload = describe_upload(name, pieces, count);
+    struct sftp_upload upload = make_upload_args(name, pieces, count);
 
-    return sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, sl_sftp_put, &upload, err);
+    return sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, sl_sftp_put,
+                                                &upload, err);
 }
 
 struct range_read {
@@ -295,7 +298,8 @@ static sl_rc sftp_get(struct sl_keeper *k, const struct sl_object *name, uint64_
     };
 
     sl_object_name_text(name, range.name);
-    return sl_sftp_run_job(as_sftp_keeper(k), SFTP_READER, fetch_range, &range, err);
+    return sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_READER, fetch_range, &range,
+                                                err);
 }
 
 static sl_rc sftp_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
@@ -305,7 +309,8 @@ static sl_rc sftp_read_back(struct sl_keeper *k, const struct sl_object *name, u
     struct range_read range = { .length = bytes, .count = bytes, .to = to };
 
     sl_object_name_text(name, range.name);
-    sl_rc rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_READER, fetch_range, &range, err);
+    sl_rc rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_READER, fetch_range,
+                                                    &range, err);
     *forbidden = range.forbidden;
     return range.forbidden ? SL_OK : rc;
 }
@@ -322,11 +327,12 @@ static sl_rc fetch_free_space(struct sftp_keeper *k, void *arg, struct sl_err *e
 
 static sl_rc sftp_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {
-    return sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, fetch_free_space, free_bytes, err);
+    return sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, fetch_free_space,
+                                                free_bytes, err);
 }
 
-static sl_rc match_probe_name(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
-                              struct sl_err *err)
+static sl_rc clear_wanted_name_if_listed(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
+                                         struct sl_err *err)
 {
     const char **name = ctx;
 
@@ -357,9 +363,10 @@ static sl_rc test_write_permission(struct sftp_keeper *k, void *arg, struct sl_e
     struct permission_test *test = arg;
 
     sl_keeper_random_temp_name(test->temp);
-    test->permissions.write = sl_sftp_write_temp(k, test->temp, &one, 1, NULL) == SL_OK
-                                  ? SL_PERMISSION_YES
-                                  : SL_PERMISSION_NO;
+    test->permissions.write =
+        sl_sftp_write_temp_and_remove_stale(k, test->temp, &one, 1, NULL) == SL_OK
+            ? SL_PERMISSION_YES
+            : SL_PERMISSION_NO;
     return check_still_connected(k, err);
 }
 
@@ -371,7 +378,8 @@ static sl_rc test_read_and_list(struct sftp_keeper *k, void *arg, struct sl_err 
     uint8_t read_buffer[sizeof PROBE];
 
     sl_sftp_build_path(k, "t", folder);
-    bool can_list = sl_ssh_list_folders(k->ssh, paths, 1, match_probe_name, &unseen, NULL) == SL_OK;
+    bool can_list =
+        sl_ssh_list_folders(k->ssh, paths, 1, clear_wanted_name_if_listed, &unseen, NULL) == SL_OK;
     if (test->permissions.write == SL_PERMISSION_YES) {
         can_list &= unseen == NULL;
         bool can_read = sl_sftp_read(k, test->temp, sizeof read_buffer, 0, sizeof read_buffer,
@@ -395,7 +403,7 @@ static sl_rc test_delete_and_overwrite(struct sftp_keeper *k, void *arg, struct 
     test->permissions.remove =
         sl_ssh_remove(k->ssh, path, NULL) == SL_OK ? SL_PERMISSION_YES : SL_PERMISSION_NO;
     if (test->permissions.remove == SL_PERMISSION_YES &&
-        sl_sftp_write_temp(k, test->temp, &two, 1, NULL) == SL_OK) {
+        sl_sftp_write_temp_and_remove_stale(k, test->temp, &two, 1, NULL) == SL_OK) {
         test->permissions.overwrite = SL_PERMISSION_YES;
         (void)sl_ssh_remove(k->ssh, path, NULL);
     }
@@ -408,11 +416,14 @@ static sl_rc sftp_test_permissions(struct sl_keeper *k, struct sl_keeper_permiss
     struct permission_test test = { .permissions = { .overwrite = SL_PERMISSION_NO,
                                                      .remove = SL_PERMISSION_NO } };
 
-    sl_rc rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, test_write_permission, &test, err);
+    sl_rc rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
+                                                    test_write_permission, &test, err);
     if (rc == SL_OK)
-        rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_READER, test_read_and_list, &test, err);
+        rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_READER,
+                                                  test_read_and_list, &test, err);
     if (rc == SL_OK && test.permissions.write == SL_PERMISSION_YES)
-        rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, test_delete_and_overwrite, &test, err);
+        rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
+                                                  test_delete_and_overwrite, &test, err);
     if (rc == SL_OK)
         *ret = test.permissions;
     return rc;
@@ -431,7 +442,8 @@ static sl_rc time_probe_write(struct sftp_keeper *k, void *arg, struct sl_err *e
 
     sl_keeper_random_temp_name(test->temp);
     uint64_t start_ns = k->os->monotonic_ns(k->os->self);
-    if (sl_sftp_write_temp(k, test->temp, &test->bytes, 1, &test->speed.refusal) == SL_OK)
+    if (sl_sftp_write_temp_and_remove_stale(k, test->temp, &test->bytes, 1, &test->speed.refusal) ==
+        SL_OK)
         test->speed.write_ns = k->os->monotonic_ns(k->os->self) - start_ns;
     /* A refused write is not an error here. sftp_test_permissions() examines the permissions. */
     return check_still_connected(k, err);
@@ -448,7 +460,7 @@ static sl_rc time_probe_read(struct sftp_keeper *k, void *arg, struct sl_err *er
     return check_still_connected(k, err);
 }
 
-static sl_rc remove_probe(struct sftp_keeper *k, void *arg, struct sl_err *err)
+static sl_rc remove_speed_test_file(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
     struct speed_test *test = arg;
     char path[SFTP_PATH_TEXT];
@@ -463,11 +475,14 @@ static sl_rc sftp_measure_speed(struct sl_keeper *k, struct sl_view bytes, uint8
 {
     struct speed_test test = { .bytes = bytes, .read_buffer = read_buffer };
 
-    sl_rc rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, time_probe_write, &test, err);
+    sl_rc rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
+                                                    time_probe_write, &test, err);
     if (rc == SL_OK && test.speed.write_ns > 0) {
-        rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_READER, time_probe_read, &test, err);
+        rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_READER, time_probe_read,
+                                                  &test, err);
         if (rc == SL_OK)
-            rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, remove_probe, &test, err);
+            rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
+                                                      remove_speed_test_file, &test, err);
     }
     if (rc == SL_OK)
         *ret = test.speed;
@@ -487,13 +502,14 @@ static sl_rc describe_fsync_support(struct sftp_keeper *k, void *arg, struct sl_
     return SL_OK;
 }
 
-static sl_rc sftp_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
-                                  struct sl_err *err)
+static sl_rc sftp_describe_fsync_support(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+                                         struct sl_err *err)
 {
-    return sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, describe_fsync_support, ret, err);
+    return sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
+                                                describe_fsync_support, ret, err);
 }
 
-static sl_rc remove_folders(struct sftp_keeper *k, void *, struct sl_err *err)
+static sl_rc remove_temp_and_keeper_folders(struct sftp_keeper *k, void *, struct sl_err *err)
 {
     char path[SFTP_PATH_TEXT];
 
@@ -504,7 +520,8 @@ static sl_rc remove_folders(struct sftp_keeper *k, void *, struct sl_err *err)
 
 static void sftp_remove_folder(struct sl_keeper *k)
 {
-    (void)sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, remove_folders, NULL, NULL);
+    (void)sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
+                                               remove_temp_and_keeper_folders, NULL, NULL);
 }
 
 const struct sl_client sl_sftp_client = {
@@ -516,7 +533,7 @@ const struct sl_client sl_sftp_client = {
     .kind.get_free_space = sftp_get_free_space,
     .kind.test_permissions = sftp_test_permissions,
     .kind.measure_speed = sftp_measure_speed,
-    .kind.get_status_note = sftp_get_status_note,
+    .kind.get_status_note = sftp_describe_fsync_support,
     .kind.list = sl_sftp_list,
     .read_back = sftp_read_back,
     .remove_folder = sftp_remove_folder,

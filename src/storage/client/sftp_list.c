@@ -32,8 +32,8 @@ struct listing {
 
 /* Records that a subfolder exists. A link or a file in its position holds none of our objects, and
  * is counted as foreign. */
-static sl_rc on_prefix_folder(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
-                              struct sl_err *err)
+static sl_rc note_prefix_folder_exists(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
+                                       struct sl_err *err)
 {
     struct listing *listing = ctx;
     struct sl_view hex = sl_view_of(dir_entry->name);
@@ -47,7 +47,8 @@ static sl_rc on_prefix_folder(void *ctx, const struct sl_ssh_dir_entry *dir_entr
     return SL_OK;
 }
 
-static sl_rc on_object_file(void *ctx, const struct sl_ssh_dir_entry *dir_entry, struct sl_err *err)
+static sl_rc collect_file_if_object(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
+                                    struct sl_err *err)
 {
     struct listing *listing = ctx;
     struct sl_object name;
@@ -74,10 +75,11 @@ static sl_rc list_prefix_folders(struct sftp_keeper *k, void *arg, struct sl_err
     memset(listing->has_prefix, 0, sizeof listing->has_prefix);
     listing->foreign_in_job = 0;
     sl_sftp_build_path(k, top, path);
-    return sl_ssh_list_folders(k->ssh, paths, 1, on_prefix_folder, listing, err);
+    return sl_ssh_list_folders(k->ssh, paths, 1, note_prefix_folder_exists, listing, err);
 }
 
-static sl_rc list_folder_group(struct sftp_keeper *k, void *arg, struct sl_err *err)
+static sl_rc collect_objects_of_selected_folders(struct sftp_keeper *k, void *arg,
+                                                 struct sl_err *err)
 {
     struct listing *listing = arg;
     const char *paths[SL_SSH_FOLDERS_MAX];
@@ -93,13 +95,13 @@ static sl_rc list_folder_group(struct sftp_keeper *k, void *arg, struct sl_err *
     }
     listing->foreign_in_job = 0;
     listing->found_count = 0;
-    sl_rc rc =
-        sl_ssh_list_folders(k->ssh, paths, listing->group_count, on_object_file, listing, err);
+    sl_rc rc = sl_ssh_list_folders(k->ssh, paths, listing->group_count, collect_file_if_object,
+                                   listing, err);
     free(text);
     return rc;
 }
 
-static void select_next_group(struct listing *listing)
+static void select_next_subfolders_to_list(struct listing *listing)
 {
     for (listing->group_count = 0;
          listing->next_prefix < 256 && listing->group_count < SL_SSH_FOLDERS_MAX;
@@ -112,10 +114,12 @@ static void select_next_group(struct listing *listing)
 static sl_rc list_objects(struct sftp_keeper *k, struct listing *listing, sl_keeper_object_fn each,
                           void *ctx, struct sl_err *err)
 {
-    SL_TRY(sl_sftp_run_job(k, SFTP_READER, list_prefix_folders, listing, err));
+    SL_TRY(sl_sftp_connect_and_run_with_retries(k, SFTP_READER, list_prefix_folders, listing, err));
     listing->foreign_count += listing->foreign_in_job;
-    for (select_next_group(listing); listing->group_count > 0; select_next_group(listing)) {
-        SL_TRY(sl_sftp_run_job(k, SFTP_READER, list_folder_group, listing, err));
+    for (select_next_subfolders_to_list(listing); listing->group_count > 0;
+         select_next_subfolders_to_list(listing)) {
+        SL_TRY(sl_sftp_connect_and_run_with_retries(
+            k, SFTP_READER, collect_objects_of_selected_folders, listing, err));
         listing->foreign_count += listing->foreign_in_job;
         for (size_t i = 0; i < listing->found_count; i++) {
             const struct listed_object *object = (const struct listed_object *)listing->found + i;

@@ -67,7 +67,7 @@ static void remove_stale_temps(struct sftp_keeper *k, uint32_t now)
 }
 
 /* Creates a folder, unless it already exists. */
-static sl_rc make_folder(struct sftp_keeper *k, const char *rest, struct sl_err *err)
+static sl_rc ensure_remote_folder(struct sftp_keeper *k, const char *rest, struct sl_err *err)
 {
     char path[SFTP_PATH_TEXT];
 
@@ -80,8 +80,9 @@ static sl_rc make_folder(struct sftp_keeper *k, const char *rest, struct sl_err 
     return rc == SL_E_REFUSED ? SL_OK : rc;
 }
 
-sl_rc sl_sftp_write_temp(struct sftp_keeper *k, const char *temp, const struct sl_view *pieces,
-                         size_t count, struct sl_err *err)
+sl_rc sl_sftp_write_temp_and_remove_stale(struct sftp_keeper *k, const char *temp,
+                                          const struct sl_view *pieces, size_t count,
+                                          struct sl_err *err)
 {
     char path[SFTP_PATH_TEXT];
     uint32_t now = 0;
@@ -89,7 +90,7 @@ sl_rc sl_sftp_write_temp(struct sftp_keeper *k, const char *temp, const struct s
     sl_sftp_build_path(k, temp, path);
     sl_rc rc = sl_ssh_write_new_file(k->ssh, path, pieces, count, &now, err);
     if (rc == SL_E_MISSING) {
-        SL_TRY(make_folder(k, "t", err));
+        SL_TRY(ensure_remote_folder(k, "t", err));
         rc = sl_ssh_write_new_file(k->ssh, path, pieces, count, &now, err);
     }
     if (rc == SL_OK && !k->temp_cleaned)
@@ -136,7 +137,7 @@ struct comparison {
     size_t equal_bytes;
 };
 
-static void compare_block(void *ctx, size_t at, struct sl_view bytes)
+static void count_block_if_equal_to_upload(void *ctx, size_t at, struct sl_view bytes)
 {
     struct comparison *c = ctx;
 
@@ -151,7 +152,7 @@ static sl_rc download_and_compare(struct sftp_keeper *k, struct sftp_upload *upl
     size_t bytes = sl_object_bytes(upload->kind);
 
     sl_rc rc = read_range_to_sink(k, upload->name, bytes, 0, bytes,
-                                  (struct sl_ssh_sink){ compare_block, &c }, err);
+                                  (struct sl_ssh_sink){ count_block_if_equal_to_upload, &c }, err);
     if (rc == SL_OK && c.equal_bytes != bytes)
         rc = sl_fail(err, SL_E_BROKEN,
                      _("the keeper's file %s differs from the data that was sent"), upload->name);
@@ -177,8 +178,8 @@ static sl_rc check_stored_length(struct sftp_keeper *k, const struct sftp_upload
 
 /* Handles an upload whose name is already taken. An existing object with the same content counts as
  * success. */
-static sl_rc check_existing_object(struct sftp_keeper *k, struct sftp_upload *upload,
-                                   struct sl_err *err)
+static sl_rc check_stored_object_is_identical(struct sftp_keeper *k, struct sftp_upload *upload,
+                                              struct sl_err *err)
 {
     sl_rc rc = download_and_compare(k, upload, err);
 
@@ -221,9 +222,9 @@ static sl_rc rename_to_final_name(struct sftp_keeper *k, const char *temp,
     sl_rc rc = sl_ssh_rename(k->ssh, from, to, err);
     if (rc == SL_E_MISSING) {
         (void)snprintf(folder, sizeof folder, "%.1s", upload->name);
-        SL_TRY(make_folder(k, folder, err));
+        SL_TRY(ensure_remote_folder(k, folder, err));
         (void)snprintf(folder, sizeof folder, "%.4s", upload->name);
-        SL_TRY(make_folder(k, folder, err));
+        SL_TRY(ensure_remote_folder(k, folder, err));
         rc = sl_ssh_rename(k->ssh, from, to, err);
     }
     if (rc == SL_E_MISSING)
@@ -245,13 +246,13 @@ sl_rc sl_sftp_put(struct sftp_keeper *k, void *arg, struct sl_err *err)
     sl_rc rc = sl_ssh_stat(k->ssh, path, &st, err);
     if (rc == SL_E_MISSING) {
         sl_keeper_random_temp_name(temp);
-        SL_TRY(sl_sftp_write_temp(k, temp, upload->pieces, upload->count, err));
+        SL_TRY(sl_sftp_write_temp_and_remove_stale(k, temp, upload->pieces, upload->count, err));
         rc = rename_to_final_name(k, temp, upload, err);
         /* Another writer created this name first. */
         if (rc == SL_E_REFUSED && !sl_ssh_is_connection_lost(k->ssh))
-            rc = check_existing_object(k, upload, err);
+            rc = check_stored_object_is_identical(k, upload, err);
     } else if (rc == SL_OK) {
-        rc = check_existing_object(k, upload, err);
+        rc = check_stored_object_is_identical(k, upload, err);
     }
     SL_TRY(rc);
     return sync_parent_folders(k, upload, err);

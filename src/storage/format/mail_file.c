@@ -36,7 +36,7 @@ static sl_rc fail_too_large(struct sl_err *err)
     (void)sl_fail(err, SL_E_REFUSED,
                   _("the journal is too large for a mail file\n"
                     "  carry a keeper's disk instead"));
-    return sl_fail_kind(err, SL_E_REFUSED, "mail-too-large");
+    return sl_set_error_kind(err, SL_E_REFUSED, "mail-too-large");
 }
 
 static sl_rc fail_malformed(struct sl_err *err)

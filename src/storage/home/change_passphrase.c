@@ -22,9 +22,9 @@ struct reencryption {
 
 /* Decrypts a file with the old passphrase. If only the new one works, an interrupted run has
  * converted the file, and *already_changed is set. */
-static sl_rc decrypt_with_old_or_new(const struct reencryption *job, const char *path,
-                                     struct sl_secret **ret, bool *already_changed,
-                                     struct sl_err *err)
+static sl_rc decrypt_with_either_passphrase(const struct reencryption *job, const char *path,
+                                            struct sl_secret **ret, bool *already_changed,
+                                            struct sl_err *err)
 {
     const struct sl_home_passphrase_change *c = job->change;
     sl_rc rc = SL_E_REFUSED;
@@ -58,7 +58,7 @@ static sl_rc reencrypt_file(const struct reencryption *job, const char *encrypte
     if (is_plaintext)
         SL_TRY(sl_home_read_plaintext(job->home, plain_path, text, err));
     else
-        SL_TRY(decrypt_with_old_or_new(job, encrypted_path, text, &already_changed, err));
+        SL_TRY(decrypt_with_either_passphrase(job, encrypted_path, text, &already_changed, err));
     if (!job->should_write || already_changed)
         return SL_OK;
     /* The file stays in plaintext, but an interrupted run may have left an encrypted copy. */
@@ -80,9 +80,9 @@ static sl_rc reencrypt_file(const struct reencryption *job, const char *encrypte
 
 /* Tries the old passphrase first. After an interrupted run, the share may instead have the new
  * passphrase (*already_changed is then set), or still have none. */
-static sl_rc load_share_with_old_or_new(const struct reencryption *job, const struct sl_vault *v,
-                                        struct sl_secret **ret, bool *already_changed,
-                                        struct sl_err *err)
+static sl_rc load_share_with_any_passphrase(const struct reencryption *job,
+                                            const struct sl_vault *v, struct sl_secret **ret,
+                                            bool *already_changed, struct sl_err *err)
 {
     const struct sl_home_passphrase_change *c = job->change;
 
@@ -105,7 +105,7 @@ static sl_rc reencrypt_share(const struct reencryption *job, const struct sl_vau
     SL_AUTO_FREE(secret) *share = NULL;
     bool already_changed = false;
 
-    sl_rc rc = load_share_with_old_or_new(job, v, &share, &already_changed, err);
+    sl_rc rc = load_share_with_any_passphrase(job, v, &share, &already_changed, err);
     if (rc == SL_E_MISSING)
         return SL_OK;
     SL_TRY(sl_note(err, rc, _("unlocking your share for production '%s'"), v->alias));
@@ -115,7 +115,7 @@ static sl_rc reencrypt_share(const struct reencryption *job, const struct sl_vau
     return sl_home_share_rewrite(job->home, v, share, job->change, err);
 }
 
-static sl_rc reencrypt_production(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc reencrypt_vault_and_share(void *ctx, const char *alias, struct sl_err *err)
 {
     const struct reencryption *job = ctx;
     SL_AUTO_FREE(secret) *text = NULL;
@@ -138,7 +138,7 @@ static sl_rc reencrypt_all_files(struct reencryption *job, struct sl_err *err)
 
     if (sl_home_has_identity(job->home))
         SL_TRY(reencrypt_file(job, SL_HOME_IDENTITY_ENCRYPTED, SL_HOME_IDENTITY_PLAIN, &text, err));
-    return sl_home_list_productions(job->home, reencrypt_production, job, err);
+    return sl_home_list_productions(job->home, reencrypt_vault_and_share, job, err);
 }
 
 sl_rc sl_home_reencrypt(struct sl_home *h, const struct sl_home_passphrase_change *c,

@@ -15,7 +15,8 @@ struct folder_scan {
     int folder;
 };
 
-static sl_rc keep_file_open(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc open_file_to_defer_removal(void *ctx, const struct sl_os_entry *entry,
+                                        struct sl_err *err)
 {
     const struct folder_scan *scan = ctx;
 
@@ -39,7 +40,7 @@ void sl_deferred_removal_open_files(struct sl_deferred_removal *deferred, struct
         return;
     struct folder_scan scan = { deferred, dir.os, dir.fd };
     dir.fd = -1; /* The filestore now owns the descriptor. */
-    (void)sl_filestore_list(store, "", keep_file_open, &scan, NULL);
+    (void)sl_filestore_list(store, "", open_file_to_defer_removal, &scan, NULL);
 }
 
 void sl_deferred_removal_clear(struct sl_deferred_removal *deferred)

@@ -86,7 +86,7 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
     (void)sl_message_escape(sl_view_of(path), h->display_path, sizeof h->display_path);
     if (strlen(path) >= SL_HOME_PATH_MAX)
         return sl_fail(err, SL_E_USAGE, _("the path of the key folder is too long"));
-    SL_TRY(sl_windows_check_private_path(os, path, err));
+    SL_TRY(sl_windows_check_not_cloud_synced(os, path, err));
     if (create)
         SL_TRY(make_missing_folders(os, path, h->display_path, err));
     int dir = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0);
@@ -95,7 +95,7 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
                       _("there is no key folder at '%s'\n"
                         "  to create one, run: safelight init"),
                       h->display_path);
-        return sl_fail_kind(err, SL_E_MISSING, "no-home");
+        return sl_set_error_kind(err, SL_E_MISSING, "no-home");
     }
     if (dir < 0 && errno == EACCES)
         return sl_filestore_fail_access_denied(err, h->display_path);
@@ -154,7 +154,8 @@ struct production_listing {
     struct sl_home *home;
 };
 
-static sl_rc on_production_folder(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc list_folder_if_production(void *ctx, const struct sl_os_entry *entry,
+                                       struct sl_err *err)
 {
     const struct production_listing *listing = ctx;
     struct sl_view name = sl_view_of(entry->name);
@@ -170,7 +171,7 @@ sl_rc sl_home_list_productions(struct sl_home *h, sl_home_production_fn *callbac
 {
     struct production_listing listing = { callback, ctx, h };
 
-    return sl_filestore_list(h->store, "productions", on_production_folder, &listing, err);
+    return sl_filestore_list(h->store, "productions", list_folder_if_production, &listing, err);
 }
 
 struct alias_list {
@@ -178,7 +179,7 @@ struct alias_list {
     size_t count;
 };
 
-static sl_rc collect_alias(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc append_alias_to_list(void *ctx, const char *alias, struct sl_err *err)
 {
     struct alias_list *a = ctx;
     size_t used = strlen(a->list);
@@ -213,7 +214,7 @@ static sl_rc fail_no_production(struct sl_home *h, struct sl_err *err)
                 : _("the key folder '%s' has no production\n"
                     "  to create one, run: safelight init"),
         h->display_path);
-    return sl_fail_kind(err, SL_E_MISSING, "no-home");
+    return sl_set_error_kind(err, SL_E_MISSING, "no-home");
 }
 
 static sl_rc find_only_production(struct sl_home *h, char alias[SL_ALIAS_MAX + 1],
@@ -221,7 +222,7 @@ static sl_rc find_only_production(struct sl_home *h, char alias[SL_ALIAS_MAX + 1
 {
     struct alias_list a = { 0 };
 
-    SL_TRY(sl_home_list_productions(h, collect_alias, &a, err));
+    SL_TRY(sl_home_list_productions(h, append_alias_to_list, &a, err));
     if (a.count == 0)
         return fail_no_production(h, err);
     if (a.count == 1) {
@@ -249,7 +250,7 @@ sl_rc sl_home_check_empty(struct sl_home *h, struct sl_err *err)
     bool has_foreign_file = false;
 
     SL_TRY(sl_filestore_list(h->store, "", detect_foreign_file, &has_foreign_file, err));
-    SL_TRY(sl_home_list_productions(h, collect_alias, &a, err));
+    SL_TRY(sl_home_list_productions(h, append_alias_to_list, &a, err));
     /* The folder also has a production if an earlier command was killed just after creating it. */
     if (a.count > 0)
         return sl_fail(err, SL_E_USAGE,
@@ -380,7 +381,7 @@ sl_rc sl_home_store_new_vault(struct sl_home *h, const struct sl_vault *v,
     SL_TRY(sl_home_encode_vault_file(v, passphrase, work_factor, &file, err));
     struct sl_view bytes = sl_secret_expose(file);
     build_production_path(path, v->alias, passphrase != NULL ? "vault.age" : "vault.txt");
-    return sl_note(err, sl_filestore_put(h->store, path, &bytes, 1, err),
+    return sl_note(err, sl_filestore_put_if_absent(h->store, path, &bytes, 1, err),
                    _("writing to the key folder '%s'"), h->display_path);
 }
 
@@ -409,8 +410,8 @@ sl_rc sl_home_verify_stored_vault(struct sl_home *h, const struct sl_vault *v,
                          h->display_path);
 }
 
-sl_rc sl_home_save_vault(struct sl_home *h, const struct sl_vault *v,
-                         const struct sl_secret *passphrase, struct sl_err *err)
+sl_rc sl_home_overwrite_vault(struct sl_home *h, const struct sl_vault *v,
+                              const struct sl_secret *passphrase, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file = NULL;
     char path[SL_HOME_SUBPATH_MAX];

@@ -185,8 +185,8 @@ sl_rc sl_home_verify_stored_vault(struct sl_home *h, const struct sl_vault *v,
 
 /* Atomically rewrites an existing production, as after adding keepers. `passphrase` is the one from
  * sl_home_load_vault() (NULL: none). SL_E_MISSING: the home does not have this production. */
-sl_rc sl_home_save_vault(struct sl_home *h, const struct sl_vault *v,
-                         const struct sl_secret *passphrase, struct sl_err *err);
+sl_rc sl_home_overwrite_vault(struct sl_home *h, const struct sl_vault *v,
+                              const struct sl_secret *passphrase, struct sl_err *err);
 
 /* Opens a folder of a production ("state", "spool", "seen"), creating it if necessary. The caller
  * closes the descriptor. */

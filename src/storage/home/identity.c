@@ -81,7 +81,7 @@ static sl_rc write_identity_file(struct sl_home *h, const char *name, struct sl_
     if (sl_home_has_identity(h))
         return sl_fail(err, SL_E_REFUSED, _("the key folder '%s' already has a personal key"),
                        h->display_path);
-    return sl_note(err, sl_filestore_put(h->store, name, &bytes, 1, err),
+    return sl_note(err, sl_filestore_put_if_absent(h->store, name, &bytes, 1, err),
                    _("writing to the key folder '%s'"), h->display_path);
 }
 

@@ -16,8 +16,8 @@
 
 /* Deriving the path needs the person's key. Many people have the signers file or joint letter, and
  * they must not be able to link it to a seized key folder. */
-static sl_rc derive_page_path(const struct sl_age_identity *person, struct sl_view document,
-                              char ret[SL_HOME_SUBPATH_MAX], struct sl_err *err)
+static sl_rc derive_issued_page_path(const struct sl_age_identity *person, struct sl_view document,
+                                     char ret[SL_HOME_SUBPATH_MAX], struct sl_err *err)
 {
     static const char info[] = "safelight/1 page";
     SL_AUTO_FREE(secret) *key = NULL;
@@ -42,7 +42,7 @@ sl_rc sl_issued_page_store(struct sl_home *h, const struct sl_age_identity *pers
     struct sl_age_recipient recipient;
     char path[SL_HOME_SUBPATH_MAX];
 
-    SL_TRY(derive_page_path(person, document, path, err));
+    SL_TRY(derive_issued_page_path(person, document, path, err));
     sl_age_identity_to_recipient(person, &recipient);
     SL_TRY(sl_age_encrypt(&recipient, 1, page, &encrypted, err));
     struct sl_view bytes = sl_buf_view(&encrypted);
@@ -56,7 +56,7 @@ sl_rc sl_issued_page_load(struct sl_home *h, struct sl_age_identity *person,
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(ENCRYPTED_BYTES_MAX);
     char path[SL_HOME_SUBPATH_MAX];
 
-    SL_TRY(derive_page_path(person, document, path, err));
+    SL_TRY(derive_issued_page_path(person, document, path, err));
     SL_TRY(sl_filestore_read(h->store, path, &encrypted, err));
     return sl_note(err, sl_age_decrypt(sl_buf_view(&encrypted), &person, 1, ret, err),
                    _("reading '%s' in the key folder"), path);

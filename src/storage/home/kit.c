@@ -62,9 +62,10 @@ static bool is_encrypted_to_recipients(struct sl_view file)
            !needs_passphrase;
 }
 
-sl_rc sl_home_parse_kit(const struct sl_os *os, struct sl_view file,
-                        const struct sl_passphrase_from *from, struct sl_secret **passphrase,
-                        struct sl_vault **ret, struct sl_err *err)
+sl_rc sl_home_decrypt_and_parse_kit(const struct sl_os *os, struct sl_view file,
+                                    const struct sl_passphrase_from *from,
+                                    struct sl_secret **passphrase, struct sl_vault **ret,
+                                    struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *typed = NULL;
     SL_AUTO_FREE(secret) *text = NULL;

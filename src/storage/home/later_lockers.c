@@ -83,9 +83,10 @@ static sl_rc compute_authentication_tag(const struct sl_vault *v, struct sl_view
 
 /* Decrypts, authenticates and parses one locker's file. *encrypted_key points into *file, which the
  * caller frees. */
-static sl_rc read_locker_file(struct sl_home *h, const struct sl_vault *v, const char *name,
-                              struct sl_secret **file, struct sl_later_locker *ret,
-                              struct sl_view *encrypted_key, struct sl_err *err)
+static sl_rc decrypt_and_verify_locker_file(struct sl_home *h, const struct sl_vault *v,
+                                            const char *name, struct sl_secret **file,
+                                            struct sl_later_locker *ret,
+                                            struct sl_view *encrypted_key, struct sl_err *err)
 {
     char tag[SL_SECRET_FILE_NAME_MAX + 1];
 
@@ -113,8 +114,8 @@ const struct sl_later_locker *sl_later_locker_find_saved(const struct sl_vault *
     return NULL;
 }
 
-static sl_rc remember_locker(struct sl_vault *v, const struct sl_later_locker *l,
-                             struct sl_err *err)
+static sl_rc put_in_remembered_lockers(struct sl_vault *v, const struct sl_later_locker *l,
+                                       struct sl_err *err)
 {
     const struct sl_later_locker *existing = sl_later_locker_find_saved(v, &l->announced.id);
     void *at = v->remembered_lockers;
@@ -129,7 +130,7 @@ static sl_rc remember_locker(struct sl_vault *v, const struct sl_later_locker *l
     return SL_OK;
 }
 
-const struct sl_id *sl_later_locker_chain_root(const struct sl_vault *v, int locker)
+const struct sl_id *sl_later_locker_original_locker_id(const struct sl_vault *v, int locker)
 {
     return v->later[locker].is_later ? &v->later[locker].chain_root : &v->lockers[locker].id;
 }
@@ -137,7 +138,8 @@ const struct sl_id *sl_later_locker_chain_root(const struct sl_vault *v, int loc
 bool sl_later_locker_replaces(const struct sl_vault *v, int locker, int old)
 {
     return locker >= 0 && old >= 0 && v->later[locker].depth > v->later[old].depth &&
-           sl_id_equal(sl_later_locker_chain_root(v, locker), sl_later_locker_chain_root(v, old));
+           sl_id_equal(sl_later_locker_original_locker_id(v, locker),
+                       sl_later_locker_original_locker_id(v, old));
 }
 
 void sl_later_locker_name_with_id(const struct sl_locker_name *n, size_t digits,
@@ -157,7 +159,7 @@ void sl_later_locker_name_with_id(const struct sl_locker_name *n, size_t digits,
     (void)snprintf(ret, SL_ALIAS_MAX + 1, "%.*s~%.*s", (int)len, n->name, (int)digits, id);
 }
 
-bool sl_later_locker_can_add_grant(const struct sl_vault *v)
+bool sl_later_locker_has_slot_for_grant(const struct sl_vault *v)
 {
     size_t for_grants = SL_LOCKERS_MAX;
 
@@ -177,7 +179,7 @@ sl_rc sl_later_locker_append(struct sl_vault *v, const struct sl_later_locker *l
                       _("a key folder cannot use more than %u lockers\n"
                         "  for more, create another production: safelight init"),
                       SL_LOCKERS_MAX);
-        return sl_fail_kind(err, SL_E_REFUSED, "locker-limit");
+        return sl_set_error_kind(err, SL_E_REFUSED, "locker-limit");
     }
     v->encrypted_keys[at] = sl_buf_upto(SL_EMBEDDED_BYTES_MAX);
     SL_TRY(sl_buf_put(&v->encrypted_keys[at], encrypted_key, err));
@@ -205,7 +207,7 @@ sl_rc sl_later_locker_save(struct sl_home *h, struct sl_vault *v, int locker, st
     SL_TRY(sl_buf_put(&bytes, sl_view_of(tag), err));
     sl_id_text(&l->announced.id, name);
     SL_TRY(sl_secret_file_store(h, v, SL_SECRET_DIR_LOCKERS, name, sl_buf_view(&bytes), err));
-    return remember_locker(v, l, err);
+    return put_in_remembered_lockers(v, l, err);
 }
 
 sl_rc sl_later_locker_load(struct sl_home *h, struct sl_vault *v, const struct sl_id *id, int *ret,
@@ -217,7 +219,7 @@ sl_rc sl_later_locker_load(struct sl_home *h, struct sl_vault *v, const struct s
     char name[SL_ID_TEXT];
 
     sl_id_text(id, name);
-    SL_TRY(read_locker_file(h, v, name, &file, &l, &encrypted_key, err));
+    SL_TRY(decrypt_and_verify_locker_file(h, v, name, &file, &l, &encrypted_key, err));
     return sl_later_locker_append(v, &l, encrypted_key, ret, err);
 }
 
@@ -227,30 +229,30 @@ struct locker_scan {
     struct sl_err last_error;
 };
 
-static sl_rc on_locker_file(void *ctx, const char *name, struct sl_err *err)
+static sl_rc load_and_remember_locker(void *ctx, const char *name, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file = NULL;
     struct locker_scan *scan = ctx;
     struct sl_later_locker l;
     struct sl_view encrypted_key;
 
-    if (read_locker_file(scan->home, scan->vault, name, &file, &l, &encrypted_key,
-                         &scan->last_error) != SL_OK)
+    if (decrypt_and_verify_locker_file(scan->home, scan->vault, name, &file, &l, &encrypted_key,
+                                       &scan->last_error) != SL_OK)
         return SL_OK;
-    return remember_locker(scan->vault, &l, err);
+    return put_in_remembered_lockers(scan->vault, &l, err);
 }
 
-static int load_priority(const struct sl_later_locker *l)
+static int locker_load_priority(const struct sl_later_locker *l)
 {
     return l->created_here ? 0 : l->requested ? 1 : 2;
 }
 
-static int compare_load_order(const void *a, const void *b)
+static int compare_own_lockers_first_then_time(const void *a, const void *b)
 {
     const struct sl_later_locker *x = a, *y = b;
 
-    if (load_priority(x) != load_priority(y))
-        return load_priority(x) - load_priority(y);
+    if (locker_load_priority(x) != locker_load_priority(y))
+        return locker_load_priority(x) - locker_load_priority(y);
     if (x->claimed_time != y->claimed_time)
         return x->claimed_time < y->claimed_time ? -1 : 1;
     if (x->depth != y->depth)
@@ -264,15 +266,16 @@ sl_rc sl_later_locker_load_all(struct sl_home *h, struct sl_vault *v, struct sl_
 
     if (v->person == NULL)
         return SL_OK;
-    SL_TRY(sl_secret_files_list(h, v, SL_SECRET_DIR_LOCKERS, on_locker_file, &scan, err));
+    SL_TRY(sl_secret_files_list(h, v, SL_SECRET_DIR_LOCKERS, load_and_remember_locker, &scan, err));
     if (v->remembered_count > 0)
         qsort(v->remembered_lockers, v->remembered_count, sizeof *v->remembered_lockers,
-              compare_load_order);
+              compare_own_lockers_first_then_time);
     for (size_t i = 0; i < v->remembered_count; i++) {
         const struct sl_later_locker *l = &v->remembered_lockers[i];
         int index = -1;
         if (l->created_here || l->requested ||
-            (sl_later_locker_can_add_grant(v) && sl_locker_keys_has_key(h, v, &l->announced.id, 0)))
+            (sl_later_locker_has_slot_for_grant(v) &&
+             sl_locker_keys_has_key(h, v, &l->announced.id, 0)))
             (void)sl_later_locker_load(h, v, &l->announced.id, &index, &scan.last_error);
     }
     return scan.last_error.rc == SL_OK

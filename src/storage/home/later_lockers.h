@@ -26,12 +26,12 @@ sl_rc sl_later_locker_save(struct sl_home *h, struct sl_vault *v, int locker, st
 
 /* Returns whether a granted locker may be appended. Part of the table stays free, so that grants
  * of worthless lockers cannot keep out one that the user names. */
-bool sl_later_locker_can_add_grant(const struct sl_vault *v);
+bool sl_later_locker_has_slot_for_grant(const struct sl_vault *v);
 /* Returns what the home remembers about a locker, even if it is not in the table; or NULL. */
 const struct sl_later_locker *sl_later_locker_find_saved(const struct sl_vault *v,
                                                          const struct sl_id *id);
 /* Returns the id of the first locker in the chain of replacements of locker number `locker`. */
-const struct sl_id *sl_later_locker_chain_root(const struct sl_vault *v, int locker);
+const struct sl_id *sl_later_locker_original_locker_id(const struct sl_vault *v, int locker);
 /* Returns whether locker number `locker` comes after number `old` in one chain. Either may be -1,
  * for a locker that this home cannot read. */
 bool sl_later_locker_replaces(const struct sl_vault *v, int locker, int old);

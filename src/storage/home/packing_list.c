@@ -172,8 +172,9 @@ void sl_packing_lists_free(struct sl_packing_lists *lists)
     free(lists);
 }
 
-sl_rc sl_packing_lists_prepare(struct sl_packing_lists *lists, const uint8_t entry[SL_SHA256_BYTES],
-                               const struct sl_packing_list *list, struct sl_err *err)
+sl_rc sl_packing_lists_store_uncommitted(struct sl_packing_lists *lists,
+                                         const uint8_t entry[SL_SHA256_BYTES],
+                                         const struct sl_packing_list *list, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(FILE_BYTES_MAX);
     SL_AUTO_FREE(aead) *aead = NULL;
@@ -218,7 +219,8 @@ struct visitor {
     void *ctx;
 };
 
-static sl_rc visit_if_committed(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc visit_if_committed_packing_list(void *ctx, const struct sl_os_entry *entry,
+                                             struct sl_err *err)
 {
     const struct visitor *visitor = ctx;
     const struct sl_view stem = { (const uint8_t *)entry->name, strcspn(entry->name, ".") };
@@ -233,8 +235,8 @@ static sl_rc visit_if_committed(void *ctx, const struct sl_os_entry *entry, stru
 sl_rc sl_packing_lists_visit(struct sl_packing_lists *lists, sl_packing_list_fn *each, void *ctx,
                              struct sl_err *err)
 {
-    return sl_filestore_list(lists->store, "", visit_if_committed, &(struct visitor){ each, ctx },
-                             err);
+    return sl_filestore_list(lists->store, "", visit_if_committed_packing_list,
+                             &(struct visitor){ each, ctx }, err);
 }
 
 sl_rc sl_packing_lists_load(struct sl_packing_lists *lists, const struct sl_id *id,

@@ -43,8 +43,9 @@ void sl_packing_lists_free(struct sl_packing_lists *lists);
 SL_OWNED(packing_lists)
 
 /* Durably stores the list of the part whose entry has this hash. Readers do not see it yet. */
-sl_rc sl_packing_lists_prepare(struct sl_packing_lists *lists, const uint8_t entry[SL_SHA256_BYTES],
-                               const struct sl_packing_list *list, struct sl_err *err);
+sl_rc sl_packing_lists_store_uncommitted(struct sl_packing_lists *lists,
+                                         const uint8_t entry[SL_SHA256_BYTES],
+                                         const struct sl_packing_list *list, struct sl_err *err);
 /* Durably makes that list visible, unless it already is. SL_E_MISSING: it was not prepared. */
 sl_rc sl_packing_lists_commit(struct sl_packing_lists *lists, const uint8_t entry[SL_SHA256_BYTES],
                               struct sl_err *err);

@@ -44,15 +44,16 @@ static sl_rc convert_if_utf16(struct sl_view *line, struct sl_secret **text, str
         return SL_OK;
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(line->len), text, err));
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(*text), SL_TEXT_OUTPUT_MAX(line->len));
-    SL_TRY(sl_text_normalise_file(*line, &plain, err));
+    SL_TRY(sl_text_normalise_utf8_and_spaces(*line, &plain, err));
     *line = sl_buf_view(&plain);
     return SL_OK;
 }
 
 /* Checks that the first `len` bytes of `raw` are a single line, and copies the passphrase from it.
  * `source_name` is for error messages. */
-static sl_rc extract_passphrase(const struct sl_secret *raw, size_t len, const char *source_name,
-                                struct sl_secret **ret, struct sl_err *err)
+static sl_rc extract_one_line_passphrase(const struct sl_secret *raw, size_t len,
+                                         const char *source_name, struct sl_secret **ret,
+                                         struct sl_err *err)
 {
     struct sl_view line = { .at = sl_secret_expose(raw).at, .len = len };
     SL_AUTO_FREE(secret) *text = NULL;
@@ -97,7 +98,7 @@ static sl_rc read_passphrase_from_fd(const struct sl_os *os, int fd, bool one_li
         if (one_line && to[len - 1] == '\n')
             break;
     }
-    return extract_passphrase(raw, len, source_name, ret, err);
+    return extract_one_line_passphrase(raw, len, source_name, ret, err);
 }
 
 static sl_rc read_passphrase_from_file(const struct sl_os *os, const char *path,
@@ -135,7 +136,8 @@ static sl_rc run_passphrase_command(const struct sl_os *os, const char *command,
     if (status > 0)
         return sl_fail(err, SL_E_SYSTEM, _("the passphrase command failed: exit status %d"),
                        status);
-    return extract_passphrase(raw, out.len, _("the output of the passphrase command"), ret, err);
+    return extract_one_line_passphrase(raw, out.len, _("the output of the passphrase command"), ret,
+                                       err);
 }
 
 static sl_rc prompt_for_passphrase(const struct sl_os *os, const char *prompt,
@@ -165,11 +167,11 @@ static sl_rc prompt_for_passphrase(const struct sl_os *os, const char *prompt,
         return sl_fail(err, SL_E_USAGE,
                        _("a passphrase is needed, but there is no terminal to type it at\n"
                          "  use one of: --passphrase-file, --passphrase-fd, --passphrase-command"));
-    return extract_passphrase(raw, (size_t)len, _("nothing was typed"), ret, err);
+    return extract_one_line_passphrase(raw, (size_t)len, _("nothing was typed"), ret, err);
 }
 
-static sl_rc prompt_and_confirm(const struct sl_os *os, const char *prompt, struct sl_secret **ret,
-                                struct sl_err *err)
+static sl_rc prompt_for_passphrase_twice(const struct sl_os *os, const char *prompt,
+                                         struct sl_secret **ret, struct sl_err *err)
 {
     const char *newline = strrchr(prompt, '\n');
     /* Only the last line of the prompt is repeated. The earlier lines are shown once. */
@@ -208,7 +210,7 @@ sl_rc sl_passphrase_read(const struct sl_os *os, const struct sl_passphrase_from
     }
     if (from->command != NULL)
         return run_passphrase_command(os, from->command, ret, err);
-    return twice ? prompt_and_confirm(os, prompt, ret, err)
+    return twice ? prompt_for_passphrase_twice(os, prompt, ret, err)
                  : prompt_for_passphrase(os, prompt, ret, err);
 }
 

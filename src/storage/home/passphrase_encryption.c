@@ -46,7 +46,8 @@ struct decrypt_args {
     struct sl_secret **text;
 };
 
-static sl_rc try_passphrase(void *ctx, const struct sl_secret *passphrase, struct sl_err *err)
+static sl_rc try_decrypt_with_passphrase(void *ctx, const struct sl_secret *passphrase,
+                                         struct sl_err *err)
 {
     const struct decrypt_args *args = ctx;
 
@@ -60,5 +61,6 @@ sl_rc sl_home_prompt_and_decrypt(const struct sl_os *os, struct sl_view file,
 {
     struct decrypt_args args = { file, ret };
 
-    return sl_passphrase_read_and_check(os, from, prompt, try_passphrase, &args, passphrase, err);
+    return sl_passphrase_read_and_check(os, from, prompt, try_decrypt_with_passphrase, &args,
+                                        passphrase, err);
 }

@@ -90,7 +90,7 @@ static const char *const COMMON_PATTERNS[] = {
 
 /* Converts to lower case, as a password cracker would. With `as_letter`, it also undoes
  * substitutions such as '0' for 'o'. */
-static char normalise_char(char c, bool as_letter)
+static char lowercase_and_undo_leetspeak(char c, bool as_letter)
 {
     static const char symbols[] = "0134578@$!", letters[] = "oieastbasi";
     const char *at = as_letter && c != '\0' ? strchr(symbols, c) : NULL;
@@ -100,9 +100,10 @@ static char normalise_char(char c, bool as_letter)
     return (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
 }
 
-static bool matches_when_normalised(char typed, char expected)
+static bool matches_ignoring_case_and_leet(char typed, char expected)
 {
-    return normalise_char(typed, false) == expected || normalise_char(typed, true) == expected;
+    return lowercase_and_undo_leetspeak(typed, false) == expected ||
+           lowercase_and_undo_leetspeak(typed, true) == expected;
 }
 
 /* Returns how many leading bytes of `text` match `pattern`, which is read from index `at` in steps
@@ -113,14 +114,14 @@ static size_t pattern_match_length(struct sl_view text, const char *pattern, siz
     size_t count = 0;
 
     while (count < text.len && at < len &&
-           matches_when_normalised((char)text.at[count], pattern[at])) {
+           matches_ignoring_case_and_leet((char)text.at[count], pattern[at])) {
         count++;
         at += (size_t)step; /* A step below 0 wraps to a huge index, which also ends the loop. */
     }
     return count;
 }
 
-static size_t longest_common_pattern(struct sl_view text)
+static size_t longest_guessable_prefix(struct sl_view text)
 {
     size_t longest = 0;
 
@@ -181,7 +182,7 @@ static unsigned score_passphrase(struct sl_view text)
 
     while (i < text.len && sum < SCORE_MIN) {
         struct sl_view rest = { text.at + i, text.len - i };
-        size_t common = longest_common_pattern(rest), repeated = longest_repetition(text, i);
+        size_t common = longest_guessable_prefix(rest), repeated = longest_repetition(text, i);
         size_t match_len = common > repeated ? common : repeated;
         bool is_single_char =
             count_characters((struct sl_view){ rest.at, match_len }) < PATTERN_CHARS_MIN;

@@ -47,9 +47,10 @@ static void derive_from_state_key(const struct state_file *state, struct sl_view
                    (struct sl_view){ state->card_identity, SL_SHA256_BYTES }, info, ret, count);
 }
 
-static sl_rc locate_state_file(struct sl_home *h, const struct sl_vault *v, const uint8_t *card,
-                               const struct sl_id *locker, const char *roll, struct state_file *ret,
-                               struct sl_err *err)
+static sl_rc open_folder_and_derive_state_name(struct sl_home *h, const struct sl_vault *v,
+                                               const uint8_t *card, const struct sl_id *locker,
+                                               const char *roll, struct state_file *ret,
+                                               struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) info = sl_buf_upto(256);
     uint8_t name[NAME_BYTES];
@@ -71,9 +72,9 @@ static sl_rc locate_state_file(struct sl_home *h, const struct sl_vault *v, cons
     return rc;
 }
 
-static sl_rc create_file_cipher(const struct state_file *state,
-                                const uint8_t random_bytes[RANDOM_BYTES], struct sl_aead **ret,
-                                struct sl_err *err)
+static sl_rc derive_proxy_state_cipher(const struct state_file *state,
+                                       const uint8_t random_bytes[RANDOM_BYTES],
+                                       struct sl_aead **ret, struct sl_err *err)
 {
     uint8_t info[18 + RANDOM_BYTES] = "safelight/1 grown", key[SL_AEAD_KEY_BYTES];
 
@@ -103,7 +104,8 @@ struct expiry_scan {
     int64_t cutoff_s;
 };
 
-static sl_rc delete_if_expired(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc delete_proxy_state_if_expired(void *ctx, const struct sl_os_entry *entry,
+                                           struct sl_err *err)
 {
     const struct expiry_scan *scan = ctx;
     const char *dot = strrchr(entry->name, '.');
@@ -118,7 +120,7 @@ static sl_rc delete_if_expired(void *ctx, const struct sl_os_entry *entry, struc
     return SL_OK;
 }
 
-static void delete_expired_states(const struct sl_os *os, struct sl_filestore *store)
+static void delete_expired_proxy_states(const struct sl_os *os, struct sl_filestore *store)
 {
     struct timespec now = { 0 };
 
@@ -126,7 +128,7 @@ static void delete_expired_states(const struct sl_os *os, struct sl_filestore *s
         return;
     struct expiry_scan scan = { os, store,
                                 now.tv_sec - SL_PROXY_STATE_EXPIRY_DAYS * INT64_C(86400) };
-    (void)sl_filestore_list(store, "", delete_if_expired, &scan, NULL);
+    (void)sl_filestore_list(store, "", delete_proxy_state_if_expired, &scan, NULL);
 }
 
 sl_rc sl_proxy_state_save(struct sl_home *h, const struct sl_vault *v,
@@ -139,16 +141,16 @@ sl_rc sl_proxy_state_save(struct sl_home *h, const struct sl_vault *v,
     SL_AUTO_FREE(aead) *aead = NULL;
     uint8_t header[HEADER_BYTES] = MAGIC, tag[SL_AEAD_TAG_BYTES];
 
-    SL_TRY(locate_state_file(h, v, card, locker, roll, &state, err));
+    SL_TRY(open_folder_and_derive_state_name(h, v, card, locker, roll, &state, err));
     sl_random_bytes(header + MAGIC_BYTES, RANDOM_BYTES);
-    SL_TRY(create_file_cipher(&state, header + MAGIC_BYTES, &aead, err));
+    SL_TRY(derive_proxy_state_cipher(&state, header + MAGIC_BYTES, &aead, err));
     SL_TRY(sl_buf_put(&file, (struct sl_view){ header, sizeof header }, err));
     SL_TRY(sl_buf_put(&file, plain, err));
     sl_aead_seal(aead, NONCE, (struct sl_view){ 0 }, file.at + sizeof header, plain.len,
                  file.at + sizeof header, tag);
     SL_TRY(sl_buf_put(&file, (struct sl_view){ tag, sizeof tag }, err));
     const struct sl_view content = sl_buf_view(&file);
-    delete_expired_states(sl_home_os(h), state.store);
+    delete_expired_proxy_states(sl_home_os(h), state.store);
     return sl_filestore_replace(state.store, state.name, &content, 1, err);
 }
 
@@ -161,7 +163,7 @@ sl_rc sl_proxy_state_load(struct sl_home *h, const struct sl_vault *v,
         sl_buf_upto(HEADER_BYTES + SL_PROXY_STATE_BYTES_MAX + SL_AEAD_TAG_BYTES);
     SL_AUTO_FREE(aead) *aead = NULL;
 
-    SL_TRY(locate_state_file(h, v, card, locker, roll, &state, err));
+    SL_TRY(open_folder_and_derive_state_name(h, v, card, locker, roll, &state, err));
     uint64_t bytes = 0;
     if (sl_filestore_file_size(state.store, state.name, &bytes, NULL) == SL_E_MISSING)
         SL_TRY(rename_if_exists(sl_home_os(h), &state, state.retired_name, state.name, err));
@@ -170,7 +172,7 @@ sl_rc sl_proxy_state_load(struct sl_home *h, const struct sl_vault *v,
         return SL_E_MISSING;
     size_t len = file.len - HEADER_BYTES - SL_AEAD_TAG_BYTES;
     uint8_t *encrypted = file.at + HEADER_BYTES;
-    SL_TRY(create_file_cipher(&state, file.at + MAGIC_BYTES, &aead, err));
+    SL_TRY(derive_proxy_state_cipher(&state, file.at + MAGIC_BYTES, &aead, err));
     if (!sl_aead_open(aead, NONCE, (struct sl_view){ 0 }, encrypted, len, encrypted + len,
                       encrypted))
         return SL_E_MISSING;
@@ -183,7 +185,7 @@ sl_rc sl_proxy_state_retire(struct sl_home *h, const struct sl_vault *v,
 {
     __attribute__((cleanup(state_file_clear))) struct state_file state = { 0 };
 
-    SL_TRY(locate_state_file(h, v, card, locker, roll, &state, err));
+    SL_TRY(open_folder_and_derive_state_name(h, v, card, locker, roll, &state, err));
     return rename_if_exists(sl_home_os(h), &state, state.name, state.retired_name, err);
 }
 
@@ -193,7 +195,7 @@ sl_rc sl_proxy_state_delete(struct sl_home *h, const struct sl_vault *v,
 {
     __attribute__((cleanup(state_file_clear))) struct state_file state = { 0 };
 
-    SL_TRY(locate_state_file(h, v, card, locker, roll, &state, err));
+    SL_TRY(open_folder_and_derive_state_name(h, v, card, locker, roll, &state, err));
     sl_rc rc = sl_filestore_remove(state.store, state.name, err);
     return rc == SL_E_MISSING ? SL_OK : rc;
 }

@@ -60,9 +60,10 @@ sl_rc sl_request_note_store(struct sl_home *h, const struct sl_vault *v,
 
 /* Decrypts a note into *buffer. *hash, which identifies the request or text, and the content *plain
  * both point into that buffer. */
-static sl_rc read_note_file(struct sl_home *h, const struct sl_vault *v, const char *name,
-                            enum sl_request_note_kind kind, struct sl_secret **buffer,
-                            struct sl_view *hash, struct sl_view *plain, struct sl_err *err)
+static sl_rc decrypt_request_note_file(struct sl_home *h, const struct sl_vault *v,
+                                       const char *name, enum sl_request_note_kind kind,
+                                       struct sl_secret **buffer, struct sl_view *hash,
+                                       struct sl_view *plain, struct sl_err *err)
 {
     SL_TRY(sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, buffer, err));
     struct sl_view content = sl_secret_expose(*buffer);
@@ -87,7 +88,7 @@ sl_rc sl_request_note_load(struct sl_home *h, const struct sl_vault *v,
             err, SL_E_MISSING,
             _("the key folder does not contain the saved information that this command needs"));
     SL_TRY(derive_note_name(v, kind, hash, name, err));
-    sl_rc rc = read_note_file(h, v, name, kind, &buffer, &item_hash, &plain, err);
+    sl_rc rc = decrypt_request_note_file(h, v, name, kind, &buffer, &item_hash, &plain, err);
     if (rc == SL_OK)
         return sl_secret_copy(plain, ret, err);
     if (rc != SL_E_MISSING)
@@ -117,7 +118,7 @@ static bool parse_legacy_note_name(const char *name, enum sl_request_note_kind k
            sl_hex_decode(sl_view_of(name + prefix_len), hash, SL_SHA256_BYTES);
 }
 
-static sl_rc on_note_file(void *ctx, const char *name, struct sl_err *err)
+static sl_rc load_listed_request_note(void *ctx, const char *name, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *buffer = NULL;
     const struct note_scan *scan = ctx;
@@ -126,7 +127,8 @@ static sl_rc on_note_file(void *ctx, const char *name, struct sl_err *err)
     sl_rc rc = SL_E_MISSING;
 
     if (strncmp(name, NAME_PREFIX, strlen(NAME_PREFIX)) == 0) {
-        rc = read_note_file(scan->home, scan->vault, name, scan->kind, &buffer, &hash, &plain, err);
+        rc = decrypt_request_note_file(scan->home, scan->vault, name, scan->kind, &buffer, &hash,
+                                       &plain, err);
     } else if (parse_legacy_note_name(name, scan->kind, legacy_hash)) {
         hash = (struct sl_view){ legacy_hash, sizeof legacy_hash };
         rc = sl_secret_file_load(scan->home, scan->vault, SL_SECRET_DIR_REQUESTS, name, &buffer,
@@ -147,7 +149,7 @@ sl_rc sl_request_notes_list(struct sl_home *h, const struct sl_vault *v,
         .home = h, .vault = v, .kind = kind, .callback = callback, .ctx = ctx
     };
 
-    return sl_secret_files_list(h, v, SL_SECRET_DIR_REQUESTS, on_note_file, &scan, err);
+    return sl_secret_files_list(h, v, SL_SECRET_DIR_REQUESTS, load_listed_request_note, &scan, err);
 }
 
 /* ---- migration from the older file names ---- */

@@ -155,7 +155,7 @@ static sl_rc encrypt_and_write_chunk(struct sl_scratch *s, uint64_t chunk, uint6
 }
 
 /* Encrypts the full tail buffer, writes it as the next chunk, and empties the buffer. */
-static sl_rc flush_tail(struct sl_scratch *s, struct sl_err *err)
+static sl_rc encrypt_and_flush_tail(struct sl_scratch *s, struct sl_err *err)
 {
     SL_TRY(encrypt_and_write_chunk(s, s->chunk_count, s->chunk_count, s->tail.at, err));
     s->chunk_count++;
@@ -203,7 +203,7 @@ sl_rc sl_scratch_append(struct sl_scratch *s, struct sl_view bytes, struct sl_er
         bytes.at += piece.len;
         bytes.len -= piece.len;
         if (s->tail.len == s->chunk_bytes)
-            SL_TRY(flush_tail(s, err));
+            SL_TRY(encrypt_and_flush_tail(s, err));
     }
     return SL_OK;
 }
@@ -265,7 +265,7 @@ sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size
 
 /* ---- callbacks with which other modules spill data to a temporary file ---- */
 
-static sl_rc on_spill_open(void *ctx, void **file, struct sl_err *err)
+static sl_rc create_spill_file(void *ctx, void **file, struct sl_err *err)
 {
     struct sl_scratch *s = NULL;
 
@@ -274,19 +274,19 @@ static sl_rc on_spill_open(void *ctx, void **file, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc on_spill_append(void *file, struct sl_view bytes, struct sl_err *err)
+static sl_rc append_to_spill_file(void *file, struct sl_view bytes, struct sl_err *err)
 {
     return sl_scratch_append(file, bytes, err);
 }
 
-static sl_rc on_spill_read(void *file, uint64_t at, uint8_t *to, size_t count, struct sl_err *err)
+static sl_rc read_spill_file(void *file, uint64_t at, uint8_t *to, size_t count, struct sl_err *err)
 {
     return sl_scratch_read(file, at, to, count, err);
 }
 
 /* The counter advances before the write, so that the nonce of a failed write is never reused. */
-static sl_rc on_spill_write_page(void *file, uint32_t number, const uint8_t *page, uint64_t *stamp,
-                                 struct sl_err *err)
+static sl_rc encrypt_and_spill_page(void *file, uint32_t number, const uint8_t *page,
+                                    uint64_t *stamp, struct sl_err *err)
 {
     struct sl_scratch *s = file;
 
@@ -294,8 +294,8 @@ static sl_rc on_spill_write_page(void *file, uint32_t number, const uint8_t *pag
     return encrypt_and_write_chunk(s, number, *stamp, page, err);
 }
 
-static sl_rc on_spill_read_page(void *file, uint32_t number, uint64_t stamp, uint8_t *page,
-                                struct sl_err *err)
+static sl_rc read_spilled_page(void *file, uint32_t number, uint64_t stamp, uint8_t *page,
+                               struct sl_err *err)
 {
     uint8_t decrypted[SL_SPILL_PAGE_BYTES + SL_AEAD_TAG_BYTES];
 
@@ -306,7 +306,7 @@ static sl_rc on_spill_read_page(void *file, uint32_t number, uint64_t stamp, uin
     return rc;
 }
 
-static void on_spill_close(void *file)
+static void close_spill_file(void *file)
 {
     sl_scratch_free(file);
 }
@@ -315,12 +315,12 @@ const struct sl_spill *sl_scratch_spill_in_temp_dir(struct sl_scratch_spill *scr
                                                     const struct sl_os *os)
 {
     *scratch = (struct sl_scratch_spill){ .spill = { .ctx = scratch,
-                                                     .open = on_spill_open,
-                                                     .close = on_spill_close,
-                                                     .append = on_spill_append,
-                                                     .read = on_spill_read,
-                                                     .write_page = on_spill_write_page,
-                                                     .read_page = on_spill_read_page },
+                                                     .open = create_spill_file,
+                                                     .close = close_spill_file,
+                                                     .append = append_to_spill_file,
+                                                     .read = read_spill_file,
+                                                     .write_page = encrypt_and_spill_page,
+                                                     .read_page = read_spilled_page },
                                           .os = os };
     return &scratch->spill;
 }

@@ -32,7 +32,7 @@ sl_rc sl_setup_files_lock(struct sl_home *h, struct sl_fd *ret, struct sl_err *e
         return SL_OK;
     (void)sl_fail(err, SL_E_RETRY,
                   _("another command is using the checklist: try again when it has ended"));
-    return sl_fail_kind(err, SL_E_RETRY, "busy");
+    return sl_set_error_kind(err, SL_E_RETRY, "busy");
 }
 
 sl_rc sl_setup_file_read(struct sl_home *h, const char *name, struct sl_buf *ret,

@@ -50,7 +50,7 @@ sl_rc sl_setup_hold_set(struct sl_home *h, const char *production, enum sl_setup
                                       : sl_filestore_replace(h->store, path, &text, 1, err);
 }
 
-sl_rc sl_setup_hold_check(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
+sl_rc sl_setup_hold_refuse_if_set(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
 {
     enum sl_setup_hold hold = SL_SETUP_HOLD_NONE;
 
@@ -67,5 +67,5 @@ sl_rc sl_setup_hold_check(struct sl_home *h, const struct sl_vault *v, struct sl
                           "stranger may have some of its keys\n"
                           "  use the production that replaces it; see: safelight setup"),
                   v->alias);
-    return sl_fail_kind(err, SL_E_REFUSED, "setup-hold");
+    return sl_set_error_kind(err, SL_E_REFUSED, "setup-hold");
 }

@@ -20,4 +20,4 @@ sl_rc sl_setup_hold_set(struct sl_home *h, const char *production, enum sl_setup
 sl_rc sl_setup_hold_get(struct sl_home *h, const char *production, enum sl_setup_hold *ret,
                         struct sl_err *err);
 /* Returns SL_E_REFUSED, with the reason code "setup-hold", if the production is on hold. */
-sl_rc sl_setup_hold_check(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);
+sl_rc sl_setup_hold_refuse_if_set(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);

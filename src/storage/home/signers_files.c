@@ -41,9 +41,9 @@ sl_rc sl_signers_files_load(struct sl_home *h, const struct sl_vault *v, uint32_
 }
 
 /* A damaged file is skipped, because it can be recovered from the journal. */
-static sl_rc add_recipient_for_epoch(struct sl_home *h, const struct sl_vault *v,
-                                     const struct sl_age_identity *next_owner, uint32_t epoch,
-                                     struct sl_err *err)
+static sl_rc add_recipient_to_signers_file(struct sl_home *h, const struct sl_vault *v,
+                                           const struct sl_age_identity *next_owner, uint32_t epoch,
+                                           struct sl_err *err)
 {
     char name[NAME_SIZE];
 
@@ -57,6 +57,6 @@ sl_rc sl_signers_files_add_recipient(struct sl_home *h, const struct sl_vault *v
                                      struct sl_err *err)
 {
     for (uint32_t epoch = 0; epoch <= last_epoch && epoch < SL_SIGNERS_FILES_MAX; epoch++)
-        SL_TRY(add_recipient_for_epoch(h, v, next_owner, epoch, err));
-    return add_recipient_for_epoch(h, v, next_owner, SL_SIGNERS_FILES_NEXT, err);
+        SL_TRY(add_recipient_to_signers_file(h, v, next_owner, epoch, err));
+    return add_recipient_to_signers_file(h, v, next_owner, SL_SIGNERS_FILES_NEXT, err);
 }

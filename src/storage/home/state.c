@@ -106,9 +106,9 @@ void sl_state_derive_roll_tag(const struct sl_state_key *key, const struct sl_id
 
 /* Creates the cipher for the file that begins with `header`. Its key is derived from that
  * header. */
-static sl_rc create_file_cipher(const struct sl_state_slot *slot,
-                                const uint8_t header[HEADER_BYTES], struct sl_aead **ret,
-                                struct sl_err *err)
+static sl_rc derive_state_file_cipher(const struct sl_state_slot *slot,
+                                      const uint8_t header[HEADER_BYTES], struct sl_aead **ret,
+                                      struct sl_err *err)
 {
     uint8_t info[18 + UNIQUE_BYTES] = "safelight/1 state", key[SL_AEAD_KEY_BYTES];
 
@@ -174,7 +174,7 @@ sl_rc sl_state_save(struct sl_state_slot *slot, const struct sl_roll_state *stat
     memcpy(fixed_part, MAGIC, MAGIC_BYTES);
     sl_random_bytes(fixed_part + MAGIC_BYTES, UNIQUE_BYTES - ROLL_TAG_BYTES);
     sl_state_derive_roll_tag(&slot->key, &state->roll, fixed_part + HEADER_BYTES - ROLL_TAG_BYTES);
-    SL_TRY(create_file_cipher(slot, fixed_part, &aead, err));
+    SL_TRY(derive_state_file_cipher(slot, fixed_part, &aead, err));
     sl_aead_seal(aead, NONCE, (struct sl_view){ 0 }, sl_secret_expose(plain).at, STATE_PLAIN_BYTES,
                  encrypted, encrypted + STATE_PLAIN_BYTES);
     pieces[0] = (struct sl_view){ fixed_part, sizeof fixed_part };
@@ -196,7 +196,7 @@ sl_rc sl_state_load(struct sl_state_slot *slot, struct sl_roll_state *state, str
     SL_TRY(sl_filestore_read(slot->store, slot->file, file, err));
     if (file->len < FIXED_PART_BYTES || memcmp(file->at, MAGIC, MAGIC_BYTES) != 0)
         return sl_fail(err, SL_E_BROKEN, _("this file is not the saved progress of an offload"));
-    SL_TRY(create_file_cipher(slot, file->at, &aead, err));
+    SL_TRY(derive_state_file_cipher(slot, file->at, &aead, err));
     const uint8_t *encrypted = file->at + HEADER_BYTES;
     if (!sl_aead_open(aead, NONCE, (struct sl_view){ 0 }, encrypted, STATE_PLAIN_BYTES,
                       encrypted + STATE_PLAIN_BYTES, sl_secret_fill(plain)))
@@ -238,7 +238,7 @@ sl_rc sl_state_load_legacy_spool_list(struct sl_state_slot *slot, uint64_t count
     if (len / SL_LEGACY_SPOOL_ITEM_BYTES < count || len % SL_LEGACY_SPOOL_ITEM_BYTES != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the list of data that waited in the spool is incomplete"));
-    SL_TRY(create_file_cipher(slot, in.at, &aead, err));
+    SL_TRY(derive_state_file_cipher(slot, in.at, &aead, err));
     uint8_t *encrypted = in.at + HEADER_BYTES;
     if (!sl_aead_open(aead, NONCE, SPOOL_LIST_LABEL, encrypted, len, encrypted + len, encrypted))
         return sl_fail(err, SL_E_BROKEN,
@@ -343,12 +343,13 @@ static sl_rc lock_first_free_slot(struct sl_state_slot *slot, const struct sl_id
     return SL_OK;
 }
 
-sl_rc sl_state_open_slot(struct sl_home *h, const struct sl_vault *v,
-                         const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
-                         const char *roll, struct sl_state_slot **ret, enum sl_state_found *found,
-                         struct sl_roll_state *state, struct sl_buf *pending_bytes,
-                         struct sl_state_pending_entry pending[SL_KEEPERS_MAX],
-                         size_t *pending_count, struct sl_err *err)
+sl_rc sl_state_lock_slot_and_load(struct sl_home *h, const struct sl_vault *v,
+                                  const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
+                                  const char *roll, struct sl_state_slot **ret,
+                                  enum sl_state_found *found, struct sl_roll_state *state,
+                                  struct sl_buf *pending_bytes,
+                                  struct sl_state_pending_entry pending[SL_KEEPERS_MAX],
+                                  size_t *pending_count, struct sl_err *err)
 {
     SL_AUTO_FREE(state_slot) *slot = NULL;
     bool acquired = false;

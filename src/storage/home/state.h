@@ -90,12 +90,13 @@ enum sl_state_found {
  * *pending_bytes, which the caller clears. SL_E_RETRY: all SL_STATE_SLOTS_MAX slots are in use.
  * SL_E_SYSTEM: the home is not writable, or an existing state cannot be read. The caller owns
  * *ret. */
-sl_rc sl_state_open_slot(struct sl_home *h, const struct sl_vault *v,
-                         const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
-                         const char *roll, struct sl_state_slot **ret, enum sl_state_found *found,
-                         struct sl_roll_state *state, struct sl_buf *pending_bytes,
-                         struct sl_state_pending_entry pending[SL_KEEPERS_MAX],
-                         size_t *pending_count, struct sl_err *err);
+sl_rc sl_state_lock_slot_and_load(struct sl_home *h, const struct sl_vault *v,
+                                  const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
+                                  const char *roll, struct sl_state_slot **ret,
+                                  enum sl_state_found *found, struct sl_roll_state *state,
+                                  struct sl_buf *pending_bytes,
+                                  struct sl_state_pending_entry pending[SL_KEEPERS_MAX],
+                                  size_t *pending_count, struct sl_err *err);
 /* Returns true if another card, `card`, has a state under the same locker and roll name. */
 bool sl_state_exists_for_card(const struct sl_state_slot *slot, const uint8_t card[SL_SHA256_BYTES],
                               const struct sl_id *locker, const char *roll);
@@ -119,7 +120,7 @@ sl_rc sl_state_delete(struct sl_state_slot *slot, struct sl_err *err);
 /* Call this after telling the user that the roll is safe. It durably renames the state, so that it
  * does not count as unfinished and its file name does not contain the roll's tag. The same offload
  * still finds it until sl_state_delete_retired(). */
-sl_rc sl_state_retire(struct sl_state_slot *slot, struct sl_err *err);
+sl_rc sl_state_rename_file_as_retired(struct sl_state_slot *slot, struct sl_err *err);
 /* Removes all retired files of this production, including those of earlier runs, and lock files
  * left by a kill. The removal is not durable. */
 sl_rc sl_state_delete_retired(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);

@@ -31,7 +31,7 @@ sl_rc sl_state_restore_retired(const struct sl_state_slot *slot, struct sl_err *
 
 /* The lock file's name is also derived from the roll's name, so that file is removed before the
  * folder is synced. */
-sl_rc sl_state_retire(struct sl_state_slot *slot, struct sl_err *err)
+sl_rc sl_state_rename_file_as_retired(struct sl_state_slot *slot, struct sl_err *err)
 {
     if (slot->retired)
         return SL_OK;

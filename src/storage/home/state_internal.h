@@ -10,7 +10,7 @@
  * of 48 bytes. */
 #define STATE_PLAIN_BYTES (4096u + SL_STATE_SESSIONS_MAX * 48u)
 
-/* Extension of a file whose roll has had its verdict: see sl_state_retire(). */
+/* Extension of a file whose roll has had its verdict: see sl_state_rename_file_as_retired(). */
 #define STATE_RETIRED_SUFFIX ".done"
 
 /* Serialises a state for encryption. The caller owns *ret. */

@@ -26,7 +26,8 @@ struct matching_states {
     unsigned count;
 };
 
-static sl_rc collect_matching_state(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc collect_state_name_with_prefix(void *ctx, const struct sl_os_entry *entry,
+                                            struct sl_err *err)
 {
     struct matching_states *matches = ctx;
     size_t stem_len = state_file_stem_length(entry);
@@ -68,7 +69,7 @@ sl_rc sl_state_delete_by_roll_name(struct sl_home *h, const struct sl_vault *v, 
     SL_TRY(sl_state_slot_new(h, v, NULL, &slot, err));
     assert(slot != NULL);
     sl_state_derive_name_prefix(&v->state_key, roll, matches.prefix);
-    SL_TRY(sl_filestore_list(slot->store, "", collect_matching_state, &matches, err));
+    SL_TRY(sl_filestore_list(slot->store, "", collect_state_name_with_prefix, &matches, err));
     for (unsigned i = 0; i < matches.count; i++)
         SL_TRY(lock_and_delete_state(slot, matches.names[i], dry_run, deleted, err));
     return SL_OK;
@@ -107,7 +108,8 @@ static bool header_matches_known_roll(const struct roll_scan *scan,
     return known;
 }
 
-static sl_rc classify_state_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc match_state_file_or_count_unknown(void *ctx, const struct sl_os_entry *entry,
+                                               struct sl_err *err)
 {
     struct roll_scan *scan = ctx;
     size_t stem_len = state_file_stem_length(entry);
@@ -126,9 +128,9 @@ static sl_rc classify_state_file(void *ctx, const struct sl_os_entry *entry, str
     return SL_OK;
 }
 
-static sl_rc scan_state_files(struct sl_home *h, const struct sl_vault *v, const char *roll,
-                              struct roll_scan *scan, struct sl_state_slot **ret,
-                              struct sl_err *err)
+static sl_rc match_state_files_to_known_rolls(struct sl_home *h, const struct sl_vault *v,
+                                              const char *roll, struct roll_scan *scan,
+                                              struct sl_state_slot **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(state_slot) *slot = NULL;
 
@@ -137,7 +139,7 @@ static sl_rc scan_state_files(struct sl_home *h, const struct sl_vault *v, const
     if (roll != NULL)
         sl_state_derive_name_prefix(&v->state_key, roll, scan->prefix);
     scan->slot = slot;
-    SL_TRY(sl_filestore_list(slot->store, "", classify_state_file, scan, err));
+    SL_TRY(sl_filestore_list(slot->store, "", match_state_file_or_count_unknown, scan, err));
     *ret = SL_TAKE(slot);
     return SL_OK;
 }
@@ -151,7 +153,7 @@ sl_rc sl_state_count_unknown_rolls(struct sl_home *h, const struct sl_vault *v, 
     struct roll_scan scan = { .known_roll = known_roll, .known = known };
 
     *ret = 0;
-    SL_TRY(scan_state_files(h, v, roll, &scan, &slot, err));
+    SL_TRY(match_state_files_to_known_rolls(h, v, roll, &scan, &slot, err));
     *ret = scan.unknown_count;
     return SL_OK;
 }
@@ -165,7 +167,8 @@ struct card_search {
 };
 
 /* A state that cannot be decrypted belongs to another card, and is skipped. */
-static sl_rc match_state_to_card(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc note_roll_name_if_state_of_card(void *ctx, const struct sl_os_entry *entry,
+                                             struct sl_err *err)
 {
     struct card_search *search = ctx;
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_BYTES_MAX);
@@ -197,7 +200,7 @@ sl_rc sl_state_find_other_roll_name(struct sl_home *h, const struct sl_vault *v,
     SL_TRY(sl_state_slot_new(h, v, card, &slot, err));
     assert(slot != NULL);
     struct card_search search = { .slot = slot, .roll = roll, .other_name = ret };
-    return sl_filestore_list(slot->store, "", match_state_to_card, &search, err);
+    return sl_filestore_list(slot->store, "", note_roll_name_if_state_of_card, &search, err);
 }
 
 sl_rc sl_state_delete_by_roll_id(struct sl_home *h, const struct sl_vault *v,
@@ -207,12 +210,13 @@ sl_rc sl_state_delete_by_roll_id(struct sl_home *h, const struct sl_vault *v,
     struct roll_scan scan = { .known_roll = roll };
     unsigned deleted = 0;
 
-    SL_TRY(scan_state_files(h, v, NULL, &scan, &slot, err));
+    SL_TRY(match_state_files_to_known_rolls(h, v, NULL, &scan, &slot, err));
     return scan.found[0] == '\0' ? SL_OK
                                  : lock_and_delete_state(slot, scan.found, false, &deleted, err);
 }
 
-static sl_rc count_state(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc count_if_resume_state_file(void *ctx, const struct sl_os_entry *entry,
+                                        struct sl_err *err)
 {
     unsigned *count = ctx;
 
@@ -227,5 +231,5 @@ sl_rc sl_state_count(struct sl_home *h, const struct sl_vault *v, unsigned *ret,
 
     *ret = 0;
     SL_TRY(sl_state_open_folder(h, v, &store, err));
-    return sl_filestore_list(store, "", count_state, ret, err);
+    return sl_filestore_list(store, "", count_if_resume_state_file, ret, err);
 }

@@ -359,7 +359,7 @@ static bool parse_keeper_line(struct sl_view *line, struct sl_vault *v)
     return valid;
 }
 
-static bool parse_labels_line(struct sl_view *line, struct sl_vault *v)
+static bool parse_keeper_labels_line(struct sl_view *line, struct sl_vault *v)
 {
     if (v->keeper_count == 0)
         return false;
@@ -429,7 +429,7 @@ static const char *const UNIQUE_KEYWORDS[UNIQUE_COUNT] = {
     "end",   "person",     "quorum", "test", "proxy", "heirs", "voice", "bundle",
 };
 
-static bool parse_unique_line(unsigned keyword, struct sl_view *line, struct sl_vault *v)
+static bool parse_once_only_vault_line(unsigned keyword, struct sl_view *line, struct sl_vault *v)
 {
     uint64_t n = 0;
 
@@ -472,7 +472,7 @@ static bool parse_vault_line(struct sl_view line, struct sl_vault *v, unsigned *
     if (sl_view_is(keyword, "keeper"))
         return parse_keeper_line(&line, v);
     if (sl_view_is(keyword, "labels"))
-        return parse_labels_line(&line, v);
+        return parse_keeper_labels_line(&line, v);
     if (sl_view_is(keyword, "access"))
         return parse_credentials_line(&line, v) && line.len == 0;
     /* A keeper's address or labels may end with a space, but the lines below may not. */
@@ -492,14 +492,14 @@ static bool parse_vault_line(struct sl_view line, struct sl_vault *v, unsigned *
             continue;
         bool is_duplicate = (*seen >> i & 1) != 0;
         *seen |= 1u << i;
-        return !is_duplicate && parse_unique_line(i, &line, v) && line.len == 0;
+        return !is_duplicate && parse_once_only_vault_line(i, &line, v) && line.len == 0;
     }
     return false;
 }
 
 /* No two keepers may have the same id, shard number or alias, and no two lockers the same id and
  * epoch. */
-static bool has_no_duplicates(const struct sl_vault *v)
+static bool are_keepers_and_lockers_unique(const struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++)
         for (size_t k = 0; k < i; k++)
@@ -517,7 +517,7 @@ static bool has_no_duplicates(const struct sl_vault *v)
 
 /* The quorum's public block, the trustees, the encrypted locker keys and the test locker must be
  * all present or all absent. */
-static bool is_quorum_consistent(const struct sl_vault *v, unsigned seen)
+static bool has_all_or_no_quorum_fields(const struct sl_vault *v, unsigned seen)
 {
     bool has_quorum = v->quorum_bytes > 0;
     size_t encrypted_key_count = 0;
@@ -531,7 +531,7 @@ static bool is_quorum_consistent(const struct sl_vault *v, unsigned seen)
 }
 
 /* Successor trustees must appear in a file of version 2, and in no other. */
-static bool are_successors_consistent(const struct sl_vault *v, bool is_version_2)
+static bool successors_match_vault_version(const struct sl_vault *v, bool is_version_2)
 {
     const struct sl_vault_successors *successors = &v->successors;
 
@@ -565,11 +565,12 @@ sl_rc sl_vault_parse(struct sl_view text, struct sl_vault **ret, struct sl_err *
     }
     /* A file has a bundle if, and only if, its version is 3 (VAULT-10). */
     if ((seen & ((1u << REQUIRED_COUNT) - 1)) != (1u << REQUIRED_COUNT) - 1 ||
-        v->keeper_count <= v->need || v->locker_count == 0 || !is_quorum_consistent(v, seen) ||
-        !are_successors_consistent(v, is_version_2) || is_version_3 != (v->bundle.len > 0))
+        v->keeper_count <= v->need || v->locker_count == 0 ||
+        !has_all_or_no_quorum_fields(v, seen) || !successors_match_vault_version(v, is_version_2) ||
+        is_version_3 != (v->bundle.len > 0))
         return sl_fail(err, SL_E_BROKEN,
                        _("the production's file in the key folder is incomplete"));
-    if (!has_no_duplicates(v))
+    if (!are_keepers_and_lockers_unique(v))
         return sl_fail(
             err, SL_E_BROKEN,
             _("the production's file in the key folder lists a keeper or a locker twice"));

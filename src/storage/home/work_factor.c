@@ -39,7 +39,7 @@ struct work_factor_scan {
     unsigned work_factor;
 };
 
-static sl_rc scan_production_work_factors(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc update_max_work_factor(void *ctx, const char *alias, struct sl_err *err)
 {
     static const char *const names[] = { "vault.age", "share-1.age", "share-2.age" };
     struct work_factor_scan *scan = ctx;
@@ -59,7 +59,7 @@ sl_rc sl_home_choose_work_factor(struct sl_home *h, bool low_memory, unsigned *r
                                      sl_work_factor_choose(low_memory, h->inherited_work_factor) };
 
     SL_TRY(sl_home_read_max_work_factor(h, SL_HOME_IDENTITY_ENCRYPTED, &scan.work_factor, err));
-    SL_TRY(sl_home_list_productions(h, scan_production_work_factors, &scan, err));
+    SL_TRY(sl_home_list_productions(h, update_max_work_factor, &scan, err));
     *ret = scan.work_factor;
     return SL_OK;
 }

@@ -29,7 +29,7 @@ sl_rc sl_keepd_create_entry_token(struct keepd_root *r, const char *id,
     sl_sha256_of((struct sl_view){ token, SL_KEEP_TOKEN_BYTES }, hash);
     sl_hex_encode((struct sl_view){ hash, sizeof hash }, text);
     sl_keepd_invitation_path(path, id, "entry");
-    return sl_filestore_put(r->store, path, &bytes, 1, err);
+    return sl_filestore_put_if_absent(r->store, path, &bytes, 1, err);
 }
 
 static bool load_entry_count(const struct keepd_root *r, const char *id, uint64_t *ret)
@@ -83,12 +83,12 @@ unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,
         atomic_store(&t->has_entry_token, true);
     }
     sl_spinlock_unlock(&k->root_lock);
-    return sl_keepd_http_status(k, rc);
+    return sl_keepd_http_status_counting_errors(k, rc);
 }
 
 /* The entry token may use only a fraction of the invitation's quota (KEEP-23). Its count never
  * decreases, which limits the total that a stolen token can store. */
-static uint64_t max_entries(const struct keepd_tenant *t)
+static uint64_t entry_token_quota(const struct keepd_tenant *t)
 {
     uint64_t fraction = t->invitation.quota / SL_KEEPD_ENTRY_QUOTA_DIVISOR;
     uint64_t max_bytes = t->invitation.quota > 0 && fraction < SL_KEEPD_ENTRY_BYTES_MAX
@@ -109,7 +109,7 @@ bool sl_keepd_reserve_entry_quota(struct sl_keepd *k, struct keepd_tenant *t)
     sl_keepd_invitation_path(path, t->id, "entered");
     sl_spinlock_lock(k->os, &k->root_lock);
     (void)snprintf(text, sizeof text, "%016" PRIx64, t->entries_added + 1);
-    bool fits = t->entries_added < max_entries(t) &&
+    bool fits = t->entries_added < entry_token_quota(t) &&
                 sl_filestore_replace(k->root.store, path, &bytes, 1, NULL) == SL_OK;
     t->entries_added += fits ? 1 : 0;
     sl_spinlock_unlock(&k->root_lock);

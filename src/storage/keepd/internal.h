@@ -30,8 +30,8 @@ struct keepd_invitation { /* the content of an invitation's file */
 /* ---- invitation.c ---- */
 sl_rc sl_keepd_invitation_parse(struct sl_view text, struct keepd_invitation *ret,
                                 struct sl_err *err);
-sl_rc sl_keepd_invitation_write(const struct keepd_invitation *invitation, struct sl_buf *out,
-                                struct sl_err *err);
+sl_rc sl_keepd_invitation_format(const struct keepd_invitation *invitation, struct sl_buf *out,
+                                 struct sl_err *err);
 
 /* ---- root.c ---- */
 struct keepd_root {
@@ -44,9 +44,9 @@ sl_rc sl_keepd_root_open(const struct sl_os *os, const char *path, bool create,
 sl_rc sl_keepd_root_lock(struct keepd_root *r, struct sl_err *err);
 void sl_keepd_root_clear(struct keepd_root *r);
 /* Loads the NUL-terminated key and certificate, and creates them if they are missing. */
-sl_rc sl_keepd_load_tls_identity(struct keepd_root *r, struct sl_secret **ret,
-                                 uint8_t fingerprint[SL_SHA256_BYTES], int64_t *created_s,
-                                 struct sl_err *err);
+sl_rc sl_keepd_load_or_create_tls_identity(struct keepd_root *r, struct sl_secret **ret,
+                                           uint8_t fingerprint[SL_SHA256_BYTES], int64_t *created_s,
+                                           struct sl_err *err);
 bool sl_keepd_is_hex_id(const char *name);
 void sl_keepd_invitation_path(char ret[KEEPD_PATH_TEXT], const char *id, const char *file_name);
 sl_rc sl_keepd_invitation_load(const struct keepd_root *r, const char *id,
@@ -111,7 +111,7 @@ struct sl_keepd {
 };
 
 /* Loads new invitations, and also revocations if `check_revoked` is set. */
-void sl_keepd_scan_invitations(struct sl_keepd *k, bool check_revoked);
+void sl_keepd_load_new_invitations(struct sl_keepd *k, bool check_revoked);
 /* Returns the tenant that owns this token, and sets *ret to the token's role. Returns NULL for an
  * unknown token. */
 struct keepd_tenant *sl_keepd_authenticate(struct sl_keepd *k, struct sl_view token,
@@ -165,7 +165,7 @@ unsigned sl_keepd_prove_storage(struct keepd_operation *op, const struct sl_keep
 unsigned sl_keepd_list_objects(struct keepd_operation *op, const struct sl_keep_target *t,
                                struct sl_buf *ret);
 /* Returns the HTTP status for `rc`, and counts disk errors. */
-unsigned sl_keepd_http_status(struct sl_keepd *k, sl_rc rc);
+unsigned sl_keepd_http_status_counting_errors(struct sl_keepd *k, sl_rc rc);
 
 /* ---- requests.c ---- */
 extern const struct sl_httpd_handler sl_keepd_handler; /* its context pointer is not set */
@@ -173,11 +173,11 @@ extern const struct sl_httpd_handler sl_keepd_handler; /* its context pointer is
 /* ---- page_url.c ---- */
 /* Loads the status page's secret from the root's file, or generates a new one. The caller owns
  * *ret. */
-sl_rc sl_keepd_load_page_secret(const struct keepd_root *r, struct sl_secret **ret,
-                                struct sl_err *err);
+sl_rc sl_keepd_load_or_create_page_secret(const struct keepd_root *r, struct sl_secret **ret,
+                                          struct sl_err *err);
 /* Stores the status page's URL, for a daemon that listens at `address`. */
-sl_rc sl_keepd_save_page_url(const struct keepd_root *r, const char *address,
-                             const struct sl_secret *secret, struct sl_err *err);
+sl_rc sl_keepd_save_status_page_url(const struct keepd_root *r, const char *address,
+                                    const struct sl_secret *secret, struct sl_err *err);
 
 /* ---- status_page.c ---- */
 sl_rc sl_keepd_render_status_page(struct sl_keepd *k, struct sl_buf *ret, struct sl_err *err);

@@ -86,8 +86,8 @@ sl_rc sl_keepd_invitation_parse(struct sl_view text, struct keepd_invitation *re
     return SL_OK;
 }
 
-sl_rc sl_keepd_invitation_write(const struct keepd_invitation *invitation, struct sl_buf *out,
-                                struct sl_err *err)
+sl_rc sl_keepd_invitation_format(const struct keepd_invitation *invitation, struct sl_buf *out,
+                                 struct sl_err *err)
 {
     char text[KEEPD_TEXT_MAX], hash[KEEPD_STORED_ROLES][SL_KEEP_TOKEN_TEXT] = { 0 };
 

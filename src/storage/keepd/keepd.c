@@ -23,7 +23,7 @@ static int64_t unix_time(const struct sl_os *os)
 
 /* Tests whether the disk still accepts a durable write. The owner of the written file also shows
  * whether the daemon runs as root. */
-static void test_disk(struct sl_keepd *k)
+static void test_disk_is_writable(struct sl_keepd *k)
 {
     static const uint8_t text[] = "well\n";
     struct sl_view bytes = { text, sizeof text - 1 };
@@ -52,25 +52,26 @@ static sl_rc start_daemon(struct sl_keepd *k, const char *root, const char *list
     SL_TRY(sl_httpd_check_listen_address(listen, err));
     SL_TRY(sl_keepd_root_open(os, root, true, &k->root, err));
     SL_TRY(sl_keepd_root_lock(&k->root, err));
-    SL_TRY(sl_keepd_load_tls_identity(&k->root, &k->identity, k->fingerprint, &k->created_s, err));
+    SL_TRY(sl_keepd_load_or_create_tls_identity(&k->root, &k->identity, k->fingerprint,
+                                                &k->created_s, err));
     if (os->space(os->self, sl_filestore_dir_fd(k->root.store), &space) != 0)
         return sl_fail_errno(err, _("cannot get information about the keeper's file system"));
     k->in_memory = space.in_memory;
     k->has_lower_cache = space.has_lower_cache;
-    test_disk(k);
+    test_disk_is_writable(k);
     if (!atomic_load(&k->disk_writable))
         return sl_fail(err, SL_E_SYSTEM, _("cannot write to the keeper's folder"));
-    sl_keepd_scan_invitations(k, true);
-    SL_TRY(sl_keepd_load_page_secret(&k->root, &k->page_secret, err));
+    sl_keepd_load_new_invitations(k, true);
+    SL_TRY(sl_keepd_load_or_create_page_secret(&k->root, &k->page_secret, err));
     handler.ctx = k;
     SL_TRY(sl_httpd_new(os, listen, sl_secret_expose(k->identity), &handler, &k->server, err));
     char address[SL_HTTPD_LISTEN_TEXT];
     sl_httpd_get_listen_address(k->server, address);
-    return sl_keepd_save_page_url(&k->root, address, k->page_secret, err);
+    return sl_keepd_save_status_page_url(&k->root, address, k->page_secret, err);
 }
 
-sl_rc sl_keepd_new(const struct sl_os *os, const char *root, const char *listen, uint64_t quota,
-                   struct sl_keepd **ret, struct sl_err *err)
+sl_rc sl_keepd_create_and_start(const struct sl_os *os, const char *root, const char *listen,
+                                uint64_t quota, struct sl_keepd **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(keepd) *k = calloc(1, sizeof *k);
 
@@ -99,24 +100,24 @@ void sl_keepd_free(struct sl_keepd *k)
     free(k);
 }
 
-void sl_keepd_tick(struct sl_keepd *k)
+void sl_keepd_run_periodic_checks(struct sl_keepd *k)
 {
     uint64_t now = k->os->monotonic_ns(k->os->self);
 
     sl_httpd_enforce_deadlines(k->server);
     if (now >= k->next_scan_ns) {
-        sl_keepd_scan_invitations(k, true);
+        sl_keepd_load_new_invitations(k, true);
         k->next_scan_ns = now + SCAN_INTERVAL_NS;
     }
     if (k->next_test_ns == 0)
         k->next_test_ns = now + SL_KEEPD_DISK_TEST_S * SECOND_NS;
     if (now >= k->next_test_ns) {
-        test_disk(k);
+        test_disk_is_writable(k);
         k->next_test_ns = now + SL_KEEPD_DISK_TEST_S * SECOND_NS;
     }
 }
 
-void sl_keepd_get_state(struct sl_keepd *k, struct sl_keepd_state *ret)
+void sl_keepd_get_usage_and_health(struct sl_keepd *k, struct sl_keepd_state *ret)
 {
     struct sl_os_space space = { 0 };
 

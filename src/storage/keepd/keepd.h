@@ -73,12 +73,12 @@ sl_rc sl_keepd_revoke_invitation(const struct sl_os *os, const char *root, const
 sl_rc sl_keepd_renew_tokens(const struct sl_os *os, const char *root, const char *name,
                             struct sl_secret **ret, struct sl_err *err);
 
-/* sl_keepd_get_page_url() gets the URL of the owner's status page, for a browser on this machine.
- * It contains a secret, so the caller wipes *ret. Returns SL_E_MISSING if the folder holds no
- * keeper, or the keeper has never run. */
+/* sl_keepd_get_status_page_url() gets the URL of the owner's status page, for a browser on this
+ * machine. It contains a secret, so the caller wipes *ret. Returns SL_E_MISSING if the folder holds
+ * no keeper, or the keeper has never run. */
 #define SL_KEEPD_PAGE_URL_TEXT 144u /* "https://ADDRESS:PORT/SECRET" with NUL */
-sl_rc sl_keepd_get_page_url(const struct sl_os *os, const char *root,
-                            char ret[SL_KEEPD_PAGE_URL_TEXT], struct sl_err *err);
+sl_rc sl_keepd_get_status_page_url(const struct sl_os *os, const char *root,
+                                   char ret[SL_KEEPD_PAGE_URL_TEXT], struct sl_err *err);
 
 /* ---- the daemon ---- */
 
@@ -87,8 +87,8 @@ struct sl_keepd;
 /* Opens the root (creating it and its identity if they are missing), counts its contents, and
  * starts listening. `quota` limits all productions together (0: limited only by the disk). Returns
  * SL_E_REFUSED if another daemon is running on this root. The caller owns *ret. */
-sl_rc sl_keepd_new(const struct sl_os *os, const char *root, const char *listen, uint64_t quota,
-                   struct sl_keepd **ret, struct sl_err *err);
+sl_rc sl_keepd_create_and_start(const struct sl_os *os, const char *root, const char *listen,
+                                uint64_t quota, struct sl_keepd **ret, struct sl_err *err);
 /* Stops listening, ends requests in progress (an object that is being stored is completed), and
  * frees the daemon. */
 void sl_keepd_free(struct sl_keepd *k);
@@ -96,7 +96,7 @@ SL_OWNED(keepd)
 
 /* Enforces deadlines, loads new and revoked invitations, and tests the disk. Call it a few times a
  * second, from the thread that created the daemon. */
-void sl_keepd_tick(struct sl_keepd *k);
+void sl_keepd_run_periodic_checks(struct sl_keepd *k);
 
 struct sl_keepd_state {
     char address[SL_HTTPD_LISTEN_TEXT];
@@ -108,4 +108,4 @@ struct sl_keepd_state {
     int64_t last_test_s;    /* time of the last successful write test */
     bool healthy, in_memory, as_root;
 };
-void sl_keepd_get_state(struct sl_keepd *k, struct sl_keepd_state *ret);
+void sl_keepd_get_usage_and_health(struct sl_keepd *k, struct sl_keepd_state *ret);

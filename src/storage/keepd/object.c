@@ -16,7 +16,7 @@
 /* A disk with less free space counts as full. */
 #define DISK_FREE_MIN (UINT64_C(2) * SL_SHARD_BYTES)
 
-unsigned sl_keepd_http_status(struct sl_keepd *k, sl_rc rc)
+unsigned sl_keepd_http_status_counting_errors(struct sl_keepd *k, sl_rc rc)
 {
     struct sl_os_space space = { 0 };
 
@@ -128,8 +128,9 @@ static void update_mtime(struct sl_keepd *k, struct sl_filestore *store, const c
         (void)k->os->futimens(k->os->self, f.fd, now);
 }
 
-static unsigned put_in_store(struct keepd_operation *op, struct sl_filestore *store,
-                             const struct sl_object *name)
+static unsigned reserve_quota_and_store_object(struct keepd_operation *op,
+                                               struct sl_filestore *store,
+                                               const struct sl_object *name)
 {
     struct sl_keepd *k = op->keepd;
     size_t size = sl_object_bytes(name->kind);
@@ -143,11 +144,11 @@ static unsigned put_in_store(struct keepd_operation *op, struct sl_filestore *st
     if (!exists && !(op->uses_entry_token ? sl_keepd_reserve_entry_quota(k, op->tenant)
                                           : sl_keepd_reserve_quota(k, op->tenant, size)))
         return 507;
-    sl_rc rc = sl_filestore_put(store, text, &content, 1, NULL);
+    sl_rc rc = sl_filestore_put_if_absent(store, text, &content, 1, NULL);
     if (rc != SL_OK) {
         if (!exists && sl_filestore_file_size(store, text, &bytes, NULL) == SL_E_MISSING)
             sl_keepd_release_quota(k, op->tenant, size);
-        return sl_keepd_http_status(k, rc);
+        return sl_keepd_http_status_counting_errors(k, rc);
     }
     if (exists)
         update_mtime(k, store, text);
@@ -160,8 +161,8 @@ unsigned sl_keepd_put_object(struct keepd_operation *op, const struct sl_object 
     sl_rc rc = sl_keepd_acquire_store(op->keepd, op->tenant, &store, NULL);
 
     if (rc != SL_OK)
-        return sl_keepd_http_status(op->keepd, rc);
-    unsigned status = put_in_store(op, store, name);
+        return sl_keepd_http_status_counting_errors(op->keepd, rc);
+    unsigned status = reserve_quota_and_store_object(op, store, name);
     sl_keepd_release_store(op->tenant, store);
     return status;
 }
@@ -176,7 +177,7 @@ unsigned sl_keepd_open_object(struct keepd_operation *op, const struct sl_object
     sl_rc rc = sl_keepd_acquire_store(op->keepd, op->tenant, &store, NULL);
 
     if (rc != SL_OK)
-        return sl_keepd_http_status(op->keepd, rc);
+        return sl_keepd_http_status_counting_errors(op->keepd, rc);
     sl_object_name_text(name, text);
     rc = sl_filestore_open_file(store, text, flags, &bytes, &op->fd, NULL);
     sl_keepd_release_store(op->tenant, store);
@@ -184,7 +185,7 @@ unsigned sl_keepd_open_object(struct keepd_operation *op, const struct sl_object
         close_object_file(op);
         return 410; /* A file with the wrong length is not a valid object (KEEP-10). */
     }
-    return rc == SL_E_REFUSED ? 410 : sl_keepd_http_status(op->keepd, rc);
+    return rc == SL_E_REFUSED ? 410 : sl_keepd_http_status_counting_errors(op->keepd, rc);
 }
 
 /* ---- proofs of storage ---- */
@@ -205,7 +206,7 @@ static unsigned read_into_buffer(struct keepd_operation *op, size_t size)
     ssize_t got = sl_os_pread_all(op->keepd->os, op->fd, op->buffer->at, size, 0);
 
     if (got < 0)
-        return errno == EINVAL ? 0 : sl_keepd_http_status(op->keepd, SL_E_SYSTEM);
+        return errno == EINVAL ? 0 : sl_keepd_http_status_counting_errors(op->keepd, SL_E_SYSTEM);
     return (size_t)got == size ? 200 : 410;
 }
 
@@ -216,10 +217,10 @@ static unsigned drop_cache_and_read(struct keepd_operation *op, size_t size, boo
     const struct sl_os *os = op->keepd->os;
 
     if (os->fsync(os->self, op->fd) != 0)
-        return sl_keepd_http_status(op->keepd, SL_E_SYSTEM);
+        return sl_keepd_http_status_counting_errors(op->keepd, SL_E_SYSTEM);
     *from_disk = !op->keepd->in_memory && sl_os_drop_file_cache(os, op->fd, size);
     unsigned status = read_into_buffer(op, size);
-    return status == 0 ? sl_keepd_http_status(op->keepd, SL_E_SYSTEM) : status;
+    return status == 0 ? sl_keepd_http_status_counting_errors(op->keepd, SL_E_SYSTEM) : status;
 }
 
 /* Reads the object, bypassing the page cache if possible (KEEP-15). */
@@ -296,7 +297,8 @@ struct listing {
     char folder[8];
 };
 
-static sl_rc add_name_to_page(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc add_name_if_after_page_start(void *ctx, const struct sl_os_entry *entry,
+                                          struct sl_err *err)
 {
     struct listing *listing = ctx;
     struct page *p = listing->page;
@@ -316,7 +318,8 @@ static sl_rc add_name_to_page(void *ctx, const struct sl_os_entry *entry, struct
     return SL_OK;
 }
 
-static sl_rc write_page(const struct listing *listing, struct sl_buf *ret, struct sl_err *err)
+static sl_rc write_listing_page(const struct listing *listing, struct sl_buf *ret,
+                                struct sl_err *err)
 {
     const struct page *p = listing->page;
 
@@ -348,14 +351,14 @@ static sl_rc build_listing_page(struct listing *listing, struct sl_buf *ret, str
             break;
         (void)snprintf(listing->folder, sizeof listing->folder, "%c/%02x", (char)listing->kind,
                        folder);
-        sl_rc rc =
-            sl_filestore_list(listing->store, listing->folder, add_name_to_page, listing, err);
+        sl_rc rc = sl_filestore_list(listing->store, listing->folder, add_name_if_after_page_start,
+                                     listing, err);
         /* A link in place of a folder holds none of our objects, and is skipped. */
         if (rc != SL_E_REFUSED)
             SL_TRY(rc);
     }
     sort_and_truncate(listing->page, SL_KEEP_PAGE_NAMES);
-    return write_page(listing, ret, err);
+    return write_listing_page(listing, ret, err);
 }
 
 unsigned sl_keepd_list_objects(struct keepd_operation *op, const struct sl_keep_target *t,
@@ -373,5 +376,5 @@ unsigned sl_keepd_list_objects(struct keepd_operation *op, const struct sl_keep_
         sl_keepd_release_store(op->tenant, store);
     }
     free(p);
-    return rc == SL_OK ? 200 : sl_keepd_http_status(op->keepd, rc);
+    return rc == SL_OK ? 200 : sl_keepd_http_status_counting_errors(op->keepd, rc);
 }

@@ -27,7 +27,8 @@ struct listing {
     void *ctx;
 };
 
-static sl_rc report_invitation(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc load_and_report_invitation_usage(void *ctx, const struct sl_os_entry *entry,
+                                              struct sl_err *err)
 {
     struct listing *l = ctx;
     SL_AUTO_FREE(filestore) *folder = NULL;
@@ -65,7 +66,8 @@ static sl_rc list_invitations(const struct keepd_root *r, sl_keepd_invitation_fn
 {
     struct listing l = { .root = r, .each = each, .ctx = ctx };
 
-    return sl_filestore_list(r->store, KEEPD_INVITATIONS_DIR, report_invitation, &l, err);
+    return sl_filestore_list(r->store, KEEPD_INVITATIONS_DIR, load_and_report_invitation_usage, &l,
+                             err);
 }
 
 sl_rc sl_keepd_list_invitations(const struct sl_os *os, const char *root,
@@ -86,8 +88,9 @@ struct search {
     bool revoked;
 };
 
-static sl_rc match_invitation_name(void *ctx, const struct sl_keepd_invitation_info *info,
-                                   struct sl_err *err)
+static sl_rc count_invitation_and_save_if_named(void *ctx,
+                                                const struct sl_keepd_invitation_info *info,
+                                                struct sl_err *err)
 {
     struct search *s = ctx;
 
@@ -104,7 +107,7 @@ static sl_rc find_invitation(const struct keepd_root *r, struct search *s, struc
 {
     char printable[300];
 
-    SL_TRY(list_invitations(r, match_invitation_name, s, err));
+    SL_TRY(list_invitations(r, count_invitation_and_save_if_named, s, err));
     (void)sl_message_escape(sl_view_of(s->name), printable, sizeof printable);
     if (s->id[0] == '\0')
         return sl_fail(err, SL_E_MISSING,
@@ -125,7 +128,7 @@ sl_rc sl_keepd_revoke_invitation(const struct sl_os *os, const char *root, const
     SL_TRY(sl_keepd_root_open(os, root, false, &r, err));
     SL_TRY(find_invitation(&r, &s, err));
     sl_keepd_invitation_path(path, s.id, "revoked");
-    return sl_filestore_put(r.store, path, &marker, 1, err);
+    return sl_filestore_put_if_absent(r.store, path, &marker, 1, err);
 }
 
 /* ---- inviting ---- */
@@ -157,13 +160,14 @@ static sl_rc generate_tokens(struct keepd_root *r, const char *id,
     return rc;
 }
 
-static sl_rc check_and_set_name(const struct keepd_root *r, const char *name,
-                                struct keepd_invitation *invitation, struct sl_err *err)
+static sl_rc set_invitation_name_if_available(const struct keepd_root *r, const char *name,
+                                              struct keepd_invitation *invitation,
+                                              struct sl_err *err)
 {
     struct search s = { .name = name };
 
     SL_TRY(sl_alias_check(sl_view_of(name), _("invitation"), err));
-    SL_TRY(list_invitations(r, match_invitation_name, &s, err));
+    SL_TRY(list_invitations(r, count_invitation_and_save_if_named, &s, err));
     if (s.id[0] != '\0')
         return sl_fail(err, SL_E_USAGE,
                        _("an invitation named '%s' already exists: choose another name"), name);
@@ -188,15 +192,15 @@ sl_rc sl_keepd_invite(const struct sl_os *os, const char *root, const char *name
     int64_t created_s = 0;
 
     SL_TRY(sl_keepd_root_open(os, root, true, &r, err));
-    SL_TRY(sl_keepd_load_tls_identity(&r, &pem, result.fingerprint, &created_s, err));
-    SL_TRY(check_and_set_name(&r, name, &invitation, err));
+    SL_TRY(sl_keepd_load_or_create_tls_identity(&r, &pem, result.fingerprint, &created_s, err));
+    SL_TRY(set_invitation_name_if_available(&r, name, &invitation, err));
     sl_id_generate(&id);
     sl_id_text(&id, result.id);
     SL_TRY(generate_tokens(&r, result.id, &invitation, &credentials, err));
-    SL_TRY(sl_keepd_invitation_write(&invitation, &text, err));
+    SL_TRY(sl_keepd_invitation_format(&invitation, &text, err));
     sl_keepd_invitation_path(path, result.id, "invitation");
     struct sl_view bytes = sl_buf_view(&text);
-    SL_TRY(sl_filestore_put(r.store, path, &bytes, 1, err));
+    SL_TRY(sl_filestore_put_if_absent(r.store, path, &bytes, 1, err));
     result.credentials = SL_TAKE(credentials);
     *ret = result;
     return SL_OK;
@@ -239,7 +243,7 @@ sl_rc sl_keepd_renew_tokens(const struct sl_os *os, const char *root, const char
     SL_TRY(sl_keepd_invitation_load(&r, s.id, &invitation, err));
     SL_TRY(remove_if_exists(&r, s.id, "entry", err));
     SL_TRY(generate_tokens(&r, s.id, &invitation, &credentials, err));
-    SL_TRY(sl_keepd_invitation_write(&invitation, &text, err));
+    SL_TRY(sl_keepd_invitation_format(&invitation, &text, err));
     sl_keepd_invitation_path(path, s.id, "invitation");
     const struct sl_view bytes = sl_buf_view(&text);
     SL_TRY(sl_filestore_replace(r.store, path, &bytes, 1, err));

@@ -33,8 +33,8 @@ static sl_rc load_page_url(const struct keepd_root *r, struct sl_secret **ret, s
 
 /* A damaged secret is simply replaced by a new one. Only the server's owner uses it, and looks the
  * URL up each time. */
-sl_rc sl_keepd_load_page_secret(const struct keepd_root *r, struct sl_secret **ret,
-                                struct sl_err *err)
+sl_rc sl_keepd_load_or_create_page_secret(const struct keepd_root *r, struct sl_secret **ret,
+                                          struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(secret) *secret = NULL;
@@ -67,8 +67,8 @@ static void format_page_url(const char *address, const struct sl_secret *secret,
     sl_wipe(hex, sizeof hex);
 }
 
-sl_rc sl_keepd_save_page_url(const struct keepd_root *r, const char *address,
-                             const struct sl_secret *secret, struct sl_err *err)
+sl_rc sl_keepd_save_status_page_url(const struct keepd_root *r, const char *address,
+                                    const struct sl_secret *secret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *saved = NULL;
     char text[SL_KEEPD_PAGE_URL_TEXT];
@@ -82,8 +82,8 @@ sl_rc sl_keepd_save_page_url(const struct keepd_root *r, const char *address,
     return rc;
 }
 
-sl_rc sl_keepd_get_page_url(const struct sl_os *os, const char *root,
-                            char ret[SL_KEEPD_PAGE_URL_TEXT], struct sl_err *err)
+sl_rc sl_keepd_get_status_page_url(const struct sl_os *os, const char *root,
+                                   char ret[SL_KEEPD_PAGE_URL_TEXT], struct sl_err *err)
 {
     __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock_fd = -1 };
     SL_AUTO_FREE(secret) *text = NULL;

@@ -152,8 +152,9 @@ static unsigned serve_listing(struct request_state *req, struct sl_httpd_reply *
     return 0;
 }
 
-static unsigned start_download(struct request_state *req, const struct sl_httpd_request *http,
-                               struct sl_httpd_reply *reply)
+static unsigned open_object_for_streamed_reply(struct request_state *req,
+                                               const struct sl_httpd_request *http,
+                                               struct sl_httpd_reply *reply)
 {
     struct keepd_operation *op = &req->op;
     size_t size = sl_object_bytes(req->target.object.kind);
@@ -177,8 +178,9 @@ static unsigned start_download(struct request_state *req, const struct sl_httpd_
 }
 
 /* Checks the announced length of the request's body, and chooses the buffer that receives it. */
-static unsigned prepare_for_body(struct request_state *req, const struct sl_httpd_request *http,
-                                 struct sl_httpd_reply *reply)
+static unsigned check_body_length_and_set_buffer(struct request_state *req,
+                                                 const struct sl_httpd_request *http,
+                                                 struct sl_httpd_reply *reply)
 {
     bool put = req->command == CMD_PUT, entry = req->command == CMD_ENTRY_TOKEN;
     size_t size = put ? sl_object_bytes(req->target.object.kind) : sizeof req->nonce;
@@ -203,11 +205,11 @@ static unsigned prepare_for_body(struct request_state *req, const struct sl_http
     return 0;
 }
 
-static unsigned bind_folder(struct request_state *req)
+static unsigned bind_invitation_to_folder(struct request_state *req)
 {
     sl_rc rc = sl_keepd_bind_folder(req->op.keepd, req->op.tenant, &req->target.folder, NULL);
 
-    return sl_keepd_http_status(req->op.keepd, rc);
+    return sl_keepd_http_status_counting_errors(req->op.keepd, rc);
 }
 
 /* Handles a request as far as its headers allow. Returns 0 if *reply is filled in, and otherwise
@@ -237,24 +239,26 @@ static unsigned authorise_and_dispatch(struct sl_keepd *k, struct request_state 
         return 403;
     req->op.tenant = t;
     if (req->command == CMD_BIND)
-        return http->has_body && (!http->has_length || http->length != 0) ? 413 : bind_folder(req);
+        return http->has_body && (!http->has_length || http->length != 0)
+                   ? 413
+                   : bind_invitation_to_folder(req);
     if (!atomic_load(&t->bound) || !sl_id_equal(&t->folder, &req->target.folder))
         return 404; /* A token gives access only to its own invitation's folder (KEEP-7). */
     switch (req->command) {
     case CMD_SPACE: return serve_free_space(req, reply);
     case CMD_LIST: return serve_listing(req, reply);
-    case CMD_GET: return start_download(req, http, reply);
+    case CMD_GET: return open_object_for_streamed_reply(req, http, reply);
     case CMD_PUT:
     case CMD_ENTRY_TOKEN:
-    case CMD_PROVE: return prepare_for_body(req, http, reply);
+    case CMD_PROVE: return check_body_length_and_set_buffer(req, http, reply);
     case CMD_BIND:
     case CMD_COUNT: break;
     }
     return 500;
 }
 
-static void on_request_headers(void *ctx, const struct sl_httpd_request *http, void **state,
-                               struct sl_httpd_reply *reply)
+static void begin_keeper_request(void *ctx, const struct sl_httpd_request *http, void **state,
+                                 struct sl_httpd_reply *reply)
 {
     struct request_state *req = calloc(1, sizeof *req);
 
@@ -277,7 +281,7 @@ static void on_request_headers(void *ctx, const struct sl_httpd_request *http, v
     reply->allow = status == 405 ? METHODS : NULL;
 }
 
-static void on_request_body(void *ctx, void *state, struct sl_httpd_reply *reply)
+static void run_command_with_body(void *ctx, void *state, struct sl_httpd_reply *reply)
 {
     struct request_state *req = state;
     unsigned status = 500;
@@ -316,7 +320,7 @@ static ssize_t read_download_chunk(void *ctx, void *state, uint64_t at, uint8_t 
     return got;
 }
 
-static void on_request_end(void *ctx, void *state)
+static void release_request_resources(void *ctx, void *state)
 {
     struct request_state *req = state;
 
@@ -330,8 +334,8 @@ static void on_request_end(void *ctx, void *state)
 }
 
 const struct sl_httpd_handler sl_keepd_handler = {
-    .begin = on_request_headers,
-    .body = on_request_body,
+    .begin = begin_keeper_request,
+    .body = run_command_with_body,
     .read = read_download_chunk,
-    .end = on_request_end,
+    .end = release_request_resources,
 };

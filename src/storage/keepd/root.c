@@ -88,13 +88,13 @@ static sl_rc create_tls_identity(struct keepd_root *r, struct sl_err *err)
 
     SL_TRY(sl_certificate_new(&pem, err));
     struct sl_view bytes = sl_secret_expose(pem);
-    sl_rc rc = sl_filestore_put(r->store, IDENTITY_FILE, &bytes, 1, err);
+    sl_rc rc = sl_filestore_put_if_absent(r->store, IDENTITY_FILE, &bytes, 1, err);
     return rc == SL_E_REFUSED ? SL_OK : rc;
 }
 
-sl_rc sl_keepd_load_tls_identity(struct keepd_root *r, struct sl_secret **ret,
-                                 uint8_t fingerprint[SL_SHA256_BYTES], int64_t *created_s,
-                                 struct sl_err *err)
+sl_rc sl_keepd_load_or_create_tls_identity(struct keepd_root *r, struct sl_secret **ret,
+                                           uint8_t fingerprint[SL_SHA256_BYTES], int64_t *created_s,
+                                           struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *pem = NULL;
     struct stat st = { 0 };
@@ -189,7 +189,8 @@ static sl_rc count_object(void *ctx, const struct sl_os_entry *entry, struct sl_
     return SL_OK;
 }
 
-static sl_rc count_prefix_folder(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc count_objects_in_prefix_folder(void *ctx, const struct sl_os_entry *entry,
+                                            struct sl_err *err)
 {
     struct object_counter *c = ctx;
 
@@ -208,7 +209,7 @@ sl_rc sl_keepd_count_objects(const struct sl_filestore *store, uint64_t *objects
     for (size_t i = 0; i < 2; i++) {
         struct object_counter c = { .store = store, .kind = (char)kinds[i] };
         char folder[2] = { (char)kinds[i], '\0' };
-        SL_TRY(sl_filestore_list(store, folder, count_prefix_folder, &c, err));
+        SL_TRY(sl_filestore_list(store, folder, count_objects_in_prefix_folder, &c, err));
         total_objects += c.objects;
         total_bytes += c.objects * sl_object_bytes(kinds[i]);
     }

@@ -94,7 +94,7 @@ static void mark_revoked_tenants(struct sl_keepd *k)
     }
 }
 
-void sl_keepd_scan_invitations(struct sl_keepd *k, bool check_revoked)
+void sl_keepd_load_new_invitations(struct sl_keepd *k, bool check_revoked)
 {
     struct sl_err ignored;
 
@@ -155,7 +155,7 @@ struct keepd_tenant *sl_keepd_authenticate(struct sl_keepd *k, struct sl_view to
     if (t != NULL || atomic_exchange(&k->scanned_mtime, mtime) == mtime)
         return t;
     /* The invitation may have been created since the last scan. */
-    sl_keepd_scan_invitations(k, false);
+    sl_keepd_load_new_invitations(k, false);
     return find_tenant_by_token_hash(k, hash, ret);
 }
 
@@ -178,7 +178,7 @@ static sl_rc bind_folder_locked(struct sl_keepd *k, struct keepd_tenant *t,
     sl_keepd_invitation_path(path, t->id, text);
     SL_TRY(sl_filestore_make_folder(k->root.store, path, err));
     sl_keepd_invitation_path(path, t->id, "folder");
-    SL_TRY(sl_filestore_put(k->root.store, path, &bytes, 1, err));
+    SL_TRY(sl_filestore_put_if_absent(k->root.store, path, &bytes, 1, err));
     t->folder = *folder;
     atomic_store(&t->bound, true);
     return SL_OK;

@@ -52,14 +52,14 @@ static bool is_in_domain(const char *host, const char *domain)
 }
 
 /* Nextcloud and ownCloud run on any host, and their shared links contain "/s/TOKEN". */
-static bool is_share_path(const char *path)
+static bool is_nextcloud_shared_link_path(const char *path)
 {
     const char *share = strstr(path, "/s/");
 
     return share != NULL && strcspn(share + strlen("/s/"), "/") >= SHARE_TOKEN_MIN;
 }
 
-bool sl_cloud_link_matches(const struct sl_net_url *url)
+bool sl_cloud_link_is_file_sharing_url(const struct sl_net_url *url)
 {
     /* Some of these providers also have a server that can be a keeper: ewebdav.pcloud.com. */
     if (strstr(url->host, "webdav.") != NULL || strstr(url->host, ".s4.") != NULL)
@@ -67,5 +67,5 @@ bool sl_cloud_link_matches(const struct sl_net_url *url)
     for (size_t i = 0; i < sizeof DOMAINS / sizeof *DOMAINS; i++)
         if (is_in_domain(url->host, DOMAINS[i]))
             return true;
-    return is_share_path(url->path);
+    return is_nextcloud_shared_link_path(url->path);
 }

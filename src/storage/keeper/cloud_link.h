@@ -7,4 +7,4 @@
 #include "net/net.h"
 
 /* Looks only at the host and the path, and makes no connection. */
-bool sl_cloud_link_matches(const struct sl_net_url *url);
+bool sl_cloud_link_is_file_sharing_url(const struct sl_net_url *url);

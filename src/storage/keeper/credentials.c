@@ -92,8 +92,8 @@ int sl_credentials_compare_names(const void *a, const void *b)
     return cmp != 0 ? cmp : x->name_len < y->name_len ? -1 : x->name_len > y->name_len;
 }
 
-static bool find_exact_name(struct sl_view text, const char *role, const char *name,
-                            struct sl_view *ret)
+static bool find_credential_by_exact_name(struct sl_view text, const char *role, const char *name,
+                                          struct sl_view *ret)
 {
     size_t prefix_len = role != NULL ? strlen(role) + 1 : 0, len = strlen(name);
 
@@ -112,10 +112,10 @@ static bool find_exact_name(struct sl_view text, const char *role, const char *n
 
 bool sl_credentials_find_value(struct sl_view text, int role, const char *name, struct sl_view *ret)
 {
-    return find_exact_name(text, ROLE_NAMES[role], name, ret) ||
-           find_exact_name(text, NULL, name, ret) ||
+    return find_credential_by_exact_name(text, ROLE_NAMES[role], name, ret) ||
+           find_credential_by_exact_name(text, NULL, name, ret) ||
            (role == SL_ACCESS_AUDIT &&
-            find_exact_name(text, ROLE_NAMES[SL_ACCESS_READ], name, ret));
+            find_credential_by_exact_name(text, ROLE_NAMES[SL_ACCESS_READ], name, ret));
 }
 
 /* ---- the stored form ---- */

@@ -113,7 +113,8 @@ static sl_rc open_value_file(const struct parser *parser, struct sl_view path, i
     return SL_OK;
 }
 
-static sl_rc append_file_content(struct parser *parser, struct sl_view in, struct sl_err *err)
+static sl_rc append_base64_or_defer_large_key(struct parser *parser, struct sl_view in,
+                                              struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text_buffer = NULL;
 
@@ -122,7 +123,7 @@ static sl_rc append_file_content(struct parser *parser, struct sl_view in, struc
         sl_buf_fixed(sl_secret_fill(text_buffer), SL_TEXT_OUTPUT_MAX(in.len));
     /* A key or certificate in text form is normalised, whichever editor saved it. Binary content is
      * used unchanged. */
-    if (sl_text_normalise_file(in, &normalised, NULL) == SL_OK && normalised.len > 0 &&
+    if (sl_text_normalise_utf8_and_spaces(in, &normalised, NULL) == SL_OK && normalised.len > 0 &&
         normalised.len <= FILE_READ_MAX && sl_utf8_is_valid(sl_buf_view(&normalised)))
         in = sl_buf_view(&normalised);
     if (is_oversized_key(parser, in)) {
@@ -133,7 +134,8 @@ static sl_rc append_file_content(struct parser *parser, struct sl_view in, struc
                                             : append_base64(parser, in, err);
 }
 
-static sl_rc append_file(struct parser *parser, struct sl_view path, struct sl_err *err)
+static sl_rc read_file_into_credential_value(struct parser *parser, struct sl_view path,
+                                             struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
     SL_AUTO_FD file = { parser->os, -1 };
@@ -146,17 +148,18 @@ static sl_rc append_file(struct parser *parser, struct sl_view path, struct sl_e
     if (n == 0 || n > (ssize_t)FILE_READ_MAX)
         return fail_unsuitable_file(parser, err);
     struct sl_view in = { sl_secret_expose(bytes).at, (size_t)n };
-    return append_file_content(parser, in, err);
+    return append_base64_or_defer_large_key(parser, in, err);
 }
 
 /* If values are literal and cannot name a file, a private key is given as the base64 of its
  * file. */
-static sl_rc append_literal_key(struct parser *parser, struct sl_view base64, struct sl_err *err)
+static sl_rc append_ssh_key_given_as_base64(struct parser *parser, struct sl_view base64,
+                                            struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *key = NULL;
 
     SL_TRY(sl_secret_from_base64(base64, &key, err));
-    return append_file_content(parser, sl_secret_expose(key), err);
+    return append_base64_or_defer_large_key(parser, sl_secret_expose(key), err);
 }
 
 static struct sl_view trim_spaces(struct sl_view in)
@@ -233,9 +236,9 @@ static sl_rc parse_credential(struct parser *parser, struct sl_view line, struct
     struct sl_view rest = { value.at + skip, value.len - skip };
     (void)sl_credentials_role_of_name(name, &prefix);
     if (is_file)
-        SL_TRY(append_file(parser, rest, err));
+        SL_TRY(read_file_into_credential_value(parser, rest, err));
     else if (literal && sl_view_is((struct sl_view){ name.at + prefix, name.len - prefix }, "key"))
-        SL_TRY(append_literal_key(parser, rest, err));
+        SL_TRY(append_ssh_key_given_as_base64(parser, rest, err));
     else if (!append_bytes(parser, rest))
         return sl_credentials_fail_too_many(err);
     if (parser->deferred[parser->count].key != NULL) {
@@ -301,8 +304,8 @@ static sl_rc parse_invitation_line(struct parser *parser, struct sl_view line, s
     return SL_OK;
 }
 
-static sl_rc parse_lines(struct parser *parser, struct sl_view text, char *url, size_t capacity,
-                         struct sl_err *err)
+static sl_rc parse_credential_lines(struct parser *parser, struct sl_view text, char *url,
+                                    size_t capacity, struct sl_err *err)
 {
     bool first = true;
 
@@ -338,7 +341,7 @@ static sl_rc fail_key_too_large(unsigned line, struct sl_err *err)
 }
 
 /* Compacts and appends the oversized private keys, after all other credentials are parsed. */
-static sl_rc append_deferred_keys(struct parser *parser, struct sl_err *err)
+static sl_rc compact_and_append_large_ssh_keys(struct parser *parser, struct sl_err *err)
 {
     for (size_t i = 0; i < parser->count; i++) {
         SL_AUTO_FREE(secret) *key = NULL;
@@ -387,11 +390,11 @@ sl_rc sl_credentials_parse(const struct sl_os *os, struct sl_view text, char *ur
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(text.len) + 1, &text_buffer, err));
     struct sl_buf normalised =
         sl_buf_fixed(sl_secret_fill(text_buffer), SL_TEXT_OUTPUT_MAX(text.len));
-    SL_TRY(os != NULL ? sl_text_normalise_file(text, &normalised, err)
+    SL_TRY(os != NULL ? sl_text_normalise_utf8_and_spaces(text, &normalised, err)
                       : sl_buf_put(&normalised, text, err));
-    SL_TRY(parse_lines(&parser, sl_buf_view(&normalised), address,
-                       capacity < sizeof address ? capacity : sizeof address, err));
-    SL_TRY(append_deferred_keys(&parser, err));
+    SL_TRY(parse_credential_lines(&parser, sl_buf_view(&normalised), address,
+                                  capacity < sizeof address ? capacity : sizeof address, err));
+    SL_TRY(compact_and_append_large_ssh_keys(&parser, err));
     SL_TRY(sl_credentials_join_sorted(parser.items, parser.count, ret, err));
     memcpy(url, address, strlen(address) + 1);
     return SL_OK;

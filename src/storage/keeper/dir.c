@@ -40,8 +40,8 @@ static sl_rc open_root(const struct sl_os *os, const char *url, const char *disp
     return SL_OK;
 }
 
-static sl_rc make_folder(const struct sl_os *os, int root, const char *folder,
-                         const char *display_name, struct sl_err *err)
+static sl_rc create_and_sync_folder(const struct sl_os *os, int root, const char *folder,
+                                    const char *display_name, struct sl_err *err)
 {
     if (os->mkdirat(os->self, root, folder, 0700) != 0 && errno != EEXIST)
         return sl_fail_errno(err, _("keeper '%s': cannot create a folder there"), display_name);
@@ -101,7 +101,7 @@ static sl_rc open_at_configured_path(const struct sl_keeper_config *config,
     sl_id_text(config->folder, name);
     SL_TRY(open_root(config->os, config->url, display_name, &root.fd, err));
     if (config->create)
-        SL_TRY(make_folder(config->os, root.fd, name, display_name, err));
+        SL_TRY(create_and_sync_folder(config->os, root.fd, name, display_name, err));
     SL_AUTO_FD folder = { config->os, -1 };
     SL_TRY(open_folder(config->os, root.fd, name, display_name, &folder.fd, err));
     SL_TRY(
@@ -116,7 +116,7 @@ struct copy_search {
     int *folder; /* descriptor of the first copy found; -1: none */
 };
 
-static sl_rc on_copy_found(void *ctx, struct dir_found_copy *copy, struct sl_err *err)
+static sl_rc add_found_folder_copy(void *ctx, struct dir_found_copy *copy, struct sl_err *err)
 {
     struct copy_search *search = ctx;
     struct sl_keeper *k = &search->keeper->keeper;
@@ -135,12 +135,13 @@ static sl_rc on_copy_found(void *ctx, struct dir_found_copy *copy, struct sl_err
      * add_disks_of_copies(). */
     if (search->keeper->found_in.inode == 0)
         search->keeper->found_in = copy->found_in;
-    sl_keeper_dir_add_copy(search->keeper, &copy->folder, search->keeper->copies[0].name, false);
+    sl_keeper_dir_add_folder_to_search(search->keeper, &copy->folder,
+                                       search->keeper->copies[0].name, false);
     return SL_OK;
 }
 
-static sl_rc dir_open(struct sl_keeper *keeper, const struct sl_keeper_config *config,
-                      struct sl_err *err)
+static sl_rc dir_find_and_open(struct sl_keeper *keeper, const struct sl_keeper_config *config,
+                               struct sl_err *err)
 {
     struct dir_keeper *k = as_dir_keeper(keeper);
     SL_AUTO_FD folder = { config->os, -1 };
@@ -153,7 +154,7 @@ static sl_rc dir_open(struct sl_keeper *keeper, const struct sl_keeper_config *c
     k->copy_count = 1;
     k->os = config->os;
     if (!config->create)
-        SL_TRY(sl_keeper_dir_find_copies(config, on_copy_found, &search, err));
+        SL_TRY(sl_keeper_dir_find_copies(config, add_found_folder_copy, &search, err));
     if (folder.fd < 0)
         SL_TRY(open_at_configured_path(config, keeper->display_name, &folder.fd, err));
     if (config->os->space(config->os->self, folder.fd, &space) != 0)
@@ -200,8 +201,8 @@ static sl_rc precreate_folders_if_due(struct dir_keeper *k, const struct sl_obje
     return make_prefix_folders(k, SL_OBJECT_SHARD, NULL, 0, err);
 }
 
-static sl_rc dir_prepare_puts(struct sl_keeper *k, const struct sl_object *names, size_t count,
-                              struct sl_err *err)
+static sl_rc dir_create_folders_for_objects(struct sl_keeper *k, const struct sl_object *names,
+                                            size_t count, struct sl_err *err)
 {
     SL_TRY(make_prefix_folders(as_dir_keeper(k), SL_OBJECT_ENTRY, names, count, err));
     return make_prefix_folders(as_dir_keeper(k), SL_OBJECT_SHARD, names, count, err);
@@ -215,7 +216,7 @@ static sl_rc dir_put(struct sl_keeper *k, const struct sl_object *name,
     sl_object_name_text(name, text);
     sl_rc rc = precreate_folders_if_due(as_dir_keeper(k), name, err);
     if (rc == SL_OK)
-        rc = sl_filestore_put(as_dir_keeper(k)->store, text, pieces, count, err);
+        rc = sl_filestore_put_if_absent(as_dir_keeper(k)->store, text, pieces, count, err);
     /* The open folder is gone: its disk was unplugged, or somebody deleted it. */
     if (rc == SL_E_MISSING)
         rc = sl_fail(err, SL_E_RETRY,
@@ -249,20 +250,20 @@ static sl_rc open_and_check_length(struct dir_keeper *k, const struct dir_file *
 
 /* Opens the object at its standard path, or else a misplaced copy of it (other_copies.h). An error
  * always describes the standard path. */
-static sl_rc open_object(struct dir_keeper *k, const struct sl_object *name, bool *direct, int *ret,
-                         struct sl_err *err)
+static sl_rc open_object_or_other_copy(struct dir_keeper *k, const struct sl_object *name,
+                                       bool *direct, int *ret, struct sl_err *err)
 {
-    const unsigned rejected = sl_keeper_dir_count_rejected(k, name);
+    const unsigned rejected = sl_keeper_dir_count_rejected_copies(k, name);
     struct dir_file file = { .store = k->store }, other;
     struct sl_err cause = { 0 };
 
-    if (rejected > 0 && sl_keeper_dir_find_other_file(k, name, rejected - 1, &other) &&
+    if (rejected > 0 && sl_keeper_dir_find_nth_other_object_copy(k, name, rejected - 1, &other) &&
         open_and_check_length(k, &other, name->kind, direct, ret, NULL) == SL_OK)
         return SL_OK;
     sl_object_name_text(name, file.standard_path);
     file.path = file.standard_path;
     const sl_rc rc = open_and_check_length(k, &file, name->kind, direct, ret, &cause);
-    if (rc == SL_OK || (sl_keeper_dir_find_other_file(k, name, 0, &other) &&
+    if (rc == SL_OK || (sl_keeper_dir_find_nth_other_object_copy(k, name, 0, &other) &&
                         open_and_check_length(k, &other, name->kind, direct, ret, NULL) == SL_OK))
         return SL_OK;
     if (err != NULL)
@@ -277,7 +278,7 @@ static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t
     char text[SL_OBJECT_TEXT];
     bool direct = false;
 
-    SL_TRY(open_object(as_dir_keeper(k), name, &direct, &f.fd, err));
+    SL_TRY(open_object_or_other_copy(as_dir_keeper(k), name, &direct, &f.fd, err));
     sl_object_name_text(name, text);
     ssize_t got = sl_os_pread_all(f.os, f.fd, to, count, (off_t)from);
     if (got < 0)
@@ -291,8 +292,8 @@ static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t
 
 /* Reads a whole object with O_DIRECT. If *direct is false afterwards, nothing was read, and the
  * caller must use dir_get(). */
-static sl_rc dir_get_direct(struct sl_keeper *keeper, const struct sl_object *name, uint8_t *to,
-                            bool *direct, struct sl_err *err)
+static sl_rc dir_get_with_direct_io(struct sl_keeper *keeper, const struct sl_object *name,
+                                    uint8_t *to, bool *direct, struct sl_err *err)
 {
     struct dir_keeper *k = as_dir_keeper(keeper);
     SL_AUTO_FD f = { k->os, -1 };
@@ -300,7 +301,7 @@ static sl_rc dir_get_direct(struct sl_keeper *keeper, const struct sl_object *na
 
     *direct = !k->in_memory && !k->has_lower_cache;
     if (*direct)
-        SL_TRY(open_object(k, name, direct, &f.fd, err));
+        SL_TRY(open_object_or_other_copy(k, name, direct, &f.fd, err));
     if (!*direct)
         return SL_OK;
     const ssize_t got = sl_os_pread_all(f.os, f.fd, to, bytes, 0);
@@ -345,7 +346,7 @@ static sl_rc drop_cache_and_verify(struct dir_keeper *k, const struct sl_object 
     bool direct = false;
     size_t bytes = sl_object_bytes(name->kind);
 
-    SL_TRY(open_object(k, name, &direct, &f.fd, err));
+    SL_TRY(open_object_or_other_copy(k, name, &direct, &f.fd, err));
     if (k->os->fsync(k->os->self, f.fd) != 0)
         return sl_fail_errno(err, _("cannot flush a stored file to the keeper's disk"));
     /* ZFS cannot drop its cache, so a read from ZFS counts only if the user declared that it caches
@@ -357,15 +358,16 @@ static sl_rc drop_cache_and_verify(struct dir_keeper *k, const struct sl_object 
     return SL_OK;
 }
 
-static sl_rc dir_verify(struct sl_keeper *keeper, const struct sl_object *name,
-                        const struct sl_view *pieces, size_t count,
-                        struct sl_aligned_memory scratch, enum sl_proof *ret, struct sl_err *err)
+static sl_rc dir_verify_bypassing_cache(struct sl_keeper *keeper, const struct sl_object *name,
+                                        const struct sl_view *pieces, size_t count,
+                                        struct sl_aligned_memory scratch, enum sl_proof *ret,
+                                        struct sl_err *err)
 {
     struct dir_keeper *k = as_dir_keeper(keeper);
     SL_AUTO_FD f = { k->os, -1 };
     bool direct = !k->in_memory && !k->has_lower_cache, direct_refused = false;
 
-    SL_TRY(open_object(k, name, &direct, &f.fd, err));
+    SL_TRY(open_object_or_other_copy(k, name, &direct, &f.fd, err));
     if (direct) {
         SL_TRY(read_and_compare(k, f.fd, name, pieces, count, scratch, &direct_refused, err));
         if (!direct_refused) {
@@ -394,7 +396,8 @@ int sl_keeper_folder_fd(struct sl_keeper *k)
 
 /* Records the folder and all its ancestors. It crosses mount points, because a disk may be mounted
  * inside the card's folder. */
-static void collect_ancestors(const struct sl_os *os, int from, struct sl_keeper_location *ret)
+static void record_ancestor_folders(const struct sl_os *os, int from,
+                                    struct sl_keeper_location *ret)
 {
     SL_AUTO_FD dir = { os, os->open(os->self, from, ".", O_PATH | O_DIRECTORY, 0, 0) };
     struct stat st;
@@ -442,7 +445,7 @@ void sl_keeper_dir_get_location(struct sl_keeper *k, struct sl_keeper_location *
     if (os->disk_names(os->self, folder, ret->disk) != 0)
         ret->disk[0] = '\0';
     add_disks_of_copies(as_dir_keeper(k), ret->disk);
-    collect_ancestors(os, folder, ret);
+    record_ancestor_folders(os, folder, ret);
     ret->found_in = as_dir_keeper(k)->found_in;
     ret->declared_uncached = as_dir_keeper(k)->zfs && k->declared_uncached;
     ret->zfs = as_dir_keeper(k)->zfs && !k->declared_uncached;
@@ -460,7 +463,7 @@ static sl_rc dir_test_permissions(struct sl_keeper *k, struct sl_keeper_permissi
     sl_keeper_random_temp_name(path);
     ret->read = ret->list = ret->verify = SL_PERMISSION_YES;
     ret->write = ret->overwrite = ret->remove = SL_PERMISSION_NO;
-    if (sl_filestore_put(as_dir_keeper(k)->store, path, &one, 1, err) != SL_OK)
+    if (sl_filestore_put_if_absent(as_dir_keeper(k)->store, path, &one, 1, err) != SL_OK)
         return SL_OK;
     ret->write = SL_PERMISSION_YES;
     if (sl_filestore_replace(as_dir_keeper(k)->store, path, &two, 1, err) == SL_OK)
@@ -477,7 +480,7 @@ sl_rc sl_keeper_dir_test_round_trip(struct sl_keeper *k, struct sl_err *err)
     assert(k->kind == &sl_keeper_dir);
     sl_keeper_random_temp_name(path);
     const struct sl_view bytes = sl_view_of(path); /* The test file contains its own random name. */
-    SL_TRY(sl_filestore_put(as_dir_keeper(k)->store, path, &bytes, 1, err));
+    SL_TRY(sl_filestore_put_if_absent(as_dir_keeper(k)->store, path, &bytes, 1, err));
     const sl_rc rc = sl_filestore_read_into(as_dir_keeper(k)->store, path, (uint8_t *)read_buffer,
                                             bytes.len, err);
     /* A failure is harmless, because old temporary files are removed later. */
@@ -508,7 +511,7 @@ static sl_rc dir_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, u
 
     sl_keeper_random_temp_name(path);
     uint64_t start_ns = k->os->monotonic_ns(k->os->self);
-    SL_TRY(sl_filestore_put(k->store, path, &bytes, 1, err));
+    SL_TRY(sl_filestore_put_if_absent(k->store, path, &bytes, 1, err));
     uint64_t written_ns = k->os->monotonic_ns(k->os->self);
     sl_rc rc = drop_cache_and_read(k, path, read_buffer, err);
     ret->write_ns = written_ns - start_ns;
@@ -518,8 +521,8 @@ static sl_rc dir_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, u
     return rc;
 }
 
-static sl_rc dir_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
-                                 struct sl_err *err)
+static sl_rc dir_describe_ram_disk_or_location(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+                                               struct sl_err *err)
 {
     (void)err;
     if (as_dir_keeper(k)->in_memory)
@@ -540,16 +543,16 @@ const struct sl_keeper_kind sl_keeper_dir = {
     .scheme = "dir",
     .account_can_erase = true,
     .handle_size = sizeof(struct dir_keeper),
-    .open = dir_open,
+    .open = dir_find_and_open,
     .free = dir_free,
-    .prepare_puts = dir_prepare_puts,
+    .prepare_puts = dir_create_folders_for_objects,
     .put = dir_put,
-    .verify = dir_verify,
+    .verify = dir_verify_bypassing_cache,
     .get = dir_get,
-    .get_direct = dir_get_direct,
+    .get_direct = dir_get_with_direct_io,
     .list = sl_keeper_dir_list,
     .get_free_space = dir_get_free_space,
     .test_permissions = dir_test_permissions,
     .measure_speed = dir_measure_speed,
-    .get_status_note = dir_get_status_note,
+    .get_status_note = dir_describe_ram_disk_or_location,
 };

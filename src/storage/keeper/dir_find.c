@@ -39,7 +39,7 @@ static struct sl_folder_id folder_id_of_fd(const struct sl_os *os, int fd)
                                              : (struct sl_folder_id){ 0 };
 }
 
-static bool remember_if_new(struct search *s, struct sl_folder_id id)
+static bool mark_folder_visited_if_new(struct search *s, struct sl_folder_id id)
 {
     for (unsigned i = 0; i < s->seen_count; i++)
         if (s->seen[i].device == id.device && s->seen[i].inode == id.inode)
@@ -57,7 +57,7 @@ static sl_rc report_copy_if_present(struct search *s, int root, const char *path
     SL_AUTO_FD folder = { os, os->open(os->self, root, s->name, DIR_FLAGS | O_NOFOLLOW, 0,
                                        DIR_RESOLVE_FLAGS) };
 
-    if (folder.fd < 0 || !remember_if_new(s, folder_id_of_fd(os, folder.fd)))
+    if (folder.fd < 0 || !mark_folder_visited_if_new(s, folder_id_of_fd(os, folder.fd)))
         return SL_OK;
     if (sl_keeper_dir_check_not_received(os, root, folder.fd, s->name, "", NULL) !=
         (s->wants_received ? SL_E_MISSING : SL_OK))
@@ -69,8 +69,8 @@ static sl_rc report_copy_if_present(struct search *s, int root, const char *path
     return rc;
 }
 
-static sl_rc search_configured_path(struct search *s, const char *path, bool is_own_path,
-                                    struct sl_err *err)
+static sl_rc report_keeper_folder_at_path(struct search *s, const char *path, bool is_own_path,
+                                          struct sl_err *err)
 {
     const struct sl_os *os = s->config->os;
     SL_AUTO_FD root = { os, os->open(os->self, SL_OS_CWD, path, DIR_FLAGS, 0, 0) };
@@ -85,7 +85,7 @@ static sl_rc search_configured_path(struct search *s, const char *path, bool is_
 /* It is unknown which part of the configured path was the mount point. So "/media/ana/RED/film" is
  * searched for at the top of the disk, and in "media/ana/RED/film", "ana/RED/film", "RED/film" and
  * "film". */
-static sl_rc search_disk(void *ctx, const char *folder, struct sl_err *err)
+static sl_rc search_disk_for_keeper(void *ctx, const char *folder, struct sl_err *err)
 {
     struct search *s = ctx;
     const struct sl_os *os = s->config->os;
@@ -118,14 +118,14 @@ static sl_rc search_paths_and_disks(struct search *s, struct sl_err *err)
         return SL_OK;
     SL_TRY(sl_mounts_read(config->os, &mounts, err));
     if (!sl_keeper_is_server_url(config->url))
-        SL_TRY(search_configured_path(s, config->url, true, err));
+        SL_TRY(report_keeper_folder_at_path(s, config->url, true, err));
     /* Other keepers' paths on network or FUSE file systems are skipped, so that one dead server
      * cannot block every keeper. */
     for (size_t i = 0; i < config->keeper_count; i++)
         if (config->keepers[i].url[0] == '/' &&
             !sl_mounts_is_remote_or_fuse(&mounts, config->keepers[i].url))
-            SL_TRY(search_configured_path(s, config->keepers[i].url, false, err));
-    return sl_mounts_each_removable(&mounts, search_disk, s, err);
+            SL_TRY(report_keeper_folder_at_path(s, config->keepers[i].url, false, err));
+    return sl_mounts_each_removable(&mounts, search_disk_for_keeper, s, err);
 }
 
 sl_rc sl_keeper_dir_find_copies(const struct sl_keeper_config *config, dir_copy_fn *each, void *ctx,
@@ -145,7 +145,7 @@ sl_rc sl_keeper_dir_find_received(const struct sl_keeper_config *config,
 
     sl_id_text(config->folder, s.name);
     for (size_t i = 0; i < folders->count; i++)
-        SL_TRY(search_configured_path(&s, folders->at[i], true, err));
+        SL_TRY(report_keeper_folder_at_path(&s, folders->at[i], true, err));
     return search_paths_and_disks(&s, err);
 }
 
@@ -159,7 +159,8 @@ struct choice {
     bool do_rename;
 };
 
-static sl_rc rename_unless_chosen(void *ctx, struct dir_found_copy *copy, struct sl_err *err)
+static sl_rc count_or_rename_unchosen_copy(void *ctx, struct dir_found_copy *copy,
+                                           struct sl_err *err)
 {
     struct choice *c = ctx;
     const struct sl_os *os = c->os;
@@ -186,8 +187,8 @@ static sl_rc rename_unless_chosen(void *ctx, struct dir_found_copy *copy, struct
     return SL_OK;
 }
 
-static sl_rc count_or_rename_others(const struct sl_keeper_config *config, const char *root,
-                                    bool do_rename, unsigned *ret, struct sl_err *err)
+static sl_rc count_or_rename_other_copies(const struct sl_keeper_config *config, const char *root,
+                                          bool do_rename, unsigned *ret, struct sl_err *err)
 {
     const struct sl_os *os = config->os;
     SL_AUTO_FD fd = { os, os->open(os->self, SL_OS_CWD, root, DIR_FLAGS, 0, 0) };
@@ -200,7 +201,7 @@ static sl_rc count_or_rename_others(const struct sl_keeper_config *config, const
     struct choice c = {
         .os = os, .name = name, .root = folder_id_of_fd(os, fd.fd), .do_rename = do_rename
     };
-    SL_TRY(sl_keeper_dir_find_copies(config, rename_unless_chosen, &c, err));
+    SL_TRY(sl_keeper_dir_find_copies(config, count_or_rename_unchosen_copy, &c, err));
     if (c.chosen == 0)
         return sl_fail(err, SL_E_MISSING, _("'%s' does not contain this keeper's data"),
                        display_name);
@@ -211,13 +212,13 @@ static sl_rc count_or_rename_others(const struct sl_keeper_config *config, const
 sl_rc sl_keeper_count_other_copies(const struct sl_keeper_config *config, const char *root,
                                    unsigned *ret, struct sl_err *err)
 {
-    return count_or_rename_others(config, root, false, ret, err);
+    return count_or_rename_other_copies(config, root, false, ret, err);
 }
 
-sl_rc sl_keeper_choose_copy(const struct sl_keeper_config *config, const char *root, unsigned *ret,
-                            struct sl_err *err)
+sl_rc sl_keeper_rename_other_copies(const struct sl_keeper_config *config, const char *root,
+                                    unsigned *ret, struct sl_err *err)
 {
     /* Check that the chosen copy exists before anything is renamed. */
     SL_TRY(sl_keeper_count_other_copies(config, root, ret, err));
-    return count_or_rename_others(config, root, true, ret, err);
+    return count_or_rename_other_copies(config, root, true, ret, err);
 }

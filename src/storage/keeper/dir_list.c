@@ -25,7 +25,7 @@ struct listing {
     bool stopped; /* the callback `each` returned an error */
 };
 
-static sl_rc on_object_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc list_file_if_object(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct listing *listing = ctx;
     struct sl_object name = { 0 };
@@ -35,7 +35,7 @@ static sl_rc on_object_file(void *ctx, const struct sl_os_entry *entry, struct s
 
     if (!sl_keeper_parse_object_name(listing->kind, listing->prefix, entry->name, &name)) {
         listing->foreign_count++;
-        sl_keeper_dir_scan_prefix(listing->keeper, listing->kind, listing->prefix);
+        sl_keeper_dir_find_misplaced_in_prefix(listing->keeper, listing->kind, listing->prefix);
         return SL_OK;
     }
     if (sl_keeper_dir_any_copy_has(listing->keeper, listing->copy, &name))
@@ -53,7 +53,7 @@ static sl_rc on_object_file(void *ctx, const struct sl_os_entry *entry, struct s
     }
     uint64_t bytes = (uint64_t)st.st_size;
     if (bytes != sl_object_bytes(listing->kind) &&
-        sl_keeper_dir_find_other_file(listing->keeper, &name, 0, &other))
+        sl_keeper_dir_find_nth_other_object_copy(listing->keeper, &name, 0, &other))
         bytes = sl_object_bytes(listing->kind);
     const sl_rc rc = listing->each(listing->ctx, &name, bytes, err);
     listing->stopped = rc != SL_OK;
@@ -79,7 +79,7 @@ static sl_rc tolerate_access_denied(struct dir_keeper *k, sl_rc rc, const struct
 
 /* Lists one subfolder. A link or a file in its position holds none of our objects, and is counted
  * as foreign. */
-static sl_rc on_prefix_folder(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc list_prefix_folder(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct listing *listing = ctx;
     const struct sl_os *os = listing->keeper->os;
@@ -99,7 +99,7 @@ static sl_rc on_prefix_folder(void *ctx, const struct sl_os_entry *entry, struct
     struct sl_err cause = { 0 };
     return tolerate_access_denied(listing->keeper,
                                   sl_filestore_list_with_fd(store, listing->folder, &listing->dir,
-                                                            on_object_file, listing, &cause),
+                                                            list_file_if_object, listing, &cause),
                                   &cause, err);
 }
 
@@ -111,7 +111,7 @@ static sl_rc list_other_copy(struct listing *listing, const char *top, struct sl
     struct sl_err cause = { 0 };
 
     const sl_rc rc = sl_filestore_list(listing->keeper->copies[listing->copy].store, top,
-                                       on_prefix_folder, listing, &cause);
+                                       list_prefix_folder, listing, &cause);
     if (rc != SL_OK && listing->stopped)
         return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK)
@@ -130,7 +130,7 @@ sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keepe
     struct sl_err cause = { 0 };
     sl_keeper_dir_forget_misplaced(d, kind);
     sl_rc rc = tolerate_access_denied(
-        d, sl_filestore_list(d->store, top, on_prefix_folder, &listing, &cause), &cause, err);
+        d, sl_filestore_list(d->store, top, list_prefix_folder, &listing, &cause), &cause, err);
     if (rc == SL_OK)
         sl_keeper_dir_scan_duplicates(d, kind);
     for (listing.copy = 1; rc == SL_OK && listing.copy < d->copy_count; listing.copy++)

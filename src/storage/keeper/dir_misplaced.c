@@ -42,7 +42,8 @@ void sl_keeper_dir_forget_misplaced(struct dir_keeper *k, enum sl_object_kind ki
     *list = (struct misplaced_list){ 0 };
 }
 
-static void count_with_example(struct sl_misplaced_count *m, const char *folder, const char *path)
+static void count_path_and_keep_first_as_example(struct sl_misplaced_count *m, const char *folder,
+                                                 const char *path)
 {
     char full_path[SL_KEEPER_DISPLAY_TEXT + PATH_BYTES];
 
@@ -57,7 +58,7 @@ static void count_with_example(struct sl_misplaced_count *m, const char *folder,
 
 /* Recognises the names that sync clients give to duplicates, such as "f (1)", "f 2" or
  * "f_conflict-20270131" for "f". */
-static bool is_duplicate_of(const char *name, const char *original)
+static bool is_sync_conflict_name_of(const char *name, const char *original)
 {
     const size_t len = strlen(original);
 
@@ -80,7 +81,7 @@ static bool contains_object_name(const char *name, uint8_t ret[SL_NAME_BYTES])
 
 /* A sync client's temporary file, such as "NAME.part" or ".NAME.icloud", may have the full length
  * without the data, and may vanish. */
-static bool may_be_temporary(const char *name)
+static bool looks_like_temp_file_name(const char *name)
 {
     return strchr(name, '.') != NULL && strpbrk(name, " (") == NULL &&
            strstr(name, "onflict") == NULL;
@@ -119,7 +120,7 @@ static bool add_misplaced_file(const struct search *file, struct misplaced_file 
     return true;
 }
 
-static bool should_examine(const struct search *s, const char *name, enum level *level)
+static bool may_hold_misplaced_objects(const struct search *s, const char *name, enum level *level)
 {
     const char kind[] = { (char)s->kind, '\0' };
     struct sl_object object;
@@ -127,16 +128,17 @@ static bool should_examine(const struct search *s, const char *name, enum level 
 
     *level = s->level == IN_KEEPER && strcmp(name, kind) == 0 ? IN_KIND : IN_DUPLICATE;
     switch (s->level) {
-    case IN_KEEPER: return *level == IN_KIND || is_duplicate_of(name, kind);
+    case IN_KEEPER: return *level == IN_KIND || is_sync_conflict_name_of(name, kind);
     case IN_KIND: return !sl_hex_decode(sl_view_of(name), &prefix, 1);
     case IN_PREFIX: return !sl_keeper_parse_object_name(s->kind, s->prefix, name, &object);
     default: return true;
     }
 }
 
-static void search_folder(struct search *s);
+static void find_misplaced_in_folder(struct search *s);
 
-static sl_rc examine_dir_entry(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
+static sl_rc record_misplaced_file_or_recurse(void *ctx, const struct sl_os_entry *entry,
+                                              struct sl_err *)
 {
     const struct search *s = ctx;
     const struct sl_os *os = s->keeper->os;
@@ -144,7 +146,7 @@ static sl_rc examine_dir_entry(void *ctx, const struct sl_os_entry *entry, struc
     enum level level = IN_DUPLICATE;
     struct stat st;
 
-    if (!should_examine(s, entry->name, &level) ||
+    if (!may_hold_misplaced_objects(s, entry->name, &level) ||
         os->fstatat(os->self, s->dir, entry->name, &st) != 0)
         return SL_OK;
     struct search child = *s;
@@ -153,30 +155,32 @@ static sl_rc examine_dir_entry(void *ctx, const struct sl_os_entry *entry, struc
                              s->path[0] != '\0' ? "/" : "", entry->name);
     bool within_limits = len > 0 && (size_t)len < sizeof child.path && ++child.depth <= DEPTH_MAX;
     misplaced.complete =
-        (uint64_t)st.st_size == sl_object_bytes(s->kind) && !may_be_temporary(entry->name);
+        (uint64_t)st.st_size == sl_object_bytes(s->kind) && !looks_like_temp_file_name(entry->name);
     if (within_limits && S_ISDIR(st.st_mode))
-        search_folder(&child);
+        find_misplaced_in_folder(&child);
     else if (within_limits && S_ISREG(st.st_mode) &&
              contains_object_name(entry->name, misplaced.name))
         within_limits = add_misplaced_file(&child, misplaced);
     if (!within_limits)
-        count_with_example(&s->keeper->unsearched, s->keeper->copies[s->copy].name, child.path);
+        count_path_and_keep_first_as_example(&s->keeper->unsearched,
+                                             s->keeper->copies[s->copy].name, child.path);
     return SL_OK;
 }
 
-static void search_folder(struct search *s)
+static void find_misplaced_in_folder(struct search *s)
 {
     (void)sl_filestore_list_with_fd(s->keeper->copies[s->copy].store, s->path, &s->dir,
-                                    examine_dir_entry, s, NULL);
+                                    record_misplaced_file_or_recurse, s, NULL);
 }
 
-void sl_keeper_dir_add_copy(struct dir_keeper *k, int *folder, const char *name, bool duplicate)
+void sl_keeper_dir_add_folder_to_search(struct dir_keeper *k, int *folder, const char *name,
+                                        bool duplicate)
 {
     struct dir_open_copy *copy = k->copies + k->copy_count;
 
     if (k->copy_count == DIR_COPIES_MAX ||
         sl_filestore_new(k->os, *folder, &copy->store, NULL) != SL_OK) {
-        count_with_example(&k->unsearched, name, "");
+        count_path_and_keep_first_as_example(&k->unsearched, name, "");
         return;
     }
     *folder = -1;
@@ -190,19 +194,19 @@ static sl_rc add_sibling_if_duplicate(void *ctx, const struct sl_os_entry *entry
     const struct search *s = ctx;
     const struct sl_os *os = s->keeper->os;
 
-    if (!is_duplicate_of(entry->name, s->keeper->copies[0].name))
+    if (!is_sync_conflict_name_of(entry->name, s->keeper->copies[0].name))
         return SL_OK;
     SL_AUTO_FD folder = { os, os->open(os->self, s->dir, entry->name, DIR_FLAGS | O_NOFOLLOW, 0,
                                        DIR_RESOLVE_FLAGS | RESOLVE_NO_XDEV) };
     if (folder.fd >= 0 &&
         (s->keeper->keeper.is_received ||
          sl_keeper_dir_check_not_received(os, s->dir, folder.fd, entry->name, "", NULL) == SL_OK))
-        sl_keeper_dir_add_copy(s->keeper, &folder.fd, entry->name, true);
+        sl_keeper_dir_add_folder_to_search(s->keeper, &folder.fd, entry->name, true);
     return SL_OK;
 }
 
 /* Searches the parent folder for duplicates of the keeper's whole folder. */
-static void search_siblings(struct dir_keeper *k)
+static void find_duplicate_keeper_folders(struct dir_keeper *k)
 {
     SL_AUTO_FREE(filestore) *parent = NULL;
     struct search s = { .keeper = k };
@@ -223,12 +227,13 @@ void sl_keeper_dir_scan_duplicates(struct dir_keeper *k, enum sl_object_kind kin
     if (misplaced_list_for(k, kind)->searched)
         return;
     misplaced_list_for(k, kind)->searched = true;
-    search_siblings(k);
+    find_duplicate_keeper_folders(k);
     for (unsigned i = 0; i < k->copy_count; i++)
-        search_folder(&(struct search){ .keeper = k, .kind = kind, .copy = i });
+        find_misplaced_in_folder(&(struct search){ .keeper = k, .kind = kind, .copy = i });
 }
 
-void sl_keeper_dir_scan_prefix(struct dir_keeper *k, enum sl_object_kind kind, uint8_t prefix)
+void sl_keeper_dir_find_misplaced_in_prefix(struct dir_keeper *k, enum sl_object_kind kind,
+                                            uint8_t prefix)
 {
     struct search s = { .keeper = k, .kind = kind, .level = IN_PREFIX, .prefix = prefix };
 
@@ -238,13 +243,13 @@ void sl_keeper_dir_scan_prefix(struct dir_keeper *k, enum sl_object_kind kind, u
     sl_keeper_dir_scan_duplicates(k, kind);
     (void)snprintf(s.path, sizeof s.path, "%c/%02x", (char)kind, prefix);
     for (; s.copy < k->copy_count; s.copy++)
-        search_folder(&s);
+        find_misplaced_in_folder(&s);
 }
 
 /* ---- using the search results ---- */
 
 /* Sorts by object name. Among the files of one object, complete ones come first. */
-static int compare_misplaced(const void *a, const void *b)
+static int compare_by_name_then_complete_first(const void *a, const void *b)
 {
     const struct misplaced_file *x = a, *y = b;
     const int cmp = memcmp(x->name, y->name, sizeof x->name);
@@ -260,7 +265,7 @@ static const struct misplaced_list *sorted_misplaced_list(struct dir_keeper *k,
     struct misplaced_list *list = misplaced_list_for(k, kind);
 
     if (!list->sorted && list->count > 0)
-        qsort(list->files, list->count, sizeof *list->files, compare_misplaced);
+        qsort(list->files, list->count, sizeof *list->files, compare_by_name_then_complete_first);
     list->sorted = true;
     return list;
 }
@@ -279,12 +284,12 @@ static size_t lower_bound(const struct misplaced_list *list, const uint8_t name[
     return low;
 }
 
-bool sl_keeper_dir_find_other_file(struct dir_keeper *k, const struct sl_object *name,
-                                   unsigned number, struct dir_file *ret)
+bool sl_keeper_dir_find_nth_other_object_copy(struct dir_keeper *k, const struct sl_object *name,
+                                              unsigned number, struct dir_file *ret)
 {
     uint64_t bytes = 0;
 
-    sl_keeper_dir_scan_prefix(k, name->kind, name->name[0]);
+    sl_keeper_dir_find_misplaced_in_prefix(k, name->kind, name->name[0]);
     sl_object_name_text(name, ret->standard_path);
     ret->path = ret->standard_path;
     for (unsigned i = 1; i < k->copy_count; i++) {
@@ -319,8 +324,9 @@ bool sl_keeper_dir_any_copy_has(const struct dir_keeper *k, unsigned count,
 
 /* Returns true if misplaced file `i` is the best file of an object that no copy of the folder has
  * at its standard path. Sets *name to that object. */
-static bool is_best_substitute(const struct dir_keeper *k, const struct misplaced_list *list,
-                               size_t i, struct sl_object *name)
+static bool is_best_file_for_missing_object(const struct dir_keeper *k,
+                                            const struct misplaced_list *list, size_t i,
+                                            struct sl_object *name)
 {
     memcpy(name->name, list->files[i].name, sizeof name->name);
     return (i == 0 || memcmp(list->files[i - 1].name, name->name, sizeof name->name) != 0) &&
@@ -334,28 +340,31 @@ sl_rc sl_keeper_dir_list_misplaced(struct dir_keeper *k, enum sl_object_kind kin
     struct sl_object name = { .kind = kind };
 
     for (size_t i = 0; i < list->count; i++)
-        if (list->files[i].complete && is_best_substitute(k, list, i, &name))
+        if (list->files[i].complete && is_best_file_for_missing_object(k, list, i, &name))
             SL_TRY(each(ctx, &name, sl_object_bytes(kind), err));
     return SL_OK;
 }
 
-unsigned sl_keeper_dir_count_rejected(const struct dir_keeper *k, const struct sl_object *name)
+unsigned sl_keeper_dir_count_rejected_copies(const struct dir_keeper *k,
+                                             const struct sl_object *name)
 {
     return memcmp(k->rejected_name, name->name, SL_NAME_BYTES) == 0 ? k->rejected : 0;
 }
 
-bool sl_keeper_try_other_copy(struct sl_keeper *keeper, const struct sl_object *name)
+bool sl_keeper_switch_to_next_object_copy(struct sl_keeper *keeper, const struct sl_object *name)
 {
     struct dir_keeper *k = (struct dir_keeper *)keeper;
     struct dir_file file;
 
-    if (keeper->kind != &sl_keeper_dir || sl_keeper_fallback_replaces(keeper, name))
-        return sl_keeper_fallback_try_next(keeper, name);
-    const unsigned next = sl_keeper_dir_count_rejected(k, name);
+    if (keeper->kind != &sl_keeper_dir || sl_keeper_fallback_is_selected_for_object(keeper, name))
+        return sl_keeper_fallback_toggle_for_object(keeper, name);
+    const unsigned next = sl_keeper_dir_count_rejected_copies(k, name);
     memcpy(k->rejected_name, name->name, SL_NAME_BYTES);
     k->rejected =
-        next < DIR_COPIES_MAX && sl_keeper_dir_find_other_file(k, name, next, &file) ? next + 1 : 0;
-    return k->rejected > 0 || sl_keeper_fallback_try_next(keeper, name);
+        next < DIR_COPIES_MAX && sl_keeper_dir_find_nth_other_object_copy(k, name, next, &file)
+            ? next + 1
+            : 0;
+    return k->rejected > 0 || sl_keeper_fallback_toggle_for_object(keeper, name);
 }
 
 /* ---- counts for messages ---- */
@@ -366,7 +375,7 @@ static sl_rc scan_if_prefix_folder(void *ctx, const struct sl_os_entry *entry, s
     uint8_t prefix = 0;
 
     if (sl_hex_decode(sl_view_of(entry->name), &prefix, 1))
-        sl_keeper_dir_scan_prefix(s->keeper, s->kind, prefix);
+        sl_keeper_dir_find_misplaced_in_prefix(s->keeper, s->kind, prefix);
     return SL_OK;
 }
 
@@ -381,9 +390,10 @@ static void count_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
         (void)sl_filestore_list(k->copies[i].store, all.path, scan_if_prefix_folder, &all, NULL);
     const struct misplaced_list *list = sorted_misplaced_list(k, kind);
     for (size_t i = 0; i < list->count; i++)
-        if (is_best_substitute(k, list, i, &name))
-            count_with_example(list->files[i].complete ? &ret->readable : &ret->placeholders,
-                               k->copies[list->files[i].copy].name, list->files[i].path);
+        if (is_best_file_for_missing_object(k, list, i, &name))
+            count_path_and_keep_first_as_example(
+                list->files[i].complete ? &ret->readable : &ret->placeholders,
+                k->copies[list->files[i].copy].name, list->files[i].path);
 }
 
 void sl_keeper_find_misplaced(struct sl_keeper *keeper, struct sl_misplaced_files *ret)
@@ -397,6 +407,6 @@ void sl_keeper_find_misplaced(struct sl_keeper *keeper, struct sl_misplaced_file
     count_misplaced(k, SL_OBJECT_ENTRY, ret);
     for (unsigned i = 0; i < k->copy_count; i++)
         if (k->copies[i].duplicate)
-            count_with_example(&ret->readable, k->copies[i].name, "");
+            count_path_and_keep_first_as_example(&ret->readable, k->copies[i].name, "");
     ret->unsearched = k->unsearched;
 }

@@ -15,7 +15,8 @@
 
 /* Stores one file exactly as a keeper stores a shard, and then empties the test folder `name`
  * again. */
-static sl_rc store_test_file(const struct sl_os *os, int top, const char *name, struct sl_err *err)
+static sl_rc write_and_remove_test_file(const struct sl_os *os, int top, const char *name,
+                                        struct sl_err *err)
 {
     SL_AUTO_FREE(filestore) *store = NULL;
     SL_AUTO_FD dir = { os, os->open(os->self, top, name, DIR_FLAGS, 0, 0) };
@@ -28,8 +29,8 @@ static sl_rc store_test_file(const struct sl_os *os, int top, const char *name, 
     dir.fd = -1; /* The file store now owns the descriptor. */
     uint8_t *zeros = calloc(1, SL_SHARD_BYTES);
     SL_TRY(sl_check_alloc(zeros, err));
-    sl_rc rc =
-        sl_filestore_put(store, TEST_FILE, &(struct sl_view){ zeros, SL_SHARD_BYTES }, 1, err);
+    sl_rc rc = sl_filestore_put_if_absent(store, TEST_FILE,
+                                          &(struct sl_view){ zeros, SL_SHARD_BYTES }, 1, err);
     free(zeros);
     (void)os->unlinkat(os->self, sl_filestore_dir_fd(store), TEST_FILE, 0);
     /* The file store created t/ for its temporary files. */
@@ -49,7 +50,7 @@ sl_rc sl_keeper_dir_write_test(const struct sl_os *os, const char *folder, struc
     sl_id_text(&id, name + strlen(TEST_PREFIX));
     if (os->mkdirat(os->self, top.fd, name, 0700) != 0)
         return sl_fail_errno(err, _("cannot create a test folder at the keeper's location"));
-    sl_rc rc = store_test_file(os, top.fd, name, err);
+    sl_rc rc = write_and_remove_test_file(os, top.fd, name, err);
     if (os->unlinkat(os->self, top.fd, name, AT_REMOVEDIR) != 0 && rc == SL_OK)
         return sl_fail_errno(err, _("the test folder '%s' cannot be removed"), name);
     return rc;

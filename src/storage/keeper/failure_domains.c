@@ -12,7 +12,7 @@
 
 /* A hosting provider may use one key for many servers. So a key seen at a public address ("pub:")
  * matches the same key at a private address ("key:"), but never another public one. */
-static bool names_match(const char *one, const char *other, size_t len)
+static bool is_same_disk_host_or_key(const char *one, const char *other, size_t len)
 {
     bool is_public = strncmp(one, "pub:", PREFIX_LEN) == 0,
          other_is_public = strncmp(other, "pub:", PREFIX_LEN) == 0;
@@ -27,7 +27,7 @@ static bool names_match(const char *one, const char *other, size_t len)
 
 /* Compares two lists of names separated by '+'. With `servers_only`, only the names of servers
  * count. These contain a colon, and those of disks never do. */
-static bool have_common_name(const char *one, const char *other, bool servers_only)
+static bool lists_share_disk_or_server(const char *one, const char *other, bool servers_only)
 {
     for (size_t len = 0; *one != '\0'; one += len + (one[len] == '+' ? 1 : 0)) {
         len = strcspn(one, "+");
@@ -37,7 +37,7 @@ static bool have_common_name(const char *one, const char *other, bool servers_on
         for (const char *at = other; *at != '\0';
              at += other_len + (at[other_len] == '+' ? 1 : 0)) {
             other_len = strcspn(at, "+");
-            if (other_len == len && names_match(one, at, len))
+            if (other_len == len && is_same_disk_host_or_key(one, at, len))
                 return true;
         }
     }
@@ -46,7 +46,7 @@ static bool have_common_name(const char *one, const char *other, bool servers_on
 
 bool sl_domain_share_disk_or_host(const char *one, const char *other)
 {
-    return have_common_name(one, other, false);
+    return lists_share_disk_or_server(one, other, false);
 }
 
 static bool get_device_label(const struct sl_domain_keeper *keeper, char ret[SL_DOMAIN_LABEL_TEXT])
@@ -96,8 +96,8 @@ enum sl_domain_overlap sl_domain_overlap_with_cards(const struct sl_domain_keepe
 
 /* Returns true if `one` was found away from its configured path, in a folder or disk that also
  * holds `other`. Its device= label then describes the old location, and no longer applies. */
-static bool has_moved_next_to(const struct sl_keeper_location *one,
-                              const struct sl_keeper_location *other)
+static bool was_moved_to_location_of_other(const struct sl_keeper_location *one,
+                                           const struct sl_keeper_location *other)
 {
     return one->found_in.inode != 0 && may_be_inside_folder(other, &one->found_in);
 }
@@ -108,11 +108,12 @@ static bool can_be_lost_together(const struct sl_domain_keeper *a, const struct 
     char one[SL_DOMAIN_LABEL_TEXT], other[SL_DOMAIN_LABEL_TEXT];
     bool has_label = get_device_label(a, one), other_has_label = get_device_label(b, other);
 
-    if (has_moved_next_to(a->location, b->location) || has_moved_next_to(b->location, a->location))
+    if (was_moved_to_location_of_other(a->location, b->location) ||
+        was_moved_to_location_of_other(b->location, a->location))
         return true;
     if (has_label && other_has_label)
         return strcmp(one, other) == 0;
-    return same_server || have_common_name(a->location->disk, b->location->disk, false);
+    return same_server || lists_share_disk_or_server(a->location->disk, b->location->disk, false);
 }
 
 /* Sets bit j of ret[i] if keepers i and j are on the same server. The relation is made
@@ -123,7 +124,8 @@ static void group_by_server(const struct sl_domain_keeper *keepers, size_t count
     for (size_t i = 0; i < count; i++) {
         ret[i] = 0;
         for (size_t j = 0; j < count; j++)
-            if (have_common_name(keepers[i].location->disk, keepers[j].location->disk, true))
+            if (lists_share_disk_or_server(keepers[i].location->disk, keepers[j].location->disk,
+                                           true))
                 ret[i] |= 1u << j;
     }
     for (size_t via = 0; via < count; via++)
@@ -132,8 +134,8 @@ static void group_by_server(const struct sl_domain_keeper *keepers, size_t count
                 ret[i] |= ret[via];
 }
 
-void sl_domain_find_shared(const struct sl_domain_keeper *keepers, size_t count,
-                           uint32_t ret[SL_KEEPERS_MAX])
+void sl_domain_find_keepers_lost_together(const struct sl_domain_keeper *keepers, size_t count,
+                                          uint32_t ret[SL_KEEPERS_MAX])
 {
     uint32_t servers[SL_KEEPERS_MAX];
 
@@ -148,8 +150,8 @@ void sl_domain_find_shared(const struct sl_domain_keeper *keepers, size_t count,
 
 /* Returns true if this keeper is detected on the same disk or host as another keeper, although
  * their device= labels differ. */
-static bool is_label_contradicted(const struct sl_domain_keeper *keepers, size_t count,
-                                  size_t index)
+static bool shares_disk_despite_device_label(const struct sl_domain_keeper *keepers, size_t count,
+                                             size_t index)
 {
     char one[SL_DOMAIN_LABEL_TEXT], other[SL_DOMAIN_LABEL_TEXT];
 
@@ -168,7 +170,7 @@ unsigned sl_domain_count_independent(const struct sl_domain_keeper *keepers, siz
     char label[SL_DOMAIN_LABEL_TEXT];
 
     *ret = (struct sl_domain_counts){ 0 };
-    sl_domain_find_shared(keepers, count, lost_with);
+    sl_domain_find_keepers_lost_together(keepers, count, lost_with);
     for (size_t i = 0; i < count; i++) {
         bool has_label = get_device_label(&keepers[i], label);
         /* Without a label, the location is unknown for a user-space file system, for a server on
@@ -176,7 +178,7 @@ unsigned sl_domain_count_independent(const struct sl_domain_keeper *keepers, siz
         if (has_label || keepers[i].location->disk[0] != '\0')
             known |= 1u << i;
         ret->declared += has_label ? 1 : 0;
-        ret->contradicted += is_label_contradicted(keepers, count, i) ? 1 : 0;
+        ret->contradicted += shares_disk_despite_device_label(keepers, count, i) ? 1 : 0;
     }
     /* Keepers that overlap with the fewest others are counted first. Otherwise a volume that spans
      * two disks could exclude the independent keepers on each of them. */

@@ -27,8 +27,8 @@ bool sl_domain_share_disk_or_host(const char *one, const char *other);
 /* Works out which keepers can be lost together: for such a pair, bit j of ret[i] and bit i of
  * ret[j] are set. Each keeper's own bit is always set. If the user declared device= for both, only
  * those labels decide. `count` is at most SL_KEEPERS_MAX. */
-void sl_domain_find_shared(const struct sl_domain_keeper *keepers, size_t count,
-                           uint32_t ret[SL_KEEPERS_MAX]);
+void sl_domain_find_keepers_lost_together(const struct sl_domain_keeper *keepers, size_t count,
+                                          uint32_t ret[SL_KEEPERS_MAX]);
 
 /* A card that may be formatted: its underlying disks, and its top folder. */
 struct sl_domain_card {

@@ -20,7 +20,7 @@ extern const struct sl_keeper_kind sl_keeper_keep;
 
 /* Adds the keeper's name to an error. keeper.c does this for every operation except open() and
  * list(). */
-sl_rc sl_keeper_annotate_error(const struct sl_keeper *k, sl_rc rc, struct sl_err *err);
+sl_rc sl_keeper_add_name_to_error(const struct sl_keeper *k, sl_rc rc, struct sl_err *err);
 
 #define DIR_COPIES_MAX 8u
 
@@ -53,14 +53,15 @@ struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
     bool siblings_searched;
     struct misplaced_list misplaced[2];
     struct sl_misplaced_count unsearched;
-    uint8_t rejected_name[SL_NAME_BYTES]; /* see sl_keeper_dir_count_rejected() */
+    uint8_t rejected_name[SL_NAME_BYTES]; /* see sl_keeper_dir_count_rejected_copies() */
     unsigned rejected;
 };
 
 /* ---- dir_misplaced.c ---- */
 
 /* Adds a copy to read from. If the handle takes the descriptor, *folder becomes -1. */
-void sl_keeper_dir_add_copy(struct dir_keeper *k, int *folder, const char *name, bool duplicate);
+void sl_keeper_dir_add_folder_to_search(struct dir_keeper *k, int *folder, const char *name,
+                                        bool duplicate);
 /* Returns whether one of the first `count` copies of the folder has a file at the object's standard
  * path. */
 bool sl_keeper_dir_any_copy_has(const struct dir_keeper *k, unsigned count,
@@ -68,7 +69,8 @@ bool sl_keeper_dir_any_copy_has(const struct dir_keeper *k, unsigned count,
 /* These functions search for misplaced objects. The first searches folders such as "f (1)" and
  * "f/ac (1)". The second also searches "f/ac". */
 void sl_keeper_dir_scan_duplicates(struct dir_keeper *k, enum sl_object_kind kind);
-void sl_keeper_dir_scan_prefix(struct dir_keeper *k, enum sl_object_kind kind, uint8_t prefix);
+void sl_keeper_dir_find_misplaced_in_prefix(struct dir_keeper *k, enum sl_object_kind kind,
+                                            uint8_t prefix);
 /* Lists the objects that only these searches have found. */
 sl_rc sl_keeper_dir_list_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
                                    sl_keeper_object_fn each, void *ctx, struct sl_err *err);
@@ -82,10 +84,11 @@ struct dir_file {
 };
 /* Finds alternative `number` (from 0) to the file at an object's standard path. Only files of the
  * right length count. */
-bool sl_keeper_dir_find_other_file(struct dir_keeper *k, const struct sl_object *name,
-                                   unsigned number, struct dir_file *ret);
-/* Returns how many files of this object sl_keeper_try_other_copy() has rejected. */
-unsigned sl_keeper_dir_count_rejected(const struct dir_keeper *k, const struct sl_object *name);
+bool sl_keeper_dir_find_nth_other_object_copy(struct dir_keeper *k, const struct sl_object *name,
+                                              unsigned number, struct dir_file *ret);
+/* Returns how many files of this object sl_keeper_switch_to_next_object_copy() has rejected. */
+unsigned sl_keeper_dir_count_rejected_copies(const struct dir_keeper *k,
+                                             const struct sl_object *name);
 
 /* ---- received.c and received_fallback.c ---- */
 
@@ -103,7 +106,7 @@ sl_rc sl_keeper_fallback_list(struct sl_keeper *k, enum sl_object_kind kind,
                               struct sl_err *err);
 /* These two return false for a handle without a fallback. */
 bool sl_keeper_fallback_has(struct sl_keeper *k, const struct sl_object *name);
-bool sl_keeper_fallback_try_next(struct sl_keeper *k, const struct sl_object *name);
+bool sl_keeper_fallback_toggle_for_object(struct sl_keeper *k, const struct sl_object *name);
 
 /* ---- the other files ---- */
 

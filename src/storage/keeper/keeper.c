@@ -97,14 +97,14 @@ void sl_keeper_disconnect(struct sl_keeper *k)
         k->kind->disconnect(k);
 }
 
-sl_rc sl_keeper_annotate_error(const struct sl_keeper *k, sl_rc rc, struct sl_err *err)
+sl_rc sl_keeper_add_name_to_error(const struct sl_keeper *k, sl_rc rc, struct sl_err *err)
 {
     return sl_note(err, rc, _("accessing keeper '%s'"), k->display_name);
 }
 
 /* Fails if two connected disks hold the same keeper's folder, because it is unknown which is the
  * right one. */
-static sl_rc check_not_duplicated(const struct sl_keeper *k, struct sl_err *err)
+static sl_rc fail_if_keeper_has_two_copies(const struct sl_keeper *k, struct sl_err *err)
 {
     if (k->duplicate_path[0] == '\0')
         return SL_OK;
@@ -118,17 +118,17 @@ static sl_rc check_not_duplicated(const struct sl_keeper *k, struct sl_err *err)
 static sl_rc check_writable(const struct sl_keeper *k, struct sl_err *err)
 {
     return k->is_received && k->read_only
-               ? sl_keeper_fail_received(k->display_name, SL_E_RETRY, err)
-               : check_not_duplicated(k, err);
+               ? sl_keeper_fail_only_received_copy(k->display_name, SL_E_RETRY, err)
+               : fail_if_keeper_has_two_copies(k, err);
 }
 
-sl_rc sl_keeper_prepare_puts(struct sl_keeper *k, const struct sl_object *names, size_t count,
-                             struct sl_err *err)
+sl_rc sl_keeper_create_folders_for_puts(struct sl_keeper *k, const struct sl_object *names,
+                                        size_t count, struct sl_err *err)
 {
     if (k->kind->prepare_puts == NULL)
         return SL_OK;
     SL_TRY(check_writable(k, err));
-    return sl_keeper_annotate_error(k, k->kind->prepare_puts(k, names, count, err), err);
+    return sl_keeper_add_name_to_error(k, k->kind->prepare_puts(k, names, count, err), err);
 }
 
 sl_rc sl_keeper_put(struct sl_keeper *k, const struct sl_object *name, const struct sl_view *pieces,
@@ -136,7 +136,7 @@ sl_rc sl_keeper_put(struct sl_keeper *k, const struct sl_object *name, const str
 {
     assert(sl_pieces_total_bytes(pieces, count) == sl_object_bytes(name->kind));
     SL_TRY(check_writable(k, err));
-    return sl_keeper_annotate_error(k, k->kind->put(k, name, pieces, count, err), err);
+    return sl_keeper_add_name_to_error(k, k->kind->put(k, name, pieces, count, err), err);
 }
 
 sl_rc sl_keeper_verify(struct sl_keeper *k, const struct sl_object *name,
@@ -150,14 +150,14 @@ sl_rc sl_keeper_verify(struct sl_keeper *k, const struct sl_object *name,
            scratch.bytes % SL_PAGE_BYTES == 0);
     *ret = SL_PROOF_NONE;
     /* Verifying one copy of the folder would show nothing about the other. */
-    SL_TRY(check_not_duplicated(k, err));
+    SL_TRY(fail_if_keeper_has_two_copies(k, err));
     /* A received copy proves nothing. The caller may still read and compare it. */
     if (k->is_received)
         return SL_OK;
     sl_rc rc = k->kind->verify(k, name, pieces, count, scratch, &proof, err);
     if (rc == SL_E_MISSING && sl_keeper_fallback_has(k, name))
         return SL_OK;
-    SL_TRY(sl_keeper_annotate_error(k, rc, err));
+    SL_TRY(sl_keeper_add_name_to_error(k, rc, err));
     *ret = proof;
     return SL_OK;
 }
@@ -170,7 +170,7 @@ sl_rc sl_keeper_get(struct sl_keeper *k, const struct sl_object *name, uint64_t 
     assert(from <= bytes && count <= bytes - from);
     if (k->fallback != NULL)
         return sl_keeper_fallback_get(k, name, from, count, to, err);
-    return sl_keeper_annotate_error(k, k->kind->get(k, name, from, count, to, err), err);
+    return sl_keeper_add_name_to_error(k, k->kind->get(k, name, from, count, to, err), err);
 }
 
 sl_rc sl_keeper_get_uncached(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
@@ -185,7 +185,7 @@ sl_rc sl_keeper_get_uncached(struct sl_keeper *k, const struct sl_object *name, 
     }
     /* With two copies of the folder connected, a read from one of them verifies nothing. */
     if (k->kind->get_direct != NULL && k->duplicate_path[0] == '\0')
-        SL_TRY(sl_keeper_annotate_error(k, k->kind->get_direct(k, name, to, &direct, err), err));
+        SL_TRY(sl_keeper_add_name_to_error(k, k->kind->get_direct(k, name, to, &direct, err), err));
     if (!direct)
         SL_TRY(sl_keeper_get(k, name, 0, sl_object_bytes(name->kind), to, err));
     *ret = direct ? SL_PROOF_DISK : sl_keeper_is_remote(k) ? SL_PROOF_REMOTE : SL_PROOF_MEMORY;
@@ -202,7 +202,7 @@ sl_rc sl_keeper_has_object(struct sl_keeper *k, const struct sl_object *name, bo
     if (*ret)
         return SL_OK;
     if (k->kind->has_object != NULL)
-        return sl_keeper_annotate_error(k, k->kind->has_object(k, name, ret, err), err);
+        return sl_keeper_add_name_to_error(k, k->kind->has_object(k, name, ret, err), err);
     sl_rc rc = sl_keeper_get(k, name, 0, 0, &unused, &cause);
     *ret = rc == SL_OK;
     return rc == SL_OK || rc == SL_E_MISSING || rc == SL_E_BROKEN
@@ -213,7 +213,7 @@ sl_rc sl_keeper_has_object(struct sl_keeper *k, const struct sl_object *name, bo
 sl_rc sl_keeper_enable_entry_token(struct sl_keeper *k, struct sl_secret **ret, struct sl_err *err)
 {
     return k->kind->enable_entry_token != NULL
-               ? sl_keeper_annotate_error(k, k->kind->enable_entry_token(k, ret, err), err)
+               ? sl_keeper_add_name_to_error(k, k->kind->enable_entry_token(k, ret, err), err)
                : sl_fail(err, SL_E_MISSING,
                          _("this kind of keeper cannot allow adding journal entries without also "
                            "allowing footage to be written"));
@@ -233,14 +233,14 @@ sl_rc sl_keeper_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_ob
 sl_rc sl_keeper_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {
     if (k->kind->get_free_space != NULL)
-        return sl_keeper_annotate_error(k, k->kind->get_free_space(k, free_bytes, err), err);
+        return sl_keeper_add_name_to_error(k, k->kind->get_free_space(k, free_bytes, err), err);
     *free_bytes = UINT64_MAX;
     return SL_OK;
 }
 
 /* Joins everything that identifies a server with '+': its host name, IP address, key and pinned
  * key. */
-static void format_server_names(const struct sl_keeper *k, char ret[SL_OS_DISK_TEXT])
+static void join_host_address_and_keys(const struct sl_keeper *k, char ret[SL_OS_DISK_TEXT])
 {
     bool add_address = k->address[0] != '\0' && strcmp(k->address, k->host) != 0;
 
@@ -282,7 +282,7 @@ void sl_keeper_get_location(struct sl_keeper *k, struct sl_keeper_location *ret)
     ret->is_remote = k->is_remote && k->has_responded;
     ret->declared_uncached = k->declared_uncached;
     if (ret->is_remote) /* A server on this machine gets no name, because its disk is unknown. */
-        format_server_names(k, ret->disk);
+        join_host_address_and_keys(k, ret->disk);
 }
 
 sl_rc sl_keeper_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions *ret,
@@ -291,7 +291,7 @@ sl_rc sl_keeper_test_permissions(struct sl_keeper *k, struct sl_keeper_permissio
     struct sl_keeper_permissions p = { 0 };
 
     SL_TRY(check_writable(k, err));
-    SL_TRY(sl_keeper_annotate_error(k, k->kind->test_permissions(k, &p, err), err));
+    SL_TRY(sl_keeper_add_name_to_error(k, k->kind->test_permissions(k, &p, err), err));
     *ret = p;
     return SL_OK;
 }
@@ -310,15 +310,15 @@ static void fill_with_noise(uint64_t *to, size_t count)
     }
 }
 
-static sl_rc run_speed_test(struct sl_keeper *k, uint64_t *noise, uint8_t *read_buffer,
-                            struct sl_keeper_speed *ret, struct sl_err *err)
+static sl_rc time_and_verify_test_upload(struct sl_keeper *k, uint64_t *noise, uint8_t *read_buffer,
+                                         struct sl_keeper_speed *ret, struct sl_err *err)
 {
     struct sl_view bytes = { (const uint8_t *)noise, SL_SHARD_BYTES };
 
     fill_with_noise(noise, SL_SHARD_BYTES / sizeof *noise);
     SL_TRY(check_writable(k, err));
-    SL_TRY(
-        sl_keeper_annotate_error(k, k->kind->measure_speed(k, bytes, read_buffer, ret, err), err));
+    SL_TRY(sl_keeper_add_name_to_error(k, k->kind->measure_speed(k, bytes, read_buffer, ret, err),
+                                       err));
     if (ret->read_ns > 0 && memcmp(read_buffer, bytes.at, bytes.len) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the keeper returned data that differs from what was sent"));
@@ -335,7 +335,7 @@ sl_rc sl_keeper_measure_speed(struct sl_keeper *k, struct sl_keeper_speed *ret, 
     if (noise == NULL || read_buffer == NULL)
         rc = sl_fail(err, SL_E_SYSTEM, _("out of memory for %u bytes"), SL_SHARD_BYTES);
     else
-        rc = run_speed_test(k, noise, read_buffer, &speed, err);
+        rc = time_and_verify_test_upload(k, noise, read_buffer, &speed, err);
     free(noise);
     free(read_buffer);
     if (rc == SL_OK)
@@ -364,7 +364,7 @@ sl_rc sl_keeper_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEX
 {
     ret[0] = '\0';
     return k->kind->get_status_note != NULL
-               ? sl_keeper_annotate_error(k, k->kind->get_status_note(k, ret, err), err)
+               ? sl_keeper_add_name_to_error(k, k->kind->get_status_note(k, ret, err), err)
                : SL_OK;
 }
 

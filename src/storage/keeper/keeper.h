@@ -188,8 +188,8 @@ void sl_keeper_disconnect(struct sl_keeper *k);
 
 /* Announces the objects that will be stored next, so that shared preparation is done in one step.
  * Fails like sl_keeper_put(). */
-sl_rc sl_keeper_prepare_puts(struct sl_keeper *k, const struct sl_object *names, size_t count,
-                             struct sl_err *err);
+sl_rc sl_keeper_create_folders_for_puts(struct sl_keeper *k, const struct sl_object *names,
+                                        size_t count, struct sl_err *err);
 
 /* Stores an object: the concatenated pieces, which must have exactly the size of its kind. SL_OK
  * means that it is durable, and is also returned if the same bytes are already stored. After a
@@ -299,8 +299,8 @@ sl_rc sl_keeper_dir_test_round_trip(struct sl_keeper *k, struct sl_err *err);
 /* Chooses between copies of a keeper's folder. The one in `root` remains the keeper's. Every other
  * connected copy is renamed durably, with its content untouched; *ret counts them. SL_E_MISSING:
  * `root` has no copy. */
-sl_rc sl_keeper_choose_copy(const struct sl_keeper_config *config, const char *root, unsigned *ret,
-                            struct sl_err *err);
+sl_rc sl_keeper_rename_other_copies(const struct sl_keeper_config *config, const char *root,
+                                    unsigned *ret, struct sl_err *err);
 
 /* Returns a one-sentence note for `status`, or "": for example, whether an SFTP server syncs or
  * whether a bucket locks objects. */
@@ -325,7 +325,7 @@ bool sl_keeper_parse_object_name(enum sl_object_kind kind, uint8_t folder, const
 sl_rc sl_keeper_parse_spec(const char *text, struct sl_keeper_info *ret, struct sl_err *err);
 /* Returns true if this is an SFTP keeper without a host-key label. The host key must be pinned when
  * the keeper is added, because write-only machines cannot ask anyone later. */
-bool sl_keeper_needs_host_key(const struct sl_keeper_info *k);
+bool sl_keeper_is_sftp_without_host_key(const struct sl_keeper_info *k);
 /* Looks up the host key in `known_hosts`, or in the credential `known-hosts` if there is one, and
  * adds the label `host-key`. Makes no connection. SL_E_REFUSED: the key is unknown, and the message
  * says how to obtain it. SL_E_USAGE: the labels would be too long. */

@@ -37,7 +37,7 @@ bool sl_keeper_is_declared_uncached(const char *labels)
 }
 
 /* Rejects a primarycache= label that would have no effect, because the user would rely on it. */
-static sl_rc check_cache_label(const struct sl_keeper_info *k, struct sl_err *err)
+static sl_rc validate_primarycache_label(const struct sl_keeper_info *k, struct sl_err *err)
 {
     char value[16];
 
@@ -104,7 +104,7 @@ sl_rc sl_keeper_parse_spec(const char *text, struct sl_keeper_info *ret, struct 
     (void)snprintf(k.url, sizeof k.url, "%.*s", (int)len, url);
     (void)snprintf(k.labels, sizeof k.labels, "%s", labels_len > 0 ? url + len + 1 : "");
     SL_TRY(sl_keeper_normalise_url(k.url, err));
-    SL_TRY(check_cache_label(&k, err));
+    SL_TRY(validate_primarycache_label(&k, err));
     SL_TRY(sl_keeper_check_kind_supported(k.url, err));
     *ret = k;
     return SL_OK;
@@ -164,7 +164,8 @@ sl_rc sl_keeper_inherit_labels(struct sl_keeper_info *k, const char *old_labels,
 
 /* Gives each distinct device= label a number: 1 to 9, then letters. A number is one character, so
  * the labels never become longer. */
-static void number_devices(const struct sl_keeper_info *keepers, size_t count, char *ret)
+static void assign_symbols_to_device_labels(const struct sl_keeper_info *keepers, size_t count,
+                                            char *ret)
 {
     static const char symbols[] = "123456789abcdefghijklmnopqrstuvwxyz";
     char own[SL_KEEPER_LABELS_MAX + 1], other[SL_KEEPER_LABELS_MAX + 1];
@@ -186,7 +187,7 @@ void sl_keeper_anonymise_labels(struct sl_keeper_info *keepers, size_t count)
 {
     char devices[SL_KEEPERS_MAX], value[SL_KEEPER_LABELS_MAX + 1];
 
-    number_devices(keepers, count, devices);
+    assign_symbols_to_device_labels(keepers, count, devices);
     for (size_t i = 0; i < count; i++) {
         char reduced[SL_KEEPER_LABELS_MAX + 1] = "";
         size_t used = 0;

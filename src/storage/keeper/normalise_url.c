@@ -39,8 +39,8 @@ bool sl_keeper_is_webdav_path(const char *path)
 
 /* An http:// or https:// URL can mean WebDAV or S3, so it is accepted only if its path indicates
  * WebDAV. */
-static sl_rc convert_http_url(char url[SL_KEEPER_URL_MAX + 1], const char *scheme, const char *rest,
-                              struct sl_err *err)
+static sl_rc convert_http_url_to_webdav(char url[SL_KEEPER_URL_MAX + 1], const char *scheme,
+                                        const char *rest, struct sl_err *err)
 {
     char printable[SL_ESCAPED_BYTES(SHOWN_MAX)];
     struct sl_net_url u;
@@ -94,7 +94,7 @@ sl_rc sl_keeper_normalise_url(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *er
         if (strncasecmp(text, schemes[i].alias, len) != 0)
             continue;
         if (schemes[i].is_http)
-            return convert_http_url(url, schemes[i].canonical, text + len, err);
+            return convert_http_url_to_webdav(url, schemes[i].canonical, text + len, err);
         return join_scheme_and_rest(url, schemes[i].canonical, text + len, err);
     }
     bool has_sftp_prefix = strncmp(text, "sftp:", 5) == 0 && strncmp(text, "sftp://", 7) != 0;

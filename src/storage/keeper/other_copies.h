@@ -10,7 +10,7 @@
 
 /* Call it after an object's content proved wrong. Returns true if there is another file for this
  * object, which the handle then reads. After false, the handle reads the first file again. */
-bool sl_keeper_try_other_copy(struct sl_keeper *k, const struct sl_object *name);
+bool sl_keeper_switch_to_next_object_copy(struct sl_keeper *k, const struct sl_object *name);
 
 struct sl_misplaced_count {
     uint64_t count;
@@ -25,6 +25,6 @@ struct sl_misplaced_files {
 /* Searches the whole keeper. */
 void sl_keeper_find_misplaced(struct sl_keeper *k, struct sl_misplaced_files *ret);
 
-/* Counts the copies that sl_keeper_choose_copy() would rename, and fails as it would. */
+/* Counts the copies that sl_keeper_rename_other_copies() would rename, and fails as it would. */
 sl_rc sl_keeper_count_other_copies(const struct sl_keeper_config *config, const char *root,
                                    unsigned *ret, struct sl_err *err);

@@ -14,7 +14,7 @@
 /* Formats into an array, and yields false if the text does not fit. */
 #define TRY_FORMAT(to, ...) ((size_t)snprintf(to, sizeof(to), __VA_ARGS__) < sizeof(to))
 
-static sl_rc fail_unless_valid(bool valid, struct sl_err *err)
+static sl_rc fail_unless_address_valid(bool valid, struct sl_err *err)
 {
     return valid ? SL_OK
                  : sl_fail(err, SL_E_USAGE,
@@ -67,10 +67,10 @@ static sl_rc parse_host_and_path(const char *text, struct sl_net_url *u, struct 
     char server[SL_PASTED_ADDRESS_MAX];
     size_t len = strcspn(text, "/");
 
-    SL_TRY(fail_unless_valid(TRY_FORMAT(server, "sftp://%.*s", (int)len, text), err));
+    SL_TRY(fail_unless_address_valid(TRY_FORMAT(server, "sftp://%.*s", (int)len, text), err));
     SL_TRY(sl_net_url_parse(server, u, err));
-    return fail_unless_valid(sl_net_url_unescape(sl_view_of(text + len), u->path, sizeof u->path),
-                             err);
+    return fail_unless_address_valid(
+        sl_net_url_percent_decode(sl_view_of(text + len), u->path, sizeof u->path), err);
 }
 
 /* ---- SSH ---- */
@@ -98,8 +98,9 @@ static sl_rc parse_scp_address(char *text, struct sl_net_url *u, struct sl_err *
     const char *folder = colon + 1;
     if (parse_port(folder, u))
         return SL_OK;
-    SL_TRY(fail_unless_valid(TRY_FORMAT(u->path, "%s", folder[0] == '/' ? "" : SL_SFTP_HOME), err));
-    return fail_unless_valid(append_to_path(u, folder + (folder[0] == '~')), err);
+    SL_TRY(fail_unless_address_valid(
+        TRY_FORMAT(u->path, "%s", folder[0] == '/' ? "" : SL_SFTP_HOME), err));
+    return fail_unless_address_valid(append_to_path(u, folder + (folder[0] == '~')), err);
 }
 
 /* Parses the arguments of an ssh or sftp command. An unknown option, such as a jump host, is an
@@ -111,13 +112,13 @@ static sl_rc parse_ssh_arguments(char *text, struct sl_net_url *u, struct sl_err
 
     for (char *at = strtok_r(text, " ", &rest); at != NULL; at = strtok_r(NULL, " ", &rest)) {
         if (at[0] != '-' || at[1] == '\0') {
-            SL_TRY(fail_unless_valid(server == NULL, err));
+            SL_TRY(fail_unless_address_valid(server == NULL, err));
             server = at;
             continue;
         }
         const char *value = at[2] != '\0' ? at + 2 : strtok_r(NULL, " ", &rest);
         if (value == NULL)
-            return fail_unless_valid(false, err);
+            return fail_unless_address_valid(false, err);
         if (at[1] == 'p' || at[1] == 'P')
             port = value;
         else if (at[1] == 'o' && has_prefix_nocase(value, "Port="))
@@ -126,15 +127,15 @@ static sl_rc parse_ssh_arguments(char *text, struct sl_net_url *u, struct sl_err
             account = value;
         else
             /* The option -i is ignored, because the key is given with the credentials. */
-            SL_TRY(fail_unless_valid(at[1] == 'i', err));
+            SL_TRY(fail_unless_address_valid(at[1] == 'i', err));
     }
     if (server == NULL)
-        return fail_unless_valid(false, err);
+        return fail_unless_address_valid(false, err);
     const char *url = strstr(server, "://");
     SL_TRY(url != NULL ? parse_host_and_path(url + 3, u, err) : parse_scp_address(server, u, err));
-    return fail_unless_valid((port == NULL || parse_port(port, u)) &&
-                                 (account == NULL || TRY_FORMAT(u->user, "%s", account)),
-                             err);
+    return fail_unless_address_valid((port == NULL || parse_port(port, u)) &&
+                                         (account == NULL || TRY_FORMAT(u->user, "%s", account)),
+                                     err);
 }
 
 /* ---- S3 ---- */
@@ -205,7 +206,7 @@ static bool normalise_s3_address(struct sl_pasted_address *p)
 /* ---- WebDAV ---- */
 
 /* Returns where one of Nextcloud's own pages begins in the path, or NULL. */
-static char *find_nextcloud_page(char *path)
+static char *find_nextcloud_web_ui_path(char *path)
 {
     static const char *const pages[] = { "/index.php/apps/", "/index.php/login", "/apps/files",
                                          "/apps/dashboard" };
@@ -220,7 +221,7 @@ static bool normalise_webdav_address(struct sl_net_url *u, struct sl_view query)
 {
     static const char files[] = "/remote.php/dav/files/";
     const char *account = strstr(u->path, files);
-    char *page = find_nextcloud_page(u->path), folder[sizeof u->path] = "";
+    char *page = find_nextcloud_web_ui_path(u->path), folder[sizeof u->path] = "";
 
     if (account != NULL && u->user[0] == '\0') {
         account += strlen(files);
@@ -232,7 +233,7 @@ static bool normalise_webdav_address(struct sl_net_url *u, struct sl_view query)
     while (query.len > 0) {
         struct sl_view value = sl_view_until(&query, '&');
         if (sl_view_is(sl_view_until(&value, '='), "dir") &&
-            !sl_net_url_unescape(value, folder, sizeof folder))
+            !sl_net_url_percent_decode(value, folder, sizeof folder))
             return false;
     }
     /* Nextcloud's path remote.php/webdav is used because it needs no user id, which may differ from
@@ -249,14 +250,14 @@ static const char *guess_protocol(struct sl_net_url *u, const char *fallback)
 
     if (find_s3_endpoint(u->host, &provider) != NULL || has_prefix_nocase(u->host, "s3."))
         return "s3";
-    if (sl_keeper_is_webdav_path(u->path) || find_nextcloud_page(u->path) != NULL ||
+    if (sl_keeper_is_webdav_path(u->path) || find_nextcloud_web_ui_path(u->path) != NULL ||
         has_prefix_nocase(u->host, "webdav.") || has_prefix_nocase(u->host, "dav."))
         return "webdav";
     return has_prefix_nocase(u->host, "sftp.") || u->port == 22 ? "sftp" : fallback;
 }
 
-static sl_rc parse_url(char *text, const char *kind, struct sl_pasted_address *p,
-                       struct sl_err *err)
+static sl_rc parse_url_and_detect_protocol(char *text, const char *kind,
+                                           struct sl_pasted_address *p, struct sl_err *err)
 {
     static const struct scheme {
         const char *prefix, *kind;
@@ -278,7 +279,7 @@ static sl_rc parse_url(char *text, const char *kind, struct sl_pasted_address *p
 
     while (!has_prefix_nocase(text, s->prefix))
         s++;
-    SL_TRY(fail_unless_valid(s->prefix[0] != '\0' || strstr(text, "://") == NULL, err));
+    SL_TRY(fail_unless_address_valid(s->prefix[0] != '\0' || strstr(text, "://") == NULL, err));
     text[strcspn(text, "#")] = '\0';
     char *query = strchr(text, '?');
     if (query != NULL)
@@ -286,13 +287,14 @@ static sl_rc parse_url(char *text, const char *kind, struct sl_pasted_address *p
     SL_TRY(parse_host_and_path(text + strlen(s->prefix), &p->url, err));
     kind = s->kind != NULL ? s->kind : guess_protocol(&p->url, kind);
     if (strcmp(kind, "s3") == 0)
-        return fail_unless_valid(normalise_s3_address(p) && (!has_prefix_nocase(text, "https:") ||
-                                                             !sl_net_url_is_loopback(&p->url) ||
-                                                             add_label_if_absent(p, "tls", "yes")),
-                                 err);
+        return fail_unless_address_valid(normalise_s3_address(p) &&
+                                             (!has_prefix_nocase(text, "https:") ||
+                                              !sl_net_url_is_loopback(&p->url) ||
+                                              add_label_if_absent(p, "tls", "yes")),
+                                         err);
     bool webdav = strcmp(kind, "webdav") == 0;
     set_scheme(&p->url, !webdav ? kind : s->tls ? "davs" : "dav");
-    return fail_unless_valid(
+    return fail_unless_address_valid(
         !webdav || normalise_webdav_address(&p->url, sl_view_of(query != NULL ? query : "")), err);
 }
 
@@ -307,10 +309,11 @@ static sl_rc parse_address_line(char *text, const char *kind, struct sl_pasted_a
     /* In an invitation, credentials follow the address. They are cut off here. */
     if (has_prefix_nocase(text, "keep://") && tokens != NULL)
         text[strcspn(text, WHITESPACE)] = '\0';
-    SL_TRY(
-        fail_unless_valid(text[0] != '\0' && text[0] != '/' && strpbrk(text, "\r\n") == NULL, err));
+    SL_TRY(fail_unless_address_valid(
+        text[0] != '\0' && text[0] != '/' && strpbrk(text, "\r\n") == NULL, err));
     char *labels = text + sl_keeper_labels_offset(text);
-    SL_TRY(fail_unless_valid(TRY_FORMAT(p->labels, "%s", labels + (labels[0] == ',')), err));
+    SL_TRY(
+        fail_unless_address_valid(TRY_FORMAT(p->labels, "%s", labels + (labels[0] == ',')), err));
     *labels = '\0';
     if (has_prefix_nocase(text, "sftp ") || has_prefix_nocase(text, "ssh "))
         return parse_ssh_arguments(text + strcspn(text, " "), &p->url, err);
@@ -318,7 +321,7 @@ static sl_rc parse_address_line(char *text, const char *kind, struct sl_pasted_a
     bool scp =
         separator[0] == '@' || (separator[0] == ':' && (separator[1] < '0' || separator[1] > '9'));
     return scp && strstr(text, "://") == NULL ? parse_scp_address(text, &p->url, err)
-                                              : parse_url(text, kind, p, err);
+                                              : parse_url_and_detect_protocol(text, kind, p, err);
 }
 
 sl_rc sl_pasted_address_parse(struct sl_view text, const char *kind, struct sl_pasted_address *ret,
@@ -329,7 +332,7 @@ sl_rc sl_pasted_address_parse(struct sl_view text, const char *kind, struct sl_p
 
     if (text.len == 0 || text.len > SL_PASTED_ADDRESS_MAX ||
         memchr(text.at, '\0', text.len) != NULL)
-        return fail_unless_valid(false, err);
+        return fail_unless_address_valid(false, err);
     memcpy(line, text.at, text.len);
     sl_rc rc = parse_address_line(line, kind, &p, err);
     sl_wipe(line, sizeof line);
@@ -340,14 +343,15 @@ sl_rc sl_pasted_address_parse(struct sl_view text, const char *kind, struct sl_p
     return SL_OK;
 }
 
-sl_rc sl_pasted_address_complete(struct sl_pasted_address *p, const char *account,
-                                 const char *folder, struct sl_err *err)
+sl_rc sl_pasted_address_add_account_and_folder(struct sl_pasted_address *p, const char *account,
+                                               const char *folder, struct sl_err *err)
 {
     if (folder[0] == '/' && strcmp(p->url.path, SL_SFTP_HOME) == 0)
         p->url.path[0] = '\0';
-    return fail_unless_valid((account[0] == '\0' || TRY_FORMAT(p->url.user, "%s", account)) &&
-                                 (folder[0] == '\0' || append_to_path(&p->url, folder)),
-                             err);
+    return fail_unless_address_valid(
+        (account[0] == '\0' || TRY_FORMAT(p->url.user, "%s", account)) &&
+            (folder[0] == '\0' || append_to_path(&p->url, folder)),
+        err);
 }
 
 sl_rc sl_pasted_address_to_keeper(const struct sl_pasted_address *p, struct sl_keeper_info *ret,
@@ -361,9 +365,9 @@ sl_rc sl_pasted_address_to_keeper(const struct sl_pasted_address *p, struct sl_k
     while (folder.len > 1 && folder.at[folder.len - 1] == '/')
         folder.len--;
     memcpy(ret->labels, p->labels, sizeof p->labels);
-    return fail_unless_valid(
-        sl_net_url_escape(sl_view_of(u->user), false, account, sizeof account) &&
-            sl_net_url_escape(folder, true, path, sizeof path) &&
+    return fail_unless_address_valid(
+        sl_net_url_percent_encode(sl_view_of(u->user), false, account, sizeof account) &&
+            sl_net_url_percent_encode(folder, true, path, sizeof path) &&
             (u->port == 0 || TRY_FORMAT(port, ":%u", u->port)) &&
             TRY_FORMAT(ret->url, "%s://%s%s%s%s%s%s%s", u->scheme, account,
                        account[0] != '\0' ? "@" : "", is_ipv6 ? "[" : "", u->host,

@@ -35,8 +35,8 @@ struct sl_received_path sl_received_path_display(const char *path)
 enum origin { FROM_KEEPER, FROM_RECEIVE, FROM_TAR };
 
 /* A folder that may not be searched gives no object either, and reading one reports why. */
-static sl_rc find_name(const struct sl_os *os, int dir, const char *name, bool *ret,
-                       struct sl_err *err)
+static sl_rc name_exists_in_folder(const struct sl_os *os, int dir, const char *name, bool *ret,
+                                   struct sl_err *err)
 {
     struct stat st;
 
@@ -64,22 +64,23 @@ static bool has_parcel_label(const struct sl_os *os, int root)
 
 /* `tar` leaves no mark. But it unpacks the labels beside the folder, and does not create the folder
  * "t" that every write to a keeper uses. */
-static sl_rc find_origin(const struct sl_os *os, int root, int folder, const char *name,
-                         enum origin *ret, struct sl_err *err)
+static sl_rc detect_received_or_untarred_folder(const struct sl_os *os, int root, int folder,
+                                                const char *name, enum origin *ret,
+                                                struct sl_err *err)
 {
     char early_mark[EARLY_MARK_SIZE];
     bool marked = false, written = false;
 
     (void)snprintf(early_mark, sizeof early_mark, EARLY_MARK_FORMAT, name);
-    SL_TRY(find_name(os, root, early_mark, &marked, err));
+    SL_TRY(name_exists_in_folder(os, root, early_mark, &marked, err));
     if (!marked)
-        SL_TRY(find_name(os, folder, MARK_NAME, &marked, err));
-    SL_TRY(find_name(os, folder, "t", &written, err));
+        SL_TRY(name_exists_in_folder(os, folder, MARK_NAME, &marked, err));
+    SL_TRY(name_exists_in_folder(os, folder, "t", &written, err));
     *ret = marked ? FROM_RECEIVE : !written && has_parcel_label(os, root) ? FROM_TAR : FROM_KEEPER;
     return SL_OK;
 }
 
-sl_rc sl_keeper_fail_received(const char *display_name, sl_rc rc, struct sl_err *err)
+sl_rc sl_keeper_fail_only_received_copy(const char *display_name, sl_rc rc, struct sl_err *err)
 {
     return sl_fail(err, rc, _("'%s' has only a copy from parcels, not the keeper itself"),
                    display_name);
@@ -91,12 +92,14 @@ sl_rc sl_keeper_dir_check_not_received(const struct sl_os *os, int root, int fol
 {
     enum origin origin = FROM_KEEPER;
 
-    SL_TRY(find_origin(os, root, folder, name, &origin, err));
-    return origin == FROM_KEEPER ? SL_OK : sl_keeper_fail_received(display_name, SL_E_MISSING, err);
+    SL_TRY(detect_received_or_untarred_folder(os, root, folder, name, &origin, err));
+    return origin == FROM_KEEPER
+               ? SL_OK
+               : sl_keeper_fail_only_received_copy(display_name, SL_E_MISSING, err);
 }
 
-sl_rc sl_keeper_check_can_receive(const struct sl_os *os, const char *root, const struct sl_id *id,
-                                  struct sl_err *err)
+sl_rc sl_keeper_require_absent_or_received_copy(const struct sl_os *os, const char *root,
+                                                const struct sl_id *id, struct sl_err *err)
 {
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, root, DIR_FLAGS, 0, 0) };
     SL_AUTO_FD folder = { os, -1 };
@@ -110,7 +113,7 @@ sl_rc sl_keeper_check_can_receive(const struct sl_os *os, const char *root, cons
         return errno == ENOENT ? SL_OK
                                : sl_fail_errno(err, _("cannot open folder '%s'"),
                                                sl_received_path_display(root).text);
-    SL_TRY(find_origin(os, dir.fd, folder.fd, name, &origin, err));
+    SL_TRY(detect_received_or_untarred_folder(os, dir.fd, folder.fd, name, &origin, err));
     if (origin == FROM_RECEIVE)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
@@ -140,7 +143,7 @@ static sl_rc add_received_copy(void *ctx, struct dir_found_copy *copy, struct sl
         memcpy(search->keeper->keeper.display_name, copy->display_name, sizeof copy->display_name);
     }
     sl_id_text(search->config->folder, name);
-    sl_keeper_dir_add_copy(search->keeper, &copy->folder, name, false);
+    sl_keeper_dir_add_folder_to_search(search->keeper, &copy->folder, name, false);
     search->keeper->store = search->keeper->copies[0].store;
     return sl_check_alloc(search->keeper->store, err);
 }
@@ -158,8 +161,9 @@ sl_rc sl_keeper_find_received(const struct sl_keeper_config *config,
     return rc;
 }
 
-static sl_rc find_in_one_folder(const struct sl_os *os, const char *root, const struct sl_id *id,
-                                struct sl_keeper **ret, struct sl_err *err)
+static sl_rc find_received_copy_in_folder(const struct sl_os *os, const char *root,
+                                          const struct sl_id *id, struct sl_keeper **ret,
+                                          struct sl_err *err)
 {
     const struct sl_keeper_config config = { .os = os, .url = root, .labels = "", .folder = id };
     struct sl_received_folders folders = { .count = 1 };
@@ -173,23 +177,23 @@ sl_rc sl_keeper_open_any_copy(const struct sl_os *os, const char *root, const st
 {
     const struct sl_keeper_config config = { .os = os, .url = root, .labels = "", .folder = id };
 
-    SL_TRY(find_in_one_folder(os, root, id, ret, err));
+    SL_TRY(find_received_copy_in_folder(os, root, id, ret, err));
     return *ret != NULL ? SL_OK : sl_keeper_open(&config, ret, err);
 }
 
 /* ---- Writing to a received copy ---- */
 
-static sl_rc store_mark(struct sl_keeper *k, struct sl_err *err)
+static sl_rc store_received_marker_file(struct sl_keeper *k, struct sl_err *err)
 {
     const struct dir_keeper *dir = (struct dir_keeper *)k;
     const struct sl_view text = sl_view_of(MARK_TEXT);
     bool marked = false;
 
-    SL_TRY(find_name(dir->os, sl_keeper_folder_fd(k), MARK_NAME, &marked, err));
-    return marked ? SL_OK : sl_filestore_put(dir->store, MARK_NAME, &text, 1, err);
+    SL_TRY(name_exists_in_folder(dir->os, sl_keeper_folder_fd(k), MARK_NAME, &marked, err));
+    return marked ? SL_OK : sl_filestore_put_if_absent(dir->store, MARK_NAME, &text, 1, err);
 }
 
-static bool create_early_mark(const struct sl_os *os, int root, const char *name)
+static bool create_and_sync_empty_marker_file(const struct sl_os *os, int root, const char *name)
 {
     SL_AUTO_FD file = { os, os->open(os->self, root, name, O_WRONLY | O_CREAT | O_EXCL, 0600,
                                      DIR_RESOLVE_FLAGS) };
@@ -207,23 +211,23 @@ sl_rc sl_keeper_open_received(const struct sl_os *os, const char *root, const st
 
     sl_id_text(id, name);
     (void)snprintf(early_mark, sizeof early_mark, EARLY_MARK_FORMAT, name);
-    SL_TRY(sl_keeper_check_can_receive(os, root, id, err));
-    SL_TRY(find_in_one_folder(os, root, id, &k, err));
+    SL_TRY(sl_keeper_require_absent_or_received_copy(os, root, id, err));
+    SL_TRY(find_received_copy_in_folder(os, root, id, &k, err));
     if (create)
         dir.fd = os->open(os->self, SL_OS_CWD, root, DIR_FLAGS, 0, 0);
     if (create && k == NULL) {
-        if (dir.fd < 0 || !create_early_mark(os, dir.fd, early_mark) ||
+        if (dir.fd < 0 || !create_and_sync_empty_marker_file(os, dir.fd, early_mark) ||
             (os->mkdirat(os->self, dir.fd, name, 0700) != 0 && errno != EEXIST) ||
             os->fsync(os->self, dir.fd) != 0)
             return sl_fail_errno(err, _("keeper '%s': cannot create a folder there"),
                                  sl_received_path_display(root).text);
-        SL_TRY(find_in_one_folder(os, root, id, &k, err));
+        SL_TRY(find_received_copy_in_folder(os, root, id, &k, err));
     }
     if (k == NULL)
         return sl_fail(err, SL_E_MISSING, _("'%s' does not contain this keeper's data"),
                        sl_received_path_display(root).text);
     if (create)
-        SL_TRY(store_mark(k, err));
+        SL_TRY(store_received_marker_file(k, err));
     if (dir.fd >= 0) /* An early mark that stays behind does no harm. */
         (void)os->unlinkat(os->self, dir.fd, early_mark, 0);
     k->read_only = !create;
@@ -238,9 +242,9 @@ sl_rc sl_keeper_put_in_received(struct sl_keeper *k, const struct sl_object *nam
 
     /* After a write, a copy that `tar` unpacked would look like a keeper. */
     if (k->kind == &sl_keeper_dir)
-        SL_TRY(find_name(((struct dir_keeper *)k)->os, sl_keeper_folder_fd(k), MARK_NAME, &marked,
-                         err));
+        SL_TRY(name_exists_in_folder(((struct dir_keeper *)k)->os, sl_keeper_folder_fd(k),
+                                     MARK_NAME, &marked, err));
     if (!marked)
-        return sl_keeper_fail_received(k->display_name, SL_E_RETRY, err);
-    return sl_keeper_annotate_error(k, k->kind->put(k, name, &entry, 1, err), err);
+        return sl_keeper_fail_only_received_copy(k->display_name, SL_E_RETRY, err);
+    return sl_keeper_add_name_to_error(k, k->kind->put(k, name, &entry, 1, err), err);
 }

@@ -24,8 +24,8 @@ sl_rc sl_keeper_open_received(const struct sl_os *os, const char *root, const st
                               bool create, struct sl_keeper **ret, struct sl_err *err);
 
 /* Returns SL_E_USAGE if `root` has a folder of keeper `id` that `receive` did not create. */
-sl_rc sl_keeper_check_can_receive(const struct sl_os *os, const char *root, const struct sl_id *id,
-                                  struct sl_err *err);
+sl_rc sl_keeper_require_absent_or_received_copy(const struct sl_os *os, const char *root,
+                                                const struct sl_id *id, struct sl_err *err);
 
 #define SL_RECEIVED_FOLDERS_MAX 8u
 
@@ -53,10 +53,11 @@ sl_rc sl_keeper_put_in_received(struct sl_keeper *k, const struct sl_object *nam
 sl_rc sl_keeper_set_fallback(struct sl_keeper *k, struct sl_keeper *received, bool *used,
                              struct sl_err *err);
 /* Returns whether the keeper's own file was damaged, so that the received one is read instead. */
-bool sl_keeper_fallback_replaces(const struct sl_keeper *k, const struct sl_object *name);
+bool sl_keeper_fallback_is_selected_for_object(const struct sl_keeper *k,
+                                               const struct sl_object *name);
 
 /* Returns `rc`, with the message that this location has only a received copy. */
-sl_rc sl_keeper_fail_received(const char *display_name, sl_rc rc, struct sl_err *err);
+sl_rc sl_keeper_fail_only_received_copy(const char *display_name, sl_rc rc, struct sl_err *err);
 
 /* Returns a folder's path as messages show it. */
 struct sl_received_path {

@@ -43,17 +43,18 @@ bool sl_keeper_fallback_has(struct sl_keeper *k, const struct sl_object *name)
     return received != NULL && received->kind->get(received, name, 0, 0, &unused, NULL) == SL_OK;
 }
 
-bool sl_keeper_fallback_replaces(const struct sl_keeper *k, const struct sl_object *name)
+bool sl_keeper_fallback_is_selected_for_object(const struct sl_keeper *k,
+                                               const struct sl_object *name)
 {
     return k->fallback != NULL && k->fallback->has_damaged &&
            memcmp(k->fallback->damaged, name->name, SL_NAME_BYTES) == 0;
 }
 
-bool sl_keeper_fallback_try_next(struct sl_keeper *k, const struct sl_object *name)
+bool sl_keeper_fallback_toggle_for_object(struct sl_keeper *k, const struct sl_object *name)
 {
     if (!sl_keeper_fallback_has(k, name))
         return false;
-    k->fallback->has_damaged = !sl_keeper_fallback_replaces(k, name);
+    k->fallback->has_damaged = !sl_keeper_fallback_is_selected_for_object(k, name);
     memcpy(k->fallback->damaged, name->name, SL_NAME_BYTES);
     return k->fallback->has_damaged;
 }
@@ -64,16 +65,16 @@ sl_rc sl_keeper_fallback_get(struct sl_keeper *k, const struct sl_object *name, 
 {
     struct sl_keeper *received = k->fallback->received;
 
-    if (!sl_keeper_fallback_replaces(k, name)) {
+    if (!sl_keeper_fallback_is_selected_for_object(k, name)) {
         const sl_rc rc = k->kind->get(k, name, from, count, to, err);
         if ((rc != SL_E_MISSING && rc != SL_E_RETRY) || !sl_keeper_fallback_has(k, name))
-            return sl_keeper_annotate_error(k, rc, err);
+            return sl_keeper_add_name_to_error(k, rc, err);
         if (err != NULL) /* Some callers take the result from `err`. */
             *err = (struct sl_err){ 0 };
     }
     __atomic_store_n(k->fallback->used, true, __ATOMIC_RELAXED);
-    return sl_keeper_annotate_error(received,
-                                    received->kind->get(received, name, from, count, to, err), err);
+    return sl_keeper_add_name_to_error(
+        received, received->kind->get(received, name, from, count, to, err), err);
 }
 
 /* ---- Listing each object once ---- */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sends one call to a network process, and checks everything that comes back. run_exchange() has
- * the steps.
+ * Sends one call to a network process, and checks everything that comes back.
+ * call_network_process() has the steps.
  */
 #include "keeper/remote_call.h"
 
@@ -31,7 +31,7 @@ sl_rc sl_remote_init(const struct sl_keeper_config *config, struct sl_remote *re
 
     *ret = (struct sl_remote){ .os = config->os,
                                .settings = config->net != NULL ? config->net : &defaults };
-    SL_TRY(sl_net_check_rate_limit(ret->settings, err));
+    SL_TRY(sl_net_check_rate_limiter_exists(ret->settings, err));
     return config->url != NULL ? sl_endpoint_from_config(config, &ret->endpoint, err) : SL_OK;
 }
 
@@ -41,7 +41,7 @@ void sl_remote_clear(struct sl_remote *r)
     r->is_open = false;
 }
 
-void sl_remote_clear_unless_idle(struct sl_remote *r)
+void sl_remote_drop_dead_or_noisy_process(struct sl_remote *r)
 {
     uint8_t byte = 0;
 
@@ -49,8 +49,8 @@ void sl_remote_clear_unless_idle(struct sl_remote *r)
         sl_remote_clear(r);
 }
 
-struct sl_remote_request sl_remote_request_for_keeper(enum sl_remote_operation operation,
-                                                      const struct sl_keeper_config *config)
+struct sl_remote_request sl_remote_make_keeper_request(enum sl_remote_operation operation,
+                                                       const struct sl_keeper_config *config)
 {
     struct sl_remote_request request = { .call = { .operation = (uint8_t)operation,
                                                    .create = config->create } };
@@ -83,7 +83,7 @@ static sl_rc fail_process_died(struct exchange *x, struct sl_err *err)
 static sl_rc send_all(struct exchange *x, const void *from, size_t count, struct sl_err *err)
 {
     for (struct sl_view left = { from, count }; left.len > 0;) {
-        SL_TRY(sl_remote_deadline_check(&x->deadline, err));
+        SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x->deadline, err));
         ssize_t sent = sl_transport_send(x->remote->transport, left, SL_REMOTE_TICK_MS);
         if (sent < 0)
             return fail_process_died(x, err);
@@ -95,7 +95,7 @@ static sl_rc send_all(struct exchange *x, const void *from, size_t count, struct
 static sl_rc receive_all(struct exchange *x, void *to, size_t count, struct sl_err *err)
 {
     for (size_t done = 0; done < count;) {
-        SL_TRY(sl_remote_deadline_check(&x->deadline, err));
+        SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x->deadline, err));
         ssize_t got = sl_transport_receive(x->remote->transport, (uint8_t *)to + done, count - done,
                                            SL_REMOTE_TICK_MS);
         if (got < 0)
@@ -114,17 +114,18 @@ static sl_rc start_network_process(struct exchange *x, struct sl_err *err)
     struct sl_dial_report started;
     ssize_t got = 0;
 
-    SL_TRY(sl_transport_new(r->os, r->settings, &r->endpoint, &r->transport, err));
-    sl_remote_deadline_resume(&x->deadline);
+    SL_TRY(
+        sl_transport_start_network_process(r->os, r->settings, &r->endpoint, &r->transport, err));
+    sl_remote_deadline_reset_idle_timers(&x->deadline);
     while ((got = sl_transport_receive_report(r->transport, &started, SL_REMOTE_TICK_MS)) == 0)
-        SL_TRY(sl_remote_deadline_check(&x->deadline, err));
+        SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x->deadline, err));
     if (got < 0)
         return fail_process_died(x, err);
     if (started.error != 0)
         return sl_program_fail_not_started(SL_NETWORK_PROGRAM, started.error, err);
     SL_TRY(send_all(x, &hello, sizeof hello, err));
     SL_TRY(receive_all(x, &hello, sizeof hello, err));
-    return sl_hello_check(&hello, SL_NETWORK_PROGRAM, err);
+    return sl_hello_check_build_and_sandbox(&hello, SL_NETWORK_PROGRAM, err);
 }
 
 static void copy_network_settings(const struct sl_net_settings *settings,
@@ -180,8 +181,8 @@ static sl_rc receive_reply(struct exchange *x, struct sl_remote_reply *ret, stru
 
 /* Waits until the shared rate limit allows the requested bytes. A network process may ask for only
  * one small chunk at a time, so that it cannot stall the other keepers. */
-static sl_rc grant_bandwidth(struct exchange *x, const struct sl_remote_reply *reply,
-                             struct sl_err *err)
+static sl_rc wait_and_grant_bandwidth(struct exchange *x, const struct sl_remote_reply *reply,
+                                      struct sl_err *err)
 {
     const struct sl_net_settings *settings = x->remote->settings;
     const uint8_t granted = 1;
@@ -193,7 +194,7 @@ static sl_rc grant_bandwidth(struct exchange *x, const struct sl_remote_reply *r
     if (!sl_net_wait_for_rate_limit(x->remote->os, settings, reply->is_upload,
                                     reply->requested_bytes))
         return sl_fail(err, SL_E_CANCELLED, _("stopped"));
-    sl_remote_deadline_resume(&x->deadline);
+    sl_remote_deadline_reset_idle_timers(&x->deadline);
     return send_all(x, &granted, 1, err);
 }
 
@@ -209,7 +210,7 @@ static sl_rc report_listed_names(struct exchange *x, struct sl_view names, struc
         sl_cur_copy(&c, name.name, sizeof name.name);
         SL_TRY(request->each(request->ctx, &name, sl_cur_u64(&c), err));
     }
-    sl_remote_deadline_resume(&x->deadline);
+    sl_remote_deadline_reset_idle_timers(&x->deadline);
     return SL_OK;
 }
 
@@ -242,7 +243,7 @@ static sl_rc receive_and_compare(struct exchange *x, size_t bytes, struct sl_err
 
 /* The dialler reports a connection before the network process gets it. Only the first IP address is
  * kept, because a hostile process could reconnect until DNS gives an address that it prefers. */
-static sl_rc read_dialler_reports(struct exchange *x, struct sl_err *err)
+static sl_rc record_server_ip_from_dialler(struct exchange *x, struct sl_err *err)
 {
     struct sl_remote *r = x->remote;
     struct sl_dial_report report;
@@ -255,14 +256,14 @@ static sl_rc read_dialler_reports(struct exchange *x, struct sl_err *err)
             r->address[strspn(r->address, "0123456789abcdef.:")] = '\0';
         }
         r->connected = true;
-        SL_TRY(sl_remote_deadline_check(&x->deadline, err));
+        SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x->deadline, err));
     }
     return SL_OK;
 }
 
 /* Returns SL_OK if the network process followed the protocol, even if the operation itself
  * failed. */
-static sl_rc run_exchange(struct exchange *x, struct sl_err *err)
+static sl_rc call_network_process(struct exchange *x, struct sl_err *err)
 {
     const struct sl_remote_request *request = x->request;
     struct sl_remote_reply reply = { 0 };
@@ -272,13 +273,13 @@ static sl_rc run_exchange(struct exchange *x, struct sl_err *err)
     SL_TRY(send_call(x, err));
     while (reply.type != SL_REPLY_DONE) {
         SL_TRY(receive_reply(x, &reply, err));
-        SL_TRY(read_dialler_reports(x, err));
+        SL_TRY(record_server_ip_from_dialler(x, err));
         if (reply.type == SL_REPLY_BANDWIDTH)
-            SL_TRY(grant_bandwidth(x, &reply, err));
+            SL_TRY(wait_and_grant_bandwidth(x, &reply, err));
         else if (reply.type == SL_REPLY_NAMES)
             SL_TRY(report_listed_names(x, reply.names, err));
         else
-            sl_remote_deadline_on_progress(&x->deadline, &reply);
+            sl_remote_deadline_record_progress(&x->deadline, &reply);
     }
     if (!has_valid_payload_length(&request->call, &reply) ||
         !sl_untrusted_text_sanitise(reply.text, x->result->text, sizeof x->result->text))
@@ -317,8 +318,8 @@ sl_rc sl_remote_call(struct sl_remote *r, const struct sl_remote_request *reques
 
     *ret = (struct sl_remote_result){ 0 };
     x.deadline.ends_after_sleep = request->repeatable;
-    SL_TRY(sl_remote_deadline_check(&x.deadline, err));
-    sl_rc rc = run_exchange(&x, err);
+    SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x.deadline, err));
+    sl_rc rc = call_network_process(&x, err);
     if (rc != SL_OK) {
         sl_remote_clear(r);
         /* A shutdown may signal all our processes at once. The death of the network process then

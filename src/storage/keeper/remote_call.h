@@ -53,10 +53,10 @@ sl_rc sl_remote_init(const struct sl_keeper_config *config, struct sl_remote *re
 /* Kills the process, if there is one. */
 void sl_remote_clear(struct sl_remote *r);
 /* Stops the process if it has died, or has sent something since its last call. */
-void sl_remote_clear_unless_idle(struct sl_remote *r);
+void sl_remote_drop_dead_or_noisy_process(struct sl_remote *r);
 /* Returns a request with the keeper's address, labels, folder and credentials, and the proxy. */
-struct sl_remote_request sl_remote_request_for_keeper(enum sl_remote_operation operation,
-                                                      const struct sl_keeper_config *config);
+struct sl_remote_request sl_remote_make_keeper_request(enum sl_remote_operation operation,
+                                                       const struct sl_keeper_config *config);
 
 /* Returns the result code of the operation or of `each`; SL_E_CANCELLED if the user cancelled; or
  * SL_E_RETRY if the process cannot start, dies, is late or replies wrongly. Always sets *ret. */

@@ -57,7 +57,7 @@ struct sl_remote_deadline sl_remote_deadline_begin(const struct sl_remote *r, ui
 
 /* Each progress report counts as at least SL_PROGRESS_MS, so a process that floods us with reports
  * uses up its deadline at once. */
-static uint64_t elapsed_ns(const struct sl_remote_deadline *d)
+static uint64_t time_counted_against_deadline_ns(const struct sl_remote_deadline *d)
 {
     const uint64_t by_reports = d->reports * SL_PROGRESS_MS * NS_PER_MS;
 
@@ -78,12 +78,12 @@ static void warn_of_stall(struct sl_remote_deadline *d, uint64_t seconds)
                        (unsigned)seconds);
 }
 
-static void update_time_spent(struct sl_remote_deadline *d)
+static void add_time_spent_and_detect_sleep(struct sl_remote_deadline *d)
 {
     const struct sl_remote *r = d->remote;
     const uint64_t now = now_ns(r);
 
-    sl_net_record_clock_gap(r->settings, d->checked_ns, now);
+    sl_net_record_wake_if_clock_jumped(r->settings, d->checked_ns, now);
     d->spent_ns += min_u64(now - d->checked_ns, GAP_MAX_MS * NS_PER_MS);
     d->checked_ns = now;
     const uint64_t woke_ns = sl_net_last_wake_ns(r->os, r->settings);
@@ -94,7 +94,7 @@ static void update_time_spent(struct sl_remote_deadline *d)
     }
 }
 
-sl_rc sl_remote_deadline_check(struct sl_remote_deadline *d, struct sl_err *err)
+sl_rc sl_remote_deadline_fail_if_late_or_stopped(struct sl_remote_deadline *d, struct sl_err *err)
 {
     const struct sl_remote *r = d->remote;
     char server[SL_ENDPOINT_TEXT];
@@ -102,7 +102,7 @@ sl_rc sl_remote_deadline_check(struct sl_remote_deadline *d, struct sl_err *err)
     if (sl_net_is_cancelled(r->settings))
         return sl_fail(err, SL_E_CANCELLED, _("stopped while communicating with '%s'"),
                        sl_endpoint_format(&r->endpoint, server));
-    update_time_spent(d);
+    add_time_spent_and_detect_sleep(d);
     /* If only the main process was suspended, the network process does not notice it. So the main
      * process detects the stale connection here. */
     if (d->slept && d->ends_after_sleep &&
@@ -115,7 +115,8 @@ sl_rc sl_remote_deadline_check(struct sl_remote_deadline *d, struct sl_err *err)
      * confirm. */
     const uint64_t grace_ms = r->endpoint.uses_agent ? SL_DIAL_LOGIN_MS : GRACE_MS;
     const uint64_t silent_ms = (d->spent_ns - d->last_reply_ns) / NS_PER_MS;
-    if (elapsed_ns(d) > d->limit_ns || silent_ms > stall_timeout_ms(r->settings) + grace_ms)
+    if (time_counted_against_deadline_ns(d) > d->limit_ns ||
+        silent_ms > stall_timeout_ms(r->settings) + grace_ms)
         return sl_fail(err, SL_E_RETRY,
                        _("Safelight's network process took too long, and was stopped"));
     if (silent_ms >= SL_NET_STALL_REPORT_MS)
@@ -123,7 +124,7 @@ sl_rc sl_remote_deadline_check(struct sl_remote_deadline *d, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_remote_deadline_resume(struct sl_remote_deadline *d)
+void sl_remote_deadline_reset_idle_timers(struct sl_remote_deadline *d)
 {
     const uint64_t now = now_ns(d->remote);
 
@@ -132,12 +133,12 @@ void sl_remote_deadline_resume(struct sl_remote_deadline *d)
     d->last_reply_ns = d->last_transfer_ns = d->spent_ns;
 }
 
-void sl_remote_deadline_on_progress(struct sl_remote_deadline *d,
-                                    const struct sl_remote_reply *report)
+void sl_remote_deadline_record_progress(struct sl_remote_deadline *d,
+                                        const struct sl_remote_reply *report)
 {
     const struct sl_net_settings *settings = d->remote->settings;
 
-    update_time_spent(d);
+    add_time_spent_and_detect_sleep(d);
     d->reports++;
     d->last_reply_ns = d->spent_ns;
     if (report->activity == SL_ACTIVITY_DATA)

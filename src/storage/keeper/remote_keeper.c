@@ -23,7 +23,8 @@
 /* The IP address comes from the dialler, and the pinned key from the keeper's settings. The
  * untrusted network process can only add a key as a further identifier. That may make two servers
  * count as one, but never one as two. */
-static void identify_server(struct remote_keeper *k, const struct sl_remote_reply *reply)
+static void record_server_address_and_keys(struct remote_keeper *k,
+                                           const struct sl_remote_reply *reply)
 {
     const struct sl_remote *r = &k->remote;
     char pin[SL_NET_KEY_TEXT] = "";
@@ -55,7 +56,7 @@ static sl_rc call_network_process(struct remote_keeper *k, struct sl_remote_requ
     request.repeatable = !k->remote.settings->optional;
     sl_rc rc = sl_remote_call(&k->remote, &request, ret, err);
 
-    identify_server(k, &ret->reply);
+    record_server_address_and_keys(k, &ret->reply);
     k->remote.is_open |= request.call.operation == SL_OP_OPEN && rc == SL_OK;
     return rc;
 }
@@ -67,18 +68,18 @@ static sl_rc reopen_if_needed(struct remote_keeper *k, struct sl_remote_result *
 {
     struct sl_err cause = { 0 };
 
-    sl_remote_clear_unless_idle(&k->remote);
+    sl_remote_drop_dead_or_noisy_process(&k->remote);
     if (k->remote.is_open)
         return SL_OK;
     sl_rc rc =
-        call_network_process(k, sl_remote_request_for_keeper(SL_OP_OPEN, &k->config), ret, &cause);
+        call_network_process(k, sl_remote_make_keeper_request(SL_OP_OPEN, &k->config), ret, &cause);
     return rc == SL_OK ? SL_OK
                        : SL_FAIL_AS(cause.kind, err, rc == SL_E_CANCELLED ? rc : SL_E_RETRY, "%s",
                                     cause.text);
 }
 
-sl_rc sl_remote_keeper_call(struct sl_keeper *keeper, struct sl_remote_request request,
-                            struct sl_remote_result *ret, struct sl_err *err)
+sl_rc sl_remote_keeper_call_with_restart(struct sl_keeper *keeper, struct sl_remote_request request,
+                                         struct sl_remote_result *ret, struct sl_err *err)
 {
     struct remote_keeper *k = as_remote_keeper(keeper);
     const struct sl_remote *r = &k->remote;
@@ -102,8 +103,8 @@ sl_rc sl_remote_keeper_call(struct sl_keeper *keeper, struct sl_remote_request r
     }
 }
 
-struct sl_remote_request sl_remote_request_for_object(enum sl_remote_operation operation,
-                                                      const struct sl_object *name)
+struct sl_remote_request sl_remote_make_object_request(enum sl_remote_operation operation,
+                                                       const struct sl_object *name)
 {
     struct sl_remote_request request = { .call = { .operation = (uint8_t)operation,
                                                    .object_kind = (uint8_t)name->kind } };
@@ -115,7 +116,7 @@ struct sl_remote_request sl_remote_request_for_object(enum sl_remote_operation o
 static sl_rc call_without_args(struct sl_keeper *k, enum sl_remote_operation operation,
                                struct sl_remote_result *ret, struct sl_err *err)
 {
-    return sl_remote_keeper_call(
+    return sl_remote_keeper_call_with_restart(
         k, (struct sl_remote_request){ .call.operation = (uint8_t)operation }, ret, err);
 }
 
@@ -140,10 +141,10 @@ static sl_rc remote_open(struct sl_keeper *keeper, const struct sl_keeper_config
     memcpy(keeper->display_name, e->display_name, sizeof e->display_name);
     memcpy(keeper->host, e->url.host, sizeof e->url.host);
     keeper->is_remote = e->is_remote;
-    return sl_keeper_annotate_error(
+    return sl_keeper_add_name_to_error(
         keeper,
-        sl_remote_keeper_call(keeper, sl_remote_request_for_keeper(SL_OP_OPEN, config), &result,
-                              err),
+        sl_remote_keeper_call_with_restart(
+            keeper, sl_remote_make_keeper_request(SL_OP_OPEN, config), &result, err),
         err);
 }
 
@@ -175,25 +176,25 @@ static void remote_free(struct sl_keeper *keeper)
 static sl_rc remote_put(struct sl_keeper *k, const struct sl_object *name,
                         const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    struct sl_remote_request request = sl_remote_request_for_object(SL_OP_PUT, name);
+    struct sl_remote_request request = sl_remote_make_object_request(SL_OP_PUT, name);
     struct sl_remote_result result;
 
     request.body = pieces;
     request.body_count = count;
     as_remote_keeper(k)->needs_cleanup = k->kind == &sl_keeper_dav || k->kind == &sl_keeper_davs;
-    return sl_remote_keeper_call(k, request, &result, err);
+    return sl_remote_keeper_call_with_restart(k, request, &result, err);
 }
 
 static sl_rc remote_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from,
                         size_t count, uint8_t *to, struct sl_err *err)
 {
-    struct sl_remote_request request = sl_remote_request_for_object(SL_OP_GET, name);
+    struct sl_remote_request request = sl_remote_make_object_request(SL_OP_GET, name);
     struct sl_remote_result result;
 
     request.call.from = (uint32_t)from;
     request.call.result_bytes = (uint32_t)count;
     request.to = to;
-    return sl_remote_keeper_call(k, request, &result, err);
+    return sl_remote_keeper_call_with_restart(k, request, &result, err);
 }
 
 static sl_rc remote_has_object(struct sl_keeper *k, const struct sl_object *name, bool *ret,
@@ -201,8 +202,8 @@ static sl_rc remote_has_object(struct sl_keeper *k, const struct sl_object *name
 {
     struct sl_remote_result result;
 
-    SL_TRY(sl_remote_keeper_call(k, sl_remote_request_for_object(SL_OP_HAS_OBJECT, name), &result,
-                                 err));
+    SL_TRY(sl_remote_keeper_call_with_restart(
+        k, sl_remote_make_object_request(SL_OP_HAS_OBJECT, name), &result, err));
     *ret = result.reply.flag;
     return SL_OK;
 }
@@ -218,8 +219,8 @@ static sl_rc remote_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keepe
     };
     struct sl_remote_result result;
 
-    SL_TRY(sl_note(err, sl_remote_keeper_call(k, request, &result, err), _("listing keeper '%s'"),
-                   k->display_name));
+    SL_TRY(sl_note(err, sl_remote_keeper_call_with_restart(k, request, &result, err),
+                   _("listing keeper '%s'"), k->display_name));
     *foreign_count =
         result.reply.number < request.names_max ? result.reply.number : request.names_max;
     return SL_OK;
@@ -266,7 +267,7 @@ static sl_rc remote_measure_speed(struct sl_keeper *k, struct sl_view bytes, uin
     };
     struct sl_remote_result result;
 
-    SL_TRY(sl_remote_keeper_call(k, request, &result, err));
+    SL_TRY(sl_remote_keeper_call_with_restart(k, request, &result, err));
     *ret = (struct sl_keeper_speed){ .write_ns = result.reply.number,
                                      .read_ns = result.reply.read_ns,
                                      .probe_remains = result.reply.flag };
@@ -316,8 +317,8 @@ static sl_rc keep_open(struct sl_keeper *k, const struct sl_keeper_config *confi
     return remote_open(k, config, err);
 }
 
-static sl_rc keep_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
-                                  struct sl_err *)
+static sl_rc keep_get_cache_not_bypassed_warning(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+                                                 struct sl_err *)
 {
     if (as_remote_keeper(k)->verified_from_cache && !k->declared_uncached)
         (void)snprintf(
@@ -328,8 +329,8 @@ static sl_rc keep_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_T
 
 /* Every member receives the entry token, so the main process derives it itself. A hostile network
  * process could return the write token instead. */
-static sl_rc keep_enable_entry_token(struct sl_keeper *k, struct sl_secret **ret,
-                                     struct sl_err *err)
+static sl_rc keep_enable_and_derive_entry_token(struct sl_keeper *k, struct sl_secret **ret,
+                                                struct sl_err *err)
 {
     const struct sl_keeper_config *config = &as_remote_keeper(k)->config;
     uint8_t tokens[2][SL_KEEP_TOKEN_BYTES];
@@ -368,8 +369,8 @@ const struct sl_keeper_kind sl_keeper_keep = {
     .verify = sl_remote_verify_by_mac,
     .has_object = remote_has_object,
     .get_free_space = remote_get_free_space,
-    .get_status_note = keep_get_status_note,
-    .enable_entry_token = keep_enable_entry_token,
+    .get_status_note = keep_get_cache_not_bypassed_warning,
+    .enable_entry_token = keep_enable_and_derive_entry_token,
 };
 
 const struct sl_keeper_kind sl_keeper_s3 = {
@@ -378,7 +379,7 @@ const struct sl_keeper_kind sl_keeper_s3 = {
     .account_can_erase = true,
     .loads_system_cas = true,
     .open = remote_open,
-    .verify = sl_remote_verify_by_etag,
+    .verify = sl_remote_verify_by_etag_or_reading,
     .ping = remote_ping,
     .get_status_note = remote_get_status_note,
 };

@@ -26,11 +26,11 @@ static inline struct remote_keeper *as_remote_keeper(struct sl_keeper *k)
     return (struct remote_keeper *)k;
 }
 
-struct sl_remote_request sl_remote_request_for_object(enum sl_remote_operation operation,
-                                                      const struct sl_object *name);
+struct sl_remote_request sl_remote_make_object_request(enum sl_remote_operation operation,
+                                                       const struct sl_object *name);
 /* Like sl_remote_call(), but first opens the keeper again if that is necessary. */
-sl_rc sl_remote_keeper_call(struct sl_keeper *keeper, struct sl_remote_request request,
-                            struct sl_remote_result *ret, struct sl_err *err);
+sl_rc sl_remote_keeper_call_with_restart(struct sl_keeper *keeper, struct sl_remote_request request,
+                                         struct sl_remote_result *ret, struct sl_err *err);
 /* Removes the keeper's folder after sl_server_test_run(), if the account may. */
 void sl_remote_keeper_remove_folder(struct sl_keeper *k);
 
@@ -39,4 +39,5 @@ typedef sl_rc sl_remote_verify_fn(struct sl_keeper *k, const struct sl_object *n
                                   const struct sl_view *pieces, size_t count,
                                   struct sl_aligned_memory scratch, enum sl_proof *ret,
                                   struct sl_err *err);
-sl_remote_verify_fn sl_remote_verify_by_mac, sl_remote_verify_by_reading, sl_remote_verify_by_etag;
+sl_remote_verify_fn sl_remote_verify_by_mac, sl_remote_verify_by_reading,
+    sl_remote_verify_by_etag_or_reading;

@@ -20,13 +20,13 @@ static sl_rc request_and_check_mac(struct sl_keeper *keeper, const struct sl_obj
     const struct sl_keep_target target = { .kind = SL_KEEP_OBJECT,
                                            .folder = k->folder,
                                            .object = *name };
-    struct sl_remote_request request = sl_remote_request_for_object(SL_OP_DIGEST, name);
+    struct sl_remote_request request = sl_remote_make_object_request(SL_OP_DIGEST, name);
     uint8_t expected[SL_SHA256_BYTES];
     struct sl_remote_result result;
 
     *ret = SL_PROOF_NONE;
     sl_random_bytes(request.call.nonce, sizeof request.call.nonce);
-    SL_TRY(sl_remote_keeper_call(keeper, request, &result, err));
+    SL_TRY(sl_remote_keeper_call_with_restart(keeper, request, &result, err));
     const struct sl_remote_evidence *evidence = &result.reply.evidence;
     if (evidence->forbidden)
         return SL_OK;
@@ -85,14 +85,14 @@ sl_rc sl_remote_verify_by_reading(struct sl_keeper *k, const struct sl_object *n
                                   struct sl_aligned_memory scratch, enum sl_proof *ret,
                                   struct sl_err *err)
 {
-    struct sl_remote_request request = sl_remote_request_for_object(SL_OP_READ_BACK, name);
+    struct sl_remote_request request = sl_remote_make_object_request(SL_OP_READ_BACK, name);
     struct sl_remote_result result;
 
     request.call.result_bytes = (uint32_t)sl_object_bytes(name->kind);
     request.scratch = scratch;
     request.expected = pieces;
     request.expected_count = count;
-    SL_TRY(sl_remote_keeper_call(k, request, &result, err));
+    SL_TRY(sl_remote_keeper_call_with_restart(k, request, &result, err));
     if (!result.as_expected && !result.reply.evidence.forbidden)
         return fail_content_differs(name, err);
     k->can_verify = result.as_expected;
@@ -102,16 +102,16 @@ sl_rc sl_remote_verify_by_reading(struct sl_keeper *k, const struct sl_object *n
 
 /* ---- S3: the ETag if it is the store's own MD5, otherwise reading back ---- */
 
-sl_rc sl_remote_verify_by_etag(struct sl_keeper *k, const struct sl_object *name,
-                               const struct sl_view *pieces, size_t count,
-                               struct sl_aligned_memory scratch, enum sl_proof *ret,
-                               struct sl_err *err)
+sl_rc sl_remote_verify_by_etag_or_reading(struct sl_keeper *k, const struct sl_object *name,
+                                          const struct sl_view *pieces, size_t count,
+                                          struct sl_aligned_memory scratch, enum sl_proof *ret,
+                                          struct sl_err *err)
 {
     uint8_t md5[SL_MD5_BYTES];
     struct sl_remote_result result;
 
-    SL_TRY(
-        sl_remote_keeper_call(k, sl_remote_request_for_object(SL_OP_DIGEST, name), &result, err));
+    SL_TRY(sl_remote_keeper_call_with_restart(k, sl_remote_make_object_request(SL_OP_DIGEST, name),
+                                              &result, err));
     const struct sl_remote_evidence *etag = &result.reply.evidence;
     if (etag->forbidden) {
         k->can_verify = false;

@@ -43,7 +43,7 @@ sl_rc sl_remote_fetch_timestamp(const struct sl_os *os, const struct sl_net_sett
     const struct sl_keeper_config config = {
         .os = os, .net = settings, .url = without_query, .labels = ""
     };
-    struct sl_remote_request call = sl_remote_request_for_keeper(SL_OP_TIMESTAMP, &config);
+    struct sl_remote_request call = sl_remote_make_keeper_request(SL_OP_TIMESTAMP, &config);
     call.texts[SL_TEXT_URL] = sl_view_of(url);
     call.body = &request;
     call.body_count = 1;
@@ -88,7 +88,7 @@ static sl_rc call_for_fingerprint(const struct sl_keeper_config *server,
 sl_rc sl_remote_fetch_fingerprint(const struct sl_keeper_config *config,
                                   char ret[SL_FINGERPRINT_TEXT], struct sl_err *err)
 {
-    struct sl_remote_request request = sl_remote_request_for_keeper(SL_OP_FINGERPRINT, config);
+    struct sl_remote_request request = sl_remote_make_keeper_request(SL_OP_FINGERPRINT, config);
 
     request.texts[SL_TEXT_CREDENTIALS] = (struct sl_view){ 0 };
     return call_for_fingerprint(config, request, ret, err);
@@ -100,7 +100,7 @@ sl_rc sl_remote_find_sftp_home_dir(const struct sl_keeper_config *config, struct
     char path[sizeof ret->path] = "";
     size_t len = sizeof path - 1;
 
-    SL_TRY(call_in_new_process(config, sl_remote_request_for_keeper(SL_OP_SFTP_HOME, config), path,
+    SL_TRY(call_in_new_process(config, sl_remote_make_keeper_request(SL_OP_SFTP_HOME, config), path,
                                &len, err));
     /* Without a leading '/', the path would become part of the host name in the URL. */
     if (path[0] != '/')

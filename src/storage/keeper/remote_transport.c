@@ -75,7 +75,7 @@ static sl_rc start_dialler(const struct sl_net_settings *settings, struct sl_err
     SL_TRY(wait_for_dialler(settings, false, err));
     if (!sl_socket_receive_packet(dialler.socket.fd, &hello, sizeof hello, NULL, 0))
         return sl_program_fail_not_started(SL_DIALLER_PROGRAM, EPROTO, err);
-    return sl_hello_check(&hello, SL_DIALLER_PROGRAM, err);
+    return sl_hello_check_build_and_sandbox(&hello, SL_DIALLER_PROGRAM, err);
 }
 
 /* Starts the dialler if necessary. The caller must hold dialler.lock. */
@@ -122,8 +122,10 @@ static sl_rc choose_dial_target(const struct sl_net_settings *settings,
     return SL_OK;
 }
 
-sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_settings *settings,
-                       const struct sl_endpoint *to, struct sl_transport **ret, struct sl_err *err)
+sl_rc sl_transport_start_network_process(const struct sl_os *os,
+                                         const struct sl_net_settings *settings,
+                                         const struct sl_endpoint *to, struct sl_transport **ret,
+                                         struct sl_err *err)
 {
     SL_AUTO_FREE(transport) *t = malloc(sizeof *t);
     SL_AUTO_FD calls = { .fd = -1 };

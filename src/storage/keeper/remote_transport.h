@@ -13,8 +13,10 @@ struct sl_transport;
 /* Asks the dialler for a network process that can connect only to the network proxy of `settings`,
  * or without one, only to `to`. If `to` has no host, it cannot connect at all. `os` and `settings`
  * must outlive the transport. */
-sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_settings *settings,
-                       const struct sl_endpoint *to, struct sl_transport **ret, struct sl_err *err);
+sl_rc sl_transport_start_network_process(const struct sl_os *os,
+                                         const struct sl_net_settings *settings,
+                                         const struct sl_endpoint *to, struct sl_transport **ret,
+                                         struct sl_err *err);
 /* The dialler then kills the process. */
 void sl_transport_free(struct sl_transport *t);
 SL_OWNED(transport)

@@ -14,8 +14,9 @@
 
 /* ---- servers whose key is not trusted yet ---- */
 
-static sl_rc fail_with_fingerprint(const struct sl_keeper_config *config, const char *label,
-                                   const char *reason, char *fingerprint, struct sl_err *err)
+static sl_rc fetch_fingerprint_and_fail_untrusted(const struct sl_keeper_config *config,
+                                                  const char *label, const char *reason,
+                                                  char *fingerprint, struct sl_err *err)
 {
     SL_TRY(sl_remote_fetch_fingerprint(config, fingerprint, err));
     return SL_FAIL_AS(reason, err, SL_E_REFUSED,
@@ -30,7 +31,7 @@ static sl_rc fail_with_fingerprint(const struct sl_keeper_config *config, const 
 /* The first write would bind the invitation to our temporary folder for ever. So each token only
  * queries that folder: the server answers "missing" to a valid token (KEEP-7), and rejects any
  * other. */
-static sl_rc test_invitation(struct sl_keeper_config config, struct sl_err *err)
+static sl_rc test_server_accepts_each_token(struct sl_keeper_config config, struct sl_err *err)
 {
     const struct sl_secret *all = config.credentials;
 
@@ -79,11 +80,12 @@ static sl_rc make_sftp_path_absolute(const struct sl_keeper_config *config,
         (given.path[len] != '/' && given.path[len] != '\0'))
         return SL_OK;
     SL_TRY(sl_remote_find_sftp_home_dir(config, &address->url, err));
-    return sl_pasted_address_complete(address, "", given.path + len, err);
+    return sl_pasted_address_add_account_and_folder(address, "", given.path + len, err);
 }
 
-static sl_rc test_server(struct sl_keeper_config config, struct sl_pasted_address *address,
-                         struct sl_server_test_result *ret, struct sl_err *err)
+static sl_rc test_server_trust_and_access(struct sl_keeper_config config,
+                                          struct sl_pasted_address *address,
+                                          struct sl_server_test_result *ret, struct sl_err *err)
 {
     struct sl_keeper_info info = { 0 };
     struct sl_id folder;
@@ -94,14 +96,16 @@ static sl_rc test_server(struct sl_keeper_config config, struct sl_pasted_addres
     config.labels = info.labels;
     SL_TRY(sl_pasted_address_to_keeper(address, &info, err));
     if (strcmp(address->url.scheme, "keep") == 0)
-        return test_invitation(config, err);
-    if (sl_keeper_needs_host_key(&info))
-        return fail_with_fingerprint(&config, "host-key", "unknown-key", ret->fingerprint, err);
+        return test_server_accepts_each_token(config, err);
+    if (sl_keeper_is_sftp_without_host_key(&info))
+        return fetch_fingerprint_and_fail_untrusted(&config, "host-key", "unknown-key",
+                                                    ret->fingerprint, err);
     SL_TRY(make_sftp_path_absolute(&config, address, err));
     SL_TRY(sl_pasted_address_to_keeper(address, &info, err));
     sl_rc rc = test_write_and_read(config, ret, err);
     if (rc != SL_OK && strcmp(err->kind, "unknown-cert") == 0)
-        return fail_with_fingerprint(&config, "pin", "unknown-cert", ret->fingerprint, err);
+        return fetch_fingerprint_and_fail_untrusted(&config, "pin", "unknown-cert",
+                                                    ret->fingerprint, err);
     return rc;
 }
 
@@ -111,9 +115,9 @@ sl_rc sl_server_test_run(const struct sl_keeper_config *config, struct sl_pasted
     struct sl_err cause = { 0 };
 
     *ret = (struct sl_server_test_result){ 0 };
-    sl_rc rc = test_server(*config, address, ret, &cause);
+    sl_rc rc = test_server_trust_and_access(*config, address, ret, &cause);
     if (cause.kind[0] == '\0' && rc != SL_E_CANCELLED)
-        (void)sl_fail_kind(&cause, rc, rc == SL_E_RETRY ? "unreachable" : "unusable");
+        (void)sl_set_error_kind(&cause, rc, rc == SL_E_RETRY ? "unreachable" : "unusable");
     if (rc != SL_OK && err != NULL)
         *err = cause;
     return rc;

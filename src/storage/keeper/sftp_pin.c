@@ -17,7 +17,7 @@
 
 /* Returns true if the role has a key or a password. A login takes both from one role, and never
  * mixes roles. */
-static bool has_login(const struct sl_secret *credentials, enum sl_access_role role)
+static bool has_ssh_key_or_password(const struct sl_secret *credentials, enum sl_access_role role)
 {
     struct sl_view value;
 
@@ -36,7 +36,7 @@ struct sl_view sl_sftp_get_credential(const struct sl_secret *credentials, enum 
     struct sl_view ret = { 0 };
     size_t i = 0;
 
-    while (i < 2 && !has_login(credentials, preference[role][i]))
+    while (i < 2 && !has_ssh_key_or_password(credentials, preference[role][i]))
         i++;
     (void)sl_credentials_get(credentials, preference[role][i], name, &ret);
     return ret;
@@ -72,7 +72,7 @@ sl_rc sl_sftp_decode_known_hosts(const struct sl_secret *credentials, struct sl_
     return rc;
 }
 
-bool sl_keeper_needs_host_key(const struct sl_keeper_info *k)
+bool sl_keeper_is_sftp_without_host_key(const struct sl_keeper_info *k)
 {
     char pin[8];
 
@@ -99,7 +99,7 @@ sl_rc sl_keeper_pin_host_key(struct sl_keeper_info *k, const struct sl_secret *c
     struct sl_net_url u;
     char pin[SL_FINGERPRINT_TEXT], labels[SL_KEEPER_LABELS_MAX + SL_FINGERPRINT_TEXT + 16];
 
-    if (!sl_keeper_needs_host_key(k))
+    if (!sl_keeper_is_sftp_without_host_key(k))
         return SL_OK;
     SL_TRY(sl_net_url_parse(k->url, &u, err));
     SL_TRY(sl_sftp_decode_known_hosts(credentials, &given, err));

@@ -113,8 +113,8 @@ void sl_pack_decryptor_free(struct sl_pack_decryptor *dec)
     free(dec);
 }
 
-static sl_rc check_range(const struct sl_pack_decryptor *dec, uint64_t offset, uint64_t bytes,
-                         struct sl_err *err)
+static sl_rc check_range_within_pack(const struct sl_pack_decryptor *dec, uint64_t offset,
+                                     uint64_t bytes, struct sl_err *err)
 {
     uint64_t content_bytes = dec->plain_bytes - SL_PACK_HEADER_BYTES;
 
@@ -128,7 +128,7 @@ static sl_rc check_range(const struct sl_pack_decryptor *dec, uint64_t offset, u
 sl_rc sl_pack_decrypt_range(struct sl_pack_decryptor *dec, uint64_t offset, uint64_t bytes,
                             sl_pack_plaintext_fn *on_plaintext, void *ctx, struct sl_err *err)
 {
-    SL_TRY(check_range(dec, offset, bytes, err));
+    SL_TRY(check_range_within_pack(dec, offset, bytes, err));
     while (bytes > 0) {
         struct sl_view plain = { 0 };
         uint64_t at = offset + SL_PACK_HEADER_BYTES;
@@ -181,14 +181,15 @@ sl_rc sl_pack_decrypt_into(struct sl_pack_decryptor *dec, uint64_t offset, uint6
 {
     const uint64_t from = offset + SL_PACK_HEADER_BYTES;
 
-    SL_TRY(check_range(dec, offset, bytes, err));
+    SL_TRY(check_range_within_pack(dec, offset, bytes, err));
     for (uint64_t stripe = 0; bytes > 0 && stripe < SLICE_CHUNKS; stripe++)
         SL_TRY(decrypt_stripe(dec, stripe, from, from + bytes, to, err));
     return SL_OK;
 }
 
-sl_rc sl_pack_decrypt_and_release(struct sl_pack_decryptor *dec, uint8_t *to,
-                                  sl_pack_consumed_fn *on_consumed, void *ctx, struct sl_err *err)
+sl_rc sl_pack_decrypt_and_release_input(struct sl_pack_decryptor *dec, uint8_t *to,
+                                        sl_pack_consumed_fn *on_consumed, void *ctx,
+                                        struct sl_err *err)
 {
     for (size_t stripe = 0; stripe < SLICE_CHUNKS; stripe++) {
         if (stripe > OVERLAP_CHUNKS)

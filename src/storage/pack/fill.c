@@ -19,7 +19,7 @@ static uint8_t *plaintext_address(const struct sl_pack *p, uint64_t offset)
 
 /* Returns how many of `want` bytes fit at plaintext offset `at`, before the next chunk's tag or the
  * end of the pack. */
-static size_t contiguous_bytes_at(const struct sl_pack *p, uint64_t at, uint64_t want)
+static size_t bytes_until_chunk_end(const struct sl_pack *p, uint64_t at, uint64_t want)
 {
     uint64_t remaining = p->plain_bytes - at, run = SL_AGE_CHUNK_BYTES - at % SL_AGE_CHUNK_BYTES;
 
@@ -85,7 +85,7 @@ int sl_pack_next_iovecs(struct sl_pack *p, uint64_t want, struct iovec iovecs[SL
     int count = 0;
 
     for (size_t len;
-         count < (int)SL_PACK_IOVECS_MAX && (len = contiguous_bytes_at(p, at, want)) > 0;
+         count < (int)SL_PACK_IOVECS_MAX && (len = bytes_until_chunk_end(p, at, want)) > 0;
          at += len) {
         iovecs[count++] = (struct iovec){ .iov_base = plaintext_address(p, at), .iov_len = len };
         want -= len;
@@ -103,7 +103,7 @@ void sl_pack_append(struct sl_pack *p, struct sl_view in)
 {
     assert(!p->encrypted && in.len <= sl_pack_free_bytes(p));
     while (in.len > 0) {
-        size_t len = contiguous_bytes_at(p, p->filled, in.len);
+        size_t len = bytes_until_chunk_end(p, p->filled, in.len);
         memcpy(plaintext_address(p, p->filled), in.at, len);
         p->filled += len;
         in.at += len;
@@ -113,7 +113,7 @@ void sl_pack_append(struct sl_pack *p, struct sl_view in)
 
 static void pad_with_zeroes(struct sl_pack *p)
 {
-    for (size_t len; (len = contiguous_bytes_at(p, p->filled, UINT64_MAX)) > 0; p->filled += len)
+    for (size_t len; (len = bytes_until_chunk_end(p, p->filled, UINT64_MAX)) > 0; p->filled += len)
         memset(plaintext_address(p, p->filled), 0, len);
 }
 

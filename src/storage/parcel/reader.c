@@ -25,7 +25,8 @@ static sl_rc read_at(const struct sl_parcel_reader *reader, uint64_t offset, uin
 }
 
 /* Records where object number `index` starts, and returns where it ends. */
-static uint64_t place_object(struct sl_parcel_reader *reader, size_t index, uint64_t offset)
+static uint64_t set_object_offset_and_get_end(struct sl_parcel_reader *reader, size_t index,
+                                              uint64_t offset)
 {
     const uint64_t end =
         offset + SL_TAR_BLOCK + sl_object_bytes(reader->label.objects[index].object.kind);
@@ -59,12 +60,13 @@ static sl_rc read_label(struct sl_parcel_reader *reader, struct sl_view first_bl
         return sl_fail_memory(err);
     uint64_t offset = bytes;
     for (size_t i = 0; i < label->object_count; i++)
-        offset = place_object(reader, i, offset);
+        offset = set_object_offset_and_get_end(reader, i, offset);
     return SL_OK;
 }
 
 /* Advances *offset to the first object header in `blocks`, or past all of them if there is none. */
-static bool find_header(struct sl_view blocks, uint64_t *offset, struct sl_parcel_object *ret)
+static bool find_next_object_tar_header(struct sl_view blocks, uint64_t *offset,
+                                        struct sl_parcel_object *ret)
 {
     for (size_t at = 0; at + SL_TAR_BLOCK <= blocks.len; at += SL_TAR_BLOCK) {
         const struct sl_view block = { blocks.at + at, SL_TAR_BLOCK };
@@ -75,7 +77,8 @@ static bool find_header(struct sl_view blocks, uint64_t *offset, struct sl_parce
     return false;
 }
 
-static sl_rc search_for_objects(struct sl_parcel_reader *reader, struct sl_err *err)
+static sl_rc list_objects_by_scanning_tar_headers(struct sl_parcel_reader *reader,
+                                                  struct sl_err *err)
 {
     const uint64_t largest_parcel = sl_parcel_file_bytes(SL_PARCEL_OBJECTS_MAX, 0);
     struct sl_parcel_label *label = &reader->label;
@@ -90,8 +93,8 @@ static sl_rc search_for_objects(struct sl_parcel_reader *reader, struct sl_err *
         return sl_fail_memory(err);
     do {
         SL_TRY(read_at(reader, offset, buffer, sizeof buffer, &got, err));
-        if (find_header(got, &offset, &label->objects[label->object_count]))
-            offset = place_object(reader, label->object_count++, offset);
+        if (find_next_object_tar_header(got, &offset, &label->objects[label->object_count]))
+            offset = set_object_offset_and_get_end(reader, label->object_count++, offset);
     } while (got.len == sizeof buffer && offset < largest_parcel &&
              label->object_count < label->capacity);
     return SL_OK;
@@ -129,7 +132,7 @@ static sl_rc identify_and_locate_objects(struct sl_parcel_reader *reader, struct
         return SL_OK;
     const sl_rc rc = read_label(reader, (struct sl_view){ buffer, SL_TAR_BLOCK }, err);
     reader->label_damaged = rc == SL_E_BROKEN;
-    return reader->label_damaged ? search_for_objects(reader, err) : rc;
+    return reader->label_damaged ? list_objects_by_scanning_tar_headers(reader, err) : rc;
 }
 
 sl_rc sl_parcel_reader_open(const struct sl_os *os, int dir, const char *path,

@@ -32,7 +32,7 @@ static sl_rc fail_to_write(const struct sl_parcel_writer *writer, struct sl_err 
     const bool full = errno == ENOSPC || errno == EDQUOT;
     const sl_rc rc = sl_fail_errno(err, _("cannot write '%s'"), writer->name);
 
-    return full ? sl_fail_kind(err, rc, SL_PARCEL_DISK_FULL) : rc;
+    return full ? sl_set_error_kind(err, rc, SL_PARCEL_DISK_FULL) : rc;
 }
 
 static sl_rc write_at(const struct sl_parcel_writer *writer, uint64_t offset, struct sl_view bytes,

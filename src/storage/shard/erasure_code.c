@@ -29,14 +29,14 @@ struct sl_shard_coder {
     uint8_t tables[]; /* ISA-L's coding tables for the computed outputs, in order */
 };
 
-static size_t choose_window_size(size_t streams)
+static size_t window_size_that_fits_cache(size_t streams)
 {
     size_t fits = CACHE_BYTES / streams / WINDOW_BYTES * WINDOW_BYTES;
 
     return fits > WINDOW_BYTES ? fits : WINDOW_BYTES;
 }
 
-static uint8_t find_input_index(unsigned need, const uint8_t *have, uint8_t number)
+static uint8_t find_index_of_shard_number(unsigned need, const uint8_t *have, uint8_t number)
 {
     for (unsigned i = 0; i < need; i++) {
         if (have[i] == number)
@@ -51,7 +51,7 @@ sl_rc sl_shard_coder_new(unsigned need, const uint8_t *have, const uint8_t *want
     uint8_t from[SL_NEED_MAX], computed[SL_SHARDS_MAX], rows[SL_SHARDS_MAX * SL_NEED_MAX];
     size_t computed_count = 0;
 
-    SL_TRY(sl_shard_validate_numbers(need, have, from, err));
+    SL_TRY(sl_shard_require_distinct_and_copy_numbers(need, have, from, err));
     if (count > SL_SHARDS_MAX)
         return sl_fail(err, SL_E_USAGE, _("cannot make %zu shards at once: the maximum is %u"),
                        count, SL_SHARDS_MAX);
@@ -61,9 +61,9 @@ sl_rc sl_shard_coder_new(unsigned need, const uint8_t *have, const uint8_t *want
     c->need = need;
     c->from_data = have == NULL;
     c->output_count = count;
-    c->window = choose_window_size(need + count);
+    c->window = window_size_that_fits_cache(need + count);
     for (size_t i = 0; i < count; i++) {
-        c->copy_of[i] = find_input_index(need, from, want[i]);
+        c->copy_of[i] = find_index_of_shard_number(need, from, want[i]);
         if (c->copy_of[i] == COMPUTED)
             computed[computed_count++] = want[i];
     }
@@ -78,8 +78,8 @@ void sl_shard_coder_free(struct sl_shard_coder *c)
     free(c);
 }
 
-static void compute_output_window(const struct sl_shard_coder *c, const uint8_t *const *from,
-                                  uint8_t *const *to, size_t at, size_t len)
+static void erasure_code_one_window(const struct sl_shard_coder *c, const uint8_t *const *from,
+                                    uint8_t *const *to, size_t at, size_t len)
 {
     uint8_t *in[SL_NEED_MAX], *out[SL_SHARDS_MAX];
     int computed = 0;
@@ -97,18 +97,18 @@ static void compute_output_window(const struct sl_shard_coder *c, const uint8_t 
                        out);
 }
 
-static void compute_output_range(const struct sl_shard_coder *c, const uint8_t *const *from,
-                                 uint8_t *const *to, size_t at, size_t end)
+static void erasure_code_range(const struct sl_shard_coder *c, const uint8_t *const *from,
+                               uint8_t *const *to, size_t at, size_t end)
 {
     for (; at < end; at += c->window)
-        compute_output_window(c, from, to, at, end - at < c->window ? end - at : c->window);
+        erasure_code_one_window(c, from, to, at, end - at < c->window ? end - at : c->window);
 }
 
 void sl_shard_coder_compute(const struct sl_shard_coder *c, const uint8_t *const *from,
                             uint8_t *const *to, size_t len)
 {
     assert(c != NULL);
-    compute_output_range(c, from, to, 0, len);
+    erasure_code_range(c, from, to, 0, len);
 }
 
 void sl_shard_coder_encode_range(const struct sl_shard_coder *c, const uint8_t *payload,
@@ -119,7 +119,7 @@ void sl_shard_coder_encode_range(const struct sl_shard_coder *c, const uint8_t *
     assert(c->from_data);
     for (unsigned i = 0; i < c->need; i++)
         from[i] = payload + (size_t)i * SL_SLICE_BYTES;
-    compute_output_range(c, from, to, at, at + len);
+    erasure_code_range(c, from, to, at, at + len);
 }
 
 void sl_shard_coder_encode_payload(const struct sl_shard_coder *c, const uint8_t *payload,

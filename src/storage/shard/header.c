@@ -64,7 +64,7 @@ static void derive_tag_key(const struct sl_shard_id *id, uint8_t ret[SL_AEAD_KEY
                    (struct sl_view){ info, sizeof info }, ret, SL_AEAD_KEY_BYTES);
 }
 
-static void set_tag_key(struct sl_aead *aead, const struct sl_shard_id *id)
+static void derive_and_set_tag_key(struct sl_aead *aead, const struct sl_shard_id *id)
 {
     uint8_t key[SL_AEAD_KEY_BYTES];
 
@@ -97,7 +97,7 @@ static bool is_tag_valid(struct sl_aead *aead, uint32_t number, struct sl_view d
     return sl_aead_open(aead, nonce, data, empty, 0, tag, empty);
 }
 
-static void init_header(uint8_t header[SL_SHARD_HEADER_BYTES])
+static void init_shard_header(uint8_t header[SL_SHARD_HEADER_BYTES])
 {
     memset(header, 0, SL_SHARD_HEADER_BYTES);
     memcpy(header, MAGIC, VERSION_OFFSET);
@@ -106,8 +106,8 @@ static void init_header(uint8_t header[SL_SHARD_HEADER_BYTES])
 
 /* Stores the leaf's tag in the header. After the last leaf, it also computes the tag of the header
  * itself. */
-static void add_leaf_tag(struct sl_aead *aead, const uint8_t *bytes, unsigned leaf,
-                         uint8_t header[SL_SHARD_HEADER_BYTES])
+static void tag_leaf_and_header_if_last(struct sl_aead *aead, const uint8_t *bytes, unsigned leaf,
+                                        uint8_t header[SL_SHARD_HEADER_BYTES])
 {
     const struct sl_view data = { bytes, sl_shard_leaf_bytes(leaf) };
     uint8_t tag[SL_SHARD_TAG_BYTES];
@@ -122,10 +122,10 @@ static void add_leaf_tag(struct sl_aead *aead, const uint8_t *bytes, unsigned le
 void sl_shard_header_make(struct sl_aead *aead, const struct sl_shard_id *id, const uint8_t *slice,
                           uint8_t ret[SL_SHARD_HEADER_BYTES])
 {
-    set_tag_key(aead, id);
-    init_header(ret);
+    derive_and_set_tag_key(aead, id);
+    init_shard_header(ret);
     for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++)
-        add_leaf_tag(aead, slice + (size_t)leaf * SL_LEAF_BYTES, leaf, ret);
+        tag_leaf_and_header_if_last(aead, slice + (size_t)leaf * SL_LEAF_BYTES, leaf, ret);
 }
 
 void sl_shard_encode_and_tag_all(struct sl_aead *aead, const struct sl_shard_coder *c,
@@ -137,15 +137,15 @@ void sl_shard_encode_and_tag_all(struct sl_aead *aead, const struct sl_shard_cod
     assert(count <= SL_KEEPERS_MAX);
     for (size_t i = 0; i < count; i++) {
         derive_tag_key(&shards[i].id, keys[i]);
-        init_header(shards[i].header);
+        init_shard_header(shards[i].header);
     }
     for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++) {
         sl_shard_coder_encode_range(c, payload, parity, (size_t)leaf * SL_LEAF_BYTES,
                                     sl_shard_leaf_bytes(leaf));
         for (size_t i = 0; i < count; i++) {
             sl_aead_set_key(aead, keys[i]);
-            add_leaf_tag(aead, shards[i].slice + (size_t)leaf * SL_LEAF_BYTES, leaf,
-                         shards[i].header);
+            tag_leaf_and_header_if_last(aead, shards[i].slice + (size_t)leaf * SL_LEAF_BYTES, leaf,
+                                        shards[i].header);
         }
     }
     sl_wipe(keys, sizeof keys);
@@ -233,20 +233,21 @@ sl_rc sl_shard_make_headers_only(struct sl_aead *aead, unsigned need, const uint
     assert(count > 0 && need <= SL_NEED_MAX && need <= count && count <= SL_KEEPERS_MAX);
     SL_TRY(leaf_stripe_init(&stripe, shards, count, first, err));
     for (size_t i = 0; i < count; i++)
-        init_header(shards[i].header);
+        init_shard_header(shards[i].header);
     for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++) {
         if (!encode_and_verify_stripe(&stripe, payload, leaf, shards, count, first))
             return fail_faulty_memory(err);
         for (size_t i = 0; i < count; i++) {
-            set_tag_key(aead, &shards[i].id);
-            add_leaf_tag(aead, stripe.leaves[i], leaf, shards[i].header);
+            derive_and_set_tag_key(aead, &shards[i].id);
+            tag_leaf_and_header_if_last(aead, stripe.leaves[i], leaf, shards[i].header);
         }
     }
     return SL_OK;
 }
 
-sl_rc sl_shard_recompute(unsigned need, const uint8_t *payload, const struct sl_shard_output *shard,
-                         uint8_t *to, struct sl_err *err)
+sl_rc sl_shard_recompute_and_verify(unsigned need, const uint8_t *payload,
+                                    const struct sl_shard_output *shard, uint8_t *to,
+                                    struct sl_err *err)
 {
     SL_AUTO_FREE(shard_coder) *coder = NULL;
     SL_AUTO_FREE(aead) *aead = NULL;
@@ -310,7 +311,7 @@ static sl_rc parse_header(const struct sl_shard_id *id, struct sl_view in,
     return SL_OK;
 }
 
-/* The caller must have called set_tag_key() for this shard. */
+/* The caller must have called derive_and_set_tag_key() for this shard. */
 static sl_rc parse_and_verify_header(struct sl_aead *aead, const struct sl_shard_id *id,
                                      struct sl_view in, struct sl_shard_header *ret,
                                      struct sl_err *err)
@@ -331,7 +332,7 @@ static sl_rc parse_and_verify_header(struct sl_aead *aead, const struct sl_shard
 sl_rc sl_shard_header_verify(struct sl_aead *aead, const struct sl_shard_id *id, struct sl_view in,
                              struct sl_shard_header *ret, struct sl_err *err)
 {
-    set_tag_key(aead, id);
+    derive_and_set_tag_key(aead, id);
     return parse_and_verify_header(aead, id, in, ret, err);
 }
 
@@ -354,13 +355,13 @@ sl_rc sl_shard_verify_leaf(struct sl_aead *aead, const struct sl_shard_id *id,
         return sl_fail(err, SL_E_BROKEN,
                        _("piece %u of shard %u of pack %llu is %zu bytes, not %u"), leaf,
                        id->number, (unsigned long long)id->pack, in.len, sl_shard_leaf_bytes(leaf));
-    set_tag_key(aead, id);
+    derive_and_set_tag_key(aead, id);
     return is_tag_valid(aead, leaf, in, header->tags[leaf]) ? SL_OK
                                                             : fail_altered_leaf(id, leaf, err);
 }
 
 /* Returns a mask with one bit for each leaf that does not match its tag. The caller must have
- * called set_tag_key() for this shard. */
+ * called derive_and_set_tag_key() for this shard. */
 static uint64_t find_altered_leaves(struct sl_aead *aead, const struct sl_shard_header *header,
                                     struct sl_view object)
 {
@@ -385,7 +386,7 @@ sl_rc sl_shard_verify(struct sl_aead *aead, const struct sl_shard_id *id, struct
     if (object.len != SL_SHARD_BYTES) /* A stored shard has exactly 4 MiB (SHARD-4). */
         return sl_fail(err, SL_E_BROKEN, _("shard %u of pack %llu is %zu bytes, not %u"),
                        id->number, (unsigned long long)id->pack, object.len, SL_SHARD_BYTES);
-    set_tag_key(aead, id);
+    derive_and_set_tag_key(aead, id);
     SL_TRY(parse_and_verify_header(aead, id, (struct sl_view){ object.at, SL_SHARD_HEADER_BYTES },
                                    &header, err));
     *altered_leaves = find_altered_leaves(aead, &header, object);
@@ -399,7 +400,7 @@ uint64_t sl_shard_valid_leaves(struct sl_aead *aead, const struct sl_shard_id *i
 {
     uint64_t valid = 0;
 
-    set_tag_key(aead, id);
+    derive_and_set_tag_key(aead, id);
     for (unsigned i = 0; i < SL_LEAVES; i++) {
         const struct sl_view leaf = { object + sl_shard_leaf_offset(i), sl_shard_leaf_bytes(i) };
         const uint8_t *tag = object + LEAF_TAGS_OFFSET + (size_t)i * SL_SHARD_TAG_BYTES;

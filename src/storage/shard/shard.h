@@ -130,8 +130,9 @@ sl_rc sl_shard_make_headers_only(struct sl_aead *aead, unsigned need, const uint
                                  struct sl_err *err);
 /* After sl_shard_make_headers_only(), recomputes one complete shard (SL_SHARD_BYTES) into `to`.
  * Returns SL_E_BROKEN if it does not match the earlier tags. */
-sl_rc sl_shard_recompute(unsigned need, const uint8_t *payload, const struct sl_shard_output *shard,
-                         uint8_t *to, struct sl_err *err);
+sl_rc sl_shard_recompute_and_verify(unsigned need, const uint8_t *payload,
+                                    const struct sl_shard_output *shard, uint8_t *to,
+                                    struct sl_err *err);
 
 /* Verifies only a header (the first SL_SHARD_HEADER_BYTES bytes of a shard). SL_E_BROKEN describes
  * the defect, and names an unknown version. *ret is unchanged on failure. */

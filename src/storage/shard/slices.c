@@ -17,7 +17,7 @@ sl_rc sl_shard_slices_init(unsigned need, const uint8_t *have, const uint8_t *co
 {
     uint8_t given[SL_NEED_MAX], rows[SL_NEED_MAX];
 
-    SL_TRY(sl_shard_validate_numbers(need, have, given, err));
+    SL_TRY(sl_shard_require_distinct_and_copy_numbers(need, have, given, err));
     ret->need = need;
     memset(ret->input_index, MISSING, sizeof ret->input_index);
     for (unsigned i = 0; i < need; i++) {

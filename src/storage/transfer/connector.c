@@ -95,10 +95,10 @@ static sl_rc fail_if_known_unreachable(const struct sl_connector *connector, siz
     return rc;
 }
 
-void sl_connector_record_result(const struct sl_connector *connector, size_t keeper_index, sl_rc rc,
-                                const struct sl_err *cause)
+void sl_connector_record_reachability(const struct sl_connector *connector, size_t keeper_index,
+                                      sl_rc rc, const struct sl_err *cause)
 {
-    sl_connector_record_timed_result(connector, keeper_index, 0, rc, cause);
+    sl_connector_record_timed_reachability(connector, keeper_index, 0, rc, cause);
 }
 
 bool sl_connector_counts_as_timeout(const struct sl_connector *connector, uint64_t ns)
@@ -122,8 +122,9 @@ bool sl_connector_keeper_timed_out(const struct sl_connector *connector, size_t 
     return timed_out;
 }
 
-void sl_connector_record_timed_result(const struct sl_connector *connector, size_t keeper_index,
-                                      uint64_t ns, sl_rc rc, const struct sl_err *cause)
+void sl_connector_record_timed_reachability(const struct sl_connector *connector,
+                                            size_t keeper_index, uint64_t ns, sl_rc rc,
+                                            const struct sl_err *cause)
 {
     struct sl_keeper_tracker *tracker = connector->vault->keeper_tracker;
 
@@ -157,7 +158,7 @@ sl_rc sl_connector_open_real_keeper(const struct sl_connector *connector, size_t
     if (rc == SL_OK)
         return SL_OK;
     sl_lost_keepers_reword_error(connector->vault, keeper_index, rc, &cause);
-    sl_connector_record_result(connector, keeper_index, rc, &cause);
+    sl_connector_record_reachability(connector, keeper_index, rc, &cause);
     return sl_fail(err, rc, "%s", cause.text);
 }
 
@@ -220,8 +221,8 @@ static void query_one_keeper(struct query_run *r, size_t task)
         sl_mutex_wake_all(r->mutex);
         sl_mutex_unlock(r->mutex);
     }
-    sl_connector_record_timed_result(r->connector, keeper_index, elapsed_ns(r) - start_ns, rc,
-                                     &cause);
+    sl_connector_record_timed_reachability(r->connector, keeper_index, elapsed_ns(r) - start_ns, rc,
+                                           &cause);
 }
 
 static void run_query_worker(void *ctx, size_t number)

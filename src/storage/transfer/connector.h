@@ -64,13 +64,14 @@ sl_rc sl_connector_test_upload(const struct sl_os *os, const struct sl_vault *v,
                                size_t keeper_index, struct sl_err *err);
 /* Records the result of a request to a keeper. SL_E_RETRY marks it unreachable; any other result
  * clears the mark. */
-void sl_connector_record_result(const struct sl_connector *connector, size_t keeper_index, sl_rc rc,
-                                const struct sl_err *cause);
-/* Like sl_connector_record_result(), for a caller that knows the duration. The other two functions
- * report whether a keeper timed out: accepting a connection without responding costs a full
- * timeout, unlike refusing it. */
-void sl_connector_record_timed_result(const struct sl_connector *connector, size_t keeper_index,
-                                      uint64_t ns, sl_rc rc, const struct sl_err *cause);
+void sl_connector_record_reachability(const struct sl_connector *connector, size_t keeper_index,
+                                      sl_rc rc, const struct sl_err *cause);
+/* Like sl_connector_record_reachability(), for a caller that knows the duration. The other two
+ * functions report whether a keeper timed out: accepting a connection without responding costs a
+ * full timeout, unlike refusing it. */
+void sl_connector_record_timed_reachability(const struct sl_connector *connector,
+                                            size_t keeper_index, uint64_t ns, sl_rc rc,
+                                            const struct sl_err *cause);
 bool sl_connector_counts_as_timeout(const struct sl_connector *connector, uint64_t ns);
 bool sl_connector_keeper_timed_out(const struct sl_connector *connector, size_t keeper_index);
 

@@ -113,8 +113,9 @@ void sl_fetch_worker_clear(struct sl_fetcher *fetcher, struct fetch_worker *work
 }
 
 /* Fetches the shard's header, and then each range of adjacent leaves in one request. */
-static sl_rc fetch_leaves(struct fetch_worker *worker, const struct shard_request *request,
-                          const struct sl_object *name, uint8_t *to, struct sl_err *err)
+static sl_rc fetch_and_verify_leaves(struct fetch_worker *worker,
+                                     const struct shard_request *request,
+                                     const struct sl_object *name, uint8_t *to, struct sl_err *err)
 {
     struct sl_shard_id id = { &worker->tag_key, request->pack.number, request->number };
     struct sl_shard_header header;
@@ -139,8 +140,10 @@ static sl_rc fetch_leaves(struct fetch_worker *worker, const struct shard_reques
     return SL_OK;
 }
 
-static sl_rc fetch_whole_shard(struct fetch_worker *worker, const struct shard_request *request,
-                               const struct sl_object *name, uint8_t *to, struct sl_err *err)
+static sl_rc fetch_and_verify_whole_shard(struct fetch_worker *worker,
+                                          const struct shard_request *request,
+                                          const struct sl_object *name, uint8_t *to,
+                                          struct sl_err *err)
 {
     struct sl_shard_id id = { &worker->tag_key, request->pack.number, request->number };
 
@@ -150,20 +153,22 @@ static sl_rc fetch_whole_shard(struct fetch_worker *worker, const struct shard_r
 
 /* A remote read bypasses our page cache, so it verifies the copy. A local read may be cached and
  * does not. */
-static sl_rc fetch_shard(struct fetch_worker *worker, const struct shard_request *request,
-                         const struct sl_object *name, uint8_t *to, enum sl_copy_state *ret,
-                         struct sl_err *err)
+static sl_rc fetch_verified_shard_or_leaves(struct fetch_worker *worker,
+                                            const struct shard_request *request,
+                                            const struct sl_object *name, uint8_t *to,
+                                            enum sl_copy_state *ret, struct sl_err *err)
 {
     sl_keyring_unwrap(&request->pack.tag_key, sl_secret_fill(worker->tag_key.bytes));
-    SL_TRY(request->leaves != 0 ? fetch_leaves(worker, request, name, to, err)
-                                : fetch_whole_shard(worker, request, name, to, err));
+    SL_TRY(request->leaves != 0 ? fetch_and_verify_leaves(worker, request, name, to, err)
+                                : fetch_and_verify_whole_shard(worker, request, name, to, err));
     *ret = sl_keeper_is_remote(worker->keeper) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
     return SL_OK;
 }
 
-static sl_rc fetch_shard_uncached(struct fetch_worker *worker, const struct shard_request *request,
-                                  const struct sl_object *name, uint8_t *to,
-                                  enum sl_copy_state *ret, struct sl_err *err)
+static sl_rc fetch_uncached_and_verify_shard(struct fetch_worker *worker,
+                                             const struct shard_request *request,
+                                             const struct sl_object *name, uint8_t *to,
+                                             enum sl_copy_state *ret, struct sl_err *err)
 {
     const struct sl_shard_id id = { &worker->tag_key, request->pack.number, request->number };
     enum sl_proof proof = SL_PROOF_NONE;
@@ -177,9 +182,10 @@ static sl_rc fetch_shard_uncached(struct fetch_worker *worker, const struct shar
 
 /* A shard that fails the comparison is read, because only its tags show whether it is damaged or
  * contradicts the other shards (REPAIR-3). */
-static sl_rc verify_shard(struct fetch_worker *worker, const struct shard_request *request,
-                          const struct sl_object *name, uint8_t *buffer,
-                          struct sl_shard_result *ret, struct sl_err *err)
+static sl_rc compare_shard_with_expected(struct fetch_worker *worker,
+                                         const struct shard_request *request,
+                                         const struct sl_object *name, uint8_t *buffer,
+                                         struct sl_shard_result *ret, struct sl_err *err)
 {
     const struct sl_view bytes = { request->expected, SL_SHARD_BYTES };
     const struct sl_aligned_memory scratch = { buffer, SL_SHARD_BYTES };
@@ -189,7 +195,8 @@ static sl_rc verify_shard(struct fetch_worker *worker, const struct shard_reques
     const sl_rc rc = sl_fetch_verify_object(worker->keeper, name, bytes, scratch, &ret->state, err);
     if (rc != SL_E_BROKEN)
         return rc;
-    const sl_rc read_rc = fetch_shard(worker, request, name, buffer, &unused, &cause);
+    const sl_rc read_rc =
+        fetch_verified_shard_or_leaves(worker, request, name, buffer, &unused, &cause);
     if (read_rc != SL_OK && sl_copy_state_from_error(read_rc) == SL_COPY_UNREACHABLE)
         return sl_fail(err, read_rc, "%s", cause.text);
     ret->contradicts |= read_rc == SL_OK && memcmp(buffer, request->expected, SL_SHARD_BYTES) != 0;
@@ -198,9 +205,9 @@ static sl_rc verify_shard(struct fetch_worker *worker, const struct shard_reques
 
 /* A shard may be stored under any of several names, one for each attempt to store it. The first
  * valid copy is used; if there is none, the worst error is returned. */
-static sl_rc try_each_object_name(struct sl_fetcher *fetcher, struct fetch_worker *worker,
-                                  const struct shard_request *request, uint8_t *buffer,
-                                  struct sl_shard_result *ret)
+static sl_rc fetch_or_verify_under_any_name(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                                            const struct shard_request *request, uint8_t *buffer,
+                                            struct sl_shard_result *ret)
 {
     const bool uncached = fetcher->args.uncached && request->leaves == 0;
     sl_rc worst = SL_E_MISSING;
@@ -214,14 +221,15 @@ static sl_rc try_each_object_name(struct sl_fetcher *fetcher, struct fetch_worke
         sl_rc rc = SL_OK;
         do {
             rc = request->expected != NULL
-                     ? verify_shard(worker, request, &name, buffer, ret, &cause)
-                 : uncached
-                     ? fetch_shard_uncached(worker, request, &name, buffer, &ret->state, &cause)
-                     : fetch_shard(worker, request, &name, buffer, &ret->state, &cause);
+                     ? compare_shard_with_expected(worker, request, &name, buffer, ret, &cause)
+                 : uncached ? fetch_uncached_and_verify_shard(worker, request, &name, buffer,
+                                                              &ret->state, &cause)
+                            : fetch_verified_shard_or_leaves(worker, request, &name, buffer,
+                                                             &ret->state, &cause);
         } while ((rc == SL_E_BROKEN || rc == SL_E_SYSTEM) &&
-                 sl_keeper_try_other_copy(worker->keeper, &name));
+                 sl_keeper_switch_to_next_object_copy(worker->keeper, &name));
         /* A good received copy must not hide the damage at the keeper. */
-        ret->unreadable |= sl_keeper_fallback_replaces(worker->keeper, &name);
+        ret->unreadable |= sl_keeper_fallback_is_selected_for_object(worker->keeper, &name);
         if (rc != SL_OK && rc != SL_E_MISSING)
             sl_keep_first_error_line(ret->first_error, sizeof ret->first_error, cause.text);
         if (rc == SL_OK || sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE)
@@ -241,8 +249,8 @@ static uint64_t now_ns(const struct sl_fetcher *fetcher)
  * timed out is skipped for as long as the timeout took, or for the whole command if it timed out
  * before the fetcher started. It is not skipped if no keeper has answered since, because then our
  * own connection may be down. */
-static bool should_skip_keeper(const struct sl_fetcher *fetcher,
-                               const struct shard_request *request)
+static bool should_skip_unresponsive_keeper(const struct sl_fetcher *fetcher,
+                                            const struct shard_request *request)
 {
     uint64_t since =
         __atomic_load_n(&fetcher->timed_out_at_ns[request->keeper_index], __ATOMIC_RELAXED);
@@ -268,19 +276,19 @@ static void mark_keeper_unreachable(struct sl_fetcher *fetcher, unsigned keeper_
                          __ATOMIC_RELAXED);
     }
     (void)sl_fail(&cause, SL_E_RETRY, "%s", message);
-    sl_connector_record_timed_result(&fetcher->args.pool->connector, keeper_index, ns, SL_E_RETRY,
-                                     &cause);
+    sl_connector_record_timed_reachability(&fetcher->args.pool->connector, keeper_index, ns,
+                                           SL_E_RETRY, &cause);
 }
 
-void sl_fetch_request_run(struct sl_fetcher *fetcher, struct fetch_worker *worker,
-                          const struct shard_request *request, uint8_t *buffer,
-                          struct sl_shard_result *ret)
+void sl_fetch_or_verify_shard(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                              const struct shard_request *request, uint8_t *buffer,
+                              struct sl_shard_result *ret)
 {
     struct sl_shard_result result = { .asked = true, .finished = true };
     struct sl_err cause = { 0 };
     uint64_t start_ns = now_ns(fetcher);
 
-    if (should_skip_keeper(fetcher, request)) {
+    if (should_skip_unresponsive_keeper(fetcher, request)) {
         *ret = (struct sl_shard_result){ .asked = true,
                                          .finished = true,
                                          .state = SL_COPY_UNREACHABLE };
@@ -291,7 +299,7 @@ void sl_fetch_request_run(struct sl_fetcher *fetcher, struct fetch_worker *worke
         sl_keep_first_error_line(result.first_error, sizeof result.first_error, cause.text);
         result.state = SL_COPY_UNREACHABLE;
     } else {
-        rc = try_each_object_name(fetcher, worker, request, buffer, &result);
+        rc = fetch_or_verify_under_any_name(fetcher, worker, request, buffer, &result);
         if (rc != SL_OK)
             result.state = sl_copy_state_from_error(rc);
     }
@@ -316,7 +324,7 @@ void sl_fetcher_demote_keeper(struct sl_fetcher *fetcher, unsigned keeper_index)
 
 /* A lower rank is asked first: keepers without problems, then those that returned bad data, then
  * those that were recently unreachable. */
-static unsigned keeper_rank(const struct sl_fetcher *fetcher, size_t keeper_index)
+static unsigned rank_keeper_by_reliability(const struct sl_fetcher *fetcher, size_t keeper_index)
 {
     bool unreachable = __atomic_load_n(&fetcher->unreachable[keeper_index], __ATOMIC_RELAXED);
     bool demoted = __atomic_load_n(&fetcher->demoted[keeper_index], __ATOMIC_RELAXED);
@@ -349,7 +357,8 @@ static unsigned list_candidate_requests(const struct sl_fetcher *fetcher,
         unsigned keeper_index = (unsigned)((pack->number + i) % n);
         struct shard_request request = { .pack = *pack,
                                          .keeper_index = keeper_index,
-                                         .rank = keeper_rank(fetcher, keeper_index) };
+                                         .rank =
+                                             rank_keeper_by_reliability(fetcher, keeper_index) };
         bool assigned = false;
         if (results[keeper_index].asked ||
             ((fetcher->args.excluded | pack->skip) >> keeper_index & 1) != 0 ||
@@ -369,7 +378,7 @@ static unsigned list_candidate_requests(const struct sl_fetcher *fetcher,
 
 /* ---- Fetching one pack ---- */
 
-static sl_rc start_fetcher(struct sl_fetcher *fetcher, struct sl_err *err)
+static sl_rc allocate_buffers_start_workers(struct sl_fetcher *fetcher, struct sl_err *err)
 {
     size_t buffer_count = fetcher->args.buffer_count;
 
@@ -399,7 +408,7 @@ static void run_request_in_this_thread(struct sl_fetcher *fetcher,
 {
     struct fetch_worker worker = { 0 };
 
-    sl_fetch_request_run(fetcher, &worker, request, buffer, ret);
+    sl_fetch_or_verify_shard(fetcher, &worker, request, buffer, ret);
     sl_fetch_worker_clear(fetcher, &worker, request->keeper_index);
 }
 
@@ -428,7 +437,7 @@ sl_rc sl_fetcher_get_shards(struct sl_fetcher *fetcher, const struct sl_pack_ref
 
     *ret = (struct sl_fetched_shards){ 0 };
     if (fetcher->buffers == NULL)
-        SL_TRY(start_fetcher(fetcher, err));
+        SL_TRY(allocate_buffers_start_workers(fetcher, err));
     unsigned count = list_candidate_requests(fetcher, pack, ret->results, requests);
     return fetch_needed_shards(fetcher, requests, count, pack->session.need, ret, err);
 }
@@ -442,7 +451,7 @@ sl_rc sl_fetcher_get_leaves(struct sl_fetcher *fetcher, const struct sl_pack_ref
 
     *ret = (struct sl_fetched_shards){ 0 };
     if (fetcher->buffers == NULL)
-        SL_TRY(start_fetcher(fetcher, err));
+        SL_TRY(allocate_buffers_start_workers(fetcher, err));
     for (unsigned i = 0; i < pack->session.need; i++)
         want += leaves[i] != 0 ? 1 : 0;
     unsigned count = list_candidate_requests(fetcher, pack, ret->results, all);
@@ -549,7 +558,7 @@ sl_rc sl_fetcher_new(const struct sl_fetcher_args *args, struct sl_fetcher **ret
         sl_handle_pool_warn_low_memory(fetcher->vault, args->reporter);
     }
     if (!args->lazy_start)
-        SL_TRY(start_fetcher(fetcher, err));
+        SL_TRY(allocate_buffers_start_workers(fetcher, err));
     *ret = SL_TAKE(fetcher);
     return SL_OK;
 }

@@ -14,8 +14,8 @@
 _Static_assert(SL_NEED_MAX *SL_LEAF_BYTES <= SL_SHARD_BYTES,
                "one leaf of each slice fits `object`");
 
-/* The payload has k slices. Until decode_leaf() runs, slice i holds the i-th valid copy that was
- * found of each leaf. */
+/* The payload has k slices. Until erasure_decode_leaf() runs, slice i holds the i-th valid copy
+ * that was found of each leaf. */
 struct salvage {
     const struct sl_pack_ref *pack;
     uint8_t *payload;
@@ -112,7 +112,7 @@ static void collect_leaves_from_keeper(struct sl_fetcher *fetcher, struct salvag
                     read_leaves(worker.keeper, &name, leaves_needed_from(s, id.number), s->object);
                 copy_valid_leaves(s, id.number, s->object,
                                   sl_shard_valid_leaves(worker.aead, &id, s->object, got));
-            } while (sl_keeper_try_other_copy(worker.keeper, &name));
+            } while (sl_keeper_switch_to_next_object_copy(worker.keeper, &name));
         }
     }
     sl_fetch_worker_clear(fetcher, &worker, keeper_index);
@@ -120,7 +120,7 @@ static void collect_leaves_from_keeper(struct sl_fetcher *fetcher, struct salvag
 
 /* Decodes one leaf in place: the k copies from different shards become that leaf of the payload's k
  * slices. */
-static sl_rc decode_leaf(struct salvage *s, unsigned leaf, struct sl_err *err)
+static sl_rc erasure_decode_leaf(struct salvage *s, unsigned leaf, struct sl_err *err)
 {
     SL_AUTO_FREE(shard_coder) *coder = NULL;
     const unsigned need = s->pack->session.need;
@@ -137,9 +137,9 @@ static sl_rc decode_leaf(struct salvage *s, unsigned leaf, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc collect_and_decode(struct sl_fetcher *fetcher, struct salvage *s,
-                                const struct sl_fetched_shards *fetched, bool *complete,
-                                struct sl_err *err)
+static sl_rc rebuild_pack_from_valid_leaves(struct sl_fetcher *fetcher, struct salvage *s,
+                                            const struct sl_fetched_shards *fetched, bool *complete,
+                                            struct sl_err *err)
 {
     const uint32_t damaged = sl_fetch_damaged_keepers(fetched) & ~s->pack->skip;
 
@@ -155,7 +155,7 @@ static sl_rc collect_and_decode(struct sl_fetcher *fetcher, struct salvage *s,
     for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++) {
         if (s->found[leaf] < s->pack->session.need)
             return SL_OK;
-        SL_TRY(decode_leaf(s, leaf, err));
+        SL_TRY(erasure_decode_leaf(s, leaf, err));
     }
     *complete = true;
     return SL_OK;
@@ -169,7 +169,7 @@ sl_rc sl_fetch_salvage_pack(struct sl_fetcher *fetcher, const struct sl_pack_ref
 
     *complete = false;
     SL_TRY(sl_check_alloc(s.object, err));
-    const sl_rc rc = collect_and_decode(fetcher, &s, fetched, complete, err);
+    const sl_rc rc = rebuild_pack_from_valid_leaves(fetcher, &s, fetched, complete, err);
     free(s.object);
     return rc;
 }

@@ -10,9 +10,9 @@
 #include "transfer/fetch_request.h"
 #include "transfer/spool.h"
 
-static bool read_spooled_shard(struct sl_spool *spool, const struct sl_id *keeper,
-                               const struct fetch_worker *keys, const struct shard_request *shard,
-                               uint8_t *to)
+static bool read_and_verify_spooled_shard(struct sl_spool *spool, const struct sl_id *keeper,
+                                          const struct fetch_worker *keys,
+                                          const struct shard_request *shard, uint8_t *to)
 {
     const struct sl_shard_id id = { &keys->tag_key, shard->pack.number, shard->number };
 
@@ -22,17 +22,19 @@ static bool read_spooled_shard(struct sl_spool *spool, const struct sl_id *keepe
         struct sl_id group;
         sl_object_derive_name_wrapped(&shard->pack.name_key, SL_OBJECT_SHARD, keeper,
                                       shard->pack.number, shard->number, attempt, &name);
-        if ((sl_spool_get(spool, keeper, false, &name, to, &bytes, &group, NULL) == SL_OK ||
-             sl_spool_get(spool, keeper, true, &name, to, &bytes, &group, NULL) == SL_OK) &&
+        if ((sl_spool_read_and_verify(spool, keeper, false, &name, to, &bytes, &group, NULL) ==
+                 SL_OK ||
+             sl_spool_read_and_verify(spool, keeper, true, &name, to, &bytes, &group, NULL) ==
+                 SL_OK) &&
             sl_shard_verify(keys->aead, &id, bytes, NULL, NULL) == SL_OK)
             return true;
     }
     return false;
 }
 
-sl_rc sl_fetch_spool_shards(struct sl_home *home, const struct sl_vault *v,
-                            const struct sl_pack_ref *pack, struct sl_fetched_shards *fetched,
-                            struct sl_err *err)
+sl_rc sl_fetch_shards_from_spool(struct sl_home *home, const struct sl_vault *v,
+                                 const struct sl_pack_ref *pack, struct sl_fetched_shards *fetched,
+                                 struct sl_err *err)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
     SL_AUTO_FREE(aead) *aead = NULL;
@@ -53,7 +55,7 @@ sl_rc sl_fetch_spool_shards(struct sl_home *home, const struct sl_vault *v,
             continue;
         uint8_t *object = malloc(SL_SPOOL_BUFFER_BYTES);
         SL_TRY(sl_check_alloc(object, err));
-        if (read_spooled_shard(spool, &v->keepers[i].id, &keys, &shard, object)) {
+        if (read_and_verify_spooled_shard(spool, &v->keepers[i].id, &keys, &shard, object)) {
             sl_fetched_shards_add(fetched, &shard, object);
             fetched->extra_count++;
         } else {

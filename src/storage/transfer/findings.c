@@ -50,7 +50,7 @@ static size_t lower_bound(const struct sl_finding_list *l, const struct sl_findi
 
     while (from < until) {
         const size_t middle = from + (until - from) / 2;
-        if (sl_finding_compare_rows(&l->rows[middle], key) < 0)
+        if (sl_finding_compare_keeper_kind_item(&l->rows[middle], key) < 0)
             from = middle + 1;
         else
             until = middle;
@@ -67,7 +67,8 @@ static bool has_row_in_range(const struct sl_finding_list *l, const struct sl_fi
     struct sl_finding_row last = *first;
 
     last.item.number += count - 1;
-    return count > 0 && at < l->count && sl_finding_compare_rows(&l->rows[at], &last) <= 0;
+    return count > 0 && at < l->count &&
+           sl_finding_compare_keeper_kind_item(&l->rows[at], &last) <= 0;
 }
 
 /* Returns false if there is no space for the row. */
@@ -172,7 +173,7 @@ static void warn_with_cause(const struct sl_findings *f, const char *message,
 }
 
 /* Locks the mutex, and loads the file at the first use. */
-static void lock_and_load(struct sl_findings *f)
+static void lock_mutex_and_load_once(struct sl_findings *f)
 {
     struct sl_err cause = { 0 };
 
@@ -191,7 +192,7 @@ static void lock_and_load(struct sl_findings *f)
         &cause);
 }
 
-static void apply_changes(struct sl_findings *f, struct sl_finding_list *to)
+static void apply_unsaved_changes_to_list(struct sl_findings *f, struct sl_finding_list *to)
 {
     for (size_t i = 0; i < f->stored.count; i++)
         if (!has_row_in_range(&f->current, &f->stored.rows[i], 1))
@@ -213,7 +214,7 @@ static void apply_changes(struct sl_findings *f, struct sl_finding_list *to)
     }
 }
 
-static sl_rc merge_and_save(struct sl_findings *f, struct sl_err *err)
+static sl_rc merge_with_file_and_save(struct sl_findings *f, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_FINDINGS_BYTES_MAX);
     SL_AUTO_CLEAR(seen_folder) folder = { 0 };
@@ -228,7 +229,7 @@ static sl_rc merge_and_save(struct sl_findings *f, struct sl_err *err)
         return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK)
         SL_TRY(copy_list(&f->stored, &merged, err));
-    apply_changes(f, &merged);
+    apply_unsaved_changes_to_list(f, &merged);
     SL_TRY(sl_finding_list_write(&merged, &plain, err));
     SL_TRY(sl_seen_folder_replace_file(&folder, FILE_NAME, sl_buf_view(&plain), err));
     SL_TRY(copy_list(&merged, &f->current, err));
@@ -243,7 +244,7 @@ sl_rc sl_findings_save(struct sl_findings *f, struct sl_err *err)
     if (f == NULL)
         return SL_OK;
     sl_mutex_lock(f->mutex);
-    const sl_rc rc = f->changed ? merge_and_save(f, err) : SL_OK;
+    const sl_rc rc = f->changed ? merge_with_file_and_save(f, err) : SL_OK;
     sl_mutex_unlock(f->mutex);
     return rc;
 }
@@ -294,7 +295,7 @@ static void set_finding(struct sl_findings *f, const struct sl_id *keeper,
 {
     const struct sl_finding_row row = { *keeper, (uint8_t)kind, item };
 
-    lock_and_load(f);
+    lock_mutex_and_load_once(f);
     f->changed |= has_row_in_range(&f->current, &row, 1) != present;
     if (present)
         insert_or_mark_overflow(f, &f->current, &row);
@@ -308,7 +309,7 @@ static bool has_finding(struct sl_findings *f, const struct sl_id *keeper,
 {
     const struct sl_finding_row row = { *keeper, (uint8_t)kind, first };
 
-    lock_and_load(f);
+    lock_mutex_and_load_once(f);
     const bool found = has_row_in_range(&f->current, &row, count);
     sl_mutex_unlock(f->mutex);
     return found;
@@ -320,8 +321,8 @@ void sl_findings_set_damaged(struct sl_findings *f, enum sl_finding_kind kind, s
     if (f == NULL)
         return;
     /* A read from a received copy shows nothing about the keeper's own file. */
-    const uint32_t unknown =
-        damaged ? sl_received_replaced_keepers(f->vault) : sl_received_affected_keepers(f->vault);
+    const uint32_t unknown = damaged ? sl_received_keepers_replaced_by_copy(f->vault)
+                                     : sl_received_keepers_with_copy_in_use(f->vault);
     if ((unknown >> keeper_index & 1) == 0)
         set_finding(f, &f->vault->keepers[keeper_index].id, kind, item, damaged);
 }
@@ -334,8 +335,8 @@ void sl_findings_record_forgery(struct sl_findings *f, size_t keeper_index, stru
     set_finding(f, &NO_KEEPER, SL_FOUND_DISPUTED_PACK, pack, true);
 }
 
-uint32_t sl_findings_keepers_in_range(struct sl_findings *f, enum sl_finding_kind kind,
-                                      struct sl_item_id first, uint64_t count)
+uint32_t sl_findings_affected_keepers_in_range(struct sl_findings *f, enum sl_finding_kind kind,
+                                               struct sl_item_id first, uint64_t count)
 {
     uint32_t keepers = 0;
 
@@ -348,13 +349,13 @@ uint32_t sl_findings_keepers_in_range(struct sl_findings *f, enum sl_finding_kin
 uint32_t sl_findings_affected_keepers(struct sl_findings *f, enum sl_finding_kind kind,
                                       struct sl_item_id item)
 {
-    return sl_findings_keepers_in_range(f, kind, item, 1);
+    return sl_findings_affected_keepers_in_range(f, kind, item, 1);
 }
 
 /* A received copy cannot take part in the place of a keeper that may still disagree. */
 static bool may_end_disputes(const struct sl_findings *f)
 {
-    return (sl_received_replaced_keepers(f->vault) & ~f->vault->lost) == 0;
+    return (sl_received_keepers_replaced_by_copy(f->vault) & ~f->vault->lost) == 0;
 }
 
 /* When a dispute ends, only the forgeries of lost keepers stay recorded. If the dispute continues
@@ -387,24 +388,25 @@ bool sl_findings_is_entry_disputed(struct sl_findings *f, struct sl_item_id entr
     return f != NULL && has_finding(f, &NO_KEEPER, SL_FOUND_DISPUTED_ENTRY, entry, 1);
 }
 
-sl_rc sl_findings_set_given_up(struct sl_findings *f, struct sl_item_id roll, bool given_up,
-                               struct sl_err *err)
+sl_rc sl_findings_set_roll_given_up(struct sl_findings *f, struct sl_item_id roll, bool given_up,
+                                    struct sl_err *err)
 {
     if (f != NULL)
         set_finding(f, &NO_KEEPER, SL_FOUND_GIVEN_UP_ROLL, roll, given_up);
-    if (sl_findings_is_given_up(f, roll) != given_up)
+    if (sl_findings_is_roll_given_up(f, roll) != given_up)
         return sl_fail(err, SL_E_REFUSED,
                        _("a key folder can give up at most %u rolls that are beyond repair"),
                        SL_FINDINGS_PER_KIND_MAX);
     return SL_OK;
 }
 
-bool sl_findings_is_given_up(struct sl_findings *f, struct sl_item_id roll)
+bool sl_findings_is_roll_given_up(struct sl_findings *f, struct sl_item_id roll)
 {
     return f != NULL && has_finding(f, &NO_KEEPER, SL_FOUND_GIVEN_UP_ROLL, roll, 1);
 }
 
-sl_rc sl_findings_give_up_entries(struct sl_findings *f, uint64_t count, struct sl_err *err)
+sl_rc sl_findings_set_given_up_entry_count(struct sl_findings *f, uint64_t count,
+                                           struct sl_err *err)
 {
     struct sl_item_id old = { 0 };
 
@@ -426,7 +428,7 @@ uint64_t sl_findings_given_up_entry_count(struct sl_findings *f)
 
     if (f == NULL)
         return 0;
-    lock_and_load(f);
+    lock_mutex_and_load_once(f);
     const uint64_t count = has_row_in_range(&f->current, &first, UINT64_MAX)
                                ? f->current.rows[lower_bound(&f->current, &first)].item.number
                                : 0;
@@ -453,13 +455,14 @@ void sl_findings_set_obstacle(struct sl_findings *f, size_t keeper_index,
                     (struct sl_item_id){ .number = i }, i == (unsigned)obstacle);
 }
 
-static struct sl_finding_keeper_record get_keeper_record(struct sl_findings *f, size_t keeper_index)
+static struct sl_finding_keeper_record get_keeper_round_and_overflow_time(struct sl_findings *f,
+                                                                          size_t keeper_index)
 {
     struct sl_finding_keeper_record record = { 0 };
 
     if (f == NULL)
         return record;
-    lock_and_load(f);
+    lock_mutex_and_load_once(f);
     const struct sl_finding_keeper_record *k =
         find_or_add_keeper_record(&f->current, &f->vault->keepers[keeper_index].id);
     if (k != NULL)
@@ -468,12 +471,12 @@ static struct sl_finding_keeper_record get_keeper_record(struct sl_findings *f, 
     return record;
 }
 
-uint32_t sl_findings_overflowed_keepers(struct sl_findings *f)
+uint32_t sl_findings_keepers_with_dropped_findings(struct sl_findings *f)
 {
     uint32_t keepers = 0;
 
     for (size_t i = 0; f != NULL && i < f->vault->keeper_count; i++) {
-        const struct sl_finding_keeper_record k = get_keeper_record(f, i);
+        const struct sl_finding_keeper_record k = get_keeper_round_and_overflow_time(f, i);
         if (k.overflowed_at != 0 && k.overflowed_at >= k.round.verified_since)
             keepers |= 1u << i;
     }
@@ -482,7 +485,7 @@ uint32_t sl_findings_overflowed_keepers(struct sl_findings *f)
 
 struct sl_verify_round sl_findings_get_round(struct sl_findings *f, size_t keeper_index)
 {
-    return get_keeper_record(f, keeper_index).round;
+    return get_keeper_round_and_overflow_time(f, keeper_index).round;
 }
 
 void sl_findings_set_round(struct sl_findings *f, size_t keeper_index,
@@ -490,7 +493,7 @@ void sl_findings_set_round(struct sl_findings *f, size_t keeper_index,
 {
     if (f == NULL)
         return;
-    lock_and_load(f);
+    lock_mutex_and_load_once(f);
     struct sl_finding_keeper_record *k =
         find_or_add_keeper_record(&f->current, &f->vault->keepers[keeper_index].id);
     if (k != NULL)

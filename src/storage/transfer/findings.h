@@ -22,7 +22,8 @@ enum sl_finding_kind {
     /* Of one keeper's shard: its tags are valid, but decryption showed that it is false. It ends
      * with the pack's dispute, unless the keeper is marked lost. */
     SL_FOUND_FORGED_SHARD = 3,
-    /* Of no single keeper: see sl_findings_set_pack_disputed() and sl_findings_set_given_up(). */
+    /* Of no single keeper: see sl_findings_set_pack_disputed() and
+     * sl_findings_set_roll_given_up(). */
     SL_FOUND_DISPUTED_PACK = 4,
     SL_FOUND_GIVEN_UP_ROLL = 5,
     SL_FOUND_DISPUTED_ENTRY = 6,
@@ -76,11 +77,11 @@ void sl_findings_record_forgery(struct sl_findings *f, size_t keeper_index, stru
 uint32_t sl_findings_affected_keepers(struct sl_findings *f, enum sl_finding_kind kind,
                                       struct sl_item_id item);
 /* Returns the keepers with this finding about any of `count` items, starting at `first`. */
-uint32_t sl_findings_keepers_in_range(struct sl_findings *f, enum sl_finding_kind kind,
-                                      struct sl_item_id first, uint64_t count);
+uint32_t sl_findings_affected_keepers_in_range(struct sl_findings *f, enum sl_finding_kind kind,
+                                               struct sl_item_id first, uint64_t count);
 /* Returns the keepers that had more damage than can be recorded, and no complete round since. None
  * of their copies can be relied on. */
-uint32_t sl_findings_overflowed_keepers(struct sl_findings *f);
+uint32_t sl_findings_keepers_with_dropped_findings(struct sl_findings *f);
 
 /* ---- disputes ---- */
 
@@ -96,14 +97,15 @@ bool sl_findings_is_entry_disputed(struct sl_findings *f, struct sl_item_id entr
 /* ---- rolls that are beyond repair, each named by its first entry (audit/health_survey.h) ---- */
 
 /* SL_E_REFUSED: too many rolls were given up. */
-sl_rc sl_findings_set_given_up(struct sl_findings *f, struct sl_item_id roll, bool given_up,
-                               struct sl_err *err);
-bool sl_findings_is_given_up(struct sl_findings *f, struct sl_item_id roll);
+sl_rc sl_findings_set_roll_given_up(struct sl_findings *f, struct sl_item_id roll, bool given_up,
+                                    struct sl_err *err);
+bool sl_findings_is_roll_given_up(struct sl_findings *f, struct sl_item_id roll);
 
 /* ---- lost entries of no known roll: only their number is recorded ---- */
 
 /* Replaces the earlier number. SL_E_REFUSED: the record is full. */
-sl_rc sl_findings_give_up_entries(struct sl_findings *f, uint64_t count, struct sl_err *err);
+sl_rc sl_findings_set_given_up_entry_count(struct sl_findings *f, uint64_t count,
+                                           struct sl_err *err);
 uint64_t sl_findings_given_up_entry_count(struct sl_findings *f);
 
 /* ---- why this home's last attempt to store something at a keeper failed ---- */

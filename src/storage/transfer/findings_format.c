@@ -13,7 +13,8 @@
 #define MAGIC     "SLFOUND\n"
 #define ROW_BYTES (SL_ID_BYTES + 1u + SL_SESSION_BYTES + 8u)
 
-int sl_finding_compare_rows(const struct sl_finding_row *a, const struct sl_finding_row *b)
+int sl_finding_compare_keeper_kind_item(const struct sl_finding_row *a,
+                                        const struct sl_finding_row *b)
 {
     int cmp = memcmp(a->keeper.bytes, b->keeper.bytes, SL_ID_BYTES);
 
@@ -110,7 +111,7 @@ sl_rc sl_finding_list_read(struct sl_view in, struct sl_finding_list *ret, struc
         sl_cur_copy(&c, l.rows[i].keeper.bytes, SL_ID_BYTES);
         l.rows[i].kind = sl_cur_u8(&c);
         read_item_id(&c, &l.rows[i].item);
-        if (i > 0 && sl_finding_compare_rows(&l.rows[i - 1], &l.rows[i]) >= 0)
+        if (i > 0 && sl_finding_compare_keeper_kind_item(&l.rows[i - 1], &l.rows[i]) >= 0)
             return sl_fail(err, SL_E_BROKEN, _("%s is damaged: its items are not in order"),
                            description);
     }

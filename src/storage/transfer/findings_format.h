@@ -25,11 +25,13 @@ struct sl_finding_keeper_record {
 struct sl_finding_list {
     struct sl_finding_keeper_record keepers[SL_KEEPERS_MAX];
     size_t keeper_count;
-    struct sl_finding_row *rows; /* in the order of sl_finding_compare_rows(), each once */
+    /* in the order of sl_finding_compare_keeper_kind_item(), each once */
+    struct sl_finding_row *rows;
     size_t count, capacity;
 };
 
-int sl_finding_compare_rows(const struct sl_finding_row *a, const struct sl_finding_row *b);
+int sl_finding_compare_keeper_kind_item(const struct sl_finding_row *a,
+                                        const struct sl_finding_row *b);
 void sl_finding_list_clear(struct sl_finding_list *l);
 
 sl_rc sl_finding_list_write(const struct sl_finding_list *l, struct sl_buf *out,

@@ -103,4 +103,5 @@ struct sl_legacy_roll {
         struct sl_id keeper;
     } keepers[SL_KEEPERS_MAX];
 };
-sl_rc sl_legacy_roll_parse(struct sl_view in, struct sl_legacy_roll *ret, struct sl_err *err);
+sl_rc sl_legacy_roll_parse_keeper_states(struct sl_view in, struct sl_legacy_roll *ret,
+                                         struct sl_err *err);

@@ -82,8 +82,8 @@ static void hash_name(const struct sl_inventory *inv, const struct sl_object *na
 
 /* ---- The temporary file ---- */
 
-static bool write_hashes(const struct sl_inventory *inv, const struct sl_object_names *hashes,
-                         uint64_t at)
+static bool write_hashes_to_temp_file(const struct sl_inventory *inv,
+                                      const struct sl_object_names *hashes, uint64_t at)
 {
     return hashes->count == 0 ||
            sl_os_pwrite_all(inv->file.os, inv->file.fd, hashes->at, hashes->count * HASH_BYTES,
@@ -92,8 +92,9 @@ static bool write_hashes(const struct sl_inventory *inv, const struct sl_object_
 
 /* Reads up to HASHES_PER_READ hashes from the range [from, until) of the file, and sets *got to
  * their number. */
-static sl_rc read_hashes(const struct sl_inventory *inv, uint64_t from, uint64_t until,
-                         uint8_t ret[HASHES_PER_READ][HASH_BYTES], size_t *got, struct sl_err *err)
+static sl_rc read_hashes_from_temp_file(const struct sl_inventory *inv, uint64_t from,
+                                        uint64_t until, uint8_t ret[HASHES_PER_READ][HASH_BYTES],
+                                        size_t *got, struct sl_err *err)
 {
     *got = until - from < HASHES_PER_READ ? (size_t)(until - from) : HASHES_PER_READ;
     errno = EIO; /* A short read does not set errno. */
@@ -110,7 +111,7 @@ static sl_rc load_hash_range(const struct sl_inventory *inv, uint64_t from, uint
     uint8_t chunk[HASHES_PER_READ][HASH_BYTES];
 
     for (size_t got = 0; from < until; from += got) {
-        SL_TRY(read_hashes(inv, from, until, chunk, &got, err));
+        SL_TRY(read_hashes_from_temp_file(inv, from, until, chunk, &got, err));
         for (size_t i = 0; i < got; i++)
             SL_TRY(sl_object_names_add(to, chunk[i], err));
     }
@@ -124,8 +125,8 @@ static uint64_t spilled_hash_count(const struct sl_inventory *inv)
 
 /* For each value of byte number `byte`, finds where its hashes will begin when the sorted `hashes`
  * are written at position `at`. */
-static void find_bucket_starts(const struct sl_object_names *hashes, unsigned byte, uint64_t at,
-                               uint64_t ret[BYTE_VALUES + 1])
+static void index_sorted_hashes_by_byte(const struct sl_object_names *hashes, unsigned byte,
+                                        uint64_t at, uint64_t ret[BYTE_VALUES + 1])
 {
     size_t i = 0;
 
@@ -150,9 +151,9 @@ static bool spill_sorted_run(struct sl_inventory *inv)
         return false;
     inv->runs = runs;
     sl_object_names_sort(&inv->in_memory);
-    if (!write_hashes(inv, &inv->in_memory, at))
+    if (!write_hashes_to_temp_file(inv, &inv->in_memory, at))
         return false;
-    find_bucket_starts(&inv->in_memory, 0, at, inv->runs[inv->run_count++].starts);
+    index_sorted_hashes_by_byte(&inv->in_memory, 0, at, inv->runs[inv->run_count++].starts);
     inv->in_memory.count = 0;
     return true;
 }
@@ -177,8 +178,8 @@ static int compare_second_byte(const void *a, const void *b)
 }
 
 /* Sets inv->cannot_spill if the home has no space for the merged hashes. */
-static sl_rc merge_runs(struct sl_inventory *inv, uint64_t bucket_starts[BUCKETS + 1],
-                        struct sl_err *err)
+static sl_rc merge_sorted_runs_into_buckets(struct sl_inventory *inv,
+                                            uint64_t bucket_starts[BUCKETS + 1], struct sl_err *err)
 {
     __attribute__((cleanup(sl_object_names_clear))) struct sl_object_names merged = { 0 };
     uint64_t at = spilled_hash_count(inv);
@@ -192,8 +193,8 @@ static sl_rc merge_runs(struct sl_inventory *inv, uint64_t bucket_starts[BUCKETS
          * buckets. */
         if (merged.count > 0)
             qsort(merged.at, merged.count, HASH_BYTES, compare_second_byte);
-        find_bucket_starts(&merged, 1, at, bucket_starts + first * BYTE_VALUES);
-        inv->cannot_spill = !write_hashes(inv, &merged, at);
+        index_sorted_hashes_by_byte(&merged, 1, at, bucket_starts + first * BYTE_VALUES);
+        inv->cannot_spill = !write_hashes_to_temp_file(inv, &merged, at);
         at += merged.count;
     }
     return SL_OK;
@@ -204,7 +205,7 @@ static sl_rc merge_or_reload_runs(struct sl_inventory *inv, struct sl_err *err)
     uint64_t *bucket_starts = calloc(BUCKETS + 1, sizeof *bucket_starts);
 
     SL_TRY(sl_check_alloc(bucket_starts, err));
-    sl_rc rc = merge_runs(inv, bucket_starts, err);
+    sl_rc rc = merge_sorted_runs_into_buckets(inv, bucket_starts, err);
     if (rc == SL_OK && !inv->cannot_spill) {
         inv->bucket_starts = bucket_starts;
         return SL_OK;
@@ -217,7 +218,7 @@ static sl_rc merge_or_reload_runs(struct sl_inventory *inv, struct sl_err *err)
     return rc;
 }
 
-sl_rc sl_inventory_finish(struct sl_inventory *inv, struct sl_err *err)
+sl_rc sl_inventory_sort_for_lookup(struct sl_inventory *inv, struct sl_err *err)
 {
     sl_rc rc = inv->run_count > 0 ? merge_or_reload_runs(inv, err) : SL_OK;
 
@@ -225,17 +226,17 @@ sl_rc sl_inventory_finish(struct sl_inventory *inv, struct sl_err *err)
     return rc;
 }
 
-static sl_rc on_listed_object(void *ctx, const struct sl_object *name, bool has_right_size,
-                              struct sl_err *err)
+static sl_rc add_listed_object_to_inventory(void *ctx, const struct sl_object *name,
+                                            bool has_right_size, struct sl_err *err)
 {
     return sl_inventory_add(ctx, name, has_right_size, err);
 }
 
-sl_rc sl_inventory_list_keeper(struct sl_inventory *inv, struct sl_keeper *k,
-                               enum sl_object_kind kind, struct sl_err *err)
+sl_rc sl_inventory_fill_from_keeper(struct sl_inventory *inv, struct sl_keeper *k,
+                                    enum sl_object_kind kind, struct sl_err *err)
 {
-    sl_rc rc = sl_object_names_list_keeper(k, kind, on_listed_object, inv, err);
-    sl_rc finish_rc = sl_inventory_finish(inv, rc == SL_OK ? err : NULL);
+    sl_rc rc = sl_object_names_list_keeper(k, kind, add_listed_object_to_inventory, inv, err);
+    sl_rc finish_rc = sl_inventory_sort_for_lookup(inv, rc == SL_OK ? err : NULL);
 
     return rc != SL_OK ? rc : finish_rc;
 }
@@ -259,7 +260,7 @@ static sl_rc contains_name(const struct sl_inventory *inv, const struct sl_objec
     const uint64_t *bucket = &inv->bucket_starts[hash[0] * BYTE_VALUES + hash[1]];
     size_t got = 0;
     for (uint64_t from = bucket[0]; from < bucket[1] && !*ret; from += got) {
-        SL_TRY(read_hashes(inv, from, bucket[1], chunk, &got, err));
+        SL_TRY(read_hashes_from_temp_file(inv, from, bucket[1], chunk, &got, err));
         for (size_t i = 0; i < got && !*ret; i++)
             *ret = memcmp(chunk[i], hash, HASH_BYTES) == 0;
     }

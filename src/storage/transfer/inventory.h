@@ -34,13 +34,13 @@ SL_OWNED(inventory)
 
 /* Fills a new inventory with all of a keeper's objects of one kind. Fails like sl_keeper_list();
  * the names listed before the failure can still be queried. */
-sl_rc sl_inventory_list_keeper(struct sl_inventory *inv, struct sl_keeper *k,
-                               enum sl_object_kind kind, struct sl_err *err);
+sl_rc sl_inventory_fill_from_keeper(struct sl_inventory *inv, struct sl_keeper *k,
+                                    enum sl_object_kind kind, struct sl_err *err);
 /* Fills it from the caller's names instead: add them all, then finish it once. SL_E_SYSTEM: out of
  * memory, or the temporary file cannot be read back. */
 sl_rc sl_inventory_add(struct sl_inventory *inv, const struct sl_object *name, bool has_right_size,
                        struct sl_err *err);
-sl_rc sl_inventory_finish(struct sl_inventory *inv, struct sl_err *err);
+sl_rc sl_inventory_sort_for_lookup(struct sl_inventory *inv, struct sl_err *err);
 
 uint64_t sl_inventory_count(const struct sl_inventory *inv);
 /* SL_INVENTORY_WRONG_SIZE means that the object has the wrong length for its kind. Fails like

@@ -109,8 +109,8 @@ static void derive_fact_tag(const struct sl_ledger *l, enum sl_copy_state state,
                    (struct sl_view){ info, len }, ret, TAG_BYTES);
 }
 
-static void encode_row(const struct sl_ledger *l, const struct ledger_row *r,
-                       uint8_t ret[ROW_BYTES])
+static void encode_row_with_mac(const struct sl_ledger *l, const struct ledger_row *r,
+                                uint8_t ret[ROW_BYTES])
 {
     uint8_t mac[SL_SHA256_BYTES];
 
@@ -125,7 +125,8 @@ static void encode_row(const struct sl_ledger *l, const struct ledger_row *r,
 }
 
 /* Returns false if the row was only partly written, or was altered. */
-static bool decode_row(const struct sl_ledger *l, struct sl_view in, struct ledger_row *ret)
+static bool decode_row_and_verify_mac(const struct sl_ledger *l, struct sl_view in,
+                                      struct ledger_row *ret)
 {
     struct sl_cur c = sl_cur_over(in);
     uint8_t expected[ROW_BYTES];
@@ -134,7 +135,7 @@ static bool decode_row(const struct sl_ledger *l, struct sl_view in, struct ledg
     sl_cur_copy(&c, r.tag, sizeof r.tag);
     r.number = sl_cur_u32(&c);
     r.time = sl_cur_u32(&c);
-    encode_row(l, &r, expected);
+    encode_row_with_mac(l, &r, expected);
     if (in.len != ROW_BYTES || memcmp(expected, in.at, ROW_BYTES) != 0 || r.number == 0)
         return false;
     *ret = r;
@@ -143,8 +144,8 @@ static bool decode_row(const struct sl_ledger *l, struct sl_view in, struct ledg
 
 /* ---- Rows in memory ---- */
 
-static sl_rc add_row(struct ledger_section *section, const struct ledger_row *row,
-                     struct sl_err *err)
+static sl_rc add_row_in_memory(struct ledger_section *section, const struct ledger_row *row,
+                               struct sl_err *err)
 {
     SL_TRY(sl_ledger_rows_add(&section->rows, row, err));
     section->last_number = row->number > section->last_number ? row->number : section->last_number;
@@ -198,7 +199,7 @@ static sl_rc fail_ledger_io(struct sl_err *err)
 }
 
 /* A missing file only sets *gone, because another process has merged its rows into a new file. */
-static sl_rc fail_unless_deleted(bool *gone, struct sl_err *err)
+static sl_rc fail_unless_errno_is_enoent(bool *gone, struct sl_err *err)
 {
     if (errno != ENOENT)
         return fail_ledger_io(err);
@@ -218,20 +219,20 @@ static sl_rc read_new_rows(struct sl_ledger *l, struct ledger_section *section,
     struct ledger_row row;
 
     if (l->os->fstatat(l->os->self, l->dir.fd, f->name, &st) != 0)
-        return fail_unless_deleted(f->read_bytes > 0 ? &ignored : gone, err);
+        return fail_unless_errno_is_enoent(f->read_bytes > 0 ? &ignored : gone, err);
     if ((uint64_t)st.st_size < f->read_bytes + ROW_BYTES)
         return SL_OK;
     SL_AUTO_FD in = { l->os,
                       l->os->open(l->os->self, l->dir.fd, f->name, O_RDONLY | O_NOFOLLOW, 0, 0) };
     if (in.fd < 0)
-        return fail_unless_deleted(gone, err);
+        return fail_unless_errno_is_enoent(gone, err);
     while (got == sizeof buffer) {
         got = sl_os_pread_all(l->os, in.fd, buffer, sizeof buffer, (off_t)f->read_bytes);
         if (got < 0)
             return fail_ledger_io(err);
         for (size_t at = 0; at + ROW_BYTES <= (size_t)got; at += ROW_BYTES) {
-            if (decode_row(l, (struct sl_view){ buffer + at, ROW_BYTES }, &row))
-                SL_TRY(add_row(section, &row, err));
+            if (decode_row_and_verify_mac(l, (struct sl_view){ buffer + at, ROW_BYTES }, &row))
+                SL_TRY(add_row_in_memory(section, &row, err));
             else if (memcmp(buffer + at, ZERO_ROW, ROW_BYTES) != 0)
                 section->altered_count++;
             f->read_bytes += ROW_BYTES;
@@ -240,7 +241,8 @@ static sl_rc read_new_rows(struct sl_ledger *l, struct ledger_section *section,
     return SL_OK;
 }
 
-static sl_rc track_file(struct ledger_section *section, const char *name, struct sl_err *err)
+static sl_rc add_file_to_section_if_new(struct ledger_section *section, const char *name,
+                                        struct sl_err *err)
 {
     if (strncmp(name, section->prefix, strlen(section->prefix)) != 0 ||
         strlen(name) >= FILE_NAME_BYTES || strcmp(name, section->own_name) == 0)
@@ -258,8 +260,8 @@ static sl_rc track_file(struct ledger_section *section, const char *name, struct
     return SL_OK;
 }
 
-static sl_rc scan_section_files(struct sl_ledger *l, struct ledger_section *section, bool *gone,
-                                struct sl_err *err)
+static sl_rc find_files_and_read_new_rows(struct sl_ledger *l, struct ledger_section *section,
+                                          bool *gone, struct sl_err *err)
 {
     struct sl_os_entry e[NAMES_PER_CALL];
     ssize_t count = 0;
@@ -270,7 +272,7 @@ static sl_rc scan_section_files(struct sl_ledger *l, struct ledger_section *sect
         return fail_ledger_io(err);
     while ((count = l->os->list(l->os->self, dir.fd, e, NAMES_PER_CALL)) > 0)
         for (ssize_t i = 0; i < count; i++)
-            SL_TRY(track_file(section, e[i].name, err));
+            SL_TRY(add_file_to_section_if_new(section, e[i].name, err));
     if (count < 0)
         return fail_ledger_io(err);
     for (size_t i = 0; i < section->file_count; i++)
@@ -279,15 +281,15 @@ static sl_rc scan_section_files(struct sl_ledger *l, struct ledger_section *sect
 }
 
 /* Reads the rows that other processes have written. */
-static sl_rc refresh_section(struct sl_ledger *l, struct ledger_section *section,
-                             struct sl_err *err)
+static sl_rc read_rows_of_other_processes(struct sl_ledger *l, struct ledger_section *section,
+                                          struct sl_err *err)
 {
     size_t before = section->rows.all.count + section->altered_count;
     bool gone = true;
 
     for (unsigned scans = 0; gone && scans < SCANS_MAX; scans++) {
         gone = false;
-        SL_TRY(scan_section_files(l, section, &gone, err));
+        SL_TRY(find_files_and_read_new_rows(l, section, &gone, err));
     }
     if (section->rows.all.count + section->altered_count != before)
         SL_TRY(detect_missing_rows(section, err));
@@ -311,8 +313,8 @@ static void close_own_file(struct ledger_section *section)
 }
 
 /* Creates a file with a new random name, and locks it, so that other processes do not delete it. */
-static sl_rc create_own_file(struct sl_ledger *l, struct ledger_section *section,
-                             struct sl_err *err)
+static sl_rc create_and_lock_own_file(struct sl_ledger *l, struct ledger_section *section,
+                                      struct sl_err *err)
 {
     char id[SL_ID_TEXT];
     struct sl_id name;
@@ -335,21 +337,22 @@ static sl_rc create_own_file(struct sl_ledger *l, struct ledger_section *section
 
 /* Appends `rows` to this command's file, or all of the section's rows if `rows` is NULL. After an
  * error it is unknown how much reached the disk, so the next call starts a new file. */
-static sl_rc append_rows(struct sl_ledger *l, struct ledger_section *section,
-                         const struct ledger_row *rows, size_t count, struct sl_err *err)
+static sl_rc append_rows_to_file_and_sync(struct sl_ledger *l, struct ledger_section *section,
+                                          const struct ledger_row *rows, size_t count,
+                                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(ROWS_PER_CALL * ROW_BYTES);
     uint8_t row[ROW_BYTES];
     int rc = 0;
 
     if (section->own_file.fd < 0)
-        SL_TRY(create_own_file(l, section, err));
+        SL_TRY(create_and_lock_own_file(l, section, err));
     for (size_t i = 0; i < count && rc == 0; i++) {
         const struct ledger_row source =
             rows != NULL ? rows[i] : sl_ledger_rows_get(&section->rows, i);
         if (rows == NULL)
             SL_TRY(sl_pager_status(&l->pager, err));
-        encode_row(l, &source, row);
+        encode_row_with_mac(l, &source, row);
         SL_TRY(sl_buf_put(&out, (struct sl_view){ row, sizeof row }, err));
         if (i + 1 < count && out.len < ROWS_PER_CALL * ROW_BYTES)
             continue;
@@ -395,7 +398,7 @@ static sl_rc load_ledger(struct sl_home *h, const struct sl_vault *v, struct sl_
     SL_TRY(sl_mutex_new(&l->mutex, err));
     SL_TRY(sl_home_open_or_create_folder(h, v, "ledger", &l->dir.fd, err));
     for (size_t i = 0; i < SECTION_COUNT; i++)
-        SL_TRY(refresh_section(l, &l->sections[i], err));
+        SL_TRY(read_rows_of_other_processes(l, &l->sections[i], err));
     SL_TRY(sl_ledger_import_legacy_files(l, h, v, err));
     *ret = SL_TAKE(l);
     return SL_OK;
@@ -465,15 +468,16 @@ static struct ledger_row row_from_fact(const struct sl_ledger *l, const struct s
 
 /* Records those of the facts that belong to this section. Other processes' rows are read first, so
  * that a later row gets a higher number. */
-static sl_rc record_in_section(struct sl_ledger *l, struct ledger_section *section,
-                               const struct sl_ledger_fact *facts, size_t count, struct sl_err *err)
+static sl_rc append_facts_belonging_to_section(struct sl_ledger *l, struct ledger_section *section,
+                                               const struct sl_ledger_fact *facts, size_t count,
+                                               struct sl_err *err)
 {
     struct ledger_row *rows = calloc(count, sizeof *rows);
     int64_t now_s = section != &l->sections[SECTION_UNFINISHED] ? unix_time(l) : 0;
     size_t row_count = 0;
 
     SL_TRY(sl_check_alloc(rows, err));
-    sl_rc rc = refresh_section(l, section, err);
+    sl_rc rc = read_rows_of_other_processes(l, section, err);
     for (size_t i = 0; i < count && rc == SL_OK; i++)
         if (section_for_subject(l, facts[i].subject) == section) {
             rows[row_count] =
@@ -481,9 +485,9 @@ static sl_rc record_in_section(struct sl_ledger *l, struct ledger_section *secti
             row_count++;
         }
     if (rc == SL_OK && row_count > 0)
-        rc = append_rows(l, section, rows, row_count, err);
+        rc = append_rows_to_file_and_sync(l, section, rows, row_count, err);
     for (size_t i = 0; i < row_count && rc == SL_OK; i++)
-        rc = add_row(section, &rows[i], err);
+        rc = add_row_in_memory(section, &rows[i], err);
     free(rows);
     return rc;
 }
@@ -497,7 +501,7 @@ sl_rc sl_ledger_record(struct sl_ledger *l, const struct sl_ledger_fact *facts, 
         return SL_OK;
     sl_mutex_lock(l->mutex);
     for (size_t i = 0; i < SECTION_COUNT && rc == SL_OK; i++)
-        rc = record_in_section(l, &l->sections[i], facts, count, err);
+        rc = append_facts_belonging_to_section(l, &l->sections[i], facts, count, err);
     sl_mutex_unlock(l->mutex);
     return rc;
 }
@@ -511,10 +515,10 @@ sl_rc sl_ledger_add_legacy_facts(struct sl_ledger *l, const struct sl_legacy_fac
     SL_TRY(sl_check_alloc(rows, err));
     for (size_t i = 0; i < count; i++)
         rows[i] = row_from_fact(l, &facts[i].fact, 1, facts[i].when);
-    *saved = append_rows(l, section, rows, count, NULL) == SL_OK;
+    *saved = append_rows_to_file_and_sync(l, section, rows, count, NULL) == SL_OK;
     sl_rc rc = SL_OK;
     for (size_t i = 0; i < count && rc == SL_OK; i++)
-        rc = add_row(section, &rows[i], err);
+        rc = add_row_in_memory(section, &rows[i], err);
     free(rows);
     return rc == SL_OK ? detect_missing_rows(section, err) : rc;
 }
@@ -563,9 +567,9 @@ bool sl_ledger_find_state(struct sl_ledger *l, uint32_t state_mask, const struct
 sl_rc sl_ledger_refresh(struct sl_ledger *l, uint32_t *ret, struct sl_err *err)
 {
     sl_mutex_lock(l->mutex);
-    sl_rc rc = refresh_section(l, &l->sections[SECTION_PERMANENT], err);
+    sl_rc rc = read_rows_of_other_processes(l, &l->sections[SECTION_PERMANENT], err);
     if (rc == SL_OK)
-        rc = refresh_section(l, &l->sections[SECTION_UNFINISHED], err);
+        rc = read_rows_of_other_processes(l, &l->sections[SECTION_UNFINISHED], err);
     if (rc == SL_OK)
         *ret = l->sections[SECTION_UNFINISHED].last_number;
     sl_mutex_unlock(l->mutex);
@@ -577,7 +581,7 @@ bool sl_ledger_has_all_rows(struct sl_ledger *l, const struct sl_ledger_range *r
     const struct ledger_section *section = &l->sections[SECTION_UNFINISHED];
 
     sl_mutex_lock(l->mutex);
-    bool has = refresh_section(l, &l->sections[SECTION_UNFINISHED], NULL) == SL_OK &&
+    bool has = read_rows_of_other_processes(l, &l->sections[SECTION_UNFINISHED], NULL) == SL_OK &&
                (range->from == range->to ||
                 (section->last_number >= range->to && section->last_missing <= range->from));
     sl_mutex_unlock(l->mutex);
@@ -604,8 +608,8 @@ static sl_rc merge_section_files(struct sl_ledger *l, struct ledger_section *sec
                                  struct sl_err *err)
 {
     close_own_file(section);
-    SL_TRY(refresh_section(l, section, err));
-    SL_TRY(append_rows(l, section, NULL, section->rows.all.count, err));
+    SL_TRY(read_rows_of_other_processes(l, section, err));
+    SL_TRY(append_rows_to_file_and_sync(l, section, NULL, section->rows.all.count, err));
     for (size_t i = 0; i < section->file_count; i++)
         remove_file_if_idle(l, &section->files[i]);
     section->file_count = 0;
@@ -615,7 +619,7 @@ static sl_rc merge_section_files(struct sl_ledger *l, struct ledger_section *sec
 static void delete_section_files(struct sl_ledger *l, struct ledger_section *section)
 {
     close_own_file(section);
-    (void)refresh_section(l, section, NULL);
+    (void)read_rows_of_other_processes(l, section, NULL);
     for (size_t i = 0; i < section->file_count; i++)
         remove_file_if_idle(l, &section->files[i]);
     reset_section(section);
@@ -628,7 +632,7 @@ sl_rc sl_ledger_compact(struct sl_ledger *l, bool all_finished, struct sl_err *e
     sl_mutex_lock(l->mutex);
     for (size_t i = 0; i < SECTION_COUNT && rc == SL_OK; i++) {
         struct ledger_section *section = &l->sections[i];
-        rc = refresh_section(l, section, err);
+        rc = read_rows_of_other_processes(l, section, err);
         if (rc == SL_OK && i == SECTION_UNFINISHED && all_finished)
             delete_section_files(l, section);
         else if (rc == SL_OK && section->file_count > MERGE_THRESHOLD &&

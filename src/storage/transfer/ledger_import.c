@@ -55,7 +55,8 @@ sl_rc sl_legacy_time_parse(struct sl_view in, int64_t *ret, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_legacy_roll_parse(struct sl_view in, struct sl_legacy_roll *ret, struct sl_err *err)
+sl_rc sl_legacy_roll_parse_keeper_states(struct sl_view in, struct sl_legacy_roll *ret,
+                                         struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(in);
     struct sl_legacy_roll r = { 0 };
@@ -104,7 +105,7 @@ static bool parse_hex_id(const char *text, size_t at, struct sl_id *ret)
                SL_OK;
 }
 
-static sl_rc import_receipt_file(void *ctx, const struct sl_os_entry *e, struct sl_err *err)
+static sl_rc import_legacy_sent_receipt(void *ctx, const struct sl_os_entry *e, struct sl_err *err)
 {
     struct sl_id tag;
 
@@ -125,7 +126,8 @@ static sl_rc read_legacy_file(const struct importer *importer, const char *name,
 
 /* A file that names no verified keeper becomes a row that is never looked up, because only files
  * that produced a row are deleted. */
-static sl_rc import_tally_file(void *ctx, const struct sl_os_entry *e, struct sl_err *err)
+static sl_rc import_legacy_verified_group(void *ctx, const struct sl_os_entry *e,
+                                          struct sl_err *err)
 {
     struct importer *importer = ctx;
     SL_AUTO_CLEAR(buf) content = sl_buf_upto(FILE_BYTES_MAX);
@@ -154,8 +156,8 @@ static sl_rc import_tally_file(void *ctx, const struct sl_os_entry *e, struct sl
                                                         SL_SUBJECT_GROUP, &file_id, &group, 0, err);
 }
 
-static sl_rc import_roll_file(struct importer *importer, const char *name, const struct sl_id *roll,
-                              struct sl_err *err)
+static sl_rc import_legacy_roll_states(struct importer *importer, const char *name,
+                                       const struct sl_id *roll, struct sl_err *err)
 {
     static const enum sl_copy_state states[SL_LEGACY_STATUS_COUNT] = {
         [SL_LEGACY_VERIFIED] = SL_COPY_VERIFIED,
@@ -169,7 +171,7 @@ static sl_rc import_roll_file(struct importer *importer, const char *name, const
     sl_rc rc = read_legacy_file(importer, name, &in, err);
     if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
         return rc;
-    if (rc != SL_OK || sl_legacy_roll_parse(sl_buf_view(&in), &r, NULL) != SL_OK)
+    if (rc != SL_OK || sl_legacy_roll_parse_keeper_states(sl_buf_view(&in), &r, NULL) != SL_OK)
         for (r.count = 0; r.count < importer->vault->keeper_count; r.count++) {
             r.keepers[r.count].status = SL_LEGACY_FAILED;
             r.keepers[r.count].keeper = importer->vault->keepers[r.count].id;
@@ -182,7 +184,8 @@ static sl_rc import_roll_file(struct importer *importer, const char *name, const
     return SL_OK;
 }
 
-static sl_rc import_seen_file(void *ctx, const struct sl_os_entry *e, struct sl_err *err)
+static sl_rc import_legacy_roll_or_keeper_file(void *ctx, const struct sl_os_entry *e,
+                                               struct sl_err *err)
 {
     struct importer *importer = ctx;
     SL_AUTO_CLEAR(buf) in = sl_buf_upto(FILE_BYTES_MAX);
@@ -190,7 +193,7 @@ static sl_rc import_seen_file(void *ctx, const struct sl_os_entry *e, struct sl_
     int64_t when = 0;
 
     if (strncmp(e->name, "roll-", 5) == 0 && parse_hex_id(e->name, 5, &id))
-        return import_roll_file(importer, e->name, &id, err);
+        return import_legacy_roll_states(importer, e->name, &id, err);
     if (strncmp(e->name, "doubt-", 6) == 0 && parse_hex_id(e->name, 6, &id))
         return add_imported_fact(importer, e->name, SL_COPY_ACCEPTED, SL_SUBJECT_KEEPER, &id, NULL,
                                  0, err);
@@ -245,14 +248,14 @@ static sl_rc import_and_delete_files(struct sl_ledger *l, struct importer *impor
 }
 
 /* Imports the subfolders "00" to "ff", and removes each one once it is empty. */
-static sl_rc import_tally_folders(struct sl_ledger *l, struct importer *importer,
-                                  struct sl_err *err)
+static sl_rc import_legacy_verified_group_folders(struct sl_ledger *l, struct importer *importer,
+                                                  struct sl_err *err)
 {
     const struct sl_os *os = sl_home_os(importer->home);
 
     for (unsigned i = 0; i < 256; i++) {
         (void)snprintf(importer->folder, sizeof importer->folder, "%02x", i & 255u);
-        SL_TRY(import_and_delete_files(l, importer, import_tally_file, err));
+        SL_TRY(import_and_delete_files(l, importer, import_legacy_verified_group, err));
         (void)os->unlinkat(os->self, sl_filestore_dir_fd(importer->store), importer->folder,
                            AT_REMOVEDIR);
     }
@@ -276,9 +279,10 @@ sl_rc sl_ledger_import_legacy_files(struct sl_ledger *l, struct sl_home *h,
         SL_TRY(sl_filestore_new(os, dir.fd, &store, err));
         dir.fd = -1; /* The file store now owns the descriptor. */
         struct importer importer = { .home = h, .vault = v, .store = store };
-        SL_TRY(i == 0   ? import_and_delete_files(l, &importer, import_receipt_file, err)
-               : i == 1 ? import_tally_folders(l, &importer, err)
-                        : import_and_delete_files(l, &importer, import_seen_file, err));
+        SL_TRY(i == 0 ? import_and_delete_files(l, &importer, import_legacy_sent_receipt, err)
+               : i == 1
+                   ? import_legacy_verified_group_folders(l, &importer, err)
+                   : import_and_delete_files(l, &importer, import_legacy_roll_or_keeper_file, err));
         if (i < 2 && (production_dir.fd >= 0 ||
                       sl_home_open_subfolder(h, v, ".", &production_dir.fd, NULL) == SL_OK))
             (void)os->unlinkat(os->self, production_dir.fd, folders[i], AT_REMOVEDIR);

@@ -6,8 +6,9 @@
 
 #include "transfer/ledger.h"
 
-static sl_rc record_facts(struct sl_home *h, const struct sl_vault *v,
-                          const struct sl_ledger_fact *facts, size_t count, struct sl_err *err)
+static sl_rc record_facts_in_ledger(struct sl_home *h, const struct sl_vault *v,
+                                    const struct sl_ledger_fact *facts, size_t count,
+                                    struct sl_err *err)
 {
     SL_AUTO_FREE(ledger) *l = NULL;
 
@@ -28,9 +29,9 @@ static sl_rc open_and_refresh_ledger(struct sl_home *h, const struct sl_vault *v
 
 /* Returns true if the ledger records this state for the keeper, and also if the ledger cannot be
  * read. */
-static bool may_have_keeper_fact(struct sl_home *h, const struct sl_vault *v,
-                                 enum sl_copy_state state, const struct sl_id *keeper,
-                                 int64_t *when)
+static bool keeper_has_state_or_ledger_unreadable(struct sl_home *h, const struct sl_vault *v,
+                                                  enum sl_copy_state state,
+                                                  const struct sl_id *keeper, int64_t *when)
 {
     SL_AUTO_FREE(ledger) *l = NULL;
     enum sl_copy_state ret;
@@ -47,7 +48,7 @@ void sl_ledger_mark_keeper_verified(struct sl_home *h, const struct sl_vault *v,
                                       .keeper = keeper,
                                       .subject = SL_SUBJECT_KEEPER };
 
-    (void)record_facts(h, v, &f, 1, NULL);
+    (void)record_facts_in_ledger(h, v, &f, 1, NULL);
 }
 
 int64_t sl_ledger_keeper_verified_time(struct sl_home *h, const struct sl_vault *v,
@@ -55,7 +56,7 @@ int64_t sl_ledger_keeper_verified_time(struct sl_home *h, const struct sl_vault 
 {
     int64_t when = 0;
 
-    (void)may_have_keeper_fact(h, v, SL_COPY_VERIFIED, keeper, &when);
+    (void)keeper_has_state_or_ledger_unreadable(h, v, SL_COPY_VERIFIED, keeper, &when);
     return when;
 }
 
@@ -78,18 +79,18 @@ sl_rc sl_ledger_mark_unverified_send(struct sl_home *h, const struct sl_vault *v
 bool sl_ledger_has_unverified_send(struct sl_home *h, const struct sl_vault *v,
                                    const struct sl_id *keeper)
 {
-    return may_have_keeper_fact(h, v, SL_COPY_ACCEPTED, keeper, NULL);
+    return keeper_has_state_or_ledger_unreadable(h, v, SL_COPY_ACCEPTED, keeper, NULL);
 }
 
 /* ---- The record of one roll ---- */
 
-/* Only the states that sl_ledger_update_roll() writes are looked up, because each state costs one
- * hash. */
+/* Only the states that sl_ledger_save_roll_keeper_states() writes are looked up, because each state
+ * costs one hash. */
 #define CARD_STATES (SL_STATE_BIT(SL_COPY_VERIFIED) | SL_STATE_BIT(SL_COPY_MISSING))
 #define ROLL_STATES (CARD_STATES | SL_STATE_BIT(SL_COPY_SPOOLED))
 
-static uint32_t *find_set_for_keeper(struct sl_ledger_roll_record *r, struct sl_ledger *l,
-                                     const struct sl_id *keeper, const uint8_t *last_part)
+static uint32_t *select_mask_for_keeper_state(struct sl_ledger_roll_record *r, struct sl_ledger *l,
+                                              const struct sl_id *keeper, const uint8_t *last_part)
 {
     enum sl_copy_state state, card_state;
 
@@ -104,42 +105,44 @@ static uint32_t *find_set_for_keeper(struct sl_ledger_roll_record *r, struct sl_
                                       : &r->failed;
 }
 
-static struct sl_ledger_roll_record read_roll_record(const struct sl_vault *v, struct sl_ledger *l,
-                                                     const uint8_t *last_part)
+static struct sl_ledger_roll_record
+read_roll_keeper_states(const struct sl_vault *v, struct sl_ledger *l, const uint8_t *last_part)
 {
     struct sl_ledger_roll_record r = { 0 };
 
     for (size_t i = 0; i < v->keeper_count; i++) {
-        uint32_t *set = find_set_for_keeper(&r, l, &v->keepers[i].id, last_part);
+        uint32_t *set = select_mask_for_keeper_state(&r, l, &v->keepers[i].id, last_part);
         if (set != NULL)
             *set |= 1u << i;
     }
     return r;
 }
 
-struct sl_ledger_roll_record sl_ledger_get_roll(struct sl_home *h, const struct sl_vault *v,
-                                                const uint8_t last_part[SL_SHA256_BYTES])
+struct sl_ledger_roll_record
+sl_ledger_get_roll_keeper_states(struct sl_home *h, const struct sl_vault *v,
+                                 const uint8_t last_part[SL_SHA256_BYTES])
 {
     SL_AUTO_FREE(ledger) *l = NULL;
 
     return open_and_refresh_ledger(h, v, &l) == SL_OK
-               ? read_roll_record(v, l, last_part)
+               ? read_roll_keeper_states(v, l, last_part)
                : (struct sl_ledger_roll_record){ .failed = UINT32_MAX };
 }
 
-struct sl_ledger_roll_record sl_ledger_get_roll_cached(struct sl_home *h, const struct sl_vault *v,
-                                                       const uint8_t last_part[SL_SHA256_BYTES])
+struct sl_ledger_roll_record
+sl_ledger_get_roll_keeper_states_cached(struct sl_home *h, const struct sl_vault *v,
+                                        const uint8_t last_part[SL_SHA256_BYTES])
 {
     SL_AUTO_FREE(ledger) *l = NULL;
 
     return sl_ledger_open(h, v, &l, NULL) == SL_OK
-               ? read_roll_record(v, l, last_part)
+               ? read_roll_keeper_states(v, l, last_part)
                : (struct sl_ledger_roll_record){ .failed = UINT32_MAX };
 }
 
-static struct sl_ledger_roll_record merge_roll_records(struct sl_ledger_roll_record r,
-                                                       const struct sl_ledger_roll_record *update,
-                                                       bool fully_checked)
+static struct sl_ledger_roll_record
+merge_roll_keeper_states(struct sl_ledger_roll_record r, const struct sl_ledger_roll_record *update,
+                         bool fully_checked)
 {
     if (!fully_checked)
         r.on_card &= ~(update->verified | update->failed | update->pending);
@@ -154,12 +157,14 @@ static struct sl_ledger_roll_record merge_roll_records(struct sl_ledger_roll_rec
 }
 
 /* Only changes are written, with a row for each keeper whose state changed. */
-void sl_ledger_update_roll(struct sl_home *h, const struct sl_vault *v,
-                           const uint8_t last_part[SL_SHA256_BYTES],
-                           const struct sl_ledger_roll_record *update, bool fully_checked)
+void sl_ledger_save_roll_keeper_states(struct sl_home *h, const struct sl_vault *v,
+                                       const uint8_t last_part[SL_SHA256_BYTES],
+                                       const struct sl_ledger_roll_record *update,
+                                       bool fully_checked)
 {
-    const struct sl_ledger_roll_record old = sl_ledger_get_roll(h, v, last_part),
-                                       merged = merge_roll_records(old, update, fully_checked);
+    const struct sl_ledger_roll_record old = sl_ledger_get_roll_keeper_states(h, v, last_part),
+                                       merged =
+                                           merge_roll_keeper_states(old, update, fully_checked);
     const struct { /* the keepers whose state changed, and the fact to record for them */
         uint32_t keepers;
         enum sl_copy_state state;
@@ -177,5 +182,5 @@ void sl_ledger_update_roll(struct sl_home *h, const struct sl_vault *v,
             if ((changes[i].keepers >> k & 1) != 0)
                 facts[count++] = (struct sl_ledger_fact){ changes[i].state, &v->keepers[k].id,
                                                           changes[i].subject, last_part };
-    (void)record_facts(h, v, facts, count, NULL);
+    (void)record_facts_in_ledger(h, v, facts, count, NULL);
 }

@@ -29,16 +29,19 @@ struct sl_ledger_roll_record { /* bit i: keeper i of the vault; each keeper is i
  * failure remains unless they were asked for the whole roll this time (`fully_checked`, which is
  * false when an offload resumes). A keeper marked as on the card stays so until an offload finds it
  * elsewhere, because a check cannot detect this. Errors are ignored. */
-void sl_ledger_update_roll(struct sl_home *h, const struct sl_vault *v,
-                           const uint8_t last_part[SL_SHA256_BYTES],
-                           const struct sl_ledger_roll_record *update, bool fully_checked);
+void sl_ledger_save_roll_keeper_states(struct sl_home *h, const struct sl_vault *v,
+                                       const uint8_t last_part[SL_SHA256_BYTES],
+                                       const struct sl_ledger_roll_record *update,
+                                       bool fully_checked);
 /* Returns a roll's record. If it is unreadable, no keeper counts as verified. */
-struct sl_ledger_roll_record sl_ledger_get_roll(struct sl_home *h, const struct sl_vault *v,
-                                                const uint8_t last_part[SL_SHA256_BYTES]);
-/* Like sl_ledger_get_roll(), for looking up many rolls in a row. It may miss what other processes
- * write meanwhile. */
-struct sl_ledger_roll_record sl_ledger_get_roll_cached(struct sl_home *h, const struct sl_vault *v,
-                                                       const uint8_t last_part[SL_SHA256_BYTES]);
+struct sl_ledger_roll_record
+sl_ledger_get_roll_keeper_states(struct sl_home *h, const struct sl_vault *v,
+                                 const uint8_t last_part[SL_SHA256_BYTES]);
+/* Like sl_ledger_get_roll_keeper_states(), for looking up many rolls in a row. It may miss what
+ * other processes write meanwhile. */
+struct sl_ledger_roll_record
+sl_ledger_get_roll_keeper_states_cached(struct sl_home *h, const struct sl_vault *v,
+                                        const uint8_t last_part[SL_SHA256_BYTES]);
 /* Call this before an object leaves the spool that its keeper only accepted, or returned only from
  * memory. From then on, an empty spool does not imply that this keeper's copies were verified. */
 sl_rc sl_ledger_mark_unverified_send(struct sl_home *h, const struct sl_vault *v,

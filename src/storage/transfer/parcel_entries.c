@@ -32,7 +32,8 @@ struct parcel_walk {
 };
 
 /* Files and subfolders that cannot be read are skipped here. `receive` reports them. */
-static sl_rc visit_name(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc visit_parcel_file_or_recurse(void *ctx, const struct sl_os_entry *entry,
+                                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(parcel_reader) parcel = { 0 };
     struct parcel_walk walk = *(struct parcel_walk *)ctx;
@@ -47,7 +48,7 @@ static sl_rc visit_name(void *ctx, const struct sl_os_entry *entry, struct sl_er
         return SL_OK;
     walk.folder = path;
     if (S_ISDIR(st.st_mode) && ++walk.depth < DEPTH_MAX)
-        (void)sl_filestore_list(walk.store, path, visit_name, &walk, err);
+        (void)sl_filestore_list(walk.store, path, visit_parcel_file_or_recurse, &walk, err);
     else if (sl_parcel_reader_open(walk.os, dir, path, &parcel, NULL) == SL_OK &&
              parcel.type == SL_PARCEL_FILE_PARCEL)
         *walk.result = walk.visit(walk.ctx, path, &parcel, err);
@@ -70,11 +71,12 @@ static sl_rc visit_parcels(struct parcel_walk walk, const char *folder, struct s
     walk.store = *store;
     walk.folder = "";
     walk.result = &result;
-    return sl_filestore_list(*store, "", visit_name, &walk, err);
+    return sl_filestore_list(*store, "", visit_parcel_file_or_recurse, &walk, err);
 }
 
-static sl_rc collect_keepers(void *ctx, const char *, const struct sl_parcel_reader *parcel,
-                             struct sl_err *)
+static sl_rc collect_keeper_ids_of_parcel_entries(void *ctx, const char *,
+                                                  const struct sl_parcel_reader *parcel,
+                                                  struct sl_err *)
 {
     struct sl_parcel_keepers *keepers = ctx;
 
@@ -95,8 +97,9 @@ sl_rc sl_parcel_entries_list_keepers(const struct sl_os *os, const char *folder,
     SL_AUTO_FREE(filestore) *store = NULL;
 
     ret->count = 0;
-    return visit_parcels((struct parcel_walk){ .os = os, .visit = collect_keepers, .ctx = ret },
-                         folder, &store, err);
+    return visit_parcels(
+        (struct parcel_walk){ .os = os, .visit = collect_keeper_ids_of_parcel_entries, .ctx = ret },
+        folder, &store, err);
 }
 
 /* ---- The handle ---- */
@@ -128,8 +131,9 @@ static void parcels_free(struct sl_keeper *keeper)
     free(k);
 }
 
-static sl_rc collect_entries(void *ctx, const char *path, const struct sl_parcel_reader *parcel,
-                             struct sl_err *err)
+static sl_rc index_keeper_entries_in_parcel(void *ctx, const char *path,
+                                            const struct sl_parcel_reader *parcel,
+                                            struct sl_err *err)
 {
     struct parcel_keeper *k = ctx;
 
@@ -230,8 +234,9 @@ sl_rc sl_parcel_entries_open(const struct sl_os *os, const char *folder, const s
     k->os = os;
     k->id = *keeper;
     (void)sl_message_escape(sl_view_of(folder), handle->display_name, sizeof handle->display_name);
-    SL_TRY(visit_parcels((struct parcel_walk){ .os = os, .visit = collect_entries, .ctx = k },
-                         folder, &k->store, err));
+    SL_TRY(visit_parcels(
+        (struct parcel_walk){ .os = os, .visit = index_keeper_entries_in_parcel, .ctx = k }, folder,
+        &k->store, err));
     if (k->count == 0)
         return SL_OK;
     qsort(k->entries, k->count, sizeof *k->entries, compare_names);

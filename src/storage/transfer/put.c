@@ -42,16 +42,18 @@ struct sl_put_buffer *sl_put_buffer_new(void)
     return aligned_alloc(SL_KEEPER_SCRATCH_ALIGN, sizeof(struct sl_put_buffer));
 }
 
-sl_rc sl_put_from_spool(struct sl_spool *s, struct sl_keeper *k, const struct sl_id *keeper,
-                        const struct sl_object *name, struct sl_put_buffer *buffer,
-                        enum sl_copy_state *ret, struct sl_err *err)
+sl_rc sl_put_from_spool_and_dequeue(struct sl_spool *s, struct sl_keeper *k,
+                                    const struct sl_id *keeper, const struct sl_object *name,
+                                    struct sl_put_buffer *buffer, enum sl_copy_state *ret,
+                                    struct sl_err *err)
 {
     struct sl_err cause = { 0 };
     struct sl_view bytes;
     struct sl_id group;
 
     *ret = SL_COPY_SPOOLED;
-    sl_rc rc = sl_spool_get(s, keeper, false, name, buffer->object, &bytes, &group, &cause);
+    sl_rc rc =
+        sl_spool_read_and_verify(s, keeper, false, name, buffer->object, &bytes, &group, &cause);
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc != SL_OK)
@@ -63,5 +65,5 @@ sl_rc sl_put_from_spool(struct sl_spool *s, struct sl_keeper *k, const struct sl
     SL_TRY(sl_put_and_verify(k, &args, ret, err));
     return *ret == SL_COPY_ACCEPTED
                ? sl_spool_move_to_unverified(s, &group, keeper, name, &bytes, 1, err)
-               : sl_spool_dequeue(s, *ret, &group, keeper, name, err);
+               : sl_spool_record_state_and_remove(s, *ret, &group, keeper, name, err);
 }

@@ -15,12 +15,12 @@ struct sl_received_settings *sl_received_settings_of(const struct sl_vault *v)
     return &v->keeper_tracker->received;
 }
 
-enum sl_received_use sl_received_use_of(const struct sl_vault *v)
+enum sl_received_use sl_received_copy_read_policy(const struct sl_vault *v)
 {
     return v->keeper_tracker != NULL ? v->keeper_tracker->received.use : SL_RECEIVED_NEVER;
 }
 
-uint32_t sl_received_replaced_keepers(const struct sl_vault *v)
+uint32_t sl_received_keepers_replaced_by_copy(const struct sl_vault *v)
 {
     uint32_t keepers = 0;
 
@@ -30,9 +30,9 @@ uint32_t sl_received_replaced_keepers(const struct sl_vault *v)
     return keepers;
 }
 
-uint32_t sl_received_affected_keepers(const struct sl_vault *v)
+uint32_t sl_received_keepers_with_copy_in_use(const struct sl_vault *v)
 {
-    uint32_t keepers = sl_received_replaced_keepers(v);
+    uint32_t keepers = sl_received_keepers_replaced_by_copy(v);
 
     for (size_t i = 0; v->keeper_tracker != NULL && i < v->keeper_count; i++)
         if (__atomic_load_n(&v->keeper_tracker->received_states[i].supplemented, __ATOMIC_RELAXED))
@@ -93,7 +93,7 @@ sl_rc sl_connector_open_keeper(const struct sl_connector *connector, size_t keep
     SL_AUTO_FREE(keeper) *received = NULL;
     SL_AUTO_FREE(keeper) *real = NULL;
     struct sl_keeper_tracker *tracker = connector->vault->keeper_tracker;
-    const enum sl_received_use use = sl_received_use_of(connector->vault);
+    const enum sl_received_use use = sl_received_copy_read_policy(connector->vault);
 
     if (use != SL_RECEIVED_NEVER && (tracker->received.excluded >> keeper_index & 1) == 0)
         SL_TRY(open_received_copies(connector, keeper_index, &received, err));

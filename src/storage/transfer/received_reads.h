@@ -18,9 +18,9 @@ struct sl_received_settings {
 };
 /* The vault must have a keeper tracker, which owns the settings. */
 struct sl_received_settings *sl_received_settings_of(const struct sl_vault *v);
-enum sl_received_use sl_received_use_of(const struct sl_vault *v);
+enum sl_received_use sl_received_copy_read_policy(const struct sl_vault *v);
 
 /* Returns the keepers (bit i: keeper i) that did not answer, and whose received copy is read. */
-uint32_t sl_received_replaced_keepers(const struct sl_vault *v);
+uint32_t sl_received_keepers_replaced_by_copy(const struct sl_vault *v);
 /* Returns those, and the answering keepers for which a received copy has supplied an object. */
-uint32_t sl_received_affected_keepers(const struct sl_vault *v);
+uint32_t sl_received_keepers_with_copy_in_use(const struct sl_vault *v);

@@ -99,16 +99,17 @@ static void build_object_path(const struct sl_id *keeper, bool unverified,
 
 /* Compares only the object's bytes and not its group id, because a resumed offload does not know
  * the id that the earlier run used. */
-static bool is_already_stored(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
-                              const struct sl_object *name, const struct sl_view *pieces,
-                              size_t count)
+static bool spool_has_identical_object(struct sl_spool *s, const struct sl_id *keeper,
+                                       bool unverified, const struct sl_object *name,
+                                       const struct sl_view *pieces, size_t count)
 {
     uint8_t *buffer = malloc(SL_SPOOL_BUFFER_BYTES);
     struct sl_view stored;
     struct sl_id group;
 
     bool same = buffer != NULL &&
-                sl_spool_get(s, keeper, unverified, name, buffer, &stored, &group, NULL) == SL_OK &&
+                sl_spool_read_and_verify(s, keeper, unverified, name, buffer, &stored, &group,
+                                         NULL) == SL_OK &&
                 sl_pieces_total_bytes(pieces, count) == stored.len &&
                 sl_pieces_match_at(pieces, count, 0, stored);
     free(buffer);
@@ -138,9 +139,11 @@ static void stamp_queue_time(struct sl_spool *s, const char *path)
     (void)s->os->futimens(s->os->self, file.fd, when);
 }
 
-static sl_rc store_object(struct sl_spool *s, const struct sl_id *group, const struct sl_id *keeper,
-                          bool unverified, const struct sl_object *name,
-                          const struct sl_view *pieces, size_t count, struct sl_err *err)
+static sl_rc write_spool_file_with_checksum(struct sl_spool *s, const struct sl_id *group,
+                                            const struct sl_id *keeper, bool unverified,
+                                            const struct sl_object *name,
+                                            const struct sl_view *pieces, size_t count,
+                                            struct sl_err *err)
 {
     struct sl_view with_trailer[SL_SPOOL_PIECES_MAX + 2];
     size_t total = count;
@@ -154,11 +157,11 @@ static sl_rc store_object(struct sl_spool *s, const struct sl_id *group, const s
     sl_sha256_of_pieces(with_trailer, total + 1, hash);
     with_trailer[total++] = (struct sl_view){ hash, sizeof hash };
     with_trailer[total++] = (struct sl_view){ group->bytes, sizeof group->bytes };
-    sl_rc rc = sl_filestore_put(s->store, path, with_trailer, total, err);
+    sl_rc rc = sl_filestore_put_if_absent(s->store, path, with_trailer, total, err);
     if (rc == SL_OK && !unverified)
         stamp_queue_time(s, path);
-    if (rc == SL_OK ||
-        (rc == SL_E_REFUSED && is_already_stored(s, keeper, unverified, name, pieces, count)))
+    if (rc == SL_OK || (rc == SL_E_REFUSED &&
+                        spool_has_identical_object(s, keeper, unverified, name, pieces, count)))
         return SL_OK;
     return sl_note(err, rc, _("saving data in the spool"));
 }
@@ -166,21 +169,21 @@ static sl_rc store_object(struct sl_spool *s, const struct sl_id *group, const s
 sl_rc sl_spool_put(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name,
                    const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    return store_object(s, &NO_GROUP, keeper, false, name, pieces, count, err);
+    return write_spool_file_with_checksum(s, &NO_GROUP, keeper, false, name, pieces, count, err);
 }
 
 sl_rc sl_spool_put_in_group(struct sl_spool *s, const struct sl_id *group,
                             const struct sl_id *keeper, const struct sl_object *name,
                             const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    return store_object(s, group, keeper, false, name, pieces, count, err);
+    return write_spool_file_with_checksum(s, group, keeper, false, name, pieces, count, err);
 }
 
 sl_rc sl_spool_put_unverified(struct sl_spool *s, const struct sl_id *group,
                               const struct sl_id *keeper, const struct sl_object *name,
                               const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    return store_object(s, group, keeper, true, name, pieces, count, err);
+    return write_spool_file_with_checksum(s, group, keeper, true, name, pieces, count, err);
 }
 
 bool sl_spool_has(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
@@ -206,8 +209,9 @@ static sl_rc delete_object(struct sl_spool *s, const struct sl_id *keeper, bool 
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
-sl_rc sl_spool_dequeue(struct sl_spool *s, enum sl_copy_state state, const struct sl_id *group,
-                       const struct sl_id *keeper, const struct sl_object *name, struct sl_err *err)
+sl_rc sl_spool_record_state_and_remove(struct sl_spool *s, enum sl_copy_state state,
+                                       const struct sl_id *group, const struct sl_id *keeper,
+                                       const struct sl_object *name, struct sl_err *err)
 {
     const struct sl_ledger_fact facts[] = { { state, keeper, SL_SUBJECT_OBJECT, name->name },
                                             { state, keeper, SL_SUBJECT_GROUP, group->bytes } };
@@ -256,8 +260,8 @@ sl_rc sl_spool_move_to_unverified(struct sl_spool *s, const struct sl_id *group,
                                   const struct sl_id *keeper, const struct sl_object *name,
                                   const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    SL_TRY(store_object(s, group, keeper, true, name, pieces, count, err));
-    return sl_spool_dequeue(s, SL_COPY_ACCEPTED, group, keeper, name, err);
+    SL_TRY(write_spool_file_with_checksum(s, group, keeper, true, name, pieces, count, err));
+    return sl_spool_record_state_and_remove(s, SL_COPY_ACCEPTED, group, keeper, name, err);
 }
 
 /* A ledger that does not know the object is read again, because another process may have sent the
@@ -359,7 +363,7 @@ static sl_rc for_each_folder(struct sl_spool *s, const struct sl_id *keeper, boo
     return for_each_folder_of_kind(s, root, SL_OBJECT_ENTRY, visit, ctx, err);
 }
 
-static sl_rc add_object_count(struct name_list *n, void *ctx, struct sl_err *err)
+static sl_rc add_name_count_to_total(struct name_list *n, void *ctx, struct sl_err *err)
 {
     (void)err;
     *(uint64_t *)ctx += n->count;
@@ -370,17 +374,17 @@ sl_rc sl_spool_count_waiting(struct sl_spool *s, const struct sl_id *keeper, uin
                              struct sl_err *err)
 {
     *ret = 0;
-    return for_each_folder(s, keeper, false, add_object_count, ret, err);
+    return for_each_folder(s, keeper, false, add_name_count_to_total, ret, err);
 }
 
 sl_rc sl_spool_count_unverified(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
                                 struct sl_err *err)
 {
     *ret = 0;
-    return for_each_folder(s, keeper, true, add_object_count, ret, err);
+    return for_each_folder(s, keeper, true, add_name_count_to_total, ret, err);
 }
 
-static sl_rc add_object_bytes(struct name_list *n, void *ctx, struct sl_err *err)
+static sl_rc add_object_sizes_to_total(struct name_list *n, void *ctx, struct sl_err *err)
 {
     (void)err;
     for (size_t i = 0; i < n->count; i++)
@@ -392,7 +396,7 @@ sl_rc sl_spool_waiting_bytes(struct sl_spool *s, const struct sl_id *keeper, uin
                              struct sl_err *err)
 {
     *ret = 0;
-    return for_each_folder(s, keeper, false, add_object_bytes, ret, err);
+    return for_each_folder(s, keeper, false, add_object_sizes_to_total, ret, err);
 }
 
 struct object_visitor {
@@ -428,7 +432,7 @@ struct name_page {
     size_t count, capacity;
 };
 
-static int compare_object_names(const void *a, const void *b)
+static int compare_shards_first_then_name(const void *a, const void *b)
 {
     const struct sl_object *x = a, *y = b;
 
@@ -437,14 +441,15 @@ static int compare_object_names(const void *a, const void *b)
     return memcmp(x->name, y->name, sizeof x->name);
 }
 
-static sl_rc add_names_to_page(struct name_list *n, void *ctx, struct sl_err *err)
+static sl_rc collect_next_sorted_names_until_full(struct name_list *n, void *ctx,
+                                                  struct sl_err *err)
 {
     struct name_page *page = ctx;
 
     (void)err;
-    qsort(n->names, n->count, sizeof *n->names, compare_object_names);
+    qsort(n->names, n->count, sizeof *n->names, compare_shards_first_then_name);
     for (size_t i = 0; i < n->count && page->count < page->capacity; i++)
-        if (page->after == NULL || compare_object_names(&n->names[i], page->after) > 0)
+        if (page->after == NULL || compare_shards_first_then_name(&n->names[i], page->after) > 0)
             page->names[page->count++] = n->names[i];
     /* SL_E_CANCELLED stops the listing when the page is full. */
     return page->count < page->capacity ? SL_OK : SL_E_CANCELLED;
@@ -456,7 +461,8 @@ sl_rc sl_spool_list_names(struct sl_spool *s, const struct sl_id *keeper, bool u
 {
     struct name_page page = { .after = after, .names = ret, .capacity = capacity };
 
-    sl_rc rc = for_each_folder(s, keeper, unverified, add_names_to_page, &page, err);
+    sl_rc rc =
+        for_each_folder(s, keeper, unverified, collect_next_sorted_names_until_full, &page, err);
     if (rc != SL_OK && rc != SL_E_CANCELLED)
         return rc;
     *count = page.count;
@@ -466,8 +472,8 @@ sl_rc sl_spool_list_names(struct sl_spool *s, const struct sl_id *keeper, bool u
 /* ---- Reading one object ---- */
 
 /* The group id after the checksum is optional, because spool files of earlier versions lack it. */
-static sl_rc verify_file_checksum(struct sl_view content, const struct sl_object *name,
-                                  struct sl_id *group, struct sl_err *err)
+static sl_rc verify_checksum_and_read_group(struct sl_view content, const struct sl_object *name,
+                                            struct sl_id *group, struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
     size_t len = sl_object_bytes(name->kind);
@@ -487,9 +493,9 @@ static sl_rc verify_file_checksum(struct sl_view content, const struct sl_object
     return SL_OK;
 }
 
-sl_rc sl_spool_get(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
-                   const struct sl_object *name, uint8_t *to, struct sl_view *bytes,
-                   struct sl_id *group, struct sl_err *err)
+sl_rc sl_spool_read_and_verify(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
+                               const struct sl_object *name, uint8_t *to, struct sl_view *bytes,
+                               struct sl_id *group, struct sl_err *err)
 {
     const struct sl_spool_batch_row *row =
         unverified ? NULL : sl_spool_batch_find_row(s->batch, keeper, name);
@@ -508,7 +514,8 @@ sl_rc sl_spool_get(struct sl_spool *s, const struct sl_id *keeper, bool unverifi
         file_bytes = 0;
     SL_TRY(sl_filestore_read_into(s->store, path, to, (size_t)file_bytes,
                                   file_bytes > 0 ? err : NULL));
-    SL_TRY(verify_file_checksum((struct sl_view){ to, (size_t)file_bytes }, name, group, err));
+    SL_TRY(verify_checksum_and_read_group((struct sl_view){ to, (size_t)file_bytes }, name, group,
+                                          err));
     *bytes = (struct sl_view){ to, sl_object_bytes(name->kind) };
     return SL_OK;
 }
@@ -565,7 +572,7 @@ struct cleanup_state {
     uint64_t remaining;
 };
 
-static sl_rc delete_unneeded_in_folder(struct name_list *n, void *ctx, struct sl_err *err)
+static sl_rc delete_objects_verified_elsewhere(struct name_list *n, void *ctx, struct sl_err *err)
 {
     struct cleanup_state *cleanup = ctx;
 
@@ -579,7 +586,7 @@ static sl_rc delete_unneeded_in_folder(struct name_list *n, void *ctx, struct sl
     return SL_OK;
 }
 
-sl_rc sl_spool_delete_unneeded(struct sl_spool *s, struct sl_err *err)
+sl_rc sl_spool_prune_and_compact_ledger(struct sl_spool *s, struct sl_err *err)
 {
     struct cleanup_state cleanup = { .spool = s };
     bool has_unfinished = false;
@@ -587,7 +594,8 @@ sl_rc sl_spool_delete_unneeded(struct sl_spool *s, struct sl_err *err)
     for (size_t i = 0; i < s->vault->keeper_count; i++) {
         uint64_t waiting = 0;
         cleanup.keeper = &s->vault->keepers[i].id;
-        SL_TRY(for_each_folder(s, cleanup.keeper, true, delete_unneeded_in_folder, &cleanup, err));
+        SL_TRY(for_each_folder(s, cleanup.keeper, true, delete_objects_verified_elsewhere, &cleanup,
+                               err));
         SL_TRY(sl_spool_count_waiting(s, cleanup.keeper, &waiting, err));
         if (waiting == 0 && sl_spool_is_exported(s, cleanup.keeper))
             SL_TRY(sl_spool_set_exported(s, cleanup.keeper, false, err));

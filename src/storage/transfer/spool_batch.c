@@ -117,7 +117,7 @@ sl_rc sl_spool_put_batch(struct sl_spool *s, const struct sl_spool_entry *entrie
     if (rc == SL_OK && count > 0)
         rc = add_batch_file(s, s->batch, path, err);
     if (rc == SL_OK && count > 0)
-        rc = sl_filestore_put(s->store, path, pieces, count * ROW_PIECES, err);
+        rc = sl_filestore_put_if_absent(s->store, path, pieces, count * ROW_PIECES, err);
     free(pieces);
     free(frames);
     return rc == SL_OK ? SL_OK : sl_note(err, rc, _("saving data in the spool"));
@@ -125,12 +125,12 @@ sl_rc sl_spool_put_batch(struct sl_spool *s, const struct sl_spool_entry *entrie
 
 /* ---- Reading one row ---- */
 
-static sl_rc fail_read(struct sl_err *err)
+static sl_rc fail_spooled_entries_unreadable(struct sl_err *err)
 {
     return sl_fail_errno(err, _("cannot read journal entries in the spool"));
 }
 
-static sl_rc fail_damaged(struct sl_err *err)
+static sl_rc fail_spooled_entries_damaged(struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN,
                    _("journal entries in the spool are damaged: this machine's disk is failing"));
@@ -166,13 +166,13 @@ sl_rc sl_spool_batch_read_row(const struct sl_spool_batch *batch,
     for (size_t i = 0; i < ROW_PIECES; i++) {
         ssize_t got = sl_os_pread_all(f->os, f->fd, reads[i].at, reads[i].bytes, at);
         if (got < 0)
-            return fail_read(err);
+            return fail_spooled_entries_unreadable(err);
         if ((size_t)got != reads[i].bytes)
-            return fail_damaged(err);
+            return fail_spooled_entries_damaged(err);
         at += got;
     }
     sl_sha256_of_pieces(parts, 2, computed);
-    return memcmp(hash, computed, sizeof hash) == 0 ? SL_OK : fail_damaged(err);
+    return memcmp(hash, computed, sizeof hash) == 0 ? SL_OK : fail_spooled_entries_damaged(err);
 }
 
 /* ---- Locking a batch ---- */
@@ -188,7 +188,7 @@ static sl_rc load_row_header(struct sl_spool_batch *batch, size_t file, int fd, 
 
     ssize_t got = sl_os_pread_all(batch->files[file].fd.os, fd, header, sizeof header, (off_t)at);
     if (got != sizeof header)
-        return got < 0 ? fail_read(err) : fail_damaged(err);
+        return got < 0 ? fail_spooled_entries_unreadable(err) : fail_spooled_entries_damaged(err);
     memcpy(r.keeper.bytes, header, SL_ID_BYTES);
     memcpy(r.name.name, header + SL_ID_BYTES, SL_NAME_BYTES);
     memcpy(r.group.bytes, header + SL_ID_BYTES + SL_NAME_BYTES, SL_ID_BYTES);
@@ -226,7 +226,7 @@ static sl_rc lock_and_load_file(struct sl_spool *s, struct sl_spool_batch *batch
     SL_TRY(rc);
     SL_TRY(lock_with_retries(s->os, f.fd, tries, err));
     if (s->os->fstat(s->os->self, f.fd, &st) != 0)
-        return fail_read(err);
+        return fail_spooled_entries_unreadable(err);
     if (st.st_nlink == 0)
         return SL_OK;
     for (uint64_t at = 0; at < bytes && rc == SL_OK; at += ROW_BYTES)
@@ -241,7 +241,7 @@ static sl_rc lock_and_load_file(struct sl_spool *s, struct sl_spool_batch *batch
     return SL_OK;
 }
 
-sl_rc sl_spool_lock_batches(struct sl_spool *s, struct sl_err *err)
+sl_rc sl_spool_lock_and_load_batches(struct sl_spool *s, struct sl_err *err)
 {
     struct sl_spool_batch *batch = s->batch;
 
@@ -263,8 +263,9 @@ static bool vault_has_keeper(const struct sl_vault *v, const struct sl_id *keepe
 
 /* Rows for unknown keepers are dropped. They come from a setup of the production that was never
  * completed. */
-static sl_rc move_row_to_queue(struct sl_spool *s, const struct sl_spool_batch *batch,
-                               struct sl_spool_batch_row *r, uint8_t *buffer, struct sl_err *err)
+static sl_rc move_batch_entry_to_spool_queue(struct sl_spool *s, const struct sl_spool_batch *batch,
+                                             struct sl_spool_batch_row *r, uint8_t *buffer,
+                                             struct sl_err *err)
 {
     const struct sl_view entry = { buffer, SL_STORED_ENTRY_BYTES };
 
@@ -330,14 +331,15 @@ static sl_rc delete_finished_file(struct sl_spool *s, struct batch_file *f, stru
 
 /* Moves unsent entries to their keepers' queues, and deletes the batch files. A file with a row
  * that fails is kept, and does not stop the others. */
-static sl_rc finish_batch(struct sl_spool *s, struct sl_spool_batch *batch, struct sl_err *err)
+static sl_rc queue_unsent_and_delete_batch(struct sl_spool *s, struct sl_spool_batch *batch,
+                                           struct sl_err *err)
 {
     uint8_t *buffer = malloc(SL_STORED_ENTRY_BYTES);
     sl_rc worst = SL_OK;
 
     SL_TRY(sl_check_alloc(buffer, err));
     for (size_t i = 0; i < batch->count; i++) {
-        sl_rc rc = move_row_to_queue(s, batch, &batch->rows[i], buffer, err);
+        sl_rc rc = move_batch_entry_to_spool_queue(s, batch, &batch->rows[i], buffer, err);
         batch->files[batch->rows[i].file].must_keep |= rc != SL_OK;
         worst = rc != SL_OK ? rc : worst;
     }
@@ -350,9 +352,9 @@ static sl_rc finish_batch(struct sl_spool *s, struct sl_spool_batch *batch, stru
     return worst;
 }
 
-sl_rc sl_spool_finish_batches(struct sl_spool *s, struct sl_err *err)
+sl_rc sl_spool_queue_unsent_batch_rows(struct sl_spool *s, struct sl_err *err)
 {
-    return s->batch != NULL ? finish_batch(s, s->batch, err) : SL_OK;
+    return s->batch != NULL ? queue_unsent_and_delete_batch(s, s->batch, err) : SL_OK;
 }
 
 /* ---- Batches that other commands left ---- */
@@ -372,14 +374,15 @@ static sl_rc collect_batch_path(void *ctx, const struct sl_os_entry *entry, stru
     return SL_OK;
 }
 
-static sl_rc queue_leftover_file(struct sl_spool *s, const char *path, struct sl_err *err)
+static sl_rc queue_entries_of_leftover_batch(struct sl_spool *s, const char *path,
+                                             struct sl_err *err)
 {
     SL_AUTO_FREE(spool_batch) *batch = calloc(1, sizeof *batch);
 
     SL_TRY(sl_check_alloc(batch, err));
     SL_TRY(add_batch_file(s, batch, path, err));
     SL_TRY(lock_and_load_file(s, batch, 0, 0, err));
-    return finish_batch(s, batch, err);
+    return queue_unsent_and_delete_batch(s, batch, err);
 }
 
 sl_rc sl_spool_queue_leftover_batches(struct sl_spool *s, struct sl_err *err)
@@ -390,7 +393,7 @@ sl_rc sl_spool_queue_leftover_batches(struct sl_spool *s, struct sl_err *err)
     SL_TRY(sl_filestore_list(s->store, BATCH_DIR, collect_batch_path, &p, err));
     for (size_t i = 0; i < p.count; i++) { /* A damaged file does not stop the others. */
         struct sl_err cause = { 0 };
-        sl_rc rc = queue_leftover_file(s, p.paths[i], &cause);
+        sl_rc rc = queue_entries_of_leftover_batch(s, p.paths[i], &cause);
         /* SL_E_RETRY means that another command has locked the file and is sending it. */
         if (rc != SL_OK && rc != SL_E_RETRY)
             worst = sl_fail(err, rc, "%s", cause.text);

@@ -110,8 +110,8 @@ static bool has_free_space(const struct exporter *exporter, const struct sl_obje
 
 /* Gives the file its fixed time and reads it back, bypassing the page cache if the system allows
  * that. */
-static sl_rc verify_exported_file(const struct exporter *exporter, const char *path,
-                                  const struct sl_view *bytes, struct sl_err *err)
+static sl_rc mask_file_time_and_read_back(const struct exporter *exporter, const char *path,
+                                          const struct sl_view *bytes, struct sl_err *err)
 {
     const struct timespec times[2] = { { .tv_sec = FIXED_FILE_TIME },
                                        { .tv_sec = FIXED_FILE_TIME } };
@@ -129,29 +129,29 @@ static sl_rc verify_exported_file(const struct exporter *exporter, const char *p
         _("this disk does not return the data that was written to it: use another disk"));
 }
 
-static sl_rc export_object(struct exporter *exporter, const struct sl_object *name,
-                           struct sl_disk_loaded *ret, struct sl_err *err)
+static sl_rc copy_spooled_object_to_disk(struct exporter *exporter, const struct sl_object *name,
+                                         struct sl_disk_loaded *ret, struct sl_err *err)
 {
     char path[SL_OBJECT_TEXT];
     struct sl_view bytes;
     struct sl_id group;
     struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_spool_get(exporter->spool, &exporter->keeper->id, false, name, exporter->buffer,
-                            &bytes, &group, &cause);
+    sl_rc rc = sl_spool_read_and_verify(exporter->spool, &exporter->keeper->id, false, name,
+                                        exporter->buffer, &bytes, &group, &cause);
     if (rc == SL_E_MISSING) /* Another run has already sent the object. */
         return SL_OK;
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", cause.text);
     sl_object_name_text(name, path);
-    rc = sl_filestore_put(exporter->store, path, &bytes, 1, &cause);
+    rc = sl_filestore_put_if_absent(exporter->store, path, &bytes, 1, &cause);
     /* The disk was nearly full, or another program is writing to it. */
     if (rc == SL_E_SYSTEM && !has_free_space(exporter, name)) {
         ret->full = true;
         return SL_OK;
     }
     if (rc == SL_OK)
-        rc = verify_exported_file(exporter, path, &bytes, &cause);
+        rc = mask_file_time_and_read_back(exporter, path, &bytes, &cause);
     if (rc != SL_OK)
         return sl_fail(err, rc,
                        _("%s\n"
@@ -166,8 +166,9 @@ static sl_rc export_object(struct exporter *exporter, const struct sl_object *na
     return SL_OK;
 }
 
-static sl_rc export_all_objects(struct exporter *exporter, const struct sl_reporter *reporter,
-                                struct sl_disk_loaded *ret, struct sl_err *err)
+static sl_rc copy_waiting_objects_to_disk(struct exporter *exporter,
+                                          const struct sl_reporter *reporter,
+                                          struct sl_disk_loaded *ret, struct sl_err *err)
 {
     struct sl_progress progress = { .task = "send" };
     struct sl_spool_iter iter = { 0 };
@@ -183,7 +184,7 @@ static sl_rc export_all_objects(struct exporter *exporter, const struct sl_repor
         rc = sl_spool_iter_next(exporter->spool, &exporter->keeper->id, &iter, &name, err);
         ret->full = rc == SL_OK && !has_free_space(exporter, &name);
         if (rc == SL_OK && !ret->full)
-            rc = export_object(exporter, &name, ret, err);
+            rc = copy_spooled_object_to_disk(exporter, &name, ret, err);
         if (ret->full)
             break;
         if (rc == SL_OK)
@@ -230,5 +231,5 @@ sl_rc sl_spool_export_to_disk(struct sl_spool *spool, const struct sl_reporter *
     SL_TRY(reject_s3_keeper(keeper, err));
     SL_TRY(create_export_folder(&exporter, reporter, disk, ret, err));
     SL_TRY(sl_spool_set_exported(spool, &keeper->id, true, err));
-    return export_all_objects(&exporter, reporter, ret, err);
+    return copy_waiting_objects_to_disk(&exporter, reporter, ret, err);
 }

@@ -34,7 +34,7 @@ sl_rc sl_spool_set_exported(struct sl_spool *s, const struct sl_id *keeper, bool
 
     build_export_marker_path(keeper, path);
     if (exported)
-        return sl_filestore_put(s->store, path, &content, 1, err);
+        return sl_filestore_put_if_absent(s->store, path, &content, 1, err);
     sl_rc rc = sl_filestore_remove(s->store, path, err);
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
@@ -175,8 +175,8 @@ struct backlog_totals {
     uint64_t proxy_bytes, total_bytes;
 };
 
-static sl_rc add_object_size(void *ctx, const struct sl_object *name, const char *path,
-                             struct sl_err *err)
+static sl_rc add_size_to_backlog_totals(void *ctx, const struct sl_object *name, const char *path,
+                                        struct sl_err *err)
 {
     struct backlog_totals *totals = ctx;
     const struct sl_os *os = totals->spool->os;
@@ -195,7 +195,7 @@ sl_rc sl_spool_measure_backlog(struct sl_spool *s, const struct sl_id *keeper,
 {
     struct backlog_totals totals = { .spool = s };
 
-    SL_TRY(sl_spool_for_each_object(s, keeper, add_object_size, &totals, err));
+    SL_TRY(sl_spool_for_each_object(s, keeper, add_size_to_backlog_totals, &totals, err));
     *proxy_bytes = totals.proxy_bytes;
     *total_bytes = totals.total_bytes;
     return SL_OK;

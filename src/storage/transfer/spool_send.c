@@ -29,14 +29,15 @@ static void discard_spooled_object(struct sl_uploader *up, struct upload_queue *
     if (up->args.vault->journal_identity == NULL ||
         sl_ledger_mark_unverified_send(up->args.home, up->args.vault, &queue->info->id, NULL) ==
             SL_OK)
-        (void)sl_spool_dequeue(queue->spool, SL_COPY_MISSING, &none, &queue->info->id, name, NULL);
+        (void)sl_spool_record_state_and_remove(queue->spool, SL_COPY_MISSING, &none,
+                                               &queue->info->id, name, NULL);
 }
 
 static sl_rc read_item_from_spool(struct upload_item *item, bool unverified, uint8_t *buffer,
                                   struct sl_err *err)
 {
-    return sl_spool_get(item->queue->spool, &item->queue->info->id, unverified, &item->name, buffer,
-                        &item->pieces[0], &item->group, err);
+    return sl_spool_read_and_verify(item->queue->spool, &item->queue->info->id, unverified,
+                                    &item->name, buffer, &item->pieces[0], &item->group, err);
 }
 
 /* Returns whether the keeper holds different bytes under the object's name. The object can then
@@ -100,14 +101,14 @@ static void send_spooled_object(struct sl_uploader *up, struct upload_queue *que
 
     sl_rc rc = read_item_from_spool(&item, false, buffer, &cause);
     if (rc == SL_E_MISSING) { /* Another run has already sent the object. */
-        sl_upload_queue_count_accepted(up, queue, name->kind);
+        sl_upload_queue_reduce_pending(up, queue, name->kind);
         return;
     }
     /* The checksum failed on two reads, so the local disk has damaged the object. */
     if (rc == SL_E_BROKEN && read_item_from_spool(&item, false, buffer, NULL) == SL_E_BROKEN)
         discard_spooled_object(up, queue, name);
     if (rc == SL_OK && !arrived_on_exported_disk(&item)) {
-        rc = sl_upload_item_send(up, &item, &cause);
+        rc = sl_upload_item_send_with_retries(up, &item, &cause);
         if (rc == SL_E_REFUSED &&
             keeper_has_conflicting_copy(up, &item, cause.rc == SL_E_REFUSED)) {
             discard_spooled_object(up, queue, name);
@@ -115,8 +116,8 @@ static void send_spooled_object(struct sl_uploader *up, struct upload_queue *que
         }
     }
     if (rc == SL_OK) {
-        sl_upload_queue_count_accepted(up, queue, name->kind);
-        sl_upload_item_record_success(up, &item);
+        sl_upload_queue_reduce_pending(up, queue, name->kind);
+        sl_upload_item_update_spool_and_stats(up, &item);
     } else if (rc != SL_E_CANCELLED) {
         sl_upload_queue_record_failure(up, queue, rc, &cause);
     }
@@ -126,8 +127,8 @@ static void send_spooled_object(struct sl_uploader *up, struct upload_queue *que
 
 /* Returns false if this keeper's copies still cannot be verified, so that its other objects need
  * not be tried. */
-static bool verify_accepted_object(struct sl_uploader *up, struct upload_queue *queue,
-                                   const struct sl_object *name, uint8_t *buffer)
+static bool verify_or_resend_accepted_object(struct sl_uploader *up, struct upload_queue *queue,
+                                             const struct sl_object *name, uint8_t *buffer)
 {
     struct upload_item item = {
         .queue = queue, .name = *name, .piece_count = 1, .state = ITEM_SPOOLED
@@ -142,11 +143,11 @@ static bool verify_accepted_object(struct sl_uploader *up, struct upload_queue *
     item.result = sl_copy_state_from_proof(proof);
     /* The keeper accepted the object earlier but has lost it, so send it again. */
     if (rc == SL_E_MISSING || rc == SL_E_BROKEN)
-        rc = sl_upload_item_send(up, &item, NULL);
+        rc = sl_upload_item_send_with_retries(up, &item, NULL);
     /* The object stays in the spool until enough other keepers' copies are verified. */
     if (rc != SL_OK || item.result != SL_COPY_VERIFIED)
         return false;
-    sl_upload_item_record_success(up, &item);
+    sl_upload_item_update_spool_and_stats(up, &item);
     return true;
 }
 
@@ -193,13 +194,13 @@ static void verify_next_accepted_objects(struct sl_uploader *up, struct upload_q
                               &count, NULL);
     for (size_t i = 0; i < count && more && can_send_more(up, queue); i++) {
         queue->verify_after = names[i];
-        more = verify_accepted_object(up, queue, &names[i], buffer);
+        more = verify_or_resend_accepted_object(up, queue, &names[i], buffer);
     }
     *end = count == 0 || !more;
 }
 
-void sl_upload_queue_send_spooled(struct sl_uploader *up, struct upload_queue *queue,
-                                  uint8_t *buffer)
+void sl_upload_queue_send_or_verify_spool(struct sl_uploader *up, struct upload_queue *queue,
+                                          uint8_t *buffer)
 {
     struct sl_err cause = { 0 };
     bool verifying = queue->pass == VERIFY_PASS, end = false;
@@ -226,7 +227,7 @@ void sl_upload_queue_send_spooled(struct sl_uploader *up, struct upload_queue *q
 
 /* ---- Waiting for the uploads, and reporting ---- */
 
-void sl_uploader_count_spooled(struct sl_uploader *up)
+void sl_uploader_update_spooled_counts(struct sl_uploader *up)
 {
     up->sent.waiting = 0;
     for (size_t i = 0; i < up->args.queue_count; i++) {
@@ -254,7 +255,7 @@ bool sl_uploader_has_warnings(const struct sl_uploader *up)
     return pending;
 }
 
-static void report_existing_entries(struct sl_uploader *up, struct upload_queue *queue)
+static void report_keeper_already_had_entries(struct sl_uploader *up, struct upload_queue *queue)
 {
     char text[600];
 
@@ -278,7 +279,7 @@ void sl_uploader_report_warnings(struct sl_uploader *up)
 
     for (size_t i = 0; i < up->args.queue_count; i++) {
         struct upload_queue *queue = &up->queues[i];
-        report_existing_entries(up, queue);
+        report_keeper_already_had_entries(up, queue);
         sl_mutex_lock(up->args.mutex);
         /* Our own connection is down, so do not blame this keeper. */
         if (!queue->status.error_reported && sl_uploader_is_network_down(up))
@@ -375,7 +376,7 @@ static sl_rc wait_and_report_progress(struct sl_uploader *up, const struct sl_se
     report_progress(up, baseline);
     sl_uploader_report_warnings(up);
     if (up->args.wait_for_all)
-        sl_uploader_monitor_progress(up);
+        sl_uploader_report_outage_and_eta(up);
     sl_rc rc = sl_reporter_check_cancelled(up->args.reporter, err);
     sl_mutex_lock(up->args.mutex);
     return rc;
@@ -411,11 +412,11 @@ static sl_rc wait_for_queues(struct sl_uploader *up, const struct sl_sent *basel
     }
 }
 
-sl_rc sl_uploader_finish(struct sl_uploader *up, struct sl_err *err)
+sl_rc sl_uploader_wait_for_uploads(struct sl_uploader *up, struct sl_err *err)
 {
     if (up->args.one_thread)
         return SL_OK;
-    sl_uploader_count_spooled(up);
+    sl_uploader_update_spooled_counts(up);
     sl_mutex_lock(up->args.mutex);
     struct sl_sent baseline = up->sent;
     for (size_t i = 0; i < up->args.queue_count; i++)
@@ -431,13 +432,13 @@ sl_rc sl_uploader_finish(struct sl_uploader *up, struct sl_err *err)
 
 /* With `send --stay`, objects that were spooled meanwhile need another pass. They may belong to an
  * older roll, which the last pass had already gone past. */
-static bool needs_another_pass(struct sl_uploader *up)
+static bool requeue_if_spool_not_empty(struct sl_uploader *up)
 {
     uint64_t waiting = 0;
 
     if (!up->args.wait_for_all || up->args.one_thread)
         return false;
-    sl_uploader_count_spooled(up);
+    sl_uploader_update_spooled_counts(up);
     sl_mutex_lock(up->args.mutex);
     for (size_t i = 0; i < up->args.queue_count; i++) {
         struct upload_queue *queue = &up->queues[i];
@@ -456,13 +457,13 @@ static sl_rc send_whole_spool(const struct sl_uploader_args *args, struct sl_sen
 {
     SL_AUTO_FREE(uploader) *up = NULL;
 
-    SL_TRY(sl_uploader_new(args, &up, err));
+    SL_TRY(sl_uploader_create_and_start(args, &up, err));
     do {
-        SL_TRY(sl_uploader_finish(up, err));
-    } while (needs_another_pass(up));
+        SL_TRY(sl_uploader_wait_for_uploads(up, err));
+    } while (requeue_if_spool_not_empty(up));
     sl_uploader_stop(up);
-    SL_TRY(sl_spool_delete_unneeded(up->spool, err));
-    sl_uploader_count_spooled(up);
+    SL_TRY(sl_spool_prune_and_compact_ledger(up->spool, err));
+    sl_uploader_update_spooled_counts(up);
     *ret = up->sent;
     return SL_OK;
 }

@@ -41,8 +41,8 @@ struct upload_item *sl_upload_list_pop(struct item_list *list)
     return item;
 }
 
-void sl_upload_item_report(struct sl_uploader *up, struct upload_item *item,
-                           enum sl_copy_state state)
+void sl_upload_item_notify_submitter(struct sl_uploader *up, struct upload_item *item,
+                                     enum sl_copy_state state)
 {
     if (state == SL_COPY_MISSING)
         item->queue->status.worst_result = state;
@@ -69,8 +69,8 @@ static void release_request_memory(struct sl_uploader *up, struct upload_item *i
 /* Once k+1 copies of a pack or entry are verified, the spool need not keep what other keepers
  * accepted without verification. While the spool still has any of its objects, the ledger records
  * the verified keepers. Errors are ignored, because they only keep objects longer. */
-static void update_spool_for_group(struct sl_uploader *up, struct sl_spool *spool,
-                                   const struct submission *submission)
+static void prune_spool_and_record_verified(struct sl_uploader *up, struct sl_spool *spool,
+                                            const struct submission *submission)
 {
     const struct sl_id *verified[SL_KEEPERS_MAX];
     bool enough = (unsigned)__builtin_popcount(submission->verified) > up->args.vault->need;
@@ -100,7 +100,7 @@ void sl_upload_item_release(struct sl_uploader *up, struct sl_spool *spool,
         link = &(*link)->next;
     *link = submission->next;
     sl_mutex_unlock(up->args.mutex);
-    update_spool_for_group(up, spool, submission);
+    prune_spool_and_record_verified(up, spool, submission);
     sl_mutex_lock(up->args.mutex);
     free(submission);
 }
@@ -188,8 +188,8 @@ static void copy_item_to_buffer(struct sl_uploader *up, struct upload_item *item
 
 /* Uploads the item, or spools it if its keeper is unreachable. The caller holds the mutex, which is
  * released during the transfer. */
-static void process_item(struct sl_uploader *up, struct upload_queue *queue,
-                         struct upload_item *item)
+static void upload_or_spool_and_release(struct sl_uploader *up, struct upload_queue *queue,
+                                        struct upload_item *item)
 {
     bool unreachable = queue->status.state == SL_UPLOAD_UNREACHABLE,
          is_shard = item->submission->request.kind == SL_OBJECT_SHARD;
@@ -200,7 +200,7 @@ static void process_item(struct sl_uploader *up, struct upload_queue *queue,
         must_generate || (should_copy && has_spare_buffer(up)) ? acquire_buffer(up) : NULL;
 
     if (!sl_upload_item_generate_shard(up, item, buffer)) {
-        sl_upload_item_report(up, item, SL_COPY_MISSING);
+        sl_upload_item_notify_submitter(up, item, SL_COPY_MISSING);
         release_buffer(up, buffer);
         sl_upload_item_release(up, queue->spool, item);
         return;
@@ -220,7 +220,7 @@ static void process_item(struct sl_uploader *up, struct upload_queue *queue,
     sl_mutex_lock(up->args.mutex);
     queue->current = NULL;
     if (item->state != ITEM_SPOOLED)
-        sl_upload_item_report(up, item, item->result);
+        sl_upload_item_notify_submitter(up, item, item->result);
     release_buffer(up, buffer);
     sl_upload_item_release(up, queue->spool, item);
     sl_mutex_wake_all(up->args.mutex);
@@ -237,7 +237,7 @@ static unsigned probe_interval_ms(const struct sl_uploader *up, const struct upl
 
 /* Checks at intervals whether an unreachable keeper responds, because it may be connected in the
  * middle of an offload. */
-static void probe_unreachable_keeper(struct sl_uploader *up, struct upload_queue *queue)
+static void resume_queue_if_keeper_is_back(struct sl_uploader *up, struct upload_queue *queue)
 {
     uint64_t now = up->args.os->monotonic_ns(up->args.os->self);
     bool finishing =
@@ -285,13 +285,13 @@ static void run_upload_queue(struct sl_uploader *up, struct upload_queue *queue)
             has_sendable_item(up, queue) ? sl_upload_list_pop(&queue->items) : NULL;
         bool unreachable = queue->status.state == SL_UPLOAD_UNREACHABLE;
         if (item != NULL) {
-            process_item(up, queue, item);
+            upload_or_spool_and_release(up, queue, item);
         } else if (unreachable) {
             sl_mutex_wait(up->args.mutex, probe_interval_ms(up, queue));
-            probe_unreachable_keeper(up, queue);
+            resume_queue_if_keeper_is_back(up, queue);
         } else if (queue->backlog != BACKLOG_NONE && has_spare_buffer(up)) {
             uint8_t *buffer = acquire_buffer(up);
-            sl_upload_queue_send_spooled(up, queue, buffer);
+            sl_upload_queue_send_or_verify_spool(up, queue, buffer);
             release_buffer(up, buffer);
         } else {
             sl_mutex_wait_until(up->args.mutex, should_wake_worker,
@@ -300,7 +300,7 @@ static void run_upload_queue(struct sl_uploader *up, struct upload_queue *queue)
     }
 }
 
-static void run_upload_thread(void *ctx, size_t index)
+static void run_queue_or_spill_thread(void *ctx, size_t index)
 {
     struct sl_uploader *up = ctx;
 
@@ -351,7 +351,7 @@ sl_rc sl_uploader_submit(struct sl_uploader *up, const struct sl_upload_request 
         struct upload_queue *queue = &up->queues[i];
         queue->status.pending_bytes += sl_object_bytes(request->kind);
         if (up->args.one_thread)
-            process_item(up, queue, &submission->items[i]);
+            upload_or_spool_and_release(up, queue, &submission->items[i]);
         else
             sl_upload_list_append(queue->status.state == SL_UPLOAD_BEHIND ? &up->to_spool
                                                                           : &queue->items,
@@ -385,7 +385,8 @@ sl_rc sl_uploader_wait_for_entries(struct sl_uploader *up, struct sl_err *err)
     return rc;
 }
 
-sl_rc sl_uploader_wait(struct sl_uploader *up, enum sl_upload_wait waiting_for, struct sl_err *err)
+sl_rc sl_uploader_wait_one_tick(struct sl_uploader *up, enum sl_upload_wait waiting_for,
+                                struct sl_err *err)
 {
     up->waiting_for |= waiting_for;
     sl_mutex_wake_all(up->args.mutex);
@@ -512,7 +513,7 @@ static sl_rc send_spool_in_this_thread(struct sl_uploader *up, struct sl_err *er
         sl_mutex_lock(up->args.mutex);
         while (queue->backlog != BACKLOG_NONE && queue->status.state != SL_UPLOAD_UNREACHABLE &&
                !sl_uploader_is_stopped(up))
-            sl_upload_queue_send_spooled(up, queue, up->buffers[0]);
+            sl_upload_queue_send_or_verify_spool(up, queue, up->buffers[0]);
         sl_mutex_unlock(up->args.mutex);
         SL_TRY(sl_reporter_check_cancelled(up->args.reporter, err));
     }
@@ -520,8 +521,8 @@ static sl_rc send_spool_in_this_thread(struct sl_uploader *up, struct sl_err *er
     return SL_OK;
 }
 
-sl_rc sl_uploader_new(const struct sl_uploader_args *args, struct sl_uploader **ret,
-                      struct sl_err *err)
+sl_rc sl_uploader_create_and_start(const struct sl_uploader_args *args, struct sl_uploader **ret,
+                                   struct sl_err *err)
 {
     SL_AUTO_FREE(uploader) *up = calloc(1, sizeof *up);
 
@@ -543,8 +544,8 @@ sl_rc sl_uploader_new(const struct sl_uploader_args *args, struct sl_uploader **
     if (args->one_thread)
         SL_TRY(send_spool_in_this_thread(up, err));
     else
-        SL_TRY(sl_threads_start(args->queue_count + 1, run_upload_thread, signal_workers_to_quit,
-                                up, &up->threads, err));
+        SL_TRY(sl_threads_start(args->queue_count + 1, run_queue_or_spill_thread,
+                                signal_workers_to_quit, up, &up->threads, err));
     *ret = SL_TAKE(up);
     return SL_OK;
 }

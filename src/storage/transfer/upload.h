@@ -74,7 +74,7 @@ struct sl_uploader_args { /* must outlive the upload */
     /* most packs in memory at once; beyond that, the submitter waits for a queue */
     size_t max_packs;
     bool one_thread, low_memory;
-    bool wait_for_all; /* sl_uploader_finish() also waits for unreachable keepers */
+    bool wait_for_all; /* sl_uploader_wait_for_uploads() also waits for unreachable keepers */
     uint32_t skipped;  /* sl_upload_spooled_objects() leaves out these keepers (bit i: keeper i) */
     /* Callbacks, made with the mutex held. `on_result`: object `name` of a request is at its keeper
      * (sl_copy_is_delivered()), in the spool (SL_COPY_SPOOLED), or in neither (SL_COPY_MISSING).
@@ -88,9 +88,9 @@ struct sl_uploader_args { /* must outlive the upload */
      * shards have pieces. */
     sl_rc (*generate_shard)(void *ctx, const struct sl_upload_request *request, size_t queue_index,
                             uint8_t *to, struct sl_err *err);
-    /* Called by sl_uploader_finish() without the mutex: returns true if too few keepers have
-     * finished. If NULL, stalled and unreachable keepers are waited for only after the computer
-     * wakes from sleep. */
+    /* Called by sl_uploader_wait_for_uploads() without the mutex: returns true if too few keepers
+     * have finished. If NULL, stalled and unreachable keepers are waited for only after the
+     * computer wakes from sleep. */
     bool (*needs_more_keepers)(void *ctx);
 };
 
@@ -98,8 +98,8 @@ struct sl_uploader;
 
 /* Starts the upload. Spooled objects are sent straight away; with one_thread, before this returns.
  * The caller owns *ret. */
-sl_rc sl_uploader_new(const struct sl_uploader_args *args, struct sl_uploader **ret,
-                      struct sl_err *err);
+sl_rc sl_uploader_create_and_start(const struct sl_uploader_args *args, struct sl_uploader **ret,
+                                   struct sl_err *err);
 /* Stops all queues immediately, abandoning transfers in progress. */
 void sl_uploader_stop(struct sl_uploader *up);
 void sl_uploader_free(struct sl_uploader *up);
@@ -114,7 +114,7 @@ sl_rc sl_uploader_wait_for_entries(struct sl_uploader *up, struct sl_err *err);
 /* Call this after the last request. It waits while the queues are still uploading, and reports
  * progress. Keepers that are needed are retried for a limited time. Returns SL_E_CANCELLED when
  * stopped. */
-sl_rc sl_uploader_finish(struct sl_uploader *up, struct sl_err *err);
+sl_rc sl_uploader_wait_for_uploads(struct sl_uploader *up, struct sl_err *err);
 
 /* Call these with the mutex held: */
 const struct sl_upload_status *sl_uploader_queue_status(const struct sl_uploader *up,
@@ -125,13 +125,14 @@ const char *sl_uploader_spool_error(const struct sl_uploader *up);
  * causes the delay are diverted to the spool. Fails as soon as the upload has failed or is
  * stopped. */
 enum sl_upload_wait { SL_WAIT_FOR_MEMORY = 1, SL_WAIT_FOR_ENTRIES = 2, SL_WAIT_FOR_END = 4 };
-sl_rc sl_uploader_wait(struct sl_uploader *up, enum sl_upload_wait waiting_for, struct sl_err *err);
+sl_rc sl_uploader_wait_one_tick(struct sl_uploader *up, enum sl_upload_wait waiting_for,
+                                struct sl_err *err);
 /* The first failure fails the whole upload. */
 void sl_uploader_set_error(struct sl_uploader *up, const struct sl_err *cause);
 sl_rc sl_uploader_get_error(const struct sl_uploader *up, struct sl_err *err);
 
 /* Counts the spooled objects, and stores the counts in the queues' status. */
-void sl_uploader_count_spooled(struct sl_uploader *up);
+void sl_uploader_update_spooled_counts(struct sl_uploader *up);
 /* Warnings about keepers, each reported once. */
 bool sl_uploader_has_warnings(const struct sl_uploader *up); /* call with the mutex held */
 void sl_uploader_report_warnings(struct sl_uploader *up);

@@ -63,8 +63,8 @@ static struct remaining_upload sum_remaining_bytes(const struct sl_upload_estima
     return remaining;
 }
 
-bool sl_estimate_format_proxies(const struct sl_upload_estimate *estimate, bool had_proxies,
-                                char ret[SL_ESTIMATE_TEXT])
+bool sl_estimate_format_proxy_time_left(const struct sl_upload_estimate *estimate, bool had_proxies,
+                                        char ret[SL_ESTIMATE_TEXT])
 {
     struct remaining_upload remaining = sum_remaining_bytes(estimate, true);
 
@@ -86,8 +86,8 @@ bool sl_estimate_format_proxies(const struct sl_upload_estimate *estimate, bool 
 }
 
 /* The time includes the proxy clips, because they are sent before the originals. */
-void sl_estimate_format_originals(const struct sl_upload_estimate *estimate,
-                                  char ret[SL_ESTIMATE_TEXT])
+void sl_estimate_format_originals_time_left(const struct sl_upload_estimate *estimate,
+                                            char ret[SL_ESTIMATE_TEXT])
 {
     struct remaining_upload remaining = sum_remaining_bytes(estimate, false),
                             proxies = sum_remaining_bytes(estimate, true);

@@ -24,10 +24,10 @@ struct sl_upload_estimate { /* what remote keepers still lack */
 
 /* Each writes "" if there is nothing to report. `had_proxies`: proxy clips were waiting earlier in
  * this command. Returns true if the proxy clips can be restored from the remote keepers. */
-bool sl_estimate_format_proxies(const struct sl_upload_estimate *estimate, bool had_proxies,
-                                char ret[SL_ESTIMATE_TEXT]);
-void sl_estimate_format_originals(const struct sl_upload_estimate *estimate,
-                                  char ret[SL_ESTIMATE_TEXT]);
+bool sl_estimate_format_proxy_time_left(const struct sl_upload_estimate *estimate, bool had_proxies,
+                                        char ret[SL_ESTIMATE_TEXT]);
+void sl_estimate_format_originals_time_left(const struct sl_upload_estimate *estimate,
+                                            char ret[SL_ESTIMATE_TEXT]);
 
 /* A duration such as "9 days", "5 hours" or "20 minutes": rounded up, and at least one minute. */
 struct sl_estimate_duration {

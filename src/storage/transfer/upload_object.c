@@ -23,7 +23,7 @@ struct put_context {
 };
 
 /* An item that is already in the spool keeps the name that it has there. */
-static void on_item_renamed(void *ctx, const struct sl_object *name)
+static void rename_item_unless_spooled(void *ctx, const struct sl_object *name)
 {
     const struct put_context *context = ctx;
     struct sl_mutex *mutex = context->up->args.mutex;
@@ -38,7 +38,7 @@ static void on_item_renamed(void *ctx, const struct sl_object *name)
 
 /* Only shards for remote keepers go through the scheduler. Entries are small, so they never
  * wait. */
-static bool is_scheduled_upload(const struct sl_uploader *up, const struct upload_item *item)
+static bool needs_scheduler_turn(const struct sl_uploader *up, const struct upload_item *item)
 {
     return item->name.kind == SL_OBJECT_SHARD && !up->args.one_thread &&
            sl_keeper_is_server_url(item->queue->info->url);
@@ -48,7 +48,7 @@ static bool is_scheduled_upload(const struct sl_uploader *up, const struct uploa
  * Returns false if the upload was stopped. */
 static bool wait_for_upload_turn(struct sl_uploader *up, struct upload_item *item)
 {
-    if (!is_scheduled_upload(up, item))
+    if (!needs_scheduler_turn(up, item))
         return true;
     if (item->submission == NULL)
         return sl_scheduler_wait_for_turn(up, item->queue, item->left_in_roll);
@@ -56,15 +56,16 @@ static bool wait_for_upload_turn(struct sl_uploader *up, struct upload_item *ite
     return true;
 }
 
-static void on_item_uploaded(void *ctx)
+static void notify_scheduler_of_upload(void *ctx)
 {
     const struct put_context *context = ctx;
 
-    if (is_scheduled_upload(context->up, context->item))
+    if (needs_scheduler_turn(context->up, context->item))
         sl_scheduler_mark_uploaded(context->up, context->item->queue);
 }
 
-static sl_rc put_item(struct sl_uploader *up, struct upload_item *item, struct sl_err *err)
+static sl_rc upload_and_verify_item(struct sl_uploader *up, struct upload_item *item,
+                                    struct sl_err *err)
 {
     const struct sl_upload_request *request =
         item->submission != NULL ? &item->submission->request : NULL;
@@ -79,8 +80,8 @@ static sl_rc put_item(struct sl_uploader *up, struct upload_item *item, struct s
                                 .shard = request != NULL
                                              ? request->objects[item->queue->index].shard
                                              : 0,
-                                .on_renamed = on_item_renamed,
-                                .on_uploaded = on_item_uploaded,
+                                .on_renamed = rename_item_unless_spooled,
+                                .on_uploaded = notify_scheduler_of_upload,
                                 .ctx = &context };
 
     return sl_put_and_verify(item->queue->keeper, &args, &item->result, err);
@@ -93,7 +94,7 @@ static bool has_connection_limit(const struct sl_uploader *up, const struct uplo
     return up->args.vault->net.connections > 0 && sl_keeper_is_server_url(queue->info->url);
 }
 
-static void acquire_connection(struct sl_uploader *up, const struct upload_queue *queue)
+static void wait_for_connection_slot(struct sl_uploader *up, const struct upload_queue *queue)
 {
     if (!has_connection_limit(up, queue))
         return;
@@ -104,7 +105,7 @@ static void acquire_connection(struct sl_uploader *up, const struct upload_queue
     sl_mutex_unlock(up->args.mutex);
 }
 
-static void release_connection(struct sl_uploader *up, struct upload_queue *queue)
+static void disconnect_and_free_slot(struct sl_uploader *up, struct upload_queue *queue)
 {
     if (!has_connection_limit(up, queue))
         return;
@@ -136,8 +137,8 @@ bool sl_upload_queue_probe_keeper(struct sl_uploader *up, const struct upload_qu
         SL_OK)
         return false;
     sl_keeper_get_location(k, ret);
-    sl_connector_record_result(&up->probe_connector, queue->status.keeper_index,
-                               ret->no_response ? SL_E_RETRY : SL_OK, NULL);
+    sl_connector_record_reachability(&up->probe_connector, queue->status.keeper_index,
+                                     ret->no_response ? SL_E_RETRY : SL_OK, NULL);
     return !ret->no_response;
 }
 
@@ -168,24 +169,25 @@ static bool wait_before_retry(const struct sl_uploader *up, unsigned tried)
     return !sl_uploader_is_stopped(up);
 }
 
-sl_rc sl_upload_item_send(struct sl_uploader *up, struct upload_item *item, struct sl_err *err)
+sl_rc sl_upload_item_send_with_retries(struct sl_uploader *up, struct upload_item *item,
+                                       struct sl_err *err)
 {
     struct upload_queue *queue = item->queue;
 
     for (unsigned tried = 1;; tried++) {
         if (!wait_for_upload_turn(up, item))
             return sl_fail(err, SL_E_CANCELLED, _("stopped"));
-        acquire_connection(up, queue);
+        wait_for_connection_slot(up, queue);
         __atomic_store_n(&queue->busy_since_ns, up->args.os->monotonic_ns(up->args.os->self),
                          __ATOMIC_RELAXED);
         sl_rc rc = sl_upload_queue_connect(queue, err);
         if (rc == SL_OK)
-            rc = put_item(up, item, err);
+            rc = upload_and_verify_item(up, item, err);
         if (rc == SL_OK)
             update_keeper_location(up, queue);
         __atomic_store_n(&queue->busy_since_ns, 0, __ATOMIC_RELAXED);
-        release_connection(up, queue);
-        if (rc != SL_OK && is_scheduled_upload(up, item))
+        disconnect_and_free_slot(up, queue);
+        if (rc != SL_OK && needs_scheduler_turn(up, item))
             sl_scheduler_mark_idle(up, queue);
         /* Callers take SL_E_BROKEN to mean damage on this machine's own disk. */
         if (rc == SL_E_BROKEN)
@@ -228,7 +230,7 @@ bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spoo
         item->submission->spooled |= 1u << queue->index;
         queue->backlog = BACKLOG_NEW;
         queue->spilled++;
-        sl_upload_item_report(up, item, SL_COPY_SPOOLED);
+        sl_upload_item_notify_submitter(up, item, SL_COPY_SPOOLED);
     } else {
         (void)snprintf(up->spool_error, sizeof up->spool_error, "%.*s",
                        (int)strcspn(cause.text, "\n"), cause.text);
@@ -251,8 +253,9 @@ static bool is_keeper_on_card(const struct sl_uploader *up, const struct upload_
 /* An object that the keeper accepted without verification is kept until k+1 other copies are
  * verified. Before an unverified object leaves the queue, a home that records verifications must
  * note that an empty spool no longer proves anything about this keeper. */
-static sl_rc update_spool_after_upload(struct sl_uploader *up, struct upload_item *item,
-                                       bool on_card, bool enough, struct sl_err *err)
+static sl_rc keep_as_unverified_or_remove_from_spool(struct sl_uploader *up,
+                                                     struct upload_item *item, bool on_card,
+                                                     bool enough, struct sl_err *err)
 {
     const struct sl_id none = { { 0 } }, *keeper = &item->queue->info->id;
     struct sl_spool *spool = item->queue->spool;
@@ -264,12 +267,13 @@ static sl_rc update_spool_after_upload(struct sl_uploader *up, struct upload_ite
     if (only_accepted && !enough)
         return (spooled ? sl_spool_move_to_unverified : sl_spool_put_unverified)(
             spool, &item->group, keeper, &item->name, item->pieces, item->piece_count, err);
-    return spooled ? sl_spool_dequeue(spool, item->result, on_card ? &none : &item->group, keeper,
-                                      &item->name, err)
+    return spooled ? sl_spool_record_state_and_remove(spool, item->result,
+                                                      on_card ? &none : &item->group, keeper,
+                                                      &item->name, err)
                    : SL_OK;
 }
 
-void sl_upload_queue_count_accepted(struct sl_uploader *up, struct upload_queue *queue,
+void sl_upload_queue_reduce_pending(struct sl_uploader *up, struct upload_queue *queue,
                                     enum sl_object_kind kind)
 {
     uint64_t bytes = sl_object_bytes(kind), *pending = &queue->status.pending_bytes;
@@ -284,8 +288,9 @@ void sl_upload_queue_count_accepted(struct sl_uploader *up, struct upload_queue 
 }
 
 /* The caller must hold the mutex. */
-static void record_copy_state(struct submission *submission, struct upload_queue *queue,
-                              enum sl_copy_state state, bool verified, bool kept_in_spool)
+static void set_keeper_result_in_submission(struct submission *submission,
+                                            struct upload_queue *queue, enum sl_copy_state state,
+                                            bool verified, bool kept_in_spool)
 {
     uint32_t bit = 1u << queue->index;
 
@@ -295,7 +300,7 @@ static void record_copy_state(struct submission *submission, struct upload_queue
     submission->unverified |= kept_in_spool ? bit : 0;
 }
 
-void sl_upload_item_record_success(struct sl_uploader *up, struct upload_item *item)
+void sl_upload_item_update_spool_and_stats(struct sl_uploader *up, struct upload_item *item)
 {
     struct upload_queue *queue = item->queue;
     struct submission *submission = item->submission;
@@ -306,7 +311,7 @@ void sl_upload_item_record_success(struct sl_uploader *up, struct upload_item *i
     bool enough = submission != NULL &&
                   (unsigned)__builtin_popcount(submission->verified) > up->args.vault->need;
     sl_mutex_unlock(up->args.mutex);
-    sl_rc rc = update_spool_after_upload(up, item, on_card, enough, &cause);
+    sl_rc rc = keep_as_unverified_or_remove_from_spool(up, item, on_card, enough, &cause);
     if (rc != SL_OK && submission == NULL) {
         sl_upload_queue_record_failure(up, queue, rc, &cause);
         return;
@@ -317,9 +322,9 @@ void sl_upload_item_record_success(struct sl_uploader *up, struct upload_item *i
     if (submission == NULL)
         queue->status.read_from_cache |= item->result == SL_COPY_CACHED;
     else
-        record_copy_state(submission, queue, item->result,
-                          item->result == SL_COPY_VERIFIED && !on_card,
-                          item->result == SL_COPY_ACCEPTED && !enough && rc == SL_OK);
+        set_keeper_result_in_submission(submission, queue, item->result,
+                                        item->result == SL_COPY_VERIFIED && !on_card,
+                                        item->result == SL_COPY_ACCEPTED && !enough && rc == SL_OK);
     if (rc == SL_OK && spooled && queue->spilled > 0 && --queue->spilled == 0 &&
         queue->status.state == SL_UPLOAD_BEHIND)
         queue->status.state = SL_UPLOAD_DIRECT;
@@ -332,7 +337,7 @@ void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *it
 {
     struct upload_queue *queue = item->queue;
     struct sl_err cause = { 0 };
-    sl_rc rc = sl_upload_item_send(up, item, &cause);
+    sl_rc rc = sl_upload_item_send_with_retries(up, item, &cause);
 
     sl_mutex_lock(up->args.mutex);
     while (item->state == ITEM_SPILLING)
@@ -341,8 +346,8 @@ void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *it
         item->state = ITEM_FINISHING;
     sl_mutex_unlock(up->args.mutex);
     if (rc == SL_OK) {
-        sl_upload_queue_count_accepted(up, queue, item->name.kind);
-        sl_upload_item_record_success(up, item);
+        sl_upload_queue_reduce_pending(up, queue, item->name.kind);
+        sl_upload_item_update_spool_and_stats(up, item);
         return;
     }
     sl_upload_queue_record_failure(up, queue, rc, &cause);

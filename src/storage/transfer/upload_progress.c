@@ -62,7 +62,7 @@ static bool has_remote_backlog(const struct sl_uploader *up)
     return false;
 }
 
-static void format_past_time(const struct sl_uploader *up, uint64_t ago_ns, char ret[8])
+static void format_clock_time_ago(const struct sl_uploader *up, uint64_t ago_ns, char ret[8])
 {
     struct timespec now = { 0 };
     struct tm tm = { 0 };
@@ -89,7 +89,7 @@ static void report_outage_change(struct sl_uploader *up, uint64_t now)
     if (is_down == monitor->outage_reported)
         return;
     monitor->outage_reported = is_down;
-    format_past_time(up, now - monitor->last_transfer_ns, since);
+    format_clock_time_ago(up, now - monitor->last_transfer_ns, since);
     (void)snprintf(text, sizeof text,
                    _("no connection since %s; sending will resume automatically"), since);
     report_info(up, is_down ? text : _("the connection is working again"));
@@ -97,7 +97,7 @@ static void report_outage_change(struct sl_uploader *up, uint64_t now)
 
 /* ---- Reporting what remote keepers hold ---- */
 
-static void collect_estimate(struct sl_uploader *up, struct sl_upload_estimate *estimate)
+static void collect_rate_and_backlogs(struct sl_uploader *up, struct sl_upload_estimate *estimate)
 {
     struct upload_monitor *monitor = &up->monitor;
 
@@ -119,10 +119,10 @@ static void report_time_left(struct sl_uploader *up, uint64_t now)
     char proxies[SL_ESTIMATE_TEXT], originals[SL_ESTIMATE_TEXT];
     struct sl_upload_estimate estimate;
 
-    collect_estimate(up, &estimate);
+    collect_rate_and_backlogs(up, &estimate);
     monitor->next_estimate_ns = now + ESTIMATE_INTERVAL_NS;
-    bool restorable = sl_estimate_format_proxies(&estimate, monitor->had_proxies, proxies);
-    sl_estimate_format_originals(&estimate, originals);
+    bool restorable = sl_estimate_format_proxy_time_left(&estimate, monitor->had_proxies, proxies);
+    sl_estimate_format_originals_time_left(&estimate, originals);
     monitor->had_proxies |= proxies[0] != '\0';
     if (now < monitor->next_report_ns && restorable == monitor->proxies_restorable)
         return;
@@ -132,7 +132,7 @@ static void report_time_left(struct sl_uploader *up, uint64_t now)
     report_info(up, originals);
 }
 
-void sl_uploader_monitor_progress(struct sl_uploader *up)
+void sl_uploader_report_outage_and_eta(struct sl_uploader *up)
 {
     struct upload_monitor *monitor = &up->monitor;
     uint64_t now = up->args.os->monotonic_ns(up->args.os->self);

@@ -119,7 +119,7 @@ struct sl_uploader {
     struct sl_scheduler_limiter limiter; /* how many objects to send at a time */
     uint64_t last_turn_sent;             /* `sent` of the queue that had the last turn */
     uint64_t retry_ns;                   /* when all other queues had first finished; 0: not yet */
-    bool retrying;                       /* sl_uploader_finish() waits for keepers to come back */
+    bool retrying; /* sl_uploader_wait_for_uploads() waits for keepers to come back */
     struct upload_monitor monitor;
     bool quit, failed;
     struct sl_err first_error;
@@ -129,11 +129,11 @@ struct sl_uploader {
 /* upload.c */
 void sl_upload_list_append(struct item_list *list, struct upload_item *item);
 struct upload_item *sl_upload_list_pop(struct item_list *list);
-/* sl_upload_item_report() reports an item's result. sl_upload_item_release() releases the item, and
- * lets the spool drop copies that are not needed. Call both with the mutex held; the last item of a
- * submission releases it temporarily. */
-void sl_upload_item_report(struct sl_uploader *up, struct upload_item *item,
-                           enum sl_copy_state state);
+/* sl_upload_item_notify_submitter() reports an item's result. sl_upload_item_release() releases the
+ * item, and lets the spool drop copies that are not needed. Call both with the mutex held; the last
+ * item of a submission releases it temporarily. */
+void sl_upload_item_notify_submitter(struct sl_uploader *up, struct upload_item *item,
+                                     enum sl_copy_state state);
 void sl_upload_item_release(struct sl_uploader *up, struct sl_spool *spool,
                             struct upload_item *item);
 /* Generates the shard in `buffer` if the item has no pieces. Call it with the mutex held, which it
@@ -155,12 +155,13 @@ bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spoo
                                    struct upload_item *item);
 /* Connects, stores and verifies, retrying where that may help. SL_E_REFUSED: the keeper has
  * different data under that name. */
-sl_rc sl_upload_item_send(struct sl_uploader *up, struct upload_item *item, struct sl_err *err);
+sl_rc sl_upload_item_send_with_retries(struct sl_uploader *up, struct upload_item *item,
+                                       struct sl_err *err);
 /* Removes an accepted object from the spool or, if it is unverified, keeps it there until k+1 other
  * keepers' copies are verified. */
-void sl_upload_item_record_success(struct sl_uploader *up, struct upload_item *item);
+void sl_upload_item_update_spool_and_stats(struct sl_uploader *up, struct upload_item *item);
 /* Subtracts an accepted object from the pending bytes. */
-void sl_upload_queue_count_accepted(struct sl_uploader *up, struct upload_queue *queue,
+void sl_upload_queue_reduce_pending(struct sl_uploader *up, struct upload_queue *queue,
                                     enum sl_object_kind kind);
 sl_rc sl_upload_queue_connect(struct upload_queue *queue, struct sl_err *err);
 /* Probes once, with a separate handle, whether the keeper responds, and returns its location. */
@@ -171,11 +172,11 @@ void sl_upload_queue_record_failure(struct sl_uploader *up, struct upload_queue 
 
 /* spool_send.c: sends some spooled objects. Call it with the mutex held, which it releases
  * temporarily. */
-void sl_upload_queue_send_spooled(struct sl_uploader *up, struct upload_queue *queue,
-                                  uint8_t *buffer);
+void sl_upload_queue_send_or_verify_spool(struct sl_uploader *up, struct upload_queue *queue,
+                                          uint8_t *buffer);
 
 /* upload_progress.c: call this without the mutex */
-void sl_uploader_monitor_progress(struct sl_uploader *up);
+void sl_uploader_report_outage_and_eta(struct sl_uploader *up);
 /* Returns true if no data reaches any keeper, in which case no single keeper is at fault. */
 bool sl_uploader_is_network_down(const struct sl_uploader *up);
 

@@ -29,7 +29,7 @@ static void reset_measurement(struct sl_scheduler_limiter *limiter)
     limiter->bytes = limiter->ns = limiter->idle_ns = 0;
 }
 
-static void adjust_upload_limit(struct sl_scheduler_limiter *limiter, uint64_t rate)
+static void adjust_concurrent_upload_limit(struct sl_scheduler_limiter *limiter, uint64_t rate)
 {
     if (limiter->testing && rate * 100 < limiter->baseline_rate * GAIN_PERCENT) {
         limiter->testing = false;
@@ -44,8 +44,8 @@ static void adjust_upload_limit(struct sl_scheduler_limiter *limiter, uint64_t r
     }
 }
 
-void sl_scheduler_update_limit(struct sl_scheduler_limiter *limiter, uint64_t ns, uint64_t bytes,
-                               unsigned active)
+void sl_scheduler_tune_concurrency(struct sl_scheduler_limiter *limiter, uint64_t ns,
+                                   uint64_t bytes, unsigned active)
 {
     if (limiter->since_test_ns > 0)
         limiter->since_test_ns += ns;
@@ -70,14 +70,15 @@ void sl_scheduler_update_limit(struct sl_scheduler_limiter *limiter, uint64_t ns
         return;
     reset_measurement(limiter);
     if (limiter->limit > 0)
-        adjust_upload_limit(limiter, rate);
+        adjust_concurrent_upload_limit(limiter, rate);
     else if (rate < SL_SLOW_BYTES_PER_S)
         limiter->limit = 1;
 }
 
 /* ---- Choosing the next queue ---- */
 
-bool sl_scheduler_goes_before(const struct sl_scheduler_turn *x, const struct sl_scheduler_turn *y)
+bool sl_scheduler_has_less_sent_plus_unsent(const struct sl_scheduler_turn *x,
+                                            const struct sl_scheduler_turn *y)
 {
     uint64_t a = x->sent + x->left, b = y->sent + y->left;
 
@@ -121,7 +122,7 @@ static bool can_start_upload(const struct sl_uploader *up, const struct upload_q
             continue;
         if (t->state == SL_TURN_UPLOADING)
             active += ignore_stalled && is_upload_stalled(other, now) ? 0 : 1;
-        else if (sl_scheduler_goes_before(t, &queue->turn) &&
+        else if (sl_scheduler_has_less_sent_plus_unsent(t, &queue->turn) &&
                  (t->state == SL_TURN_WAITING ||
                   (t->pause_ns < PAUSE_MAX_NS && now - t->since_ns < PAUSE_MAX_NS)))
             return false;
@@ -131,7 +132,7 @@ static bool can_start_upload(const struct sl_uploader *up, const struct upload_q
 
 /* The active uploads are stalled. If this queue's keeper responds and they stay stalled, our own
  * connection works, so this queue need not wait for them. */
-static bool only_others_are_stalled(struct sl_uploader *up, struct upload_queue *queue)
+static bool probe_if_only_others_are_stalled(struct sl_uploader *up, struct upload_queue *queue)
 {
     struct sl_keeper_location location;
 
@@ -154,7 +155,7 @@ bool sl_scheduler_wait_for_turn(struct sl_uploader *up, struct upload_queue *que
     queue->turn.shard = queue->info->shard;
     set_turn_state(up, queue, SL_TURN_WAITING);
     while (!up->quit && !can_start_upload(up, queue, false) &&
-           !(can_start_upload(up, queue, true) && only_others_are_stalled(up, queue)))
+           !(can_start_upload(up, queue, true) && probe_if_only_others_are_stalled(up, queue)))
         sl_mutex_wait(up->args.mutex, TICK_MS * 5);
     up->last_turn_sent = queue->turn.sent;
     set_turn_state(up, queue, SL_TURN_UPLOADING);
@@ -189,7 +190,7 @@ void sl_scheduler_mark_idle(struct sl_uploader *up, struct upload_queue *queue)
     sl_mutex_unlock(up->args.mutex);
 }
 
-void sl_scheduler_measure_throughput(struct sl_uploader *up, uint64_t elapsed_ns)
+void sl_scheduler_measure_and_tune_limit(struct sl_uploader *up, uint64_t elapsed_ns)
 {
     unsigned active = 0;
     uint64_t bytes = 0;
@@ -206,5 +207,5 @@ void sl_scheduler_measure_throughput(struct sl_uploader *up, uint64_t elapsed_ns
         }
         queue->turn.counted_bytes = transferred;
     }
-    sl_scheduler_update_limit(&up->limiter, elapsed_ns, bytes, active);
+    sl_scheduler_tune_concurrency(&up->limiter, elapsed_ns, bytes, active);
 }

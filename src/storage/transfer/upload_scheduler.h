@@ -27,8 +27,8 @@ struct sl_scheduler_limiter { /* initially all zero */
 };
 /* Updates the limit, given that `bytes` were transferred in the last `ns` over `active`
  * connections. */
-void sl_scheduler_update_limit(struct sl_scheduler_limiter *limiter, uint64_t ns, uint64_t bytes,
-                               unsigned active);
+void sl_scheduler_tune_concurrency(struct sl_scheduler_limiter *limiter, uint64_t ns,
+                                   uint64_t bytes, unsigned active);
 
 /* ---- order of uploads ---- */
 
@@ -46,7 +46,8 @@ struct sl_scheduler_turn {
     uint64_t counted_bytes;
 };
 /* Returns true if x goes before y. */
-bool sl_scheduler_goes_before(const struct sl_scheduler_turn *x, const struct sl_scheduler_turn *y);
+bool sl_scheduler_has_less_sent_plus_unsent(const struct sl_scheduler_turn *x,
+                                            const struct sl_scheduler_turn *y);
 
 /* ---- taking turns: call these without the mutex ---- */
 
@@ -63,4 +64,4 @@ void sl_scheduler_mark_uploaded(struct sl_uploader *up, struct upload_queue *que
 void sl_scheduler_mark_idle(struct sl_uploader *up, struct upload_queue *queue);
 
 /* Measures the throughput. Call it about once a second, with the mutex held. */
-void sl_scheduler_measure_throughput(struct sl_uploader *up, uint64_t elapsed_ns);
+void sl_scheduler_measure_and_tune_limit(struct sl_uploader *up, uint64_t elapsed_ns);

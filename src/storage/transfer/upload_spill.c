@@ -37,7 +37,7 @@ static void mark_spool_full(struct sl_uploader *up, struct upload_queue *queue)
         queue->status.state = SL_UPLOAD_DIRECT;
 }
 
-static void spill_queued_item(struct sl_uploader *up, struct upload_item *item)
+static void move_queued_item_to_spool(struct sl_uploader *up, struct upload_item *item)
 {
     struct upload_queue *queue = item->queue;
     const size_t pieces = item->piece_count;
@@ -59,13 +59,13 @@ static void spill_queued_item(struct sl_uploader *up, struct upload_item *item)
         return;
     }
     if (!spooled)
-        sl_upload_item_report(up, item, SL_COPY_MISSING);
+        sl_upload_item_notify_submitter(up, item, SL_COPY_MISSING);
     sl_upload_item_release(up, up->spill_spool, item);
 }
 
 /* Writes the item that is being uploaded to the spool. Its upload continues, and the queue's thread
  * sees afterwards that the item is spooled. */
-static void spill_current_item(struct sl_uploader *up, struct upload_item *item)
+static void copy_uploading_item_to_spool(struct sl_uploader *up, struct upload_item *item)
 {
     item->state = ITEM_SPILLING;
     sl_mutex_unlock(up->args.mutex);
@@ -78,14 +78,14 @@ static void spill_current_item(struct sl_uploader *up, struct upload_item *item)
     sl_mutex_wake_all(up->args.mutex);
 }
 
-static void spill_queue(struct sl_uploader *up, struct upload_queue *queue)
+static void divert_queue_to_spool(struct sl_uploader *up, struct upload_queue *queue)
 {
     if (queue->status.state == SL_UPLOAD_DIRECT)
         queue->status.state = SL_UPLOAD_BEHIND;
     for (struct upload_item *item; (item = sl_upload_list_pop(&queue->items)) != NULL;)
         sl_upload_list_append(&up->to_spool, item);
     if (queue->current != NULL && queue->current->state == ITEM_PENDING)
-        spill_current_item(up, queue->current);
+        copy_uploading_item_to_spool(up, queue->current);
 }
 
 /* ---- Stalled keepers ---- */
@@ -106,7 +106,7 @@ static bool is_queue_stalled(const struct upload_queue *queue, uint64_t wake_ns,
 }
 
 /* Returns true if a queue was marked as stalled, or its items were moved to the spool. */
-static bool spill_stalled_queues(struct sl_uploader *up, uint64_t now)
+static bool divert_stalled_queues_to_spool(struct sl_uploader *up, uint64_t now)
 {
     uint64_t wake_ns = sl_net_last_wake_ns(up->args.os, &up->args.vault->net);
     bool changed = false;
@@ -127,7 +127,7 @@ static bool spill_stalled_queues(struct sl_uploader *up, uint64_t now)
             queue->stalled_ns = now;
         }
         if (count_pending_items(queue) > 0 && !up->spool_full) {
-            spill_queue(up, queue);
+            divert_queue_to_spool(up, queue);
             changed = true;
         }
     }
@@ -156,7 +156,7 @@ static bool is_delayed_by_slow_queue(struct sl_uploader *up, unsigned *max_pendi
 
 /* Moves the items of the longest queues to the spool, if they have delayed the others for too long.
  * Returns true if it did. */
-static bool spill_slowest_queues(struct sl_uploader *up, uint64_t elapsed_ns)
+static bool divert_slowest_queues_to_spool(struct sl_uploader *up, uint64_t elapsed_ns)
 {
     uint64_t now = up->args.os->monotonic_ns(up->args.os->self),
              max_delay_ns = END_DELAY_MAX_MS * UINT64_C(1000000);
@@ -176,7 +176,7 @@ static bool spill_slowest_queues(struct sl_uploader *up, uint64_t elapsed_ns)
         return false;
     for (size_t i = 0; i < up->args.queue_count; i++)
         if (count_pending_items(&up->queues[i]) == max_pending)
-            spill_queue(up, &up->queues[i]);
+            divert_queue_to_spool(up, &up->queues[i]);
     up->delay_ns = 0;
     return true;
 }
@@ -188,7 +188,7 @@ void sl_uploader_run_spill_thread(struct sl_uploader *up)
     while (!up->quit) {
         struct upload_item *item = sl_upload_list_pop(&up->to_spool);
         if (item != NULL) {
-            spill_queued_item(up, item);
+            move_queued_item_to_spool(up, item);
             waited_from = 0;
             continue;
         }
@@ -199,15 +199,15 @@ void sl_uploader_run_spill_thread(struct sl_uploader *up)
         uint64_t max_step_ns = UINT64_C(4000000) * TICK_MS;
         last = now;
         if (waited_from != 0)
-            sl_net_record_clock_gap(&up->args.vault->net, waited_from, now);
+            sl_net_record_wake_if_clock_jumped(&up->args.vault->net, waited_from, now);
         waited_from = 0;
         if (now - up->measured_ns >= CHECK_INTERVAL_MS * UINT64_C(1000000)) {
-            sl_scheduler_measure_throughput(up, now - up->measured_ns);
+            sl_scheduler_measure_and_tune_limit(up, now - up->measured_ns);
             up->measured_ns = now;
         }
-        if (spill_stalled_queues(up, now))
+        if (divert_stalled_queues_to_spool(up, now))
             continue;
-        if (spill_slowest_queues(up, elapsed < max_step_ns ? elapsed : max_step_ns))
+        if (divert_slowest_queues_to_spool(up, elapsed < max_step_ns ? elapsed : max_step_ns))
             continue;
         bool submitter_waits = up->waiting_for != 0;
         bool has_work = false;

@@ -64,7 +64,7 @@ bool sl_authority_may_be_admin(const struct sl_journal *j, const uint8_t key[SL_
 
 /* Gives the administrator an index in the table, unless the key already has one. Returns 1 <<
  * index, or 0 if the table is full. */
-static uint32_t register_admin(struct authority *a, const struct sl_motion_admin *admin)
+static uint32_t find_or_add_admin_bit(struct authority *a, const struct sl_motion_admin *admin)
 {
     struct sl_quorum_chain *chain = &a->chain;
     size_t i = sl_authority_admin_index(chain, admin->key);
@@ -83,7 +83,7 @@ static uint32_t register_admin(struct authority *a, const struct sl_motion_admin
     return 1u << i;
 }
 
-static void add_chain_to_succession(struct authority *a)
+static void add_quorums_to_succession_input(struct authority *a)
 {
     struct sl_succession_args *args = &a->chain.approved;
 
@@ -98,7 +98,7 @@ static void add_chain_to_succession(struct authority *a)
         struct sl_succession_motion *row = &args->motions[args->motion_count++];
         row->for_trustees = true;
         for (size_t k = 0; k < q->motion->parsed.admin_count; k++)
-            row->admins |= register_admin(a, &q->motion->parsed.admins[k]);
+            row->admins |= find_or_add_admin_bit(a, &q->motion->parsed.admins[k]);
     }
 }
 
@@ -147,7 +147,7 @@ static void add_admin_motion(struct sl_journal *j, const struct sl_motion_text *
     if (!in_force && !is_in_admin_set(&a->chain, motion->new_admin.key,
                                       a->chain.current.valid_appointees[quorum]))
         return; /* A late motion of replaced trustees changes nothing (ORDER-4). */
-    const uint32_t admin = register_admin(a, &motion->new_admin);
+    const uint32_t admin = find_or_add_admin_bit(a, &motion->new_admin);
     struct sl_succession_motion *row =
         admin != 0 ? find_or_add_motion_row(a, (size_t)__builtin_ctz(admin), quorum) : NULL;
     if (row == NULL)
@@ -157,7 +157,7 @@ static void add_admin_motion(struct sl_journal *j, const struct sl_motion_text *
         if (in_force ||
             sl_authority_admin_index(&a->chain, motion->admins[i].key) < SL_ADMINS_MAX ||
             has_revoked_key(j, motion->new_admin.key, motion->admins[i].key))
-            row->admins |= register_admin(a, &motion->admins[i]);
+            row->admins |= find_or_add_admin_bit(a, &motion->admins[i]);
     *changed |= row->votes[quorum] == 0 || row->admins != before;
     row->votes[quorum] |= votes;
 }
@@ -206,7 +206,7 @@ sl_rc sl_authority_derive_admins(struct sl_journal *j, struct sl_err *err)
     memcpy(chain->admins[0], j->vault->admin, sizeof chain->admins[0]);
     chain->admin_count = 1;
     a->too_many_admins = false;
-    add_chain_to_succession(a);
+    add_quorums_to_succession_input(a);
     /* Repeat until nothing changes, because adding a motion can make an older motion valid. */
     for (bool changed = true; changed;) {
         changed = false;
@@ -243,7 +243,7 @@ static sl_rc parse_entries_of_new_admin(struct sl_journal *j,
     return SL_OK;
 }
 
-sl_rc sl_authority_parse_admin_entries(struct sl_journal *j, bool *more, struct sl_err *err)
+sl_rc sl_authority_reparse_for_new_admins(struct sl_journal *j, bool *more, struct sl_err *err)
 {
     const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
 

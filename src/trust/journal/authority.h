@@ -23,19 +23,19 @@ struct authority {
 void sl_authority_clear(struct authority *a);
 
 /* Determines the administrators and trustees from the entries read so far (quorum_chain.c). */
-sl_rc sl_authority_apply_motions(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_authority_derive_trustees_and_admins(struct sl_journal *j, struct sl_err *err);
 /* Call this once everything is read and the sessions are evaluated. Returns SL_E_BROKEN if a table
  * has overflowed (AUTH-5). */
-sl_rc sl_authority_finish_loading(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_authority_check_limits_and_tally_votes(struct sl_journal *j, struct sl_err *err);
 /* Returns, as a bit set, the quorums of the chain that have enough votes in `votes`. */
 uint32_t sl_authority_passing_quorums(const struct sl_quorum_chain *chain,
                                       const uint32_t votes[SL_QUORUMS_MAX]);
 
 /* sl_authority_derive_admins() fills in the administrators and `current` from the chain.
- * sl_authority_parse_admin_entries() then reads the entries of newly found administrators, and sets
- * *more if there were any (administrators.c). */
+ * sl_authority_reparse_for_new_admins() then reads the entries of newly found administrators, and
+ * sets *more if there were any (administrators.c). */
 sl_rc sl_authority_derive_admins(struct sl_journal *j, struct sl_err *err);
-sl_rc sl_authority_parse_admin_entries(struct sl_journal *j, bool *more, struct sl_err *err);
+sl_rc sl_authority_reparse_for_new_admins(struct sl_journal *j, bool *more, struct sl_err *err);
 /* Returns the index of a key among the administrators, or SL_ADMINS_MAX if it has none. */
 size_t sl_authority_admin_index(const struct sl_quorum_chain *chain,
                                 const uint8_t key[SL_SIGN_PUBLIC_BYTES]);

@@ -18,8 +18,8 @@
 /* Selects for the bundle the session that created this locker, and the sessions of the lockers that
  * it replaces, which link it to the name that the crew types. Returns false if the locker was
  * created after setup and its entries are missing. */
-static bool rank_locker_sessions(const struct sl_journal *j, const struct sl_locker_info *locker,
-                                 uint8_t *ranks)
+static bool prioritise_locker_for_bundle(const struct sl_journal *j,
+                                         const struct sl_locker_info *locker, uint8_t *ranks)
 {
     const struct sl_journal_later_locker *l = sl_journal_later_locker_by_id(j, &locker->id);
     const int locker_index = sl_vault_find_locker_by_id(j->vault, &locker->id, locker->epoch);
@@ -27,34 +27,34 @@ static bool rank_locker_sessions(const struct sl_journal *j, const struct sl_loc
     if (l == NULL)
         return locker_index < 0 || !j->vault->later[locker_index].is_later;
     const bool replaced = sl_journal_replacement_locker(j, &locker->id) != NULL;
-    sl_spare_raise_rank(ranks, l->session, replaced ? RANK_NEEDED : RANK_FIRST);
+    sl_spare_raise_session_priority(ranks, l->session, replaced ? RANK_NEEDED : RANK_FIRST);
     for (uint32_t left = l->depth;
          left > 0 && (l = sl_journal_later_locker_by_id(j, &l->announced.replaces)) != NULL; left--)
-        sl_spare_raise_rank(ranks, l->session, RANK_USEFUL);
+        sl_spare_raise_session_priority(ranks, l->session, RANK_USEFUL);
     return true;
 }
 
-static void rank_author_and_keepers(const struct sl_journal *j, const uint8_t *author,
-                                    uint8_t *ranks)
+static void prioritise_author_and_keeper_entries(const struct sl_journal *j, const uint8_t *author,
+                                                 uint8_t *ranks)
 {
     for (size_t i = 0; i < j->tables->author_count; i++) {
         const struct authorisation *a = &j->tables->authors[i];
         if (sl_journal_same_key(a->author.key, author) &&
             sl_journal_is_by_valid_admin(j, &a->position))
-            sl_spare_raise_rank(ranks, a->position.session, RANK_FIRST);
+            sl_spare_raise_session_priority(ranks, a->position.session, RANK_FIRST);
     }
     for (size_t i = 0; i < j->control.count; i++) {
         const struct sl_journal_entry *e = &j->control.at[i];
         if (e->trust == SL_TRUST_YES && (e->kind == SL_ENTRY_KEEPER || e->kind == SL_ENTRY_MOVED))
-            sl_spare_raise_rank(ranks, e->session,
-                                e->kind == SL_ENTRY_KEEPER ? RANK_USEFUL : RANK_LAST);
+            sl_spare_raise_session_priority(ranks, e->session,
+                                            e->kind == SL_ENTRY_KEEPER ? RANK_USEFUL : RANK_LAST);
     }
 }
 
 /* Selects the sessions that revoke people and replace lockers. The disks that survive a raid may
  * not have these entries, and their reader would then encrypt to the stolen key again. A kit cannot
  * read footage, so its revocation is left out. */
-static void rank_seizure_sessions(const struct sl_journal *j, uint8_t *ranks)
+static void prioritise_seizures_for_bundle(const struct sl_journal *j, uint8_t *ranks)
 {
     char alias[SL_ALIAS_MAX + 1];
 
@@ -63,11 +63,11 @@ static void rank_seizure_sessions(const struct sl_journal *j, uint8_t *ranks)
         if (e->trust == SL_TRUST_YES &&
             (e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED) &&
             sl_journal_role_of(j, e->fields->subject_key, alias) != SL_ROLE_CAPTURE)
-            sl_spare_raise_rank(ranks, e->session, RANK_LAST);
+            sl_spare_raise_session_priority(ranks, e->session, RANK_LAST);
     }
     for (size_t i = 0; i < j->later_lockers.count; i++)
         if (j->later_lockers.at[i].depth > 0)
-            sl_spare_raise_rank(ranks, j->later_lockers.at[i].session, RANK_LAST);
+            sl_spare_raise_session_priority(ranks, j->later_lockers.at[i].session, RANK_LAST);
 }
 
 /* Adds all of a session's entries to the bundle if they fit. Otherwise it adds none, and sets
@@ -78,7 +78,7 @@ static sl_rc add_session_if_fits(const struct sl_journal *j, size_t session,
     SL_AUTO_CLEAR(entry_set) entries = { 0 };
     struct sl_journal_entry e;
 
-    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
          sl_journal_walk_next(&w, &e);) {
         const struct sl_entry_set_item *copy = sl_spare_find_copy(j, &e);
         if (copy != NULL)
@@ -90,9 +90,9 @@ static sl_rc add_session_if_fits(const struct sl_journal *j, size_t session,
     return SL_OK;
 }
 
-static sl_rc write_sessions_by_rank(const struct sl_journal *j, const uint8_t *ranks,
-                                    const struct sl_reporter *reporter, struct sl_buf *out,
-                                    struct sl_err *err)
+static sl_rc write_bundle_by_session_priority(const struct sl_journal *j, const uint8_t *ranks,
+                                              const struct sl_reporter *reporter,
+                                              struct sl_buf *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) chosen = { 0 };
     bool full[RANK_FIRST + 1] = { false };
@@ -101,7 +101,7 @@ static sl_rc write_sessions_by_rank(const struct sl_journal *j, const uint8_t *r
         for (size_t i = 0; i < j->session_count; i++)
             if (ranks[i] == rank)
                 SL_TRY(add_session_if_fits(j, i, &chosen, &full[rank], err));
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     if (full[RANK_FIRST] || full[RANK_NEEDED] || full[RANK_USEFUL])
         reporter->report(
             reporter->ctx, SL_SAY_WARNING,
@@ -129,11 +129,11 @@ static sl_rc build_bundle_content(const struct sl_bundle_args *args, const uint8
         return SL_OK;
     uint8_t *ranks = sl_spare_rank_authority_sessions(j, RANK_NEEDED);
     SL_TRY(sl_check_alloc(ranks, err));
-    rank_author_and_keepers(j, author, ranks);
-    rank_seizure_sessions(j, ranks);
+    prioritise_author_and_keeper_entries(j, author, ranks);
+    prioritise_seizures_for_bundle(j, ranks);
     for (size_t i = 0; i < args->locker_count; i++)
-        *complete &= rank_locker_sessions(j, &args->lockers[i], ranks);
-    const sl_rc rc = write_sessions_by_rank(j, ranks, args->reporter, out, err);
+        *complete &= prioritise_locker_for_bundle(j, &args->lockers[i], ranks);
+    const sl_rc rc = write_bundle_by_session_priority(j, ranks, args->reporter, out, err);
     free(ranks);
     return rc;
 }

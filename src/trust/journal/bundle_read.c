@@ -38,8 +38,8 @@ static sl_rc decrypt_bundle_piece(const struct sl_journal *j,
 }
 
 /* A malformed bundle is treated as empty. The session that stored it remains valid (BUNDLE-6). */
-static sl_rc import_bundle_entries(struct sl_journal *j, const uint8_t id[SL_SHA256_BYTES],
-                                   const struct bundle_pieces *p, struct sl_err *err)
+static sl_rc import_bundle_as_spare_copies(struct sl_journal *j, const uint8_t id[SL_SHA256_BYTES],
+                                           const struct bundle_pieces *p, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) enclosed = { 0 };
     struct sl_entry_set *set = &j->tables->spare.set;
@@ -56,7 +56,8 @@ static sl_rc import_bundle_entries(struct sl_journal *j, const uint8_t id[SL_SHA
         if (set->bytes < (sl_authority_may_be_admin(j, decrypted.session.author)
                               ? ADMINISTRATOR_BYTES
                               : ANY_AUTHOR_BYTES))
-            SL_TRY(sl_spare_add_copy(j->vault, set, &decrypted.stored, &decrypted.record, err));
+            SL_TRY(sl_spare_add_copy_if_eligible(j->vault, set, &decrypted.stored,
+                                                 &decrypted.record, err));
         else
             all_added = false;
     }
@@ -76,7 +77,7 @@ sl_rc sl_spare_read_or_queue_bundle(struct sl_journal *j, size_t session,
     /* The journal cache does not store bundles, so the body of a cached entry is empty. */
     if (decrypted->stored.body.len > 0 && decrypt_bundle_piece(j, decrypted, &p) == SL_OK &&
         p.complete)
-        return import_bundle_entries(j, decrypted->record.body, &p, err);
+        return import_bundle_as_spare_copies(j, decrypted->record.body, &p, err);
     memcpy(unread.id, decrypted->record.body, sizeof unread.id);
     return sl_table_add(&spare->unread, &unread, err);
 }
@@ -85,9 +86,9 @@ sl_rc sl_spare_read_or_queue_bundle(struct sl_journal *j, size_t session,
 
 /* Fetches entry `number` of the bundle's session from one keeper. Returns SL_OK if it has the
  * bundle's next piece, or if it is a kind of entry that may come between the pieces. */
-static sl_rc fetch_bundle_piece(struct sl_journal *j, struct sl_journal_keeper *k,
-                                const struct unread_bundle *b, uint64_t number,
-                                struct bundle_pieces *p)
+static sl_rc fetch_and_decrypt_bundle_piece(struct sl_journal *j, struct sl_journal_keeper *k,
+                                            const struct unread_bundle *b, uint64_t number,
+                                            struct bundle_pieces *p)
 {
     const struct sl_journal_entry e = { .session = (uint32_t)b->session, .number = number };
     struct sl_object name = { .kind = SL_OBJECT_ENTRY };
@@ -114,8 +115,8 @@ static sl_rc fetch_bundle_piece(struct sl_journal *j, struct sl_journal_keeper *
     return decrypt_bundle_piece(j, &decrypted, p);
 }
 
-static sl_rc fetch_bundle(struct sl_journal *j, const struct unread_bundle *b,
-                          const struct sl_reporter *reporter, struct sl_err *err)
+static sl_rc fetch_and_import_bundle(struct sl_journal *j, const struct unread_bundle *b,
+                                     const struct sl_reporter *reporter, struct sl_err *err)
 {
     AUTO_PIECES p = { .content = sl_buf_upto(SL_BUNDLE_CONTENT_MAX) };
     sl_rc rc = SL_OK;
@@ -125,13 +126,13 @@ static sl_rc fetch_bundle(struct sl_journal *j, const struct unread_bundle *b,
             SL_TRY(sl_reporter_check_cancelled(reporter, err));
         rc = SL_E_MISSING;
         for (size_t i = 0; i < j->keeper_count && rc != SL_OK && rc != SL_E_SYSTEM; i++) {
-            rc = fetch_bundle_piece(j, &j->keepers[i], b, number, &p);
+            rc = fetch_and_decrypt_bundle_piece(j, &j->keepers[i], b, number, &p);
             sl_journal_wipe_plaintext(&j->buffers);
         }
     }
     if (rc == SL_E_SYSTEM)
-        return sl_journal_error_or(j, sl_fail_memory(err), err);
-    return p.complete ? import_bundle_entries(j, b->id, &p, err) : SL_OK;
+        return sl_journal_io_error_or_rc(j, sl_fail_memory(err), err);
+    return p.complete ? import_bundle_as_spare_copies(j, b->id, &p, err) : SL_OK;
 }
 
 sl_rc sl_spare_fetch_queued_bundles(struct sl_journal *j, const struct sl_reporter *reporter,
@@ -142,10 +143,10 @@ sl_rc sl_spare_fetch_queued_bundles(struct sl_journal *j, const struct sl_report
     for (size_t i = 0; i < spare->unread.count && spare->failures < FAILURES_MAX; i++) {
         struct unread_bundle b;
         sl_table_get(&spare->unread, i, &b);
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         if (sl_entry_set_has_bundle(&spare->set, b.id))
             continue;
-        SL_TRY(fetch_bundle(j, &b, reporter, err));
+        SL_TRY(fetch_and_import_bundle(j, &b, reporter, err));
         spare->failures += sl_entry_set_has_bundle(&spare->set, b.id) ? 0 : 1;
     }
     sl_table_clear(&spare->unread);

@@ -40,7 +40,8 @@ static void close_cache_file(struct open_cache_file *file)
     sl_fd_clear(&file->file);
 }
 
-void sl_cache_abandon_file(struct sl_cache *cache, uint32_t number, const struct sl_err *cause)
+void sl_cache_warn_and_drop_bad_file(struct sl_cache *cache, uint32_t number,
+                                     const struct sl_err *cause)
 {
     struct open_cache_file *file = &cache->files[number];
 
@@ -82,7 +83,7 @@ static sl_rc open_cache_file(struct sl_cache *cache, const char *name, bool *van
                                 &cause) == SL_OK)
         file->bytes = (uint64_t)st.st_size;
     if (file->reader == NULL)
-        sl_cache_abandon_file(cache, (uint32_t)cache->file_count - 1, &cause);
+        sl_cache_warn_and_drop_bad_file(cache, (uint32_t)cache->file_count - 1, &cause);
     return SL_OK;
 }
 
@@ -103,7 +104,8 @@ static void close_all_files(struct sl_cache *cache)
         close_cache_file(&cache->files[--cache->file_count]);
 }
 
-static sl_rc scan_cache_folder(struct sl_cache *cache, bool *vanished, struct sl_err *err)
+static sl_rc open_files_and_remove_abandoned(struct sl_cache *cache, bool *vanished,
+                                             struct sl_err *err)
 {
     const struct sl_os *os = cache->os;
     struct sl_os_entry e[NAME_BATCH];
@@ -129,7 +131,7 @@ sl_rc sl_cache_open_files(struct sl_cache *cache, struct sl_err *err)
     for (unsigned scans = 0; vanished && scans < SCANS_MAX; scans++) {
         vanished = false;
         close_all_files(cache);
-        SL_TRY(scan_cache_folder(cache, &vanished, err));
+        SL_TRY(open_files_and_remove_abandoned(cache, &vanished, err));
     }
     return SL_OK;
 }
@@ -151,7 +153,7 @@ sl_rc sl_cache_open(struct sl_home *h, const struct sl_vault *v, const struct sl
     return SL_OK;
 }
 
-void sl_cache_discard_file(struct sl_cache *cache)
+void sl_cache_delete_unfinished_file(struct sl_cache *cache)
 {
     char name[CACHE_NAME_BYTES];
 
@@ -167,7 +169,7 @@ void sl_cache_free(struct sl_cache *cache)
 {
     if (cache == NULL)
         return;
-    sl_cache_discard_file(cache);
+    sl_cache_delete_unfinished_file(cache);
     close_all_files(cache);
     sl_fd_clear(&cache->dir);
     free(cache->files);
@@ -228,8 +230,8 @@ void sl_cache_set_pager(struct sl_cache *cache, struct sl_pager *pager)
     cache->written = sl_table_new(pager, sizeof(struct written_rows));
 }
 
-sl_rc sl_cache_mark_present(struct sl_cache *cache, const uint8_t hash[SL_SHA256_BYTES],
-                            struct sl_err *err)
+sl_rc sl_cache_mark_entry_already_cached(struct sl_cache *cache,
+                                         const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
 {
     cache->hashes_sorted = false;
     return sl_table_add(&cache->cached_hashes, &(uint64_t){ hash_prefix(hash) }, err);
@@ -295,7 +297,7 @@ sl_rc sl_cache_commit_file(struct sl_cache *cache, struct sl_err *err)
     (void)snprintf(to, sizeof to, READ_PREFIX "%s", cache->name);
     if (cache->target_name[0] != '\0')
         memcpy(to, cache->target_name, sizeof to);
-    SL_TRY(sl_cache_file_finish(cache->writer, err));
+    SL_TRY(sl_cache_file_flush_and_write_index(cache->writer, err));
     SL_TRY(check_free_space(cache, err));
     if (os->renameat(os->self, cache->dir.fd, from, cache->dir.fd, to, true) != 0 &&
         errno != ENOENT)
@@ -315,7 +317,8 @@ sl_rc sl_cache_ensure_writer(struct sl_cache *cache, bool *started, struct sl_er
 
 /* ---- adding entries to the cache ---- */
 
-static struct written_rows get_written_rows(const struct sl_cache *cache, size_t session)
+static struct written_rows get_rows_already_cached_for_session(const struct sl_cache *cache,
+                                                               size_t session)
 {
     struct written_rows w;
 
@@ -324,9 +327,9 @@ static struct written_rows get_written_rows(const struct sl_cache *cache, size_t
 }
 
 /* Adds a row that many entries refer to: a session or a list of heads. *ret is its number + 1. */
-static sl_rc add_shared_row(struct sl_cache *cache, enum sl_cache_row_kind kind,
-                            const uint8_t key[SL_SHA256_BYTES], struct sl_view bytes, uint32_t *ret,
-                            struct sl_err *err)
+static sl_rc write_session_or_heads_row(struct sl_cache *cache, enum sl_cache_row_kind kind,
+                                        const uint8_t key[SL_SHA256_BYTES], struct sl_view bytes,
+                                        uint32_t *ret, struct sl_err *err)
 {
     struct sl_cache_row row = { .kind = kind, .bytes = bytes };
 
@@ -353,15 +356,15 @@ static sl_rc write_entry_rows(struct sl_cache *cache, size_t session,
     if (started)
         sl_table_clear(&cache->written);
     SL_TRY(sl_table_grow(&cache->written, session + 1, err));
-    w = get_written_rows(cache, session);
+    w = get_rows_already_cached_for_session(cache, session);
     SL_TRY(sl_pager_status(cache->written.bytes.pager, err));
     if (w.session == 0)
-        SL_TRY(add_shared_row(cache, SL_CACHE_ROW_SESSION, decrypted->record.session,
-                              decrypted->stored.session, &w.session, err));
+        SL_TRY(write_session_or_heads_row(cache, SL_CACHE_ROW_SESSION, decrypted->record.session,
+                                          decrypted->stored.session, &w.session, err));
     if (decrypted->stored.heads.len > 0 &&
         (w.heads == 0 || memcmp(w.heads_hash, decrypted->record.heads, sizeof w.heads_hash) != 0)) {
-        SL_TRY(add_shared_row(cache, SL_CACHE_ROW_HEADS, decrypted->record.heads,
-                              decrypted->stored.heads, &w.heads, err));
+        SL_TRY(write_session_or_heads_row(cache, SL_CACHE_ROW_HEADS, decrypted->record.heads,
+                                          decrypted->stored.heads, &w.heads, err));
         memcpy(w.heads_hash, decrypted->record.heads, sizeof w.heads_hash);
     }
     sl_table_set(&cache->written, session, &w);
@@ -379,7 +382,7 @@ void sl_cache_add_entry(struct sl_cache *cache, size_t session,
     if (cache->error.rc != SL_OK || is_entry_cached(cache, decrypted->hash))
         return;
     if (write_entry_rows(cache, session, decrypted, &cache->error) != SL_OK)
-        sl_cache_discard_file(cache);
+        sl_cache_delete_unfinished_file(cache);
 }
 
 /* Returns whether the new cache file has a session that the journal dropped because its author
@@ -387,17 +390,18 @@ void sl_cache_add_entry(struct sl_cache *cache, size_t session,
 static bool has_cached_dropped_session(const struct sl_cache *cache, const struct sl_journal *j)
 {
     for (size_t i = 0; i < j->session_count && i < cache->written.count; i++)
-        if (get_written_rows(cache, i).session > 0 && sl_journal_session_at(j, i).dropped)
+        if (get_rows_already_cached_for_session(cache, i).session > 0 &&
+            sl_journal_session_at(j, i).dropped)
             return true;
     return false;
 }
 
-bool sl_cache_commit(struct sl_cache *cache, const struct sl_journal *j)
+bool sl_cache_commit_and_merge_if_due(struct sl_cache *cache, const struct sl_journal *j)
 {
     bool has_new_entries = cache->writer != NULL;
 
     if (has_new_entries && sl_cache_commit_file(cache, &cache->error) != SL_OK)
-        sl_cache_discard_file(cache);
+        sl_cache_delete_unfinished_file(cache);
     if (cache->error.rc != SL_OK)
         report_warning(cache,
                        _("cannot save the journal cache, so the entries will be fetched again"),

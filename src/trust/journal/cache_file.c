@@ -22,7 +22,7 @@
  * start a new chunk. */
 #define ROWS_PER_ENTRY 3u
 
-static sl_rc fail_cannot_read(struct sl_err *err)
+static sl_rc fail_cannot_read_cache_file(struct sl_err *err)
 {
     return sl_fail_errno(err, _("cannot read a file in the key folder"));
 }
@@ -83,8 +83,9 @@ static sl_rc allocate_pending_chunk(struct pending_chunk *pending, struct sl_err
     return SL_OK;
 }
 
-static sl_rc write_header(struct sl_cache_file_writer *file, const struct sl_vault *v, int locker,
-                          struct sl_err *err)
+static sl_rc write_header_and_derive_cipher(struct sl_cache_file_writer *file,
+                                            const struct sl_vault *v, int locker,
+                                            struct sl_err *err)
 {
     uint8_t header[HEADER_BYTES];
     struct sl_buf out = sl_buf_fixed(header, sizeof header);
@@ -112,7 +113,7 @@ sl_rc sl_cache_file_begin(const struct sl_os *os, int fd, const struct sl_vault 
     file->fd = fd;
     SL_TRY(allocate_pending_chunk(&file->rows, err));
     SL_TRY(allocate_pending_chunk(&file->bodies, err));
-    SL_TRY(write_header(file, v, locker, err));
+    SL_TRY(write_header_and_derive_cipher(file, v, locker, err));
     *ret = SL_TAKE(file);
     return SL_OK;
 }
@@ -127,8 +128,8 @@ void sl_cache_file_writer_free(struct sl_cache_file_writer *file)
     free(file);
 }
 
-static sl_rc write_chunk(struct sl_cache_file_writer *file, uint32_t chunk, bool last,
-                         struct sl_view plain, struct sl_err *err)
+static sl_rc encrypt_and_write_chunk(struct sl_cache_file_writer *file, uint32_t chunk, bool last,
+                                     struct sl_view plain, struct sl_err *err)
 {
     sl_age_chunk_encrypt(file->cipher, chunk, last, plain.at, plain.len, file->ciphertext);
     if (sl_os_pwrite_all(file->os, file->fd, file->ciphertext, plain.len + SL_AGE_TAG_BYTES,
@@ -145,8 +146,8 @@ static sl_rc flush_chunk(struct sl_cache_file_writer *file, struct pending_chunk
         return SL_OK;
     memset(pending->bytes.at + pending->bytes.len, 0, SL_AGE_CHUNK_BYTES - pending->bytes.len);
     pending->bytes.len = 0;
-    return write_chunk(file, pending->chunk, false,
-                       (struct sl_view){ pending->bytes.at, SL_AGE_CHUNK_BYTES }, err);
+    return encrypt_and_write_chunk(file, pending->chunk, false,
+                                   (struct sl_view){ pending->bytes.at, SL_AGE_CHUNK_BYTES }, err);
 }
 
 /* Ensures that the pending chunk has `bytes` free bytes, starting a new chunk if necessary. `bytes`
@@ -169,8 +170,8 @@ bool sl_cache_file_is_full(const struct sl_cache_file_writer *file)
     return file->row_chunk_count + ROWS_PER_ENTRY > ROW_CHUNKS_MAX;
 }
 
-static sl_rc add_body(struct sl_cache_file_writer *file, struct sl_view body,
-                      struct sl_cache_range *ret, struct sl_err *err)
+static sl_rc append_entry_body_to_chunk(struct sl_cache_file_writer *file, struct sl_view body,
+                                        struct sl_cache_range *ret, struct sl_err *err)
 {
     *ret = (struct sl_cache_range){ 0 };
     if (body.len == 0)
@@ -191,7 +192,7 @@ sl_rc sl_cache_file_add_row(struct sl_cache_file_writer *file, struct sl_cache_r
         return sl_fail(err, SL_E_USAGE,
                        _("a journal entry is too long to be cached in the key folder"));
     if (row->kind == SL_CACHE_ROW_ENTRY)
-        SL_TRY(add_body(file, body, &row->body, err));
+        SL_TRY(append_entry_body_to_chunk(file, body, &row->body, err));
     SL_TRY(reserve_chunk_space(file, &file->rows, row->bytes.len + ROW_FIXED_BYTES, err));
     SL_TRY(sl_cache_row_write(row, &file->rows.bytes, err));
     if (number != NULL)
@@ -200,7 +201,7 @@ sl_rc sl_cache_file_add_row(struct sl_cache_file_writer *file, struct sl_cache_r
     return SL_OK;
 }
 
-sl_rc sl_cache_file_finish(struct sl_cache_file_writer *file, struct sl_err *err)
+sl_rc sl_cache_file_flush_and_write_index(struct sl_cache_file_writer *file, struct sl_err *err)
 {
     /* The buffer for rows is reused for the index, after the rows are flushed. */
     uint8_t *table = file->rows.bytes.at;
@@ -213,7 +214,7 @@ sl_rc sl_cache_file_finish(struct sl_cache_file_writer *file, struct sl_err *err
     for (uint32_t i = 0; i < file->row_chunk_count; i++)
         sl_writer_u32(&writer, file->row_chunks[i]);
     SL_TRY(sl_writer_finish(&writer));
-    return write_chunk(file, file->chunk_count, true, sl_buf_view(&out), err);
+    return encrypt_and_write_chunk(file, file->chunk_count, true, sl_buf_view(&out), err);
 }
 
 /* ---- reading ---- */
@@ -239,37 +240,37 @@ struct sl_cache_file {
 };
 
 /* Reads a chunk into `at` and decrypts it in place. `bytes` includes the authentication tag. */
-static sl_rc read_chunk(const struct sl_cache_file *file, uint8_t *at, uint32_t chunk, bool last,
-                        size_t bytes, struct sl_err *err)
+static sl_rc read_and_decrypt_chunk(const struct sl_cache_file *file, uint8_t *at, uint32_t chunk,
+                                    bool last, size_t bytes, struct sl_err *err)
 {
     ssize_t got = sl_os_pread_all(file->os, file->fd, at, bytes, chunk_offset(chunk));
 
     if (got < 0)
-        return fail_cannot_read(err);
+        return fail_cannot_read_cache_file(err);
     return sl_age_chunk_decrypt(file->cipher, chunk, last, (struct sl_view){ at, (size_t)got }, at,
                                 err);
 }
 
 /* Reads a chunk into guarded memory, because rows contain session keys. Allocates *buffer on first
  * use. */
-static sl_rc read_chunk_guarded(const struct sl_cache_file *file, struct sl_secret **buffer,
-                                uint32_t chunk, struct sl_err *err)
+static sl_rc decrypt_chunk_into_secret(const struct sl_cache_file *file, struct sl_secret **buffer,
+                                       uint32_t chunk, struct sl_err *err)
 {
     if (*buffer == NULL)
         SL_TRY(sl_secret_new_zeroed(SL_AGE_ENCRYPTED_CHUNK_BYTES, buffer, err));
-    return read_chunk(file, sl_secret_fill(*buffer), chunk, false, SL_AGE_ENCRYPTED_CHUNK_BYTES,
-                      err);
+    return read_and_decrypt_chunk(file, sl_secret_fill(*buffer), chunk, false,
+                                  SL_AGE_ENCRYPTED_CHUNK_BYTES, err);
 }
 
-static sl_rc read_header(struct sl_cache_file *file, const struct sl_vault *v, int locker,
-                         struct sl_err *err)
+static sl_rc read_header_and_derive_cipher(struct sl_cache_file *file, const struct sl_vault *v,
+                                           int locker, struct sl_err *err)
 {
     uint8_t header[HEADER_BYTES], salt[SALT_BYTES];
     const char *what = _("the journal cache");
     ssize_t got = sl_os_pread_all(file->os, file->fd, header, sizeof header, 0);
 
     if (got < 0)
-        return fail_cannot_read(err);
+        return fail_cannot_read_cache_file(err);
     struct sl_cur c = sl_cur_over((struct sl_view){ header, (size_t)got });
     SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     uint32_t reserved = sl_cur_u32(&c);
@@ -290,7 +291,7 @@ static sl_rc read_chunk_index(struct sl_cache_file *file, struct sl_err *err)
     struct stat st;
 
     if (file->os->fstat(file->os->self, file->fd, &st) != 0)
-        return fail_cannot_read(err);
+        return fail_cannot_read_cache_file(err);
     /* This cannot underflow, because the header was already read. */
     uint64_t bytes = (uint64_t)st.st_size - HEADER_BYTES;
     uint64_t chunk_count = bytes > 0 ? (bytes - 1) / SL_AGE_ENCRYPTED_CHUNK_BYTES : 0;
@@ -298,7 +299,7 @@ static sl_rc read_chunk_index(struct sl_cache_file *file, struct sl_err *err)
         return sl_fail(err, SL_E_BROKEN, _("the journal's cache file is too large"));
     file->chunk_count = file->cached_rows.chunk = file->cached_body.chunk = (uint32_t)chunk_count;
     size_t last = (size_t)(bytes - chunk_count * SL_AGE_ENCRYPTED_CHUNK_BYTES);
-    SL_TRY(read_chunk(file, end, file->chunk_count, true, last, err));
+    SL_TRY(read_and_decrypt_chunk(file, end, file->chunk_count, true, last, err));
 
     struct sl_cur c = sl_cur_over((struct sl_view){ end, last - SL_AGE_TAG_BYTES });
     file->row_chunk_count = sl_cur_u32(&c);
@@ -322,7 +323,7 @@ sl_rc sl_cache_file_open(const struct sl_os *os, int fd, const struct sl_vault *
     file->os = os;
     file->fd = fd;
     file->locker = locker;
-    SL_TRY(read_header(file, v, locker, err));
+    SL_TRY(read_header_and_derive_cipher(file, v, locker, err));
     SL_TRY(read_chunk_index(file, err));
     *ret = SL_TAKE(file);
     return SL_OK;
@@ -369,7 +370,8 @@ sl_rc sl_cache_file_next_row(struct sl_cache_file *file, struct sl_cache_row *re
             free_buffers_and_rewind(file);
             return SL_OK;
         }
-        SL_TRY(read_chunk_guarded(file, &file->rows, file->row_chunks[file->next_row_chunk], err));
+        SL_TRY(decrypt_chunk_into_secret(file, &file->rows, file->row_chunks[file->next_row_chunk],
+                                         err));
         file->cursor =
             sl_cur_over((struct sl_view){ sl_secret_expose(file->rows).at, SL_AGE_CHUNK_BYTES });
         file->next_row_chunk++;
@@ -377,8 +379,9 @@ sl_rc sl_cache_file_next_row(struct sl_cache_file *file, struct sl_cache_row *re
 }
 
 /* Sets *ret to the decrypted bytes from position `at` to the end of its chunk. */
-static sl_rc view_chunk_at(const struct sl_cache_file *file, struct cached_chunk *cached,
-                           const struct sl_cache_range *at, struct sl_view *ret, struct sl_err *err)
+static sl_rc get_decrypted_bytes_at(const struct sl_cache_file *file, struct cached_chunk *cached,
+                                    const struct sl_cache_range *at, struct sl_view *ret,
+                                    struct sl_err *err)
 {
     if (at->chunk >= file->chunk_count || at->offset > SL_AGE_CHUNK_BYTES ||
         at->bytes > SL_AGE_CHUNK_BYTES - at->offset)
@@ -387,7 +390,7 @@ static sl_rc view_chunk_at(const struct sl_cache_file *file, struct cached_chunk
             _("the journal's cache file is damaged: it refers to a position outside the file"));
     if (cached->chunk != at->chunk) {
         cached->chunk = file->chunk_count;
-        SL_TRY(read_chunk_guarded(file, &cached->buffer, at->chunk, err));
+        SL_TRY(decrypt_chunk_into_secret(file, &cached->buffer, at->chunk, err));
         cached->chunk = at->chunk;
     }
     *ret = (struct sl_view){ sl_secret_expose(cached->buffer).at + at->offset,
@@ -400,7 +403,7 @@ sl_rc sl_cache_file_read_row_at(struct sl_cache_file *file, const struct sl_cach
 {
     struct sl_view rest;
 
-    SL_TRY(view_chunk_at(file, &file->cached_rows, at, &rest, err));
+    SL_TRY(get_decrypted_bytes_at(file, &file->cached_rows, at, &rest, err));
     struct sl_cur c = sl_cur_over(rest);
     return sl_cache_row_read(&c, ret, err);
 }
@@ -408,7 +411,7 @@ sl_rc sl_cache_file_read_row_at(struct sl_cache_file *file, const struct sl_cach
 sl_rc sl_cache_file_read_body(struct sl_cache_file *file, const struct sl_cache_range *body,
                               struct sl_view *ret, struct sl_err *err)
 {
-    SL_TRY(view_chunk_at(file, &file->cached_body, body, ret, err));
+    SL_TRY(get_decrypted_bytes_at(file, &file->cached_body, body, ret, err));
     ret->len = body->bytes;
     return SL_OK;
 }

@@ -58,7 +58,8 @@ sl_rc sl_cache_open_files(struct sl_cache *cache, struct sl_err *err);
 sl_rc sl_cache_ensure_writer(struct sl_cache *cache, bool *started, struct sl_err *err);
 /* Completes the current file and gives it its final name. */
 sl_rc sl_cache_commit_file(struct sl_cache *cache, struct sl_err *err);
-void sl_cache_discard_file(struct sl_cache *cache); /* Removes the file that is being written. */
+/* Removes the file that is being written. */
+void sl_cache_delete_unfinished_file(struct sl_cache *cache);
 /* Merges the smaller files into one, omitting entries that the journal dropped. A failure loses
  * nothing (cache_merge.c). */
 void sl_cache_merge_files(const struct sl_cache *cache, const struct sl_journal *j);

@@ -54,14 +54,16 @@ static sl_rc load_heads_row(struct cache_reader *r, const struct sl_cache_row *r
     struct cached_heads h = { 0 };
 
     memcpy(h.hash, row->key, sizeof h.hash);
-    if (sl_journal_add_heads(r->j, row->bytes, &h.range, &r->file_error) == SL_E_SYSTEM)
+    if (sl_journal_parse_and_add_session_heads(r->j, row->bytes, &h.range, &r->file_error) ==
+        SL_E_SYSTEM)
         return sl_fail(err, SL_E_SYSTEM, "%s", r->file_error.text);
     return sl_table_add(&r->heads, &h, err);
 }
 
 /* Returns whether a reachable keeper lists the entry, under a name that did not have wrong bytes
  * before. It also makes `session` the reader's current session. */
-static bool is_listed_by_any_keeper(struct cache_reader *r, uint32_t session, uint64_t number)
+static bool select_session_and_test_if_listed(struct cache_reader *r, uint32_t session,
+                                              uint64_t number)
 {
     struct sl_journal *j = r->j;
 
@@ -127,11 +129,11 @@ static sl_rc import_cached_entry(struct cache_reader *r, const struct sl_cache_r
     memcpy(decrypted.session.session, summary->session, sizeof summary->session);
     memcpy(decrypted.session.author, summary->author, sizeof summary->author);
     SL_TRY(import_current_session(r, err));
-    return sl_journal_import_entry(r->j, r->current.index - 1, &decrypted, err);
+    return sl_journal_add_entry_or_convict(r->j, r->current.index - 1, &decrypted, err);
 }
 
-static sl_rc load_cache_row(struct cache_reader *r, const struct sl_cache_row *row,
-                            const struct sl_cache_range *at, struct sl_err *err)
+static sl_rc import_cache_row_into_journal(struct cache_reader *r, const struct sl_cache_row *row,
+                                           const struct sl_cache_range *at, struct sl_err *err)
 {
     if (row->kind == SL_CACHE_ROW_SESSION)
         return load_session_row(r, row, err);
@@ -143,13 +145,13 @@ static sl_rc load_cache_row(struct cache_reader *r, const struct sl_cache_row *r
                         "is missing from the file"));
         return SL_OK;
     }
-    SL_TRY(sl_cache_mark_present(r->j->cache, row->key, err));
-    if (r->thorough || !is_listed_by_any_keeper(r, row->session, row->record.number))
+    SL_TRY(sl_cache_mark_entry_already_cached(r->j->cache, row->key, err));
+    if (r->thorough || !select_session_and_test_if_listed(r, row->session, row->record.number))
         return SL_OK;
     return import_cached_entry(r, row, at, err);
 }
 
-static sl_rc load_cache_file(struct cache_reader *r, struct sl_err *err)
+static sl_rc import_cache_file_into_journal(struct cache_reader *r, struct sl_err *err)
 {
     struct sl_cache_row row = { .kind = SL_CACHE_ROW_END };
     struct sl_cache_range at = { 0 };
@@ -162,10 +164,10 @@ static sl_rc load_cache_file(struct cache_reader *r, struct sl_err *err)
     do {
         if (sl_cache_file_next_row(r->file, &row, &at, &r->file_error) == SL_OK &&
             row.kind != SL_CACHE_ROW_END)
-            rc = load_cache_row(r, &row, &at, err);
+            rc = import_cache_row_into_journal(r, &row, &at, err);
     } while (rc == SL_OK && r->file_error.rc == SL_OK && row.kind != SL_CACHE_ROW_END);
     if (r->file_error.rc != SL_OK)
-        sl_cache_abandon_file(r->j->cache, r->file_number, &r->file_error);
+        sl_cache_warn_and_drop_bad_file(r->j->cache, r->file_number, &r->file_error);
     return rc;
 }
 
@@ -181,7 +183,7 @@ sl_rc sl_journal_import_cache(struct sl_journal *j, bool thorough, struct sl_err
         r.has_locker_key |= j->vault->locker_identities[i] != NULL;
     while (rc == SL_OK && j->cache != NULL &&
            (r.file = sl_cache_next_file(j->cache, &r.file_number)) != NULL) {
-        rc = load_cache_file(&r, err);
+        rc = import_cache_file_into_journal(&r, err);
         r.file_number++;
     }
     sl_mac_free(r.name_mac);

@@ -66,7 +66,7 @@ static sl_rc copy_shared_row_once(struct merger *merger, struct sl_table *t, siz
     struct source_row source = source_row_at(t, index);
     struct sl_cache_row row;
 
-    SL_TRY(sl_journal_status(merger->j, err));
+    SL_TRY(sl_journal_io_status(merger->j, err));
     if (source.new_number == 0) {
         SL_TRY(sl_cache_file_read_row_at(merger->from, &source.at, &row, err));
         SL_TRY(sl_cache_file_add_row(merger->cache->writer, &row, (struct sl_view){ 0 },
@@ -80,8 +80,8 @@ static sl_rc copy_shared_row_once(struct merger *merger, struct sl_table *t, siz
 
 /* An entry is skipped if the flood limit dropped its session, or if it was already copied.
  * Duplicates occur because two commands that run at the same time cache the same entries. */
-static sl_rc should_skip_entry(struct merger *merger, const struct sl_cache_row *row,
-                               size_t session, bool *ret, struct sl_err *err)
+static sl_rc skip_or_mark_entry_copied(struct merger *merger, const struct sl_cache_row *row,
+                                       size_t session, bool *ret, struct sl_err *err)
 {
     bool same = false;
 
@@ -98,7 +98,8 @@ static sl_rc should_skip_entry(struct merger *merger, const struct sl_cache_row 
     return SL_OK;
 }
 
-static sl_rc copy_entry(struct merger *merger, struct sl_cache_row *row, struct sl_err *err)
+static sl_rc copy_entry_to_merged_file(struct merger *merger, struct sl_cache_row *row,
+                                       struct sl_err *err)
 {
     struct sl_view body = { 0 };
     bool skip = false;
@@ -107,8 +108,8 @@ static sl_rc copy_entry(struct merger *merger, struct sl_cache_row *row, struct 
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal's cache file is damaged: an entry in it refers to data that "
                          "is missing from the file"));
-    SL_TRY(should_skip_entry(merger, row, source_row_at(&merger->sessions, row->session).session,
-                             &skip, err));
+    SL_TRY(skip_or_mark_entry_copied(
+        merger, row, source_row_at(&merger->sessions, row->session).session, &skip, err));
     if (skip)
         return SL_OK;
     SL_TRY(ensure_output_file(merger, err));
@@ -129,7 +130,8 @@ static size_t find_session_of_row(const struct sl_journal *j, const struct sl_ca
     return sl_journal_session_by_block(j, row->key, block);
 }
 
-static sl_rc copy_cache_file(struct merger *merger, struct sl_cache_file *from, struct sl_err *err)
+static sl_rc append_to_merged_cache_file(struct merger *merger, struct sl_cache_file *from,
+                                         struct sl_err *err)
 {
     struct sl_cache_row row = { .kind = SL_CACHE_ROW_SESSION };
 
@@ -142,7 +144,7 @@ static sl_rc copy_cache_file(struct merger *merger, struct sl_cache_file *from, 
         source.session =
             row.kind == SL_CACHE_ROW_SESSION ? find_session_of_row(merger->j, &row) : 0;
         if (row.kind == SL_CACHE_ROW_ENTRY)
-            SL_TRY(copy_entry(merger, &row, err));
+            SL_TRY(copy_entry_to_merged_file(merger, &row, err));
         else if (row.kind != SL_CACHE_ROW_END)
             SL_TRY(
                 sl_table_add(row.kind == SL_CACHE_ROW_SESSION ? &merger->sessions : &merger->heads,
@@ -182,10 +184,10 @@ static void merge_smallest_files(struct merger *merger)
     size_t count = count_files_to_merge(cache);
     for (uint32_t i = 0; i < count; i++) {
         if (cache->files[i].reader == NULL ||
-            copy_cache_file(merger, cache->files[i].reader, &cause) == SL_OK)
+            append_to_merged_cache_file(merger, cache->files[i].reader, &cause) == SL_OK)
             continue;
         if (cause.rc == SL_E_BROKEN)
-            sl_cache_abandon_file(cache, i, &cause);
+            sl_cache_warn_and_drop_bad_file(cache, i, &cause);
         return;
     }
     if (cache->writer != NULL && sl_cache_commit_file(cache, NULL) != SL_OK)

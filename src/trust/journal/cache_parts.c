@@ -268,7 +268,7 @@ static sl_rc write_part_rows(struct sl_cache *cache, const struct sl_journal *j,
         SL_TRY(sl_journal_part_fields(j, &e, &part, err));
         SL_TRY(write_part_row(cache->writer, &part, !e.readable, err));
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 static sl_rc save_locker_cache(struct sl_home *h, struct sl_cache *cache,
@@ -293,7 +293,7 @@ sl_rc sl_cache_parts_save(struct sl_home *h, const struct sl_journal *j, struct 
         cache.dir = cache.file = (struct sl_fd){ cache.os, -1 };
         format_cache_file_name(j->vault, (int)i, cache.target_name);
         sl_rc rc = save_locker_cache(h, &cache, j, err);
-        sl_cache_discard_file(&cache);
+        sl_cache_delete_unfinished_file(&cache);
         sl_fd_clear(&cache.dir);
         SL_TRY(rc);
     }

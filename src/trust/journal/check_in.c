@@ -35,7 +35,8 @@ static struct sl_check_in_session *find_or_add_session(struct sl_check_in_timer 
 }
 
 /* Returns the key's index in the sorted list of authors, or the index at which to insert it. */
-static size_t seek_author(const struct sl_check_in_wait *w, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+static size_t find_author_insert_position(const struct sl_check_in_wait *w,
+                                          const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     size_t low = 0, high = w->author_count;
 
@@ -52,7 +53,7 @@ static size_t seek_author(const struct sl_check_in_wait *w, const uint8_t key[SL
 static bool is_awaited_author(const struct sl_check_in_wait *w,
                               const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    const size_t position = seek_author(w, key);
+    const size_t position = find_author_insert_position(w, key);
 
     return position < w->author_count && sl_journal_same_key(w->authors[position], key);
 }
@@ -64,7 +65,7 @@ sl_rc sl_check_in_wait_add_author(struct sl_check_in_wait *w,
     void *at = w->authors;
 
     if (days > 0 && !is_awaited_author(w, author)) {
-        const size_t position = seek_author(w, author);
+        const size_t position = find_author_insert_position(w, author);
         SL_TRY(sl_array_grow(&at, w->author_count, &w->author_capacity, sizeof *w->authors, err));
         w->authors = at;
         memmove(w->authors + position + 1, w->authors + position,
@@ -97,8 +98,9 @@ static uint64_t hash_session_progress(const uint8_t session[SL_SESSION_BYTES], u
  * not fit in the table are tracked by a hash, not by a count of their entries (VIGIL-5). After junk
  * entries are revoked or hidden, a count would stay below its highest value however much an active
  * author wrote. */
-static bool detect_new_activity(struct sl_check_in_timer *timer, const struct sl_journal *j,
-                                const struct sl_check_in_wait *w)
+static bool record_and_detect_new_entries(struct sl_check_in_timer *timer,
+                                          const struct sl_journal *j,
+                                          const struct sl_check_in_wait *w)
 {
     uint64_t overflow_hash = 0;
     bool ret = false;
@@ -135,11 +137,11 @@ static bool is_majority_reachable(const struct sl_journal *j)
 
 /* A new entry by an author resets the count. Otherwise the count grows by the time since the last
  * check, by at most a week, and only if more than half of the keepers answered (VIGIL-2). */
-void sl_check_in_timer_update(struct sl_check_in_timer *timer, const struct sl_journal *j,
-                              const struct sl_check_in_wait *w, int64_t now)
+void sl_check_in_timer_advance_or_reset(struct sl_check_in_timer *timer, const struct sl_journal *j,
+                                        const struct sl_check_in_wait *w, int64_t now)
 {
     bool is_first = timer->first_check == 0 && timer->session_count == 0,
-         active = detect_new_activity(timer, j, w);
+         active = record_and_detect_new_entries(timer, j, w);
     int64_t elapsed = 0;
 
     if (is_first || active) {

@@ -29,8 +29,8 @@ static sl_rc map_entries_to_listing_rows(const struct sl_journal *j, const struc
 
 /* Records whether the keeper has the entry, is missing it, or has altered it. `listed` is NULL if
  * the keeper does not list the entry. */
-static void classify_keeper_copy(struct sl_journal *j, size_t keeper_index,
-                                 struct sl_journal_entry *e, struct listing_row *listed)
+static void record_copy_held_missing_or_bad(struct sl_journal *j, size_t keeper_index,
+                                            struct sl_journal_entry *e, struct listing_row *listed)
 {
     struct sl_journal_keeper *k = &j->keepers[keeper_index];
 
@@ -58,8 +58,8 @@ static void classify_keeper_copy(struct sl_journal *j, size_t keeper_index,
     }
 }
 
-static sl_rc check_entries_at_keeper(struct sl_journal *j, size_t keeper_index,
-                                     struct sl_mac *name_mac, struct sl_err *err)
+static sl_rc match_entries_to_keeper_listing(struct sl_journal *j, size_t keeper_index,
+                                             struct sl_mac *name_mac, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) found = sl_table_new_numbers(j->pager);
     struct sl_journal_keeper *k = &j->keepers[keeper_index];
@@ -76,7 +76,7 @@ static sl_rc check_entries_at_keeper(struct sl_journal *j, size_t keeper_index,
             sl_keyring_set_mac_key(name_mac, &key);
         }
         const bool listed = row > 0 || sl_journal_find_in_listing(j, k, &e, name_mac, &request);
-        classify_keeper_copy(j, keeper_index, &e, listed ? &request.listed : NULL);
+        record_copy_held_missing_or_bad(j, keeper_index, &e, listed ? &request.listed : NULL);
         sl_journal_update_entry(j, &e);
     }
     return SL_OK;
@@ -93,7 +93,7 @@ static void count_unrecognised_entries(struct sl_journal_keeper *k)
     k->unrecognised -= k->lied;
 }
 
-sl_rc sl_journal_compare_keepers(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_tally_copies_per_keeper(struct sl_journal *j, struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *name_mac = NULL;
 
@@ -101,10 +101,10 @@ sl_rc sl_journal_compare_keepers(struct sl_journal *j, struct sl_err *err)
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_journal_keeper *k = &j->keepers[i];
         if (!k->unreachable)
-            SL_TRY(check_entries_at_keeper(j, i, name_mac, err));
-        sl_journal_note_still_deferred(j, i);
+            SL_TRY(match_entries_to_keeper_listing(j, i, name_mac, err));
+        sl_journal_flag_entries_still_deferred(j, i);
         if (k->listing != NULL)
-            SL_TRY(sl_listing_compact(k->listing, j->entry_count, err));
+            SL_TRY(sl_listing_compact_verified_rows(k->listing, j->entry_count, err));
         if (!k->unreachable)
             count_unrecognised_entries(k);
     }

@@ -45,7 +45,7 @@ sl_rc sl_journal_entries_load(const struct sl_journal *j, sl_kind_set kinds,
         return sl_fail_memory(err);
     for (size_t i = 0; i < found.count; i++)
         append_entry_to_list(j, sl_journal_entry_at(j, sl_table_get_number(&found, i)), ret);
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 void sl_journal_entries_clear(struct sl_journal_entries *list)
@@ -55,7 +55,7 @@ void sl_journal_entries_clear(struct sl_journal_entries *list)
     *list = (struct sl_journal_entries){ 0 };
 }
 
-bool sl_entry_wins_tie(const struct sl_journal_entry *e, const struct sl_journal_entry *best)
+bool sl_entry_has_lower_hash(const struct sl_journal_entry *e, const struct sl_journal_entry *best)
 {
     return best == NULL || memcmp(e->fields->hash, best->fields->hash, sizeof e->fields->hash) < 0;
 }

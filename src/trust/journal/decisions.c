@@ -10,7 +10,7 @@
 #include "base/hex.h"
 #include "journal/internal.h"
 
-bool sl_decision_is_applicable(const struct sl_journal_entry *e)
+bool sl_decision_is_by_untrusted_key(const struct sl_journal_entry *e)
 {
     return !e->malformed && (e->trust == SL_TRUST_REVOKED || e->trust == SL_TRUST_UNKNOWN_AUTHOR);
 }
@@ -64,13 +64,13 @@ sl_rc sl_decision_on_roll(const struct sl_journal *j, const struct sl_roll *roll
     for (size_t i = 0; roll->part_count == 0 && !found.rejected && i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         struct sl_part_fields fields;
-        if (e.kind != SL_ENTRY_PART || !e.readable || !sl_decision_is_applicable(&e))
+        if (e.kind != SL_ENTRY_PART || !e.readable || !sl_decision_is_by_untrusted_key(&e))
             continue;
         SL_TRY(sl_journal_part_fields(j, &e, &fields, err));
         if (sl_id_equal(&fields.body.roll, &roll->id))
             look_up_decision_on_part(j, e, fields.hash, &found);
     }
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     *ret = found;
     return SL_OK;
 }

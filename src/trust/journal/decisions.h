@@ -13,7 +13,7 @@
 enum sl_decision_outcome { SL_UNDECIDED, SL_ACCEPTED, SL_REJECTED };
 
 /* Returns whether the entry is untrusted only because its author is revoked or unknown. */
-bool sl_decision_is_applicable(const struct sl_journal_entry *e);
+bool sl_decision_is_by_untrusted_key(const struct sl_journal_entry *e);
 /* `hash` is the hash of `e`. An accepted roll is trusted, so a part is never SL_ACCEPTED. */
 enum sl_decision_outcome sl_decision_on_entry(const struct sl_journal *j,
                                               const struct sl_journal_entry *e,

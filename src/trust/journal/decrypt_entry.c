@@ -27,15 +27,16 @@ sl_rc sl_journal_fetch_and_decrypt(struct sl_journal *j, struct sl_journal_keepe
     if (rc == SL_E_SYSTEM)
         return sl_fail(err, SL_E_MISSING, _("a journal entry cannot be read at this keeper"));
     SL_TRY(rc);
-    return sl_journal_decrypt_entry(j, stored, plain, ret, err);
+    return sl_journal_decrypt_and_verify_entry(j, stored, plain, ret, err);
 }
 
 /* Finds out whether the session's certificate and the entry's signature were already verified.
  * Every keeper's copy has the same signatures, and verifying them is most of the cost of reading an
  * entry. */
-static sl_rc find_verified_signatures(const struct sl_journal *j,
-                                      const struct decrypted_entry *decrypted,
-                                      struct sl_verified_signatures *ret, struct sl_err *err)
+static sl_rc find_already_verified_signatures(const struct sl_journal *j,
+                                              const struct decrypted_entry *decrypted,
+                                              struct sl_verified_signatures *ret,
+                                              struct sl_err *err)
 {
     struct sl_entry_record r;
 
@@ -52,8 +53,9 @@ static sl_rc find_verified_signatures(const struct sl_journal *j,
                                      decrypted->hash, &ret->record, err);
 }
 
-sl_rc sl_journal_decrypt_entry(struct sl_journal *j, const uint8_t *bytes, struct sl_buf *plain,
-                               struct decrypted_entry *ret, struct sl_err *err)
+sl_rc sl_journal_decrypt_and_verify_entry(struct sl_journal *j, const uint8_t *bytes,
+                                          struct sl_buf *plain, struct decrypted_entry *ret,
+                                          struct sl_err *err)
 {
     struct sl_age_identity *const journal_key[] = { j->vault->journal_identity };
     struct sl_view in = { bytes, SL_STORED_ENTRY_BYTES };
@@ -63,7 +65,7 @@ sl_rc sl_journal_decrypt_entry(struct sl_journal *j, const uint8_t *bytes, struc
     SL_TRY(sl_stored_entry_decrypt(in, journal_key, 1, plain, &ret->stored, err));
     sl_entry_record_hash(ret->stored.record_bytes, ret->stored.signature, ret->hash);
     sl_sha256_of(ret->stored.session, ret->block_hash);
-    SL_TRY(find_verified_signatures(j, ret, &known, err));
+    SL_TRY(find_already_verified_signatures(j, ret, &known, err));
     SL_TRY(sl_stored_entry_verify_except(&ret->stored, known, &ret->record, &ret->session, err));
     if (memcmp(ret->record.production, j->vault->production, SL_PRODUCTION_BYTES) != 0)
         return sl_fail(err, SL_E_REFUSED, _("this journal entry belongs to another production"));

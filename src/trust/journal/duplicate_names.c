@@ -41,8 +41,8 @@ static void append_author(struct sl_journal_author *all, size_t *count,
     sl_journal_normalise_alias(author->alias, author->role, author->normalised);
 }
 
-static void add_setup_authors(const struct sl_journal *j, struct sl_journal_author *all,
-                              size_t *count)
+static void add_first_admin_and_trustees(const struct sl_journal *j, struct sl_journal_author *all,
+                                         size_t *count)
 {
     const struct sl_vault *v = j->vault;
     struct sl_journal_author author = { .role = SL_ROLE_ADMIN,
@@ -134,8 +134,8 @@ static void add_appointed_admins(const struct sl_journal *j, struct sl_journal_a
 /* all[from..to) have the same normalised alias. If they have two or more different keys, and one
  * belongs to a person, this copies each key once to all[at...]. Returns the index after the last
  * element kept. */
-static size_t keep_group_if_duplicate(struct sl_journal_author *all, size_t from, size_t to,
-                                      size_t at)
+static size_t keep_authors_if_alias_is_shared(struct sl_journal_author *all, size_t from, size_t to,
+                                              size_t at)
 {
     size_t first = at;
     bool has_person = false;
@@ -161,7 +161,7 @@ static sl_rc collect_authors(const struct sl_journal *j, bool with_elected,
     *leading_count = *count = 0;
     *ret = calloc(capacity, sizeof **ret);
     SL_TRY(sl_check_alloc(*ret, err));
-    add_setup_authors(j, *ret, count);
+    add_first_admin_and_trustees(j, *ret, count);
     if (with_elected)
         add_successor_trustees(j, *ret, count);
     *leading_count = *count;
@@ -182,7 +182,7 @@ sl_rc sl_journal_list_duplicate_names(const struct sl_journal *j, struct sl_jour
     for (size_t from = 0, to = 0; from < total; from = to) {
         while (to < total && strcmp(all[to].normalised, all[from].normalised) == 0)
             to++;
-        kept = keep_group_if_duplicate(all, from, to, kept);
+        kept = keep_authors_if_alias_is_shared(all, from, to, kept);
     }
     *ret = all;
     *count = kept;

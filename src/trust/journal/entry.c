@@ -35,18 +35,18 @@ sl_rc sl_journal_part_fields(const struct sl_journal *j, const struct sl_journal
                              struct sl_part_fields *ret, struct sl_err *err)
 {
     *ret = sl_journal_entry_row(j, e).part;
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     assert(e->kind == SL_ENTRY_PART);
     return SL_OK;
 }
 
-sl_rc sl_journal_entry_link(const struct sl_journal *j, const struct sl_journal_entry *e,
-                            struct entry_link *ret, struct sl_err *err)
+sl_rc sl_journal_entry_hash_chain_link(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                       struct entry_link *ret, struct sl_err *err)
 {
     *ret = (struct entry_link){ 0 };
     if (e->row_bytes > 0)
         sl_paged_read(&j->tables->rows, e->row_offset, ret, sizeof *ret);
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 sl_rc sl_journal_entry_hash(const struct sl_journal *j, const struct sl_journal_entry *e,
@@ -54,7 +54,7 @@ sl_rc sl_journal_entry_hash(const struct sl_journal *j, const struct sl_journal_
 {
     struct entry_link link;
 
-    SL_TRY(sl_journal_entry_link(j, e, &link, err));
+    SL_TRY(sl_journal_entry_hash_chain_link(j, e, &link, err));
     memcpy(ret, link.hash, sizeof link.hash);
     return SL_OK;
 }
@@ -66,7 +66,7 @@ sl_rc sl_journal_entry_has_hash(const struct sl_journal *j, size_t entry,
 
     *ret = false;
     if (entry == j->entry_count)
-        return sl_journal_status(j, err);
+        return sl_journal_io_status(j, err);
     const struct sl_journal_entry e = sl_journal_entry_at(j, entry);
     SL_TRY(sl_journal_entry_hash(j, &e, actual, err));
     *ret = memcmp(actual, hash, sizeof actual) == 0;

@@ -130,4 +130,4 @@ void sl_journal_entries_clear(struct sl_journal_entries *list);
 /* Returns whether `e` has a smaller hash than `best`, or `best` is NULL. Both must belong to a
  * `struct sl_journal_entries`. Use it to choose among equal entries: their order in the journal is
  * the order of reading, which a writer controls. */
-bool sl_entry_wins_tie(const struct sl_journal_entry *e, const struct sl_journal_entry *best);
+bool sl_entry_has_lower_hash(const struct sl_journal_entry *e, const struct sl_journal_entry *best);

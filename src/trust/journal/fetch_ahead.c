@@ -84,7 +84,7 @@ static void fetch_into_slot(struct prefetcher *p, size_t request, struct sl_keep
 
 /* Returns whether this worker fetches from this keeper. If each keeper has several workers, each
  * worker serves only one keeper. */
-static bool worker_serves_source(const struct prefetcher *p, size_t source, size_t worker)
+static bool is_worker_assigned_to_keeper(const struct prefetcher *p, size_t source, size_t worker)
 {
     return p->per_keeper > 1 ? worker / p->per_keeper == source
                              : source % p->worker_count == worker;
@@ -97,7 +97,7 @@ static size_t claim_next_request(struct prefetcher *p, size_t worker, struct sou
     while (!p->quit) {
         *ret = NULL;
         for (size_t i = 0; i < p->source_count; i++)
-            if (worker_serves_source(p, i, worker) &&
+            if (is_worker_assigned_to_keeper(p, i, worker) &&
                 (*ret == NULL || p->sources[i].next < (*ret)->next))
                 *ret = &p->sources[i];
         size_t request = *ret != NULL ? (*ret)->next : p->count;
@@ -146,7 +146,7 @@ static void run_fetch_worker(void *ctx, size_t worker)
                                SL_TAKE(own_handle));
 }
 
-static void stop_workers(void *ctx)
+static void signal_workers_to_quit(void *ctx)
 {
     struct prefetcher *p = ctx;
 
@@ -191,8 +191,8 @@ static void release_result_slot(struct prefetcher *p)
     sl_mutex_unlock(p->mutex);
 }
 
-static sl_rc fetch_and_deliver(struct prefetcher *p, entry_fetched_fn *on_fetched,
-                               const struct sl_reporter *reporter, struct sl_err *err)
+static sl_rc fetch_and_deliver_in_order(struct prefetcher *p, entry_fetched_fn *on_fetched,
+                                        const struct sl_reporter *reporter, struct sl_err *err)
 {
     SL_TRY(sl_mutex_new(&p->mutex, err));
     p->buffer = calloc(p->count < WINDOW ? p->count : WINDOW, SL_STORED_ENTRY_BYTES);
@@ -200,8 +200,8 @@ static sl_rc fetch_and_deliver(struct prefetcher *p, entry_fetched_fn *on_fetche
     for (size_t i = 0; i < WINDOW && i < p->count; i++)
         p->slots[i].stored = p->buffer + i * SL_STORED_ENTRY_BYTES;
     if (p->worker_count > 1)
-        SL_TRY(
-            sl_threads_start(p->worker_count, run_fetch_worker, stop_workers, p, &p->threads, err));
+        SL_TRY(sl_threads_start(p->worker_count, run_fetch_worker, signal_workers_to_quit, p,
+                                &p->threads, err));
     while (p->next_result < p->count) {
         const struct slot *s = &p->slots[p->next_result % WINDOW];
         if (reporter != NULL)
@@ -224,7 +224,7 @@ size_t sl_journal_max_parallel_keepers(const struct sl_journal *j)
 }
 
 /* Lists the keepers that have requests, and decides how many workers fetch from them. */
-static void assign_workers(struct prefetcher *p)
+static void choose_keepers_and_worker_count(struct prefetcher *p)
 {
     size_t max = p->j->vault->net.connections, longest = 0;
     bool has_idle_handles = false;
@@ -257,10 +257,10 @@ sl_rc sl_journal_fetch_batch(struct sl_journal *j, const struct entry_request *r
     p->j = j;
     p->requests = requests;
     p->count = count;
-    assign_workers(p);
-    sl_rc rc = fetch_and_deliver(p, on_fetched, reporter, err);
+    choose_keepers_and_worker_count(p);
+    sl_rc rc = fetch_and_deliver_in_order(p, on_fetched, reporter, err);
     if (p->threads != NULL)
-        stop_workers(p);
+        signal_workers_to_quit(p);
     sl_threads_join(p->threads);
     sl_mutex_free(p->mutex);
     free(p->buffer);

@@ -38,7 +38,7 @@ static sl_rc fetch_entry_from_keeper(struct sl_journal *j, struct sl_journal_kee
             return rc;
         sl_journal_mark_copy_wrong(&request);
     }
-    return sl_journal_error_or(j, rc, err);
+    return sl_journal_io_error_or_rc(j, rc, err);
 }
 
 /* e->held_by is not filled in until the keepers have been compared. Before that, any reachable
@@ -54,8 +54,9 @@ static bool keeper_may_hold_entry(struct sl_journal *j, size_t keeper_index,
                      sl_journal_find_in_listing(j, &j->keepers[keeper_index], e, NULL, &request);
 }
 
-static sl_rc refetch_entry(struct sl_journal *j, const struct sl_journal_entry *e,
-                           struct sl_buf *plain, struct decrypted_entry *ret, struct sl_err *err)
+static sl_rc get_entry_from_any_source(struct sl_journal *j, const struct sl_journal_entry *e,
+                                       struct sl_buf *plain, struct decrypted_entry *ret,
+                                       struct sl_err *err)
 {
     struct sl_err cause = { 0 };
 
@@ -76,7 +77,7 @@ static sl_rc refetch_entry(struct sl_journal *j, const struct sl_journal_entry *
             return SL_OK;
         if (rc == SL_E_SYSTEM) /* This is a local error, so no keeper is blamed. */
             return sl_fail(err, rc, "%s", cause.text);
-        sl_journal_note_keeper_error(k, cause.text);
+        sl_journal_set_first_keeper_error(k, cause.text);
         bool lied = rc == SL_E_BROKEN || rc == SL_E_REFUSED;
         /* If the keepers have not been compared yet, that comparison will count the altered
          * copy. */
@@ -84,7 +85,7 @@ static sl_rc refetch_entry(struct sl_journal *j, const struct sl_journal_entry *
     }
     if (sl_spare_find_copy(j, e) != NULL)
         return sl_spare_verify_copy(j->vault, sl_spare_find_copy(j, e), ret, err);
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     return sl_fail(
         err, SL_E_BROKEN,
         _("a journal entry was available a moment ago, but now no keeper returns it: %s"),
@@ -102,7 +103,7 @@ static sl_rc fetch_and_decrypt_body(struct sl_journal *j, const struct sl_journa
 {
     AUTO_DECRYPTED decrypted = { 0 };
 
-    SL_TRY(refetch_entry(j, e, &j->buffers.plain, &decrypted, err));
+    SL_TRY(get_entry_from_any_source(j, e, &j->buffers.plain, &decrypted, err));
     return sl_stored_entry_decrypt_body(&decrypted.stored, &decrypted.record, identities->at,
                                         identities->count, body, err);
 }
@@ -156,7 +157,7 @@ sl_rc sl_journal_decrypt_body_get_key(struct sl_journal *j, const struct sl_jour
     struct entry_link link;
     struct sl_cache_row row;
 
-    SL_TRY(sl_journal_entry_link(j, e, &link, err));
+    SL_TRY(sl_journal_entry_hash_chain_link(j, e, &link, err));
     identities.count = sl_vault_list_identities(j->vault, identities.at);
     if (j->cache != NULL && sl_cache_get_row(j->cache, &link.cache_position, &row, NULL) == SL_OK &&
         row.body.bytes > 0 &&
@@ -164,7 +165,7 @@ sl_rc sl_journal_decrypt_body_get_key(struct sl_journal *j, const struct sl_jour
                           NULL) == SL_OK)
         return decrypt_with_any_identity(&decrypted.stored, &row.record, &identities, body,
                                          used_identity, err);
-    sl_rc rc = refetch_entry(j, e, &j->buffers.plain, &decrypted, err);
+    sl_rc rc = get_entry_from_any_source(j, e, &j->buffers.plain, &decrypted, err);
     if (rc == SL_OK)
         rc = decrypt_with_any_identity(&decrypted.stored, &decrypted.record, &identities, body,
                                        used_identity, err);
@@ -182,7 +183,7 @@ static sl_rc decrypt_cached_body(struct sl_journal *j, const struct sl_journal_e
     struct entry_link link;
     struct sl_cache_row row;
 
-    SL_TRY(sl_journal_entry_link(j, e, &link, err));
+    SL_TRY(sl_journal_entry_hash_chain_link(j, e, &link, err));
     SL_TRY(sl_cache_get_row(j->cache, &link.cache_position, &row, err));
     SL_TRY(sl_cache_get_body(j->cache, &link.cache_position, &row.body, &stored.body, err));
     return sl_stored_entry_decrypt_body(&stored, &row.record, identities->at, identities->count,
@@ -209,13 +210,13 @@ sl_rc sl_journal_read_journal_body(struct sl_journal *j, const struct sl_journal
     struct entry_link link;
     struct sl_cache_row row;
 
-    SL_TRY(sl_journal_entry_link(j, e, &link, err));
+    SL_TRY(sl_journal_entry_hash_chain_link(j, e, &link, err));
     if (j->cache != NULL && sl_cache_get_row(j->cache, &link.cache_position, &row, NULL) == SL_OK) {
         decrypted.stored.journal_body = row.bytes;
         return sl_buf_put(journal_body, sl_stored_entry_journal_body(&decrypted.stored), err);
     }
 
-    sl_rc rc = refetch_entry(j, e, &j->buffers.plain, &decrypted, err);
+    sl_rc rc = get_entry_from_any_source(j, e, &j->buffers.plain, &decrypted, err);
     if (rc == SL_OK)
         rc = sl_buf_put(journal_body, sl_stored_entry_journal_body(&decrypted.stored), err);
     sl_journal_wipe_plaintext(&j->buffers);
@@ -263,7 +264,7 @@ sl_rc sl_journal_fetch_full_entry(struct sl_journal *j, const struct sl_journal_
 {
     AUTO_DECRYPTED decrypted = { 0 };
 
-    SL_TRY(refetch_entry(j, e, plain, &decrypted, err));
+    SL_TRY(get_entry_from_any_source(j, e, plain, &decrypted, err));
     *stored = decrypted.stored;
     *record = decrypted.record;
     *session = decrypted.session;

@@ -80,19 +80,19 @@ static sl_rc matches_known_entry(const struct sl_journal *j, const struct entry_
         return SL_OK;
     const struct sl_journal_entry known = sl_journal_entry_at(j, at);
     *ret = sl_journal_request_matches(j, request, &known);
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
-static sl_rc on_copy_fetched(struct sl_journal *j, const struct entry_request *request,
-                             const uint8_t *stored, const struct sl_err *fetch_error,
-                             struct sl_err *err)
+static sl_rc mark_fetched_copy_if_wrong(struct sl_journal *j, const struct entry_request *request,
+                                        const uint8_t *stored, const struct sl_err *fetch_error,
+                                        struct sl_err *err)
 {
     AUTO_DECRYPTED decrypted = { 0 };
     struct sl_err cause = *fetch_error;
     bool known = false;
 
-    if (cause.rc == SL_OK &&
-        sl_journal_decrypt_entry(j, stored, &j->buffers.plain, &decrypted, &cause) == SL_OK)
+    if (cause.rc == SL_OK && sl_journal_decrypt_and_verify_entry(j, stored, &j->buffers.plain,
+                                                                 &decrypted, &cause) == SL_OK)
         (void)matches_known_entry(j, request, &decrypted, &known, &cause);
     sl_journal_wipe_plaintext(&j->buffers);
     if (fetch_error->rc == SL_OK && cause.rc == SL_E_SYSTEM)
@@ -102,9 +102,9 @@ static sl_rc on_copy_fetched(struct sl_journal *j, const struct entry_request *r
     return SL_OK;
 }
 
-static sl_rc verify_chosen_entries(struct sl_journal *j, const struct sl_table *chosen,
-                                   const struct sl_reporter *reporter, bool *all_match,
-                                   struct sl_err *err)
+static sl_rc refetch_and_verify_all_copies(struct sl_journal *j, const struct sl_table *chosen,
+                                           const struct sl_reporter *reporter, bool *all_match,
+                                           struct sl_err *err)
 {
     struct entry_request *requests = calloc(REQUEST_BATCH + SL_KEEPERS_MAX, sizeof *requests);
     sl_rc rc = SL_OK;
@@ -113,7 +113,8 @@ static sl_rc verify_chosen_entries(struct sl_journal *j, const struct sl_table *
     for (size_t next = 0; rc == SL_OK && next < chosen->count;) {
         size_t count = build_request_batch(j, chosen, &next, requests);
         if (count > 0)
-            rc = sl_journal_fetch_batch(j, requests, count, on_copy_fetched, reporter, err);
+            rc = sl_journal_fetch_batch(j, requests, count, mark_fetched_copy_if_wrong, reporter,
+                                        err);
         for (size_t i = 0; i < count; i++)
             *all_match &= sl_listing_get_state(requests[i].keeper->listing, &requests[i].listed) !=
                           LISTED_WRONG;
@@ -151,7 +152,7 @@ sl_rc sl_journal_reverify_rolls(struct sl_journal *j, const struct sl_table *rol
     *all_match = true;
     /* Use the same timeout as for loading the journal. */
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
-    sl_rc rc = verify_chosen_entries(j, &chosen, reporter, all_match, err);
+    sl_rc rc = refetch_and_verify_all_copies(j, &chosen, reporter, all_match, err);
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
-    return sl_journal_error_or(j, rc, err);
+    return sl_journal_io_error_or_rc(j, rc, err);
 }

@@ -40,17 +40,17 @@ static struct session_rank session_rank_at(const struct limiter *limiter, size_t
 
 /* All unauthorised keys count as one author, because an attacker can generate keys as easily as
  * sessions. */
-static int compare_by_author(const struct session_rank *a, const struct session_rank *b)
+static int compare_by_status_then_author(const struct session_rank *a, const struct session_rank *b)
 {
     if (a->status != b->status)
         return a->status < b->status ? -1 : 1;
     return a->status == AUTHOR_UNKNOWN ? 0 : memcmp(a->author, b->author, sizeof a->author);
 }
 
-static int compare_by_priority(const void *x, const void *y, void *unused)
+static int compare_by_author_then_keep_order(const void *x, const void *y, void *unused)
 {
     const struct session_rank *a = x, *b = y;
-    int cmp = compare_by_author(a, b);
+    int cmp = compare_by_status_then_author(a, b);
 
     (void)unused;
     if (cmp != 0)
@@ -78,7 +78,7 @@ static size_t find_author_group_end(const struct limiter *limiter, size_t from)
 
     for (; to < limiter->ranks.count; to++) {
         const struct session_rank next = session_rank_at(limiter, to);
-        if (compare_by_author(&first, &next) != 0)
+        if (compare_by_status_then_author(&first, &next) != 0)
             break;
     }
     return to;
@@ -104,7 +104,7 @@ static bool may_exceed_session_limit(const struct sl_journal *j)
            counts[AUTHOR_UNKNOWN] > SL_UNTRUSTED_SESSIONS_MAX;
 }
 
-static sl_rc rank_all_sessions(struct limiter *limiter, struct sl_err *err)
+static sl_rc collect_session_ranking_data(struct limiter *limiter, struct sl_err *err)
 {
     struct sl_journal *j = limiter->j;
 
@@ -131,7 +131,7 @@ static sl_rc rank_all_sessions(struct limiter *limiter, struct sl_err *err)
 
 /* ---- sessions that must not be dropped ---- */
 
-static void protect_session(struct limiter *limiter, size_t session)
+static void mark_session_must_keep(struct limiter *limiter, size_t session)
 {
     struct session_rank r = session_rank_at(limiter, session);
 
@@ -139,36 +139,37 @@ static void protect_session(struct limiter *limiter, size_t session)
     sl_table_set(&limiter->ranks, session, &r);
 }
 
-static void protect_if_other_author(struct limiter *limiter, size_t target, size_t referrer)
+static void keep_if_cited_by_other_author(struct limiter *limiter, size_t target, size_t referrer)
 {
     if (!sl_journal_same_key(session_rank_at(limiter, target).author,
                              session_rank_at(limiter, referrer).author))
-        protect_session(limiter, target);
+        mark_session_must_keep(limiter, target);
 }
 
-static void on_session_seen(void *ctx, const struct sl_journal *j,
-                            const uint8_t session[SL_SESSION_BYTES], size_t referrer)
+static void keep_session_seen_by_other(void *ctx, const struct sl_journal *j,
+                                       const uint8_t session[SL_SESSION_BYTES], size_t referrer)
 {
     size_t target = sl_journal_session_by_key(j, session);
 
     if (target < j->session_count)
-        protect_if_other_author(ctx, target, referrer);
+        keep_if_cited_by_other_author(ctx, target, referrer);
 }
 
-static sl_rc on_part_referenced(void *ctx, const struct sl_journal *j,
-                                const struct sl_journal_entry *part, struct sl_err *err)
+static sl_rc keep_session_of_referenced_part(void *ctx, const struct sl_journal *j,
+                                             const struct sl_journal_entry *part,
+                                             struct sl_err *err)
 {
     struct limiter *limiter = ctx;
 
     (void)j;
     (void)err;
-    protect_if_other_author(limiter, part->session, limiter->referring_session);
+    keep_if_cited_by_other_author(limiter, part->session, limiter->referring_session);
     return SL_OK;
 }
 
-static void on_vote_session(void *ctx, size_t session)
+static void mark_vote_session_must_keep(void *ctx, size_t session)
 {
-    protect_session(ctx, session);
+    mark_session_must_keep(ctx, session);
 }
 
 /* Trusted entries that belong to no roll are always kept, so a flood of sessions cannot displace a
@@ -193,26 +194,27 @@ static bool is_admin_locker_announcement(const struct sl_journal *j,
 
 /* Protects the sessions that other authors have seen or that their parts refer to, and the sessions
  * with people's decisions, such as votes and revocations. */
-static sl_rc protect_needed_sessions(struct limiter *limiter, struct sl_err *err)
+static sl_rc mark_needed_sessions_must_keep(struct limiter *limiter, struct sl_err *err)
 {
     struct sl_journal *j = limiter->j;
     const struct journal_tables *t = j->tables;
 
-    sl_journal_each_seen_session(j, on_session_seen, limiter);
+    sl_journal_each_seen_session(j, keep_session_seen_by_other, limiter);
     SL_TRY(sl_journal_index_parts(j, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         limiter->referring_session = e.session;
         if (e.trust == SL_TRUST_YES)
-            SL_TRY(sl_journal_each_referenced_part(j, &e, on_part_referenced, limiter, NULL, err));
+            SL_TRY(sl_journal_each_referenced_part(j, &e, keep_session_of_referenced_part, limiter,
+                                                   NULL, err));
         if (is_trusted_non_roll_entry(&e) || is_admin_locker_announcement(j, &e))
-            protect_session(limiter, e.session);
+            mark_session_must_keep(limiter, e.session);
     }
-    sl_authority_each_vote_session(j, on_vote_session, limiter);
+    sl_authority_each_vote_session(j, mark_vote_session_must_keep, limiter);
     for (size_t i = 0; i < t->author_count; i++)
-        protect_session(limiter, t->authors[i].position.session);
+        mark_session_must_keep(limiter, t->authors[i].position.session);
     for (size_t i = 0; i < t->revocation_count; i++)
-        protect_session(limiter, t->revocations[i].position.session);
+        mark_session_must_keep(limiter, t->revocations[i].position.session);
     return SL_OK;
 }
 
@@ -300,14 +302,14 @@ static sl_rc drop_marked_sessions_entries(struct sl_journal *j, struct sl_err *e
 
 static sl_rc drop_excess_sessions(struct limiter *limiter, struct sl_err *err)
 {
-    SL_TRY(rank_all_sessions(limiter, err));
-    SL_TRY(protect_needed_sessions(limiter, err));
-    SL_TRY(sl_table_sort(&limiter->ranks, compare_by_priority, NULL, err));
+    SL_TRY(collect_session_ranking_data(limiter, err));
+    SL_TRY(mark_needed_sessions_must_keep(limiter, err));
+    SL_TRY(sl_table_sort(&limiter->ranks, compare_by_author_then_keep_order, NULL, err));
     mark_excess_sessions(limiter);
     return drop_marked_sessions_entries(limiter->j, err);
 }
 
-sl_rc sl_journal_apply_flood_limit(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_drop_sessions_over_flood_limit(struct sl_journal *j, struct sl_err *err)
 {
     struct limiter limiter = { .j = j,
                                .ranks = sl_table_new(j->pager, sizeof(struct session_rank)) };

@@ -25,7 +25,7 @@ static const uint8_t *session_key_prefix(const struct deferred_entry *deferred)
     return deferred->row.session + SL_NAME_BYTES;
 }
 
-static int compare_by_session(const void *a, const void *b)
+static int compare_by_session_and_number(const void *a, const void *b)
 {
     const struct deferred_entry *x = a, *y = b;
     int cmp = memcmp(session_key_prefix(x), session_key_prefix(y), SESSION_PREFIX_BYTES);
@@ -51,8 +51,9 @@ static bool has_listing_state(const struct sl_journal *j, const struct deferred_
 
 /* ---- deferring the entries that an earlier load dropped ---- */
 
-sl_rc sl_journal_defer_dropped(struct sl_journal *j, const struct sl_rollback_record *dropped,
-                               struct sl_err *err)
+sl_rc sl_journal_defer_fetching_flood_entries(struct sl_journal *j,
+                                              const struct sl_rollback_record *dropped,
+                                              struct sl_err *err)
 {
     struct journal_tables *t = j->tables;
 
@@ -74,7 +75,7 @@ sl_rc sl_journal_defer_dropped(struct sl_journal *j, const struct sl_rollback_re
         }
     }
     if (t->deferred_count > 0)
-        qsort(t->deferred, t->deferred_count, sizeof *t->deferred, compare_by_session);
+        qsort(t->deferred, t->deferred_count, sizeof *t->deferred, compare_by_session_and_number);
     return SL_OK;
 }
 
@@ -134,7 +135,7 @@ static sl_rc detect_missing_earlier_part(struct sl_journal *j, bool *ret, struct
     return SL_OK;
 }
 
-sl_rc sl_journal_reinstate_deferred(struct sl_journal *j, bool *more, struct sl_err *err)
+sl_rc sl_journal_requeue_needed_deferred(struct sl_journal *j, bool *more, struct sl_err *err)
 {
     struct journal_tables *t = j->tables;
     char alias[SL_ALIAS_MAX + 1];
@@ -142,7 +143,7 @@ sl_rc sl_journal_reinstate_deferred(struct sl_journal *j, bool *more, struct sl_
 
     if (t->deferred_count == 0)
         return SL_OK;
-    SL_TRY(sl_journal_evaluate_sessions(j, err));
+    SL_TRY(sl_journal_set_session_roles_and_trust(j, err));
     sl_journal_each_seen_session(j, mark_seen_session_for_reading, t);
     for (size_t i = 0; i < t->range_count; i++)
         mark_seen_session_for_reading(t, j, t->ranges[i].head.session,
@@ -179,7 +180,7 @@ static void identify_flood_author(struct sl_journal *j)
 
 /* Counts the entries and sessions that are still deferred as dropped. Call it after all reading is
  * finished. */
-void sl_journal_count_deferred(struct sl_journal *j)
+void sl_journal_count_deferred_as_dropped(struct sl_journal *j)
 {
     struct journal_tables *t = j->tables;
     size_t kept = 0;
@@ -202,7 +203,7 @@ void sl_journal_count_deferred(struct sl_journal *j)
         identify_flood_author(j);
 }
 
-void sl_journal_note_still_deferred(struct sl_journal *j, size_t keeper)
+void sl_journal_flag_entries_still_deferred(struct sl_journal *j, size_t keeper)
 {
     for (size_t i = 0; i < j->tables->deferred_count; i++) {
         struct deferred_entry *deferred = &j->tables->deferred[i];

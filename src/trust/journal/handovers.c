@@ -17,9 +17,10 @@ static const struct sl_ballots *get_ballots(const struct sl_journal *j)
 
 /* ---- the new quorum that results from a motion ---- */
 
-static sl_rc describe_new_quorum(const struct sl_journal *j, const struct sl_journal_motion *motion,
-                                 const struct sl_tally *t, const struct sl_quorum *block,
-                                 struct sl_journal_quorum *ret, struct sl_err *err)
+static sl_rc build_new_quorum_from_tally(const struct sl_journal *j,
+                                         const struct sl_journal_motion *motion,
+                                         const struct sl_tally *t, const struct sl_quorum *block,
+                                         struct sl_journal_quorum *ret, struct sl_err *err)
 {
     *ret = (struct sl_journal_quorum){ .block = *block };
     memcpy(ret->cited, t->cited, sizeof ret->cited);
@@ -50,7 +51,7 @@ static sl_rc find_handover_in_progress(const struct sl_journal *j,
         SL_TRY(sl_ballots_read_voted_quorum(b, &t, j->vault->production, &block, err));
         if (!sl_journal_quorum_fits_motion(j, &motion->parsed, &block))
             continue;
-        SL_TRY(describe_new_quorum(j, motion, &t, &block, ret, err));
+        SL_TRY(build_new_quorum_from_tally(j, motion, &t, &block, ret, err));
         *found = __builtin_popcount(ret->accepted) == block.count;
     }
     return SL_OK;
@@ -76,10 +77,10 @@ sl_rc sl_motions_get_new_quorum(const struct sl_journal *j, const struct sl_jour
     if (!*is_final)
         *ret = (struct sl_journal_quorum){ 0 };
     if (*is_final || dealt == NULL)
-        return sl_journal_status(j, err);
+        return sl_journal_io_status(j, err);
     SL_TRY(sl_vote_subject_hash(motion->parsed.hash, dealt, cited, err));
     const struct sl_tally t = sl_ballots_tally_votes(get_ballots(j), motion->parsed.hash, cited);
-    return describe_new_quorum(j, motion, &t, dealt, ret, err);
+    return build_new_quorum_from_tally(j, motion, &t, dealt, ret, err);
 }
 
 /* ---- which trustees have handed over ---- */
@@ -94,8 +95,8 @@ static uint32_t trustees_who_handed_over(const struct sl_journal *j, size_t quor
     return t->for_block && memcmp(t->cited, own, sizeof t->cited) != 0 ? t->voters[quorum] : 0;
 }
 
-uint32_t sl_motions_other_handovers(const struct sl_journal *j, size_t quorum,
-                                    const struct sl_journal_quorum *except)
+uint32_t sl_motions_trustees_in_other_handovers(const struct sl_journal *j, size_t quorum,
+                                                const struct sl_journal_quorum *except)
 {
     struct sl_tally t;
     uint32_t trustees = 0;
@@ -106,7 +107,7 @@ uint32_t sl_motions_other_handovers(const struct sl_journal *j, size_t quorum,
     return trustees;
 }
 
-uint32_t sl_motions_double_handovers(const struct sl_journal *j, size_t quorum)
+uint32_t sl_motions_trustees_in_two_handovers(const struct sl_journal *j, size_t quorum)
 {
     uint32_t once = 0, repeated = 0;
     struct sl_tally t;
@@ -131,7 +132,7 @@ sl_rc sl_motions_is_handover_started(const struct sl_journal *j, const struct sl
         SL_TRY(sl_ballots_read_voted_quorum(get_ballots(j), &t, j->vault->production, &block, err));
         *ret = sl_quorum_verify_share(&block, share, NULL) == SL_OK;
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* ---- the entries that prove a quorum's decisions ---- */
@@ -172,8 +173,8 @@ static sl_rc emit_motion_or_vote(const struct evidence_walk *walk, uint32_t kind
     return walk->each(walk->ctx, kind, sl_buf_view(&body), err);
 }
 
-static sl_rc emit_evidence_of_tally(const struct evidence_walk *walk, const struct sl_tally *t,
-                                    struct sl_err *err)
+static sl_rc emit_motion_and_votes_of_tally(const struct evidence_walk *walk,
+                                            const struct sl_tally *t, struct sl_err *err)
 {
     struct sl_ballot wanted = { 0 };
 
@@ -187,9 +188,10 @@ static sl_rc emit_evidence_of_tally(const struct evidence_walk *walk, const stru
     return SL_OK;
 }
 
-sl_rc sl_motions_each_evidence(const struct sl_journal *j, size_t quorum,
-                               const uint8_t except[SL_SIGN_PUBLIC_BYTES],
-                               sl_motions_evidence_fn *each, void *ctx, struct sl_err *err)
+sl_rc sl_motions_each_passed_text_and_vote(const struct sl_journal *j, size_t quorum,
+                                           const uint8_t except[SL_SIGN_PUBLIC_BYTES],
+                                           sl_motions_evidence_fn *each, void *ctx,
+                                           struct sl_err *err)
 {
     const struct sl_journal_quorum *q = &sl_journal_quorum_chain(j)->quorums[quorum];
     const struct evidence_walk walk = { j, quorum, except, each, ctx };
@@ -201,7 +203,7 @@ sl_rc sl_motions_each_evidence(const struct sl_journal *j, size_t quorum,
                                                        : t.voters[quorum]))
             SL_TRY(sl_motions_find_by_hash(j, t.motion, &m, err));
         if (m != NULL && m->passed)
-            SL_TRY(emit_evidence_of_tally(&walk, &t, err));
+            SL_TRY(emit_motion_and_votes_of_tally(&walk, &t, err));
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }

@@ -56,8 +56,8 @@ static bool reuse_equal_heads_list(struct sl_journal *j, const struct decrypted_
 
 /* ---- storing each head once: sessions of the same period see mostly the same heads ---- */
 
-static sl_rc intern_head(struct journal_tables *t, const struct sl_session_head *head,
-                         struct sl_err *err)
+static sl_rc intern_head_and_append_to_seen(struct journal_tables *t,
+                                            const struct sl_session_head *head, struct sl_err *err)
 {
     struct sl_hash_index_key key = sl_hash_index_make_key(head->hash);
     const size_t count = t->heads.count;
@@ -75,8 +75,8 @@ static sl_rc intern_head(struct journal_tables *t, const struct sl_session_head 
     return sl_table_add_number(&t->seen, count, err);
 }
 
-sl_rc sl_journal_add_heads(struct sl_journal *j, struct sl_view list, struct heads_range *ret,
-                           struct sl_err *err)
+sl_rc sl_journal_parse_and_add_session_heads(struct sl_journal *j, struct sl_view list,
+                                             struct heads_range *ret, struct sl_err *err)
 {
     struct sl_session_head heads[SL_HEADS_MAX];
     struct journal_tables *t = j->tables;
@@ -89,14 +89,15 @@ sl_rc sl_journal_add_heads(struct sl_journal *j, struct sl_view list, struct hea
         return SL_OK;
     }
     for (size_t i = 0; i < count; i++)
-        SL_TRY(intern_head(t, &heads[i], err));
+        SL_TRY(intern_head_and_append_to_seen(t, &heads[i], err));
     ret->count = count;
     return SL_OK;
 }
 
-static sl_rc add_heads_list(struct sl_journal *j, const struct decrypted_entry *decrypted,
-                            const struct sl_journal_entry *e, const struct heads_range *heads,
-                            struct sl_err *err)
+static sl_rc attach_seen_heads_list_to_session(struct sl_journal *j,
+                                               const struct decrypted_entry *decrypted,
+                                               const struct sl_journal_entry *e,
+                                               const struct heads_range *heads, struct sl_err *err)
 {
     struct session_load_state load_state = sl_journal_session_load_state(j, e->session);
     struct heads_list new = { .session = e->session,
@@ -124,9 +125,10 @@ sl_rc sl_journal_record_entry_heads(struct sl_journal *j, const struct decrypted
         reuse_equal_heads_list(j, decrypted, e))
         return SL_OK;
     if (decrypted->heads == NULL)
-        SL_TRY(sl_journal_add_heads(j, decrypted->stored.heads, &heads, err));
+        SL_TRY(sl_journal_parse_and_add_session_heads(j, decrypted->stored.heads, &heads, err));
     j->heads_skipped += heads.overflow;
-    return heads.count > 0 ? add_heads_list(j, decrypted, e, &heads, err) : SL_OK;
+    return heads.count > 0 ? attach_seen_heads_list_to_session(j, decrypted, e, &heads, err)
+                           : SL_OK;
 }
 
 /* Returns whether a trusted entry carries this list of heads. */
@@ -138,19 +140,19 @@ static bool is_heads_list_trusted(const struct sl_journal *j, const struct heads
            !l->malformed;
 }
 
-/* A head has the number of an entry, but sl_journal_expect_head() takes a count of entries, which
- * is one more. */
-static sl_rc expect_seen_head(struct sl_journal *j, const struct seen_head *seen,
-                              struct sl_err *err)
+/* A head has the number of an entry, but sl_journal_expect_entries_up_to_head() takes a count of
+ * entries, which is one more. */
+static sl_rc require_entries_up_to_seen_head(struct sl_journal *j, const struct seen_head *seen,
+                                             struct sl_err *err)
 {
     struct sl_session_head head = seen->head;
 
     if (head.number < UINT64_MAX)
         head.number++;
-    return sl_journal_expect_head(j, &head, seen->seen_by, err);
+    return sl_journal_expect_entries_up_to_head(j, &head, seen->seen_by, err);
 }
 
-sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_find_missing_from_heads(struct sl_journal *j, struct sl_err *err)
 {
     struct journal_tables *t = j->tables;
 
@@ -168,15 +170,15 @@ sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err)
     for (size_t i = 0; i < t->heads.count; i++) {
         const struct seen_head h = seen_head_at(t, i);
         if (h.seen_by != SEEN_BY_NOBODY)
-            SL_TRY(expect_seen_head(j, &h, err));
+            SL_TRY(require_entries_up_to_seen_head(j, &h, err));
     }
     /* An administrator who revokes a key has seen the entries that the revocation lists as still
      * trusted. */
     for (size_t i = 0; i < t->range_count; i++)
         if (sl_journal_session_at(j, t->ranges[i].position.session).trusted)
-            SL_TRY(
-                sl_journal_expect_head(j, &t->ranges[i].head, t->ranges[i].position.session, err));
-    return sl_journal_count_missing(j, err);
+            SL_TRY(sl_journal_expect_entries_up_to_head(j, &t->ranges[i].head,
+                                                        t->ranges[i].position.session, err));
+    return sl_journal_recount_missing_entries(j, err);
 }
 
 static struct sl_session_head get_head_of_list(const struct journal_tables *t,
@@ -201,7 +203,7 @@ struct newest_entry {
     uint8_t session[SL_SESSION_BYTES];
 };
 
-static bool is_newer_entry(const struct newest_entry *a, const struct newest_entry *b)
+static bool has_later_claimed_time(const struct newest_entry *a, const struct newest_entry *b)
 {
     if (a->entry.claimed_time != b->entry.claimed_time)
         return a->entry.claimed_time > b->entry.claimed_time;
@@ -228,7 +230,7 @@ sl_rc sl_journal_list_heads(const struct sl_journal *j, struct sl_session_head r
         struct newest_entry new = { .entry = sl_journal_entry_at(j, s.newest) };
         memcpy(new.session, s.summary.session, sizeof new.session);
         size_t at = found;
-        for (; at > 0 && is_newer_entry(&new, &top[at - 1]); at--)
+        for (; at > 0 && has_later_claimed_time(&new, &top[at - 1]); at--)
             top[at] = top[at - 1];
         top[at] = new;
         found += found < SL_HEADS_MAX ? 1 : 0;
@@ -240,7 +242,7 @@ sl_rc sl_journal_list_heads(const struct sl_journal *j, struct sl_session_head r
     }
     qsort(ret, found, sizeof *ret, compare_by_session);
     *count = found;
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 int64_t sl_journal_first_seen_time_of(const struct sl_table *since, size_t session)
@@ -254,8 +256,9 @@ int64_t sl_journal_first_seen_time_of(const struct sl_table *since, size_t sessi
 /* Returns the time by which the list's author had seen the listed entries, or INT64_MAX if it is
  * unknown. An administrator's claimed time is not trusted: the time at which others saw the
  * administrator's session is used instead. */
-static int64_t credible_time_of_list(const struct sl_journal *j, const struct heads_list *l,
-                                     const struct sl_table *since)
+static int64_t trusted_time_when_heads_were_seen(const struct sl_journal *j,
+                                                 const struct heads_list *l,
+                                                 const struct sl_table *since)
 {
     char alias[SL_ALIAS_MAX + 1];
     size_t entry = sl_journal_find_entry(j, l->session, l->number);
@@ -282,7 +285,7 @@ sl_rc sl_journal_first_seen_times(const struct sl_journal *j, struct sl_table *r
         changed = false;
         for (size_t i = 0; i < t->heads_lists.count; i++) {
             const struct heads_list l = heads_list_at(t, i);
-            const int64_t when = credible_time_of_list(j, &l, ret);
+            const int64_t when = trusted_time_when_heads_were_seen(j, &l, ret);
             for (size_t k = 0; when < INT64_MAX && k < l.count; k++) {
                 size_t session = sl_journal_session_by_key(j, get_head_of_list(t, &l, k).session);
                 if (session == j->session_count ||
@@ -293,7 +296,7 @@ sl_rc sl_journal_first_seen_times(const struct sl_journal *j, struct sl_table *r
             }
         }
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 void sl_journal_free_heads(struct journal_tables *t)

@@ -150,9 +150,10 @@ struct journal_tables {
 };
 
 /* Creates j->tables, all empty; `home` may be NULL. The tables are locked only while
- * sl_journal_set_locking() has enabled it, because loading is single-threaded (memory_limit.c). */
+ * sl_journal_set_thread_locking() has enabled it, because loading is single-threaded
+ * (memory_limit.c). */
 sl_rc sl_journal_create_tables(struct sl_journal *j, struct sl_home *home, struct sl_err *err);
-void sl_journal_set_locking(struct sl_journal *j, bool enabled);
+void sl_journal_set_thread_locking(struct sl_journal *j, bool enabled);
 void sl_journal_free_tables(struct journal_tables *t);
 
 /* ---- one decrypted entry ---- */
@@ -212,8 +213,8 @@ struct parsed_entry { /* a parsed entry, before it is added to the journal */
 /* Adds an entry to the journal and its index (entry.c). */
 sl_rc sl_journal_append_entry(struct sl_journal *j, const struct parsed_entry *parsed,
                               struct sl_err *err);
-sl_rc sl_journal_entry_link(const struct sl_journal *j, const struct sl_journal_entry *e,
-                            struct entry_link *ret, struct sl_err *err);
+sl_rc sl_journal_entry_hash_chain_link(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                       struct entry_link *ret, struct sl_err *err);
 /* Sets *ret to whether the entry at index `entry` has this hash. The index entry_count never
  * matches. */
 sl_rc sl_journal_entry_has_hash(const struct sl_journal *j, size_t entry,
@@ -253,8 +254,8 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_data *s,
                              struct sl_err *err);
 /* Processes an entry of this session. It is new, a duplicate, or proof that the session signed two
  * entries with one number (load_entries.c). */
-sl_rc sl_journal_import_entry(struct sl_journal *j, size_t session,
-                              const struct decrypted_entry *decrypted, struct sl_err *err);
+sl_rc sl_journal_add_entry_or_convict(struct sl_journal *j, size_t session,
+                                      const struct decrypted_entry *decrypted, struct sl_err *err);
 /* Reads up to `max` unidentified stored entries from keepers `first` to `last` - 1, taking one from
  * each in turn. */
 sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first, size_t last, size_t max,
@@ -263,9 +264,9 @@ sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first, size_
 sl_rc sl_journal_fetch_each_entry_once(struct sl_journal *j, const struct sl_reporter *reporter,
                                        struct sl_err *err);
 struct session_load_state sl_journal_session_load_state(const struct sl_journal *j, size_t session);
-/* sl_journal_sort_entries() sorts newly added entries into tables->by_session, and
+/* sl_journal_index_entries_by_session() sorts newly added entries into tables->by_session, and
  * sl_journal_sorted_entry_at() returns one of its rows. */
-sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_index_entries_by_session(struct sl_journal *j, struct sl_err *err);
 struct sorted_entry sl_journal_sorted_entry_at(const struct sl_journal *j, size_t position);
 /* Call this once no more entries are added or removed. Lookups then use the sorted order. */
 sl_rc sl_journal_finish_entry_index(struct sl_journal *j, struct sl_err *err);
@@ -276,7 +277,7 @@ size_t sl_journal_find_entry(const struct sl_journal *j, size_t session, uint64_
 sl_rc sl_journal_index_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                              struct sl_err *err);
 /* Records a keeper's error, unless one is already recorded. */
-void sl_journal_note_keeper_error(struct sl_journal_keeper *k, const char *text);
+void sl_journal_set_first_keeper_error(struct sl_journal_keeper *k, const char *text);
 /* Marks a keeper whose connection failed as unreachable. That is no evidence about what it holds,
  * and it is not reported as having lied. */
 void sl_journal_mark_unreachable(struct sl_journal *j, struct sl_journal_keeper *k,
@@ -300,8 +301,9 @@ sl_rc sl_journal_fetch_batch(struct sl_journal *j, const struct entry_request *r
 size_t sl_journal_max_parallel_keepers(const struct sl_journal *j);
 
 /* Decrypts a fetched entry with the journal key, overwriting *plain (decrypt_entry.c). */
-sl_rc sl_journal_decrypt_entry(struct sl_journal *j, const uint8_t *bytes, struct sl_buf *plain,
-                               struct decrypted_entry *ret, struct sl_err *err);
+sl_rc sl_journal_decrypt_and_verify_entry(struct sl_journal *j, const uint8_t *bytes,
+                                          struct sl_buf *plain, struct decrypted_entry *ret,
+                                          struct sl_err *err);
 /* Fetches and decrypts one stored entry. SL_E_SYSTEM means that local memory ran out, and is never
  * the keeper's fault. */
 sl_rc sl_journal_fetch_and_decrypt(struct sl_journal *j, struct sl_journal_keeper *k,
@@ -321,7 +323,7 @@ sl_rc sl_journal_reparse_admin_entry(struct sl_journal *j, const struct sl_journ
                                      struct sl_view journal_body, struct sl_err *err);
 /* Parses a second entry with the same number, because a motion or vote in it still counts
  * (AUTH-4). */
-sl_rc sl_journal_parse_conflicting_entry(struct sl_journal *j, size_t session,
+sl_rc sl_journal_store_if_motion_or_vote(struct sl_journal *j, size_t session,
                                          const struct decrypted_entry *decrypted,
                                          struct sl_err *err);
 
@@ -353,16 +355,17 @@ sl_rc sl_journal_index_parts(struct sl_journal *j, struct sl_err *err);
 
 /* Sort the verdicts, trusted or by a revoked key, and find the first one on the roll whose last
  * part has this hash (verdicts.c). */
-sl_rc sl_journal_sort_verdicts(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_build_verdict_index(struct sl_journal *j, struct sl_err *err);
 size_t sl_journal_first_verdict(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES]);
 /* Reads verdict number `at`. Returns false if it is not on this roll; the following ones are not
  * either. */
 bool sl_journal_get_verdict(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES],
                             size_t at, struct verdict *ret);
 /* Fills in the roll's verdict fields. Returns the verdict that counts, or zeros. */
-struct sl_verdict_body sl_journal_apply_verdicts(const struct sl_journal *j, struct sl_roll *roll);
+struct sl_verdict_body sl_journal_set_latest_verdict_on_roll(const struct sl_journal *j,
+                                                             struct sl_roll *roll);
 /* Sets `misread` and `successor` of all rolls, once they are listed (misread_rolls.c). */
-sl_rc sl_journal_mark_misread(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_flag_misread_rolls(struct sl_journal *j, struct sl_err *err);
 
 /* For each session, stores 1 + the session whose roll of proxy clips it continues, or 0. This
  * applies only to rolls that this home cannot read. *ret must be an empty table of numbers
@@ -377,9 +380,9 @@ sl_rc sl_journal_link_proxy_sessions(const struct sl_journal *j, bool revoked, s
 #define HEADS_KEPT_MAX (1u << 22)
 sl_rc sl_journal_record_entry_heads(struct sl_journal *j, const struct decrypted_entry *decrypted,
                                     const struct sl_journal_entry *e, struct sl_err *err);
-sl_rc sl_journal_add_heads(struct sl_journal *j, struct sl_view list, struct heads_range *ret,
-                           struct sl_err *err);
-sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_parse_and_add_session_heads(struct sl_journal *j, struct sl_view list,
+                                             struct heads_range *ret, struct sl_err *err);
+sl_rc sl_journal_find_missing_from_heads(struct sl_journal *j, struct sl_err *err);
 /* Frees the heads. After the comparison and the flood limit, only sl_journal_first_seen_times()
  * needs them. */
 void sl_journal_free_heads(struct journal_tables *t);
@@ -388,12 +391,13 @@ void sl_journal_free_heads(struct journal_tables *t);
 typedef void seen_session_fn(void *ctx, const struct sl_journal *j,
                              const uint8_t session[SL_SESSION_BYTES], size_t seen_by);
 void sl_journal_each_seen_session(const struct sl_journal *j, seen_session_fn *each, void *ctx);
-/* sl_journal_expect_head() records that session `seen_by` has seen head->number (at least 1)
- * entries of a session, the last with this hash. After all such calls, sl_journal_count_missing()
- * counts the entries that no keeper returned (missing_entries.c). */
-sl_rc sl_journal_expect_head(struct sl_journal *j, const struct sl_session_head *head,
-                             size_t seen_by, struct sl_err *err);
-sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err);
+/* sl_journal_expect_entries_up_to_head() records that session `seen_by` has seen head->number (at
+ * least 1) entries of a session, the last with this hash. After all such calls,
+ * sl_journal_recount_missing_entries() counts the entries that no keeper returned
+ * (missing_entries.c). */
+sl_rc sl_journal_expect_entries_up_to_head(struct sl_journal *j, const struct sl_session_head *head,
+                                           size_t seen_by, struct sl_err *err);
+sl_rc sl_journal_recount_missing_entries(struct sl_journal *j, struct sl_err *err);
 
 struct sl_journal_state {              /* what a home knows from earlier loads */
     struct sl_rollback_record dropped; /* entries dropped by the flood limit: flood_skipped.c */
@@ -413,7 +417,7 @@ void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
                            const struct sl_vault *v, bool thorough,
                            const struct sl_reporter *reporter);
 /* Moves the caches and the remembered entries to the journal, which must have its pager. */
-void sl_journal_state_attach(struct sl_journal_state *state, struct sl_journal *j);
+void sl_journal_state_move_caches_to(struct sl_journal_state *state, struct sl_journal *j);
 void sl_journal_state_save(const struct sl_journal_state *state, struct sl_home *home,
                            struct sl_journal *j, const struct sl_reporter *reporter);
 void sl_journal_state_clear(struct sl_journal_state *state);
@@ -426,12 +430,13 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
  * trust; count the rest. sl_journal_record_dropped_entry() records a dropped entry, and
  * sl_journal_list_dropped() returns all entries to skip next time, which the caller clears
  * (flood_skipped.c). */
-sl_rc sl_journal_defer_dropped(struct sl_journal *j, const struct sl_rollback_record *dropped,
-                               struct sl_err *err);
-sl_rc sl_journal_reinstate_deferred(struct sl_journal *j, bool *more, struct sl_err *err);
-void sl_journal_count_deferred(struct sl_journal *j);
+sl_rc sl_journal_defer_fetching_flood_entries(struct sl_journal *j,
+                                              const struct sl_rollback_record *dropped,
+                                              struct sl_err *err);
+sl_rc sl_journal_requeue_needed_deferred(struct sl_journal *j, bool *more, struct sl_err *err);
+void sl_journal_count_deferred_as_dropped(struct sl_journal *j);
 /* Call this before the keeper's listing is compacted. */
-void sl_journal_note_still_deferred(struct sl_journal *j, size_t keeper);
+void sl_journal_flag_entries_still_deferred(struct sl_journal *j, size_t keeper);
 bool sl_journal_is_session_deferred(const struct sl_journal *j,
                                     const uint8_t session[SL_SESSION_BYTES]);
 sl_rc sl_journal_record_dropped_entry(struct sl_journal *j, const struct sl_journal_entry *e,
@@ -445,7 +450,7 @@ sl_rc sl_journal_count_rolled_back(struct sl_journal *j, struct sl_home *home, s
 
 /* Ends a load that contacts no keeper: adds the spare copies, and evaluates all entries
  * (load.c). */
-sl_rc sl_journal_evaluate_offline(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_evaluate_without_keepers(struct sl_journal *j, struct sl_err *err);
 
 /* Load the entries of a mail file, fetch one of them again, and free them (mail_load.c). */
 sl_rc sl_journal_import_mail(struct sl_journal *j, struct sl_mail *mail, struct sl_err *err);
@@ -464,15 +469,15 @@ sl_rc sl_journal_fetch_control_entries(struct sl_journal *j, const struct sl_rep
                                        struct sl_err *err);
 sl_rc sl_journal_add_unread_entries(struct sl_journal *j, struct sl_err *err);
 
-/* sl_journal_note_retried_entry() records an entry stored under a later attempt's name, and sets
- * *deferred if it must wait. After all others are read, sl_journal_fetch_retried_entries()
+/* sl_journal_flag_and_defer_retried() records an entry stored under a later attempt's name, and
+ * sets *deferred if it must wait. After all others are read, sl_journal_fetch_retried_entries()
  * processes the deferred ones (retried_entries.c). */
 struct retried_entry {
     uint32_t keeper, row;
 };
-sl_rc sl_journal_note_retried_entry(struct sl_journal *j, const struct entry_request *request,
-                                    size_t session, const struct decrypted_entry *decrypted,
-                                    uint32_t attempt, bool *deferred, struct sl_err *err);
+sl_rc sl_journal_flag_and_defer_retried(struct sl_journal *j, const struct entry_request *request,
+                                        size_t session, const struct decrypted_entry *decrypted,
+                                        uint32_t attempt, bool *deferred, struct sl_err *err);
 sl_rc sl_journal_fetch_retried_entries(struct sl_journal *j, const struct sl_reporter *reporter,
                                        struct sl_err *err);
 
@@ -485,7 +490,7 @@ sl_rc sl_journal_list_suspect_names(struct sl_journal *j, const struct sl_rollba
 
 /* Records which keepers hold each entry, and counts each keeper's missing, altered and unrecognised
  * entries. Call it after sl_journal_evaluate_trust() (compare_keepers.c). */
-sl_rc sl_journal_compare_keepers(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_tally_copies_per_keeper(struct sl_journal *j, struct sl_err *err);
 
 /* Counts a keeper as behind, not at fault, for members' and trustees' entries that reached only
  * other keepers. Call it after keepers are compared (replicate.c). */
@@ -493,7 +498,7 @@ void sl_journal_mark_unreplicated(struct sl_journal *j);
 
 /* Drops sessions over the per-author limits. Call it once everything is read, evaluated and
  * compared with the keepers' listings (flood_limit.c). */
-sl_rc sl_journal_apply_flood_limit(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_drop_sessions_over_flood_limit(struct sl_journal *j, struct sl_err *err);
 /* Records who wrote most of the dropped sessions. `alias` is NULL for unauthorised keys. */
 void sl_journal_set_flood_author(struct sl_journal *j, const char *alias);
 
@@ -511,7 +516,7 @@ void sl_journal_mark_copy_wrong(const struct entry_request *request);
 /* Decides which entries are trusted. Call it after loading and before comparing keepers, so that a
  * stranger's entries cannot accuse a keeper (permissions.c). */
 sl_rc sl_journal_evaluate_trust(struct sl_journal *j, struct sl_err *err);
-sl_rc sl_journal_evaluate_sessions(
+sl_rc sl_journal_set_session_roles_and_trust(
     struct sl_journal *j, struct sl_err *err); /* evaluates only the sessions read so far */
 bool sl_journal_role_may_write(enum sl_role role, uint32_t kind);
 /* Returns whether the role may write more kinds of entry than a kit. */

@@ -22,8 +22,8 @@ static int compare_by_keeper_slot(const void *a, const void *b)
 
 /* Adds the evidence in `seen` to each element of `sorted` with the same keeper and shard number.
  * There may be several. */
-static void record_keeper_use(struct sl_keeper_use **sorted, size_t count,
-                              const struct sl_keeper_use *seen)
+static void merge_use_flags_into_matching_keepers(struct sl_keeper_use **sorted, size_t count,
+                                                  const struct sl_keeper_use *seen)
 {
     struct sl_keeper_use **at =
         bsearch(&seen, sorted, count, sizeof(void *), compare_by_keeper_slot);
@@ -37,8 +37,9 @@ static void record_keeper_use(struct sl_keeper_use **sorted, size_t count,
     }
 }
 
-sl_rc sl_keeper_use_find_evidence(const struct sl_journal *j, struct sl_keeper_use **uses,
-                                  size_t count, struct sl_err *err)
+sl_rc sl_keeper_use_flag_from_trusted_sessions(const struct sl_journal *j,
+                                               struct sl_keeper_use **uses, size_t count,
+                                               struct sl_err *err)
 {
     qsort(uses, count, sizeof(void *), compare_by_keeper_slot);
     for (size_t i = 0; i < j->entry_count; i++) {
@@ -50,12 +51,12 @@ sl_rc sl_keeper_use_find_evidence(const struct sl_journal *j, struct sl_keeper_u
         const uint32_t verified =
             e.kind == SL_ENTRY_VERDICT ? sl_journal_entry_row(j, &e).verdict.body.verified : 0;
         for (size_t slot = 0; slot < s.summary.slot_count; slot++)
-            record_keeper_use(
+            merge_use_flags_into_matching_keepers(
                 uses, count,
                 &(struct sl_keeper_use){ .slot = s.summary.slots[slot],
                                          .has_verified_footage = (verified >> slot & 1) != 0,
                                          .used_by_trustee = s.role == SL_ROLE_TRUSTEE,
                                          .used = true });
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }

@@ -16,5 +16,6 @@ struct sl_keeper_use {
 
 /* Fills in each element of `uses`, and reorders the array. The journal must have been loaded with
  * its rolls, not with `control_only`. */
-sl_rc sl_keeper_use_find_evidence(const struct sl_journal *j, struct sl_keeper_use **uses,
-                                  size_t count, struct sl_err *err);
+sl_rc sl_keeper_use_flag_from_trusted_sessions(const struct sl_journal *j,
+                                               struct sl_keeper_use **uses, size_t count,
+                                               struct sl_err *err);

@@ -26,7 +26,7 @@
 
 /* The entry need not be trusted, because revoking an administrator must not make footage unreadable
  * (LATER-5). */
-static bool is_by_administrator(const struct sl_journal_entry *e, uint32_t kind)
+static bool is_admin_entry_of_kind(const struct sl_journal_entry *e, uint32_t kind)
 {
     return e->kind == kind && !e->malformed && e->fields->author.role == SL_ROLE_ADMIN;
 }
@@ -82,7 +82,7 @@ static void collect_announced_lockers(struct sl_journal *j)
 
     for (const struct sl_journal_entry *e = j->control.at; e < j->control.at + j->control.count;
          e++) {
-        if (!is_by_administrator(e, SL_ENTRY_LOCKER_NAME))
+        if (!is_admin_entry_of_kind(e, SL_ENTRY_LOCKER_NAME))
             continue;
         struct sl_journal_later_locker l = { .claimed_time = e->claimed_time,
                                              .entry = e,
@@ -114,7 +114,8 @@ static bool is_locker_from_setup(const struct sl_vault *v, const struct sl_id *i
     return locker >= 0 && !v->later[locker].is_later;
 }
 
-static void trace_replacement_chain(const struct sl_journal *j, struct sl_journal_later_locker *l)
+static void set_locker_chain_root_and_depth(const struct sl_journal *j,
+                                            struct sl_journal_later_locker *l)
 {
     const struct sl_journal_later_locker *at = l, *before = NULL;
     uint32_t depth = 0;
@@ -193,7 +194,7 @@ static void disambiguate_locker_names(const struct sl_vault *v,
     }
 }
 
-static void assign_local_names(const struct sl_vault *v, struct sl_later_locker_list *all)
+static void assign_unique_locker_names(const struct sl_vault *v, struct sl_later_locker_list *all)
 {
     qsort(all->at, all->count, sizeof *all->at, compare_by_name);
     for (size_t first = 0, end = 0; first < all->count; first = end) {
@@ -205,7 +206,7 @@ static void assign_local_names(const struct sl_vault *v, struct sl_later_locker_
     qsort(all->at, all->count, sizeof *all->at, compare_by_id);
 }
 
-sl_rc sl_journal_list_later_lockers(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_build_later_locker_list(struct sl_journal *j, struct sl_err *err)
 {
     struct sl_later_locker_list *all = &j->later_lockers;
 
@@ -215,10 +216,10 @@ sl_rc sl_journal_list_later_lockers(struct sl_journal *j, struct sl_err *err)
     SL_TRY(sl_check_alloc(all->at, err));
     collect_announced_lockers(j);
     sl_table_clear(&all->parsed);
-    assign_local_names(j->vault, all);
+    assign_unique_locker_names(j->vault, all);
     for (size_t i = 0; i < all->count; i++)
-        trace_replacement_chain(j, &all->at[i]);
-    return sl_journal_status(j, err);
+        set_locker_chain_root_and_depth(j, &all->at[i]);
+    return sl_journal_io_status(j, err);
 }
 
 /* ---- looking up lockers ---- */
@@ -327,7 +328,7 @@ sl_rc sl_journal_later_locker_key(struct sl_journal *j, const struct sl_journal_
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
         struct sl_locker_body parsed;
         struct sl_locker_key key;
-        if (!is_by_administrator(e, SL_ENTRY_LOCKER) ||
+        if (!is_admin_entry_of_kind(e, SL_ENTRY_LOCKER) ||
             !sl_id_equal(&e->fields->locker, &l->announced.id))
             continue;
         if (sl_journal_read_journal_body(j, e, &body, NULL) == SL_OK &&
@@ -339,7 +340,7 @@ sl_rc sl_journal_later_locker_key(struct sl_journal *j, const struct sl_journal_
             return SL_OK;
         }
     }
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     return sl_fail(err, SL_E_MISSING,
                    _("the trustees cannot unlock locker '%s': no reachable keeper has a valid copy "
                      "of its encrypted key"),
@@ -385,7 +386,7 @@ sl_rc sl_journal_later_locker_keepers(struct sl_journal *j, const struct sl_id *
             sl_id_equal(&e->fields->locker, id))
             found |= keepers_holding_session_up_to(j, e, ~found & ~j->vault->lost,
                                                    read_back ? &buffers : NULL);
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     *ret = found;
     return SL_OK;
 }
@@ -425,11 +426,11 @@ sl_rc sl_journal_replicate_later_locker(struct sl_journal *j, const struct sl_id
     for (size_t i = 0; i < j->keeper_count && __builtin_popcount(*copies) <= j->vault->need; i++) {
         bool good = sl_journal_keeper_answered(&j->keepers[i]) &&
                     ((*copies | j->vault->lost) >> i & 1) == 0;
-        struct sl_journal_walk w = sl_journal_walk_session(j, l->session);
+        struct sl_journal_walk w = sl_journal_begin_session_walk(j, l->session);
         for (struct sl_journal_entry e; good && sl_journal_walk_next(&w, &e);)
             good = copy_and_verify_entry(j, &e, i, &buffers) == SL_OK;
         *copies |= good ? 1u << i : 0;
     }
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }

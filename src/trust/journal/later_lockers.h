@@ -23,7 +23,7 @@ struct sl_journal_later_locker {
 };
 
 /* Builds the list. Call it once the journal's control entries are in memory. */
-sl_rc sl_journal_list_later_lockers(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_build_later_locker_list(struct sl_journal *j, struct sl_err *err);
 
 /* Return a later locker by its id, or by its name in this home; NULL if there is none. NAME~DIGITS
  * may have more digits than needed. */

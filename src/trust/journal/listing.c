@@ -49,8 +49,8 @@ struct listing_reader {
     size_t count;
 };
 
-static sl_rc on_name_listed(void *ctx, const struct sl_object *name, bool has_right_size,
-                            struct sl_err *err)
+static sl_rc append_name_to_listing(void *ctx, const struct sl_object *name, bool has_right_size,
+                                    struct sl_err *err)
 {
     struct listing_row listed = { .wrong_size = !has_right_size };
     struct listing_reader *r = ctx;
@@ -72,7 +72,7 @@ sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct entry_
     r.listing->rows = sl_table_new(pager, ROW_BYTES);
     r.listing->prefix_index = sl_table_new_numbers(pager);
     r.listing->compact_states = sl_table_new(pager, 1);
-    sl_rc rc = sl_object_names_list_keeper(k, SL_OBJECT_ENTRY, on_name_listed, &r, err);
+    sl_rc rc = sl_object_names_list_keeper(k, SL_OBJECT_ENTRY, append_name_to_listing, &r, err);
     if (rc == SL_OK)
         rc = sl_table_add_rows(&r.listing->rows, r.rows, r.count, err);
     if (rc == SL_OK)
@@ -223,7 +223,7 @@ void sl_listing_set_state(struct entry_listing *l, const struct listing_row *lis
     sl_listing_update_row(l, &current);
 }
 
-sl_rc sl_listing_compact(struct entry_listing *l, size_t entries, struct sl_err *err)
+sl_rc sl_listing_compact_verified_rows(struct entry_listing *l, size_t entries, struct sl_err *err)
 {
     size_t kept = 0;
 

@@ -74,7 +74,7 @@ enum listed_state sl_listing_get_state(const struct entry_listing *l,
                                        const struct listing_row *listed);
 
 /* Removes the ordinary rows after keepers are compared. This invalidates all copies of rows. */
-sl_rc sl_listing_compact(struct entry_listing *l, size_t entries, struct sl_err *err);
+sl_rc sl_listing_compact_verified_rows(struct entry_listing *l, size_t entries, struct sl_err *err);
 
 /* Sets `entry`, if the index fits. */
 void sl_listing_row_set_entry(struct listing_row *listed, size_t index);

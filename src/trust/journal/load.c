@@ -21,7 +21,7 @@
 #include "transfer/fetch.h"
 #include "transfer/findings.h"
 
-void sl_journal_note_keeper_error(struct sl_journal_keeper *k, const char *text)
+void sl_journal_set_first_keeper_error(struct sl_journal_keeper *k, const char *text)
 {
     sl_keep_first_error_line(k->first_error, sizeof k->first_error, text);
 }
@@ -30,9 +30,9 @@ void sl_journal_mark_unreachable(struct sl_journal *j, struct sl_journal_keeper 
                                  const struct sl_err *cause)
 {
     k->unreachable = true;
-    sl_journal_note_keeper_error(k, cause->text);
-    sl_connector_record_result(&j->handle_pool->connector, (size_t)(k - j->keepers), cause->rc,
-                               cause);
+    sl_journal_set_first_keeper_error(k, cause->text);
+    sl_connector_record_reachability(&j->handle_pool->connector, (size_t)(k - j->keepers),
+                                     cause->rc, cause);
 }
 
 /* A keeper's first worker connects and reads its listing. The other workers only open extra
@@ -68,9 +68,9 @@ static sl_rc fetch_all_listings(struct sl_journal *j, bool thorough, struct sl_e
     };
     struct sl_connector_results results;
 
-    sl_journal_set_locking(j, true);
+    sl_journal_set_thread_locking(j, true);
     sl_connector_query_keepers(&j->handle_pool->connector, &query, &results);
-    sl_journal_set_locking(j, false);
+    sl_journal_set_thread_locking(j, false);
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_journal_keeper *k = &j->keepers[i];
         if (k->listing != NULL)
@@ -78,11 +78,11 @@ static sl_rc fetch_all_listings(struct sl_journal *j, bool thorough, struct sl_e
         if (results.rc[i] == SL_OK)
             continue;
         k->unreachable = true;
-        sl_journal_note_keeper_error(k, results.cause[i].text);
+        sl_journal_set_first_keeper_error(k, results.cause[i].text);
         sl_keeper_free(k->handle);
         k->handle = NULL;
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* Fetches the entries that an earlier load dropped as a flood, if their author is now authorised or
@@ -92,7 +92,7 @@ static sl_rc fetch_reinstated_entries(struct sl_journal *j, const struct sl_repo
 {
     bool more = false;
 
-    SL_TRY(sl_journal_reinstate_deferred(j, &more, err));
+    SL_TRY(sl_journal_requeue_needed_deferred(j, &more, err));
     return more ? sl_journal_fetch_unknown_entries(j, 0, j->keeper_count, SIZE_MAX, reporter, err)
                 : SL_OK;
 }
@@ -107,7 +107,7 @@ static void warn_unlistable_folders(struct sl_journal *j, const struct sl_report
         struct sl_journal_keeper *k = &j->keepers[i];
         if (k->unreachable || k->handle == NULL || k->handle->list_error[0] == '\0')
             continue;
-        sl_journal_note_keeper_error(k, k->handle->list_error);
+        sl_journal_set_first_keeper_error(k, k->handle->list_error);
         (void)snprintf(text, sizeof text, _("keeper '%s': %s"), k->info->alias,
                        k->handle->list_error);
         if (reporter != NULL && reporter->report != NULL)
@@ -115,9 +115,10 @@ static void warn_unlistable_folders(struct sl_journal *j, const struct sl_report
     }
 }
 
-static sl_rc fetch_from_keepers(struct sl_journal *j, const struct sl_journal_state *state,
-                                bool thorough, const struct sl_reporter *reporter,
-                                struct sl_err *err)
+static sl_rc load_entries_from_cache_and_keepers(struct sl_journal *j,
+                                                 const struct sl_journal_state *state,
+                                                 bool thorough, const struct sl_reporter *reporter,
+                                                 struct sl_err *err)
 {
     size_t unreachable = 0;
 
@@ -125,7 +126,7 @@ static sl_rc fetch_from_keepers(struct sl_journal *j, const struct sl_journal_st
     warn_unlistable_folders(j, reporter);
     if (reporter != NULL)
         SL_TRY(sl_reporter_check_cancelled(reporter, err));
-    SL_TRY(sl_journal_defer_dropped(j, &state->dropped, err));
+    SL_TRY(sl_journal_defer_fetching_flood_entries(j, &state->dropped, err));
     sl_journal_mark_suspect_names(j, &state->suspect);
     SL_TRY(sl_journal_import_cache(j, thorough, err));
     if (thorough)
@@ -155,16 +156,16 @@ static sl_rc fetch_from_keepers(struct sl_journal *j, const struct sl_journal_st
     return SL_OK;
 }
 
-sl_rc sl_journal_evaluate_offline(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_evaluate_without_keepers(struct sl_journal *j, struct sl_err *err)
 {
     for (size_t i = 0; i < j->keeper_count; i++) {
         j->keepers[i].unreachable = true;
-        sl_journal_note_keeper_error(&j->keepers[i], _("the keeper is unreachable"));
+        sl_journal_set_first_keeper_error(&j->keepers[i], _("the keeper is unreachable"));
     }
     SL_TRY(sl_spare_import_copies(j, NULL, err));
     SL_TRY(sl_journal_evaluate_trust(j, err));
     j->keepers_compared = true;
-    return sl_journal_compare_heads(j, err);
+    return sl_journal_find_missing_from_heads(j, err);
 }
 
 static sl_rc read_and_evaluate_entries(struct sl_journal *j, const struct sl_journal_state *state,
@@ -174,13 +175,13 @@ static sl_rc read_and_evaluate_entries(struct sl_journal *j, const struct sl_jou
     if (state->mail != NULL)
         return sl_journal_import_mail(j, state->mail, err);
     if (state->offline)
-        return sl_journal_evaluate_offline(j, err);
-    SL_TRY(fetch_from_keepers(j, state, thorough, reporter, err));
+        return sl_journal_evaluate_without_keepers(j, err);
+    SL_TRY(load_entries_from_cache_and_keepers(j, state, thorough, reporter, err));
     sl_cache_parts_free(SL_TAKE(j->part_cache));
     SL_TRY(sl_journal_evaluate_trust(j, err));
-    sl_journal_count_deferred(j);
-    SL_TRY(sl_journal_compare_heads(j, err));
-    return sl_journal_compare_keepers(j, err);
+    sl_journal_count_deferred_as_dropped(j);
+    SL_TRY(sl_journal_find_missing_from_heads(j, err));
+    return sl_journal_tally_copies_per_keeper(j, err);
 }
 
 sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool thorough,
@@ -201,8 +202,8 @@ static void excuse_received_copies(struct sl_journal *j)
         if (!sl_journal_keeper_is_received(k))
             continue;
         k->missing = k->behind = 0;
-        (void)sl_keeper_fail_received(k->handle->display_name, SL_E_RETRY, &cause);
-        sl_journal_note_keeper_error(k, cause.text);
+        (void)sl_keeper_fail_only_received_copy(k->handle->display_name, SL_E_RETRY, &cause);
+        sl_journal_set_first_keeper_error(k, cause.text);
     }
 }
 
@@ -213,7 +214,7 @@ static sl_rc build_rolls_and_indexes(struct sl_journal *j, bool thorough, struct
     sl_table_clear(&j->tables->load_states);
     sl_journal_mark_unreplicated(j);
     excuse_received_copies(j);
-    SL_TRY(sl_journal_apply_flood_limit(j, err));
+    SL_TRY(sl_journal_drop_sessions_over_flood_limit(j, err));
     if (!thorough)
         sl_journal_free_heads(j->tables);
     SL_TRY(sl_journal_finish_entry_index(j, err));
@@ -222,8 +223,8 @@ static sl_rc build_rolls_and_indexes(struct sl_journal *j, bool thorough, struct
         SL_TRY(sl_journal_assemble_rolls(j, err));
     SL_TRY(sl_journal_entries_load(j, ~SL_KINDS_MANY, &j->control, err));
     /* This needs the administrator's decisions, which are among the control entries. */
-    SL_TRY(sl_journal_mark_misread(j, err));
-    return sl_journal_list_later_lockers(j, err);
+    SL_TRY(sl_journal_flag_misread_rolls(j, err));
+    return sl_journal_build_later_locker_list(j, err);
 }
 
 sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *v,
@@ -244,31 +245,32 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
     SL_TRY(sl_journal_buffers_init(&j->buffers, err));
     SL_TRY(sl_journal_create_tables(j, state->home, err));
     j->later_lockers.parsed = sl_table_new(j->pager, sizeof(struct sl_locker_name));
-    sl_journal_state_attach(state, j);
+    sl_journal_state_move_caches_to(state, j);
     j->keeper_count = v->keeper_count;
     for (size_t i = 0; i < v->keeper_count; i++)
         j->keepers[i].info = &v->keepers[i];
     SL_TRY(sl_handle_pool_new(os, v, policy, &j->handle_pool, err));
     /* An error in the local temporary file can make a name seem absent. The load then fails with
      * that error, and blames no keeper. */
-    SL_TRY(
-        sl_journal_error_or(j, read_and_evaluate_entries(j, state, thorough, reporter, err), err));
+    SL_TRY(sl_journal_io_error_or_rc(
+        j, read_and_evaluate_entries(j, state, thorough, reporter, err), err));
     SL_TRY(build_rolls_and_indexes(j, thorough, err));
     if (state->home != NULL && state->mail == NULL && !state->offline)
-        sl_remembered_save_journal(j, state->home, reporter);
+        sl_remembered_save_control_entries(j, state->home, reporter);
     /* Close the extra connections, which would occupy memory that packs need. */
     if (v->net.low_memory)
         sl_handle_pool_close_all(j->handle_pool);
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
-    sl_journal_set_locking(j, true);
+    sl_journal_set_thread_locking(j, true);
     *ret = SL_TAKE(j);
     return SL_OK;
 }
 
-static sl_rc load_with_home(struct sl_home *home, const struct sl_vault *v, bool thorough,
-                            bool control_only, enum sl_timeout_policy policy,
-                            const struct sl_reporter *reporter, struct sl_journal **ret,
-                            struct sl_err *err)
+static sl_rc load_journal_and_update_cache(struct sl_home *home, const struct sl_vault *v,
+                                           bool thorough, bool control_only,
+                                           enum sl_timeout_policy policy,
+                                           const struct sl_reporter *reporter,
+                                           struct sl_journal **ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) remembered = { 0 };
     struct sl_journal_state state = { .control_only = control_only, .spare = &remembered };
@@ -282,7 +284,7 @@ static sl_rc load_with_home(struct sl_home *home, const struct sl_vault *v, bool
         sl_journal_state_save(&state, home, j, reporter);
     sl_journal_state_clear(&state);
     sl_memory_trim_heap();
-    SL_TRY(sl_journal_error_or(j, rc, err));
+    SL_TRY(sl_journal_io_error_or_rc(j, rc, err));
     SL_TRY(sl_findings_new(home, v, reporter, &j->findings, err));
     *ret = SL_TAKE(j);
     return SL_OK;
@@ -292,7 +294,7 @@ sl_rc sl_journal_load_with_home(struct sl_home *home, const struct sl_vault *v, 
                                 enum sl_timeout_policy policy, const struct sl_reporter *reporter,
                                 struct sl_journal **ret, struct sl_err *err)
 {
-    return load_with_home(home, v, thorough, false, policy, reporter, ret, err);
+    return load_journal_and_update_cache(home, v, thorough, false, policy, reporter, ret, err);
 }
 
 sl_rc sl_journal_load_control_entries(struct sl_home *home, const struct sl_vault *v,
@@ -300,7 +302,7 @@ sl_rc sl_journal_load_control_entries(struct sl_home *home, const struct sl_vaul
                                       const struct sl_reporter *reporter, struct sl_journal **ret,
                                       struct sl_err *err)
 {
-    return load_with_home(home, v, false, true, policy, reporter, ret, err);
+    return load_journal_and_update_cache(home, v, false, true, policy, reporter, ret, err);
 }
 
 sl_rc sl_journal_load_for_invitee(const struct sl_os *os, const struct sl_vault *v,

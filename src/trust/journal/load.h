@@ -8,7 +8,7 @@
  *
  * Entries, sessions and rolls grow with the production, so they are in paged tables (base/table.h)
  * and are returned as copies. The accessors cannot fail, but after a page could not be read back
- * from the home, all copies are zero. Call sl_journal_status() before reporting or acting on
+ * from the home, all copies are zero. Call sl_journal_io_status() before reporting or acting on
  * anything read. Bodies are fetched again when needed.
  */
 #pragma once
@@ -230,7 +230,7 @@ struct sl_journal_walk {
     const struct sl_journal *j;
     size_t next, end;
 };
-struct sl_journal_walk sl_journal_walk_session(const struct sl_journal *j, size_t session);
+struct sl_journal_walk sl_journal_begin_session_walk(const struct sl_journal *j, size_t session);
 /* Returns false if the session has no more entries. */
 bool sl_journal_walk_next(struct sl_journal_walk *w, struct sl_journal_entry *ret);
 /* Returns range `number` of the `earlier_count` ranges of earlier packs that a part refers to. */
@@ -240,10 +240,10 @@ struct sl_part_pack_range sl_journal_part_reference_at(const struct sl_journal *
 
 /* Returns SL_E_SYSTEM if any copy returned so far was invalid because of a local error. No keeper
  * is blamed for that. */
-sl_rc sl_journal_status(const struct sl_journal *j, struct sl_err *err);
-/* For the end of a command: returns the error of sl_journal_status() if there is one, and `rc`
+sl_rc sl_journal_io_status(const struct sl_journal *j, struct sl_err *err);
+/* For the end of a command: returns the error of sl_journal_io_status() if there is one, and `rc`
  * otherwise. */
-sl_rc sl_journal_error_or(const struct sl_journal *j, sl_rc rc, struct sl_err *err);
+sl_rc sl_journal_io_error_or_rc(const struct sl_journal *j, sl_rc rc, struct sl_err *err);
 
 /* ---- memory use (memory_limit.c) ---- */
 
@@ -300,7 +300,7 @@ sl_rc sl_journal_reverify_rolls(struct sl_journal *j, const struct sl_table *rol
 
 /* Describes pack `number` of a session, for transfer/fetch.h. */
 struct sl_pack_ref;
-struct sl_pack_ref sl_journal_locate_pack(const struct sl_journal_session *s, uint64_t number);
+struct sl_pack_ref sl_journal_make_pack_ref(const struct sl_journal_session *s, uint64_t number);
 
 struct sl_pack_run { /* consecutive packs of one session */
     size_t session;

@@ -33,7 +33,7 @@ static struct unread_entry get_unread_entry(const struct sl_journal *j,
 
 /* Marks a listed name as suspect, so that it is fetched even if a known session derives this
  * name. */
-static void force_fetch_of_row(struct sl_journal_keeper *k, struct listing_row *listed)
+static void mark_row_suspect_for_fetching(struct sl_journal_keeper *k, struct listing_row *listed)
 {
     listed->state = LISTED_UNKNOWN;
     listed->entry = 0;
@@ -44,8 +44,9 @@ static void force_fetch_of_row(struct sl_journal_keeper *k, struct listing_row *
 /* Derives the entry's name at each keeper, and marks the matching rows so that they need not be
  * fetched. Sets *is_listed if any keeper lists it. Names of retried uploads are not matched, so
  * those copies are always fetched. */
-static sl_rc match_entry_in_listings(struct sl_journal *j, struct sl_mac *name_mac, size_t session,
-                                     uint64_t number, bool *is_listed, struct sl_err *err)
+static sl_rc mark_entry_known_by_name_only(struct sl_journal *j, struct sl_mac *name_mac,
+                                           size_t session, uint64_t number, bool *is_listed,
+                                           struct sl_err *err)
 {
     struct sl_table *unread = &j->tables->unread;
     bool matched = false;
@@ -62,7 +63,7 @@ static sl_rc match_entry_in_listings(struct sl_journal *j, struct sl_mac *name_m
             continue;
         *is_listed = true;
         if (listed.state == LISTED_NAME_ONLY && get_unread_entry(j, &listed).session != session)
-            force_fetch_of_row(k, &listed);
+            mark_row_suspect_for_fetching(k, &listed);
         if (listed.state != LISTED_UNKNOWN || listed.suspect || unread->count == LISTED_ENTRY_MAX)
             continue;
         listed.state = LISTED_NAME_ONLY;
@@ -78,8 +79,8 @@ static sl_rc match_entry_in_listings(struct sl_journal *j, struct sl_mac *name_m
 /* Matches the names of the session's entries before and after `number`, in each direction until no
  * keeper lists one. Names beyond such a gap stay unmatched. One of them is then fetched, which
  * proves that an entry is missing. */
-static sl_rc match_neighbouring_entries(struct sl_journal *j, struct sl_mac *name_mac,
-                                        size_t session, uint64_t number, struct sl_err *err)
+static sl_rc match_names_of_adjacent_entries(struct sl_journal *j, struct sl_mac *name_mac,
+                                             size_t session, uint64_t number, struct sl_err *err)
 {
     struct session_load_state s = sl_journal_session_load_state(j, session);
     uint64_t from = number, to = number;
@@ -89,11 +90,11 @@ static sl_rc match_neighbouring_entries(struct sl_journal *j, struct sl_mac *nam
         return SL_OK;
     const struct sl_wrapped_key key = sl_journal_session_at(j, session).name_key;
     sl_keyring_set_mac_key(name_mac, &key);
-    SL_TRY(match_entry_in_listings(j, name_mac, session, to++, &is_listed, err));
+    SL_TRY(mark_entry_known_by_name_only(j, name_mac, session, to++, &is_listed, err));
     for (is_listed = true; is_listed && to < UINT32_MAX; to += is_listed ? 1 : 0)
-        SL_TRY(match_entry_in_listings(j, name_mac, session, to, &is_listed, err));
+        SL_TRY(mark_entry_known_by_name_only(j, name_mac, session, to, &is_listed, err));
     for (is_listed = true; is_listed && from > 0; from -= is_listed ? 1 : 0)
-        SL_TRY(match_entry_in_listings(j, name_mac, session, from - 1, &is_listed, err));
+        SL_TRY(mark_entry_known_by_name_only(j, name_mac, session, from - 1, &is_listed, err));
     s.matched_from = (uint32_t)from;
     s.matched_to = (uint32_t)to;
     sl_table_set(&j->tables->load_states, session, &s);
@@ -121,8 +122,8 @@ static size_t choose_batch_size(const struct sl_journal *j)
 
 /* Fetches entries until every listed name is fetched or matched to a session. *matched_count is the
  * number of journal entries whose neighbours are already matched. */
-static sl_rc discover_sessions(struct sl_journal *j, size_t *matched_count,
-                               const struct sl_reporter *reporter, struct sl_err *err)
+static sl_rc fetch_until_all_names_matched(struct sl_journal *j, size_t *matched_count,
+                                           const struct sl_reporter *reporter, struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *name_mac = NULL;
     size_t batch_size = 0;
@@ -130,10 +131,10 @@ static sl_rc discover_sessions(struct sl_journal *j, size_t *matched_count,
     SL_TRY(sl_mac_new(&name_mac, err));
     do {
         for (; *matched_count < j->entry_count; ++*matched_count)
-            SL_TRY(match_neighbouring_entries(j, name_mac,
-                                              sl_journal_entry_at(j, *matched_count).session,
-                                              sl_journal_entry_at(j, *matched_count).number, err));
-        SL_TRY(sl_journal_status(j, err));
+            SL_TRY(match_names_of_adjacent_entries(
+                j, name_mac, sl_journal_entry_at(j, *matched_count).session,
+                sl_journal_entry_at(j, *matched_count).number, err));
+        SL_TRY(sl_journal_io_status(j, err));
         batch_size = choose_batch_size(j);
         if (batch_size > 0)
             SL_TRY(
@@ -203,8 +204,8 @@ sl_rc sl_journal_fetch_control_entries(struct sl_journal *j, const struct sl_rep
 
     while (more) {
         more = false;
-        SL_TRY(discover_sessions(j, &matched_count, reporter, err));
-        SL_TRY(sl_journal_evaluate_sessions(j, err));
+        SL_TRY(fetch_until_all_names_matched(j, &matched_count, reporter, err));
+        SL_TRY(sl_journal_set_session_roles_and_trust(j, err));
         SL_TRY(fetch_needed_entries(j, false, reporter, &more, err));
         if (!more) {
             SL_TRY(sl_spare_import_copies(j, reporter, err));
@@ -252,8 +253,9 @@ sl_rc sl_journal_add_unread_entries(struct sl_journal *j, struct sl_err *err)
 
 /* ---- fetching the newest entries, whose hashes new entries will cite ---- */
 
-static sl_rc record_newest_entry(struct sl_journal *j, const struct entry_request *request,
-                                 const struct decrypted_entry *decrypted, struct sl_err *err)
+static sl_rc record_as_newest_in_session(struct sl_journal *j, const struct entry_request *request,
+                                         const struct decrypted_entry *decrypted,
+                                         struct sl_err *err)
 {
     const size_t session =
         sl_journal_session_by_block(j, decrypted->session.session, decrypted->block_hash);
@@ -275,16 +277,17 @@ static sl_rc record_newest_entry(struct sl_journal *j, const struct entry_reques
     return SL_OK;
 }
 
-static sl_rc on_newest_entry_fetched(struct sl_journal *j, const struct entry_request *request,
-                                     const uint8_t *stored, const struct sl_err *fetch_error,
-                                     struct sl_err *err)
+static sl_rc decrypt_and_record_newest_entry(struct sl_journal *j,
+                                             const struct entry_request *request,
+                                             const uint8_t *stored,
+                                             const struct sl_err *fetch_error, struct sl_err *err)
 {
     AUTO_DECRYPTED decrypted = { 0 };
     struct sl_err cause = *fetch_error;
 
-    if (cause.rc == SL_OK &&
-        sl_journal_decrypt_entry(j, stored, &j->buffers.plain, &decrypted, &cause) == SL_OK)
-        (void)record_newest_entry(j, request, &decrypted, &cause);
+    if (cause.rc == SL_OK && sl_journal_decrypt_and_verify_entry(j, stored, &j->buffers.plain,
+                                                                 &decrypted, &cause) == SL_OK)
+        (void)record_as_newest_in_session(j, request, &decrypted, &cause);
     sl_journal_wipe_plaintext(&j->buffers);
     return fetch_error->rc == SL_OK && cause.rc == SL_E_SYSTEM
                ? sl_fail(err, cause.rc, "%s", cause.text)
@@ -293,8 +296,9 @@ static sl_rc on_newest_entry_fetched(struct sl_journal *j, const struct entry_re
 
 /* Fetches the newest entry of each session that sl_journal_list_heads() lists, unless it was
  * already read. Each round asks another keeper. */
-static sl_rc fetch_newest_entries_round(struct sl_journal *j, size_t round,
-                                        const struct sl_reporter *reporter, struct sl_err *err)
+static sl_rc fetch_newest_entries_from_next_keepers(struct sl_journal *j, size_t round,
+                                                    const struct sl_reporter *reporter,
+                                                    struct sl_err *err)
 {
     struct entry_request requests[SL_HEADS_MAX];
     struct sl_session_head heads[SL_HEADS_MAX];
@@ -304,7 +308,7 @@ static sl_rc fetch_newest_entries_round(struct sl_journal *j, size_t round,
     for (size_t i = 0; i < count; i++) {
         struct sl_journal_keeper *k = &j->keepers[(i + round) % j->keeper_count];
         size_t session = sl_journal_session_by_key(j, heads[i].session);
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         const struct sl_journal_session s = sl_journal_session_at(j, session);
         uint64_t entries = s.entry_count < s.trusted_below ? s.entry_count : s.trusted_below;
         size_t newest = sl_journal_find_entry(j, session, entries - 1);
@@ -313,9 +317,9 @@ static sl_rc fetch_newest_entries_round(struct sl_journal *j, size_t round,
         const struct sl_journal_entry e = sl_journal_entry_at(j, newest);
         found += sl_journal_find_in_listing(j, k, &e, NULL, &requests[found]) ? 1 : 0;
     }
-    return found > 0
-               ? sl_journal_fetch_batch(j, requests, found, on_newest_entry_fetched, reporter, err)
-               : SL_OK;
+    return found > 0 ? sl_journal_fetch_batch(j, requests, found, decrypt_and_record_newest_entry,
+                                              reporter, err)
+                     : SL_OK;
 }
 
 sl_rc sl_journal_fetch_newest_entries(struct sl_journal *j, const struct sl_reporter *reporter,
@@ -326,7 +330,7 @@ sl_rc sl_journal_fetch_newest_entries(struct sl_journal *j, const struct sl_repo
     /* Use the same timeout as for loading the journal. */
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
     for (size_t round = 0; j->control_only && rc == SL_OK && round < j->keeper_count; round++)
-        rc = fetch_newest_entries_round(j, round, reporter, err);
+        rc = fetch_newest_entries_from_next_keepers(j, round, reporter, err);
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
-    return sl_journal_error_or(j, rc, err);
+    return sl_journal_io_error_or_rc(j, rc, err);
 }

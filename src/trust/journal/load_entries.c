@@ -32,12 +32,12 @@ static sl_rc parse_and_append_entry(struct sl_journal *j, size_t session,
     e.entry.malformed = rc != SL_OK;
     e.entry.readable = e.entry.readable && !e.entry.malformed;
     SL_TRY(sl_journal_record_entry_heads(j, decrypted, &e.entry, err));
-    SL_TRY(sl_spare_on_entry_added(j, session, decrypted, err));
+    SL_TRY(sl_spare_keep_copy_or_read_bundle(j, session, decrypted, err));
     return sl_journal_append_entry(j, &e, err);
 }
 
-sl_rc sl_journal_import_entry(struct sl_journal *j, size_t session,
-                              const struct decrypted_entry *decrypted, struct sl_err *err)
+sl_rc sl_journal_add_entry_or_convict(struct sl_journal *j, size_t session,
+                                      const struct decrypted_entry *decrypted, struct sl_err *err)
 {
     size_t entry = sl_journal_find_entry(j, session, decrypted->record.number);
     bool same = false;
@@ -51,7 +51,7 @@ sl_rc sl_journal_import_entry(struct sl_journal *j, size_t session,
     /* The session has signed two different entries with the same number. */
     convicted.convicted = true;
     sl_journal_update_session(j, &convicted);
-    return sl_journal_parse_conflicting_entry(j, session, decrypted, err);
+    return sl_journal_store_if_motion_or_vote(j, session, decrypted, err);
 }
 
 /* Each attempt to upload an entry uses another name. Returns the attempt that has this name, or
@@ -90,16 +90,16 @@ static sl_rc import_fetched_entry(struct sl_journal *j, const struct entry_reque
     const uint32_t attempt = find_upload_attempt_of_name(
         j, session, request->keeper, decrypted->record.number, request->listed.name);
     if (attempt == SL_ATTEMPTS_MAX) {
-        sl_journal_note_keeper_error(
+        sl_journal_set_first_keeper_error(
             request->keeper, _("a journal entry is stored under the wrong name at the keeper"));
         return SL_OK;
     }
     if (attempt > 0)
-        SL_TRY(
-            sl_journal_note_retried_entry(j, request, session, decrypted, attempt, &deferred, err));
+        SL_TRY(sl_journal_flag_and_defer_retried(j, request, session, decrypted, attempt, &deferred,
+                                                 err));
     if (deferred)
         return SL_OK;
-    SL_TRY(sl_journal_import_entry(j, session, decrypted, err));
+    SL_TRY(sl_journal_add_entry_or_convict(j, session, decrypted, err));
     sl_listing_set_state(request->keeper->listing, &request->listed, LISTED_VERIFIED);
     if (j->cache != NULL)
         sl_cache_add_entry(j->cache, session, decrypted);
@@ -109,9 +109,10 @@ static sl_rc import_fetched_entry(struct sl_journal *j, const struct entry_reque
 /* Decrypts and imports a stored entry whose name matched no known entry. An invalid one is recorded
  * as the keeper's fault and skipped. Only a local error, such as lack of memory, ends the load,
  * because no keeper may be blamed for that. */
-static sl_rc on_unknown_entry_fetched(struct sl_journal *j, const struct entry_request *request,
-                                      const uint8_t *stored, const struct sl_err *fetch_error,
-                                      struct sl_err *err)
+static sl_rc decrypt_and_import_fetched_entry(struct sl_journal *j,
+                                              const struct entry_request *request,
+                                              const uint8_t *stored,
+                                              const struct sl_err *fetch_error, struct sl_err *err)
 {
     AUTO_DECRYPTED decrypted = { 0 };
     struct sl_err cause = *fetch_error;
@@ -119,13 +120,13 @@ static sl_rc on_unknown_entry_fetched(struct sl_journal *j, const struct entry_r
 
     sl_listing_set_state(request->keeper->listing, &request->listed,
                          cause.rc == SL_E_SYSTEM ? LISTED_UNREADABLE : LISTED_WRONG);
-    if (cause.rc == SL_OK &&
-        sl_journal_decrypt_entry(j, stored, &j->buffers.plain, &decrypted, &cause) == SL_E_SYSTEM)
+    if (cause.rc == SL_OK && sl_journal_decrypt_and_verify_entry(j, stored, &j->buffers.plain,
+                                                                 &decrypted, &cause) == SL_E_SYSTEM)
         rc = sl_fail(err, SL_E_SYSTEM, "%s", cause.text);
     else if (cause.rc == SL_OK)
         rc = import_fetched_entry(j, request, &decrypted, err);
     else
-        sl_journal_note_keeper_error(request->keeper, cause.text);
+        sl_journal_set_first_keeper_error(request->keeper, cause.text);
     sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }
@@ -133,8 +134,8 @@ static sl_rc on_unknown_entry_fetched(struct sl_journal *j, const struct entry_r
 /* Marks the row under which the keeper lists a known entry. `name_mac` must have the name key of
  * the entry's session. The first upload attempt's name is tried first, because nearly all entries
  * have it. */
-static void match_entry_in_listing(struct sl_journal *j, struct sl_journal_keeper *k,
-                                   struct sorted_entry sorted, struct sl_mac *name_mac)
+static void mark_known_entry_in_listing(struct sl_journal *j, struct sl_journal_keeper *k,
+                                        struct sorted_entry sorted, struct sl_mac *name_mac)
 {
     struct sl_object first;
     struct entry_request request;
@@ -157,14 +158,14 @@ static void match_entry_in_listing(struct sl_journal *j, struct sl_journal_keepe
 
 /* Marks all known entries in the keeper's listing, so that they are not fetched again. It works
  * session by session, because changing the MAC's key costs as much as deriving two names. */
-static sl_rc match_known_entries(struct sl_journal *j, struct sl_journal_keeper *k,
-                                 struct sl_err *err)
+static sl_rc mark_known_entries_in_listing(struct sl_journal *j, struct sl_journal_keeper *k,
+                                           struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *name_mac = NULL;
     size_t session = SIZE_MAX;
 
     SL_TRY(sl_mac_new(&name_mac, err));
-    SL_TRY(sl_journal_sort_entries(j, err));
+    SL_TRY(sl_journal_index_entries_by_session(j, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sorted_entry sorted = sl_journal_sorted_entry_at(j, i);
         if (sorted.session != session) {
@@ -172,9 +173,9 @@ static sl_rc match_known_entries(struct sl_journal *j, struct sl_journal_keeper 
             sl_keyring_set_mac_key(name_mac, &key);
             session = sorted.session;
         }
-        match_entry_in_listing(j, k, sorted, name_mac);
+        mark_known_entry_in_listing(j, k, sorted, name_mac);
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* Returns whether this row of the keeper's listing matches no known entry; *ret is then the request
@@ -211,7 +212,8 @@ sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first, size_
             count += make_request_if_unknown(&j->keepers[i], n, &requests[count]) ? 1 : 0;
         if (count == 0 || (count < REQUEST_BATCH && count < max && n + 1 < longest))
             continue;
-        rc = sl_journal_fetch_batch(j, requests, count, on_unknown_entry_fetched, reporter, err);
+        rc = sl_journal_fetch_batch(j, requests, count, decrypt_and_import_fetched_entry, reporter,
+                                    err);
         max -= count;
         count = 0;
     }
@@ -224,7 +226,7 @@ sl_rc sl_journal_fetch_each_entry_once(struct sl_journal *j, const struct sl_rep
 {
     for (size_t i = 0; i < j->keeper_count; i++) {
         if (!j->keepers[i].unreachable)
-            SL_TRY(match_known_entries(j, &j->keepers[i], err));
+            SL_TRY(mark_known_entries_in_listing(j, &j->keepers[i], err));
         SL_TRY(sl_journal_fetch_unknown_entries(j, i, i + 1, SIZE_MAX, reporter, err));
     }
     return SL_OK;

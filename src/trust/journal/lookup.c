@@ -66,7 +66,7 @@ void sl_journal_mark_copy_wrong(const struct entry_request *request)
 
 static size_t find_in_sorted_index(const struct sl_journal *j, size_t session, uint64_t number)
 {
-    for (struct sl_journal_walk w = sl_journal_walk_session(j, session); w.next < w.end;) {
+    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, session); w.next < w.end;) {
         const size_t middle = w.next + (w.end - w.next) / 2;
         const struct sorted_entry sorted = sl_journal_sorted_entry_at(j, middle);
         if (sorted.number == number)

@@ -49,11 +49,11 @@ static sl_rc import_mail_entry(struct sl_journal *j, size_t index, struct import
     }
     *ret = (struct imported_entry){ session, decrypted.record.number };
     is_offload[session] |= sl_mail_is_offload_entry_kind(decrypted.record.kind);
-    return sl_journal_import_entry(j, session, &decrypted, err);
+    return sl_journal_add_entry_or_convict(j, session, &decrypted, err);
 }
 
-static sl_rc add_skipped_entries(struct sl_journal *j, struct imported_entry next, uint32_t skipped,
-                                 struct sl_err *err)
+static sl_rc add_placeholders_for_skipped(struct sl_journal *j, struct imported_entry next,
+                                          uint32_t skipped, struct sl_err *err)
 {
     for (uint64_t number = next.number - skipped; number < next.number; number++) {
         const struct parsed_entry e = { .entry = { .session = (uint32_t)next.session,
@@ -83,7 +83,7 @@ static sl_rc import_all_mail_entries(struct sl_journal *j, struct imported_entry
         return sl_fail(err, SL_E_BROKEN, _("the content of the mail file is malformed"));
     for (size_t i = 0; i < m->count; i++)
         if (is_offload[imported[i].session])
-            SL_TRY(add_skipped_entries(j, imported[i], m->entries[i].skipped, err));
+            SL_TRY(add_placeholders_for_skipped(j, imported[i], m->entries[i].skipped, err));
     return SL_OK;
 }
 
@@ -101,7 +101,7 @@ sl_rc sl_journal_import_mail(struct sl_journal *j, struct sl_mail *mail, struct 
     free(imported);
     free(is_offload);
     SL_TRY(rc);
-    return sl_journal_evaluate_offline(j, err);
+    return sl_journal_evaluate_without_keepers(j, err);
 }
 
 sl_rc sl_journal_fetch_from_mail(const struct sl_journal *j, const struct sl_journal_entry *e,
@@ -145,7 +145,8 @@ static void find_hijacked_sessions(const struct sl_journal *j, bool *hijacked)
 /* Anybody can claim to be the author of another's session (SESSION-8). A revocation in that session
  * would then have no effect, and yet no entry would be missing. If the mail file has such sessions,
  * this moves all its other entries to *ret, to be loaded again (MAIL-12). */
-static sl_rc remove_hijacked_sessions(struct sl_journal *j, struct sl_mail *ret, struct sl_err *err)
+static sl_rc extract_mail_without_hijacked(struct sl_journal *j, struct sl_mail *ret,
+                                           struct sl_err *err)
 {
     struct sl_mail *m = j->tables->mail;
     bool *hijacked = calloc(j->session_count + 1, sizeof *hijacked);
@@ -164,7 +165,7 @@ static sl_rc remove_hijacked_sessions(struct sl_journal *j, struct sl_mail *ret,
     }
     free(hijacked);
     SL_TRY(rc);
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     if (kept < m->count) {
         *ret = *m;
         ret->count = kept;
@@ -197,7 +198,7 @@ sl_rc sl_journal_load_mail(const struct sl_os *os, struct sl_home *home, const s
     SL_AUTO_CLEAR(mail) rest = { 0 };
 
     SL_TRY(load_journal_from_mail(os, home, v, mail, &j, err));
-    SL_TRY(remove_hijacked_sessions(j, &rest, err));
+    SL_TRY(extract_mail_without_hijacked(j, &rest, err));
     if (rest.entries != NULL) {
         sl_journal_free(SL_TAKE(j));
         SL_TRY(load_journal_from_mail(os, home, v, &rest, &j, err));

@@ -40,8 +40,8 @@ static enum trust_class get_trust_class(const struct sl_journal_entry *e)
                                                                   : UNTRUSTED_OTHERS;
 }
 
-static sl_rc export_entry(struct exporter *exporter, const struct sl_journal_entry *e,
-                          uint32_t skipped, struct sl_err *err)
+static sl_rc add_entry_to_mail_file(struct exporter *exporter, const struct sl_journal_entry *e,
+                                    uint32_t skipped, struct sl_err *err)
 {
     struct sl_mail_entry entry = { .skipped = skipped };
     struct sl_entry_record record;
@@ -76,7 +76,7 @@ static uint64_t first_roll_entry_number(const struct sl_journal *j, size_t sessi
 {
     struct sl_journal_entry e;
 
-    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
          sl_journal_walk_next(&w, &e);)
         if (sl_mail_is_offload_entry_kind(e.kind))
             return e.number;
@@ -86,29 +86,30 @@ static uint64_t first_roll_entry_number(const struct sl_journal *j, size_t sessi
 /* An offload's entry is omitted only if the next entry exists to record the omission, and is
  * equally trusted. The first entry of the roll stays, to prove that the session is an offload
  * (MAIL-6). */
-static bool may_skip_entry(const struct sl_journal_entry *e, const struct sl_journal_entry *next,
-                           uint64_t first_roll_entry)
+static bool may_omit_offload_entry_from_mail(const struct sl_journal_entry *e,
+                                             const struct sl_journal_entry *next,
+                                             uint64_t first_roll_entry)
 {
     return first_roll_entry != UINT64_MAX && e->number != first_roll_entry &&
            (sl_mail_is_offload_entry_kind(e->kind) || e->kind == SL_ENTRY_OPENED) && next != NULL &&
            next->number == e->number + 1 && get_trust_class(next) == get_trust_class(e);
 }
 
-static sl_rc export_session(struct exporter *exporter, size_t session, struct sl_err *err)
+static sl_rc add_session_to_mail_file(struct exporter *exporter, size_t session, struct sl_err *err)
 {
     const uint64_t first_roll_entry = first_roll_entry_number(exporter->j, session);
-    struct sl_journal_walk w = sl_journal_walk_session(exporter->j, session);
+    struct sl_journal_walk w = sl_journal_begin_session_walk(exporter->j, session);
     struct sl_journal_entry next;
     uint32_t skipped = 0;
 
     for (bool more = sl_journal_walk_next(&w, &next); more;) {
         const struct sl_journal_entry e = next;
         more = sl_journal_walk_next(&w, &next);
-        if (may_skip_entry(&e, more ? &next : NULL, first_roll_entry)) {
+        if (may_omit_offload_entry_from_mail(&e, more ? &next : NULL, first_roll_entry)) {
             skipped++;
             continue;
         }
-        SL_TRY(export_entry(exporter, &e, skipped, err));
+        SL_TRY(add_entry_to_mail_file(exporter, &e, skipped, err));
         skipped = 0;
     }
     return SL_OK;
@@ -125,13 +126,13 @@ static int compare_by_time(const void *a, const void *b)
 
 /* Sessions are written in order of time. Sessions of the same period cite nearly the same entries,
  * so they compress well next to each other. */
-static sl_rc export_all_sessions(struct exporter *exporter, struct session_time *sessions,
-                                 struct sl_err *err)
+static sl_rc add_sessions_to_mail_by_time(struct exporter *exporter, struct session_time *sessions,
+                                          struct sl_err *err)
 {
     const size_t count = exporter->j->session_count;
 
     for (size_t i = 0; i < count; i++) {
-        struct sl_journal_walk w = sl_journal_walk_session(exporter->j, i);
+        struct sl_journal_walk w = sl_journal_begin_session_walk(exporter->j, i);
         struct sl_journal_entry first = { 0 };
         (void)sl_journal_walk_next(&w, &first);
         sessions[i] = (struct session_time){ first.claimed_time, i };
@@ -144,9 +145,9 @@ static sl_rc export_all_sessions(struct exporter *exporter, struct session_time 
                               ? SIZE_MAX
                               : exporter->writer->content.len + UNTRUSTED_BYTES;
         for (size_t i = 0; i < count; i++)
-            SL_TRY(export_session(exporter, sessions[i].session, err));
+            SL_TRY(add_session_to_mail_file(exporter, sessions[i].session, err));
     }
-    return sl_journal_status(exporter->j, err);
+    return sl_journal_io_status(exporter->j, err);
 }
 
 sl_rc sl_journal_export_to_mail(struct sl_journal *j, const struct sl_reporter *reporter,
@@ -157,7 +158,7 @@ sl_rc sl_journal_export_to_mail(struct sl_journal *j, const struct sl_reporter *
     struct session_time *sessions = calloc(j->session_count + 1, sizeof *sessions);
 
     SL_TRY(sl_check_alloc(sessions, err));
-    sl_rc rc = export_all_sessions(&exporter, sessions, err);
+    sl_rc rc = add_sessions_to_mail_by_time(&exporter, sessions, err);
     sl_journal_buffers_clear(&exporter.buffers);
     free(sessions);
     if (rc == SL_OK)

@@ -66,7 +66,7 @@ sl_rc sl_journal_create_tables(struct sl_journal *j, struct sl_home *home, struc
     return sl_keyring_new(&t->keys, err);
 }
 
-void sl_journal_set_locking(struct sl_journal *j, bool enabled)
+void sl_journal_set_thread_locking(struct sl_journal *j, bool enabled)
 {
     j->pager->lock = enabled ? &j->tables->lock : NULL;
 }
@@ -104,15 +104,15 @@ void sl_journal_free_tables(struct journal_tables *t)
     free(t);
 }
 
-sl_rc sl_journal_status(const struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_io_status(const struct sl_journal *j, struct sl_err *err)
 {
     return sl_pager_status(j->pager, err);
 }
 
-sl_rc sl_journal_error_or(const struct sl_journal *j, sl_rc rc, struct sl_err *err)
+sl_rc sl_journal_io_error_or_rc(const struct sl_journal *j, sl_rc rc, struct sl_err *err)
 {
     if (j != NULL)
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
     return rc;
 }
 

@@ -12,7 +12,7 @@ struct mark_row {
     size_t entry;
 };
 
-static struct mark_row make_mark_row(const uint8_t *key, size_t bytes, size_t entry)
+static struct mark_row make_misread_index_row(const uint8_t *key, size_t bytes, size_t entry)
 {
     struct mark_row m = { .entry = entry };
 
@@ -35,8 +35,9 @@ static sl_rc index_misread_marks(const struct sl_journal *j, struct sl_table *re
         if (e.kind != SL_ENTRY_MISREAD || e.malformed)
             continue;
         const struct sl_misread_mark m = sl_journal_entry_row(j, &e).misread.mark;
-        const struct mark_row rows[] = { make_mark_row(m.last_part, sizeof m.last_part, i),
-                                         make_mark_row(m.roll.bytes, sizeof m.roll.bytes, i) };
+        const struct mark_row rows[] = { make_misread_index_row(m.last_part, sizeof m.last_part, i),
+                                         make_misread_index_row(m.roll.bytes, sizeof m.roll.bytes,
+                                                                i) };
         SL_TRY(sl_table_add_rows(ret, rows, 2, err));
     }
     return sl_table_sort(ret, compare_by_key, NULL, err);
@@ -51,14 +52,14 @@ static bool is_same_author(const struct sl_journal *j, size_t session, size_t ot
 /* A revoked key's "misread" mark applies while one of that key's rolls is undecided, because the
  * mark may be older than the revocation (MISREAD-7). A thief's mark does little harm: it affects no
  * roll that was safe to format, and ends once the administrator has decided. */
-static bool mark_applies_while_undecided(const struct sl_journal *j,
-                                         const struct sl_journal_entry *mark,
-                                         const struct sl_roll *roll)
+static bool untrusted_misread_mark_still_counts(const struct sl_journal *j,
+                                                const struct sl_journal_entry *mark,
+                                                const struct sl_roll *roll)
 {
     const unsigned verified =
         (unsigned)__builtin_popcount(roll->verified_keepers | roll->read_back);
 
-    if (!sl_decision_is_applicable(mark) ||
+    if (!sl_decision_is_by_untrusted_key(mark) ||
         (roll->declared_flags == SL_VERDICT_ALL && verified > j->vault->need))
         return false;
     for (size_t i = sl_journal_trusted_roll_count(j); i < sl_journal_total_roll_count(j); i++) {
@@ -83,13 +84,14 @@ static bool is_valid_mark_by_roll_author(const struct sl_journal *j,
 
     return is_same_author(j, mark->session, last.session) &&
            (mark->trust == SL_TRUST_YES || mark->trust == last.trust ||
-            mark_applies_while_undecided(j, mark, roll));
+            untrusted_misread_mark_still_counts(j, mark, roll));
 }
 
 /* A "misread" mark is ignored if a later run read the whole card again, and found that it matches
  * the roll (MISREAD-4). */
-static bool is_mark_refuted(const struct sl_journal *j, const struct sl_journal_entry *mark,
-                            const struct sl_roll *roll)
+static bool is_misread_refuted_by_later_read(const struct sl_journal *j,
+                                             const struct sl_journal_entry *mark,
+                                             const struct sl_roll *roll)
 {
     if (!roll->has_verdict || (roll->declared_flags & SL_VERDICT_READS_AGREE) == 0)
         return false;
@@ -102,8 +104,9 @@ static bool is_mark_refuted(const struct sl_journal *j, const struct sl_journal_
     return false;
 }
 
-static void apply_misread_marks(const struct sl_journal *j, const struct sl_table *marks,
-                                struct mark_row wanted, struct sl_roll *roll)
+static void flag_roll_if_validly_marked_misread(const struct sl_journal *j,
+                                                const struct sl_table *marks,
+                                                struct mark_row wanted, struct sl_roll *roll)
 {
     for (size_t i = sl_table_lower_bound(marks, &wanted, compare_by_key, NULL); i < marks->count;
          i++) {
@@ -113,7 +116,8 @@ static void apply_misread_marks(const struct sl_journal *j, const struct sl_tabl
         if (compare_by_key(&m, &wanted, NULL) != 0)
             return;
         const struct sl_journal_entry e = sl_journal_entry_at(j, m.entry);
-        if (!is_valid_mark_by_roll_author(j, &e, roll) || is_mark_refuted(j, &e, roll))
+        if (!is_valid_mark_by_roll_author(j, &e, roll) ||
+            is_misread_refuted_by_later_read(j, &e, roll))
             continue;
         roll->misread = true;
         sl_journal_roll_number(j, e.session, number);
@@ -122,7 +126,7 @@ static void apply_misread_marks(const struct sl_journal *j, const struct sl_tabl
     }
 }
 
-sl_rc sl_journal_mark_misread(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_flag_misread_rolls(struct sl_journal *j, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) marks = sl_table_new(j->pager, sizeof(struct mark_row));
 
@@ -131,17 +135,18 @@ sl_rc sl_journal_mark_misread(struct sl_journal *j, struct sl_err *err)
         struct sl_roll roll = sl_journal_roll_at(j, i);
         if (roll.part_count == 0)
             continue;
-        apply_misread_marks(
-            j, &marks, make_mark_row(roll.last_part_hash, sizeof roll.last_part_hash, 0), &roll);
+        flag_roll_if_validly_marked_misread(
+            j, &marks, make_misread_index_row(roll.last_part_hash, sizeof roll.last_part_hash, 0),
+            &roll);
         /* Also match by roll id, because the part that the mark names may be at an unreachable
          * keeper. */
         if (roll.locker >= 0)
-            apply_misread_marks(j, &marks, make_mark_row(roll.id.bytes, sizeof roll.id.bytes, 0),
-                                &roll);
+            flag_roll_if_validly_marked_misread(
+                j, &marks, make_misread_index_row(roll.id.bytes, sizeof roll.id.bytes, 0), &roll);
         if (roll.misread)
             sl_table_set(&j->tables->rolls, i, &roll);
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 void sl_journal_withhold_roll(struct sl_journal *j, size_t index)

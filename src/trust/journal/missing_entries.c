@@ -42,8 +42,8 @@ static const char *format_author_name(const struct sl_journal *j, size_t session
     return ret;
 }
 
-static void record_disagreement(struct sl_journal *j, size_t session, uint64_t number,
-                                size_t seen_by)
+static void count_conflicting_entry_version(struct sl_journal *j, size_t session, uint64_t number,
+                                            size_t seen_by)
 {
     char observer[LABEL_BYTES], author[LABEL_BYTES];
 
@@ -56,8 +56,8 @@ static void record_disagreement(struct sl_journal *j, size_t session, uint64_t n
                    format_author_name(j, session, author));
 }
 
-static void describe_first_missing(struct sl_journal *j, size_t session, uint64_t entries,
-                                   size_t seen_by)
+static void set_first_missing_entry_text(struct sl_journal *j, size_t session, uint64_t entries,
+                                         size_t seen_by)
 {
     char observer[LABEL_BYTES], author[LABEL_BYTES];
     uint64_t number = 0;
@@ -88,9 +88,9 @@ static void describe_first_missing(struct sl_journal *j, size_t session, uint64_
 
 /* Records a disagreement if the loaded entry has another hash than the one that was seen. There is
  * nothing to compare if the entry is or was known only from a keeper's listing. */
-static sl_rc check_head_against_entry(struct sl_journal *j, size_t session,
-                                      const struct sl_session_head *head, size_t seen_by,
-                                      struct sl_err *err)
+static sl_rc record_if_head_hash_differs(struct sl_journal *j, size_t session,
+                                         const struct sl_session_head *head, size_t seen_by,
+                                         struct sl_err *err)
 {
     bool name_only = seen_by == SEEN_BY_HOME &&
                      sl_view_is_all_zero((struct sl_view){ head->hash, sizeof head->hash });
@@ -101,7 +101,7 @@ static sl_rc check_head_against_entry(struct sl_journal *j, size_t session,
         return SL_OK;
     SL_TRY(sl_journal_entry_has_hash(j, entry, head->hash, &same, err));
     if (!same)
-        record_disagreement(j, session, head->number - 1, seen_by);
+        count_conflicting_entry_version(j, session, head->number - 1, seen_by);
     return SL_OK;
 }
 
@@ -115,14 +115,14 @@ static uint64_t trusted_chain_length(const struct sl_journal *j, size_t session)
     return s.trusted && s.newest != SIZE_MAX ? sl_journal_entry_at(j, s.newest).number + 1 : 0;
 }
 
-sl_rc sl_journal_expect_head(struct sl_journal *j, const struct sl_session_head *head,
-                             size_t seen_by, struct sl_err *err)
+sl_rc sl_journal_expect_entries_up_to_head(struct sl_journal *j, const struct sl_session_head *head,
+                                           size_t seen_by, struct sl_err *err)
 {
     const struct expected_head new = { *head, seen_by };
 
     size_t session = sl_journal_session_by_key(j, head->session);
     if (session < j->session_count) {
-        SL_TRY(check_head_against_entry(j, session, head, seen_by, err));
+        SL_TRY(record_if_head_hash_differs(j, session, head, seen_by, err));
         /* This is the usual case: the session's own entries already imply that many. */
         if (head->number <= trusted_chain_length(j, session))
             return SL_OK;
@@ -165,8 +165,8 @@ static void add_to_missing_count(struct sl_journal *j, uint64_t more)
 
 /* Raises a session's expected number of entries to the number that somebody has seen. If no keeper
  * returned the session at all, all those entries count as missing. */
-static void apply_expected_head(struct sl_journal *j, const struct expected_head *expected,
-                                struct sl_table *counts)
+static void raise_expected_entry_count(struct sl_journal *j, const struct expected_head *expected,
+                                       struct sl_table *counts)
 {
     const size_t session = sl_journal_session_by_key(j, expected->head.session);
     struct expected_count c;
@@ -175,7 +175,7 @@ static void apply_expected_head(struct sl_journal *j, const struct expected_head
         return;
     if (session == j->session_count) {
         add_to_missing_count(j, expected->head.number);
-        describe_first_missing(j, session, expected->head.number, expected->seen_by);
+        set_first_missing_entry_text(j, session, expected->head.number, expected->seen_by);
         return;
     }
     sl_table_get(counts, session, &c);
@@ -184,7 +184,7 @@ static void apply_expected_head(struct sl_journal *j, const struct expected_head
                      &(struct expected_count){ expected->head.number, expected->seen_by });
 }
 
-sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_recount_missing_entries(struct sl_journal *j, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) counts = sl_table_new(j->pager, sizeof(struct expected_count));
     struct sl_table *heads = &j->tables->expected;
@@ -201,7 +201,7 @@ sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err)
     for (size_t i = 0; i < heads->count; i++) {
         struct expected_head expected;
         sl_table_get(heads, i, &expected);
-        apply_expected_head(j, &expected, &counts);
+        raise_expected_entry_count(j, &expected, &counts);
     }
 
     /* Compare the expected counts with the entries that the keepers returned. */
@@ -218,7 +218,7 @@ sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err)
         if (present >= c.entries)
             continue;
         add_to_missing_count(j, c.entries - present);
-        describe_first_missing(j, i, c.entries, c.seen_by);
+        set_first_missing_entry_text(j, i, c.entries, c.seen_by);
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }

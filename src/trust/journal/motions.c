@@ -52,7 +52,7 @@ static bool is_proposal_trusted(const struct sl_journal *j, const struct sl_jour
 
 /* Several entries can have the motion's text. The proposer is the author of the most trusted one,
  * or of the earliest among equals. Returns whether that entry is trusted. */
-static bool find_proposer(const struct sl_journal *j, struct sl_journal_motion *m)
+static bool set_proposer_by_highest_trust(const struct sl_journal *j, struct sl_journal_motion *m)
 {
     const struct sl_table *texts = &j->tables->authority.ballots.texts;
     int best = -1;
@@ -75,7 +75,7 @@ static bool find_proposer(const struct sl_journal *j, struct sl_journal_motion *
     return best > 0;
 }
 
-bool sl_motions_fill_status(const struct sl_journal *j, struct sl_journal_motion *motion)
+bool sl_motions_set_votes_and_outcome(const struct sl_journal *j, struct sl_journal_motion *motion)
 {
     const struct authority *a = &j->tables->authority;
     const struct sl_tally t =
@@ -84,7 +84,8 @@ bool sl_motions_fill_status(const struct sl_journal *j, struct sl_journal_motion
     memcpy(motion->votes, t.voters, sizeof motion->votes);
     motion->passed = has_motion_passed(&a->chain, motion);
     motion->has_trustee_support = votes_of_current_trustees(&a->chain, t.voters) != 0;
-    return find_proposer(j, motion) || motion->passed || motion->has_trustee_support;
+    return set_proposer_by_highest_trust(j, motion) || motion->passed ||
+           motion->has_trustee_support;
 }
 
 sl_rc sl_motions_find_by_hash(const struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
@@ -95,8 +96,8 @@ sl_rc sl_motions_find_by_hash(const struct sl_journal *j, const uint8_t hash[SL_
 
     SL_TRY(sl_check_alloc(m, err));
     SL_TRY(sl_ballots_read_motion(&j->tables->authority.ballots, hash, &m->parsed, &found, err));
-    found = found && sl_motions_fill_status(j, m);
-    SL_TRY(sl_journal_status(j, err));
+    found = found && sl_motions_set_votes_and_outcome(j, m);
+    SL_TRY(sl_journal_io_status(j, err));
     *ret = found ? SL_TAKE(m) : NULL;
     return SL_OK;
 }
@@ -141,7 +142,7 @@ sl_rc sl_motions_find_by_prefix(const struct sl_journal *j, const char *id,
         if (m != NULL)
             found = SL_TAKE(m);
     }
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     *ret = SL_TAKE(found);
     return SL_OK;
 }
@@ -168,8 +169,8 @@ static int compare_newest_first(const void *a, const void *b, void *unused)
     return memcmp(x->hash, y->hash, sizeof x->hash);
 }
 
-sl_rc sl_motions_each(const struct sl_journal *j, sl_motions_fn *each, void *ctx,
-                      struct sl_err *err)
+sl_rc sl_motions_each_newest_first(const struct sl_journal *j, sl_motions_fn *each, void *ctx,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) list = sl_table_new(j->pager, sizeof(struct motion_row));
     struct motion_row item = { 0 };

@@ -28,7 +28,7 @@ struct entry_parser {
     union entry_row *row;
 };
 
-static sl_rc parse_setup_entry(struct entry_parser *p, struct sl_err *err)
+static sl_rc parse_and_flag_own_setup_entry(struct entry_parser *p, struct sl_err *err)
 {
     uint8_t hash[SL_PRODUCTION_BYTES];
     /* At about 60 KiB, this is too large for the stack. */
@@ -61,14 +61,14 @@ static sl_rc parse_session_opened(struct entry_parser *p, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc parse_session_closed(struct entry_parser *p, struct sl_err *err)
+static sl_rc validate_session_end_body(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_session_end_body body;
 
     return sl_session_end_body_read(p->journal_body, &body, err);
 }
 
-static sl_rc parse_checkpoint(struct entry_parser *p, struct sl_err *err)
+static sl_rc validate_checkpoint_body(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_checkpoint c;
 
@@ -109,7 +109,7 @@ static sl_rc defer_until_author_is_admin(const struct entry_parser *p, struct sl
                                 (struct sl_ballot){ 0 }, err);
 }
 
-static sl_rc parse_authorisation(struct entry_parser *p, struct sl_err *err)
+static sl_rc parse_and_record_authorisation(struct entry_parser *p, struct sl_err *err)
 {
     struct authorisation a = { .position = get_entry_position(p),
                                .claimed_time = p->entry->claimed_time };
@@ -147,7 +147,7 @@ static sl_rc copy_part_fields(struct entry_parser *p, const struct sl_part *part
     return SL_OK;
 }
 
-static void use_cached_part(struct entry_parser *p, const struct sl_cached_part *cached)
+static void fill_entry_from_cached_part(struct entry_parser *p, const struct sl_cached_part *cached)
 {
     p->entry->locker = (int16_t)cached->locker;
     p->entry->readable = cached->locker >= 0;
@@ -175,7 +175,7 @@ static sl_rc record_part_references(struct entry_parser *p,
 
 /* A part is valid only if it is encrypted to the locker that it names. Otherwise somebody who may
  * write to one locker could make a roll appear in another. */
-static sl_rc parse_part_body(struct entry_parser *p, struct sl_err *err)
+static sl_rc decrypt_and_parse_part_body(struct entry_parser *p, struct sl_err *err)
 {
     __attribute__((cleanup(wipe_and_clear_buf))) struct sl_buf body =
         sl_buf_upto(SL_STORED_ENTRY_BYTES);
@@ -188,7 +188,7 @@ static sl_rc parse_part_body(struct entry_parser *p, struct sl_err *err)
     else
         SL_TRY(sl_cache_parts_lookup(p->j->part_cache, p->decrypted->hash, &cached, err));
     if (cached.is_cached) {
-        use_cached_part(p, &cached);
+        fill_entry_from_cached_part(p, &cached);
         return SL_OK;
     }
     for (size_t i = 0; i < v->locker_count; i++) {
@@ -222,7 +222,7 @@ static sl_rc parse_part(struct entry_parser *p, struct sl_err *err)
     /* The cast is safe, because a part spans at most 1024 packs (PART-12). */
     p->entry->pack_count = (uint32_t)journal_body.pack_count;
     SL_TRY(record_part_references(p, &journal_body, err));
-    return parse_part_body(p, err);
+    return decrypt_and_parse_part_body(p, err);
 }
 
 static sl_rc parse_verdict(struct entry_parser *p, struct sl_err *err)
@@ -240,7 +240,7 @@ static sl_rc parse_misread_mark(struct entry_parser *p, struct sl_err *err)
     return sl_misread_mark_read(p->journal_body, &p->row->misread.mark, err);
 }
 
-static sl_rc parse_qualification(struct entry_parser *p, struct sl_err *err)
+static sl_rc parse_verdict_qualification(struct entry_parser *p, struct sl_err *err)
 {
     return sl_qualification_read(p->journal_body, &p->row->qualification.body, err);
 }
@@ -304,7 +304,7 @@ static sl_rc parse_answer(struct entry_parser *p, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc parse_trustee_acceptance(struct entry_parser *p, struct sl_err *err)
+static sl_rc validate_acceptance_body(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_acceptance_body a;
 
@@ -366,7 +366,7 @@ static sl_rc parse_revocation_or_trusted_roll(struct entry_parser *p, struct sl_
     return rc;
 }
 
-static sl_rc parse_decision(struct entry_parser *p, struct sl_err *err)
+static sl_rc parse_trust_or_reject_decision(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_decision_body body;
 
@@ -379,7 +379,7 @@ static sl_rc parse_decision(struct entry_parser *p, struct sl_err *err)
 
 /* Only validates the body. The code that uses it fetches it again (context/keeper_claims.h,
  * context/moved_keepers.h). */
-static sl_rc parse_keeper_added_or_moved(struct entry_parser *p, struct sl_err *err)
+static sl_rc validate_keeper_entry_body(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_keeper_body k;
 
@@ -387,7 +387,7 @@ static sl_rc parse_keeper_added_or_moved(struct entry_parser *p, struct sl_err *
                                             : sl_keeper_body_read(p->journal_body, &k, err);
 }
 
-static sl_rc parse_entry_token(struct entry_parser *p, struct sl_err *err)
+static sl_rc validate_entry_token_body(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_entry_token_body body;
 
@@ -414,7 +414,7 @@ static bool is_signed_by_trustee(const struct entry_parser *p,
            sl_signing_key_body_verify(body, v->production, p->decrypted->session.author);
 }
 
-static sl_rc parse_signing_key_announcement(struct entry_parser *p, struct sl_err *err)
+static sl_rc parse_and_verify_signing_key(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_signing_key_body body;
 
@@ -450,7 +450,7 @@ static sl_rc parse_text_signature(struct entry_parser *p, struct sl_err *err)
 }
 
 /* Only validates the body, because only the existence of a check-in matters. */
-static sl_rc parse_check_in(struct entry_parser *p, struct sl_err *err)
+static sl_rc validate_check_in_body(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_check_in_body body;
 
@@ -459,7 +459,7 @@ static sl_rc parse_check_in(struct entry_parser *p, struct sl_err *err)
 
 /* ---- motions and votes, which are kept whoever wrote them (AUTH-4) ---- */
 
-static sl_rc parse_motion(struct entry_parser *p, struct sl_err *err)
+static sl_rc parse_and_store_motion(struct entry_parser *p, struct sl_err *err)
 {
     SL_AUTO_FREE(journal_motion) *m = calloc(1, sizeof *m);
     struct sl_ballot row = { 0 };
@@ -473,7 +473,7 @@ static sl_rc parse_motion(struct entry_parser *p, struct sl_err *err)
     return save_body_in_ballots(p, &p->j->tables->authority.ballots.texts, row, err);
 }
 
-static sl_rc parse_vote(struct entry_parser *p, struct sl_err *err)
+static sl_rc parse_and_store_vote(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_vote vote;
 
@@ -497,7 +497,7 @@ static sl_rc parse_dealing(struct entry_parser *p, struct sl_err *err)
 }
 
 /* Only its owner may read a recovery record, so it must have no journal body. */
-static sl_rc parse_recovery_record(struct entry_parser *p, struct sl_err *err)
+static sl_rc validate_recovery_record_entry(struct entry_parser *p, struct sl_err *err)
 {
     return p->journal_body.len == 0
                ? SL_OK
@@ -508,7 +508,7 @@ static sl_rc parse_recovery_record(struct entry_parser *p, struct sl_err *err)
 
 /* The piece of the bundle is not decrypted here, but together with the session's first entry
  * (bundle_read.c). */
-static sl_rc parse_bundle_piece(struct entry_parser *p, struct sl_err *err)
+static sl_rc validate_bundle_piece_entry(struct entry_parser *p, struct sl_err *err)
 {
     if (p->journal_body.len > 0)
         return sl_fail(err, SL_E_BROKEN,
@@ -518,7 +518,7 @@ static sl_rc parse_bundle_piece(struct entry_parser *p, struct sl_err *err)
 
 /* A testimony must be encrypted to exactly one recipient. If the trustees are to unlock it, the
  * journal body has that recipient's private key, encrypted to the quorum (TELL-3). */
-static sl_rc parse_testimony(struct entry_parser *p, struct sl_err *err)
+static sl_rc validate_testimony_entry(struct entry_parser *p, struct sl_err *err)
 {
     size_t header = 0, recipients = 0;
     /* This takes about 3 KiB, so it is not on the stack. */
@@ -552,7 +552,7 @@ static sl_rc parse_testimony(struct entry_parser *p, struct sl_err *err)
 
 /* Only validates the body. Matching timestamps to testimonies needs their keys, and is done in
  * testimony/timestamps.c. */
-static sl_rc parse_timestamps(struct entry_parser *p, struct sl_err *err)
+static sl_rc validate_timestamps_body(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_timestamp_page body;
 
@@ -564,37 +564,37 @@ sl_rc sl_journal_parse_entry(struct sl_journal *j, const struct decrypted_entry 
 {
     static sl_rc (*const parsers[SL_ENTRY_KIND_LAST + 1])(struct entry_parser *,
                                                           struct sl_err *) = {
-        [SL_ENTRY_SETUP] = parse_setup_entry,
+        [SL_ENTRY_SETUP] = parse_and_flag_own_setup_entry,
         [SL_ENTRY_OPENED] = parse_session_opened,
-        [SL_ENTRY_CLOSED] = parse_session_closed,
+        [SL_ENTRY_CLOSED] = validate_session_end_body,
         [SL_ENTRY_PART] = parse_part,
-        [SL_ENTRY_AUTHOR] = parse_authorisation,
+        [SL_ENTRY_AUTHOR] = parse_and_record_authorisation,
         [SL_ENTRY_LOCKER] = parse_encrypted_locker_key,
-        [SL_ENTRY_KEEPER] = parse_keeper_added_or_moved,
-        [SL_ENTRY_CHECKPOINT] = parse_checkpoint,
+        [SL_ENTRY_KEEPER] = validate_keeper_entry_body,
+        [SL_ENTRY_CHECKPOINT] = validate_checkpoint_body,
         [SL_ENTRY_GRANT] = parse_grant,
         [SL_ENTRY_REQUEST] = parse_request,
         [SL_ENTRY_ANSWER] = parse_answer,
-        [SL_ENTRY_ACCEPTED] = parse_trustee_acceptance,
+        [SL_ENTRY_ACCEPTED] = validate_acceptance_body,
         [SL_ENTRY_REVOKED] = parse_revocation_or_trusted_roll,
         [SL_ENTRY_VERDICT] = parse_verdict,
         [SL_ENTRY_MISREAD] = parse_misread_mark,
-        [SL_ENTRY_SIGNING_KEY] = parse_signing_key_announcement,
+        [SL_ENTRY_SIGNING_KEY] = parse_and_verify_signing_key,
         [SL_ENTRY_TEXT] = parse_text_to_sign,
         [SL_ENTRY_SIGNATURE] = parse_text_signature,
-        [SL_ENTRY_CHECK_IN] = parse_check_in,
+        [SL_ENTRY_CHECK_IN] = validate_check_in_body,
         [SL_ENTRY_TRUSTED] = parse_revocation_or_trusted_roll,
-        [SL_ENTRY_DECISION] = parse_decision,
-        [SL_ENTRY_TOKEN] = parse_entry_token,
-        [SL_ENTRY_MOVED] = parse_keeper_added_or_moved,
-        [SL_ENTRY_RECOVERY_RECORD] = parse_recovery_record,
-        [SL_ENTRY_VOTE] = parse_vote,
-        [SL_ENTRY_MOTION] = parse_motion,
+        [SL_ENTRY_DECISION] = parse_trust_or_reject_decision,
+        [SL_ENTRY_TOKEN] = validate_entry_token_body,
+        [SL_ENTRY_MOVED] = validate_keeper_entry_body,
+        [SL_ENTRY_RECOVERY_RECORD] = validate_recovery_record_entry,
+        [SL_ENTRY_VOTE] = parse_and_store_vote,
+        [SL_ENTRY_MOTION] = parse_and_store_motion,
         [SL_ENTRY_RESHARE] = parse_dealing,
-        [SL_ENTRY_BUNDLE] = parse_bundle_piece,
-        [SL_ENTRY_TESTIMONY] = parse_testimony,
-        [SL_ENTRY_TIMESTAMP] = parse_timestamps,
-        [SL_ENTRY_QUALIFICATION] = parse_qualification,
+        [SL_ENTRY_BUNDLE] = validate_bundle_piece_entry,
+        [SL_ENTRY_TESTIMONY] = validate_testimony_entry,
+        [SL_ENTRY_TIMESTAMP] = validate_timestamps_body,
+        [SL_ENTRY_QUALIFICATION] = parse_verdict_qualification,
         [SL_ENTRY_LOCKER_NAME] = parse_locker_announcement,
     };
     struct entry_parser p = {
@@ -610,7 +610,7 @@ sl_rc sl_journal_parse_entry(struct sl_journal *j, const struct decrypted_entry 
     return kind <= SL_ENTRY_KIND_LAST && parsers[kind] != NULL ? parsers[kind](&p, err) : SL_OK;
 }
 
-sl_rc sl_journal_parse_conflicting_entry(struct sl_journal *j, size_t session,
+sl_rc sl_journal_store_if_motion_or_vote(struct sl_journal *j, size_t session,
                                          const struct decrypted_entry *decrypted,
                                          struct sl_err *err)
 {
@@ -637,6 +637,6 @@ sl_rc sl_journal_reparse_admin_entry(struct sl_journal *j, const struct sl_journ
         .j = j, .journal_body = journal_body, .entry = &copy, .fields = &fields
     };
 
-    return e->kind == SL_ENTRY_AUTHOR ? parse_authorisation(&p, err)
+    return e->kind == SL_ENTRY_AUTHOR ? parse_and_record_authorisation(&p, err)
                                       : parse_revocation_or_trusted_roll(&p, err);
 }

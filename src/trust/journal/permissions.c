@@ -59,8 +59,10 @@ static sl_rc session_matches_head(const struct sl_journal *j, size_t session,
     return *ret ? SL_OK : sl_journal_entry_has_hash(j, last, head->hash, ret, err);
 }
 
-static sl_rc apply_trusted_range(struct sl_journal *j, const struct trusted_range *range,
-                                 struct sl_journal_session s, bool *changed, struct sl_err *err)
+static sl_rc trust_revoked_session_up_to_head(struct sl_journal *j,
+                                              const struct trusted_range *range,
+                                              struct sl_journal_session s, bool *changed,
+                                              struct sl_err *err)
 {
     bool matches = false;
 
@@ -85,7 +87,7 @@ static sl_rc apply_trusted_range(struct sl_journal *j, const struct trusted_rang
 
 /* The entries of a revoked key are trusted only as far as an administrator lists them. This applies
  * those lists, and sets *changed if more entries became trusted. */
-static sl_rc apply_all_trusted_ranges(struct sl_journal *j, bool *changed, struct sl_err *err)
+static sl_rc trust_listed_revoked_entries(struct sl_journal *j, bool *changed, struct sl_err *err)
 {
     *changed = false;
     for (size_t i = 0; i < j->tables->range_count; i++) {
@@ -94,12 +96,13 @@ static sl_rc apply_all_trusted_ranges(struct sl_journal *j, bool *changed, struc
         if (first == j->session_count || !sl_journal_is_by_valid_admin(j, &range->position))
             continue;
         for (size_t at = first + 1; at > 0; at = sl_journal_session_at(j, at - 1).next_same_key)
-            SL_TRY(apply_trusted_range(j, range, sl_journal_session_at(j, at - 1), changed, err));
+            SL_TRY(trust_revoked_session_up_to_head(j, range, sl_journal_session_at(j, at - 1),
+                                                    changed, err));
     }
     return SL_OK;
 }
 
-static sl_rc evaluate_session_trust(struct sl_journal *j, size_t session, struct sl_err *err)
+static sl_rc set_session_role_and_trust(struct sl_journal *j, size_t session, struct sl_err *err)
 {
     struct sl_journal_session s = sl_journal_session_at(j, session);
     char alias[SL_ALIAS_MAX + 1];
@@ -177,7 +180,7 @@ static bool has_gap_before(const struct sl_journal_entry *e, const struct entry_
 /* Evaluates the entries of the session that starts at tables->by_session[*next], and moves *next
  * past them. Even an entry with invalid content can be the session's `newest`, which only shows how
  * far the author's chain has got. */
-static sl_rc evaluate_session_entries(struct sl_journal *j, size_t *next, struct sl_err *err)
+static sl_rc set_entry_trust_and_count_gaps(struct sl_journal *j, size_t *next, struct sl_err *err)
 {
     struct sl_journal_session s =
         sl_journal_session_at(j, sl_journal_sorted_entry_at(j, *next).session);
@@ -190,7 +193,7 @@ static sl_rc evaluate_session_entries(struct sl_journal *j, size_t *next, struct
         if (sorted.session != s.index)
             break;
         struct sl_journal_entry e = sl_journal_entry_at(j, sorted.entry);
-        SL_TRY(sl_journal_entry_link(j, &e, &link, err));
+        SL_TRY(sl_journal_entry_hash_chain_link(j, &e, &link, err));
         e.trust = (uint8_t)evaluate_entry_trust(j, &s, &e);
         sl_journal_update_entry(j, &e);
         if (!sl_entry_kind_is_known(e.kind) && !e.unread)
@@ -205,40 +208,40 @@ static sl_rc evaluate_session_entries(struct sl_journal *j, size_t *next, struct
         previous = e;
     }
     sl_journal_update_session(j, &s);
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* Administrators are evaluated first, because their entries give the other authors their roles. A
  * revoked administrator's entries count as far as a successor lists them. That successor may be
  * revoked too, so the lists are applied until nothing changes. */
-sl_rc sl_journal_evaluate_sessions(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_set_session_roles_and_trust(struct sl_journal *j, struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];
     bool changed = true;
 
-    SL_TRY(sl_authority_apply_motions(j, err));
+    SL_TRY(sl_authority_derive_trustees_and_admins(j, err));
     for (size_t i = 0; i < j->session_count; i++)
         if (sl_authority_is_or_was_admin(j, sl_journal_session_at(j, i).summary.author, alias))
-            SL_TRY(evaluate_session_trust(j, i, err));
+            SL_TRY(set_session_role_and_trust(j, i, err));
     while (changed)
-        SL_TRY(apply_all_trusted_ranges(j, &changed, err));
+        SL_TRY(trust_listed_revoked_entries(j, &changed, err));
     for (size_t i = 0; i < j->session_count; i++)
         if (!sl_authority_is_or_was_admin(j, sl_journal_session_at(j, i).summary.author, alias))
-            SL_TRY(evaluate_session_trust(j, i, err));
-    SL_TRY(apply_all_trusted_ranges(j, &changed, err));
+            SL_TRY(set_session_role_and_trust(j, i, err));
+    SL_TRY(trust_listed_revoked_entries(j, &changed, err));
     sl_journal_rank_same_key_sessions(j);
     return SL_OK;
 }
 
 sl_rc sl_journal_evaluate_trust(struct sl_journal *j, struct sl_err *err)
 {
-    SL_TRY(sl_journal_evaluate_sessions(j, err));
-    SL_TRY(sl_authority_finish_loading(j, err));
+    SL_TRY(sl_journal_set_session_roles_and_trust(j, err));
+    SL_TRY(sl_authority_check_limits_and_tally_votes(j, err));
     for (size_t i = 0; i < j->session_count; i++)
         j->convicted +=
             sl_journal_session_at(j, i).role != 0 && sl_journal_session_at(j, i).convicted ? 1 : 0;
-    SL_TRY(sl_journal_sort_entries(j, err));
+    SL_TRY(sl_journal_index_entries_by_session(j, err));
     for (size_t next = 0; next < j->entry_count;)
-        SL_TRY(evaluate_session_entries(j, &next, err));
+        SL_TRY(set_entry_trust_and_count_gaps(j, &next, err));
     return SL_OK;
 }

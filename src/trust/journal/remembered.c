@@ -97,9 +97,9 @@ sl_rc sl_remembered_load_journal(struct sl_home *home, const struct sl_vault *v,
 /* Adds the file's entries to *all, and replaces the file with the result. Saved entries that are in
  * `evaluated` (may be NULL) are not added: the caller has decided on them. The file is read again
  * under the lock, because another command may have added to it. */
-static sl_rc update_remembered_file(struct sl_home *home, const struct sl_vault *v,
-                                    struct sl_entry_set *all, const struct sl_entry_set *evaluated,
-                                    struct sl_err *err)
+static sl_rc merge_into_remembered_file(struct sl_home *home, const struct sl_vault *v,
+                                        struct sl_entry_set *all,
+                                        const struct sl_entry_set *evaluated, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
     SL_AUTO_CLEAR(entry_set) old = { 0 };
@@ -125,8 +125,8 @@ static sl_rc update_remembered_file(struct sl_home *home, const struct sl_vault 
 
 /* Saves the entries that sl_spare_select_copies_to_save() selected. If that selection is not
  * `complete`, no saved entry is dropped, and no bundle is recorded as read. */
-static sl_rc save_selected_entries(struct sl_journal *j, struct sl_home *home, bool complete,
-                                   struct sl_err *err)
+static sl_rc save_selected_spare_copies(struct sl_journal *j, struct sl_home *home, bool complete,
+                                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) all = { 0 };
     const struct sl_entry_set *set = &j->tables->spare.set;
@@ -142,11 +142,11 @@ static sl_rc save_selected_entries(struct sl_journal *j, struct sl_home *home, b
     if (complete)
         SL_TRY(
             sl_entry_set_merge(&all, &(struct sl_entry_set){ .bundle_ids = set->bundle_ids }, err));
-    return update_remembered_file(home, j->vault, &all, complete ? set : NULL, err);
+    return merge_into_remembered_file(home, j->vault, &all, complete ? set : NULL, err);
 }
 
-void sl_remembered_save_journal(struct sl_journal *j, struct sl_home *home,
-                                const struct sl_reporter *reporter)
+void sl_remembered_save_control_entries(struct sl_journal *j, struct sl_home *home,
+                                        const struct sl_reporter *reporter)
 {
     struct sl_err cause = { 0 };
     bool full = false;
@@ -154,7 +154,7 @@ void sl_remembered_save_journal(struct sl_journal *j, struct sl_home *home,
 
     if (full)
         (void)sl_fail(&cause, SL_E_REFUSED, _("the journal has too many of them"));
-    if (save_selected_entries(j, home, complete, &cause) != SL_OK || !complete || full)
+    if (save_selected_spare_copies(j, home, complete, &cause) != SL_OK || !complete || full)
         warn_save_failed(reporter, &cause);
 }
 
@@ -170,7 +170,7 @@ void sl_remembered_save_own_entries(struct sl_home *home, const struct sl_vault 
         worth_saving |= entries->items[i]->record.kind != SL_ENTRY_OPENED &&
                         entries->items[i]->record.kind != SL_ENTRY_CLOSED;
     if (worth_saving && (sl_entry_set_merge(&all, entries, &cause) != SL_OK ||
-                         update_remembered_file(home, v, &all, NULL, &cause) != SL_OK))
+                         merge_into_remembered_file(home, v, &all, NULL, &cause) != SL_OK))
         warn_save_failed(reporter, &cause);
 }
 
@@ -185,9 +185,9 @@ sl_rc sl_remembered_save_bundle(struct sl_home *home, const struct sl_vault *v,
     for (size_t i = 0; i < enclosed.count; i++) {
         AUTO_DECRYPTED decrypted = { 0 };
         SL_TRY(sl_spare_verify_copy(v, enclosed.items[i], &decrypted, err));
-        SL_TRY(sl_spare_add_copy(v, &all, &decrypted.stored, &decrypted.record, err));
+        SL_TRY(sl_spare_add_copy_if_eligible(v, &all, &decrypted.stored, &decrypted.record, err));
     }
-    return update_remembered_file(home, v, &all, NULL, err);
+    return merge_into_remembered_file(home, v, &all, NULL, err);
 }
 
 sl_rc sl_remembered_copy_to_home(struct sl_home *from, struct sl_home *to, const struct sl_vault *v,
@@ -196,12 +196,12 @@ sl_rc sl_remembered_copy_to_home(struct sl_home *from, struct sl_home *to, const
     SL_AUTO_CLEAR(entry_set) all = { 0 };
 
     sl_remembered_read_or_warn(from, v, reporter, &all);
-    return all.count > 0 ? update_remembered_file(to, v, &all, NULL, err) : SL_OK;
+    return all.count > 0 ? merge_into_remembered_file(to, v, &all, NULL, err) : SL_OK;
 }
 
-sl_rc sl_remembered_collect_entry(const struct sl_vault *v,
-                                  const uint8_t stored[SL_STORED_ENTRY_BYTES],
-                                  struct sl_entry_set *to, struct sl_err *err)
+sl_rc sl_remembered_decrypt_into_set(const struct sl_vault *v,
+                                     const uint8_t stored[SL_STORED_ENTRY_BYTES],
+                                     struct sl_entry_set *to, struct sl_err *err)
 {
     SL_AUTO_CLEAR(journal_buffers) buffers = { 0 };
     struct sl_entry_record record;
@@ -212,5 +212,5 @@ sl_rc sl_remembered_collect_entry(const struct sl_vault *v,
                                    &v->journal_identity, 1, &buffers.plain, &entry, err));
     SL_TRY(sl_entry_record_read((struct sl_view){ entry.record_bytes, sizeof entry.record_bytes },
                                 &record, err));
-    return sl_spare_add_copy(v, to, &entry, &record, err);
+    return sl_spare_add_copy_if_eligible(v, to, &entry, &record, err);
 }

@@ -21,8 +21,8 @@ bool sl_remembered_has_entry(const struct sl_journal *j, const struct sl_journal
 uint64_t sl_remembered_count_unstored(const struct sl_journal *j);
 
 /* Remembers the entries of a journal, as every load from keepers does. A failure is a warning. */
-void sl_remembered_save_journal(struct sl_journal *j, struct sl_home *home,
-                                const struct sl_reporter *reporter);
+void sl_remembered_save_control_entries(struct sl_journal *j, struct sl_home *home,
+                                        const struct sl_reporter *reporter);
 /* Does the same for entries that this key folder has just stored. */
 void sl_remembered_save_own_entries(struct sl_home *home, const struct sl_vault *v,
                                     const struct sl_entry_set *entries,
@@ -34,6 +34,6 @@ sl_rc sl_remembered_save_bundle(struct sl_home *home, const struct sl_vault *v,
 sl_rc sl_remembered_copy_to_home(struct sl_home *from, struct sl_home *to, const struct sl_vault *v,
                                  const struct sl_reporter *reporter, struct sl_err *err);
 /* Adds a stored entry that this key folder has written to *to, if such entries are remembered. */
-sl_rc sl_remembered_collect_entry(const struct sl_vault *v,
-                                  const uint8_t stored[SL_STORED_ENTRY_BYTES],
-                                  struct sl_entry_set *to, struct sl_err *err);
+sl_rc sl_remembered_decrypt_into_set(const struct sl_vault *v,
+                                     const uint8_t stored[SL_STORED_ENTRY_BYTES],
+                                     struct sl_entry_set *to, struct sl_err *err);

@@ -45,8 +45,8 @@ static bool was_written_to_keeper(size_t keeper_index, const struct sl_journal_e
     return (folder_keepers >> keeper_index & 1) != 0 && (e->held_by & folder_keepers) != 0;
 }
 
-static void mark_keeper_behind(struct sl_journal *j, size_t keeper_index,
-                               struct sl_journal_entry *e, uint32_t folder_keepers)
+static void recount_missing_copy_as_behind(struct sl_journal *j, size_t keeper_index,
+                                           struct sl_journal_entry *e, uint32_t folder_keepers)
 {
     struct sl_journal_keeper *k = &j->keepers[keeper_index];
     struct entry_request request;
@@ -82,7 +82,7 @@ void sl_journal_mark_unreplicated(struct sl_journal *j)
         const bool needs_replication =
             e.held_by != 0 && sl_journal_session_at(j, e.session).needs_replication;
         for (size_t k = 0; needs_replication && k < j->keeper_count; k++)
-            mark_keeper_behind(j, k, &e, folder_keepers);
+            recount_missing_copy_as_behind(j, k, &e, folder_keepers);
     }
 }
 
@@ -135,7 +135,7 @@ static sl_rc store_under_free_name(struct sl_journal *j, size_t keeper_index,
     bool name_taken = true;
     const struct sl_wrapped_key name_key = sl_journal_session_at(j, e->session).name_key;
 
-    SL_TRY(sl_journal_status(j, err));
+    SL_TRY(sl_journal_io_status(j, err));
     for (uint32_t attempt = 0; rc == SL_E_REFUSED && name_taken && attempt < SL_ATTEMPTS_MAX;
          attempt++) {
         struct sl_object name;

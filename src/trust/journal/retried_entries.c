@@ -7,9 +7,9 @@
  */
 #include "journal/internal.h"
 
-sl_rc sl_journal_note_retried_entry(struct sl_journal *j, const struct entry_request *request,
-                                    size_t session, const struct decrypted_entry *decrypted,
-                                    uint32_t attempt, bool *deferred, struct sl_err *err)
+sl_rc sl_journal_flag_and_defer_retried(struct sl_journal *j, const struct entry_request *request,
+                                        size_t session, const struct decrypted_entry *decrypted,
+                                        uint32_t attempt, bool *deferred, struct sl_err *err)
 {
     struct session_load_state load_state = sl_journal_session_load_state(j, session);
     const struct retried_entry retried = { (uint32_t)(request->keeper - j->keepers),
@@ -34,7 +34,7 @@ sl_rc sl_journal_fetch_retried_entries(struct sl_journal *j, const struct sl_rep
         for (size_t i = 0; i < t->retried.count; i++) {
             struct retried_entry retried;
             sl_table_get(&t->retried, i, &retried);
-            SL_TRY(sl_journal_status(j, err));
+            SL_TRY(sl_journal_io_status(j, err));
             struct entry_listing *l = j->keepers[retried.keeper].listing;
             const struct listing_row listed = sl_listing_row_at(l, retried.row);
             sl_listing_set_state(l, &listed, LISTED_UNKNOWN);

@@ -41,7 +41,7 @@ sl_rc sl_journal_find_part_by_hash(const struct sl_journal *j, const uint8_t has
         SL_TRY(sl_journal_entry_has_hash(j, at, hash, found, err));
     if (*found)
         *ret = sl_journal_entry_at(j, at);
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 struct sl_part_pack_range sl_journal_part_reference_at(const struct sl_journal *j,
@@ -78,7 +78,7 @@ sl_rc sl_journal_each_referenced_part(const struct sl_journal *j, const struct s
 
 /* ---- runs of consecutive packs ---- */
 
-struct sl_pack_ref sl_journal_locate_pack(const struct sl_journal_session *s, uint64_t number)
+struct sl_pack_ref sl_journal_make_pack_ref(const struct sl_journal_session *s, uint64_t number)
 {
     return (struct sl_pack_ref){
         .session = s->summary, .name_key = s->name_key, .tag_key = s->tag_key, .number = number
@@ -98,7 +98,7 @@ struct sl_pack_run sl_pack_run_at(const struct sl_pack_runs *r, size_t number)
     return run;
 }
 
-static int compare_pack_runs(const void *a, const void *b, void *unused)
+static int compare_by_session_then_first_pack(const void *a, const void *b, void *unused)
 {
     const struct sl_pack_run *x = a, *y = b;
 
@@ -115,7 +115,7 @@ sl_rc sl_pack_runs_sort_and_merge(struct sl_pack_runs *r, struct sl_err *err)
     struct sl_pack_run last = { 0 };
     size_t kept = 0;
 
-    SL_TRY(sl_table_sort(&r->at, compare_pack_runs, NULL, err));
+    SL_TRY(sl_table_sort(&r->at, compare_by_session_then_first_pack, NULL, err));
     r->packs = 0;
     for (size_t i = 0; i < r->at.count; i++) {
         const struct sl_pack_run x = sl_pack_run_at(r, i);

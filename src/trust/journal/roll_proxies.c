@@ -19,7 +19,7 @@ struct roll_progress {
     uint32_t session;
 };
 
-static int compare_progress(const void *a, const void *b, void *unused)
+static int compare_author_roll_and_size(const void *a, const void *b, void *unused)
 {
     const struct roll_progress *x = a, *y = b;
 
@@ -27,8 +27,8 @@ static int compare_progress(const void *a, const void *b, void *unused)
     return memcmp(&x->key, &y->key, sizeof x->key);
 }
 
-static struct roll_progress progress_from_verdict(const struct sl_journal *j,
-                                                  const struct verdict *v)
+static struct roll_progress roll_size_and_author_from_verdict(const struct sl_journal *j,
+                                                              const struct verdict *v)
 {
     struct roll_progress p = {
         .key = { .roll = v->body.roll, .parts = v->body.parts, .packs = v->body.packs },
@@ -48,15 +48,15 @@ static bool may_be_proxy_clip_verdict(const struct verdict *v, bool revoked)
 
 /* Returns the roll's size before this run, by subtracting the parts and packs that the run wrote.
  * An interrupted run has several sessions, and `session` in the result is the first of them. */
-static struct roll_progress progress_before_run(const struct sl_journal *j, struct roll_progress p,
-                                                bool revoked)
+static struct roll_progress roll_size_before_offload_run(const struct sl_journal *j,
+                                                         struct roll_progress p, bool revoked)
 {
     uint64_t below = UINT64_MAX;
     struct sl_journal_entry e;
 
     for (size_t at = p.session, steps = 0; at < j->session_count && steps < j->session_count;
          at = sl_journal_resumed_session(j, at), steps++) {
-        for (struct sl_journal_walk w = sl_journal_walk_session(j, at);
+        for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, at);
              sl_journal_walk_next(&w, &e);) {
             if (e.number >= below || e.readable || !sl_journal_is_usable_part(&e, revoked))
                 continue;
@@ -69,8 +69,8 @@ static struct roll_progress progress_before_run(const struct sl_journal *j, stru
     return p;
 }
 
-static sl_rc list_unfinished_rolls(const struct sl_journal *j, bool revoked, struct sl_table *ret,
-                                   struct sl_err *err)
+static sl_rc list_unfinished_proxy_rolls(const struct sl_journal *j, bool revoked,
+                                         struct sl_table *ret, struct sl_err *err)
 {
     struct verdict v;
 
@@ -78,10 +78,10 @@ static sl_rc list_unfinished_rolls(const struct sl_journal *j, bool revoked, str
         sl_table_get(&j->tables->verdicts, i, &v);
         if (!may_be_proxy_clip_verdict(&v, revoked) || (v.body.flags & SL_VERDICT_COMPLETE) != 0)
             continue;
-        const struct roll_progress p = progress_from_verdict(j, &v);
+        const struct roll_progress p = roll_size_and_author_from_verdict(j, &v);
         SL_TRY(sl_table_add(ret, &p, err));
     }
-    return sl_table_sort(ret, compare_progress, NULL, err);
+    return sl_table_sort(ret, compare_author_roll_and_size, NULL, err);
 }
 
 sl_rc sl_journal_link_proxy_sessions(const struct sl_journal *j, bool revoked, struct sl_table *ret,
@@ -92,19 +92,20 @@ sl_rc sl_journal_link_proxy_sessions(const struct sl_journal *j, bool revoked, s
     struct verdict v;
 
     SL_TRY(sl_table_grow(ret, j->session_count, err));
-    SL_TRY(list_unfinished_rolls(j, revoked, &unfinished, err));
+    SL_TRY(list_unfinished_proxy_rolls(j, revoked, &unfinished, err));
     for (size_t i = 0; unfinished.count > 0 && i < j->tables->verdicts.count; i++) {
         sl_table_get(&j->tables->verdicts, i, &v);
         if (!may_be_proxy_clip_verdict(&v, revoked))
             continue;
         const struct roll_progress start =
-            progress_before_run(j, progress_from_verdict(j, &v), revoked);
-        const size_t at = sl_table_lower_bound(&unfinished, &start, compare_progress, NULL);
+            roll_size_before_offload_run(j, roll_size_and_author_from_verdict(j, &v), revoked);
+        const size_t at =
+            sl_table_lower_bound(&unfinished, &start, compare_author_roll_and_size, NULL);
         if (start.key.parts >= v.body.parts || at == unfinished.count)
             continue;
         sl_table_get(&unfinished, at, &earlier);
-        if (compare_progress(&earlier, &start, NULL) == 0)
+        if (compare_author_roll_and_size(&earlier, &start, NULL) == 0)
             sl_table_set_number(ret, start.session, earlier.session + 1);
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }

@@ -71,7 +71,8 @@ static const struct sl_session_head **sort_rows_by_session(const struct sl_rollb
     return rows;
 }
 
-static sl_rc validate_rows(const struct sl_rollback_record *record, struct sl_err *err)
+static sl_rc require_unique_nonempty_sessions(const struct sl_rollback_record *record,
+                                              struct sl_err *err)
 {
     const struct sl_session_head **rows = sort_rows_by_session(record);
     bool valid = true;
@@ -100,7 +101,7 @@ static sl_rc read_rows(struct sl_cur *c, struct sl_rollback_record *record, stru
         sl_cur_copy(c, record->rows[i].hash, sizeof record->rows[i].hash);
     }
     SL_TRY(sl_cur_end(c, what, err));
-    return validate_rows(record, err);
+    return require_unique_nonempty_sessions(record, err);
 }
 
 sl_rc sl_rollback_record_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
@@ -183,8 +184,8 @@ static sl_rc make_newest_entry_row(const struct sl_journal *j, size_t session,
 
 /* Sets ret->number to the number of the session's entries that keepers list, but only if the newest
  * of them was not read. */
-static sl_rc make_listed_count_row(const struct sl_journal *j, size_t session,
-                                   struct sl_session_head *ret, struct sl_err *err)
+static sl_rc set_entry_count_if_newest_unread(const struct sl_journal *j, size_t session,
+                                              struct sl_session_head *ret, struct sl_err *err)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, session);
     uint64_t entries = s.entry_count < s.trusted_below ? s.entry_count : s.trusted_below;
@@ -201,7 +202,8 @@ static const struct record_file {
     const char *name;
     sl_rc (*make_row)(const struct sl_journal *j, size_t session, struct sl_session_head *ret,
                       struct sl_err *err);
-} RECORD_FILES[] = { { SEEN_FILE, make_newest_entry_row }, { LISTED_FILE, make_listed_count_row } };
+} RECORD_FILES[] = { { SEEN_FILE, make_newest_entry_row },
+                     { LISTED_FILE, set_entry_count_if_newest_unread } };
 
 /* A row of the record, and the author of its session. */
 struct row_owner {
@@ -306,8 +308,10 @@ static sl_rc merge_record_with_journal(const struct sl_journal *j, const struct 
 
 /* Copies at most SL_ROLLBACK_SESSIONS_MAX rows to *ret. The caller clears *ret, even after a
  * failure. */
-static sl_rc build_limited_record(const struct sl_journal *j, struct sl_table *rows,
-                                  struct sl_rollback_record *ret, struct sl_err *err)
+static sl_rc build_rollback_record_evicting_oldest(const struct sl_journal *j,
+                                                   struct sl_table *rows,
+                                                   struct sl_rollback_record *ret,
+                                                   struct sl_err *err)
 {
     const size_t max =
         rows->count < SL_ROLLBACK_SESSIONS_MAX ? rows->count : SL_ROLLBACK_SESSIONS_MAX;
@@ -320,7 +324,7 @@ static sl_rc build_limited_record(const struct sl_journal *j, struct sl_table *r
         sl_table_get(rows, i, &ret->rows[ret->count]);
         ret->count += ret->rows[ret->count].number > 0 ? 1 : 0;
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* ---- checking for rollback ---- */
@@ -373,20 +377,22 @@ static void load_record_or_warn(const struct sl_seen_folder *folder, const char 
             &cause);
 }
 
-static sl_rc count_missing_from_record(struct sl_journal *j, const struct sl_rollback_record *old,
-                                       struct sl_err *err)
+static sl_rc count_seen_entries_now_missing(struct sl_journal *j,
+                                            const struct sl_rollback_record *old,
+                                            struct sl_err *err)
 {
     for (size_t i = 0; i < old->count; i++)
-        SL_TRY(sl_journal_expect_head(j, &old->rows[i], SEEN_BY_HOME, err));
-    return sl_journal_count_missing(j, err);
+        SL_TRY(sl_journal_expect_entries_up_to_head(j, &old->rows[i], SEEN_BY_HOME, err));
+    return sl_journal_recount_missing_entries(j, err);
 }
 
 /* `lock_error` is the result of locking the folder. If that failed, the record is compared but not
  * saved. */
-static sl_rc check_and_update_record(struct sl_journal *j, const struct sl_seen_folder *folder,
-                                     const struct record_file *file,
-                                     const struct sl_reporter *reporter,
-                                     const struct sl_err *lock_error, struct sl_err *err)
+static sl_rc detect_rollback_and_save_record(struct sl_journal *j,
+                                             const struct sl_seen_folder *folder,
+                                             const struct record_file *file,
+                                             const struct sl_reporter *reporter,
+                                             const struct sl_err *lock_error, struct sl_err *err)
 {
     SL_AUTO_CLEAR(rollback_record) old = { 0 }, current = { 0 };
     SL_AUTO_CLEAR(table) merged = sl_table_new(j->pager, sizeof(struct sl_session_head));
@@ -394,12 +400,12 @@ static sl_rc check_and_update_record(struct sl_journal *j, const struct sl_seen_
     bool preserve_file = false, changed = false;
 
     load_record_or_warn(folder, file->name, j->vault, reporter, &old, &preserve_file);
-    SL_TRY(count_missing_from_record(j, &old, err));
+    SL_TRY(count_seen_entries_now_missing(j, &old, err));
     SL_TRY(merge_record_with_journal(j, file, &old, &merged, &changed, err));
     if (!changed)
         return SL_OK;
     sl_rollback_record_clear(&old);
-    SL_TRY(build_limited_record(j, &merged, &current, err));
+    SL_TRY(build_rollback_record_evicting_oldest(j, &merged, &current, err));
     if (cause.rc == SL_OK && !preserve_file)
         (void)save_record_file(folder, file->name, j->vault, &current, &cause);
     if (cause.rc != SL_OK)
@@ -419,7 +425,8 @@ sl_rc sl_rollback_check_and_record(struct sl_journal *j, struct sl_home *home,
     }
     (void)sl_seen_folder_lock(&folder, &cause);
     for (size_t i = 0; i < sizeof RECORD_FILES / sizeof *RECORD_FILES; i++)
-        SL_TRY(check_and_update_record(j, &folder, &RECORD_FILES[i], reporter, &cause, err));
+        SL_TRY(
+            detect_rollback_and_save_record(j, &folder, &RECORD_FILES[i], reporter, &cause, err));
     return SL_OK;
 }
 
@@ -436,7 +443,7 @@ sl_rc sl_journal_count_rolled_back(struct sl_journal *j, struct sl_home *home, s
         rc = load_record_file(&folder, RECORD_FILES[i].name, j->vault, &old, err);
         if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
             return rc;
-        SL_TRY(count_missing_from_record(j, &old, err));
+        SL_TRY(count_seen_entries_now_missing(j, &old, err));
     }
     return SL_OK;
 }
@@ -456,8 +463,9 @@ static void save_record_if_changed(const struct sl_seen_folder *folder, const ch
         (void)save_record_file(folder, name, j->vault, current, NULL);
 }
 
-static bool save_lists_and_cache(const struct sl_seen_folder *folder, struct sl_journal *j,
-                                 const struct sl_journal_state *state)
+static bool save_cache_and_dropped_and_suspect_names(const struct sl_seen_folder *folder,
+                                                     struct sl_journal *j,
+                                                     const struct sl_journal_state *state)
 {
     struct sl_rollback_record current = { 0 };
 
@@ -466,10 +474,10 @@ static bool save_lists_and_cache(const struct sl_seen_folder *folder, struct sl_
         (void)save_record_file(folder, DROPPED_FILE, j->vault, &current, NULL);
     sl_rollback_record_clear(&current);
     if (sl_journal_list_suspect_names(j, &state->suspect, &current, NULL) == SL_OK &&
-        sl_journal_status(j, NULL) == SL_OK)
+        sl_journal_io_status(j, NULL) == SL_OK)
         save_record_if_changed(folder, SUSPECT_FILE, j, &state->suspect, &current);
     sl_rollback_record_clear(&current);
-    return j->cache == NULL || sl_cache_commit(j->cache, j);
+    return j->cache == NULL || sl_cache_commit_and_merge_if_due(j->cache, j);
 }
 
 void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
@@ -488,7 +496,7 @@ void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
     state->use_part_cache = !thorough && !state->control_only;
 }
 
-void sl_journal_state_attach(struct sl_journal_state *state, struct sl_journal *j)
+void sl_journal_state_move_caches_to(struct sl_journal_state *state, struct sl_journal *j)
 {
     if (state->spare != NULL) {
         j->tables->spare.set = *state->spare;
@@ -511,7 +519,7 @@ void sl_journal_state_save(const struct sl_journal_state *state, struct sl_home 
     if (j->vault->journal_identity == NULL ||
         sl_seen_folder_open(&folder, home, j->vault, true, NULL) != SL_OK)
         return;
-    if (save_lists_and_cache(&folder, j, state) && state->use_part_cache &&
+    if (save_cache_and_dropped_and_suspect_names(&folder, j, state) && state->use_part_cache &&
         sl_cache_parts_save(home, j, &cause) != SL_OK)
         report_warning(reporter,
                        _("cannot save the journal cache, so the entries will be fetched again"),

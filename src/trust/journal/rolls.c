@@ -15,7 +15,7 @@
 bool sl_journal_is_usable_part(const struct sl_journal_entry *e, bool revoked)
 {
     return e->kind == SL_ENTRY_PART &&
-           (e->trust == SL_TRUST_YES || (revoked && sl_decision_is_applicable(e)));
+           (e->trust == SL_TRUST_YES || (revoked && sl_decision_is_by_untrusted_key(e)));
 }
 
 static bool has_revoked_parts(const struct sl_journal *j)
@@ -89,7 +89,7 @@ static size_t find_previous_part(struct roll_span s, size_t i)
 
 /* Returns whether an unbroken chain leads from part 0 to the part at `end`. The parts of a broken
  * chain are marked, so that later calls do not follow them again. */
-static bool has_chain_from_first_part(struct roll_span s, size_t end)
+static bool trace_to_first_part_or_mark_orphans(struct roll_span s, size_t end)
 {
     for (size_t i = end; i < s.to; i = find_previous_part(s, i)) {
         const struct part_link l = part_link_at(s, i);
@@ -110,7 +110,7 @@ static bool has_chain_from_first_part(struct roll_span s, size_t end)
 
 /* Returns the highest number of keepers that a verdict reports as verified, for the roll whose last
  * part is `end`. Only verdicts with the same trust status as that part count. */
-static int count_verified_keepers(const struct sl_journal *j, struct part_link end)
+static int max_verified_keepers_in_verdicts(const struct sl_journal *j, struct part_link end)
 {
     struct verdict v;
     int max = 0;
@@ -127,22 +127,24 @@ static int count_verified_keepers(const struct sl_journal *j, struct part_link e
 /* Returns the index of the last part of the best chain, or s.to if there is no chain. The best is
  * the complete chain with the most verified keepers, or else the longest. `trusted` selects whether
  * its last part must be trusted or untrusted. */
-static size_t choose_last_part(const struct sl_journal *j, struct roll_span s, bool trusted)
+static size_t find_end_of_best_part_chain(const struct sl_journal *j, struct roll_span s,
+                                          bool trusted)
 {
     size_t best = s.to;
 
     for (size_t i = s.to; i > s.from; i--) {
         const struct part_link l = part_link_at(s, i - 1);
-        if ((l.trust == SL_TRUST_YES) == trusted && l.last && has_chain_from_first_part(s, i - 1) &&
-            (best == s.to ||
-             count_verified_keepers(j, l) > count_verified_keepers(j, part_link_at(s, best))))
+        if ((l.trust == SL_TRUST_YES) == trusted && l.last &&
+            trace_to_first_part_or_mark_orphans(s, i - 1) &&
+            (best == s.to || max_verified_keepers_in_verdicts(j, l) >
+                                 max_verified_keepers_in_verdicts(j, part_link_at(s, best))))
             best = i - 1;
     }
     if (best < s.to)
         return best;
     for (size_t i = s.to; i > s.from; i--)
         if ((part_link_at(s, i - 1).trust == SL_TRUST_YES) == trusted &&
-            has_chain_from_first_part(s, i - 1))
+            trace_to_first_part_or_mark_orphans(s, i - 1))
             return i - 1;
     return s.to;
 }
@@ -151,7 +153,7 @@ static sl_rc collect_roll_parts(struct sl_journal *j, struct roll_span s, struct
                                 struct sl_err *err)
 {
     struct sl_table *parts = &j->tables->parts;
-    size_t i = choose_last_part(j, s, !roll->revoked);
+    size_t i = find_end_of_best_part_chain(j, s, !roll->revoked);
 
     if (i == s.to)
         return SL_OK;
@@ -200,7 +202,7 @@ static sl_rc assemble_roll(struct sl_journal *j, struct roll_span s, bool revoke
     sl_journal_roll_number(
         j, r.part_count > 0 ? sl_journal_roll_part(j, &r, 0).session : first.session, r.number);
     SL_TRY(sl_journal_set_roll_totals(j, &r, err));
-    (void)sl_journal_apply_verdicts(j, &r);
+    (void)sl_journal_set_latest_verdict_on_roll(j, &r);
     return sl_table_add(to, &r, err);
 }
 
@@ -242,7 +244,7 @@ static sl_rc assemble_readable_rolls(struct sl_journal *j, bool revoked, struct 
                 break;
             include |= l.trust != SL_TRUST_YES;
         }
-        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_journal_io_status(j, err));
         if (include)
             SL_TRY(assemble_roll(j, s, revoked, to, err));
     }
@@ -278,8 +280,8 @@ sl_rc sl_journal_append_roll(struct sl_journal *j, const struct sl_roll *r, stru
 
 /* Appends either the trusted or the revoked rolls to the journal. A second roll named A001 does not
  * replace the first: it is called A001~2. */
-static sl_rc name_and_append_rolls(struct sl_journal *j, const struct sl_table *sorted,
-                                   bool revoked, struct sl_err *err)
+static sl_rc append_rolls_with_unique_names(struct sl_journal *j, const struct sl_table *sorted,
+                                            bool revoked, struct sl_err *err)
 {
     struct sl_roll first = { .locker = -1 };
 
@@ -304,15 +306,15 @@ sl_rc sl_journal_assemble_rolls(struct sl_journal *j, struct sl_err *err)
     SL_AUTO_CLEAR(table) readable = sl_table_new(j->pager, sizeof(struct sl_roll));
     const bool revoked = has_revoked_parts(j);
 
-    SL_TRY(sl_journal_sort_verdicts(j, err));
+    SL_TRY(sl_journal_build_verdict_index(j, err));
     SL_TRY(assemble_readable_rolls(j, false, &readable, err));
     if (revoked)
         SL_TRY(assemble_readable_rolls(j, true, &readable, err));
     SL_TRY(sl_table_sort(&readable, compare_by_name_and_age, NULL, err));
-    SL_TRY(name_and_append_rolls(j, &readable, false, err));
+    SL_TRY(append_rolls_with_unique_names(j, &readable, false, err));
     SL_TRY(sl_journal_assemble_locked_rolls(j, false, err));
     if (revoked) {
-        SL_TRY(name_and_append_rolls(j, &readable, true, err));
+        SL_TRY(append_rolls_with_unique_names(j, &readable, true, err));
         SL_TRY(sl_journal_assemble_locked_rolls(j, true, err));
     }
     sl_table_clear(&j->tables->verdicts);
@@ -336,7 +338,7 @@ sl_rc sl_journal_filter_rolls(struct sl_journal *j, sl_roll_filter_fn *filter, v
         sl_table_get(&kept, i, &r);
         SL_TRY(sl_journal_append_roll(j, &r, err));
     }
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }
 
 /* ---- looking up rolls ---- */

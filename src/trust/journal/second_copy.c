@@ -20,7 +20,8 @@ static bool can_decrypt_entry(const struct sl_journal *j, const uint8_t *bytes)
 sl_rc sl_journal_get_from_any_copy(const struct sl_journal *j, struct sl_keeper *k,
                                    const struct sl_object *name, uint8_t *to, struct sl_err *err)
 {
-    for (bool more = k->duplicate_path[0] != '\0'; more; more = sl_keeper_try_other_copy(k, name))
+    for (bool more = k->duplicate_path[0] != '\0'; more;
+         more = sl_keeper_switch_to_next_object_copy(k, name))
         if (sl_keeper_get(k, name, 0, SL_STORED_ENTRY_BYTES, to, NULL) == SL_OK &&
             can_decrypt_entry(j, to))
             return SL_OK;

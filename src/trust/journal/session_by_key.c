@@ -99,7 +99,8 @@ static bool author_has_stated_role(const struct sl_journal_session *s)
 
 /* Returns whether `a` is preferred to `b`, which has the same session key. A revoked author ranks
  * lower, because only a misused key copies a session, and such a key is revoked sooner or later. */
-static bool session_outranks(const struct sl_journal_session *a, const struct sl_journal_session *b)
+static bool is_more_trusted_session(const struct sl_journal_session *a,
+                                    const struct sl_journal_session *b)
 {
     if (author_has_stated_role(a) != author_has_stated_role(b))
         return author_has_stated_role(a);
@@ -112,13 +113,13 @@ static bool session_outranks(const struct sl_journal_session *a, const struct sl
     return memcmp(a->block_hash, b->block_hash, sizeof a->block_hash) < 0;
 }
 
-static void choose_preferred_session(struct sl_journal *j, size_t first)
+static void mark_best_of_same_key_sessions(struct sl_journal *j, size_t first)
 {
     struct sl_journal_session best = sl_journal_session_at(j, first), s = best;
 
     while (s.next_same_key > 0) {
         s = sl_journal_session_at(j, s.next_same_key - 1);
-        best = session_outranks(&s, &best) ? s : best;
+        best = is_more_trusted_session(&s, &best) ? s : best;
     }
     for (size_t at = first + 1; at > 0; at = s.next_same_key) {
         s = sl_journal_session_at(j, at - 1);
@@ -133,6 +134,6 @@ void sl_journal_rank_same_key_sessions(struct sl_journal *j)
     for (size_t i = 0; j->tables->has_shared_keys && i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
         if (s.next_same_key > 0 && sl_journal_first_session_by_key(j, s.summary.session) == i)
-            choose_preferred_session(j, i);
+            mark_best_of_same_key_sessions(j, i);
     }
 }

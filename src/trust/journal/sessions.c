@@ -94,7 +94,7 @@ static int compare_by_session_and_number(const void *a, const void *b, void *unu
     return (x->number > y->number) - (x->number < y->number);
 }
 
-sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_index_entries_by_session(struct sl_journal *j, struct sl_err *err)
 {
     struct journal_tables *t = j->tables;
 
@@ -113,7 +113,7 @@ sl_rc sl_journal_finish_entry_index(struct sl_journal *j, struct sl_err *err)
     struct journal_tables *t = j->tables;
 
     sl_hash_index_clear(&t->entry_index);
-    SL_TRY(sl_journal_sort_entries(j, err));
+    SL_TRY(sl_journal_index_entries_by_session(j, err));
     for (size_t i = 0; i <= j->entry_count; i++) {
         const size_t session =
             i < j->entry_count ? sl_journal_sorted_entry_at(j, i).session : j->session_count;
@@ -124,7 +124,7 @@ sl_rc sl_journal_finish_entry_index(struct sl_journal *j, struct sl_err *err)
     return SL_OK;
 }
 
-struct sl_journal_walk sl_journal_walk_session(const struct sl_journal *j, size_t session)
+struct sl_journal_walk sl_journal_begin_session_walk(const struct sl_journal *j, size_t session)
 {
     uint32_t span[2];
 

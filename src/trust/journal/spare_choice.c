@@ -13,7 +13,7 @@
 /* A session with a vote and more entries than this is treated as a flood. */
 #define VOTE_SESSION_ENTRIES_MAX 40u
 
-void sl_spare_raise_rank(uint8_t *ranks, size_t session, enum spare_rank rank)
+void sl_spare_raise_session_priority(uint8_t *ranks, size_t session, enum spare_rank rank)
 {
     if (ranks[session] < rank)
         ranks[session] = (uint8_t)rank;
@@ -25,12 +25,12 @@ struct rank_context {
     enum spare_rank rank;
 };
 
-static void rank_vote_session(void *ctx, size_t session)
+static void raise_vote_session_priority(void *ctx, size_t session)
 {
     const struct rank_context *r = ctx;
     const bool flood = sl_journal_session_at(r->j, session).entry_count > VOTE_SESSION_ENTRIES_MAX;
 
-    sl_spare_raise_rank(r->ranks, session, flood ? RANK_LAST : r->rank);
+    sl_spare_raise_session_priority(r->ranks, session, flood ? RANK_LAST : r->rank);
 }
 
 uint8_t *sl_spare_rank_authority_sessions(const struct sl_journal *j, enum spare_rank rank)
@@ -40,7 +40,7 @@ uint8_t *sl_spare_rank_authority_sessions(const struct sl_journal *j, enum spare
 
     if (r.ranks == NULL)
         return NULL;
-    sl_authority_each_vote_session(j, rank_vote_session, &r);
+    sl_authority_each_vote_session(j, raise_vote_session_priority, &r);
     for (size_t i = 0; i < j->control.count; i++) {
         const struct sl_journal_entry *e = &j->control.at[i];
         const bool revokes = e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED;
@@ -49,13 +49,14 @@ uint8_t *sl_spare_rank_authority_sessions(const struct sl_journal *j, enum spare
         if (e->fields->author.role == SL_ROLE_ADMIN &&
             (e->is_setup ||
              (revokes && sl_authority_is_or_was_admin(j, e->fields->subject_key, alias))))
-            sl_spare_raise_rank(r.ranks, e->session, e->trust == SL_TRUST_YES ? rank : RANK_LAST);
+            sl_spare_raise_session_priority(r.ranks, e->session,
+                                            e->trust == SL_TRUST_YES ? rank : RANK_LAST);
     }
     return r.ranks;
 }
 
-static enum spare_rank rank_control_entry(const struct sl_journal *j,
-                                          const struct sl_journal_entry *e)
+static enum spare_rank priority_for_remembering_entry(const struct sl_journal *j,
+                                                      const struct sl_journal_entry *e)
 {
     const bool by_administrator = e->fields->author.role == SL_ROLE_ADMIN;
 
@@ -85,19 +86,19 @@ static sl_rc fetch_spare_copy(struct sl_journal *j, const struct sl_journal_entr
     sl_rc rc = sl_journal_fetch_full_entry(j, e, &j->buffers.plain, &decrypted.stored,
                                            &decrypted.record, &decrypted.session, err);
     if (rc == SL_OK)
-        rc = sl_spare_add_copy(j->vault, &j->tables->spare.set, &decrypted.stored,
-                               &decrypted.record, err);
+        rc = sl_spare_add_copy_if_eligible(j->vault, &j->tables->spare.set, &decrypted.stored,
+                                           &decrypted.record, err);
     sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }
 
 /* Marks the session's entries to be saved in the key folder, until *space is used up. The first
  * failure to fetch one is stored in *cause, and no keeper is asked after that. */
-static void select_session_entries(struct sl_journal *j, size_t session,
-                                   const struct sl_reporter *reporter, size_t *space,
-                                   struct sl_err *cause)
+static void fetch_and_mark_entries_to_save(struct sl_journal *j, size_t session,
+                                           const struct sl_reporter *reporter, size_t *space,
+                                           struct sl_err *cause)
 {
-    struct sl_journal_walk w = sl_journal_walk_session(j, session);
+    struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
     struct sl_journal_entry e;
 
     while (*space > 0 && sl_journal_walk_next(&w, &e)) {
@@ -124,15 +125,16 @@ sl_rc sl_spare_select_copies_to_save(struct sl_journal *j, const struct sl_repor
 
     SL_TRY(sl_check_alloc(ranks, err));
     for (size_t i = 0; i < j->control.count; i++)
-        sl_spare_raise_rank(ranks, j->control.at[i].session,
-                            rank_control_entry(j, &j->control.at[i]));
+        sl_spare_raise_session_priority(ranks, j->control.at[i].session,
+                                        priority_for_remembering_entry(j, &j->control.at[i]));
     for (unsigned rank = RANK_FIRST; rank > RANK_NONE; rank--)
         for (size_t i = 0; i < j->session_count; i++)
             if (ranks[i] == rank)
-                select_session_entries(j, i, reporter,
-                                       rank == RANK_LAST ? &lowest_rank_space : &trusted_space,
-                                       &cause);
+                fetch_and_mark_entries_to_save(
+                    j, i, reporter, rank == RANK_LAST ? &lowest_rank_space : &trusted_space,
+                    &cause);
     free(ranks);
     *full = trusted_space == 0;
-    return cause.rc == SL_OK ? sl_journal_status(j, err) : sl_fail(err, cause.rc, "%s", cause.text);
+    return cause.rc == SL_OK ? sl_journal_io_status(j, err)
+                             : sl_fail(err, cause.rc, "%s", cause.text);
 }

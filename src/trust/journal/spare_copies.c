@@ -33,8 +33,9 @@ bool sl_spare_is_allowed_kind(const struct sl_vault *v, uint32_t kind, const uin
 
 /* Decrypts a grant if this key folder is the administrator's. Only its recipient can detect that an
  * encrypted body was replaced (SESSION-10). */
-static sl_rc verify_grant_body(const struct sl_vault *v, const struct sl_stored_entry *stored,
-                               const struct sl_entry_record *record, struct sl_err *err)
+static sl_rc test_decrypt_grant_if_admin(const struct sl_vault *v,
+                                         const struct sl_stored_entry *stored,
+                                         const struct sl_entry_record *record, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *guarded = NULL;
 
@@ -45,9 +46,9 @@ static sl_rc verify_grant_body(const struct sl_vault *v, const struct sl_stored_
     return sl_stored_entry_decrypt_body(stored, record, &v->person, 1, &body, err);
 }
 
-sl_rc sl_spare_add_copy(const struct sl_vault *v, struct sl_entry_set *to,
-                        const struct sl_stored_entry *stored, const struct sl_entry_record *record,
-                        struct sl_err *err)
+sl_rc sl_spare_add_copy_if_eligible(const struct sl_vault *v, struct sl_entry_set *to,
+                                    const struct sl_stored_entry *stored,
+                                    const struct sl_entry_record *record, struct sl_err *err)
 {
     const bool is_grant = record->kind == SL_ENTRY_GRANT;
     struct sl_grant_journal_body grant = { 0 };
@@ -58,7 +59,7 @@ sl_rc sl_spare_add_copy(const struct sl_vault *v, struct sl_entry_set *to,
         return SL_OK;
     if (!sl_spare_is_allowed_kind(v, record->kind, grant.grantee))
         return SL_OK;
-    const sl_rc rc = is_grant ? verify_grant_body(v, stored, record, NULL) : SL_OK;
+    const sl_rc rc = is_grant ? test_decrypt_grant_if_admin(v, stored, record, NULL) : SL_OK;
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? sl_fail_memory(err) : SL_OK;
     return sl_entry_set_add(to, stored, err);
@@ -111,8 +112,8 @@ uint64_t sl_remembered_count_unstored(const struct sl_journal *j)
 
 /* ---- collecting and importing copies during a load ---- */
 
-sl_rc sl_spare_on_entry_added(struct sl_journal *j, size_t session,
-                              const struct decrypted_entry *decrypted, struct sl_err *err)
+sl_rc sl_spare_keep_copy_or_read_bundle(struct sl_journal *j, size_t session,
+                                        const struct decrypted_entry *decrypted, struct sl_err *err)
 {
     struct spare_copies *spare = &j->tables->spare;
     const size_t before = spare->set.bytes;
@@ -127,7 +128,8 @@ sl_rc sl_spare_on_entry_added(struct sl_journal *j, size_t session,
         return sl_spare_read_or_queue_bundle(j, session, decrypted, err);
     if (from_cache || j->cache == NULL || spare->read_bytes > READ_BYTES_MAX)
         return SL_OK;
-    SL_TRY(sl_spare_add_copy(j->vault, &spare->set, &decrypted->stored, &decrypted->record, err));
+    SL_TRY(sl_spare_add_copy_if_eligible(j->vault, &spare->set, &decrypted->stored,
+                                         &decrypted->record, err));
     spare->read_bytes += spare->set.bytes - before;
     return SL_OK;
 }
@@ -150,7 +152,7 @@ static sl_rc import_spare_copy(struct sl_journal *j, const struct sl_entry_set_i
                                             err));
         SL_TRY(sl_journal_add_session(j, &data, err));
     }
-    return sl_journal_import_entry(j, session, &decrypted, err);
+    return sl_journal_add_entry_or_convict(j, session, &decrypted, err);
 }
 
 sl_rc sl_spare_import_copies(struct sl_journal *j, const struct sl_reporter *reporter,

@@ -35,9 +35,9 @@ struct spare_copies {
  * GRANT. */
 bool sl_spare_is_allowed_kind(const struct sl_vault *v, uint32_t kind, const uint8_t *grantee);
 /* Adds a verified entry to a set, if there can be a spare copy of it. */
-sl_rc sl_spare_add_copy(const struct sl_vault *v, struct sl_entry_set *to,
-                        const struct sl_stored_entry *stored, const struct sl_entry_record *record,
-                        struct sl_err *err);
+sl_rc sl_spare_add_copy_if_eligible(const struct sl_vault *v, struct sl_entry_set *to,
+                                    const struct sl_stored_entry *stored,
+                                    const struct sl_entry_record *record, struct sl_err *err);
 /* Verifies a copy's signatures, hashes and production. The views in *ret point into its set. */
 sl_rc sl_spare_verify_copy(const struct sl_vault *v, const struct sl_entry_set_item *copy,
                            struct decrypted_entry *ret, struct sl_err *err);
@@ -46,8 +46,9 @@ struct sl_entry_set_item *sl_spare_find_copy(const struct sl_journal *j,
                                              const struct sl_journal_entry *e);
 
 /* Call this for each entry that is added to the journal. */
-sl_rc sl_spare_on_entry_added(struct sl_journal *j, size_t session,
-                              const struct decrypted_entry *decrypted, struct sl_err *err);
+sl_rc sl_spare_keep_copy_or_read_bundle(struct sl_journal *j, size_t session,
+                                        const struct decrypted_entry *decrypted,
+                                        struct sl_err *err);
 /* Adds the spare copies of unknown entries to the journal. Call it after the keepers were read. */
 sl_rc sl_spare_import_copies(struct sl_journal *j, const struct sl_reporter *reporter,
                              struct sl_err *err);
@@ -75,7 +76,7 @@ enum spare_rank { RANK_NONE, RANK_LAST, RANK_USEFUL, RANK_NEEDED, RANK_FIRST };
 /* Returns a rank for each session: `rank` for the setup and the chain of authority, and RANK_NONE
  * for all others. The caller frees it. NULL: out of memory. */
 uint8_t *sl_spare_rank_authority_sessions(const struct sl_journal *j, enum spare_rank rank);
-void sl_spare_raise_rank(uint8_t *ranks, size_t session, enum spare_rank rank);
+void sl_spare_raise_session_priority(uint8_t *ranks, size_t session, enum spare_rank rank);
 /* Marks the copies that a key folder should remember, and fetches those that the journal lacks.
  * Sets *full if trusted entries are left out. */
 sl_rc sl_spare_select_copies_to_save(struct sl_journal *j, const struct sl_reporter *reporter,

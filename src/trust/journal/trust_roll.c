@@ -61,7 +61,7 @@ static bool session_has_parts(const struct sl_journal *j, size_t session)
 {
     struct sl_journal_entry e;
 
-    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
          sl_journal_walk_next(&w, &e);)
         if (e.kind == SL_ENTRY_PART)
             return true;
@@ -70,7 +70,7 @@ static bool session_has_parts(const struct sl_journal *j, size_t session)
 
 /* Returns the untrusted session that resumes this session's roll without adding a part, or
  * j->session_count if there is none. */
-static size_t find_resuming_session(const struct sl_journal *j, size_t session)
+static size_t find_untrusted_partless_resumer(const struct sl_journal *j, size_t session)
 {
     for (size_t i = 0; i < j->session_count; i++)
         if (sl_journal_session_at(j, i).resumes &&
@@ -104,12 +104,12 @@ sl_rc sl_journal_list_sessions_to_trust(const struct sl_journal *j,
         if (at == j->session_count && entries > 0)
             return fail_entries_missing(err);
     }
-    at = find_resuming_session(j, last->session);
+    at = find_untrusted_partless_resumer(j, last->session);
     for (size_t steps = 0; at < j->session_count && steps < j->session_count; steps++) {
         SL_TRY(add_session_to_trust(j, at, count_entries_to_next_part(j, at, 0), ret, err));
-        at = find_resuming_session(j, at);
+        at = find_untrusted_partless_resumer(j, at);
     }
     /* The format requires the sessions in ascending order of public key (DEED-9). */
     qsort(ret->sessions, ret->count, sizeof ret->sessions[0], compare_by_session);
-    return sl_journal_status(j, err);
+    return sl_journal_io_status(j, err);
 }

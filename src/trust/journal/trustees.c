@@ -53,7 +53,7 @@ bool sl_authority_elects_trustees(const struct sl_quorum_chain *chain,
     return motion->replaces_trustees && electing_quorums != 0;
 }
 
-static int compare_by_key(const void *a, const void *b, void *unused)
+static int compare_by_key_then_status(const void *a, const void *b, void *unused)
 {
     const struct sl_journal_trustee_info *x = a, *y = b;
     const int cmp = memcmp(x->key, y->key, sizeof x->key);
@@ -97,7 +97,7 @@ sl_rc sl_authority_index_trustees(struct sl_journal *j, struct sl_err *err)
         if (found && sl_authority_elects_trustees(&a->chain, &m->parsed, t.voters, &status))
             SL_TRY(add_trustees_of_motion(&a->trustees, &m->parsed, status, err));
     }
-    return sl_table_sort(&a->trustees, compare_by_key, NULL, err);
+    return sl_table_sort(&a->trustees, compare_by_key_then_status, NULL, err);
 }
 
 bool sl_journal_find_elected_trustee(const struct sl_journal *j,
@@ -108,7 +108,7 @@ bool sl_journal_find_elected_trustee(const struct sl_journal *j,
     struct sl_journal_trustee_info wanted = { 0 };
 
     memcpy(wanted.key, key, sizeof wanted.key);
-    const size_t at = sl_table_lower_bound(all, &wanted, compare_by_key, NULL);
+    const size_t at = sl_table_lower_bound(all, &wanted, compare_by_key_then_status, NULL);
     if (at == all->count)
         return false;
     sl_table_get(all, at, ret);

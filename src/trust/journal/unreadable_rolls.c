@@ -42,7 +42,7 @@ static sl_rc add_session_parts_to_roll(struct sl_journal *j, size_t session, uin
 {
     struct sl_journal_entry e;
 
-    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
          sl_journal_walk_next(&w, &e);) {
         if (e.number >= below || !is_locked_part(&e, roll->revoked))
             continue;
@@ -105,7 +105,7 @@ static sl_rc assemble_locked_roll(struct sl_journal *j, const struct sl_table *p
     const struct sl_journal_entry first = sl_journal_roll_part(j, &r, 0);
     r.claimed_time = first.claimed_time;
     r.author = sl_journal_session_at(j, first.session).author;
-    const struct sl_verdict_body verdict = sl_journal_apply_verdicts(j, &r);
+    const struct sl_verdict_body verdict = sl_journal_set_latest_verdict_on_roll(j, &r);
     r.id = verdict.roll;
     r.complete = (verdict.flags & SL_VERDICT_COMPLETE) != 0;
     return sl_journal_append_roll(j, &r, err);

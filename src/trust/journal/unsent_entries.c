@@ -31,8 +31,8 @@ static sl_rc list_spooled_entries(struct sl_spool *spool, const struct sl_id *ke
 /* Marks the spooled names that belong to known entries, and returns how many remain. The journal is
  * long and the spool is short, so each entry's name is derived and not stored. An author chooses
  * the key from which names are derived, so two entries may have the same name. */
-static size_t count_unknown_names(const struct sl_journal *j, const struct sl_id *keeper,
-                                  const struct sl_object_names *spooled, bool *matched)
+static size_t count_spooled_not_in_journal(const struct sl_journal *j, const struct sl_id *keeper,
+                                           const struct sl_object_names *spooled, bool *matched)
 {
     size_t left = spooled->count;
 
@@ -63,7 +63,7 @@ static sl_rc has_unknown_spooled_entry(struct sl_spool *spool, const struct sl_j
     if (rc == SL_OK)
         rc = sl_check_alloc(matched, err);
     if (rc == SL_OK)
-        *ret = count_unknown_names(j, keeper, &spooled, matched) > 0;
+        *ret = count_spooled_not_in_journal(j, keeper, &spooled, matched) > 0;
     free(matched);
     sl_object_names_clear(&spooled);
     return rc;

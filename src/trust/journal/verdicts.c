@@ -13,7 +13,7 @@
 static bool is_usable_verdict(const struct sl_journal_entry *e)
 {
     return e->kind == SL_ENTRY_VERDICT &&
-           (e->trust == SL_TRUST_YES || sl_decision_is_applicable(e));
+           (e->trust == SL_TRUST_YES || sl_decision_is_by_untrusted_key(e));
 }
 
 static int compare_by_last_part(const void *a, const void *b, void *unused)
@@ -25,7 +25,7 @@ static int compare_by_last_part(const void *a, const void *b, void *unused)
     return cmp != 0 ? cmp : (x->entry.index > y->entry.index) - (x->entry.index < y->entry.index);
 }
 
-sl_rc sl_journal_sort_verdicts(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_build_verdict_index(struct sl_journal *j, struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         struct verdict v = { .entry = sl_journal_entry_at(j, i) };
@@ -63,7 +63,7 @@ static bool verdict_matches_roll(const struct sl_journal *j, const struct verdic
     const struct sl_verdict_body *body = &v->body;
 
     return (v->entry.trust == SL_TRUST_YES ||
-            (roll->revoked && sl_decision_is_applicable(&v->entry))) &&
+            (roll->revoked && sl_decision_is_by_untrusted_key(&v->entry))) &&
            body->parts == roll->part_count && body->packs == roll->packs &&
            (roll->locker < 0 || sl_id_equal(&body->roll, &roll->id)) &&
            sl_journal_same_key(sl_journal_session_at(j, v->entry.session).summary.author,
@@ -109,9 +109,9 @@ static uint32_t slots_to_keeper_mask(const struct sl_journal *j, const struct ve
 /* Adds the verdict's qualification, an optional entry directly before it, to the roll (BODY-23 to
  * BODY-25). Returns false if that entry is missing or unreadable: a verdict does not say whether it
  * has a qualification. */
-static bool apply_verdict_qualification(const struct sl_journal *j, const struct verdict *v,
-                                        struct sl_roll *roll,
-                                        struct sl_qualification *qualification)
+static bool add_verdict_qualification_to_roll(const struct sl_journal *j, const struct verdict *v,
+                                              struct sl_roll *roll,
+                                              struct sl_qualification *qualification)
 {
     *qualification = (struct sl_qualification){ 0 };
     if (v->entry.number == 0)
@@ -133,9 +133,9 @@ static bool apply_verdict_qualification(const struct sl_journal *j, const struct
 /* Records what the user declared in a guided offload. Call it for each verdict that no other
  * supersedes. If there are several, a declaration counts only where none of them contradicts it
  * (BODY-30). */
-static void apply_guided_offload_result(const struct sl_journal *j, const struct verdict *v,
-                                        const struct sl_qualification *qualification,
-                                        struct sl_roll *roll)
+static void merge_user_declarations_into_roll(const struct sl_journal *j, const struct verdict *v,
+                                              const struct sl_qualification *qualification,
+                                              struct sl_roll *roll)
 {
     const uint32_t flags = v->body.flags | qualification->declared_flags;
 
@@ -153,7 +153,8 @@ static void apply_guided_offload_result(const struct sl_journal *j, const struct
 /* The latest verdict counts, because its run read the card again and may have found more on it. A
  * key folder that was restored from a backup can produce several latest verdicts. The one with the
  * fewest conditions met is then chosen. */
-struct sl_verdict_body sl_journal_apply_verdicts(const struct sl_journal *j, struct sl_roll *roll)
+struct sl_verdict_body sl_journal_set_latest_verdict_on_roll(const struct sl_journal *j,
+                                                             struct sl_roll *roll)
 {
     const size_t first = sl_journal_first_verdict(j, roll->last_part_hash);
     struct sl_verdict_body chosen = { 0 };
@@ -165,11 +166,11 @@ struct sl_verdict_body sl_journal_apply_verdicts(const struct sl_journal *j, str
             continue;
         roll->verified_keepers |= slots_to_keeper_mask(j, &v, v.body.verified);
         struct sl_qualification qualification;
-        const bool known = apply_verdict_qualification(j, &v, roll, &qualification);
+        const bool known = add_verdict_qualification_to_roll(j, &v, roll, &qualification);
         if (is_verdict_superseded(j, roll, first, &v))
             continue;
         roll->qualification_unknown |= !known;
-        apply_guided_offload_result(j, &v, &qualification, roll);
+        merge_user_declarations_into_roll(j, &v, &qualification, roll);
         if (roll->has_verdict &&
             __builtin_popcount(v.body.flags) >= __builtin_popcount(chosen.flags))
             continue;

@@ -61,7 +61,7 @@ static void compute_composite_seed(const struct sl_dleq_statement *s, uint8_t re
 
 /* Implements ComputeComposites of RFC 9497. The prover uses the same computation as the
  * verifier. */
-static bool compute_composites(const struct sl_dleq_statement *s, struct composites *ret)
+static bool compute_dleq_composites(const struct sl_dleq_statement *s, struct composites *ret)
 {
     uint8_t seed[SL_WIDE_BYTES], buffer[DST_MAX];
     struct sl_view dst = make_domain_separation_tag("HashToScalar-", s->context, buffer);
@@ -83,9 +83,9 @@ static bool compute_composites(const struct sl_dleq_statement *s, struct composi
     return sl_point_sum_get(&m, &ret->m) && sl_point_sum_get(&z, &ret->z);
 }
 
-static void compute_challenge(const struct sl_dleq_statement *s, const struct composites *mz,
-                              const struct sl_point *t2, const struct sl_point *t3,
-                              struct sl_scalar *ret)
+static void compute_dleq_challenge(const struct sl_dleq_statement *s, const struct composites *mz,
+                                   const struct sl_point *t2, const struct sl_point *t3,
+                                   struct sl_scalar *ret)
 {
     uint8_t buffer[DST_MAX];
     struct sl_view dst = make_domain_separation_tag("HashToScalar-", s->context, buffer);
@@ -111,10 +111,10 @@ bool sl_quorum_dleq_prove_with_nonce(const struct sl_dleq_statement *s, const st
     struct composites mz;
     struct sl_point t2, t3;
 
-    if (!compute_composites(s, &mz) || !sl_point_mul_base_secret(nonce, &t2) ||
+    if (!compute_dleq_composites(s, &mz) || !sl_point_mul_base_secret(nonce, &t2) ||
         !sl_point_mul_secret(&mz.m, nonce, &t3))
         return false;
-    compute_challenge(s, &mz, &t2, &t3, &ret->challenge);
+    compute_dleq_challenge(s, &mz, &t2, &t3, &ret->challenge);
     sl_scalar_proof_response(nonce, &ret->challenge, k, &ret->response);
     return true;
 }
@@ -126,7 +126,7 @@ bool sl_quorum_dleq_verify(const struct sl_dleq_statement *s, const struct sl_dl
     struct composites mz;
     struct sl_scalar expected;
 
-    if (!compute_composites(s, &mz))
+    if (!compute_dleq_composites(s, &mz))
         return false;
     if (sl_point_mul_base(&p->response, &term))
         sl_point_sum_add(&sum2, &term);
@@ -135,7 +135,7 @@ bool sl_quorum_dleq_verify(const struct sl_dleq_statement *s, const struct sl_dl
     sl_point_sum_add_product(&sum3, &p->challenge, &mz.z);
     if (!sl_point_sum_get(&sum2, &t2) || !sl_point_sum_get(&sum3, &t3))
         return false;
-    compute_challenge(s, &mz, &t2, &t3, &expected);
+    compute_dleq_challenge(s, &mz, &t2, &t3, &expected);
     return sl_constant_time_equal(expected.bytes, p->challenge.bytes, sizeof expected.bytes);
 }
 

@@ -38,7 +38,7 @@ sl_rc sl_quorum_check_cipher_suites(unsigned suite, unsigned signing_suite, cons
     return SL_OK;
 }
 
-static sl_rc check_keys_distinct(const struct sl_quorum *q, struct sl_err *err)
+static sl_rc check_trustee_keys_distinct(const struct sl_quorum *q, struct sl_err *err)
 {
     for (unsigned i = 0; i < q->count; i++)
         /* No two trustees may have the same key (QUORUM-4). */
@@ -55,7 +55,7 @@ sl_rc sl_quorum_write(const struct sl_quorum *q, struct sl_buf *out, struct sl_e
 
     SL_TRY(check_threshold_and_count(q->need, q->count, _("the list of the trustees' public keys"),
                                      err));
-    SL_TRY(check_keys_distinct(q, err));
+    SL_TRY(check_trustee_keys_distinct(q, err));
     sl_writer_magic(&writer, QUORUM_MAGIC);
     sl_writer_u16(&writer, SL_QUORUM_SUITE);
     sl_writer_u8(&writer, q->need);
@@ -84,7 +84,7 @@ static sl_rc read_commitments_and_keys(struct sl_cur *c, struct sl_quorum *q, st
                            _("the list of the trustees' public keys is damaged: value %u for "
                              "verifying their shares is invalid"),
                            i + 1);
-    return check_keys_distinct(q, err);
+    return check_trustee_keys_distinct(q, err);
 }
 
 sl_rc sl_quorum_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],

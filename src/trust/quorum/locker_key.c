@@ -233,8 +233,8 @@ sl_rc sl_quorum_decrypt_locker_key(const struct sl_quorum *q,
     return SL_OK;
 }
 
-static sl_rc check_field_lengths(size_t recipient_bytes, size_t ciphertext_bytes,
-                                 struct sl_err *err)
+static sl_rc check_locker_key_field_lengths(size_t recipient_bytes, size_t ciphertext_bytes,
+                                            struct sl_err *err)
 {
     /* The recipient must have 1 to 2048 bytes (QUORUM-11). */
     if (recipient_bytes < 1 || recipient_bytes > SL_RECIPIENT_MAX)
@@ -255,7 +255,7 @@ sl_rc sl_locker_key_write(const struct sl_locker_key *locker_key, struct sl_buf 
     size_t recipient_bytes = strnlen(locker_key->recipient, sizeof locker_key->recipient);
     struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(check_field_lengths(recipient_bytes, locker_key->ciphertext_bytes, err));
+    SL_TRY(check_locker_key_field_lengths(recipient_bytes, locker_key->ciphertext_bytes, err));
     sl_writer_magic(&writer, MAGIC);
     sl_writer_u16(&writer, SL_QUORUM_SUITE);
     sl_writer_u16(&writer, (uint16_t)recipient_bytes);
@@ -316,7 +316,7 @@ sl_rc sl_locker_key_read(struct sl_view in, struct sl_locker_key *ret, struct sl
             err, SL_E_BROKEN,
             _("%s uses an unsupported encryption method (cipher suite %u; only %u is supported)"),
             what, suite, SL_QUORUM_SUITE);
-    SL_TRY(check_field_lengths(recipient_bytes, locker_key.ciphertext_bytes, err));
+    SL_TRY(check_locker_key_field_lengths(recipient_bytes, locker_key.ciphertext_bytes, err));
     SL_TRY(read_points_and_proof(&c, &locker_key, err));
     SL_TRY(sl_field_read_text(&c, recipient_bytes, 1, SL_RECIPIENT_MAX, locker_key.recipient,
                               _("a locker's public key"), err));

@@ -173,9 +173,9 @@ static sl_rc verify_locker_text(const struct sl_quorum *q, const struct sl_locke
                      "that it names\n  do not answer, and tell the other trustees"));
 }
 
-sl_rc sl_locker_text_find(struct sl_view message, const struct sl_quorum *q,
-                          const struct sl_request *r, struct sl_locker_text *ret,
-                          struct sl_err *err)
+sl_rc sl_locker_text_find_and_verify(struct sl_view message, const struct sl_quorum *q,
+                                     const struct sl_request *r, struct sl_locker_text *ret,
+                                     struct sl_err *err)
 {
     bool damaged = false;
 

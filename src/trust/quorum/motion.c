@@ -219,8 +219,8 @@ static sl_rc write_trustee(const struct sl_motion_trustee *t, struct sl_buf *out
     return write_field("signed", value, out, err);
 }
 
-static sl_rc write_trustees(const struct sl_motion_text *motion, struct sl_buf *out,
-                            struct sl_err *err)
+static sl_rc write_threshold_dealers_trustees(const struct sl_motion_text *motion,
+                                              struct sl_buf *out, struct sl_err *err)
 {
     char value[VALUE_MAX + 1] = "";
     int len = 0;
@@ -248,7 +248,7 @@ static sl_rc write_motion_text(const struct sl_motion_text *motion, struct sl_bu
     (void)snprintf(epoch, sizeof epoch, "%u", motion->epoch);
     SL_TRY(write_field("quorum", epoch, out, err));
     SL_TRY(write_admins(motion, out, err));
-    return motion->replaces_trustees ? write_trustees(motion, out, err) : SL_OK;
+    return motion->replaces_trustees ? write_threshold_dealers_trustees(motion, out, err) : SL_OK;
 }
 
 sl_rc sl_motion_text_write(struct sl_motion_text *motion, struct sl_buf *out, struct sl_err *err)
@@ -331,7 +331,7 @@ static bool parse_trustee(struct sl_view *in, struct sl_motion_trustee *t)
     return true;
 }
 
-static bool parse_dealers(struct sl_view *in, uint32_t *ret)
+static bool parse_dealer_numbers_to_mask(struct sl_view *in, uint32_t *ret)
 {
     char value[VALUE_MAX + 1];
     uint64_t number;
@@ -344,7 +344,7 @@ static bool parse_dealers(struct sl_view *in, uint32_t *ret)
     return true;
 }
 
-static bool parse_trustees(struct sl_view *in, struct sl_motion_text *motion)
+static bool parse_threshold_dealers_trustees(struct sl_view *in, struct sl_motion_text *motion)
 {
     char value[VALUE_MAX + 1];
     uint64_t need, count;
@@ -354,7 +354,7 @@ static bool parse_trustees(struct sl_view *in, struct sl_motion_text *motion)
     struct sl_view v = sl_view_of(value);
     if (!parse_number(sl_view_until(&v, ' '), SL_TRUSTEES_MAX, &need) ||
         !sl_field_skip_prefix(&v, "of ") || !parse_number(v, SL_TRUSTEES_MAX, &count) ||
-        !parse_dealers(in, &motion->dealers))
+        !parse_dealer_numbers_to_mask(in, &motion->dealers))
         return false;
     motion->need = (uint8_t)need;
     motion->count = (uint8_t)count;
@@ -390,7 +390,7 @@ static bool parse_motion_text(struct sl_view in, struct sl_motion_text *motion)
     while (motion->admin_count < SL_MOTION_ADMINS_MAX &&
            parse_admin(&in, &motion->admins[motion->admin_count]))
         motion->admin_count++;
-    return parse_trustees(&in, motion);
+    return parse_threshold_dealers_trustees(&in, motion);
 }
 
 sl_rc sl_motion_text_read(struct sl_view in, struct sl_motion_text *ret, struct sl_err *err)
@@ -415,8 +415,8 @@ sl_rc sl_motion_text_read(struct sl_view in, struct sl_motion_text *ret, struct 
 
 /* ---- Checking a motion against the quorum that votes ---- */
 
-sl_rc sl_motion_text_check_quorum(const struct sl_motion_text *motion, const struct sl_quorum *q,
-                                  struct sl_err *err)
+sl_rc sl_motion_text_check_fits_quorum(const struct sl_motion_text *motion,
+                                       const struct sl_quorum *q, struct sl_err *err)
 {
     if (!sl_constant_time_equal(motion->production, q->production, sizeof q->production))
         return sl_fail(err, SL_E_REFUSED, _("the motion belongs to another production"));

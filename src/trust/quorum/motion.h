@@ -48,5 +48,5 @@ bool sl_motion_text_has_header(struct sl_view text);
 /* Checks that this quorum can pass the motion: the production and epoch match, there are exactly t
  * dealers, and nobody proposed has the key of a current trustee. Returns SL_E_REFUSED with the
  * reason otherwise. */
-sl_rc sl_motion_text_check_quorum(const struct sl_motion_text *motion, const struct sl_quorum *q,
-                                  struct sl_err *err);
+sl_rc sl_motion_text_check_fits_quorum(const struct sl_motion_text *motion,
+                                       const struct sl_quorum *q, struct sl_err *err);

@@ -46,7 +46,8 @@ static void write_signed_fields(const struct sl_request *r, struct sl_writer *wr
 }
 
 /* Checks that a text from the user is 1 to `max` bytes of valid UTF-8. */
-static sl_rc check_text_field(const char *text, size_t max, const char *what, struct sl_err *err)
+static sl_rc check_length_and_utf8(const char *text, size_t max, const char *what,
+                                   struct sl_err *err)
 {
     size_t length = strnlen(text, max + 1);
 
@@ -57,14 +58,16 @@ static sl_rc check_text_field(const char *text, size_t max, const char *what, st
     return SL_OK;
 }
 
-sl_rc sl_request_write(struct sl_request *r, const struct sl_sign_key *key, struct sl_buf *out,
-                       struct sl_err *err)
+sl_rc sl_request_write_and_sign(struct sl_request *r, const struct sl_sign_key *key,
+                                struct sl_buf *out, struct sl_err *err)
 {
     struct sl_writer writer = sl_writer_to(out, err);
     uint8_t signature[SL_SIGNATURE_BYTES];
 
-    SL_TRY(check_text_field(r->recipient, SL_RECIPIENT_MAX, _("the public key in a request"), err));
-    SL_TRY(check_text_field(r->reason, SL_REQUEST_REASON_MAX, _("the reason for a request"), err));
+    SL_TRY(check_length_and_utf8(r->recipient, SL_RECIPIENT_MAX, _("the public key in a request"),
+                                 err));
+    SL_TRY(check_length_and_utf8(r->reason, SL_REQUEST_REASON_MAX, _("the reason for a request"),
+                                 err));
     if (r->expires < 0)
         return sl_fail(err, SL_E_USAGE, _("a request cannot expire before 1970"));
     sl_sign_get_public_key(key, r->requester);
@@ -117,7 +120,7 @@ static sl_rc read_signed_fields(struct sl_cur *c, struct sl_request *r, struct s
     return read_recipient_and_reason(c, r, err);
 }
 
-sl_rc sl_request_read(struct sl_view in, struct sl_request *ret, struct sl_err *err)
+sl_rc sl_request_read_and_verify(struct sl_view in, struct sl_request *ret, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(in);
     uint8_t signature[SL_SIGNATURE_BYTES];

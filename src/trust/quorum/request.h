@@ -39,12 +39,12 @@ void sl_request_init(const struct sl_quorum *q, const struct sl_locker_key *lock
                      struct sl_request *ret);
 /* Signs the request with the requester's key and appends it, filling in `requester` and `hash`.
  * Returns SL_E_USAGE if the recipient or reason is empty, too long or not UTF-8. */
-sl_rc sl_request_write(struct sl_request *r, const struct sl_sign_key *key, struct sl_buf *out,
-                       struct sl_err *err);
+sl_rc sl_request_write_and_sign(struct sl_request *r, const struct sl_sign_key *key,
+                                struct sl_buf *out, struct sl_err *err);
 /* Parses a request that fills `in` exactly. Returns SL_E_BROKEN if it is malformed, and
  * SL_E_REFUSED if it is not signed by the key that it names. The journal decides whether that key
  * may make requests. */
-sl_rc sl_request_read(struct sl_view in, struct sl_request *ret, struct sl_err *err);
+sl_rc sl_request_read_and_verify(struct sl_view in, struct sl_request *ret, struct sl_err *err);
 
 /* Checks that the request is for this quorum, locker and locker epoch. Returns SL_E_REFUSED with
  * the mismatch otherwise. */

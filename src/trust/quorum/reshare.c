@@ -35,7 +35,7 @@ static sl_rc check_motion_allows_reshare(const struct sl_motion_text *motion,
     if (!motion->replaces_trustees)
         return sl_fail(err, SL_E_REFUSED,
                        _("cannot make shares for new trustees: this motion names no new trustees"));
-    return sl_motion_text_check_quorum(motion, q, err);
+    return sl_motion_text_check_fits_quorum(motion, q, err);
 }
 
 /* ---- Splitting an old trustee's share ---- */
@@ -74,9 +74,10 @@ static sl_rc write_encrypted_subshare(const struct sl_motion_trustee *to,
     return SL_OK;
 }
 
-static sl_rc encode_dealing(const struct sl_motion_text *motion, const struct sl_quorum *sub_quorum,
-                            const struct sl_share *subshares, unsigned dealer, struct sl_buf *out,
-                            struct sl_err *err)
+static sl_rc encrypt_and_encode_dealing(const struct sl_motion_text *motion,
+                                        const struct sl_quorum *sub_quorum,
+                                        const struct sl_share *subshares, unsigned dealer,
+                                        struct sl_buf *out, struct sl_err *err)
 {
     struct sl_writer writer = sl_writer_to(out, err);
 
@@ -95,8 +96,9 @@ static sl_rc encode_dealing(const struct sl_motion_text *motion, const struct sl
     return sl_writer_finish(&writer);
 }
 
-sl_rc sl_reshare_dealing_write(const struct sl_motion_text *motion, const struct sl_quorum *q,
-                               const struct sl_share *share, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_reshare_split_share_into_dealing(const struct sl_motion_text *motion,
+                                          const struct sl_quorum *q, const struct sl_share *share,
+                                          struct sl_buf *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_RESHARE_DEALING_BYTES_MAX);
     struct sl_share subshares[SL_TRUSTEES_MAX] = { 0 };
@@ -111,7 +113,8 @@ sl_rc sl_reshare_dealing_write(const struct sl_motion_text *motion, const struct
     struct sl_quorum sub_quorum = init_quorum_from_motion(motion);
     SL_TRY(derive_reshare_polynomial(motion, share, &p, err));
     SL_TRY(sl_quorum_poly_make_shares(&p, &sub_quorum, subshares, err));
-    sl_rc rc = encode_dealing(motion, &sub_quorum, subshares, share->number, &body, err);
+    sl_rc rc =
+        encrypt_and_encode_dealing(motion, &sub_quorum, subshares, share->number, &body, err);
     for (size_t i = 0; i < sub_quorum.count; i++)
         sl_share_clear(&subshares[i]);
     return rc == SL_OK ? sl_buf_put(out, sl_buf_view(&body), err) : rc;

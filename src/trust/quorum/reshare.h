@@ -31,9 +31,9 @@ struct sl_reshare_dealing {
  * commitments and sub-shares. Returns SL_E_REFUSED if `q` cannot pass this motion, the share does
  * not belong to `q`, or its trustee is not a dealer. The caller must first check that the motion
  * has passed, because t dealings unlock everything. */
-sl_rc sl_reshare_dealing_write(const struct sl_motion_text *motion, const struct sl_quorum *q,
-                               const struct sl_share *share, struct sl_buf *out,
-                               struct sl_err *err);
+sl_rc sl_reshare_split_share_into_dealing(const struct sl_motion_text *motion,
+                                          const struct sl_quorum *q, const struct sl_share *share,
+                                          struct sl_buf *out, struct sl_err *err);
 /* Parses a dealing that fills `in`, checking only the layout (SL_E_BROKEN). */
 sl_rc sl_reshare_dealing_read(struct sl_view in, struct sl_reshare_dealing *ret,
                               struct sl_err *err);

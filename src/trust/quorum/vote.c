@@ -45,9 +45,10 @@ sl_rc sl_vote_subject_hash(const uint8_t motion_hash[SL_SHA256_BYTES],
     return encode_and_hash_new_quorum(motion_hash, block, &bytes, ret, err);
 }
 
-sl_rc sl_vote_write(const struct sl_quorum *q, const struct sl_share *share,
-                    const struct sl_sign_key *key, const uint8_t motion_hash[SL_SHA256_BYTES],
-                    const struct sl_quorum *block, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_vote_create_and_sign(const struct sl_quorum *q, const struct sl_share *share,
+                              const struct sl_sign_key *key,
+                              const uint8_t motion_hash[SL_SHA256_BYTES],
+                              const struct sl_quorum *block, struct sl_buf *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encoded = sl_buf_upto(SL_SHA256_BYTES + SL_QUORUM_BYTES_MAX);
     uint8_t cited_hash[SL_SHA256_BYTES];

@@ -25,9 +25,11 @@ struct sl_vote {                          /* public; no pointers */
  * shares by voting with q == block. Returns SL_E_REFUSED if the share or signing key does not match
  * `q`. The caller must check that the motion has passed, and that the trustee has not handed over
  * to another block. */
-sl_rc sl_vote_write(const struct sl_quorum *q, const struct sl_share *share,
-                    const struct sl_sign_key *key, const uint8_t motion_hash[SL_SHA256_BYTES],
-                    const struct sl_quorum *block, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_vote_create_and_sign(const struct sl_quorum *q, const struct sl_share *share,
+                              const struct sl_sign_key *key,
+                              const uint8_t motion_hash[SL_SHA256_BYTES],
+                              const struct sl_quorum *block, struct sl_buf *out,
+                              struct sl_err *err);
 /* Computes the hash that a vote for this block of this motion cites. */
 sl_rc sl_vote_subject_hash(const uint8_t motion_hash[SL_SHA256_BYTES],
                            const struct sl_quorum *block, uint8_t ret[SL_SHA256_BYTES],

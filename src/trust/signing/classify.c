@@ -25,8 +25,8 @@ static sl_rc check_release_format(struct sl_view text, struct sl_err *err)
 /* Refuses a letter with a line that imitates a marker of Safelight's own formats. Two such lines
  * are allowed: the last line of a joint letter, and the line in which a translation names its
  * original (TEXT-6). */
-static sl_rc reject_lookalike_lines(struct sl_view text, struct sl_text_class *ret,
-                                    struct sl_err *err)
+static sl_rc reject_lines_imitating_markers(struct sl_view text, struct sl_text_class *ret,
+                                            struct sl_err *err)
 {
     uint8_t original[SL_SHA256_BYTES];
     bool is_translation = sl_letter_parse_original_hash(text, original);
@@ -36,7 +36,7 @@ static sl_rc reject_lookalike_lines(struct sl_view text, struct sl_text_class *r
         if ((text.len == 0 && ret->kind == SL_KIND_JOINT_LETTER) ||
             (is_translation && sl_letter_parse_original_hash(line, original)))
             continue;
-        const char *imitated = sl_lookalike_find_marker(line);
+        const char *imitated = sl_lookalike_find_imitated_marker(line);
         if (imitated == NULL)
             continue;
         ret->kind = SL_KIND_LOOKALIKE;
@@ -81,7 +81,7 @@ sl_rc sl_classify_text(struct sl_view text, struct sl_text_class *ret, struct sl
         ret->kind = SL_KIND_JOINT_LETTER;
     /* A letter may be signed only if none of its lines resembles a marker of Safelight's own
      * formats (TEXT-8). */
-    return reject_lookalike_lines(text, ret, err);
+    return reject_lines_imitating_markers(text, ret, err);
 }
 
 const char *sl_classify_imitation_warning(const struct sl_text_class *class, sl_rc classify_rc)

@@ -220,7 +220,7 @@ static bool are_lookalike_names(const struct keyed_name *a, const struct keyed_n
     return memcmp(a->key, b->key, sizeof a->key) == 0;
 }
 
-static int compare_keyed_names(const void *one, const void *other)
+static int compare_lookalike_key_then_name(const void *one, const void *other)
 {
     const struct keyed_name *a = one, *b = other;
     int cmp = memcmp(a->key, b->key, sizeof a->key);
@@ -238,7 +238,7 @@ static sl_rc check_names_distinct(struct sl_view lines, size_t count, struct sl_
     SL_TRY(sl_check_alloc(all, err));
     for (size_t i = 0; i < count; i++)
         distinct &= make_name_comparison_key(sl_view_until(&lines, '\n'), &all[i]);
-    qsort(all, count, sizeof *all, compare_keyed_names);
+    qsort(all, count, sizeof *all, compare_lookalike_key_then_name);
     for (size_t i = 1; i < count; i++)
         distinct &= !are_lookalike_names(&all[i - 1], &all[i]);
     free(all);
@@ -248,7 +248,7 @@ static sl_rc check_names_distinct(struct sl_view lines, size_t count, struct sl_
                                 "line without a name"));
 }
 
-static void format_list_header(const struct sl_joint_list *list, char ret[LINE_SIZE])
+static void format_name_list_header(const struct sl_joint_list *list, char ret[LINE_SIZE])
 {
     char letter[HASH_TEXT + 1] = "";
 
@@ -273,7 +273,7 @@ static sl_rc write_names_numbering_repeats(const struct sl_view *names, size_t c
     SL_TRY(sl_check_alloc(all, err));
     for (size_t i = 0; i < count; i++)
         (void)make_name_comparison_key(names[i], &all[i]);
-    qsort(all, count, sizeof *all, compare_keyed_names);
+    qsort(all, count, sizeof *all, compare_lookalike_key_then_name);
     for (size_t i = 0, number = 1; i < count && rc == SL_OK; i++) {
         char suffix[SUFFIX_SIZE] = "";
         number = i > 0 && are_lookalike_names(&all[i - 1], &all[i]) ? number + 1 : 1;
@@ -301,14 +301,14 @@ sl_rc sl_joint_list_write(const struct sl_joint_list *list, struct sl_view *name
         names[i] = sl_view_until(&rest, '\n');
     /* Sort the names, so that nobody appears to have signed first (LETTER-9). */
     qsort(names, list->name_count, sizeof *names, compare_views);
-    format_list_header(list, header);
+    format_name_list_header(list, header);
     SL_TRY(append_list_line(out, sl_view_of(header), err));
     for (unsigned i = 0; i < list->name_count; i++)
         SL_TRY(append_list_line(out, names[i], err));
     return SL_OK;
 }
 
-static bool parse_list_header(struct sl_view line, struct sl_joint_list *ret)
+static bool parse_name_list_header(struct sl_view line, struct sl_joint_list *ret)
 {
     struct sl_view in = line;
     char reencoded[LINE_SIZE];
@@ -324,7 +324,7 @@ static bool parse_list_header(struct sl_view line, struct sl_joint_list *ret)
         return false;
     ret->name_count = (unsigned)names;
     ret->promised = (unsigned)promised;
-    format_list_header(ret, reencoded);
+    format_name_list_header(ret, reencoded);
     return sl_view_is(line, reencoded);
 }
 
@@ -334,7 +334,7 @@ sl_rc sl_joint_list_read(struct sl_view text, struct sl_joint_list *ret, struct 
     struct sl_joint_list list;
     size_t count = 0;
 
-    if (text.len == 0 || !parse_list_header(sl_view_until(&rest, '\n'), &list))
+    if (text.len == 0 || !parse_name_list_header(sl_view_until(&rest, '\n'), &list))
         return SL_E_MISSING;
     const struct sl_view lines = rest;
     bool valid = text.at[text.len - 1] == '\n';

@@ -21,8 +21,8 @@ _Static_assert(SL_LETTER_ORIGINAL_LINE_BYTES ==
 
 /* ---- Undoing the changes of mail programs ---- */
 
-sl_rc sl_letter_normalise(struct sl_view file, struct sl_buf *ret, bool *changed,
-                          struct sl_err *err)
+sl_rc sl_letter_normalise_line_endings(struct sl_view file, struct sl_buf *ret, bool *changed,
+                                       struct sl_err *err)
 {
     struct sl_view in = file;
     size_t start = ret->len;
@@ -48,7 +48,7 @@ sl_rc sl_letter_normalise(struct sl_view file, struct sl_buf *ret, bool *changed
 
 /* Allows the characters that a terminal displays unchanged. A letter also needs newlines, tabs, and
  * the three direction marks that keep numbers and names in place in right-to-left scripts. */
-static bool is_allowed_character(struct sl_view utf8, uint32_t code_point)
+static bool is_printable_in_letter(struct sl_view utf8, uint32_t code_point)
 {
     char printable[16];
 
@@ -59,7 +59,7 @@ static bool is_allowed_character(struct sl_view utf8, uint32_t code_point)
     return strlen(printable) == utf8.len && memcmp(printable, utf8.at, utf8.len) == 0;
 }
 
-static sl_rc validate_characters(struct sl_view letter, struct sl_err *err)
+static sl_rc reject_invisible_or_invalid_chars(struct sl_view letter, struct sl_err *err)
 {
     unsigned line = 1;
 
@@ -70,7 +70,7 @@ static sl_rc validate_characters(struct sl_view letter, struct sl_err *err)
             return sl_fail(err, SL_E_USAGE,
                            _("line %u is not UTF-8\n  save the text as UTF-8 (\"plain text\")"),
                            line);
-        if (!is_allowed_character((struct sl_view){ letter.at, len }, code_point))
+        if (!is_printable_in_letter((struct sl_view){ letter.at, len }, code_point))
             return sl_fail(err, SL_E_USAGE,
                            _("line %u contains an invisible character that may change how the text "
                              "is read: U+%04X\n"
@@ -100,7 +100,7 @@ sl_rc sl_letter_validate(struct sl_view letter, struct sl_err *err)
             RESERVED_PREFIX);
     /* Control and invisible characters are forbidden, because they could change how the text is
      * read (TEXT-5). */
-    return validate_characters(letter, err);
+    return reject_invisible_or_invalid_chars(letter, err);
 }
 
 /* ---- The line in which a translation names its original ---- */

@@ -19,8 +19,8 @@
 /* Appends a letter in the form in which it is signed: LF at the end of every line, and no byte
  * order mark. Sets *changed if the file had another form, as some mail programs and editors
  * produce. */
-sl_rc sl_letter_normalise(struct sl_view file, struct sl_buf *ret, bool *changed,
-                          struct sl_err *err);
+sl_rc sl_letter_normalise_line_endings(struct sl_view file, struct sl_buf *ret, bool *changed,
+                                       struct sl_err *err);
 
 /* Checks whether a letter may be signed, and shown once it has enough signatures. With SL_E_USAGE,
  * `err` says what is wrong and in which line, but quotes nothing from the letter. */

@@ -143,7 +143,7 @@ static void advance_fuzzy_match(const char *pattern, size_t len, char symbol,
     memcpy(cost, next, sizeof next);
 }
 
-static bool line_matches_pattern(struct sl_view line, const char *pattern)
+static bool line_fuzzily_matches_pattern(struct sl_view line, const char *pattern)
 {
     size_t len = strcspn(pattern, "$"), max_cost = len / 6;
     bool anchored = pattern[len] == '$', can_match = true;
@@ -165,13 +165,13 @@ static bool line_matches_pattern(struct sl_view line, const char *pattern)
     return cost[len] != NO_MATCH;
 }
 
-const char *sl_lookalike_find_marker(struct sl_view line)
+const char *sl_lookalike_find_imitated_marker(struct sl_view line)
 {
     const size_t pattern_count = sizeof MARKERS->patterns / sizeof *MARKERS->patterns;
 
     for (size_t i = 0; i < sizeof MARKERS / sizeof *MARKERS; i++)
         for (size_t k = 0; k < pattern_count && MARKERS[i].patterns[k] != NULL; k++)
-            if (line_matches_pattern(line, MARKERS[i].patterns[k]))
+            if (line_fuzzily_matches_pattern(line, MARKERS[i].patterns[k]))
                 return MARKERS[i].marker;
     return NULL;
 }

@@ -9,4 +9,4 @@
 
 /* Returns the marker that `line` resembles or equals, in a form that may be quoted in a message, or
  * NULL if there is none. */
-const char *sl_lookalike_find_marker(struct sl_view line);
+const char *sl_lookalike_find_imitated_marker(struct sl_view line);

@@ -89,7 +89,7 @@ static bool is_portable_name_char(uint8_t c)
 
 /* Allows only names that every file system, every operating system and `sha256sum -c` accept
  * unchanged (RELEASE-1). */
-sl_rc sl_release_path_check(struct sl_view path, struct sl_err *err)
+sl_rc sl_release_check_portable_path(struct sl_view path, struct sl_err *err)
 {
     char printable[SL_ESCAPED_BYTES(SL_RELEASE_PATH_MAX)];
     struct sl_view rest = path;
@@ -141,7 +141,7 @@ static sl_rc validate_file_list(const struct sl_release *r, struct sl_err *err)
                        SL_RELEASE_FILES_MAX, r->file_count);
     for (size_t i = 0; i < r->file_count; i++) {
         const char *path = r->files[i].path;
-        SL_TRY(sl_release_path_check(sl_view_of(path), err));
+        SL_TRY(sl_release_check_portable_path(sl_view_of(path), err));
         if (has_sig_extension(path) && !sl_release_is_metadata_path(path))
             return sl_fail(err, SL_E_USAGE,
                            _("'%s' ends in .sig, which is reserved for signatures in a release: "

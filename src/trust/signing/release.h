@@ -35,7 +35,7 @@ SL_OWNED(release)
 
 /* Checks whether a release may contain a file with this path. With SL_E_USAGE, `err` says what is
  * wrong. */
-sl_rc sl_release_path_check(struct sl_view path, struct sl_err *err);
+sl_rc sl_release_check_portable_path(struct sl_view path, struct sl_err *err);
 /* Returns true if this path, relative to the release folder, is one that the list never names: the
  * list itself, a withdrawal or an objection, or a signature of one of these or of VOICE.txt. */
 bool sl_release_is_metadata_path(const char *path);

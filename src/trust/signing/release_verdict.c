@@ -114,7 +114,7 @@ static sl_rc describe_intact_release(const struct sl_release_facts *f,
                        f->signatures.valid_count, f->signatures.count, f->files);
         return SL_OK;
     }
-    sl_verify_describe_unconfirmed(f->enclosed_signers, ret);
+    sl_verify_advise_fingerprint_check(f->enclosed_signers, ret);
     return SL_E_UNSAFE;
 }
 

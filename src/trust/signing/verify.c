@@ -37,8 +37,8 @@ static bool any_signature_has_status(const struct sl_verify_result *result,
     return false;
 }
 
-static enum sl_verify_outcome decide_outcome(const struct sl_verify_result *result,
-                                             bool is_personal)
+static enum sl_verify_outcome decide_signature_outcome(const struct sl_verify_result *result,
+                                                       bool is_personal)
 {
     if (result->valid_count >= result->need)
         return is_personal ? SL_VERIFY_PERSON : SL_VERIFY_FILMMAKERS;
@@ -50,9 +50,9 @@ static enum sl_verify_outcome decide_outcome(const struct sl_verify_result *resu
                                                                   : SL_VERIFY_UNKNOWN_SIGNERS;
 }
 
-static void count_valid_signatures(const struct sl_signers_file *signers,
-                                   const struct sl_view signatures[SL_TRUSTEES_MAX],
-                                   struct sl_view text, struct sl_verify_result *result)
+static void verify_and_count_signatures(const struct sl_signers_file *signers,
+                                        const struct sl_view signatures[SL_TRUSTEES_MAX],
+                                        struct sl_view text, struct sl_verify_result *result)
 {
     result->valid_count = 0;
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++) {
@@ -96,8 +96,8 @@ static void detect_successor_signers(const struct sl_signers_file *signers, stru
     sl_signers_fingerprint(text, result->successor_fingerprint);
 }
 
-void sl_verify_merge_successor(struct sl_verify_result *result,
-                               const struct sl_verify_result *successor)
+void sl_verify_merge_successor_signers_result(struct sl_verify_result *result,
+                                              const struct sl_verify_result *successor)
 {
     bool may_merge =
         result->outcome == SL_VERIFY_UNKNOWN_SIGNERS || result->outcome == SL_VERIFY_SUCCESSOR;
@@ -121,14 +121,14 @@ sl_rc sl_verify_signed_text(const struct sl_signers_file *signers, struct sl_vie
     struct sl_verify_result result = { .need = signers->need, .count = signers->count };
     size_t start = ret->len;
 
-    SL_TRY(sl_letter_normalise(file, ret, &result.was_normalised, err));
+    SL_TRY(sl_letter_normalise_line_endings(file, ret, &result.was_normalised, err));
     struct sl_view text = { ret->at + start, ret->len - start };
-    count_valid_signatures(signers, signatures, text, &result);
+    verify_and_count_signatures(signers, signatures, text, &result);
     if (result.valid_count == 0 && any_signature_has_status(&result, SL_SIGNATURE_OTHER_TEXT)) {
         SL_AUTO_CLEAR(buf) stripped = sl_buf_upto(text.len);
         struct sl_verify_result retry = result;
         SL_TRY(strip_trailing_whitespace(text, &stripped, err));
-        count_valid_signatures(signers, signatures, sl_buf_view(&stripped), &retry);
+        verify_and_count_signatures(signers, signatures, sl_buf_view(&stripped), &retry);
         if (retry.valid_count > 0) {
             memcpy(ret->at + start, stripped.at, stripped.len);
             ret->len = start + stripped.len;
@@ -136,7 +136,7 @@ sl_rc sl_verify_signed_text(const struct sl_signers_file *signers, struct sl_vie
             result = retry;
         }
     }
-    result.outcome = decide_outcome(&result, signers->is_personal);
+    result.outcome = decide_signature_outcome(&result, signers->is_personal);
     detect_successor_signers(signers, (struct sl_view){ ret->at + start, ret->len - start },
                              &result);
     *verification = result;
@@ -216,7 +216,7 @@ sl_rc sl_verify_result_to_rc(const struct sl_verify_result *result)
     return result->outcome == SL_VERIFY_DAMAGED ? SL_E_BROKEN : SL_E_REFUSED;
 }
 
-void sl_verify_describe_unconfirmed(struct sl_view signers, char ret[SL_VERIFY_SENTENCE_SIZE])
+void sl_verify_advise_fingerprint_check(struct sl_view signers, char ret[SL_VERIFY_SENTENCE_SIZE])
 {
     char fingerprint[SL_SIGNERS_FINGERPRINT_TEXT];
 

@@ -54,8 +54,8 @@ sl_rc sl_verify_signed_letter(const struct sl_signers_file *signers, struct sl_v
 /* Merges in the separately verified result for a successor signers file, which came with the text
  * or is the text. A reader who has only the previous signers file can verify nothing else. If there
  * are two successors, nobody can know which is right. */
-void sl_verify_merge_successor(struct sl_verify_result *result,
-                               const struct sl_verify_result *successor);
+void sl_verify_merge_successor_signers_result(struct sl_verify_result *result,
+                                              const struct sl_verify_result *successor);
 
 /* sl_verify_describe_result() describes the result in a sentence. sl_verify_result_to_rc() returns
  * SL_OK, SL_E_REFUSED, SL_E_BROKEN, or SL_E_UNSAFE if people must first compare a fingerprint. */
@@ -65,4 +65,4 @@ void sl_verify_describe_result(const struct sl_verify_result *result,
 sl_rc sl_verify_result_to_rc(const struct sl_verify_result *result);
 /* Writes the sentence for a signers file that came with the letter, and so proves nothing about the
  * author. */
-void sl_verify_describe_unconfirmed(struct sl_view signers, char ret[SL_VERIFY_SENTENCE_SIZE]);
+void sl_verify_advise_fingerprint_check(struct sl_view signers, char ret[SL_VERIFY_SENTENCE_SIZE]);
