@@ -14,8 +14,9 @@
 static struct {
     struct sl_age_reader *reader;
     uint64_t file_bytes;
-    bool armored, has_output; /* the file has ASCII armor; some plaintext was produced */
-    const char *error_code;   /* the code to report if the next step fails */
+    /* whether the file has ASCII armor; whether any plaintext was produced */
+    bool armored, has_output;
+    const char *error_code; /* the error code to report if the next decryption step fails */
 } clip;
 
 /* Estimates the smallest size of the payload. In ASCII armor, 48 bytes take a line of 64 characters

@@ -185,7 +185,8 @@ static void load_name_from_identity(struct sl_view identity)
         memcpy(current_trustee.name, line.at + skip, line.len - skip);
 }
 
-/* Uses the passphrase in input slot 1. Returns NULL on success, and otherwise an error code. */
+/* Decrypts the identity with the passphrase in input slot 1. Returns NULL on success, and otherwise
+ * an error code. */
 static const char *decrypt_identity(struct sl_view encrypted)
 {
     SL_AUTO_FREE(secret) *passphrase = NULL, *text = NULL;

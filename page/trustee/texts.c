@@ -21,7 +21,7 @@ static struct {
     bool checked;         /* the text has passed every check */
 } signing;
 
-/* ---- the text ---- */
+/* ---- reading the text to sign ---- */
 
 static bool contains_unlock_request(struct sl_view text)
 {

@@ -21,7 +21,7 @@
 #include "quorum/motion.h"
 #include "text/text.h"
 
-/* ---- an invitation ---- */
+/* ---- accepting an invitation ---- */
 
 /* The views in `fields` point into `plaintext`. */
 struct decrypted_invitation {
@@ -151,7 +151,7 @@ PAGE_CALL(page_accept)
     trustee_report_key_file();
 }
 
-/* ---- an unlock request ---- */
+/* ---- answering an unlock request ---- */
 
 static struct {
     struct sl_request request;

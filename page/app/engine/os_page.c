@@ -205,7 +205,7 @@ static int unsupported_get_medium_type(void *, int, struct sl_os_medium *)
 static size_t list_no_removable_disks(void *, struct sl_os_removable *, size_t) { return 0; }
 static uint64_t zero_suspended_ns(void *) { return 0; }
 
-/* A page has no other programs, no terminal and no core dumps. */
+/* A browser page has no other programs, no terminal and no core dumps. */
 static int unsupported_run_program(void *, const char *const *, struct sl_buf *)
     { return fail_with_errno(ENOENT); }
 static int unsupported_start_child(void *, const struct sl_os_start_args *, struct sl_os_child *)

@@ -12,7 +12,7 @@
 #include "no_servers.h"
 #include "signing/browser_pages.h"
 
-/* ---- commands ---- */
+/* ---- commands that do not work in a browser ---- */
 
 static const char *not_in_browser_text(void)
 {
