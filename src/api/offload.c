@@ -129,7 +129,8 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
     SL_TRY(read_journal_and_choose_locker(sl, prod, job->locker, ret, err));
     SL_TRY(get_excluded_keepers(prod->vault, job, &ret->without, err));
     ret->key_in_memory = sl_copies_is_only_key_in_ram(prod->home, prod->vault);
-    if (job->dry_run) /* A real run reports this problem in its verdict instead. */
+    /* Only a dry run warns that the only key is in RAM. A real offload says so in its verdict. */
+    if (job->dry_run)
         sl_copies_warn_if_key_in_ram(sl, prod->home, prod->vault);
     ret->reporter = &prod->reporter;
     ret->home = prod->home;
@@ -339,7 +340,8 @@ static sl_rc report_interrupted_rolls(struct sl_offload_args *args, const struct
 {
     char name[SL_ALIAS_MAX + 1];
 
-    /* A dry run skips the search, because it may create a folder. */
+    /* A dry run does not search for interrupted offloads, because the search may create a
+     * folder. */
     if (job->begun == NULL || job->dry_run)
         return SL_OK;
     for (size_t i = 0; i < count; i++) {
