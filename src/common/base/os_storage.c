@@ -45,7 +45,7 @@ struct storage_walk {
 /* the fields of /proc/self/mountinfo for one file system */
 struct mount_info {
     char type[64], source[PATH_MAX], options[PATH_MAX];
-    bool root_mounted; /* its root is mounted, not a subfolder */
+    bool root_mounted; /* the file system's root is mounted, not a subfolder */
 };
 
 static void walk_from_file_to_disks(struct storage_walk *w, int fd);

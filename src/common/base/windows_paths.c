@@ -16,7 +16,8 @@
 #define SEPARATORS    "/\\"
 #define ESCAPED_BYTES 200u
 
-/* A name is checked before its folder exists, so sl_os_space.windows is not available yet. */
+/* Detects Windows without sl_os_space.windows, because a name is checked before its folder
+ * exists. */
 static bool is_windows(const struct sl_os *os)
 {
     return os->cannot_bypass_cache;

@@ -46,7 +46,7 @@ sl_rc sl_age_identity_from_bytes(struct sl_view scalar, struct sl_age_identity *
     return create_identity_from_scalar(&copy, ret, err);
 }
 
-/* The message never quotes the key, which may be secret. */
+/* The error message never quotes the malformed key, which might be secret. */
 static const char *describe_bech32_error(enum sl_bech32_result result)
 {
     switch (result) {

@@ -11,7 +11,8 @@
 #define SUSPEND_MIN_NS (500 * NS_PER_MS)
 /* Callers check at least once a second, so a gap this long means that the process was frozen. */
 #define CLOCK_GAP_NS   (3000 * NS_PER_MS)
-/* After this many freezes in a row, a freeze no longer extends the time for retries. */
+/* After the process has been frozen this many times in a row, another freeze no longer extends the
+ * time for network retries. */
 #define REPEATS_MAX    8u
 
 static struct sl_net_sleep_record *get_sleep_record(const struct sl_net_settings *settings)
@@ -48,7 +49,7 @@ void sl_net_record_wake_if_clock_jumped(const struct sl_net_settings *settings, 
     if (record == NULL || now_ns <= from_ns + CLOCK_GAP_NS)
         return;
     uint64_t woke_ns = __atomic_load_n(&record->woke_ns, __ATOMIC_RELAXED);
-    /* Another waiting thread has already reported the same gap. */
+    /* Another waiting thread has already recorded this jump of the clock as a wake-up. */
     if (woke_ns >= now_ns - CLOCK_GAP_NS)
         return;
     if (woke_ns != 0 && from_ns < woke_ns + SL_NET_WAKE_MS * NS_PER_MS)

@@ -86,7 +86,9 @@ const char *sl_net_find_system_ca_file(const struct sl_os *os)
         if (file.fd >= 0)
             return path;
     }
-    return SL_CERTIFICATE_BUNDLES[0]; /* No bundle exists. errors.c reports this path as missing. */
+    /* The system has no file of CA certificates. Return the usual path, so that the error message
+     * can name it. */
+    return SL_CERTIFICATE_BUNDLES[0];
 }
 
 static bool set_tls_options(struct sl_net *net, CURL *curl)

@@ -9,7 +9,8 @@
 #include "net/internal.h"
 
 #define SLICE_MS        100u
-/* After an idle period, this much unused time may be used for a burst. */
+/* After an idle period, a transfer may exceed the rate limit to make up for this much unused
+ * time. */
 #define BURST_NS        250000000ull
 #define BACK_OFF_MIN_MS 1000u
 #define BACK_OFF_MAX_MS 60000u

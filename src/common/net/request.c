@@ -194,7 +194,7 @@ static sl_rc choose_safe_auth_method(struct sl_net *net, const struct prepared_r
     return SL_OK;
 }
 
-/* ---- one attempt ---- */
+/* ---- one attempt at an HTTP request ---- */
 
 static bool set_request_options(struct sl_net *net, struct prepared_request *prepared)
 {

@@ -176,7 +176,7 @@ sl_rc sl_ssh_find_known_host_key(struct sl_view known_hosts, const char *host, u
                    host);
 }
 
-/* ---- before the handshake ---- */
+/* ---- choosing host key types before the SSH handshake ---- */
 
 /* A server has several host keys. Ask first for the types that we can verify, and then for the
  * others, starting with Ed25519. */
@@ -204,7 +204,7 @@ sl_rc sl_ssh_prefer_known_host_key_types(struct sl_ssh *ssh, const struct sl_ssh
     return SL_OK;
 }
 
-/* ---- after the handshake ---- */
+/* ---- verifying the host key after the SSH handshake ---- */
 
 /* Writes "TYPE BASE64", as at the start of a .pub file. */
 static void format_public_key(const struct host_key *key, char ret[KEY_LINE_BYTES])

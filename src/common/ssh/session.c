@@ -13,7 +13,8 @@
 #define NS_PER_MS           UINT64_C(1000000)
 /* A server that sends this many bytes without a response is flooding us. */
 #define FLOOD_BYTES         (64u << 20)
-#define FLOOD_BYTES_OPENING (256u << 10) /* This lower limit applies until the session is open. */
+/* The limit on unrequested bytes from the server is lower until the SSH session is open. */
+#define FLOOD_BYTES_OPENING (256u << 10)
 #define INPUT_BYTES         ((size_t)SFTP_RESPONSE_MAX + SL_SSH_WINDOW)
 
 #define CIPHERS                                                                                    \
