@@ -102,7 +102,8 @@ static void count_case_collision(struct sl_camera_scan *scan, struct sl_view pat
         return;
     }
     uint64_t hash = sl_camera_hash_folded_path(path, scan->locale);
-    hash += hash == 0; /* The value 0 marks an empty slot. */
+    /* The value 0 marks an empty slot in the hash table, so it cannot be a hash. */
+    hash += hash == 0;
     size_t at = (size_t)hash & (scan->names_capacity - 1);
     for (unsigned i = 0; scan->name_hashes[at] != 0 && scan->name_hashes[at] != hash; i++) {
         if (i == PROBES_MAX) {

@@ -18,7 +18,7 @@ static const struct {
     const char *folder; /* "" is the top of the card */
     const char *names[NAMES_MAX];
 } INDEX_LOCATIONS[] = {
-    /* Sony */
+    /* Index files of Sony cameras. */
     { "M4ROOT", { "MEDIAPRO.XML", "MEDIAPRO.BUP", "STATUS.BIN", "CUEUP.XML", "DISCMETA.XML" } },
     { "XDROOT",
       { "MEDIAPRO.XML", "MEDIAPRO.BUP", "STATUS.BIN", "CUEUP.XML", "DISCMETA.XML", "INDEX.XML" } },
@@ -29,23 +29,25 @@ static const struct {
     { "AVF_INFO", { "AVIN????.BNP", "AVIN????.INP", "AVIN????.INT", "PRV?????.BIN" } },
     { "DATABASE", { "DATABASE.BIN" } },
     { "SONY", { "SONYCARD.IND" } },
-    /* AVCHD; macOS shows the long names. A playlist covers many clips, but CLIPINF has sidecars. */
+    /* Index files of the AVCHD format, with the long names that macOS shows. The folder CLIPINF is
+     * not listed, because each of its files belongs to one clip. */
     { "BDMV", { "INDEX.BDM", "MOVIEOBJ.BDM", "index.bdmv", "MovieObject.bdmv" } },
     { "BACKUP", { "INDEX.BDM", "MOVIEOBJ.BDM", "index.bdmv", "MovieObject.bdmv" } },
     { "PLAYLIST", { "?????.MPL", "?????.mpls" } },
     { "AVCHDTN", { "THUMB.TID", "THUMB.TDT", "THUMB??.TDT" } },
-    /* Canon */
+    /* Index files of Canon cameras. */
     { "CANONMSC", { "*.CTG" } },
     { "EOSMISC", { "*.CTG" } },
     { "CLIPS[0-9][0-9][0-9]", { "INDEX.MIF" } },
-    /* Panasonic; P2's file is next to CONTENTS, in a folder of any name. */
+    /* Index files of Panasonic cameras. On a P2 card, the index is next to the folder CONTENTS, in
+     * a folder of any name. */
     { "*", { "LASTCLIP.TXT" } },
     { "PANA_GRP", { "INDEX.DAT", "BACKUP.TMP" } },
-    /* GoPro */
+    /* Index files of GoPro cameras. */
     { "", { "leinfo.sav", "mdb*.db", "mdb*.bk" } },
     { "DCIM", { "leinfo.sav" } },
     { "MISC", { "leinfo.sav", "mdb*.db", "mdb*.bk", "version.txt", "card" } },
-    /* Nikon, Insta360, JVC */
+    /* Index files of Nikon, Insta360 and JVC cameras. */
     { "", { "NIKON001.DSC" } },
     { "[0-9][0-9][0-9]*", { "NC_FLLST.DAT" } },
     { "DCIM", { "fileinfo_list.list" } },

@@ -87,7 +87,8 @@ const struct sl_camera_vendor sl_camera_vendors[] = {
       .display_name = "Sony HDV (HVR)",
       .markers = { "VIDEO/HVR/" },
       .clip = { "VIDEO/HVR/&&_####_*.M2T" } },
-    /* This folder has only photos. A Sony Alpha writes its clips to M4ROOT. */
+    /* Sony's MSDCF folder has only photos. A Sony Alpha camera writes its clips to the folder
+     * M4ROOT. */
     { .id = "sony", .display_name = "Sony", .markers = { "DCIM/!!!MSDCF/" } },
     /* Canon XF: AA000101 and AA000102 are parts of clip AA0001. XF-AVC and RAW clips have names
      * like A_0001C001X240512_101112AB_CANON_001.MXF, in which the user can replace "CANON" (manual
@@ -319,7 +320,7 @@ static bool is_alnum_or_underscore(uint8_t b)
 static bool match_and_capture_byte(char symbol, uint8_t b, struct sl_camera_match *match)
 {
     switch (symbol) {
-    case '#': /* No pattern has more than five of these, so the number cannot overflow. */
+    case '#': /* No pattern has more than five '#' digits, so the clip number cannot overflow. */
         match->number = match->number * 10u + b - '0';
         match->digits++;
         return is_digit(b);

@@ -94,7 +94,8 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
     if (!sl_card_is_media_errno(errnum))
         return sl_fail(err, SL_E_SYSTEM, _("cannot read '%s' on the card: %s"), shown,
                        description != NULL ? description : "?");
-    (void)sl_fail(err, SL_E_SYSTEM, /* A removed card gives these errors too. */
+    /* A card that was pulled out gives the same errors as a bad sector. */
+    (void)sl_fail(err, SL_E_SYSTEM,
                   _("cannot read '%s' on the card: %s\n"
                     "  do not format the card; it was removed, or the card, reader or cable is "
                     "faulty: insert it again, or try another reader\n"
@@ -250,7 +251,8 @@ static sl_rc open_root_and_query_file_system(struct sl_card *card, const char *p
     card->in_memory = space.in_memory;
     card->has_lower_cache = space.has_lower_cache;
     card->keeps_atime = space.keeps_atime;
-    /* Opening the root may have set this flag before the mount options were known. */
+    /* Opening the card's root may have set `atime_may_change` before the mount options were
+     * known. */
     if (card->keeps_atime)
         atomic_store(&card->atime_may_change, false);
     return SL_OK;

@@ -21,11 +21,11 @@ static const struct numbering {
     bool frames;
     bool any_folder; /* a clip can continue in another folder */
 } NUMBERINGS[] = {
-    /* ARRIRAW: the number comes from the timecode. */
+    /* ARRI's raw format has one file for each frame, numbered by the timecode. */
     { { "@@@@^###_*%%%%%%%.AR?", "@@@@^###_*.%%%%%%.AR?", "@@@@@@^###_*%%%%%%%.AR?" },
       .start = ANY_START,
       .frames = true },
-    /* CinemaDNG from Blackmagic and Sigma. */
+    /* Names of CinemaDNG frame files from Blackmagic and Sigma cameras. */
     { { "@@@@_!!!!!!!!_^###_%%%%%%.DNG", "*_!!!!-!!-!!_!!!!_^####_%%%%%%.DNG",
         "@@@@_###_!!!!!!!!_%%%%%%.DNG" },
       .start = 1,
@@ -34,10 +34,11 @@ static const struct numbering {
     { { "@@@@_C###_*%%%%%%.DNG", "@@@@C###_*%%%%%%.DNG", "@@@@C####_*%%%%%%.DNG" },
       .start = ANY_START,
       .frames = true },
-    /* RED, whose ProRes files are split at other points than its raw files. */
+    /* RED cameras split a clip's ProRes files at other points than its raw files, so each has a
+     * row. */
     { { "@@@@_^###_*_%%%.R3D" }, .start = 1 },
     { { "*.RDC/@@@@_^###_*_%%%.MOV" }, .start = 1 },
-    /* Canon XF. */
+    /* Names of the parts of a clip from Canon XF cameras. */
     { { "CLIPS!!!/*/@@####%%.MXF", "@@@@@@^###?!!!!!!_!!!!!!??_?????_%%%.???",
         "@@@@^###?!!!!!!??_CANON_%%.???", "@@@@^###?!!!!!!??_CANON%%.???" },
       .start = 1 },

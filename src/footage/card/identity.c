@@ -245,7 +245,8 @@ static sl_rc compute_card_identity(struct sl_card *card, struct identity_hasher 
                                    const struct sl_card_observer *observer,
                                    struct sl_card_identity *id, struct sl_err *err)
 {
-    static const uint8_t domain[] = "safelight card 2"; /* The NUL is hashed too. */
+    /* The terminating NUL of the domain string is hashed too. */
+    static const uint8_t domain[] = "safelight card 2";
     SL_AUTO_CLEAR(buf) samples = { 0 };
     struct denied_items denied = { 0 };
     uint8_t listing_hash[SL_SHA256_BYTES];

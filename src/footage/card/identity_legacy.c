@@ -74,7 +74,8 @@ static sl_rc hash_with_and_without_os_files(struct sl_card *card, struct variant
 static sl_rc compute_id_for_each_time_shift(struct sl_card *card, const struct variant *variant,
                                             struct sl_card_legacy_id *ret, struct sl_err *err)
 {
-    static const uint8_t domain[] = "safelight card 1"; /* The NUL is hashed too. */
+    /* The terminating NUL of the domain string is hashed too. */
+    static const uint8_t domain[] = "safelight card 1";
     SL_AUTO_CLEAR(buf) samples = { 0 };
     uint8_t walk_hash[SL_SHA256_BYTES];
 

@@ -102,7 +102,8 @@ static sl_rc open_file_direct_if_possible(struct sl_second_read *s, struct sl_vi
     sl_wipe(s->path, s->path_bytes);
     s->path_bytes = path.len;
     memcpy(s->path, path.at, path.len);
-    /* On these file systems, O_DIRECT alone does not reach a medium. */
+    /* On a RAM disk, or a file system with another cache below it, O_DIRECT alone does not reach a
+     * storage medium. */
     if (s->card->in_memory || s->card->has_lower_cache)
         return open_without_direct_io(s, err);
     s->direct = true;

@@ -79,7 +79,7 @@ static sl_rc get_optional_count(const struct sl_json *object, const char *key, i
     return SL_OK;
 }
 
-/* ---- the first line: facts about the roll ---- */
+/* ---- parsing the first line of a stored JSON report: facts about the roll ---- */
 
 static sl_rc parse_keepers_and_remarks(struct report_stored *s, struct sl_err *err)
 {
@@ -134,7 +134,7 @@ sl_rc report_stored_rewind_and_parse_facts(struct report_stored *s, struct sl_er
     return parse_keepers_and_remarks(s, err);
 }
 
-/* ---- the other lines: one file or folder each ---- */
+/* ---- parsing the lines of a stored JSON report that each describe a file or folder ---- */
 
 static sl_rc parse_clip_metadata(struct report_stored *s, struct sl_err *err)
 {

@@ -91,7 +91,7 @@ static const struct column DEFAULT_COLUMN = { NULL, TEXT, 12 };
 
 struct sl_workbook {
     struct report_zip *zip;
-    /* These are set from the heading row. A column without a heading has NULL. */
+    /* Each column's style and width, chosen by its heading. A column without a heading has NULL. */
     const struct column *columns[COLUMNS_MAX];
     struct sl_buf row; /* XML of the current row's cells so far */
     uint64_t rows;     /* number of completed rows */
