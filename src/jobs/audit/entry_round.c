@@ -17,7 +17,8 @@
 
 #define BATCH_ENTRIES 32u /* A remote keeper reads this many entries in about 15 seconds. */
 
-struct round_item { /* one entry of the round */
+/* a journal entry and its position in the round of verification */
+struct round_item {
     uint64_t position;
     size_t entry;
 };
@@ -26,7 +27,7 @@ struct batch {
     struct audit *audit;
     size_t count;
     struct sl_entry_copies copies[BATCH_ENTRIES];
-    /* Each thread writes only to its own keeper's element. */
+    /* The results per keeper. Each thread writes only to its own keeper's element. */
     struct {
         bool unreachable;
         enum sl_copy_state state[BATCH_ENTRIES];

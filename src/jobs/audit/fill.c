@@ -68,7 +68,8 @@ static sl_rc put_and_verify_at_new_keeper(struct audit *audit, struct audit_work
     sl_rc rc = sl_put_and_verify(worker->keepers[audit->fill_index], &p, ret, err);
     const enum sl_repair_obstacle obstacle =
         rc == SL_E_REFUSED ? SL_OBSTACLE_CREDENTIALS : SL_OBSTACLE_STORAGE;
-    /* Reading the object back may still verify it. */
+    /* The upload was refused or is not verified yet, but reading the object back may still verify
+     * the keeper's copy. */
     if (rc == SL_E_REFUSED || (rc == SL_OK && *ret == SL_COPY_ACCEPTED)) {
         *ret = sl_audit_verify_object(audit, worker, audit->fill_index, &p.name, object, err);
         rc = sl_copy_matches(*ret) ? SL_OK : *ret == SL_COPY_UNREACHABLE ? SL_E_RETRY : SL_E_BROKEN;

@@ -29,7 +29,8 @@ struct grade_counter {
     bool is_proxy;     /* the roll holds proxy clips */
     /* keepers for which no part of the roll can still wait on another machine */
     uint32_t delivered;
-    /* entries that no reachable keeper returns; those that no keeper can have */
+    /* `unreadable` counts the entries that no reachable keeper returns, and `lost` those that no
+     * keeper can have. */
     uint64_t unreadable, lost;
     /* how many more unreadable entries to ignore, because the user gave them up */
     uint64_t given_up;

@@ -9,7 +9,7 @@
 /* A summary of one roll's rows in the pack map. */
 struct roll_summary {
     uint32_t complete; /* keepers that have all of the roll's shards, or cannot be given the rest */
-    uint32_t answered; /* keepers that answered for every pack of the roll in this run */
+    uint32_t answered; /* keepers that answered for every pack of the roll in this run of repair */
     uint64_t unread_bytes;
 };
 

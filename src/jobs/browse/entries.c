@@ -81,7 +81,7 @@ static void format_hex(const uint8_t *bytes, size_t len, char *ret)
     ret[SL_HEX_LEN(len)] = '\0';
 }
 
-/* ---- entry list ---- */
+/* ---- Listing journal entries ---- */
 
 /* The listing has the oldest entry first. Ties are sorted by session, then by entry number. */
 struct sort_key {
@@ -165,7 +165,7 @@ sl_rc sl_entry_list(struct sl *sl, const struct sl_home_at *at, sl_entry_each *c
     return list_entries_oldest_first(j, callback, ctx, err);
 }
 
-/* ---- entry show ---- */
+/* ---- Exporting one journal entry ---- */
 
 static sl_rc find_entry_by_id_prefix(const struct sl_journal *j, const char *id,
                                      struct sl_journal_entry *ret, struct sl_err *err)
@@ -301,13 +301,13 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
     return rc;
 }
 
-/* ---- entry verify ---- */
+/* ---- Verifying an exported journal entry ---- */
 
 struct sl_exported_entry {
     uint8_t record[SL_ENTRY_RECORD_BYTES], signature[SL_SIGNATURE_BYTES];
     uint8_t block_hash[SL_SHA256_BYTES], certificate[SL_SIGNATURE_BYTES];
     uint8_t author[SL_SIGN_PUBLIC_BYTES];
-    /* with their salts; empty if the export does not disclose them */
+    /* the entry's two bodies, each with its salt; empty if the export does not disclose them */
     struct sl_buf body, journal_body;
 };
 

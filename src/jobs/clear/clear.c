@@ -171,7 +171,7 @@ static sl_rc check_card_is_empty(struct clear_state *c, struct sl_err *err)
     uint8_t hash[SL_SHA256_BYTES];
 
     SL_TRY(sl_card_hash_listing(c->card, hash, &totals, err));
-    /* The two names are the marker file and the root folder. */
+    /* An emptied card lists exactly two names: the marker file and the root folder. */
     if (totals.fillers != 1 || totals.names != 2)
         return sl_clear_fail_card_changed(err);
     if (c->os->space(c->os->self, c->root_fd, &space) != 0)

@@ -25,7 +25,7 @@ struct card_scan {
     size_t top_name_len;
     char top_name[SL_NAME_READ_MAX + 1];
     uint64_t top_size;
-    bool has_camera_name; /* it contains a name that cameras use */
+    bool has_camera_name; /* the top-level file or folder contains a name that cameras use */
 };
 
 /* ---- Inspecting the device ---- */
@@ -46,7 +46,9 @@ static bool is_only_partition(const struct sl_os *os, int fd)
     ssize_t count = volumes != NULL ? os->volumes(os->self, fd, volumes, SL_OS_VOLUMES_MAX) : -1;
 
     free(volumes);
-    return count == 0 || count == 1; /* The list includes the card's own volume. */
+    /* The list of the device's volumes includes the card's own, so one volume means no other
+     * partition. */
+    return count == 0 || count == 1;
 }
 
 static sl_rc collect_card_device_facts(const struct card_scan *scan, struct sl_clear_snapshot *ret,

@@ -360,7 +360,7 @@ static sl_rc adopt_chosen_keepers(struct sl *sl, struct sl_production *prod, str
     return SL_OK;
 }
 
-/* ---- Entry points ---- */
+/* ---- Adopting added keepers, and freeing a keeper slot ---- */
 
 sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                              enum sl_timeout_policy policy, struct sl_err *err)

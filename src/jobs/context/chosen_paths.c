@@ -38,7 +38,7 @@ static void add_recorded_address(struct recorded_addresses *r, const struct sl_j
 static void read_setup_addresses(struct recorded_addresses *r, const struct sl_journal_entry *e,
                                  struct sl_view body)
 {
-    /* About 60 KiB is too large for the stack. */
+    /* A setup entry has about 60 KiB, which is too large for the stack. */
     struct sl_setup_entry *setup = malloc(sizeof *setup);
 
     if (setup != NULL && sl_setup_entry_read(body, setup, NULL) == SL_OK)

@@ -166,8 +166,10 @@ void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info 
     if (sl_keeper_is_server_url(k->url))
         return;
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, k->url, O_RDONLY | O_DIRECTORY, 0, 0) };
+    /* If the keeper's folder cannot be examined, the caller reports that when it opens the
+     * keeper. */
     if (dir.fd < 0 || os->space(os->self, dir.fd, &space) != 0)
-        return; /* The caller reports this failure when it opens the keeper. */
+        return;
     const struct sl_disk_warning warning = sl_file_system_warning(os, &space);
     if (warning.kind[0] != '\0')
         sl_log(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias, warning.text);

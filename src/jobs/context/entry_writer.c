@@ -32,8 +32,8 @@ struct queued_entry {
 
 struct sl_entry_writer {
     struct sl *sl;
-    struct sl_home *home;         /* borrowed from the caller */
-    const struct sl_vault *vault; /* borrowed from the caller */
+    struct sl_home *home;         /* the key folder; borrowed from the caller */
+    const struct sl_vault *vault; /* the production's keys and keepers; borrowed from the caller */
     struct sl_connector connector;
     struct sl_spool *spool;
     struct sl_session_writer *session_writer;
@@ -442,7 +442,7 @@ static bool unspool_refused_if_delivered(struct sl_entry_writer *writer,
         undelivered += sl_vault_keeper_is_lost(writer->vault, i) ||
                        (queued->absent >> i & 1) != 0 ||
                        sl_spool_has(writer->spool, &keepers[i].id, false, &queued->names[i]);
-    /* If the removal fails, the next command removes the entry. */
+    /* If the entry cannot be removed from the spool now, the next command removes it. */
     for (size_t i = 0; i < count && undelivered < count; i++)
         if ((writer->refused >> i & 1) != 0)
             (void)sl_spool_record_state_and_remove(writer->spool, SL_COPY_MISSING, &no_group,

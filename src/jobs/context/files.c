@@ -240,7 +240,8 @@ sl_rc sl_file_path_from_contact(struct sl *sl, const struct sl_contact_file *c, 
     const char *base = slash != NULL ? slash + 1 : c->path;
     char alias[SL_NAME_MAX + 1];
 
-    /* A change to the name needs no message, because the caller shows the resulting path. */
+    /* If the alias must be escaped for Windows, no message is needed, because the caller shows the
+     * resulting path. */
     (void)sl_windows_escape_name(sl->os, c->alias, alias);
     const char *name = c->ignore_file_name ? alias : base;
     size_t stem = strlen(name), suffix_len = strlen(".card");

@@ -108,7 +108,7 @@ static sl_rc mark_setup_keepers(struct sl_journal *j, struct sl_keeper_claims *c
                                 struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
-    /* About 60 KiB is too large for the stack. */
+    /* A setup entry has about 60 KiB, which is too large for the stack. */
     struct sl_setup_entry *setup = malloc(sizeof *setup);
     bool known = false;
 

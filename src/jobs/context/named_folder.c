@@ -178,7 +178,7 @@ static void copy_labels_if_same_id_and_url(const struct sl_keeper_info *recorded
 static sl_rc copy_keeper_labels_from_journal(struct sl_journal *j, struct sl_keeper_info *k,
                                              struct sl_err *err)
 {
-    /* About 60 KiB is too large for the stack. */
+    /* A setup entry has about 60 KiB, which is too large for the stack. */
     struct sl_setup_entry *setup = malloc(sizeof *setup);
     struct sl_keeper_body keeper_body;
 

@@ -118,7 +118,7 @@ static void load_saved_locker_keys(struct sl *sl, struct sl_production *prod)
                _("this key folder's record of a locker cannot be used, so new footage may go to "
                  "an older locker that it replaced: %s"),
                cause.text);
-    /* This clean-up may fail: a read-only home is used as it is. */
+    /* Converting the old request notes may fail: a read-only home is used as it is. */
     (void)sl_request_notes_migrate_legacy(prod->home, v, NULL);
     for (size_t i = 0; i < v->locker_count && v->person != NULL; i++) {
         if (v->locker_identities[i] != NULL)

@@ -58,9 +58,9 @@ static size_t count_control_chars(struct sl_view text)
 static bool is_binary(struct sl_view text)
 {
     static const char *const SIGNATURES[] = {
-        "\x1f\x8b",         /* gzip: .prproj */
-        "PK\x03\x04",       /* zip: .drp, .drt, .otioz */
-        "\xd0\xcf\x11\xe0", /* compound file: .aaf */
+        "\x1f\x8b",         /* the signature of gzip, used by Premiere projects (.prproj) */
+        "PK\x03\x04",       /* the signature of zip, used by .drp, .drt and .otioz files */
+        "\xd0\xcf\x11\xe0", /* the signature of a Microsoft compound file, used by .aaf files */
         "SQLite format 3",  /* Final Cut Pro and Resolve libraries */
         "bplist0",          "%PDF-",
     };

@@ -146,7 +146,7 @@ static sl_rc find_recovery_records(struct recovery *recovery, struct sl_err *err
                                    keep_newest_per_production, recovery, err);
 }
 
-/* A name given with --production applies only to the first production. */
+/* A name given with --production applies only to the first production that is recovered. */
 static sl_rc rejoin_productions(struct recovery *recovery, struct sl_back_come *ret,
                                 struct sl_err *err)
 {

@@ -95,7 +95,8 @@ static bool measure_write_and_read_speed(const struct sl_os *os, struct sl_keepe
     ret->left = speed.probe_remains;
     if (ret->read_bytes_s == 0)
         measure_read_speed(os, k, shards, buffer, ret);
-    /* These errors mean that the keeper is full, or that the upload was dropped on the way. */
+    /* SL_E_SYSTEM means that the keeper is full, and SL_E_RETRY that the upload was dropped on the
+     * way. */
     return rc != SL_E_SYSTEM && rc != SL_E_RETRY;
 }
 

@@ -133,7 +133,8 @@ static sl_rc tolerate_xml_parser_failure(struct offload_mhl *mhl, const struct s
     if (!sl_xml_is_helper_failure(cause))
         return SL_FAIL_AS(cause->kind, err, cause->rc, "%s", cause->text);
     mhl->parser_failure = *cause;
-    /* A generation is still completed if it was begun, but no new one is started. */
+    /* A new checksum manifest (MHL generation) is still completed if it was begun, but none is
+     * started now. */
     mhl->writes_generation = mhl->writer != NULL;
     mhl->offload->args->reporter->report(mhl->offload->args->reporter->ctx, SL_SAY_WARNING,
                                          cause->text);

@@ -235,7 +235,8 @@ sl_rc sl_offload_next_file_or_folder(struct offload *o, bool *more, struct sl_er
             return SL_OK;
         r->card_done = true;
         sl_offload_get_resume_digest(r->digest, 0, none, r->card_digest);
-        /* These two calls complete the generated files, which are read next. */
+        /* Finish the report and the checksum manifest now, because they are the next files to be
+         * read into the roll. */
         SL_TRY(sl_reports_finish(o, err));
         SL_TRY(sl_offload_mhl_finish(o, err));
     }

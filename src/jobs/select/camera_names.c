@@ -29,7 +29,7 @@ struct naming_rule {
 #define INSTA360    "_!!!!!!!!_!!!!!!_!!_###"
 
 static const struct naming_rule VIDEO_RULES[] = {
-    /* Sony: proxy clips, XDCAM EX, HDV */
+    /* These rules cover the names of Sony's proxy clips, and of its XDCAM EX and HDV formats. */
     { .name = "?*S!!", .folder = "SUB/", .drop = 3, .role = SL_CLIP_PROXY },
     { .name = "?*_%%", .folder = "CLPR/*/", .drop = 3 },
     { .name = "&&_####_!!!!-!!-!!_!!!!!!", .keep = 7 },
@@ -67,7 +67,7 @@ static const struct naming_rule VIDEO_RULES[] = {
     /* Insta360: one file for each lens */
     { .name = "LRV" INSTA360, .overlay = "vid", .role = SL_CLIP_PROXY, .continues = true },
     { .name = "VID" INSTA360, .overlay = "vid_????????_??????_00" },
-    /* Z CAM */
+    /* Z CAM cameras number the files of a long clip from 0. */
     { .name = "????####_%%%%_!!!!!!!!!!!!*", .keep = 8, .from_zero = true },
     { .name = NULL },
 };
