@@ -76,7 +76,7 @@ void sl_checklist_numbered_name(const char *name, unsigned number, char ret[SL_A
     (void)snprintf(ret + len, SL_ALIAS_MAX + 1 - len, "-%u", number);
 }
 
-/* ---- Checks ---- */
+/* ---- Validating names and options for the checklist ---- */
 
 sl_rc sl_checklist_check_new_name(struct sl_checklist *list, const char *name, struct sl_err *err)
 {
@@ -130,7 +130,7 @@ sl_rc sl_checklist_parse_language(const char *given, enum sl_checklist_language 
     return SL_OK;
 }
 
-/* ---- Settings ---- */
+/* ---- Starting the checklist and changing its settings ---- */
 
 sl_rc sl_checklist_new_with_defaults(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
@@ -188,7 +188,7 @@ sl_rc sl_checklist_change_settings(struct sl_checklist_cmd *cmd, struct sl_err *
     return job->lockers != NULL ? set_lockers(list, job->lockers, err) : SL_OK;
 }
 
-/* ---- People ---- */
+/* ---- Adding people to the checklist, and removing rows ---- */
 
 static sl_rc check_can_add_trustee(const struct sl_checklist *list, struct sl_err *err)
 {

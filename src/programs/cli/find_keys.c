@@ -17,7 +17,8 @@ struct key_menu {
     struct sl_cli *cli;
     struct {
         char path[SL_KIT_PATH_BYTES];
-        char production[SL_ALIAS_MAX + 1u]; /* empty for a kit */
+        /* the key folder's production; empty if the item is a kit */
+        char production[SL_ALIAS_MAX + 1u];
     } items[MENU_ITEMS_MAX];
     unsigned count;
 };

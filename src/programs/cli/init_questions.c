@@ -29,7 +29,7 @@ struct disk {
     char name[SL_ALIAS_MAX + 1u];
     char device[SL_ALIAS_MAX + 1u]; /* the label that the user typed; "": the disk is detected */
     uint64_t free_bytes;
-    bool in_use; /* holds a keeper of another production */
+    bool in_use; /* The disk holds a keeper of another production. */
 };
 
 struct planner {

@@ -11,7 +11,8 @@
 #include "base/message.h"
 
 #define NAME_COLUMNS        16u
-#define NAME_COLUMNS_NARROW 10u /* for a terminal narrower than WIDE_COLUMNS_MIN */
+/* width of the name column if the terminal is narrower than WIDE_COLUMNS_MIN */
+#define NAME_COLUMNS_NARROW 10u
 #define STEPS_NARROW        10u
 #define WIDE_COLUMNS_MIN    60u
 

@@ -14,7 +14,7 @@
 #include "cli/question.h"
 #include "disktest/disktest.h"
 
-/* ---- questions ---- */
+/* ---- asking which disks to test, and how ---- */
 
 struct disk_menu {
     struct sl_cli_out *out;
@@ -106,7 +106,7 @@ static void print_unplug_or_replug_prompt(void *ctx, enum sl_disktest_step step)
                 "let the computer repair or format it yet."));
 }
 
-/* ---- results ---- */
+/* ---- printing the results of the disk test ---- */
 
 static void print_check_result(struct sl_cli_out *o, const struct sl_disktest_facts *facts,
                                enum sl_disktest_check check)

@@ -118,7 +118,7 @@ static sl_rc refuse_unconfirmed_future_date(struct review_form *form, const char
                    typed);
 }
 
-/* ---- questions ---- */
+/* ---- asking the reviewer's questions ---- */
 
 static sl_rc ask_date(struct review_form *form, const char *question, const char *current,
                       char ret[SL_CLI_ANSWER_BYTES], struct sl_err *err)
