@@ -313,7 +313,8 @@ sl_rc sl_dav_move(struct dav_keeper *d, const char *from, const char *to, bool r
     if (rc == SL_OK && ret->status == 502) {
         d->expects_http = !d->expects_http;
         rc = send_move(d, from, to, false, ret, err);
-        if (rc != SL_OK || ret->status == 502) /* The scheme was not the cause, so switch back. */
+        /* Swapping http and https in the Destination header did not help, so swap them back. */
+        if (rc != SL_OK || ret->status == 502)
             d->expects_http = !d->expects_http;
     }
     if (retry && (rc == SL_E_RETRY || (rc == SL_OK && sl_net_is_retryable_status(ret->status))))

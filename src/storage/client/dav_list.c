@@ -153,7 +153,8 @@ struct temp_scan {
     struct {
         char name[SL_ID_TEXT + 4]; /* a temporary file, or a lock folder "f-<32 hex>/" */
         int64_t modified_s;
-    } found[TEMP_CLEANUP_MAX]; /* A later handle removes any others. */
+        /* Temporary files that do not fit in this array are removed by a later connection. */
+    } found[TEMP_CLEANUP_MAX];
     size_t count;
 };
 

@@ -27,7 +27,8 @@ enum token { TOKEN_WRITE, TOKEN_READ, TOKEN_AUDIT, TOKEN_ENTRY, TOKENS };
 /* enum token must have the same order as enum sl_access_role. */
 static_assert((int)TOKEN_ENTRY == (int)SL_ACCESS_ENTRY);
 #define TOKEN_BIT(token) (1u << (token))
-/* The set contains every token except the entry token. */
+/* The bit set of the write, read and audit tokens: all except the token that only adds journal
+ * entries. */
 #define FOOTAGE_TOKENS   (TOKEN_BIT(TOKEN_WRITE) | TOKEN_BIT(TOKEN_READ) | TOKEN_BIT(TOKEN_AUDIT))
 static const char *const TOKEN_NAMES[TOKENS] = { "write", "read", "audit", "entry" };
 

@@ -15,7 +15,7 @@
 struct reencryption {
     struct sl_home *home;
     const struct sl_home_passphrase_change *change;
-    /* If this is false, the pass only checks that every file can be decrypted. */
+    /* false: this pass of the passphrase change only checks that every file can be decrypted */
     bool should_write;
     unsigned *file_count;
 };

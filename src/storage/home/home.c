@@ -200,8 +200,8 @@ static sl_rc detect_kit_file(void *ctx, const struct sl_os_entry *entry, struct 
     return SL_OK;
 }
 
-/* If the folder has only a kit, the keys were carried away on another disk. The message must then
- * not suggest creating a new production. */
+/* If the key folder has only a kit, the keys were carried away on another disk. The error message
+ * must then not suggest creating a new production. */
 static sl_rc fail_no_production(struct sl_home *h, struct sl_err *err)
 {
     bool has_kit = false;

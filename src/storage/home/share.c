@@ -8,8 +8,8 @@
 
 #define ENCRYPTED_SHARE_MAX 4096u
 
-/* Only the first file is written. The older format has both: one is the share, and nobody can
- * decrypt the other. */
+/* A trustee's share is written only to the first of these files. The older format has both: one is
+ * the share, and nobody can decrypt the other. */
 static const char *const FILE_NAMES[] = { "share-1.age", "share-2.age" };
 #define SHARE_FILES (sizeof FILE_NAMES / sizeof *FILE_NAMES)
 

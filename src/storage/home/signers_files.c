@@ -40,7 +40,7 @@ sl_rc sl_signers_files_load(struct sl_home *h, const struct sl_vault *v, uint32_
     return sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, ret, err);
 }
 
-/* A damaged file is skipped, because it can be recovered from the journal. */
+/* A damaged signers file is skipped, because it can be recovered from the journal. */
 static sl_rc add_recipient_to_signers_file(struct sl_home *h, const struct sl_vault *v,
                                            const struct sl_age_identity *next_owner, uint32_t epoch,
                                            struct sl_err *err)

@@ -90,8 +90,8 @@ static sl_rc derive_slot_file_names(struct sl_state_slot *slot, const struct sl_
     return SL_OK;
 }
 
-/* A state cannot be decrypted without its card. This tag still allows matching it with a roll in
- * the journal. */
+/* An offload's saved state cannot be decrypted without its card. This tag still allows matching the
+ * state with a roll in the journal. */
 void sl_state_derive_roll_tag(const struct sl_state_key *key, const struct sl_id *roll,
                               uint8_t ret[ROLL_TAG_BYTES])
 {
@@ -368,7 +368,7 @@ sl_rc sl_state_lock_slot_and_load(struct sl_home *h, const struct sl_vault *v,
     *found = rc == SL_OK          ? SL_STATE_RESUMABLE
              : rc == SL_E_MISSING ? SL_STATE_NONE
                                   : SL_STATE_DAMAGED;
-    /* The state file exists but could not be read. It may be valid, so it must not be
+    /* The state file exists but could not be read. It might be valid, so it must not be
      * overwritten. */
     if (rc != SL_OK && rc != SL_E_MISSING && rc != SL_E_BROKEN && rc != SL_E_REFUSED)
         return rc;

@@ -15,7 +15,7 @@
 
 static const char *const ROLE_NAMES[ALL_ROLES + 1] = { "write", "read", "audit", "entry", NULL };
 
-/* ---- names ---- */
+/* ---- parsing the names and values of credentials ---- */
 
 int sl_credentials_role_of_name(struct sl_view name, size_t *prefix)
 {
@@ -118,7 +118,7 @@ bool sl_credentials_find_value(struct sl_view text, int role, const char *name, 
             find_credential_by_exact_name(text, ROLE_NAMES[SL_ACCESS_READ], name, ret));
 }
 
-/* ---- the stored form ---- */
+/* ---- building and reading credentials as sorted name=value lines ---- */
 
 sl_rc sl_credentials_fail_too_many(struct sl_err *err)
 {

@@ -54,7 +54,7 @@ static void count_path_and_keep_first_as_example(struct sl_misplaced_count *m, c
     (void)sl_message_escape(sl_view_of(full_path), m->example, sizeof m->example);
 }
 
-/* ---- names ---- */
+/* ---- recognising the file names that sync clients create ---- */
 
 /* Recognises the names that sync clients give to duplicates, such as "f (1)", "f 2" or
  * "f_conflict-20270131" for "f". */
@@ -87,7 +87,7 @@ static bool looks_like_temp_file_name(const char *name)
            strstr(name, "onflict") == NULL;
 }
 
-/* ---- searching ---- */
+/* ---- searching for misplaced objects ---- */
 
 /* The kind of folder that is being searched. Examples, in this order: ".", "f", "f/ac", "f/ac
  * (1)". */

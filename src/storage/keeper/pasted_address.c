@@ -242,7 +242,7 @@ static bool normalise_webdav_address(struct sl_net_url *u, struct sl_view query)
     return append_to_path(u, "remote.php/webdav") && append_to_path(u, folder);
 }
 
-/* ---- any address ---- */
+/* ---- parsing a server address of any protocol ---- */
 
 static const char *guess_protocol(struct sl_net_url *u, const char *fallback)
 {

@@ -105,7 +105,7 @@ static sl_rc receive_all(struct exchange *x, void *to, size_t count, struct sl_e
     return SL_OK;
 }
 
-/* ---- the call ---- */
+/* ---- sending a call to the network process ---- */
 
 static sl_rc start_network_process(struct exchange *x, struct sl_err *err)
 {
@@ -163,7 +163,7 @@ static sl_rc send_call(struct exchange *x, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the replies ---- */
+/* ---- receiving the network process's replies ---- */
 
 static sl_rc receive_reply(struct exchange *x, struct sl_remote_reply *ret, struct sl_err *err)
 {

@@ -46,7 +46,7 @@ static void record_server_address_and_keys(struct remote_keeper *k,
         (void)snprintf(k->keeper.key, sizeof k->keeper.key, "%s:%s", scope, reply->key);
 }
 
-/* ---- forwarding ---- */
+/* ---- forwarding keeper operations to the network process ---- */
 
 static sl_rc call_network_process(struct remote_keeper *k, struct sl_remote_request request,
                                   struct sl_remote_result *ret, struct sl_err *err)
@@ -296,7 +296,7 @@ void sl_remote_keeper_remove_folder(struct sl_keeper *k)
     (void)call_without_args(k, SL_OP_REMOVE_FOLDER, &result, NULL);
 }
 
-/* ---- keep:// ---- */
+/* ---- operations specific to Safelight's own server (keep://) ---- */
 
 static struct sl_view token_for_role(const struct sl_keeper_config *config,
                                      enum sl_access_role role)

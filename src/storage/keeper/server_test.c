@@ -26,7 +26,7 @@ static sl_rc fetch_fingerprint_and_fail_untrusted(const struct sl_keeper_config 
                       label, fingerprint);
 }
 
-/* ---- the test ---- */
+/* ---- testing a server's credentials, writing and reading ---- */
 
 /* The first write would bind the invitation to our temporary folder for ever. So each token only
  * queries that folder: the server answers "missing" to a valid token (KEEP-7), and rejects any

@@ -21,7 +21,8 @@ struct salvage {
     uint8_t *payload;
     uint8_t *object; /* SL_SHARD_BYTES: the shard that is being read */
     unsigned found[SL_LEAVES];
-    uint8_t numbers[SL_LEAVES][SL_NEED_MAX]; /* the shard that each copy came from */
+    /* for each leaf, the shard number that each of its valid copies came from */
+    uint8_t numbers[SL_LEAVES][SL_NEED_MAX];
 };
 
 uint32_t sl_fetch_damaged_keepers(const struct sl_fetched_shards *fetched)

@@ -60,8 +60,8 @@ enum { SECTION_UNFINISHED, SECTION_PERMANENT, SECTION_LISTINGS, SECTION_COUNT };
 struct sl_ledger {
     const struct sl_os *os;
     struct sl_mutex *mutex;
-    unsigned ref_count;      /* atomic */
-    struct sl_state_key key; /* borrowed from the vault */
+    unsigned ref_count;      /* the number of users of the ledger; changed atomically */
+    struct sl_state_key key; /* the key from which row tags are derived; borrowed from the vault */
     uint8_t mac_key[SL_SHA256_BYTES];
     bool records_time; /* false on a write-only machine, which must not record times */
     struct sl_fd dir;

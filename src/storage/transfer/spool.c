@@ -292,7 +292,7 @@ enum sl_copy_state sl_spool_object_state(struct sl_spool *s, const struct sl_id 
 struct name_list {
     struct sl_object *names;
     size_t count, capacity;
-    const char *folder; /* for example "f/ab" */
+    const char *folder; /* the subfolder's path in a keeper's spool, for example "f/ab" */
 };
 
 static sl_rc collect_object_name(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)

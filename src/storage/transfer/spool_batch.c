@@ -35,7 +35,7 @@
 struct batch_file {
     char path[BATCH_PATH_BYTES];
     struct sl_fd fd; /* -1 if the file is not locked yet, or was deleted */
-    bool must_keep;  /* one of its rows could not be moved to a queue */
+    bool must_keep;  /* one of this batch file's rows could not be moved to a keeper's queue */
 };
 
 struct sl_spool_batch {
@@ -391,7 +391,8 @@ sl_rc sl_spool_queue_leftover_batches(struct sl_spool *s, struct sl_err *err)
     sl_rc worst = SL_OK;
 
     SL_TRY(sl_filestore_list(s->store, BATCH_DIR, collect_batch_path, &p, err));
-    for (size_t i = 0; i < p.count; i++) { /* A damaged file does not stop the others. */
+    /* A damaged batch file does not keep the other batch files from being queued. */
+    for (size_t i = 0; i < p.count; i++) {
         struct sl_err cause = { 0 };
         sl_rc rc = queue_entries_of_leftover_batch(s, p.paths[i], &cause);
         /* SL_E_RETRY means that another command has locked the file and is sending it. */

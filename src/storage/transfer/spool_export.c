@@ -28,7 +28,7 @@ struct exporter {
     const struct sl_os *os;
     const struct sl_keeper_info *keeper;
     struct sl_spool *spool;
-    struct sl_filestore *store; /* the folder on the disk */
+    struct sl_filestore *store; /* the folder on the disk that the objects are exported to */
     uint8_t *buffer;
     struct sl_aligned_memory scratch; /* for reading exported files back */
     int64_t start_s;

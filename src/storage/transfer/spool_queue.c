@@ -13,7 +13,8 @@
 #include "transfer/spool.h"
 
 #define YEAR_2000_S      946684800
-/* This covers 64 GiB of shards. The spool is then scanned again for the next ones. */
+/* The objects of one scan of the spool are 64 GiB of shards. The spool is then scanned again for
+ * the next ones. */
 #define OBJECTS_PER_SCAN 16384u
 
 /* ---- The marker for objects exported to a disk ---- */

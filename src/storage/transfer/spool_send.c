@@ -25,7 +25,7 @@ static void discard_spooled_object(struct sl_uploader *up, struct upload_queue *
 {
     const struct sl_id none = { { 0 } };
 
-    /* If this fails, the next run discards the object. */
+    /* If the object cannot be discarded from the spool now, the next run discards it. */
     if (up->args.vault->journal_identity == NULL ||
         sl_ledger_mark_unverified_send(up->args.home, up->args.vault, &queue->info->id, NULL) ==
             SL_OK)

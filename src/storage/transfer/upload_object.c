@@ -287,7 +287,8 @@ void sl_upload_queue_reduce_pending(struct sl_uploader *up, struct upload_queue 
     sl_mutex_unlock(up->args.mutex);
 }
 
-/* The caller must hold the mutex. */
+/* Records one keeper's result in the submission and in its queue's status. The caller must hold the
+ * uploader's mutex. */
 static void set_keeper_result_in_submission(struct submission *submission,
                                             struct upload_queue *queue, enum sl_copy_state state,
                                             bool verified, bool kept_in_spool)

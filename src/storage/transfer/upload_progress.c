@@ -25,7 +25,8 @@ static void report_info(const struct sl_uploader *up, const char *text)
         up->args.reporter->report(up->args.reporter->ctx, SL_SAY_INFO, text);
 }
 
-/* The caller must hold the mutex. */
+/* Adds the latest traffic to the moving average of the upload rate. The caller must hold the
+ * uploader's mutex. */
 static void measure_throughput(struct sl_uploader *up, uint64_t now)
 {
     struct upload_monitor *monitor = &up->monitor;
