@@ -27,7 +27,7 @@ static sl_rc fail_cannot_read_cache_file(struct sl_err *err)
     return sl_fail_errno(err, _("cannot read a file in the key folder"));
 }
 
-/* ---- encryption ---- */
+/* ---- encryption of a cache file ---- */
 
 static sl_rc derive_file_cipher(const struct sl_vault *v, int locker,
                                 const uint8_t salt[SALT_BYTES], struct sl_age_payload **ret,
@@ -56,7 +56,7 @@ static off_t chunk_offset(uint32_t chunk)
     return (off_t)HEADER_BYTES + (off_t)chunk * (off_t)SL_AGE_ENCRYPTED_CHUNK_BYTES;
 }
 
-/* ---- writing ---- */
+/* ---- writing a cache file ---- */
 
 /* A chunk that is being filled with rows or with bodies. It gets its number in the file when its
  * first byte is added. */
@@ -217,12 +217,12 @@ sl_rc sl_cache_file_flush_and_write_index(struct sl_cache_file_writer *file, str
     return encrypt_and_write_chunk(file, file->chunk_count, true, sl_buf_view(&out), err);
 }
 
-/* ---- reading ---- */
+/* ---- reading a cache file ---- */
 
 /* The chunk that was decrypted for the most recent random access. */
 struct cached_chunk {
-    struct sl_secret *buffer; /* allocated on first use */
-    uint32_t chunk;           /* its number, or the file's chunk count if no chunk is cached */
+    struct sl_secret *buffer; /* the decrypted chunk; allocated on first use */
+    uint32_t chunk; /* the cached chunk's number, or the file's chunk count if no chunk is cached */
 };
 
 struct sl_cache_file {
@@ -232,7 +232,8 @@ struct sl_cache_file {
     struct sl_secret *rows; /* the chunk that is being read sequentially; allocated on first use */
     /* Two chunks are cached, because callers alternate between a row and its body. */
     struct cached_chunk cached_rows, cached_body;
-    uint32_t chunk_count; /* not counting the last chunk, which is the index */
+    /* the number of chunks in the file, without the last, which is the index */
+    uint32_t chunk_count;
     /* length of `row_chunks`, and the reading position in it */
     uint32_t row_chunk_count, next_row_chunk;
     struct sl_cur cursor; /* the unread rows of the current chunk */
@@ -292,7 +293,8 @@ static sl_rc read_chunk_index(struct sl_cache_file *file, struct sl_err *err)
 
     if (file->os->fstat(file->os->self, file->fd, &st) != 0)
         return fail_cannot_read_cache_file(err);
-    /* This cannot underflow, because the header was already read. */
+    /* Subtracting the header's size from the file's cannot underflow, because the header was
+     * already read. */
     uint64_t bytes = (uint64_t)st.st_size - HEADER_BYTES;
     uint64_t chunk_count = bytes > 0 ? (bytes - 1) / SL_AGE_ENCRYPTED_CHUNK_BYTES : 0;
     if (chunk_count >= UINT32_MAX)

@@ -17,7 +17,7 @@ struct cached_heads {
 /* A session in the cache file that is being read. */
 struct cached_session {
     struct session_data data;
-    size_t index; /* its index in the journal + 1; 0: not looked up or added yet */
+    size_t index; /* the session's index in the journal + 1; 0: not looked up or added yet */
 };
 
 struct cache_reader {
@@ -31,8 +31,9 @@ struct cache_reader {
     struct sl_mac *name_mac;
     size_t current_row;
     struct cached_session current;
-    struct sl_table sessions, heads; /* rows: struct cached_session; struct cached_heads */
-    struct sl_err file_error;        /* once set, the rest of the file is unusable */
+    /* tables of `struct cached_session` and of `struct cached_heads`, from the file being read */
+    struct sl_table sessions, heads;
+    struct sl_err file_error; /* once set, the rest of the file is unusable */
 };
 
 static sl_rc load_session_row(struct cache_reader *r, const struct sl_cache_row *row,

@@ -17,16 +17,19 @@
 /* A row that entries share (a session or a list of heads) in the input file. */
 struct source_row {
     struct sl_cache_range at;
-    size_t session;      /* the session's index in the journal */
-    uint32_t new_number; /* its row number in the merged file + 1; 0: not copied yet */
+    size_t session; /* the session's index in the journal */
+    /* the shared row's number in the merged cache file + 1; 0: not copied yet */
+    uint32_t new_number;
 };
 
 struct merger {
     struct sl_cache *cache; /* the cache, opened again under the folder's lock */
     const struct sl_journal *j;
-    struct sl_table is_copied; /* one bool for each entry of the journal */
+    /* for each entry of the journal: whether it is already in the merged cache file */
+    struct sl_table is_copied;
     struct sl_cache_file *from;
-    struct sl_table sessions, heads; /* rows: struct source_row */
+    /* tables of `struct source_row`, for the sessions and the lists of heads in the input file */
+    struct sl_table sessions, heads;
 };
 
 static struct source_row source_row_at(const struct sl_table *t, size_t row)

@@ -92,7 +92,7 @@ static sl_rc decode_part_fields(struct sl_view bytes, struct sl_part_body *ret, 
     return SL_OK;
 }
 
-/* ---- reading ---- */
+/* ---- reading a locker's cache of parts ---- */
 
 static sl_rc index_part_row(struct sl_cache_parts *cache, struct sl_hash_index *index,
                             const struct sl_cache_row *row, struct part_record *record,
@@ -214,7 +214,7 @@ sl_rc sl_cache_parts_lookup(const struct sl_cache_parts *cache, const uint8_t ha
     return cache != NULL ? sl_pager_status(cache->records.pager, err) : SL_OK;
 }
 
-/* ---- writing ---- */
+/* ---- writing a locker's cache of parts ---- */
 
 /* A locker's cache file has the parts that its key decrypts, and the parts that no unlocked locker
  * can decrypt. */

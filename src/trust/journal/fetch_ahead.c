@@ -28,14 +28,14 @@
 
 struct slot {
     uint8_t *stored;
-    struct sl_err error; /* its rc is SL_OK if the entry was fetched */
+    struct sl_err error; /* the result of fetching the entry; `rc` is SL_OK on success */
     bool ready;
 };
 
 /* A keeper from which entries are fetched. */
 struct source {
     size_t keeper_index, next; /* `next` is the index of this keeper's next request */
-    bool unreachable;          /* once set, its remaining requests fail without being sent */
+    bool unreachable; /* once set, this keeper's remaining requests fail without being sent */
 };
 
 struct prefetcher {

@@ -16,9 +16,10 @@ struct session_rank {
     size_t session;
     uint8_t author[SL_SIGN_PUBLIC_BYTES], session_key[SL_SESSION_BYTES];
     enum author_status { AUTHOR_VALID, AUTHOR_REVOKED, AUTHOR_UNKNOWN } status;
-    /* never dropped, for example because another author's trusted entry refers to it */
+    /* the session is never dropped, for example because another author's trusted entry refers to
+     * it */
     bool must_keep;
-    int copies; /* the highest number of keepers that hold any one of its entries */
+    int copies; /* the highest number of keepers that hold any one of the session's entries */
     int64_t claimed_time;
 };
 
@@ -234,7 +235,8 @@ void sl_journal_set_flood_author(struct sl_journal *j, const char *alias)
 static void mark_excess_sessions(struct limiter *limiter)
 {
     struct sl_journal *j = limiter->j;
-    /* So far, this counts the sessions that were skipped because an earlier load dropped them. */
+    /* At this point j->dropped_sessions counts only the sessions that were skipped because an
+     * earlier load dropped them. */
     size_t max_dropped = j->dropped_sessions;
 
     for (size_t from = 0, to = 0; from < j->session_count; from = to) {

@@ -222,7 +222,8 @@ static sl_rc build_rolls_and_indexes(struct sl_journal *j, bool thorough, struct
     if (!j->control_only)
         SL_TRY(sl_journal_assemble_rolls(j, err));
     SL_TRY(sl_journal_entries_load(j, ~SL_KINDS_MANY, &j->control, err));
-    /* This needs the administrator's decisions, which are among the control entries. */
+    /* Marking misread rolls needs the administrator's decisions, so the control entries must be
+     * loaded first. */
     SL_TRY(sl_journal_flag_misread_rolls(j, err));
     return sl_journal_build_later_locker_list(j, err);
 }

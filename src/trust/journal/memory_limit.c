@@ -10,7 +10,8 @@
 #include "journal/internal.h"
 #include "pipeline/threads.h"
 
-/* This is enough for the whole journal of 10 TB of footage. */
+/* The journal's memory limit while packs are transferred. It holds the whole journal of 10 TB of
+ * footage. */
 #define MEMORY_DURING_TRANSFER (8u << 20)
 
 static void lock_pager(void *mutex)

@@ -123,7 +123,8 @@ sl_rc sl_journal_expect_entries_up_to_head(struct sl_journal *j, const struct sl
     size_t session = sl_journal_session_by_key(j, head->session);
     if (session < j->session_count) {
         SL_TRY(record_if_head_hash_differs(j, session, head, seen_by, err));
-        /* This is the usual case: the session's own entries already imply that many. */
+        /* Usually the session's own chain already reaches the head that was seen, so nothing more
+         * is expected. */
         if (head->number <= trusted_chain_length(j, session))
             return SL_OK;
     }
@@ -154,7 +155,9 @@ static int compare_by_session_longest_first(const void *a, const void *b, void *
 
 struct expected_count {
     uint64_t entries; /* the number of entries that the session must have */
-    size_t seen_by; /* the session that saw them; the session itself if its own entries prove it */
+    /* the session that saw the expected entries; their own session if its later entries prove that
+     * they exist */
+    size_t seen_by;
 };
 
 static void add_to_missing_count(struct sl_journal *j, uint64_t more)

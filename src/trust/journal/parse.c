@@ -31,7 +31,7 @@ struct entry_parser {
 static sl_rc parse_and_flag_own_setup_entry(struct entry_parser *p, struct sl_err *err)
 {
     uint8_t hash[SL_PRODUCTION_BYTES];
-    /* At about 60 KiB, this is too large for the stack. */
+    /* A setup entry has about 60 KiB, which is too large for the stack. */
     struct sl_setup_entry *setup = malloc(sizeof *setup);
 
     SL_TRY(sl_check_alloc(setup, err));
@@ -347,7 +347,7 @@ static sl_rc record_trusted_ranges(struct journal_tables *t, const struct sl_rev
 
 static sl_rc parse_revocation_or_trusted_roll(struct entry_parser *p, struct sl_err *err)
 {
-    /* At about 56 KiB, this is too large for the stack. */
+    /* A revocation's body has about 56 KiB, which is too large for the stack. */
     struct sl_revocation_body *body = malloc(sizeof *body);
 
     SL_TRY(sl_check_alloc(body, err));
@@ -521,7 +521,7 @@ static sl_rc validate_bundle_piece_entry(struct entry_parser *p, struct sl_err *
 static sl_rc validate_testimony_entry(struct entry_parser *p, struct sl_err *err)
 {
     size_t header = 0, recipients = 0;
-    /* This takes about 3 KiB, so it is not on the stack. */
+    /* An encrypted locker key has about 3 KiB, so it is not put on the stack. */
     struct sl_locker_key *key = p->journal_body.len > 0 ? malloc(sizeof *key) : NULL;
     struct sl_id id;
 

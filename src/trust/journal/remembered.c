@@ -29,7 +29,7 @@ static void warn_save_failed(const struct sl_reporter *reporter, const struct sl
     report_warning(reporter, &text);
 }
 
-/* ---- reading ---- */
+/* ---- reading the remembered entries ---- */
 
 static sl_rc read_remembered_file(const struct sl_seen_folder *f, struct sl_entry_set *ret,
                                   struct sl_err *err)
@@ -92,7 +92,7 @@ sl_rc sl_remembered_load_journal(struct sl_home *home, const struct sl_vault *v,
     return sl_journal_load_from_set(home, v, &entries, ret, err);
 }
 
-/* ---- writing ---- */
+/* ---- saving the remembered entries ---- */
 
 /* Adds the file's entries to *all, and replaces the file with the result. Saved entries that are in
  * `evaluated` (may be NULL) are not added: the caller has decided on them. The file is read again

@@ -10,7 +10,7 @@
 
 /* The size of a roll at the end of a run that did not finish it. */
 struct roll_progress {
-    /* This struct is compared with memcmp(), so it must have no padding. */
+    /* The sort key is compared with memcmp(), so it must have no padding. */
     struct {
         uint8_t author[SL_SIGN_PUBLIC_BYTES];
         struct sl_id roll;

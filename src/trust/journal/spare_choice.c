@@ -67,7 +67,8 @@ static enum spare_rank priority_for_remembering_entry(const struct sl_journal *j
      * between keepers (DEED-24). */
     if (e->trust != SL_TRUST_YES)
         return by_administrator ? RANK_LAST : RANK_NONE;
-    /* This is a motion or vote. Those that already count get a higher rank elsewhere. */
+    /* A remaining entry that no administrator wrote is a motion or a vote. Those that already count
+     * get a higher rank from sl_spare_rank_authority_sessions(). */
     if (!by_administrator)
         return RANK_LAST;
     return e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_LOCKER_NAME ? RANK_NEEDED
