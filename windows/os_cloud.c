@@ -11,8 +11,8 @@
 #define CLOUD_TAG_VARIANTS    0x0000F000u
 #define RECALL_ON_DATA_ACCESS 0x00400000u
 
-/* Writes the path with links and short names resolved, and one backslash at the end. Returns its
- * length, or 0 on failure. */
+/* Writes an open file's path with links and short names resolved, and one backslash at the end.
+ * Returns its length, or 0 on failure. */
 static int get_canonical_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
 {
     DWORD len = GetFinalPathNameByHandleW(handle, ret, NT_PATH_MAX, 0);

@@ -23,7 +23,8 @@ struct ioctl_reply {
 /* The physical disks that hold a volume. */
 struct backing_disks {
     struct nt_extent extents[NT_EXTENTS_MAX];
-    /* 0: unknown, as for a network folder, a virtual disk or an encrypted container */
+    /* number of extents; 0 if unknown, as for a network folder, a virtual disk or an encrypted
+     * container */
     size_t count;
     bool removable;
 };
@@ -231,7 +232,7 @@ int nt_get_medium_type(void *, int fd, struct sl_os_medium *ret)
     return 0;
 }
 
-/* ---- all drives ---- */
+/* ---- listing all drives ---- */
 
 /* Network drives are listed without being opened, because a server that is down would block the
  * listing. */

@@ -19,7 +19,7 @@ static sl_rc fail_not_on_windows(const char *sentence, struct sl_err *err)
     return sl_set_error_kind(err, sl_fail(err, SL_E_REFUSED, "%s", sentence), "not-on-windows");
 }
 
-/* ---- commands ---- */
+/* ---- commands that do not work on Windows ---- */
 
 static const char *copy_with_trailing_newline(const char *sentence)
 {
@@ -80,7 +80,7 @@ const char *sl_media_sandbox_status_text(enum sl_media_sandbox_status)
     return _("Safelight cannot run FFmpeg safely on Windows: use Safelight on Linux for this");
 }
 
-/* ---- servers ---- */
+/* ---- remote keepers, which the Windows build cannot reach ---- */
 
 sl_rc sl_no_servers_fail(sl_rc rc, struct sl_err *err)
 {

@@ -77,7 +77,7 @@ bool httpd_needs_exclusive_bind(void)
     return true;
 }
 
-/* ---- the self-test ---- */
+/* ---- self-test of identifying a connection's user ---- */
 
 static bool bind_free_port(SOCKET s, struct sockaddr_in *ret)
 {

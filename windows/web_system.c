@@ -117,7 +117,7 @@ sl_rc web_system_open_runtime_dir(const struct sl_os *os, const char *, struct w
     return SL_OK;
 }
 
-/* ---- the server ---- */
+/* ---- preparing the window's web server ---- */
 
 sl_rc web_system_prepare(const struct sl_os *os, struct sl_err *err)
 {
