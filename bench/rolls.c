@@ -149,7 +149,7 @@ static void write_part(struct film *f, struct sl_part *part, uint8_t hash[SL_SHA
     part->files = part->last ? f->parts : 0;
     part->bytes = part->files * FILE_BYTES;
     part->pack_count = f->packs;
-    MUST(sl_age_header_create(&locker->recipient, 1, &header, &key, &err));
+    MUST(sl_age_header_create_with_new_key(&locker->recipient, 1, &header, &key, &err));
     sl_secret_free(key.bytes);
     for (size_t i = 0; i < part->pack_count; i++) {
         part->packs[i].number = listed.first_pack + i;

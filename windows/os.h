@@ -18,4 +18,4 @@ HANDLE sl_windows_handle_from_fd(int fd);
 
 /* Sets errno from a code of GetLastError(), and returns -1. EBUSY means that another program has
  * the file open, and ENODEV that the disk is gone. */
-int sl_windows_fail_with_code(DWORD code);
+int sl_windows_fail_with_win32_error(DWORD code);

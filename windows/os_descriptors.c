@@ -131,7 +131,7 @@ static int lock_folder(struct nt_file *folder, const struct stat *st)
         return nt_fail_with_errno(EWOULDBLOCK);
     }
     folder->folder_lock = event;
-    return event != NULL ? 0 : sl_windows_fail_with_code(code);
+    return event != NULL ? 0 : sl_windows_fail_with_win32_error(code);
 }
 
 static int lock_file(const struct nt_file *file)
@@ -140,7 +140,7 @@ static int lock_file(const struct nt_file *file)
         return 0;
     const DWORD code = GetLastError();
     return code == ERROR_LOCK_VIOLATION ? nt_fail_with_errno(EWOULDBLOCK)
-                                        : sl_windows_fail_with_code(code);
+                                        : sl_windows_fail_with_win32_error(code);
 }
 
 int nt_lock_file(void *self, int fd)

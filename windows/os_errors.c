@@ -57,7 +57,7 @@ static const struct {
     { ENOEXEC, { ERROR_BAD_EXE_FORMAT, ERROR_EXE_MACHINE_TYPE_MISMATCH } },
 };
 
-int sl_windows_fail_with_code(DWORD code)
+int sl_windows_fail_with_win32_error(DWORD code)
 {
     for (size_t i = 0; i < ARRAYSIZE(ERRORS); i++)
         for (const DWORD *known = ERRORS[i].codes; *known != 0; known++)
@@ -68,7 +68,7 @@ int sl_windows_fail_with_code(DWORD code)
 
 int nt_set_errno_if_win32_failed(BOOL succeeded)
 {
-    return succeeded ? 0 : sl_windows_fail_with_code(GetLastError());
+    return succeeded ? 0 : sl_windows_fail_with_win32_error(GetLastError());
 }
 
 int nt_set_errno_if_status_failed(NTSTATUS status)
@@ -81,11 +81,12 @@ int nt_set_errno_if_status_failed(NTSTATUS status)
     case NT_NO_SUCH_DEVICE:
     case NT_VOLUME_DISMOUNTED: return nt_fail_with_errno(ENODEV);
     default:
-        return NT_SUCCESS(status) ? 0 : sl_windows_fail_with_code(RtlNtStatusToDosError(status));
+        return NT_SUCCESS(status) ? 0
+                                  : sl_windows_fail_with_win32_error(RtlNtStatusToDosError(status));
     }
 }
 
-bool nt_wait_for_virus_scanner(unsigned *tries)
+bool nt_sleep_before_retrying_busy_file(unsigned *tries)
 {
     if (*tries == SCANNER_TRIES)
         return false;

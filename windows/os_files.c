@@ -144,7 +144,7 @@ static int set_errno_for_failed_write(const struct nt_file *file, DWORD code, of
     if (code == ERROR_DISK_FULL && size > UINT32_MAX &&
         nt_get_fs_type(file->handle) == SL_OS_FS_FAT)
         return nt_fail_with_errno(EFBIG);
-    return sl_windows_fail_with_code(code);
+    return sl_windows_fail_with_win32_error(code);
 }
 
 static OVERLAPPED overlapped_at_offset(off_t offset)
@@ -176,8 +176,8 @@ static ssize_t read_at(const struct nt_file *file, void *to, size_t count, off_t
             return 0;
         if (nt_stat(file->handle, &st) == 0 && S_ISDIR(st.st_mode))
             return nt_fail_with_errno(EISDIR);
-        if (code != ERROR_LOCK_VIOLATION || !nt_wait_for_virus_scanner(&tries))
-            return sl_windows_fail_with_code(code);
+        if (code != ERROR_LOCK_VIOLATION || !nt_sleep_before_retrying_busy_file(&tries))
+            return sl_windows_fail_with_win32_error(code);
     }
     keep_computer_awake(done);
     return done;
@@ -191,7 +191,7 @@ static ssize_t write_at(struct nt_file *file, const void *from, size_t count, of
     for (unsigned tries = 0;
          !WriteFile(file->handle, from, (DWORD)min(count, TRANSFER_MAX), &done, &overlapped);) {
         const DWORD code = GetLastError();
-        if (code != ERROR_LOCK_VIOLATION || !nt_wait_for_virus_scanner(&tries))
+        if (code != ERROR_LOCK_VIOLATION || !nt_sleep_before_retrying_busy_file(&tries))
             return set_errno_for_failed_write(file, code, offset + (off_t)count);
     }
     file->dirty = true;
@@ -271,7 +271,7 @@ int nt_ftruncate(void *, int fd, off_t size)
     for (unsigned tries = 0;
          !SetFileInformationByHandle(file->handle, FileEndOfFileInfo, &end, sizeof end);) {
         const DWORD code = GetLastError();
-        if (code != ERROR_USER_MAPPED_FILE || !nt_wait_for_virus_scanner(&tries))
+        if (code != ERROR_USER_MAPPED_FILE || !nt_sleep_before_retrying_busy_file(&tries))
             return set_errno_for_failed_write(file, code, size);
     }
     file->dirty = true;

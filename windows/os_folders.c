@@ -138,7 +138,7 @@ int nt_renameat(void *, int dir_from, const char *from, int dir_to, const char *
     if (source == NULL || nt_resolve_path(dir_to, to, NT_RESOLVE_PARENT, &target) != 0)
         return -1;
     for (unsigned tries = 0; try_rename(source, &target, replace) != 0;)
-        if (errno != EBUSY || !nt_wait_for_virus_scanner(&tries))
+        if (errno != EBUSY || !nt_sleep_before_retrying_busy_file(&tries))
             return -1;
     /* On FAT, the new name reaches the disk when the file itself is flushed. */
     return nt_flush(source) == 0 || errno == EINVAL ? 0 : -1;
@@ -172,7 +172,7 @@ int nt_unlinkat(void *, int dir, const char *path, int flags)
     if (S_ISDIR(st.st_mode) != is_folder) /* A junction counts as a link, not as a folder. */
         return nt_fail_with_errno(is_folder ? ENOTDIR : EISDIR);
     for (unsigned tries = 0; try_delete(handle) != 0;)
-        if (errno != EBUSY || !nt_wait_for_virus_scanner(&tries))
+        if (errno != EBUSY || !nt_sleep_before_retrying_busy_file(&tries))
             return -1;
     return 0;
 }

@@ -58,7 +58,7 @@ int nt_set_errno_if_win32_failed(BOOL succeeded);
 int nt_set_errno_if_status_failed(NTSTATUS status);
 /* Pauses before another try at a file that a virus scanner or an indexer may have open. Returns
  * false after about three seconds in total. `*tries` starts at 0. */
-bool nt_wait_for_virus_scanner(unsigned *tries);
+bool nt_sleep_before_retrying_busy_file(unsigned *tries);
 
 /* ---- os_descriptors.c ---- */
 

@@ -39,7 +39,7 @@ HANDLE nt_open_or_create(HANDLE folder, const wchar_t *name, ACCESS_MASK access,
         /* A deleted file occupies its name until every program has closed it. */
         if (status == NT_DELETE_PENDING && disposition != FILE_OPEN)
             errno = EBUSY;
-    } while (errno == EBUSY && nt_wait_for_virus_scanner(&tries));
+    } while (errno == EBUSY && nt_sleep_before_retrying_busy_file(&tries));
     /* An empty card reader keeps its drive letter, but paths on it should count as missing. */
     if (errno == ENODEV && folder == NULL)
         errno = ENOENT;

@@ -38,7 +38,7 @@ static ssize_t write_in_background(struct nt_pipe_writer *writer, const void *fr
 {
     (void)WaitForSingleObject(writer->idle, INFINITE);
     if (writer->error != 0)
-        return sl_windows_fail_with_code(writer->error);
+        return sl_windows_fail_with_win32_error(writer->error);
     memcpy(writer->chunk, from, len);
     writer->len = len;
     (void)ResetEvent(writer->idle);
@@ -93,8 +93,9 @@ ssize_t nt_stream_read(struct nt_file *file, void *to, size_t count)
     if (ReadFile(file->handle, to, (DWORD)min(count, PIPE_BYTES), &done, NULL))
         return done;
     const DWORD code = GetLastError();
-    return code == ERROR_BROKEN_PIPE || code == ERROR_HANDLE_EOF ? 0
-                                                                 : sl_windows_fail_with_code(code);
+    return code == ERROR_BROKEN_PIPE || code == ERROR_HANDLE_EOF
+               ? 0
+               : sl_windows_fail_with_win32_error(code);
 }
 
 ssize_t nt_stream_write(struct nt_file *file, const void *from, size_t count)

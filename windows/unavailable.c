@@ -70,12 +70,12 @@ sl_rc sl_cli_offload_check_supported(const struct sl_offload *job, struct sl_err
 
 /* ---- FFmpeg, which runs only in Linux's sandbox ---- */
 
-enum sl_media_sandbox_status sl_media_sandbox_check(const struct sl_os *)
+enum sl_media_sandbox_status sl_media_sandbox_check_ffmpeg_runs(const struct sl_os *)
 {
     return SL_MEDIA_SANDBOX_FORBIDDEN;
 }
 
-const char *sl_media_sandbox_status_text(enum sl_media_sandbox_status)
+const char *sl_media_sandbox_problem_text(enum sl_media_sandbox_status)
 {
     return _("Safelight cannot run FFmpeg safely on Windows: use Safelight on Linux for this");
 }

@@ -102,21 +102,21 @@ static void append_sized_value_to_results(struct sl_view in)
         abort();
 }
 
-void page_report(const char *name, struct sl_view value)
+void page_pass_bytes_to_script(const char *name, struct sl_view value)
 {
     append_sized_value_to_results((struct sl_view){ (const uint8_t *)name, strlen(name) });
     append_sized_value_to_results(value);
 }
 
-void page_report_text(const char *name, const char *value)
+void page_pass_text_to_script(const char *name, const char *value)
 {
-    page_report(name, (struct sl_view){ (const uint8_t *)value, strlen(value) });
+    page_pass_bytes_to_script(name, (struct sl_view){ (const uint8_t *)value, strlen(value) });
 }
 
-void page_report_number(const char *name, unsigned value)
+void page_pass_number_to_script(const char *name, unsigned value)
 {
     char text[16];
 
     (void)snprintf(text, sizeof text, "%u", value);
-    page_report_text(name, text);
+    page_pass_text_to_script(name, text);
 }

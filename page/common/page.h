@@ -18,6 +18,6 @@ struct sl_view page_get_input(unsigned slot);
 
 /* Passes a named result to the script. If memory runs out, the page aborts, as it does on a bug in
  * its C code. */
-void page_report(const char *name, struct sl_view value);
-void page_report_text(const char *name, const char *value);
-void page_report_number(const char *name, unsigned value);
+void page_pass_bytes_to_script(const char *name, struct sl_view value);
+void page_pass_text_to_script(const char *name, const char *value);
+void page_pass_number_to_script(const char *name, unsigned value);

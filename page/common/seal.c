@@ -12,8 +12,8 @@ static struct sl_age_writer *writer;
 static void pass_ciphertext_to_script(sl_rc rc, struct sl_buf *ciphertext)
 {
     if (rc != SL_OK)
-        return page_report_text("wrong", "failed");
-    page_report("sealed", sl_buf_view(ciphertext));
+        return page_pass_text_to_script("wrong", "failed");
+    page_pass_bytes_to_script("sealed", sl_buf_view(ciphertext));
 }
 
 static sl_rc start_age_writer(const struct sl_age_recipient *recipient, bool armored)
@@ -21,7 +21,7 @@ static sl_rc start_age_writer(const struct sl_age_recipient *recipient, bool arm
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
     struct sl_age_key key = { 0 };
 
-    SL_TRY(sl_age_header_create(recipient, 1, &header, &key, NULL));
+    SL_TRY(sl_age_header_create_with_new_key(recipient, 1, &header, &key, NULL));
     sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, armored, &writer, NULL);
     sl_secret_free(key.bytes);
     return rc;
@@ -37,9 +37,9 @@ PAGE_CALL(page_encrypt_begin)
     sl_age_writer_free(writer);
     writer = NULL;
     if (sl_age_recipient_parse(page_get_input(0), &recipient, NULL) != SL_OK)
-        return page_report_text("wrong", "recipient");
+        return page_pass_text_to_script("wrong", "recipient");
     if (start_age_writer(&recipient, page_get_input(1).at != NULL) != SL_OK)
-        page_report_text("wrong", "failed");
+        page_pass_text_to_script("wrong", "failed");
 }
 
 /* Encrypts the next piece, from input slot 0, and reports the ciphertext under the name

@@ -44,12 +44,12 @@ PAGE_CALL(page_read_letter)
         sl_classify_text(sl_buf_view(&letter), &class, NULL) == SL_OK &&
         class.kind == SL_KIND_JOINT_LETTER;
     if (!shown_letter.is_verified)
-        return page_report_text("wrong", "altered");
+        return page_pass_text_to_script("wrong", "altered");
     sl_sha256_of(sl_buf_view(&letter), shown_letter.hash);
     sl_age_recipient_to_text(&class.promise.recipient, recipient);
-    page_report("letter", sl_buf_view(&letter));
-    page_report_number("names", class.promise.min_names);
-    page_report_text("recipient", recipient);
+    page_pass_bytes_to_script("letter", sl_buf_view(&letter));
+    page_pass_number_to_script("names", class.promise.min_names);
+    page_pass_text_to_script("recipient", recipient);
 }
 
 /* ---- the signer's name ---- */
@@ -75,7 +75,7 @@ static enum sl_joint_fault read_and_validate_form_field(unsigned slot, struct sl
                               : sl_joint_validate_contact)(sl_buf_view(ret));
 }
 
-static bool read_field_or_report(unsigned slot, struct sl_buf *ret)
+static bool read_form_field_or_report_error(unsigned slot, struct sl_buf *ret)
 {
     static const char *const codes[][4] = {
         [SLOT_NAME] = { [SL_JOINT_EMPTY] = "no-name",
@@ -89,8 +89,8 @@ static bool read_field_or_report(unsigned slot, struct sl_buf *ret)
 
     if (fault == SL_JOINT_VALID)
         return true;
-    page_report_text("wrong", codes[slot][fault]);
-    page_report_text("field", slot == SLOT_NAME ? "name" : "reach");
+    page_pass_text_to_script("wrong", codes[slot][fault]);
+    page_pass_text_to_script("field", slot == SLOT_NAME ? "name" : "reach");
     return false;
 }
 
@@ -101,12 +101,13 @@ PAGE_CALL(page_encode_signer)
     SL_AUTO_CLEAR(buf) name = sl_buf_upto(FIELD_BYTES_MAX), contact = sl_buf_upto(FIELD_BYTES_MAX);
     uint8_t plaintext[SL_JOINT_PLAIN_BYTES];
 
-    if (!read_field_or_report(SLOT_NAME, &name) || !read_field_or_report(SLOT_CONTACT, &contact))
+    if (!read_form_field_or_report_error(SLOT_NAME, &name) ||
+        !read_form_field_or_report_error(SLOT_CONTACT, &contact))
         return;
     struct sl_joint_name signer = { .name = sl_buf_view(&name), .contact = sl_buf_view(&contact) };
     memcpy(signer.letter_hash, shown_letter.hash, sizeof signer.letter_hash);
-    if (!shown_letter.is_verified || !sl_joint_name_write(&signer, plaintext))
-        return page_report_text("wrong", "failed");
-    page_report("plain", (struct sl_view){ plaintext, sizeof plaintext });
+    if (!shown_letter.is_verified || !sl_joint_name_and_contact_write(&signer, plaintext))
+        return page_pass_text_to_script("wrong", "failed");
+    page_pass_bytes_to_script("plain", (struct sl_view){ plaintext, sizeof plaintext });
     sl_wipe(plaintext, sizeof plaintext);
 }

@@ -60,7 +60,8 @@ PAGE_CALL(page_decrypt_clip_begin)
     clip.file_bytes = (uint64_t)trustee_parse_input_number(0);
     clip.has_output = false;
     clip.error_code = "not-clip";
-    (void)trustee_ok_or_report(sl_age_reader_new(&key_provider, &clip.reader, NULL), "failed");
+    (void)trustee_ok_or_report_error(sl_age_reader_new(&key_provider, &clip.reader, NULL),
+                                     "failed");
 }
 
 /* Invitations are encrypted to the same key as clips. A user who mistakes one for a clip must not
@@ -79,8 +80,8 @@ static void pass_plaintext_to_script(sl_rc rc, struct sl_view plaintext)
         if (has_safelight_magic(plaintext))
             return trustee_report_error("no-clip");
     }
-    if (trustee_ok_or_report(rc, clip.error_code))
-        page_report("plain", plaintext);
+    if (trustee_ok_or_report_error(rc, clip.error_code))
+        page_pass_bytes_to_script("plain", plaintext);
 }
 
 /* Decrypts the next piece of the file, from input slot 0. Reports the plaintext that is ready as

@@ -23,11 +23,11 @@ static void report_proposed_person(unsigned number, const char *alias, const cha
 
     sl_words_numbers(code, numbers);
     (void)snprintf(name, sizeof name, "who-%u", number);
-    page_report_text(name, alias);
+    page_pass_text_to_script(name, alias);
     (void)snprintf(name, sizeof name, "words-%u", number);
-    page_report_text(name, code);
+    page_pass_text_to_script(name, code);
     (void)snprintf(name, sizeof name, "numbers-%u", number);
-    page_report_text(name, numbers);
+    page_pass_text_to_script(name, numbers);
 }
 
 static sl_rc report_proposed_trustees(const struct sl_motion_text *motion, struct sl_err *err)
@@ -40,8 +40,8 @@ static sl_rc report_proposed_trustees(const struct sl_motion_text *motion, struc
         sl_verification_code_compute("card", sl_buf_view(&contact), code);
         report_proposed_person(i + 1, motion->trustees[i].alias, code);
     }
-    page_report_number("need", motion->need);
-    page_report_number("count", motion->count);
+    page_pass_number_to_script("need", motion->need);
+    page_pass_number_to_script("count", motion->count);
     return SL_OK;
 }
 
@@ -63,7 +63,8 @@ static const char *read_and_check_motion(struct sl_view input, struct sl_motion_
                        text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     bool was_repaired = false;
 
-    sl_rc rc = input.len <= SL_LETTER_FILE_MAX ? sl_text_to_utf8(input, &file, NULL) : SL_E_USAGE;
+    sl_rc rc = input.len <= SL_LETTER_FILE_MAX ? sl_text_utf16_to_utf8_or_copy(input, &file, NULL)
+                                               : SL_E_USAGE;
     if (rc == SL_OK)
         rc = sl_letter_normalise_line_endings(sl_buf_view(&file), &text, &was_repaired, NULL);
     if (rc == SL_E_SYSTEM)

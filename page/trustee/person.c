@@ -26,10 +26,10 @@ struct trustee current_trustee;
 
 void trustee_report_error(const char *code)
 {
-    page_report_text("wrong", code);
+    page_pass_text_to_script("wrong", code);
 }
 
-bool trustee_ok_or_report(sl_rc rc, const char *code)
+bool trustee_ok_or_report_error(sl_rc rc, const char *code)
 {
     if (rc != SL_OK)
         trustee_report_error(rc == SL_E_SYSTEM ? "memory" : code);
@@ -41,8 +41,8 @@ void trustee_report_verification_code(const char *code)
     char numbers[SL_WORDS_TEXT];
 
     sl_words_numbers(code, numbers);
-    page_report_text("words", code);
-    page_report_text("numbers", numbers);
+    page_pass_text_to_script("words", code);
+    page_pass_text_to_script("numbers", numbers);
 }
 
 sl_rc trustee_append_armored(struct sl_view encrypted, struct sl_buf *out, struct sl_err *err)
@@ -53,26 +53,26 @@ sl_rc trustee_append_armored(struct sl_view encrypted, struct sl_buf *out, struc
     return sl_armor_write_finish(&writer, out, err);
 }
 
-void trustee_report_key_file(void)
+void trustee_pass_key_file_to_script(void)
 {
     SL_AUTO_CLEAR(buf) key_file = sl_buf_upto(KEY_FILE_MAX);
 
-    if (trustee_ok_or_report(
+    if (trustee_ok_or_report_error(
             sl_buf_put(&key_file, sl_buf_view(&current_trustee.encrypted_identity), NULL),
             "failed") &&
-        trustee_ok_or_report(sl_buf_put(&key_file, sl_buf_view(&current_trustee.invitation), NULL),
-                             "failed"))
-        page_report("key", sl_buf_view(&key_file));
+        trustee_ok_or_report_error(
+            sl_buf_put(&key_file, sl_buf_view(&current_trustee.invitation), NULL), "failed"))
+        page_pass_bytes_to_script("key", sl_buf_view(&key_file));
 }
 
 void trustee_report_name(void)
 {
     if (current_trustee.name[0] == '\0' && current_trustee.vault != NULL &&
         current_trustee.share.number > 0)
-        page_report_text("name",
-                         current_trustee.vault->trustees[current_trustee.share.number - 1].alias);
+        page_pass_text_to_script(
+            "name", current_trustee.vault->trustees[current_trustee.share.number - 1].alias);
     else
-        page_report_text("name", current_trustee.name);
+        page_pass_text_to_script("name", current_trustee.name);
 }
 
 /* ---- a new person ---- */
@@ -101,7 +101,7 @@ static sl_rc generate_identity_and_contact(struct sl_err *err)
     SL_TRY(sl_armor_text_write(SL_ARMOR_TEXT_CONTACT, sl_buf_view(&contact), &text, err));
     sl_verification_code_compute("card", sl_buf_view(&contact), code);
     trustee_report_verification_code(code);
-    page_report("card", sl_buf_view(&text));
+    page_pass_bytes_to_script("card", sl_buf_view(&text));
     return SL_OK;
 }
 
@@ -115,7 +115,7 @@ PAGE_CALL(page_create_identity)
     if (name.len > SL_PERSON_NAME_MAX || memchr(name.at, '\0', name.len) != NULL)
         return trustee_report_error("name");
     memcpy(current_trustee.name, name.at, name.len);
-    (void)trustee_ok_or_report(generate_identity_and_contact(NULL), "name");
+    (void)trustee_ok_or_report_error(generate_identity_and_contact(NULL), "name");
 }
 
 /* ---- the passphrase ---- */
@@ -150,11 +150,12 @@ PAGE_CALL(page_lock)
     SL_AUTO_FREE(secret) *passphrase = NULL;
 
     if (page_get_input(0).len == 0 || page_get_input(0).len > SL_AGE_PASSPHRASE_MAX ||
-        sl_passphrase_weakness(page_get_input(0)) != NULL)
+        sl_passphrase_describe_weakness(page_get_input(0)) != NULL)
         return trustee_report_error("weak");
-    if (trustee_ok_or_report(sl_secret_copy(page_get_input(0), &passphrase, NULL), "failed") &&
-        trustee_ok_or_report(encrypt_identity(passphrase, NULL), "failed"))
-        trustee_report_key_file();
+    if (trustee_ok_or_report_error(sl_secret_copy(page_get_input(0), &passphrase, NULL),
+                                   "failed") &&
+        trustee_ok_or_report_error(encrypt_identity(passphrase, NULL), "failed"))
+        trustee_pass_key_file_to_script();
 }
 
 /* ---- the key file ---- */
@@ -218,7 +219,7 @@ static const char *load_identity_or_invitation(struct sl_view encrypted)
         return error_code == NULL ? decrypt_identity(encrypted) : error_code;
     }
     if (current_trustee.vault == NULL)
-        error_code = trustee_load_invitation(encrypted, NULL);
+        error_code = trustee_decrypt_and_load_invitation(encrypted, NULL);
     return error_code == NULL || strcmp(error_code, "memory") == 0 ? error_code : "key-cut";
 }
 
@@ -243,7 +244,7 @@ PAGE_CALL(page_unlock)
         return trustee_report_error(page_get_input(0).len == 0 ? "no-key" : "not-key");
     trustee_report_name();
     if (current_trustee.vault != NULL)
-        page_report_text("trustee", "");
+        page_pass_text_to_script("trustee", "");
 }
 
 /* ---- the recovery phrase ---- */
@@ -256,14 +257,14 @@ PAGE_CALL(page_show_recovery_phrase)
     char text[SL_RECOVERY_PHRASE_LENGTH * 5 + 1];
     size_t used = 0;
 
-    if (!trustee_ok_or_report(sl_age_identity_copy_secret(current_trustee.identity, &key, NULL),
-                              "failed"))
+    if (!trustee_ok_or_report_error(
+            sl_age_identity_copy_secret(current_trustee.identity, &key, NULL), "failed"))
         return;
     sl_recovery_phrase_encode(sl_secret_expose(key).at, numbers);
     for (size_t i = 0; i < SL_RECOVERY_PHRASE_LENGTH; i++)
         used +=
             (size_t)snprintf(text + used, sizeof text - used, "%s%u", i > 0 ? " " : "", numbers[i]);
-    page_report_text("paper", text);
+    page_pass_text_to_script("paper", text);
     sl_wipe(numbers, sizeof numbers);
     sl_wipe(text, sizeof text);
 }
@@ -274,7 +275,7 @@ static bool parse_recovery_phrase(struct sl_view text, unsigned ret[SL_RECOVERY_
 {
     struct sl_phrase_sheet sheet = { 0 };
 
-    if (!trustee_ok_or_report(sl_phrase_sheet_add_text(&sheet, text, NULL), "few-numbers"))
+    if (!trustee_ok_or_report_error(sl_phrase_sheet_add_text(&sheet, text, NULL), "few-numbers"))
         return false;
     bool complete = sheet.count == SL_RECOVERY_PHRASE_LENGTH;
     if (complete) {
@@ -284,7 +285,7 @@ static bool parse_recovery_phrase(struct sl_view text, unsigned ret[SL_RECOVERY_
     } else {
         trustee_report_error(sheet.problem == SL_PHRASE_NOT_A_WORD ? "wrong-number"
                                                                    : "wrong-numbers");
-        page_report_number("place", sheet.problem_position);
+        page_pass_number_to_script("place", sheet.problem_position);
     }
     sl_wipe(&sheet, sizeof sheet);
     return complete;
@@ -307,8 +308,8 @@ PAGE_CALL(page_recover)
     if (!is_valid)
         return trustee_report_error(
             order == SL_PHRASE_NO_ORDER ? "wrong-numbers" : sl_phrase_order_reason_code(order));
-    (void)trustee_ok_or_report(sl_age_identity_from_bytes((struct sl_view){ key, sizeof key },
-                                                          &current_trustee.identity, NULL),
-                               "wrong-numbers");
+    (void)trustee_ok_or_report_error(sl_age_identity_from_bytes((struct sl_view){ key, sizeof key },
+                                                                &current_trustee.identity, NULL),
+                                     "wrong-numbers");
     sl_wipe(key, sizeof key);
 }

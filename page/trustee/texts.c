@@ -26,7 +26,7 @@ static struct {
 static bool contains_unlock_request(struct sl_view text)
 {
     SL_AUTO_CLEAR(buf) request = sl_buf_upto(SL_ARMOR_TEXT_MAX);
-    sl_rc rc = sl_armor_text_read(SL_ARMOR_TEXT_REQUEST, text, 0, &request, NULL);
+    sl_rc rc = sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, text, 0, &request, NULL);
 
     return rc == SL_OK || rc == SL_E_BROKEN;
 }
@@ -37,11 +37,11 @@ static sl_rc parse_and_report_release(struct sl_view text)
 
     SL_TRY(sl_release_new(&release, NULL));
     SL_TRY(sl_release_read(text, release, NULL));
-    page_report_text("kind", "release");
-    page_report_text("film", release->film);
-    page_report_text("cut", release->cut);
-    page_report_text("not-before", release->not_before);
-    page_report_number("files", (unsigned)release->file_count);
+    page_pass_text_to_script("kind", "release");
+    page_pass_text_to_script("film", release->film);
+    page_pass_text_to_script("cut", release->cut);
+    page_pass_text_to_script("not-before", release->not_before);
+    page_pass_number_to_script("files", (unsigned)release->file_count);
     return SL_OK;
 }
 
@@ -50,10 +50,11 @@ static sl_rc report_text_kind(struct sl_view text, const struct sl_text_class *c
     if (class->kind == SL_KIND_RELEASE)
         return parse_and_report_release(text);
     if (class->kind == SL_KIND_WITHDRAWAL) {
-        page_report_text("kind", class->withdrawal.is_objection ? "objection" : "withdrawal");
-        page_report_text("film", class->withdrawal.film);
+        page_pass_text_to_script("kind",
+                                 class->withdrawal.is_objection ? "objection" : "withdrawal");
+        page_pass_text_to_script("film", class->withdrawal.film);
     } else {
-        page_report_text("kind", class->kind == SL_KIND_NAME_LIST ? "list" : "letter");
+        page_pass_text_to_script("kind", class->kind == SL_KIND_NAME_LIST ? "list" : "letter");
     }
     return SL_OK;
 }
@@ -77,7 +78,7 @@ static sl_rc read_normalised_input_text(struct sl_buf *ret)
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
     bool was_repaired = false;
 
-    SL_TRY(sl_text_to_utf8(page_get_input(0), &file, NULL));
+    SL_TRY(sl_text_utf16_to_utf8_or_copy(page_get_input(0), &file, NULL));
     return sl_letter_normalise_line_endings(sl_buf_view(&file), ret, &was_repaired, NULL);
 }
 
@@ -93,25 +94,25 @@ PAGE_CALL(page_read_text_request)
     signing.checked = false;
     if (page_get_input(0).len == 0)
         return trustee_report_error("nothing");
-    if (!trustee_ok_or_report(read_normalised_input_text(&signing.text), "not-text"))
+    if (!trustee_ok_or_report_error(read_normalised_input_text(&signing.text), "not-text"))
         return;
     struct sl_view text = sl_buf_view(&signing.text);
     sl_rc rc = sl_letter_classify_for_signing(text, class, NULL);
-    if (!trustee_ok_or_report(rc, choose_refusal_code(text, class->kind)))
+    if (!trustee_ok_or_report_error(rc, choose_refusal_code(text, class->kind)))
         return;
     if (class->kind == SL_KIND_SIGNERS)
         return trustee_report_error("is-voice");
     if (class->kind == SL_KIND_JOINT_LETTER &&
-        !trustee_ok_or_report(
+        !trustee_ok_or_report_error(
             sl_joint_check_letter_locker_key(current_trustee.vault, &class->promise, NULL),
             "other-key"))
         return;
-    if (!trustee_ok_or_report(report_text_kind(text, class), "not-text"))
+    if (!trustee_ok_or_report_error(report_text_kind(text, class), "not-text"))
         return;
     signing.checked = class->kind != SL_KIND_NAME_LIST;
     sl_signers_fingerprint(text, fingerprint);
-    page_report_text("digits", fingerprint);
-    page_report("text", text);
+    page_pass_text_to_script("digits", fingerprint);
+    page_pass_bytes_to_script("text", text);
 }
 
 /* ---- the signers file ---- */
@@ -121,8 +122,8 @@ static sl_rc get_trustee_signing_key(struct sl_sign_key *ret)
     const struct sl_signers_state signers_state = { .quorum = current_trustee.quorum,
                                                     .own_number = current_trustee.share.number };
 
-    return sl_signers_get_own_listed_key(&signers_state, current_trustee.vault, &signing.signers,
-                                         ret, NULL);
+    return sl_signers_get_own_private_key_if_listed(&signers_state, current_trustee.vault,
+                                                    &signing.signers, ret, NULL);
 }
 
 /* Validates the signers file (VOICE.txt) in input slot 0. Of the keys in it, the page can check
@@ -136,14 +137,14 @@ PAGE_CALL(page_check_signers)
 
     if (page_get_input(0).len == 0)
         return trustee_report_error("nothing");
-    if (sl_letter_normalise_signers(page_get_input(0), &file, NULL) != SL_OK ||
+    if (sl_letter_normalise_signers_file(page_get_input(0), &file, NULL) != SL_OK ||
         sl_signers_file_read(sl_buf_view(&file), &signing.signers, NULL) != SL_OK)
         return trustee_report_error("not-voice");
     if (sl_signers_validate_file(&signers_state, NULL, &signing.signers, NULL) != SL_OK)
         return trustee_report_error("other-voice");
     if ((signing.signers.present >> signers_state.own_number & 1) == 0)
         return trustee_report_error("no-line");
-    if (trustee_ok_or_report(get_trustee_signing_key(&key), "wrong-line"))
+    if (trustee_ok_or_report_error(get_trustee_signing_key(&key), "wrong-line"))
         sl_secret_free(key.bytes);
 }
 
@@ -159,14 +160,14 @@ PAGE_CALL(page_list_letter)
 
     sl_buf_clear(&signing.letter);
     signing.letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
-    if (!trustee_ok_or_report(read_normalised_input_text(&signing.letter), "other-letter"))
+    if (!trustee_ok_or_report_error(read_normalised_input_text(&signing.letter), "other-letter"))
         return;
     struct sl_view letter = sl_buf_view(&signing.letter);
     sl_sha256_of(letter, hash);
     if (!sl_constant_time_equal(hash, list->letter_hash, sizeof hash) ||
         sl_classify_text(letter, &class, NULL) != SL_OK || class.kind != SL_KIND_JOINT_LETTER)
         return trustee_report_error("other-letter");
-    (void)trustee_ok_or_report(
+    (void)trustee_ok_or_report_error(
         sl_joint_check_list_keeps_promise(current_trustee.vault, list, &class.promise, NULL),
         "bad-list");
 }
@@ -205,11 +206,11 @@ PAGE_CALL(page_sign)
 
     if (!signing.checked)
         return trustee_report_error("not-text");
-    if (!trustee_ok_or_report(get_trustee_signing_key(&key), "wrong-line"))
+    if (!trustee_ok_or_report_error(get_trustee_signing_key(&key), "wrong-line"))
         return;
     sl_ssh_sign(&key, sl_buf_view(&signing.text), &signature);
     sl_secret_free(key.bytes);
     sl_ssh_signature_format(&signature, text);
-    page_report_text("signature", text);
-    page_report_number("number", current_trustee.share.number);
+    page_pass_text_to_script("signature", text);
+    page_pass_number_to_script("number", current_trustee.share.number);
 }

@@ -42,8 +42,9 @@ static const char *load_vault_and_share(const struct decrypted_invitation *invit
         rc = sl_invitation_check_lockers(vault, &current_trustee.quorum, NULL);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? "memory" : "bad-invitation";
-    rc = sl_invitation_check_share(&invitation->fields, &invitation->setup, &current_trustee.quorum,
-                                   &current_trustee.share, NULL);
+    rc =
+        sl_invitation_parse_and_verify_share(&invitation->fields, &invitation->setup,
+                                             &current_trustee.quorum, &current_trustee.share, NULL);
     return rc == SL_OK ? NULL : rc == SL_E_SYSTEM ? "memory" : "bad-share";
 }
 
@@ -78,7 +79,8 @@ static const char *decrypt_and_check_invitation(struct sl_view encrypted,
 }
 
 static const char *decrypt_and_store_invitation(struct sl_view encrypted,
-                                                struct decrypted_invitation *invitation, char *code)
+                                                struct decrypted_invitation *invitation,
+                                                char *verification_code)
 {
     const char *error_code = decrypt_and_check_invitation(encrypted, invitation);
 
@@ -87,12 +89,13 @@ static const char *decrypt_and_store_invitation(struct sl_view encrypted,
     if (error_code == NULL &&
         trustee_append_armored(encrypted, &current_trustee.invitation, NULL) != SL_OK)
         error_code = "memory";
-    if (error_code == NULL && code != NULL)
-        sl_verification_code_compute("invitation", sl_secret_expose(invitation->plaintext), code);
+    if (error_code == NULL && verification_code != NULL)
+        sl_verification_code_compute("invitation", sl_secret_expose(invitation->plaintext),
+                                     verification_code);
     return error_code;
 }
 
-const char *trustee_load_invitation(struct sl_view encrypted, char *code)
+const char *trustee_decrypt_and_load_invitation(struct sl_view encrypted, char *verification_code)
 {
     /* The struct is too large for a page's stack. */
     struct decrypted_invitation *invitation = calloc(1, sizeof *invitation);
@@ -102,7 +105,7 @@ const char *trustee_load_invitation(struct sl_view encrypted, char *code)
     sl_share_clear(&current_trustee.share);
     current_trustee.invitation.len = 0;
     if (invitation != NULL && sl_vault_new(&current_trustee.vault, NULL) == SL_OK)
-        error_code = decrypt_and_store_invitation(encrypted, invitation, code);
+        error_code = decrypt_and_store_invitation(encrypted, invitation, verification_code);
     if (invitation != NULL)
         sl_secret_free(invitation->plaintext);
     free(invitation);
@@ -125,7 +128,7 @@ PAGE_CALL(page_read_invitation)
         SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(2 * (size_t)SL_INVITATION_MAX);
         rc = sl_text_extract_nth_age_file(page_get_input(0), i, &encrypted, NULL);
         if (rc == SL_OK)
-            error_code = trustee_load_invitation(sl_buf_view(&encrypted), code);
+            error_code = trustee_decrypt_and_load_invitation(sl_buf_view(&encrypted), code);
     }
     if (rc == SL_E_USAGE)
         error_code = "cut";
@@ -133,8 +136,8 @@ PAGE_CALL(page_read_invitation)
         return trustee_report_error(error_code);
     trustee_report_verification_code(code);
     trustee_report_name();
-    page_report_number("need", current_trustee.quorum.need);
-    page_report_number("count", current_trustee.quorum.count);
+    page_pass_number_to_script("need", current_trustee.quorum.need);
+    page_pass_number_to_script("count", current_trustee.quorum.count);
 }
 
 /* Accepts the loaded invitation. Reports the acknowledgement for the administrator, and the key
@@ -143,12 +146,12 @@ PAGE_CALL(page_accept)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_ARMOR_TEXT_MAX);
 
-    if (!trustee_ok_or_report(sl_invitation_write_ack_text(current_trustee.vault,
-                                                           &current_trustee.share, &text, NULL),
-                              "failed"))
+    if (!trustee_ok_or_report_error(sl_invitation_write_ack_text(
+                                        current_trustee.vault, &current_trustee.share, &text, NULL),
+                                    "failed"))
         return;
-    page_report("text", sl_buf_view(&text));
-    trustee_report_key_file();
+    page_pass_bytes_to_script("text", sl_buf_view(&text));
+    trustee_pass_key_file_to_script();
 }
 
 /* ---- answering an unlock request ---- */
@@ -169,9 +172,9 @@ static const char *classify_non_request(struct sl_view message)
         return "is-order";
     if (sl_text_extract_nth_age_file(message, 0, &other, NULL) == SL_OK)
         return "is-invitation";
-    if (sl_armor_text_read(SL_ARMOR_TEXT_CONTACT, message, 0, &other, NULL) == SL_OK)
+    if (sl_armor_text_find_and_decode(SL_ARMOR_TEXT_CONTACT, message, 0, &other, NULL) == SL_OK)
         return "is-card";
-    if (sl_armor_text_read(SL_ARMOR_TEXT_ANSWER, message, 0, &other, NULL) == SL_OK)
+    if (sl_armor_text_find_and_decode(SL_ARMOR_TEXT_ANSWER, message, 0, &other, NULL) == SL_OK)
         return "is-answer";
     return "not-request";
 }
@@ -213,7 +216,7 @@ static void report_unix_time(const char *name, int64_t seconds)
     char text[32];
 
     (void)snprintf(text, sizeof text, "%lld", (long long)seconds);
-    page_report_text(name, text);
+    page_pass_text_to_script(name, text);
 }
 
 /* Reports the statement's day and author, but only as far as the statement itself commits to them
@@ -224,30 +227,30 @@ static void report_statement_day_and_author(const struct sl_locker_text *locker_
                                       numbers[SL_WORDS_TEXT];
 
     sl_hex_encode((struct sl_view){ locker_text->key.locker.bytes, SL_ID_BYTES }, id);
-    page_report_text("statement", id);
+    page_pass_text_to_script("statement", id);
     report_unix_time("written", sl_locker_text_claimed_day(locker_text));
     if (sl_locker_text_match_author(locker_text) == SL_AUTHOR_MATCH_UNSTATED)
         return;
     sl_verification_code_compute(
         "key", (struct sl_view){ locker_text->author, sizeof locker_text->author }, code);
     sl_words_numbers(code, numbers);
-    page_report_text("author-words", code);
-    page_report_text("author-numbers", numbers);
-    page_report_text("author", locker_text->name);
+    page_pass_text_to_script("author-words", code);
+    page_pass_text_to_script("author-numbers", numbers);
+    page_pass_text_to_script("author", locker_text->name);
     if (sl_constant_time_equal(locker_text->author, current_trustee.vault->admin,
                                sizeof locker_text->author))
-        page_report_text("by-maker", "");
+        page_pass_text_to_script("by-maker", "");
 }
 
 static void report_requested_locker(void)
 {
     if (pending.locker_index >= 0)
-        return page_report_text("locker",
-                                current_trustee.vault->lockers[pending.locker_index].alias);
+        return page_pass_text_to_script("locker",
+                                        current_trustee.vault->lockers[pending.locker_index].alias);
     if (pending.text.is_statement)
         return report_statement_day_and_author(&pending.text);
-    page_report_text("locker", pending.text.name);
-    page_report_text("later", "");
+    page_pass_text_to_script("locker", pending.text.name);
+    page_pass_text_to_script("later", "");
 }
 
 int64_t trustee_parse_input_number(unsigned slot)
@@ -269,14 +272,14 @@ PAGE_CALL(page_read_request)
     char code[SL_VERIFICATION_CODE_BYTES];
 
     pending.request = (struct sl_request){ 0 };
-    sl_rc rc = sl_armor_text_read(SL_ARMOR_TEXT_REQUEST, page_get_input(0),
-                                  (size_t)trustee_parse_input_number(2), &bytes, NULL);
+    sl_rc rc = sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, page_get_input(0),
+                                             (size_t)trustee_parse_input_number(2), &bytes, NULL);
     if (rc == SL_E_MISSING || rc == SL_E_USAGE) {
-        page_report_text("end", "");
+        page_pass_text_to_script("end", "");
         return trustee_report_error(
             page_get_input(0).len == 0 ? "nothing" : classify_non_request(page_get_input(0)));
     }
-    if (!trustee_ok_or_report(rc, "cut"))
+    if (!trustee_ok_or_report_error(rc, "cut"))
         return;
     const char *error_code = validate_unlock_request(sl_buf_view(&bytes), page_get_input(0));
     if (error_code == NULL &&
@@ -287,11 +290,11 @@ PAGE_CALL(page_read_request)
     sl_verification_code_compute("request", sl_buf_view(&bytes), code);
     trustee_report_verification_code(code);
     report_requested_locker();
-    page_report_text("reason", request->reason);
+    page_pass_text_to_script("reason", request->reason);
     report_unix_time("expires", request->expires);
     if (sl_constant_time_equal(request->requester, current_trustee.vault->admin,
                                sizeof request->requester))
-        page_report_text("maker", "");
+        page_pass_text_to_script("maker", "");
 }
 
 static sl_rc write_encrypted_answer(bool approve, struct sl_buf *text, struct sl_err *err)
@@ -322,7 +325,7 @@ PAGE_CALL(page_answer_request)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
-    if (trustee_ok_or_report(write_encrypted_answer(page_get_input(0).len > 0, &text, NULL),
-                             "bad-request"))
-        page_report("text", sl_buf_view(&text));
+    if (trustee_ok_or_report_error(write_encrypted_answer(page_get_input(0).len > 0, &text, NULL),
+                                   "bad-request"))
+        page_pass_bytes_to_script("text", sl_buf_view(&text));
 }

@@ -39,7 +39,7 @@ static sl_rc verify_and_load_release(struct sl_err *err)
     if (page_get_input(SLOT_LETTER).len > SL_LETTER_FILE_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("RELEASE.txt is too large to be the file list of a film."));
-    SL_TRY(sl_text_to_utf8(page_get_input(SLOT_LETTER), &file, err));
+    SL_TRY(sl_text_utf16_to_utf8_or_copy(page_get_input(SLOT_LETTER), &file, err));
     SL_TRY(sl_signers_file_read(page_get_input(SLOT_SIGNERS), &film.signers, err));
     SL_TRY(page_collect_signatures(SLOT_LETTER, &film.signers, sl_buf_view(&file), &found, err));
     SL_TRY(sl_verify_signed_text(&film.signers, sl_buf_view(&file), found.signatures, &text,
@@ -71,7 +71,7 @@ PAGE_CALL(page_film_begin_check)
     if (rc != SL_OK)
         return page_report_outcome(rc, err.text);
     for (size_t i = 0; film.release != NULL && i < film.release->file_count; i++)
-        page_report_text("file", film.release->files[i].path);
+        page_pass_text_to_script("file", film.release->files[i].path);
 }
 
 /* ---- the film's files ---- */
@@ -130,7 +130,7 @@ PAGE_CALL(page_film_match_renamed_file)
             continue;
         film.file_states[i] = FILE_INTACT;
         film.found_as[i] = strdup(escaped_path);
-        page_report_text("theirs", file->path);
+        page_pass_text_to_script("theirs", file->path);
     }
 }
 
@@ -172,12 +172,12 @@ PAGE_CALL(page_film_add_withdrawal)
     bool was_repaired = false;
 
     if (film.release != NULL && page_get_input(0).len <= SL_LETTER_FILE_MAX &&
-        sl_text_to_utf8(page_get_input(0), &file, NULL) == SL_OK &&
+        sl_text_utf16_to_utf8_or_copy(page_get_input(0), &file, NULL) == SL_OK &&
         sl_letter_normalise_line_endings(sl_buf_view(&file), &text, &was_repaired, NULL) == SL_OK &&
         sl_withdrawal_read(sl_buf_view(&text), &withdrawal, NULL) == SL_OK &&
         !withdrawal.is_objection &&
         memcmp(withdrawal.release, film.release_hash, sizeof film.release_hash) == 0)
-        page_report_text("withdrawal", "");
+        page_pass_text_to_script("withdrawal", "");
 }
 
 /* Returns a bit mask of the trustees who signed the withdrawal or objection. A file that is too
@@ -190,11 +190,12 @@ static uint32_t find_withdrawal_signers(unsigned slot, const struct sl_withdrawa
     uint32_t signer_mask = 0;
 
     if (page_get_input(slot).len <= SL_LETTER_FILE_MAX &&
-        (expected->is_objection ? sl_withdrawal_write(expected, &file, NULL)
-                                : sl_text_to_utf8(page_get_input(slot), &file, NULL)) == SL_OK &&
+        (expected->is_objection
+             ? sl_withdrawal_write(expected, &file, NULL)
+             : sl_text_utf16_to_utf8_or_copy(page_get_input(slot), &file, NULL)) == SL_OK &&
         page_collect_signatures(slot, &film.signers, sl_buf_view(&file), &found, NULL) == SL_OK)
-        (void)sl_withdrawal_find_signers(&film.signers, sl_buf_view(&file), found.signatures,
-                                         expected, &signer_mask, NULL);
+        (void)sl_withdrawal_verify_and_get_signers(&film.signers, sl_buf_view(&file),
+                                                   found.signatures, expected, &signer_mask, NULL);
     return signer_mask;
 }
 
@@ -211,7 +212,7 @@ static void count_withdrawal_signatures(void)
         film.signers.need, signer_mask, find_withdrawal_signers(SLOT_OBJECTION, &expected));
 }
 
-static void count_bad_files(void)
+static void count_altered_and_missing_files(void)
 {
     struct sl_release_facts *facts = &film.facts;
 
@@ -237,7 +238,7 @@ static void report_renamed_files(void)
         (void)snprintf(text, sizeof text,
                        _("  %s is missing, but its content is here under the name %s\n"),
                        film.release->files[i].path, film.found_as[i]);
-        page_report_text("note", text);
+        page_pass_text_to_script("note", text);
     }
 }
 
@@ -247,14 +248,14 @@ static void report_release_details(void)
 {
     const struct sl_release *release = film.release;
 
-    page_report_text("film", release->film);
-    page_report_text("cut", release->cut);
+    page_pass_text_to_script("film", release->film);
+    page_pass_text_to_script("cut", release->cut);
     if (release->not_before[0] != '\0')
-        page_report_text("not-before", release->not_before);
+        page_pass_text_to_script("not-before", release->not_before);
     for (size_t i = 0; i < release->contact_count; i++)
-        page_report_text("contact", release->contacts[i]);
+        page_pass_text_to_script("contact", release->contacts[i]);
     for (size_t i = 0; film.facts.altered == 0 && i < release->file_count; i++)
-        page_report_text("whole", release->files[i].path);
+        page_pass_text_to_script("whole", release->files[i].path);
 }
 
 /* Reports the final result. The inputs are WITHDRAWAL.txt and OBJECTION.txt with their signatures,
@@ -264,18 +265,19 @@ PAGE_CALL(page_film_verdict)
     struct sl_release_facts *facts = &film.facts;
     char sentence[SL_RELEASE_VERDICT_SIZE];
 
-    count_bad_files();
+    count_altered_and_missing_files();
     facts->first_altered = film.first_altered;
     facts->first_unlisted = film.first_unlisted;
     if (film.release != NULL)
         count_withdrawal_signatures();
-    sl_verify_merge_successor_signers_result(&facts->signatures, page_get_successor_result());
+    sl_verify_merge_successor_signers_result(&facts->signatures,
+                                             page_get_successor_signers_result());
     sl_rc rc = sl_release_verdict_describe(facts, sentence);
     page_report_outcome(rc, sentence);
     if (facts->signatures.outcome == SL_VERIFY_SUCCESSOR)
-        page_report_text("heirs", facts->signatures.successor_fingerprint);
+        page_pass_text_to_script("heirs", facts->signatures.successor_fingerprint);
     if (facts->signatures.was_normalised)
-        page_report_text(
+        page_pass_text_to_script(
             "note",
             _("A mail program had changed the line endings. They were restored for this check."));
     report_renamed_files();

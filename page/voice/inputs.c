@@ -59,7 +59,7 @@ PAGE_CALL(page_find_signatures)
     (void)sl_text_find_signatures(page_get_input(0), signatures, SL_TRUSTEES_MAX, &count, NULL);
     for (size_t i = 0; i < count; i++) {
         sl_ssh_signature_format(&signatures[i], text);
-        page_report_text("signature", text);
+        page_pass_text_to_script("signature", text);
     }
 }
 
@@ -72,7 +72,7 @@ void page_report_outcome(sl_rc rc, const char *sentence)
         [SL_E_UNSAFE] = "unsafe",
     };
 
-    page_report_text("code", codes[rc]);
+    page_pass_text_to_script("code", codes[rc]);
     if (sentence[0] != '\0')
-        page_report_text("sentence", sentence);
+        page_pass_text_to_script("sentence", sentence);
 }

@@ -30,6 +30,6 @@ bool page_has_signature(const struct sl_signature_search *found);
 
 /* Returns the result for the successor signers files given to page_read_successor(), for
  * sl_verify_merge_successor_signers_result(). */
-const struct sl_verify_result *page_get_successor_result(void);
+const struct sl_verify_result *page_get_successor_signers_result(void);
 /* Reports the outcome to the script: a fixed code, and a sentence (may be empty). */
 void page_report_outcome(sl_rc rc, const char *sentence);

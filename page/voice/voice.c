@@ -34,9 +34,9 @@ PAGE_CALL(page_describe_signers)
             _("This page checks the signatures of the film-makers. A text is their statement only "
               "if %u of their %u keys have signed it. What one of them says alone does not count."),
             signers.need, signers.count);
-    page_report_text("who", text);
+    page_pass_text_to_script("who", text);
     if (!signers.is_personal)
-        page_report_text("film", "");
+        page_pass_text_to_script("film", "");
 }
 
 /* ---- verifying a letter ---- */
@@ -53,7 +53,7 @@ static void report_bad_signatures(const struct sl_verify_result *result)
         else if (result->status[i - 1] == SL_SIGNATURE_DAMAGED)
             (void)snprintf(text, sizeof text, _("Signature %u is damaged. Get a new copy."), i);
         if (text[0] != '\0')
-            page_report_text("note", text);
+            page_pass_text_to_script("note", text);
     }
 }
 
@@ -68,7 +68,7 @@ static void report_joint_letter(struct sl_view letter)
     const char *caveat = sl_classify_imitation_warning(&class, rc);
     struct sl_joint_list list = class.list;
     if (caveat != NULL)
-        page_report_text("note", caveat);
+        page_pass_text_to_script("note", caveat);
     if (rc != SL_OK)
         return;
     if (class.kind == SL_KIND_JOINT_LETTER) {
@@ -85,8 +85,8 @@ static void report_joint_letter(struct sl_view letter)
         return;
     }
     sl_hex_encode((struct sl_view){ list.letter_hash, sizeof list.letter_hash }, fingerprint);
-    page_report_text("joint", text);
-    page_report_text("joint-digits", fingerprint);
+    page_pass_text_to_script("joint", text);
+    page_pass_text_to_script("joint-digits", fingerprint);
 }
 
 /* Call this only after enough signatures are verified, because no other text may be shown
@@ -96,12 +96,12 @@ static void report_verified_letter(struct sl_view letter)
     uint8_t hash[SL_SHA256_BYTES];
     char text[SL_HEX_LEN(SL_SHA256_BYTES) + 1] = "";
 
-    page_report("letter", letter);
+    page_pass_bytes_to_script("letter", letter);
     report_joint_letter(letter);
     if (!sl_letter_parse_original_hash(letter, hash))
         return;
     sl_hex_encode((struct sl_view){ hash, sizeof hash }, text);
-    page_report_text("original", text);
+    page_pass_text_to_script("original", text);
 }
 
 static sl_rc fail_no_signature(const struct sl_signature_search *found, struct sl_err *err)
@@ -125,21 +125,21 @@ static sl_rc verify_letter(struct sl_err *err)
 
     if (page_get_input(SLOT_LETTER).len > SL_LETTER_FILE_MAX)
         return sl_fail(err, SL_E_USAGE, _("This file is too large to be a letter."));
-    SL_TRY(sl_text_to_utf8(page_get_input(SLOT_LETTER), &file, err));
+    SL_TRY(sl_text_utf16_to_utf8_or_copy(page_get_input(SLOT_LETTER), &file, err));
     SL_TRY(sl_signers_file_read(page_get_input(SLOT_SIGNERS), &signers, err));
     SL_TRY(page_collect_signatures(SLOT_LETTER, &signers, sl_buf_view(&file), &found, err));
     if (!page_has_signature(&found))
         return fail_no_signature(&found, err);
-    page_report_text("signed", "");
+    page_pass_text_to_script("signed", "");
     SL_TRY(sl_verify_signed_letter(&signers, sl_buf_view(&file), found.signatures, &letter, &result,
                                    err));
-    sl_verify_merge_successor_signers_result(&result, page_get_successor_result());
+    sl_verify_merge_successor_signers_result(&result, page_get_successor_signers_result());
     sl_verify_describe_result(&result, sentence);
-    page_report_text("sentence", sentence);
+    page_pass_text_to_script("sentence", sentence);
     if (result.outcome == SL_VERIFY_SUCCESSOR)
-        page_report_text("heirs", result.successor_fingerprint);
+        page_pass_text_to_script("heirs", result.successor_fingerprint);
     if (result.was_normalised)
-        page_report_text(
+        page_pass_text_to_script(
             "note",
             _("A mail program had changed the line endings. They were restored for this check."));
     report_bad_signatures(&result);

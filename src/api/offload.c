@@ -43,7 +43,7 @@ static sl_rc get_excluded_keepers(const struct sl_vault *v, const struct sl_offl
  * wait for a server. */
 static enum sl_production_read_mode choose_journal_read_mode(const struct sl_production *prod)
 {
-    if (!sl_vault_holds_locker_keys(prod->vault))
+    if (!sl_vault_is_admin_without_trustees(prod->vault))
         return SL_READ_QUICK;
     return sl_copies_only_key_status(prod->home, prod->vault) == SL_KEY_HERE ? SL_READ_LOCAL_CHANGES
                                                                              : SL_READ_CHANGES;
@@ -63,7 +63,7 @@ static const char *why_footage_may_be_unusable(const struct sl_production_state 
         return NULL;
     if (state->journal == NULL)
         return _("cannot check that enough trustees can unlock the locker: no keeper answers");
-    sl_quorum_acceptance_warning(v, state->journal, state->prod->locker_warning);
+    sl_quorum_format_too_few_accepted_warning(v, state->journal, state->prod->locker_warning);
     return state->prod->locker_warning;
 }
 
@@ -312,7 +312,7 @@ void sl_offload_done(struct sl *sl)
 
     for (size_t i = 0; pending != NULL && i < pending->count; i++) {
         if (pending->proxy_rolls[i] != NULL)
-            sl_proxy_roll_drop_progress(pending->proxy_rolls[i], true);
+            sl_proxy_roll_drop_progress_if_complete(pending->proxy_rolls[i], true);
         if (pending->states[i] != NULL)
             (void)sl_state_rename_file_as_retired(pending->states[i], NULL);
         any_safe |= pending->states[i] != NULL;
@@ -321,10 +321,10 @@ void sl_offload_done(struct sl *sl)
         return;
     (void)sl_spool_open(pending->prod.home, pending->prod.vault, &spool, NULL);
     sl_deferred_removal_clear(&sl->held_files);
-    sl_deferred_removal_open_files(&sl->held_files, pending->prod.home, pending->prod.vault,
-                                   "state");
-    sl_deferred_removal_open_files(&sl->held_files, pending->prod.home, pending->prod.vault,
-                                   "ledger");
+    sl_deferred_removal_hold_files_open(&sl->held_files, pending->prod.home, pending->prod.vault,
+                                        "state");
+    sl_deferred_removal_hold_files_open(&sl->held_files, pending->prod.home, pending->prod.vault,
+                                        "ledger");
     (void)sl_state_delete_retired(pending->prod.home, pending->prod.vault, NULL);
     if (spool != NULL)
         (void)sl_spool_prune_and_compact_ledger(spool, NULL);
@@ -347,7 +347,7 @@ static sl_rc report_interrupted_rolls(struct sl_offload_args *args, const struct
     for (size_t i = 0; i < count; i++) {
         args->card = cards[i].card;
         args->roll = cards[i].roll;
-        sl_offload_find_other_roll_name(args, name);
+        sl_offload_find_interrupted_roll_name(args, name);
         if (name[0] != '\0')
             SL_TRY(job->begun(ctx, i, name, err));
     }
@@ -371,9 +371,10 @@ static sl_rc report_ready_verdicts(struct sl_card_result *results, size_t count,
 
 /* ---- Proxy clips, and running the queue ---- */
 
-static sl_rc send_existing_proxies(const struct sl_offload *job, struct sl_offload_args *args,
-                                   const struct sl_queued *card, struct sl_proxy_roll **ret,
-                                   struct sl_err *err)
+static sl_rc send_or_defer_camera_proxies(const struct sl_offload *job,
+                                          struct sl_offload_args *args,
+                                          const struct sl_queued *card, struct sl_proxy_roll **ret,
+                                          struct sl_err *err)
 {
     args->card = card->card;
     args->roll = card->roll;
@@ -382,7 +383,7 @@ static sl_rc send_existing_proxies(const struct sl_offload *job, struct sl_offlo
     if (args->unplug != NULL)
         args->guided_proxies = *ret;
     else if (*ret != NULL)
-        sl_proxy_roll_send_existing(*ret);
+        sl_proxy_roll_send_camera_proxies(*ret);
     return SL_OK;
 }
 
@@ -415,7 +416,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
         sl_siblings_set_partition_args(results, count, i, args);
         args->in_user_dir = is_in_user_directory(sl, job, results[i].card->card);
         args->clear_request = results[i].clear_request;
-        rc = send_existing_proxies(job, args, results[i].card, &proxy_rolls[i], err);
+        rc = send_or_defer_camera_proxies(job, args, results[i].card, &proxy_rolls[i], err);
         if (rc == SL_OK) {
             offload_queued_card(sl, args, results[i].card, &results[i].verdict,
                                 &results[i].outcome);
@@ -425,7 +426,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
     generate_and_finish_proxy_rolls(proxy_rolls, results, count);
     for (size_t i = 0; i < count && !job->remember; i++)
         if (proxy_rolls[i] != NULL)
-            sl_proxy_roll_drop_progress(proxy_rolls[i], false);
+            sl_proxy_roll_drop_progress_if_complete(proxy_rolls[i], false);
     return rc;
 }
 
@@ -460,7 +461,7 @@ static sl_rc identify_disks_of_queued_cards(const struct sl_queued *cards, size_
     SL_TRY(sl_check_alloc(locations, err));
     args->cards = *ret = locations;
     for (size_t i = 0; i < count; i++)
-        if (sl_offload_locate_card(args->os, cards[i].card, &locations[args->card_count]))
+        if (sl_offload_identify_card_disk(args->os, cards[i].card, &locations[args->card_count]))
             args->card_count++;
     return SL_OK;
 }

@@ -25,6 +25,6 @@ sl_rc sl_passphrase_test(struct sl *sl, const struct sl_passphrase_from *from,
 
     SL_TRY(sl_passphrase_read(sl_context_os(sl), from, sl_passphrase_home_prompt(), false,
                               &passphrase, err));
-    *weakness = sl_passphrase_weakness(sl_secret_expose(passphrase));
+    *weakness = sl_passphrase_describe_weakness(sl_secret_expose(passphrase));
     return SL_OK;
 }

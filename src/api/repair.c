@@ -20,8 +20,8 @@
 /* Two concurrent repairs would read everything twice, and use up two object names for each damaged
  * entry. A read-only key folder repairs without the lock, and warns when it cannot save its
  * findings. */
-static sl_rc lock_out_other_repairs(const struct sl_production *prod, struct sl_seen_folder *lock,
-                                    struct sl_err *err)
+static sl_rc lock_or_fail_if_repair_running(const struct sl_production *prod,
+                                            struct sl_seen_folder *lock, struct sl_err *err)
 {
     if (sl_seen_folder_open(lock, prod->home, prod->vault, true, NULL) != SL_OK ||
         !sl_seen_folder_lock_or_is_busy(lock, "repairing"))
@@ -85,10 +85,10 @@ static sl_rc find_keepers_with_spooled_data(const struct sl_production *prod,
     /* A read-only key folder may fail to open its spool, and must still repair. */
     if (sl_spool_open(prod->home, prod->vault, &spool, NULL) != SL_OK)
         return SL_OK;
-    SL_TRY(sl_survey_find_spooled_keepers(spool, prod->vault, ret, err));
+    SL_TRY(sl_survey_keepers_with_data_in_spool(spool, prod->vault, ret, err));
     for (size_t i = 0; i < j->keeper_count; i++)
         if (j->keepers[i].unreachable || sl_vault_keeper_is_lost(prod->vault, i) ||
-            sl_journal_keeper_has_second_copy(j, i))
+            sl_journal_keeper_has_duplicate_folder(j, i))
             *ret &= ~(1u << i);
     return SL_OK;
 }
@@ -164,7 +164,8 @@ static sl_rc fail_if_unhealthy_after_repair(const struct sl_journal *j,
                          "at risk, damaged or possibly forged"));
     for (unsigned i = 0; i < result->keeper_count; i++)
         if (result->keepers[i].obstacle != SL_OBSTACLE_NONE ||
-            (sl_journal_keeper_has_second_copy(j, i) && keeper_has_faults(&result->keepers[i])))
+            (sl_journal_keeper_has_duplicate_folder(j, i) &&
+             keeper_has_faults(&result->keepers[i])))
             return sl_set_error_kind(err,
                                      sl_fail(err, SL_E_UNSAFE,
                                              _("keeper '%s' could not be repaired"),
@@ -184,7 +185,7 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     *ret = (struct sl_repaired){ 0 };
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (!job->dry_run && prod.vault->journal_identity != NULL)
-        SL_TRY(lock_out_other_repairs(&prod, &lock, err));
+        SL_TRY(lock_or_fail_if_repair_running(&prod, &lock, err));
     /* Do not use sl_production_load_and_sync_journal() here: it copies entries between keepers
      * without comparing their copies first. */
     SL_TRY(
@@ -210,7 +211,7 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     ret->detail = survey.detail;
     sl_health_advise_repair_if_new_keeper(&prod, &ret->health);
     if (!ret->health.restorable)
-        sl_received_warn_before_giving_up(sl, &prod);
+        sl_received_warn_copy_may_have_lost_data(sl, &prod);
     ret->ran = true;
     return fail_if_unhealthy_after_repair(j, ret, err);
 }

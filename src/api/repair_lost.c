@@ -87,7 +87,7 @@ sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_g
     SL_TRY(
         sl_production_load_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
     sl_misplaced_files_warn(sl, j);
-    sl_received_warn_before_giving_up(sl, &prod);
+    sl_received_warn_copy_may_have_lost_data(sl, &prod);
     SL_TRY(sl_health_survey_keepers(&prod, j, true, &survey, &result.health, err));
     SL_TRY(job->roll != NULL ? find_unrepairable_roll(&survey, job->roll, &roll, err)
                              : fail_unless_entries_are_lost(&survey, err));

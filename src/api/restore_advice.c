@@ -90,10 +90,10 @@ static void explain_missing_shards(const struct sl_production *prod, const struc
                       (unsigned)(count_restorable_packs(shard_counts, need) * 100 / roll->packs));
 }
 
-void sl_restore_advice_add_cause(const struct sl_production *prod, const struct sl_journal *j,
-                                 const struct sl_roll *roll,
-                                 const uint64_t missing_before[SL_KEEPERS_MAX],
-                                 const struct sl_restored *result, struct sl_err *failure)
+void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
+                                           const struct sl_journal *j, const struct sl_roll *roll,
+                                           const uint64_t missing_before[SL_KEEPERS_MAX],
+                                           const struct sl_restored *result, struct sl_err *failure)
 {
     char names[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1];
     const struct sl_err original = *failure;

@@ -8,10 +8,11 @@
 
 /* Adds the cause to *failure, the error of a roll that was not restored completely.
  * `missing_before` is each keeper's `lacks_shards` before this roll. */
-void sl_restore_advice_add_cause(const struct sl_production *prod, const struct sl_journal *j,
-                                 const struct sl_roll *roll,
-                                 const uint64_t missing_before[SL_KEEPERS_MAX],
-                                 const struct sl_restored *result, struct sl_err *failure);
+void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
+                                           const struct sl_journal *j, const struct sl_roll *roll,
+                                           const uint64_t missing_before[SL_KEEPERS_MAX],
+                                           const struct sl_restored *result,
+                                           struct sl_err *failure);
 /* Warns if the spool has journal entries that no reachable keeper has. */
 void sl_restore_advice_warn_unsent(struct sl *sl, const struct sl_production *prod,
                                    const struct sl_journal *j);

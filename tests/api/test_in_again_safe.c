@@ -321,7 +321,7 @@ static void roll__is_checked_and_comes_back_with_its_parts_put_aside(void)
         again_offload(&w, "A001", &v);
     CHECK_EQ(v.referred_files, 2);
     insider_enter(&in, &w);
-    sl_home_set_journal_memory(in.home, 0);
+    sl_home_set_journal_memory_limit(in.home, 0);
     CHECK_EQ(sl_journal_load_with_home(in.home, in.vault, false, SL_TIMEOUT_INTERACTIVE, NULL,
                                        &in.journal, NULL),
              SL_OK);

@@ -430,7 +430,7 @@ static void begin_session(struct hostile *h, const struct sl_name_key *names, si
              SL_OK);
     in.journal_body = sl_buf_view(&salted);
     insider_must(&h->in,
-                 sl_session_writer_new_with_key(sl_os_real(), v, names, &writing, &h->in.err),
+                 sl_session_writer_new_with_name_key(sl_os_real(), v, names, &writing, &h->in.err),
                  "new");
     insider_must(&h->in, sl_session_writer_sign_and_encrypt(writing, &in, &out, &h->in.err),
                  "entry");

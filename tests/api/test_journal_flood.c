@@ -101,7 +101,7 @@ static uint32_t signers(struct team *c)
     inside_enter(&in, c, RESTORED);
     inside_must(&in, sl_production_load_and_sync_journal(in.sl, &in.o, false, &j, &in.err),
                 "journal");
-    inside_must(&in, sl_signers_load(in.sl, &in.o, j, &m, &in.err), "the voice");
+    inside_must(&in, sl_signers_load_newest_available(in.sl, &in.o, j, &m, &in.err), "the voice");
     CHECK_EQ(sl_signers_collect_signatures(j, &m.quorum, &m.parsed, THE_FILM, &s, NULL), SL_OK);
     sl_signers_state_clear(&m);
     sl_journal_free(SL_TAKE(j));
@@ -140,7 +140,7 @@ static void second_signing_key__is_never_chosen_silently(void)
     team_whole(&c, 2, 3);
     const struct sl_key_words words = restored_prepare(&c, "maker");
     inside_enter(&in, &c, "t2");
-    CHECK_EQ(sl_signers_get_own_key(in.o.vault, &key, NULL), SL_OK);
+    CHECK_EQ(sl_signers_get_own_private_key(in.o.vault, &key, NULL), SL_OK);
     sl_sign_get_public_key(&key, fields.key);
     sl_secret_free(key.bytes);
     inside_leave(&in);
@@ -302,8 +302,8 @@ static void false_answer__is_named_before_and_after_the_true_one(void)
     for (unsigned first = 0; first < 2; first++) {
         struct sl_combiner g;
         CHECK_EQ(sl_combiner_init(&in.quorum, &locker, &g, NULL), SL_OK);
-        (void)sl_combiner_add_answer(&g, &r, &answers[first], NULL);
-        (void)sl_combiner_add_answer(&g, &r, &answers[1 - first], NULL);
+        (void)sl_combiner_verify_and_add_answer(&g, &r, &answers[first], NULL);
+        (void)sl_combiner_verify_and_add_answer(&g, &r, &answers[1 - first], NULL);
         CHECK(g.approved == 1u << 1 && g.cheaters == 1u << 1);
     }
     sl_buf_clear(&bytes);

@@ -79,8 +79,8 @@ static void no_kit_too_early(struct team *c, const char *who)
         CHECK(strcmp(lockers.names[0], "camera-2") == 0);
         inside_must(&in, sl_journal_load(sl_context_os(in.sl), v, true, NULL, &j, &in.err),
                     "journal");
-        CHECK_EQ(sl_journal_later_locker_keepers(j, &v->remembered_lockers->announced.id, true,
-                                                 &copies, NULL),
+        CHECK_EQ(sl_journal_keepers_with_locker_entries(j, &v->remembered_lockers->announced.id,
+                                                        true, &copies, NULL),
                  SL_OK);
         CHECK_EQ(copies, 3);
     }
@@ -103,7 +103,7 @@ static void one_locker_with_its_key(struct team *c, const char *who)
     CHECK_EQ(j->later_lockers.count, 1);
     CHECK_EQ(in.o.vault->remembered_count, 1);
     if (made.trustees)
-        CHECK_EQ(sl_journal_later_locker_key(j, j->later_lockers.at, &key, NULL), SL_OK);
+        CHECK_EQ(sl_journal_fetch_encrypted_locker_key(j, j->later_lockers.at, &key, NULL), SL_OK);
     CHECK_EQ(in.o.vault->locker_identities[inside_locker(&in, "camera-2")] == NULL, made.trustees);
     sl_journal_free(SL_TAKE(j));
     inside_leave(&in);
@@ -351,7 +351,7 @@ static void a_planted_record__redirects_nothing(void)
         .created_here = true,
         .ready = true,
     };
-    CHECK_EQ(sl_later_locker_write(&planted, (struct sl_view){ 0 }, &bytes, NULL), SL_OK);
+    CHECK_EQ(sl_later_locker_encode_record(&planted, (struct sl_view){ 0 }, &bytes, NULL), SL_OK);
     CHECK_EQ(sl_buf_put(&bytes, sl_view_of("0123456789abcdef0123456789abcdef"), NULL), SL_OK);
     CHECK_EQ(sl_secret_file_store(in.o.home, in.o.vault, SL_SECRET_DIR_LOCKERS,
                                   "01000000000000000000000000000000", sl_buf_view(&bytes), NULL),

@@ -57,7 +57,8 @@ static const struct sl_os *see_all(void)
 
 static bool can(void)
 {
-    const char *why = sl_media_sandbox_status_text(sl_media_sandbox_check(sl_os_real()));
+    const char *why =
+        sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(sl_os_real()));
 
     if (why != NULL)
         check_skip(why);

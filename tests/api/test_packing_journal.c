@@ -44,7 +44,7 @@ static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, bool locked
     if (s->roll_count > 0)
         ret->roll = s->rolls[0];
     for (uint64_t pack = 0; pack < ret->roll.packs && pack < 2; pack++)
-        SL_TRY(sl_source_read_pack(s, 0, pack, note_shard, ret, err));
+        SL_TRY(sl_source_read_shards_of_pack(s, 0, pack, note_shard, ret, err));
     return ret->roll.packs > 0 ? sl_source_get_pack_id(s, 0, 0, &ret->first_pack, err) : SL_OK;
 }
 

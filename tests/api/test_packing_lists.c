@@ -38,14 +38,14 @@ static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, struct sl_e
     memset(&found, 0, sizeof found);
     SL_TRY(sl_production_open(sl, at, &prod, err));
     SL_TRY(sl_source_open_sendable_rolls(sl, &prod, &s, err));
-    SL_TRY(sl_source_warn_of_unknown_packs(s, &found.unknown, err));
+    SL_TRY(sl_source_warn_of_footage_left_out(s, &found.unknown, err));
     found.roll_count = s->roll_count;
     found.unreadable = s->unreadable_rolls;
     for (size_t i = 0; i < s->roll_count; i++) {
         found.rolls[i] = s->rolls[i];
         for (uint64_t pack = 0; pack < s->rolls[i].packs; pack++) {
             SL_TRY(sl_source_get_pack_id(s, i, pack, &found.pack_ids[found.packs++], err));
-            SL_TRY(sl_source_read_pack(s, i, pack, count_shard, NULL, err));
+            SL_TRY(sl_source_read_shards_of_pack(s, i, pack, count_shard, NULL, err));
         }
     }
     found.damaged = s->damaged;

@@ -212,7 +212,8 @@ static void lie(struct team *c, const char *who)
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
         if (sl_journal_entry_at(j, i).kind != SL_ENTRY_REQUEST)
             continue;
-        CHECK_EQ(sl_journal_decrypt_body(j, COPY(sl_journal_entry_at(j, i)), &body, NULL), SL_OK);
+        CHECK_EQ(sl_journal_fetch_and_decrypt_body(j, COPY(sl_journal_entry_at(j, i)), &body, NULL),
+                 SL_OK);
         CHECK_EQ(sl_request_read_and_verify(sl_buf_view(&body), &r, NULL), SL_OK);
         found = true;
     }

@@ -278,8 +278,8 @@ static void way_back__of_somebody_else_is_passed_over(void)
                                            .recipient_count = 1,
                                            .file_key = &keys.file_key };
     inside_must(&thief,
-                sl_entry_writer_open_with_key(thief.sl, thief.o.home, thief.o.vault, NULL,
-                                              &keys.name_key, &b, &thief.err),
+                sl_entry_writer_open_with_name_key(thief.sl, thief.o.home, thief.o.vault, NULL,
+                                                   &keys.name_key, &b, &thief.err),
                 "session");
     inside_must(&thief, sl_entry_writer_add(b, &says, &thief.err), "saying");
     inside_must(&thief, sl_entry_writer_end_and_spool(b, &thief.err), "close");

@@ -215,7 +215,7 @@ static size_t weigh(struct world *w, const struct sl_vault *v, size_t rolls)
     const struct mallinfo2 before = mallinfo2();
 
     CHECK_EQ(sl_home_open(sl_os_real(), world_path(w, "abroad"), false, &home, NULL), SL_OK);
-    sl_home_set_journal_memory(home, 1u << 20);
+    sl_home_set_journal_memory_limit(home, 1u << 20);
     CHECK_EQ(sl_journal_load_with_home(home, v, false, SL_TIMEOUT_INTERACTIVE, NULL, &j, NULL),
              SL_OK);
     CHECK(j != NULL && j->roll_count == rolls);

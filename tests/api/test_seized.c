@@ -21,10 +21,10 @@ static void request_and_grant(struct team *c, const char *locker)
     inside_enter(&in, c, TEAM_EDITOR);
     inside_must(&in, sl_production_load_and_sync_journal(in.sl, &in.o, false, &j, &in.err),
                 "journal");
-    inside_must(
-        &in,
-        sl_journal_later_locker_key(j, sl_journal_later_locker_by_name(j, locker), &key, &in.err),
-        locker);
+    inside_must(&in,
+                sl_journal_fetch_encrypted_locker_key(j, sl_journal_later_locker_by_name(j, locker),
+                                                      &key, &in.err),
+                locker);
     sl_journal_free(j);
     inside_ask(&in, &key, &in.o.vault->sign_key, &request, &bytes);
     inside_say_request(&in, &request, &bytes);

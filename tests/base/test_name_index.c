@@ -75,9 +75,9 @@ static void name_index__of_many_holds_few_and_tells_of_a_lost_page(void)
     CHECK(spill_disk.reads < count / 10); /* who asks in order finds its pages in memory */
 
     spill_disk.fails_at = spill_disk.reads + 1;
-    CHECK_EQ(sl_name_index_status(&r, NULL), SL_OK);
+    CHECK_EQ(sl_name_index_check_io_error(&r, NULL), SL_OK);
     CHECK(!sl_name_index_has(&r, 0, frame(2)));
-    CHECK_EQ(sl_name_index_status(&r, NULL), SL_E_SYSTEM);
+    CHECK_EQ(sl_name_index_check_io_error(&r, NULL), SL_E_SYSTEM);
 }
 
 int main(void)

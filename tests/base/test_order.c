@@ -56,9 +56,9 @@ static void order__goes_on_with_what_it_rests_on(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_verdict_line o = { 0 };
         sl_verdict_line_add_card(&o, "A001", true);
-        sl_verdict_line_assume_disks(&o, rows[i].first);
+        sl_verdict_line_record_declared_disks(&o, rows[i].first);
         sl_verdict_line_add_card(&o, "B001", rows[i].safe);
-        sl_verdict_line_assume_disks(&o, rows[i].second);
+        sl_verdict_line_record_declared_disks(&o, rows[i].second);
         CHECK(strcmp(sl_verdict_line_build_text(&o, true).text, rows[i].says) == 0);
         CHECK(strncmp(sl_verdict_line_build_text(&o, false).text, "do not format: ", 15) == 0);
     }
@@ -72,11 +72,11 @@ static void order__says_of_no_folder_that_it_may_be_formatted(void)
     sl_verdict_line_add_folder(&o, "cut-12", true);
     CHECK(strcmp(sl_verdict_line_build_text(&o, true).text, "kept: cut-12") == 0);
     CHECK(strcmp(sl_verdict_line_build_text(&o, false).text, "do not format: cut-12") == 0);
-    sl_verdict_line_assume_disks(&o, 2);
+    sl_verdict_line_record_declared_disks(&o, 2);
     CHECK(strcmp(sl_verdict_line_build_text(&o, true).text,
                  "kept: cut-12, if 2 disks are what you said") == 0);
     sl_verdict_line_add_card(&o, "A001", true);
-    sl_verdict_line_assume_disks(&o, 0);
+    sl_verdict_line_record_declared_disks(&o, 0);
     CHECK(strcmp(sl_verdict_line_build_text(&o, true).text,
                  "safe to format: A001; kept: cut-12, if 2 disks are what you said") == 0);
     sl_verdict_line_add_folder(&o, "cut-13", false);

@@ -48,7 +48,7 @@ static ssize_t look(const char *mine, struct sl_os_volume ret[4])
     (void)snprintf(of.disk, sizeof of.disk, "%s/sdx", root);
     (void)snprintf(of.volume, sizeof of.volume, "%s", mine);
     (void)snprintf(udev, sizeof udev, "%s/udev", root);
-    return sl_os_volumes_list(&of, udev, ret, 4);
+    return sl_os_volumes_list_disk_partitions(&of, udev, ret, 4);
 }
 
 static void volumes__of_a_card_are_told_with_length_and_kind(void)

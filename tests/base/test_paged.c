@@ -42,7 +42,7 @@ static bool step(struct twin *t, uint64_t *seed)
     }
     if (what < 30) { /* also on pages that others have given back */
         memset(t->plain + len, 0, count);
-        return sl_paged_grow(&t->paged, count, NULL) == SL_OK;
+        return sl_paged_append_zeros(&t->paged, count, NULL) == SL_OK;
     }
     count = count < len - at ? count : len - at;
     if (what < 100) {
@@ -106,7 +106,7 @@ static void paged__writes_nothing_that_was_only_read(void)
     uint8_t byte = 7;
 
     spill_disk = (struct spill_disk){ 0 };
-    CHECK_EQ(sl_paged_grow(&b, MAX_BYTES, NULL), SL_OK);
+    CHECK_EQ(sl_paged_append_zeros(&b, MAX_BYTES, NULL), SL_OK);
     sl_paged_write(&b, 0, &byte, 1);
     for (size_t at = 0; at < 3 * MAX_BYTES; at += PAGE) {
         sl_paged_read(&b, at % MAX_BYTES, &byte, 1);
@@ -159,14 +159,14 @@ static void many_bytes__leave_next_to_nothing_in_memory(void)
     uint8_t byte = 1;
 
     spill_disk = (struct spill_disk){ 0 };
-    CHECK_EQ(sl_paged_grow(&b, 24u << 20, NULL), SL_OK);
+    CHECK_EQ(sl_paged_append_zeros(&b, 24u << 20, NULL), SL_OK);
     CHECK(goes_through(&b, true) && goes_through(&b, false) && pager.frame_count == 2000);
     CHECK_EQ(pager.page_count, 256 + 23); /* those of the first MiB, and one for each other */
     sl_pager_shrink(&pager, HELD);
     CHECK_EQ(pager.frame_count, 0);
     CHECK(goes_through(&b, false) && pager.frame_count == HELD);
     sl_paged_truncate(&b, 1500000);
-    CHECK(goes_through(&b, false) && sl_paged_grow(&b, 8u << 20, NULL) == SL_OK);
+    CHECK(goes_through(&b, false) && sl_paged_append_zeros(&b, 8u << 20, NULL) == SL_OK);
     for (size_t at = 1500000; at < b.len && byte == 1; at += 1000)
         byte = sl_paged_compare(&b, at, (struct sl_view){ (const uint8_t *)"", 1 }) == 0;
     CHECK(byte == 1 && pager.page_count == 256 + 23);

@@ -9,7 +9,7 @@
 static void proposed_need__is_the_largest_that_survives_a_raid_on_the_set(void)
 {
     for (unsigned disks = 0; disks <= 32; disks++) {
-        const unsigned k = sl_raid_propose_need(disks);
+        const unsigned k = sl_raid_propose_keepers_needed(disks);
         CHECK(disks < 3 ? k == 1 : 2 * k + 1 <= disks && 2 * (k + 1) + 1 > disks);
     }
 }

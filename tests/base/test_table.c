@@ -84,7 +84,7 @@ static void numbers__are_settled_and_zero_where_they_grow_again(void)
         CHECK(sl_table_add_number(&t, 1 + (5000 - i) % 3, NULL) == SL_OK);
     CHECK(sl_table_sort_unique_numbers(&t, NULL) == SL_OK && t.count == 3);
     CHECK(sl_table_get_number(&t, 0) == 1 && sl_table_get_number(&t, 2) == 3);
-    CHECK_EQ(sl_table_grow(&t, 5000, NULL), SL_OK);
+    CHECK_EQ(sl_table_grow_to_row_count(&t, 5000, NULL), SL_OK);
     CHECK(sl_table_get_number(&t, 3) == 0 && sl_table_get_number(&t, 4999) == 0);
 }
 

@@ -231,7 +231,7 @@ static void walk__passes_over_what_clearing_left(void)
     CHECK(t.fillers == 3 && t.skipped == 3 && t.files == 4);
     CHECK_EQ(t.bytes, 1 + SL_FILLER_ZEROS + 9000 + 1);
     for (unsigned more = 0; more <= SL_FILLER_EXTRA_SLOTS_MAX; more++) { /* places in the folder */
-        sl_card_slot_filler_name(17, more, place);
+        sl_card_directory_slot_filler_name(17, more, place);
         CHECK_EQ(strlen(place), 8 + 15 * more);
         make_zeros(place, 0);
     }

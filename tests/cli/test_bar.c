@@ -30,9 +30,10 @@ static void size__reads_as_on_the_box_of_a_disk(void)
     };
 
     for (size_t i = 0; i < sizeof want / sizeof *want; i++) {
-        CHECK(strcmp(sl_amount_format(want[i].bytes).text, want[i].text) == 0);
-        if (strcmp(sl_amount_format(want[i].bytes).text, want[i].text) != 0)
-            printf("# %s is shown as %s\n", want[i].text, sl_amount_format(want[i].bytes).text);
+        CHECK(strcmp(sl_amount_format_bytes(want[i].bytes).text, want[i].text) == 0);
+        if (strcmp(sl_amount_format_bytes(want[i].bytes).text, want[i].text) != 0)
+            printf("# %s is shown as %s\n", want[i].text,
+                   sl_amount_format_bytes(want[i].bytes).text);
     }
 }
 
@@ -49,10 +50,10 @@ static void date__is_local_and_says_how_far_from_utc(void)
 {
     CHECK_EQ(setenv("TZ", "XXX-3:30", 1), 0); /* east of Greenwich, by the rules of POSIX */
     tzset();
-    CHECK(strcmp(sl_cli_format_date(0).text, "1970-01-01 03:30 +0330") == 0);
+    CHECK(strcmp(sl_cli_format_local_time(0).text, "1970-01-01 03:30 +0330") == 0);
     CHECK_EQ(setenv("TZ", "UTC0", 1), 0);
     tzset();
-    CHECK(strcmp(sl_cli_format_date(0).text, "1970-01-01 00:00 +0000") == 0);
+    CHECK(strcmp(sl_cli_format_local_time(0).text, "1970-01-01 00:00 +0000") == 0);
 }
 
 static void bar__says_share_rate_and_what_is_left(void)
@@ -61,9 +62,9 @@ static void bar__says_share_rate_and_what_is_left(void)
     struct sl_progress p = { .task = "offload", .done_bytes = 0, .all_bytes = 2000000000 };
     struct sl_cli_line l = { .columns = 100 };
 
-    CHECK(sl_cli_bar_update(&b, &p, 5 * SECOND, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, 5 * SECOND, 100));
     p.done_bytes = 1000000000;
-    CHECK(sl_cli_bar_update(&b, &p, 15 * SECOND, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, 15 * SECOND, 100));
     sl_cli_bar_format(&b, &p, 15 * SECOND, &l);
     CHECK(strcmp(l.text, "offload [##########..........]  50%  1.0 GB of 2.0 GB  100.0 MB/s"
                          "  0:10 left") == 0);
@@ -77,12 +78,12 @@ static void bar__does_not_let_the_time_left_jump_about(void)
     struct sl_progress p = { .task = "offload", .all_bytes = UINT64_C(60000000000) };
     uint64_t last = 600;
 
-    CHECK(sl_cli_bar_update(&b, &p, SECOND, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND, 100));
     for (unsigned s = 2; s < 580; s++) {
         struct sl_cli_line l = { .columns = 100 };
         unsigned minutes = 0, seconds = 0;
         p.done_bytes += s % 2 == 0 ? 150000000 : 50000000;
-        (void)sl_cli_bar_update(&b, &p, s * SECOND, 100);
+        (void)sl_cli_bar_update_if_redraw_due(&b, &p, s * SECOND, 100);
         sl_cli_bar_format(&b, &p, s * SECOND, &l);
         const char *at = strstr(l.text, "/s  ");
         if (at == NULL || sscanf(at, "/s  %u:%u left", &minutes, &seconds) != 2)
@@ -103,7 +104,7 @@ static void bar__notices_that_it_has_become_slower(void)
 
     for (unsigned s = 1; s <= 100; s++) {
         p.done_bytes += s <= 50 ? 100000000 : 10000000;
-        (void)sl_cli_bar_update(&b, &p, s * SECOND, 100);
+        (void)sl_cli_bar_update_if_redraw_due(&b, &p, s * SECOND, 100);
     }
     sl_cli_bar_format(&b, &p, 100 * SECOND, &l);
     CHECK(strstr(l.text, "  10.") != NULL); /* MB/s; since the start it were 55 */
@@ -117,7 +118,7 @@ static void bar__never_is_wider_than_the_terminal(void)
         struct sl_cli_bar b = { 0 };
         struct sl_cli_line l = { .columns = columns };
 
-        CHECK(sl_cli_bar_update(&b, &p, SECOND, 100));
+        CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND, 100));
         sl_cli_bar_format(&b, &p, 9 * SECOND, &l);
         CHECK(sl_cli_line_text_width(l.text) <= columns);
     }
@@ -146,9 +147,9 @@ static void bar__says_how_long_wherever_it_says_anything(void)
                                  .all_bytes = UINT64_C(60000000000) };
         struct sl_cli_line l = { .columns = want[i].columns };
         struct sl_cli_bar b = { 0 };
-        CHECK(sl_cli_bar_update(&b, &p, SECOND, 100));
+        CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND, 100));
         p.done_bytes = p.all_bytes / 2;
-        CHECK(sl_cli_bar_update(&b, &p, 301 * SECOND, 100));
+        CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, 301 * SECOND, 100));
         sl_cli_bar_format(&b, &p, 301 * SECOND, &l);
         CHECK(strcmp(l.text, want[i].text) == 0);
         if (strcmp(l.text, want[i].text) != 0)
@@ -162,9 +163,9 @@ static void bar__without_a_total_promises_nothing(void)
     struct sl_progress p = { .task = "seal" };
     struct sl_cli_line l = { .columns = 80 };
 
-    CHECK(sl_cli_bar_update(&b, &p, SECOND, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND, 100));
     p.done_bytes = 5000;
-    CHECK(sl_cli_bar_update(&b, &p, 3 * SECOND, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, 3 * SECOND, 100));
     sl_cli_bar_format(&b, &p, 3 * SECOND, &l);
     CHECK(strcmp(l.text, "seal  5.0 kB  2.5 kB/s") == 0);
 }
@@ -175,9 +176,9 @@ static void bar__of_a_run_that_goes_on_counts_only_what_it_did_itself(void)
     struct sl_progress p = { .task = "offload", .done_bytes = 5000, .all_bytes = 10000 };
     struct sl_cli_line l = { .columns = 60 };
 
-    CHECK(sl_cli_bar_update(&b, &p, SECOND, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND, 100));
     p.done_bytes = 6000;
-    CHECK(sl_cli_bar_update(&b, &p, 2 * SECOND, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, 2 * SECOND, 100));
     sl_cli_bar_format(&b, &p, 2 * SECOND, &l);
     CHECK(strstr(l.text, "  1.0 kB/s  0:04 left") != NULL);
 }
@@ -197,7 +198,7 @@ static void words__have_files_and_who_is_away(void)
                              .keepers = keepers };
     struct sl_cli_line l = { .columns = 200 };
 
-    CHECK(sl_cli_bar_update(&b, &p, SECOND, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND, 100));
     sl_cli_bar_format_for_log(&b, &p, SECOND, &l);
     CHECK(strcmp(l.text, "offload A001  25%  1 B of 4 B  files 2 of 7  unreachable keepers: 1") ==
           0);
@@ -208,13 +209,13 @@ static void bar__is_drawn_first_last_and_now_and_then(void)
     struct sl_cli_bar b = { 0 };
     struct sl_progress p = { .task = "seal", .done_bytes = 1, .all_bytes = 10 };
 
-    CHECK(sl_cli_bar_update(&b, &p, SECOND, 100));
-    CHECK(!sl_cli_bar_update(&b, &p, SECOND + SECOND / 20, 100));
-    CHECK(sl_cli_bar_update(&b, &p, SECOND + SECOND / 10, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND, 100));
+    CHECK(!sl_cli_bar_update_if_redraw_due(&b, &p, SECOND + SECOND / 20, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND + SECOND / 10, 100));
     p.done_bytes = 10;
-    CHECK(sl_cli_bar_update(&b, &p, SECOND + SECOND / 10 + 1, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND + SECOND / 10 + 1, 100));
     p = (struct sl_progress){ .task = "restore", .done_bytes = 0, .all_bytes = 10 };
-    CHECK(sl_cli_bar_update(&b, &p, SECOND + SECOND / 10 + 2, 100)); /* a new task */
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND + SECOND / 10 + 2, 100)); /* a new task */
 }
 
 static void bar__as_json_keeps_a_name_of_any_bytes(void)

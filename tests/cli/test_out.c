@@ -287,12 +287,12 @@ static void out__talks_elsewhere_where_standard_output_is_a_file(void)
 {
     struct sl_cli_out o = begin();
 
-    CHECK_EQ(sl_cli_reserve_stdout(&o, NULL, NULL), SL_OK);
-    CHECK_EQ(sl_cli_reserve_stdout(&o, "ans.txt", NULL), SL_OK);
+    CHECK_EQ(sl_cli_reserve_stdout_if_dash(&o, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_cli_reserve_stdout_if_dash(&o, "ans.txt", NULL), SL_OK);
     sl_cli_print(&o, "one\n");
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
     CHECK(strcmp(caught.text[1], "one\n") == 0);
-    CHECK_EQ(sl_cli_reserve_stdout(&o, "-", NULL), SL_OK);
+    CHECK_EQ(sl_cli_reserve_stdout_if_dash(&o, "-", NULL), SL_OK);
     sl_cli_print(&o, "two\n");
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
     CHECK(strcmp(caught.text[1], "one\n") == 0);
@@ -306,7 +306,7 @@ static void json__does_not_share_standard_output_with_a_file(void)
     struct sl_err err = { 0 };
 
     o.json = true;
-    CHECK_EQ(sl_cli_reserve_stdout(&o, "-", &err), SL_E_USAGE);
+    CHECK_EQ(sl_cli_reserve_stdout_if_dash(&o, "-", &err), SL_E_USAGE);
     CHECK(strstr(err.text, "the JSON output and the file cannot both") != NULL);
     sl_cli_out_clear(&o);
 }
@@ -400,7 +400,7 @@ static void order__stands_out_at_a_terminal_and_nowhere_else(void)
         struct sl_cli_out o = begin();
         struct sl_verdict_line card = { 0 };
         sl_verdict_line_add_card(&card, "A001", rows[i].safe);
-        sl_verdict_line_assume_disks(&card, rows[i].said_disks);
+        sl_verdict_line_record_declared_disks(&card, rows[i].said_disks);
         o.dumb_terminal = false;
         o.stdout_is_tty = rows[i].seen;
         o.colours = rows[i].colours;

@@ -101,7 +101,7 @@ static void draw(const struct sl_progress *p, unsigned columns, unsigned rows)
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_CLI_PANEL_BYTES);
     struct sl_cli_bar b = { 0 };
 
-    CHECK(sl_cli_bar_update(&b, p, SECOND, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, p, SECOND, 100));
     CHECK_EQ(sl_cli_panel_render(&b, p, SECOND, columns, rows, &text, NULL), SL_OK);
     show(&text);
     CHECK_EQ(screen.y, 0); /* the cursor rests where the panel begins */
@@ -144,10 +144,10 @@ static void panel__shows_how_fast_each_stage_is(void)
     struct sl_cli_bar b = { 0 };
 
     memset(&screen, 0, sizeof screen);
-    (void)sl_cli_bar_update(&b, &p, SECOND, 100);
+    (void)sl_cli_bar_update_if_redraw_due(&b, &p, SECOND, 100);
     later.read_bytes += 2000000;
     later.checked_bytes += 1000000;
-    CHECK(sl_cli_bar_update(&b, &later, 2 * SECOND, 100));
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &later, 2 * SECOND, 100));
     CHECK_EQ(sl_cli_panel_render(&b, &later, 2 * SECOND, 80, 24, &text, NULL), SL_OK);
     show(&text);
     CHECK(strstr(screen.at[2], "  2.0 MB/s") != NULL);
@@ -239,7 +239,7 @@ static void line__gives_a_name_of_any_bytes_its_columns(void)
     (void)setlocale(LC_CTYPE, "C.UTF-8");
     for (size_t i = 0; i < sizeof row / sizeof *row; i++) {
         struct sl_cli_line l = { .columns = 9 };
-        CHECK(sl_cli_line_append_name(&l, row[i].name, 8) && sl_cli_line_append(&l, "|"));
+        CHECK(sl_cli_line_append_fixed_width(&l, row[i].name, 8) && sl_cli_line_append(&l, "|"));
         CHECK(strcmp(l.text, row[i].want) == 0);
         if (strcmp(l.text, row[i].want) != 0)
             printf("# '%s' is shown as '%s'\n", row[i].name, l.text);

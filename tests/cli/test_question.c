@@ -160,8 +160,8 @@ static void last_yes__takes_its_first_letter_for_it(void)
 {
     struct sl_cli c = fresh("y\nn\n");
 
-    CHECK_EQ(sl_cli_ask_final_confirmation(&c, "Found it", NULL), SL_OK);
-    CHECK_EQ(sl_cli_ask_final_confirmation(&c, "Found it", NULL), SL_E_CANCELLED);
+    CHECK_EQ(sl_cli_require_y_or_yes(&c, "Found it", NULL), SL_OK);
+    CHECK_EQ(sl_cli_require_y_or_yes(&c, "Found it", NULL), SL_E_CANCELLED);
 }
 
 static ssize_t type_secretly(void *self, const char *prompt, void *to, size_t room)
@@ -183,9 +183,9 @@ static void want_yes__asks_again_for_the_whole_word(void)
     os = *c.out.os;
     os.prompt_secret = type_secretly;
     c.out.os = &os;
-    CHECK_EQ(sl_cli_require_yes(&c, "Open it?", "left", NULL), SL_OK);
+    CHECK_EQ(sl_cli_require_full_yes_if_terminal(&c, "Open it?", "left", NULL), SL_OK);
     CHECK(strstr(said, "full word") != NULL);
-    CHECK_EQ(sl_cli_require_yes(&c, "Open it?", "left", NULL), SL_E_CANCELLED);
+    CHECK_EQ(sl_cli_require_full_yes_if_terminal(&c, "Open it?", "left", NULL), SL_E_CANCELLED);
 }
 
 int main(void)

@@ -22,7 +22,7 @@ static bool says(const struct sl_request_line *line, const char *what)
 {
     static struct sl_cli_request_text text;
 
-    sl_cli_describe_request(line, &(struct sl_request_subject){ 0 }, &text);
+    sl_cli_describe_unlock_request(line, &(struct sl_request_subject){ 0 }, &text);
     return strstr(text.text, what) != NULL;
 }
 
@@ -83,7 +83,7 @@ static void request_text__begins_with_a_second_key_of_that_name(void)
     CHECK(!says(&line, "ANOTHER KEY"));
     line.namesakes = 1;
     line.named = 1700000000;
-    sl_cli_describe_request(&line, &(struct sl_request_subject){ 0 }, &text);
+    sl_cli_describe_unlock_request(&line, &(struct sl_request_subject){ 0 }, &text);
     CHECK(strncmp(text.text, "ANOTHER KEY IS ALSO CALLED 'Editor'", 35) == 0);
     CHECK(says(&line, "WAS ADDED ON 2023-11-1"));
 }

@@ -77,7 +77,7 @@ static bool codes_become(const char *text, const char *want)
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(4096);
 
-    CHECK_EQ(sl_cli_wrap_codes(text, &TO, &out, NULL), SL_OK);
+    CHECK_EQ(sl_cli_wrap_only_verification_codes(text, &TO, &out, NULL), SL_OK);
     return out.len == strlen(want) && memcmp(out.at, want, out.len) == 0;
 }
 

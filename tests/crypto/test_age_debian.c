@@ -90,7 +90,7 @@ static void age__opens_what_is_sealed_here(void)
         SL_AUTO_FREE(age_writer) *w = NULL;
         struct sl_view in = { plain, LENGTHS[i] };
 
-        CHECK_EQ(sl_age_header_create(to, 2, &header, &key, NULL), SL_OK);
+        CHECK_EQ(sl_age_header_create_with_new_key(to, 2, &header, &key, NULL), SL_OK);
         CHECK_EQ(sl_age_writer_new(sl_buf_view(&header), &key, i % 2 == 0, &w, NULL), SL_OK);
         CHECK_EQ(sl_age_writer_push(w, in, &file, NULL), SL_OK);
         CHECK_EQ(sl_age_writer_finish(w, &file, NULL), SL_OK);

@@ -186,7 +186,7 @@ static void header__opens_for_each_of_its_recipients_and_no_other(void)
     for (size_t i = 0; i < COUNT; i++)
         id[i] = kit_identity(&to[i]);
     CHECK_EQ(sl_buf_put(&header, sl_view_of("before"), NULL), SL_OK); /* it appends */
-    CHECK_EQ(sl_age_header_create(to, COUNT, &header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(to, COUNT, &header, &key, NULL), SL_OK);
     struct sl_view h = { header.at + 6, header.len - 6 };
     for (size_t i = 0; i < COUNT; i++) {
         struct sl_age_identity *with[] = { other, id[i] };
@@ -212,8 +212,8 @@ static void header__is_known_by_its_own_file_key(void)
     struct sl_age_recipient to;
     struct sl_age_identity *id = kit_identity(&to);
 
-    CHECK_EQ(sl_age_header_create(&to, 1, &one, &key, NULL), SL_OK);
-    CHECK_EQ(sl_age_header_create(&to, 1, &two, &other, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(&to, 1, &one, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(&to, 1, &two, &other, NULL), SL_OK);
     CHECK_EQ(sl_age_header_check_key(sl_buf_view(&one), &key, NULL), SL_OK);
     CHECK_EQ(sl_age_header_check_key(sl_buf_view(&two), &key, NULL), SL_E_REFUSED);
     CHECK_EQ(sl_age_header_check_key((struct sl_view){ one.at, one.len - 1 }, &key, NULL),
@@ -234,10 +234,11 @@ static void header__takes_one_to_the_most_recipients(void)
 
     for (size_t i = 0; i <= SL_AGE_STANZAS_MAX; i++)
         to[i] = r;
-    CHECK_EQ(sl_age_header_create(to, 0, &header, &key, &err), SL_E_USAGE);
-    CHECK_EQ(sl_age_header_create(to, SL_AGE_STANZAS_MAX + 1u, &header, &key, &err), SL_E_USAGE);
+    CHECK_EQ(sl_age_header_create_with_new_key(to, 0, &header, &key, &err), SL_E_USAGE);
+    CHECK_EQ(sl_age_header_create_with_new_key(to, SL_AGE_STANZAS_MAX + 1u, &header, &key, &err),
+             SL_E_USAGE);
     CHECK_EQ(header.len, 0);
-    CHECK_EQ(sl_age_header_create(to, SL_AGE_STANZAS_MAX, &header, &key, &err), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(to, SL_AGE_STANZAS_MAX, &header, &key, &err), SL_OK);
     CHECK_EQ(sl_age_header_unwrap_key(sl_buf_view(&header), &id, 1, &got, &err), SL_OK);
     CHECK(sl_secret_equal(key.bytes, got.bytes));
     free(to);
@@ -254,7 +255,7 @@ static void header__with_any_bit_flipped_is_refused(void)
     struct sl_buf header = sl_buf_upto(HEADER_MAX);
     struct sl_age_key key = { 0 }, got = { 0 };
 
-    CHECK_EQ(sl_age_header_create(to, 2, &header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(to, 2, &header, &key, NULL), SL_OK);
     for (size_t bit = 0; bit < header.len * 8; bit++) {
         header.at[bit / 8] ^= (uint8_t)(1u << bit % 8);
         CHECK(sl_age_header_unwrap_key(sl_buf_view(&header), &id, 1, &got, NULL) != SL_OK);
@@ -277,7 +278,7 @@ static void header__length_asks_for_more_at_every_cut(void)
     struct sl_age_key key = { 0 }, got = { 0 };
     size_t len = 0;
 
-    CHECK_EQ(sl_age_header_create(&to, 1, &header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(&to, 1, &header, &key, NULL), SL_OK);
     CHECK_EQ(sl_age_header_length((struct sl_view){ 0 }, &len, NULL), SL_E_RETRY);
     for (size_t cut = 1; cut < header.len; cut++) {
         SL_AUTO_FREE(secret) *guarded = NULL; /* whoever reads on behind it, ends */

@@ -31,7 +31,7 @@ static void make(struct sample *s, size_t len, bool armored)
 
     *s = (struct sample){ .file = sl_buf_upto(1u << 20) };
     s->keys.identity[s->keys.identities++] = kit_identity(&to);
-    CHECK_EQ(sl_age_header_create(&to, 1, &header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(&to, 1, &header, &key, NULL), SL_OK);
     s->chunks = header.len + SL_AGE_NONCE_BYTES;
     CHECK_EQ(sl_age_writer_new(sl_buf_view(&header), &key, armored, &w, NULL), SL_OK);
     for (size_t at = 0, piece = 1; at < len; at += piece, piece = piece * 3 + 1) {
@@ -438,7 +438,7 @@ static void stream__refuses_an_empty_last_chunk(void)
     uint8_t by_hand[SL_AGE_TAG_BYTES];
 
     s.keys.identity[s.keys.identities++] = kit_identity(&to);
-    CHECK_EQ(sl_age_header_create(&to, 1, &s.file, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(&to, 1, &s.file, &key, NULL), SL_OK);
     CHECK_EQ(sl_buf_put(&s.file, (struct sl_view){ nonce, sizeof nonce }, NULL), SL_OK);
     CHECK_EQ(sl_age_payload_new(&key, nonce, &p, NULL), SL_OK);
     sl_age_chunk_encrypt(p, 0, false, plain, CHUNK, chunk);

@@ -30,7 +30,7 @@ static void certificates__share_neither_name_nor_dates(void)
     for (size_t i = 0; i < MANY; i++) {
         SL_AUTO_FREE(secret) *pem = NULL;
         uint8_t fingerprint[SL_SHA256_BYTES];
-        CHECK_EQ(sl_certificate_new(&pem, NULL), SL_OK);
+        CHECK_EQ(sl_certificate_generate_with_key(&pem, NULL), SL_OK);
         CHECK_EQ(sl_certificate_fingerprint(sl_secret_expose(pem), fingerprint, NULL), SL_OK);
         made[i] = read_one(pem);
         CHECK(made[i] != NULL);
@@ -53,7 +53,7 @@ static void certificate__is_valid_for_many_years(void)
     SL_AUTO_FREE(secret) *pem = NULL;
     time_t earliest = 1767225600, latest = 1893456000; /* 2026 and 2030 */
 
-    CHECK_EQ(sl_certificate_new(&pem, NULL), SL_OK);
+    CHECK_EQ(sl_certificate_generate_with_key(&pem, NULL), SL_OK);
     X509 *c = read_one(pem);
     CHECK_EQ(X509_cmp_time(X509_get0_notBefore(c), &earliest), -1);
     CHECK_EQ(X509_cmp_time(X509_get0_notAfter(c), &latest), 1);

@@ -72,7 +72,7 @@ static void header__that_was_opened_leaves_no_key(void)
     if (!can_look())
         return;
     o.id = kit_identity(&to);
-    CHECK_EQ(sl_age_header_create(&to, 1, &o.header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(&to, 1, &o.header, &key, NULL), SL_OK);
     wrapping_key(&o, &to, wrapping);
     CHECK(!leaves((struct sl_view){ wrapping, sizeof wrapping }, open_header, &o));
     CHECK(sl_secret_equal(key.bytes, o.key.bytes));

@@ -33,7 +33,7 @@ static void file__for_which_there_is_no_memory_is_neither_sealed_nor_opened(void
     struct sl_age_recipient to;
     struct sl_age_identity *id = kit_identity(&to);
 
-    CHECK_EQ(sl_age_header_create(&to, 1, &out, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(&to, 1, &out, &key, NULL), SL_OK);
     if (want_begin(SL_AGE_ENCRYPTED_CHUNK_BYTES)) {
         CHECK_EQ(sl_age_writer_new(sl_buf_view(&out), &key, false, &w, &err), SL_E_SYSTEM);
         CHECK(w == NULL && strstr(err.text, "out of memory") != NULL);

@@ -247,7 +247,7 @@ static void honest_stick__passes_and_is_found_under_another_name(void)
     for (unsigned check = 0; check < SL_DISK_CHECK_COUNT; check++)
         CHECK_EQ(world.disk.facts.results[check], SL_DISK_PASSED);
     CHECK_EQ(world.disk.facts.flushed_files, 10);
-    CHECK_EQ(sl_disktest_outcome(&world.test, NULL), SL_OK);
+    CHECK_EQ(sl_disktest_require_checks_passed(&world.test, NULL), SL_OK);
     CHECK_EQ(rmdir(plugged_path(RENAMED)), 0);
     end();
 }
@@ -282,7 +282,7 @@ static void each_fault__is_found_and_never_passes(void)
         begin(rows[i].fault);
         CHECK_EQ(run(), SL_OK);
         CHECK_EQ(world.disk.facts.results[rows[i].check], rows[i].result);
-        CHECK_EQ(sl_disktest_outcome(&world.test, NULL), SL_E_SYSTEM);
+        CHECK_EQ(sl_disktest_require_checks_passed(&world.test, NULL), SL_E_SYSTEM);
         end();
     }
 }

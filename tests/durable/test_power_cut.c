@@ -43,7 +43,7 @@ static sl_rc put(struct sl_filestore *s, const char *path)
 
 static sl_rc make_fan(struct sl_filestore *s)
 {
-    return sl_filestore_make_folders(s, "f", FAN, sizeof FAN / sizeof *FAN, NULL);
+    return sl_filestore_make_subfolders(s, "f", FAN, sizeof FAN / sizeof *FAN, NULL);
 }
 
 static bool stands(struct machine *m, const char *path)

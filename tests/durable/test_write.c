@@ -399,7 +399,7 @@ static sl_rc make_fan(struct sl_filestore *s, const char *path)
         (void)snprintf(text[i], sizeof text[i], "%02x", i);
         names[i] = text[i];
     }
-    return sl_filestore_make_folders(s, path, names, FAN, NULL);
+    return sl_filestore_make_subfolders(s, path, names, FAN, NULL);
 }
 
 /* One by one they would take a sync each. */

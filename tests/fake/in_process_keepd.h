@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Our daemon (keepd/) and its keeper (client/keep_client.c) in one process, with no network between
- * them: a request of sl_net_send_request() goes straight to the daemon's own handler. So its rules
- * hold in a test that has nothing real beneath it (machine.h). The address keep://10.0.0.N leads to
- * the daemon whose folder is "/keepers/N"; it starts when it is first asked.
+ * them: a request of sl_net_send_http_with_retries() goes straight to the daemon's own handler. So
+ * its rules hold in a test that has nothing real beneath it (machine.h). The address
+ * keep://10.0.0.N leads to the daemon whose folder is "/keepers/N"; it starts when it is first
+ * asked.
  *
  * A program that includes this has no other server and no other way to one.
  */
@@ -41,9 +42,9 @@ static inline unsigned near_number(const char *at)
 
 /* ---- a server without a socket ---- */
 
-sl_rc sl_httpd_new(const struct sl_os *os, const char *listen, struct sl_view pem,
-                   const struct sl_httpd_handler *handler, struct sl_httpd **ret,
-                   struct sl_err *err)
+sl_rc sl_httpd_create_and_listen(const struct sl_os *os, const char *listen, struct sl_view pem,
+                                 const struct sl_httpd_handler *handler, struct sl_httpd **ret,
+                                 struct sl_err *err)
 {
     struct sl_httpd *h = calloc(1, sizeof *h);
 
@@ -158,8 +159,8 @@ bool sl_net_is_retryable_status(unsigned status)
     return status >= 500;
 }
 
-sl_rc sl_net_send_request(struct sl_net *n, const struct sl_net_request *q,
-                          struct sl_net_response *ret, struct sl_err *err)
+sl_rc sl_net_send_http_with_retries(struct sl_net *n, const struct sl_net_request *q,
+                                    struct sl_net_response *ret, struct sl_err *err)
 {
     const char *target = strstr(q->url, NEAR_PORT "/");
     struct sl_err why = { 0 };

@@ -106,7 +106,8 @@ ssize_t sl_transport_receive(struct sl_transport *t, uint8_t *to, size_t count, 
 }
 
 /* "Started", and then "connected" without an address. */
-ssize_t sl_transport_receive_report(struct sl_transport *t, struct sl_dial_report *ret, unsigned)
+ssize_t sl_transport_receive_dialler_report(struct sl_transport *t, struct sl_dial_report *ret,
+                                            unsigned)
 {
     *ret = (struct sl_dial_report){ 0 };
     return t->reports++ < 2;

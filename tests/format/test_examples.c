@@ -277,7 +277,7 @@ static void example__part_and_manifest(void)
     size_t count = 0;
 
     begin();
-    CHECK_EQ(sl_age_header_create(&to, 1, &header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create_with_new_key(&to, 1, &header, &key, NULL), SL_OK);
     part.roll_name = view_text("A001");
     part.locker = fixed_id(FIXED_LOCKER_ID);
     part.epoch = 1;

@@ -288,7 +288,7 @@ int main(void)
     header = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
     struct sl_age_recipient to = fixed_recipient(FIXED_LOCKER);
     struct sl_age_key key = { 0 };
-    if (sl_age_header_create(&to, 1, &header, &key, NULL) != SL_OK)
+    if (sl_age_header_create_with_new_key(&to, 1, &header, &key, NULL) != SL_OK)
         return EXIT_FAILURE;
     sl_secret_free(key.bytes);
     int status = check_run(cases, sizeof cases / sizeof *cases);

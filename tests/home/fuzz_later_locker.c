@@ -15,10 +15,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_view sealed;
     char name[SL_ALIAS_MAX + 1];
 
-    if (sl_later_locker_read((struct sl_view){ data, size }, &l, &sealed, NULL) != SL_OK)
+    if (sl_later_locker_parse_record((struct sl_view){ data, size }, &l, &sealed, NULL) != SL_OK)
         return 0;
     sl_later_locker_name_with_id(&l.announced, 4, name);
-    if (sl_later_locker_write(&l, sealed, &back, NULL) != SL_OK || back.len != size ||
+    if (sl_later_locker_encode_record(&l, sealed, &back, NULL) != SL_OK || back.len != size ||
         memcmp(back.at, data, size) != 0 || strchr(name, '~') == NULL)
         abort();
     return 0;

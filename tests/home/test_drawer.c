@@ -179,7 +179,7 @@ static unsigned remembered(void)
 {
     unsigned count = 99;
 
-    CHECK_EQ(sl_state_count(home, vault, &count, NULL), SL_OK);
+    CHECK_EQ(sl_state_count_resume_files(home, vault, &count, NULL), SL_OK);
     return count;
 }
 

@@ -354,7 +354,7 @@ static sl_rc reseal(const struct sl_os *os, const struct lived *l, const struct 
     struct sl_home_passphrase_change change = { old, new, true };
 
     SL_TRY(sl_home_open(os, folder_path(dir, l->name), false, &h, err));
-    return sl_home_reencrypt(h, &change, files, err);
+    return sl_home_reencrypt_for_new_passphrase(h, &change, files, err);
 }
 
 static bool there(const struct lived *l, const char *name)

@@ -88,8 +88,8 @@ static bool is_open(int locker)
 static void opened__is_written_into_no_vault_file(void)
 {
     begin();
-    CHECK_EQ(sl_locker_keys_store(home, vault, 0, camera, NULL), SL_OK);
-    CHECK_EQ(sl_locker_keys_store(home, vault, 1, camera, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_locker_keys_store_unless_locked(home, vault, 0, camera, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store_unless_locked(home, vault, 1, camera, NULL), SL_E_BROKEN);
     CHECK_EQ(sl_locker_keys_load(home, vault, 0, &vault->locker_identities[0], NULL), SL_OK);
     CHECK(vault->locker_identities[0] != NULL);
     CHECK_EQ(sl_home_overwrite_vault(home, vault, NULL, NULL), SL_OK);
@@ -99,14 +99,14 @@ static void opened__is_written_into_no_vault_file(void)
 static void closed__stays_so_until_its_person_wants_it(void)
 {
     begin();
-    CHECK_EQ(sl_locker_keys_store(home, vault, 0, camera, NULL), SL_OK);
-    CHECK_EQ(sl_locker_keys_lock(home, vault, 0, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store_unless_locked(home, vault, 0, camera, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_replace_with_lock_mark(home, vault, 0, NULL), SL_OK);
     CHECK(sl_locker_keys_has_lock_mark(home, vault, 0) &&
           !sl_locker_keys_has_lock_mark(home, vault, 1));
-    CHECK_EQ(sl_locker_keys_store(home, vault, 0, camera, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store_unless_locked(home, vault, 0, camera, NULL), SL_OK);
     CHECK(!is_open(0));
     CHECK_EQ(sl_locker_keys_remove_lock_mark(home, vault, 0, NULL), SL_OK);
-    CHECK_EQ(sl_locker_keys_store(home, vault, 0, camera, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store_unless_locked(home, vault, 0, camera, NULL), SL_OK);
     /* what is open stays so */
     CHECK_EQ(sl_locker_keys_remove_lock_mark(home, vault, 0, NULL), SL_OK);
     CHECK(is_open(0) && !sl_locker_keys_has_lock_mark(home, vault, 0));
@@ -119,8 +119,8 @@ static void stray__of_a_copy_is_open_as_it_was(void)
     leave_stray();
     load();
     CHECK(is_open(0) && !is_open(1));
-    CHECK_EQ(sl_locker_keys_store(home, vault, 1, sound, NULL), SL_OK);
-    CHECK_EQ(sl_locker_keys_lock(home, vault, 0, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store_unless_locked(home, vault, 1, sound, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_replace_with_lock_mark(home, vault, 0, NULL), SL_OK);
     CHECK(!is_open(0) && is_open(1));
 }
 
@@ -128,7 +128,7 @@ static void stray__of_a_copy_is_open_as_it_was(void)
 static void stray__of_a_copy_stays_open_beside_another(void)
 {
     begin();
-    CHECK_EQ(sl_locker_keys_store(home, vault, 1, sound, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store_unless_locked(home, vault, 1, sound, NULL), SL_OK);
     leave_stray();
     load();
     CHECK(is_open(0) && is_open(1));
@@ -138,7 +138,7 @@ static void stray__of_a_locker_that_was_closed_is_gone(void)
 {
     begin();
     CHECK_EQ(sl_home_identity_store(home, "Ed", vault->person, NULL, true, NULL), SL_OK);
-    CHECK_EQ(sl_locker_keys_store(home, vault, 1, sound, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store_unless_locked(home, vault, 1, sound, NULL), SL_OK);
     leave_stray();
     load();
     CHECK(!is_open(0) && sl_locker_keys_has_lock_mark(home, vault, 0));
@@ -152,7 +152,7 @@ static void stray__goes_when_the_passphrase_is_changed(void)
 
     begin();
     leave_stray();
-    CHECK_EQ(sl_home_reencrypt(home, &none, &files, NULL), SL_OK);
+    CHECK_EQ(sl_home_reencrypt_for_new_passphrase(home, &none, &files, NULL), SL_OK);
     CHECK_EQ(strays(), 0);
     CHECK(is_open(0));
 }

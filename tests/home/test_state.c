@@ -97,7 +97,7 @@ static void state__comes_back_with_its_slips(void)
     CHECK_EQ(o.found, SL_STATE_NONE);
     CHECK_EQ(sl_state_save(o.place, &s, slips, 2, NULL), SL_OK);
     leave(&o);
-    CHECK_EQ(sl_state_count(home, vault, &count, NULL), SL_OK);
+    CHECK_EQ(sl_state_count_resume_files(home, vault, &count, NULL), SL_OK);
     CHECK_EQ(count, 1);
     CHECK_EQ(open_it(&o), SL_OK);
     CHECK_EQ(o.found, SL_STATE_RESUMABLE);

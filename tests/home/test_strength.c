@@ -10,7 +10,8 @@
 
 static bool is_weak(const char *text)
 {
-    return sl_passphrase_weakness((struct sl_view){ (const uint8_t *)text, strlen(text) }) != NULL;
+    return sl_passphrase_describe_weakness(
+               (struct sl_view){ (const uint8_t *)text, strlen(text) }) != NULL;
 }
 
 static void passphrase__that_everybody_tries_is_weak(void)

@@ -276,7 +276,7 @@ static void vault__with_later_trustees_is_one_that_earlier_versions_refuse(void)
         return;
     SL_AUTO_FREE(secret) *again = text_of(back);
     CHECK(sl_secret_equal(text, again));
-    CHECK(strcmp(sl_vault_trustees(back, &count)[1].alias, "heir2") == 0);
+    CHECK(strcmp(sl_vault_current_trustees(back, &count)[1].alias, "heir2") == 0);
     CHECK_EQ(count, 2);
     CHECK_EQ(back->trustee_count, 3);
     CHECK_EQ(sl_sign_key_new(&back->text_sign_key, NULL), SL_OK); /* a past trustee's */
@@ -288,7 +288,7 @@ static void vault__with_later_trustees_is_one_that_earlier_versions_refuse(void)
     back->successors = (struct sl_vault_successors){ 0 };
     SL_AUTO_FREE(secret) *first = text_of(back); /* who never saw an order writes as ever */
     CHECK(memcmp(sl_secret_expose(first).at, "safelight-home 1\n", 17) == 0);
-    CHECK_EQ(sl_vault_trustees(back, &count), back->trustees);
+    CHECK_EQ(sl_vault_current_trustees(back, &count), back->trustees);
     CHECK_EQ(count, 3);
 }
 

@@ -274,7 +274,7 @@ static inline void borrow_names(const struct writer *p, struct sl_journal *j,
     copy_open(&c, j, e);
     const struct sl_name_key names = copy_names(&c);
     sl_buf_clear(&c.plain);
-    CHECK_EQ(sl_session_writer_new_with_key(sl_os_real(), as, &names, &w, NULL), SL_OK);
+    CHECK_EQ(sl_session_writer_new_with_name_key(sl_os_real(), as, &names, &w, NULL), SL_OK);
     w->next_number = sl_journal_session_at(j, e->session).entry_count;
     w->previous[0] = 1;
     for (unsigned i = 0; i < count; i++)

@@ -96,7 +96,7 @@ static void bundle__of_two_pieces_is_read_and_remembered(void)
         SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false), *people = NULL, *alone = NULL;
         CHECK_EQ(j->roll_count, 2);
         CHECK_EQ(j->entry_count, 150 + 2 * 3);
-        CHECK_EQ(sl_remembered_count_unstored(j), 150);
+        CHECK_EQ(sl_remembered_count_held_by_no_keeper(j), 150);
         CHECK_EQ(j->missing + j->untrusted, 0);
         CHECK_EQ(sl_home_open(sl_os_real(), folder_path(c.writer.dir, "home"), true, &home, NULL),
                  SL_OK);
@@ -131,7 +131,7 @@ static void bundle__that_is_forged_or_damaged_authorises_nobody(void)
         SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
         CHECK_EQ(j->roll_count, 0);
         CHECK_EQ(j->revoked_count, 4);
-        CHECK_EQ(sl_remembered_count_unstored(j), 0);
+        CHECK_EQ(sl_remembered_count_held_by_no_keeper(j), 0);
         real.len++;
         write_roll(&c, &real);
         SL_AUTO_FREE(journal) *then = writer_read(&c.writer, false);

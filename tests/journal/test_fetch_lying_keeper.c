@@ -28,7 +28,7 @@ static void doubted__are_the_first_names_however_many_are_wrong(void)
         put_number(at.name, NAMES - 1 - i);
         CHECK(sl_table_add(&listing.rows, &at, NULL) == SL_OK);
     }
-    CHECK_EQ(sl_journal_list_suspect_names(&j, &before, &now, NULL), SL_OK);
+    CHECK_EQ(sl_journal_list_bad_copies_to_recheck(&j, &before, &now, NULL), SL_OK);
     sl_table_clear(&listing.rows);
     CHECK_EQ(now.count, SL_ROLLBACK_SESSIONS_MAX);
     for (uint32_t i = 0; i < now.count; i++) {

@@ -567,10 +567,11 @@ static void parts__are_forgotten_with_their_locker(void)
     scene_new(&s);
     struct sl_vault *v = s.c.writer.vault;
     CHECK_EQ(sl_age_identity_new(&v->person, NULL), SL_OK);
-    CHECK_EQ(sl_locker_keys_store(s.home, v, 0, v->locker_identities[0], NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store_unless_locked(s.home, v, 0, v->locker_identities[0], NULL),
+             SL_OK);
     look_once(&s);
     CHECK_EQ(sheets(&s, "parts-", name), 1);
-    CHECK_EQ(sl_locker_keys_lock(s.home, v, 0, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_replace_with_lock_mark(s.home, v, 0, NULL), SL_OK);
     CHECK_EQ(sl_cache_parts_delete(s.home, v, 0, NULL), SL_OK);
     CHECK_EQ(sheets(&s, "parts-", name), 0);
     look_once(&s); /* a command that had opened the home before */

@@ -57,7 +57,7 @@ static void scene_new(struct scene *s)
     }
     CHECK_EQ(sl_home_open(&disk.os, folder_path(s->c.writer.dir, "home"), true, &s->home, NULL),
              SL_OK);
-    sl_home_set_journal_memory(s->home, 0);
+    sl_home_set_journal_memory_limit(s->home, 0);
 }
 
 static void scene_end(struct scene *s)

@@ -31,7 +31,7 @@ static void narrowed(const struct sl_secret *words)
     struct sl_view value;
 
     if (sl_credentials_for_role(words, SL_ACCESS_WRITE, &kit, &narrower, NULL) != SL_OK ||
-        sl_credentials_for_reader(words, &reader, NULL) != SL_OK)
+        sl_credentials_without_write_role(words, &reader, NULL) != SL_OK)
         abort();
     if (sl_credentials_get(kit, SL_ACCESS_READ, "read", &value) ||
         sl_credentials_get(reader, SL_ACCESS_WRITE, "write", &value))

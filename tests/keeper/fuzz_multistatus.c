@@ -15,7 +15,7 @@ static sl_rc note(void *who, const struct sl_dav_resource *thing, struct sl_err 
     (void)err;
     if (strnlen(thing->href, sizeof thing->href) == sizeof thing->href)
         abort();
-    if (sl_dav_child_name(thing->href, "127.0.0.1", "/dav/f/", name, sizeof name) &&
+    if (sl_dav_child_name_from_href(thing->href, "127.0.0.1", "/dav/f/", name, sizeof name) &&
         (strchr(name, '/') != NULL || strlen(name) >= sizeof name))
         abort();
     ++*(size_t *)who;

@@ -109,7 +109,8 @@ ssize_t sl_transport_receive(struct sl_transport *, uint8_t *to, size_t count, u
     return (ssize_t)len;
 }
 
-ssize_t sl_transport_receive_report(struct sl_transport *, struct sl_dial_report *ret, unsigned)
+ssize_t sl_transport_receive_dialler_report(struct sl_transport *, struct sl_dial_report *ret,
+                                            unsigned)
 {
     if (script.reports == (script.peer.address[0] != '\0' ? 2 : 1))
         return 0;

@@ -253,7 +253,7 @@ static void narrow__leaves_each_what_it_needs(void)
         SL_AUTO_FREE(secret) *reader = NULL;
         bool narrower = !rows[i].apart;
         CHECK_EQ(sl_credentials_for_role(w, SL_ACCESS_WRITE, &kit, &narrower, NULL), SL_OK);
-        CHECK_EQ(sl_credentials_for_reader(w, &reader, NULL), SL_OK);
+        CHECK_EQ(sl_credentials_without_write_role(w, &reader, NULL), SL_OK);
         CHECK(is(kit, rows[i].kit));
         CHECK(is(reader, rows[i].reader));
         CHECK_EQ(narrower, rows[i].apart);

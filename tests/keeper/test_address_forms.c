@@ -96,14 +96,15 @@ static void labels__stay_where_another_is_said(void)
     struct sl_keeper_info k = { .labels = "host-key=SHA256:new" };
     struct sl_err err = { 0 };
 
-    CHECK_EQ(
-        sl_keeper_inherit_labels(&k, "device=nas,operator=Ana,host-key=SHA256:old,tls=no", &err),
-        SL_OK);
+    CHECK_EQ(sl_keeper_inherit_labels_except_trust(
+                 &k, "device=nas,operator=Ana,host-key=SHA256:old,tls=no", &err),
+             SL_OK);
     CHECK(strcmp(k.labels, "host-key=SHA256:new,operator=Ana,device=nas") == 0);
-    CHECK_EQ(sl_keeper_inherit_labels(&k, "device=nas,operator=Eva,lock-days=9", &err), SL_OK);
+    CHECK_EQ(sl_keeper_inherit_labels_except_trust(&k, "device=nas,operator=Eva,lock-days=9", &err),
+             SL_OK);
     CHECK(strcmp(k.labels, "host-key=SHA256:new,operator=Ana,device=nas,lock-days=9") == 0);
     (void)snprintf(k.labels, sizeof k.labels, "device=%0*d", (int)sizeof k.labels - 8, 0);
-    CHECK_EQ(sl_keeper_inherit_labels(&k, "country=FR", &err), SL_E_USAGE);
+    CHECK_EQ(sl_keeper_inherit_labels_except_trust(&k, "country=FR", &err), SL_E_USAGE);
 }
 
 static void spec__shows_no_password_when_it_is_malformed(void)

@@ -203,18 +203,20 @@ static void choose__sets_the_other_copies_aside_and_loses_nothing(void)
     copy("/media/ana/RED", "/media/ana/RED1");
     plugged_list("/media/ana/RED1", "ext4");
     struct sl_keeper_config at = way(0);
-    CHECK_EQ(sl_keeper_rename_other_copies(&at, "/media/ana/BLUE", &others, &err), SL_E_MISSING);
-    CHECK_EQ(sl_keeper_rename_other_copies(&at, "/media/ana/NONE", &others, &err), SL_E_MISSING);
+    CHECK_EQ(sl_keeper_rename_duplicate_folders(&at, "/media/ana/BLUE", &others, &err),
+             SL_E_MISSING);
+    CHECK_EQ(sl_keeper_rename_duplicate_folders(&at, "/media/ana/NONE", &others, &err),
+             SL_E_MISSING);
     CHECK_EQ(others, 77);
     CHECK(!gives_to(0, "/media/ana/RED"));
-    CHECK_EQ(sl_keeper_rename_other_copies(&at, "/media/ana/RED1", &others, &err), SL_OK);
+    CHECK_EQ(sl_keeper_rename_duplicate_folders(&at, "/media/ana/RED1", &others, &err), SL_OK);
     CHECK_EQ(others, 1);
     CHECK(gives_to(0, "/media/ana/RED1"));
     CHECK_EQ(folder_names(plugged_path("/media/ana/RED/" OBJECTS_FOLDER_TEXT ".copy/s")), 1);
-    CHECK_EQ(sl_keeper_rename_other_copies(&at, "/media/ana/RED1", &others, &err), SL_OK);
+    CHECK_EQ(sl_keeper_rename_duplicate_folders(&at, "/media/ana/RED1", &others, &err), SL_OK);
     CHECK_EQ(others, 0);
     copy("/media/ana/RED1/" OBJECTS_FOLDER_TEXT, "/media/ana/RED/" OBJECTS_FOLDER_TEXT); /* again */
-    CHECK_EQ(sl_keeper_rename_other_copies(&at, "/media/ana/RED1", &others, &err), SL_OK);
+    CHECK_EQ(sl_keeper_rename_duplicate_folders(&at, "/media/ana/RED1", &others, &err), SL_OK);
     CHECK_EQ(folder_names(plugged_path("/media/ana/RED/" OBJECTS_FOLDER_TEXT ".copy2/s")),
              folder_names(plugged_path("/media/ana/RED1/" OBJECTS_FOLDER_TEXT "/s")));
     folder_remove(folder);

@@ -151,7 +151,8 @@ static void name__is_one_step_beneath_the_folder_at_the_same_host(void)
 
     for (size_t i = 0; i < sizeof hrefs / sizeof *hrefs; i++) {
         char name[17] = "?";
-        bool ours = sl_dav_child_name(hrefs[i].href, "box.example", "/a b/f/", name, sizeof name);
+        bool ours =
+            sl_dav_child_name_from_href(hrefs[i].href, "box.example", "/a b/f/", name, sizeof name);
         CHECK_EQ(ours, hrefs[i].name != NULL);
         if (ours != (hrefs[i].name != NULL) || (ours && strcmp(name, hrefs[i].name) != 0)) {
             printf("# '%s' is '%s'\n", hrefs[i].href, name);
@@ -159,8 +160,8 @@ static void name__is_one_step_beneath_the_folder_at_the_same_host(void)
         }
     }
     char name[8];
-    CHECK(sl_dav_child_name("http://[::1]:80/f/ab", "::1", "/f/", name, sizeof name));
-    CHECK(!sl_dav_child_name("http://[::1/f/ab", "::1", "/f/", name, sizeof name));
+    CHECK(sl_dav_child_name_from_href("http://[::1]:80/f/ab", "::1", "/f/", name, sizeof name));
+    CHECK(!sl_dav_child_name_from_href("http://[::1/f/ab", "::1", "/f/", name, sizeof name));
 }
 
 int main(void)

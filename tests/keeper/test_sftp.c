@@ -501,8 +501,8 @@ static sl_rc pinned(const char *at, const char *text, char ret[SL_KEEPER_LABELS_
     sl_rc rc = SL_OK;
 
     (void)snprintf(info.url, sizeof info.url, "%s", at);
-    rc = sl_keeper_pin_host_key(&info, NULL,
-                                (struct sl_view){ (const uint8_t *)text, strlen(text) }, err);
+    rc = sl_keeper_pin_key_from_known_hosts(
+        &info, NULL, (struct sl_view){ (const uint8_t *)text, strlen(text) }, err);
     (void)snprintf(ret, SL_KEEPER_LABELS_MAX + 1, "%s", info.labels);
     return rc;
 }

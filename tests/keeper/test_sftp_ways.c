@@ -228,8 +228,8 @@ static void open__knows_servers_by_an_rsa_key(void)
     key[read_file(folder_path(dir, "rsa-host.pub"), key, sizeof key)] = '\0';
     (void)snprintf(text, sizeof text, "[127.0.0.1]:%.*s %s\n", (int)strcspn(port, "/"), port, key);
     (void)snprintf(info.url, sizeof info.url, "%s", url);
-    CHECK_EQ(sl_keeper_pin_host_key(&info, NULL, (struct sl_view){ (uint8_t *)text, strlen(text) },
-                                    NULL),
+    CHECK_EQ(sl_keeper_pin_key_from_known_hosts(
+                 &info, NULL, (struct sl_view){ (uint8_t *)text, strlen(text) }, NULL),
              SL_OK);
     CHECK(strstr(info.labels, " ssh-rsa") != NULL);
     (void)snprintf(label, sizeof label, "%s", info.labels);

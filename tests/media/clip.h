@@ -25,7 +25,8 @@ static inline const char *clip_path(const char *name)
 /* Whether the cage works here; else the case is skipped. */
 static inline bool clip_can(void)
 {
-    const char *why = sl_media_sandbox_status_text(sl_media_sandbox_check(sl_os_real()));
+    const char *why =
+        sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(sl_os_real()));
 
     if (why != NULL)
         check_skip(why);

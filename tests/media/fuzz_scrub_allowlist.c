@@ -14,7 +14,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct sl_view in = { data, size };
     bool (*const judges[])(struct sl_view) = { scrub_allowlist_accepts_jpeg,
                                                scrub_allowlist_accepts_png,
-                                               scrub_allowlist_accepts_mp4 };
+                                               scrub_allowlist_accepts_mp4_index };
 
     if (size == 0 || size > 1u << 20)
         return 0;

@@ -99,9 +99,9 @@ static void look__follows_no_list(void)
 
 static void try__says_what_is_missing(void)
 {
-    CHECK(sl_media_sandbox_status_text(SL_MEDIA_SANDBOX_WORKS) == NULL);
+    CHECK(sl_media_sandbox_problem_text(SL_MEDIA_SANDBOX_WORKS) == NULL);
     for (int t = SL_MEDIA_SANDBOX_NO_BWRAP; t <= SL_MEDIA_SANDBOX_FORBIDDEN; t++)
-        CHECK(sl_media_sandbox_status_text((enum sl_media_sandbox_status)t) != NULL);
+        CHECK(sl_media_sandbox_problem_text((enum sl_media_sandbox_status)t) != NULL);
 }
 
 int main(void)

@@ -346,7 +346,7 @@ static void judge__refuses_pictures_with_another_part(void)
     CHECK(scrub_allowlist_accepts_png((struct sl_view){ png, sizeof png - 1 }));
     CHECK(!scrub_allowlist_accepts_png((struct sl_view){ png, sizeof png }));
     CHECK(!scrub_allowlist_accepts_png((struct sl_view){ text, sizeof text - 1 }));
-    CHECK(!scrub_allowlist_accepts_mp4((struct sl_view){ png, 0 }));
+    CHECK(!scrub_allowlist_accepts_mp4_index((struct sl_view){ png, 0 }));
 }
 
 /* Another reader of metadata finds none: no date but zero, no place, no text but these. */

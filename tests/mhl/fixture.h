@@ -209,13 +209,13 @@ static inline sl_rc scene_take(struct scene_checking *c, const struct sl_card_it
     unsigned wants = 0;
 
     if (c->extend != NULL)
-        SL_TRY(sl_mhl_generation_commit_outside_path(c->extend, path, err));
+        SL_TRY(sl_mhl_generation_commit_finished(c->extend, path, err));
     if (item->type == SL_CARD_FOLDER) {
         SL_TRY(sl_mhl_check_enter_folder(c->check, path, err));
         return c->extend != NULL ? sl_mhl_generation_begin_or_add_folder(c->extend, item, err)
                                  : SL_OK;
     }
-    SL_TRY(sl_mhl_check_needed_hashes(c->check, path, &wants, err));
+    SL_TRY(sl_mhl_check_begin_file_get_hash_kinds(c->check, path, &wants, err));
     if (c->extend != NULL)
         wants |= sl_mhl_generation_needed_hashes(c->extend, path);
     if (wants != 0)
@@ -243,7 +243,7 @@ static inline sl_rc scene_walk(struct scene_checking *c, struct sl_err *err)
                    : scene_take(c, &item, err));
     }
     if (c->extend != NULL)
-        SL_TRY(sl_mhl_generation_finish_all(c->extend, err));
+        SL_TRY(sl_mhl_generation_commit_all(c->extend, err));
     return sl_mhl_check_end_and_report_missing(c->check, err);
 }
 

@@ -90,7 +90,7 @@ static void as_manifest(struct sl_view in)
     struct sl_err err = { 0 };
 
     (void)sl_mhl_index_begin_manifest(&h.renamed, (struct sl_view){ key, 0 }, 1, &err);
-    if (sl_mhl_manifest_new(&xml, &ears, &m, &err) == SL_OK &&
+    if (sl_mhl_manifest_parser_new(&xml, &ears, &m, &err) == SL_OK &&
         sl_mhl_manifest_parse(m, in, &err) == SL_OK &&
         sl_mhl_manifest_parse_end(m, &err) == SL_OK &&
         sl_mhl_index_apply_file_renames(&h.book, &err) == SL_OK &&

@@ -24,8 +24,8 @@ int main(int argc, char **argv)
     if (rc == SL_OK)
         rc = sl_net_new(sl_os_real(), &rules, NULL, &net, &err);
     if (rc == SL_OK && strcmp(argv[2], "get") == 0)
-        rc = sl_net_send_request(net, &(struct sl_net_request){ .method = "GET", .url = argv[3] },
-                                 &a, &err);
+        rc = sl_net_send_http_with_retries(
+            net, &(struct sl_net_request){ .method = "GET", .url = argv[3] }, &a, &err);
     else if (rc == SL_OK && argc == 5)
         rc = sl_net_connect(net, argv[3], (unsigned)strtoul(argv[4], NULL, 10), &fd, &err);
     printf("rc %d, status %u: %s\n", (int)rc, a.status, err.text);

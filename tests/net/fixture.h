@@ -30,7 +30,7 @@ static inline sl_rc ask_with(struct sl_net *net, struct sl_net_request q, struct
         q.append_to = &body;
     if (q.method == NULL)
         q.method = "GET";
-    ret->rc = sl_net_send_request(net, &q, &ret->a, &ret->err);
+    ret->rc = sl_net_send_http_with_retries(net, &q, &ret->a, &ret->err);
     ret->len = body.len;
     if (body.len > 0)
         memcpy(ret->text, body.at,

@@ -88,10 +88,10 @@ static void body__that_nobody_wants_is_cut_and_the_answer_stands(void)
     CHECK_EQ(got.a.bytes, 4);
     CHECK(memcmp(small, "a li", 4) == 0);
     struct sl_net_request none = { .method = "GET", .url = at("/ok/5000") };
-    CHECK_EQ(sl_net_send_request(net_once, &none, &a, NULL), SL_OK);
+    CHECK_EQ(sl_net_send_http_with_retries(net_once, &none, &a, NULL), SL_OK);
     CHECK_EQ(a.bytes, 0);
     none.url = at("/endless");
-    CHECK_EQ(sl_net_send_request(net_once, &none, &a, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_net_send_http_with_retries(net_once, &none, &a, NULL), SL_E_BROKEN);
 }
 
 static void methods__are_sent_as_they_are_and_paths_too(void)

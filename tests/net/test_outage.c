@@ -33,17 +33,17 @@ static void connection__outlasts_an_hour_without_a_line(void)
     bool lives = true, soon = true;
 
     CHECK_EQ(sl_net_new(&os, NULL, NULL, &net, NULL), SL_OK);
-    sl_net_tune_tcp_for_outage(net, fd, since);
+    sl_net_retransmit_faster_if_stalled(net, fd, since);
     CHECK_EQ(given_ms(fd), 0); /* as the system likes */
     for (unsigned s = 2; s < 3600; s++) {
         still_ns = since + s * SECOND;
-        sl_net_tune_tcp_for_outage(net, fd, since);
+        sl_net_retransmit_faster_if_stalled(net, fd, since);
         lives = lives && given_ms(fd) > (s + 1) * 1000; /* until it is called again */
         soon = soon && given_ms(fd) <= (s + 3) * 1000;
     }
     CHECK(lives);
     CHECK(soon);
-    sl_net_tune_tcp_for_outage(net, fd, still_ns); /* something moves again */
+    sl_net_retransmit_faster_if_stalled(net, fd, still_ns); /* something moves again */
     CHECK_EQ(given_ms(fd), 0);
     sl_net_free(net);
     (void)close(fd);

@@ -304,7 +304,7 @@ static void seal__changes_nothing_that_is_not_hashed_yet(void)
     CHECK_EQ(sl_content_hash_new(&s.alone, NULL), SL_OK);
     s.before = hash_beside;
     CHECK_EQ(run(&s, NULL), SL_OK);
-    sl_hashing_wait(&s.o, UINT64_MAX);
+    sl_hashing_wait_for_pieces(&s.o, UINT64_MAX);
     sl_content_hash_digest(s.o.reader.hash, &beside);
     sl_content_hash_digest(s.alone, &alone);
     CHECK_EQ(memcmp(beside.sha256, alone.sha256, sizeof alone.sha256), 0);

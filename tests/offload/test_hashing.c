@@ -51,7 +51,7 @@ static void check_same(struct scene *s)
 {
     struct sl_content_digest beside, alone;
 
-    sl_hashing_wait(&s->o, UINT64_MAX);
+    sl_hashing_wait_for_pieces(&s->o, UINT64_MAX);
     sl_content_hash_digest(s->o.reader.hash, &beside);
     sl_content_hash_digest(s->alone, &alone);
     CHECK_EQ(memcmp(beside.sha256, alone.sha256, sizeof alone.sha256), 0);
@@ -84,7 +84,7 @@ static void hashing__leaves_alone_what_was_waited_for(void)
 
     scene_new(&s, false);
     for (unsigned i = 0; i < ROUNDS; i++) {
-        sl_hashing_wait(&s.o, hashed[i % 2]);
+        sl_hashing_wait_for_pieces(&s.o, hashed[i % 2]);
         fill(flights[i % 2], PIECE, i);
         put(&s, flights[i % 2], PIECE);
         hashed[i % 2] = s.o.hashing.posted;

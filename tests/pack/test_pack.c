@@ -46,12 +46,12 @@ static struct sl_pack *filled(unsigned need, uint64_t content)
         uint64_t want = at % 7 == 0 ? 1000003 : 65537, got = 0;
         if (want > content - at - 5)
             want = content - at - 5;
-        int count = sl_pack_next_iovecs(p, want, slots);
+        int count = sl_pack_get_free_space_iovecs(p, want, slots);
         for (int i = 0; i < count; i++)
             for (size_t b = 0; b < slots[i].iov_len; b++)
                 ((uint8_t *)slots[i].iov_base)[b] = byte_at(at + got++);
         CHECK(got > 0 && got <= want);
-        sl_pack_mark_filled(p, got);
+        sl_pack_advance_fill_position(p, got);
         at += got;
     }
     while (at < content) {

@@ -74,7 +74,8 @@ static void read_as_parcel(struct memory_file file)
         !sl_parcel_head_is_valid(&reader.label.head))
         abort();
     for (size_t i = 0; i < reader.label.object_count; i++)
-        if (sl_parcel_reader_read(&reader, i, content, NULL) == SL_OK && i >= reader.whole_count)
+        if (sl_parcel_reader_read_object(&reader, i, content, NULL) == SL_OK &&
+            i >= reader.whole_count)
             abort();
 }
 

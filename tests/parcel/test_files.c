@@ -47,8 +47,8 @@ static sl_rc add_object(struct sl_parcel_writer *writer, enum sl_object_kind kin
     const struct sl_object object = { kind, { (uint8_t)number } };
 
     memset(content, (int)number + 1, sl_object_bytes(kind));
-    return sl_parcel_writer_add(writer, &(struct sl_id){ { 9 } }, &object,
-                                (struct sl_view){ content, sl_object_bytes(kind) }, err);
+    return sl_parcel_writer_add_object(writer, &(struct sl_id){ { 9 } }, &object,
+                                       (struct sl_view){ content, sl_object_bytes(kind) }, err);
 }
 
 static sl_rc write_parcel(const struct sl_os *os, int dir, struct sl_err *err)
@@ -72,11 +72,12 @@ static unsigned intact_objects(const struct sl_os *os, int dir, bool label_damag
     CHECK(label_damaged || memcmp(&reader.label.head, &HEAD, sizeof HEAD) == 0);
     for (size_t i = 0; i < reader.label.object_count; i++) {
         const struct sl_object *object = &reader.label.objects[i].object;
-        if (sl_parcel_reader_read(&reader, i, content, NULL) != SL_OK)
+        if (sl_parcel_reader_read_object(&reader, i, content, NULL) != SL_OK)
             continue;
         const bool intact = content[0] == object->name[0] + 1 &&
                             memcmp(content, content + 1, sl_object_bytes(object->kind) - 1) == 0;
-        CHECK_EQ(sl_parcel_reader_matches_label(&reader, i, content), intact && !label_damaged);
+        CHECK_EQ(sl_parcel_reader_object_hash_matches(&reader, i, content),
+                 intact && !label_damaged);
         CHECK(i < reader.whole_count);
         found |= (unsigned)intact << object->name[0];
     }
@@ -148,7 +149,7 @@ static void reader__does_not_report_a_failed_read_as_damage(void)
         os_fault_start(&fault, FAULT_ALL & ~FAULT_BIT(CALL_CLOSE), FAULT_ERRNO, ++at, EACCES);
         sl_rc rc = sl_parcel_reader_open(&fault.os, folder.fd, NAME, &reader, NULL);
         if (rc == SL_OK)
-            rc = sl_parcel_reader_read(&reader, 0, content, NULL);
+            rc = sl_parcel_reader_read_object(&reader, 0, content, NULL);
         CHECK_EQ(rc, os_fault_hit(&fault) ? SL_E_SYSTEM : SL_OK);
     } while (os_fault_hit(&fault));
     remove_folder(&folder);
@@ -164,7 +165,7 @@ static void writer__leaves_nothing_of_a_dropped_object(void)
     CHECK_EQ(sl_parcel_writer_new(sl_os_real(), folder.fd, &HEAD, OBJECTS, &writer, NULL), SL_OK);
     for (unsigned i = 0; i <= OBJECTS; i++)
         CHECK_EQ(add_object(writer, SL_OBJECT_SHARD, i, NULL), i < OBJECTS ? SL_OK : SL_E_USAGE);
-    sl_parcel_writer_drop_last(writer, 2);
+    sl_parcel_writer_drop_last_objects(writer, 2);
     CHECK_EQ(add_object(writer, SL_OBJECT_ENTRY, 3, NULL), SL_OK);
     CHECK_EQ(sl_parcel_writer_finish(writer, &bytes, NULL), SL_OK);
     CHECK(fstatat(folder.fd, NAME, &st, 0) == 0 && (uint64_t)st.st_size == bytes);

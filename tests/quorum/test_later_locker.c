@@ -110,7 +110,7 @@ static void check_opens(struct world *w, const struct sl_locker_key *asked)
             continue;
         CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_E_REFUSED);
         scene_answer(&w->s, i, &a);
-        CHECK_EQ(sl_combiner_add_answer(&g, &w->s.request, &a, NULL), SL_OK);
+        CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &w->s.request, &a, NULL), SL_OK);
     }
     CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_OK);
     CHECK(scene_is_identity(&w->s, opened));

@@ -157,10 +157,10 @@ static void yeses__open_no_locker(void)
     for (unsigned number = 1; number <= 3; number++) {
         struct sl_vote y;
         say(&s, number, NULL, &body, &y);
-        CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &y.answer, NULL), SL_E_REFUSED);
+        CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &y.answer, NULL), SL_E_REFUSED);
         parts[number - 1] = y.answer.partial;
     }
-    CHECK_EQ(sl_combiner_approvals_needed(&g), 2);
+    CHECK_EQ(sl_combiner_count_missing_approvals(&g), 2);
     CHECK_EQ(sl_quorum_interpolate_points((const uint8_t[]){ 1, 2, 3 }, parts, 3, 3, &got, NULL),
              SL_OK);
     CHECK_EQ(sl_quorum_decrypt_locker_key(&s.quorum, &s.locker, &got, &opened, NULL), SL_E_BROKEN);

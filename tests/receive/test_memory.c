@@ -24,8 +24,8 @@ static void add_received_parcel(struct sl_catalogue *c, uint32_t number)
     for (p->ours = true; p->object_count < SHARDS_PER_PARCEL; p->object_count++) {
         struct sl_object name = { .kind = SL_OBJECT_SHARD };
         memcpy(name.name, &c->object_count, sizeof c->object_count);
-        CHECK_EQ(sl_catalogue_add_object(c, &(struct sl_id){ 0 }, &name,
-                                         &p->objects[p->object_count], NULL),
+        CHECK_EQ(sl_catalogue_find_or_add_object(c, &(struct sl_id){ 0 }, &name,
+                                                 &p->objects[p->object_count], NULL),
                  SL_OK);
     }
 }

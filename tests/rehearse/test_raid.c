@@ -47,14 +47,14 @@ static void raid_sight__counts_objects_and_notices_what_is_none(void)
     struct stage s = stage_with_keeper();
     struct sl_raid_keeper_view sight;
 
-    CHECK_EQ(sl_raid_inspect_keeper(s.os, s.dir, "k", &sight, NULL), SL_OK);
+    CHECK_EQ(sl_raid_count_keeper_objects(s.os, s.dir, "k", &sight, NULL), SL_OK);
     CHECK_EQ(sight.shards, FULLS);
     CHECK_EQ(sight.entries, SLIPS);
     CHECK_EQ(sight.others, 0);
     CHECK_EQ(strcmp(sight.folder, "0123"), 0);
     CHECK(sight.names[0][0] != '\0' && sight.names[2][0] != '\0');
     put_text(&s, "k/0123/title.txt", "the film's name");
-    CHECK_EQ(sl_raid_inspect_keeper(s.os, s.dir, "k", &sight, NULL), SL_OK);
+    CHECK_EQ(sl_raid_count_keeper_objects(s.os, s.dir, "k", &sight, NULL), SL_OK);
     CHECK_EQ(sight.others, 1);
     stage_end(&s);
 }
@@ -146,7 +146,7 @@ static void keys_seek__finds_every_spelling_wherever_it_lies(void)
     spell(text, false, true);
     (void)snprintf(line, sizeof line, "# a home\nidentity %s\nrest", text);
     put_text(&s, "home/vault.txt", line);
-    CHECK_EQ(sl_raid_collect_keys(s.os, s.dir, "home", &keys, NULL), SL_OK);
+    CHECK_EQ(sl_raid_collect_private_keys(s.os, s.dir, "home", &keys, NULL), SL_OK);
     CHECK_EQ(keys.count, 1);
     CHECK_EQ(memcmp(keys.secret[0], SECRET, 32), 0);
     for (unsigned way = 0; way < 5; way++) {
@@ -160,11 +160,13 @@ static void keys_seek__finds_every_spelling_wherever_it_lies(void)
         }
         put_folder(&s, "other");
         put_file(&s, "other/x", big, 3u << 20);
-        CHECK_EQ(sl_raid_search_for_keys(s.os, s.dir, "other", &keys, &found, NULL), SL_OK);
+        CHECK_EQ(sl_raid_count_key_matches_in_folder(s.os, s.dir, "other", &keys, &found, NULL),
+                 SL_OK);
         CHECK_EQ(found, 1);
         big[at + 5] ^= 1;
         put_file(&s, "other/x", big, 3u << 20);
-        CHECK_EQ(sl_raid_search_for_keys(s.os, s.dir, "other", &keys, &found, NULL), SL_OK);
+        CHECK_EQ(sl_raid_count_key_matches_in_folder(s.os, s.dir, "other", &keys, &found, NULL),
+                 SL_OK);
         CHECK_EQ(found, 0);
         free(big);
         CHECK_EQ(sl_tree_remove(s.os, s.dir, "other", false, NULL), SL_OK);
@@ -189,9 +191,9 @@ static void keys_collect__takes_each_key_once_from_all_homes(void)
     put_text(&s, "ana/vault.txt", text);
     (void)sl_bech32_encode("AGE-SECRET-KEY-", other, text);
     put_text(&s, "ana/identity.txt", text);
-    CHECK_EQ(sl_raid_collect_keys(s.os, s.dir, "maker", &keys, NULL), SL_OK);
+    CHECK_EQ(sl_raid_collect_private_keys(s.os, s.dir, "maker", &keys, NULL), SL_OK);
     CHECK_EQ(keys.count, 1);
-    CHECK_EQ(sl_raid_collect_keys(s.os, s.dir, "ana", &keys, NULL), SL_OK);
+    CHECK_EQ(sl_raid_collect_private_keys(s.os, s.dir, "ana", &keys, NULL), SL_OK);
     CHECK_EQ(keys.count, 2);
     CHECK_EQ(memcmp(keys.secret[0], SECRET, 32), 0);
     CHECK_EQ(memcmp(keys.secret[1], other, 32), 0);
@@ -212,7 +214,7 @@ static void keys_collect__says_when_there_are_too_many(void)
         (void)snprintf(name, sizeof name, "home/%u.txt", i);
         put_text(&s, name, text);
     }
-    CHECK_EQ(sl_raid_collect_keys(s.os, s.dir, "home", &keys, NULL), SL_E_SYSTEM);
+    CHECK_EQ(sl_raid_collect_private_keys(s.os, s.dir, "home", &keys, NULL), SL_E_SYSTEM);
     sl_raid_keys_clear(&keys);
     stage_end(&s);
 }

@@ -31,8 +31,8 @@ static void add_to_set(struct sl_view stored)
 
     if (sl_crypto_init(sl_os_real(), NULL) != SL_OK ||
         sl_report_set_new(&pager, wanted, true, &set, NULL) != SL_OK ||
-        sl_report_set_put_stored_text(set, SL_REPORT_JSON, stored, NULL) != SL_OK ||
-        sl_report_set_put_stored_text(set, SL_REPORT_HTML, stored, NULL) != SL_OK)
+        sl_report_set_buffer_roll_report(set, SL_REPORT_JSON, stored, NULL) != SL_OK ||
+        sl_report_set_buffer_roll_report(set, SL_REPORT_HTML, stored, NULL) != SL_OK)
         abort();
     const sl_rc rc = sl_report_set_add_roll(set, &member, NULL);
     if (rc != SL_OK && rc != SL_E_BROKEN) /* any other failure would stop the whole report */

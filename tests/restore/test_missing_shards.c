@@ -31,12 +31,12 @@ static void gaps__are_the_same_by_question_and_by_list(void)
             struct sl_restore_missing gap;
             /* A keeper that misses a shard searches for misplaced files, but only once. */
             if (want[place].missing + want[place].wrong_length > 0)
-                CHECK_EQ(sl_restore_count_missing_shards(j, place, &memory,
-                                                         COPY(sl_journal_roll_at(j, j->roll_count)),
-                                                         &gap, NULL),
-                         SL_OK);
+                CHECK_EQ(
+                    sl_restore_count_missing_shards_of_roll(
+                        j, place, &memory, COPY(sl_journal_roll_at(j, j->roll_count)), &gap, NULL),
+                    SL_OK);
             const uint64_t lists = atomic_load(&os.calls);
-            CHECK_EQ(sl_restore_count_missing_shards(
+            CHECK_EQ(sl_restore_count_missing_shards_of_roll(
                          j, place, &memory, COPY(sl_journal_roll_at(j, j->roll_count)), &gap, NULL),
                      SL_OK);
             CHECK_EQ(gap.missing, want[place].missing);
@@ -46,7 +46,8 @@ static void gaps__are_the_same_by_question_and_by_list(void)
         }
         for (unsigned place = 0; place < KEEPER_SLOTS; place++) {
             struct sl_restore_missing_all all = { 0 };
-            CHECK_EQ(sl_restore_find_missing_shards(j, place, &memory, &all, NULL), SL_OK);
+            CHECK_EQ(sl_restore_find_missing_shards_of_all_rolls(j, place, &memory, &all, NULL),
+                     SL_OK);
             CHECK(all.sum.missing == want[place].missing &&
                   all.sum.wrong_length == want[place].wrong_length);
             CHECK_EQ(all.rolls.count, want[place].missing + want[place].wrong_length > 0);
@@ -79,13 +80,13 @@ static void gaps__are_found_in_a_spilled_list(void)
     packs_new(&p, SL_VERDICT_ALL);
     CHECK_EQ(unlink(packs_path(&p, 0, 1, 0)), 0);
     CHECK_EQ(sl_journal_load(sl_os_real(), p.writer.vault, true, NULL, &j, NULL), SL_OK);
-    CHECK_EQ(sl_restore_find_missing_shards(j, 0, &room, &few, NULL), SL_OK);
+    CHECK_EQ(sl_restore_find_missing_shards_of_all_rolls(j, 0, &room, &few, NULL), SL_OK);
     give_more_names(packs_path(&p, 0, 0, 0), SL_INVENTORY_NAMES_MIN);
     os_fault_start(&disk, FAULT_BIT(CALL_PWRITEV), FAULT_ERRNO, 0, 0);
     CHECK_EQ(sl_home_open(&disk.os, folder_path(p.writer.dir, "home"), false, &room.home, NULL),
              SL_OK);
     room.vault = p.writer.vault;
-    CHECK_EQ(sl_restore_find_missing_shards(j, 0, &room, &many, NULL), SL_OK);
+    CHECK_EQ(sl_restore_find_missing_shards_of_all_rolls(j, 0, &room, &many, NULL), SL_OK);
     CHECK(atomic_load(&disk.calls) > 0);
     CHECK_EQ(many.listed, few.listed + SL_INVENTORY_NAMES_MIN);
     CHECK(many.sum.missing == 1 && many.sum.wrong_length == 0 && many.rolls.count == 1);

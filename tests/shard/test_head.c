@@ -441,8 +441,9 @@ static void shards__made_again_are_those_that_were_tagged(void)
     for (size_t i = 0; i < sizeof numbers; i++)
         shards[i] = (struct sl_shard_output){ { &w.key, 7, numbers[i] }, NULL, heads[i] };
     for (size_t i = 0; i < sizeof numbers; i++) {
-        CHECK_EQ(sl_shard_make_headers_only(w.aead, 3, all, shards, sizeof numbers, i, NULL),
-                 SL_OK);
+        CHECK_EQ(
+            sl_shard_make_headers_and_test_decode(w.aead, 3, all, shards, sizeof numbers, i, NULL),
+            SL_OK);
         CHECK_EQ(sl_shard_recompute_and_verify(3, all, &shards[i], w.copy, NULL), SL_OK);
         CHECK_EQ(sl_shard_verify(w.aead, &shards[i].id, of(w.copy, SL_SHARD_BYTES), NULL, NULL),
                  SL_OK);

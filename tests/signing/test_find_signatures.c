@@ -33,7 +33,7 @@ static void signature__gets_its_number_by_its_key_and_its_text(void)
     /* a copy changes nothing */
     CHECK_EQ(sl_signature_search_add_if_valid(&f, &three, NULL), SL_OK);
     CHECK(f.result.valid_count == 1 && f.found_by_content == 1u << 3 && f.signatures[2].len > 0);
-    CHECK(f.signatures[1].len == 0 && !sl_signature_search_is_complete(&f));
+    CHECK(f.signatures[1].len == 0 && !sl_signature_search_has_all_signers(&f));
     sl_secret_free(stranger.bytes);
     speakers_end(&s);
 }
@@ -54,7 +54,7 @@ static void signature__takes_the_place_of_one_that_does_not_hold(void)
     CHECK_EQ(sl_signature_search_add_if_valid(&f, &two, NULL), SL_OK);
     CHECK(f.signatures[1].at == s.shown[1].at); /* one that holds stays */
     CHECK_EQ(sl_signature_search_add_if_valid(&f, &one, NULL), SL_OK);
-    CHECK(sl_signature_search_is_complete(&f) && f.found_by_content == 1u << 1);
+    CHECK(sl_signature_search_has_all_signers(&f) && f.found_by_content == 1u << 1);
     memcpy(s.shown, f.signatures, sizeof s.shown);
     CHECK_EQ(speakers_weigh(&s, view_text(letter)).valid_count, 2);
     speakers_end(&s);

@@ -25,7 +25,7 @@ static void page__that_was_not_built_is_missing(void)
     struct sl_view page = { 0 };
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_browser_page_get_trustee(&page, &err), SL_E_MISSING);
+    CHECK_EQ(sl_browser_page_get_trustee_html(&page, &err), SL_E_MISSING);
     CHECK(strcmp(err.text, "this program was built without the browser pages") == 0);
     CHECK(page.at == NULL);
 }

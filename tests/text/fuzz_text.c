@@ -53,7 +53,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         if (sl_phrase_sheet_add_text(&sheet, in, NULL) == SL_OK &&
             sl_phrase_first_empty_position(&sheet) > sheet.count + 1)
             abort();
-    if (sl_text_normalise_file_name(in, &name, NULL) != SL_OK)
+    if (sl_text_file_name_to_nfc(in, &name, NULL) != SL_OK)
         abort();
     if (sl_text_for_each_word(in, judge_word, NULL, NULL) != SL_OK)
         abort();

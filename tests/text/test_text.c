@@ -77,7 +77,7 @@ static void utf8__is_all_that_changes_of_a_signed_text(void)
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(64);
         struct sl_view file = { (const uint8_t *)files[i].bytes, files[i].len };
-        CHECK_EQ(sl_text_to_utf8(file, &have, NULL), SL_OK);
+        CHECK_EQ(sl_text_utf16_to_utf8_or_copy(file, &have, NULL), SL_OK);
         if (i < 3)
             CHECK(is(&have, files[i].want));
         else
@@ -181,7 +181,7 @@ static void armored__finds_each_of_several(void)
                                           NULL),
              SL_E_USAGE);
     CHECK_EQ(none.len, 0);
-    CHECK_EQ(sl_text_extract_age_file(view("no armor"), &none, NULL), SL_OK);
+    CHECK_EQ(sl_text_dearmor_age_file_or_copy(view("no armor"), &none, NULL), SL_OK);
     CHECK(is(&none, "no armor"));
 }
 
@@ -252,7 +252,7 @@ static void name__has_one_spelling(void)
 
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(64);
-        CHECK_EQ(sl_text_normalise_file_name(view(table[i].name), &have, NULL), SL_OK);
+        CHECK_EQ(sl_text_file_name_to_nfc(view(table[i].name), &have, NULL), SL_OK);
         CHECK(have.len == strlen(table[i].one) &&
               (have.len == 0 || memcmp(have.at, table[i].one, have.len) == 0));
     }

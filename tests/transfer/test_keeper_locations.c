@@ -78,11 +78,11 @@ static void queue__looks_once_whether_a_keeper_is_back(void)
 
     queue_new(&a, "s3://127.0.0.1:1/good"); /* nobody there */
     slept = 0;
-    CHECK(!sl_upload_queue_probe_keeper(&a.s, a.queue, &where));
+    CHECK(!sl_upload_queue_probe_if_keeper_answers(&a.s, a.queue, &where));
     CHECK_EQ(slept, 0);
     (void)snprintf(url, sizeof url, "s3://127.0.0.1:%s/good", s3_line(dir, "port"));
     (void)snprintf(a.vault->keepers[0].url, sizeof a.vault->keepers[0].url, "%s", url);
-    CHECK(sl_upload_queue_probe_keeper(&a.s, a.queue, &where));
+    CHECK(sl_upload_queue_probe_if_keeper_answers(&a.s, a.queue, &where));
     CHECK(!where.no_response && !where.is_remote);
     queue_end(&a);
 }

@@ -255,7 +255,7 @@ static void spool__knows_what_became_of_each(void)
     SL_AUTO_FREE(spool) *s = NULL;
     SL_AUTO_FD states = { sl_os_real(), -1 };
 
-    CHECK_EQ(sl_home_open_or_create_folder(home, vault, "state", &states.fd, NULL), SL_OK);
+    CHECK_EQ(sl_home_open_or_create_subfolder(home, vault, "state", &states.fd, NULL), SL_OK);
     int fd = openat(states.fd, "0123456789abcdef-0123456789abcdef0123456789abcdef.state",
                     O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     CHECK(fd >= 0 && close(fd) == 0);

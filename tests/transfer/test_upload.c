@@ -156,7 +156,7 @@ static void queue__owes_no_less_for_a_late_proof(void)
     sl_upload_item_update_spool_and_stats(&c.s, &p);
     CHECK(!sl_spool_has(l->spool, &l->info->id, true, &p.name));
     CHECK_EQ(l->status.pending_bytes, 2 * sizeof bytes);
-    sl_upload_queue_reduce_pending(&c.s, l, SL_OBJECT_SHARD);
+    sl_upload_queue_count_sent_clear_stall(&c.s, l, SL_OBJECT_SHARD);
     CHECK_EQ(l->status.pending_bytes, sizeof bytes);
     scene_end(&c);
 }
@@ -206,7 +206,7 @@ static void queue__that_takes_nothing_is_named_and_not_waited_for(void)
     c.s.quit = false;
     CHECK_EQ(sl_uploader_wait_for_uploads(&c.s, NULL), SL_OK); /* although it has that in hand */
     CHECK(strstr(heard, "no data has reached the keeper for 10 s") != NULL);
-    sl_upload_queue_reduce_pending(&c.s, l, SL_OBJECT_SHARD);
+    sl_upload_queue_count_sent_clear_stall(&c.s, l, SL_OBJECT_SHARD);
     CHECK(!l->stalled);
     vault->keepers[1] = before;
     scene_end(&c);

@@ -124,7 +124,7 @@ static void look(struct world *w, struct trustee *t, int day)
     line.silent_days = days;
     line.early = days < WAIT;
     bool knows = day > w->arrest && draw(&w->seed, 30) == 0; /* of the arrest: --now */
-    if (sl_trustee_check_in_refuse_early(&line, knows, NULL) != SL_OK)
+    if (sl_trustee_check_in_require_wait_over(&line, knows, NULL) != SL_OK)
         return; /* VIGIL-3 */
     CHECK(knows || days >= WAIT);
     w->early += !knows && day - t->heard < (int)WAIT - 7 ? 1 : 0;

@@ -91,7 +91,7 @@ static void verdict__is_withheld_by_each_condition_alone(void)
         if (told[rows[i].why])
             sl_verdict_set_reason_text(&f, rows[i].why, "as it was %s", "told");
         else
-            sl_verdict_set_reason(&f, rows[i].why);
+            sl_verdict_flag_unsafe_reason(&f, rows[i].why);
         sl_verdict_decide(&f, &v);
         CHECK(!v.safe && strstr(v.sentence, "do not format") != NULL);
         CHECK_EQ(v.reason_count, 1);
@@ -129,7 +129,7 @@ static void word__says_of_the_card_what_was_known_of_it(void)
 {
     for (unsigned why = 0; why < SL_UNSAFE_COUNT; why++) {
         struct sl_verdict_facts knew = { 0 }, hears = { 0 };
-        sl_verdict_set_reason(&knew, (enum sl_verdict_reason)why);
+        sl_verdict_flag_unsafe_reason(&knew, (enum sl_verdict_reason)why);
         sl_verdict_reasons_from_flags(&hears, sl_verdict_flags_from_facts(&knew));
         bool of_card =
             why != SL_UNSAFE_REVOKED && why != SL_UNSAFE_NO_VERDICT && why < SL_UNSAFE_EMPTY;
@@ -155,7 +155,7 @@ static void verdict__forgets_no_reason_that_had_no_room(void)
     f = facts_of(1, 2, 2);
     for (unsigned i = 0; i < 30; i++)
         sl_verdict_set_reason_text(&f, SL_UNSAFE_LEFT_OUT, "thing %u", i);
-    sl_verdict_set_reason(&f, SL_UNSAFE_REVOKED);
+    sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_REVOKED);
     sl_verdict_decide(&f, &v);
     CHECK(strcmp(v.reason_kinds[0], "revoked") == 0 && strcmp(v.reasons[1], "thing 0") == 0);
     CHECK(strcmp(v.reasons[SL_REASON_MAX - 1], "and 8 more") == 0);
@@ -382,7 +382,7 @@ static void keeper__counts_only_where_it_outlives_the_card(void)
     CHECK(!v.safe && v.keepers == 2 && v.proved == 2 && v.may_be_lost == 0);
     CHECK(says(v.remarks, v.remark_count, "left out, as you requested"));
     f = facts_of(1, 3, 3);
-    sl_verdict_set_reason(&f, SL_UNSAFE_HOME_UNAVAILABLE);
+    sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_HOME_UNAVAILABLE);
     sl_verdict_decide(&f, &v);
     CHECK(!v.safe && v.proved == 0 && strcmp(v.reason_kinds[0], "home-away") == 0);
 }
@@ -440,7 +440,7 @@ static void margin__rests_on_a_word_only_where_it_is_needed(void)
         CHECK_EQ(says(v.remarks, v.remark_count,
                       "ZFS really does not cache the files of 1 keeper in memory"),
                  rows[i].cache);
-        sl_verdict_set_reason(&f, SL_UNSAFE_UNFINISHED);
+        sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_UNFINISHED);
         sl_verdict_decide(&f, &v);
         CHECK_EQ(v.said_disks, 0);
     }
@@ -522,7 +522,7 @@ static void copy__is_told_of_only_where_all_of_it_is_here(void)
         struct sl_verdict v;
         for (unsigned k = 0; k < 3; k++)
             f.keepers[k].has_local_copy = true;
-        sl_verdict_set_reason(&f, (enum sl_verdict_reason)why);
+        sl_verdict_flag_unsafe_reason(&f, (enum sl_verdict_reason)why);
         sl_verdict_decide(&f, &v);
         CHECK_EQ(strcmp(v.margin, "not yet safe") == 0,
                  why == SL_UNSAFE_UNFINISHED || why == SL_UNSAFE_HOME_UNAVAILABLE);
@@ -572,7 +572,7 @@ static struct sl_verdict_facts any_facts(void)
         k->unreachable = draw(2) == 0;
     }
     if (draw(8) == 0)
-        sl_verdict_set_reason(&f, (enum sl_verdict_reason)draw(SL_UNSAFE_COUNT));
+        sl_verdict_flag_unsafe_reason(&f, (enum sl_verdict_reason)draw(SL_UNSAFE_COUNT));
     if (draw(16) == 0)
         f.lost_packs = draw(2);
     return f;

@@ -52,7 +52,7 @@ static sl_rc end(void *who, const char *, const char *name, unsigned depth, stru
 
 static sl_rc parse(struct sl_xml_document *d, struct sl_view in, struct sl_err *err)
 {
-    SL_TRY(sl_xml_parser_needs_decoding(d->parser, in, &d->needs_decoding, err));
+    SL_TRY(sl_xml_parser_detect_non_utf8(d->parser, in, &d->needs_decoding, err));
     SL_TRY(sl_xml_document_parse_bytes(d, in, err));
     return sl_xml_document_end(d, err);
 }

@@ -42,9 +42,10 @@ static void decoded(struct sl_view in)
     SL_AUTO_FREE(xml_reader) *r = NULL;
     size_t first = in.len < 600 ? in.len : 600;
 
-    if (!sl_xml_needs_decoding(in) || sl_xml_reader_new(&ears, SL_XML_BYTES_MAX, &r, NULL) != SL_OK)
+    if (!sl_xml_has_non_utf8_encoding(in) ||
+        sl_xml_reader_new(&ears, SL_XML_BYTES_MAX, &r, NULL) != SL_OK)
         return;
-    sl_xml_reader_enable_decoding(r);
+    sl_xml_reader_allow_non_utf8(r);
     if (sl_xml_reader_parse_bytes(r, (struct sl_view){ in.at, first }, NULL) == SL_OK &&
         sl_xml_reader_parse_bytes(r, (struct sl_view){ in.at + first, in.len - first }, NULL) ==
             SL_OK &&
@@ -60,7 +61,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (size > 1u << 20)
         return 0;
     decoded((struct sl_view){ data, size });
-    sl_rc rc = sl_xml_read((struct sl_view){ data, size }, follow, &open, &err);
+    sl_rc rc = sl_xml_parse_small_document((struct sl_view){ data, size }, follow, &open, &err);
     if ((rc == SL_OK && open != 0) || (rc != SL_OK && (err.rc != rc || err.text[0] == '\0')))
         abort();
     return 0;

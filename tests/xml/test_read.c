@@ -38,7 +38,7 @@ static sl_rc read_rc(struct sl_view in)
 {
     struct heard h = { 0 };
     struct sl_err err = { 0 };
-    sl_rc rc = sl_xml_read(in, hear, &h, &err);
+    sl_rc rc = sl_xml_parse_small_document(in, hear, &h, &err);
 
     CHECK(rc == SL_OK || (err.rc == rc && err.text[0] != '\0'));
     last_error = err;
@@ -65,7 +65,7 @@ static void xml__tells_each_element_with_its_own_text(void)
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         struct heard h = { 0 };
         struct sl_err err = { 0 };
-        CHECK_EQ(sl_xml_read(view(table[i].in), hear, &h, &err), SL_OK);
+        CHECK_EQ(sl_xml_parse_small_document(view(table[i].in), hear, &h, &err), SL_OK);
         if (strcmp(h.text, table[i].told) != 0)
             printf("# %s tells %s, not %s; %s\n", table[i].in, h.text, table[i].told, err.text);
         CHECK(strcmp(h.text, table[i].told) == 0);
@@ -195,7 +195,8 @@ static void xml__ends_with_the_failure_of_who_is_told(void)
     for (size_t at = 1; at <= 4; at++) {
         struct heard h = { .fail_at = at };
         struct sl_err err = { 0 };
-        CHECK_EQ(sl_xml_read(view("<a>1<b>2</b></a>"), hear, &h, &err), SL_E_CANCELLED);
+        CHECK_EQ(sl_xml_parse_small_document(view("<a>1<b>2</b></a>"), hear, &h, &err),
+                 SL_E_CANCELLED);
         CHECK(strcmp(err.text, "enough") == 0);
         CHECK_EQ(h.calls, at);
     }

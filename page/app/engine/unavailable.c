@@ -48,12 +48,12 @@ sl_rc sl_no_servers_fail(sl_rc rc, struct sl_err *err)
 
 /* ---- the sandbox for FFmpeg, whose usual advice applies only to Debian ---- */
 
-enum sl_media_sandbox_status sl_media_sandbox_check(const struct sl_os *)
+enum sl_media_sandbox_status sl_media_sandbox_check_ffmpeg_runs(const struct sl_os *)
 {
     return SL_MEDIA_SANDBOX_NO_BWRAP;
 }
 
-const char *sl_media_sandbox_status_text(enum sl_media_sandbox_status)
+const char *sl_media_sandbox_problem_text(enum sl_media_sandbox_status)
 {
     return "a page in a browser cannot run FFmpeg";
 }

@@ -13,15 +13,15 @@ struct sl_amount {
 
 /* Formats a size as "0 B", "999 B", "1.2 kB" or "34.5 GB". Uses powers of 1000, as disk
  * manufacturers do, and truncates instead of rounding. */
-struct sl_amount sl_amount_format(uint64_t bytes);
+struct sl_amount sl_amount_format_bytes(uint64_t bytes);
 
 /* A formatted count of shards or packs, and of entries: "3 shards and 1 entry". Zero counts are
  * omitted: "1 entry", "nothing". */
 struct sl_amount_count {
     char text[120];
 };
-struct sl_amount_count sl_amount_format_shards(uint64_t shards, uint64_t entries);
-struct sl_amount_count sl_amount_format_packs(uint64_t packs, uint64_t entries);
+struct sl_amount_count sl_amount_format_shards_and_entries(uint64_t shards, uint64_t entries);
+struct sl_amount_count sl_amount_format_packs_and_entries(uint64_t packs, uint64_t entries);
 
 /* Unix time as year, month (1..12), day, hour, minute and second in UTC. sl_utc_from_unix() returns
  * false and leaves *ret unchanged for years before 1 or after 9999, which do not fit four

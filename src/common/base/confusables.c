@@ -41,7 +41,7 @@ static bool is_space_mark_or_invisible(uint32_t point)
     return false;
 }
 
-uint32_t sl_confusables_to_persian(uint32_t point)
+uint32_t sl_confusables_arabic_to_persian(uint32_t point)
 {
     switch (point) {
     case 0x0643: return 0x06a9; /* The Arabic letter kaf becomes the Persian one. */
@@ -54,7 +54,7 @@ uint32_t sl_confusables_to_persian(uint32_t point)
 
 unsigned sl_confusables_digit_value(uint32_t point)
 {
-    uint32_t persian = sl_confusables_to_persian(point);
+    uint32_t persian = sl_confusables_arabic_to_persian(point);
 
     if (persian >= 0x06f0 && persian <= 0x06f9)
         return persian - 0x06f0;
@@ -68,7 +68,7 @@ static uint32_t fold_case_and_arabic_variants(uint32_t point)
         return point + 32;
     if (point >= 0x400 && point <= 0x40f)
         return point + 80;
-    return sl_confusables_to_persian(point);
+    return sl_confusables_arabic_to_persian(point);
 }
 
 /* A capital I looks like l, but is read aloud as i, so all three count as one letter. */

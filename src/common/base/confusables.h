@@ -9,7 +9,7 @@
 
 /* Maps an Arabic letter or digit to the code point that a Persian keyboard sends for it. Other code
  * points are unchanged. */
-uint32_t sl_confusables_to_persian(uint32_t point);
+uint32_t sl_confusables_arabic_to_persian(uint32_t point);
 /* Returns the value of an ASCII, Persian or Arabic digit, or 10 if `point` is not a digit. */
 unsigned sl_confusables_digit_value(uint32_t point);
 

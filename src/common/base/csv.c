@@ -41,7 +41,7 @@ sl_rc sl_csv_append_escaped(struct sl_buf *out, struct sl_view text, enum sl_csv
     return SL_OK;
 }
 
-bool sl_csv_needs_escaping(struct sl_view name)
+bool sl_csv_has_unprintable_chars(struct sl_view name)
 {
     char escape[ESCAPE_BYTES];
 

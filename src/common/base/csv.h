@@ -20,4 +20,4 @@ sl_rc sl_csv_append_escaped(struct sl_buf *out, struct sl_view text, enum sl_csv
                             struct sl_err *err);
 
 /* Returns whether sl_csv_append_escaped() escapes any character of this name. */
-bool sl_csv_needs_escaping(struct sl_view name);
+bool sl_csv_has_unprintable_chars(struct sl_view name);

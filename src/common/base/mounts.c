@@ -158,8 +158,8 @@ sl_rc sl_mounts_each_removable(const struct sl_mounts *m, sl_mounts_visit_fn *vi
     return SL_OK;
 }
 
-sl_rc sl_mounts_each_removable_id(const struct sl_mounts *m, sl_mounts_visit_id_fn *visit,
-                                  void *ctx, struct sl_err *err)
+sl_rc sl_mounts_each_removable_with_id(const struct sl_mounts *m, sl_mounts_visit_id_fn *visit,
+                                       void *ctx, struct sl_err *err)
 {
     struct sl_view rest = sl_buf_view(&m->text);
     struct mount mount;

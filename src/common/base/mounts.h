@@ -30,8 +30,8 @@ sl_rc sl_mounts_each_removable(const struct sl_mounts *m, sl_mounts_visit_fn *vi
  * device. */
 typedef sl_rc sl_mounts_visit_id_fn(void *ctx, const char *folder, struct sl_view id,
                                     struct sl_err *err);
-sl_rc sl_mounts_each_removable_id(const struct sl_mounts *m, sl_mounts_visit_id_fn *visit,
-                                  void *ctx, struct sl_err *err);
+sl_rc sl_mounts_each_removable_with_id(const struct sl_mounts *m, sl_mounts_visit_id_fn *visit,
+                                       void *ctx, struct sl_err *err);
 
 /* Is this device ("/dev/sdb1") mounted anywhere? */
 bool sl_mounts_has_device(const struct sl_mounts *m, const char *device);

@@ -40,7 +40,7 @@ void sl_name_index_clear(struct sl_name_index *index)
     index->count = 0;
 }
 
-sl_rc sl_name_index_status(const struct sl_name_index *index, struct sl_err *err)
+sl_rc sl_name_index_check_io_error(const struct sl_name_index *index, struct sl_err *err)
 {
     return sl_pager_status(index->rows.pager, err);
 }

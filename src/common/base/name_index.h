@@ -3,7 +3,7 @@
  * A sorted index of names, each with a fixed-size value, such as the paths that a restore must
  * write. Names are added in any order and looked up afterwards. Memory use stays small for any
  * number of names: external_sort.h sorts them and paged.h stores them. As with paged.h, call
- * sl_name_index_status() before acting on the result of a lookup.
+ * sl_name_index_check_io_error() before acting on the result of a lookup.
  */
 #pragma once
 
@@ -31,7 +31,7 @@ sl_rc sl_name_index_add(struct sl_name_index *index, uint32_t group, struct sl_v
  * read back. */
 sl_rc sl_name_index_build(struct sl_name_index *index, struct sl_err *err);
 /* Checks the index's pager for earlier errors. */
-sl_rc sl_name_index_status(const struct sl_name_index *index, struct sl_err *err);
+sl_rc sl_name_index_check_io_error(const struct sl_name_index *index, struct sl_err *err);
 
 /* Returns the first row that does not sort before this name, or `count` if there is none. */
 size_t sl_name_index_lower_bound(const struct sl_name_index *index, uint32_t group,

@@ -225,7 +225,7 @@ int sl_os_programs_wait(void *, int child, unsigned ms)
                                                               : wait_status_to_exit_code(status);
 }
 
-int sl_os_programs_kill(void *, int child)
+int sl_os_programs_kill_process_group(void *, int child)
 {
     return child > 1 ? kill(-child, SIGKILL) : -1;
 }

@@ -387,7 +387,7 @@ static int real_drop_cache_and_verify(void *, int fd, off_t at, size_t count)
     }
     rc = probe_page_cache(fd, at, count);
     if (rc == 0)
-        rc = sl_os_storage_drop_caches(fd);
+        rc = sl_os_storage_drop_lower_layer_caches(fd);
     int saved_errno = errno;
     (void)posix_fadvise(fd, 0, 0, POSIX_FADV_NORMAL);
     errno = saved_errno;
@@ -412,7 +412,7 @@ static ssize_t real_list_partitions_of_disk(void *, int fd, struct sl_os_volume 
     struct sl_os_storage_removable disk;
 
     return sl_os_storage_find_removable(fd, &disk) != 0
-               ? sl_os_volumes_list(&disk, "/run/udev/data", ret, capacity)
+               ? sl_os_volumes_list_disk_partitions(&disk, "/run/udev/data", ret, capacity)
                : 0;
 }
 
@@ -630,7 +630,7 @@ const struct sl_os *sl_os_real(void)
         .run = sl_os_programs_run,
         .start = sl_os_programs_start,
         .wait = sl_os_programs_wait,
-        .kill = sl_os_programs_kill,
+        .kill = sl_os_programs_kill_process_group,
         .interrupt = sl_os_programs_interrupt,
         .prompt_secret = real_prompt_secret,
         .wait_ready = real_wait_ready,

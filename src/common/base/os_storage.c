@@ -542,10 +542,10 @@ void sl_os_storage_describe_file(int fd, struct sl_os_storage *ret)
     clear_disk_names_if_unknown(&w);
 }
 
-void sl_os_storage_describe_device(const char *sys, unsigned major_number, unsigned minor_number,
-                                   struct sl_os_storage *ret)
+void sl_os_storage_describe_device(const char *sysfs_root, unsigned major_number,
+                                   unsigned minor_number, struct sl_os_storage *ret)
 {
-    struct storage_walk w = { .sys = sys, .ret = ret };
+    struct storage_walk w = { .sys = sysfs_root, .ret = ret };
     char folder[PATH_MAX];
 
     *ret = (struct sl_os_storage){ 0 };
@@ -554,7 +554,7 @@ void sl_os_storage_describe_device(const char *sys, unsigned major_number, unsig
     clear_disk_names_if_unknown(&w);
 }
 
-int sl_os_storage_drop_caches(int fd)
+int sl_os_storage_drop_lower_layer_caches(int fd)
 {
     struct sl_os_storage ignored = { 0 };
     struct storage_walk w = { .sys = "/sys", .ret = &ignored, .drop_caches = true };
@@ -576,8 +576,9 @@ int sl_os_storage_find_removable(int fd, struct sl_os_storage_removable *ret)
     return ret->disk[0] != '\0' ? 1 : 0;
 }
 
-void sl_os_storage_removable_of_device(const char *sys, unsigned major_number,
-                                       unsigned minor_number, struct sl_os_storage_removable *ret)
+void sl_os_storage_find_removable_by_device(const char *sys, unsigned major_number,
+                                            unsigned minor_number,
+                                            struct sl_os_storage_removable *ret)
 {
     struct sl_os_storage ignored = { 0 };
     struct storage_walk w = { .sys = sys, .ret = &ignored, .removable_disk = ret };

@@ -21,10 +21,10 @@ struct sl_os_storage {
 /* Describes the storage under an open file. Never fails: `disks` is "" if they are unknown. */
 void sl_os_storage_describe_file(int fd, struct sl_os_storage *ret);
 
-/* Describes the storage under the block device major:minor, using the sysfs tree at `sys` ("/sys",
- * except in tests). */
-void sl_os_storage_describe_device(const char *sys, unsigned major_number, unsigned minor_number,
-                                   struct sl_os_storage *ret);
+/* Describes the storage under the block device major:minor, using the sysfs tree at `sysfs_root`
+ * ("/sys", except in tests). */
+void sl_os_storage_describe_device(const char *sysfs_root, unsigned major_number,
+                                   unsigned minor_number, struct sl_os_storage *ret);
 
 /* Returns whether this type of file system (statfs's f_type) reads through a cache that Safelight
  * cannot flush, regardless of O_DIRECT. */
@@ -38,8 +38,9 @@ struct sl_os_storage_removable {
 };
 /* Returns 1 if the file is on a removable disk, otherwise 0. */
 int sl_os_storage_find_removable(int fd, struct sl_os_storage_removable *ret);
-void sl_os_storage_removable_of_device(const char *sys, unsigned major_number,
-                                       unsigned minor_number, struct sl_os_storage_removable *ret);
+void sl_os_storage_find_removable_by_device(const char *sys, unsigned major_number,
+                                            unsigned minor_number,
+                                            struct sl_os_storage_removable *ret);
 
 /* How the file system that holds a file is mounted. sl_os_storage_get_mount() returns -1 if
  * unknown. */
@@ -52,4 +53,4 @@ int sl_os_storage_get_mount(int fd, struct sl_os_storage_mount *ret);
 
 /* Flushes every cache under an open file, except the file's own page cache. Returns 0, or -1 with
  * errno if a cache remains, in which case a read may not come from the disk. */
-int sl_os_storage_drop_caches(int fd);
+int sl_os_storage_drop_lower_layer_caches(int fd);

@@ -196,8 +196,9 @@ static void describe_partition(const struct sl_os_storage_removable *removable, 
 
 /* ---- listing the partitions of one disk ---- */
 
-ssize_t sl_os_volumes_list(const struct sl_os_storage_removable *removable, const char *udev,
-                           struct sl_os_volume *ret, size_t capacity)
+ssize_t sl_os_volumes_list_disk_partitions(const struct sl_os_storage_removable *removable,
+                                           const char *udev, struct sl_os_volume *ret,
+                                           size_t capacity)
 {
     char folder[PATH_MAX], text[16];
     struct dirent *d = NULL;
@@ -254,7 +255,7 @@ static bool describe_volume_if_removable(const char *sys, const char *udev, cons
     struct sl_view rest = sl_view_of(number);
     const unsigned major_number = (unsigned)sl_view_number(sl_view_until(&rest, ':'));
     const unsigned minor_number = (unsigned)sl_view_number(rest);
-    sl_os_storage_removable_of_device(sys, major_number, minor_number, &removable);
+    sl_os_storage_find_removable_by_device(sys, major_number, minor_number, &removable);
     if (removable.disk[0] == '\0' ||
         (read_partition_type_from_udev(udev, number, type) && sl_os_volumes_is_reserved_type(type)))
         return false;

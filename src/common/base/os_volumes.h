@@ -9,8 +9,9 @@
 #include "base/os_storage.h"
 
 /* Implements os->volumes() for a removable disk. `udev` is "/run/udev/data", except in tests. */
-ssize_t sl_os_volumes_list(const struct sl_os_storage_removable *removable, const char *udev,
-                           struct sl_os_volume *ret, size_t capacity);
+ssize_t sl_os_volumes_list_disk_partitions(const struct sl_os_storage_removable *removable,
+                                           const char *udev, struct sl_os_volume *ret,
+                                           size_t capacity);
 
 /* Implements os->removable(), using the trees at `sys` ("/sys") and `udev`. */
 size_t sl_os_volumes_list_removable(const char *sys, const char *udev, struct sl_os_removable *ret,

@@ -339,7 +339,7 @@ void sl_paged_clear(struct sl_paged *array)
 
 /* ---- reading and writing bytes ---- */
 
-sl_rc sl_paged_grow(struct sl_paged *array, size_t count, struct sl_err *err)
+sl_rc sl_paged_append_zeros(struct sl_paged *array, size_t count, struct sl_err *err)
 {
     struct sl_pager *p = array->pager;
 
@@ -354,7 +354,7 @@ sl_rc sl_paged_grow(struct sl_paged *array, size_t count, struct sl_err *err)
 
 sl_rc sl_paged_append(struct sl_paged *array, const void *from, size_t count, struct sl_err *err)
 {
-    SL_TRY(sl_paged_grow(array, count, err));
+    SL_TRY(sl_paged_append_zeros(array, count, err));
     sl_paged_write(array, array->len - count, from, count);
     return sl_pager_status(array->pager, err);
 }

@@ -53,9 +53,9 @@ struct sl_paged { /* to start empty, set `pager` and zero the rest; may be moved
     uint32_t *pages;
     size_t count, capacity;
 };
-/* sl_paged_grow() appends `count` zeros, and sl_paged_append() appends the given bytes. Both fail
- * if the pager has failed. */
-sl_rc sl_paged_grow(struct sl_paged *array, size_t count, struct sl_err *err);
+/* sl_paged_append_zeros() appends `count` zeros, and sl_paged_append() appends the given bytes.
+ * Both fail if the pager has failed. */
+sl_rc sl_paged_append_zeros(struct sl_paged *array, size_t count, struct sl_err *err);
 sl_rc sl_paged_append(struct sl_paged *array, const void *from, size_t count, struct sl_err *err);
 /* Read or write a range, which must be within the array. */
 void sl_paged_read(const struct sl_paged *array, size_t at, void *to, size_t count);

@@ -15,7 +15,7 @@ static unsigned subtract_or_zero(unsigned wanted, unsigned present)
     return wanted - min_unsigned(wanted, present);
 }
 
-unsigned sl_raid_propose_need(unsigned disks)
+unsigned sl_raid_propose_keepers_needed(unsigned disks)
 {
     return disks < 3 ? 1 : (disks - 1) / 2;
 }

@@ -7,7 +7,7 @@
 
 /* Returns the k to propose for this many disks. A verdict needs k + 1 of them on set, and a restore
  * needs k that a raid on the set does not find. With fewer than three disks, no k allows both. */
-unsigned sl_raid_propose_need(unsigned disks);
+unsigned sl_raid_propose_keepers_needed(unsigned disks);
 
 struct sl_raid_facts {
     unsigned need;      /* k */

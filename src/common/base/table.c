@@ -45,11 +45,11 @@ sl_rc sl_table_add(struct sl_table *t, const void *row, struct sl_err *err)
     return sl_table_add_rows(t, row, 1, err);
 }
 
-sl_rc sl_table_grow(struct sl_table *t, size_t count, struct sl_err *err)
+sl_rc sl_table_grow_to_row_count(struct sl_table *t, size_t count, struct sl_err *err)
 {
     if (count <= t->count)
         return SL_OK;
-    SL_TRY(sl_paged_grow(&t->bytes, (count - t->count) * t->row_bytes, err));
+    SL_TRY(sl_paged_append_zeros(&t->bytes, (count - t->count) * t->row_bytes, err));
     t->count = count;
     return SL_OK;
 }

@@ -22,7 +22,7 @@ void sl_table_clear(struct sl_table *t); /* leaves it empty and reusable */
  * the pager has failed. */
 sl_rc sl_table_add(struct sl_table *t, const void *row, struct sl_err *err);
 sl_rc sl_table_add_rows(struct sl_table *t, const void *rows, size_t count, struct sl_err *err);
-sl_rc sl_table_grow(struct sl_table *t, size_t count, struct sl_err *err);
+sl_rc sl_table_grow_to_row_count(struct sl_table *t, size_t count, struct sl_err *err);
 void sl_table_truncate(struct sl_table *t, size_t count); /* truncates to at most `count` rows */
 
 static inline void sl_table_get(const struct sl_table *t, size_t row, void *ret)

@@ -43,7 +43,7 @@ void sl_verdict_line_add_folder(struct sl_verdict_line *line, const char *name, 
         append_escaped_name_if_fits(&line->unsafe, name);
 }
 
-void sl_verdict_line_assume_disks(struct sl_verdict_line *line, unsigned declared_disks)
+void sl_verdict_line_record_declared_disks(struct sl_verdict_line *line, unsigned declared_disks)
 {
     line->declared_disks =
         declared_disks > line->declared_disks ? declared_disks : line->declared_disks;
@@ -52,8 +52,8 @@ void sl_verdict_line_assume_disks(struct sl_verdict_line *line, unsigned declare
 void sl_verdict_line_add_conditions(struct sl_verdict_line *line, unsigned declared_disks,
                                     const struct sl_unplugged *unplugged)
 {
-    sl_verdict_line_assume_disks(line,
-                                 unplugged->card ? unplugged->labelled_disks : declared_disks);
+    sl_verdict_line_record_declared_disks(line, unplugged->card ? unplugged->labelled_disks
+                                                                : declared_disks);
     line->unplugged.card |= unplugged->card;
     line->unplugged.copied |= unplugged->copied;
     if (unplugged->disks > line->unplugged.disks)

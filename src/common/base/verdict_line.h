@@ -38,7 +38,7 @@ void sl_verdict_line_add_card(struct sl_verdict_line *line, const char *name, bo
 void sl_verdict_line_add_folder(struct sl_verdict_line *line, const char *name, bool safe);
 /* Records that a source is safe only if `declared_disks` disks are what the user declared them to
  * be. The verdict states this condition. */
-void sl_verdict_line_assume_disks(struct sl_verdict_line *line, unsigned declared_disks);
+void sl_verdict_line_record_declared_disks(struct sl_verdict_line *line, unsigned declared_disks);
 /* Records all conditions of a source: the disks that the user declared, and what the user had to
  * unplug in a guided offload. */
 void sl_verdict_line_add_conditions(struct sl_verdict_line *line, unsigned declared_disks,

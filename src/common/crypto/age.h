@@ -74,17 +74,18 @@ void sl_age_recipient_to_text(const struct sl_age_recipient *r, char ret[SL_AGE_
  * (1..SL_AGE_STANZAS_MAX) recipients, from "age-encryption.org/v1" to the newline after the MAC.
  * The caller frees key->bytes. On failure, *header may hold partial output and *key is
  * unchanged. */
-sl_rc sl_age_header_create(const struct sl_age_recipient *recipients, size_t count,
-                           struct sl_buf *header, struct sl_age_key *key, struct sl_err *err);
+sl_rc sl_age_header_create_with_new_key(const struct sl_age_recipient *recipients, size_t count,
+                                        struct sl_buf *header, struct sl_age_key *key,
+                                        struct sl_err *err);
 
-/* Like sl_age_header_create(), with an existing file key. The new file's payload must have its own
- * nonce. */
+/* Like sl_age_header_create_with_new_key(), with an existing file key. The new file's payload must
+ * have its own nonce. */
 sl_rc sl_age_header_create_with_key(const struct sl_age_recipient *recipients, size_t count,
                                     const struct sl_age_key *key, struct sl_buf *header,
                                     struct sl_err *err);
 
-/* Like sl_age_header_create(), with a passphrase as the only recipient (scrypt, log2(N) =
- * `work_factor`, 1..SL_AGE_WORK_MAX). */
+/* Like sl_age_header_create_with_new_key(), with a passphrase as the only recipient (scrypt,
+ * log2(N) = `work_factor`, 1..SL_AGE_WORK_MAX). */
 sl_rc sl_age_header_create_scrypt(struct sl_view passphrase, unsigned work_factor,
                                   struct sl_buf *header, struct sl_age_key *key,
                                   struct sl_err *err);

@@ -15,9 +15,9 @@
 /* A constant nonce is safe, because each wrapping key is used only once. */
 static const uint8_t ZERO_NONCE[SL_AEAD_NONCE_BYTES];
 
-sl_rc sl_age_stanza_wrap_key(struct sl_aead *aead, const char *type, struct sl_view arg,
-                             const char *extra_args, struct sl_view file_key, struct sl_buf *out,
-                             struct sl_err *err)
+sl_rc sl_age_stanza_write_wrapped_key(struct sl_aead *aead, const char *type, struct sl_view arg,
+                                      const char *extra_args, struct sl_view file_key,
+                                      struct sl_buf *out, struct sl_err *err)
 {
     uint8_t body[SL_AGE_WRAPPED_BYTES];
     char arg_text[SL_AGE_LINE_COLUMNS + 1], body_text[SL_AGE_LINE_COLUMNS + 1], text[256];
@@ -81,8 +81,9 @@ sl_rc sl_age_header_create_with_key(const struct sl_age_recipient *recipients, s
     return append_mac_line(header, start, file_key, err);
 }
 
-sl_rc sl_age_header_create(const struct sl_age_recipient *recipients, size_t count,
-                           struct sl_buf *header, struct sl_age_key *key, struct sl_err *err)
+sl_rc sl_age_header_create_with_new_key(const struct sl_age_recipient *recipients, size_t count,
+                                        struct sl_buf *header, struct sl_age_key *key,
+                                        struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file_key = NULL;
 

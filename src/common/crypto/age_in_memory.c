@@ -49,7 +49,7 @@ sl_rc sl_age_encrypt(const struct sl_age_recipient *recipients, size_t count, st
 {
     struct sl_age_key key = { 0 };
 
-    SL_TRY(sl_age_header_create(recipients, count, out, &key, err));
+    SL_TRY(sl_age_header_create_with_new_key(recipients, count, out, &key, err));
     sl_rc rc = encrypt_payload(&key, plain, out, err);
     sl_secret_free(key.bytes);
     return rc;

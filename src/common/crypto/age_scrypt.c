@@ -64,8 +64,8 @@ sl_rc sl_age_scrypt_wrap(struct sl_aead *aead, struct sl_view passphrase, unsign
     sl_random_bytes(salt, sizeof salt);
     SL_TRY(derive_and_set_wrap_key(passphrase, salt, work_factor, aead, err));
     (void)snprintf(number, sizeof number, " %u", work_factor);
-    return sl_age_stanza_wrap_key(aead, "scrypt", (struct sl_view){ salt, sizeof salt }, number,
-                                  file_key, out, err);
+    return sl_age_stanza_write_wrapped_key(aead, "scrypt", (struct sl_view){ salt, sizeof salt },
+                                           number, file_key, out, err);
 }
 
 /* Returns 0 unless `text` matches ^[1-9][0-9]*$. The result is at most WORK_FACTOR_CLAMP. */

@@ -56,9 +56,9 @@ sl_rc sl_age_x25519_wrap(struct sl_aead *aead, const struct sl_age_recipient *re
             _("this public key is unsafe: anyone could decrypt files that are encrypted to it"));
     derive_and_set_wrap_key(shared, ephemeral_share, recipient, aead);
     sl_wipe(shared, sizeof shared);
-    return sl_age_stanza_wrap_key(aead, "X25519",
-                                  (struct sl_view){ ephemeral_share, sizeof ephemeral_share }, "",
-                                  file_key, out, err);
+    return sl_age_stanza_write_wrapped_key(
+        aead, "X25519", (struct sl_view){ ephemeral_share, sizeof ephemeral_share }, "", file_key,
+        out, err);
 }
 
 sl_rc sl_age_x25519_check_stanza(const struct sl_age_stanza *stanza, struct sl_err *err)

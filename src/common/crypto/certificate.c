@@ -107,7 +107,7 @@ static bool fill_and_sign_certificate(X509 *cert, EVP_PKEY *key)
            X509_sign(cert, key, EVP_sha256()) > 0;
 }
 
-sl_rc sl_certificate_new(struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_certificate_generate_with_key(struct sl_secret **ret, struct sl_err *err)
 {
     AUTO(key) EVP_PKEY *key = EVP_EC_gen("P-256");
     AUTO(x509) X509 *cert = X509_new();

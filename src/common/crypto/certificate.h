@@ -16,7 +16,7 @@
 
 /* Generates a key and its certificate as one concatenated PEM text, without a NUL. The caller owns
  * *ret. Returns SL_E_SYSTEM if out of memory or if OpenSSL fails. */
-sl_rc sl_certificate_new(struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_certificate_generate_with_key(struct sl_secret **ret, struct sl_err *err);
 
 /* Computes the SHA-256 of the certificate (DER) in such a text, and checks that the key matches it.
  * Returns SL_E_BROKEN if the key does not match or the text is malformed. */

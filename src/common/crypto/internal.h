@@ -118,9 +118,9 @@ sl_rc sl_age_scrypt_check_stanza(const struct sl_age_stanza *stanza, struct sl_e
 
 /* Appends a stanza: its `type`, `arg` in Base64, `extra_args` (or ""), and `file_key` encrypted
  * with `aead`. The key of `aead` must not encrypt anything else. */
-sl_rc sl_age_stanza_wrap_key(struct sl_aead *aead, const char *type, struct sl_view arg,
-                             const char *extra_args, struct sl_view file_key, struct sl_buf *out,
-                             struct sl_err *err);
+sl_rc sl_age_stanza_write_wrapped_key(struct sl_aead *aead, const char *type, struct sl_view arg,
+                                      const char *extra_args, struct sl_view file_key,
+                                      struct sl_buf *out, struct sl_err *err);
 /* Decrypts the stanza's file key. Returns false unless it was encrypted with the key of `aead`. */
 bool sl_age_stanza_unwrap_key(struct sl_aead *aead, const struct sl_age_stanza *stanza,
                               uint8_t file_key[SL_AGE_FILE_KEY_BYTES]);

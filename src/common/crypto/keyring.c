@@ -69,7 +69,7 @@ sl_rc sl_keyring_unwrap_to_secret(const struct sl_wrapped_key *k, struct sl_secr
     return SL_OK;
 }
 
-void sl_keyring_set_mac_key(struct sl_mac *m, const struct sl_wrapped_key *k)
+void sl_keyring_unwrap_as_mac_key(struct sl_mac *m, const struct sl_wrapped_key *k)
 {
     uint8_t key[SL_WRAPPED_KEY_BYTES];
 

@@ -35,4 +35,4 @@ void sl_keyring_unwrap(const struct sl_wrapped_key *k, uint8_t ret[SL_WRAPPED_KE
 sl_rc sl_keyring_unwrap_to_secret(const struct sl_wrapped_key *k, struct sl_secret **ret,
                                   struct sl_err *err);
 /* Calls sl_mac_set_key() with the unwrapped key. */
-void sl_keyring_set_mac_key(struct sl_mac *m, const struct sl_wrapped_key *k);
+void sl_keyring_unwrap_as_mac_key(struct sl_mac *m, const struct sl_wrapped_key *k);

@@ -332,8 +332,9 @@ static X509 *find_trusted_root(TS_RESP *resp, time_t when, X509_STORE *store, X5
     return sk_X509_value(chain, sk_X509_num(chain) - 1);
 }
 
-sl_rc sl_timestamp_export_root(struct sl_view reply, struct sl_view roots, bool use_system_roots,
-                               struct sl_buf *out, struct sl_err *err)
+sl_rc sl_timestamp_export_root_certificate(struct sl_view reply, struct sl_view roots,
+                                           bool use_system_roots, struct sl_buf *out,
+                                           struct sl_err *err)
 {
     time_t when = 0;
     AUTO(resp) TS_RESP *resp = parse_timestamp_reply(reply, &when);
@@ -354,7 +355,7 @@ sl_rc sl_timestamp_export_root(struct sl_view reply, struct sl_view roots, bool 
     return append_certificate_pem(root, out, err);
 }
 
-sl_rc sl_timestamp_copy_roots(struct sl_view pem, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_timestamp_copy_pem_certificates(struct sl_view pem, struct sl_buf *out, struct sl_err *err)
 {
     AUTO(bio) BIO *in = pem.len > 0 ? BIO_new_mem_buf(pem.at, (int)pem.len) : NULL;
     const size_t old_len = out->len;

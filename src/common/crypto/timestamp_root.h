@@ -17,8 +17,10 @@ sl_rc sl_timestamp_read_claimed_time(struct sl_view reply, const uint8_t hash[SL
 /* Appends, as PEM, the root of the signer's chain at the time of signing. The root must be in
  * `roots` (PEM) or, with `use_system_roots`, in the system's store; otherwise returns
  * SL_E_REFUSED. */
-sl_rc sl_timestamp_export_root(struct sl_view reply, struct sl_view roots, bool use_system_roots,
-                               struct sl_buf *out, struct sl_err *err);
+sl_rc sl_timestamp_export_root_certificate(struct sl_view reply, struct sl_view roots,
+                                           bool use_system_roots, struct sl_buf *out,
+                                           struct sl_err *err);
 
 /* Appends only the certificates in `pem`. Returns SL_E_USAGE if it has none. */
-sl_rc sl_timestamp_copy_roots(struct sl_view pem, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_timestamp_copy_pem_certificates(struct sl_view pem, struct sl_buf *out,
+                                         struct sl_err *err);

@@ -236,8 +236,8 @@ sl_rc sl_filestore_make_folder(struct sl_filestore *store, const char *path, str
     return create_folder_path(store, &parent, path, strlen(path), err);
 }
 
-sl_rc sl_filestore_make_folders(struct sl_filestore *store, const char *path,
-                                const char *const *names, size_t count, struct sl_err *err)
+sl_rc sl_filestore_make_subfolders(struct sl_filestore *store, const char *path,
+                                   const char *const *names, size_t count, struct sl_err *err)
 {
     SL_AUTO_CLEAR(durable_parent) parent = { .store = store, .fd = -1 };
     char prefix[SL_PATH_MAX];

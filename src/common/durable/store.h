@@ -63,8 +63,8 @@ sl_rc sl_filestore_make_folder(struct sl_filestore *store, const char *path, str
 
 /* Durably creates several folders in the folder `path` with a single sync; creating them on demand
  * costs one sync each. After a failure some may exist, which is harmless. */
-sl_rc sl_filestore_make_folders(struct sl_filestore *store, const char *path,
-                                const char *const *names, size_t count, struct sl_err *err);
+sl_rc sl_filestore_make_subfolders(struct sl_filestore *store, const char *path,
+                                   const char *const *names, size_t count, struct sl_err *err);
 
 /* Appends the entire file to `ret`. Returns SL_E_BROKEN if it exceeds the buffer's limit,
  * SL_E_MISSING if it does not exist, and SL_E_REFUSED if it is a link, a folder or a device. `ret`

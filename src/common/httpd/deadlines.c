@@ -93,7 +93,7 @@ void httpd_set_deadline(struct httpd_tracker *tracker, struct httpd_slot *slot, 
     sl_spinlock_unlock(&tracker->spinlock);
 }
 
-void httpd_shut_down_expired(struct httpd_tracker *tracker)
+void httpd_shut_down_expired_connections(struct httpd_tracker *tracker)
 {
     uint64_t now = tracker->os->monotonic_ns(tracker->os->self);
 

@@ -81,8 +81,8 @@ static void track_or_untrack_connection(void *ctx, struct MHD_Connection *connec
 
 /* Saves the request target before libmicrohttpd decodes it. The returned pointer is passed to the
  * other callbacks of this request. */
-static void *save_raw_request_target(void *ctx, const char *target,
-                                     struct MHD_Connection *connection)
+static void *create_exchange_with_raw_target(void *ctx, const char *target,
+                                             struct MHD_Connection *connection)
 {
     struct exchange *exchange = calloc(1, sizeof *exchange);
 
@@ -279,7 +279,7 @@ static enum MHD_Result receive_and_answer_request(void *ctx, struct MHD_Connecti
     (void)url;
     (void)version;
     if (exchange == NULL)
-        return MHD_NO; /* save_raw_request_target() ran out of memory. */
+        return MHD_NO; /* create_exchange_with_raw_target() ran out of memory. */
     if (!exchange->begin_called)
         return pass_request_headers_to_handler(connection, exchange, method);
     if (*count > 0) {
@@ -336,16 +336,16 @@ static struct MHD_Daemon *start_http_daemon(struct sl_httpd *server, const char 
         MHD_OPTION_PER_IP_CONNECTION_LIMIT, SL_HTTPD_PER_IP_MAX, MHD_OPTION_CONNECTION_TIMEOUT,
         SL_HTTPD_STALL_S, MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)SL_HTTPD_HEADER_BYTES,
         MHD_OPTION_THREAD_STACK_SIZE, (size_t)STACK_BYTES, MHD_OPTION_NOTIFY_CONNECTION,
-        track_or_untrack_connection, server, MHD_OPTION_URI_LOG_CALLBACK, save_raw_request_target,
-        server, MHD_OPTION_NOTIFY_COMPLETED, clean_up_after_request,
-        server, /* Without a certificate, the options end here. */
+        track_or_untrack_connection, server, MHD_OPTION_URI_LOG_CALLBACK,
+        create_exchange_with_raw_target, server, MHD_OPTION_NOTIFY_COMPLETED,
+        clean_up_after_request, server, /* Without a certificate, the options end here. */
         pem != NULL ? MHD_OPTION_HTTPS_MEM_KEY : MHD_OPTION_END, pem, MHD_OPTION_HTTPS_MEM_CERT,
         pem, MHD_OPTION_HTTPS_PRIORITIES, TLS_PRIORITIES, MHD_OPTION_END);
 }
 
-sl_rc sl_httpd_new(const struct sl_os *os, const char *listen, struct sl_view pem,
-                   const struct sl_httpd_handler *handler, struct sl_httpd **ret,
-                   struct sl_err *err)
+sl_rc sl_httpd_create_and_listen(const struct sl_os *os, const char *listen, struct sl_view pem,
+                                 const struct sl_httpd_handler *handler, struct sl_httpd **ret,
+                                 struct sl_err *err)
 {
     SL_AUTO_FREE(httpd) *server = calloc(1, sizeof *server);
 
@@ -384,5 +384,5 @@ void sl_httpd_get_listen_address(const struct sl_httpd *server, char ret[SL_HTTP
 
 void sl_httpd_enforce_deadlines(struct sl_httpd *server)
 {
-    httpd_shut_down_expired(&server->tracker);
+    httpd_shut_down_expired_connections(&server->tracker);
 }

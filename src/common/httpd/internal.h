@@ -43,7 +43,7 @@ void httpd_untrack_connection(struct httpd_tracker *tracker, struct httpd_slot *
 void httpd_set_deadline(struct httpd_tracker *tracker, struct httpd_slot *slot, unsigned ms,
                         bool is_serving);
 /* Shuts down connections that have passed their deadline. */
-void httpd_shut_down_expired(struct httpd_tracker *tracker);
+void httpd_shut_down_expired_connections(struct httpd_tracker *tracker);
 
 /* Returns whether another account could bind our port too, unless SO_EXCLUSIVEADDRUSE is set. */
 bool httpd_needs_exclusive_bind(void);

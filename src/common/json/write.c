@@ -181,8 +181,8 @@ static void write_base64_value(struct sl_json_writer *writer, const char *key, s
     append_bytes(writer, "\"", 1);
 }
 
-void sl_json_put_name(struct sl_json_writer *writer, const char *key, const char *base64_key,
-                      struct sl_view name)
+void sl_json_put_utf8_or_base64(struct sl_json_writer *writer, const char *key,
+                                const char *base64_key, struct sl_view name)
 {
     if (sl_utf8_is_valid(name))
         sl_json_put_view(writer, key, name);

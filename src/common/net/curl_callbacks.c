@@ -290,7 +290,7 @@ static uint64_t count_uploaded_bytes(const struct sl_net_attempt *attempt, uint6
     uint64_t acked = sent;
 
     if (sent > 0)
-        (void)sl_net_get_acked_bytes(attempt->net, attempt->net->socket, &acked);
+        (void)sl_net_query_and_record_acked_bytes(attempt->net, attempt->net->socket, &acked);
     return acked;
 }
 
@@ -333,9 +333,9 @@ static int abort_if_stalled_or_cancelled(void *ctx, curl_off_t download_total,
                now >= attempt->progress_ns + SL_NET_STALE_MS * NS_PER_MS) {
         set_abort_reason(attempt, SL_NET_STALE);
     } else {
-        sl_net_report_stall(attempt->net, attempt->progress_ns);
+        sl_net_report_stall_if_due(attempt->net, attempt->progress_ns);
     }
-    sl_net_tune_tcp_for_outage(attempt->net, attempt->net->socket, attempt->progress_ns);
+    sl_net_retransmit_faster_if_stalled(attempt->net, attempt->net->socket, attempt->progress_ns);
     /* The periods for the minimum speed and for the headers scale with the stall timeout, which
      * tests shorten. */
     if (now > attempt->window_ns &&
@@ -385,7 +385,7 @@ bool sl_net_init_attempt_and_callbacks(struct sl_net *net, CURL *curl,
     struct sl_net_attempt *attempt = &net->attempt;
 
     *attempt = (struct sl_net_attempt){ .net = net, .request = request, .woke_ns = net->woke_ns };
-    sl_net_reset_sleep_check(net);
+    sl_net_restart_suspend_detection(net);
     attempt->progress_ns = attempt->window_ns = net->sleep_checked_ns;
     attempt->append_start =
         request != NULL && request->append_to != NULL ? request->append_to->len : 0;

@@ -72,7 +72,7 @@ bool sl_net_has_just_woken(const struct sl_os *os, const struct sl_net_settings 
 
 /* ---- detecting sleep while a connection is in use ---- */
 
-void sl_net_reset_sleep_check(struct sl_net *net)
+void sl_net_restart_suspend_detection(struct sl_net *net)
 {
     net->sleep_checked_ns = net->os->monotonic_ns(net->os->self);
 }
@@ -81,7 +81,7 @@ uint64_t sl_net_refresh_last_wake_ns(struct sl_net *net)
 {
     uint64_t from_ns = net->sleep_checked_ns;
 
-    sl_net_reset_sleep_check(net);
+    sl_net_restart_suspend_detection(net);
     sl_net_record_wake_if_clock_jumped(net->settings, from_ns, net->sleep_checked_ns);
     return sl_net_last_wake_ns(net->os, net->settings);
 }

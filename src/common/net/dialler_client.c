@@ -26,7 +26,7 @@ static int request_socket_from_dialler(struct sl_net *net, enum sl_dial_request_
         return -1;
     while (net->os->wait_ready(net->os->self, dialler, false, TICK_MS) == 0) {
         (void)sl_net_refresh_last_wake_ns(net);
-        sl_net_report_stall(net, start_ns);
+        sl_net_report_stall_if_due(net, start_ns);
         /* The main process is gone, so no later request can receive the dialler's unread reply. */
         if (sl_net_is_cancelled(net->settings))
             return -1;

@@ -169,15 +169,15 @@ struct sl_net_response {
  *   - SL_E_CANCELLED: stopped
  *
  * On failure, *ret is unchanged and the content of `buffer` or `append_to` is undefined. */
-sl_rc sl_net_send_request(struct sl_net *net, const struct sl_net_request *request,
-                          struct sl_net_response *ret, struct sl_err *err);
+sl_rc sl_net_send_http_with_retries(struct sl_net *net, const struct sl_net_request *request,
+                                    struct sl_net_response *ret, struct sl_err *err);
 
 /* Returns whether this HTTP status indicates a temporary server problem that is worth a retry. */
 bool sl_net_is_retryable_status(unsigned status);
 
 /* Opens a TCP connection to host:port, through the network proxy if one is set, for a protocol that
  * libcurl does not support well (ssh/). *fd is non-blocking and belongs to the handle, which closes
- * it when freed. Returns SL_E_RETRY and SL_E_REFUSED like sl_net_send_request(). */
+ * it when freed. Returns SL_E_RETRY and SL_E_REFUSED like sl_net_send_http_with_retries(). */
 sl_rc sl_net_connect(struct sl_net *net, const char *host, unsigned port, int *fd,
                      struct sl_err *err);
 
@@ -223,13 +223,14 @@ void sl_net_format_fingerprint(const uint8_t sha256[SL_NET_FINGERPRINT], char re
 unsigned sl_net_stall_timeout_ms(const struct sl_net *net);
 /* Gets the number of bytes that the peer of the open stream `fd` has acknowledged. Returns false
  * and leaves *ret unchanged if the system does not report it. */
-bool sl_net_get_acked_bytes(struct sl_net *net, int fd, uint64_t *ret);
-/* Keeps the open stream `fd`, which has been idle since `since_ns`, alive through a temporary
- * outage. Call it at least once a second. */
-void sl_net_tune_tcp_for_outage(const struct sl_net *net, int fd, uint64_t since_ns);
+bool sl_net_query_and_record_acked_bytes(struct sl_net *net, int fd, uint64_t *ret);
+/* Keeps the open stream `fd`, which has been idle since `last_progress_ns`, alive through a
+ * temporary outage. Call it at least once a second. */
+void sl_net_retransmit_faster_if_stalled(const struct sl_net *net, int fd,
+                                         uint64_t last_progress_ns);
 /* Reports a stall that began at `since_ns` to the `on_stall` callback, if it has lasted long
  * enough. */
-void sl_net_report_stall(struct sl_net *net, uint64_t since_ns);
+void sl_net_report_stall_if_due(struct sl_net *net, uint64_t since_ns);
 /* Returns whether the user cancelled. `settings` may be NULL. */
 bool sl_net_is_cancelled(const struct sl_net_settings *settings);
 /* Returns whether to retry after `attempts` failures, of which `stalls` timed out. For
@@ -253,9 +254,9 @@ bool sl_net_has_just_woken(const struct sl_os *os, const struct sl_net_settings 
 void sl_net_record_wake_if_clock_jumped(const struct sl_net_settings *settings, uint64_t from_ns,
                                         uint64_t now_ns);
 /* While a handle is in use, call sl_net_refresh_last_wake_ns() at least once a second; it returns
- * sl_net_last_wake_ns(). Call sl_net_reset_sleep_check() after any longer pause that was
+ * sl_net_last_wake_ns(). Call sl_net_restart_suspend_detection() after any longer pause that was
  * intended. */
-void sl_net_reset_sleep_check(struct sl_net *net);
+void sl_net_restart_suspend_detection(struct sl_net *net);
 uint64_t sl_net_refresh_last_wake_ns(struct sl_net *net);
 /* Returns whether this handle's connection was opened before the computer last slept. */
 bool sl_net_is_stale_after_sleep(const struct sl_net *net);

@@ -31,7 +31,7 @@ void sl_net_record_progress_time(const struct sl_net *net)
                          __ATOMIC_RELAXED);
 }
 
-void sl_net_report_stall(struct sl_net *net, uint64_t since_ns)
+void sl_net_report_stall_if_due(struct sl_net *net, uint64_t since_ns)
 {
     const struct sl_net_settings *settings = net->settings;
     uint64_t now = net->os->monotonic_ns(net->os->self);

@@ -15,7 +15,7 @@
  * bypass the proxy. */
 #define HOST_BYTES_MAX    255u
 
-/* The resources that one call of sl_net_send_request() holds. */
+/* The resources that one call of sl_net_send_http_with_retries() holds. */
 struct prepared_request {
     const struct sl_net_request *request;
     struct curl_slist *headers;
@@ -279,13 +279,13 @@ static sl_rc wait_before_retry(struct sl_net *net, unsigned attempts, struct sl_
     for (uint64_t start_ns = net->os->monotonic_ns(net->os->self); seconds > 0; seconds--) {
         if (!sl_net_wait_unless_cancelled(net->os, net->settings, 1000))
             return sl_fail(err, SL_E_CANCELLED, _("stopped while waiting to try again"));
-        sl_net_report_stall(net, start_ns);
+        sl_net_report_stall_if_due(net, start_ns);
     }
     return SL_OK;
 }
 
-sl_rc sl_net_send_request(struct sl_net *net, const struct sl_net_request *request,
-                          struct sl_net_response *ret, struct sl_err *err)
+sl_rc sl_net_send_http_with_retries(struct sl_net *net, const struct sl_net_request *request,
+                                    struct sl_net_response *ret, struct sl_err *err)
 {
     __attribute__((
         cleanup(clear_prepared_request))) struct prepared_request prepared = { .request = request };

@@ -26,10 +26,11 @@
  *
  * Newer kernels also accept a maximum retransmission timeout. It is lowered only during a stall,
  * because a connection with a round trip of seconds would otherwise send everything twice. */
-void sl_net_tune_tcp_for_outage(const struct sl_net *net, int fd, uint64_t since_ns)
+void sl_net_retransmit_faster_if_stalled(const struct sl_net *net, int fd,
+                                         uint64_t last_progress_ns)
 {
     uint64_t now = net->os->monotonic_ns(net->os->self);
-    uint64_t stalled_ms = now > since_ns ? (now - since_ns) / NS_PER_MS : 0;
+    uint64_t stalled_ms = now > last_progress_ns ? (now - last_progress_ns) / NS_PER_MS : 0;
     unsigned user_timeout_ms =
         stalled_ms < OUTAGE_MIN_MS ? 0 : (unsigned)stalled_ms + TIMEOUT_MARGIN_MS;
 
@@ -55,7 +56,7 @@ void sl_net_use_bbr_congestion(int fd)
 
 /* libcurl and libssh count the bytes that the kernel accepted, but the kernel may buffer megabytes
  * for a connection that delivers nothing. */
-bool sl_net_get_acked_bytes(struct sl_net *net, int fd, uint64_t *ret)
+bool sl_net_query_and_record_acked_bytes(struct sl_net *net, int fd, uint64_t *ret)
 {
     struct tcp_info info = { 0 };
     socklen_t len = sizeof info;

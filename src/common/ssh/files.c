@@ -22,7 +22,7 @@ static sl_rc stat_remote_path(struct sl_ssh *ssh, enum sftp_type type, const cha
     struct sftp_response response = { 0 };
     struct sftp_attrs attrs;
 
-    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     (void)sl_ssh_build_path_request(ssh, type, path);
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_ATTRS, &response, &status, err));
     SL_TRY(sl_ssh_status_to_error(&status, _("examined"), path, err));
@@ -76,7 +76,7 @@ static uint32_t build_sftp_open_request(struct sl_ssh *ssh, const char *path, ui
     return id;
 }
 
-/* The next sl_ssh_drain_before_operation() receives and discards the response. */
+/* The next sl_ssh_discard_pending_responses() receives and discards the response. */
 static void close_without_waiting(struct sl_ssh *ssh, const struct sftp_handle *handle)
 {
     if (ssh->lost)
@@ -136,7 +136,7 @@ static sl_rc send_sftp_write(struct sl_ssh *ssh, const struct sftp_handle *handl
         SL_TRY(receive_write_response(ssh, state, err));
     (void)sl_ssh_build_handle_request(ssh, SFTP_WRITE, handle);
     sftp_put_u64(&ssh->request, offset);
-    sftp_put_bytes(&ssh->request, block);
+    sftp_put_length_and_bytes(&ssh->request, block);
     return sl_ssh_send_request(ssh, err);
 }
 
@@ -160,7 +160,7 @@ static sl_rc write_sync_and_close_file(struct sl_ssh *ssh, const struct sftp_han
     }
     if (ssh->has_fsync) {
         (void)sl_ssh_build_path_request(ssh, SFTP_EXTENDED, "fsync@openssh.com");
-        sftp_put_bytes(&ssh->request, (struct sl_view){ handle->at, handle->len });
+        sftp_put_length_and_bytes(&ssh->request, (struct sl_view){ handle->at, handle->len });
         SL_TRY(sl_ssh_send_request(ssh, err));
     }
     state->stat_id = sl_ssh_build_handle_request(ssh, SFTP_FSTAT, handle);
@@ -199,7 +199,7 @@ sl_rc sl_ssh_write_new_file(struct sl_ssh *ssh, const char *path, const struct s
 
     for (size_t i = 0; i < count; i++)
         bytes += pieces[i].len;
-    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     SL_TRY(create_new_file(ssh, path, &handle, err));
     SL_TRY(write_sync_and_close_file(ssh, &handle, pieces, count, &state, err));
     if (state.first_error.code != SFTP_OK)
@@ -216,13 +216,14 @@ sl_rc sl_ssh_write_new_file(struct sl_ssh *ssh, const char *path, const struct s
     return SL_OK;
 }
 
-sl_rc sl_ssh_rename(struct sl_ssh *ssh, const char *from, const char *to, struct sl_err *err)
+sl_rc sl_ssh_rename_without_overwrite(struct sl_ssh *ssh, const char *from, const char *to,
+                                      struct sl_err *err)
 {
     struct sftp_status status;
     struct sftp_response response = { 0 };
     bool exists = false;
 
-    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     /* Some servers overwrite an existing file when they rename. */
     SL_TRY(check_path_exists(ssh, to, &exists, err));
     if (exists)
@@ -264,7 +265,7 @@ static sl_rc sync_open_handles(struct sl_ssh *ssh, const struct sftp_handle *han
         if (handles[i].len == 0)
             continue;
         (void)sl_ssh_build_path_request(ssh, SFTP_EXTENDED, "fsync@openssh.com");
-        sftp_put_bytes(&ssh->request, (struct sl_view){ handles[i].at, handles[i].len });
+        sftp_put_length_and_bytes(&ssh->request, (struct sl_view){ handles[i].at, handles[i].len });
         SL_TRY(sl_ssh_send_request(ssh, err));
         sent++;
     }
@@ -285,7 +286,7 @@ sl_rc sl_ssh_sync_folders(struct sl_ssh *ssh, const char *const *paths, size_t c
     uint32_t first_id = 0;
 
     assert(count > 0 && count <= SL_SSH_SYNC_MAX);
-    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     *synced = false;
     if (!ssh->has_fsync)
         return SL_OK;
@@ -428,9 +429,10 @@ static sl_rc stat_and_open_file(struct sl_ssh *ssh, const char *path, struct sl_
     return sl_ssh_status_to_error(&status, _("read"), path, err);
 }
 
-sl_rc sl_ssh_read_range(struct sl_ssh *ssh, const char *path, uint64_t expected_size,
-                        uint64_t offset, size_t count, struct sl_ssh_sink sink,
-                        uint64_t *actual_size, struct sl_err *err)
+sl_rc sl_ssh_read_range_if_size_matches(struct sl_ssh *ssh, const char *path,
+                                        uint64_t expected_size, uint64_t offset, size_t count,
+                                        struct sl_ssh_sink sink, uint64_t *actual_size,
+                                        struct sl_err *err)
 {
     struct read_state state = {
         .path = path, .file_offset = offset, .sink = sink, .remaining = count
@@ -439,7 +441,7 @@ sl_rc sl_ssh_read_range(struct sl_ssh *ssh, const char *path, uint64_t expected_
     struct sftp_handle handle = { 0 };
     bool opened = false;
 
-    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     sl_rc rc = stat_and_open_file(ssh, path, &st, &handle, &opened, err);
     state.handle = &handle;
     if (rc == SL_OK && st.type != SL_SSH_FILE)
@@ -461,7 +463,7 @@ sl_rc sl_ssh_mkdir(struct sl_ssh *ssh, const char *path, struct sl_err *err)
     struct sftp_response response = { 0 };
     bool exists = false;
 
-    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     (void)sl_ssh_build_path_request(ssh, SFTP_MKDIR, path);
     /* This flag says that the permissions are the only attribute. */
     sftp_put_u32(&ssh->request, 0x4);
@@ -479,7 +481,7 @@ static sl_rc remove_path(struct sl_ssh *ssh, enum sftp_type type, const char *pa
     struct sftp_status status;
     struct sftp_response response = { 0 };
 
-    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     (void)sl_ssh_build_path_request(ssh, type, path);
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_STATUS, &response, &status, err));
     return sl_ssh_status_to_error(&status, _("removed"), path, err);
@@ -502,12 +504,12 @@ sl_rc sl_ssh_get_login_folder(struct sl_ssh *ssh, char *ret, size_t capacity, st
     struct sftp_name home = { 0 };
     uint32_t count = 0;
 
-    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     (void)sl_ssh_build_path_request(ssh, SFTP_REALPATH, ".");
     SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_NAME, &response, &status, err));
     SL_TRY(sl_ssh_status_to_error(&status, _("examined"), ".", err));
     if (!sftp_parse_name_count(&response.body, &count) || count != 1 ||
-        !sftp_parse_name(&response.body, &home) || home.name.len == 0 ||
+        !sftp_parse_name_and_attrs(&response.body, &home) || home.name.len == 0 ||
         home.name.len >= capacity || home.name.at[0] != '/')
         return sl_ssh_fail_bad_response(ssh, err);
     memcpy(ret, home.name.at, home.name.len);
@@ -524,7 +526,7 @@ sl_rc sl_ssh_get_free_space(struct sl_ssh *ssh, const char *path, uint64_t *free
     const char *slash = strrchr(path, '/');
     uint64_t available = UINT64_MAX;
 
-    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     if (!ssh->has_statvfs) {
         *free_bytes = UINT64_MAX;
         return SL_OK;

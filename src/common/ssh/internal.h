@@ -55,7 +55,7 @@ sl_rc sl_ssh_check_host_key(struct sl_ssh *ssh, const struct sl_ssh_args *args, 
  * ssh_key_free(). */
 sl_rc sl_ssh_parse_private_key(struct sl_view key, struct sl_view passphrase, ssh_key *ret,
                                struct sl_err *err);
-/* Implements sl_ssh_compact_private_key() for a key in OpenSSH format, without needing its
+/* Implements sl_ssh_compact_rsa_private_key() for a key in OpenSSH format, without needing its
  * passphrase. */
 sl_rc sl_ssh_compact_openssh_key(struct sl_view file, struct sl_secret **ret, struct sl_err *err);
 /* Copies `text` into guarded memory and appends the NUL that libssh needs. */
@@ -66,7 +66,7 @@ sl_rc sl_ssh_login(struct sl_ssh *ssh, const struct sl_ssh_args *args, struct sl
 
 /* Prepares for a new operation. Fails if the connection is lost, and drains responses left over
  * from a failed request. */
-sl_rc sl_ssh_drain_before_operation(struct sl_ssh *ssh, struct sl_err *err);
+sl_rc sl_ssh_discard_pending_responses(struct sl_ssh *ssh, struct sl_err *err);
 /* Begin a request for a path (or an extension name) or a handle, and return its ID. The caller
  * appends the remaining fields. */
 uint32_t sl_ssh_build_path_request(struct sl_ssh *ssh, enum sftp_type type, const char *path);

@@ -152,8 +152,8 @@ sl_rc sl_ssh_compact_openssh_key(struct sl_view file, struct sl_secret **ret, st
     return SL_OK;
 }
 
-sl_rc sl_ssh_compact_private_key(struct sl_view key, struct sl_view passphrase,
-                                 struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_ssh_compact_rsa_private_key(struct sl_view key, struct sl_view passphrase,
+                                     struct sl_secret **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *passphrase_copy = NULL;
     ssh_key full_key = NULL;

@@ -79,7 +79,7 @@ static sl_rc parse_and_buffer_names(struct sl_ssh *ssh, struct listing *listing,
     if (!sftp_parse_name_count(&body, &count) || count == 0)
         return sl_ssh_fail_bad_response(ssh, err);
     for (uint32_t i = 0; i < count; i++) {
-        if (!sftp_parse_name(&body, &item) || item.name.len == 0 ||
+        if (!sftp_parse_name_and_attrs(&body, &item) || item.name.len == 0 ||
             item.name.len > NAME_MAX_BYTES || memchr(item.name.at, '/', item.name.len) != NULL ||
             memchr(item.name.at, 0, item.name.len) != NULL)
             return sl_ssh_fail_bad_response(ssh, err);
@@ -155,7 +155,7 @@ sl_rc sl_ssh_list_folders(struct sl_ssh *ssh, const char *const *paths, size_t c
     listing->names = sl_buf_upto((size_t)SL_SSH_NAMES_MAX * (NAME_MAX_BYTES + 1));
 
     /* Open all folders at once, and keep asking for names until no response is outstanding. */
-    SL_TRY(sl_ssh_drain_before_operation(ssh, err));
+    SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     for (size_t i = 0; i < count; i++) {
         listing->folders[i].id = sl_ssh_build_path_request(ssh, SFTP_OPENDIR, paths[i]);
         listing->folders[i].is_pending = true;

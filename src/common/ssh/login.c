@@ -158,7 +158,7 @@ sl_rc sl_ssh_login(struct sl_ssh *ssh, const struct sl_ssh_args *args, struct sl
     if (rc != SL_OK && !too_many_failures)
         return rc;
     if (logged_in) {
-        sl_net_reset_sleep_check(ssh->net);
+        sl_net_restart_suspend_detection(ssh->net);
         sl_ssh_reset_stall_timer(ssh);
         return SL_OK;
     }

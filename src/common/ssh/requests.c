@@ -24,7 +24,7 @@ static sl_rc apply_rate_limit(struct sl_ssh *ssh, bool is_upload, size_t bytes, 
     if (rc != SL_OK)
         ssh->lost = true;
     if (slept_ns > 0)
-        sl_net_reset_sleep_check(ssh->net);
+        sl_net_restart_suspend_detection(ssh->net);
     ssh->progress_ns += slept_ns;
     ssh->open_deadline_ns += ssh->open_deadline_ns != 0 ? slept_ns : 0;
     return rc;
@@ -174,13 +174,13 @@ sl_rc sl_ssh_receive_response(struct sl_ssh *ssh, struct sftp_response *ret, str
     return SL_OK;
 }
 
-sl_rc sl_ssh_drain_before_operation(struct sl_ssh *ssh, struct sl_err *err)
+sl_rc sl_ssh_discard_pending_responses(struct sl_ssh *ssh, struct sl_err *err)
 {
     struct sftp_response response = { 0 };
 
     if (ssh->lost)
         return sl_fail(err, SL_E_RETRY, _("the connection to the SFTP server is no longer open"));
-    sl_net_reset_sleep_check(ssh->net);
+    sl_net_restart_suspend_detection(ssh->net);
     sl_ssh_reset_stall_timer(ssh); /* The idle time between operations is not a stall. */
     while (ssh->unanswered > 0)
         SL_TRY(sl_ssh_receive_response(ssh, &response, err));
@@ -204,7 +204,7 @@ uint32_t sl_ssh_build_handle_request(struct sl_ssh *ssh, enum sftp_type type,
     uint32_t id = ssh->next_id++;
 
     sftp_start_request(&ssh->request, type, id);
-    sftp_put_bytes(&ssh->request, (struct sl_view){ handle->at, handle->len });
+    sftp_put_length_and_bytes(&ssh->request, (struct sl_view){ handle->at, handle->len });
     return id;
 }
 

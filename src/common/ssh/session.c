@@ -82,7 +82,7 @@ sl_rc sl_ssh_wait_for_socket(struct sl_ssh *ssh, struct sl_err *err)
         ssh->progress_ns = woke_ns;
     if (sl_net_is_stale_after_sleep(ssh->net) && stall_ms > SL_NET_STALE_MS)
         stall_ms = SL_NET_STALE_MS;
-    if (sl_net_get_acked_bytes(ssh->net, fd, &acked) && acked > ssh->acked_bytes)
+    if (sl_net_query_and_record_acked_bytes(ssh->net, fd, &acked) && acked > ssh->acked_bytes)
         ssh->progress_ns = ssh->os->monotonic_ns(ssh->os->self);
     ssh->acked_bytes = acked;
     uint64_t stalled_ns = ssh->os->monotonic_ns(ssh->os->self) - ssh->progress_ns;
@@ -98,8 +98,8 @@ sl_rc sl_ssh_wait_for_socket(struct sl_ssh *ssh, struct sl_err *err)
         return sl_fail(err, SL_E_RETRY, _("the server has not responded for %u seconds"),
                        (stall_ms + 999) / 1000);
     }
-    sl_net_report_stall(ssh->net, ssh->progress_ns);
-    sl_net_tune_tcp_for_outage(ssh->net, fd, ssh->progress_ns);
+    sl_net_report_stall_if_due(ssh->net, ssh->progress_ns);
+    sl_net_retransmit_faster_if_stalled(ssh->net, fd, ssh->progress_ns);
     if (ssh->os->wait_ready(ssh->os->self, fd, to_write,
                             SL_SSH_TICK_MS < stall_ms ? SL_SSH_TICK_MS : stall_ms) < 0) {
         ssh->lost = true;

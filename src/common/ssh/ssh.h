@@ -43,8 +43,8 @@ struct sl_ssh_args {
     /* Host key verification: one of these two must identify the server's key. */
     const char *host_key;       /* "ssh-ed25519 AAAA...", "SHA256:..."; "": not pinned */
     struct sl_view known_hosts; /* the text of a known_hosts file; empty: none */
-    /* Client credentials: a private key (as in its file, or from sl_ssh_compact_private_key()) or a
-     * password. With neither, the user's ssh agent is used (sl_net_connect_ssh_agent). */
+    /* Client credentials: a private key (as in its file, or from sl_ssh_compact_rsa_private_key())
+     * or a password. With neither, the user's ssh agent is used (sl_net_connect_ssh_agent). */
     struct sl_view key, passphrase, password;
 };
 
@@ -68,8 +68,8 @@ sl_rc sl_ssh_fetch_host_fingerprint(const struct sl_ssh_args *args, char ret[SL_
 /* Converts a long RSA key to a compact form that does not include its passphrase. `passphrase` may
  * be empty. Returns SL_E_USAGE if the key cannot be read or has another type. The caller owns
  * *ret. */
-sl_rc sl_ssh_compact_private_key(struct sl_view key, struct sl_view passphrase,
-                                 struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_ssh_compact_rsa_private_key(struct sl_view key, struct sl_view passphrase,
+                                     struct sl_secret **ret, struct sl_err *err);
 
 /* Looks up host:port in a known_hosts text (sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT"; hashed names
  * are supported), without connecting. Writes the key's fingerprint and type, ready for pinning. If
@@ -110,7 +110,8 @@ sl_rc sl_ssh_write_new_file(struct sl_ssh *ssh, const char *path, const struct s
                             size_t count, uint32_t *mtime, struct sl_err *err);
 /* Renames a file. Returns SL_E_REFUSED if `to` exists (checked beforehand; OpenSSH also checks
  * atomically), and SL_E_MISSING if `from` or the folder of `to` does not exist. */
-sl_rc sl_ssh_rename(struct sl_ssh *ssh, const char *from, const char *to, struct sl_err *err);
+sl_rc sl_ssh_rename_without_overwrite(struct sl_ssh *ssh, const char *from, const char *to,
+                                      struct sl_err *err);
 /* Syncs up to SL_SSH_SYNC_MAX folders to make their entries durable, if the server supports it.
  * *synced reports whether all were synced. */
 sl_rc sl_ssh_sync_folders(struct sl_ssh *ssh, const char *const *paths, size_t count, bool *synced,
@@ -125,9 +126,10 @@ struct sl_ssh_sink {
 /* Reads exactly `count` bytes at `offset`, and sets *actual_size to the size of the file. If that
  * differs from `expected_size`, nothing is read and the caller must report it. Returns SL_E_REFUSED
  * if it is not a regular file, and SL_E_BROKEN if it shrank during the read. */
-sl_rc sl_ssh_read_range(struct sl_ssh *ssh, const char *path, uint64_t expected_size,
-                        uint64_t offset, size_t count, struct sl_ssh_sink sink,
-                        uint64_t *actual_size, struct sl_err *err);
+sl_rc sl_ssh_read_range_if_size_matches(struct sl_ssh *ssh, const char *path,
+                                        uint64_t expected_size, uint64_t offset, size_t count,
+                                        struct sl_ssh_sink sink, uint64_t *actual_size,
+                                        struct sl_err *err);
 
 struct sl_ssh_dir_entry { /* one entry of a listing; "." and ".." are omitted */
     size_t folder_index;  /* index into `paths` */

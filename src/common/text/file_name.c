@@ -14,7 +14,7 @@ uint32_t sl_upper_case(uint32_t point)
     return (uint32_t)utf8proc_toupper((utf8proc_int32_t)point);
 }
 
-sl_rc sl_text_normalise_file_name(struct sl_view name, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_text_file_name_to_nfc(struct sl_view name, struct sl_buf *ret, struct sl_err *err)
 {
     utf8proc_uint8_t *composed = NULL;
     utf8proc_ssize_t len = utf8proc_map(name.at, (utf8proc_ssize_t)name.len, &composed,

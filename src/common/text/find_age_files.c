@@ -116,7 +116,7 @@ static sl_rc search_text_for_age_files(const struct age_search *search, struct s
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
     SL_AUTO_CLEAR(buf) plain_text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
-    SL_TRY(sl_text_to_utf8(file, &text, err));
+    SL_TRY(sl_text_utf16_to_utf8_or_copy(file, &text, err));
     for (struct sl_view rest = sl_buf_view(&text); rest.len > 0;) {
         struct sl_view line = rest;
         (void)sl_view_until(&rest, '\n');

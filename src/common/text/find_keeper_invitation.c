@@ -28,13 +28,13 @@ static size_t drop_spaces_and_quoting(struct sl_view in, uint32_t *ret)
     return 1;
 }
 
-static bool copy_hex_token(struct sl_view *rest, const char *name, struct sl_buf *line)
+static bool copy_named_access_token(struct sl_view *rest, const char *prefix, struct sl_buf *line)
 {
-    const struct sl_view token = { rest->at, strlen(name) + HEX_DIGITS };
+    const struct sl_view token = { rest->at, strlen(prefix) + HEX_DIGITS };
 
-    if (!sl_field_has_prefix(*rest, name) || rest->len < token.len)
+    if (!sl_field_has_prefix(*rest, prefix) || rest->len < token.len)
         return false;
-    for (size_t i = strlen(name); i < token.len; i++)
+    for (size_t i = strlen(prefix); i < token.len; i++)
         if (!isxdigit(token.at[i]))
             return false;
     *rest = text_view_from(*rest, token.len);
@@ -58,9 +58,10 @@ static sl_rc rebuild_invitation_line(struct invitation_search *search, struct sl
         return SL_OK;
     SL_TRY(sl_buf_put(&line, address, err));
     rest = text_view_from(rest, address.len);
-    if (!copy_hex_token(&rest, "write=", &line) || !copy_hex_token(&rest, "read=", &line) ||
-        !copy_hex_token(&rest, "audit=", &line) ||
-        (sl_field_has_prefix(rest, "entry=") && !copy_hex_token(&rest, "entry=", &line))) {
+    if (!copy_named_access_token(&rest, "write=", &line) ||
+        !copy_named_access_token(&rest, "read=", &line) ||
+        !copy_named_access_token(&rest, "audit=", &line) ||
+        (sl_field_has_prefix(rest, "entry=") && !copy_named_access_token(&rest, "entry=", &line))) {
         search->damaged = true;
         return SL_OK;
     }

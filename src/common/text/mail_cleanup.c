@@ -110,7 +110,8 @@ sl_rc sl_text_extract_nth_age_file(struct sl_view message, size_t index, struct 
     return sl_buf_put(ret, (struct sl_view){ bytes.at, decoded_len }, err);
 }
 
-sl_rc sl_text_extract_age_file(struct sl_view message, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_text_dearmor_age_file_or_copy(struct sl_view message, struct sl_buf *ret,
+                                       struct sl_err *err)
 {
     struct sl_err cause = { 0 };
     sl_rc rc = sl_text_extract_nth_age_file(message, 0, ret, &cause);

@@ -62,7 +62,7 @@ sl_rc sl_text_normalise_utf8_and_spaces(struct sl_view file, struct sl_buf *ret,
     return SL_OK;
 }
 
-sl_rc sl_text_to_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_text_utf16_to_utf8_or_copy(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
 {
     struct text_decoder decoder = text_make_utf8_or_utf16_decoder(file);
     size_t start_len = ret->len;

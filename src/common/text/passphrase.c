@@ -23,7 +23,8 @@ static size_t trim_and_unify_passphrase_chars(utf8proc_int32_t *points, size_t c
         bool is_space = text_is_space(point) || point == '\t' || point == '\r';
         if (text_is_invisible_mark(point) || (is_space && kept == 0))
             continue;
-        points[kept++] = (utf8proc_int32_t)(is_space ? ' ' : sl_confusables_to_persian(point));
+        points[kept++] =
+            (utf8proc_int32_t)(is_space ? ' ' : sl_confusables_arabic_to_persian(point));
         trimmed_len = is_space ? trimmed_len : kept;
     }
     return trimmed_len;

@@ -93,7 +93,7 @@ struct phrase_parser {
     bool unknown;
 };
 
-static void look_up_typed_word(struct phrase_parser *parser)
+static void look_up_and_store_typed_word(struct phrase_parser *parser)
 {
     struct sl_phrase_word word = { 0 };
     bool mixed = parser->letter_count > 0 && parser->digit_count > 0;
@@ -136,7 +136,7 @@ static void add_char_to_word_or_end_word(struct phrase_parser *parser, utf8proc_
         /* Any other letter, mark or number makes the word invalid. */
         parser->has_invalid_char = true;
     } else { /* Spaces, punctuation and symbols separate words. */
-        look_up_typed_word(parser);
+        look_up_and_store_typed_word(parser);
     }
 }
 
@@ -165,7 +165,7 @@ sl_rc sl_phrase_parse_words(struct sl_view text, size_t capacity, struct sl_phra
     (void)utf8proc_decompose(text.at, (utf8proc_ssize_t)text.len, points, point_count, options);
     for (utf8proc_ssize_t i = 0; i < point_count; i++)
         add_char_to_word_or_end_word(&parser, points[i]);
-    look_up_typed_word(&parser);
+    look_up_and_store_typed_word(&parser);
     *count = parser.count;
     sl_wipe(&parser, sizeof parser);
     return SL_OK;

@@ -36,7 +36,7 @@ sl_rc sl_text_normalise_prose(struct sl_view file, struct sl_buf *ret,
 
 /* Appends the file in UTF-8 with no other change, not even to white space, as signed texts require.
  * Input that is not entirely valid UTF-16 is copied unchanged. */
-sl_rc sl_text_to_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_text_utf16_to_utf8_or_copy(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
 /* Appends a message without anything that email programs and messengers add: spaces, line ends,
  * quoting marks, bidi marks, dashes and soft line breaks. UTF-16 becomes UTF-8. Bytes in another
@@ -48,8 +48,9 @@ sl_rc sl_text_strip_mail_formatting(struct sl_view message, struct sl_buf *ret, 
 /* Appends the armored age file in a message, without its armor. If there is none, appends the
  * message unchanged, because not every file is armored. Returns SL_E_USAGE if the file is truncated
  * or altered. */
-sl_rc sl_text_extract_age_file(struct sl_view message, struct sl_buf *ret, struct sl_err *err);
-/* Like sl_text_extract_age_file(), for file number `index` (from 0) of several. Returns
+sl_rc sl_text_dearmor_age_file_or_copy(struct sl_view message, struct sl_buf *ret,
+                                       struct sl_err *err);
+/* Like sl_text_dearmor_age_file_or_copy(), for file number `index` (from 0) of several. Returns
  * SL_E_MISSING if there is no such file. */
 sl_rc sl_text_extract_nth_age_file(struct sl_view message, size_t index, struct sl_buf *ret,
                                    struct sl_err *err);
@@ -83,7 +84,7 @@ sl_rc sl_text_find_signatures(struct sl_view file, struct sl_ssh_signature *ret,
 /* Appends a file name or path in Unicode NFC. A Mac may write accents decomposed, which most
  * systems treat as a different name. A name that is not UTF-8 is copied unchanged. The result has
  * at most three times as many bytes. */
-sl_rc sl_text_normalise_file_name(struct sl_view name, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_text_file_name_to_nfc(struct sl_view name, struct sl_buf *ret, struct sl_err *err);
 
 /* Bit flags for all the separators between two words of a text. */
 #define SL_GAP_SPACE 1u   /* a space or punctuation; may occur in file names */
@@ -107,14 +108,14 @@ sl_rc sl_text_for_each_word(struct sl_view file, sl_text_word_fn *visit, void *c
 sl_rc sl_text_for_each_word_in_name(struct sl_view name, sl_text_word_fn *visit, void *ctx,
                                     struct sl_err *err);
 
-/* sl_text_for_each_word_variant() calls `visit` for every form in which programs may write a word
- * into files: unchanged, or in lower, upper or title case; with composed or decomposed accents;
- * with Persian or Arabic ye and kaf; in UTF-8, and in UTF-16 of either byte order. Some forms are
- * repeated. Input that is not UTF-8 is passed unchanged. Fails if `visit` fails or if out of
- * memory. */
+/* sl_text_for_each_case_and_encoding() calls `visit` for every form in which programs may write a
+ * word into files: unchanged, or in lower, upper or title case; with composed or decomposed
+ * accents; with Persian or Arabic ye and kaf; in UTF-8, and in UTF-16 of either byte order. Some
+ * forms are repeated. Input that is not UTF-8 is passed unchanged. Fails if `visit` fails or if out
+ * of memory. */
 typedef sl_rc sl_text_variant_fn(void *ctx, struct sl_view bytes, struct sl_err *err);
-sl_rc sl_text_for_each_word_variant(struct sl_view word, sl_text_variant_fn *visit, void *ctx,
-                                    struct sl_err *err);
+sl_rc sl_text_for_each_case_and_encoding(struct sl_view word, sl_text_variant_fn *visit, void *ctx,
+                                         struct sl_err *err);
 
 /* The forms that a passphrase may have had when something was encrypted with it. */
 enum sl_text_form {

@@ -270,6 +270,6 @@ sl_rc sl_text_for_each_word(struct sl_view file, sl_text_word_fn *visit, void *c
 
     if (text_make_utf8_or_utf16_decoder(file).encoding == TEXT_UTF8)
         return sl_text_for_each_word_in_name(file, visit, ctx, err);
-    SL_TRY(sl_text_to_utf8(file, &utf8, err));
+    SL_TRY(sl_text_utf16_to_utf8_or_copy(file, &utf8, err));
     return sl_text_for_each_word_in_name(sl_buf_view(&utf8), visit, ctx, err);
 }

@@ -56,7 +56,7 @@ static xmlDocPtr parse_xml_declaration(struct sl_view header)
                          XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
 }
 
-bool sl_xml_needs_decoding(struct sl_view header)
+bool sl_xml_has_non_utf8_encoding(struct sl_view header)
 {
     if (is_utf16(detect_encoding(header)))
         return true;

@@ -43,8 +43,8 @@ static sl_rc send_parser_request_and_get_reply(struct sl_xml_parser *p,
     return sl_xml_parser_status(p, err);
 }
 
-sl_rc sl_xml_parser_needs_decoding(struct sl_xml_parser *p, struct sl_view header, bool *ret,
-                                   struct sl_err *err)
+sl_rc sl_xml_parser_detect_non_utf8(struct sl_xml_parser *p, struct sl_view header, bool *ret,
+                                    struct sl_err *err)
 {
     const struct sl_xml_request request = { .operation = SL_XML_DETECT, .starts_document = true };
     struct sl_view reply = { 0 };

@@ -24,9 +24,9 @@ void sl_xml_parser_clear(struct sl_xml_parser *p);
 sl_rc sl_xml_parser_status(const struct sl_xml_parser *p, struct sl_err *err);
 /* Returns whether an error says that the program is missing, unusable or has stopped working. */
 bool sl_xml_is_helper_failure(const struct sl_err *err);
-/* Runs sl_xml_needs_decoding() in the parser's process. */
-sl_rc sl_xml_parser_needs_decoding(struct sl_xml_parser *p, struct sl_view header, bool *ret,
-                                   struct sl_err *err);
+/* Runs sl_xml_has_non_utf8_encoding() in the parser's process. */
+sl_rc sl_xml_parser_detect_non_utf8(struct sl_xml_parser *p, struct sl_view header, bool *ret,
+                                    struct sl_err *err);
 
 /* Like struct sl_xml_reader, except that only the root's start has its namespace, and that names
  * and attribute values are truncated to SL_XML_TAG_MAX bytes.
@@ -37,7 +37,7 @@ struct sl_xml_document {
     struct sl_xml_parser *parser;
     struct sl_xml_callbacks callbacks;
     uint64_t bytes_max;
-    bool needs_decoding; /* see sl_xml_reader_enable_decoding() */
+    bool needs_decoding; /* see sl_xml_reader_allow_non_utf8() */
     bool is_project;     /* see sl_xml_reader_use_project_limits() */
     /* The other members start as zeros. */
     uint64_t sent, received; /* bytes of XML, and of events */

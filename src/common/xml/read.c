@@ -347,7 +347,8 @@ static sl_rc check_limits_and_parse_xml(struct sl_xml_reader *r, struct sl_view 
     return SL_OK;
 }
 
-static sl_rc decode_and_parse(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
+static sl_rc convert_to_utf8_and_parse(struct sl_xml_reader *r, struct sl_view in,
+                                       struct sl_err *err)
 {
     if (r->decoder == NULL)
         SL_TRY(sl_xml_decoder_new(in, &r->decoder, err));
@@ -373,7 +374,7 @@ void sl_xml_reader_use_project_limits(struct sl_xml_reader *r)
     (void)xmlCtxtUseOptions(r->parser, XML_PARSE_NONET | XML_PARSE_IGNORE_ENC | XML_PARSE_HUGE);
 }
 
-void sl_xml_reader_enable_decoding(struct sl_xml_reader *r)
+void sl_xml_reader_allow_non_utf8(struct sl_xml_reader *r)
 {
     assert(r->bytes == 0);
     r->needs_decoding = true;
@@ -384,7 +385,7 @@ sl_rc sl_xml_reader_parse_bytes(struct sl_xml_reader *r, struct sl_view in, stru
     assert(r->rc == SL_OK);
     if (in.len == 0)
         return SL_OK;
-    return r->rc = r->needs_decoding ? decode_and_parse(r, in, err)
+    return r->rc = r->needs_decoding ? convert_to_utf8_and_parse(r, in, err)
                                      : check_limits_and_parse_xml(r, in, err);
 }
 
@@ -425,7 +426,8 @@ static sl_rc forward_element_end(void *ctx, const char *namespace_uri, const cha
     return adapter->on_element(adapter->ctx, namespace_uri, name, depth, sl_xml_trim(text), err);
 }
 
-sl_rc sl_xml_read(struct sl_view in, sl_xml_element_fn *on_element, void *ctx, struct sl_err *err)
+sl_rc sl_xml_parse_small_document(struct sl_view in, sl_xml_element_fn *on_element, void *ctx,
+                                  struct sl_err *err)
 {
     struct callback_adapter adapter = { on_element, ctx };
     struct sl_xml_callbacks callbacks = { &adapter, forward_element_start, forward_element_end };

@@ -91,7 +91,7 @@ static sl_rc create_reader_for_document(struct sl_xml_server *s,
     if (request->is_project)
         sl_xml_reader_use_project_limits(s->reader);
     if (request->needs_decoding)
-        sl_xml_reader_enable_decoding(s->reader);
+        sl_xml_reader_allow_non_utf8(s->reader);
     return SL_OK;
 }
 
@@ -102,7 +102,7 @@ static sl_rc run_request_and_write_reply(struct sl_xml_server *s,
     struct sl_err cause = { 0 };
 
     if (request->operation == SL_XML_DETECT)
-        return put_byte(&s->reply, sl_xml_needs_decoding(xml), NULL);
+        return put_byte(&s->reply, sl_xml_has_non_utf8_encoding(xml), NULL);
     if (request->starts_document)
         SL_TRY(create_reader_for_document(s, request));
     const sl_rc rc = request->operation == SL_XML_PUT

@@ -35,7 +35,8 @@ struct sl_view sl_xml_trim(struct sl_view in);
  * processing instructions are skipped. After a failure, discard everything that `on_element`
  * received. Returns SL_E_BROKEN if the document is malformed, truncated, over a limit, or has a
  * DTD. */
-sl_rc sl_xml_read(struct sl_view in, sl_xml_element_fn *on_element, void *ctx, struct sl_err *err);
+sl_rc sl_xml_parse_small_document(struct sl_view in, sl_xml_element_fn *on_element, void *ctx,
+                                  struct sl_err *err);
 
 /* ---- streaming large documents, with attributes ---- */
 
@@ -74,7 +75,7 @@ void sl_xml_reader_free(struct sl_xml_reader *r);
 SL_OWNED(xml_reader)
 /* Call this before the first bytes of a document that is not UTF-8, to decode it from its detected
  * (UTF-16) or declared encoding. The first piece must contain the entire XML declaration. */
-void sl_xml_reader_enable_decoding(struct sl_xml_reader *r);
+void sl_xml_reader_allow_non_utf8(struct sl_xml_reader *r);
 /* Call this before the first bytes of an editing program's project. It allows a DOCTYPE that
  * declares nothing, deeper nesting, and tags and text of any length. An element's text is truncated
  * to SL_XML_TEXT_MAX bytes. */
@@ -82,8 +83,8 @@ void sl_xml_reader_enable_decoding(struct sl_xml_reader *r);
 void sl_xml_reader_use_project_limits(struct sl_xml_reader *r);
 /* Returns whether a document that begins with `header` has a detected or declared encoding other
  * than UTF-8. It may still be UTF-8, because some tools declare one encoding and write another. */
-bool sl_xml_needs_decoding(struct sl_view header);
-/* Push the next bytes, and signal the end of input. They fail like sl_xml_read(), or with a
- * callback's failure. After a failure the reader can only be freed. */
+bool sl_xml_has_non_utf8_encoding(struct sl_view header);
+/* Push the next bytes, and signal the end of input. They fail like sl_xml_parse_small_document(),
+ * or with a callback's failure. After a failure the reader can only be freed. */
 sl_rc sl_xml_reader_parse_bytes(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err);
 sl_rc sl_xml_reader_end(struct sl_xml_reader *r, struct sl_err *err);

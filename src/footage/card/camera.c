@@ -39,7 +39,7 @@ static bool is_windows_device_name(struct sl_view name)
     if (stem != 3 && stem != 4)
         return false;
     for (size_t i = 0; i < stem; i++)
-        text[i] = (char)sl_camera_fold_case(name.at[i]);
+        text[i] = (char)sl_camera_ascii_to_upper(name.at[i]);
     for (size_t i = 0; i < sizeof devices / sizeof *devices; i++)
         if (strcmp(text, devices[i]) == 0)
             return true;
@@ -224,7 +224,7 @@ static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t vendor_
     return true;
 }
 
-void sl_camera_scan_classify_path(void *ctx, const struct sl_card_item *item)
+void sl_camera_scan_classify_and_count_item(void *ctx, const struct sl_card_item *item)
 {
     struct sl_camera_scan *scan = ctx;
     struct sl_view path = sl_card_item_path(item);

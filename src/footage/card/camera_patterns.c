@@ -286,7 +286,7 @@ static bool is_digit(uint8_t b)
     return b >= '0' && b <= '9';
 }
 
-uint8_t sl_camera_fold_case(uint8_t b)
+uint8_t sl_camera_ascii_to_upper(uint8_t b)
 {
     return b >= 'a' && b <= 'z' ? (uint8_t)(b - 'a' + 'A') : b;
 }
@@ -302,7 +302,7 @@ uint64_t sl_camera_hash_folded_path(struct sl_view path, locale_t locale)
             folded[count] = UINT32_MAX - path.at[i];
             len = 1;
         } else if (len == 1 || locale == (locale_t)0) {
-            folded[count] = point < 0x80 ? sl_camera_fold_case((uint8_t)point) : point;
+            folded[count] = point < 0x80 ? sl_camera_ascii_to_upper((uint8_t)point) : point;
         } else {
             folded[count] = (uint32_t)towupper_l((wint_t)point, locale);
         }
@@ -312,8 +312,8 @@ uint64_t sl_camera_hash_folded_path(struct sl_view path, locale_t locale)
 
 static bool is_alnum_or_underscore(uint8_t b)
 {
-    return is_digit(b) || (sl_camera_fold_case(b) >= 'A' && sl_camera_fold_case(b) <= 'Z') ||
-           b == '_';
+    return is_digit(b) ||
+           (sl_camera_ascii_to_upper(b) >= 'A' && sl_camera_ascii_to_upper(b) <= 'Z') || b == '_';
 }
 
 /* Matches one byte against one symbol of a pattern, and adds any capture to *match. */
@@ -329,18 +329,18 @@ static bool match_and_capture_byte(char symbol, uint8_t b, struct sl_camera_matc
         match->has_part = true;
         return is_digit(b);
     case '^':
-        match->letter[0] = (char)sl_camera_fold_case(b);
+        match->letter[0] = (char)sl_camera_ascii_to_upper(b);
         return is_alnum_or_underscore(b) && !is_digit(b) && b != '_';
     case '&':
     case '@':
         if (!(symbol == '&' ? is_digit(b) : is_alnum_or_underscore(b)) ||
             match->reel_bytes == sizeof match->reel - 1)
             return false;
-        match->reel[match->reel_bytes++] = (char)sl_camera_fold_case(b);
+        match->reel[match->reel_bytes++] = (char)sl_camera_ascii_to_upper(b);
         return true;
     case '!': return is_digit(b);
     case '?': return b != '/';
-    default: return (uint8_t)symbol == sl_camera_fold_case(b);
+    default: return (uint8_t)symbol == sl_camera_ascii_to_upper(b);
     }
 }
 

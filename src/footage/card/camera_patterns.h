@@ -58,7 +58,7 @@ bool sl_camera_match_pattern(const char *pattern, struct sl_view path, bool is_f
                              struct sl_camera_match *ret);
 
 /* Folds a letter's case as case-insensitive file systems do. ASCII only. */
-uint8_t sl_camera_fold_case(uint8_t b);
+uint8_t sl_camera_ascii_to_upper(uint8_t b);
 /* Returns a case-insensitive hash of a path. ASCII letters are always folded. If `locale` is a
  * UTF-8 locale, so is every other letter that has a Unicode upper case, as on exFAT and macOS.
  * Invalid UTF-8 bytes are hashed unchanged. A deliberate collision causes only a wrong remark. */

@@ -168,15 +168,16 @@ int sl_card_open_path(struct sl_card *card, struct sl_view path, int flags)
     return open_without_atime(card, dir.fd >= 0 ? dir.fd : card->root.fd, rest, flags, STAY_INSIDE);
 }
 
-void sl_card_adjust_other_reader_count(struct sl_card *card, bool starts)
+void sl_card_adjust_other_reader_count(struct sl_card *card, bool increment)
 {
-    if (starts)
+    if (increment)
         card->other_readers++;
     else
         card->other_readers--;
 }
 
-struct sl_card_stamp sl_card_stamp_of(const struct sl_card *card, const struct stat *st)
+struct sl_card_stamp sl_card_size_and_mtime_from_stat(const struct sl_card *card,
+                                                      const struct stat *st)
 {
     return (struct sl_card_stamp){
         .size = S_ISREG(st->st_mode) ? (uint64_t)st->st_size : 0,
@@ -194,7 +195,7 @@ sl_rc sl_card_check_unchanged(struct sl_card *card, int fd, struct sl_view path,
     while (card->os->fstat(card->os->self, fd, &st) != 0)
         if (!sl_card_wait_to_retry(card, &retry))
             return sl_card_fail_read(path, err);
-    struct sl_card_stamp now = sl_card_stamp_of(card, &st);
+    struct sl_card_stamp now = sl_card_size_and_mtime_from_stat(card, &st);
     if (!S_ISREG(st.st_mode))
         return sl_card_fail_changed(path, _("the path is not a file any more"), err);
     if (now.size != stamp->size)

@@ -87,7 +87,7 @@ int sl_card_open_path(struct sl_card *card, struct sl_view path, int flags);
 /* Records that one of our child processes starts or stops reading a file of the card through the
  * page cache. The second read waits for it, so that the pages that it holds do not make that read
  * appear cached. */
-void sl_card_adjust_other_reader_count(struct sl_card *card, bool starts);
+void sl_card_adjust_other_reader_count(struct sl_card *card, bool increment);
 
 /* ---- the walk ---- */
 
@@ -232,8 +232,8 @@ sl_rc sl_card_walk_next(struct sl_card_walk *walk, struct sl_card_item *ret, boo
  * mtime seconds (i64) and nanoseconds (u32). Integers are little-endian. The times of "." and of
  * mounts count as 0, because exFAT gives the root the time of mounting. Modes are omitted, because
  * on FAT they come from the mount options. */
-void sl_card_walk_get_summary(const struct sl_card_walk *walk, uint8_t hash[SL_SHA256_BYTES],
-                              struct sl_card_totals *totals);
+void sl_card_walk_get_hash_and_totals(const struct sl_card_walk *walk,
+                                      uint8_t hash[SL_SHA256_BYTES], struct sl_card_totals *totals);
 
 /* Walks the whole card only for its walk hash and totals. If they differ before and after an
  * offload, the card changed. */
@@ -259,8 +259,8 @@ void sl_card_filler_name(uint32_t number, char ret[SL_FILLER_NAME_BYTES]);
  * takes three slots, plus `extra_slots` (at most SL_FILLER_EXTRA_SLOTS_MAX). */
 #define SL_FILLER_EXTRA_SLOTS_MAX 2u
 #define SL_FILLER_SLOT_NAME_BYTES (8u + 15u * SL_FILLER_EXTRA_SLOTS_MAX + 1u)
-void sl_card_slot_filler_name(uint32_t number, unsigned extra_slots,
-                              char ret[SL_FILLER_SLOT_NAME_BYTES]);
+void sl_card_directory_slot_filler_name(uint32_t number, unsigned extra_slots,
+                                        char ret[SL_FILLER_SLOT_NAME_BYTES]);
 
 /* ---- identity ---- */
 

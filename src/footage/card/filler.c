@@ -16,8 +16,8 @@ void sl_card_filler_name(uint32_t number, char ret[SL_FILLER_NAME_BYTES])
     (void)snprintf(ret, SL_FILLER_NAME_BYTES, "FILL%04u.BIN", number % SL_FILLERS_MAX);
 }
 
-void sl_card_slot_filler_name(uint32_t number, unsigned extra_slots,
-                              char ret[SL_FILLER_SLOT_NAME_BYTES])
+void sl_card_directory_slot_filler_name(uint32_t number, unsigned extra_slots,
+                                        char ret[SL_FILLER_SLOT_NAME_BYTES])
 {
     (void)snprintf(ret, SL_FILLER_SLOT_NAME_BYTES, "%0*u", (int)(8 + 15 * extra_slots), number);
 }

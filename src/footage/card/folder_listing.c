@@ -63,11 +63,12 @@ sl_rc sl_card_listing_read(struct sl_card_walk *w, struct sl_card_folder *f, str
     int errnum = errno;
     sl_wipe(w->batch, sizeof w->batch);
     errno = errnum;
-    f->listing_failed = got < 0 && sl_card_can_skip_error(w->card);
+    f->listing_failed = got < 0 && sl_card_errno_is_skippable_bad_area(w->card);
     return got == 0 || f->listing_failed ? SL_OK : sl_card_fail_read(sl_card_walk_path(w), err);
 }
 
-sl_rc sl_card_listing_next(struct sl_card_walk *w, struct sl_card_folder *f, struct sl_err *err)
+sl_rc sl_card_listing_next_name(struct sl_card_walk *w, struct sl_card_folder *f,
+                                struct sl_err *err)
 {
     struct sl_view name;
 

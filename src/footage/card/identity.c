@@ -42,7 +42,8 @@ void sl_card_largest_free(struct sl_card_largest *largest)
 }
 
 /* Files of equal size stay in walk order: a new file is inserted after them. */
-void sl_card_largest_add(struct sl_card_largest *largest, const struct sl_card_item *item)
+void sl_card_largest_add_if_among_largest(struct sl_card_largest *largest,
+                                          const struct sl_card_item *item)
 {
     size_t index = largest->count;
 
@@ -82,7 +83,7 @@ static sl_rc read_and_append_file_sample(struct sl_card *card, int fd,
         return sl_card_fail_read(path, err);
     if ((size_t)got != bytes)
         return sl_card_fail_changed(path, _("the file is shorter than expected"), err);
-    sl_card_remember_readable(card, path, at);
+    sl_card_remember_first_readable_page(card, path, at);
     SL_TRY(put_le(to, path.len, 4, err));
     SL_TRY(sl_buf_put(to, path, err));
     SL_TRY(put_le(to, at, 8, err));
@@ -181,7 +182,7 @@ static void add_item_to_identity(struct identity_hasher *hasher, const struct sl
     if (is_file && !hasher->has_first_mtime)
         hasher->first_mtime_s = item->stamp.mtime_s;
     hasher->has_first_mtime |= is_file;
-    sl_card_largest_add(hasher->largest, item);
+    sl_card_largest_add_if_among_largest(hasher->largest, item);
 }
 
 /* The items that the walk has no permission to read. */
@@ -231,7 +232,7 @@ static sl_rc walk_and_hash_card_listing(struct sl_card *card, struct identity_ha
         if (observer != NULL)
             observer->on_item(observer->ctx, &item);
     }
-    sl_card_walk_get_summary(walk, hash, totals);
+    sl_card_walk_get_hash_and_totals(walk, hash, totals);
     return SL_OK;
 }
 

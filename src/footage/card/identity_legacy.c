@@ -46,7 +46,7 @@ static void hash_item_for_each_time_shift(struct variant *variant, const struct 
             variant->walk_hashes[i],
             (struct sl_view){ encoded.bytes,
                               sl_card_encode_item(item, time_shift_seconds(i), &encoded) });
-    sl_card_largest_add(variant->largest, item);
+    sl_card_largest_add_if_among_largest(variant->largest, item);
 }
 
 /* Operating system files that we may not read are omitted from both variants, because release 0.1

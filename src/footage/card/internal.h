@@ -90,11 +90,12 @@ sl_rc sl_card_open_file(struct sl_card *card, struct sl_view path,
 sl_rc sl_card_check_unchanged(struct sl_card *card, int fd, struct sl_view path,
                               const struct sl_card_stamp *stamp, struct sl_err *err);
 
-struct sl_card_stamp sl_card_stamp_of(const struct sl_card *card, const struct stat *st);
+struct sl_card_stamp sl_card_size_and_mtime_from_stat(const struct sl_card *card,
+                                                      const struct stat *st);
 
 /* Returns whether errno indicates an unreadable area that the walk may skip. Returns false if the
  * card is gone. */
-bool sl_card_can_skip_error(struct sl_card *card);
+bool sl_card_errno_is_skippable_bad_area(struct sl_card *card);
 
 /* Retry state for a failed read. A worn area or an unreliable reader may succeed on a later
  * attempt. The pauses between attempts grow. */
@@ -109,7 +110,7 @@ bool sl_card_wait_to_retry(struct sl_card *card, struct sl_card_retry *retry);
 
 /* Remembers a readable location for sl_card_is_gone(). No other thread may use it during this
  * call. */
-void sl_card_remember_readable(struct sl_card *card, struct sl_view path, uint64_t at);
+void sl_card_remember_first_readable_page(struct sl_card *card, struct sl_view path, uint64_t at);
 
 /* Reports why `path` could not be read, based on errno. */
 sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err);
@@ -152,7 +153,8 @@ struct sl_card_largest;
 sl_rc sl_card_largest_new(struct sl_card_largest **ret, struct sl_err *err);
 void sl_card_largest_free(struct sl_card_largest *largest);
 SL_OWNED(card_largest)
-void sl_card_largest_add(struct sl_card_largest *largest, const struct sl_card_item *item);
+void sl_card_largest_add_if_among_largest(struct sl_card_largest *largest,
+                                          const struct sl_card_item *item);
 /* The caller clears *ret, also after a failure. */
 sl_rc sl_card_largest_read_samples(struct sl_card *card, const struct sl_card_largest *largest,
                                    struct sl_buf *ret, struct sl_err *err);
@@ -164,4 +166,5 @@ struct sl_view sl_card_walk_path(const struct sl_card_walk *w);
 sl_rc sl_card_listing_read(struct sl_card_walk *w, struct sl_card_folder *f, struct sl_err *err);
 void sl_card_listing_drop(struct sl_card_walk *w, struct sl_card_folder *f);
 /* Sets f->name to the next name in byte order. A next name must exist. */
-sl_rc sl_card_listing_next(struct sl_card_walk *w, struct sl_card_folder *f, struct sl_err *err);
+sl_rc sl_card_listing_next_name(struct sl_card_walk *w, struct sl_card_folder *f,
+                                struct sl_err *err);

@@ -100,7 +100,7 @@ sl_rc sl_proxy_scan_new(struct sl_proxy_scan **ret, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_proxy_scan_include_audio(struct sl_proxy_scan *scan, size_t max_files)
+void sl_proxy_scan_include_audio_and_limit(struct sl_proxy_scan *scan, size_t max_files)
 {
     scan->with_audio = true;
     scan->max_files = max_files;
@@ -122,8 +122,8 @@ static bool match_proxy_pattern(const char *p, const char *at, struct captures c
                                 struct captures *ret)
 {
     for (; *p != '\0' && *p != '*'; p++, at++)
-        if (*at == '\0' ||
-            (*p == '!' ? *at < '0' || *at > '9' : sl_camera_fold_case((uint8_t)*at) != (uint8_t)*p))
+        if (*at == '\0' || (*p == '!' ? *at < '0' || *at > '9'
+                                      : sl_camera_ascii_to_upper((uint8_t)*at) != (uint8_t)*p))
             return false;
     if (*p == '\0') {
         if (*at == '\0')

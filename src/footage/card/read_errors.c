@@ -31,7 +31,7 @@ bool sl_card_is_bad_sector_error(const struct sl_err *err)
     return err->rc == SL_E_SYSTEM && strcmp(err->kind, SL_CARD_BAD_AREA) == 0;
 }
 
-void sl_card_remember_readable(struct sl_card *card, struct sl_view path, uint64_t at)
+void sl_card_remember_first_readable_page(struct sl_card *card, struct sl_view path, uint64_t at)
 {
     char *copy = card->readable_path == NULL ? calloc(1, path.len + 1) : NULL;
 
@@ -76,7 +76,7 @@ bool sl_card_is_gone(struct sl_card *card)
     return card->readable_path != NULL && !can_reread_good_location(card);
 }
 
-bool sl_card_can_skip_error(struct sl_card *card)
+bool sl_card_errno_is_skippable_bad_area(struct sl_card *card)
 {
     int errnum = errno;
     bool can_skip =

@@ -141,10 +141,10 @@ static size_t find_node(const struct sl_virtual_card *card, size_t parent, const
 
 /* ---- implementation of the OS abstraction ---- */
 
-static const struct node *node_for_fd(const struct sl_virtual_card *card, int fd, size_t *number)
+static const struct node *node_for_fd(const struct sl_virtual_card *card, int fd, size_t *fd_node)
 {
-    *number = fd >= 0 && (size_t)fd < FDS_MAX ? atomic_load(&card->fd_node[fd]) : 0;
-    return *number > 1 ? &card->nodes[*number - 2] : NULL;
+    *fd_node = fd >= 0 && (size_t)fd < FDS_MAX ? atomic_load(&card->fd_node[fd]) : 0;
+    return *fd_node > 1 ? &card->nodes[*fd_node - 2] : NULL;
 }
 
 /* Reopens the real card's folder to get a new descriptor, and records which node the descriptor

@@ -154,7 +154,7 @@ static void init_item_from_stat(const struct sl_card_walk *w, const char *name,
     struct sl_view path = sl_card_walk_path(w);
 
     ret->type = item_type_from_mode(st->st_mode);
-    ret->stamp = sl_card_stamp_of(w->card, st);
+    ret->stamp = sl_card_size_and_mtime_from_stat(w->card, st);
     if (w->path_bytes == 0 && st->st_mtim.tv_sec == 0) /* FAT stores no time for its root folder. */
         ret->stamp.mtime_s = 0;
     ret->mode = st->st_mode & 07777u;
@@ -260,7 +260,7 @@ static sl_rc skip_unreadable_item(struct sl_card_walk *w, struct sl_card_item *r
                                   struct sl_err *err)
 {
     /* The root folder cannot be skipped, because nothing would be left. */
-    if (w->path_bytes == 0 || !sl_card_can_skip_error(w->card))
+    if (w->path_bytes == 0 || !sl_card_errno_is_skippable_bad_area(w->card))
         return sl_card_fail_read(sl_card_walk_path(w), err);
     ret->type = SL_CARD_UNREADABLE;
     ret->stamp = (struct sl_card_stamp){ 0 };
@@ -282,8 +282,8 @@ static bool skip_file_if_denied(struct sl_card_walk *w, struct sl_card_item *ite
 
 /* The item is filled from the opened descriptor, so that it describes the same folder that is
  * listed. */
-static sl_rc open_and_describe_folder(struct sl_card_walk *w, const char *name,
-                                      struct sl_card_item *ret, struct sl_err *err)
+static sl_rc enter_and_describe_folder(struct sl_card_walk *w, const char *name,
+                                       struct sl_card_item *ret, struct sl_err *err)
 {
     const struct sl_os *os = w->card->os;
     SL_AUTO_FD dir = { .os = os, .fd = open_current_folder(w) };
@@ -349,7 +349,7 @@ static sl_rc reopen_current_folder(struct sl_card_walk *w, bool *reopen_failed, 
     w->current_dir.fd = open_current_folder(w);
     if (w->current_dir.fd >= 0)
         return SL_OK;
-    *reopen_failed = f->reopen_failed = sl_card_can_skip_error(w->card);
+    *reopen_failed = f->reopen_failed = sl_card_errno_is_skippable_bad_area(w->card);
     return f->reopen_failed ? SL_OK : sl_card_fail_read(sl_card_walk_path(w), err);
 }
 
@@ -385,7 +385,7 @@ static sl_rc stat_and_describe_entry(struct sl_card_walk *w, const char *name,
         w->top_owner = sl_card_top_folder_os_or_user(w->card, name);
     init_item_from_stat(w, name, &st, ret);
     if (ret->type == SL_CARD_FOLDER)
-        return open_and_describe_folder(w, name, ret, err);
+        return enter_and_describe_folder(w, name, ret, err);
     (void)skip_file_if_denied(w, ret);
     if (sl_card_is_zero_filler_file(w->card, ret)) {
         ret->type = SL_CARD_FILLER;
@@ -403,7 +403,7 @@ static sl_rc next_item(struct sl_card_walk *w, struct sl_card_item *ret, bool *m
         w->started = true;
         /* The item must be valid even if the root cannot be opened. */
         init_item_from_stat(w, ".", &(struct stat){ .st_mode = S_IFDIR }, ret);
-        return open_and_describe_folder(w, ".", ret, err);
+        return enter_and_describe_folder(w, ".", ret, err);
     }
     while (w->depth > 0 && w->folders[w->depth - 1].next == w->folders[w->depth - 1].count)
         leave_folder(w);
@@ -413,7 +413,7 @@ static sl_rc next_item(struct sl_card_walk *w, struct sl_card_item *ret, bool *m
     }
     struct sl_card_folder *folder = &w->folders[w->depth - 1];
     char name[sizeof folder->name]; /* The name is copied because w->folders may be reallocated. */
-    SL_TRY(sl_card_listing_next(w, folder, err));
+    SL_TRY(sl_card_listing_next_name(w, folder, err));
     memcpy(name, folder->name, sizeof name);
     sl_rc rc = stat_and_describe_entry(w, name, ret, err);
     sl_wipe(name, sizeof name);
@@ -429,8 +429,8 @@ sl_rc sl_card_walk_next(struct sl_card_walk *w, struct sl_card_item *ret, bool *
     return SL_OK;
 }
 
-void sl_card_walk_get_summary(const struct sl_card_walk *w, uint8_t hash[SL_SHA256_BYTES],
-                              struct sl_card_totals *totals)
+void sl_card_walk_get_hash_and_totals(const struct sl_card_walk *w, uint8_t hash[SL_SHA256_BYTES],
+                                      struct sl_card_totals *totals)
 {
     if (hash != NULL)
         sl_sha256_get_digest(w->hash, hash);

@@ -268,7 +268,7 @@ static sl_rc parse_moof_box(struct sl_mp4 *m, struct sl_err *err)
 
 /* ---- parsing the top-level boxes ---- */
 
-sl_rc sl_mp4_new(struct sl_mp4 **ret, struct sl_err *err)
+sl_rc sl_mp4_indexer_new(struct sl_mp4 **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(mp4) *m = calloc(1, sizeof *m);
 
@@ -332,7 +332,7 @@ static sl_rc parse_completed_box(struct sl_mp4 *m, struct sl_err *err)
     return m->type == MOOF ? parse_moof_box(m, err) : SL_OK;
 }
 
-sl_rc sl_mp4_parse_bytes(struct sl_mp4 *m, struct sl_view in, struct sl_err *err)
+sl_rc sl_mp4_parse_and_index_fragments(struct sl_mp4 *m, struct sl_view in, struct sl_err *err)
 {
     while (in.len > 0) {
         size_t step = sizeof m->header - m->header_len;

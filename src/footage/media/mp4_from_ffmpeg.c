@@ -84,7 +84,7 @@ static sl_rc parse_and_forward_ffmpeg_output(struct conversion *c, bool *at_eof,
         return sl_fail(err, SL_E_BROKEN,
                        _("the converted copy of this file is larger than the size limit"));
     const struct sl_view received = { piece, (size_t)got };
-    sl_rc rc = sl_mp4_parse_bytes(c->mp4, received, err);
+    sl_rc rc = sl_mp4_parse_and_index_fragments(c->mp4, received, err);
     if (rc == SL_OK && got > 0)
         rc = buffer_prefix_or_write_to_sink(c, received, err);
     sl_wipe(piece, sizeof piece);
@@ -143,7 +143,7 @@ sl_rc sl_media_convert_to_mp4(const struct sl_media_convert_args *job, struct sl
     };
     bool at_eof = false;
 
-    SL_TRY(sl_mp4_new(&c.mp4, err));
+    SL_TRY(sl_mp4_indexer_new(&c.mp4, err));
     sl_mp4_set_reel(c.mp4, job->reel);
     SL_TRY(start_ffmpeg(&c, err));
     while (!at_eof) {

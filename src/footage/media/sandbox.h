@@ -25,9 +25,9 @@ enum sl_media_sandbox_status {
 };
 
 /* Test the sandbox, without a clip. */
-enum sl_media_sandbox_status sl_media_sandbox_check(const struct sl_os *os);
+enum sl_media_sandbox_status sl_media_sandbox_check_ffmpeg_runs(const struct sl_os *os);
 /* Describe the problem and its remedy. Returns NULL for SL_MEDIA_SANDBOX_WORKS. */
-const char *sl_media_sandbox_status_text(enum sl_media_sandbox_status status);
+const char *sl_media_sandbox_problem_text(enum sl_media_sandbox_status status);
 
 /* sl_media_sandbox_start() starts "ffmpeg" or "ffprobe" in the sandbox with these arguments
  * (NULL-terminated, at most SL_MEDIA_SANDBOX_ARGS_MAX). Its output is read from the child's output

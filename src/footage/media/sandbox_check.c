@@ -17,7 +17,7 @@ static int run_for_exit_status(const struct sl_os *os, const char *program, cons
     return sl_child_wait(&c, SL_OS_NO_TIMEOUT);
 }
 
-enum sl_media_sandbox_status sl_media_sandbox_check(const struct sl_os *os)
+enum sl_media_sandbox_status sl_media_sandbox_check_ffmpeg_runs(const struct sl_os *os)
 {
     static const char *const version[] = { "-version", NULL };
     int ffmpeg_status = run_for_exit_status(os, "ffmpeg", version);
@@ -30,7 +30,7 @@ enum sl_media_sandbox_status sl_media_sandbox_check(const struct sl_os *os)
                                                       : SL_MEDIA_SANDBOX_FORBIDDEN;
 }
 
-const char *sl_media_sandbox_status_text(enum sl_media_sandbox_status status)
+const char *sl_media_sandbox_problem_text(enum sl_media_sandbox_status status)
 {
     switch (status) {
     case SL_MEDIA_SANDBOX_WORKS: return NULL;

@@ -160,7 +160,7 @@ static bool has_only_allowed_boxes(struct sl_view in, unsigned depth)
     return sl_cur_done(&c);
 }
 
-bool scrub_allowlist_accepts_mp4(struct sl_view in)
+bool scrub_allowlist_accepts_mp4_index(struct sl_view in)
 {
     return in.len > 0 && has_only_allowed_boxes(in, 0);
 }

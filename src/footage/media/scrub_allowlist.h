@@ -12,4 +12,4 @@ bool scrub_allowlist_accepts_jpeg(struct sl_view in);
 bool scrub_allowlist_accepts_png(struct sl_view in);
 /* Check an MP4's index (the `moov` box with its header): only boxes that a player needs, with no
  * times and no text. */
-bool scrub_allowlist_accepts_mp4(struct sl_view in);
+bool scrub_allowlist_accepts_mp4_index(struct sl_view in);

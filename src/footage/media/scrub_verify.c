@@ -68,7 +68,7 @@ static sl_rc verify_mp4_structure(const struct sl_os *os, int copy, uint64_t byt
             SL_TRY(read_exact_range(os, copy, at, size, &index, err));
         at += size;
     }
-    return at == bytes && scrub_allowlist_accepts_mp4(sl_buf_view(&index))
+    return at == bytes && scrub_allowlist_accepts_mp4_index(sl_buf_view(&index))
                ? SL_OK
                : fail_unexpected_data(err);
 }

@@ -180,25 +180,25 @@ static void commit_deepest_generation(struct sl_mhl_generation_adder *adder)
     generation_clear(gen);
 }
 
-sl_rc sl_mhl_generation_commit_outside_path(struct sl_mhl_generation_adder *adder,
-                                            struct sl_view path, struct sl_err *err)
+sl_rc sl_mhl_generation_commit_finished(struct sl_mhl_generation_adder *adder,
+                                        struct sl_view next_path, struct sl_err *err)
 {
     struct sl_view relative;
 
     if (adder->count == 0 ||
-        sl_mhl_history_covers_path(adder->open[adder->count - 1].history, path, &relative))
+        sl_mhl_history_covers_path(adder->open[adder->count - 1].history, next_path, &relative))
         return SL_OK;
-    SL_TRY(sl_mhl_check_report_histories_outside(adder->args.check, path, err));
+    SL_TRY(sl_mhl_check_report_finished_folders(adder->args.check, next_path, err));
     while (adder->count > 0 &&
-           !sl_mhl_history_covers_path(adder->open[adder->count - 1].history, path, &relative))
+           !sl_mhl_history_covers_path(adder->open[adder->count - 1].history, next_path, &relative))
         commit_deepest_generation(adder);
     return SL_OK;
 }
 
-sl_rc sl_mhl_generation_finish_all(struct sl_mhl_generation_adder *adder, struct sl_err *err)
+sl_rc sl_mhl_generation_commit_all(struct sl_mhl_generation_adder *adder, struct sl_err *err)
 {
     SL_TRY(
-        sl_mhl_check_report_histories_outside(adder->args.check, (struct sl_view){ NULL, 0 }, err));
+        sl_mhl_check_report_finished_folders(adder->args.check, (struct sl_view){ NULL, 0 }, err));
     while (adder->count > 0)
         commit_deepest_generation(adder);
     return SL_OK;

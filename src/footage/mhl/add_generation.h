@@ -7,13 +7,13 @@
  * written only if the user asks. A damaged history is not extended, nor are the histories above it,
  * which could not refer to its new generation. For each item of the walk, call in order:
  *
- *     sl_mhl_generation_commit_outside_path()
+ *     sl_mhl_generation_commit_finished()
  *     sl_mhl_check_enter_folder(), sl_mhl_generation_begin_or_add_folder()
- *     or sl_mhl_check_needed_hashes(), sl_mhl_generation_needed_hashes(),
+ *     or sl_mhl_check_begin_file_get_hash_kinds(), sl_mhl_generation_needed_hashes(),
  *        read the file with both sets of hashes,
  *        sl_mhl_check_file(), sl_mhl_generation_add_file()
  *
- * Call sl_mhl_generation_finish_all() before sl_mhl_check_end_and_report_missing(). A write error
+ * Call sl_mhl_generation_commit_all() before sl_mhl_check_end_and_report_missing(). A write error
  * (a full or read-only disk) is passed to a callback, and cancels only that generation.
  */
 #pragma once
@@ -41,10 +41,10 @@ sl_rc sl_mhl_generation_adder_new(const struct sl_mhl_generation_adder_args *arg
 void sl_mhl_generation_adder_free(struct sl_mhl_generation_adder *adder);
 SL_OWNED(mhl_generation_adder)
 
-/* Writes the new generation of each history that does not contain `path`, after the check has
+/* Writes the new generation of each history that does not contain `next_path`, after the check has
  * reported its findings there. Fails like the check. */
-sl_rc sl_mhl_generation_commit_outside_path(struct sl_mhl_generation_adder *adder,
-                                            struct sl_view path, struct sl_err *err);
+sl_rc sl_mhl_generation_commit_finished(struct sl_mhl_generation_adder *adder,
+                                        struct sl_view next_path, struct sl_err *err);
 /* Returns SL_E_SYSTEM if memory runs out. */
 sl_rc sl_mhl_generation_begin_or_add_folder(struct sl_mhl_generation_adder *adder,
                                             const struct sl_card_item *item, struct sl_err *err);
@@ -55,6 +55,6 @@ unsigned sl_mhl_generation_needed_hashes(const struct sl_mhl_generation_adder *a
 void sl_mhl_generation_add_file(struct sl_mhl_generation_adder *adder,
                                 const struct sl_card_item *item, const struct sl_digests *d,
                                 enum sl_mhl_file_result result);
-sl_rc sl_mhl_generation_finish_all(struct sl_mhl_generation_adder *adder, struct sl_err *err);
+sl_rc sl_mhl_generation_commit_all(struct sl_mhl_generation_adder *adder, struct sl_err *err);
 /* Returns the number of generations written. */
 uint64_t sl_mhl_generation_written_count(const struct sl_mhl_generation_adder *adder);

@@ -51,7 +51,8 @@ static sl_rc check_file_exists(const struct folder_search *s, struct sl_view fol
 
 /* ---- sampling the manifest's paths ---- */
 
-static sl_rc check_sampled_path_exists(void *ctx, const struct sl_mhl_record *r, struct sl_err *err)
+static sl_rc sample_path_or_stop_if_it_exists(void *ctx, const struct sl_mhl_record *r,
+                                              struct sl_err *err)
 {
     static const struct sl_view nul = { (const uint8_t *)"", 1 }, here = { NULL, 0 };
     struct folder_search *s = ctx;
@@ -82,15 +83,15 @@ static sl_rc sample_manifest_paths(struct folder_search *s, int fd, bool needs_d
                                    struct sl_err *err)
 {
     struct sl_mhl_manifest_callbacks callbacks = { .ctx = s,
-                                                   .on_record = check_sampled_path_exists };
+                                                   .on_record = sample_path_or_stop_if_it_exists };
     SL_AUTO_FREE(mhl_manifest) *m = NULL;
     uint8_t piece[PIECE_BYTES];
     struct sl_err parse_err = { 0 };
     ssize_t got = 1;
 
-    SL_TRY(sl_mhl_manifest_new(s->env->xml, &callbacks, &m, err));
+    SL_TRY(sl_mhl_manifest_parser_new(s->env->xml, &callbacks, &m, err));
     if (needs_decoding)
-        sl_mhl_manifest_enable_decoding(m);
+        sl_mhl_manifest_allow_non_utf8(m);
     for (uint64_t at = 0; got > 0 && at < SL_MHL_MANIFEST_BYTES_MAX; at += (uint64_t)got) {
         got = sl_os_pread_all(s->env->os, fd, piece, sizeof piece, (off_t)at);
         if (got > 0 &&

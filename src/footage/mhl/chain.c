@@ -118,7 +118,7 @@ sl_rc sl_mhl_chain_read(struct sl_xml_parser *parser, struct sl_view in, struct 
 
     xml.callbacks = (struct sl_xml_callbacks){ &r, parse_chain_start_tag, parse_chain_end_tag };
     if (!sl_mhl_is_valid_xml_text(in))
-        SL_TRY(sl_xml_parser_needs_decoding(parser, in, &xml.needs_decoding, err));
+        SL_TRY(sl_xml_parser_detect_non_utf8(parser, in, &xml.needs_decoding, err));
     sl_rc rc = sl_xml_document_parse_bytes(&xml, in, err);
     if (rc == SL_OK)
         rc = sl_xml_document_end(&xml, err);

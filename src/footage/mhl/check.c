@@ -224,25 +224,26 @@ static sl_rc report_and_close_deepest_history(struct sl_mhl_check *c, struct sl_
     return SL_OK;
 }
 
-sl_rc sl_mhl_check_report_histories_outside(struct sl_mhl_check *c, struct sl_view path,
-                                            struct sl_err *err)
+sl_rc sl_mhl_check_report_finished_folders(struct sl_mhl_check *c, struct sl_view next_path,
+                                           struct sl_err *err)
 {
     struct sl_view relative;
 
-    SL_TRY(sl_mhl_folders_close_outside_path(c, path, err));
+    SL_TRY(sl_mhl_folders_pop_and_check_finished(c, next_path, err));
     for (size_t i = c->count; i-- > 0;)
-        if (path.len == 0 || !sl_mhl_history_covers_path(c->histories[i], path, &relative))
+        if (next_path.len == 0 ||
+            !sl_mhl_history_covers_path(c->histories[i], next_path, &relative))
             SL_TRY(report_missing_and_altered_paths(c, c->histories[i], err));
     return sl_pager_status(c->env.pager, err);
 }
 
 /* Closes the open folders and MHL histories that do not contain `path`. */
-static sl_rc close_histories_outside(struct sl_mhl_check *c, struct sl_view path,
-                                     struct sl_err *err)
+static sl_rc report_and_close_finished_histories(struct sl_mhl_check *c, struct sl_view path,
+                                                 struct sl_err *err)
 {
     struct sl_view relative;
 
-    SL_TRY(sl_mhl_folders_close_outside_path(c, path, err));
+    SL_TRY(sl_mhl_folders_pop_and_check_finished(c, path, err));
     while (c->count > 0 && !sl_mhl_history_covers_path(c->histories[c->count - 1], path, &relative))
         SL_TRY(report_and_close_deepest_history(c, err));
     return SL_OK;
@@ -264,7 +265,7 @@ static sl_rc open_history_if_present(struct sl_mhl_check *c, struct sl_view path
     c->histories = at;
     c->env.parents = c->histories;
     c->env.parent_count = c->count;
-    SL_TRY(sl_mhl_history_read(&c->env, root, &c->findings, &h, err));
+    SL_TRY(sl_mhl_history_load_and_verify(&c->env, root, &c->findings, &h, err));
     c->histories[c->count++] = SL_TAKE(h);
     return SL_OK;
 }
@@ -291,7 +292,7 @@ static sl_rc merge_path_spellings(struct sl_mhl_check *c, struct sl_view path, b
 
 sl_rc sl_mhl_check_enter_folder(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
 {
-    SL_TRY(close_histories_outside(c, path, err));
+    SL_TRY(report_and_close_finished_histories(c, path, err));
     SL_TRY(open_history_if_present(c, path, err));
     SL_TRY(merge_path_spellings(c, path, true, err));
     SL_TRY(sl_mhl_folders_push_and_mark_seen(c, path, err));
@@ -303,7 +304,7 @@ sl_rc sl_mhl_check_note_unreadable_folder(struct sl_mhl_check *c, struct sl_view
 {
     struct sl_mhl_record r = { .path = path };
 
-    SL_TRY(close_histories_outside(c, path, err));
+    SL_TRY(report_and_close_finished_histories(c, path, err));
     SL_TRY(merge_path_spellings(c, path, true, err));
     SL_TRY(sl_mhl_index_add_record(&c->unreadable, &r, err));
     SL_TRY(sl_mhl_folders_add_unreadable(c, path, err));
@@ -312,13 +313,13 @@ sl_rc sl_mhl_check_note_unreadable_folder(struct sl_mhl_check *c, struct sl_view
 
 /* ---- checking files ---- */
 
-sl_rc sl_mhl_check_needed_hashes(struct sl_mhl_check *c, struct sl_view path, unsigned *ret,
-                                 struct sl_err *err)
+sl_rc sl_mhl_check_begin_file_get_hash_kinds(struct sl_mhl_check *c, struct sl_view path,
+                                             unsigned *ret, struct sl_err *err)
 {
     unsigned needed = 0, all_hashes = 0;
     bool listed = false;
 
-    SL_TRY(close_histories_outside(c, path, err));
+    SL_TRY(report_and_close_finished_histories(c, path, err));
     SL_TRY(merge_path_spellings(c, path, false, err));
     for (size_t i = 0; i < c->count; i++) {
         struct sl_mhl_entry found;
@@ -434,7 +435,7 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
     bool ignored = !has_manifests(c) || sl_mhl_is_manifest_path(path) ||
                    sl_mhl_ignore_matches(&default_patterns, path, false);
 
-    SL_TRY(close_histories_outside(c, path, err));
+    SL_TRY(report_and_close_finished_histories(c, path, err));
     for (size_t i = c->count; i-- > 0;) {
         struct sl_mhl_entry found;
         struct sl_view relative;
@@ -488,7 +489,7 @@ enum sl_mhl_action sl_mhl_action_for_result(enum sl_mhl_file_result result)
 
 sl_rc sl_mhl_check_end_and_report_missing(struct sl_mhl_check *c, struct sl_err *err)
 {
-    SL_TRY(sl_mhl_folders_close_outside_path(c, (struct sl_view){ NULL, 0 }, err));
+    SL_TRY(sl_mhl_folders_pop_and_check_finished(c, (struct sl_view){ NULL, 0 }, err));
     while (c->count > 0)
         SL_TRY(report_and_close_deepest_history(c, err));
     SL_TRY(sl_mhl_moved_search_and_report(&c->moved, &c->env, &c->findings, err));

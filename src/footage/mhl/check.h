@@ -10,7 +10,8 @@
  *     sl_mhl_check_new()
  *     a walk in the order of card/card.h, for each item
  *         sl_mhl_check_enter_folder(), or
- *         sl_mhl_check_needed_hashes(), read the file with those hashes, sl_mhl_check_file()
+ *         sl_mhl_check_begin_file_get_hash_kinds(), read the file with those hashes,
+ *         sl_mhl_check_file()
  *     sl_mhl_check_end_and_report_missing()
  *
  * A path belongs to the nearest history above it; if that history does not list it, the histories
@@ -155,8 +156,8 @@ sl_rc sl_mhl_check_note_unreadable_folder(struct sl_mhl_check *c, struct sl_view
 
 /* Returns the hashes (SL_HASH_BIT mask) to compute for this file, or 0 if there is nothing to
  * compare with. */
-sl_rc sl_mhl_check_needed_hashes(struct sl_mhl_check *c, struct sl_view path, unsigned *ret,
-                                 struct sl_err *err);
+sl_rc sl_mhl_check_begin_file_get_hash_kinds(struct sl_mhl_check *c, struct sl_view path,
+                                             unsigned *ret, struct sl_err *err);
 /* Checks a file that has been read. `d` may hold more digests than requested, or fewer if
  * necessary; absent ones are not compared. */
 sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t size,

@@ -154,7 +154,7 @@ sl_rc sl_mhl_locations_scan_card(struct sl_card *card, struct sl_mhl_locations *
             break;
         SL_TRY(sl_mhl_locations_add_if_manifest(ret, &item, err));
     }
-    sl_card_walk_get_summary(walk, NULL, totals);
+    sl_card_walk_get_hash_and_totals(walk, NULL, totals);
     return SL_OK;
 }
 

@@ -165,12 +165,12 @@ static sl_rc pop_folder_and_compare_hashes(struct sl_mhl_check *c, struct sl_err
                               &hashes.content, &hashes.structure, err);
 }
 
-sl_rc sl_mhl_folders_close_outside_path(struct sl_mhl_check *c, struct sl_view path,
-                                        struct sl_err *err)
+sl_rc sl_mhl_folders_pop_and_check_finished(struct sl_mhl_check *c, struct sl_view next_path,
+                                            struct sl_err *err)
 {
     while (c->folders.count > 0) {
         size_t bytes = c->folders.open[c->folders.count - 1].path_bytes;
-        if (sl_mhl_path_is_inside(path, (struct sl_view){ c->path.at, bytes }))
+        if (sl_mhl_path_is_inside(next_path, (struct sl_view){ c->path.at, bytes }))
             return SL_OK;
         SL_TRY(pop_folder_and_compare_hashes(c, err));
     }

@@ -66,8 +66,8 @@ static sl_rc grow_if_half_full(struct sl_mhl_hash_table *table, struct sl_err *e
 
     if (table->count * 2 * sizeof(struct slot) < old.len)
         return SL_OK;
-    sl_rc rc =
-        sl_paged_grow(&larger, old.len > 0 ? 2 * old.len : SLOTS_MIN * sizeof(struct slot), err);
+    sl_rc rc = sl_paged_append_zeros(
+        &larger, old.len > 0 ? 2 * old.len : SLOTS_MIN * sizeof(struct slot), err);
     if (rc != SL_OK) {
         sl_paged_clear(&larger);
         return rc;
@@ -109,7 +109,7 @@ sl_rc sl_mhl_hash_table_set(struct sl_mhl_hash_table *table, struct sl_view key,
         SL_TRY(sl_paged_append(&table->bytes, &len, sizeof len, err));
         s.key_offset = (uint32_t)table->bytes.len;
         SL_TRY(sl_paged_append(&table->bytes, key.at, key.len, err));
-        SL_TRY(sl_paged_grow(&table->bytes, bytes, err));
+        SL_TRY(sl_paged_append_zeros(&table->bytes, bytes, err));
         sl_paged_write(&table->slots, slot_offset, &s, sizeof s);
         table->count++;
     }

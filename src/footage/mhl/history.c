@@ -99,7 +99,7 @@ static sl_rc index_file_record(void *ctx, const struct sl_mhl_record *r, struct 
     SL_AUTO_CLEAR(buf) resolved_path = sl_buf_upto((size_t)SL_XML_TEXT_MAX + SL_PATH_MAX + 1);
 
     if (loader->manifest_dir.len > 0) {
-        SL_TRY(sl_mhl_resolve_parent_path(loader->manifest_dir, r->path, &resolved_path, err));
+        SL_TRY(sl_mhl_resolve_dot_dot_path(loader->manifest_dir, r->path, &resolved_path, err));
         resolved.path = sl_buf_view(&resolved_path);
     }
     if (!make_path_safe(&resolved.path, &loader->tidy[0]) ||
@@ -198,7 +198,7 @@ static sl_rc manifest_needs_decoding(struct history_loader *loader, int fd, bool
 
     *ret = false;
     if (got > 0)
-        SL_TRY(sl_xml_parser_needs_decoding(loader->env->xml, piece, &declared, err));
+        SL_TRY(sl_xml_parser_detect_non_utf8(loader->env->xml, piece, &declared, err));
     if (got >= 0 && !declared)
         return SL_OK;
     for (uint64_t at = 0; got > 0 && !*ret && at < SL_MHL_MANIFEST_BYTES_MAX; at += piece.len) {
@@ -275,7 +275,8 @@ static sl_rc get_parent_hash_kinds(const struct history_loader *loader, unsigned
 }
 
 /* Returns whether a parent folder's history records a different hash for the current manifest. */
-static bool differs_from_parent_hash(struct history_loader *loader, const struct sl_digests *actual)
+static bool mark_seen_and_detect_parent_mismatch(struct history_loader *loader,
+                                                 const struct sl_digests *actual)
 {
     bool differs = false;
 
@@ -350,10 +351,10 @@ static sl_rc verify_and_index_manifest(struct history_loader *loader, int fd,
     (void)begin_manifest_in_indexes(loader, &parse_err);
     SL_TRY(get_parent_hash_kinds(loader, &hash_kinds, err));
     hash_kinds |= link != NULL ? SL_HASH_BIT(link->hash_kind) : 0;
-    SL_TRY(sl_mhl_manifest_new(loader->env->xml, &callbacks, &m, err));
+    SL_TRY(sl_mhl_manifest_parser_new(loader->env->xml, &callbacks, &m, err));
     SL_TRY(manifest_needs_decoding(loader, fd, &needs_decoding, err));
     if (needs_decoding)
-        sl_mhl_manifest_enable_decoding(m);
+        sl_mhl_manifest_allow_non_utf8(m);
     loader->base.folder.len = 0;
     loader->manifest_dir = manifest_subfolder(loader);
     if (loader->standalone && loader->manifest_dir.len == 0)
@@ -363,7 +364,7 @@ static sl_rc verify_and_index_manifest(struct history_loader *loader, int fd,
     SL_TRY(hash_and_parse_manifest(loader, fd, hash_kinds != 0, m, &parse_err, err));
     SL_TRY(sl_xml_parser_status(loader->env->xml, err));
     sl_digest_set_finish(loader->env->hashes, &digests);
-    bool parent_differs = differs_from_parent_hash(loader, &digests);
+    bool parent_differs = mark_seen_and_detect_parent_mismatch(loader, &digests);
     if ((link != NULL && !verify_link_hash_and_set_c4(link, &digests)) || parent_differs)
         SL_TRY(report_history_defect(loader, SL_MHL_MANIFEST_CHANGED, loader->manifest, "", err));
     if (parse_err.rc == SL_OK)
@@ -602,9 +603,9 @@ static sl_rc load_mhl_history(struct history_loader *loader, struct sl_err *err)
                                              &loader->history->folder_renames, err);
 }
 
-sl_rc sl_mhl_history_read(const struct sl_mhl_check_env *env, struct sl_view root,
-                          struct sl_mhl_finding_sink *findings, struct sl_mhl_history **ret,
-                          struct sl_err *err)
+sl_rc sl_mhl_history_load_and_verify(const struct sl_mhl_check_env *env, struct sl_view root,
+                                     struct sl_mhl_finding_sink *findings,
+                                     struct sl_mhl_history **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(mhl_history) *h = calloc(1, sizeof *h);
     struct history_loader loader = { .env = env,

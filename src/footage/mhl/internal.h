@@ -37,8 +37,8 @@ struct sl_mhl_history {
     bool ahead_of_parent; /* it has a generation that the parent history does not refer to */
 };
 
-/* The context for sl_mhl_history_read(), which reads the chain, the manifests and the standalone
- * manifests at `root`. Findings go to `findings`. The caller owns *ret. */
+/* The context for sl_mhl_history_load_and_verify(), which reads the chain, the manifests and the
+ * standalone manifests at `root`. Findings go to `findings`. The caller owns *ret. */
 struct sl_mhl_check_env {
     struct sl_card *card;
     const struct sl_os *os;
@@ -53,9 +53,9 @@ struct sl_mhl_check_env {
     struct sl_mhl_history **parents; /* the open histories, from the root down */
     size_t parent_count;
 };
-sl_rc sl_mhl_history_read(const struct sl_mhl_check_env *env, struct sl_view root,
-                          struct sl_mhl_finding_sink *findings, struct sl_mhl_history **ret,
-                          struct sl_err *err);
+sl_rc sl_mhl_history_load_and_verify(const struct sl_mhl_check_env *env, struct sl_view root,
+                                     struct sl_mhl_finding_sink *findings,
+                                     struct sl_mhl_history **ret, struct sl_err *err);
 void sl_mhl_history_free(struct sl_mhl_history *h);
 
 /* The base folder of a classic manifest's paths, if they are not relative to its own folder. */
@@ -68,7 +68,7 @@ struct sl_mhl_base_folder {
 };
 /* Finds the base folder and fills *ret. Chooses none if no folder fits, or if several fit and none
  * is named like the manifest. `needs_decoding` says whether to call
- * sl_mhl_manifest_enable_decoding(). */
+ * sl_mhl_manifest_allow_non_utf8(). */
 sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view manifest, int fd,
                               bool needs_decoding, struct sl_mhl_base_folder *ret,
                               struct sl_err *err);
@@ -85,8 +85,8 @@ sl_rc sl_mhl_raise_roots_for_dot_dot_paths(const struct sl_mhl_check_env *env,
 /* Resolves a path from a manifest that is in `manifest_dir`. That folder and the result are
  * relative to the history's folder. A path that leaves the history's folder still begins with
  * "..". */
-sl_rc sl_mhl_resolve_parent_path(struct sl_view manifest_dir, struct sl_view path,
-                                 struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_mhl_resolve_dot_dot_path(struct sl_view manifest_dir, struct sl_view path,
+                                  struct sl_buf *ret, struct sl_err *err);
 
 /* ---- finding missing files by content (moved.c) ---- */
 
@@ -126,21 +126,21 @@ struct sl_mhl_check {
     uint64_t probes; /* slots probed in indexes that are already freed */
 };
 
-/* Reports all remaining findings of the histories that the walk leaves on reaching `path` (empty at
- * the end of the walk). They stay open until the next sl_mhl_check_enter_folder() or similar
- * call. */
-sl_rc sl_mhl_check_report_histories_outside(struct sl_mhl_check *c, struct sl_view path,
-                                            struct sl_err *err);
+/* Reports all remaining findings of the histories that the walk leaves on reaching `next_path`
+ * (empty at the end of the walk). They stay open until the next sl_mhl_check_enter_folder() or
+ * similar call. */
+sl_rc sl_mhl_check_report_finished_folders(struct sl_mhl_check *c, struct sl_view next_path,
+                                           struct sl_err *err);
 
 /* Returns the open history whose folder is exactly `root`, or NULL. */
 struct sl_mhl_history *sl_mhl_find_open_history(const struct sl_mhl_check *c, struct sl_view root);
 
 /* ---- folder hashes (folder_compare.c) ---- */
 
-/* Closes the folders that do not contain `path`, and compares them with the histories that list
- * them. */
-sl_rc sl_mhl_folders_close_outside_path(struct sl_mhl_check *c, struct sl_view path,
-                                        struct sl_err *err);
+/* Closes the folders that do not contain `next_path`, and compares them with the histories that
+ * list them. */
+sl_rc sl_mhl_folders_pop_and_check_finished(struct sl_mhl_check *c, struct sl_view next_path,
+                                            struct sl_err *err);
 /* Enters a folder. Its history, if it has one, must already be open. */
 sl_rc sl_mhl_folders_push_and_mark_seen(struct sl_mhl_check *c, struct sl_view path,
                                         struct sl_err *err);

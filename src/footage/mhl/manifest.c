@@ -272,9 +272,9 @@ static sl_rc parse_mhl_end_tag(void *ctx, const char *namespace_uri, const char 
     return SL_OK;
 }
 
-sl_rc sl_mhl_manifest_new(struct sl_xml_parser *parser,
-                          const struct sl_mhl_manifest_callbacks *callbacks,
-                          struct sl_mhl_manifest **ret, struct sl_err *err)
+sl_rc sl_mhl_manifest_parser_new(struct sl_xml_parser *parser,
+                                 const struct sl_mhl_manifest_callbacks *callbacks,
+                                 struct sl_mhl_manifest **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(mhl_manifest) *m = calloc(1, sizeof *m);
 
@@ -299,7 +299,7 @@ void sl_mhl_manifest_free(struct sl_mhl_manifest *m)
     free(m);
 }
 
-void sl_mhl_manifest_enable_decoding(struct sl_mhl_manifest *m)
+void sl_mhl_manifest_allow_non_utf8(struct sl_mhl_manifest *m)
 {
     m->xml.needs_decoding = true;
 }

@@ -49,14 +49,14 @@ struct sl_mhl_manifest_callbacks {
 
 /* The caller owns *ret. Fails only with SL_E_SYSTEM. */
 struct sl_mhl_manifest;
-sl_rc sl_mhl_manifest_new(struct sl_xml_parser *parser,
-                          const struct sl_mhl_manifest_callbacks *callbacks,
-                          struct sl_mhl_manifest **ret, struct sl_err *err);
+sl_rc sl_mhl_manifest_parser_new(struct sl_xml_parser *parser,
+                                 const struct sl_mhl_manifest_callbacks *callbacks,
+                                 struct sl_mhl_manifest **ret, struct sl_err *err);
 void sl_mhl_manifest_free(struct sl_mhl_manifest *m);
 SL_OWNED(mhl_manifest)
 /* Call this before the first bytes of a manifest that is not UTF-8; see
- * sl_xml_reader_enable_decoding(). */
-void sl_mhl_manifest_enable_decoding(struct sl_mhl_manifest *m);
+ * sl_xml_reader_allow_non_utf8(). */
+void sl_mhl_manifest_allow_non_utf8(struct sl_mhl_manifest *m);
 /* Pass the next bytes, and then the end. These return SL_E_BROKEN if the input is not XML or not a
  * manifest of a known version, or else a callback's failure. After a failure the decoder may only
  * be freed. Records without a path are skipped. A record with two different digests of one type is

@@ -69,7 +69,7 @@ static sl_rc max_leading_dot_dots_in_manifest(const struct sl_mhl_check_env *env
     struct sl_err parse_err = { 0 };
     ssize_t got = 1;
 
-    SL_TRY(sl_mhl_manifest_new(env->xml, &callbacks, &m, err));
+    SL_TRY(sl_mhl_manifest_parser_new(env->xml, &callbacks, &m, err));
     for (uint64_t at = 0; file.fd >= 0 && got > 0 && parse_err.rc == SL_OK; at += (uint64_t)got) {
         got = sl_os_pread_all(env->os, file.fd, piece, sizeof piece, (off_t)at);
         if (got > 0)
@@ -99,8 +99,8 @@ sl_rc sl_mhl_raise_roots_for_dot_dot_paths(const struct sl_mhl_check_env *env,
     return SL_OK;
 }
 
-sl_rc sl_mhl_resolve_parent_path(struct sl_view manifest_dir, struct sl_view path,
-                                 struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_mhl_resolve_dot_dot_path(struct sl_view manifest_dir, struct sl_view path,
+                                  struct sl_buf *ret, struct sl_err *err)
 {
     while (manifest_dir.len > 0 && strip_leading_dot_dot(&path))
         manifest_dir = parent_folder(manifest_dir);

@@ -85,5 +85,5 @@ sl_rc sl_mhl_path_normalize(struct sl_view path, struct sl_buf *ret, struct sl_e
     }
     SL_TRY(sl_mhl_path_drop_empty_and_dot_parts(sl_buf_view(&slashed), &tidy, err));
     ret->len = 0;
-    return sl_text_normalise_file_name(sl_buf_view(&tidy), ret, err);
+    return sl_text_file_name_to_nfc(sl_buf_view(&tidy), ret, err);
 }

@@ -63,7 +63,7 @@ struct table {
 static void put_metadata_row(const struct table *t, const char *type, const char *text,
                              enum sl_csv_kind kind)
 {
-    struct sl_view value = report_trim_and_validate_utf8(t->w, text);
+    struct sl_view value = report_drop_partial_char_check_utf8(t->w, text);
     bool looks_like_formula = value.len > 0 && strchr("=+-@\t\r ", value.at[0]) != NULL;
 
     put_quoted_cell(t->w, looks_like_formula ? " " : "", value, kind);
@@ -160,7 +160,7 @@ static void put_path_cells(struct report_writer *w, struct sl_view path)
     if (valid)
         put_quoted_cell(w, PATH_PREFIX, path, SL_CSV_NAME);
     report_put_raw(w, valid ? "," : "\"\",");
-    if (valid && !sl_csv_needs_escaping(path))
+    if (valid && !sl_csv_has_unprintable_chars(path))
         return;
     memcpy(prefixed, PATH_PREFIX, prefix_len);
     memcpy(prefixed + prefix_len, path.at, path.len);
@@ -169,7 +169,7 @@ static void put_path_cells(struct report_writer *w, struct sl_view path)
         w, (struct sl_view){ (const uint8_t *)text, SL_BASE64_PADDED_LEN(prefix_len + path.len) });
 }
 
-static void put_number_or_empty_cell(struct report_writer *w, uint64_t number)
+static void put_number_cell_empty_if_zero(struct report_writer *w, uint64_t number)
 {
     report_put_raw(w, ",");
     if (number > 0)
@@ -191,11 +191,11 @@ static void put_cell_cut_at_disallowed_char(struct report_writer *w, const char 
 
 static void put_clip_cells(struct report_writer *w, const struct sl_report_clip *c)
 {
-    put_number_or_empty_cell(w, c->duration_ms);
+    put_number_cell_empty_if_zero(w, c->duration_ms);
     put_cell_cut_at_disallowed_char(w, c->timecode, "0123456789:;");
     put_cell_cut_at_disallowed_char(w, c->codec, "abcdefghijklmnopqrstuvwxyz0123456789_");
-    put_number_or_empty_cell(w, c->width);
-    put_number_or_empty_cell(w, c->height);
+    put_number_cell_empty_if_zero(w, c->width);
+    put_number_cell_empty_if_zero(w, c->height);
     report_put_raw(w, ",");
     report_put_raw(w, c->status);
 }

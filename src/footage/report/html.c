@@ -60,7 +60,7 @@ static void put_totals(struct report_writer *w, const struct sl_report_facts *f)
         report_html_put_count(w, f->clips, N_("clip", "clips", f->clips));
     report_html_put_count(w, f->files, N_("file", "files", f->files));
     report_html_put_count(w, f->folders, N_("folder", "folders", f->folders));
-    put_total(w, sl_amount_format(f->bytes).text, _("in all"));
+    put_total(w, sl_amount_format_bytes(f->bytes).text, _("in all"));
     report_put_raw(w, "</ul>\n");
 }
 
@@ -163,7 +163,7 @@ void report_html_put_folder_path(struct report_writer *w, struct report_state *s
     }
     report_put_raw(w, "<bdi dir=\"ltr\">");
     while (path.len > 0) {
-        report_html_put_name(w, state, sl_view_until(&path, '/'));
+        report_html_put_file_name(w, state, sl_view_until(&path, '/'));
         if (path.len > 0)
             report_put_raw(w, "/<wbr>");
     }
@@ -223,9 +223,10 @@ static void put_file_rows(struct report_writer *w, struct report_state *state,
         (folder.len > 0 && memcmp(folder.at, state->folder.at, folder.len) != 0))
         put_folder_heading(w, state, folder, "");
     report_put_raw(w, "<tr class=\"file\"><td>");
-    report_html_put_name(w, state, (struct sl_view){ item->path.at + skip, item->path.len - skip });
+    report_html_put_file_name(w, state,
+                              (struct sl_view){ item->path.at + skip, item->path.len - skip });
     report_put_raw(w, "</td>");
-    put_table_cell(w, sl_amount_format(item->size).text);
+    put_table_cell(w, sl_amount_format_bytes(item->size).text);
     put_table_cell(w, report_format_time(item->mtime_s).text);
     report_put_raw(w, "</tr>\n");
     put_size_and_hashes_row(w, state, item);

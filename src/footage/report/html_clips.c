@@ -74,7 +74,7 @@ void report_html_put_clip(struct report_writer *w, struct report_state *state,
         put_thumbnail(w, jpeg);
     state->has_thumbnails |= jpeg.len > 0;
     report_put_raw(w, "<h3>");
-    report_html_put_name(w, state, (struct sl_view){ c->path.at + skip, c->path.len - skip });
+    report_html_put_file_name(w, state, (struct sl_view){ c->path.at + skip, c->path.len - skip });
     report_put_raw(w, "</h3><p class=\"in\">");
     report_html_put_folder_path(w, state, folder);
     report_put_raw(w, "</p>");

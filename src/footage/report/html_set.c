@@ -44,14 +44,14 @@ static void put_totals(struct report_writer *w, const struct sl_report_totals *t
     report_html_put_count(w, t->rolls, t->rolls == 1 ? "roll" : "rolls");
     report_html_put_count(w, t->clips, t->clips == 1 ? "clip" : "clips");
     report_html_put_count(w, t->files, t->files == 1 ? "file" : "files");
-    report_html_put_between(w, "<li><b>", sl_amount_format(t->bytes).text,
+    report_html_put_between(w, "<li><b>", sl_amount_format_bytes(t->bytes).text,
                             "</b> in all</li>\n</ul>\n");
     if (t->repeated_files == 0)
         return;
     report_put_raw(
         w, "<p>A card that was offloaded again counts again. Repeated files in these totals: ");
     report_put_number(w, t->repeated_files);
-    report_html_put_between(w, " (", sl_amount_format(t->repeated_bytes).text, ").</p>\n");
+    report_html_put_between(w, " (", sl_amount_format_bytes(t->repeated_bytes).text, ").</p>\n");
 }
 
 static void put_html_head_and_set_totals(struct report_writer *w,
@@ -103,7 +103,7 @@ void report_html_put_overview_row(struct report_writer *w, const struct report_s
         report_put_number(w, s->clips);
         report_put_raw(w, "</td><td>");
         report_put_number(w, s->facts->files);
-        report_html_put_between(w, "</td><td><bdi>", sl_amount_format(s->facts->bytes).text,
+        report_html_put_between(w, "</td><td><bdi>", sl_amount_format_bytes(s->facts->bytes).text,
                                 "</bdi>");
     } else {
         report_put_raw(w, "</td><td></td><td>");

@@ -69,10 +69,11 @@ static bool put_html_escaped(struct report_writer *w, struct sl_view text)
 
 void report_html_put_escaped(struct report_writer *w, const char *sentence)
 {
-    (void)put_html_escaped(w, report_trim_and_validate_utf8(w, sentence));
+    (void)put_html_escaped(w, report_drop_partial_char_check_utf8(w, sentence));
 }
 
-void report_html_put_name(struct report_writer *w, struct report_state *state, struct sl_view name)
+void report_html_put_file_name(struct report_writer *w, struct report_state *state,
+                               struct sl_view name)
 {
     char printable[SL_ESCAPED_BYTES(SL_PATH_MAX)];
 
@@ -82,10 +83,10 @@ void report_html_put_name(struct report_writer *w, struct report_state *state, s
     report_put_raw(w, "</bdi>");
 }
 
-void report_html_put_between(struct report_writer *w, const char *before, const char *sentence,
-                             const char *after)
+void report_html_put_between(struct report_writer *w, const char *markup_before,
+                             const char *sentence, const char *markup_after)
 {
-    report_put_raw(w, before);
+    report_put_raw(w, markup_before);
     report_html_put_escaped(w, sentence);
-    report_put_raw(w, after);
+    report_put_raw(w, markup_after);
 }

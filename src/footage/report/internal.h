@@ -28,7 +28,7 @@ struct report_time_text report_format_time(int64_t seconds);
 
 /* Returns a sentence without any truncated character at its end. Fails the writer if it is not
  * UTF-8. */
-struct sl_view report_trim_and_validate_utf8(struct report_writer *w, const char *text);
+struct sl_view report_drop_partial_char_check_utf8(struct report_writer *w, const char *text);
 
 /* The state that a report keeps between items. */
 struct report_state {
@@ -76,10 +76,11 @@ extern const char report_style[];
 
 /* Write an escaped sentence to the page, either alone or between two pieces of markup. */
 void report_html_put_escaped(struct report_writer *w, const char *sentence);
-void report_html_put_between(struct report_writer *w, const char *before, const char *sentence,
-                             const char *after);
+void report_html_put_between(struct report_writer *w, const char *markup_before,
+                             const char *sentence, const char *markup_after);
 /* Writes one path component, of any bytes, isolated from the direction of the surrounding text. */
-void report_html_put_name(struct report_writer *w, struct report_state *state, struct sl_view name);
+void report_html_put_file_name(struct report_writer *w, struct report_state *state,
+                               struct sl_view name);
 /* report_parent_folder() returns the folder part of a path, which is empty in the card's root.
  * report_html_put_folder_path() writes it to the page. */
 struct sl_view report_parent_folder(struct sl_view path);

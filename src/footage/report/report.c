@@ -44,7 +44,7 @@ const char *sl_report_format_name(enum sl_report_format format)
 
 /* ---- output helpers ---- */
 
-struct sl_view report_trim_and_validate_utf8(struct report_writer *w, const char *text)
+struct sl_view report_drop_partial_char_check_utf8(struct report_writer *w, const char *text)
 {
     struct sl_view trimmed = sl_utf8_trim_partial_char(text);
 
@@ -135,8 +135,8 @@ void sl_report_free(struct sl_report *r)
     free(r);
 }
 
-sl_rc sl_report_add_clip(struct sl_report *r, const struct sl_report_clip *clip,
-                         struct sl_view jpeg, struct sl_err *err)
+sl_rc sl_report_add_clip_to_html(struct sl_report *r, const struct sl_report_clip *clip,
+                                 struct sl_view jpeg, struct sl_err *err)
 {
     struct report_writer w = { &r->pending[SL_REPORT_HTML], err, SL_OK };
 
@@ -148,7 +148,8 @@ sl_rc sl_report_add_clip(struct sl_report *r, const struct sl_report_clip *clip,
     return flush_if_above_threshold(r, SL_REPORT_HTML, PIECE_BYTES, err);
 }
 
-sl_rc sl_report_add_item(struct sl_report *r, const struct sl_report_item *item, struct sl_err *err)
+sl_rc sl_report_add_file_or_folder(struct sl_report *r, const struct sl_report_item *item,
+                                   struct sl_err *err)
 {
     assert(item->path.len > 0 && item->path.len <= SL_PATH_MAX);
     for (unsigned k = 0; k < SL_REPORT_FORMATS; k++) {

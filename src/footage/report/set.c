@@ -70,8 +70,8 @@ void sl_report_set_free(struct sl_report_set *s)
     free(s);
 }
 
-sl_rc sl_report_set_put_stored_text(struct sl_report_set *s, enum sl_report_format format,
-                                    struct sl_view text, struct sl_err *err)
+sl_rc sl_report_set_buffer_roll_report(struct sl_report_set *s, enum sl_report_format format,
+                                       struct sl_view text, struct sl_err *err)
 {
     if (format == SL_REPORT_JSON)
         return sl_paged_append(&s->stored.json, text.at, text.len, err);

@@ -35,8 +35,8 @@ void sl_report_set_free(struct sl_report_set *s);
 SL_OWNED(report_set)
 
 /* Passes a piece of the next roll's stored report. */
-sl_rc sl_report_set_put_stored_text(struct sl_report_set *s, enum sl_report_format format,
-                                    struct sl_view text, struct sl_err *err);
+sl_rc sl_report_set_buffer_roll_report(struct sl_report_set *s, enum sl_report_format format,
+                                       struct sl_view text, struct sl_err *err);
 /* Adds a roll. Its stored report is used unless it has a problem or holds proxy clips. Returns
  * SL_E_BROKEN, and adds nothing, if that report is malformed. */
 sl_rc sl_report_set_add_roll(struct sl_report_set *s, const struct sl_report_set_member *member,

@@ -216,8 +216,8 @@ sl_rc report_stored_read_thumbnail(struct report_stored *s, struct sl_view *ret,
     /* The thumbnail is found by its caption, because the page may also show a clip that could not
      * be read completely, and so is not in the file list. */
     report_put_raw(&w, "<h3>");
-    report_html_put_name(&w, &(struct report_state){ 0 },
-                         (struct sl_view){ path.at + name_offset, path.len - name_offset });
+    report_html_put_file_name(&w, &(struct report_state){ 0 },
+                              (struct sl_view){ path.at + name_offset, path.len - name_offset });
     SL_TRY(w.rc);
     while (line.len < skip || memcmp(line.at, opening, skip) != 0 ||
            memmem(line.at, line.len, caption.at, caption.len) == NULL)

@@ -44,8 +44,8 @@ struct needed_entries {
     struct sl_table sessions, entries;
 };
 
-static sl_rc add_entry_authorising_session(const struct sl_journal *j, size_t session,
-                                           struct needed_entries *needed, struct sl_err *err)
+static sl_rc add_entry_that_authorises_author(const struct sl_journal *j, size_t session,
+                                              struct needed_entries *needed, struct sl_err *err)
 {
     const size_t authorising_entry = sl_journal_authorising_entry(j, session);
     const size_t first = sl_journal_entry_index(j, session, 0);
@@ -67,7 +67,7 @@ static sl_rc add_session_entries(const struct sl_journal *j, size_t session,
     for (struct sl_journal_walk walk = sl_journal_begin_session_walk(j, session);
          sl_journal_walk_next(&walk, &e);)
         SL_TRY(sl_table_add_number(&needed->entries, e.index, err));
-    return add_entry_authorising_session(j, session, needed, err);
+    return add_entry_that_authorises_author(j, session, needed, err);
 }
 
 static sl_rc add_part_to_needed_entries(void *ctx, const struct sl_journal *j,
@@ -76,7 +76,7 @@ static sl_rc add_part_to_needed_entries(void *ctx, const struct sl_journal *j,
     struct needed_entries *needed = ctx;
 
     SL_TRY(sl_table_add_number(&needed->entries, part->index, err));
-    return add_entry_authorising_session(j, part->session, needed, err);
+    return add_entry_that_authorises_author(j, part->session, needed, err);
 }
 
 static sl_rc list_needed_entries(const struct sl_journal *j, const struct sl_roll *roll,
@@ -133,7 +133,7 @@ static sl_rc verify_and_count_entry_copies(struct audit *audit, const struct sl_
                                            struct sl_err *err)
 {
     audit->entry_found = sl_table_new_numbers(audit->args->journal->pager);
-    sl_rc rc = sl_table_grow(&audit->entry_found, entries->count, err);
+    sl_rc rc = sl_table_grow_to_row_count(&audit->entry_found, entries->count, err);
     if (rc == SL_OK && audit->uses_listings)
         sl_audit_visit_listed_copies(audit, entries, count_entry_result);
     else if (rc == SL_OK)
@@ -243,7 +243,7 @@ sl_rc sl_audit_verify_roll_and_decide(struct audit *audit, const struct sl_roll 
         SL_TRY(sl_audit_run_workers_on_packs(audit, err));
         save_roll_results_in_ledger(audit, roll);
     }
-    audit->on_card = sl_audit_keepers_on_card(audit, roll);
+    audit->on_card = sl_audit_keepers_located_on_card(audit, roll);
     decide_and_record_verified_keepers(audit, roll, ret);
 
     /* Decide the verdict. */

@@ -23,7 +23,7 @@ enum sl_copy_state sl_audit_verify_object(struct audit *audit, struct audit_work
                                           struct sl_view bytes, struct sl_err *cause)
 {
     enum sl_copy_state state = SL_COPY_UNREACHABLE;
-    sl_rc rc = sl_audit_connect(audit, worker, keeper_index, cause);
+    sl_rc rc = sl_audit_connect_worker_to_keeper(audit, worker, keeper_index, cause);
 
     if (audit->scratch[keeper_index] == NULL)
         audit->scratch[keeper_index] = sl_aligned_alloc(SL_STORED_ENTRY_BYTES);

@@ -19,7 +19,7 @@
 static sl_rc flag_sessions_with_trusted_rolls(const struct sl_journal *j, struct sl_table *ret,
                                               struct sl_err *err)
 {
-    SL_TRY(sl_table_grow(ret, j->session_count, err));
+    SL_TRY(sl_table_grow_to_row_count(ret, j->session_count, err));
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         for (size_t part = 0; part < roll.part_count; part++)

@@ -94,7 +94,7 @@ static void add_unsafe_reason_only_proxies(const struct sl_roll *roll, struct sl
 static void add_roll_caveats_to_verdict(const struct sl_roll *roll, struct sl_verdict_facts *f)
 {
     if (roll->qualification_unknown)
-        sl_verdict_set_reason(f, SL_UNSAFE_QUALIFICATION);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_QUALIFICATION);
     if ((roll->qualification_flags & SL_QUALIFIED_DELETED) != 0)
         sl_verdict_set_reason_text(
             f, SL_REMARK,
@@ -114,7 +114,7 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
     const struct sl_audit_args *args = audit->args;
 
     if (roll->revoked)
-        sl_verdict_set_reason(f, SL_UNSAFE_REVOKED);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_REVOKED);
     if (roll->misread)
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_CARD_DIFFERS,
@@ -122,7 +122,7 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
               "again; unless a later roll of the card is safe, offload the card with "
               "another reader"));
     if (!roll->has_verdict)
-        sl_verdict_set_reason(f, SL_UNSAFE_NO_VERDICT);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_NO_VERDICT);
     else if (f->source == SL_SOURCE_PROXIES)
         add_unsafe_reason_only_proxies(roll, f);
     else
@@ -132,14 +132,14 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
     f->unplugged_disks = roll->unplugged_disks;
     f->unplugged_together = roll->unplugged_disks < (unsigned)__builtin_popcount(roll->read_back);
     if (!roll->has_verdict && roll->locker >= 0 && !roll->complete)
-        sl_verdict_set_reason(f, SL_UNSAFE_UNFINISHED);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_UNFINISHED);
     if (roll->part_count == 0)
-        sl_verdict_set_reason(f, SL_UNSAFE_EMPTY);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_EMPTY);
     if (args->unlock_problem != NULL && args->unlock_problem[0] != '\0' &&
         !has_locker_key(args->vault, roll))
         sl_verdict_set_reason_text(f, SL_UNSAFE_LOCKER, "%s", args->unlock_problem);
     if (args->key_in_memory)
-        sl_verdict_set_reason(f, SL_UNSAFE_KEY_IN_MEMORY);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_KEY_IN_MEMORY);
     for (size_t i = 0; i < args->later_roll_count; i++)
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_LATER_ROLL,
@@ -159,7 +159,7 @@ void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *ro
     add_keeper_facts(audit, roll, ret, &f);
     add_roll_unsafe_reasons(audit, roll, &f);
     if (ret->disputed > 0)
-        sl_verdict_set_reason(&f, SL_UNSAFE_DISPUTED);
+        sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_DISPUTED);
     add_roll_caveats_to_verdict(roll, &f);
     sl_audit_add_other_offload_facts(audit, roll, &f);
     if (audit->relies_on_offload)

@@ -95,7 +95,7 @@ static sl_rc ensure_shard_at_new_keeper(struct audit *audit, struct audit_worker
             _("an older roll cannot be copied to keeper '%s': this keeper is meant to hold shard "
               "number %u of each pack, but that roll already stores that shard at another keeper"),
             info->alias, info->shard);
-    SL_TRY(sl_audit_connect(audit, worker, audit->fill_index, err));
+    SL_TRY(sl_audit_connect_worker_to_keeper(audit, worker, audit->fill_index, err));
     check->sent = !keeper_has_valid_shard(audit, worker, check, number);
     if (audit->dry_run)
         return SL_OK;
@@ -151,7 +151,7 @@ static sl_rc put_entry_at_new_keeper(struct audit *audit, const struct sl_journa
     struct audit_worker *worker = &audit->workers[0];
     enum sl_copy_state state = SL_COPY_CACHED;
 
-    SL_TRY(sl_audit_connect(audit, worker, audit->fill_index, err));
+    SL_TRY(sl_audit_connect_worker_to_keeper(audit, worker, audit->fill_index, err));
     const struct sl_wrapped_key name_key =
         sl_journal_session_at(audit->args->journal, e->session).name_key;
     SL_TRY(sl_journal_io_status(audit->args->journal, err));
@@ -224,7 +224,7 @@ static sl_rc copy_missing_entries(struct audit *audit, struct sl_err *err)
                                     .ctx = &audit->entry_missing };
 
     audit->entry_missing = sl_table_new_numbers(j->pager);
-    SL_TRY(sl_table_grow(&audit->entry_missing, j->entry_count, err));
+    SL_TRY(sl_table_grow_to_row_count(&audit->entry_missing, j->entry_count, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         if (sl_audit_must_preserve_entry(j, &e))
@@ -247,7 +247,7 @@ static void warn_unconfirmed_shards(const struct audit *audit)
                      "rebuilt from other keepers, and a forged shard would not have been noticed\n"
                      "  when more keepers are reachable, run: safelight repair"),
                    audit->args->vault->keepers[audit->fill_index].alias,
-                   sl_amount_format_shards(audit->unconfirmed, 0).text);
+                   sl_amount_format_shards_and_entries(audit->unconfirmed, 0).text);
     audit->args->reporter->report(audit->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
@@ -279,11 +279,11 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
     struct audit_worker *worker = &audit->workers[0];
     uint64_t skipped = 0;
 
-    SL_TRY(sl_audit_connect(audit, worker, audit->fill_index, err));
+    SL_TRY(sl_audit_connect_worker_to_keeper(audit, worker, audit->fill_index, err));
     SL_TRY(sl_inventory_fill_from_keeper(audit->inventory, worker->keepers[audit->fill_index],
                                          SL_OBJECT_SHARD, err));
     SL_TRY(copy_missing_entries(audit, err));
-    SL_TRY(sl_audit_list_trusted_packs(audit, err));
+    SL_TRY(sl_audit_queue_all_trusted_packs(audit, err));
     SL_TRY(sl_given_up_list_packs(audit->args->journal, &audit->given_up, err));
     audit->given_up_unbuilt = audit->given_up.lost;
     f->unbuilt += audit->given_up.lost == 0 ? audit->packs.lost : 0;
@@ -298,13 +298,13 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
                        _("the keepers disagree about %s, so a copy is forged; only the rest was "
                          "sent\n"
                          "  to find the roll and the next step, run: safelight repair"),
-                       sl_amount_format_packs(f->disputed, f->disputed_slips).text);
+                       sl_amount_format_packs_and_entries(f->disputed, f->disputed_slips).text);
     if (f->unbuilt + f->lost > 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("%s cannot be rebuilt from the reachable keepers; the rest was sent\n"
                          "  run the command again when more keepers are reachable\n"
                          "  if no keeper has the data, see the next step in: safelight status"),
-                       sl_amount_format_packs(f->unbuilt, f->lost).text);
+                       sl_amount_format_packs_and_entries(f->unbuilt, f->lost).text);
     /* On Windows no read bypasses the cache, so another run would not help. Only warn. */
     if (f->weak > 0 && audit->args->os->cannot_bypass_cache) {
         char text[600];

@@ -104,7 +104,7 @@ static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl
  * those in `absent` are unreachable and may have one. */
 static void choose_step_for_weak_grade(const struct sl_health_keepers *k,
                                        const struct sl_health_copies *c, uint32_t readable,
-                                       uint32_t absent, struct sl_health_grade *g)
+                                       uint32_t unreachable_holders, struct sl_health_grade *g)
 {
     const uint32_t unreachable = k->unreachable & ~k->lost,
                    present = c->eligible & ~k->unreachable & ~k->lost;
@@ -124,11 +124,12 @@ static void choose_step_for_weak_grade(const struct sl_health_keepers *k,
         set_next_step(g, SL_STEP_FILL, fillable);
     } else if (fixable != 0) {
         set_next_step(g, SL_STEP_FIX_KEEPER, fixable);
-    } else if (!has_enough_copies_to_restore(c, readable | absent)) {
-        g->spooled = has_enough_copies_to_restore(c, readable | absent | c->spooled);
+    } else if (!has_enough_copies_to_restore(c, readable | unreachable_holders)) {
+        g->spooled = has_enough_copies_to_restore(c, readable | unreachable_holders | c->spooled);
         set_next_step(g, g->spooled ? SL_STEP_SALVAGE : SL_STEP_SEND, 0);
     } else if (unreachable != 0) {
-        set_next_step(g, SL_STEP_RECONNECT, absent != 0 ? absent : unreachable);
+        set_next_step(g, SL_STEP_RECONNECT,
+                      unreachable_holders != 0 ? unreachable_holders : unreachable);
     } else {
         set_next_step(g, SL_STEP_ADD_KEEPER, 0);
     }

@@ -346,7 +346,7 @@ static sl_rc grade_production(struct sl_survey *s, struct summary *sum, struct s
     SL_AUTO_CLEAR(table) counted = sl_table_new_numbers(j->pager);
     struct grade_counter c = { .survey = s, .counted = &counted };
 
-    SL_TRY(sl_table_grow(&counted, j->session_count, err));
+    SL_TRY(sl_table_grow_to_row_count(&counted, j->session_count, err));
     sl_table_clear(&s->distrusted);
     s->distrusted = sl_table_new_numbers(j->pager);
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
@@ -370,8 +370,8 @@ static sl_rc grade_production(struct sl_survey *s, struct summary *sum, struct s
     return SL_OK;
 }
 
-sl_rc sl_survey_find_spooled_keepers(struct sl_spool *spool, const struct sl_vault *v,
-                                     uint32_t *ret, struct sl_err *err)
+sl_rc sl_survey_keepers_with_data_in_spool(struct sl_spool *spool, const struct sl_vault *v,
+                                           uint32_t *ret, struct sl_err *err)
 {
     *ret = 0;
     for (size_t i = 0; i < v->keeper_count; i++) {
@@ -402,7 +402,8 @@ static void load_keeper_states_for_grading(struct sl_survey *s)
         s->keepers.rounds[i] = sl_findings_get_round(j->findings, i);
         const enum sl_repair_obstacle obstacle = sl_findings_get_obstacle(j->findings, i);
         s->keepers.blocked |=
-            obstacle != SL_OBSTACLE_NONE || sl_journal_keeper_has_second_copy(j, i) ? 1u << i : 0;
+            obstacle != SL_OBSTACLE_NONE || sl_journal_keeper_has_duplicate_folder(j, i) ? 1u << i
+                                                                                         : 0;
         s->keepers.out_of_names |= obstacle == SL_OBSTACLE_NAMES ? 1u << i : 0;
         if (((s->unreachable & ~j->vault->lost) >> i & 1) != 0)
             (void)snprintf(s->detail.unreachable[s->detail.unreachable_count++],
@@ -412,13 +413,13 @@ static void load_keeper_states_for_grading(struct sl_survey *s)
 }
 
 /* A home that cannot be written may have no spool, and then has nothing in it. */
-static sl_rc find_keepers_with_data_in_spool(struct sl_survey *s, struct sl_err *err)
+static sl_rc open_spool_and_set_waiting_keepers(struct sl_survey *s, struct sl_err *err)
 {
     const struct sl_vault *v = s->journal->vault;
 
     if (s->spool != NULL || sl_spool_open(s->home, v, &s->spool, NULL) != SL_OK)
         return SL_OK;
-    return sl_survey_find_spooled_keepers(s->spool, v, &s->waiting, err);
+    return sl_survey_keepers_with_data_in_spool(s->spool, v, &s->waiting, err);
 }
 
 static void copy_roll_name_to_health(const struct sl_journal *j, size_t index,
@@ -453,7 +454,8 @@ static void set_fix_step_if_keeper_duplicated(struct sl_survey *s, struct sl_hea
     if (h->next != SL_STEP_REPAIR && h->next != SL_STEP_ADD_KEEPER && h->next != SL_STEP_FIX_KEEPER)
         return;
     for (size_t i = 0; i < s->keepers.count; i++) {
-        if ((s->keepers.lost >> i & 1) != 0 || !sl_journal_keeper_has_second_copy(s->journal, i))
+        if ((s->keepers.lost >> i & 1) != 0 ||
+            !sl_journal_keeper_has_duplicate_folder(s->journal, i))
             continue;
         set_keeper_to_act_on(s, i, h);
         h->next = SL_STEP_FIX_KEEPER;
@@ -468,7 +470,7 @@ sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, st
 
     s->detail = (struct sl_health_detail){ 0 };
     load_keeper_states_for_grading(s);
-    SL_TRY(find_keepers_with_data_in_spool(s, err));
+    SL_TRY(open_spool_and_set_waiting_keepers(s, err));
     SL_TRY(grade_production(s, &sum, err));
     int keeper = sl_health_evaluate(&s->keepers, &sum.worst, sum.min_margin, &h);
     size_t roll = h.level >= SL_HEALTH_WEAK ? sum.worst_roll : SIZE_MAX;

@@ -48,8 +48,8 @@ sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health 
                                           int *keeper, struct sl_err *err);
 
 /* Finds the keepers for which the spool has anything. */
-sl_rc sl_survey_find_spooled_keepers(struct sl_spool *spool, const struct sl_vault *v,
-                                     uint32_t *ret, struct sl_err *err);
+sl_rc sl_survey_keepers_with_data_in_spool(struct sl_spool *spool, const struct sl_vault *v,
+                                           uint32_t *ret, struct sl_err *err);
 
 /* Returns whether any pack of `run` is in `sorted`. */
 bool sl_survey_runs_overlap(const struct sl_pack_runs *sorted, struct sl_pack_run run);

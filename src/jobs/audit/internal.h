@@ -102,7 +102,7 @@ void sl_audit_apply_past_verifications(struct audit *audit, const struct sl_roll
 /* Returns the keepers that are lost with the roll's card: those that the offload recorded here, and
  * those inside a card's folder that the offloading machine did not count either. Call it after all
  * verifications, so that it covers keepers that appeared meanwhile. */
-uint32_t sl_audit_keepers_on_card(struct audit *audit, const struct sl_roll *roll);
+uint32_t sl_audit_keepers_located_on_card(struct audit *audit, const struct sl_roll *roll);
 
 /* Connects to every keeper once and determines its location. An unreachable keeper is not an
  * error. */
@@ -113,7 +113,7 @@ void sl_audit_save_findings_and_release(struct audit *audit);
 sl_rc sl_audit_verify_roll_and_decide(struct audit *audit, const struct sl_roll *roll,
                                       struct sl_checked *ret, struct sl_err *err);
 /* Fills audit->packs with the packs of every trusted part, and those that it refers to. */
-sl_rc sl_audit_list_trusted_packs(struct audit *audit, struct sl_err *err);
+sl_rc sl_audit_queue_all_trusted_packs(struct audit *audit, struct sl_err *err);
 /* Runs audit->process_pack on every pack of audit->packs. */
 sl_rc sl_audit_run_workers_on_packs(struct audit *audit, struct sl_err *err);
 
@@ -147,5 +147,5 @@ void sl_audit_visit_listed_copies(struct audit *audit, const struct sl_table *en
 enum sl_copy_state sl_audit_verify_object(struct audit *audit, struct audit_worker *worker,
                                           size_t keeper_index, const struct sl_object *name,
                                           struct sl_view bytes, struct sl_err *cause);
-sl_rc sl_audit_connect(struct audit *audit, struct audit_worker *worker, size_t keeper_index,
-                       struct sl_err *err);
+sl_rc sl_audit_connect_worker_to_keeper(struct audit *audit, struct audit_worker *worker,
+                                        size_t keeper_index, struct sl_err *err);

@@ -58,7 +58,8 @@ void sl_audit_detect_unsent_offloads(struct audit *audit)
         return;
     if (detect_unsent_data_in_spool(audit, NULL) != SL_OK)
         audit->pending.has_objects = audit->pending.has_unsent_entries = true;
-    if (sl_state_count(audit->args->home, audit->args->vault, &unfinished, NULL) != SL_OK ||
+    if (sl_state_count_resume_files(audit->args->home, audit->args->vault, &unfinished, NULL) !=
+            SL_OK ||
         unfinished > 0)
         audit->pending.has_unknown_offload = has_unrecorded_offloads(audit, NULL);
     audit->pending.scanned = true;
@@ -67,7 +68,7 @@ void sl_audit_detect_unsent_offloads(struct audit *audit)
 static void add_reasons_for_unsent_data(const struct audit *audit, struct sl_verdict_facts *f)
 {
     if (audit->pending.has_unsent_entries)
-        sl_verdict_set_reason(f, SL_UNSAFE_UNSENT_ENTRIES);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_UNSENT_ENTRIES);
     else if (audit->pending.has_objects)
         sl_verdict_set_reason_text(
             f, SL_REMARK,
@@ -102,7 +103,7 @@ static void add_unfinished_offload_fact(const struct audit *audit, const struct 
             _("an offload was started here and not finished; without the locker's key, "
               "Safelight cannot tell whether it is of this card"));
     else if (has_unrecorded_offloads(audit, name))
-        sl_verdict_set_reason(f, SL_UNSAFE_OTHER_OFFLOAD);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_OTHER_OFFLOAD);
 }
 
 /* ---- Later rolls in the journal ---- */

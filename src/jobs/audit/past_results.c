@@ -46,7 +46,7 @@ static struct sl_ledger_roll_record look_up_roll_in_ledger(struct audit *audit,
     return audit->cached_record;
 }
 
-uint32_t sl_audit_keepers_on_card(struct audit *audit, const struct sl_roll *roll)
+uint32_t sl_audit_keepers_located_on_card(struct audit *audit, const struct sl_roll *roll)
 {
     bool should_search = audit->args->find_keepers_on_cards != NULL &&
                          (!audit->uses_past_results || !audit->cards_searched);

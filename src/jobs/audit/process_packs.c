@@ -14,8 +14,8 @@
 
 /* ---- Connections and memory ---- */
 
-sl_rc sl_audit_connect(struct audit *audit, struct audit_worker *worker, size_t keeper_index,
-                       struct sl_err *err)
+sl_rc sl_audit_connect_worker_to_keeper(struct audit *audit, struct audit_worker *worker,
+                                        size_t keeper_index, struct sl_err *err)
 {
     if (audit->unreachable[keeper_index])
         return sl_fail(err, SL_E_RETRY, "%s",
@@ -33,7 +33,7 @@ static sl_rc connect_and_get_keeper_location(void *ctx, size_t keeper_index, uns
     struct audit *audit = ctx;
 
     (void)worker_index;
-    SL_TRY(sl_audit_connect(audit, &audit->workers[0], keeper_index, err));
+    SL_TRY(sl_audit_connect_worker_to_keeper(audit, &audit->workers[0], keeper_index, err));
     sl_keeper_get_location(audit->workers[0].keepers[keeper_index],
                            &audit->locations[keeper_index]);
     /* Return the handle to the pool, so that the fetcher can reuse its connection. */
@@ -304,7 +304,7 @@ unsigned sl_audit_count_agreeing_shards(const struct audit *audit, const struct 
 
 /* ---- Processing all packs ---- */
 
-sl_rc sl_audit_list_trusted_packs(struct audit *audit, struct sl_err *err)
+sl_rc sl_audit_queue_all_trusted_packs(struct audit *audit, struct sl_err *err)
 {
     const struct sl_journal *j = audit->args->journal;
 

@@ -30,7 +30,7 @@ static void mark_unreachable_or_blocked_keepers(struct repair *r)
             r->unreachable |= 1u << i;
             sl_keep_first_error_line(r->audit.first_error[i], sizeof r->audit.first_error[i],
                                      from->first_error);
-        } else if (sl_journal_keeper_has_second_copy(args->journal, i)) {
+        } else if (sl_journal_keeper_has_duplicate_folder(args->journal, i)) {
             r->blocked |= 1u << i;
         } else if (from->handle->read_only) {
             r->blocked |= 1u << i;
@@ -136,7 +136,8 @@ static void fill_repair_result_totals(const struct repair *r)
         struct sl_repaired_keeper *k = &ret->keepers[i];
         const uint64_t faults =
             k->missing_shards + k->damaged_shards + k->missing_entries + k->damaged_entries;
-        const bool has_second_copy = sl_journal_keeper_has_second_copy(r->audit.args->journal, i);
+        const bool has_second_copy =
+            sl_journal_keeper_has_duplicate_folder(r->audit.args->journal, i);
         k->away = sl_keeper_in_set(r->unreachable & r->active, i) && !has_second_copy;
         k->cached = sl_keeper_in_set(r->cached, i) && !has_second_copy;
         k->reached = r->cursors[i].round.reached;
@@ -155,18 +156,18 @@ static sl_rc repair_and_verify(struct repair *r, struct sl_err *err)
 {
     mark_unreachable_or_blocked_keepers(r);
     SL_TRY(sl_repair_build_pack_map(r, err));
-    sl_repair_resume_rounds(r);
+    sl_repair_start_or_resume_rounds(r);
 
     r->audit.task = "rebuild";
     SL_TRY(sl_repair_copy_missing_entries(r, err));
-    SL_TRY(sl_repair_rebuild_packs(r, err));
+    SL_TRY(sl_repair_rebuild_known_faulty_shards(r, err));
 
     r->audit.task = "verify";
     if (r->dry_run) {
         estimate_dry_run_verified_counts(r);
     } else {
-        SL_TRY(sl_repair_verify_entries(r, err));
-        const sl_rc rc = sl_repair_verify_packs(r, err);
+        SL_TRY(sl_repair_verify_and_fix_entries(r, err));
+        const sl_rc rc = sl_repair_verify_and_fix_packs(r, err);
         /* Record the verified rolls even if the run was interrupted. */
         SL_TRY(sl_repair_record_rolls_read_back(r, err));
         SL_TRY(rc);

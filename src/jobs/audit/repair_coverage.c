@@ -49,7 +49,7 @@ static sl_rc summarize_packs_and_queue_unread(const struct repair *r, const stru
     return sl_journal_io_status(r->audit.args->journal, err);
 }
 
-sl_rc sl_repair_queue_unverified(struct repair *r, struct sl_err *err)
+sl_rc sl_repair_queue_packs_of_unread_rolls(struct repair *r, struct sl_err *err)
 {
     const struct sl_audit_args *args = r->audit.args;
 

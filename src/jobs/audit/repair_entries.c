@@ -148,8 +148,8 @@ sl_rc sl_repair_copy_missing_entries(struct repair *r, struct sl_err *err)
 
     r->entry_read = sl_table_new_numbers(j->pager);
     r->entry_needed = sl_table_new_numbers(j->pager);
-    SL_TRY(sl_table_grow(&r->entry_needed, j->entry_count, err));
-    SL_TRY(sl_table_grow(&r->entry_read, j->entry_count, err));
+    SL_TRY(sl_table_grow_to_row_count(&r->entry_needed, j->entry_count, err));
+    SL_TRY(sl_table_grow_to_row_count(&r->entry_read, j->entry_count, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         if (sl_audit_must_preserve_entry(j, &e))
@@ -179,7 +179,7 @@ static sl_rc repair_entry_and_advance_cursors(struct audit *audit, void *ctx,
     return SL_OK;
 }
 
-sl_rc sl_repair_verify_entries(struct repair *r, struct sl_err *err)
+sl_rc sl_repair_verify_and_fix_entries(struct repair *r, struct sl_err *err)
 {
     const uint32_t keepers = sl_repair_keepers_in_phase(r, PHASE_ENTRIES);
     struct entry_scan s = {

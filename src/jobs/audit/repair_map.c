@@ -103,7 +103,7 @@ static sl_rc build_sorted_pack_spans(struct repair *r, struct sl_err *err)
     struct audit *audit = &r->audit;
     struct pack_map *m = &r->map;
 
-    SL_TRY(sl_audit_list_trusted_packs(audit, err));
+    SL_TRY(sl_audit_queue_all_trusted_packs(audit, err));
     m->lost = audit->packs.lost;
     for (size_t i = 0; i < audit->packs.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&audit->packs, i);

@@ -154,7 +154,7 @@ static void count_shards_to_rebuild(const struct repair *r)
     }
 }
 
-sl_rc sl_repair_rebuild_packs(struct repair *r, struct sl_err *err)
+sl_rc sl_repair_rebuild_known_faulty_shards(struct repair *r, struct sl_err *err)
 {
     struct audit *audit = &r->audit;
 
@@ -198,12 +198,12 @@ static sl_rc queue_round_packs(struct repair *r, const struct round_cursor *curs
 /* The keepers' positions in their rounds differ only after one was unreachable. The run then
  * follows each keeper's position in turn, and the other positions advance whenever the run reads
  * their next pack. */
-sl_rc sl_repair_verify_packs(struct repair *r, struct sl_err *err)
+sl_rc sl_repair_verify_and_fix_packs(struct repair *r, struct sl_err *err)
 {
     uint32_t followed = 0;
 
     r->audit.process_pack = verify_and_repair_pack;
-    SL_TRY(sl_repair_queue_unverified(r, err));
+    SL_TRY(sl_repair_queue_packs_of_unread_rolls(r, err));
     SL_TRY(verify_and_repair_queued_packs(r, err));
     sl_repair_advance_pack_cursors(r);
     while (r->budget > 0 && (sl_repair_keepers_in_phase(r, PHASE_PACKS) & ~followed) != 0) {

@@ -115,22 +115,22 @@ sl_rc sl_repair_store_object(struct repair *r, struct audit_worker *worker, size
 
 /* Replace what the listings show to be missing, and what was found damaged earlier. */
 sl_rc sl_repair_copy_missing_entries(struct repair *r, struct sl_err *err);
-sl_rc sl_repair_rebuild_packs(struct repair *r, struct sl_err *err);
+sl_rc sl_repair_rebuild_known_faulty_shards(struct repair *r, struct sl_err *err);
 /* Continue the keepers' rounds within the budget, and replace what turns out to be damaged. */
-sl_rc sl_repair_verify_entries(struct repair *r, struct sl_err *err);
-sl_rc sl_repair_verify_packs(struct repair *r, struct sl_err *err);
+sl_rc sl_repair_verify_and_fix_entries(struct repair *r, struct sl_err *err);
+sl_rc sl_repair_verify_and_fix_packs(struct repair *r, struct sl_err *err);
 
 /* ---- repair_coverage.c ---- */
 
 /* Fills r->audit.packs with the unverified rolls that no current round covers, as far as whole
  * rolls fit into the budget. */
-sl_rc sl_repair_queue_unverified(struct repair *r, struct sl_err *err);
+sl_rc sl_repair_queue_packs_of_unread_rolls(struct repair *r, struct sl_err *err);
 sl_rc sl_repair_record_rolls_read_back(const struct repair *r, struct sl_err *err);
 
 /* ---- repair_rounds.c ---- */
 
 /* Loads the cursors, and begins a round at each reachable keeper that is not in one. */
-void sl_repair_resume_rounds(struct repair *r);
+void sl_repair_start_or_resume_rounds(struct repair *r);
 /* Returns the reachable keepers whose round is in this phase. */
 uint32_t sl_repair_keepers_in_phase(const struct repair *r, enum round_phase phase);
 /* Records that all entries before `position` were read at the keepers that are still reachable. */

@@ -47,7 +47,7 @@ static sl_rc store_under_free_name(struct audit *audit, struct audit_worker *wor
     };
     sl_rc rc = SL_E_BROKEN;
 
-    if (sl_audit_connect(audit, worker, keeper_index, err) != SL_OK)
+    if (sl_audit_connect_worker_to_keeper(audit, worker, keeper_index, err) != SL_OK)
         return SL_E_RETRY;
     for (uint32_t i = 0; i < SL_ATTEMPTS_MAX && rc == SL_E_BROKEN; i++) {
         struct sl_object name;

@@ -209,8 +209,8 @@ static void write_base64_field(struct sl_json_writer *json, const char *key, str
 }
 
 /* Decrypts an entry's salt and body. *body stays empty if this key folder has no key for them. */
-static sl_rc decrypt_body(const struct sl_vault *v, struct sl_view encrypted, struct sl_buf *body,
-                          struct sl_err *err)
+static sl_rc decrypt_body_if_key_is_held(const struct sl_vault *v, struct sl_view encrypted,
+                                         struct sl_buf *body, struct sl_err *err)
 {
     struct sl_age_identity *identities[SL_VAULT_IDENTITIES_MAX];
     size_t count = sl_vault_list_identities(v, identities);
@@ -255,7 +255,7 @@ static sl_rc export_entry_as_json(struct sl *sl, const struct sl_vault *v,
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &storage, err));
     struct sl_buf body = sl_buf_fixed(sl_secret_fill(storage), SL_STORED_ENTRY_BYTES);
     if (!job->bare)
-        SL_TRY(decrypt_body(v, stored->body, &body, err));
+        SL_TRY(decrypt_body_if_key_is_held(v, stored->body, &body, err));
     sl_json_begin_object(&json, NULL);
     sl_json_put_i64(&json, EXPORT_VERSION_KEY, EXPORT_VERSION);
     write_authorship_proof(&json, stored, session, base64_buffer);

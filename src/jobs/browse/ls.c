@@ -289,7 +289,7 @@ static sl_rc list_paths_and_names(struct sl *sl, const struct sl_home_at *at,
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     if (options->proxies)
-        SL_TRY(sl_proxies_hide_other_rolls(j, err));
+        SL_TRY(sl_proxies_keep_and_rename_proxy_rolls(j, err));
     for (size_t i = 0; i < count; i++) {
         struct listing_state listing = *options;
         struct sl_err cause = { 0 };

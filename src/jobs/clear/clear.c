@@ -73,7 +73,7 @@ static sl_rc build_delete_list_if_unchanged(struct clear_state *c, struct sl_err
             break;
         SL_TRY(add_to_delete_list(c, &item, err));
     }
-    sl_card_walk_get_summary(walk, hash, NULL);
+    sl_card_walk_get_hash_and_totals(walk, hash, NULL);
     return memcmp(hash, c->approved->listing_hash, sizeof hash) == 0
                ? SL_OK
                : sl_clear_fail_card_changed(err);
@@ -183,23 +183,23 @@ static sl_rc check_card_is_empty(struct clear_state *c, struct sl_err *err)
         err, SL_E_SYSTEM,
         _("%s of data on the card belongs to no file and may be footage: format the card on this "
           "computer, create an empty file FILL0000.BIN on it, and run the same command again"),
-        sl_amount_format(unaccounted).text);
+        sl_amount_format_bytes(unaccounted).text);
     return sl_set_error_kind(err, SL_E_SYSTEM, "astray");
 }
 
 static sl_rc delete_files_and_zero_card(struct clear_state *c, struct sl_err *err)
 {
     *c->modified = c->approved->facts.marked;
-    SL_TRY(sl_clear_remount(c, err));
+    SL_TRY(sl_clear_unmount_and_remount_card(c, err));
     SL_TRY(build_delete_list_if_unchanged(c, err));
     SL_TRY(mark_card_as_clearing(c, err));
     SL_TRY(delete_listed_card_files(c, err));
     SL_TRY(delete_listed_card_folders(c, err));
     /* A deleted clip that is still open would keep its data. In that case unmounting fails
      * (CLEAR-13). */
-    SL_TRY(sl_clear_remount(c, err));
+    SL_TRY(sl_clear_unmount_and_remount_card(c, err));
     SL_TRY(check_card_is_empty(c, err));
-    return sl_clear_overwrite_free_space(c, err);
+    return sl_clear_overwrite_free_space_and_names(c, err);
 }
 
 sl_rc sl_clear_erase_card(const struct sl_clear_args *args,

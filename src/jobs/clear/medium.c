@@ -71,7 +71,7 @@ static bool run_udisksctl(const struct clear_state *c, const char *command)
 
 /* udisks chooses the mount point, so the caller must check that the path still holds the expected
  * files. */
-sl_rc sl_clear_remount(struct clear_state *c, struct sl_err *err)
+sl_rc sl_clear_unmount_and_remount_card(struct clear_state *c, struct sl_err *err)
 {
     if (c->card != NULL)
         SL_TRY(sl_clear_check_same_card(c, err));

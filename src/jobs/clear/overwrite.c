@@ -98,7 +98,7 @@ static sl_rc fill_free_space_with_zeros(struct clear_state *c, uint32_t *count, 
                                  : sl_fail(err, SL_E_SYSTEM,
                                            _("%s of the card cannot be overwritten, so old footage "
                                              "may still be recoverable from that part"),
-                                           sl_amount_format(space.free_bytes).text);
+                                           sl_amount_format_bytes(space.free_bytes).text);
 }
 
 /* ---- Overwriting old file names ---- */
@@ -138,18 +138,18 @@ static sl_rc overwrite_directory_slots(struct clear_state *c, unsigned extra_slo
 
     for (bool full = false; !full; created += full ? 0 : 1) {
         SL_AUTO_FD fd = { c->os, -1 };
-        sl_card_slot_filler_name(created, created == 0 ? extra_slots : 0, name);
+        sl_card_directory_slot_filler_name(created, created == 0 ? extra_slots : 0, name);
         SL_TRY(open_filler_file(c, name, &fd.fd, &full, err));
     }
     SL_TRY(sl_clear_sync_card(c, err));
     while (created-- > 0) {
-        sl_card_slot_filler_name(created, created == 0 ? extra_slots : 0, name);
+        sl_card_directory_slot_filler_name(created, created == 0 ? extra_slots : 0, name);
         SL_TRY(sl_clear_unlink_on_card(c, name, 0, err));
     }
     return sl_clear_sync_card(c, err);
 }
 
-sl_rc sl_clear_overwrite_free_space(struct clear_state *c, struct sl_err *err)
+sl_rc sl_clear_overwrite_free_space_and_names(struct clear_state *c, struct sl_err *err)
 {
     uint32_t count = SL_FILLER_MARKER + 1;
     char name[SL_FILLER_NAME_BYTES];

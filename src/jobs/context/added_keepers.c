@@ -239,7 +239,7 @@ static sl_rc read_entry_credentials(struct sl *sl, struct sl_journal *j,
     struct sl_keeper_body body;
 
     SL_TRY(sl_keeper_claims_read_entry(j, k->entry, &buffer, &body, err));
-    if (body.credentials.len > 0 && sl_credentials_are_reader_only(body.credentials))
+    if (body.credentials.len > 0 && sl_credentials_have_only_member_rights(body.credentials))
         return sl_secret_copy(body.credentials, ret, err);
     /* Credentials that are malformed or allow writing must be ignored (DEED-14). */
     if (body.credentials.len > 0)
@@ -303,13 +303,13 @@ static bool is_newly_added(const struct sl_production *prod, const struct sl_kee
 /* A new server is not used until the next command, so that the user sees its address first
  * (DEED-26). A keeper that replaces another waits too, because the running command may still use
  * the old keeper indices. */
-static bool is_local_and_fits_in_vault(const struct sl_vault *v, const struct sl_keeper_info *k)
+static bool can_use_keeper_in_this_command(const struct sl_vault *v, const struct sl_keeper_info *k)
 {
     for (size_t i = 0; i < v->keeper_count; i++)
         if (share_id_shard_or_alias(&v->keepers[i], k))
             return false;
     const bool contacts_servers = sl_received_copy_read_policy(v) != SL_RECEIVED_ONLY;
-    return !(contacts_servers && sl_moved_keeper_url_is_server(k->url)) &&
+    return !(contacts_servers && sl_moved_keeper_is_server_or_unc_path(k->url)) &&
            v->keeper_count < SL_KEEPERS_MAX;
 }
 
@@ -341,7 +341,7 @@ static sl_rc adopt_chosen_keepers(struct sl *sl, struct sl_production *prod, str
         const struct sl_keeper_info *k = &next->keepers[i];
         if (!is_newly_added(prod, c->at[i]))
             continue;
-        if (!is_local_and_fits_in_vault(v, k)) {
+        if (!can_use_keeper_in_this_command(v, k)) {
             defer_to_next_command(sl, prod, k);
             continue;
         }
@@ -396,8 +396,8 @@ sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct s
     return any_new ? adopt_chosen_keepers(sl, prod, j, claims, &c, err) : SL_OK;
 }
 
-sl_rc sl_added_keepers_drop_weakest(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                    struct sl_err *err)
+sl_rc sl_added_keepers_evict_one_if_replaceable(struct sl *sl, struct sl_production *prod,
+                                                struct sl_journal *j, struct sl_err *err)
 {
     const struct sl_keeper_claim new_keeper = { .backing = SL_BACKED_BY_CURRENT };
     SL_AUTO_FREE(keeper_claims) *claims = NULL;

@@ -24,5 +24,5 @@ void sl_added_keepers_name_from_id(struct sl_keeper_info *k);
 /* Frees a slot in a full vault by dropping a keeper that DEED-24 allows to be dropped. If there is
  * none, the vault stays full. The home is not saved. Keeper indices change, and `j` is not
  * updated. */
-sl_rc sl_added_keepers_drop_weakest(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                    struct sl_err *err);
+sl_rc sl_added_keepers_evict_one_if_replaceable(struct sl *sl, struct sl_production *prod,
+                                                struct sl_journal *j, struct sl_err *err);

@@ -77,14 +77,14 @@ static bool is_user_chosen_path(struct sl_journal *j, struct recorded_addresses 
     return !r->has_path && r->first.url[0] != '\0';
 }
 
-bool sl_chosen_paths_is_unrecorded(struct sl_journal *j, const struct sl_keeper_info *k)
+bool sl_chosen_paths_is_not_in_journal(struct sl_journal *j, const struct sl_keeper_info *k)
 {
     return is_user_chosen_path(j, &(struct recorded_addresses){ .keeper = k });
 }
 
-void sl_chosen_paths_use_recorded(struct sl *sl, const struct sl_production *prod,
-                                  struct sl_journal *j, struct sl_keeper_info *keepers,
-                                  size_t count)
+void sl_chosen_paths_reset_from_journal(struct sl *sl, const struct sl_production *prod,
+                                        struct sl_journal *j, struct sl_keeper_info *keepers,
+                                        size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         struct sl_keeper_info *k = &keepers[i], moved;
@@ -113,12 +113,12 @@ void sl_chosen_paths_use_recorded(struct sl *sl, const struct sl_production *pro
 
 /* A kit has numbers in place of the keepers' device labels. They are assigned from the original
  * labels, so that keepers on one disk get the same number. */
-void sl_chosen_paths_use_recorded_in_kit(struct sl *sl, const struct sl_production *prod,
-                                         struct sl_journal *j, struct sl_vault *kit)
+void sl_chosen_paths_reset_from_journal_for_kit(struct sl *sl, const struct sl_production *prod,
+                                                struct sl_journal *j, struct sl_vault *kit)
 {
     for (size_t i = 0; i < kit->keeper_count; i++)
         kit->keepers[i] =
             prod->vault->keepers[sl_keepers_index_of(prod->vault, &kit->keepers[i].id)];
-    sl_chosen_paths_use_recorded(sl, prod, j, kit->keepers, kit->keeper_count);
+    sl_chosen_paths_reset_from_journal(sl, prod, j, kit->keepers, kit->keeper_count);
     sl_keeper_anonymise_labels(kit->keepers, kit->keeper_count);
 }

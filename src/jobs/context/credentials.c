@@ -65,8 +65,8 @@ sl_rc sl_credentials_set_proxy(struct sl *sl, const char *given, struct sl_vault
     return rc;
 }
 
-sl_rc sl_credentials_load_invitation(struct sl *sl, const char *path, struct sl_secret **ret,
-                                     struct sl_err *err)
+sl_rc sl_credentials_read_keeper_invitation(struct sl *sl, const char *path, struct sl_secret **ret,
+                                            struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
 
@@ -81,7 +81,7 @@ sl_rc sl_credentials_load_invitation(struct sl *sl, const char *path, struct sl_
 }
 
 sl_rc sl_credentials_load_file(struct sl *sl, struct sl_vault *v, size_t keeper_index,
-                               const char *file, char *url, size_t capacity, struct sl_err *err)
+                               const char *file, char *ret_url, size_t capacity, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *given = NULL;
     SL_AUTO_FREE(secret) *credentials = NULL;
@@ -96,7 +96,7 @@ sl_rc sl_credentials_load_file(struct sl *sl, struct sl_vault *v, size_t keeper_
     const bool literal = strncmp(file, LITERAL_PREFIX, strlen(LITERAL_PREFIX)) == 0;
     const char *path = file + (literal ? strlen(LITERAL_PREFIX) : 0);
     sl_rc rc = literal && strncmp(v->keepers[keeper_index].url, "keep://", 7) == 0
-                   ? sl_credentials_load_invitation(sl, path, &given, err)
+                   ? sl_credentials_read_keeper_invitation(sl, path, &given, err)
                    : sl_file_read_secret(sl, path, SL_CREDENTIALS_INPUT_MAX, &given, err);
     if (rc == SL_OK)
         rc = sl_credentials_parse(literal ? NULL : sl_context_os(sl), sl_secret_expose(given),
@@ -104,21 +104,21 @@ sl_rc sl_credentials_load_file(struct sl *sl, struct sl_vault *v, size_t keeper_
     /* The user wrote this file and can correct it, so a syntax error is a usage error. */
     if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
-    if (rc == SL_OK && url != NULL && (address[0] == '\0' || strlen(address) >= capacity))
+    if (rc == SL_OK && ret_url != NULL && (address[0] == '\0' || strlen(address) >= capacity))
         rc = sl_fail(err, SL_E_USAGE,
                      _("the first line does not begin with a keeper's address\n"
                        "  write the address at the start of the credentials file"));
     /* A keep:// invitation begins with the keeper's address. Accept an address here if it is the
      * one that the keeper already has. */
-    if (rc == SL_OK && url == NULL && address[0] != '\0' &&
+    if (rc == SL_OK && ret_url == NULL && address[0] != '\0' &&
         strcmp(address, v->keepers[keeper_index].url) != 0)
         rc = sl_fail(err, SL_E_USAGE,
                      _("the file contains an address as well as credentials\n"
                        "  give the file as the keeper's location: --keeper %s=@FILE"),
                      alias);
     SL_TRY(sl_note(err, rc, _("reading the credentials of keeper '%s'"), alias));
-    if (url != NULL)
-        memcpy(url, address, strlen(address) + 1);
+    if (ret_url != NULL)
+        memcpy(ret_url, address, strlen(address) + 1);
     v->credentials[keeper_index] = SL_TAKE(credentials);
     return SL_OK;
 }
@@ -139,7 +139,8 @@ sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_home_at *at, st
         else
             SL_TRY(rc);
     }
-    SL_TRY(sl_keeper_pin_host_key(k, v->credentials[keeper_index], sl_buf_view(&text), err));
+    SL_TRY(sl_keeper_pin_key_from_known_hosts(k, v->credentials[keeper_index], sl_buf_view(&text),
+                                              err));
     sl_keeper_get_label(k->labels, "host-key", pin, sizeof pin);
     sl_log(sl, SL_SAY_INFO, _("keeper '%s': only this server key will be accepted from now on: %s"),
            k->alias, pin);
@@ -195,7 +196,7 @@ sl_rc sl_credentials_copy_write_only(const struct sl_vault *from, struct sl_vaul
     return SL_OK;
 }
 
-void sl_credentials_warn_if_shared(struct sl *sl, const struct sl_vault *v)
+void sl_credentials_warn_if_same_for_all_roles(struct sl *sl, const struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {
         SL_AUTO_FREE(secret) *write_only = NULL;
@@ -216,13 +217,13 @@ void sl_credentials_warn_if_shared(struct sl *sl, const struct sl_vault *v)
 
 /* ---- Validating credentials from the journal ---- */
 
-bool sl_credentials_are_reader_only(struct sl_view credentials)
+bool sl_credentials_have_only_member_rights(struct sl_view credentials)
 {
     SL_AUTO_FREE(secret) *all = NULL;
     SL_AUTO_FREE(secret) *reader_part = NULL;
 
     return sl_credentials_validate(credentials, NULL) == SL_OK &&
            sl_secret_copy(credentials, &all, NULL) == SL_OK &&
-           sl_credentials_for_reader(all, &reader_part, NULL) == SL_OK && reader_part != NULL &&
-           sl_secret_equal(all, reader_part);
+           sl_credentials_without_write_role(all, &reader_part, NULL) == SL_OK &&
+           reader_part != NULL && sl_secret_equal(all, reader_part);
 }

@@ -15,14 +15,15 @@ sl_rc sl_credentials_set_proxy(struct sl *sl, const char *given, struct sl_vault
 
 /* Returns the keep:// invitation in a file or a saved mail, or else all of a small file. The caller
  * owns *ret. */
-sl_rc sl_credentials_load_invitation(struct sl *sl, const char *path, struct sl_secret **ret,
-                                     struct sl_err *err);
+sl_rc sl_credentials_read_keeper_invitation(struct sl *sl, const char *path, struct sl_secret **ret,
+                                            struct sl_err *err);
 
-/* Reads a keeper's credentials from a file ("-": standard input). If `url` (`capacity` bytes) is
- * not NULL, the file must begin with an address, which is stored there. Otherwise the file must
+/* Reads a keeper's credentials from a file ("-": standard input). If `ret_url` (`capacity` bytes)
+ * is not NULL, the file must begin with an address, which is stored there. Otherwise the file must
  * have no address. With "literal:" before its name, no value can name another file. */
 sl_rc sl_credentials_load_file(struct sl *sl, struct sl_vault *v, size_t keeper_index,
-                               const char *file, char *url, size_t capacity, struct sl_err *err);
+                               const char *file, char *ret_url, size_t capacity,
+                               struct sl_err *err);
 
 /* Pins the keeper's host key if it uses SSH and has no host-key label. The key is taken from
  * at->known_hosts once, and then applies on every machine. Returns SL_E_REFUSED if the key is
@@ -45,8 +46,8 @@ sl_rc sl_credentials_copy_write_only(const struct sl_vault *from, struct sl_vaul
 
 /* Warns about keepers that have only one set of credentials, because anyone who takes a machine on
  * set then has the administrator's access there. */
-void sl_credentials_warn_if_shared(struct sl *sl, const struct sl_vault *v);
+void sl_credentials_warn_if_same_for_all_roles(struct sl *sl, const struct sl_vault *v);
 
 /* Returns whether these credentials are in canonical form and contain nothing that is only for
  * writers (DEED-14). */
-bool sl_credentials_are_reader_only(struct sl_view credentials);
+bool sl_credentials_have_only_member_rights(struct sl_view credentials);

@@ -42,7 +42,7 @@ void sl_duplicate_names_warn(struct sl *sl, const struct sl_journal *j)
     struct sl_err cause = { 0 };
     size_t count = 0;
 
-    if (sl_journal_list_duplicate_names(j, &all, &count, &cause) != SL_OK)
+    if (sl_journal_list_authors_sharing_alias(j, &all, &count, &cause) != SL_OK)
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     for (size_t from = 0, to = 0; from < count; from = to) {
         char list[LIST_SIZE] = "";
@@ -61,7 +61,7 @@ sl_rc sl_duplicate_names_count(const struct sl_journal *j, unsigned *ret, struct
     struct sl_journal_author *all = NULL;
     size_t count = 0;
 
-    SL_TRY(sl_journal_list_duplicate_names(j, &all, &count, err));
+    SL_TRY(sl_journal_list_authors_sharing_alias(j, &all, &count, err));
     free(all);
     *ret = (unsigned)count;
     return SL_OK;
@@ -79,8 +79,9 @@ sl_rc sl_duplicate_names_fail(const char *name, const struct sl_journal_author *
                    sl_printable(name).text, list);
 }
 
-sl_rc sl_duplicate_names_resolve(const struct sl_journal *j, const char *name, enum sl_role role,
-                                 uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err)
+sl_rc sl_duplicate_names_find_unique_key(const struct sl_journal *j, const char *name,
+                                         enum sl_role role, uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                         struct sl_err *err)
 {
     struct sl_journal_author all[LISTED_KEYS_MAX];
     size_t count = sl_journal_find_authors_by_name(j, name, role, all, LISTED_KEYS_MAX);

@@ -13,8 +13,9 @@ void sl_duplicate_names_warn(struct sl *sl, const struct sl_journal *j);
 /* Finds the one key that matches `name`, as in sl_journal_find_authors_by_name(). Returns
  * SL_E_MISSING if there is none. Returns SL_E_USAGE if there are several, and lists each with its
  * date. */
-sl_rc sl_duplicate_names_resolve(const struct sl_journal *j, const char *name, enum sl_role role,
-                                 uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);
+sl_rc sl_duplicate_names_find_unique_key(const struct sl_journal *j, const char *name,
+                                         enum sl_role role, uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                         struct sl_err *err);
 /* Returns SL_E_USAGE with a message that lists these keys, which all have the same name. */
 sl_rc sl_duplicate_names_fail(const char *name, const struct sl_journal_author *all, size_t count,
                               struct sl_err *err);

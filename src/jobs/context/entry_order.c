@@ -9,8 +9,8 @@
 #include "base/message.h"
 #include "format/field_writer.h"
 
-sl_rc sl_entry_order_read(struct sl_journal *j, const struct sl_journal_entry *e,
-                          struct sl_entry_order *ret, struct sl_err *err)
+sl_rc sl_entry_order_read_heads_and_time(struct sl_journal *j, const struct sl_journal_entry *e,
+                                         struct sl_entry_order *ret, struct sl_err *err)
 {
     /* Use guarded memory, because the decrypted entry contains its session's keys. */
     SL_AUTO_FREE(secret) *buffer = NULL;
@@ -43,11 +43,12 @@ bool sl_entry_order_has_seen(const struct sl_journal *j, const struct sl_entry_o
     return false;
 }
 
-bool sl_entry_order_is_after(const struct sl_journal *j, const struct sl_entry_order *order,
-                             const struct sl_journal_entry *e)
+bool sl_entry_order_was_written_after(const struct sl_journal *j,
+                                      const struct sl_entry_order *order,
+                                      const struct sl_journal_entry *earlier)
 {
     const bool lists_all = order->head_count > 0 && order->head_count < SL_HEADS_MAX;
 
-    return sl_entry_order_has_seen(j, order, e->session, e->number) ||
-           (!lists_all && e->claimed_time <= order->claimed_time);
+    return sl_entry_order_has_seen(j, order, earlier->session, earlier->number) ||
+           (!lists_all && earlier->claimed_time <= order->claimed_time);
 }

@@ -105,7 +105,7 @@ static sl_rc add_session_start_with_bundle(struct sl_entry_writer *writer, struc
                                                 .locker_count = v->locker_count };
 
     writer->bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
-    SL_TRY(sl_bundle_write_own(&bundle_args, &writer->bundle, err));
+    SL_TRY(sl_bundle_append_encrypted_for_own_key(&bundle_args, &writer->bundle, err));
     writer->bundle_rest = sl_buf_view(&writer->bundle);
     return add_session_start_entry(writer, v->role, err);
 }
@@ -128,8 +128,8 @@ static sl_rc create_entry_writer(struct sl *sl, struct sl_home *home, const stru
     writer->vault = v;
     writer->by_mail = j != NULL && sl_journal_is_from_mail(j);
     SL_TRY(sl_spool_open(home, v, &writer->spool, err));
-    SL_TRY(sl_session_writer_new_with_key(sl_context_os(sl), v, name_key, &writer->session_writer,
-                                          err));
+    SL_TRY(sl_session_writer_new_with_name_key(sl_context_os(sl), v, name_key,
+                                               &writer->session_writer, err));
     if (j != NULL) {
         SL_TRY(sl_journal_list_heads(j, heads, &count, err));
         SL_TRY(sl_session_writer_set_heads(writer->session_writer, heads, count, err));
@@ -151,9 +151,10 @@ sl_rc sl_entry_writer_open(struct sl *sl, struct sl_home *home, const struct sl_
     return SL_OK;
 }
 
-sl_rc sl_entry_writer_open_with_key(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
-                                    const struct sl_journal *j, const struct sl_name_key *name_key,
-                                    struct sl_entry_writer **ret, struct sl_err *err)
+sl_rc sl_entry_writer_open_with_name_key(struct sl *sl, struct sl_home *home,
+                                         const struct sl_vault *v, const struct sl_journal *j,
+                                         const struct sl_name_key *name_key,
+                                         struct sl_entry_writer **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
 
@@ -200,8 +201,8 @@ static sl_rc commit_to_spool(struct sl_entry_writer *writer, struct sl_err *err)
     return rc;
 }
 
-sl_rc sl_entry_writer_queue_encrypted(struct sl_entry_writer *writer,
-                                      struct sl_encrypted_entry *entry, uint32_t absent,
+sl_rc sl_entry_writer_queue_forwarded(struct sl_entry_writer *writer,
+                                      struct sl_encrypted_entry *entry, uint32_t skipped_keepers,
                                       struct sl_err *err)
 {
     void *at = writer->entries;
@@ -212,13 +213,13 @@ sl_rc sl_entry_writer_queue_encrypted(struct sl_entry_writer *writer,
     memcpy(queued->names, entry->names, sizeof queued->names);
     sl_id_generate(&queued->group);
     queued->stored_entries = SL_TAKE(entry->copies);
-    queued->absent = absent;
+    queued->absent = skipped_keepers;
     return (writer->count - writer->committed) * entry->count < COMMIT_BATCH_MAX
                ? SL_OK
                : commit_to_spool(writer, err);
 }
 
-sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err)
+sl_rc sl_entry_writer_commit_to_spool(struct sl_entry_writer *writer, struct sl_err *err)
 {
     return writer->committed < writer->count ? commit_to_spool(writer, err) : SL_OK;
 }
@@ -231,7 +232,7 @@ static sl_rc encode_and_queue_entry(struct sl_entry_writer *writer,
     SL_TRY(sl_session_writer_sign_and_encrypt(writer->session_writer, args, &out, err));
     if (writer->vault->journal_identity != NULL)
         SL_TRY(sl_remembered_decrypt_into_set(writer->vault, out.copies, &writer->written, err));
-    return sl_entry_writer_queue_encrypted(writer, &out, 0, err);
+    return sl_entry_writer_queue_forwarded(writer, &out, 0, err);
 }
 
 sl_rc sl_entry_writer_add_salted(struct sl_entry_writer *writer, uint32_t kind,
@@ -297,8 +298,8 @@ sl_rc sl_entry_writer_end_and_spool(struct sl_entry_writer *writer, struct sl_er
     return commit_to_spool(writer, err);
 }
 
-static sl_rc announce_uploads_to_keeper(const struct sl_entry_writer *writer, size_t slot,
-                                        struct sl_keeper *k, struct sl_err *err)
+static sl_rc create_keeper_folders_for_entries(const struct sl_entry_writer *writer, size_t slot,
+                                               struct sl_keeper *k, struct sl_err *err)
 {
     struct sl_object *names = calloc(writer->count + 1, sizeof *names);
 
@@ -312,9 +313,9 @@ static sl_rc announce_uploads_to_keeper(const struct sl_entry_writer *writer, si
 
 /* People who share a received copy can exchange requests and answers through it. The entries stay
  * in the spool, and the keeper counts as unreachable. */
-static sl_rc copy_entries_to_received(struct sl_entry_writer *writer, size_t slot,
-                                      struct sl_spool *spool, struct sl_keeper *k,
-                                      struct sl_put_buffer *buffer, struct sl_err *err)
+static sl_rc store_in_received_copy_then_fail(struct sl_entry_writer *writer, size_t slot,
+                                              struct sl_spool *spool, struct sl_keeper *k,
+                                              struct sl_put_buffer *buffer, struct sl_err *err)
 {
     bool stored = true;
 
@@ -349,10 +350,10 @@ static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, str
     if (rc == SL_OK)
         rc = sl_spool_clone_handle(writer->spool, &spool, err);
     if (rc == SL_OK && k->is_received)
-        rc = copy_entries_to_received(writer, slot, spool, k, buffer, err);
+        rc = store_in_received_copy_then_fail(writer, slot, spool, k, buffer, err);
     if (rc == SL_OK) {
         k->may_use_entry_token = true;
-        rc = announce_uploads_to_keeper(writer, slot, k, err);
+        rc = create_keeper_folders_for_entries(writer, slot, k, err);
     }
     for (size_t i = 0; i < writer->count && rc == SL_OK; i++)
         rc = sl_put_from_spool_and_dequeue(spool, k, &writer->vault->keepers[slot].id,
@@ -497,18 +498,18 @@ sl_rc sl_entries_publish(struct sl *sl, struct sl_production *prod, const struct
 }
 
 sl_rc sl_entry_writer_authorise_kit(struct sl *sl, struct sl_production *prod,
-                                    const struct sl_journal *j, struct sl_vault *machine,
+                                    const struct sl_journal *j, struct sl_vault *kit,
                                     const char *alias, struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_get_public_key(&machine->sign_key, key);
+    sl_sign_get_public_key(&kit->sign_key, key);
     SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
     SL_TRY(sl_entry_writer_add_author(writer, key, SL_ROLE_CAPTURE, alias, err));
     SL_TRY(sl_entry_writer_end_and_spool(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     const struct sl_bundle_args bundle_args = { prod->home, prod->vault, &prod->reporter,
                                                 .unsent = &writer->written };
-    return sl_bundle_make_for_machine(&bundle_args, machine, err);
+    return sl_bundle_make_for_machine(&bundle_args, kit, err);
 }

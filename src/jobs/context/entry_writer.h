@@ -20,9 +20,10 @@ sl_rc sl_entry_writer_open(struct sl *sl, struct sl_home *home, const struct sl_
                            const struct sl_journal *j, bool is_setup, struct sl_entry_writer **ret,
                            struct sl_err *err);
 /* Does the same with a given name key (BACK-3). */
-sl_rc sl_entry_writer_open_with_key(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
-                                    const struct sl_journal *j, const struct sl_name_key *name_key,
-                                    struct sl_entry_writer **ret, struct sl_err *err);
+sl_rc sl_entry_writer_open_with_name_key(struct sl *sl, struct sl_home *home,
+                                         const struct sl_vault *v, const struct sl_journal *j,
+                                         const struct sl_name_key *name_key,
+                                         struct sl_entry_writer **ret, struct sl_err *err);
 /* Does the same, but the entries claim only the day (TELL-5), because the hour of a testimony could
  * identify the witness. The session stores the author's bundle (journal/bundle.h). */
 sl_rc sl_entry_writer_open_date_only(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
@@ -60,13 +61,14 @@ sl_rc sl_entry_writer_add_author(struct sl_entry_writer *writer,
                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES], enum sl_role role,
                                  const char *alias, struct sl_err *err);
 
-/* Adds an entry that somebody else wrote, and takes ownership of its stored entries. `absent` marks
- * the keepers for which it has no copy. Open the writer as for a setup, so that it adds no entry of
- * its own, and end with sl_entry_writer_commit() instead of sl_entry_writer_end_and_spool(). */
-sl_rc sl_entry_writer_queue_encrypted(struct sl_entry_writer *writer,
-                                      struct sl_encrypted_entry *entry, uint32_t absent,
+/* Adds an entry that somebody else wrote, and takes ownership of its stored entries.
+ * `skipped_keepers` marks the keepers for which it has no copy. Open the writer as for a setup, so
+ * that it adds no entry of its own, and end with sl_entry_writer_commit_to_spool() instead of
+ * sl_entry_writer_end_and_spool(). */
+sl_rc sl_entry_writer_queue_forwarded(struct sl_entry_writer *writer,
+                                      struct sl_encrypted_entry *entry, uint32_t skipped_keepers,
                                       struct sl_err *err);
-sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err);
+sl_rc sl_entry_writer_commit_to_spool(struct sl_entry_writer *writer, struct sl_err *err);
 
 /* Writes the last entry and commits the session to the spool. Nothing has been sent yet; if this
  * command fails, the next one sends it. */
@@ -87,7 +89,7 @@ sl_rc sl_entry_writer_fail_unsent(const char *reason, struct sl_err *err);
  * its keys, because nobody would trust a machine that was never authorised. It also gives the
  * machine its bundle. */
 sl_rc sl_entry_writer_authorise_kit(struct sl *sl, struct sl_production *prod,
-                                    const struct sl_journal *j, struct sl_vault *machine,
+                                    const struct sl_journal *j, struct sl_vault *kit,
                                     const char *alias, struct sl_err *err);
 
 /* Opens a session, adds these entries, closes and sends it, and returns the result of

@@ -44,9 +44,9 @@ static bool was_answered(const struct sl_journal *j, const struct sl_journal_ent
 
 /* A revoked key can go on writing. If its entries counted, a thief could have every new locker
  * replaced by requesting it. */
-enum sl_exposure_evidence sl_exposure_find_access(const struct sl_journal *j,
-                                                  const struct sl_id *locker,
-                                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+enum sl_exposure_evidence
+sl_exposure_evidence_key_reads_locker(const struct sl_journal *j, const struct sl_id *locker,
+                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     enum sl_exposure_evidence evidence = SL_EXPOSURE_NONE;
 
@@ -81,7 +81,8 @@ const uint8_t *sl_exposure_find_revoked_reader(const struct sl_journal *j,
     const struct sl_journal_entry *e = NULL;
 
     while ((e = sl_exposure_next_revoked_person(j, e)) != NULL)
-        if (sl_exposure_find_access(j, locker, e->fields->subject_key) == SL_EXPOSURE_TRUSTED)
+        if (sl_exposure_evidence_key_reads_locker(j, locker, e->fields->subject_key) ==
+            SL_EXPOSURE_TRUSTED)
             return e->fields->subject_key;
     return NULL;
 }
@@ -96,10 +97,10 @@ static sl_rc knew_of_revocation(struct sl_journal *j, const struct sl_journal_en
     struct sl_entry_order created, revoked;
 
     *ret = false;
-    SL_TRY(sl_entry_order_read(j, announcement, &created, err));
+    SL_TRY(sl_entry_order_read_heads_and_time(j, announcement, &created, err));
     while (!*ret && (e = next_trusted_entry(j, SL_ENTRY_REVOKED, e)) != NULL) {
         if (!sl_constant_time_equal(e->fields->subject_key, key, SL_SIGN_PUBLIC_BYTES) ||
-            !sl_entry_order_is_after(j, &created, e))
+            !sl_entry_order_was_written_after(j, &created, e))
             continue;
         *ret = sl_entry_order_has_seen(j, &created, e->session, e->number);
         if (*ret)
@@ -107,7 +108,7 @@ static sl_rc knew_of_revocation(struct sl_journal *j, const struct sl_journal_en
         /* Only the claimed times put the locker after the revocation, and its creator's clock may
          * have been ahead. So check that the revocation's author had not already seen the
          * locker. */
-        SL_TRY(sl_entry_order_read(j, e, &revoked, err));
+        SL_TRY(sl_entry_order_read_heads_and_time(j, e, &revoked, err));
         *ret = !sl_entry_order_has_seen(j, &revoked, announcement->session, announcement->number);
     }
     return sl_journal_io_status(j, err);
@@ -115,9 +116,9 @@ static sl_rc knew_of_revocation(struct sl_journal *j, const struct sl_journal_en
 
 /* Several entries can announce one locker. The locker exists from the earliest, so all of them must
  * come after the revocation. */
-sl_rc sl_exposure_is_after_revocation(struct sl_journal *j, const struct sl_id *locker,
-                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
-                                      struct sl_err *err)
+sl_rc sl_exposure_locker_made_after_revocation(struct sl_journal *j, const struct sl_id *locker,
+                                               const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
+                                               struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
 
@@ -143,9 +144,11 @@ static sl_rc is_newer_by_a_revocation(struct sl_journal *j, const struct sl_id *
     *ret = false;
     while (!*ret && (e = sl_exposure_next_revoked_person(j, e)) != NULL) {
         bool covered = false;
-        SL_TRY(sl_exposure_is_after_revocation(j, b, e->fields->subject_key, &covered, err));
+        SL_TRY(
+            sl_exposure_locker_made_after_revocation(j, b, e->fields->subject_key, &covered, err));
         if (!covered)
-            SL_TRY(sl_exposure_is_after_revocation(j, a, e->fields->subject_key, ret, err));
+            SL_TRY(
+                sl_exposure_locker_made_after_revocation(j, a, e->fields->subject_key, ret, err));
     }
     return SL_OK;
 }
@@ -155,7 +158,7 @@ sl_rc sl_exposure_find_replacement(struct sl_journal *j, const struct sl_id *loc
 {
     const struct sl_journal_later_locker *own = sl_journal_later_locker_by_id(j, locker);
 
-    *ret = sl_journal_replacement_locker(j, locker);
+    *ret = sl_journal_newest_replacement_locker(j, locker);
     for (size_t i = 0; own != NULL && *ret == NULL && i < j->later_lockers.count; i++) {
         const struct sl_journal_later_locker *other = &j->later_lockers.at[i];
         bool newer = false;
@@ -175,12 +178,13 @@ sl_rc sl_exposure_find_seized_reader(struct sl_journal *j, const struct sl_id *l
     bool seized = false;
 
     while (!seized && (e = sl_exposure_next_revoked_person(j, e)) != NULL) {
-        if (sl_exposure_find_access(j, locker, e->fields->subject_key) != SL_EXPOSURE_TRUSTED)
+        if (sl_exposure_evidence_key_reads_locker(j, locker, e->fields->subject_key) !=
+            SL_EXPOSURE_TRUSTED)
             continue;
         for (size_t i = 0; i < j->later_lockers.count && !seized; i++)
             if (j->later_lockers.at[i].depth > 0)
-                SL_TRY(sl_exposure_is_after_revocation(j, &j->later_lockers.at[i].announced.id,
-                                                       e->fields->subject_key, &seized, err));
+                SL_TRY(sl_exposure_locker_made_after_revocation(
+                    j, &j->later_lockers.at[i].announced.id, e->fields->subject_key, &seized, err));
     }
     *ret = e != NULL ? e->fields->subject_key : NULL;
     return SL_OK;

@@ -12,9 +12,9 @@ enum sl_exposure_evidence { /* what the journal says about one key's access to o
                             SL_EXPOSURE_UNTRUSTED, /* only an untrusted grant or request */
                             SL_EXPOSURE_TRUSTED,
 };
-enum sl_exposure_evidence sl_exposure_find_access(const struct sl_journal *j,
-                                                  const struct sl_id *locker,
-                                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+enum sl_exposure_evidence
+sl_exposure_evidence_key_reads_locker(const struct sl_journal *j, const struct sl_id *locker,
+                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
 /* Returns the next trusted revocation of a person after `e` (the first if `e` is NULL), or NULL.
  * The revoked key is among the entry's parsed fields. */
@@ -26,9 +26,9 @@ const uint8_t *sl_exposure_find_revoked_reader(const struct sl_journal *j,
 
 /* Sets *ret if the locker's creator knew that the key was revoked. The key cannot have got such a
  * locker while it was valid. */
-sl_rc sl_exposure_is_after_revocation(struct sl_journal *j, const struct sl_id *locker,
-                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
-                                      struct sl_err *err);
+sl_rc sl_exposure_locker_made_after_revocation(struct sl_journal *j, const struct sl_id *locker,
+                                               const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
+                                               struct sl_err *err);
 /* Finds the locker that takes the place of this one, or NULL: its newest replacement, or another
  * replacement at the same depth that was created after a revocation of which this locker's creator
  * did not know. */

@@ -26,8 +26,8 @@
 
 /* ---- Reading files ---- */
 
-sl_rc sl_file_read(struct sl *sl, const char *path, const char *what, struct sl_buf *ret,
-                   struct sl_err *err)
+sl_rc sl_file_read(struct sl *sl, const char *path, const char *file_description,
+                   struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
     uint8_t chunk[READ_CHUNK_BYTES];
@@ -40,7 +40,7 @@ sl_rc sl_file_read(struct sl *sl, const char *path, const char *what, struct sl_
         if (rc == SL_OK && got > ret->limit - ret->len)
             rc =
                 sl_fail(err, SL_E_BROKEN, _("'%s' is too large: %zu bytes is the limit for any %s"),
-                        in.display_name.text, ret->limit, what);
+                        in.display_name.text, ret->limit, file_description);
         else if (rc == SL_OK)
             rc = sl_buf_put(ret, (struct sl_view){ chunk, got }, err);
     }
@@ -122,14 +122,14 @@ sl_rc sl_file_read_armored(struct sl *sl, const char *path, enum sl_armor_text_k
     SL_AUTO_CLEAR(buf) message = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
 
     SL_TRY(sl_file_read(sl, path, _("text of this kind"), &message, err));
-    return sl_file_decode_armored_at(path, sl_buf_view(&message), kind, 0, ret, err);
+    return sl_file_decode_nth_armored_text(path, sl_buf_view(&message), kind, 0, ret, err);
 }
 
-sl_rc sl_file_decode_armored_at(const char *path, struct sl_view message,
-                                enum sl_armor_text_kind kind, size_t index, struct sl_buf *ret,
-                                struct sl_err *err)
+sl_rc sl_file_decode_nth_armored_text(const char *path, struct sl_view message,
+                                      enum sl_armor_text_kind kind, size_t index,
+                                      struct sl_buf *ret, struct sl_err *err)
 {
-    sl_rc rc = sl_armor_text_read(kind, message, index, ret, err);
+    sl_rc rc = sl_armor_text_find_and_decode(kind, message, index, ret, err);
 
     if (rc == SL_OK || (rc == SL_E_MISSING && index > 0))
         return rc;
@@ -171,7 +171,7 @@ static struct sl_view alias_of_path(const char *path)
 }
 
 /* "Ana Maria" becomes "Ana-Maria", which is valid as an alias and as a file name on a USB stick. */
-static void alias_of_name(const char *name, char ret[SL_ALIAS_MAX + 1])
+static void hyphenate_name_as_alias(const char *name, char ret[SL_ALIAS_MAX + 1])
 {
     size_t len = 0;
 
@@ -228,7 +228,7 @@ sl_rc sl_file_read_contact(struct sl *sl, const char *spec, struct sl_contact_fi
                        sl_printable(ret->path).text);
     sl_verification_code_compute("card", sl_buf_view(&bytes), ret->code);
     if (ret->alias[0] == '\0')
-        alias_of_name(ret->contact.name, ret->alias);
+        hyphenate_name_as_alias(ret->contact.name, ret->alias);
     return validate_contact_alias(sl_view_of(ret->alias), ret->path, err);
 }
 
@@ -285,7 +285,7 @@ static sl_rc decrypt_first_matching_age_file(struct sl_view message,
     for (size_t i = 0; rc == SL_E_REFUSED; i++) {
         SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(SL_TEXT_OUTPUT_MAX(message.len));
         if (i == 0)
-            SL_TRY(sl_text_extract_age_file(message, &encrypted, err));
+            SL_TRY(sl_text_dearmor_age_file_or_copy(message, &encrypted, err));
         else if (sl_text_extract_nth_age_file(message, i, &encrypted, NULL) != SL_OK)
             return rc;
         rc = sl_age_decrypt_to_secret(sl_buf_view(&encrypted), identities, 1, ret, err);

@@ -13,10 +13,10 @@
 #include "format/contact.h"
 #include "quorum/armor.h"
 
-/* Appends a whole file ("-": standard input) to *ret, up to the buffer's limit. `what` names the
- * kind of file in the error if it is too large ("message"). */
-sl_rc sl_file_read(struct sl *sl, const char *path, const char *what, struct sl_buf *ret,
-                   struct sl_err *err);
+/* Appends a whole file ("-": standard input) to *ret, up to the buffer's limit. `file_description`
+ * names the kind of file in the error if it is too large ("message"). */
+sl_rc sl_file_read(struct sl *sl, const char *path, const char *file_description,
+                   struct sl_buf *ret, struct sl_err *err);
 /* Reads a file of 1 to `max` bytes into guarded memory. The caller owns *ret. */
 sl_rc sl_file_read_secret(struct sl *sl, const char *path, size_t max, struct sl_secret **ret,
                           struct sl_err *err);
@@ -35,9 +35,9 @@ sl_rc sl_file_read_armored(struct sl *sl, const char *path, enum sl_armor_text_k
 /* Decodes text number `index` from a message that was already read. Returns SL_E_MISSING after the
  * last one. If there is no text at all, or it is damaged, the result is SL_E_USAGE, because the
  * user must obtain it again. */
-sl_rc sl_file_decode_armored_at(const char *path, struct sl_view message,
-                                enum sl_armor_text_kind kind, size_t index, struct sl_buf *ret,
-                                struct sl_err *err);
+sl_rc sl_file_decode_nth_armored_text(const char *path, struct sl_view message,
+                                      enum sl_armor_text_kind kind, size_t index,
+                                      struct sl_buf *ret, struct sl_err *err);
 /* Writes one armoured text to a new file. */
 sl_rc sl_file_write_armored(struct sl *sl, const char *path, enum sl_armor_text_kind kind,
                             struct sl_view bytes, struct sl_err *err);

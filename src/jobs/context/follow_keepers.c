@@ -27,9 +27,9 @@ sl_rc sl_keepers_adopt_added_and_moved(struct sl *sl, struct sl_production *prod
     return SL_OK;
 }
 
-sl_rc sl_keepers_search_new_locations(struct sl *sl, struct sl_production *prod,
-                                      enum sl_timeout_policy policy, bool *found,
-                                      struct sl_err *err)
+sl_rc sl_keepers_find_and_adopt_new_locations(struct sl *sl, struct sl_production *prod,
+                                              enum sl_timeout_policy policy, bool *found,
+                                              struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *remembered = NULL;
     const size_t old_count = prod->vault->keeper_count;
@@ -45,7 +45,7 @@ sl_rc sl_keepers_search_new_locations(struct sl *sl, struct sl_production *prod,
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     if (*found || policy == SL_TIMEOUT_SKIP_SLOW)
         return SL_OK;
-    SL_TRY(sl_named_folder_adopt_from_disks(sl, prod, err));
+    SL_TRY(sl_named_folder_adopt_new_keepers_on_disks(sl, prod, err));
     *found = prod->vault->keeper_count > old_count;
     return SL_OK;
 }

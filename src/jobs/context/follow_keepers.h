@@ -22,9 +22,9 @@ sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
 
 /* For a home that reaches none of its keepers: tries the moves that it remembers, and looks for
  * keepers that it has never heard of. If *found is true, load the journal again. */
-sl_rc sl_keepers_search_new_locations(struct sl *sl, struct sl_production *prod,
-                                      enum sl_timeout_policy policy, bool *found,
-                                      struct sl_err *err);
+sl_rc sl_keepers_find_and_adopt_new_locations(struct sl *sl, struct sl_production *prod,
+                                              enum sl_timeout_policy policy, bool *found,
+                                              struct sl_err *err);
 
 /* Works like sl_production_find_keeper(), but looks for an unknown name in the journal too. */
 sl_rc sl_keepers_find_by_name(struct sl *sl, struct sl_production *prod, const char *name,

@@ -168,7 +168,8 @@ bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struc
         return false;
     fwd.spool = spool;
     fwd.has_unfinished_rolls =
-        sl_state_count(prod->home, prod->vault, &unfinished, NULL) != SL_OK || unfinished > 0;
+        sl_state_count_resume_files(prod->home, prod->vault, &unfinished, NULL) != SL_OK ||
+        unfinished > 0;
     fwd.buffer = sl_put_buffer_new();
     if (fwd.buffer == NULL)
         return false;
@@ -211,7 +212,7 @@ void sl_forward_to_lagging_keepers(struct sl *sl, struct sl_journal *j)
 
 /* ---- Advice for an entry that reached no keeper ---- */
 
-sl_rc sl_forward_add_offline_advice(sl_rc rc, const char *advice, struct sl_err *err)
+sl_rc sl_forward_append_advice_to_retry_error(sl_rc rc, const char *advice, struct sl_err *err)
 {
     if (rc != SL_E_RETRY || err == NULL || strcmp(err->kind, "mail-reply-due") == 0)
         return rc;

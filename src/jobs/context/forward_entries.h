@@ -17,4 +17,4 @@ void sl_forward_to_lagging_keepers(struct sl *sl, struct sl_journal *j);
 
 /* If `rc` is SL_E_RETRY, meaning that an entry reached no keeper, appends the sentence `advice`,
  * which explains how to deliver it as a file. Returns `rc`. */
-sl_rc sl_forward_add_offline_advice(sl_rc rc, const char *advice, struct sl_err *err);
+sl_rc sl_forward_append_advice_to_retry_error(sl_rc rc, const char *advice, struct sl_err *err);

@@ -19,9 +19,9 @@
 
 /* ---- Adding a locker to the vault ---- */
 
-static void copy_replacement_chain(const struct sl_journal *j,
-                                   const struct sl_journal_later_locker *l,
-                                   struct sl_later_locker *to)
+static void copy_position_in_replacement_chain(const struct sl_journal *j,
+                                               const struct sl_journal_later_locker *l,
+                                               struct sl_later_locker *to)
 {
     const struct sl_journal_later_locker *first = sl_journal_later_locker_by_id(j, &l->chain_root);
 
@@ -59,8 +59,8 @@ static sl_rc add_locker_to_vault(struct sl_production *prod, struct sl_journal *
                                        .announced = l->announced,
                                        .claimed_time = l->claimed_time };
         memcpy(new.local_name, l->local_name, sizeof new.local_name);
-        copy_replacement_chain(j, l, &new);
-        SL_TRY(sl_later_locker_append(v, &new, (struct sl_view){ 0 }, ret, err));
+        copy_position_in_replacement_chain(j, l, &new);
+        SL_TRY(sl_later_locker_add_to_vault(v, &new, (struct sl_view){ 0 }, ret, err));
     }
     (void)sl_locker_keys_load(prod->home, v, *ret, &v->locker_identities[*ret], NULL);
     link_entries_to_locker(j, id, *ret);
@@ -77,7 +77,7 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
 
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &buffer, err));
     struct sl_buf body = sl_buf_fixed(sl_secret_fill(buffer), SL_STORED_ENTRY_BYTES);
-    SL_TRY(sl_journal_decrypt_body(j, e, &body, err));
+    SL_TRY(sl_journal_fetch_and_decrypt_body(j, e, &body, err));
     SL_TRY(sl_grant_body_read(sl_buf_view(&body), &grant, err));
     if (!sl_id_equal(&grant.locker, &e->fields->locker) ||
         sl_vault_find_locker_by_id(j->vault, &grant.locker, grant.epoch) != e->locker)
@@ -161,7 +161,7 @@ static void update_locker_chain_and_readiness(struct sl_production *prod, struct
 
     /* A link in the locker's chain of replacements was missing when the locker was saved. */
     if (l != NULL && !known->created_here && l->depth > known->depth) {
-        copy_replacement_chain(j, l, known);
+        copy_position_in_replacement_chain(j, l, known);
         (void)sl_later_locker_save(prod->home, prod->vault, locker, NULL);
     }
     if (!known->ready && sl_later_locker_is_writable(prod->vault, locker))
@@ -239,15 +239,16 @@ static sl_rc save_locker_for_request(struct sl_production *prod, struct sl_journ
     if (v->later[locker].requested && !key_missing)
         return SL_OK;
     if (key_missing) {
-        SL_TRY(sl_journal_later_locker_key(j, l, &key, err));
+        SL_TRY(sl_journal_fetch_encrypted_locker_key(j, l, &key, err));
         SL_TRY(sl_locker_key_write(&key, &v->encrypted_keys[locker], err));
     }
     v->later[locker].requested = true;
     return sl_later_locker_save(prod->home, v, locker, err);
 }
 
-sl_rc sl_later_lockers_add_by_name(struct sl_production *prod, struct sl_journal *j,
-                                   const char *name, bool for_request, int *ret, struct sl_err *err)
+sl_rc sl_later_lockers_find_or_load_by_name(struct sl_production *prod, struct sl_journal *j,
+                                            const char *name, bool for_request, int *ret,
+                                            struct sl_err *err)
 {
     const struct sl_id *id = name != NULL ? find_locker_id_by_name(prod->vault, j, name) : NULL;
 
@@ -309,7 +310,7 @@ static void warn_of_replacement_lockers(struct sl *sl, const struct sl_journal *
 }
 
 void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, const char *path,
-                                    bool included)
+                                    bool replacements_included)
 {
     char name[SL_ALIAS_MAX + 1];
 
@@ -321,7 +322,7 @@ void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, c
     (void)snprintf(name, sizeof name, "%.*s", len > SL_ALIAS_MAX ? 0 : (int)len, path);
     const int old = sl_vault_find_locker(j->vault, name);
     if (old >= 0 && (is_whole_locker || is_pattern))
-        warn_of_replacement_lockers(sl, j, old, is_whole_locker && !included);
+        warn_of_replacement_lockers(sl, j, old, is_whole_locker && !replacements_included);
     /* A pattern without a locker, such as "*.MXF", applies to every unlocked locker. */
     for (int i = 0; old < 0 && is_pattern && i < (int)j->vault->locker_count; i++)
         if (j->vault->locker_identities[i] != NULL)

@@ -19,18 +19,18 @@ sl_rc sl_later_lockers_add_granted(struct sl *sl, struct sl_production *prod, st
 /* Finds a locker by name like sl_vault_find_locker(), and adds it to the vault if only the home's
  * records or the journal have it. `j` may be NULL. With `for_request`, the home keeps it in its
  * table from now on, with its encrypted key, so that answers can be used without a keeper. */
-sl_rc sl_later_lockers_add_by_name(struct sl_production *prod, struct sl_journal *j,
-                                   const char *name, bool for_request, int *ret,
-                                   struct sl_err *err);
+sl_rc sl_later_lockers_find_or_load_by_name(struct sl_production *prod, struct sl_journal *j,
+                                            const char *name, bool for_request, int *ret,
+                                            struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, if `name` is a later locker that is not in the vault, and
  * SL_E_USAGE if several have that name. Otherwise it returns SL_OK. `j` may be NULL. */
 sl_rc sl_later_lockers_fail_if_locked(const struct sl_vault *v, const struct sl_journal *j,
                                       const char *name, struct sl_err *err);
 /* If `path` is a whole locker that was replaced, names each replacement and its number of rolls.
- * For a pattern, or if the command has `included` them anyway, it names only the replacements that
- * this home cannot read. */
+ * For a pattern, or if the command has `replacements_included` them anyway, it names only the
+ * replacements that this home cannot read. */
 void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, const char *path,
-                                    bool included);
+                                    bool replacements_included);
 
 /* Decrypts the key in a GRANT entry for this person. The caller owns *ret. */
 sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journal_entry *e,
@@ -41,10 +41,10 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
 /* Returns whether this home may ever encrypt footage to locker number `locker` (LATER-7). */
 bool sl_later_locker_is_writable(const struct sl_vault *v, int locker);
 /* Returns the newest writable locker in the chain of replacements that begins at `chain_root`, if
- * its depth is greater than `depth`; otherwise -1. With `ready`, only a locker that has reached
- * enough keepers counts. */
+ * its depth is greater than `above_depth`; otherwise -1. With `only_ready`, only a locker that has
+ * reached enough keepers counts. */
 int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_id *chain_root,
-                                     uint32_t depth, bool ready);
+                                     uint32_t above_depth, bool only_ready);
 
 struct sl_later_locker_copies {
     uint32_t holders;  /* bit i: keeper i counts in `verified` */
@@ -60,14 +60,14 @@ sl_rc sl_later_locker_verify_mark_ready(struct sl_production *prod, struct sl_jo
 /* For a command that does not send the spool first: copies the entries of this key folder's waiting
  * lockers to the reachable keepers, and verifies them. After a failure, a locker goes on
  * waiting. */
-void sl_later_lockers_replicate_own(struct sl_production *prod, struct sl_journal *j);
+void sl_later_lockers_replicate_own_mark_ready(struct sl_production *prod, struct sl_journal *j);
 /* Returns SL_E_RETRY, with the reason code "locker-unproved" and advice. `j` may be NULL.
  * `next_command` has the arguments of the command that finishes the work; NULL means `locker
  * new`. */
 sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journal *j, int locker,
                                      const char *next_command, struct sl_err *err);
 /* Moves *locker on to its successor at the same depth, if this home may write to that one
- * (sl_exposure_find_replacement()). With `ready`, the successor must have reached enough
+ * (sl_exposure_find_replacement()). With `only_ready`, the successor must have reached enough
  * keepers. */
-sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool ready, int *locker,
+sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool only_ready, int *locker,
                                        struct sl_err *err);

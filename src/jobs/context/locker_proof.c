@@ -71,9 +71,9 @@ static sl_rc verify_copies_and_mark_ready(struct sl_production *prod, struct sl_
     char id[SL_ID_TEXT], name[SL_SECRET_FILE_NAME_MAX + 1];
     uint32_t copies = 0;
 
-    SL_TRY(sl_journal_later_locker_keepers(j, &l->announced.id, !l->ready, &copies, err));
+    SL_TRY(sl_journal_keepers_with_locker_entries(j, &l->announced.id, !l->ready, &copies, err));
     if (!l->ready && replicate)
-        SL_TRY(sl_journal_replicate_later_locker(j, &l->announced.id, &copies, err));
+        SL_TRY(sl_journal_replicate_locker_entries(j, &l->announced.id, &copies, err));
     sl_id_text(&l->announced.id, id);
     (void)snprintf(name, sizeof name, "e-%s", id);
     const uint32_t saved = load_verified_keepers(prod, name);
@@ -104,7 +104,7 @@ sl_rc sl_later_locker_verify_mark_ready(struct sl_production *prod, struct sl_jo
                                         ret, err);
 }
 
-void sl_later_lockers_replicate_own(struct sl_production *prod, struct sl_journal *j)
+void sl_later_lockers_replicate_own_mark_ready(struct sl_production *prod, struct sl_journal *j)
 {
     struct sl_later_locker_copies copies;
 

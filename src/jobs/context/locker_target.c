@@ -20,7 +20,7 @@ bool sl_later_locker_is_writable(const struct sl_vault *v, int locker)
     const struct sl_later_locker *l = &v->later[locker];
 
     return !l->is_later || l->created_here ||
-           (sl_vault_holds_locker_keys(v) && v->locker_identities[locker] != NULL);
+           (sl_vault_is_admin_without_trustees(v) && v->locker_identities[locker] != NULL);
 }
 
 /* Ties are broken by time and id, because two homes of one administrator (in a production without
@@ -35,14 +35,14 @@ static bool is_newer_replacement(const struct sl_later_locker *a, const struct s
 }
 
 int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_id *chain_root,
-                                     uint32_t depth, bool ready)
+                                     uint32_t above_depth, bool only_ready)
 {
     int newest = -1;
 
     for (int i = 0; i < (int)v->locker_count; i++) {
         const struct sl_later_locker *l = &v->later[i];
-        if (l->is_later && sl_id_equal(&l->chain_root, chain_root) && l->depth > depth &&
-            sl_later_locker_is_writable(v, i) && (l->ready || !ready) &&
+        if (l->is_later && sl_id_equal(&l->chain_root, chain_root) && l->depth > above_depth &&
+            sl_later_locker_is_writable(v, i) && (l->ready || !only_ready) &&
             (newest < 0 || is_newer_replacement(l, &v->later[newest])))
             newest = i;
     }
@@ -126,7 +126,7 @@ static bool is_waiting_for_copies(const struct sl_vault *v, int locker)
     return v->later[locker].is_later && !v->later[locker].ready;
 }
 
-sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool ready, int *locker,
+sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool only_ready, int *locker,
                                        struct sl_err *err)
 {
     const struct sl_journal_later_locker *successor = NULL;
@@ -138,7 +138,7 @@ sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool ready, int *lo
     const int next =
         successor != NULL ? sl_vault_find_locker_by_id(v, &successor->announced.id, 0) : -1;
     if (next >= 0 && sl_later_locker_is_writable(v, next) &&
-        !(ready && is_waiting_for_copies(v, next)) &&
+        !(only_ready && is_waiting_for_copies(v, next)) &&
         sl_id_equal(sl_later_locker_original_locker_id(v, next),
                     sl_later_locker_original_locker_id(v, *locker)))
         *locker = next;
@@ -147,19 +147,19 @@ sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool ready, int *lo
 
 /* Finds the newest writable replacement of a locker. *ret may be a locker that too few keepers have
  * yet, unless `ready` is set and there is an alternative. */
-static sl_rc find_newest_replacement(const struct sl_production_state *s, int locker, bool ready,
-                                     int *ret, struct sl_err *err)
+static sl_rc find_newest_replacement(const struct sl_production_state *s, int locker,
+                                     bool prefer_ready, int *ret, struct sl_err *err)
 {
     const struct sl_vault *v = s->prod->vault;
     const int newest = sl_later_lockers_newest_writable(
-        v, sl_later_locker_original_locker_id(v, locker), v->later[locker].depth, ready);
+        v, sl_later_locker_original_locker_id(v, locker), v->later[locker].depth, prefer_ready);
 
     *ret = newest >= 0 ? newest : locker;
-    return sl_later_locker_prefer_successor(s->known, ready, ret, err);
+    return sl_later_locker_prefer_successor(s->known, prefer_ready, ret, err);
 }
 
 static sl_rc find_newest_locker_by_name(const struct sl_production_state *s, const char *name,
-                                        bool ready, int *ret, struct sl_err *err)
+                                        bool prefer_ready, int *ret, struct sl_err *err)
 {
     const struct sl_vault *v = s->prod->vault;
     const struct sl_journal_later_locker *l =
@@ -168,11 +168,11 @@ static sl_rc find_newest_locker_by_name(const struct sl_production_state *s, con
 
     SL_TRY(sl_setup_hold_refuse_if_set(s->prod->home, v, err));
     if (named < 0 && l != NULL) {
-        *ret = sl_later_lockers_newest_writable(v, &l->chain_root, l->depth, ready);
+        *ret = sl_later_lockers_newest_writable(v, &l->chain_root, l->depth, prefer_ready);
         return *ret >= 0 ? SL_OK : fail_locker_not_writable(l->local_name, err);
     }
     SL_TRY(sl_production_find_locker(v, name, &named, err));
-    SL_TRY(find_newest_replacement(s, named, ready, ret, err));
+    SL_TRY(find_newest_replacement(s, named, prefer_ready, ret, err));
     return sl_later_locker_is_writable(v, *ret) ? SL_OK : fail_locker_not_writable(name, err);
 }
 
@@ -203,8 +203,8 @@ sl_rc sl_recipient_choose_locker(struct sl *sl, const struct sl_production_state
     return SL_OK;
 }
 
-sl_rc sl_recipient_follow_replacement(struct sl *sl, const struct sl_production_state *s,
-                                      int locker, int *ret, struct sl_err *err)
+sl_rc sl_recipient_newest_locker_for_testimony(struct sl *sl, const struct sl_production_state *s,
+                                               int locker, int *ret, struct sl_err *err)
 {
     const struct sl_vault *v = s->prod->vault;
 
@@ -232,7 +232,7 @@ sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_sta
     *ret = newest;
     if (!is_waiting_for_copies(v, newest)) {
         report_if_locker_replaced(sl, v, name, newest);
-        return sl_recipient_exposure_warning(s, newest, warning, err);
+        return sl_recipient_format_exposure_warning(s, newest, warning, err);
     }
     if (find_newest_locker_by_name(s, name, true, ret, NULL) != SL_OK ||
         is_waiting_for_copies(v, *ret))

@@ -152,7 +152,7 @@ static sl_rc read_saved_journal_copy(const struct sl_seen_folder *f, struct sl_m
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
     sl_sign_get_public_key(&f->vault->sign_key, own_key);
-    sl_rc rc = sl_seen_folder_read_file(f, COPY_NAME, &packed, err);
+    sl_rc rc = sl_seen_folder_read_and_decrypt(f, COPY_NAME, &packed, err);
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc == SL_OK)
@@ -183,7 +183,7 @@ sl_rc sl_mail_copy_read(const struct sl_production *prod, struct sl_mail *ret, s
 /* Entries are only ever added to the copy, so an old or incomplete journal file cannot remove any
  * (MAIL-7). */
 sl_rc sl_mail_copy_merge_and_save(const struct sl_production *prod, const struct sl_mail *file,
-                                  uint64_t missing, struct sl_err *err)
+                                  uint64_t accepted_missing_entries, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
     SL_AUTO_CLEAR(mail) old = { 0 }, merged = { 0 };
@@ -191,14 +191,14 @@ sl_rc sl_mail_copy_merge_and_save(const struct sl_production *prod, const struct
     struct sl_mail new = *file; /* This shallow copy borrows the entries of `file`. */
     uint8_t digest[SL_SHA256_BYTES];
 
-    new.header.missing = missing;
+    new.header.missing = accepted_missing_entries;
     SL_TRY(sl_seen_folder_open(&f, prod->home, prod->vault, true, err));
     SL_TRY(sl_seen_folder_lock(&f, err));
     SL_TRY(read_saved_journal_copy(&f, &old, err));
     SL_TRY(sl_mail_merge(&new, &old, &merged, NULL, err));
     SL_TRY(sl_mail_compress_and_sign(sl_buf_view(&merged.content), &prod->vault->sign_key, &packed,
                                      digest, err));
-    return sl_seen_folder_replace_file(&f, COPY_NAME, sl_buf_view(&packed), err);
+    return sl_seen_folder_encrypt_and_replace(&f, COPY_NAME, sl_buf_view(&packed), err);
 }
 
 sl_rc sl_mail_copy_delete(const struct sl_production *prod, struct sl_err *err)
@@ -255,8 +255,8 @@ static void report_using_mailed_journal(struct sl *sl, const struct sl_journal *
            day.year, day.month, day.day);
 }
 
-sl_rc sl_mail_fall_back_to_copy(struct sl *sl, const struct sl_production *prod,
-                                struct sl_journal **ret, struct sl_err *err)
+sl_rc sl_mail_load_saved_journal_as_fallback(struct sl *sl, const struct sl_production *prod,
+                                             struct sl_journal **ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(mail) copy = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;

@@ -32,10 +32,10 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
 
 /* Reads the home's copy. If there is none, *ret stays empty and its kind is 0. */
 sl_rc sl_mail_copy_read(const struct sl_production *prod, struct sl_mail *ret, struct sl_err *err);
-/* Adds a file's entries to the home's copy. `missing` is the number of missing entries that the
- * user has accepted. */
+/* Adds a file's entries to the home's copy. `accepted_missing_entries` is the number of missing
+ * entries that the user has accepted. */
 sl_rc sl_mail_copy_merge_and_save(const struct sl_production *prod, const struct sl_mail *file,
-                                  uint64_t missing, struct sl_err *err);
+                                  uint64_t accepted_missing_entries, struct sl_err *err);
 /* Deletes the copy. Returns SL_E_MISSING if there is none. */
 sl_rc sl_mail_copy_delete(const struct sl_production *prod, struct sl_err *err);
 
@@ -49,8 +49,8 @@ sl_rc sl_mail_load_journal_with_file(const struct sl_production *prod, const str
                                      struct sl_journal **ret, struct sl_err *err);
 /* Loads the journal from the home's copy, after the keepers failed with the error in *err. That
  * error is returned if there is no copy. */
-sl_rc sl_mail_fall_back_to_copy(struct sl *sl, const struct sl_production *prod,
-                                struct sl_journal **ret, struct sl_err *err);
+sl_rc sl_mail_load_saved_journal_as_fallback(struct sl *sl, const struct sl_production *prod,
+                                             struct sl_journal **ret, struct sl_err *err);
 
 /* ---- mail_outbox.c ---- */
 

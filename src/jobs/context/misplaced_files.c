@@ -45,7 +45,7 @@ void sl_misplaced_files_warn(struct sl *sl, const struct sl_journal *j)
                      "  name the one to keep: safelight keeper choose %s FOLDER"),
                    k->display_name, k->duplicate_path,
                    sl_shell_quoted(j->keepers[i].info->alias).text);
-        sl_keeper_find_misplaced(k, &found);
+        sl_keeper_count_misplaced_files(k, &found);
         warn_of_misplaced_files(sl, j->keepers[i].info->alias, &found);
     }
 }

@@ -19,7 +19,7 @@
 /* The home records each reported move under the name "m-" followed by the keeper's id. */
 #define MOVE_RECORD_NAME_SIZE (SL_ID_TEXT + 2u)
 
-bool sl_moved_keeper_url_is_server(const char *url)
+bool sl_moved_keeper_is_server_or_unc_path(const char *url)
 {
     return sl_keeper_is_server_url(url) || url[1] == '/' || url[1] == '\\';
 }
@@ -102,7 +102,8 @@ sl_rc sl_moved_keeper_probe_address(struct sl *sl, const struct sl_vault *v, siz
     return rc;
 }
 
-bool sl_moved_keeper_is_reachable(struct sl *sl, const struct sl_vault *v, size_t keeper_index)
+bool sl_moved_keeper_is_reachable_with_entries(struct sl *sl, const struct sl_vault *v,
+                                               size_t keeper_index)
 {
     struct sl_keeper *k = NULL;
     struct sl_err cause = { 0 };
@@ -192,7 +193,7 @@ bool sl_moved_keeper_usable_address(const struct sl_production *prod, struct sl_
 
     make_move_record_name(keeper, name);
     return move != NULL &&
-           (!sl_moved_keeper_url_is_server(to->url) || was_move_reported(prod, name, move));
+           (!sl_moved_keeper_is_server_or_unc_path(to->url) || was_move_reported(prod, name, move));
 }
 
 /* Shows the new address and records that it was shown. Only a later command contacts a new server:
@@ -259,7 +260,7 @@ void sl_moved_keepers_adopt_or_report(struct sl *sl, struct sl_production *prod,
         if ((prod->moves_tried >> i & 1) != 0 || move == NULL ||
             (strcmp(to.url, k->url) == 0 && strcmp(to.labels, k->labels) == 0))
             continue;
-        const bool is_server = sl_moved_keeper_url_is_server(to.url);
+        const bool is_server = sl_moved_keeper_is_server_or_unc_path(to.url);
         if (is_server && !include_servers)
             continue;
         memcpy(to.alias, k->alias, sizeof to.alias);
@@ -270,10 +271,10 @@ void sl_moved_keepers_adopt_or_report(struct sl *sl, struct sl_production *prod,
                            adopt_address_if_keeper_answers(sl, prod, i, &to);
         if (!moved && !reported)
             report_and_record_move(sl, prod, name, &to, move, strcmp(to.url, k->url) == 0);
-        prod->has_deferred_move |=
-            is_server && !reported &&
-            (!sl_journal_keeper_answered(&j->keepers[i]) || sl_chosen_paths_is_unrecorded(j, k)) &&
-            was_move_reported(prod, name, move);
+        prod->has_deferred_move |= is_server && !reported &&
+                                   (!sl_journal_keeper_answered(&j->keepers[i]) ||
+                                    sl_chosen_paths_is_not_in_journal(j, k)) &&
+                                   was_move_reported(prod, name, move);
         /* A folder that failed may be tried again, because a keeper that is found later may know a
          * newer address for it. */
         if (moved || is_server)
@@ -290,6 +291,6 @@ void sl_moved_keepers_set_untested_paths(struct sl_vault *v, struct sl_journal *
         if (!sl_journal_keeper_answered(&j->keepers[i]) &&
             !sl_keeper_is_server_url(v->keepers[i].url) &&
             sl_moved_keeper_latest_entry(j, &v->keepers[i].id, &to) != NULL &&
-            !sl_moved_keeper_url_is_server(to.url))
+            !sl_moved_keeper_is_server_or_unc_path(to.url))
             set_keeper_address(&v->keepers[i], &to);
 }

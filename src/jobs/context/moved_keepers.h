@@ -27,7 +27,8 @@ sl_rc sl_moved_keeper_probe_address(struct sl *sl, const struct sl_vault *v, siz
                                     const struct sl_id *folder_id, struct sl_err *err);
 
 /* Returns whether the keeper lists an entry, wherever its disk is mounted. */
-bool sl_moved_keeper_is_reachable(struct sl *sl, const struct sl_vault *v, size_t keeper_index);
+bool sl_moved_keeper_is_reachable_with_entries(struct sl *sl, const struct sl_vault *v,
+                                               size_t keeper_index);
 
 /* Returns SL_E_USAGE if another keeper is also at this keeper's address. They would count as two,
  * but be lost together. */
@@ -52,4 +53,4 @@ void sl_moved_keepers_set_untested_paths(struct sl_vault *v, struct sl_journal *
 
 /* Returns whether opening this address may contact a host that it names (DEED-26). On Windows, the
  * folder "//host/share" does. The result is the same on every system, because kits travel. */
-bool sl_moved_keeper_url_is_server(const char *url);
+bool sl_moved_keeper_is_server_or_unc_path(const char *url);

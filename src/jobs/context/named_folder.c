@@ -79,7 +79,8 @@ static sl_rc add_keeper_if_ours(struct sl *sl, const struct sl_vault *v, const s
     struct entry_sample sample = { 0 };
 
     SL_TRY(sl_journal_buffers_init(&buffers, err));
-    if (sl_keeper_open_any_copy(sl_context_os(sl), f->root, id, &k, &f->read_error) == SL_OK)
+    if (sl_keeper_open_received_or_original(sl_context_os(sl), f->root, id, &k, &f->read_error) ==
+        SL_OK)
         (void)sl_keeper_list(k, SL_OBJECT_ENTRY, add_entry_name_to_sample, &sample, NULL,
                              &f->read_error);
     /* An on-set key folder has no journal key, so it can only compare the keeper's id. */
@@ -243,7 +244,7 @@ static bool should_keep_address(struct sl *sl, const struct sl_vault *v,
 
     return keeper_index < v->keeper_count &&
            (strcmp(v->keepers[keeper_index].url, named->url) == 0 ||
-            (!force && sl_moved_keeper_is_reachable(sl, v, keeper_index)));
+            (!force && sl_moved_keeper_is_reachable_with_entries(sl, v, keeper_index)));
 }
 
 static sl_rc fail_unknown_keeper(const struct sl_production *prod,
@@ -340,8 +341,8 @@ static sl_rc adopt_unknown_keepers_in_folder(void *ctx, const char *path, struct
     return sl_named_folder_adopt_all_keepers(s->sl, s->prod, &f, err);
 }
 
-sl_rc sl_named_folder_adopt_from_disks(struct sl *sl, struct sl_production *prod,
-                                       struct sl_err *err)
+sl_rc sl_named_folder_adopt_new_keepers_on_disks(struct sl *sl, struct sl_production *prod,
+                                                 struct sl_err *err)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
     const size_t count = prod->vault->keeper_count;

@@ -134,7 +134,7 @@ static void load_saved_locker_keys(struct sl *sl, struct sl_production *prod)
 sl_rc sl_production_save_locker_key(struct sl_production *prod, int locker,
                                     const struct sl_age_identity *identity, struct sl_err *err)
 {
-    SL_TRY(sl_locker_keys_store(prod->home, prod->vault, locker, identity, err));
+    SL_TRY(sl_locker_keys_store_unless_locked(prod->home, prod->vault, locker, identity, err));
     if (prod->vault->locker_identities[locker] != NULL)
         return SL_OK;
     return sl_locker_keys_load(prod->home, prod->vault, locker,
@@ -185,7 +185,7 @@ sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at 
     ret->is_kit = at->kit != NULL;
     SL_TRY(sl_home_open(sl_context_os(sl), path, ret->is_kit, &ret->home, err));
     if (at->low_memory)
-        sl_home_set_journal_memory(ret->home, SL_JOURNAL_MEMORY_LOW);
+        sl_home_set_journal_memory_limit(ret->home, SL_JOURNAL_MEMORY_LOW);
     SL_TRY(at->kit != NULL ? open_kit(sl, at, ret, err)
                            : load_vault_from_home(
                                  at, passphrase != NULL ? passphrase : sl->passphrase, ret, err));
@@ -309,7 +309,7 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
 
 static void warn_of_unstored_entries(struct sl *sl, const struct sl_journal *j)
 {
-    const uint64_t count = sl_remembered_count_unstored(j);
+    const uint64_t count = sl_remembered_count_held_by_no_keeper(j);
 
     if (count > 0)
         sl_log(
@@ -393,11 +393,11 @@ static sl_rc load_journal_from_keepers(struct sl_production *prod, struct load_o
 }
 
 /* The journal that came by mail is preferred, because a reply to it reaches the others. */
-static sl_rc load_journal_from_copies(struct sl *sl, struct sl_production *prod,
-                                      struct load_options options, struct sl_journal **ret,
-                                      struct sl_err *err)
+static sl_rc load_journal_from_mail_or_received_copy(struct sl *sl, struct sl_production *prod,
+                                                     struct load_options options,
+                                                     struct sl_journal **ret, struct sl_err *err)
 {
-    const sl_rc rc = sl_mail_fall_back_to_copy(sl, prod, ret, err);
+    const sl_rc rc = sl_mail_load_saved_journal_as_fallback(sl, prod, ret, err);
 
     if (rc != SL_E_RETRY || err == NULL || strcmp(err->kind, "no-keeper") != 0)
         return rc;
@@ -418,11 +418,11 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
     const sl_rc rc = load_journal_from_keepers(prod, options, ret, err);
     if (rc != SL_E_RETRY)
         return rc;
-    SL_TRY(sl_keepers_search_new_locations(sl, prod, options.policy, &found, err));
+    SL_TRY(sl_keepers_find_and_adopt_new_locations(sl, prod, options.policy, &found, err));
     if (found)
         return load_journal_from_keepers(prod, options, ret, err);
     if (options.mail_fallback)
-        return load_journal_from_copies(sl, prod, options, ret, err);
+        return load_journal_from_mail_or_received_copy(sl, prod, options, ret, err);
     if (err == NULL || options.policy == SL_TIMEOUT_SKIP_SLOW)
         return rc;
     sl_received_warn_why_copy_unused(sl, prod);
@@ -451,7 +451,7 @@ static sl_rc load_journal_and_adopt_changes(struct sl *sl, struct sl_production 
     SL_TRY(accept_new_grants(sl, prod, j, &gained_access, err));
     SL_TRY(sl_later_lockers_add_granted(sl, prod, j, &gained_access, err));
     SL_TRY(sl_append_rights_adopt_tokens(sl, prod, j, &gained_access, err));
-    sl_role_changes_adopt_from_journal(sl, prod, j);
+    sl_role_changes_adopt_and_wipe_old_share(sl, prod, j);
     /* Load the journal again: new locker keys make more parts readable, and new tokens let this
      * home write to more keepers. */
     if (gained_access) {
@@ -478,9 +478,9 @@ sl_rc sl_production_load_journal_with_timeout(struct sl *sl, struct sl_productio
         sl, prod, (struct load_options){ thorough, false, policy }, ret, err);
 }
 
-static sl_rc load_journal_and_update_keepers(struct sl *sl, struct sl_production *prod,
-                                             struct load_options options, struct sl_journal **ret,
-                                             struct sl_err *err)
+static sl_rc load_journal_and_replicate_entries(struct sl *sl, struct sl_production *prod,
+                                                struct load_options options,
+                                                struct sl_journal **ret, struct sl_err *err)
 {
     SL_TRY(load_journal_and_adopt_changes(sl, prod, options, ret, err));
     sl_append_rights_obtain_and_publish(sl, prod, *ret);
@@ -493,7 +493,7 @@ sl_rc sl_production_load_and_sync_journal(struct sl *sl, struct sl_production *p
 {
     const struct load_options options = { .thorough = thorough, .policy = SL_TIMEOUT_INTERACTIVE };
 
-    return load_journal_and_update_keepers(sl, prod, options, ret, err);
+    return load_journal_and_replicate_entries(sl, prod, options, ret, err);
 }
 
 sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *prod,
@@ -501,7 +501,7 @@ sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *pr
 {
     const struct load_options options = { .mail_fallback = true, .policy = SL_TIMEOUT_INTERACTIVE };
 
-    return load_journal_and_update_keepers(sl, prod, options, ret, err);
+    return load_journal_and_replicate_entries(sl, prod, options, ret, err);
 }
 
 bool sl_production_is_own_key_revoked(const struct sl_vault *v, const struct sl_journal *j)

@@ -76,7 +76,7 @@ static sl_rc fail_if_replacement_locked(const struct sl_journal *j, int locker, 
 {
     const struct sl_vault *v = j->vault;
     const struct sl_journal_later_locker *l =
-        sl_journal_replacement_locker(j, &v->lockers[locker].id);
+        sl_journal_newest_replacement_locker(j, &v->lockers[locker].id);
     const int replacement = l != NULL ? sl_vault_find_locker_by_id(v, &l->announced.id, 0) : -1;
     char printable[SL_ESCAPED_BYTES(SL_ALIAS_MAX)];
     struct sl_err cause = { 0 };

@@ -141,7 +141,7 @@ struct sl_production_state sl_production_state_of(struct sl_production *prod, st
             lied |= j->keepers[i].lied > 0;
     }
     s.complete = j != NULL && s.unreachable == 0 && !lied && j->missing == 0 &&
-                 sl_remembered_count_unstored(j) == 0 && !prod->has_deferred_keepers;
+                 sl_remembered_count_held_by_no_keeper(j) == 0 && !prod->has_deferred_keepers;
     return s;
 }
 
@@ -160,7 +160,7 @@ sl_rc sl_production_state_read(struct sl *sl, struct sl_production *prod,
     *ret = sl_production_state_of(prod, j);
     ret->journal = j;
     if (rc == SL_OK && !required)
-        sl_later_lockers_replicate_own(prod, j);
+        sl_later_lockers_replicate_own_mark_ready(prod, j);
     if (rc == SL_OK)
         return SL_OK;
     ret->load_error = cause;

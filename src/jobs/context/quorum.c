@@ -66,7 +66,7 @@ static sl_rc find_locker_key_in_journal(struct sl_journal *j, const struct sl_id
     const struct sl_journal_entry *best = NULL;
 
     if (later != NULL)
-        return sl_journal_later_locker_key(j, later, ret, err);
+        return sl_journal_fetch_encrypted_locker_key(j, later, ret, err);
     if (sl_testimony_key_find(j, locker, ret) && has_id_and_epoch(ret, locker, epoch))
         return SL_OK;
     for (const struct sl_journal_entry *e = j->control.at; e < j->control.at + j->control.count;
@@ -175,7 +175,7 @@ sl_rc sl_quorum_verify_acceptance(const struct sl_vault *v, struct sl_view answe
     SL_TRY(load_acceptance_test(v, &t, err));
     struct sl_answer_args args = { &t.quorum, &t.locker, &t.request };
     SL_TRY(sl_answer_read(answer, &a, err));
-    SL_TRY(sl_answer_check_matches_request(&args, &a, err));
+    SL_TRY(sl_answer_check_signature_and_request(&args, &a, err));
     if (a.decision != SL_ANSWER_APPROVAL)
         return sl_fail(err, SL_E_REFUSED, _("this trustee's answer is a refusal, not an approval"));
     SL_TRY(sl_answer_verify_proof(&args, &a, err));
@@ -192,7 +192,7 @@ static void add_acceptance_to_combiner(struct sl_combiner *combiner,
     /* The result is not needed, because the combiner records which trustees lied. */
     if (sl_acceptance_body_read(body, &acceptance, NULL) == SL_OK &&
         sl_answer_read(acceptance.answer, &a, NULL) == SL_OK)
-        (void)sl_combiner_add_answer(combiner, &t->request, &a, NULL);
+        (void)sl_combiner_verify_and_add_answer(combiner, &t->request, &a, NULL);
 }
 
 /* Trustees who replaced earlier ones have no test locker. Their votes for the new quorum serve
@@ -240,13 +240,13 @@ sl_rc sl_quorum_count_and_test_acceptances(const struct sl_vault *v, struct sl_j
     ret->accepted = combiner.approved;
     ret->lied = combiner.cheaters & ~combiner.approved;
     ret->count = (unsigned)__builtin_popcount(combiner.approved);
-    ret->unlocked = sl_combiner_approvals_needed(&combiner) == 0 &&
+    ret->unlocked = sl_combiner_count_missing_approvals(&combiner) == 0 &&
                     sl_combiner_decrypt_locker_key(&combiner, &identity, NULL) == SL_OK;
     return ret->unlocked ? SL_OK : fetch_rc;
 }
 
-void sl_quorum_acceptance_warning(const struct sl_vault *v, struct sl_journal *j,
-                                  char ret[SL_LOCKER_WARNING_SIZE])
+void sl_quorum_format_too_few_accepted_warning(const struct sl_vault *v, struct sl_journal *j,
+                                               char ret[SL_LOCKER_WARNING_SIZE])
 {
     struct sl_acceptances acceptances = { 0 };
 

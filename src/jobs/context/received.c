@@ -100,21 +100,22 @@ void sl_received_allow_reading_folder(const struct sl_vault *v, const char *path
         (void)append_received_folder_once(&settings->folders, sl_view_of(path));
 }
 
-sl_rc sl_received_allow_for_invitee(struct sl *sl, const struct sl_vault *v, const char **path,
-                                    struct sl_err *err)
+sl_rc sl_received_allow_for_invitee(struct sl *sl, const struct sl_vault *v,
+                                    const char **mail_or_folder_path, struct sl_err *err)
 {
     struct sl_named_folder named;
 
     sl_received_settings_of(v)->use = SL_RECEIVED_IF_AWAY;
-    if (*path != NULL && sl_named_folder_find_keepers(sl, v, *path, &named, NULL) == SL_OK) {
+    if (*mail_or_folder_path != NULL &&
+        sl_named_folder_find_keepers(sl, v, *mail_or_folder_path, &named, NULL) == SL_OK) {
         sl_received_allow_reading_folder(v, named.root, named.received_count == 0);
-        *path = NULL;
+        *mail_or_folder_path = NULL;
     }
     return sl_check_cancelled(sl, err);
 }
 
-sl_rc sl_received_read_only_from(struct sl *sl, struct sl_production *prod, const char *path,
-                                 struct sl_err *err)
+sl_rc sl_received_restrict_reads_to_folder(struct sl *sl, struct sl_production *prod,
+                                           const char *path, struct sl_err *err)
 {
     struct sl_received_settings *settings = sl_received_settings_of(prod->vault);
 
@@ -207,7 +208,7 @@ void sl_received_report_copy_in_use(struct sl *sl, const struct sl_journal *j)
            folder, sl_production_list_keeper_names(j->vault, silent).text);
 }
 
-bool sl_received_is_connected(struct sl *sl, const struct sl_production *prod)
+bool sl_received_is_any_copy_available(struct sl *sl, const struct sl_production *prod)
 {
     struct sl_received_folders folders = { 0 };
 
@@ -216,15 +217,16 @@ bool sl_received_is_connected(struct sl *sl, const struct sl_production *prod)
         SL_AUTO_FREE(keeper) *k = NULL;
         struct sl_keeper_config config;
         sl_vault_keeper_config(sl_context_os(sl), prod->vault, i, &config);
-        if (sl_keeper_find_received(&config, &folders, &k, NULL) == SL_OK && k != NULL)
+        if (sl_keeper_find_and_open_received_copies(&config, &folders, &k, NULL) == SL_OK &&
+            k != NULL)
             return true;
     }
     return sl_received_keepers_replaced_by_copy(prod->vault) != 0;
 }
 
-void sl_received_warn_before_giving_up(struct sl *sl, const struct sl_production *prod)
+void sl_received_warn_copy_may_have_lost_data(struct sl *sl, const struct sl_production *prod)
 {
-    if (sl_received_is_connected(sl, prod))
+    if (sl_received_is_any_copy_available(sl, prod))
         sl_log(sl, SL_SAY_WARNING, "%s",
                _("the copy from parcels may have the data that the keepers lack\n"
                  "  before you give anything up, run this for each keeper: safelight keeper fill "

@@ -24,8 +24,8 @@ sl_rc sl_received_save_path_and_keepers(struct sl *sl, struct sl_production *pro
                                         struct sl_err *err);
 
 /* From now on, this command reads every keeper from `path` alone, and contacts no real keeper. */
-sl_rc sl_received_read_only_from(struct sl *sl, struct sl_production *prod, const char *path,
-                                 struct sl_err *err);
+sl_rc sl_received_restrict_reads_to_folder(struct sl *sl, struct sl_production *prod,
+                                           const char *path, struct sl_err *err);
 
 /* Lets a vault that has no key folder yet read the journal in `path`, which has received copies or,
  * with `has_parcels`, the parcels themselves. */
@@ -34,8 +34,8 @@ void sl_received_allow_reading_folder(const struct sl_vault *v, const char *path
 /* If *path is a folder, calls sl_received_allow_reading_folder() for its received copies or its
  * parcels, and sets *path to NULL. In any case, received copies on the connected disks may be
  * read. */
-sl_rc sl_received_allow_for_invitee(struct sl *sl, const struct sl_vault *v, const char **path,
-                                    struct sl_err *err);
+sl_rc sl_received_allow_for_invitee(struct sl *sl, const struct sl_vault *v,
+                                    const char **mail_or_folder_path, struct sl_err *err);
 
 /* Reads the journal of each keeper among `ids` that the vault does not know, from its received copy
  * in `root`, and adopts the keepers that trusted entries add. */
@@ -46,10 +46,10 @@ sl_rc sl_received_adopt_unknown_keepers(struct sl *sl, struct sl_production *pro
 void sl_received_report_copy_in_use(struct sl *sl, const struct sl_journal *j);
 
 /* Returns whether a received copy of any keeper is connected, even if this command reads none. */
-bool sl_received_is_connected(struct sl *sl, const struct sl_production *prod);
+bool sl_received_is_any_copy_available(struct sl *sl, const struct sl_production *prod);
 
 /* For a command that calls data lost: warns that a connected received copy may still have it. */
-void sl_received_warn_before_giving_up(struct sl *sl, const struct sl_production *prod);
+void sl_received_warn_copy_may_have_lost_data(struct sl *sl, const struct sl_production *prod);
 
 /* For a command that reached no keeper: says why the remembered folders were of no use. */
 void sl_received_warn_why_copy_unused(struct sl *sl, const struct sl_production *prod);

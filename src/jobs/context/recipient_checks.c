@@ -38,8 +38,8 @@ static sl_rc fail_locker_replaced(const struct sl_vault *v, const char *old, con
     return sl_set_error_kind(err, SL_E_REFUSED, "locker-replaced");
 }
 
-sl_rc sl_recipient_exposure_warning(const struct sl_production_state *s, int locker,
-                                    struct sl_err *ret, struct sl_err *err)
+sl_rc sl_recipient_format_exposure_warning(const struct sl_production_state *s, int locker,
+                                           struct sl_err *ret, struct sl_err *err)
 {
     const struct sl_locker_info *l = &s->prod->vault->lockers[locker];
     const struct sl_journal_later_locker *successor = NULL;

@@ -20,8 +20,8 @@ const char *sl_recipient_only_locker_name(const struct sl_vault *v);
 sl_rc sl_recipient_choose_locker(struct sl *sl, const struct sl_production_state *s,
                                  const char *name, int *ret, struct sl_err *err);
 /* Does the same for data that arrived encrypted to locker number `locker`. */
-sl_rc sl_recipient_follow_replacement(struct sl *sl, const struct sl_production_state *s,
-                                      int locker, int *ret, struct sl_err *err);
+sl_rc sl_recipient_newest_locker_for_testimony(struct sl *sl, const struct sl_production_state *s,
+                                               int locker, int *ret, struct sl_err *err);
 /* Does the same for a card, but accepts an exposed locker if there is no other: a copy that a thief
  * can read is better than no copy. *warning then has a text for the user. */
 sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_state *s,
@@ -45,8 +45,8 @@ sl_rc sl_recipient_lockers_for_kit(struct sl *sl, const struct sl_production_sta
 sl_rc sl_recipient_check_not_exposed(struct sl *sl, const struct sl_production_state *s, int locker,
                                      struct sl_err *err);
 /* Writes a warning to *ret if the locker was replaced, or a revoked key can read it. */
-sl_rc sl_recipient_exposure_warning(const struct sl_production_state *s, int locker,
-                                    struct sl_err *ret, struct sl_err *err);
+sl_rc sl_recipient_format_exposure_warning(const struct sl_production_state *s, int locker,
+                                           struct sl_err *ret, struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, if a person's key is revoked ("contact-revoked"). */
 sl_rc sl_recipient_check_not_revoked(struct sl *sl, const struct sl_production_state *s,
                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);

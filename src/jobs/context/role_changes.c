@@ -283,8 +283,8 @@ static void wipe_former_trustee_secrets(struct sl *sl, struct sl_production *pro
         wipe_contact_private_key(sl, prod);
 }
 
-void sl_role_changes_adopt_from_journal(struct sl *sl, struct sl_production *prod,
-                                        const struct sl_journal *j)
+void sl_role_changes_adopt_and_wipe_old_share(struct sl *sl, struct sl_production *prod,
+                                              const struct sl_journal *j)
 {
     char alias[SL_ALIAS_MAX + 1];
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];

@@ -51,7 +51,8 @@ static size_t find_keeper_by_host(const struct sl_vault *v, const char *host)
 /* Returns how many seconds the user has waited for this keeper, or 0 if a warning was given
  * recently. `seconds` covers only the current attempt, so the total is counted from the first. If
  * several threads wait for one keeper, only the first one warns. */
-static unsigned claim_stall_warning(struct sl *sl, size_t keeper_index, unsigned seconds)
+static unsigned throttle_warning_get_seconds_waited(struct sl *sl, size_t keeper_index,
+                                                    unsigned seconds)
 {
     uint64_t now = sl->os->monotonic_ns(sl->os->self);
     uint64_t last = atomic_load(&sl->stalls[keeper_index].warned_ns);
@@ -85,7 +86,7 @@ void sl_production_warn_stalled(void *ctx, const char *host, unsigned seconds)
     const struct sl_vault *v = ctx;
     struct sl *sl = v->net.ctx;
     size_t keeper_index = find_keeper_by_host(v, host);
-    unsigned waited = claim_stall_warning(sl, keeper_index, seconds);
+    unsigned waited = throttle_warning_get_seconds_waited(sl, keeper_index, seconds);
 
     if (waited == 0)
         return;

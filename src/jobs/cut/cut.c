@@ -98,7 +98,7 @@ static sl_rc detect_format_and_parse(struct cut_parser *p, struct sl_view text, 
     /* The XML parser is asked about the encoding only if the text starts like XML. An edit decision
      * list (EDL) in an old encoding is thus read without that parser. */
     if (!utf8 && memchr(text.at, '<', text.len < 4 ? text.len : 4) != NULL)
-        SL_TRY(sl_xml_parser_needs_decoding(p->xml, text, &encoded, err));
+        SL_TRY(sl_xml_parser_detect_non_utf8(p->xml, text, &encoded, err));
     if (encoded)
         return sl_cut_report_media_in_xml(p, text, true, err);
     if (!utf8 || count_control_chars(text) > 0 || text.at[text.len - 1] == 0) {
@@ -112,8 +112,9 @@ static sl_rc detect_format_and_parse(struct cut_parser *p, struct sl_view text, 
     return sl_cut_report_media_in_edl(p, text, err);
 }
 
-sl_rc sl_cut_parse(struct sl_xml_parser *xml, struct sl_view file, const char *display_name,
-                   sl_cut_media_fn *callback, void *ctx, const char **format, struct sl_err *err)
+sl_rc sl_cut_parse_and_report_media(struct sl_xml_parser *xml, struct sl_view file,
+                                    const char *display_name, sl_cut_media_fn *callback, void *ctx,
+                                    const char **format, struct sl_err *err)
 {
     struct cut_parser p = {
         .xml = xml, .display_name = display_name, .callback = callback, .ctx = ctx
@@ -123,7 +124,7 @@ sl_rc sl_cut_parse(struct sl_xml_parser *xml, struct sl_view file, const char *d
     if (has_utf16_bom(file) && file.len % 2 != 0)
         return sl_cut_fail_truncated(&p, err);
     if (has_utf16_bom(file) || (file.len > 0 && memchr(file.at, 0, file.len) != NULL)) {
-        SL_TRY(sl_text_to_utf8(file, &converted, err));
+        SL_TRY(sl_text_utf16_to_utf8_or_copy(file, &converted, err));
         file = sl_buf_view(&converted);
     }
     file = trim_bom_and_white_space(file);

@@ -63,7 +63,7 @@ static bool is_timecode(struct sl_view field)
 
 static bool is_edl_edit_type(struct sl_view field)
 {
-    return sl_cut_is_one_of(field, "c|d|k|kb|ko|w|fi|fo") ||
+    return sl_cut_is_one_of_nocase(field, "c|d|k|kb|ko|w|fi|fo") ||
            ((sl_cut_starts_with_nocase(field, "w") || sl_cut_starts_with_nocase(field, "d")) &&
             sl_cut_count_leading_digits(sl_cut_skip_bytes(field, 1)) == field.len - 1);
 }
@@ -85,10 +85,10 @@ static struct event_line parse_edl_event_line(struct sl_view text)
     if (type < 2)
         return line;
     const struct sl_view track = fields[type - 1];
-    const bool video = sl_cut_is_one_of(track, "v|b") || sl_cut_contains(track, "V");
+    const bool video = sl_cut_is_one_of_nocase(track, "v|b") || sl_cut_contains(track, "V");
     line.is_audio =
-        !video && (sl_cut_starts_with_nocase(track, "a") || sl_cut_is_one_of(track, "none"));
-    line.transition = !sl_cut_is_one_of(fields[type], "c");
+        !video && (sl_cut_starts_with_nocase(track, "a") || sl_cut_is_one_of_nocase(track, "none"));
+    line.transition = !sl_cut_is_one_of_nocase(fields[type], "c");
     /* Some EDLs have frame numbers instead of timecodes. */
     line.complete = line.timecodes == 4 ||
                     (count - type > 4 && sl_view_number(fields[count - 2]) != UINT64_MAX);
@@ -202,25 +202,25 @@ static sl_rc parse_clip_name_in_edl_comment(const struct cut_parser *p, struct e
     text = sl_cut_skip_bytes(text, sl_cut_starts_with_nocase(text, "*") ? 1 : 0);
     const struct sl_view label = sl_xml_trim(sl_view_until(&text, ':')), value = sl_xml_trim(text);
     const bool is_name =
-        sl_cut_is_one_of(label, "from clip name|clip name|to clip name|key clip name");
+        sl_cut_is_one_of_nocase(label, "from clip name|clip name|to clip name|key clip name");
 
-    if (value.len == 0 || sl_cut_is_one_of(value, "(null)"))
+    if (value.len == 0 || sl_cut_is_one_of_nocase(value, "(null)"))
         return SL_OK;
-    if (sl_cut_is_one_of(label, "final cut pro reel")) {
+    if (sl_cut_is_one_of_nocase(label, "final cut pro reel")) {
         restore_full_reel_name(e, value);
-    } else if (sl_cut_is_one_of(label, "source file|source file name|source path|file")) {
+    } else if (sl_cut_is_one_of_nocase(label, "source file|source file name|source path|file")) {
         if (e->file_count == 2)
             SL_TRY(report_edl_event_clips_and_reset(p, e, err));
         e->files[e->file_count++] = value;
     } else if (is_name ||
-               sl_cut_is_one_of(
+               sl_cut_is_one_of_nocase(
                    label,
                    "from clip|from file|otio reference from|to clip|to file|otio reference to")) {
         struct sl_view *from = is_name ? &e->sides[FROM].name : &e->sides[FROM].path;
         struct sl_view *to = is_name ? &e->sides[TO].name : &e->sides[TO].path;
         const bool second = sl_cut_starts_with_nocase(label, "to ") ||
                             (e->lines == 2 && from->len > 0) ||
-                            sl_cut_is_one_of(label, "key clip name|otio reference to");
+                            sl_cut_is_one_of_nocase(label, "key clip name|otio reference to");
         struct sl_view *slot = second ? to : from;
         /* The comments name more clips than the event has lines. Report the earlier clips now, so
          * that none is overwritten. */

@@ -25,7 +25,7 @@ static sl_rc report_media_of_file_element(const struct cut_parser *p, struct cut
                                           uint32_t use, struct sl_err *err)
 {
     const uint32_t item = t->elements[use].parent;
-    uint32_t file = sl_cut_xml_find_id(t, "file", sl_cut_xml_attribute(t, use, "id"));
+    uint32_t file = sl_cut_xml_find_by_id(t, "file", sl_cut_xml_attribute(t, use, "id"));
 
     if (file == 0 || sl_cut_xml_child(t, use, "pathurl") != 0 || t->elements[file].end == file + 1)
         file = use;
@@ -55,7 +55,7 @@ static sl_rc report_media_of_file_element(const struct cut_parser *p, struct cut
 static sl_rc report_master_clip_or_item_name(const struct cut_parser *p, struct cut_tree *t,
                                              uint32_t item, struct sl_err *err)
 {
-    const uint32_t master = sl_cut_xml_find_id(t, "clip", child_text(t, item, "masterclipid"));
+    const uint32_t master = sl_cut_xml_find_by_id(t, "clip", child_text(t, item, "masterclipid"));
     const struct cut_reference ref = { .name = clip_item_name(t, item),
                                        .is_audio = is_on_audio_track(t, item) };
     bool found = false;

@@ -11,10 +11,10 @@
 static sl_rc report_media_of_asset(const struct cut_parser *p, const struct cut_tree *t,
                                    uint32_t asset, struct sl_err *err)
 {
-    const uint32_t original = sl_cut_xml_child_with(t, asset, "kind", "original-media");
+    const uint32_t original = sl_cut_xml_child_with_attribute(t, asset, "kind", "original-media");
     const uint32_t file = original != 0 ? original : sl_cut_xml_child(t, asset, "media-rep");
-    const uint32_t reel = sl_cut_xml_child_with(t, sl_cut_xml_child(t, asset, "metadata"), "key",
-                                                "com.apple.proapps.studio.reel");
+    const uint32_t reel = sl_cut_xml_child_with_attribute(t, sl_cut_xml_child(t, asset, "metadata"),
+                                                          "key", "com.apple.proapps.studio.reel");
     const struct cut_reference ref = {
         .path = sl_cut_first_nonempty(sl_cut_xml_attribute(t, file, "src"),
                                       sl_cut_xml_attribute(t, asset, "src")),
@@ -38,8 +38,8 @@ static sl_rc report_referenced_assets(const struct cut_parser *p, struct cut_tre
             if (!sl_cut_xml_has_name(t, e, "asset-clip|ref-clip|mc-clip|clip|video|audio"))
                 continue;
             const struct sl_view id = sl_cut_xml_attribute(t, e, "ref");
-            const uint32_t asset = sl_cut_xml_find_id(t, "asset", id),
-                           media = sl_cut_xml_find_id(t, "media", id);
+            const uint32_t asset = sl_cut_xml_find_by_id(t, "asset", id),
+                           media = sl_cut_xml_find_by_id(t, "media", id);
             const struct cut_reference undefined = {
                 .name = sl_cut_first_nonempty(sl_cut_xml_attribute(t, e, "name"), id),
                 .is_audio = sl_cut_xml_has_name(t, e, "audio")
@@ -48,7 +48,8 @@ static sl_rc report_referenced_assets(const struct cut_parser *p, struct cut_tre
                 SL_TRY(report_media_of_asset(p, t, asset, err));
             if (sl_cut_xml_mark_if_unvisited(t, media))
                 pending[count++] = media;
-            if (id.len > 0 && asset == 0 && media == 0 && sl_cut_xml_find_id(t, "effect", id) == 0)
+            if (id.len > 0 && asset == 0 && media == 0 &&
+                sl_cut_xml_find_by_id(t, "effect", id) == 0)
                 SL_TRY(sl_cut_decode_and_report_media(p, undefined, err));
         }
     }

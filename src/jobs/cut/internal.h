@@ -33,7 +33,7 @@ sl_rc sl_cut_fail_too_deep(const struct cut_parser *p, struct sl_err *err);
 struct sl_view sl_cut_skip_bytes(struct sl_view text, size_t count);
 bool sl_cut_starts_with_nocase(struct sl_view text, const char *prefix);
 /* `list` has '|' between its items. */
-bool sl_cut_is_one_of(struct sl_view text, const char *list);
+bool sl_cut_is_one_of_nocase(struct sl_view text, const char *list);
 /* Unlike the other comparisons, this one is case-sensitive. */
 bool sl_cut_contains(struct sl_view text, const char *part);
 size_t sl_cut_count_leading_digits(struct sl_view text);
@@ -54,6 +54,6 @@ sl_rc sl_cut_decode_and_report_media(const struct cut_parser *p, struct cut_refe
 
 sl_rc sl_cut_report_media_in_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err);
 sl_rc sl_cut_report_media_in_otio(struct cut_parser *p, struct sl_view text, struct sl_err *err);
-/* `encoded`: the text is still in the encoding that it declares. */
-sl_rc sl_cut_report_media_in_xml(struct cut_parser *p, struct sl_view text, bool encoded,
+/* `is_non_utf8`: the text is still in the encoding that it declares. */
+sl_rc sl_cut_report_media_in_xml(struct cut_parser *p, struct sl_view text, bool is_non_utf8,
                                  struct sl_err *err);

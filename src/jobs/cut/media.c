@@ -38,14 +38,15 @@ bool sl_cut_has_media_extension(struct sl_view name)
 {
     const struct sl_view extension = text_after_last(name, '.');
 
-    return sl_cut_is_one_of(extension, VIDEO_EXTENSIONS) || sl_cut_is_one_of(extension, "mxf") ||
-           sl_cut_is_one_of(extension, AUDIO_EXTENSIONS) ||
-           sl_cut_is_one_of(extension, STILL_EXTENSIONS);
+    return sl_cut_is_one_of_nocase(extension, VIDEO_EXTENSIONS) ||
+           sl_cut_is_one_of_nocase(extension, "mxf") ||
+           sl_cut_is_one_of_nocase(extension, AUDIO_EXTENSIONS) ||
+           sl_cut_is_one_of_nocase(extension, STILL_EXTENSIONS);
 }
 
 bool sl_cut_is_black_or_bars_reel(struct sl_view reel)
 {
-    return sl_cut_is_one_of(reel, "bl|blk|black|gen|bars|smptebars|slug|tone");
+    return sl_cut_is_one_of_nocase(reel, "bl|blk|black|gen|bars|smptebars|slug|tone");
 }
 
 /* Ignores a final number, because editing programs number the clips that they generate: "Title
@@ -56,7 +57,7 @@ static bool is_name_of_generated_clip(struct sl_view name)
 
     if (number.len > 0 && sl_cut_count_leading_digits(number) == number.len)
         name.len -= number.len + 1;
-    return sl_cut_is_one_of(name, GENERATOR_NAMES);
+    return sl_cut_is_one_of_nocase(name, GENERATOR_NAMES);
 }
 
 /* Recognises the patterns for numbered images: "a.[0001-0100].png", "a%04d.png", "a####.png", and
@@ -78,11 +79,11 @@ static enum sl_cut_kind guess_media_kind(const struct sl_cut_media *media, bool 
 
     for (size_t i = 0; i < sizeof clues / sizeof *clues; i++) {
         const struct sl_view clue = sl_view_of(clues[i]), extension = text_after_last(clue, '.');
-        if (sl_cut_is_one_of(extension, VIDEO_EXTENSIONS))
+        if (sl_cut_is_one_of_nocase(extension, VIDEO_EXTENSIONS))
             return SL_CUT_VIDEO;
-        if (sl_cut_is_one_of(extension, AUDIO_EXTENSIONS))
+        if (sl_cut_is_one_of_nocase(extension, AUDIO_EXTENSIONS))
             return SL_CUT_SOUND;
-        if (sl_cut_is_one_of(extension, STILL_EXTENSIONS))
+        if (sl_cut_is_one_of_nocase(extension, STILL_EXTENSIONS))
             return is_image_sequence(sl_cut_first_nonempty(text_after_last(clue, '/'), clue))
                        ? SL_CUT_VIDEO
                        : SL_CUT_STILL;
@@ -124,7 +125,7 @@ sl_rc sl_cut_decode_and_report_media(const struct cut_parser *p, struct cut_refe
     size_t start[3];
 
     if (sl_cut_is_black_or_bars_reel(ref.reel) ||
-        sl_cut_is_one_of(ref.reel, "ax|aux|unknown|(null)"))
+        sl_cut_is_one_of_nocase(ref.reel, "ax|aux|unknown|(null)"))
         ref.reel.len = 0;
     const struct sl_view label = sl_cut_first_nonempty(ref.path, ref.name);
     if (ref.reel.len == 0 && (label.len == 0 || is_name_of_generated_clip(label)))

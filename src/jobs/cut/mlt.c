@@ -22,8 +22,9 @@ struct originals {
 
 static struct sl_view get_property(const struct cut_tree *t, uint32_t e, const char *name)
 {
-    return sl_cut_first_nonempty(sl_cut_xml_text(t, sl_cut_xml_child_with(t, e, "name", name)),
-                                 sl_cut_xml_attribute(t, e, name));
+    return sl_cut_first_nonempty(
+        sl_cut_xml_text(t, sl_cut_xml_child_with_attribute(t, e, "name", name)),
+        sl_cut_xml_attribute(t, e, name));
 }
 
 static int compare_originals_by_id(const void *a, const void *b)
@@ -68,9 +69,9 @@ static struct sl_view find_kdenlive_original(const struct cut_tree *t, const str
 static bool is_mlt_generator_service(struct sl_view service)
 {
     return sl_cut_starts_with_nocase(service, "frei0r.") ||
-           sl_cut_is_one_of(service,
-                            "color|colour|kdenlivetitle|qtext|pango|noise|tone|count|blipflash|"
-                            "blank|glaxnimate|qml|webvfx|tractor");
+           sl_cut_is_one_of_nocase(
+               service, "color|colour|kdenlivetitle|qtext|pango|noise|tone|count|blipflash|"
+                        "blank|glaxnimate|qml|webvfx|tractor");
 }
 
 /* Returns the file that a <producer> plays, without a speed ("2.0:a.mov") or options
@@ -84,8 +85,8 @@ static struct sl_view resource_file_path(struct sl_view resource, struct sl_view
 
     if (rest.len > 0 && is_mlt_generator_service(prefix))
         return sl_view_of("");
-    if (rest.len > 0 && ((speed && sl_cut_is_one_of(service, "timewarp")) ||
-                         sl_cut_is_one_of(prefix, "avformat|plain")))
+    if (rest.len > 0 && ((speed && sl_cut_is_one_of_nocase(service, "timewarp")) ||
+                         sl_cut_is_one_of_nocase(prefix, "avformat|plain")))
         resource = rest;
     rest = resource;
     const struct sl_view file = sl_view_until(&rest, '?');
@@ -129,16 +130,16 @@ static sl_rc report_media_of_mlt_producer(const struct cut_parser *p, const stru
 
 static bool is_project_bin(const struct cut_tree *t, uint32_t e)
 {
-    return sl_cut_is_one_of(sl_cut_xml_attribute(t, e, "id"), "main_bin|main bin");
+    return sl_cut_is_one_of_nocase(sl_cut_xml_attribute(t, e, "id"), "main_bin|main bin");
 }
 
 /* An id may be defined more than once. The `visited` flag of the returned element applies to all
  * its definitions. */
 static uint32_t find_mlt_producer_by_id(const struct cut_tree *t, struct sl_view id)
 {
-    const uint32_t chain = sl_cut_xml_find_id(t, "chain", id);
+    const uint32_t chain = sl_cut_xml_find_by_id(t, "chain", id);
 
-    return chain != 0 ? chain : sl_cut_xml_find_id(t, "producer", id);
+    return chain != 0 ? chain : sl_cut_xml_find_by_id(t, "producer", id);
 }
 
 static sl_rc report_mlt_media_in_timeline(const struct cut_parser *p, struct cut_tree *t,

@@ -53,13 +53,13 @@ static sl_rc copy_json_without_unused_fields(const struct cut_parser *p, struct 
         }
         if (out != NULL && drop_depth == 0) {
             bool infinite = c != '"' && token.len > 2 &&
-                            sl_cut_is_one_of(token, "nan|-nan|inf|-inf|infinity|-infinity");
+                            sl_cut_is_one_of_nocase(token, "nan|-nan|inf|-inf|infinity|-infinity");
             SL_TRY(sl_buf_put(out, infinite ? sl_view_of("0") : token, err));
         }
         if (c == '{' || c == '[') {
             if (++depth > SL_XML_PROJECT_DEPTH_MAX)
                 return sl_cut_fail_too_deep(p, err);
-            if (drop_depth == 0 && sl_cut_is_one_of(key, UNUSED_FIELDS))
+            if (drop_depth == 0 && sl_cut_is_one_of_nocase(key, UNUSED_FIELDS))
                 drop_depth = depth;
         }
         if (c != ':')

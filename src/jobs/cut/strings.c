@@ -20,7 +20,7 @@ bool sl_cut_starts_with_nocase(struct sl_view text, const char *prefix)
     return text.len >= len && strncasecmp((const char *)text.at, prefix, len) == 0;
 }
 
-bool sl_cut_is_one_of(struct sl_view text, const char *list)
+bool sl_cut_is_one_of_nocase(struct sl_view text, const char *list)
 {
     for (struct sl_view rest = sl_view_of(list); rest.len > 0 && text.len > 0;) {
         struct sl_view item = sl_view_until(&rest, '|');

@@ -31,7 +31,7 @@ static const char *element_name(const struct cut_tree *t, uint32_t e)
 
 bool sl_cut_xml_has_name(const struct cut_tree *t, uint32_t e, const char *names)
 {
-    return sl_cut_is_one_of(sl_view_of(element_name(t, e)), names);
+    return sl_cut_is_one_of_nocase(sl_view_of(element_name(t, e)), names);
 }
 
 uint32_t sl_cut_xml_child(const struct cut_tree *t, uint32_t e, const char *names)
@@ -43,8 +43,8 @@ uint32_t sl_cut_xml_child(const struct cut_tree *t, uint32_t e, const char *name
     return 0;
 }
 
-uint32_t sl_cut_xml_child_with(const struct cut_tree *t, uint32_t e, const char *attribute,
-                               const char *value)
+uint32_t sl_cut_xml_child_with_attribute(const struct cut_tree *t, uint32_t e,
+                                         const char *attribute, const char *value)
 {
     for (uint32_t child = e + 1; child < t->elements[e].end; child = t->elements[child].end) {
         if (sl_view_is(sl_cut_xml_attribute(t, child, attribute), value))
@@ -91,7 +91,7 @@ static int compare_by_id_then_name(const void *left, const void *right)
     return cmp != 0 ? cmp : strcmp(a->name, b->name);
 }
 
-uint32_t sl_cut_xml_find_id(const struct cut_tree *t, const char *name, struct sl_view id)
+uint32_t sl_cut_xml_find_by_id(const struct cut_tree *t, const char *name, struct sl_view id)
 {
     const struct cut_id key = { .name = name, .id = (const char *)id.at };
     const struct cut_id *found =
@@ -181,7 +181,7 @@ static sl_rc open_tree_element(void *ctx, const char *xml_namespace, const char 
     b->too_deep = depth == SL_XML_PROJECT_DEPTH_MAX;
     if (b->format == NULL || b->ignored_depth != 0)
         return SL_OK;
-    if (!sl_cut_is_one_of(sl_view_of(name), b->format->ignored))
+    if (!sl_cut_is_one_of_nocase(sl_view_of(name), b->format->ignored))
         return add_element_to_tree(b, name, attrs, err);
     b->ignored_depth = depth;
     return SL_OK;
@@ -208,14 +208,14 @@ static sl_rc close_tree_element(void *ctx, const char *xml_namespace, const char
 }
 
 static sl_rc parse_xml_into_tree(struct builder *b, struct sl_xml_parser *parser,
-                                 struct sl_view text, bool encoded, struct sl_err *err)
+                                 struct sl_view text, bool is_non_utf8, struct sl_err *err)
 {
     SL_AUTO_CLEAR(xml_document) xml = { .parser = parser,
                                         .bytes_max = INT32_MAX,
                                         .is_project = true };
 
     xml.callbacks = (struct sl_xml_callbacks){ b, open_tree_element, close_tree_element };
-    xml.needs_decoding = encoded;
+    xml.needs_decoding = is_non_utf8;
     SL_TRY(add_element_to_tree(b, "", NULL, err));
     SL_TRY(sl_xml_document_parse_bytes(&xml, text, err));
     SL_TRY(sl_xml_document_end(&xml, err));
@@ -232,11 +232,11 @@ static bool is_xml_truncated(const struct builder *b, struct sl_view text)
            (!sl_cut_contains(text, b->end_tag) || text.at[text.len - 1] != '>');
 }
 
-sl_rc sl_cut_report_media_in_xml(struct cut_parser *p, struct sl_view text, bool encoded,
+sl_rc sl_cut_report_media_in_xml(struct cut_parser *p, struct sl_view text, bool is_non_utf8,
                                  struct sl_err *err)
 {
     struct builder b = { .tree.strings = sl_buf_upto(INT32_MAX), .end_tag = "</" };
-    sl_rc rc = parse_xml_into_tree(&b, p->xml, text, encoded, NULL);
+    sl_rc rc = parse_xml_into_tree(&b, p->xml, text, is_non_utf8, NULL);
 
     if (p->xml->failure.rc != SL_OK) {
         rc = sl_xml_parser_status(p->xml, err);

@@ -37,12 +37,12 @@ extern const struct cut_xml_format cut_fcp7, cut_fcpxml, cut_mlt;
 bool sl_cut_xml_has_name(const struct cut_tree *t, uint32_t e, const char *names);
 uint32_t sl_cut_xml_child(const struct cut_tree *t, uint32_t e, const char *names);
 /* Returns the first child whose attribute has this value. */
-uint32_t sl_cut_xml_child_with(const struct cut_tree *t, uint32_t e, const char *attribute,
-                               const char *value);
+uint32_t sl_cut_xml_child_with_attribute(const struct cut_tree *t, uint32_t e,
+                                         const char *attribute, const char *value);
 struct sl_view sl_cut_xml_text(const struct cut_tree *t, uint32_t e);
 struct sl_view sl_cut_xml_attribute(const struct cut_tree *t, uint32_t e, const char *name);
 /* Finds an element by its name and an id that sl_cut_xml_text() or sl_cut_xml_attribute() returned.
  * The one with the most content is the definition. */
-uint32_t sl_cut_xml_find_id(const struct cut_tree *t, const char *name, struct sl_view id);
+uint32_t sl_cut_xml_find_by_id(const struct cut_tree *t, const char *name, struct sl_view id);
 /* Returns true only the first time, and never for element 0. */
 bool sl_cut_xml_mark_if_unvisited(struct cut_tree *t, uint32_t e);

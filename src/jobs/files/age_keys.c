@@ -293,7 +293,7 @@ static sl_rc decrypt_and_add_identities(const struct sl *sl, const struct sl_uns
     size_t header_len = 0;
     bool has_passphrase = false;
 
-    SL_TRY(sl_text_extract_age_file(file, &binary, err));
+    SL_TRY(sl_text_dearmor_age_file_or_copy(file, &binary, err));
     file = sl_buf_view(&binary);
     sl_rc rc = sl_age_header_length(file, &header_len, err);
     if (rc == SL_E_RETRY)

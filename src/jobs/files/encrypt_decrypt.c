@@ -102,10 +102,11 @@ static sl_rc create_age_header(const struct sl *sl, const struct sl_seal *job,
 
     if (!job->passphrase) {
         SL_TRY(sl_age_keys_read_recipients(sl, job, out, &recipients, err));
-        return sl_age_header_create(recipients.list, recipients.count, header, key, err);
+        return sl_age_header_create_with_new_key(recipients.list, recipients.count, header, key,
+                                                 err);
     }
-    SL_TRY(sl_identity_ask_passphrase(sl, &job->from, false, _("passphrase to encrypt with"),
-                                      &passphrase, err));
+    SL_TRY(sl_identity_choose_initial_passphrase(
+        sl, &job->from, false, _("passphrase to encrypt with"), &passphrase, err));
     return sl_age_header_create_scrypt(sl_secret_expose(passphrase), SL_AGE_WORK_DEFAULT, header,
                                        key, err);
 }

@@ -109,11 +109,11 @@ static sl_rc hash_file_or_warn(struct verifier *v, const struct sl_card_item *it
     return SL_OK;
 }
 
-static sl_rc verify_folder_against_mhl(struct verifier *v, const struct sl_card_item *item,
+static sl_rc enter_folder_in_mhl_check(struct verifier *v, const struct sl_card_item *item,
                                        struct sl_err *err)
 {
     if (v->adder != NULL)
-        SL_TRY(sl_mhl_generation_commit_outside_path(v->adder, sl_card_item_path(item), err));
+        SL_TRY(sl_mhl_generation_commit_finished(v->adder, sl_card_item_path(item), err));
     SL_TRY(sl_mhl_check_enter_folder(v->check, sl_card_item_path(item), err));
     return v->adder != NULL ? sl_mhl_generation_begin_or_add_folder(v->adder, item, err) : SL_OK;
 }
@@ -130,8 +130,8 @@ static sl_rc verify_file_against_mhl(struct verifier *v, const struct sl_card_it
 
     v->progress.name = item->path;
     if (v->adder != NULL)
-        SL_TRY(sl_mhl_generation_commit_outside_path(v->adder, path, err));
-    SL_TRY(sl_mhl_check_needed_hashes(v->check, path, &hash_kinds, err));
+        SL_TRY(sl_mhl_generation_commit_finished(v->adder, path, err));
+    SL_TRY(sl_mhl_check_begin_file_get_hash_kinds(v->check, path, &hash_kinds, err));
     if (v->adder != NULL)
         hash_kinds |= sl_mhl_generation_needed_hashes(v->adder, path);
     /* If no hash is needed, the file is not read: only its name and size can be compared. */
@@ -153,7 +153,7 @@ static sl_rc verify_item_against_mhl(struct verifier *v, const struct sl_card_it
 {
     SL_TRY(sl_check_cancelled(v->sl, err));
     if (item->type == SL_CARD_FOLDER)
-        return verify_folder_against_mhl(v, item, err);
+        return enter_folder_in_mhl_check(v, item, err);
     if (!sl_card_type_is_skipped(item->type))
         return verify_file_against_mhl(v, item, err);
     v->result->skipped++;
@@ -185,7 +185,7 @@ static sl_rc verify_all_items_against_mhl(struct verifier *v, struct sl_err *err
         return rc;
     sl_log_progress(v->sl, &v->progress);
     if (v->adder != NULL)
-        SL_TRY(sl_mhl_generation_finish_all(v->adder, err));
+        SL_TRY(sl_mhl_generation_commit_all(v->adder, err));
     return sl_mhl_check_end_and_report_missing(v->check, err);
 }
 

@@ -215,7 +215,7 @@ static sl_rc require_empty_output_folder(struct scrubber *s, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc check_sandbox_and_output_folder(struct scrubber *s, struct sl_err *err)
+static sl_rc check_sandbox_and_create_out_folder(struct scrubber *s, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(s->sl);
     struct stat st;
@@ -223,7 +223,7 @@ static sl_rc check_sandbox_and_output_folder(struct scrubber *s, struct sl_err *
     if (s->job->out == NULL || s->job->out[0] == '\0')
         return sl_fail(err, SL_E_USAGE,
                        _("give a new folder for the copies without metadata: --out DIR"));
-    const char *problem = sl_media_sandbox_status_text(sl_media_sandbox_check(os));
+    const char *problem = sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(os));
     if (problem != NULL)
         return sl_fail(err, SL_E_SYSTEM, _("cannot make copies on this machine: %s"), problem);
     if (!s->job->dry_run && os->mkdirat(os->self, SL_OS_CWD, s->job->out, 0700) == 0)
@@ -294,7 +294,7 @@ sl_rc sl_scrub_files(struct sl *sl, const struct sl_scrub *job, sl_scrub_each *c
 
     s.reporter = (struct sl_reporter){ .ctx = &s, .is_cancelled = is_cancelled };
     *ret = (struct sl_scrubbed){ 0 };
-    sl_rc rc = check_sandbox_and_output_folder(&s, err);
+    sl_rc rc = check_sandbox_and_create_out_folder(&s, err);
     if (rc == SL_OK)
         rc = scrub_all_files(&s, callback, ctx, err);
     backdate_or_remove_output_folder(&s);

@@ -46,7 +46,7 @@ static sl_rc flush_ciphertext(struct sl_hand_over_output *output, struct sl_err 
 
 /* ---- one encrypted file ---- */
 
-sl_rc sl_hand_over_output_make_header(struct sl_hand_over_output *output, struct sl_err *err)
+sl_rc sl_hand_over_output_start_encryption(struct sl_hand_over_output *output, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
     const char *text = output->ret->to.recipient;
@@ -54,7 +54,7 @@ sl_rc sl_hand_over_output_make_header(struct sl_hand_over_output *output, struct
     struct sl_age_key key = { 0 };
 
     SL_TRY(sl_age_recipient_parse(sl_view_of(text), &recipient, err));
-    SL_TRY(sl_age_header_create(&recipient, 1, &header, &key, err));
+    SL_TRY(sl_age_header_create_with_new_key(&recipient, 1, &header, &key, err));
     output->header_bytes = header.len;
     sl_age_writer_free(SL_TAKE(output->writer));
     sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, false, &output->writer, err);
@@ -62,7 +62,8 @@ sl_rc sl_hand_over_output_make_header(struct sl_hand_over_output *output, struct
     return rc;
 }
 
-uint64_t sl_hand_over_output_size(const struct sl_hand_over_output *output, uint64_t plain_bytes)
+uint64_t sl_hand_over_output_encrypted_size(const struct sl_hand_over_output *output,
+                                            uint64_t plain_bytes)
 {
     return output->header_bytes + SL_AGE_NONCE_BYTES + sl_age_payload_size(plain_bytes);
 }
@@ -80,12 +81,12 @@ sl_rc sl_hand_over_output_open(struct sl_hand_over_output *output, uint64_t need
     return sl_fail(err, SL_E_SYSTEM,
                    _("only %s is free at '%s', but the encrypted clip needs %s\n"
                      "  free some space, or choose a file on another disk"),
-                   sl_amount_format(space.free_bytes).text, output->file->display_name.text,
-                   sl_amount_format(needed_bytes).text);
+                   sl_amount_format_bytes(space.free_bytes).text, output->file->display_name.text,
+                   sl_amount_format_bytes(needed_bytes).text);
 }
 
-sl_rc sl_hand_over_output_write(struct sl_hand_over_output *output, struct sl_view bytes,
-                                struct sl_err *err)
+sl_rc sl_hand_over_output_encrypt_and_write(struct sl_hand_over_output *output,
+                                            struct sl_view bytes, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(bytes);
 
@@ -115,7 +116,7 @@ static sl_rc open_output_for_clip(void *ctx, uint64_t bytes, struct sl_err *err)
 
     output->ret->files = 1;
     output->ret->bytes = output->total_bytes = bytes;
-    output->ret->sealed_bytes = sl_hand_over_output_size(output, bytes);
+    output->ret->sealed_bytes = sl_hand_over_output_encrypted_size(output, bytes);
     output->ret->page_opens = bytes <= SL_PAGE_CLIP_MAX;
     return output->job->dry_run ? SL_OK
                                 : sl_hand_over_output_open(output, output->ret->sealed_bytes, err);
@@ -123,7 +124,7 @@ static sl_rc open_output_for_clip(void *ctx, uint64_t bytes, struct sl_err *err)
 
 static sl_rc encrypt_clip_data(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    return sl_hand_over_output_write(ctx, bytes, err);
+    return sl_hand_over_output_encrypt_and_write(ctx, bytes, err);
 }
 
 /* Returns SL_E_USAGE, before any output is written, if the selected path is a folder. */
@@ -193,9 +194,10 @@ static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod
         .revoked = job->revoked,
     };
     struct sl_err cause = { 0 };
-    const sl_rc rc = sl_selection_resolve_args(sl, prod, &restore_job, selection, &cause);
+    const sl_rc rc =
+        sl_selection_load_journal_and_select(sl, prod, &restore_job, selection, &cause);
 
-    sl_restore_warn_of_new_lockers(sl, &restore_job, selection->journal);
+    sl_restore_warn_of_replaced_lockers(sl, &restore_job, selection->journal);
     if (selection->journal != NULL && job->used_in_count == 0 && rc != SL_E_REFUSED)
         SL_TRY(refuse_locker_arguments(prod, &restore_job, selection->journal, err));
     if (selection->journal != NULL && rc == SL_E_MISSING && restore_job.word_count == 1)
@@ -220,7 +222,7 @@ static sl_rc encrypt_selection(struct sl_hand_over_output *output, const struct 
     for (size_t i = 0; i < selection->rolls.count; i++) {
         const struct sl_roll roll = sl_selection_journal_roll(selection, i);
         if (roll.withheld)
-            return sl_misread_refuse(output->sl, prod, selection->journal, &roll, err);
+            return sl_misread_fail_with_advice(output->sl, prod, selection->journal, &roll, err);
     }
     if (selection->rolls.count > 1 || sl_selection_roll_at(selection, 0).count != 1 ||
         output->job->used_in_count > 0)
@@ -272,7 +274,7 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
     if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc,
                        _("reading the recipient's contact file"));
-    SL_TRY(sl_hand_over_output_make_header(&output, err));
+    SL_TRY(sl_hand_over_output_start_encryption(&output, err));
     SL_TRY(sl_stream_out_init_and_check_path(sl, job->out, false, &out, err));
 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
@@ -292,7 +294,7 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
     /* The footage passes from the keepers through memory into the encrypted file. */
     rc = encrypt_selection(&output, &prod, &selection, err);
     ret->written = rc == SL_OK;
-    sl_restore_warn_of_all_faults(sl, prod.vault, &ret->restored);
+    sl_restore_warn_of_all_keeper_faults(sl, prod.vault, &ret->restored);
     ret->restored.elapsed_ms = (os->monotonic_ns(os->self) - start_ns) / 1000000u;
     return rc;
 }
@@ -301,7 +303,7 @@ sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_
                        struct sl_cut_report *report, struct sl_err *err)
 {
     *report = (struct sl_cut_report){ 0 };
-    SL_TRY(sl_used_in_fail_if_clips_missing(
+    SL_TRY(sl_used_in_fail_if_video_missing(
         report, encrypt_footage_for_recipient(sl, job, ret, report, err), err));
     return ret->written ? SL_OK
                         : sl_fail(err, SL_E_MISSING,

@@ -130,7 +130,7 @@ static sl_rc check_selected_paths_exist(const struct archive *archive, struct sl
             (struct sl_view){ (const uint8_t *)path, sl_name_index_get_name(paths, row, path) };
         SL_TRY(sl_restore_list_files(&args, ignore_manifest_line, NULL, err));
     }
-    return sl_name_index_status(paths, err);
+    return sl_name_index_check_io_error(paths, err);
 }
 
 static sl_rc collect_tar_items(struct archive *archive, struct sl_err *err)
@@ -186,8 +186,8 @@ static sl_rc fail_item_too_large(const struct archive *archive, const struct tar
                    _("'%s' is %s, but the browser page can decrypt at most %s\n"
                      "  if the recipient has the program age, write a single file: --out - >FILE"),
                    sl_message_escape(sl_buf_view(&archive->path), name, sizeof name),
-                   sl_amount_format(item->bytes).text,
-                   sl_amount_format(archive->tar_bytes_max).text);
+                   sl_amount_format_bytes(item->bytes).text,
+                   sl_amount_format_bytes(archive->tar_bytes_max).text);
 }
 
 /* Returns a number that identifies the files of one roll in one tar. Neither index ever decreases
@@ -257,7 +257,8 @@ static sl_rc write_tar_header(struct archive *archive, struct sl_view path,
                               const struct tar_item *item, struct sl_err *err)
 {
     SL_TRY(build_tar_header(archive, path, item, err));
-    return sl_hand_over_output_write(archive->output, sl_buf_view(&archive->header), err);
+    return sl_hand_over_output_encrypt_and_write(archive->output, sl_buf_view(&archive->header),
+                                                 err);
 }
 
 struct file_sink {
@@ -270,9 +271,9 @@ static sl_rc write_zeros(struct archive *archive, size_t count, struct sl_err *e
 {
     static const uint8_t zeros[SL_TAR_END_BYTES];
 
-    return count == 0
-               ? SL_OK
-               : sl_hand_over_output_write(archive->output, (struct sl_view){ zeros, count }, err);
+    return count == 0 ? SL_OK
+                      : sl_hand_over_output_encrypt_and_write(
+                            archive->output, (struct sl_view){ zeros, count }, err);
 }
 
 static sl_rc begin_file_in_tar(void *ctx, const struct sl_restore_file *file, struct sl_err *err)
@@ -293,7 +294,7 @@ static sl_rc write_file_data_to_tar(void *ctx, struct sl_view bytes, struct sl_e
 {
     struct file_sink *state = ctx;
 
-    SL_TRY(sl_hand_over_output_write(state->archive->output, bytes, err));
+    SL_TRY(sl_hand_over_output_encrypt_and_write(state->archive->output, bytes, err));
     state->bytes_left -= bytes.len;
     return state->bytes_left == 0 ? write_zeros(state->archive, state->padding, err) : SL_OK;
 }
@@ -316,7 +317,7 @@ static sl_rc stream_files_into_tar_volume(struct archive *archive, size_t volume
         args.path_count =
             sl_name_index_lower_bound(&archive->files, args.path_group + 1, sl_view_of("")) -
             sl_name_index_lower_bound(&archive->files, args.path_group, sl_view_of(""));
-        SL_TRY(sl_name_index_status(&archive->files, err));
+        SL_TRY(sl_name_index_check_io_error(&archive->files, err));
         if (args.path_count > 0)
             SL_TRY(sl_restore_stream_files(&args, &sink, &archive->output->ret->restored, err));
     }
@@ -361,10 +362,11 @@ static sl_rc write_all_volumes(struct archive *archive, struct sl_stream_out *ou
     uint64_t bytes_left = output->ret->sealed_bytes;
 
     for (size_t i = 0; i < archive->volume_count; i++) {
-        uint64_t encrypted_bytes = sl_hand_over_output_size(output, archive->volume_bytes[i]);
+        uint64_t encrypted_bytes =
+            sl_hand_over_output_encrypted_size(output, archive->volume_bytes[i]);
         output->file = i == 0 ? output->file : &outs[i - 1];
         if (i > 0)
-            SL_TRY(sl_hand_over_output_make_header(output, err));
+            SL_TRY(sl_hand_over_output_start_encryption(output, err));
         SL_TRY(write_tar_volume(archive, i, bytes_left, err));
         bytes_left -= encrypted_bytes;
     }
@@ -426,7 +428,7 @@ sl_rc sl_hand_over_write_archives(struct sl_hand_over_output *output,
     ret->page_opens = archive.volume_bytes[0] <= SL_PAGE_CLIP_MAX;
     for (size_t i = 0; i < archive.volume_count; i++) {
         output->total_bytes += archive.volume_bytes[i];
-        ret->sealed_bytes += sl_hand_over_output_size(output, archive.volume_bytes[i]);
+        ret->sealed_bytes += sl_hand_over_output_encrypted_size(output, archive.volume_bytes[i]);
     }
     return output->job->dry_run ? SL_OK : write_and_commit_tar_volumes(&archive, err);
 }

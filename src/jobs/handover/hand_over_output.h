@@ -25,14 +25,15 @@ struct sl_hand_over_output {
 void sl_hand_over_output_clear(struct sl_hand_over_output *output);
 
 /* Prepares the next output file's age header, encrypted to the recipient. */
-sl_rc sl_hand_over_output_make_header(struct sl_hand_over_output *output, struct sl_err *err);
+sl_rc sl_hand_over_output_start_encryption(struct sl_hand_over_output *output, struct sl_err *err);
 /* Returns the size of the encrypted file for `plain_bytes` of input. */
-uint64_t sl_hand_over_output_size(const struct sl_hand_over_output *output, uint64_t plain_bytes);
+uint64_t sl_hand_over_output_encrypted_size(const struct sl_hand_over_output *output,
+                                            uint64_t plain_bytes);
 /* Opens output->file. Returns SL_E_SYSTEM if its disk has less than `needed_bytes` free. */
 sl_rc sl_hand_over_output_open(struct sl_hand_over_output *output, uint64_t needed_bytes,
                                struct sl_err *err);
-sl_rc sl_hand_over_output_write(struct sl_hand_over_output *output, struct sl_view bytes,
-                                struct sl_err *err);
+sl_rc sl_hand_over_output_encrypt_and_write(struct sl_hand_over_output *output,
+                                            struct sl_view bytes, struct sl_err *err);
 /* Finishes the encryption. The file has no name until sl_stream_out_sync_and_rename(). */
 sl_rc sl_hand_over_output_finish(struct sl_hand_over_output *output, struct sl_err *err);
 

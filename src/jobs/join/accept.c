@@ -170,7 +170,7 @@ static bool are_credentials_allowed(const struct acceptance *a, struct sl_view c
 {
     /* Another person's invitation must not contain write credentials (PEOPLE-21). */
     return a->self_written ? sl_credentials_validate(credentials, NULL) == SL_OK
-                           : sl_credentials_are_reader_only(credentials);
+                           : sl_credentials_have_only_member_rights(credentials);
 }
 
 /* In a production without trustees, the administrator's vault itself holds the lockers' keys. */
@@ -178,7 +178,8 @@ static sl_rc copy_locker_keys_to_vault(struct acceptance *a, struct sl_err *err)
 {
     struct sl_vault *v = a->vault;
 
-    for (size_t i = 0; i < a->invitation.grant_count && sl_vault_holds_locker_keys(v); i++) {
+    for (size_t i = 0; i < a->invitation.grant_count && sl_vault_is_admin_without_trustees(v);
+         i++) {
         const struct sl_invitation_grant *g = &a->invitation.grants[i];
         int locker = sl_vault_find_locker_by_id(v, &g->locker, g->epoch);
         if (locker >= 0 && v->locker_identities[locker] == NULL)
@@ -222,8 +223,8 @@ static sl_rc check_first_admin_invitation(struct acceptance *a, struct sl_err *e
 
     if (a->job->out != NULL)
         return SL_OK;
-    sl_rc rc =
-        sl_invitation_query_keepers(a->sl, &a->invitation, &a->setup, a->vault, &evidence, &cause);
+    sl_rc rc = sl_invitation_get_evidence_from_keepers(a->sl, &a->invitation, &a->setup, a->vault,
+                                                       &evidence, &cause);
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
         return sl_fail(err, rc, "%s", cause.text);
     return rc == SL_OK ? sl_invitation_check_from_admin(a->sl, &a->invitation, &evidence, err)
@@ -269,8 +270,8 @@ static sl_rc get_evidence_from_journal_file(struct acceptance *a,
 {
     SL_TRY(sl_mail_file_decrypt_and_verify(a->sl, a->mail_path, a->vault, SL_MAIL_JOURNAL, &a->mail,
                                            err));
-    SL_TRY(
-        sl_invitation_query_mail(a->sl, &a->invitation, &a->setup, a->vault, &a->mail, ret, err));
+    SL_TRY(sl_invitation_get_evidence_from_mail(a->sl, &a->invitation, &a->setup, a->vault,
+                                                &a->mail, ret, err));
     a->mail_incomplete = ret->missing > 0 || a->mail.header.missing > 0;
     return SL_OK;
 }
@@ -288,26 +289,27 @@ static sl_rc check_invitation_in_journal(struct acceptance *a, const struct sl_q
     else if (!a->invitation.forwarded)
         return check_first_admin_invitation(a, err);
     else if (a->record != NULL)
-        SL_TRY(sl_recovered_keepers_get_evidence(a->sl, a->record, &a->invitation, &a->setup,
-                                                 a->vault, &evidence, err));
+        SL_TRY(sl_recovered_keepers_get_invitation_evidence(a->sl, a->record, &a->invitation,
+                                                            &a->setup, a->vault, &evidence, err));
     else
-        SL_TRY(sl_forward_add_offline_advice(
-            sl_invitation_query_keepers(a->sl, &a->invitation, &a->setup, a->vault, &evidence, err),
+        SL_TRY(sl_forward_append_advice_to_retry_error(
+            sl_invitation_get_evidence_from_keepers(a->sl, &a->invitation, &a->setup, a->vault,
+                                                    &evidence, err),
             _("if you have parcels, name their folder: --mail FOLDER"), err));
     ret->keepers = evidence.keepers;
     ret->answered = evidence.answered;
     ret->revoked = evidence.revoked;
     list_new_trustees_if_replaced(&evidence, ret);
     if (!a->self_written)
-        SL_TRY(sl_invitation_check_forwarded(&evidence, err));
+        SL_TRY(sl_invitation_require_both_people_trusted(&evidence, err));
     return q->count > 0 ? sl_invitation_check_lockers(a->vault, q, err) : SL_OK;
 }
 
 /* ---- The trustee's acknowledgement ---- */
 
 /* Writes the acknowledgement to the --out file as text, or else to the journal. */
-static sl_rc send_acknowledgement(struct acceptance *a, struct sl_production *prod,
-                                  struct sl_err *err)
+static sl_rc publish_trustee_ack_or_write_to_file(struct acceptance *a, struct sl_production *prod,
+                                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_ARMOR_TEXT_MAX);
 
@@ -317,8 +319,8 @@ static sl_rc send_acknowledgement(struct acceptance *a, struct sl_production *pr
     return sl_file_write_new(a->sl, a->job->out, sl_buf_view(&text), err);
 }
 
-static sl_rc claim_share_if_new_trustee(struct acceptance *a, struct sl_production *prod,
-                                        struct sl_accepted *ret, struct sl_err *err)
+static sl_rc accept_dealt_share_if_new_trustee(struct acceptance *a, struct sl_production *prod,
+                                               struct sl_accepted *ret, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
     struct sl_quorum first;
@@ -392,7 +394,7 @@ static sl_rc save_granted_lockers(struct acceptance *a, struct sl_production *pr
                                   struct sl_accepted *ret, struct sl_err *err)
 {
     /* The keys are already in the vault, and are saved with it. */
-    if (sl_vault_holds_locker_keys(prod->vault)) {
+    if (sl_vault_is_admin_without_trustees(prod->vault)) {
         ret->granted = (unsigned)a->invitation.grant_count;
         return SL_OK;
     }
@@ -482,7 +484,7 @@ static sl_rc check_quorum_and_share(struct acceptance *a, struct sl_quorum *q,
      * against the original one. */
     if (a->invitation.share.len > 0 &&
         !(a->self_written && sl_quorum_trustee_number(q, a->invitation.invitee) == 0))
-        SL_TRY(sl_invitation_check_share(&a->invitation, &a->setup, q, &a->share, err));
+        SL_TRY(sl_invitation_parse_and_verify_share(&a->invitation, &a->setup, q, &a->share, err));
     ret->number = a->share.number;
     ret->lockers = (unsigned)a->vault->locker_count;
     ret->trustee = a->invitation.role == SL_INVITED_TRUSTEE;
@@ -534,7 +536,8 @@ static sl_rc save_journal_file_if_complete(struct acceptance *a, struct sl_produ
 {
     if (!a->mail_incomplete)
         return sl_mail_copy_merge_and_save(prod, &a->mail, 0, err);
-    const sl_rc rc = a->share.number > 0 ? send_acknowledgement(a, prod, err) : SL_OK;
+    const sl_rc rc =
+        a->share.number > 0 ? publish_trustee_ack_or_write_to_file(a, prod, err) : SL_OK;
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
     (void)sl_fail(err, SL_E_RETRY,
@@ -559,7 +562,8 @@ static sl_rc merge_invitation_keepers(struct acceptance *a, struct sl_production
 
     at.production = a->vault->alias;
     SL_TRY(sl_production_open_with_passphrase(a->sl, &at, a->me.passphrase, &existing, err));
-    SL_TRY(sl_invitation_keepers_add(a->sl, &existing, a->vault, a->invitation.signer, check, err));
+    SL_TRY(sl_invitation_keepers_merge_and_save(a->sl, &existing, a->vault, a->invitation.signer,
+                                                check, err));
     if (a->record != NULL)
         SL_TRY(sl_recovered_keepers_adopt_from_folder(a->sl, &existing, a->record, err));
     prod->moves_tried = existing.moves_tried;
@@ -603,8 +607,8 @@ static sl_rc accept_invitation(struct acceptance *a, struct sl_accepted *ret, st
     (void)snprintf(ret->production, sizeof ret->production, "%s", a->vault->alias);
     if (a->mail_path != NULL)
         SL_TRY(save_journal_file_if_complete(a, &prod, err));
-    return a->share.number > 0 ? send_acknowledgement(a, &prod, err)
-                               : claim_share_if_new_trustee(a, &prod, ret, err);
+    return a->share.number > 0 ? publish_trustee_ack_or_write_to_file(a, &prod, err)
+                               : accept_dealt_share_if_new_trustee(a, &prod, ret, err);
 }
 
 static sl_rc copy_identity(const struct sl_identity *from, struct sl_identity *to,

@@ -65,8 +65,9 @@ static sl_rc save_identity_or_check_owner(struct recovery *recovery, struct sl_e
     SL_TRY(sl_identity_open_home(recovery->sl, at, true, &recovery->home, err));
     if (sl_home_has_identity(recovery->home))
         return check_home_is_own(recovery, err);
-    SL_TRY(sl_identity_ask_passphrase(recovery->sl, &at->from, at->no_passphrase,
-                                      _("your new passphrase"), &recovery->me.passphrase, err));
+    SL_TRY(sl_identity_choose_initial_passphrase(recovery->sl, &at->from, at->no_passphrase,
+                                                 _("your new passphrase"), &recovery->me.passphrase,
+                                                 err));
     SL_TRY(sl_home_identity_store(recovery->home, recovery->name, recovery->me.person,
                                   recovery->me.passphrase, at->low_memory, err));
     sl_identity_warn_weak_home_kdf(recovery->sl, recovery->me.passphrase, recovery->home);
@@ -96,7 +97,7 @@ static sl_rc choose_contact_name(struct recovery *recovery, struct sl_err *err)
             *end = '\0';
         name = file_stem;
     }
-    return sl_identity_check_name(name, recovery->name, err);
+    return sl_identity_validate_and_copy_name(name, recovery->name, err);
 }
 
 static sl_rc write_contact_file(struct recovery *recovery, struct sl_person_shown *ret,
@@ -183,7 +184,8 @@ sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_co
 
     /* Nothing is saved until the phrase has been checked and the recovery records have been
      * found. */
-    SL_TRY(sl_recovery_phrase_ask_identity(sl, &job->words, job->keeper, &recovery.me.person, err));
+    SL_TRY(sl_recovery_phrase_read_and_derive_identity(sl, &job->words, job->keeper,
+                                                       &recovery.me.person, err));
     SL_TRY(find_recovery_records(&recovery, err));
     SL_TRY(save_identity_or_check_owner(&recovery, err));
     SL_TRY(rejoin_productions(&recovery, ret, err));

@@ -23,15 +23,15 @@ sl_rc sl_trustee_share_publish_acceptance(struct sl *sl, struct sl_production *p
     struct sl_entry_content content = { .kind = SL_ENTRY_ACCEPTED };
     struct sl_err cause = { 0 };
 
-    SL_TRY(sl_invitation_make_ack(prod->vault, share, &answer, err));
+    SL_TRY(sl_invitation_approve_test_locker_as_ack(prod->vault, share, &answer, err));
     SL_TRY(sl_acceptance_body_write(&accepted, &body, err));
     content.journal_body = sl_buf_view(&body);
     /* If the journal cannot be loaded, the entry is still written, without references to earlier
      * entries. */
     if (sl_production_load_journal_or_mail(sl, prod, &j, &cause) != SL_OK)
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
-    return sl_forward_add_offline_advice(
-        sl_signers_publish_and_announce_key(sl, prod, j, &content, err),
+    return sl_forward_append_advice_to_retry_error(
+        sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err),
         _("or offline: safelight trustee accept INVITATION --out FILE, and "
           "send FILE to the administrator"),
         err);

@@ -164,8 +164,8 @@ static sl_rc publish_keeper_entry(struct sl *sl, struct sl_production *prod,
     struct sl_entry_content content = { .kind = SL_ENTRY_KEEPER };
 
     if (prod->vault->credentials[keeper_index] != NULL)
-        SL_TRY(
-            sl_credentials_for_reader(prod->vault->credentials[keeper_index], &credentials, err));
+        SL_TRY(sl_credentials_without_write_role(prod->vault->credentials[keeper_index],
+                                                 &credentials, err));
     if (credentials != NULL)
         added.credentials = sl_secret_expose(credentials);
     sl_rc rc = sl_keeper_body_write(&added, &body, err);
@@ -296,7 +296,7 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
         warn_if_half_unreachable(sl, j);
         SL_TRY(pick_unused_shard_number(prod.vault, j, &spec.shard, err));
         if (prod.vault->keeper_count == SL_KEEPERS_MAX)
-            SL_TRY(sl_added_keepers_drop_weakest(sl, &prod, j, err));
+            SL_TRY(sl_added_keepers_evict_one_if_replaceable(sl, &prod, j, err));
         keeper_index = prod.vault->keeper_count;
         SL_TRY(append_keeper_to_vault(sl, job, prod.vault, &spec, err));
         SL_TRY(sl_moved_keeper_reject_shared_folder(sl, prod.vault, keeper_index, err));

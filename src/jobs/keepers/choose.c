@@ -131,7 +131,7 @@ static sl_rc merge_and_retire_keeper_copies(struct sl *sl, struct sl_production 
     SL_TRY(sl_named_folder_reset_repair_round(prod, keeper_index, err));
     SL_TRY(sl_note(err, merge_into_chosen_copy(sl, &config, root, err),
                    _("completing the chosen copy; nothing was renamed")));
-    SL_TRY(sl_keeper_rename_other_copies(&config, root, other_copies, err));
+    SL_TRY(sl_keeper_rename_duplicate_folders(&config, root, other_copies, err));
     sl_log(sl, SL_SAY_INFO, "%s",
            _("keep the renamed copy until a member has verified the chosen one: safelight repair"));
     return SL_OK;
@@ -148,13 +148,13 @@ static sl_rc choose_keeper_folder(struct sl *sl, struct sl_production *prod, siz
 
     if (!sl_keeper_is_server_url(k.url)) {
         sl_vault_keeper_config(sl_context_os(sl), prod->vault, keeper_index, &config);
-        const sl_rc rc = sl_keeper_count_other_copies(&config, root, other_copies, &cause);
+        const sl_rc rc = sl_keeper_count_duplicate_folders(&config, root, other_copies, &cause);
         if (rc == SL_OK && *other_copies > 0)
             return merge_and_retire_keeper_copies(sl, prod, keeper_index, root, other_copies, err);
         if (rc != SL_E_MISSING)
             return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
     } else if (prod->vault->journal_identity == NULL ||
-               sl_moved_keeper_is_reachable(sl, prod->vault, keeper_index)) {
+               sl_moved_keeper_is_reachable_with_entries(sl, prod->vault, keeper_index)) {
         return sl_fail(err, SL_E_USAGE,
                        _("keeper '%s' is a server: a folder can replace it only in a person's key "
                          "folder, and only when the server does not answer"),

@@ -37,16 +37,17 @@ static sl_rc preserve_entry_token(const struct sl_secret *old_credentials, struc
     return SL_OK;
 }
 
-sl_rc sl_keepers_credentials_read(struct sl *sl, struct sl_vault *v, size_t keeper_index,
-                                  const char *file, char *url, size_t capacity, unsigned *affected,
-                                  struct sl_err *err)
+sl_rc sl_keepers_credentials_replace_from_file(struct sl *sl, struct sl_vault *v,
+                                               size_t keeper_index, const char *file, char *url,
+                                               size_t capacity, unsigned *affected_roles,
+                                               struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *old_credentials = SL_TAKE(v->credentials[keeper_index]);
 
     SL_TRY(sl_credentials_load_file(sl, v, keeper_index, file, url, capacity, err));
     SL_TRY(preserve_entry_token(old_credentials, v, keeper_index, err));
-    return sl_stale_credentials_find_roles(old_credentials, v->credentials[keeper_index], affected,
-                                           err);
+    return sl_stale_credentials_find_roles(old_credentials, v->credentials[keeper_index],
+                                           affected_roles, err);
 }
 
 /* ---- Testing the credentials at the keeper ---- */
@@ -117,7 +118,7 @@ sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_
 /* Other commands may have changed the vault since this one read it. So the vault is loaded again,
  * and only the credentials are changed. */
 sl_rc sl_keepers_credentials_save(struct sl *sl, const struct sl_production *prod,
-                                  size_t keeper_index, unsigned affected, struct sl_err *err)
+                                  size_t keeper_index, unsigned affected_roles, struct sl_err *err)
 {
     const struct sl_secret *credentials = prod->vault->credentials[keeper_index];
     SL_AUTO_FREE(vault) *current = NULL;
@@ -133,7 +134,7 @@ sl_rc sl_keepers_credentials_save(struct sl *sl, const struct sl_production *pro
     }
     /* Record the change before saving, so that a crash cannot hide who needs the new
      * credentials. */
-    if (prod->vault->role == SL_ROLE_ADMIN && affected != 0)
-        SL_TRY(sl_stale_credentials_note_change(sl, prod, keeper_index, affected, err));
+    if (prod->vault->role == SL_ROLE_ADMIN && affected_roles != 0)
+        SL_TRY(sl_stale_credentials_note_change(sl, prod, keeper_index, affected_roles, err));
     return sl_home_overwrite_vault(prod->home, current, prod->passphrase, err);
 }

@@ -120,9 +120,9 @@ static sl_rc copy_if_missing(void *ctx, const struct sl_object *name, uint64_t, 
 
 /* Parcels have only k shards of a pack, so a keeper's own shard cannot be rebuilt from the others.
  * It is copied instead. The fill then verifies it, and reports whatever could not be copied. */
-static sl_rc copy_from_own_received(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
-                                    struct fill_options *options, struct sl_filled *copied,
-                                    struct sl_err *err)
+static sl_rc fill_keeper_from_its_received_copy(struct sl *sl, const struct sl_vault *v,
+                                                size_t keeper_index, struct fill_options *options,
+                                                struct sl_filled *copied, struct sl_err *err)
 {
     const struct sl_received_folders *folders = &sl_received_settings_of(v)->folders;
     /* A handle must not be read while it lists. */
@@ -132,9 +132,9 @@ static sl_rc copy_from_own_received(struct sl *sl, const struct sl_vault *v, siz
     struct sl_keeper_config config;
 
     sl_vault_keeper_config(sl_context_os(sl), v, keeper_index, &config);
-    SL_TRY(sl_keeper_find_received(&config, folders, &listed, err));
+    SL_TRY(sl_keeper_find_and_open_received_copies(&config, folders, &listed, err));
     if (listed != NULL)
-        SL_TRY(sl_keeper_find_received(&config, folders, &from, err));
+        SL_TRY(sl_keeper_find_and_open_received_copies(&config, folders, &from, err));
     if (from == NULL || sl_keeper_open(&config, &to, NULL) != SL_OK)
         return SL_OK;
     options->quick = false;
@@ -172,7 +172,8 @@ static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, co
     SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &keeper_index, err));
     sl_received_settings_of(prod.vault)->excluded = 1u << keeper_index;
     if (!options.dry_run && prod.vault->journal_identity != NULL)
-        SL_TRY(copy_from_own_received(sl, prod.vault, keeper_index, &options, &copied, err));
+        SL_TRY(fill_keeper_from_its_received_copy(sl, prod.vault, keeper_index, &options, &copied,
+                                                  err));
     SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     const sl_rc rc = copy_missing_data_to_keeper(sl, &prod, j, keeper_index, options, ret, err);
     count_as_copied(&copied, ret);

@@ -83,7 +83,7 @@ void sl_keepers_describe(const struct sl_production *prod, size_t keeper_index,
     sl_keeper_get_label(info->labels, "device", ret->device, sizeof ret->device);
     sl_keeper_get_label(info->labels, "operator", ret->operator_, sizeof ret->operator_);
     sl_keeper_get_label(info->labels, "country", ret->country, sizeof ret->country);
-    (void)sl_keeper_account_can_erase(info->url, &ret->account_empties, NULL);
+    (void)sl_keeper_kind_lets_account_erase(info->url, &ret->account_empties, NULL);
     ret->proved = sl_ledger_keeper_verified_time(prod->home, prod->vault, &info->id);
 }
 

@@ -71,15 +71,15 @@ static sl_rc read_credentials(struct sl *sl, const struct sl_keeper_move *job, s
 
     if (to->url[0] != '@')
         return job->access == NULL ? SL_OK
-                                   : sl_keepers_credentials_read(sl, v, keeper_index, job->access,
-                                                                 NULL, 0, affected, err);
+                                   : sl_keepers_credentials_replace_from_file(
+                                         sl, v, keeper_index, job->access, NULL, 0, affected, err);
     if (job->access != NULL)
         return sl_fail(
             err, SL_E_USAGE,
             _("--access cannot be used with @FILE: that file already contains the credentials"));
     (void)snprintf(file, sizeof file, "%s", to->url + 1);
-    return sl_keepers_credentials_read(sl, v, keeper_index, file, to->url, sizeof to->url, affected,
-                                       err);
+    return sl_keepers_credentials_replace_from_file(sl, v, keeper_index, file, to->url,
+                                                    sizeof to->url, affected, err);
 }
 
 /* Sets the new address in the vault in memory. Labels that the user does not give again keep their
@@ -101,7 +101,7 @@ static sl_rc set_keeper_address_in_memory(struct sl *sl, const struct sl_keeper_
     memcpy(k->url, to.url, sizeof k->url);
     bool labels_given = to.labels[0] != '\0';
     if (labels_given) {
-        SL_TRY(sl_keeper_inherit_labels(&to, k->labels, err));
+        SL_TRY(sl_keeper_inherit_labels_except_trust(&to, k->labels, err));
         memcpy(k->labels, to.labels, sizeof k->labels);
     }
     SL_TRY(sl_credentials_reject_keeper_in_home(sl, &job->at, k, err));
@@ -214,8 +214,8 @@ static sl_rc change_credentials(struct sl *sl, const struct sl_keeper_move *job,
         return sl_fail(err, SL_E_REFUSED,
                        _("the credentials in a kit cannot be changed\n"
                          "  ask the administrator to make a new kit with: safelight kit"));
-    SL_TRY(sl_keepers_credentials_read(sl, prod->vault, keeper_index, job->access, NULL, 0,
-                                       &affected, err));
+    SL_TRY(sl_keepers_credentials_replace_from_file(sl, prod->vault, keeper_index, job->access,
+                                                    NULL, 0, &affected, err));
     SL_TRY(sl_keepers_credentials_test(sl, prod->vault, keeper_index, err));
     SL_TRY(sl_keepers_credentials_save(sl, prod, keeper_index, affected, err));
     return list_who_needs_new_credentials(sl, job, prod, keeper_index, err);

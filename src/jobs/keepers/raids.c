@@ -89,14 +89,15 @@ void sl_keepers_group_by_shared_risk(const struct sl_vault *v, const struct sl_k
  * few keepers would hide the raid's effect on the others, so it counts only if all rolls have too
  * few. */
 static unsigned count_worst_roll_survivors(const struct sl_status *status,
-                                           const struct sl_table *sets, uint32_t lost_mask)
+                                           const struct sl_table *roll_keeper_masks,
+                                           uint32_t lost_mask)
 {
     unsigned min_restorable = SL_KEEPERS_MAX, min_of_all = SL_KEEPERS_MAX;
 
-    if (sets->count == 0)
+    if (roll_keeper_masks->count == 0)
         return (unsigned)__builtin_popcount(status->here & ~lost_mask);
-    for (size_t i = 0; i < sets->count; i++) {
-        uint32_t holders = sl_table_get_number(sets, i) & status->here;
+    for (size_t i = 0; i < roll_keeper_masks->count; i++) {
+        uint32_t holders = sl_table_get_number(roll_keeper_masks, i) & status->here;
         unsigned left = (unsigned)__builtin_popcount(holders & ~lost_mask);
         if (left < min_of_all)
             min_of_all = left;
@@ -106,7 +107,8 @@ static unsigned count_worst_roll_survivors(const struct sl_status *status,
     return min_restorable < SL_KEEPERS_MAX ? min_restorable : min_of_all;
 }
 
-void sl_keepers_count_raid_survivors(struct sl_status *status, const struct sl_table *sets)
+void sl_keepers_count_raid_survivors(struct sl_status *status,
+                                     const struct sl_table *roll_keeper_masks)
 {
     status->here = 0;
     for (unsigned i = 0; i < status->keeper_count; i++)
@@ -114,11 +116,12 @@ void sl_keepers_count_raid_survivors(struct sl_status *status, const struct sl_t
             status->keepers[i].lied_shards + status->keepers[i].lied_slips == 0)
             status->here |= 1u << i;
     status->have_all = status->here;
-    for (size_t i = 0; i < sets->count; i++)
-        status->have_all &= sl_table_get_number(sets, i);
-    status->left = count_worst_roll_survivors(status, sets, 0);
+    for (size_t i = 0; i < roll_keeper_masks->count; i++)
+        status->have_all &= sl_table_get_number(roll_keeper_masks, i);
+    status->left = count_worst_roll_survivors(status, roll_keeper_masks, 0);
     for (unsigned i = 0; i < status->raid_count; i++) {
-        status->raids[i].left = count_worst_roll_survivors(status, sets, status->raids[i].keepers);
+        status->raids[i].left =
+            count_worst_roll_survivors(status, roll_keeper_masks, status->raids[i].keepers);
         status->raids[i].suffice = status->raids[i].left >= status->need;
     }
 }

@@ -13,6 +13,7 @@ void sl_keepers_group_by_shared_risk(const struct sl_vault *v, const struct sl_k
                                      const struct sl_keeper_location *locations,
                                      struct sl_status_raid ret[SL_RAIDS_MAX], unsigned *count);
 /* Counts the keepers that remain now and after each raid, from the keepers' results in *status.
- * `sets` has a bit mask for each set of keepers that lists all of some roll. A keeper that is
- * unreachable, lies or lacks data does not count, whatever it once held. */
-void sl_keepers_count_raid_survivors(struct sl_status *status, const struct sl_table *sets);
+ * `roll_keeper_masks` has a bit mask for each set of keepers that lists all of some roll. A keeper
+ * that is unreachable, lies or lacks data does not count, whatever it once held. */
+void sl_keepers_count_raid_survivors(struct sl_status *status,
+                                     const struct sl_table *roll_keeper_masks);

@@ -181,7 +181,7 @@ static sl_rc connect_and_test(struct sl *sl, const struct sl_connector *connecto
 
     *result = (struct sl_keeper_tested){ 0 };
     (void)snprintf(result->alias, sizeof result->alias, "%s", info->alias);
-    (void)sl_keeper_account_can_erase(info->url, &result->account_empties, NULL);
+    (void)sl_keeper_kind_lets_account_erase(info->url, &result->account_empties, NULL);
     sl_rc rc = sl_connector_open_keeper(connector, keeper_index, &k, &cause);
     result->away = rc != SL_OK;
     if (!result->away)

@@ -33,7 +33,7 @@ static sl_rc parse_server_address(struct sl *sl, const struct sl_keeper_trial *j
         strcmp(kind, "s3") != 0)
         return sl_fail(err, SL_E_USAGE, _("--kind must be sftp, webdav or s3"));
     if (job->address[0] == '@') {
-        SL_TRY(sl_credentials_load_invitation(sl, job->address + 1, &file, err));
+        SL_TRY(sl_credentials_read_keeper_invitation(sl, job->address + 1, &file, err));
         text = sl_secret_expose(file);
     }
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(text.len) + 1, &buffer, err));

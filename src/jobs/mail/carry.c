@@ -103,8 +103,8 @@ static sl_rc verify_reply_and_mark_new(struct sl_mail_carrier *carrier, uint64_t
 static sl_rc rebuild_entry_for_each_keeper(const struct sl_mail_carrier *carrier,
                                            const struct sl_mail_entry *e,
                                            const struct sl_name_key *name_key,
-                                           struct sl_encrypted_entry *out, uint32_t *absent_keepers,
-                                           struct sl_err *err)
+                                           struct sl_encrypted_entry *out,
+                                           uint32_t *skipped_keepers, struct sl_err *err)
 {
     const struct sl_vault *v = carrier->prod.vault;
 
@@ -119,7 +119,7 @@ static sl_rc rebuild_entry_for_each_keeper(const struct sl_mail_carrier *carrier
                                                 out->copies + i * SL_STORED_ENTRY_BYTES, err);
         /* The reply has no copy for a keeper that its author does not know yet. */
         if (rc == SL_E_MISSING)
-            *absent_keepers |= 1u << i;
+            *skipped_keepers |= 1u << i;
         else
             SL_TRY(rc);
     }
@@ -145,7 +145,7 @@ static sl_rc verify_and_store_reply_entry(struct sl_mail_carrier *carrier, size_
         return sl_fail(err, SL_E_REFUSED,
                        _("this reply file was made for other keepers than this key folder has\n"
                          "  give it to somebody who has the production's earlier keepers"));
-    return sl_entry_writer_queue_encrypted(carrier->writer, &out, absent_keepers, err);
+    return sl_entry_writer_queue_forwarded(carrier->writer, &out, absent_keepers, err);
 }
 
 static sl_rc store_new_entries(struct sl *sl, struct sl_mail_carrier *carrier, struct sl_err *err)
@@ -155,7 +155,7 @@ static sl_rc store_new_entries(struct sl *sl, struct sl_mail_carrier *carrier, s
     for (size_t i = 0; i < carrier->reply.count; i++)
         if (carrier->is_new[i])
             SL_TRY(verify_and_store_reply_entry(carrier, i, err));
-    SL_TRY(sl_entry_writer_commit(carrier->writer, err));
+    SL_TRY(sl_entry_writer_commit_to_spool(carrier->writer, err));
     SL_TRY(sl_entry_writer_send(carrier->writer, err));
     return sl_entry_writer_check_delivered(carrier->writer, err);
 }

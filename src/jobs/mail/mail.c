@@ -41,7 +41,7 @@ static sl_rc write_mail_file(struct sl *sl, const struct sl_vault *v, const char
     set_verification_code(digest, ret);
     if (ret->bytes > ATTACHMENT_BYTES_MAX)
         sl_log(sl, SL_SAY_WARNING, _("the file has %s, which some mail servers do not accept"),
-               sl_amount_format(ret->bytes).text);
+               sl_amount_format_bytes(ret->bytes).text);
     return SL_OK;
 }
 
@@ -240,7 +240,7 @@ static sl_rc describe_role_and_trustees(const struct sl_vault *v, struct sl_mail
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_quorum q;
     size_t count = 0;
-    const struct sl_trustee_info *trustees = sl_vault_trustees(v, &count);
+    const struct sl_trustee_info *trustees = sl_vault_current_trustees(v, &count);
 
     static_assert(sizeof ret->trustees / sizeof *ret->trustees >= SL_TRUSTEES_MAX,
                   "the public API has room for every trustee");

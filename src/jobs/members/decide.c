@@ -61,9 +61,10 @@ static sl_rc check_roll_decidable(const struct sl_journal_entry *e, struct sl_er
                            "  see: safelight entry list"));
 }
 
-static sl_rc check_withdrawal_decidable(const struct sl_journal *j,
-                                        const struct sl_journal_entry *e,
-                                        const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
+static sl_rc check_consent_withdrawal_decidable(const struct sl_journal *j,
+                                                const struct sl_journal_entry *e,
+                                                const uint8_t hash[SL_SHA256_BYTES],
+                                                struct sl_err *err)
 {
     if (!sl_decision_is_by_untrusted_key(e) ||
         sl_journal_session_at(j, e->session).role == SL_ROLE_CAPTURE)
@@ -114,7 +115,7 @@ static sl_rc publish_trust_decision(struct sl *sl, const struct sl_home_at *at, 
         const struct sl_journal_session s = sl_journal_session_at(j, e.session);
         SL_TRY(sl_journal_io_status(j, err));
         ret->withdrawal = e.kind == SL_ENTRY_TESTIMONY;
-        SL_TRY(ret->withdrawal ? check_withdrawal_decidable(j, &e, d.entry, err)
+        SL_TRY(ret->withdrawal ? check_consent_withdrawal_decidable(j, &e, d.entry, err)
                                : check_roll_decidable(&e, err));
         memcpy(d.key, s.summary.author, sizeof d.key);
         (void)snprintf(ret->work.author, sizeof ret->work.author, "%s", s.author);

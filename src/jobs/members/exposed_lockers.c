@@ -19,8 +19,8 @@ static sl_rc find_revoked_possible_reader(struct sl_journal *j, const struct sl_
     bool created_later = j->vault->quorum_bytes > 0;
 
     while (created_later && (e = sl_exposure_next_revoked_person(j, e)) != NULL)
-        SL_TRY(sl_exposure_is_after_revocation(j, locker, e->fields->subject_key, &created_later,
-                                               err));
+        SL_TRY(sl_exposure_locker_made_after_revocation(j, locker, e->fields->subject_key,
+                                                        &created_later, err));
     *ret = e != NULL ? e->fields->subject_key : NULL;
     return SL_OK;
 }
@@ -55,7 +55,7 @@ static sl_rc add_locker_if_revoked_can_read(struct sl_journal *j, const struct s
         sl_array_grow(&items, exposure->locker_count, &exposure->locker_room, sizeof exposed, err));
     exposure->lockers = items;
     exposure->lockers[exposure->locker_count++] = exposed;
-    return sl_old_kits_add(j, exposed.locker, NULL, &exposure->writers, err);
+    return sl_old_kits_collect_for_locker(j, exposed.locker, NULL, &exposure->writers, err);
 }
 
 sl_rc sl_members_find_exposed_lockers(struct sl_journal *j, struct sl_exposure *ret,

@@ -89,13 +89,13 @@ sl_rc sl_copies_note_phrase_written(struct sl_home *h, const struct sl_age_ident
 sl_rc sl_copies_set_recoverable_by_phrase(struct sl_home *h, const struct sl_vault *v,
                                           struct sl_err *err)
 {
-    if (!sl_vault_holds_locker_keys(v))
+    if (!sl_vault_is_admin_without_trustees(v))
         return SL_OK;
     SL_TRY(save_key_backup_step_as_done(h, v, "way back", err));
     return save_key_backup_step_as_done(h, v, "paper", err);
 }
 
-sl_rc sl_copies_note_home_copy(struct sl_home *h, const struct sl_vault *v, bool made,
+sl_rc sl_copies_note_home_copy(struct sl_home *h, const struct sl_vault *v, bool finished,
                                struct sl_err *err)
 {
     SL_AUTO_CLEAR(resume) resume = { .home = h, .vault = v };
@@ -105,10 +105,10 @@ sl_rc sl_copies_note_home_copy(struct sl_home *h, const struct sl_vault *v, bool
         return SL_OK;
     hash_resume_args_for_home_copy(&resume);
     SL_TRY(sl_resume_load_note(&resume, err));
-    if (resume.finished || (resume.interrupted && !made))
+    if (resume.finished || (resume.interrupted && !finished))
         return SL_OK;
-    return made ? sl_resume_mark_finished(&resume, err)
-                : sl_resume_mark_started(&resume, (struct sl_view){ 0 }, err);
+    return finished ? sl_resume_mark_finished(&resume, err)
+                    : sl_resume_mark_started(&resume, (struct sl_view){ 0 }, err);
 }
 
 bool sl_copies_was_home_copied(struct sl_home *h, const struct sl_vault *v)
@@ -130,7 +130,7 @@ enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_va
 {
     SL_AUTO_CLEAR(resume) resume = { .home = h, .vault = v };
 
-    if (!sl_vault_holds_locker_keys(v))
+    if (!sl_vault_is_admin_without_trustees(v))
         return SL_KEY_ELSEWHERE;
     if (v->person == NULL)
         return SL_KEY_HERE;
@@ -145,7 +145,7 @@ enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_va
 
 bool sl_copies_is_only_key_in_ram(struct sl_home *h, const struct sl_vault *v)
 {
-    return sl_vault_holds_locker_keys(v) && sl_home_is_on_ram_disk(h, v, ".") &&
+    return sl_vault_is_admin_without_trustees(v) && sl_home_is_on_ram_disk(h, v, ".") &&
            sl_copies_only_key_status(h, v) != SL_KEY_ELSEWHERE;
 }
 
@@ -226,12 +226,12 @@ sl_rc sl_copies_clone_with_new_state_key(const struct sl_vault *from, struct sl_
 }
 
 sl_rc sl_copies_save_lost_keepers_and_copy_flag(struct sl_home *home, struct sl_vault *copy,
-                                                bool from_memory, struct sl_err *err)
+                                                bool original_in_ram, struct sl_err *err)
 {
     for (size_t i = 0; i < copy->keeper_count; i++)
         if (sl_vault_keeper_is_lost(copy, i))
             SL_TRY(sl_lost_keepers_mark(home, copy, i, true, err));
-    return from_memory ? SL_OK : sl_copies_note_home_copy(home, copy, true, err);
+    return original_in_ram ? SL_OK : sl_copies_note_home_copy(home, copy, true, err);
 }
 
 struct sl_home_held {
@@ -360,7 +360,7 @@ sl_rc sl_home_held_copy(struct sl_home_held *h, const char *disk, char ret[SL_KI
     SL_TRY(open_or_create_folder_for_copy(h, disk, ret, &home, &copied, err));
     if (!copied) {
         SL_TRY(sl_copies_save_lost_keepers_and_copy_flag(home, h->copy, h->in_memory, err));
-        sl_home_inherit_work_factor(home, h->work_factor);
+        sl_home_set_min_work_factor(home, h->work_factor);
         SL_TRY(sl_home_store_new_vault(home, h->copy, h->passphrase, h->low_memory, err));
         sl_identity_warn_weak_home_kdf(h->sl, h->passphrase, home);
         SL_TRY(sl_home_verify_stored_vault(home, h->copy, h->passphrase, err));

@@ -11,8 +11,8 @@
 #include "context/library_state.h"
 #include "home/home.h"
 
-/* Notes in this home that a copy is about to be made or, with `made`, has been made. */
-sl_rc sl_copies_note_home_copy(struct sl_home *h, const struct sl_vault *v, bool made,
+/* Notes in this home that a copy is about to be made or, with `finished`, has been made. */
+sl_rc sl_copies_note_home_copy(struct sl_home *h, const struct sl_vault *v, bool finished,
                                struct sl_err *err);
 /* Returns true if a copy was made, as far as this home knows. */
 bool sl_copies_was_home_copied(struct sl_home *h, const struct sl_vault *v);
@@ -44,10 +44,10 @@ bool sl_copies_is_on_disk_or_warn(const struct sl *sl, struct sl_home *copy,
 sl_rc sl_copies_clone_with_new_state_key(const struct sl_vault *from, struct sl_vault **ret,
                                          struct sl_err *err);
 /* Writes a copy's other notes (lost keepers, and that another home exists) before the copy is
- * stored in its home. `from_memory` means that the original is the only key and is in memory, so
- * the copy cannot rely on it. */
+ * stored in its home. `original_in_ram` means that the original is the only key and is in memory,
+ * so the copy cannot rely on it. */
 sl_rc sl_copies_save_lost_keepers_and_copy_flag(struct sl_home *home, struct sl_vault *copy,
-                                                bool from_memory, struct sl_err *err);
+                                                bool original_in_ram, struct sl_err *err);
 
 /* Returns true if the homes at these paths are copies of each other for the production `alias`. */
 bool sl_copies_have_same_origin(const struct sl_os *os, const char *a, const char *b,

@@ -37,7 +37,7 @@ static sl_rc build_on_set_vault(struct sl *sl, const struct sl_home_make *job,
     sl_moved_keepers_set_untested_paths(from->vault, from->journal);
     SL_TRY(sl_members_build_capture_vault(from->vault, from->vault->alias, lockers.names,
                                           lockers.count, to, err));
-    sl_chosen_paths_use_recorded_in_kit(sl, from, from->journal, to);
+    sl_chosen_paths_reset_from_journal_for_kit(sl, from, from->journal, to);
     SL_TRY(sl_secret_new_random(SL_SESSION_KEY_BYTES, &to->state_key.bytes, err));
     return sl_sign_key_new(&to->sign_key, err);
 }
@@ -52,13 +52,13 @@ static sl_rc copy_locker_keys_and_locks(struct sl_production *from, struct sl_ho
     for (int i = 0; i < (int)v->locker_count; i++) {
         if (v->later[i].is_later)
             SL_TRY(sl_later_locker_save(home, v, i, err));
-        else if (sl_vault_holds_locker_keys(v))
+        else if (sl_vault_is_admin_without_trustees(v))
             /* This locker's key is in the vault file, and is copied with it. */
             continue;
         if (v->locker_identities[i] != NULL)
-            SL_TRY(sl_locker_keys_store(home, v, i, v->locker_identities[i], err));
+            SL_TRY(sl_locker_keys_store_unless_locked(home, v, i, v->locker_identities[i], err));
         else if (sl_locker_keys_has_lock_mark(from->home, v, i))
-            SL_TRY(sl_locker_keys_lock(home, v, i, err));
+            SL_TRY(sl_locker_keys_replace_with_lock_mark(home, v, i, err));
     }
     return sl_remembered_copy_to_home(from->home, home, v, &from->reporter, err);
 }
@@ -95,7 +95,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     if (on_set) {
         SL_TRY(sl_vault_new(&to, err));
         SL_TRY(build_on_set_vault(sl, job, &prod, to, err));
-        sl_credentials_warn_if_shared(sl, to);
+        sl_credentials_warn_if_same_for_all_roles(sl, to);
     } else {
         SL_TRY(sl_keepers_update_from_journal(sl, &prod, SL_TIMEOUT_SKIP_SLOW, err));
         SL_TRY(sl_copies_clone_with_new_state_key(prod.vault, &to, err));
@@ -118,7 +118,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     if (!on_set && passphrase != NULL) {
         unsigned work_factor = 0;
         SL_TRY(sl_home_choose_work_factor(prod.home, job->at.low_memory, &work_factor, err));
-        sl_home_inherit_work_factor(home, work_factor);
+        sl_home_set_min_work_factor(home, work_factor);
     }
     SL_TRY(sl_setup_hold_set(home, to->alias, hold, err));
     SL_TRY(sl_home_store_new_vault(home, to, passphrase, job->at.low_memory, err));

@@ -53,7 +53,7 @@ static sl_rc prompt_for_strong_passphrase(const struct sl *sl, const char *promp
         sl_wipe(full_prompt, sizeof full_prompt);
         if (rc != SL_OK)
             return rc == SL_E_USAGE && hint != NULL ? sl_note(err, rc, "%s", hint) : rc;
-        weakness = sl_passphrase_weakness(sl_secret_expose(typed));
+        weakness = sl_passphrase_describe_weakness(sl_secret_expose(typed));
         if (weakness == NULL) {
             *ret = SL_TAKE(typed);
             return SL_OK;
@@ -71,7 +71,7 @@ static sl_rc read_new_passphrase(const struct sl *sl, const struct sl_passphrase
     if (!sl_passphrase_is_noninteractive(from))
         return prompt_for_strong_passphrase(sl, prompt, hint, ret, err);
     SL_TRY(sl_passphrase_read(sl_context_os(sl), from, prompt, true, ret, err));
-    const char *weakness = sl_passphrase_weakness(sl_secret_expose(*ret));
+    const char *weakness = sl_passphrase_describe_weakness(sl_secret_expose(*ret));
     if (weakness != NULL)
         sl_log(sl, SL_SAY_WARNING,
                _("the new passphrase is weak, and a thief could guess it: %s\n"
@@ -81,9 +81,10 @@ static sl_rc read_new_passphrase(const struct sl *sl, const struct sl_passphrase
     return SL_OK;
 }
 
-sl_rc sl_identity_ask_passphrase(const struct sl *sl, const struct sl_passphrase_from *from,
-                                 bool no_passphrase, const char *prompt, struct sl_secret **ret,
-                                 struct sl_err *err)
+sl_rc sl_identity_choose_initial_passphrase(const struct sl *sl,
+                                            const struct sl_passphrase_from *from,
+                                            bool no_passphrase, const char *prompt,
+                                            struct sl_secret **ret, struct sl_err *err)
 {
     return no_passphrase ? SL_OK : read_new_passphrase(sl, from, prompt, NULL, ret, err);
 }
@@ -169,7 +170,8 @@ sl_rc sl_identity_open_home(const struct sl *sl, const struct sl_home_at *at, bo
     return sl_home_open(sl_context_os(sl), path, create, ret, err);
 }
 
-sl_rc sl_identity_check_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1], struct sl_err *err)
+sl_rc sl_identity_validate_and_copy_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1],
+                                         struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *dummy_identity = NULL;
     SL_AUTO_CLEAR(buf) encoded = sl_buf_upto(SL_CONTACT_BYTES_MAX);
@@ -198,9 +200,9 @@ sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const stru
         sl_library_cache_passphrase(sl, ret->passphrase);
         return SL_OK;
     }
-    SL_TRY(sl_identity_check_name(name, checked_name, err));
-    SL_TRY(sl_identity_ask_passphrase(sl, &at->from, at->no_passphrase, _("your new passphrase"),
-                                      &ret->passphrase, err));
+    SL_TRY(sl_identity_validate_and_copy_name(name, checked_name, err));
+    SL_TRY(sl_identity_choose_initial_passphrase(sl, &at->from, at->no_passphrase,
+                                                 _("your new passphrase"), &ret->passphrase, err));
     sl_library_cache_passphrase(sl, ret->passphrase);
     SL_TRY(sl_age_identity_new(&ret->person, err));
     SL_TRY(sl_home_identity_store(home, name, ret->person, ret->passphrase, at->low_memory, err));
@@ -260,7 +262,7 @@ sl_rc sl_contact_make(struct sl *sl, const struct sl_person_new *job, struct sl_
     *ret = (struct sl_contact_shown){ 0 };
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("specify where to write the contact file: --out FILE"));
-    SL_TRY(sl_identity_check_name(job->name, checked_name, err));
+    SL_TRY(sl_identity_validate_and_copy_name(job->name, checked_name, err));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_identity_open_home(sl, &job->at, true, &home, err));
     SL_TRY(sl_identity_load_or_create(sl, home, &job->at, job->name, &me, err));

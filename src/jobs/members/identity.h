@@ -32,8 +32,8 @@ sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const stru
 
 /* Checks that a name is valid for a contact file, and copies it. Call this before a home is created
  * for the name. */
-sl_rc sl_identity_check_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1],
-                             struct sl_err *err);
+sl_rc sl_identity_validate_and_copy_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1],
+                                         struct sl_err *err);
 /* Writes this person's contact file to job->out, and describes it in *ret. */
 sl_rc sl_identity_write_contact(struct sl *sl, const struct sl_person_new *job,
                                 const struct sl_age_identity *person, struct sl_person_shown *ret,
@@ -42,9 +42,10 @@ sl_rc sl_identity_write_contact(struct sl *sl, const struct sl_person_new *job,
 /* Reads a new passphrase, twice at a terminal. Does nothing with `no_passphrase`. At a terminal, a
  * very weak passphrase is refused, and six random words are suggested. From a file or a command it
  * is accepted with a warning, because nobody is there to type another. */
-sl_rc sl_identity_ask_passphrase(const struct sl *sl, const struct sl_passphrase_from *from,
-                                 bool no_passphrase, const char *prompt, struct sl_secret **ret,
-                                 struct sl_err *err);
+sl_rc sl_identity_choose_initial_passphrase(const struct sl *sl,
+                                            const struct sl_passphrase_from *from,
+                                            bool no_passphrase, const char *prompt,
+                                            struct sl_secret **ret, struct sl_err *err);
 /* Does the same for a person who already has a passphrase. Errors name the options for the new
  * one. */
 sl_rc sl_identity_ask_new_passphrase(struct sl *sl, const struct sl_passphrase_from *from,

@@ -22,8 +22,8 @@ static sl_rc copy_to_new_buffer(struct sl_view from, size_t max_len, struct sl_b
     return sl_buf_put(to, from, err);
 }
 
-sl_rc sl_members_set_vault_owner(const struct sl_age_identity *me, struct sl_vault *v,
-                                 struct sl_err *err)
+sl_rc sl_members_set_owner_keys_new_state_key(const struct sl_age_identity *me, struct sl_vault *v,
+                                              struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
 
@@ -63,7 +63,7 @@ sl_rc sl_invitation_fill_vault(const struct sl_invitation *invitation,
     v->journal_recipient = setup->journal_recipient;
     v->locker_count = setup->locker_count;
     memcpy(v->lockers, setup->lockers, sizeof v->lockers);
-    SL_TRY(sl_members_set_vault_owner(me, v, err));
+    SL_TRY(sl_members_set_owner_keys_new_state_key(me, v, err));
     SL_TRY(sl_age_identity_parse(invitation->journal_identity, &v->journal_identity, err));
     return copy_quorum_to_vault(invitation, setup, v, err);
 }
@@ -92,9 +92,10 @@ sl_rc sl_invitation_check_lockers(const struct sl_vault *v, const struct sl_quor
     return sl_quorum_load_test_locker(v, &test, &request, err);
 }
 
-sl_rc sl_invitation_check_share(const struct sl_invitation *invitation,
-                                const struct sl_setup_entry *setup, const struct sl_quorum *q,
-                                struct sl_share *ret, struct sl_err *err)
+sl_rc sl_invitation_parse_and_verify_share(const struct sl_invitation *invitation,
+                                           const struct sl_setup_entry *setup,
+                                           const struct sl_quorum *q, struct sl_share *ret,
+                                           struct sl_err *err)
 {
     unsigned number = sl_quorum_trustee_number(q, invitation->invitee);
     char admin_code[SL_VERIFICATION_CODE_BYTES];
@@ -128,8 +129,9 @@ sl_rc sl_invitation_check_share(const struct sl_invitation *invitation,
 
 /* ---- The trustee's acknowledgement ---- */
 
-sl_rc sl_invitation_make_ack(const struct sl_vault *v, const struct sl_share *share,
-                             struct sl_answer *ret, struct sl_err *err)
+sl_rc sl_invitation_approve_test_locker_as_ack(const struct sl_vault *v,
+                                               const struct sl_share *share, struct sl_answer *ret,
+                                               struct sl_err *err)
 {
     struct sl_quorum q;
     struct sl_locker_key test;
@@ -146,12 +148,12 @@ sl_rc sl_invitation_write_ack_text(const struct sl_vault *v, const struct sl_sha
 {
     struct sl_answer answer;
 
-    SL_TRY(sl_invitation_make_ack(v, share, &answer, err));
+    SL_TRY(sl_invitation_approve_test_locker_as_ack(v, share, &answer, err));
     const struct sl_view bytes = { answer.bytes, sizeof answer.bytes };
 
     /* Earlier releases read the first text, or the first two. With two recipients the answer would
      * be too long for one text, so it is written twice. */
-    SL_TRY(sl_signers_encrypt_for_admin(v, bytes, SL_FOR_FIRST_ADMIN, out, err));
-    SL_TRY(sl_signers_write_announcement(v, out, err));
-    return sl_signers_encrypt_for_admin(v, bytes, SL_FOR_JOURNAL_KEY, out, err);
+    SL_TRY(sl_signers_encrypt_to_admin_or_journal_key(v, bytes, SL_FOR_FIRST_ADMIN, out, err));
+    SL_TRY(sl_signers_write_encrypted_key_announcement(v, out, err));
+    return sl_signers_encrypt_to_admin_or_journal_key(v, bytes, SL_FOR_JOURNAL_KEY, out, err);
 }

@@ -189,9 +189,11 @@ static sl_rc get_evidence_at_setup_keepers(struct journal_check *check, struct s
 
 /* ---- Collecting and evaluating the evidence ---- */
 
-sl_rc sl_invitation_query_keepers(struct sl *sl, const struct sl_invitation *invitation,
-                                  const struct sl_setup_entry *setup, struct sl_vault *v,
-                                  struct sl_invitation_evidence *ret, struct sl_err *err)
+sl_rc sl_invitation_get_evidence_from_keepers(struct sl *sl, const struct sl_invitation *invitation,
+                                              const struct sl_setup_entry *setup,
+                                              struct sl_vault *v,
+                                              struct sl_invitation_evidence *ret,
+                                              struct sl_err *err)
 {
     struct journal_check check = {
         .sl = sl, .invitation = invitation, .setup = setup, .vault = v, .evidence = ret
@@ -210,10 +212,10 @@ sl_rc sl_invitation_query_keepers(struct sl *sl, const struct sl_invitation *inv
     return current_rc == SL_OK || check.answered != 0 ? SL_OK : current_rc;
 }
 
-sl_rc sl_invitation_query_mail(struct sl *sl, const struct sl_invitation *invitation,
-                               const struct sl_setup_entry *setup, struct sl_vault *v,
-                               const struct sl_mail *file, struct sl_invitation_evidence *ret,
-                               struct sl_err *err)
+sl_rc sl_invitation_get_evidence_from_mail(struct sl *sl, const struct sl_invitation *invitation,
+                                           const struct sl_setup_entry *setup, struct sl_vault *v,
+                                           const struct sl_mail *file,
+                                           struct sl_invitation_evidence *ret, struct sl_err *err)
 {
     struct journal_check check = {
         .sl = sl, .invitation = invitation, .setup = setup, .vault = v, .evidence = ret
@@ -258,8 +260,8 @@ static sl_rc require_known_unrevoked_invitee(const struct sl_invitation_evidence
         evidence->answered, evidence->keepers);
 }
 
-sl_rc sl_invitation_check_forwarded(const struct sl_invitation_evidence *evidence,
-                                    struct sl_err *err)
+sl_rc sl_invitation_require_both_people_trusted(const struct sl_invitation_evidence *evidence,
+                                                struct sl_err *err)
 {
     SL_TRY(require_known_unrevoked_invitee(evidence, err));
     if (!evidence->inviter_trusted)

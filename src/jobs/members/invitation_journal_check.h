@@ -22,18 +22,20 @@ struct sl_invitation_evidence {
 /* Reads the journal from the keepers of `v`, the vault built from the invitation, and from the
  * original keepers at their original addresses. Returns SL_E_RETRY if no keeper answers. Encrypted
  * locker keys that did not fit in the invitation are copied from the journal into `v`. */
-sl_rc sl_invitation_query_keepers(struct sl *sl, const struct sl_invitation *invitation,
-                                  const struct sl_setup_entry *setup, struct sl_vault *v,
-                                  struct sl_invitation_evidence *ret, struct sl_err *err);
+sl_rc sl_invitation_get_evidence_from_keepers(struct sl *sl, const struct sl_invitation *invitation,
+                                              const struct sl_setup_entry *setup,
+                                              struct sl_vault *v,
+                                              struct sl_invitation_evidence *ret,
+                                              struct sl_err *err);
 /* Does the same with a journal file from the invitation's author, and contacts no keeper. */
-sl_rc sl_invitation_query_mail(struct sl *sl, const struct sl_invitation *invitation,
-                               const struct sl_setup_entry *setup, struct sl_vault *v,
-                               const struct sl_mail *file, struct sl_invitation_evidence *ret,
-                               struct sl_err *err);
+sl_rc sl_invitation_get_evidence_from_mail(struct sl *sl, const struct sl_invitation *invitation,
+                                           const struct sl_setup_entry *setup, struct sl_vault *v,
+                                           const struct sl_mail *file,
+                                           struct sl_invitation_evidence *ret, struct sl_err *err);
 /* For an invitation that was passed on: returns SL_E_REFUSED, with the reason, if the journal does
  * not vouch for it. */
-sl_rc sl_invitation_check_forwarded(const struct sl_invitation_evidence *evidence,
-                                    struct sl_err *err);
+sl_rc sl_invitation_require_both_people_trusted(const struct sl_invitation_evidence *evidence,
+                                                struct sl_err *err);
 /* Does the same for an invitation by the original administrator, with two exceptions. The entry
  * that names the invited person may be at an unreachable keeper. An invitation with a valid share
  * is accepted even if the administrator has been replaced. */

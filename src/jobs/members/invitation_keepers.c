@@ -73,8 +73,8 @@ static bool should_replace_address(struct sl *sl, const struct sl_vault *invited
         strcmp(invited->keepers[i].labels, v->keepers[keeper_index].labels) == 0 &&
         (theirs == NULL || (ours != NULL && sl_secret_equal(theirs, ours))))
         return false;
-    return sl_moved_keeper_is_reachable(sl, invited, i) &&
-           !sl_moved_keeper_is_reachable(sl, v, keeper_index);
+    return sl_moved_keeper_is_reachable_with_entries(sl, invited, i) &&
+           !sl_moved_keeper_is_reachable_with_entries(sl, v, keeper_index);
 }
 
 /* Changes the vault only in memory. Bit i of *changed is set if keeper i now comes from the
@@ -127,10 +127,10 @@ static sl_rc check_inviter_not_revoked(struct sl_production *prod,
                      "  warn the others in the production, and ask one of them for an invitation"));
 }
 
-sl_rc sl_invitation_keepers_add(struct sl *sl, struct sl_production *existing,
-                                const struct sl_vault *invited,
-                                const uint8_t inviter[SL_SIGN_PUBLIC_BYTES],
-                                enum sl_inviter_check check, struct sl_err *err)
+sl_rc sl_invitation_keepers_merge_and_save(struct sl *sl, struct sl_production *existing,
+                                           const struct sl_vault *invited,
+                                           const uint8_t inviter[SL_SIGN_PUBLIC_BYTES],
+                                           enum sl_inviter_check check, struct sl_err *err)
 {
     struct sl_vault *v = existing->vault;
     uint32_t changed = 0;

@@ -92,7 +92,8 @@ static sl_rc fill_invitation(const struct sl_invite_args *args, struct secret_te
             SL_TRY(
                 sl_secret_copy(sl_secret_expose(v->credentials[n]), &texts->credentials[n], err));
         else
-            SL_TRY(sl_credentials_for_reader(v->credentials[n], &texts->credentials[n], err));
+            SL_TRY(
+                sl_credentials_without_write_role(v->credentials[n], &texts->credentials[n], err));
         if (texts->credentials[n] != NULL)
             k->credentials = sl_secret_expose(texts->credentials[n]);
     }
@@ -200,7 +201,7 @@ static sl_rc check_invitee_alias_and_key(const struct sl_journal *j, const struc
 {
     char known_alias[SL_ALIAS_MAX + 1];
     size_t count = 0;
-    const struct sl_trustee_info *trustees = sl_vault_trustees(v, &count);
+    const struct sl_trustee_info *trustees = sl_vault_current_trustees(v, &count);
 
     for (size_t i = 0; i < count; i++)
         if (strcmp(trustees[i].alias, contact->alias) == 0)
@@ -356,13 +357,14 @@ static sl_rc write_invitation_with_bundle(struct invite_run *run, struct sl_invi
                                                               : NULL };
 
     if (args.role != SL_INVITED_TRUSTEE)
-        SL_TRY(sl_bundle_write_content(&bundle_args, run->contact.contact.sign_key, &content, err));
+        SL_TRY(sl_bundle_append_unencrypted(&bundle_args, run->contact.contact.sign_key, &content,
+                                            err));
     args.bundle = sl_buf_view(&content);
     struct sl_keeper_info *keepers = malloc(sizeof args.vault->keepers);
     SL_TRY(sl_check_alloc(keepers, err));
     memcpy(keepers, args.vault->keepers, sizeof args.vault->keepers);
-    sl_chosen_paths_use_recorded(run->sl, &run->prod, run->journal, keepers,
-                                 args.vault->keeper_count);
+    sl_chosen_paths_reset_from_journal(run->sl, &run->prod, run->journal, keepers,
+                                       args.vault->keeper_count);
     args.keepers = keepers;
     const sl_rc rc = sl_invite_write_file(run->sl, &args, run->ret->words, err);
     free(keepers);
@@ -516,7 +518,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     else
         SL_TRY(sl_file_path_from_contact(sl, &run.contact, NULL, ".invite", ret->out,
                                          sizeof ret->out, err));
-    SL_TRY(sl_resume_check_output_path(resume, ret->out, err));
+    SL_TRY(sl_resume_check_path_defer_exists_error(resume, ret->out, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &run.prod, err));
 
     /* Look for an interrupted earlier run. Runs count as the same command if the key, the alias and

@@ -295,7 +295,7 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
             err, SL_E_USAGE,
             _("name the lockers that the kit may write to, and the file to save the kit in"));
     SL_TRY(choose_kit_alias(job, ret->alias, err));
-    SL_TRY(sl_resume_check_output_path(resume, job->out, err));
+    SL_TRY(sl_resume_check_path_defer_exists_error(resume, job->out, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &run.prod, err));
     ret->only_key = sl_copies_only_key_status(run.prod.home, run.prod.vault);
     sl_copies_warn_if_key_in_ram(sl, run.prod.home, run.prod.vault);
@@ -313,9 +313,9 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
     SL_TRY(sl_vault_new(&run.kit, err));
     SL_TRY(sl_members_build_capture_vault(run.prod.vault, KIT_ALIAS, run.lockers.names,
                                           run.lockers.count, run.kit, err));
-    sl_chosen_paths_use_recorded_in_kit(sl, &run.prod, run.journal, run.kit);
+    sl_chosen_paths_reset_from_journal_for_kit(sl, &run.prod, run.journal, run.kit);
     SL_TRY(restore_or_generate_keys(resume->keys, run.kit, err));
-    sl_credentials_warn_if_shared(sl, run.kit);
+    sl_credentials_warn_if_same_for_all_roles(sl, run.kit);
 
     /* Check that the kit may be made, and then write its file. */
     SL_TRY(check_kit_alias_free(&run, err));
@@ -379,7 +379,7 @@ static sl_rc exempt_session_from_revocation(struct revocation *r, const struct s
                                             size_t session, struct sl_kit_revoked *ret,
                                             struct sl_err *err)
 {
-    uint64_t trusted_count = sl_journal_entries_before_gap(j, session);
+    uint64_t trusted_count = sl_journal_count_entries_before_gap(j, session);
 
     for (size_t i = 0; r->limits != NULL && i < r->limits->count; i++)
         if (r->limits->at[i].session == session && trusted_count > r->limits->at[i].entries)
@@ -447,34 +447,34 @@ sl_rc sl_revoke_key(struct sl *sl, struct sl_production *prod, struct sl_journal
 }
 
 sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                        enum sl_role role, const char *name, bool again,
-                        uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_kit_revoked *ret,
+                        enum sl_role role, const char *name, bool revoke_again,
+                        uint8_t ret_key[SL_SIGN_PUBLIC_BYTES], struct sl_kit_revoked *ret,
                         struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];
 
-    SL_TRY(sl_duplicate_names_resolve(j, name, role, key, err));
+    SL_TRY(sl_duplicate_names_find_unique_key(j, name, role, ret_key, err));
     /* The trustees have appointed this member administrator. */
-    if (sl_journal_role_of(j, key, alias) == SL_ROLE_ADMIN)
+    if (sl_journal_role_of(j, ret_key, alias) == SL_ROLE_ADMIN)
         return sl_fail(err, SL_E_REFUSED,
                        _("'%s' was appointed administrator, and only the trustees can replace an "
                          "administrator\n"
                          "  see: safelight help motion"),
                        alias);
-    bool revoked = sl_journal_is_key_revoked(j, key);
-    if (revoked && !again)
+    bool revoked = sl_journal_is_key_revoked(j, ret_key);
+    if (revoked && !revoke_again)
         return sl_fail(err, SL_E_REFUSED,
                        _("'%s' is already revoked\n"
                          "  to trust one roll that was written since then, see: safelight status\n"
                          "  to trust everything written until now, even by a thief, add --again"),
                        name);
-    if (!revoked && again)
+    if (!revoked && revoke_again)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is not revoked yet, and --again is only for a revoked key: run this "
                          "without --again"),
                        name);
     warn_of_unreachable_keepers(sl, j, name);
-    return sl_revoke_key(sl, prod, j, key, NULL, ret, err);
+    return sl_revoke_key(sl, prod, j, ret_key, NULL, ret, err);
 }
 
 sl_rc sl_kit_revoke_one(struct sl *sl, const struct sl_home_at *at, const char *alias, bool again,

@@ -51,8 +51,8 @@ static bool find_locker_chain_root_and_depth(const struct sl_journal *j, const s
     return name != NULL;
 }
 
-sl_rc sl_new_locker_find_replacement(struct sl_journal *j, const struct sl_id *old, int *ret,
-                                     struct sl_err *err)
+sl_rc sl_new_locker_find_reusable_replacement(struct sl_journal *j, const struct sl_id *old,
+                                              int *ret, struct sl_err *err)
 {
     const struct sl_journal_later_locker *successor = NULL;
     struct sl_later_locker old_locker;
@@ -175,7 +175,7 @@ static sl_rc create_locker(struct sl *sl, struct sl_production *prod, struct sl_
         l.chain_root = l.announced.id;
         memcpy(l.root_name, l.announced.name, sizeof l.root_name);
     }
-    SL_TRY(sl_later_locker_append(v, &l, sl_buf_view(&encrypted_key), ret, err));
+    SL_TRY(sl_later_locker_add_to_vault(v, &l, sl_buf_view(&encrypted_key), ret, err));
     if (identity != NULL)
         SL_TRY(sl_production_save_locker_key(prod, *ret, identity, err));
     return sl_later_locker_save(prod->home, v, *ret, err);
@@ -279,7 +279,7 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
     struct sl_later_locker old_locker;
     int locker = -1;
 
-    SL_TRY(sl_new_locker_find_replacement(*j, old, &locker, err));
+    SL_TRY(sl_new_locker_find_reusable_replacement(*j, old, &locker, err));
     *ret = (struct sl_locker_made){ .again = locker >= 0 };
     if (ret->again)
         return publish_and_verify_locker(sl, prod, j, locker, ret, err);
@@ -296,7 +296,7 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
      * as the newest of them. With a lower depth it would count as already replaced. With a higher
      * one, the two homes would keep replacing each other's lockers. */
     const struct sl_journal_later_locker *ahead =
-        sl_journal_replacement_locker(*j, &old_locker.chain_root);
+        sl_journal_newest_replacement_locker(*j, &old_locker.chain_root);
     if (ahead != NULL && ahead->depth > new_locker.depth) {
         new_locker.announced.replaces = ahead->announced.replaces;
         new_locker.depth = ahead->depth;
@@ -313,7 +313,7 @@ static sl_rc replace_locker_by_name(struct sl *sl, struct sl_production *prod,
 {
     int old = -1;
 
-    SL_TRY(sl_later_lockers_add_by_name(prod, *j, name, false, &old, err));
+    SL_TRY(sl_later_lockers_find_or_load_by_name(prod, *j, name, false, &old, err));
     const struct sl_id id = prod->vault->lockers[old].id;
     return sl_new_locker_replace(sl, prod, j, &id, ret, err);
 }

@@ -12,15 +12,15 @@
 sl_rc sl_new_locker_lock_home(struct sl *sl, const struct sl_home_at *at, struct sl_fd *ret,
                               struct sl_err *err);
 
-/* Creates a replacement of the locker `old`, unless sl_new_locker_find_replacement() finds one,
- * which is then only completed. `prod` is the administrator's. *j is loaded again, so pointers into
- * it become invalid. SL_E_RETRY with the reason code "locker-unproved": too few keepers have the
- * new locker yet (LATER-6), and *ret is filled. */
+/* Creates a replacement of the locker `old`, unless sl_new_locker_find_reusable_replacement() finds
+ * one, which is then only completed. `prod` is the administrator's. *j is loaded again, so pointers
+ * into it become invalid. SL_E_RETRY with the reason code "locker-unproved": too few keepers have
+ * the new locker yet (LATER-6), and *ret is filled. */
 sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl_journal **j,
                             const struct sl_id *old, struct sl_locker_made *ret,
                             struct sl_err *err);
 
 /* Finds the index in the vault of this home's newest replacement of `old`. It is -1 if there is
  * none, if a revoked key can read it, or if another home has replaced it. */
-sl_rc sl_new_locker_find_replacement(struct sl_journal *j, const struct sl_id *old, int *ret,
-                                     struct sl_err *err);
+sl_rc sl_new_locker_find_reusable_replacement(struct sl_journal *j, const struct sl_id *old,
+                                              int *ret, struct sl_err *err);

@@ -11,14 +11,15 @@
 #include "journal/load.h"
 
 /* Adds the kits that are older than `replacement` and not revoked, each once. If `replacement` is
- * NULL it does not exist yet, so every kit is older. `replaced` is the name of the old locker. */
-sl_rc sl_old_kits_add(struct sl_journal *j, const char *replaced,
-                      const struct sl_journal_later_locker *replacement, struct sl_old_key_use *use,
-                      struct sl_err *err);
+ * NULL it does not exist yet, so every kit is older. `locker_name` is the name of the old
+ * locker. */
+sl_rc sl_old_kits_collect_for_locker(struct sl_journal *j, const char *locker_name,
+                                     const struct sl_journal_later_locker *replacement,
+                                     struct sl_old_key_use *use, struct sl_err *err);
 
 /* Finds the kits and the rolls for every trusted replacement in the journal. */
-sl_rc sl_old_kits_find_with_rolls(struct sl_journal *j, struct sl_old_key_use *use,
-                                  struct sl_err *err);
+sl_rc sl_old_kits_list_kits_and_exposed_rolls(struct sl_journal *j, struct sl_old_key_use *use,
+                                              struct sl_err *err);
 
 /* Finds the lockers in use that a revoked key can read (exposed_lockers.c). */
 sl_rc sl_members_find_exposed_lockers(struct sl_journal *j, struct sl_exposure *ret,

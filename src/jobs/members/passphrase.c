@@ -66,7 +66,7 @@ sl_rc sl_passphrase_change(struct sl *sl, const struct sl_passphrase_new *job,
     SL_TRY(sl_identity_ask_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
                                           _("your new passphrase"), &new, err));
     struct sl_home_passphrase_change change = { old, new, job->at.low_memory };
-    SL_TRY(sl_home_reencrypt(home, &change, &ret->files, err));
+    SL_TRY(sl_home_reencrypt_for_new_passphrase(home, &change, &ret->files, err));
     sl_identity_warn_weak_home_kdf(sl, new, home);
     return SL_OK;
 }

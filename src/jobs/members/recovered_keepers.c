@@ -11,25 +11,26 @@
 #include "context/named_folder.h"
 #include "context/received.h"
 
-sl_rc sl_recovered_keepers_get_evidence(struct sl *sl, const struct sl_recovery_record *record,
-                                        const struct sl_invitation *invitation,
-                                        const struct sl_setup_entry *setup, struct sl_vault *v,
-                                        struct sl_invitation_evidence *ret, struct sl_err *err)
+sl_rc sl_recovered_keepers_get_invitation_evidence(
+    struct sl *sl, const struct sl_recovery_record *record, const struct sl_invitation *invitation,
+    const struct sl_setup_entry *setup, struct sl_vault *v, struct sl_invitation_evidence *ret,
+    struct sl_err *err)
 {
     const size_t keeper_index = sl_keepers_index_of(v, &record->keeper);
     struct sl_named_folder_slot slot;
 
     sl_received_allow_reading_folder(v, record->root, record->in_parcels);
-    if (keeper_index < v->keeper_count && sl_moved_keeper_is_reachable(sl, v, keeper_index))
-        return sl_invitation_query_keepers(sl, invitation, setup, v, ret, err);
+    if (keeper_index < v->keeper_count &&
+        sl_moved_keeper_is_reachable_with_entries(sl, v, keeper_index))
+        return sl_invitation_get_evidence_from_keepers(sl, invitation, setup, v, ret, err);
     sl_named_folder_set_temporary_keeper(sl, v, record->root, &record->keeper, &slot);
-    const sl_rc rc = sl_invitation_query_keepers(sl, invitation, setup, v, ret, err);
+    const sl_rc rc = sl_invitation_get_evidence_from_keepers(sl, invitation, setup, v, ret, err);
     sl_named_folder_undo_temporary_keeper(sl, v, &slot);
     return rc;
 }
 
-static sl_rc use_folder(struct sl *sl, struct sl_production *prod, const char *root,
-                        struct sl_err *err)
+static sl_rc adopt_keepers_and_copies_in_folder(struct sl *sl, struct sl_production *prod,
+                                                const char *root, struct sl_err *err)
 {
     struct sl_named_folder folder;
 
@@ -39,8 +40,8 @@ static sl_rc use_folder(struct sl *sl, struct sl_production *prod, const char *r
                                      : SL_OK;
 }
 
-static sl_rc use_parcels(struct sl *sl, struct sl_production *prod,
-                         const struct sl_recovery_record *record, struct sl_err *err)
+static sl_rc adopt_keepers_from_parcels(struct sl *sl, struct sl_production *prod,
+                                        const struct sl_recovery_record *record, struct sl_err *err)
 {
     sl_received_allow_reading_folder(prod->vault, record->root, true);
     SL_TRY(sl_received_adopt_unknown_keepers(sl, prod, record->root, &record->keeper, 1, err));
@@ -57,8 +58,8 @@ sl_rc sl_recovered_keepers_adopt_from_folder(struct sl *sl, struct sl_production
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
-    SL_TRY(record->in_parcels ? use_parcels(sl, prod, record, err)
-                              : use_folder(sl, prod, record->root, err));
+    SL_TRY(record->in_parcels ? adopt_keepers_from_parcels(sl, prod, record, err)
+                              : adopt_keepers_and_copies_in_folder(sl, prod, record->root, err));
     prod->control_only = true;
     const sl_rc rc =
         sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, &j, err);

@@ -8,12 +8,12 @@
 #include "members/invitation_journal_check.h"
 #include "members/recovery_record.h"
 
-/* Works like sl_invitation_query_keepers(), and also reads the folder in which the record was
- * found. */
-sl_rc sl_recovered_keepers_get_evidence(struct sl *sl, const struct sl_recovery_record *record,
-                                        const struct sl_invitation *invitation,
-                                        const struct sl_setup_entry *setup, struct sl_vault *v,
-                                        struct sl_invitation_evidence *ret, struct sl_err *err);
+/* Works like sl_invitation_get_evidence_from_keepers(), and also reads the folder in which the
+ * record was found. */
+sl_rc sl_recovered_keepers_get_invitation_evidence(
+    struct sl *sl, const struct sl_recovery_record *record, const struct sl_invitation *invitation,
+    const struct sl_setup_entry *setup, struct sl_vault *v, struct sl_invitation_evidence *ret,
+    struct sl_err *err);
 
 /* Makes the stored home use the keepers in the record's folder, and loads the journal, so that the
  * home learns of all later keepers, lockers and revocations. */

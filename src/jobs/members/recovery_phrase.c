@@ -323,9 +323,9 @@ static sl_rc fail_invalid_phrase(struct phrase_input *input, struct sl_err *err)
                       mistake);
 }
 
-sl_rc sl_recovery_phrase_ask_identity(struct sl *sl, const struct sl_words_from *from,
-                                      const char *keeper, struct sl_age_identity **ret,
-                                      struct sl_err *err)
+sl_rc sl_recovery_phrase_read_and_derive_identity(struct sl *sl, const struct sl_words_from *from,
+                                                  const char *keeper_path,
+                                                  struct sl_age_identity **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *buffer = NULL;
     struct sl_contact_file contact;
@@ -335,8 +335,8 @@ sl_rc sl_recovery_phrase_ask_identity(struct sl *sl, const struct sl_words_from 
         SL_TRY(sl_file_read_contact(sl, from->card, &contact, err));
     SL_TRY(phrase_input_new(&buffer, &input, err));
     SL_TRY(read_phrase(sl, from, input, err));
-    struct phrase_check check = { sl, input, &contact.contact, keeper };
-    if (from->card == NULL && keeper != NULL)
+    struct phrase_check check = { sl, input, &contact.contact, keeper_path };
+    if (from->card == NULL && keeper_path != NULL)
         (void)correct_word_order(&check, phrase_finds_recovery_record);
     if (from->card != NULL && !input_matches_contact(input, &contact.contact) &&
         !correct_word_order(&check, phrase_matches_contact) &&

@@ -51,7 +51,7 @@ sl_rc sl_recovery_invitation_init(const struct sl_production *prod, struct sl_vi
                                          .role = sl_invite_kind_for_role(v->role),
                                          .forwarded = true,
                                          .to_self = true };
-    for (size_t i = 0; i < v->locker_count && sl_vault_holds_locker_keys(v); i++)
+    for (size_t i = 0; i < v->locker_count && sl_vault_is_admin_without_trustees(v); i++)
         if (v->locker_identities[i] != NULL && !v->later[i].is_later)
             ret->grants[ret->args.grant_count++] = (int)i;
     return SL_OK;
@@ -132,8 +132,8 @@ static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
                                               .file_key = &keys->file_key };
 
     sl_age_identity_to_recipient(prod->vault->person, &me);
-    SL_TRY(sl_entry_writer_open_with_key(sl, prod->home, prod->vault, j, &keys->name_key, &writer,
-                                         err));
+    SL_TRY(sl_entry_writer_open_with_name_key(sl, prod->home, prod->vault, j, &keys->name_key,
+                                              &writer, err));
     /* Recovery expects the record to be entry 1 of its session, after the entry that opens the
      * session. */
     SL_TRY(sl_entry_writer_add(writer, &content, err));

@@ -141,8 +141,8 @@ static sl_rc find_recovery_record_in_keeper(struct record_search *search, const 
     search->record.keeper = *id;
     (void)snprintf(search->record.root, sizeof search->record.root, "%s", root);
     sl_rc rc = search->record.in_parcels
-                   ? sl_parcel_entries_open(os, root, id, &k, &search->last_error)
-                   : sl_keeper_open_any_copy(os, root, id, &k, &search->last_error);
+                   ? sl_parcel_entries_open_as_keeper(os, root, id, &k, &search->last_error)
+                   : sl_keeper_open_received_or_original(os, root, id, &k, &search->last_error);
     if (rc != SL_OK || k == NULL)
         return SL_OK; /* The error is reported only if no record is found anywhere. */
     rc = report_newest_recovery_record(search, k, err);

@@ -188,8 +188,8 @@ bool sl_resume_wrote_file(const struct sl_resume *resume, const char *path,
     return true;
 }
 
-sl_rc sl_resume_code_of_file(const struct sl_resume *resume, const char *path,
-                             char ret[SL_WORDS_TEXT], struct sl_err *err)
+sl_rc sl_resume_get_verification_code_of_file(const struct sl_resume *resume, const char *path,
+                                              char ret[SL_WORDS_TEXT], struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
     char name[NOTE_NAME_BYTES];
@@ -214,7 +214,8 @@ void sl_resume_log_already_written(const struct sl_resume *resume, const char *p
            sl_printable(path).text, code);
 }
 
-sl_rc sl_resume_check_output_path(struct sl_resume *resume, const char *path, struct sl_err *err)
+sl_rc sl_resume_check_path_defer_exists_error(struct sl_resume *resume, const char *path,
+                                              struct sl_err *err)
 {
     sl_rc rc = sl_file_must_be_new(resume->sl, path, &resume->output_error);
 
@@ -401,14 +402,14 @@ static sl_rc set_flag_if_command_note(void *ctx, const char *name, struct sl_err
     return SL_OK;
 }
 
-bool sl_resume_has_any_note(struct sl_home *home, const char *alias)
+bool sl_resume_was_any_command_started(struct sl_home *home, const char *production)
 {
     SL_AUTO_FREE(vault) *stub_vault = NULL;
     bool any = false;
 
     if (sl_vault_new(&stub_vault, NULL) != SL_OK)
         return false;
-    (void)snprintf(stub_vault->alias, sizeof stub_vault->alias, "%s", alias);
+    (void)snprintf(stub_vault->alias, sizeof stub_vault->alias, "%s", production);
     return sl_secret_files_list(home, stub_vault, SL_SECRET_DIR_PROGRESS, set_flag_if_command_note,
                                 &any, NULL) == SL_OK &&
            any;

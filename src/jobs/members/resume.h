@@ -48,7 +48,8 @@ sl_rc sl_resume_mark_finished(struct sl_resume *resume, struct sl_err *err);
 
 /* Checks the output path before the home is opened. An existing file is not yet an error, because
  * an earlier run may have written it. */
-sl_rc sl_resume_check_output_path(struct sl_resume *resume, const char *path, struct sl_err *err);
+sl_rc sl_resume_check_path_defer_exists_error(struct sl_resume *resume, const char *path,
+                                              struct sl_err *err);
 /* Call this after the home is opened. Sets *written, and the verification code in `code`, if an
  * earlier run wrote the file but did not finish. Any other existing file causes SL_E_USAGE and is
  * left alone. If a finished run of the same command wrote it, its verification code is printed
@@ -65,8 +66,8 @@ bool sl_resume_wrote_file(const struct sl_resume *resume, const char *path,
                           char code[SL_WORDS_TEXT]);
 
 /* Finds the verification code of a file that any command in this home wrote for others. */
-sl_rc sl_resume_code_of_file(const struct sl_resume *resume, const char *path,
-                             char ret[SL_WORDS_TEXT], struct sl_err *err);
+sl_rc sl_resume_get_verification_code_of_file(const struct sl_resume *resume, const char *path,
+                                              char ret[SL_WORDS_TEXT], struct sl_err *err);
 
 /* Prints that the file was written earlier, with its verification code. */
 void sl_resume_log_already_written(const struct sl_resume *resume, const char *path,
@@ -101,6 +102,6 @@ void sl_resume_codes_clear(struct sl_resume_codes *codes);
 const char *sl_resume_code_for_invitee(const struct sl_resume_codes *codes,
                                        const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
-/* Returns true if any command for the production `alias` was started in this home. Decrypts
+/* Returns true if any command for the production `production` was started in this home. Decrypts
  * nothing. */
-bool sl_resume_has_any_note(struct sl_home *home, const char *alias);
+bool sl_resume_was_any_command_started(struct sl_home *home, const char *production);

@@ -134,7 +134,7 @@ static sl_rc find_existing_replacement(const struct seizure *s, const struct sl_
 {
     int locker_index = -1;
 
-    SL_TRY(sl_new_locker_find_replacement(s->journal, old, &locker_index, err));
+    SL_TRY(sl_new_locker_find_reusable_replacement(s->journal, old, &locker_index, err));
     if (locker_index < 0)
         return SL_OK;
     const struct sl_later_locker *l = &s->prod.vault->later[locker_index];
@@ -160,8 +160,9 @@ static sl_rc replace_locker_and_list_old_kits(struct seizure *s, size_t index, s
         return sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
     if (made.name[0] != '\0')
         mark_locker_chain_replaced(s, &e->chain_root, &made);
-    SL_TRY(sl_old_kits_add(s->journal, name, sl_journal_later_locker_by_name(s->journal, made.name),
-                           &s->result->old, err));
+    SL_TRY(sl_old_kits_collect_for_locker(s->journal, name,
+                                          sl_journal_later_locker_by_name(s->journal, made.name),
+                                          &s->result->old, err));
     return SL_OK;
 }
 
@@ -235,7 +236,7 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
     SL_TRY(sl_production_state_read(sl, &s.prod, SL_READ_THOROUGH, &state, err));
     s.journal = SL_TAKE(state.journal);
     ret->trustees = s.prod.vault->quorum_bytes > 0;
-    SL_TRY(sl_seized_find_key(s.journal, job->name, s.key, ret, err));
+    SL_TRY(sl_seized_find_key_and_role_by_name(s.journal, job->name, s.key, ret, err));
     SL_TRY(sl_seized_check_revocable(ret, err));
     SL_TRY(sl_production_require_admin(s.prod.vault, err));
     SL_TRY(list_exposed_lockers(&s, &state, err));

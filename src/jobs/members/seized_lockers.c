@@ -64,7 +64,7 @@ static sl_rc was_in_use_before_revocation(struct sl_journal *j, const struct sl_
     *ret = false;
     if (unannounced || (later != NULL && !later->trusted))
         return SL_OK;
-    SL_TRY(sl_exposure_is_after_revocation(j, id, key, &after, err));
+    SL_TRY(sl_exposure_locker_made_after_revocation(j, id, key, &after, err));
     *ret = !after;
     return SL_OK;
 }
@@ -73,7 +73,8 @@ static sl_rc add_locker_if_exposed(const struct sl_production_state *state, cons
                                    const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                                    struct sl_exposed_lockers *list, struct sl_err *err)
 {
-    const enum sl_exposure_evidence evidence = sl_exposure_find_access(state->known, id, key);
+    const enum sl_exposure_evidence evidence =
+        sl_exposure_evidence_key_reads_locker(state->known, id, key);
     /* With trustees, the journal does not show all access: a request can be sent to them as a
      * file. */
     const bool journal_shows_all = state->complete && state->prod->vault->quorum_bytes == 0;
@@ -87,7 +88,8 @@ static sl_rc add_locker_if_exposed(const struct sl_production_state *state, cons
         SL_TRY(was_in_use_before_revocation(state->known, id, key, &possible, err));
     if (l.certain || possible)
         return insert_or_update_locker(l, list, err);
-    if (evidence == SL_EXPOSURE_NONE || sl_journal_replacement_locker(state->known, id) != NULL)
+    if (evidence == SL_EXPOSURE_NONE ||
+        sl_journal_newest_replacement_locker(state->known, id) != NULL)
         return SL_OK;
     l.state = SL_SEIZED_DOUBTFUL;
     return insert_or_update_locker(l, list, err);

@@ -141,7 +141,7 @@ static sl_rc generate_vault(struct sl *sl, const struct sl_init *job,
         SL_TRY(sl_credentials_pin_host_key(sl, &job->at, v, i, err));
     for (size_t i = 0; i < job->locker_count; i++)
         SL_TRY(generate_locker(v, job->lockers[i], err));
-    SL_TRY(sl_members_set_vault_owner(person, v, err));
+    SL_TRY(sl_members_set_owner_keys_new_state_key(person, v, err));
     sl_sign_get_public_key(&v->sign_key, v->admin);
     SL_TRY(sl_age_identity_new(&v->journal_identity, err));
     sl_age_identity_to_recipient(v->journal_identity, &v->journal_recipient);
@@ -200,7 +200,7 @@ static sl_rc probe_or_create_keeper_folders(struct sl *sl, struct sl_vault *v, b
 /* Finds an upload size limit or a full disk early, so that it can be fixed before filming. This
  * runs after the home has saved its keepers, so the next writer removes a test file that a crash
  * leaves behind. */
-void sl_setup_test_keepers(struct sl *sl, struct sl_vault *v)
+void sl_setup_warn_if_test_uploads_fail(struct sl *sl, struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {
         struct sl_err cause = { 0 };
@@ -242,8 +242,8 @@ static sl_rc write_locker_entries(struct sl_entry_writer *writer, const struct s
     return write_locker_entry(writer, &test, err);
 }
 
-static sl_rc write_grant_entries(struct sl_entry_writer *writer, const struct setup_run *run,
-                                 struct sl_err *err)
+static sl_rc write_member_and_grant_entries(struct sl_entry_writer *writer,
+                                            const struct setup_run *run, struct sl_err *err)
 {
     for (size_t i = 0; i < run->grantee_count; i++) {
         const struct grantee *g = &run->grantees[i];
@@ -262,7 +262,7 @@ static sl_rc write_initial_entries(struct sl_entry_writer *writer, const struct 
     SL_TRY(sl_entry_writer_add_salted(writer, SL_ENTRY_SETUP, sl_buf_view(&run->salted_body),
                                       run->salted_hash, err));
     SL_TRY(write_locker_entries(writer, run->vault, err));
-    SL_TRY(write_grant_entries(writer, run, err));
+    SL_TRY(write_member_and_grant_entries(writer, run, err));
     return sl_entry_writer_end_and_spool(writer, err);
 }
 
@@ -288,7 +288,7 @@ static sl_rc store_production_and_invite(struct setup_run *run, struct sl_home *
 
     run->resume.home = home;
     run->resume.vault = run->vault;
-    SL_TRY(sl_home_open_or_create_folder(home, run->vault, "begun", &lock.fd, err));
+    SL_TRY(sl_home_open_or_create_subfolder(home, run->vault, "begun", &lock.fd, err));
     if (os->lock(os->self, lock.fd) != 0 && errno == EWOULDBLOCK)
         return sl_fail(err, SL_E_RETRY, _("another command is creating '%s' at this moment"),
                        run->job->at.production);
@@ -305,7 +305,7 @@ static sl_rc store_production_and_invite(struct setup_run *run, struct sl_home *
     wipe_locker_keys(run->vault);
     SL_TRY(sl_home_store_new_vault(home, run->vault, passphrase, run->job->at.low_memory, err));
     sl_identity_warn_weak_home_kdf(run->sl, passphrase, home);
-    sl_setup_test_keepers(run->sl, run->vault);
+    sl_setup_warn_if_test_uploads_fail(run->sl, run->vault);
     sl_copies_warn_if_key_in_ram(run->sl, home, run->vault);
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_resume_mark_finished(&run->resume, err);
@@ -335,7 +335,7 @@ static sl_rc detect_earlier_setup(struct setup_run *run, bool *exists, struct sl
     SL_TRY(sl_windows_check_not_cloud_synced(sl_context_os(run->sl), path, err));
     if (sl_home_open(sl_context_os(run->sl), path, false, &home, NULL) != SL_OK)
         return SL_OK;
-    run->started_before = sl_resume_has_any_note(home, alias);
+    run->started_before = sl_resume_was_any_command_started(home, alias);
     *exists = sl_home_has_production(home, alias);
     return *exists && !run->started_before ? sl_setup_fail_name_taken(run, err) : SL_OK;
 }
@@ -348,7 +348,7 @@ static sl_rc create_production(struct setup_run *run, struct sl_init_done *resul
     bool exists = false;
 
     SL_TRY(detect_earlier_setup(run, &exists, err));
-    SL_TRY(sl_setup_read_contacts(run, err));
+    SL_TRY(sl_setup_read_trustees_and_grants(run, err));
     sl_setup_hash_args(run);
     if (exists)
         return sl_setup_resume(run, result, err);
@@ -358,7 +358,7 @@ static sl_rc create_production(struct setup_run *run, struct sl_init_done *resul
         SL_TRY(sl_resume_reuse_keeper_ids(home, run->vault, 0, err));
     SL_TRY(sl_setup_generate_shares(run, err));
     SL_TRY(encode_setup_and_derive_id(run, err));
-    SL_TRY(sl_setup_encrypt_locker_keys(run, err));
+    SL_TRY(sl_setup_encrypt_keys_and_make_test_locker(run, err));
     SL_TRY(probe_or_create_keeper_folders(run->sl, run->vault, false, err));
     return run->job->dry_run ? SL_OK
                              : store_production_and_invite(run, home, me.passphrase, result, err);
@@ -425,7 +425,7 @@ sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_ini
                  "of a released film, by signing an objection\n"
                  "  with five trustees and a quorum of three, a thief would need two keys"),
                result->trustees);
-    sl_credentials_warn_if_shared(sl, run.vault);
+    sl_credentials_warn_if_same_for_all_roles(sl, run.vault);
     if (job->need == 1)
         sl_log(sl, SL_SAY_WARNING,
                _("with --need 1 every keeper holds a full encrypted copy, so two keepers that "

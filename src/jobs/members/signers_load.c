@@ -254,8 +254,9 @@ static bool has_any_signers_file(const struct sl_signers_state *state)
 
 /* ---- Choosing the quorum to load ---- */
 
-sl_rc sl_signers_load_current(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                              struct sl_signers_state *ret, struct sl_err *err)
+sl_rc sl_signers_load_for_current_quorum(struct sl *sl, struct sl_production *prod,
+                                         struct sl_journal *j, struct sl_signers_state *ret,
+                                         struct sl_err *err)
 {
     *ret = (struct sl_signers_state){ 0 };
     if (prod->vault->quorum_bytes == 0)
@@ -265,8 +266,9 @@ sl_rc sl_signers_load_current(struct sl *sl, struct sl_production *prod, struct 
     return load_signers_state(sl, prod, j, ANY_EPOCH, ret, err);
 }
 
-sl_rc sl_signers_load_before(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                             uint32_t epoch, struct sl_signers_state *ret, struct sl_err *err)
+sl_rc sl_signers_load_newest_before_epoch(struct sl *sl, struct sl_production *prod,
+                                          struct sl_journal *j, uint32_t epoch,
+                                          struct sl_signers_state *ret, struct sl_err *err)
 {
     *ret = (struct sl_signers_state){ 0 };
     while (epoch > 0) {
@@ -279,15 +281,16 @@ sl_rc sl_signers_load_before(struct sl *sl, struct sl_production *prod, struct s
     return SL_OK;
 }
 
-sl_rc sl_signers_load(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                      struct sl_signers_state *ret, struct sl_err *err)
+sl_rc sl_signers_load_newest_available(struct sl *sl, struct sl_production *prod,
+                                       struct sl_journal *j, struct sl_signers_state *ret,
+                                       struct sl_err *err)
 {
     struct sl_signers_state previous;
 
-    SL_TRY(sl_signers_load_current(sl, prod, j, ret, err));
+    SL_TRY(sl_signers_load_for_current_quorum(sl, prod, j, ret, err));
     if (has_any_signers_file(ret))
         return SL_OK;
-    sl_rc rc = sl_signers_load_before(sl, prod, j, ret->quorum.epoch, &previous, err);
+    sl_rc rc = sl_signers_load_newest_before_epoch(sl, prod, j, ret->quorum.epoch, &previous, err);
     if (rc != SL_OK || !has_any_signers_file(&previous)) {
         sl_signers_state_clear(&previous);
         return rc;
@@ -297,8 +300,9 @@ sl_rc sl_signers_load(struct sl *sl, struct sl_production *prod, struct sl_journ
     return SL_OK;
 }
 
-sl_rc sl_signers_load_own_quorum(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                 struct sl_signers_state *ret, struct sl_err *err)
+sl_rc sl_signers_load_for_own_quorum(struct sl *sl, struct sl_production *prod,
+                                     struct sl_journal *j, struct sl_signers_state *ret,
+                                     struct sl_err *err)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     uint64_t below_epoch = prod->vault->successors.quorum_bytes > 0 ? ANY_EPOCH : 0;
@@ -313,5 +317,5 @@ sl_rc sl_signers_load_own_quorum(struct sl *sl, struct sl_production *prod, stru
             return load_signers_state(sl, prod, j, epoch + 1, ret, err);
         below_epoch = epoch;
     }
-    return sl_signers_load(sl, prod, j, ret, err);
+    return sl_signers_load_newest_available(sl, prod, j, ret, err);
 }

@@ -32,12 +32,12 @@ static bool announces_trustee_key(const struct sl_journal_entry *e, const struct
 }
 
 bool sl_signers_has_announced(const struct sl_journal *j, const struct sl_quorum *q,
-                              unsigned number, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+                              unsigned trustee_number, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     const struct sl_journal_entry *e = NULL;
 
     while ((e = sl_trusted_next_entry(j, SL_ENTRY_SIGNING_KEY, e)) != NULL)
-        if (announces_trustee_key(e, q, number) &&
+        if (announces_trustee_key(e, q, trustee_number) &&
             sl_constant_time_equal(e->fields->subject_key, key, SL_SIGN_PUBLIC_BYTES))
             return true;
     return false;
@@ -62,7 +62,8 @@ void sl_signers_get_announced_keys(const struct sl_signers_state *state, const s
     }
 }
 
-sl_rc sl_signers_get_own_key(const struct sl_vault *v, struct sl_sign_key *ret, struct sl_err *err)
+sl_rc sl_signers_get_own_private_key(const struct sl_vault *v, struct sl_sign_key *ret,
+                                     struct sl_err *err)
 {
     if (v->text_sign_key.bytes != NULL)
         return sl_secret_copy(sl_secret_expose(v->text_sign_key.bytes), &ret->bytes, err);
@@ -80,7 +81,7 @@ static bool get_own_public_key(const struct sl_vault *v, uint8_t ret[SL_SIGN_PUB
 {
     struct sl_sign_key key = { 0 };
 
-    if (sl_signers_get_own_key(v, &key, NULL) != SL_OK)
+    if (sl_signers_get_own_private_key(v, &key, NULL) != SL_OK)
         return false;
     sl_sign_get_public_key(&key, ret);
     sl_secret_free(key.bytes);
@@ -175,16 +176,17 @@ sl_rc sl_signers_save_file(struct sl_signers_state *state, const struct sl_produ
     return sl_buf_put(&state->file, file, err);
 }
 
-sl_rc sl_signers_get_own_listed_key(const struct sl_signers_state *state, const struct sl_vault *v,
-                                    const struct sl_signers_file *signers_file,
-                                    struct sl_sign_key *ret, struct sl_err *err)
+sl_rc sl_signers_get_own_private_key_if_listed(const struct sl_signers_state *state,
+                                               const struct sl_vault *v,
+                                               const struct sl_signers_file *signers_file,
+                                               struct sl_sign_key *ret, struct sl_err *err)
 {
     struct sl_sign_key key = { 0 };
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
     if (state->own_number == 0)
         return sl_fail(err, SL_E_REFUSED, _("only a trustee can sign for the film-makers"));
-    SL_TRY(sl_signers_get_own_key(v, &key, err));
+    SL_TRY(sl_signers_get_own_private_key(v, &key, err));
     sl_sign_get_public_key(&key, own_key);
     bool is_listed = (signers_file->present >> state->own_number & 1) != 0;
     if (is_listed && sl_constant_time_equal(own_key, signers_file->keys[state->own_number - 1],

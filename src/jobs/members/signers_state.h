@@ -28,26 +28,30 @@ struct sl_signers_state {
  * signers file. Returns SL_E_REFUSED if there are no trustees. If exactly one signers file is
  * found, it is stored; several cause a warning. The caller clears *ret, also after a failure.
  * Defined in signers_load.c. */
-sl_rc sl_signers_load(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                      struct sl_signers_state *ret, struct sl_err *err);
+sl_rc sl_signers_load_newest_available(struct sl *sl, struct sl_production *prod,
+                                       struct sl_journal *j, struct sl_signers_state *ret,
+                                       struct sl_err *err);
 /* Does the same for the current trustees, who may have no signers file yet. */
-sl_rc sl_signers_load_current(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                              struct sl_signers_state *ret, struct sl_err *err);
+sl_rc sl_signers_load_for_current_quorum(struct sl *sl, struct sl_production *prod,
+                                         struct sl_journal *j, struct sl_signers_state *ret,
+                                         struct sl_err *err);
 /* Does the same for the newest trustees before that epoch who have a signers file. quorum.count is
  * 0 if there are none. */
-sl_rc sl_signers_load_before(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                             uint32_t epoch, struct sl_signers_state *ret, struct sl_err *err);
+sl_rc sl_signers_load_newest_before_epoch(struct sl *sl, struct sl_production *prod,
+                                          struct sl_journal *j, uint32_t epoch,
+                                          struct sl_signers_state *ret, struct sl_err *err);
 /* Does the same for the trustees among whom this home's person is or was. If there are none, it
- * works like sl_signers_load(). */
-sl_rc sl_signers_load_own_quorum(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                 struct sl_signers_state *ret, struct sl_err *err);
+ * works like sl_signers_load_newest_available(). */
+sl_rc sl_signers_load_for_own_quorum(struct sl *sl, struct sl_production *prod,
+                                     struct sl_journal *j, struct sl_signers_state *ret,
+                                     struct sl_err *err);
 void sl_signers_state_clear(struct sl_signers_state *state);
 
 /* Returns true if that trustee announced that key. The key is derived from an identity, so it is
  * always the same. Somebody who has the identity could announce other keys: each counts as that
  * trustee's, and none replaces another. */
 bool sl_signers_has_announced(const struct sl_journal *j, const struct sl_quorum *q,
-                              unsigned number, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+                              unsigned trustee_number, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 /* Returns true if this home's trustee has announced their signing key. */
 bool sl_signers_is_own_key_announced(const struct sl_signers_state *state, const struct sl_vault *v,
                                      const struct sl_journal *j);
@@ -73,12 +77,14 @@ sl_rc sl_signers_save_file(struct sl_signers_state *state, const struct sl_produ
                            struct sl_view file, struct sl_err *err);
 
 /* Gets the key with which this home's person signs texts. The caller frees ret->bytes. */
-sl_rc sl_signers_get_own_key(const struct sl_vault *v, struct sl_sign_key *ret, struct sl_err *err);
+sl_rc sl_signers_get_own_private_key(const struct sl_vault *v, struct sl_sign_key *ret,
+                                     struct sl_err *err);
 /* Does the same, but returns SL_E_REFUSED if the signers file has no line with that key
  * (VOICE-4). */
-sl_rc sl_signers_get_own_listed_key(const struct sl_signers_state *state, const struct sl_vault *v,
-                                    const struct sl_signers_file *signers_file,
-                                    struct sl_sign_key *ret, struct sl_err *err);
+sl_rc sl_signers_get_own_private_key_if_listed(const struct sl_signers_state *state,
+                                               const struct sl_vault *v,
+                                               const struct sl_signers_file *signers_file,
+                                               struct sl_sign_key *ret, struct sl_err *err);
 
 /* The trustees who have signed a text, according to the journal. */
 struct sl_signers_tally {
@@ -96,20 +102,22 @@ sl_rc sl_signers_collect_signatures(struct sl_journal *j, const struct sl_quorum
 
 /* Writes an entry. For a trustee, it also announces the signing key unless the journal already has
  * it. */
-sl_rc sl_signers_publish_and_announce_key(struct sl *sl, struct sl_production *prod,
-                                          const struct sl_journal *j,
-                                          const struct sl_entry_content *entry, struct sl_err *err);
+sl_rc sl_signers_publish_entry_and_announce_key(struct sl *sl, struct sl_production *prod,
+                                                const struct sl_journal *j,
+                                                const struct sl_entry_content *entry,
+                                                struct sl_err *err);
 /* Appends an encrypted text for `acks`, which writes it to the journal. A trustee who is offline
  * cannot know about an appointed administrator, so such an administrator decrypts the text with the
  * journal key. */
 enum { SL_FOR_FIRST_ADMIN = 1, SL_FOR_JOURNAL_KEY = 2 };
-sl_rc sl_signers_encrypt_for_admin(const struct sl_vault *v, struct sl_view bytes, unsigned readers,
-                                   struct sl_buf *out, struct sl_err *err);
+sl_rc sl_signers_encrypt_to_admin_or_journal_key(const struct sl_vault *v, struct sl_view bytes,
+                                                 unsigned readers, struct sl_buf *out,
+                                                 struct sl_err *err);
 /* Appends such a text that announces this trustee's signing key. */
-sl_rc sl_signers_write_announcement(const struct sl_vault *v, struct sl_buf *out,
-                                    struct sl_err *err);
-/* Checks whether `body` is such an announcement, and sets *number to its trustee. Returns
+sl_rc sl_signers_write_encrypted_key_announcement(const struct sl_vault *v, struct sl_buf *out,
+                                                  struct sl_err *err);
+/* Checks whether `body` is such an announcement, and sets *trustee_number to its trustee. Returns
  * SL_E_MISSING if it is something else. Sets *known if the journal already has it. */
 sl_rc sl_signers_verify_announcement(const struct sl_vault *v, const struct sl_journal *j,
-                                     struct sl_view body, unsigned *number, bool *known,
+                                     struct sl_view body, unsigned *trustee_number, bool *known,
                                      struct sl_err *err);

@@ -42,7 +42,7 @@ static sl_rc split_credentials_by_role(const struct sl_secret *credentials,
     if (credentials == NULL)
         return SL_OK;
     SL_TRY(sl_credentials_for_role(credentials, SL_ACCESS_WRITE, writer, &narrower, err));
-    return sl_credentials_for_reader(credentials, reader, err);
+    return sl_credentials_without_write_role(credentials, reader, err);
 }
 
 sl_rc sl_stale_credentials_find_roles(const struct sl_secret *before, const struct sl_secret *after,
@@ -91,7 +91,8 @@ static void read_credential_change_times(const struct sl_production *prod, size_
 }
 
 sl_rc sl_stale_credentials_note_change(struct sl *sl, const struct sl_production *prod,
-                                       size_t keeper_index, unsigned affected, struct sl_err *err)
+                                       size_t keeper_index, unsigned affected_roles,
+                                       struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) note = sl_buf_upto(NOTE_BYTES);
     int64_t now = sl_members_unix_time(sl);
@@ -99,9 +100,9 @@ sl_rc sl_stale_credentials_note_change(struct sl *sl, const struct sl_production
     char name[NOTE_NAME];
 
     read_credential_change_times(prod, keeper_index, &changed);
-    if ((affected & SL_STALE_FOR_WRITERS) != 0)
+    if ((affected_roles & SL_STALE_FOR_WRITERS) != 0)
         changed.for_writers = now;
-    if ((affected & SL_STALE_FOR_READERS) != 0)
+    if ((affected_roles & SL_STALE_FOR_READERS) != 0)
         changed.for_readers = now;
     struct sl_writer writer = sl_writer_to(&note, err);
     sl_writer_u64(&writer, (uint64_t)changed.for_writers);

@@ -15,9 +15,10 @@ enum { SL_STALE_FOR_WRITERS = 1u, SL_STALE_FOR_READERS = 2u };
 sl_rc sl_stale_credentials_find_roles(const struct sl_secret *before, const struct sl_secret *after,
                                       unsigned *ret, struct sl_err *err);
 
-/* Notes that a keeper's credentials have just changed for the groups in `affected`. */
+/* Notes that a keeper's credentials have just changed for the groups in `affected_roles`. */
 sl_rc sl_stale_credentials_note_change(struct sl *sl, const struct sl_production *prod,
-                                       size_t keeper_index, unsigned affected, struct sl_err *err);
+                                       size_t keeper_index, unsigned affected_roles,
+                                       struct sl_err *err);
 
 /* Calls `each` for every home and kit that is not revoked and was added before this keeper's
  * credentials last changed for its role. Copies of this home are reported as one line, with the

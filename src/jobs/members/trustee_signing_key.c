@@ -19,7 +19,7 @@ static sl_rc sign_own_key_announcement(const struct sl_vault *v, struct sl_signi
 {
     struct sl_sign_key key = { 0 };
 
-    SL_TRY(sl_signers_get_own_key(v, &key, err));
+    SL_TRY(sl_signers_get_own_private_key(v, &key, err));
     sl_sign_get_public_key(&key, ret->key);
     sl_secret_free(key.bytes);
     sl_signing_key_body_sign(ret, v->production, &v->sign_key);
@@ -87,9 +87,10 @@ static bool is_own_key_announced(const struct sl_vault *v, const struct sl_journ
     return false;
 }
 
-sl_rc sl_signers_publish_and_announce_key(struct sl *sl, struct sl_production *prod,
-                                          const struct sl_journal *j,
-                                          const struct sl_entry_content *entry, struct sl_err *err)
+sl_rc sl_signers_publish_entry_and_announce_key(struct sl *sl, struct sl_production *prod,
+                                                const struct sl_journal *j,
+                                                const struct sl_entry_content *entry,
+                                                struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANNOUNCEMENT_BYTES);
     struct sl_entry_content entries[2] = { *entry, { .kind = SL_ENTRY_SIGNING_KEY } };
@@ -110,8 +111,9 @@ sl_rc sl_signers_publish_and_announce_key(struct sl *sl, struct sl_production *p
     return sl_entries_publish(sl, prod, j, entries, 2, err);
 }
 
-sl_rc sl_signers_encrypt_for_admin(const struct sl_vault *v, struct sl_view bytes, unsigned readers,
-                                   struct sl_buf *out, struct sl_err *err)
+sl_rc sl_signers_encrypt_to_admin_or_journal_key(const struct sl_vault *v, struct sl_view bytes,
+                                                 unsigned readers, struct sl_buf *out,
+                                                 struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(4096);
     struct sl_age_recipient to[2];
@@ -127,20 +129,20 @@ sl_rc sl_signers_encrypt_for_admin(const struct sl_vault *v, struct sl_view byte
     return sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&encrypted), out, err);
 }
 
-sl_rc sl_signers_write_announcement(const struct sl_vault *v, struct sl_buf *out,
-                                    struct sl_err *err)
+sl_rc sl_signers_write_encrypted_key_announcement(const struct sl_vault *v, struct sl_buf *out,
+                                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANNOUNCEMENT_BYTES);
     struct sl_signing_key_body announcement;
 
     SL_TRY(make_original_key_announcement(v, &announcement, err));
     SL_TRY(sl_signing_key_body_write(&announcement, &body, err));
-    return sl_signers_encrypt_for_admin(v, sl_buf_view(&body),
-                                        SL_FOR_FIRST_ADMIN | SL_FOR_JOURNAL_KEY, out, err);
+    return sl_signers_encrypt_to_admin_or_journal_key(
+        v, sl_buf_view(&body), SL_FOR_FIRST_ADMIN | SL_FOR_JOURNAL_KEY, out, err);
 }
 
 sl_rc sl_signers_verify_announcement(const struct sl_vault *v, const struct sl_journal *j,
-                                     struct sl_view body, unsigned *number, bool *known,
+                                     struct sl_view body, unsigned *trustee_number, bool *known,
                                      struct sl_err *err)
 {
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
@@ -157,7 +159,7 @@ sl_rc sl_signers_verify_announcement(const struct sl_vault *v, const struct sl_j
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee's public signing key is rejected: that trustee did not sign "
                          "it, or it is for another production"));
-    *number = announcement.number;
+    *trustee_number = announcement.number;
     *known = is_original_key_announced(v, j, &announcement);
     return SL_OK;
 }

@@ -195,7 +195,7 @@ sl_rc sl_offload_verify_pack_stage(void *ctx, void *item, struct sl_pipeline *pi
             return sl_note(err, rc, _("checking pack %" PRIu64 " before sending it"),
                            buffer->pack->header.number);
         sl_pack_wipe_key(buffer->pack);
-        sl_second_read_wipe(*second);
+        sl_second_read_close_file_and_wipe(*second);
         /* Leave no footage on the stack while this thread waits for the next pack. */
         sl_wipe_stack_deep();
     }

@@ -75,9 +75,9 @@ struct clear_attempt {
 
 /* If the user did not request clearing, but the card qualifies, asks whether to clear it. No answer
  * counts as "no", and does not affect the verdict. */
-static enum sl_clear_refusal offer_to_clear_card(const struct offload *o,
-                                                 const struct sl_verdict *v,
-                                                 struct clear_attempt *attempt)
+static enum sl_clear_refusal offer_to_overwrite_card(const struct offload *o,
+                                                     const struct sl_verdict *v,
+                                                     struct clear_attempt *attempt)
 {
     const struct sl_clear_args args = make_clear_args(o);
     bool confirmed = false;
@@ -97,9 +97,9 @@ static enum sl_clear_refusal offer_to_clear_card(const struct offload *o,
 }
 
 /* The card is inspected after the keepers are asked, because they may take hours to answer. */
-static sl_rc recheck_and_clear_card(struct offload *o, struct sl_verdict *v,
-                                    struct clear_attempt *attempt, enum sl_clear_refusal *refusal,
-                                    struct sl_err *err)
+static sl_rc recheck_and_overwrite_card(struct offload *o, struct sl_verdict *v,
+                                        struct clear_attempt *attempt,
+                                        enum sl_clear_refusal *refusal, struct sl_err *err)
 {
     const struct sl_clear_args args = make_clear_args(o);
 
@@ -137,7 +137,8 @@ static void withdraw_verdict_if_needed(bool half_cleared, bool changed, struct s
 }
 
 /* A refusal or error fails the offload only if overwriting had already begun. */
-sl_rc sl_offload_clear_card_if_wanted(struct offload *o, struct sl_verdict *v, struct sl_err *err)
+sl_rc sl_offload_overwrite_card_if_wanted(struct offload *o, struct sl_verdict *v,
+                                          struct sl_err *err)
 {
     const struct sl_clear_consent *request = o->args->clear_request;
     struct sl_err cause = { 0 };
@@ -155,10 +156,10 @@ sl_rc sl_offload_clear_card_if_wanted(struct offload *o, struct sl_verdict *v, s
         return SL_OK;
     }
     enum sl_clear_refusal refusal =
-        request != NULL ? request->refusal : offer_to_clear_card(o, v, attempt);
+        request != NULL ? request->refusal : offer_to_overwrite_card(o, v, attempt);
     bool wanted = request != NULL || refusal == SL_CLEAR_ALLOWED;
     if (refusal == SL_CLEAR_ALLOWED)
-        rc = recheck_and_clear_card(o, v, attempt, &refusal, &cause);
+        rc = recheck_and_overwrite_card(o, v, attempt, &refusal, &cause);
     if (rc != SL_OK)
         sl_clear_record_failure(&v->cleared, attempt->started, &cause);
     else if (refusal == SL_CLEAR_ALLOWED)

@@ -32,7 +32,8 @@ static sl_rc fail_cannot_store(const struct offload *o, unsigned slot, struct sl
 
 /* An entry's copies go through the upload queues like shards. They also stay in the saved resume
  * state, which is not replaced until each copy is at its keeper or in the spool. */
-sl_rc sl_offload_send_entry(struct offload *o, struct sl_encrypted_entry *entry, struct sl_err *err)
+sl_rc sl_offload_queue_entry_upload(struct offload *o, struct sl_encrypted_entry *entry,
+                                    struct sl_err *err)
 {
     struct sl_upload_request upload = { .kind = SL_OBJECT_ENTRY,
                                         .number = entry->number,
@@ -47,7 +48,7 @@ sl_rc sl_offload_send_entry(struct offload *o, struct sl_encrypted_entry *entry,
     return SL_OK;
 }
 
-sl_rc sl_offload_flush_entries(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_await_entries_sent_or_spooled(struct offload *o, struct sl_err *err)
 {
     sl_rc rc = sl_uploader_wait_for_entries(o->uploader, err);
 

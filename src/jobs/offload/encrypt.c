@@ -41,8 +41,8 @@ sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *uplo
 
     SL_TRY(
         sl_shard_recompute_and_verify(buffer->pack->need, buffer->pack->payload, &shard, to, err));
-    return sl_offload_checksum_shard(ctx, upload, slot, &(struct sl_view){ to, SL_SHARD_BYTES }, 1,
-                                     err);
+    return sl_offload_record_shard_checksum_if_needed(
+        ctx, upload, slot, &(struct sl_view){ to, SL_SHARD_BYTES }, 1, err);
 }
 
 sl_rc sl_offload_encrypt_and_shard_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
@@ -56,7 +56,7 @@ sl_rc sl_offload_encrypt_and_shard_stage(void *ctx, void *item, struct sl_pipeli
 
     if (buffer->is_empty)
         return sl_pipeline_push(pipeline, buffer, err);
-    sl_hashing_wait(o, buffer->pieces_to_hash);
+    sl_hashing_wait_for_pieces(o, buffer->pieces_to_hash);
     if (*cipher == NULL)
         SL_TRY(sl_aead_new(cipher, err));
     SL_TRY(sl_pack_encrypt(buffer->pack, &o->args->vault->lockers[o->args->locker].recipient, err));
@@ -69,8 +69,9 @@ sl_rc sl_offload_encrypt_and_shard_stage(void *ctx, void *item, struct sl_pipeli
     /* With lazy parity, this call also test-decodes the k shards that check.c would otherwise
      * choose. */
     if (o->lazy_parity)
-        SL_TRY(sl_shard_make_headers_only(*cipher, buffer->pack->need, buffer->pack->payload,
-                                          shards, o->slot_count, buffer->pack->header.number, err));
+        SL_TRY(sl_shard_make_headers_and_test_decode(*cipher, buffer->pack->need,
+                                                     buffer->pack->payload, shards, o->slot_count,
+                                                     buffer->pack->header.number, err));
     else
         sl_shard_encode_and_tag_all(*cipher, o->erasure_code, buffer->pack->payload, parity, shards,
                                     o->slot_count);

@@ -65,7 +65,7 @@ static void add_keeper_facts(const struct offload *o, struct sl_verdict_facts *f
             f->keepers[f->keeper_count++] =
                 (struct sl_keeper_facts){ .keeper.info = &v->keepers[i], .left_out = true };
     if (o->home_unavailable)
-        sl_verdict_set_reason(f, SL_UNSAFE_HOME_UNAVAILABLE);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_HOME_UNAVAILABLE);
 }
 
 /* ---- facts about the card ---- */
@@ -157,7 +157,7 @@ static void mark_unsafe_if_data_was_unread(const struct offload *o, struct sl_ve
                     "this reader cannot list (try another reader first), or an unfinished clip "
                     "(the camera that recorded it may be able to finish it); then run the same "
                     "offload again"),
-            sl_amount_format(unread.bytes).text);
+            sl_amount_format_bytes(unread.bytes).text);
 }
 
 static const struct sl_offload_partition *find_offloaded_partition(const struct offload *o,
@@ -195,14 +195,14 @@ static void mark_unsafe_if_other_partitions(const struct offload *o, bool check_
                 f, SL_UNSAFE_OTHER_PARTITIONS,
                 _("the card has another partition (%s), which formatting would erase: "
                   "offload all partitions in one run, on Linux"),
-                sl_amount_format(v->bytes).text);
+                sl_amount_format_bytes(v->bytes).text);
         else if (partition == NULL)
             sl_verdict_set_reason_text(
                 f, SL_UNSAFE_OTHER_PARTITIONS,
                 _("the card has another partition, %s (%s), which was not read and which "
                   "formatting would erase: offload both in one run (if it is not "
                   "mounted: udisksctl mount -b /dev/%s)"),
-                v->name, sl_amount_format(v->bytes).text, v->name);
+                v->name, sl_amount_format_bytes(v->bytes).text, v->name);
         else if (check_partitions && !partition->done)
             sl_verdict_set_reason_text(
                 f, SL_UNSAFE_OTHER_PARTITIONS,
@@ -224,8 +224,8 @@ static void add_card_read_problems(const struct offload *o, struct sl_verdict_fa
      * unplugged (PAGE-7). */
     if (!sl_unplug_is_guided_or_required(o))
         mark_unsafe_if_read_was_cached(o, f);
-    sl_offload_mhl_add_facts(o, f);
-    sl_unreadable_add_facts(o, f);
+    sl_offload_mhl_add_verdict_facts(o, f);
+    sl_unreadable_add_verdict_facts(o, f);
     mark_unsafe_if_data_was_unread(o, f);
     for (size_t i = 0; i < o->skipped && i < SKIPPED_SHOWN; i++)
         sl_verdict_set_reason_text(f, SL_UNSAFE_LEFT_OUT, "%s", o->skipped_shown[i]);
@@ -234,7 +234,7 @@ static void add_card_read_problems(const struct offload *o, struct sl_verdict_fa
                                    _("%" PRIu64 " more items were left out of the offload"),
                                    o->skipped - SKIPPED_SHOWN);
     if (!o->state.complete)
-        sl_verdict_set_reason(f, SL_UNSAFE_UNFINISHED);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_UNFINISHED);
 }
 
 void sl_offload_add_card_facts(const struct offload *o, struct sl_verdict_facts *f)
@@ -361,7 +361,7 @@ static uint32_t verdict_flags_trusting_user_answers(const struct offload *o)
     /* Only this run knows all of the card's partitions, so a later check of one roll must not call
      * the card safe. */
     if (o->args->partition_count > 0)
-        sl_verdict_set_reason(&f, SL_UNSAFE_OTHER_PARTITIONS);
+        sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_OTHER_PARTITIONS);
     /* These proxy clips are an extra copy of files that the card's own roll verifies. A cache must
      * not make every later check of the film fail on their account (BODY-24). */
     if (o->args->proxy_run != NULL && o->args->proxy_run->guided) {
@@ -379,7 +379,7 @@ uint32_t sl_offload_verdict_flags(const struct offload *o)
            ~(o->unplug != NULL ? SL_VERDICT_DECLARABLE : 0u);
 }
 
-static void record_guided_offload_results(const struct offload *o, struct sl_qualification *ret)
+static void add_guided_offload_caveats(const struct offload *o, struct sl_qualification *ret)
 {
     struct sl_verdict_facts f = { 0 };
 
@@ -421,7 +421,7 @@ bool sl_offload_get_verdict_caveats(const struct offload *o, struct sl_qualifica
     ret->flags |= o->mhl.deleted > 0 ? SL_QUALIFIED_DELETED : 0;
     ret->declared_separate = slots_declared_off_card(o);
     if (o->unplug != NULL)
-        record_guided_offload_results(o, ret);
+        add_guided_offload_caveats(o, ret);
     return ret->flags != SL_QUALIFIED_CARD || ret->declared_separate != 0 || looks_like_proxies;
 }
 
@@ -480,14 +480,14 @@ static struct sl_unplugged collect_facts_and_decide(const struct offload *o, boo
     if (o->args->locker_problem != NULL && o->args->locker_problem[0] != '\0')
         sl_verdict_set_reason_text(&f, SL_UNSAFE_LOCKER, "%s", o->args->locker_problem);
     if (o->args->key_in_memory)
-        sl_verdict_set_reason(&f, SL_UNSAFE_KEY_IN_MEMORY);
+        sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_KEY_IN_MEMORY);
     if (o->args->locker_exposed)
         sl_verdict_set_reason_text(
             &f, SL_REMARK,
             _("this card is encrypted to locker '%s', whose key may be stolen: for the next cards, "
               "ask the administrator for a kit in which that key is replaced"),
             o->args->vault->lockers[o->args->locker].alias);
-    sl_reports_remark_if_missing(o, &f);
+    sl_reports_remark_if_folder_names_taken(o, &f);
     remark_on_roll_name_mixups(o, &f);
     remark_on_clock_links_os_files(o, &f);
     return make_verdict_from_facts(o, &f, v);
@@ -510,7 +510,7 @@ void sl_offload_make_dry_run_verdict(const struct offload *o, uint64_t bytes_eac
     add_keeper_facts(o, &f);
     f.basis = SL_BASIS_DRY_RUN;
     f.bytes_per_keeper = bytes_each;
-    f.is_upper_bound = sl_offload_can_reuse(o);
+    f.is_upper_bound = sl_offload_can_reuse_earlier_rolls(o);
     for (size_t i = 0; i < f.keeper_count; i++)
         f.keepers[i].state = SL_COPY_UNREACHABLE; /* A dry run has sent nothing. */
     if (f.is_upper_bound)
@@ -528,7 +528,7 @@ void sl_offload_tag_error_if_disk_full(const struct offload *o, struct sl_err *e
     struct sl_os_space space = { 0 };
 
     if (err == NULL || err->kind[0] != '\0' ||
-        sl_home_open_or_create_folder(o->args->home, o->args->vault, "spool", &dir.fd, NULL) !=
+        sl_home_open_or_create_subfolder(o->args->home, o->args->vault, "spool", &dir.fd, NULL) !=
             SL_OK)
         return;
     if (o->os->space(o->os->self, dir.fd, &space) == 0 && space.free_bytes < SL_SPOOL_BUFFER_BYTES)

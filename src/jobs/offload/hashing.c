@@ -19,7 +19,7 @@ static void hash_file_data(struct offload *o, const struct iovec *iovecs, size_t
         size_t len = iovecs[i].iov_len < bytes - done ? iovecs[i].iov_len : bytes - done;
         struct sl_view piece = { iovecs[i].iov_base, len };
         sl_content_hash_update(o->reader.hash, piece);
-        sl_offload_mhl_hash_bytes(o, piece);
+        sl_offload_mhl_update_extra_hashes(o, piece);
         done += len;
     }
 }
@@ -110,15 +110,15 @@ sl_rc sl_hashing_submit(struct offload *o, const struct iovec *iovecs, size_t by
 {
     if (bytes >= HASHING_BYTES_MIN && !o->args->one_thread)
         return queue_for_hashing(o, iovecs, bytes, err);
-    sl_hashing_wait(o, UINT64_MAX);
+    sl_hashing_wait_for_pieces(o, UINT64_MAX);
     hash_file_data(o, iovecs, bytes);
     return SL_OK;
 }
 
-void sl_hashing_wait(struct offload *o, uint64_t count)
+void sl_hashing_wait_for_pieces(struct offload *o, uint64_t piece_count)
 {
     struct hash_worker *worker = &o->hashing;
-    const struct wait_target target = { worker, count };
+    const struct wait_target target = { worker, piece_count };
 
     if (worker->mutex == NULL)
         return;

@@ -27,10 +27,12 @@ struct hash_worker {
 };
 
 /* Hashes `bytes` bytes of the current file, which fill `iovecs` in order. The memory must not
- * change until sl_hashing_wait(). Returns SL_E_SYSTEM if the thread cannot be started. */
+ * change until sl_hashing_wait_for_pieces(). Returns SL_E_SYSTEM if the thread cannot be
+ * started. */
 sl_rc sl_hashing_submit(struct offload *o, const struct iovec *iovecs, size_t bytes,
                         struct sl_err *err);
-/* Waits until the first `count` pieces are hashed. The reader passes UINT64_MAX to wait for all. */
-void sl_hashing_wait(struct offload *o, uint64_t count);
+/* Waits until the first `piece_count` pieces are hashed. The reader passes UINT64_MAX to wait for
+ * all. */
+void sl_hashing_wait_for_pieces(struct offload *o, uint64_t piece_count);
 /* Waits for all pieces and stops the worker thread. */
 void sl_hashing_stop_worker(struct offload *o);

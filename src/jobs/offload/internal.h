@@ -253,7 +253,7 @@ bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes);
 
 /* proxies_chain.c: a roll of proxy clips */
 /* Starts the roll, or continues it after earlier runs. */
-void sl_offload_continue_proxy_roll(struct offload *o);
+void sl_offload_load_proxy_roll_state(struct offload *o);
 /* Adds the files of the earlier runs to the roll's totals. */
 void sl_offload_load_proxy_roll_totals(struct offload *o);
 /* Returns true if this run does not end its roll. */
@@ -262,14 +262,15 @@ bool sl_offload_more_proxies_follow(const struct offload *o);
 bool sl_offload_folder_already_in_roll(const struct offload *o);
 /* Call this when everything is at the keepers or in the spool. Gives the spooled objects priority
  * over the rest of the spool, and passes the chain and the state to the caller. */
-void sl_offload_prioritize_and_save_proxies(struct offload *o);
+void sl_offload_prioritize_proxies_and_end_run(struct offload *o);
 
 /* clearing.c */
 /* Records which card this is, in case it is cleared at the end. */
 void sl_offload_save_card_id_for_clearing(struct offload *o);
 /* Call this after the verdict. Clears the card if that is requested and permitted. Fails if
  * clearing started but did not finish; *v is then not safe. */
-sl_rc sl_offload_clear_card_if_wanted(struct offload *o, struct sl_verdict *v, struct sl_err *err);
+sl_rc sl_offload_overwrite_card_if_wanted(struct offload *o, struct sl_verdict *v,
+                                          struct sl_err *err);
 
 /* read.c */
 sl_rc sl_offload_read_card_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
@@ -282,12 +283,13 @@ void sl_offload_start_split_file_line(struct offload *o);
 sl_rc sl_offload_next_file_or_folder(struct offload *o, bool *more, struct sl_err *err);
 /* Counts the finished item. Generated files are counted only in `items`. */
 void sl_offload_count_file_or_folder(struct reader *r);
-/* sl_offload_digest_current_item() adds the reader's finished item to the digest of everything
- * read. sl_offload_get_resume_digest() returns that digest for a part that ends at `split_offset`
- * in a file. */
-void sl_offload_digest_current_item(const struct offload *o, const uint8_t sha256[SL_SHA256_BYTES]);
-void sl_offload_digest_card_item(struct sl_sha256 *digest, const struct sl_card_item *item,
-                                 bool stable_digest, const uint8_t sha256[SL_SHA256_BYTES]);
+/* sl_offload_add_current_item_to_digest() adds the reader's finished item to the digest of
+ * everything read. sl_offload_get_resume_digest() returns that digest for a part that ends at
+ * `split_offset` in a file. */
+void sl_offload_add_current_item_to_digest(const struct offload *o,
+                                           const uint8_t sha256[SL_SHA256_BYTES]);
+void sl_offload_add_card_item_to_digest(struct sl_sha256 *digest, const struct sl_card_item *item,
+                                        bool stable_digest, const uint8_t sha256[SL_SHA256_BYTES]);
 void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split_offset,
                                   const uint8_t partial[SL_SHA256_BYTES],
                                   uint8_t ret[SL_SHA256_BYTES]);
@@ -297,7 +299,7 @@ void sl_offload_close_card(struct offload *o);
 sl_rc sl_offload_record_skipped_item(struct offload *o, struct sl_err *err);
 
 /* reuse.c */
-bool sl_offload_can_reuse(const struct offload *o);
+bool sl_offload_can_reuse_earlier_rolls(const struct offload *o);
 sl_rc sl_offload_find_reusable_files(struct offload *o, struct sl_err *err);
 /* Verifies again the packs that an unfinished roll reuses. It is also called at the end, for
  * keepers that were unreachable before, and because the roll's newest entry may not have arrived
@@ -308,13 +310,14 @@ size_t sl_offload_reuse_memory_bytes(const struct offload *o);
 /* Looks up whether an earlier roll holds the current file. Call this when the reader starts or
  * resumes a file. */
 void sl_offload_look_up_reused_file(struct offload *o);
-/* Reads the next piece of a reused file. Sets *full if the manifest line or the part cannot take
- * another reference; the caller must then end the part. */
-sl_rc sl_offload_hash_and_refer_to_reused(struct offload *o, bool *full, struct sl_err *err);
+/* Reads the next piece of a reused file. Sets *must_end_part if the manifest line or the part
+ * cannot take another reference; the caller must then end the part. */
+sl_rc sl_offload_hash_and_refer_to_reused_piece(struct offload *o, bool *must_end_part,
+                                                struct sl_err *err);
 /* Call this at the end of a file. Returns SL_E_BROKEN if a reused file differs from the match that
  * was found. Does nothing for other files. */
-sl_rc sl_offload_verify_reused_file_hash(struct offload *o, const struct sl_content_digest *d,
-                                         struct sl_err *err);
+sl_rc sl_offload_verify_and_count_reused_file(struct offload *o, const struct sl_content_digest *d,
+                                              struct sl_err *err);
 
 /* read.c: returns whether the current part should end. It should if it holds or reuses something
  * and has reached its limit, or if its manifest fills a stored entry while no pack is open that
@@ -323,7 +326,7 @@ bool sl_offload_should_end_part(const struct offload *o);
 
 /* part.c: parts and their manifests, on the reader's side */
 /* Returns the space for the manifest in the current part's stored entry. */
-size_t sl_offload_manifest_capacity(const struct reader *r);
+size_t sl_offload_inline_manifest_capacity(const struct reader *r);
 sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err);
 sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool last,
                           struct sl_err *err);
@@ -354,9 +357,10 @@ sl_rc sl_offload_queue_upload_stage(void *ctx, void *item, struct sl_pipeline *p
                                     struct sl_err *err);
 /* Hashes a shard once, for both the packing list and the read-back of a guided offload. Call this
  * before its upload has a result, without `mutex`. */
-sl_rc sl_offload_checksum_shard(struct offload *o, const struct sl_upload_request *upload,
-                                size_t slot, const struct sl_view *pieces, size_t count,
-                                struct sl_err *err);
+sl_rc sl_offload_record_shard_checksum_if_needed(struct offload *o,
+                                                 const struct sl_upload_request *upload,
+                                                 size_t slot, const struct sl_view *pieces,
+                                                 size_t count, struct sl_err *err);
 
 /* packing_list.c */
 void sl_offload_open_packing_lists(struct offload *o);
@@ -382,12 +386,12 @@ void sl_offload_stop_part_writer(struct offload *o);
 void sl_offload_add_pending_part(struct offload *o, struct pending_part *p);
 /* Waits until every stored entry is at its keeper or in the spool. Fails if one could be stored in
  * neither. */
-sl_rc sl_offload_flush_entries(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_await_entries_sent_or_spooled(struct offload *o, struct sl_err *err);
 /* Waits until every closed part is written as an entry. */
 sl_rc sl_offload_wait_for_part_entries(struct offload *o, struct sl_err *err);
 /* Passes the stored copies of an entry to the upload queues, which take ownership of them. */
-sl_rc sl_offload_send_entry(struct offload *o, struct sl_encrypted_entry *entry,
-                            struct sl_err *err);
+sl_rc sl_offload_queue_entry_upload(struct offload *o, struct sl_encrypted_entry *entry,
+                                    struct sl_err *err);
 /* Frees every part that was not written as an entry. Call this after the pipeline has stopped. */
 void sl_offload_free_pending_parts(struct offload *o);
 
@@ -449,7 +453,8 @@ struct saved_run {
     size_t entry_count;
     struct sl_card_legacy_id legacy_id; /* used with a state saved by release 0.1 */
 };
-sl_rc sl_offload_find_saved_run(struct offload *o, struct saved_run *ret, struct sl_err *err);
+sl_rc sl_offload_lock_and_load_resume_state(struct offload *o, struct saved_run *ret,
+                                            struct sl_err *err);
 /* Presents the card as it was when the roll was started, and reports whether the roll can be
  * resumed. */
 sl_rc sl_offload_list_card_as_in_saved_run(struct offload *o, const struct saved_run *saved,
@@ -464,7 +469,7 @@ void sl_offload_mark_misread(struct offload *o);
  * the difference has another explanation. */
 void sl_offload_mark_misread_if_certain(struct offload *o);
 /* Remembers if the card had unreadable areas. Call this before the state of a part is saved. */
-sl_rc sl_offload_record_if_unreadable(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_flag_bad_areas_in_ledger(struct offload *o, struct sl_err *err);
 
 /* resume.c */
 sl_rc sl_offload_resume_or_begin_roll(struct offload *o, bool *found, struct sl_err *err);

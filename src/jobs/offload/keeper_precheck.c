@@ -141,8 +141,8 @@ static bool can_spool_for_full_keepers(const struct offload *o, uint32_t full, u
     for (size_t i = 0; i < o->slot_count; i++)
         others += is_keeper_unreachable(o, i) || (full >> i & 1) != 0 ? 0 : 1;
     return others > o->args->vault->need &&
-           sl_home_open_or_create_folder(o->args->home, o->args->vault, "spool", &spool.fd, NULL) ==
-               SL_OK &&
+           sl_home_open_or_create_subfolder(o->args->home, o->args->vault, "spool", &spool.fd,
+                                            NULL) == SL_OK &&
            o->os->space(o->os->self, spool.fd, &spool_space) == 0 &&
            spool_space.free_bytes / (unsigned)__builtin_popcount(full) >= bytes_each;
 }
@@ -179,7 +179,7 @@ sl_rc sl_offload_check_keepers_and_space(struct offload *o, bool resuming, struc
     }
     bool use_spool = full != 0 && can_spool_for_full_keepers(o, full, bytes_each);
     for (size_t i = 0; i < o->slot_count; i++) {
-        const struct sl_amount free_space = sl_amount_format(precheck.free_bytes[i]);
+        const struct sl_amount free_space = sl_amount_format_bytes(precheck.free_bytes[i]);
         struct sl_err cause = { 0 };
         if ((full >> i & 1) == 0)
             continue;
@@ -188,11 +188,11 @@ sl_rc sl_offload_check_keepers_and_space(struct offload *o, bool resuming, struc
                            _("keeper '%s' has %s free, but this card needs %s on its disk\n"
                              "  free some space, or leave the keeper out with --without"),
                            o->slots[i].info->alias, free_space.text,
-                           sl_amount_format(needed[i]).text);
+                           sl_amount_format_bytes(needed[i]).text);
         (void)sl_fail(&cause, SL_E_SYSTEM,
                       _("the keeper has %s free, but this card needs %s on its disk: its data will "
                         "wait in the spool"),
-                      free_space.text, sl_amount_format(needed[i]).text);
+                      free_space.text, sl_amount_format_bytes(needed[i]).text);
         set_keeper_reachable_or_warn(o, &o->slots[i], SL_E_SYSTEM, &cause);
     }
     return SL_OK;

@@ -141,7 +141,7 @@ static sl_rc tolerate_xml_parser_failure(struct offload_mhl *mhl, const struct s
     return SL_OK;
 }
 
-sl_rc sl_offload_mhl_begin(struct offload *o, bool writes, struct sl_err *err)
+sl_rc sl_offload_mhl_begin(struct offload *o, bool writes_generation, struct sl_err *err)
 {
     struct offload_mhl *mhl = &o->mhl;
     struct sl_mhl_check_args args = { .card = o->card,
@@ -162,7 +162,8 @@ sl_rc sl_offload_mhl_begin(struct offload *o, bool writes, struct sl_err *err)
     if (mhl->scan_error.rc != SL_OK)
         return sl_fail(err, mhl->scan_error.rc, "%s", mhl->scan_error.text);
     mhl->offload = o;
-    mhl->writes_generation = writes && !mhl->folder_name_taken && o->args->proxy_run == NULL;
+    mhl->writes_generation =
+        writes_generation && !mhl->folder_name_taken && o->args->proxy_run == NULL;
     if (mhl->locations.count > 0 && sl_mhl_check_new(&args, &mhl->check, &cause) != SL_OK)
         SL_TRY(tolerate_xml_parser_failure(mhl, &cause, err));
     return sl_digest_set_new(&mhl->hashes, err);
@@ -270,7 +271,7 @@ sl_rc sl_offload_mhl_note_if_unreadable(struct offload *o, struct sl_err *err)
 }
 
 /* Starts only the extra hashes, because the offload always computes SHA-256 and XXH128. */
-sl_rc sl_offload_mhl_start_file_hashes(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_mhl_start_extra_hashes(struct offload *o, struct sl_err *err)
 {
     struct offload_mhl *mhl = &o->mhl;
     unsigned kinds = 0;
@@ -279,8 +280,8 @@ sl_rc sl_offload_mhl_start_file_hashes(struct offload *o, struct sl_err *err)
     if (o->reader.generated_item != NULL)
         return SL_OK;
     if (is_mhl_check_active(mhl))
-        SL_TRY(
-            sl_mhl_check_needed_hashes(mhl->check, sl_card_item_path(o->reader.item), &kinds, err));
+        SL_TRY(sl_mhl_check_begin_file_get_hash_kinds(mhl->check, sl_card_item_path(o->reader.item),
+                                                      &kinds, err));
     if (mhl->writer != NULL)
         kinds |= hash_kinds_to_write(o);
     mhl->extra_hashes = kinds & ~(SL_HASH_BIT(SL_HASH_XXH128) | SL_HASH_BIT(SL_HASH_SHA256));
@@ -288,7 +289,7 @@ sl_rc sl_offload_mhl_start_file_hashes(struct offload *o, struct sl_err *err)
                                   : SL_OK;
 }
 
-void sl_offload_mhl_hash_bytes(struct offload *o, struct sl_view bytes)
+void sl_offload_mhl_update_extra_hashes(struct offload *o, struct sl_view bytes)
 {
     if (o->mhl.extra_hashes != 0)
         sl_digest_set_update(o->mhl.hashes, bytes);
@@ -466,7 +467,7 @@ struct sl_verdict_mhl sl_offload_mhl_get_counts(const struct offload *o)
     return ret;
 }
 
-void sl_offload_mhl_add_facts(const struct offload *o, struct sl_verdict_facts *f)
+void sl_offload_mhl_add_verdict_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
     const struct offload_mhl *mhl = &o->mhl;
     uint64_t matched = mhl->counts.matched + mhl->counts.existed,

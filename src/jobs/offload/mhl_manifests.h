@@ -52,18 +52,18 @@ struct offload_mhl {
 
 /* Call this for each item of the walk that precedes the read. */
 void sl_offload_mhl_note_if_manifest(struct offload *o, const struct sl_card_item *item);
-/* Call this when reading starts at the card's first item, also when a roll is resumed. If `writes`
- * is set, a new generation is written. */
-sl_rc sl_offload_mhl_begin(struct offload *o, bool writes, struct sl_err *err);
+/* Call this when reading starts at the card's first item, also when a roll is resumed. If
+ * `writes_generation` is set, a new generation is written. */
+sl_rc sl_offload_mhl_begin(struct offload *o, bool writes_generation, struct sl_err *err);
 /* Call sl_offload_mhl_check_and_add_folder() for a folder. For a file, call
- * sl_offload_mhl_start_file_hashes(), then sl_offload_mhl_hash_bytes() for each piece, then
- * sl_offload_mhl_check_and_add_file(). Generated items are ignored. */
+ * sl_offload_mhl_start_extra_hashes(), then sl_offload_mhl_update_extra_hashes() for each piece,
+ * then sl_offload_mhl_check_and_add_file(). Generated items are ignored. */
 sl_rc sl_offload_mhl_check_and_add_folder(struct offload *o, struct sl_err *err);
 /* Call this when the current item is skipped, so that an operating system file is not reported as
  * missing from a manifest. */
 sl_rc sl_offload_mhl_note_if_unreadable(struct offload *o, struct sl_err *err);
-sl_rc sl_offload_mhl_start_file_hashes(struct offload *o, struct sl_err *err);
-void sl_offload_mhl_hash_bytes(struct offload *o, struct sl_view bytes);
+sl_rc sl_offload_mhl_start_extra_hashes(struct offload *o, struct sl_err *err);
+void sl_offload_mhl_update_extra_hashes(struct offload *o, struct sl_view bytes);
 sl_rc sl_offload_mhl_check_and_add_file(struct offload *o, const struct sl_content_digest *d,
                                         struct sl_err *err);
 /* Returns whether the current item is the card's chain file, which our extended chain replaces. */
@@ -88,5 +88,5 @@ bool sl_offload_camera_rewrote_indexes(const struct offload *o);
 bool sl_offload_mhl_is_due_to_clearing(const struct offload *o, enum sl_mhl_finding finding);
 
 /* Report the results of the check: as facts for the verdict, and as counts. */
-void sl_offload_mhl_add_facts(const struct offload *o, struct sl_verdict_facts *f);
+void sl_offload_mhl_add_verdict_facts(const struct offload *o, struct sl_verdict_facts *f);
 struct sl_verdict_mhl sl_offload_mhl_get_counts(const struct offload *o);

@@ -15,7 +15,7 @@ void sl_offload_mark_misread(struct offload *o)
     o->misread_pending = o->state.total_parts > 0;
 }
 
-sl_rc sl_offload_record_if_unreadable(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_flag_bad_areas_in_ledger(struct offload *o, struct sl_err *err)
 {
     const struct sl_ledger_fact gaps = { SL_COPY_ACCEPTED, &NO_KEEPER, SL_SUBJECT_OBJECT,
                                          o->state.roll.bytes };

@@ -119,8 +119,8 @@ static sl_rc compute_manifest_capacity(struct offload *o, struct sl_err *err)
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
     struct sl_age_key key = { 0 };
 
-    SL_TRY(sl_age_header_create(&o->args->vault->lockers[o->args->locker].recipient, 1, &header,
-                                &key, err));
+    SL_TRY(sl_age_header_create_with_new_key(&o->args->vault->lockers[o->args->locker].recipient, 1,
+                                             &header, &key, err));
     sl_secret_free(key.bytes);
     size_t capacity = sl_session_writer_body_capacity(o->session);
     size_t fixed = 1024u + header.len + (SL_PART_PACKS_MAX + 1u) * (header.len + 64u);
@@ -290,7 +290,7 @@ static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
     if (o->unplug->content_differs && o->unplug->card != CARD_SAME) {
         sl_offload_mark_misread(o);
         if (o->args->guided_proxies != NULL)
-            sl_proxy_roll_forget(o->args->guided_proxies);
+            sl_proxy_roll_delete_progress_file(o->args->guided_proxies);
     }
     return sl_offload_write_misread_entry(o, err);
 }
@@ -315,7 +315,8 @@ static sl_rc finish_and_record_verdict(struct offload *o, struct sl_err *err)
         sl_offload_write_verdict_entry(o);
     sl_offload_write_session_end(o);
     /* Every keeper gets the session's closing entry, even if the card changed. */
-    sl_rc flush_rc = sl_offload_flush_entries(o, unchanged_rc == SL_OK ? err : NULL);
+    sl_rc flush_rc =
+        sl_offload_await_entries_sent_or_spooled(o, unchanged_rc == SL_OK ? err : NULL);
     SL_TRY(unchanged_rc);
     SL_TRY(flush_rc);
     if (o->args->proxy_run == NULL)
@@ -404,7 +405,7 @@ static void pass_item_to_scanners(void *ctx, const struct sl_card_item *item)
 
     if (item->type == SL_CARD_DENIED)
         warn_permission_denied(s->o, item);
-    sl_camera_scan_classify_path(s->camera_scan, item);
+    sl_camera_scan_classify_and_count_item(s->camera_scan, item);
     sl_offload_mhl_note_if_manifest(s->o, item);
     sl_reports_note_clip_or_name_clash(s->o, item);
     sl_offload_add_to_memory_estimate(s->o, item);
@@ -426,7 +427,8 @@ static sl_rc identify_disk_of_card(const struct sl_os *os, const struct sl_card 
     return SL_OK;
 }
 
-bool sl_offload_locate_card(const struct sl_os *os, const char *path, struct sl_domain_card *ret)
+bool sl_offload_identify_card_disk(const struct sl_os *os, const char *path,
+                                   struct sl_domain_card *ret)
 {
     SL_AUTO_FREE(card) *card = NULL;
 
@@ -463,7 +465,7 @@ static sl_rc scan_and_identify_card(struct offload *o, struct sl_err *err)
     sl_reports_set_camera(o, camera_scan);
     (void)snprintf(text, sizeof text, _("card: %s; clips %" PRIu64 ", files %" PRIu64 ", %s"),
                    o->camera.display_name, o->camera.clips, t->files,
-                   sl_amount_format(t->bytes).text);
+                   sl_amount_format_bytes(t->bytes).text);
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_INFO, text);
     return SL_OK;
 }
@@ -485,7 +487,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     sl_offload_set_progress_on_resume(o);
     SL_TRY(sl_offload_check_keepers_and_space(o, resuming, err));
     SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
-    sl_unplug_warn_of_home_disk(o);
+    sl_unplug_warn_if_home_on_keeper_disk(o);
     sl_offload_warn_of_memory_use(o);
     sl_offload_open_packing_lists(o);
     SL_TRY(start_upload_queues(o, err));
@@ -500,11 +502,11 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
         o->verdict_only = true;
         SL_TRY(sl_offload_write_session_start(o, true, err));
     }
-    SL_TRY(sl_offload_flush_entries(o, err));
+    SL_TRY(sl_offload_await_entries_sent_or_spooled(o, err));
     sl_offload_commit_packing_list(o);
     SL_TRY(finish_and_record_verdict(o, err));
     if (o->args->proxy_run != NULL) {
-        sl_offload_prioritize_and_save_proxies(o);
+        sl_offload_prioritize_proxies_and_end_run(o);
         return SL_OK;
     }
     record_verified_keepers(o);
@@ -512,7 +514,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     const struct sl_unplugged unplugged = sl_offload_make_verdict(o, v);
     if (o->args->unplugged != NULL)
         *o->args->unplugged = unplugged;
-    sl_rc clear_rc = sl_offload_clear_card_if_wanted(o, v, err);
+    sl_rc clear_rc = sl_offload_overwrite_card_if_wanted(o, v, err);
     sl_reports_write_local_copy(o, v, &unplugged);
     if (!v->safe && o->args->combined_verdict != NULL && o->args->combined_verdict->safe)
         *o->args->partition_state = SL_TAKE(o->state_file);

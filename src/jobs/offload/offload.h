@@ -121,9 +121,10 @@ sl_rc sl_offload_run(const struct sl_offload_args *args, struct sl_verdict *verd
 
 /* Finds a card's location. Returns false if that fails; the card's offload will report the
  * reason. */
-bool sl_offload_locate_card(const struct sl_os *os, const char *path, struct sl_domain_card *ret);
+bool sl_offload_identify_card_disk(const struct sl_os *os, const char *path,
+                                   struct sl_domain_card *ret);
 /* If an offload of args->card was started here under another name and not under args->roll, returns
  * that name in `ret`. Otherwise returns "", also if the card cannot be read; its offload will
  * report the reason. */
-void sl_offload_find_other_roll_name(const struct sl_offload_args *args,
-                                     char ret[SL_ALIAS_MAX + 1]);
+void sl_offload_find_interrupted_roll_name(const struct sl_offload_args *args,
+                                           char ret[SL_ALIAS_MAX + 1]);

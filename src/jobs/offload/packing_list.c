@@ -46,8 +46,8 @@ void sl_offload_open_packing_lists(struct offload *o)
     if (o->args->vault->journal_identity != NULL || o->args->date_only)
         return;
     if (sl_packing_lists_open(o->args->home, o->args->vault, true, &lists, &cause) != SL_OK ||
-        sl_packing_lists_visit(lists, increment_packing_list_count, &o->packing.run, &cause) !=
-            SL_OK) {
+        sl_packing_lists_each_committed_id(lists, increment_packing_list_count, &o->packing.run,
+                                           &cause) != SL_OK) {
         warn_packing_list_not_saved(o, cause.text);
         return;
     }

@@ -93,7 +93,7 @@ sl_rc sl_offload_push_pack_to_pipeline(struct offload *o, struct sl_pipeline *pi
     return sl_pipeline_push(pipeline, buffer, err);
 }
 
-size_t sl_offload_manifest_capacity(const struct reader *r)
+size_t sl_offload_inline_manifest_capacity(const struct reader *r)
 {
     size_t reference_bytes = r->part->journal_body.earlier_count * SL_PART_EARLIER_BYTES;
 
@@ -109,7 +109,7 @@ static sl_rc put_large_manifest_in_pack(struct offload *o, struct sl_pipeline *p
     struct pending_part *p = r->part;
     struct sl_view compressed = sl_buf_view(&p->manifest);
 
-    if (compressed.len <= sl_offload_manifest_capacity(r))
+    if (compressed.len <= sl_offload_inline_manifest_capacity(r))
         return SL_OK;
     if (r->buffer != NULL && sl_pack_free_bytes(r->buffer->pack) < compressed.len)
         SL_TRY(sl_offload_push_pack_to_pipeline(o, pipeline, err));

@@ -170,6 +170,6 @@ sl_rc sl_offload_fail_cancelled(const struct offload *o, struct sl_err *err)
                    _("stopped; %s of %s is saved at the keepers or in the spool; %s of the "
                      "unfinished part must be read again\n"
                      "  do not format the card; run the same offload again to continue"),
-                   sl_amount_format(saved).text, sl_amount_format(total).text,
-                   sl_amount_format(read_bytes > saved ? read_bytes - saved : 0).text);
+                   sl_amount_format_bytes(saved).text, sl_amount_format_bytes(total).text,
+                   sl_amount_format_bytes(read_bytes > saved ? read_bytes - saved : 0).text);
 }

@@ -373,7 +373,7 @@ static sl_rc store_camera_proxies(struct sl_proxy_roll *proxies, struct sl_err *
     return sl_proxy_roll_save_progress(proxies, err);
 }
 
-void sl_proxy_roll_send_existing(struct sl_proxy_roll *proxies)
+void sl_proxy_roll_send_camera_proxies(struct sl_proxy_roll *proxies)
 {
     struct sl_err cause = { 0 };
     char text[600];
@@ -389,10 +389,10 @@ void sl_proxy_roll_send_existing(struct sl_proxy_roll *proxies)
     report_message(proxies, SL_SAY_WARNING, text);
 }
 
-void sl_proxy_roll_send_without(struct sl_proxy_roll *proxies, uint32_t without)
+void sl_proxy_roll_send_skipping_keepers(struct sl_proxy_roll *proxies, uint32_t skipped_keepers)
 {
-    proxies->args.without = without;
-    sl_proxy_roll_send_existing(proxies);
+    proxies->args.without = skipped_keepers;
+    sl_proxy_roll_send_camera_proxies(proxies);
 }
 
 uint64_t sl_proxy_roll_unsent_bytes(const struct sl_proxy_roll *proxies)
@@ -406,7 +406,7 @@ uint64_t sl_proxy_roll_unsent_bytes(const struct sl_proxy_roll *proxies)
     return bytes;
 }
 
-void sl_proxy_roll_forget(struct sl_proxy_roll *proxies)
+void sl_proxy_roll_delete_progress_file(struct sl_proxy_roll *proxies)
 {
     (void)sl_proxy_state_delete(proxies->args.home, proxies->args.vault, proxies->identity,
                                 &proxies->args.vault->lockers[proxies->args.locker].id,
@@ -433,7 +433,7 @@ void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe)
     proxies->complete = card_is_safe && all_stored;
 }
 
-void sl_proxy_roll_drop_progress(struct sl_proxy_roll *proxies, bool retire)
+void sl_proxy_roll_drop_progress_if_complete(struct sl_proxy_roll *proxies, bool retire)
 {
     const struct sl_id *locker = &proxies->args.vault->lockers[proxies->args.locker].id;
 
@@ -441,5 +441,5 @@ void sl_proxy_roll_drop_progress(struct sl_proxy_roll *proxies, bool retire)
         return;
     if (!retire || sl_proxy_state_retire(proxies->args.home, proxies->args.vault, proxies->identity,
                                          locker, proxies->roll, NULL) != SL_OK)
-        sl_proxy_roll_forget(proxies);
+        sl_proxy_roll_delete_progress_file(proxies);
 }

@@ -23,14 +23,14 @@ SL_OWNED(proxy_roll)
 
 /* Sends the proxies that the camera wrote. A failure causes a warning and does not stop the card's
  * offload. */
-void sl_proxy_roll_send_existing(struct sl_proxy_roll *proxies);
-/* Does the same, but leaves out the keepers in `without` (bit i: keeper i). */
-void sl_proxy_roll_send_without(struct sl_proxy_roll *proxies, uint32_t without);
+void sl_proxy_roll_send_camera_proxies(struct sl_proxy_roll *proxies);
+/* Does the same, but leaves out the keepers in `skipped_keepers` (bit i: keeper i). */
+void sl_proxy_roll_send_skipping_keepers(struct sl_proxy_roll *proxies, uint32_t skipped_keepers);
 /* Returns the size of the proxies that these two functions would send. */
 uint64_t sl_proxy_roll_unsent_bytes(const struct sl_proxy_roll *proxies);
 /* Deletes the record of which proxies were sent, so that the card's next offload sends them
  * again. */
-void sl_proxy_roll_forget(struct sl_proxy_roll *proxies);
+void sl_proxy_roll_delete_progress_file(struct sl_proxy_roll *proxies);
 
 /* Call this after the card's offload has reached a verdict. Generates the missing proxies until the
  * user stops it, stores those that are finished, and names the clips that are left without one. */
@@ -43,4 +43,4 @@ void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe);
 /* Call this after the verdict was delivered. If the card's roll is safe and every clip has its
  * proxy, removes the record of which ones were sent, or with `retire` retires it as
  * sl_state_rename_file_as_retired() does. */
-void sl_proxy_roll_drop_progress(struct sl_proxy_roll *proxies, bool retire);
+void sl_proxy_roll_drop_progress_if_complete(struct sl_proxy_roll *proxies, bool retire);

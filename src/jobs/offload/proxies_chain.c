@@ -13,7 +13,7 @@
 #define YEAR_1980_S INT64_C(315532800)
 #define YEAR_2024_S INT64_C(1704067200)
 
-void sl_offload_continue_proxy_roll(struct offload *o)
+void sl_offload_load_proxy_roll_state(struct offload *o)
 {
     const struct sl_offload_roll_chain *c =
         o->args->proxy_run != NULL ? o->args->proxy_run->chain : NULL;
@@ -78,7 +78,7 @@ static void save_roll_state_for_next_run(const struct offload *o, struct sl_offl
     memcpy(ret->last_part, s->last_part, sizeof ret->last_part);
 }
 
-void sl_offload_prioritize_and_save_proxies(struct offload *o)
+void sl_offload_prioritize_proxies_and_end_run(struct offload *o)
 {
     const struct spooled_object *spooled = (const struct spooled_object *)o->spooled.at;
     struct timespec now = { 0 };

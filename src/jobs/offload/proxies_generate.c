@@ -255,7 +255,7 @@ void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies)
         return;
     }
     const char *sandbox_problem =
-        sl_media_sandbox_status_text(sl_media_sandbox_check(proxies->args.os));
+        sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(proxies->args.os));
     for (size_t i = 0; i < proxies->clips.count; i++) {
         const struct sl_proxy_pair *pair = &proxies->clips.at[i];
         if (proxies->is_stored[i] || pair->proxy != NULL)

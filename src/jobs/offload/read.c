@@ -27,8 +27,8 @@ static void hash_u64(struct sl_sha256 *h, uint64_t n)
 
 /* With `stable_digest`, the digest omits what may change between two runs on the same card:
  * operating system files, folder times and fractions of a second. See home/state.h. */
-void sl_offload_digest_card_item(struct sl_sha256 *digest, const struct sl_card_item *item,
-                                 bool stable_digest, const uint8_t sha256[SL_SHA256_BYTES])
+void sl_offload_add_card_item_to_digest(struct sl_sha256 *digest, const struct sl_card_item *item,
+                                        bool stable_digest, const uint8_t sha256[SL_SHA256_BYTES])
 {
     struct sl_card_stamp stamp = item->stamp;
 
@@ -47,12 +47,13 @@ void sl_offload_digest_card_item(struct sl_sha256 *digest, const struct sl_card_
     sl_sha256_update(digest, (struct sl_view){ sha256, SL_SHA256_BYTES });
 }
 
-void sl_offload_digest_current_item(const struct offload *o, const uint8_t sha256[SL_SHA256_BYTES])
+void sl_offload_add_current_item_to_digest(const struct offload *o,
+                                           const uint8_t sha256[SL_SHA256_BYTES])
 {
     const struct reader *r = &o->reader;
 
     if (r->generated_item == NULL || !r->generated_item->varies)
-        sl_offload_digest_card_item(r->digest, r->item, o->state.stable_digest, sha256);
+        sl_offload_add_card_item_to_digest(r->digest, r->item, o->state.stable_digest, sha256);
 }
 
 void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split_offset,
@@ -175,7 +176,7 @@ static sl_rc finish_manifest_line(struct offload *o, struct sl_content_digest *d
     struct reader *r = &o->reader;
     struct sl_manifest_line *l = r->line;
 
-    sl_hashing_wait(o, UINT64_MAX);
+    sl_hashing_wait_for_pieces(o, UINT64_MAX);
     sl_content_hash_digest(r->hash, d);
     l->until = r->file_offset;
     memcpy(l->sha256, d->sha256, sizeof l->sha256);
@@ -192,10 +193,10 @@ static sl_rc record_finished_file(struct offload *o, struct sl_err *err)
     struct sl_content_digest d;
 
     SL_TRY(finish_manifest_line(o, &d, err));
-    SL_TRY(sl_offload_verify_reused_file_hash(o, &d, err));
+    SL_TRY(sl_offload_verify_and_count_reused_file(o, &d, err));
     SL_TRY(sl_offload_mhl_check_and_add_file(o, &d, err));
     SL_TRY(sl_reports_add_item(o, &d, err));
-    sl_offload_digest_current_item(o, d.sha256);
+    sl_offload_add_current_item_to_digest(o, d.sha256);
     sl_first_read_free(r->first_read);
     r->first_read = NULL;
     r->in_file = false;
@@ -210,7 +211,7 @@ static sl_rc open_next_card_file(struct offload *o, struct sl_err *err)
     if (r->generated_item == NULL)
         SL_TRY(sl_first_read_open(o->card, sl_card_item_path(r->item), &r->item->stamp,
                                   &r->first_read, err));
-    SL_TRY(sl_offload_mhl_start_file_hashes(o, err));
+    SL_TRY(sl_offload_mhl_start_extra_hashes(o, err));
     sl_content_hash_restart(r->hash);
     r->file_offset = 0;
     r->in_file = true;
@@ -258,7 +259,7 @@ static sl_rc begin_next_card_item(struct offload *o, struct sl_err *err)
         return SL_OK;
     if (r->item->type == SL_CARD_FILE)
         return open_next_card_file(o, err);
-    sl_offload_digest_current_item(o, none);
+    sl_offload_add_current_item_to_digest(o, none);
     sl_offload_count_file_or_folder(r);
     if (sl_card_type_is_skipped(r->item->type))
         return sl_offload_record_skipped_item(o, err);
@@ -282,15 +283,15 @@ static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
              offset = sl_pack_used_bytes(r->buffer->pack);
     size_t got = 0;
 
-    int count = sl_pack_next_iovecs(r->buffer->pack,
-                                    left < READ_PIECE_BYTES ? left : READ_PIECE_BYTES, iovecs);
+    int count = sl_pack_get_free_space_iovecs(
+        r->buffer->pack, left < READ_PIECE_BYTES ? left : READ_PIECE_BYTES, iovecs);
     SL_TRY(r->generated_item != NULL
                ? sl_generated_file_read(r->generated_item, r->file_offset, iovecs, count, &got, err)
                : sl_first_read_next(r->first_read, iovecs, count, &got, err));
     if (got == 0)
         return SL_OK;
     SL_TRY(sl_hashing_submit(o, iovecs, got, err));
-    sl_pack_mark_filled(r->buffer->pack, got);
+    sl_pack_advance_fill_position(r->buffer->pack, got);
     struct pack_range range = { .stamp = r->item->stamp,
                                 .generated = r->generated_item,
                                 .file_offset = r->file_offset,
@@ -336,7 +337,7 @@ static bool is_manifest_full(const struct reader *r)
 static bool manifest_exceeds_entry(const struct reader *r)
 {
     return (sl_manifest_uncompressed_bytes(r->manifest) - r->part->entry_hash_bytes) / 2 >
-           sl_offload_manifest_capacity(r);
+           sl_offload_inline_manifest_capacity(r);
 }
 
 bool sl_offload_should_end_part(const struct offload *o)
@@ -393,7 +394,7 @@ static sl_rc read_card_one_step(struct offload *o, struct sl_pipeline *pipeline,
         return record_finished_file(o, err);
     }
     if (r->reused_file != NULL) {
-        SL_TRY(sl_offload_hash_and_refer_to_reused(o, submitted, err));
+        SL_TRY(sl_offload_hash_and_refer_to_reused_piece(o, submitted, err));
         return *submitted ? start_next_part(o, pipeline, err) : SL_OK;
     }
     if (r->buffer == NULL)

@@ -67,8 +67,8 @@ static struct checksum session_has_checksums_marker(const struct sl_name_key *na
 
 /* ---- recording checksums ---- */
 
-static sl_rc save_checksum_for_read_back(struct offload *o, const struct checksum *c,
-                                         struct sl_err *err)
+static sl_rc queue_checksum_for_ledger(struct offload *o, const struct checksum *c,
+                                       struct sl_err *err)
 {
     sl_mutex_lock(o->mutex);
     const sl_rc rc =
@@ -77,15 +77,16 @@ static sl_rc save_checksum_for_read_back(struct offload *o, const struct checksu
     return rc;
 }
 
-sl_rc sl_unplug_record_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
-                                uint64_t number, const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
-                                struct sl_err *err)
+sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
+                                      uint64_t number,
+                                      const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
+                                      struct sl_err *err)
 {
     if (!sl_unplug_is_guided_or_required(o))
         return SL_OK;
     const struct object_ref object = { &o->session->name_key, o->slots[slot].info, kind, number };
     const struct checksum c = make_object_checksum(&object, xxh128);
-    return save_checksum_for_read_back(o, &c, err);
+    return queue_checksum_for_ledger(o, &c, err);
 }
 
 sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err)
@@ -93,10 +94,10 @@ sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err)
     if (!sl_unplug_is_guided_or_required(o))
         return SL_OK;
     const struct checksum mark = session_has_checksums_marker(&o->session->name_key);
-    return save_checksum_for_read_back(o, &mark, err);
+    return queue_checksum_for_ledger(o, &mark, err);
 }
 
-sl_rc sl_unplug_save_checksums(struct offload *o, struct sl_err *err)
+sl_rc sl_unplug_save_checksums_to_ledger(struct offload *o, struct sl_err *err)
 {
     if (!sl_unplug_is_guided_or_required(o))
         return SL_OK;
@@ -148,13 +149,13 @@ bool sl_unplug_are_checksums_missing(const struct offload *o)
 
 /* ---- reading back ---- */
 
-void sl_unplug_report_progress(struct offload *o, uint64_t bytes)
+void sl_unplug_report_progress(struct offload *o, uint64_t added_bytes)
 {
     struct unplug *u = o->unplug;
 
     /* The mutex guards the counter, and also ensures that only one thread reports at a time. */
     sl_mutex_lock(o->mutex);
-    u->done_bytes += bytes;
+    u->done_bytes += added_bytes;
     const struct sl_progress p = { .task = "read-back",
                                    .roll = o->args->roll,
                                    .done_bytes =
@@ -192,7 +193,8 @@ static enum sl_copy_state read_object_and_match_checksum(const struct keeper_rea
         const struct sl_object name = derive_object_name(object, attempt);
         enum sl_proof ignored = SL_PROOF_NONE;
         uint8_t xxh128[SL_CONTENT_XXH128_BYTES];
-        if (sl_keeper_get_uncached(r->keeper, &name, r->buffer, &ignored, NULL) != SL_OK)
+        if (sl_keeper_get_uncached_if_possible(r->keeper, &name, r->buffer, &ignored, NULL) !=
+            SL_OK)
             continue;
         if (sl_digest_xxh128_of_pieces(&bytes, 1, xxh128, NULL) != SL_OK)
             return SL_COPY_UNREACHABLE;
@@ -269,7 +271,7 @@ static void read_back_card_or_keeper(void *ctx, size_t task)
         u->slots[task - 1].read_back = verify_roll_at_keeper(job->o, task - 1);
 }
 
-void sl_unplug_read_back(struct offload *o, uint32_t slots)
+void sl_unplug_read_back_card_and_keepers(struct offload *o, uint32_t slots)
 {
     struct unplug *u = o->unplug;
     const uint64_t bytes_each =

@@ -168,7 +168,7 @@ static sl_rc compare_card_with_roll(struct offload *o, struct sl_card_item *item
             break;
         if (item->type == SL_CARD_FILE && !item->is_os_file)
             SL_TRY(hash_file(o, second, item, content, err));
-        sl_offload_digest_card_item(digest, item, o->state.stable_digest, content);
+        sl_offload_add_card_item_to_digest(digest, item, o->state.stable_digest, content);
     }
     sl_offload_get_resume_digest(digest, 0, none, card_digest);
     o->unplug->content_differs = memcmp(card_digest, o->state.digest, sizeof card_digest) != 0;

@@ -61,7 +61,7 @@ static unsigned count_hash_kinds(const struct offload *o)
 
 /* Registers the report's folder, and one file for each format. Sets *named to false if the card
  * already uses every candidate folder name. */
-static sl_rc register_report_files(struct offload *o, bool *named, struct sl_err *err)
+static sl_rc register_report_files(struct offload *o, bool *has_free_name, struct sl_err *err)
 {
     char folder[sizeof FOLDER + FOLDER_NAMES_MAX], path[sizeof folder + SL_ALIAS_MAX + 8];
     struct reports *r = &o->reports;
@@ -70,8 +70,8 @@ static sl_rc register_report_files(struct offload *o, bool *named, struct sl_err
 
     while (tildes < FOLDER_NAMES_MAX && (r->names_taken >> tildes & 1) != 0)
         tildes++;
-    *named = tildes < FOLDER_NAMES_MAX;
-    if (!*named)
+    *has_free_name = tildes < FOLDER_NAMES_MAX;
+    if (!*has_free_name)
         return SL_OK;
     (void)snprintf(folder, sizeof folder, "%s", FOLDER);
     memset(folder + strlen(FOLDER), '~', tildes);
@@ -186,7 +186,7 @@ static sl_rc add_file_or_folder_to_report(struct offload *o, const struct item_r
     }
     if (!record->is_folder && o->args->mhl.c4)
         sl_mhl_format_digest(SL_HASH_C4, record->c4, c4);
-    return sl_report_add_item(o->reports.report, &item, err);
+    return sl_report_add_file_or_folder(o->reports.report, &item, err);
 }
 
 sl_rc sl_reports_add_item(struct offload *o, const struct sl_content_digest *d, struct sl_err *err)
@@ -323,7 +323,7 @@ void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdic
     char text[600];
 
     if (o->reports.deferred_items != NULL && o->reports.report != NULL)
-        sl_reports_warn_no_thumbnails(o);
+        sl_reports_explain_missing_thumbnails(o);
     if (o->args->report_output == NULL || o->reports.report == NULL)
         return;
     /* These are the translated remarks, as in the verdict. */
@@ -341,7 +341,8 @@ void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdic
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-void sl_reports_remark_if_missing(const struct offload *o, struct sl_verdict_facts *facts)
+void sl_reports_remark_if_folder_names_taken(const struct offload *o,
+                                             struct sl_verdict_facts *facts)
 {
     if (o->reports.names_taken == UINT64_MAX)
         sl_verdict_set_reason_text(

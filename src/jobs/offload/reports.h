@@ -49,7 +49,8 @@ void sl_reports_reset(struct offload *o);
 void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdict *v,
                                  const struct sl_unplugged *unplugged);
 /* Adds a remark to the verdict if the roll has no report. */
-void sl_reports_remark_if_missing(const struct offload *o, struct sl_verdict_facts *facts);
+void sl_reports_remark_if_folder_names_taken(const struct offload *o,
+                                             struct sl_verdict_facts *facts);
 
 /* reports_clips.c: call these after sl_thumbnails_finish_by_deadline() */
 struct sl_report_clip sl_reports_describe_clip(const struct offload *o,
@@ -58,4 +59,4 @@ sl_rc sl_reports_add_thumbnails(struct offload *o, struct sl_err *err);
 /* Returns whether some clips were omitted from the report's clip list, and writes a sentence about
  * that to `ret`. */
 bool sl_reports_omitted_thumbnails_text(const struct offload *o, char ret[SL_REASON_TEXT]);
-void sl_reports_warn_no_thumbnails(const struct offload *o);
+void sl_reports_explain_missing_thumbnails(const struct offload *o);

@@ -37,7 +37,7 @@ static const char *missing_thumbnail_reason(enum sl_thumbnail_result result,
     case SL_THUMBNAIL_BROKEN: return _("ffmpeg cannot read the clip; it may be damaged");
     case SL_THUMBNAIL_TIMED_OUT: return _("ffmpeg made no progress on the clip, and was stopped");
     case SL_THUMBNAIL_UNREADABLE: return _("some of the clip could not be read from the card");
-    case SL_THUMBNAIL_NO_SANDBOX: return sl_media_sandbox_status_text(sandbox);
+    case SL_THUMBNAIL_NO_SANDBOX: return sl_media_sandbox_problem_text(sandbox);
     case SL_THUMBNAIL_OK:
     case SL_THUMBNAIL_RESULT_COUNT: break;
     }
@@ -73,8 +73,8 @@ sl_rc sl_reports_add_thumbnails(struct offload *o, struct sl_err *err)
         const struct sl_report_clip clip = sl_reports_describe_clip(o, &list.at[i]);
         rc = sl_thumbnails_read_jpeg(o->reports.thumbnails, &list.at[i], jpeg, err);
         if (rc == SL_OK)
-            rc = sl_report_add_clip(o->reports.report, &clip,
-                                    (struct sl_view){ jpeg, list.at[i].picture_bytes }, err);
+            rc = sl_report_add_clip_to_html(
+                o->reports.report, &clip, (struct sl_view){ jpeg, list.at[i].picture_bytes }, err);
     }
     sl_wipe(jpeg, sizeof jpeg);
     return rc;
@@ -99,7 +99,7 @@ static void report_message(const struct offload *o, enum sl_level level, const c
 
 /* Clips that may be damaged are named individually, while the scene can still be shot again. Every
  * other reason is reported once, with a count. Audio clips are not reported. */
-void sl_reports_warn_no_thumbnails(const struct offload *o)
+void sl_reports_explain_missing_thumbnails(const struct offload *o)
 {
     const struct sl_thumbnail_list list = sl_thumbnails_get_list(o->reports.thumbnails);
     uint64_t counts[SL_THUMBNAIL_RESULT_COUNT] = { 0 };

@@ -283,7 +283,7 @@ static sl_rc report_gaps_of_recovered_file(struct offload *o, struct sl_err *err
     (void)snprintf(text, sizeof text,
                    _("'%s' is stored, but %s of it could not be read (gaps: %" PRIu64 ")"),
                    sl_message_escape(sl_view_of(r->roll_path), shown, sizeof shown),
-                   sl_amount_format(r->missing_bytes).text, r->gap_count);
+                   sl_amount_format_bytes(r->missing_bytes).text, r->gap_count);
     r->roll_path[0] = '\0';
     if (r->missing_bytes == 0) {
         sl_unreadable_mark_recovered(o, r->next - 1);

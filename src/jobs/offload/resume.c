@@ -47,7 +47,7 @@ static sl_rc rehash_current_file(struct offload *o, uint64_t bytes, struct sl_er
     struct reader *r = &o->reader;
     struct sl_second_read *second = o->second_reads[CHECK_WORKERS];
 
-    SL_TRY(sl_offload_mhl_start_file_hashes(o, err));
+    SL_TRY(sl_offload_mhl_start_extra_hashes(o, err));
     sl_content_hash_restart(r->hash);
     if (r->generated_item != NULL)
         return rehash_generated_file(r, bytes, err);
@@ -58,7 +58,7 @@ static sl_rc rehash_current_file(struct offload *o, uint64_t bytes, struct sl_er
         SL_TRY(sl_second_read_range(second, sl_card_item_path(r->item), &r->item->stamp, at,
                                     bytes - at, &piece, &got, err));
         sl_content_hash_update(r->hash, (struct sl_view){ piece, got });
-        sl_offload_mhl_hash_bytes(o, (struct sl_view){ piece, got });
+        sl_offload_mhl_update_extra_hashes(o, (struct sl_view){ piece, got });
         at += got;
         o->resumed_bytes += got;
         report_reread_progress(o, o->resumed_bytes);
@@ -88,7 +88,7 @@ static sl_rc rehash_item_for_resume(struct offload *o, struct sl_err *err)
         SL_TRY(sl_offload_mhl_check_and_add_folder(o, err));
         SL_TRY(sl_reports_add_item(o, NULL, err));
     }
-    sl_offload_digest_current_item(o, d.sha256);
+    sl_offload_add_current_item_to_digest(o, d.sha256);
     sl_offload_count_file_or_folder(r);
     return SL_OK;
 }
@@ -213,7 +213,7 @@ static sl_rc begin_new_roll(struct offload *o, struct sl_err *err)
     SL_TRY(sl_ledger_refresh(o->ledger, &o->state.ledger_from, err));
     o->state.ledger_to = o->state.ledger_from;
     sl_offload_get_resume_digest(o->reader.digest, 0, none, o->state.digest);
-    sl_offload_continue_proxy_roll(o);
+    sl_offload_load_proxy_roll_state(o);
     SL_TRY(sl_offload_mhl_begin(o, true, err));
     return sl_reports_begin(o, err);
 }
@@ -285,7 +285,7 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
             err);
     SL_TRY(sl_second_read_new(o->card, &o->second_reads[CHECK_WORKERS], err));
     SL_TRY(reread_and_compare_sent_parts(o, resuming, &parser_changed, err));
-    sl_second_read_wipe(o->second_reads[CHECK_WORKERS]);
+    sl_second_read_close_file_and_wipe(o->second_reads[CHECK_WORKERS]);
     if (parser_changed)
         return warn_and_reset_card_reader(
             o,
@@ -316,7 +316,7 @@ sl_rc sl_offload_resume_or_begin_roll(struct offload *o, bool *resuming, struct 
     SL_AUTO_CLEAR(buf) bytes = { 0 };
     struct saved_run saved = { .found = SL_STATE_NONE, .bytes = &bytes };
 
-    SL_TRY(sl_offload_find_saved_run(o, &saved, err));
+    SL_TRY(sl_offload_lock_and_load_resume_state(o, &saved, err));
     *resuming = false;
     if (saved.found == SL_STATE_RESUMABLE) {
         sl_rc rc = sl_offload_load_spooled_list(o, err);

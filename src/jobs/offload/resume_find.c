@@ -80,15 +80,16 @@ static sl_rc warn_of_other_roll_name(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_offload_find_other_roll_name(const struct sl_offload_args *args, char ret[SL_ALIAS_MAX + 1])
+void sl_offload_find_interrupted_roll_name(const struct sl_offload_args *args,
+                                           char ret[SL_ALIAS_MAX + 1])
 {
     SL_AUTO_FREE(card) *card = NULL;
     struct sl_card_identity identity;
     unsigned states = 0;
 
     ret[0] = '\0';
-    if (sl_state_count(args->home, args->vault, &states, NULL) == SL_OK && states > 0 &&
-        sl_card_open(args->os, args->card, &card, NULL) == SL_OK &&
+    if (sl_state_count_resume_files(args->home, args->vault, &states, NULL) == SL_OK &&
+        states > 0 && sl_card_open(args->os, args->card, &card, NULL) == SL_OK &&
         sl_card_exclude_paths(card, args->leave_out, args->leave_out_count, NULL) == SL_OK &&
         sl_card_identify(card, NULL, &identity, NULL) == SL_OK)
         (void)sl_state_find_other_roll_name(args->home, args->vault, identity.card, args->roll, ret,
@@ -96,7 +97,8 @@ void sl_offload_find_other_roll_name(const struct sl_offload_args *args, char re
     sl_wipe(&identity, sizeof identity);
 }
 
-sl_rc sl_offload_find_saved_run(struct offload *o, struct saved_run *ret, struct sl_err *err)
+sl_rc sl_offload_lock_and_load_resume_state(struct offload *o, struct saved_run *ret,
+                                            struct sl_err *err)
 {
     SL_TRY(open_resume_state(o, o->identity.card, ret, err));
     if (ret->found == SL_STATE_NONE)

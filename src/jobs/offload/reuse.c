@@ -16,7 +16,7 @@
 
 /* Comparing old packs requires the locker's private key, and verifying them at the keepers requires
  * the journal key. */
-bool sl_offload_can_reuse(const struct offload *o)
+bool sl_offload_can_reuse_earlier_rolls(const struct offload *o)
 {
     const struct sl_vault *v = o->args->vault;
 
@@ -51,8 +51,8 @@ static sl_rc reverify_reused_packs(struct offload *o, struct sl_err *err)
     uint32_t verified = 0;
     char text[600];
 
-    sl_rc rc =
-        sl_reuse_reverify_roll(&args, &o->state.roll, o->state.total_parts, &verified, &cause);
+    sl_rc rc = sl_reuse_reverify_packs_reused_by_roll(&args, &o->state.roll, o->state.total_parts,
+                                                      &verified, &cause);
     o->not_reverified = ~verified;
     /* A keeper that was unreachable when the packs were first reused may be back now. */
     o->state.reused_unverified &= ~verified;
@@ -85,7 +85,7 @@ static sl_rc reverify_and_find_reusable_files(struct offload *o, struct sl_err *
     SL_TRY(sl_offload_reverify_reused(o, err));
     if (o->parts_before == 0 || o->state.reused_bytes == 0)
         o->not_reverified = 0;
-    if (!sl_offload_can_reuse(o))
+    if (!sl_offload_can_reuse_earlier_rolls(o))
         return SL_OK;
     const struct sl_reuse_args args = make_reuse_args(o);
     SL_TRY(sl_reuse_find_files(&args, &o->reuse, err));
@@ -180,7 +180,8 @@ static bool try_add_reused_extent(struct offload *o, const struct sl_extent *x)
     return true;
 }
 
-sl_rc sl_offload_hash_and_refer_to_reused(struct offload *o, bool *full, struct sl_err *err)
+sl_rc sl_offload_hash_and_refer_to_reused_piece(struct offload *o, bool *must_end_part,
+                                                struct sl_err *err)
 {
     struct reader *r = &o->reader;
     const struct sl_reuse_extent *source = seek_current_extent(o);
@@ -190,14 +191,14 @@ sl_rc sl_offload_hash_and_refer_to_reused(struct offload *o, bool *full, struct 
     size_t got = 0;
 
     memcpy(x.entry, o->reuse->parts[source->part], sizeof x.entry);
-    *full = !try_add_reused_extent(o, &x);
-    if (*full)
+    *must_end_part = !try_add_reused_extent(o, &x);
+    if (*must_end_part)
         return SL_OK;
     SL_TRY(sl_second_read_range(o->second_reads[CHECK_WORKERS], sl_card_item_path(r->item),
                                 &r->item->stamp, r->file_offset, source->bytes - offset_in_extent,
                                 &piece, &got, err));
     sl_content_hash_update(r->hash, (struct sl_view){ piece, got });
-    sl_offload_mhl_hash_bytes(o, (struct sl_view){ piece, got });
+    sl_offload_mhl_update_extra_hashes(o, (struct sl_view){ piece, got });
     r->line->extents[r->line->extent_count - 1].bytes += got;
     r->file_offset += got;
     r->reused_bytes += got;
@@ -205,8 +206,8 @@ sl_rc sl_offload_hash_and_refer_to_reused(struct offload *o, bool *full, struct 
     return SL_OK;
 }
 
-sl_rc sl_offload_verify_reused_file_hash(struct offload *o, const struct sl_content_digest *d,
-                                         struct sl_err *err)
+sl_rc sl_offload_verify_and_count_reused_file(struct offload *o, const struct sl_content_digest *d,
+                                              struct sl_err *err)
 {
     struct reader *r = &o->reader;
     char shown[300];
@@ -221,7 +222,7 @@ sl_rc sl_offload_verify_reused_file_hash(struct offload *o, const struct sl_cont
                       sl_message_escape(sl_card_item_path(r->item), shown, sizeof shown));
         return sl_set_error_kind(err, SL_E_BROKEN, "card-read");
     }
-    sl_second_read_wipe(o->second_reads[CHECK_WORKERS]);
+    sl_second_read_close_file_and_wipe(o->second_reads[CHECK_WORKERS]);
     r->reused_file = NULL;
     r->reused_files++;
     sl_offload_count_reused_bytes(o, 0, true);

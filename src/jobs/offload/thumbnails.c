@@ -92,7 +92,7 @@ static bool is_sandbox_unavailable(struct sl_thumbnails *thumbs, bool may_test)
     may_test &= !thumbs->sandbox_tried;
     sl_mutex_unlock(thumbs->mutex);
     if (may_test) {
-        sandbox = sl_media_sandbox_check(thumbs->args->os);
+        sandbox = sl_media_sandbox_check_ffmpeg_runs(thumbs->args->os);
         sl_mutex_lock(thumbs->mutex);
         thumbs->sandbox = sandbox;
         thumbs->sandbox_tried = true;
@@ -188,8 +188,8 @@ sl_rc sl_thumbnails_new(const struct sl_offload_args *args, struct sl_card *card
     SL_TRY(sl_mutex_new(&thumbs->mutex, err));
     SL_TRY(sl_proxy_scan_new(&thumbs->scan, err));
     /* FFmpeg alone takes more memory than --low-memory allows. */
-    sl_proxy_scan_include_audio(thumbs->scan,
-                                args->low_memory && !args->report.all_clips ? 0 : CLIPS_MAX);
+    sl_proxy_scan_include_audio_and_limit(
+        thumbs->scan, args->low_memory && !args->report.all_clips ? 0 : CLIPS_MAX);
     *ret = SL_TAKE(thumbs);
     return SL_OK;
 }
@@ -222,8 +222,8 @@ static uint64_t thumbnail_space_limit(const struct sl_thumbnails *thumbs)
     SL_AUTO_FD dir = { os, -1 };
     struct sl_os_space space = { 0 };
 
-    if (sl_home_open_or_create_folder(thumbs->args->home, thumbs->args->vault, "state", &dir.fd,
-                                      NULL) == SL_OK)
+    if (sl_home_open_or_create_subfolder(thumbs->args->home, thumbs->args->vault, "state", &dir.fd,
+                                         NULL) == SL_OK)
         (void)os->space(os->self, dir.fd, &space);
     return space.free_bytes >= UINT64_C(8) * PICTURES_BYTES ? PICTURES_BYTES
                                                             : SL_SCRATCH_IN_MEMORY_BYTES / 2;

@@ -170,7 +170,7 @@ void sl_unplug_store_proxies(struct offload *o)
         return;
     /* The second copy of the proxy clips must not take the space that the card needs. */
     if (sl_offload_has_space_for_extra_roll(o, bytes))
-        sl_proxy_roll_send_without(proxies, o->args->without);
+        sl_proxy_roll_send_skipping_keepers(proxies, o->args->without);
     else
         o->args->reporter->report(
             o->args->reporter->ctx, SL_SAY_WARNING,
@@ -178,13 +178,13 @@ void sl_unplug_store_proxies(struct offload *o)
               "copied only with the rest of the card"));
 }
 
-void sl_unplug_warn_of_home_disk(const struct offload *o)
+void sl_unplug_warn_if_home_on_keeper_disk(const struct offload *o)
 {
     SL_AUTO_FD home = { o->os, -1 };
     char disk[SL_OS_DISK_TEXT] = "", text[600];
 
     if (o->unplug == NULL || !o->os->cannot_bypass_cache ||
-        sl_home_open_or_create_folder(o->args->home, o->args->vault, "state", &home.fd, NULL) !=
+        sl_home_open_or_create_subfolder(o->args->home, o->args->vault, "state", &home.fd, NULL) !=
             SL_OK ||
         o->os->disk_names(o->os->self, home.fd, disk) != 0 || disk[0] == '\0')
         return;
@@ -237,9 +237,9 @@ void sl_unplug_add_card_facts(const struct unplug *u, struct sl_verdict_facts *f
             f, SL_UNSAFE_CARD_NOT_PULLED,
             _("nothing was read back, because that would not make this card safe"));
     else if (u->card == CARD_NOT_PULLED)
-        sl_verdict_set_reason(f, SL_UNSAFE_CARD_NOT_PULLED);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_CARD_NOT_PULLED);
     else if (u->card == CARD_PULLED)
-        sl_verdict_set_reason(f, SL_UNSAFE_CARD_NOT_READ);
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_CARD_NOT_READ);
     else if (u->card == CARD_DIFFERS)
         sl_verdict_set_reason_text(f, SL_UNSAFE_CARD_DIFFERS, "%s", u->card_error.text);
     if (u->not_ejected)

@@ -65,7 +65,7 @@ sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err);
  * depends on that roll, so it is not read back, and a failure is only a warning. */
 void sl_unplug_store_proxies(struct offload *o);
 /* On Windows, warns of each keeper whose disk cannot be ejected because it holds the home. */
-void sl_unplug_warn_of_home_disk(const struct offload *o);
+void sl_unplug_warn_if_home_on_keeper_disk(const struct offload *o);
 /* Fails if a keeper of a guided offload has disappeared or is full. Does nothing otherwise. */
 sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err);
 /* Replace the usual facts about the card, and about one keeper, with what the steps showed. */
@@ -83,18 +83,19 @@ void sl_unplug_prompt_to_eject(struct offload *o);
 /* ---- read_back.c. The first four do nothing unless sl_unplug_is_guided_or_required(). ---- */
 
 /* Records the checksum of an object for a keeper slot. Thread-safe; the mutex must not be held. */
-sl_rc sl_unplug_record_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
-                                uint64_t number, const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
-                                struct sl_err *err);
+sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
+                                      uint64_t number,
+                                      const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
+                                      struct sl_err *err);
 /* Records that all objects of this run's session have checksums. */
 sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err);
 /* Makes the recorded checksums durable. Call this before saving a state that relies on them. */
-sl_rc sl_unplug_save_checksums(struct offload *o, struct sl_err *err);
+sl_rc sl_unplug_save_checksums_to_ledger(struct offload *o, struct sl_err *err);
 /* Returns true if an earlier run of this roll sent data without recording checksums. */
 bool sl_unplug_are_checksums_missing(const struct offload *o);
 /* Reads the card if it is CARD_PULLED, and the whole roll at each of `slots`, in parallel. */
-void sl_unplug_read_back(struct offload *o, uint32_t slots);
-void sl_unplug_report_progress(struct offload *o, uint64_t bytes);
+void sl_unplug_read_back_card_and_keepers(struct offload *o, uint32_t slots);
+void sl_unplug_report_progress(struct offload *o, uint64_t added_bytes);
 
 /* ---- read_back_card.c ---- */
 

@@ -226,7 +226,7 @@ static void read_back_card_and_disks(struct offload *o)
         ask_to_reconnect_disks(o, slots_not_read_back(o) &
                                       ~connected_slots(o, slots_not_read_back(o)));
         if (!u->gave_up)
-            sl_unplug_read_back(o, slots_not_read_back(o));
+            sl_unplug_read_back_card_and_keepers(o, slots_not_read_back(o));
         /* SAFE-4: check that the card is still present and unchanged, because reading the disks may
          * have taken hours longer. */
         if (u->card == CARD_SAME && !sl_unplug_card_is_back(o))

@@ -154,14 +154,14 @@ sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *ca
         !is_bad_sector_on_present_card(o, cause))
         return copy_error(cause, err);
     SL_TRY(sl_unreadable_add_current_item(o, SL_UNREADABLE_FILE, err));
-    sl_hashing_wait(o, UINT64_MAX);
+    sl_hashing_wait_for_pieces(o, UINT64_MAX);
     r->reused_bytes -= r->reused_file != NULL ? r->file_offset : 0;
     r->reused_file = NULL;
     sl_first_read_free(SL_TAKE(r->first_read));
     r->in_file = false;
     r->item->type = SL_CARD_UNREADABLE;
     SL_TRY(sl_offload_mhl_note_if_unreadable(o, err));
-    sl_offload_digest_current_item(o, none);
+    sl_offload_add_current_item_to_digest(o, none);
     sl_offload_count_file_or_folder(r);
     return SL_OK;
 }
@@ -197,7 +197,7 @@ bool sl_unreadable_has_any(const struct offload *o)
     return sl_unreadable_count(o) > 0;
 }
 
-void sl_unreadable_add_facts(const struct offload *o, struct sl_verdict_facts *f)
+void sl_unreadable_add_verdict_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
     const struct unreadable_list *list = &o->unreadable;
     char text[SL_REASON_TEXT];
@@ -210,8 +210,8 @@ void sl_unreadable_add_facts(const struct offload *o, struct sl_verdict_facts *f
             sl_verdict_set_reason_text(
                 f, in_second_read ? SL_UNSAFE_READ_UNCONFIRMED : SL_UNSAFE_LEFT_OUT, "%s", text);
         else
-            sl_verdict_set_reason(f,
-                                  in_second_read ? SL_UNSAFE_READ_UNCONFIRMED : SL_UNSAFE_LEFT_OUT);
+            sl_verdict_flag_unsafe_reason(f, in_second_read ? SL_UNSAFE_READ_UNCONFIRMED
+                                                            : SL_UNSAFE_LEFT_OUT);
         omitted += i < REPORTED_MAX ? 0 : 1;
     }
     if (omitted > 0)

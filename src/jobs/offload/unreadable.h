@@ -71,7 +71,7 @@ sl_rc sl_unreadable_add_bad_reread_or_fail(struct offload *o, struct sl_view pat
 bool sl_unreadable_has_path(struct offload *o, struct sl_view path);
 size_t sl_unreadable_count(const struct offload *o); /* items recorded by name */
 bool sl_unreadable_has_any(const struct offload *o);
-void sl_unreadable_add_facts(const struct offload *o, struct sl_verdict_facts *f);
+void sl_unreadable_add_verdict_facts(const struct offload *o, struct sl_verdict_facts *f);
 void sl_unreadable_clear(struct offload *o);
 
 /* Makes the recoverable data of the next bad file the reader's current item. The last item is the

@@ -31,7 +31,7 @@ static sl_rc save_resume_state(struct offload *o, const struct sl_encrypted_entr
 {
     struct sl_state_pending_entry copies[SL_KEEPERS_MAX];
 
-    SL_TRY(sl_offload_flush_entries(o, err));
+    SL_TRY(sl_offload_await_entries_sent_or_spooled(o, err));
     SL_TRY(sl_offload_save_spooled_list(o, err));
     record_unverified_keepers(o);
     sl_offload_warn_if_spool_in_ram(o);
@@ -41,9 +41,9 @@ static sl_rc save_resume_state(struct offload *o, const struct sl_encrypted_entr
         uint8_t xxh128[SL_CONTENT_XXH128_BYTES];
         copies[i] = (struct sl_state_pending_entry){ entry->keepers[i], entry->names[i], bytes.at };
         SL_TRY(sl_digest_xxh128_of_pieces(&bytes, 1, xxh128, err));
-        SL_TRY(sl_unplug_record_checksum(o, i, SL_OBJECT_ENTRY, entry->number, xxh128, err));
+        SL_TRY(sl_unplug_queue_object_checksum(o, i, SL_OBJECT_ENTRY, entry->number, xxh128, err));
     }
-    SL_TRY(sl_unplug_save_checksums(o, err));
+    SL_TRY(sl_unplug_save_checksums_to_ledger(o, err));
     /* Keep the old state until the misread entry is written. After a crash, the next run then
      * detects the misread again. */
     if (o->misread_pending)
@@ -65,7 +65,7 @@ static sl_rc make_save_and_send_entry(struct offload *o, struct sl_entry_args ar
     SL_TRY(sl_session_writer_sign_and_encrypt(o->session, &args, &entry, err));
     o->state.entries++;
     SL_TRY(save_resume_state(o, &entry, err));
-    return sl_offload_send_entry(o, &entry, err);
+    return sl_offload_queue_entry_upload(o, &entry, err);
 }
 
 /* Writes an entry that has only a journal body, which is the part that the journal key decrypts. */
@@ -87,7 +87,7 @@ static sl_rc write_session_start_and_bundle(struct offload *o, const struct sl_b
                                                 .locker_count = 1 };
     struct sl_entry_args args = { .kind = SL_ENTRY_OPENED };
 
-    SL_TRY(sl_bundle_write_own(&bundle_args, &bundle, err));
+    SL_TRY(sl_bundle_append_encrypted_for_own_key(&bundle_args, &bundle, err));
     struct sl_view pieces = sl_buf_view(&bundle);
     (void)sl_bundle_attach_next_piece(&pieces, &args);
     SL_TRY(make_save_and_send_entry(o, args, opened, err));
@@ -263,11 +263,11 @@ sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, str
     o->state.reused_files = p->reused_files;
     o->state.reused_bytes = p->reused_bytes;
     o->state.complete = p->last;
-    SL_TRY(sl_offload_record_if_unreadable(o, err));
+    SL_TRY(sl_offload_flag_bad_areas_in_ledger(o, err));
     sl_offload_save_pending_packing_list(o, p);
     SL_TRY(save_resume_state(o, &entry, err));
     o->saved_bytes = p->bytes + p->offset;
-    SL_TRY(sl_offload_send_entry(o, &entry, err));
+    SL_TRY(sl_offload_queue_entry_upload(o, &entry, err));
     /* The last list says that the roll is finished, so it waits until this entry is delivered. */
     if (!p->last)
         sl_offload_commit_packing_list(o);

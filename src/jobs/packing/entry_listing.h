@@ -20,6 +20,6 @@ struct sl_entry_listing {
 
 /* Appends the new entries to the record, keeper by keeper, and sets `is_connected`. SL_E_RETRY: no
  * keeper is connected. Clear *ret even after a failure. */
-sl_rc sl_entry_listing_read(struct sl_packing *run, struct sl_entry_listing *ret,
-                            struct sl_err *err);
+sl_rc sl_entry_listing_scan_keepers(struct sl_packing *run, struct sl_entry_listing *ret,
+                                    struct sl_err *err);
 void sl_entry_listing_clear(struct sl_entry_listing *listing);

@@ -35,7 +35,7 @@ static int64_t session_start_time(const struct sl_journal *j, size_t session)
 
 /* Reused packs come first, oldest first: a card that was offloaded before begins with its old
  * clips. */
-static int compare_runs_by_age(const void *a, const void *b, void *ctx)
+static int compare_pack_runs_by_age(const void *a, const void *b, void *ctx)
 {
     const struct part_context *part = ctx;
     const struct sl_journal *j = part->journal;
@@ -60,7 +60,7 @@ static sl_rc append_packs_of_part(const struct sl_journal *j, const struct sl_jo
     struct part_context context = { j, part->session };
 
     SL_TRY(sl_pack_runs_add_part(&runs, j, part, err));
-    SL_TRY(sl_table_sort(&runs.at, compare_runs_by_age, &context, err));
+    SL_TRY(sl_table_sort(&runs.at, compare_pack_runs_by_age, &context, err));
     for (size_t i = 0; i < runs.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&runs, i);
         for (uint64_t n = 0; n < run.count; n++) {

@@ -55,7 +55,7 @@ static sl_rc start_fetcher(struct sl_journal_shards *reader, struct sl_err *err)
     return sl_fetcher_new(&args, &reader->fetcher, err);
 }
 
-static void announce_download(struct sl_journal_shards *reader, size_t keeper_index)
+static void warn_once_of_download_from_server(struct sl_journal_shards *reader, size_t keeper_index)
 {
     if ((reader->announced_servers >> keeper_index & 1) != 0)
         return;
@@ -77,16 +77,17 @@ static void warn_of_dispute(struct sl_journal_shards *reader, size_t roll)
 }
 
 /* Passes on one keeper's shard if it is valid. *ret says what was found. */
-static sl_rc read_shard(struct sl_journal_shards *reader, struct sl_pack_ref pack,
-                        struct candidate from, sl_source_shard_fn *each, void *ctx,
-                        enum sl_copy_state *ret, struct sl_err *err)
+static sl_rc fetch_shard_and_pass_to_callback(struct sl_journal_shards *reader,
+                                              struct sl_pack_ref pack, struct candidate from,
+                                              sl_source_shard_fn *each, void *ctx,
+                                              enum sl_copy_state *ret, struct sl_err *err)
 {
     struct sl_source_shard shard = { .keeper =
                                          reader->journal->vault->keepers[from.keeper_index].id };
     struct sl_fetched_shards fetched;
 
     if ((from.drawbacks & SERVER) != 0)
-        announce_download(reader, from.keeper_index);
+        warn_once_of_download_from_server(reader, from.keeper_index);
     /* A repaired shard has a later attempt's name here, but the receiver has the first one free. */
     sl_object_derive_name_wrapped(&pack.name_key, SL_OBJECT_SHARD, &shard.keeper, pack.number,
                                   from.shard, 0, &shard.name);
@@ -102,18 +103,21 @@ static sl_rc read_shard(struct sl_journal_shards *reader, struct sl_pack_ref pac
 }
 
 /* If no disk can help, a member may still get the shards from a server. */
-static sl_rc fail_too_few_shards(const struct sl_source *source, size_t roll, unsigned good,
-                                 uint32_t absent, struct sl_err *err)
+static sl_rc fail_too_few_shards(const struct sl_source *source, size_t roll, unsigned valid_shards,
+                                 uint32_t unreachable_keepers, struct sl_err *err)
 {
     const struct sl_vault *v = source->prod->vault;
-    const sl_rc rc = sl_source_fail_too_few_shards(source, roll, good, absent, err);
+    const sl_rc rc =
+        sl_source_fail_too_few_shards(source, roll, valid_shards, unreachable_keepers, err);
 
-    if (rc != SL_E_BROKEN || good + (unsigned)__builtin_popcount(absent) < v->need)
+    if (rc != SL_E_BROKEN ||
+        valid_shards + (unsigned)__builtin_popcount(unreachable_keepers) < v->need)
         return rc;
     return sl_fail(err, SL_E_RETRY,
                    _("the reachable keepers hold too little of roll %s\n"
                      "  run the command again when more of these can be reached: %s"),
-                   source->rolls[roll].number, sl_production_list_keeper_names(v, absent).text);
+                   source->rolls[roll].number,
+                   sl_production_list_keeper_names(v, unreachable_keepers).text);
 }
 
 sl_rc sl_journal_shards_read(struct sl_journal_shards *reader, size_t roll, struct sl_pack_ref pack,
@@ -143,7 +147,7 @@ sl_rc sl_journal_shards_read(struct sl_journal_shards *reader, size_t roll, stru
         if (has_shard[c.shard])
             continue;
         if (!j->keepers[c.keeper_index].unreachable)
-            SL_TRY(read_shard(reader, pack, c, each, ctx, &state, err));
+            SL_TRY(fetch_shard_and_pass_to_callback(reader, pack, c, each, ctx, &state, err));
         has_shard[c.shard] = sl_copy_matches(state);
         good += sl_copy_matches(state) ? 1 : 0;
         absent |= state == SL_COPY_UNREACHABLE ? 1u << c.keeper_index : 0;

@@ -16,6 +16,6 @@ struct sl_journal_shards { /* the caller sets the first two members, and zeroes 
 };
 void sl_journal_shards_clear(struct sl_journal_shards *reader);
 
-/* Works like sl_source_read_pack(). `roll` is the index in the source, for messages. */
+/* Works like sl_source_read_shards_of_pack(). `roll` is the index in the source, for messages. */
 sl_rc sl_journal_shards_read(struct sl_journal_shards *reader, size_t roll, struct sl_pack_ref pack,
                              sl_source_shard_fn *each, void *ctx, struct sl_err *err);

@@ -59,8 +59,8 @@ sl_rc sl_packing_index_packs(struct sl_packing *run, struct sl_err *err)
     for (size_t i = 0; i < source->roll_count; i++) {
         if (source->rolls[i].packs >= UINT32_MAX - count)
             return sl_fail_memory(err);
-        SL_TRY(sl_parcel_record_add_roll(&run->record, source->rolls[i].number,
-                                         &run->rolls[i].recorded, err));
+        SL_TRY(sl_parcel_record_find_or_add_roll(&run->record, source->rolls[i].number,
+                                                 &run->rolls[i].recorded, err));
         run->rolls[i].first_pack = count;
         count += (size_t)source->rolls[i].packs;
     }
@@ -73,15 +73,15 @@ sl_rc sl_packing_index_packs(struct sl_packing *run, struct sl_err *err)
     return rc;
 }
 
-struct sl_packing_pack *sl_packing_get_pack(const struct sl_packing *run, size_t roll,
-                                            uint32_t pack)
+struct sl_packing_pack *sl_packing_get_pack_of_roll(const struct sl_packing *run, size_t roll,
+                                                    uint32_t pack)
 {
     return &run->packs[run->packs[run->rolls[roll].first_pack + pack].same_as];
 }
 
-struct sl_packing_pack *sl_packing_find_pack(const struct sl_packing *run,
-                                             const struct sl_recorded_parcel *parcel,
-                                             uint32_t position)
+struct sl_packing_pack *sl_packing_find_pack_in_parcel(const struct sl_packing *run,
+                                                       const struct sl_recorded_parcel *parcel,
+                                                       uint32_t position)
 {
     const uint32_t index =
         run->pack_of_record.at[sl_parcel_record_pack_or_entry_at(&run->record, parcel, position)];
@@ -103,7 +103,7 @@ size_t sl_packing_roll_of_pack(const struct sl_packing *run, const struct sl_pac
 sl_rc sl_packing_add_pack_to_last_parcel(struct sl_packing *run, size_t roll, uint32_t index,
                                          struct sl_err *err)
 {
-    struct sl_packing_pack *pack = sl_packing_get_pack(run, roll, index);
+    struct sl_packing_pack *pack = sl_packing_get_pack_of_roll(run, roll, index);
     struct sl_id id;
 
     if (pack->recorded == SL_PACKING_NO_PACK) {
@@ -115,12 +115,12 @@ sl_rc sl_packing_add_pack_to_last_parcel(struct sl_packing *run, size_t roll, ui
     return sl_parcel_record_add_to_last_parcel(&run->record, pack->recorded, err);
 }
 
-size_t sl_packing_count_rolls_sharing_number(const struct sl_packing *run, uint32_t recorded)
+size_t sl_packing_count_rolls_sharing_number(const struct sl_packing *run, uint32_t recorded_roll)
 {
     size_t count = 0;
 
     for (size_t i = 0; i < run->source->roll_count; i++)
-        count += run->rolls[i].recorded == recorded;
+        count += run->rolls[i].recorded == recorded_roll;
     return count;
 }
 
@@ -131,7 +131,7 @@ static void set_parcel_number_of_its_packs(struct sl_packing *run, uint32_t numb
     if (parcel->roll == SL_PARCEL_RECORD_NO_ROLL)
         return;
     for (uint32_t i = 0; i < parcel->items; i++) {
-        struct sl_packing_pack *pack = sl_packing_find_pack(run, parcel, i);
+        struct sl_packing_pack *pack = sl_packing_find_pack_in_parcel(run, parcel, i);
         if (pack == NULL)
             continue;
         const bool is_omitted = (parcel->omitted[i / 8] & 1u << i % 8) != 0;
@@ -168,7 +168,7 @@ void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll)
                                     .packs = from->packs };
     memcpy(to->number, from->number, sizeof to->number);
     for (uint32_t i = 0; i < from->packs; i++) {
-        const uint32_t number = sl_packing_get_pack(run, roll, i)->written;
+        const uint32_t number = sl_packing_get_pack_of_roll(run, roll, i)->written;
         if (number == 0)
             continue;
         if (to->packed++ == 0 || number < to->first_parcel)

@@ -30,8 +30,8 @@ static sl_rc set_parcel_size_and_byte_budget(struct sl_packing *run, struct sl_e
         return sl_fail(err, SL_E_USAGE,
                        _("--parcel-size must be between %uMiB and 1GiB in this production"),
                        (unsigned)(pack_content >> 20));
-    if (budget < sl_packing_pack_bytes(run, 1))
-        return fail_small_budget(sl_packing_pack_bytes(run, 1), err);
+    if (budget < sl_packing_parcel_bytes_for_packs(run, 1))
+        return fail_small_budget(sl_packing_parcel_bytes_for_packs(run, 1), err);
     const uint64_t free_bytes = sl_packing_free_space(run);
     run->is_limited_by_disk = free_bytes < budget;
     run->available = run->is_limited_by_disk ? free_bytes : budget;
@@ -81,7 +81,7 @@ static void continue_or_start_courier_trip(struct sl_packing *run)
 }
 
 /* Returns whether the courier will have every pack of earlier parcels that has not arrived. */
-static bool replaces_earlier_parcels(const struct sl_packing *run)
+static bool courier_trip_replaces_earlier_parcels(const struct sl_packing *run)
 {
     if (!run->job->courier || run->refused_bytes > 0 || run->result->left_out > 0)
         return false;
@@ -90,7 +90,7 @@ static bool replaces_earlier_parcels(const struct sl_packing *run)
         if (parcel->roll == SL_PARCEL_RECORD_NO_ROLL || run->record.rolls[parcel->roll].has_arrived)
             continue;
         for (uint32_t i = 0; i < parcel->items; i++) {
-            const struct sl_packing_pack *pack = sl_packing_find_pack(run, parcel, i);
+            const struct sl_packing_pack *pack = sl_packing_find_pack_in_parcel(run, parcel, i);
             if (pack == NULL || (!pack->is_carried && !pack->is_waiting))
                 return false;
         }
@@ -101,7 +101,7 @@ static bool replaces_earlier_parcels(const struct sl_packing *run)
 static void label_new_parcels(struct sl_packing *run)
 {
     struct sl_parcel_record *record = &run->record;
-    const uint32_t since = replaces_earlier_parcels(run) ? run->trip_first : 1;
+    const uint32_t since = courier_trip_replaces_earlier_parcels(run) ? run->trip_first : 1;
 
     for (size_t i = run->first - 1; i < record->parcel_count; i++) {
         record->parcels[i].first = run->first;
@@ -136,7 +136,7 @@ static sl_rc warn_of_unlisted_or_absent_rolls(struct sl_packing *run, struct sl_
 {
     struct sl_err cause = { 0 };
 
-    SL_TRY(sl_source_warn_of_unknown_packs(run->source, &run->result->unknown_packs, err));
+    SL_TRY(sl_source_warn_of_footage_left_out(run->source, &run->result->unknown_packs, err));
     if (run->prod.vault->journal_identity != NULL)
         report_absent_rolls(run);
     if (run->source->lacks_entries) {
@@ -163,9 +163,9 @@ sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *er
     SL_TRY(set_parcel_size_and_byte_budget(run, err));
     if (run->job->courier)
         continue_or_start_courier_trip(run);
-    SL_TRY(sl_packing_choose_packs(run, err));
-    SL_TRY(sl_packing_plan_entries(run, err));
-    SL_TRY(sl_packing_plan_packs(run, err));
+    SL_TRY(sl_packing_order_rolls_and_find_unsent_packs(run, err));
+    SL_TRY(sl_packing_assign_entries_to_parcels(run, err));
+    SL_TRY(sl_packing_assign_packs_to_parcels(run, err));
     /* Footage that no earlier parcel holds must not affect the labels, so they come first. */
     if (run->queue.count > 0)
         label_new_parcels(run);

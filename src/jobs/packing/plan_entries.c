@@ -24,7 +24,7 @@ static uint64_t smaller(uint64_t a, uint64_t b)
 
 static struct footage estimate_footage_within_budget(const struct sl_packing *run)
 {
-    const uint64_t pack_bytes = sl_packing_pack_bytes(run, 1);
+    const uint64_t pack_bytes = sl_packing_parcel_bytes_for_packs(run, 1);
     struct footage footage = { .first_run = run->first };
 
     for (size_t i = 0; i < run->order.count; i++) {
@@ -32,7 +32,7 @@ static struct footage estimate_footage_within_budget(const struct sl_packing *ru
         for (size_t k = 0; k < roll->waiting.count && footage.bytes + pack_bytes <= run->available;
              k++) {
             const uint32_t planned =
-                sl_packing_get_pack(run, run->order.at[i], roll->waiting.at[k])->planned;
+                sl_packing_get_pack_of_roll(run, run->order.at[i], roll->waiting.at[k])->planned;
             if (footage.bytes == 0)
                 footage.first_bytes =
                     planned != 0 ? sl_packing_parcel_bytes(run, planned) : pack_bytes;
@@ -147,9 +147,10 @@ static uint64_t byte_budget_for_resent_entries(const struct sl_packing *run,
 
 /* Begins with the entries that were packed when this run's rolls were new. What one run took from
  * one keeper is repeated completely or not at all, because a random part of it is of little use. */
-static sl_rc choose_repeated_entries(struct sl_packing *run, const struct sl_entry_listing *listing,
-                                     const struct footage *footage, struct sl_number_list *chosen,
-                                     struct sl_err *err)
+static sl_rc choose_entries_to_resend(struct sl_packing *run,
+                                      const struct sl_entry_listing *listing,
+                                      const struct footage *footage, struct sl_number_list *chosen,
+                                      struct sl_err *err)
 {
     const struct sl_recorded_entry *entries = run->record.entries, *previous = NULL;
     const uint32_t unconfirmed =
@@ -208,11 +209,11 @@ static void report_rolls_without_entries(struct sl_packing *run, uint32_t listed
                       _("the connected disks may lack entries of roll %s\n"
                         "  plug in another disk that holds it, and run the command again"),
                       roll->number);
-        sl_packing_leave_out_roll(run, run->order.at[i], &cause);
+        sl_packing_report_roll_omission_once(run, run->order.at[i], &cause);
     }
 }
 
-sl_rc sl_packing_plan_entries(struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_assign_entries_to_parcels(struct sl_packing *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_listing) listing = { 0 };
     SL_AUTO_CLEAR(number_list) chosen = { 0 };
@@ -221,7 +222,7 @@ sl_rc sl_packing_plan_entries(struct sl_packing *run, struct sl_err *err)
     /* A parcel in the folder of a finished upload may have been lost on its way. */
     const bool counts_folder = run->job->courier || !footage.has_new_packs;
 
-    SL_TRY(sl_entry_listing_read(run, &listing, err));
+    SL_TRY(sl_entry_listing_scan_keepers(run, &listing, err));
     report_rolls_without_entries(run, listing.keepers);
     for (uint32_t number = 1; number < run->first; number++)
         SL_TRY(flag_entries_and_queue_unwritten_parcel(run, &listing, number, counts_folder, err));
@@ -229,7 +230,7 @@ sl_rc sl_packing_plan_entries(struct sl_packing *run, struct sl_err *err)
     if (run->refused_bytes == 0)
         run->packed_keepers = listing.keepers;
     if (run->refused_bytes == 0 && (footage.bytes > 0 || chosen.count > 0))
-        SL_TRY(choose_repeated_entries(run, &listing, &footage, &chosen, err));
+        SL_TRY(choose_entries_to_resend(run, &listing, &footage, &chosen, err));
     for (size_t i = 0; i < chosen.count; i += capacity)
         SL_TRY(queue_entry_parcel_and_duplicate(run, chosen.at + i,
                                                 (size_t)smaller(capacity, chosen.count - i), err));

@@ -41,13 +41,13 @@ static sl_rc append_rolls_to_send_order(struct sl_packing *run, bool proxies, st
     return SL_OK;
 }
 
-static bool has_enough_keepers(struct sl_packing *run, size_t roll)
+static bool roll_has_enough_connected_disks(struct sl_packing *run, size_t roll)
 {
     unsigned count = 0;
 
     for (size_t i = 0; i < run->prod.vault->keeper_count; i++)
         count += (run->source->rolls[roll].keepers >> i & 1u) != 0 &&
-                 sl_source_get_keeper(run->source, i) != NULL;
+                 sl_source_get_or_open_disk_keeper(run->source, i) != NULL;
     return count >= run->prod.vault->need;
 }
 
@@ -61,13 +61,14 @@ static sl_rc discard_shard(void *ctx, const struct sl_source_shard *shard, struc
     return SL_OK;
 }
 
-static bool can_read_pack(struct sl_packing *run, size_t roll, uint32_t pack)
+static bool test_read_pack_and_warn_on_failure(struct sl_packing *run, size_t roll, uint32_t pack)
 {
     struct sl_err cause = { 0 };
 
-    const sl_rc rc = sl_source_read_pack(run->source, roll, pack, discard_shard, NULL, &cause);
+    const sl_rc rc =
+        sl_source_read_shards_of_pack(run->source, roll, pack, discard_shard, NULL, &cause);
     if (rc != SL_OK && rc != SL_E_CANCELLED)
-        sl_packing_leave_out_roll(run, roll, &cause);
+        sl_packing_report_roll_omission_once(run, roll, &cause);
     return rc == SL_OK;
 }
 
@@ -75,17 +76,17 @@ static bool can_read_pack(struct sl_packing *run, size_t roll, uint32_t pack)
  * and the receiver would ask for numbers that cannot be made. */
 static sl_rc find_waiting_packs(struct sl_packing *run, size_t roll, struct sl_err *err)
 {
-    bool is_reachable = has_enough_keepers(run, roll);
+    bool is_reachable = roll_has_enough_connected_disks(run, roll);
 
     for (uint32_t i = 0; i < run->source->rolls[roll].packs; i++) {
-        struct sl_packing_pack *pack = sl_packing_get_pack(run, roll, i);
+        struct sl_packing_pack *pack = sl_packing_get_pack_of_roll(run, roll, i);
         SL_TRY(sl_check_cancelled(run->sl, err));
         if (pack->is_waiting || (run->job->courier ? pack->is_carried : pack->written != 0))
             continue;
-        if (!is_reachable && !can_read_pack(run, roll, i))
+        if (!is_reachable && !test_read_pack_and_warn_on_failure(run, roll, i))
             break;
         is_reachable = true;
-        if (pack->has_failed && !can_read_pack(run, roll, i))
+        if (pack->has_failed && !test_read_pack_and_warn_on_failure(run, roll, i))
             continue;
         pack->is_waiting = true;
         SL_TRY(sl_number_list_add(&run->rolls[roll].waiting, i, err));
@@ -105,7 +106,7 @@ static void report_incomplete_roll(struct sl_packing *run, size_t index)
                       _("this computer does not know all of roll %s\n"
                         "  send it with a member's key folder, with all its disks plugged in"),
                       roll->number);
-        sl_packing_leave_out_roll(run, index, &cause);
+        sl_packing_report_roll_omission_once(run, index, &cause);
     } else if (!roll->is_finished) {
         (void)sl_fail(&cause, SL_E_RETRY,
                       _("roll %s is unfinished, so only its beginning can be sent\n"
@@ -113,13 +114,13 @@ static void report_incomplete_roll(struct sl_packing *run, size_t index)
                       roll->number);
         /* An abandoned offload must not make every later run fail. */
         if (run->rolls[index].is_named)
-            sl_packing_leave_out_roll(run, index, &cause);
+            sl_packing_report_roll_omission_once(run, index, &cause);
         else
             sl_log(run->sl, SL_SAY_WARNING, "%s", cause.text);
     }
 }
 
-sl_rc sl_packing_choose_packs(struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_order_rolls_and_find_unsent_packs(struct sl_packing *run, struct sl_err *err)
 {
     SL_TRY(append_rolls_to_send_order(run, true, err));
     SL_TRY(append_rolls_to_send_order(run, false, err));
@@ -170,15 +171,17 @@ static sl_rc assign_roll_packs_to_parcels(struct sl_packing *run, size_t index, 
     for (size_t i = 0; i < roll->waiting.count; i++) {
         if (run->refused_bytes == 0)
             SL_TRY(move_manifest_pack_forward(run, index, i, err));
-        const uint32_t planned = sl_packing_get_pack(run, index, roll->waiting.at[i])->planned;
+        const uint32_t planned =
+            sl_packing_get_pack_of_roll(run, index, roll->waiting.at[i])->planned;
         if (planned != 0) {
             SL_TRY(sl_packing_queue_old_parcel_if_fits(run, planned, err));
             if (run->earlier[planned].is_queued)
                 continue;
         }
-        if (!sl_packing_reserve_from_budget(run, sl_packing_pack_bytes(run, used + 1) -
-                                                     sl_packing_pack_bytes(run, used))) {
-            run->result->left_bytes += sl_packing_pack_bytes(run, 1);
+        if (!sl_packing_reserve_from_budget(run,
+                                            sl_packing_parcel_bytes_for_packs(run, used + 1) -
+                                                sl_packing_parcel_bytes_for_packs(run, used))) {
+            run->result->left_bytes += sl_packing_parcel_bytes_for_packs(run, 1);
             continue;
         }
         if (used == 0) {
@@ -191,7 +194,7 @@ static sl_rc assign_roll_packs_to_parcels(struct sl_packing *run, size_t index, 
     return SL_OK;
 }
 
-sl_rc sl_packing_plan_packs(struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_assign_packs_to_parcels(struct sl_packing *run, struct sl_err *err)
 {
     for (size_t i = 0; i < run->order.count; i++)
         SL_TRY(assign_roll_packs_to_parcels(run, run->order.at[i], err));

@@ -29,8 +29,8 @@ struct sl_recorded_roll *sl_parcel_record_find_roll(const struct sl_parcel_recor
     return NULL;
 }
 
-sl_rc sl_parcel_record_add_roll(struct sl_parcel_record *r, const char *number, uint32_t *ret,
-                                struct sl_err *err)
+sl_rc sl_parcel_record_find_or_add_roll(struct sl_parcel_record *r, const char *number,
+                                        uint32_t *ret, struct sl_err *err)
 {
     struct sl_recorded_roll *roll = sl_parcel_record_find_roll(r, number);
 

@@ -68,8 +68,8 @@ void sl_parcel_record_clear(struct sl_parcel_record *r);
 struct sl_recorded_roll *sl_parcel_record_find_roll(const struct sl_parcel_record *r,
                                                     const char *number);
 /* Returns the index of a roll, and adds the roll if it is new. */
-sl_rc sl_parcel_record_add_roll(struct sl_parcel_record *r, const char *number, uint32_t *ret,
-                                struct sl_err *err);
+sl_rc sl_parcel_record_find_or_add_roll(struct sl_parcel_record *r, const char *number,
+                                        uint32_t *ret, struct sl_err *err);
 sl_rc sl_parcel_record_add_entry(struct sl_parcel_record *r, const struct sl_recorded_entry *entry,
                                  struct sl_err *err);
 sl_rc sl_parcel_record_add_pack(struct sl_parcel_record *r, const struct sl_id *id,

@@ -77,7 +77,7 @@ sl_rc sl_parcel_record_lock(struct sl_home *home, const struct sl_vault *v, stru
     SL_AUTO_FD dir = { os, -1 };
     SL_AUTO_FD lock = { os, -1 };
 
-    SL_TRY(sl_home_open_or_create_folder(home, v, FOLDER, &dir.fd, err));
+    SL_TRY(sl_home_open_or_create_subfolder(home, v, FOLDER, &dir.fd, err));
     lock.fd = os->open(os->self, dir.fd, LOCK_FILE, O_RDWR | O_CREAT | O_NOFOLLOW, 0600, 0);
     if (lock.fd < 0)
         return sl_fail_errno(err, _("cannot write to the key folder"));

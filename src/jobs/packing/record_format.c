@@ -69,7 +69,7 @@ static sl_rc decode_roll(struct sl_cur *c, struct sl_parcel_record *r, struct sl
     uint32_t index = 0;
 
     sl_cur_copy(c, (uint8_t *)number, sizeof number - 1);
-    SL_TRY(sl_parcel_record_add_roll(r, number, &index, err));
+    SL_TRY(sl_parcel_record_find_or_add_roll(r, number, &index, err));
     r->rolls[index].first_run = sl_cur_u32(c);
     r->rolls[index].is_packed = sl_cur_u8(c) != 0;
     r->rolls[index].has_arrived = sl_cur_u8(c) != 0;

@@ -72,17 +72,18 @@ sl_rc sl_packing_save_parcel_record(const struct sl_packing *run, struct sl_err 
     return sl_parcel_record_save(run->prod.home, run->prod.vault, &run->record, err);
 }
 
-uint64_t sl_packing_pack_bytes(const struct sl_packing *run, size_t packs)
+uint64_t sl_packing_parcel_bytes_for_packs(const struct sl_packing *run, size_t pack_count)
 {
-    return packs == 0 ? 0 : sl_parcel_file_bytes(0, packs * run->prod.vault->need);
+    return pack_count == 0 ? 0 : sl_parcel_file_bytes(0, pack_count * run->prod.vault->need);
 }
 
 uint64_t sl_packing_parcel_bytes(const struct sl_packing *run, uint32_t number)
 {
     const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
 
-    return parcel->roll == SL_PARCEL_RECORD_NO_ROLL ? sl_parcel_file_bytes(parcel->items, 0)
-                                                    : sl_packing_pack_bytes(run, parcel->items);
+    return parcel->roll == SL_PARCEL_RECORD_NO_ROLL
+               ? sl_parcel_file_bytes(parcel->items, 0)
+               : sl_packing_parcel_bytes_for_packs(run, parcel->items);
 }
 
 bool sl_packing_reserve_from_budget(struct sl_packing *run, uint64_t bytes)
@@ -114,7 +115,8 @@ void sl_packing_warn_and_count_omission(struct sl_packing *run, const struct sl_
         run->left_out_cause = *cause;
 }
 
-void sl_packing_leave_out_roll(struct sl_packing *run, size_t roll, const struct sl_err *cause)
+void sl_packing_report_roll_omission_once(struct sl_packing *run, size_t roll,
+                                          const struct sl_err *cause)
 {
     if (!run->rolls[roll].is_left_out)
         sl_packing_warn_and_count_omission(run, cause);

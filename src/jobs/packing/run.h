@@ -81,7 +81,7 @@ void sl_packing_clear(struct sl_packing *run);
 sl_rc sl_packing_save_parcel_record(const struct sl_packing *run, struct sl_err *err);
 /* Return the size of a recorded parcel's file, and that of a parcel with so many packs. */
 uint64_t sl_packing_parcel_bytes(const struct sl_packing *run, uint32_t number);
-uint64_t sl_packing_pack_bytes(const struct sl_packing *run, size_t packs);
+uint64_t sl_packing_parcel_bytes_for_packs(const struct sl_packing *run, size_t pack_count);
 /* Takes `bytes` from what is available. After one refusal it refuses everything, so that nothing
  * overtakes what is more urgent. */
 bool sl_packing_reserve_from_budget(struct sl_packing *run, uint64_t bytes);
@@ -90,7 +90,8 @@ sl_rc sl_packing_queue_old_parcel_if_fits(struct sl_packing *run, uint32_t numbe
                                           struct sl_err *err);
 /* Warn that something cannot be packed, and make the run fail at its end. */
 void sl_packing_warn_and_count_omission(struct sl_packing *run, const struct sl_err *cause);
-void sl_packing_leave_out_roll(struct sl_packing *run, size_t roll, const struct sl_err *cause);
+void sl_packing_report_roll_omission_once(struct sl_packing *run, size_t roll,
+                                          const struct sl_err *cause);
 
 /* ---- folder.c ---- */
 
@@ -108,12 +109,12 @@ uint64_t sl_packing_free_space(const struct sl_packing *run);
 sl_rc sl_packing_index_packs(struct sl_packing *run, struct sl_err *err);
 /* Updates the state of each pack from the record. */
 void sl_packing_map_packs_to_parcels(struct sl_packing *run);
-struct sl_packing_pack *sl_packing_get_pack(const struct sl_packing *run, size_t roll,
-                                            uint32_t pack);
+struct sl_packing_pack *sl_packing_get_pack_of_roll(const struct sl_packing *run, size_t roll,
+                                                    uint32_t pack);
 /* Returns the pack at `position` of a parcel, or NULL if the source does not know it today. */
-struct sl_packing_pack *sl_packing_find_pack(const struct sl_packing *run,
-                                             const struct sl_recorded_parcel *parcel,
-                                             uint32_t position);
+struct sl_packing_pack *sl_packing_find_pack_in_parcel(const struct sl_packing *run,
+                                                       const struct sl_recorded_parcel *parcel,
+                                                       uint32_t position);
 /* Returns a roll of the source that has this pack, and the pack's index in that roll. */
 size_t sl_packing_roll_of_pack(const struct sl_packing *run, const struct sl_packing_pack *pack,
                                uint64_t *index);
@@ -121,7 +122,7 @@ size_t sl_packing_roll_of_pack(const struct sl_packing *run, const struct sl_pac
 sl_rc sl_packing_add_pack_to_last_parcel(struct sl_packing *run, size_t roll, uint32_t index,
                                          struct sl_err *err);
 /* Counts the rolls of the source that have this recorded roll's number. */
-size_t sl_packing_count_rolls_sharing_number(const struct sl_packing *run, uint32_t recorded);
+size_t sl_packing_count_rolls_sharing_number(const struct sl_packing *run, uint32_t recorded_roll);
 /* Appends a roll to the result, and notes in the record whether all of it is packed. */
 void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll);
 
@@ -131,9 +132,9 @@ void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll);
 sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *err);
 sl_rc sl_packing_queue_parcels_to_remake(struct sl_packing *run, struct sl_err *err);
 /* Fills `order`, and each roll's `waiting`. */
-sl_rc sl_packing_choose_packs(struct sl_packing *run, struct sl_err *err);
-sl_rc sl_packing_plan_entries(struct sl_packing *run, struct sl_err *err);
-sl_rc sl_packing_plan_packs(struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_order_rolls_and_find_unsent_packs(struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_assign_entries_to_parcels(struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_assign_packs_to_parcels(struct sl_packing *run, struct sl_err *err);
 
 /* ---- write_parcels.c ---- */
 

@@ -72,7 +72,7 @@ static sl_rc fail_if_incomplete(const struct sl_packing *run, struct sl_err *err
                               : _("the disk has no space for the remaining %s\n"
                                   "  run the command again with another disk, or after you have "
                                   "moved the parcels away"),
-                          sl_amount_format(run->result->left_bytes).text);
+                          sl_amount_format_bytes(run->result->left_bytes).text);
     if (run->result->left_out == 0)
         return SL_OK;
     return SL_FAIL_AS("left-out", err,

@@ -78,14 +78,15 @@ sl_rc sl_source_find_manifest_pack(struct sl_source *s, size_t roll, uint64_t pa
     return s->kind->find_manifest_pack(s, roll, pack, ret, err);
 }
 
-sl_rc sl_source_read_pack(struct sl_source *s, size_t roll, uint64_t pack, sl_source_shard_fn *each,
-                          void *ctx, struct sl_err *err)
+sl_rc sl_source_read_shards_of_pack(struct sl_source *s, size_t roll, uint64_t pack,
+                                    sl_source_shard_fn *each, void *ctx, struct sl_err *err)
 {
     SL_TRY(check_pack_exists(s, roll, pack, err));
     return s->kind->read_pack(s, roll, pack, each, ctx, err);
 }
 
-sl_rc sl_source_warn_of_unknown_packs(struct sl_source *s, uint64_t *packs, struct sl_err *err)
+sl_rc sl_source_warn_of_footage_left_out(struct sl_source *s, uint64_t *unknown_packs,
+                                         struct sl_err *err)
 {
     uint64_t count = 0;
 
@@ -99,13 +100,13 @@ sl_rc sl_source_warn_of_unknown_packs(struct sl_source *s, uint64_t *packs, stru
                  "offload\n"
                  "  send it with the kit and the computer that offloaded it, or with a member's "
                  "key folder"),
-               sl_amount_format(count * s->prod->vault->need * SL_SHARD_BYTES).text);
-    *packs = count;
+               sl_amount_format_bytes(count * s->prod->vault->need * SL_SHARD_BYTES).text);
+    *unknown_packs = count;
     return SL_OK;
 }
 
 /* Servers are not asked: parcels are made offline, and a kit's credentials may only write. */
-struct sl_keeper *sl_source_get_keeper(struct sl_source *s, size_t keeper_index)
+struct sl_keeper *sl_source_get_or_open_disk_keeper(struct sl_source *s, size_t keeper_index)
 {
     const struct sl_vault *v = s->prod->vault;
 
@@ -127,16 +128,16 @@ void sl_source_warn_of_damaged_keeper(struct sl_source *s, size_t keeper_index)
     s->damaged |= 1u << keeper_index;
 }
 
-sl_rc sl_source_fail_too_few_shards(const struct sl_source *s, size_t roll, unsigned good,
-                                    uint32_t absent, struct sl_err *err)
+sl_rc sl_source_fail_too_few_shards(const struct sl_source *s, size_t roll, unsigned valid_shards,
+                                    uint32_t unreachable_keepers, struct sl_err *err)
 {
     const struct sl_vault *v = s->prod->vault;
-    const unsigned lacking = v->need - good;
+    const unsigned lacking = v->need - valid_shards;
     char names[400] = "";
     unsigned disks = 0;
 
     for (size_t i = 0, used = 0; i < v->keeper_count; i++) {
-        if ((absent >> i & 1) == 0 || sl_vault_keeper_is_lost(v, i) ||
+        if ((unreachable_keepers >> i & 1) == 0 || sl_vault_keeper_is_lost(v, i) ||
             sl_keeper_is_server_url(v->keepers[i].url))
             continue;
         if (used < sizeof names)

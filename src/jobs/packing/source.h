@@ -62,7 +62,7 @@ struct sl_source {
     size_t unreadable_rolls; /* damaged lists; each may hide a roll, or the end of one */
     bool lacks_entries;      /* some are known to exist, but not here; each may hide a roll too */
     uint32_t damaged;        /* bit i: keeper i returned a damaged shard, and was reported */
-    uint32_t tried;          /* bit i: sl_source_get_keeper() has tried to open keeper i */
+    uint32_t tried; /* bit i: sl_source_get_or_open_disk_keeper() has tried to open keeper i */
     struct sl_keeper *keepers[SL_KEEPERS_MAX];
 };
 
@@ -89,15 +89,16 @@ sl_rc sl_source_find_manifest_pack(struct sl_source *s, size_t roll, uint64_t pa
  * keeper's, with one warning for each such keeper. After a failure, `each` may have had fewer.
  *   - SL_E_RETRY: there are too few good shards, and the message says which disks to plug in.
  *   - SL_E_BROKEN: there are too few, and no other disk can help. */
-sl_rc sl_source_read_pack(struct sl_source *s, size_t roll, uint64_t pack, sl_source_shard_fn *each,
-                          void *ctx, struct sl_err *err);
+sl_rc sl_source_read_shards_of_pack(struct sl_source *s, size_t roll, uint64_t pack,
+                                    sl_source_shard_fn *each, void *ctx, struct sl_err *err);
 
 /* Warns if the connected disks hold footage that this source cannot send: that of another kit or
  * computer, or of a release without packing lists. *packs is the least number of such packs. */
-sl_rc sl_source_warn_of_unknown_packs(struct sl_source *s, uint64_t *packs, struct sl_err *err);
+sl_rc sl_source_warn_of_footage_left_out(struct sl_source *s, uint64_t *unknown_packs,
+                                         struct sl_err *err);
 
 /* Returns keeper i of the vault, which the source owns, or NULL if it cannot be read from here. */
-struct sl_keeper *sl_source_get_keeper(struct sl_source *s, size_t keeper_index);
+struct sl_keeper *sl_source_get_or_open_disk_keeper(struct sl_source *s, size_t keeper_index);
 
 /* ---- for the implementations ---- */
 
@@ -106,7 +107,7 @@ sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *pro
                                         struct sl_source **ret, struct sl_err *err);
 /* Warns, once for each keeper, that it returned a damaged shard. */
 void sl_source_warn_of_damaged_keeper(struct sl_source *s, size_t keeper_index);
-/* Fails as sl_source_read_pack() does, after `good` shards. `absent` has a bit for each keeper that
- * should hold another, but is not connected. */
-sl_rc sl_source_fail_too_few_shards(const struct sl_source *s, size_t roll, unsigned good,
-                                    uint32_t absent, struct sl_err *err);
+/* Fails as sl_source_read_shards_of_pack() does, after `valid_shards` shards. `unreachable_keepers`
+ * has a bit for each keeper that should hold another, but is not connected. */
+sl_rc sl_source_fail_too_few_shards(const struct sl_source *s, size_t roll, unsigned valid_shards,
+                                    uint32_t unreachable_keepers, struct sl_err *err);

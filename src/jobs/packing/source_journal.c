@@ -230,7 +230,7 @@ static sl_rc find_roll(struct sl_source *base, const char *typed, size_t *ret, s
 
 /* ---- packs ---- */
 
-static sl_rc list_packs(struct journal_source *s, size_t roll, struct sl_err *err)
+static sl_rc cache_pack_list_of_roll(struct journal_source *s, size_t roll, struct sl_err *err)
 {
     if (s->listed_roll != roll) {
         const struct sl_roll wanted = get_journal_roll(s, roll);
@@ -246,7 +246,7 @@ static sl_rc locate_pack(struct journal_source *s, size_t roll, uint64_t index,
 {
     struct sl_journal_pack pack;
 
-    SL_TRY(list_packs(s, roll, err));
+    SL_TRY(cache_pack_list_of_roll(s, roll, err));
     sl_table_get(&s->packs, (size_t)index, &pack);
     const struct sl_journal_session session = sl_journal_session_at(s->journal, pack.session);
     *ret = sl_journal_make_pack_ref(&session, pack.number);
@@ -284,7 +284,7 @@ static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t in
     struct journal_source *s = (struct journal_source *)base;
     const struct sl_roll wanted = get_journal_roll(s, roll);
 
-    SL_TRY(list_packs(s, roll, err));
+    SL_TRY(cache_pack_list_of_roll(s, roll, err));
     const size_t number = part_of_pack(s, index);
     const struct sl_journal_entry part = sl_journal_roll_part(s->journal, &wanted, number);
     if (s->examined_part != part.index)

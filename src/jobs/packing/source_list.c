@@ -234,7 +234,7 @@ static sl_rc read_verified_shard(struct list_source *s, size_t keeper_index,
                                  const struct sl_listed_shard *listed, struct sl_view *ret,
                                  struct sl_err *err)
 {
-    struct sl_keeper *k = sl_source_get_keeper(&s->base, keeper_index);
+    struct sl_keeper *k = sl_source_get_or_open_disk_keeper(&s->base, keeper_index);
     struct sl_view bytes = { s->buffer, SL_SHARD_BYTES };
     bool matches = false;
 
@@ -343,7 +343,7 @@ static sl_rc count_unknown_packs(struct sl_source *base, uint64_t *ret, struct s
 
     for (size_t i = 0; i < v->keeper_count; i++) {
         SL_AUTO_CLEAR(buf) listed = sl_buf_upto(SIZE_MAX / 2);
-        struct sl_keeper *k = sl_source_get_keeper(base, i);
+        struct sl_keeper *k = sl_source_get_or_open_disk_keeper(base, i);
         if (k == NULL)
             continue;
         SL_TRY(collect_shard_name_prefixes((struct list_source *)base, &v->keepers[i].id, &listed,
@@ -390,7 +390,7 @@ sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *pro
     *base = (struct sl_source){ .kind = &LIST_SOURCE, .sl = sl, .prod = prod };
     const sl_rc rc = sl_packing_lists_open(prod->home, prod->vault, false, &s->lists, &cause);
     if (rc == SL_OK)
-        SL_TRY(sl_packing_lists_visit(s->lists, add_part_from_packing_list, s, err));
+        SL_TRY(sl_packing_lists_each_committed_id(s->lists, add_part_from_packing_list, s, err));
     else if (rc != SL_E_MISSING)
         return sl_fail(err, rc, "%s", cause.text);
     SL_TRY(join_parts_into_rolls(s, err));

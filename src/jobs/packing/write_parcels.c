@@ -43,7 +43,7 @@ sl_rc sl_packing_read_entry(struct sl_packing *run, const struct sl_recorded_ent
     for (size_t i = 0; i < v->keeper_count; i++) {
         if (!sl_id_equal(&v->keepers[i].id, &entry->keeper))
             continue;
-        struct sl_keeper *keeper = sl_source_get_keeper(run->source, i);
+        struct sl_keeper *keeper = sl_source_get_or_open_disk_keeper(run->source, i);
         if (keeper != NULL)
             return sl_keeper_get(keeper, &name, 0, SL_STORED_ENTRY_BYTES, run->entry_buffer, err);
         return sl_fail(err, SL_E_RETRY,
@@ -55,7 +55,7 @@ sl_rc sl_packing_read_entry(struct sl_packing *run, const struct sl_recorded_ent
                    _("some entries are at a keeper that is no longer known here"));
 }
 
-static sl_rc add_entries(struct open_parcel *parcel, struct sl_err *err)
+static sl_rc copy_entries_into_parcel(struct open_parcel *parcel, struct sl_err *err)
 {
     struct sl_packing *run = parcel->run;
     const struct sl_view content = { run->entry_buffer, SL_STORED_ENTRY_BYTES };
@@ -69,7 +69,8 @@ static sl_rc add_entries(struct open_parcel *parcel, struct sl_err *err)
         const sl_rc rc = sl_packing_read_entry(run, entry, &cause);
         SL_TRY(sl_check_cancelled(run->sl, err));
         if (rc == SL_OK) {
-            SL_TRY(sl_parcel_writer_add(parcel->writer, &entry->keeper, &name, content, err));
+            SL_TRY(
+                sl_parcel_writer_add_object(parcel->writer, &entry->keeper, &name, content, err));
             continue;
         }
         if (parcel->omitted.count == 0)
@@ -81,33 +82,36 @@ static sl_rc add_entries(struct open_parcel *parcel, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc add_shard(void *ctx, const struct sl_source_shard *shard, struct sl_view bytes,
-                       struct sl_err *err)
+static sl_rc write_shard_to_parcel(void *ctx, const struct sl_source_shard *shard,
+                                   struct sl_view bytes, struct sl_err *err)
 {
     struct open_parcel *parcel = ctx;
 
-    const sl_rc rc = sl_parcel_writer_add(parcel->writer, &shard->keeper, &shard->name, bytes, err);
+    const sl_rc rc =
+        sl_parcel_writer_add_object(parcel->writer, &shard->keeper, &shard->name, bytes, err);
     parcel->write_failed = rc != SL_OK;
     parcel->pack_shards++;
     return rc;
 }
 
-static sl_rc add_packs(struct open_parcel *parcel, struct sl_err *err)
+static sl_rc copy_packs_into_parcel(struct open_parcel *parcel, struct sl_err *err)
 {
     struct sl_packing *run = parcel->run;
 
     for (uint32_t i = 0; i < parcel->recorded->items; i++) {
-        const struct sl_packing_pack *pack = sl_packing_find_pack(run, parcel->recorded, i);
+        const struct sl_packing_pack *pack =
+            sl_packing_find_pack_in_parcel(run, parcel->recorded, i);
         uint64_t index = 0;
         const size_t roll = pack != NULL ? sl_packing_roll_of_pack(run, pack, &index) : 0;
         struct sl_err cause = { 0 };
         parcel->pack_shards = 0;
-        const sl_rc rc =
-            pack != NULL ? sl_source_read_pack(run->source, roll, index, add_shard, parcel, &cause)
-                         : sl_fail(&cause, SL_E_RETRY,
-                                   _("roll %s cannot be found here, and is not sent\n"
-                                     "  plug in the disks that hold it"),
-                                   run->record.rolls[parcel->recorded->roll].number);
+        const sl_rc rc = pack != NULL
+                             ? sl_source_read_shards_of_pack(run->source, roll, index,
+                                                             write_shard_to_parcel, parcel, &cause)
+                             : sl_fail(&cause, SL_E_RETRY,
+                                       _("roll %s cannot be found here, and is not sent\n"
+                                         "  plug in the disks that hold it"),
+                                       run->record.rolls[parcel->recorded->roll].number);
         SL_TRY(sl_check_cancelled(run->sl, err));
         if (parcel->write_failed)
             return SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
@@ -116,10 +120,10 @@ static sl_rc add_packs(struct open_parcel *parcel, struct sl_err *err)
         if (rc == SL_OK)
             continue;
         if (pack != NULL)
-            sl_packing_leave_out_roll(run, roll, &cause);
+            sl_packing_report_roll_omission_once(run, roll, &cause);
         else if (parcel->omitted.count == 0)
             sl_packing_warn_and_count_omission(run, &cause);
-        sl_parcel_writer_drop_last(parcel->writer, parcel->pack_shards);
+        sl_parcel_writer_drop_last_objects(parcel->writer, parcel->pack_shards);
         SL_TRY(sl_number_list_add(&parcel->omitted, i, err));
     }
     return SL_OK;
@@ -151,7 +155,8 @@ static sl_rc write_parcel(struct sl_packing *run, uint32_t number, struct sl_err
     uint64_t bytes = 0;
 
     SL_TRY(sl_parcel_writer_new(run->os, run->folder.fd, &head, objects, &parcel.writer, err));
-    SL_TRY(has_entries ? add_entries(&parcel, err) : add_packs(&parcel, err));
+    SL_TRY(has_entries ? copy_entries_into_parcel(&parcel, err)
+                       : copy_packs_into_parcel(&parcel, err));
     if (parcel.omitted.count == recorded->items) {
         if (!was_written)
             recorded->state = SL_RECORDED_UNREADABLE;

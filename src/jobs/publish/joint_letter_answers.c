@@ -120,7 +120,7 @@ static void mark_answers_saved(const struct sl_joint_signers *signers)
         signers->at[i].saved_answer = signers->at[i].line.answer;
 }
 
-sl_rc sl_joint_answers_save(const struct sl_joint_signers *signers, struct sl_err *err)
+sl_rc sl_joint_save_signer_confirmations(const struct sl_joint_signers *signers, struct sl_err *err)
 {
     for (unsigned id_digit = 0; id_digit < ANSWER_FILE_COUNT && signers->count > 0; id_digit++)
         SL_TRY(save_changed_answers(signers, id_digit, err));
@@ -146,7 +146,7 @@ static sl_rc add_signer(struct sl_joint_signers *signers, const struct sl_joint_
 
     memcpy(signer->id, id, sizeof signer->id);
     sl_hex_encode((struct sl_view){ signer->id, sizeof signer->id }, signer->line.id);
-    sl_duplicate_traits_from_name(n, &signer->traits);
+    sl_duplicate_traits_from_signer(n, &signer->traits);
     signer->text = sl_buf_upto(n->name.len + n->contact.len + 2);
     SL_TRY(sl_buf_put(&signer->text, n->name, err));
     SL_TRY(sl_buf_put(&signer->text, (struct sl_view){ nul, 1 }, err));
@@ -167,7 +167,7 @@ static const char *parse_name_or_explain(const struct decryptor *decryptor, sl_r
                  "cannot be read");
     if (decrypt_rc != SL_OK)
         return _("the encrypted name was changed in transit, so it cannot be decrypted");
-    if (!sl_joint_name_read(plain, ret))
+    if (!sl_joint_name_and_contact_read(plain, ret))
         return _("the decrypted text is not a valid name for the joint letter, so it does not "
                  "count as a signer");
     /* LETTER-5: a name counts only for the letter whose hash it contains. */

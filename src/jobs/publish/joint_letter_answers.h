@@ -40,4 +40,5 @@ void sl_joint_signers_clear(struct sl_joint_signers *signers);
 
 /* Stores the answers that differ from those in the home. Answers of people whose files are not
  * currently in the folder are kept. */
-sl_rc sl_joint_answers_save(const struct sl_joint_signers *signers, struct sl_err *err);
+sl_rc sl_joint_save_signer_confirmations(const struct sl_joint_signers *signers,
+                                         struct sl_err *err);

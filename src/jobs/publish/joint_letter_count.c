@@ -184,9 +184,9 @@ static sl_rc collect_encrypted_names_in_file(void *ctx, const char *path, const 
 
 /* ---- scanning the folder ---- */
 
-sl_rc sl_joint_collection_read(struct sl *sl, const char *folder,
-                               struct sl_joint_collection *collected, struct sl_joint_counted *ret,
-                               struct sl_err *err)
+sl_rc sl_joint_collect_encrypted_names(struct sl *sl, const char *folder,
+                                       struct sl_joint_collection *collected,
+                                       struct sl_joint_counted *ret, struct sl_err *err)
 {
     struct name_scan scan = { .collected = collected, .counted = ret };
 
@@ -240,12 +240,12 @@ sl_rc sl_joint_letter_file_read(struct sl *sl, const char *folder, const char *l
     return SL_OK;
 }
 
-sl_rc sl_joint_collect_and_require_names(struct sl *sl, const char *folder,
-                                         const struct sl_joint_letter_file *letter,
-                                         struct sl_joint_collection *collected,
-                                         struct sl_joint_counted *ret, struct sl_err *err)
+sl_rc sl_joint_collect_and_require_enough_names(struct sl *sl, const char *folder,
+                                                const struct sl_joint_letter_file *letter,
+                                                struct sl_joint_collection *collected,
+                                                struct sl_joint_counted *ret, struct sl_err *err)
 {
-    SL_TRY(sl_joint_collection_read(sl, folder, collected, ret, err));
+    SL_TRY(sl_joint_collect_encrypted_names(sl, folder, collected, ret, err));
     ret->promised = letter->promise.min_names;
     sl_hex_encode((struct sl_view){ letter->hash, sizeof letter->hash }, ret->sha256);
     return sl_joint_check_name_count(ret->sealed, ret->promised, SL_E_RETRY, err);
@@ -288,5 +288,6 @@ sl_rc sl_count_joint_names(struct sl *sl, const struct sl_joint_count *job,
     *ret = (struct sl_joint_counted){ 0 };
     SL_TRY(sl_joint_letter_file_read(sl, job->folder, job->letter, &letter, err));
     SL_TRY(verify_letter_signatures(sl, letter.path, job->voice, ret->voice_digits, err));
-    return sl_joint_collect_and_require_names(sl, job->folder, &letter, &collected, ret, err);
+    return sl_joint_collect_and_require_enough_names(sl, job->folder, &letter, &collected, ret,
+                                                     err);
 }

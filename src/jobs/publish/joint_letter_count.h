@@ -22,9 +22,9 @@ struct sl_joint_collection {
 };
 /* Finds every encrypted name, and sets the four counts in *ret. Warns about anything that is not a
  * name. The caller clears *collected, also after a failure. */
-sl_rc sl_joint_collection_read(struct sl *sl, const char *folder,
-                               struct sl_joint_collection *collected, struct sl_joint_counted *ret,
-                               struct sl_err *err);
+sl_rc sl_joint_collect_encrypted_names(struct sl *sl, const char *folder,
+                                       struct sl_joint_collection *collected,
+                                       struct sl_joint_counted *ret, struct sl_err *err);
 void sl_joint_collection_clear(struct sl_joint_collection *collected);
 
 struct sl_joint_letter_file {
@@ -38,7 +38,7 @@ sl_rc sl_joint_letter_file_read(struct sl *sl, const char *folder, const char *l
                                 struct sl_joint_letter_file *ret, struct sl_err *err);
 /* Reads the encrypted names for that letter, and fills in *ret. Returns SL_E_RETRY if there are too
  * few to decrypt them. */
-sl_rc sl_joint_collect_and_require_names(struct sl *sl, const char *folder,
-                                         const struct sl_joint_letter_file *letter,
-                                         struct sl_joint_collection *collected,
-                                         struct sl_joint_counted *ret, struct sl_err *err);
+sl_rc sl_joint_collect_and_require_enough_names(struct sl *sl, const char *folder,
+                                                const struct sl_joint_letter_file *letter,
+                                                struct sl_joint_collection *collected,
+                                                struct sl_joint_counted *ret, struct sl_err *err);

@@ -98,8 +98,8 @@ static sl_rc refuse_different_letter(struct sl *sl, const char *path, struct sl_
 
 /* Every error in the letter is detected here, before a signers file is created or any trustee is
  * asked to sign. */
-static sl_rc read_and_validate_joint_letter(struct sl *sl, struct sl_letter_builder *builder,
-                                            struct sl_joint_made *ret, struct sl_err *err)
+static sl_rc compose_and_validate_joint_letter(struct sl *sl, struct sl_letter_builder *builder,
+                                               struct sl_joint_made *ret, struct sl_err *err)
 {
     struct sl_joint_promise promise = { .min_names = builder->job->names };
 
@@ -127,8 +127,9 @@ static sl_rc write_file_in_folder(struct sl *sl, const char *folder, const char 
     bool existed = false;
 
     SL_TRY(join_path(folder, name, path, err));
-    return file->len > 0 ? sl_letter_write_if_missing(sl, path, sl_buf_view(file), &existed, err)
-                         : SL_OK;
+    return file->len > 0
+               ? sl_letter_create_file_unless_identical(sl, path, sl_buf_view(file), &existed, err)
+               : SL_OK;
 }
 
 static sl_rc write_letter_files(struct sl *sl, const struct sl_letter_builder *builder,
@@ -210,7 +211,7 @@ static sl_rc refuse_exposed_locker(struct sl_sign_collector *collector, struct s
     if (collector->journal == NULL)
         SL_TRY(
             sl_production_state_read(collector->sl, &collector->prod, SL_READ_QUICK, &state, err));
-    SL_TRY(sl_recipient_exposure_warning(&state, 0, &exposed, err));
+    SL_TRY(sl_recipient_format_exposure_warning(&state, 0, &exposed, err));
     if (exposed.rc == SL_OK)
         return SL_OK;
     (void)sl_fail(err, SL_E_REFUSED,
@@ -227,7 +228,8 @@ static void warn_if_too_few_trustees_accepted(struct sl *sl,
     char reason[SL_LOCKER_WARNING_SIZE] = "";
 
     if (collector->journal != NULL)
-        sl_quorum_acceptance_warning(collector->prod.vault, collector->journal, reason);
+        sl_quorum_format_too_few_accepted_warning(collector->prod.vault, collector->journal,
+                                                  reason);
     if (reason[0] != '\0')
         sl_log(sl, SL_SAY_WARNING,
                _("it may never be possible to decrypt the names of the joint letter's signers: %s"),
@@ -255,12 +257,13 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
         return sl_fail(
             err, SL_E_USAGE,
             _("specify where to write the letter and the page on which people sign it: --out DIR"));
-    SL_TRY(read_and_validate_joint_letter(sl, &builder, ret, err));
+    SL_TRY(compose_and_validate_joint_letter(sl, &builder, ret, err));
 
     /* A production that was set up for this letter has no signers file yet, so it is created
      * here. */
-    SL_TRY(sl_sign_get_signers_file(&builder.collector, &signers_job, &builder.signers_file,
-                                    &builder.verify_page, &signers_result, err));
+    SL_TRY(sl_sign_load_or_create_signers_file(&builder.collector, &signers_job,
+                                               &builder.signers_file, &builder.verify_page,
+                                               &signers_result, err));
     sl_signers_fingerprint(sl_buf_view(&builder.signers_file), ret->voice_digits);
     SL_TRY(refuse_exposed_locker(&builder.collector, err));
     warn_if_too_few_trustees_accepted(sl, &builder.collector);

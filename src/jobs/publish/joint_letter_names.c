@@ -120,7 +120,7 @@ static sl_rc apply_keep_and_strike_options(const struct sl_joint_signers *signer
     for (size_t i = 0; job->strike_rest && i < signers->count; i++)
         if (signers->at[i].line.answer == SL_JOINT_WAITS)
             signers->at[i].line.answer = SL_JOINT_STRUCK;
-    return sl_joint_answers_save(signers, err);
+    return sl_joint_save_signer_confirmations(signers, err);
 }
 
 /* ---- answers given at a prompt ---- */
@@ -146,7 +146,7 @@ static sl_rc ask_which_signers_to_keep(const struct sl_joint_signers *signers,
                            _("invalid answer: a signer's name can only be kept on the joint "
                              "letter, removed, or left undecided"));
         signer->line.answer = answer;
-        SL_TRY(sl_joint_answers_save(signers, err));
+        SL_TRY(sl_joint_save_signer_confirmations(signers, err));
     }
     return SL_OK;
 }
@@ -196,9 +196,9 @@ static sl_rc write_name_list(struct sl *sl, const struct sl_joint_signers *signe
     sl_rc rc = sl_joint_list_write(&list, names, &text, err);
     free(names);
     SL_TRY(rc);
-    SL_TRY(strcmp(out, "-") == 0
-               ? sl_file_write_new(sl, out, sl_buf_view(&text), err)
-               : sl_letter_write_if_missing(sl, out, sl_buf_view(&text), &existed, err));
+    SL_TRY(strcmp(out, "-") == 0 ? sl_file_write_new(sl, out, sl_buf_view(&text), err)
+                                 : sl_letter_create_file_unless_identical(
+                                       sl, out, sl_buf_view(&text), &existed, err));
     if (text.len > SL_LETTER_MAX)
         sl_log(sl, SL_SAY_WARNING,
                _("the joint letter's list of signers is longer than the %u bytes that trustees "
@@ -239,8 +239,8 @@ sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
      * letter, which also fixes the minimum number of signers. */
     *ret = (struct sl_joint_named){ 0 };
     SL_TRY(sl_joint_letter_file_read(sl, job->folder, job->letter, &letter, err));
-    SL_TRY(sl_joint_collect_and_require_names(sl, job->folder, &letter, &collected, &ret->counted,
-                                              err));
+    SL_TRY(sl_joint_collect_and_require_enough_names(sl, job->folder, &letter, &collected,
+                                                     &ret->counted, err));
     const unsigned promised = letter.promise.min_names;
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
     SL_TRY(find_letter_locker(&prod, &letter, &locker, err));

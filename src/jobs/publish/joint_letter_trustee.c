@@ -133,13 +133,14 @@ static sl_rc raise_min_names_from_entry(struct sl *sl, struct sl_production *pro
     struct sl_text_body text;
     unsigned raised = *min_names;
 
-    if (e->fields->is_signers_file || sl_journal_decrypt_body(j, e, &body, NULL) != SL_OK ||
+    if (e->fields->is_signers_file ||
+        sl_journal_fetch_and_decrypt_body(j, e, &body, NULL) != SL_OK ||
         sl_text_body_read(sl_buf_view(&body), &text, NULL) != SL_OK)
         return SL_OK;
     raise_min_names_from_text(prod->vault, text.text, locker, &raised);
     if (raised == *min_names)
         return SL_OK;
-    SL_TRY(sl_signers_load(sl, prod, j, &signers_state, err));
+    SL_TRY(sl_signers_load_newest_available(sl, prod, j, &signers_state, err));
     if (signers_state.parsed.count == 0)
         return SL_OK;
     SL_TRY(sl_signers_collect_signatures(j, &signers_state.quorum, &signers_state.parsed, text.text,
@@ -180,7 +181,7 @@ static sl_rc find_promise_in_journal(struct sl_journal *j,
         struct sl_signers_tally tally = { 0 };
         uint8_t hash[SL_SHA256_BYTES];
         struct sl_text_body text;
-        if (sl_journal_decrypt_body(j, e, &body, NULL) != SL_OK ||
+        if (sl_journal_fetch_and_decrypt_body(j, e, &body, NULL) != SL_OK ||
             sl_text_body_read(sl_buf_view(&body), &text, NULL) != SL_OK)
             continue;
         sl_sha256_of(text.text, hash);
@@ -242,9 +243,9 @@ sl_rc sl_joint_check_name_count(unsigned collected, unsigned promised, sl_rc too
                    collected, promised);
 }
 
-sl_rc sl_joint_require_names_to_unlock(struct sl *sl, struct sl_production *prod,
-                                       struct sl_journal *j, int locker, const char *folder,
-                                       struct sl_err *err)
+sl_rc sl_joint_require_enough_names_to_unlock(struct sl *sl, struct sl_production *prod,
+                                              struct sl_journal *j, int locker, const char *folder,
+                                              struct sl_err *err)
 {
     SL_AUTO_CLEAR(joint_collection) collected = { 0 };
     const struct sl_journal_entry *e = NULL;
@@ -277,7 +278,7 @@ sl_rc sl_joint_require_names_to_unlock(struct sl *sl, struct sl_production *prod
                            sl_printable(letter.path).text);
         promised = letter.promise.min_names;
     }
-    SL_TRY(sl_joint_collection_read(sl, folder, &collected, &counted, err));
+    SL_TRY(sl_joint_collect_encrypted_names(sl, folder, &collected, &counted, err));
     SL_TRY(sl_joint_check_name_count(counted.sealed, promised, SL_E_REFUSED, err));
     sl_log(sl, SL_SAY_INFO, _("people who signed the joint letter: %u; promised minimum: %u"),
            counted.sealed, promised);

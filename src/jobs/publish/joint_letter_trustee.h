@@ -40,6 +40,6 @@ sl_rc sl_joint_check_name_count(unsigned collected, unsigned promised, sl_rc too
 /* Call this before approving a request for that locker (-1 if this home does not have it). Returns
  * SL_E_REFUSED if a letter was signed for the locker and `folder` (may be NULL) has fewer names
  * than the letter promises. `j` may be NULL. */
-sl_rc sl_joint_require_names_to_unlock(struct sl *sl, struct sl_production *prod,
-                                       struct sl_journal *j, int locker, const char *folder,
-                                       struct sl_err *err);
+sl_rc sl_joint_require_enough_names_to_unlock(struct sl *sl, struct sl_production *prod,
+                                              struct sl_journal *j, int locker, const char *folder,
+                                              struct sl_err *err);

@@ -46,7 +46,7 @@ sl_rc sl_letter_read_as_utf8(struct sl *sl, const char *path, struct sl_buf *ret
                        _("'%s' is a word processor document, not plain text\n"
                          "  save it as plain text (.txt, UTF-8), and use that file"),
                        sl_printable(path).text);
-    return sl_text_to_utf8(sl_buf_view(&file), ret, err);
+    return sl_text_utf16_to_utf8_or_copy(sl_buf_view(&file), ret, err);
 }
 
 sl_rc sl_letter_read_normalised(struct sl *sl, const char *path, struct sl_buf *ret,
@@ -58,7 +58,7 @@ sl_rc sl_letter_read_normalised(struct sl *sl, const char *path, struct sl_buf *
     return sl_letter_normalise_line_endings(sl_buf_view(&file), ret, normalised, err);
 }
 
-sl_rc sl_letter_normalise_signers(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_letter_normalise_signers_file(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
@@ -80,7 +80,7 @@ sl_rc sl_letter_read_signers_file(struct sl *sl, const char *path, struct sl_buf
     SL_AUTO_CLEAR(buf) file = sl_buf_upto((size_t)4 * SL_SIGNERS_FILE_MAX);
 
     SL_TRY(read_user_file(sl, path, _("signers file"), &file, err));
-    return sl_letter_normalise_signers(sl_buf_view(&file), ret, err);
+    return sl_letter_normalise_signers_file(sl_buf_view(&file), ret, err);
 }
 
 sl_rc sl_letter_classify_for_signing(struct sl_view text, struct sl_text_class *class,
@@ -89,7 +89,7 @@ sl_rc sl_letter_classify_for_signing(struct sl_view text, struct sl_text_class *
     SL_AUTO_CLEAR(buf) request = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
     SL_TRY(sl_classify_text(text, class, err));
-    sl_rc rc = sl_armor_text_read(SL_ARMOR_TEXT_REQUEST, text, 0, &request, NULL);
+    sl_rc rc = sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, text, 0, &request, NULL);
     /* The text contains no request to unlock a locker, though it may contain a block of another
      * kind. */
     if (rc == SL_E_MISSING || rc == SL_E_USAGE)
@@ -230,8 +230,8 @@ sl_rc sl_letter_signature_path(const char *text_path, unsigned number, char ret[
     return SL_OK;
 }
 
-sl_rc sl_letter_write_if_missing(struct sl *sl, const char *path, struct sl_view bytes,
-                                 bool *existed, struct sl_err *err)
+sl_rc sl_letter_create_file_unless_identical(struct sl *sl, const char *path, struct sl_view bytes,
+                                             bool *existed, struct sl_err *err)
 {
     *existed = sl_letter_file_equals(sl, path, bytes);
     return *existed ? SL_OK : sl_file_write_new(sl, path, bytes, err);
@@ -244,7 +244,7 @@ sl_rc sl_letter_write_signature(struct sl *sl, const char *path,
     char text[SL_SSH_SIGNATURE_TEXT + 1];
 
     sl_ssh_signature_format(signature, text);
-    return sl_letter_write_if_missing(
+    return sl_letter_create_file_unless_identical(
         sl, path, (struct sl_view){ (const uint8_t *)text, SL_SSH_SIGNATURE_TEXT }, existed, err);
 }
 

@@ -35,7 +35,7 @@ sl_rc sl_letter_read_normalised(struct sl *sl, const char *path, struct sl_buf *
  * sl_signers_file_read() checks every byte. */
 sl_rc sl_letter_read_signers_file(struct sl *sl, const char *path, struct sl_buf *ret,
                                   struct sl_err *err);
-sl_rc sl_letter_normalise_signers(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_letter_normalise_signers_file(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
 /* Builds the path of a letter's signature `number`. */
 sl_rc sl_letter_signature_path(const char *text_path, unsigned number, char ret[SL_PATH_MAX + 1],
@@ -44,8 +44,8 @@ sl_rc sl_letter_signature_path(const char *text_path, unsigned number, char ret[
 bool sl_letter_file_equals(struct sl *sl, const char *path, struct sl_view bytes);
 /* Writes a small file. Sets *existed if it already existed with these bytes. Returns SL_E_USAGE if
  * a different file is there. */
-sl_rc sl_letter_write_if_missing(struct sl *sl, const char *path, struct sl_view bytes,
-                                 bool *existed, struct sl_err *err);
+sl_rc sl_letter_create_file_unless_identical(struct sl *sl, const char *path, struct sl_view bytes,
+                                             bool *existed, struct sl_err *err);
 /* Does the same for a signature. */
 sl_rc sl_letter_write_signature(struct sl *sl, const char *path,
                                 const struct sl_ssh_signature *signature, bool *existed,

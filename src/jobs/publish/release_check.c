@@ -168,7 +168,8 @@ static sl_rc verify_listed_file(struct release_verifier *verifier, const struct 
     struct sl_err cause = { 0 };
     bool renamed = false;
 
-    sl_rc rc = sl_release_folder_hash_file(&verifier->folder, f->path, NULL, actual, &cause);
+    sl_rc rc =
+        sl_release_folder_hash_and_search_file(&verifier->folder, f->path, NULL, actual, &cause);
     if (rc == SL_OK && sl_constant_time_equal(actual, f->sha256, sizeof actual))
         return SL_OK;
     /* A read error says nothing about whether the film is genuine, so the check fails without a

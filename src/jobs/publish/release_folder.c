@@ -294,9 +294,9 @@ static sl_rc hash_file_if_unchanged(struct sl_release_folder *folder, int fd, co
                    sl_printable(path).text);
 }
 
-sl_rc sl_release_folder_hash_file(struct sl_release_folder *folder, const char *path,
-                                  struct sl_release_folder_search *search,
-                                  uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
+sl_rc sl_release_folder_hash_and_search_file(struct sl_release_folder *folder, const char *path,
+                                             struct sl_release_folder_search *search,
+                                             uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
 {
     SL_AUTO_FD file = { sl_context_os(folder->sl), -1 };
     struct stat st;
@@ -324,8 +324,8 @@ bool sl_release_folder_mtime_is_rounded(const struct sl_release_folder *folder, 
     return stat_regular_file(folder, path, &st) && is_midnight(&st.st_mtim);
 }
 
-sl_rc sl_release_folder_round_mtime(struct sl_release_folder *folder, const char *path,
-                                    struct sl_err *err)
+sl_rc sl_release_folder_round_mtime_to_day(struct sl_release_folder *folder, const char *path,
+                                           struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(folder->sl);
     SL_AUTO_FD file = { os, -1 };

@@ -240,8 +240,8 @@ static sl_rc write_handover_signatures(struct release_builder *builder, struct s
     char path[SL_PATH_MAX + 1];
 
     SL_TRY(sl_release_folder_path(&builder->folder, "VOICE.txt", path, err));
-    SL_TRY(
-        sl_sign_collect_handover(&builder->collector, path, builder->job->dry_run, &handover, err));
+    SL_TRY(sl_sign_collect_old_trustees_signatures(&builder->collector, path, builder->job->dry_run,
+                                                   &handover, err));
     if (handover.signers < handover.need)
         sl_log(builder->folder.sl, SL_SAY_WARNING,
                _("only %u of the %u previous trustees needed have signed the new signers file: "
@@ -332,7 +332,7 @@ static void round_mtime_or_warn(struct release_builder *builder, const char *pat
     struct sl_err cause = { 0 };
 
     if (builder->job->dry_run ||
-        sl_release_folder_round_mtime(&builder->folder, path, &cause) == SL_OK ||
+        sl_release_folder_round_mtime_to_day(&builder->folder, path, &cause) == SL_OK ||
         builder->warned_about_mtime)
         return;
     builder->warned_about_mtime = true;
@@ -357,7 +357,7 @@ static sl_rc hash_and_scan_for_private_names(struct release_builder *builder, st
         struct sl_release_folder_search search = { .private_names = &builder->private_names };
         if (!is_generated_release_file(builder, f->path))
             SL_TRY(check_path_for_private_names(builder, f->path, err));
-        SL_TRY(sl_release_folder_hash_file(
+        SL_TRY(sl_release_folder_hash_and_search_file(
             &builder->folder, f->path, is_generated_release_file(builder, f->path) ? NULL : &search,
             f->sha256, err));
         SL_TRY(fail_or_warn_of_private_name(builder, f->path, &search, err));
@@ -464,7 +464,8 @@ static sl_rc verify_files_unchanged(struct release_builder *builder, bool hash_a
         const struct sl_release_file *f = &builder->list->files[i];
         if (!hash_all && sl_release_folder_mtime_is_rounded(&builder->folder, f->path))
             continue;
-        sl_rc rc = sl_release_folder_hash_file(&builder->folder, f->path, NULL, actual, err);
+        sl_rc rc =
+            sl_release_folder_hash_and_search_file(&builder->folder, f->path, NULL, actual, err);
         if (rc != SL_OK && rc != SL_E_MISSING)
             return rc;
         if (rc != SL_OK || !sl_constant_time_equal(actual, f->sha256, sizeof actual))

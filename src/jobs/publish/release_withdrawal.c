@@ -87,8 +87,8 @@ static sl_rc find_text_signers(const struct sl_release_folder *folder, const cha
         rc = sl_signature_files_find(folder->sl, path, sl_buf_view(&file), signers_file,
                                      &signatures, &cause);
     if (rc == SL_OK)
-        rc = sl_withdrawal_find_signers(signers_file, sl_buf_view(&file), signatures.view, expected,
-                                        ret, &cause);
+        rc = sl_withdrawal_verify_and_get_signers(signers_file, sl_buf_view(&file), signatures.view,
+                                                  expected, ret, &cause);
     sl_signature_files_clear(&signatures);
     return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }
@@ -234,8 +234,8 @@ static sl_rc request_withdrawal(struct withdrawal_run *run, struct sl_said_lette
 
 /* ---- objecting to a withdrawal ---- */
 
-bool sl_release_has_own_objection(const struct sl_production *prod,
-                                  const struct sl_withdrawal *withdrawal)
+bool sl_release_did_i_object_to_withdrawal(const struct sl_production *prod,
+                                           const struct sl_withdrawal *withdrawal)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_MAX);
     struct sl_withdrawal objection = { .is_objection = true };
@@ -259,8 +259,8 @@ static sl_rc sign_objection(struct withdrawal_run *run, struct sl_said_letter *r
     run->fields.is_objection = true;
     SL_TRY(sl_withdrawal_write(&run->fields, &run->text, err));
     sl_letter_sha256_hex(sl_buf_view(&run->text), ret->sha256);
-    SL_TRY(sl_signers_get_own_listed_key(signers_state, run->collector.prod.vault,
-                                         &signers_state->parsed, &key, err));
+    SL_TRY(sl_signers_get_own_private_key_if_listed(signers_state, run->collector.prod.vault,
+                                                    &signers_state->parsed, &key, err));
     sl_ssh_sign(&key, sl_buf_view(&run->text), &signature);
     sl_secret_free(key.bytes);
     SL_TRY(sl_release_folder_path(&run->folder, OBJECTION_FILE, ret->text, err));
@@ -271,8 +271,8 @@ static sl_rc sign_objection(struct withdrawal_run *run, struct sl_said_letter *r
      * withdrawal would not count. */
     sl_history_key_for_text(sl_buf_view(&run->text), &history_key);
     SL_TRY(sl_history_record_answer(&run->collector.prod, &history_key, SL_HISTORY_APPROVED, err));
-    SL_TRY(sl_letter_write_if_missing(run->folder.sl, ret->text, sl_buf_view(&run->text),
-                                      &ret->known, err));
+    SL_TRY(sl_letter_create_file_unless_identical(run->folder.sl, ret->text,
+                                                  sl_buf_view(&run->text), &ret->known, err));
     if (sl_withdrawal_is_impossible(signers_state->parsed.need, signers_state->parsed.count, 1))
         sl_log(run->folder.sl, SL_SAY_INFO,
                _("with %u trustees, your objection permanently blocks every withdrawal of the "

@@ -24,5 +24,5 @@ sl_rc sl_release_withdrawal_find_votes(struct sl_release_folder *folder,
 
 /* Returns true if this home's trustee has objected to every withdrawal of that release, so that
  * their signature on one would not count. */
-bool sl_release_has_own_objection(const struct sl_production *prod,
-                                  const struct sl_withdrawal *withdrawal);
+bool sl_release_did_i_object_to_withdrawal(const struct sl_production *prod,
+                                           const struct sl_withdrawal *withdrawal);

@@ -57,10 +57,10 @@ sl_rc sl_sign_text_send_request(struct sl *sl, struct sl_production *prod,
     content.body = sl_buf_view(&body);
     content.journal_body = sl_buf_view(&journal_body);
     if (trustees == NULL)
-        trustees = sl_vault_trustees(prod->vault, &count);
+        trustees = sl_vault_current_trustees(prod->vault, &count);
     for (size_t i = 0; i < count; i++)
         recipients[content.recipient_count++] = trustees[i].recipient;
-    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
 }
 
 /* ---- collecting signatures ---- */
@@ -156,7 +156,8 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
     /* The command continues without the journal, because signatures may have arrived as files. */
     if (rc != SL_OK)
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
-    SL_TRY(sl_signers_load(sl, &ret->prod, ret->journal, &ret->signers_state, err));
+    SL_TRY(
+        sl_signers_load_newest_available(sl, &ret->prod, ret->journal, &ret->signers_state, err));
     if (ret->signers_state.parsed.count > 0)
         return SL_OK;
     if (ret->signers_state.ambiguous.count > 0)
@@ -231,8 +232,8 @@ sl_rc sl_sign_select_signers_file(struct sl_sign_collector *collector,
         SL_TRY(filter(ctx, &collector->signers_state, &matches, err));
     while (epoch > 0 && !matches) {
         struct sl_signers_state previous;
-        sl_rc rc = sl_signers_load_before(collector->sl, &collector->prod, collector->journal,
-                                          epoch, &previous, err);
+        sl_rc rc = sl_signers_load_newest_before_epoch(collector->sl, &collector->prod,
+                                                       collector->journal, epoch, &previous, err);
         if (rc == SL_OK && previous.parsed.count > 0)
             rc = filter(ctx, &previous, &matches, err);
         epoch = previous.quorum.epoch;
@@ -245,8 +246,9 @@ sl_rc sl_sign_select_signers_file(struct sl_sign_collector *collector,
     return SL_OK;
 }
 
-sl_rc sl_sign_collect_handover(struct sl_sign_collector *collector, const char *path, bool dry_run,
-                               struct sl_sign_handover_count *ret, struct sl_err *err)
+sl_rc sl_sign_collect_old_trustees_signatures(struct sl_sign_collector *collector, const char *path,
+                                              bool dry_run, struct sl_sign_handover_count *ret,
+                                              struct sl_err *err)
 {
     struct sl_sign_collector previous = { .sl = collector->sl,
                                           .prod = collector->prod,
@@ -257,9 +259,9 @@ sl_rc sl_sign_collect_handover(struct sl_sign_collector *collector, const char *
     struct sl_signers_tally signatures = { 0 };
 
     *ret = (struct sl_sign_handover_count){ 0 };
-    sl_rc rc =
-        sl_signers_load_before(collector->sl, &previous.prod, collector->journal,
-                               collector->signers_state.quorum.epoch, &previous.signers_state, err);
+    sl_rc rc = sl_signers_load_newest_before_epoch(
+        collector->sl, &previous.prod, collector->journal, collector->signers_state.quorum.epoch,
+        &previous.signers_state, err);
     if (rc == SL_OK && previous.signers_state.parsed.count > 0) {
         rc = tally_and_save_signatures(&previous, &args, &signatures, err);
         ret->need = previous.signers_state.parsed.need;
@@ -287,6 +289,7 @@ sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_say *job,
                                             .path = ret->text,
                                             .dry_run = job->dry_run };
     if (job->out != NULL && !job->dry_run)
-        SL_TRY(sl_letter_write_if_missing(sl, job->out, sl_buf_view(&letter), &exists, err));
+        SL_TRY(sl_letter_create_file_unless_identical(sl, job->out, sl_buf_view(&letter), &exists,
+                                                      err));
     return sl_sign_collect_or_request(&collector, &args, ret, err);
 }

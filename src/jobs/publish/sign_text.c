@@ -52,7 +52,8 @@ static sl_rc sign_with_personal_key(struct sl *sl, const struct sl_say *job,
     if (job->dry_run)
         return SL_OK;
     if (job->out != NULL)
-        SL_TRY(sl_letter_write_if_missing(sl, job->out, sl_buf_view(&letter), &ret->known, err));
+        SL_TRY(sl_letter_create_file_unless_identical(sl, job->out, sl_buf_view(&letter),
+                                                      &ret->known, err));
     return sl_letter_write_signature(sl, ret->signature, &signature, &ret->known, err);
 }
 
@@ -149,7 +150,7 @@ static sl_rc require_handover_signatures(struct sl_sign_collector *collector,
 {
     struct sl_sign_handover_count handover;
 
-    SL_TRY(sl_sign_collect_handover(collector, ret->path, false, &handover, err));
+    SL_TRY(sl_sign_collect_old_trustees_signatures(collector, ret->path, false, &handover, err));
     ret->before_need = handover.need;
     ret->before_signers = handover.signers;
     if (handover.signers >= handover.need)
@@ -175,8 +176,9 @@ sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_vo
 
     *ret = (struct sl_voice_got){ 0 };
     SL_TRY(check_signers_args(job, ret, err));
-    sl_rc rc = job->mine ? build_personal_signers_file(sl, job, &file, &page, err)
-                         : sl_sign_get_signers_file(&collector, job, &file, &page, ret, err);
+    sl_rc rc = job->mine
+                   ? build_personal_signers_file(sl, job, &file, &page, err)
+                   : sl_sign_load_or_create_signers_file(&collector, job, &file, &page, ret, err);
     if (file.len > 0)
         compute_fingerprint_and_hash(sl_buf_view(&file), ret->digits, ret->sha256);
     if (rc != SL_OK || job->out == NULL)
@@ -189,9 +191,10 @@ sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_vo
 
     if (os->mkdirat(os->self, SL_OS_CWD, job->out, 0777) != 0 && errno != EEXIST)
         return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_printable(job->out).text);
-    SL_TRY(sl_letter_write_if_missing(sl, ret->path, sl_buf_view(&file), &ret->known, err));
+    SL_TRY(sl_letter_create_file_unless_identical(sl, ret->path, sl_buf_view(&file), &ret->known,
+                                                  err));
     (void)snprintf(path, sizeof path, "%s/voice.html", job->out);
     if (ret->page)
-        SL_TRY(sl_letter_write_if_missing(sl, path, sl_buf_view(&page), &existed, err));
+        SL_TRY(sl_letter_create_file_unless_identical(sl, path, sl_buf_view(&page), &existed, err));
     return job->mine ? SL_OK : require_handover_signatures(&collector, ret, err);
 }

@@ -38,17 +38,19 @@ void sl_sign_collector_clear(struct sl_sign_collector *collector);
  * the file if the current trustees have none. With SL_E_RETRY, *file is the text that awaits
  * signatures. On entry, *collector has `sl` set and may have an open home. The caller clears it,
  * also after a failure. */
-sl_rc sl_sign_get_signers_file(struct sl_sign_collector *collector, const struct sl_voice_get *job,
-                               struct sl_buf *file, struct sl_buf *page, struct sl_voice_got *ret,
-                               struct sl_err *err);
+sl_rc sl_sign_load_or_create_signers_file(struct sl_sign_collector *collector,
+                                          const struct sl_voice_get *job, struct sl_buf *file,
+                                          struct sl_buf *page, struct sl_voice_got *ret,
+                                          struct sl_err *err);
 
 /* VOICE-15: collects the previous trustees' signatures on this signers file, next to the VOICE.txt
  * at `path`. */
 struct sl_sign_handover_count {
     unsigned need, signers; /* by their own signers file; both 0 if they had none */
 };
-sl_rc sl_sign_collect_handover(struct sl_sign_collector *collector, const char *path, bool dry_run,
-                               struct sl_sign_handover_count *ret, struct sl_err *err);
+sl_rc sl_sign_collect_old_trustees_signatures(struct sl_sign_collector *collector, const char *path,
+                                              bool dry_run, struct sl_sign_handover_count *ret,
+                                              struct sl_err *err);
 
 /* Switches to the newest signers file, current or earlier, that `filter` accepts. If it accepts
  * none, the current one stays in use. */

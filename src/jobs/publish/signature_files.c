@@ -143,9 +143,9 @@ static bool is_small_regular_file(const struct sl_os *os, int dir, const char *n
 
 /* A folder that cannot be listed is not an error. Only the signatures with the expected file names
  * are found in it. */
-sl_rc sl_signature_files_scan_folder(struct sl *sl, const char *text_path, size_t bytes_max,
-                                     sl_signature_files_visitor *each, void *ctx,
-                                     struct sl_err *err)
+sl_rc sl_signature_files_each_file_near_text(struct sl *sl, const char *text_path, size_t bytes_max,
+                                             sl_signature_files_visitor *each, void *ctx,
+                                             struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
     const char *slash = strrchr(text_path, '/');
@@ -195,10 +195,10 @@ sl_rc sl_signature_files_find(struct sl *sl, const char *path, struct sl_view te
 
     SL_TRY(find_signatures_by_name(sl, path, ret, err));
     SL_TRY(sl_signature_search_init(&s.found, signers, text, ret->view, err));
-    if (sl_signature_search_is_complete(&s.found))
+    if (sl_signature_search_has_all_signers(&s.found))
         return SL_OK;
-    SL_TRY(
-        sl_signature_files_scan_folder(sl, path, MAIL_FILE_MAX, scan_file_for_signatures, &s, err));
+    SL_TRY(sl_signature_files_each_file_near_text(sl, path, MAIL_FILE_MAX, scan_file_for_signatures,
+                                                  &s, err));
     return copy_found_signatures(&s.found, ret, err);
 }
 

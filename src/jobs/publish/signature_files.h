@@ -22,9 +22,9 @@ sl_rc sl_signature_files_find(struct sl *sl, const char *path, struct sl_view te
 /* Calls `each` for every file in the folder of `text_path` that is not empty and has at most
  * `bytes_max` bytes. */
 typedef sl_rc sl_signature_files_visitor(void *ctx, const char *path, struct sl_err *err);
-sl_rc sl_signature_files_scan_folder(struct sl *sl, const char *text_path, size_t bytes_max,
-                                     sl_signature_files_visitor *each, void *ctx,
-                                     struct sl_err *err);
+sl_rc sl_signature_files_each_file_near_text(struct sl *sl, const char *text_path, size_t bytes_max,
+                                             sl_signature_files_visitor *each, void *ctx,
+                                             struct sl_err *err);
 /* Returns true if this file is a signature, over any text, by a key in this signers file. */
 bool sl_signature_file_is_by_signer(struct sl *sl, const char *path,
                                     const struct sl_signers_file *signers);

@@ -149,7 +149,8 @@ static sl_rc import_signers_file(struct sl *sl, struct sl_production *prod,
         return sl_note(err, SL_E_USAGE, _("reading '%s'"), sl_printable(job->in).text);
     SL_TRY(sl_signers_validate_file(signers_state, j, &signers, err));
     if (signers_state->own_number > 0) {
-        SL_TRY(sl_signers_get_own_listed_key(signers_state, prod->vault, &signers, &key, err));
+        SL_TRY(sl_signers_get_own_private_key_if_listed(signers_state, prod->vault, &signers, &key,
+                                                        err));
         sl_secret_free(key.bytes);
     }
     ret->known = sl_field_equal(sl_buf_view(&signers_state->file), sl_buf_view(&file));
@@ -178,8 +179,8 @@ static sl_rc ensure_signers_file(struct sl_sign_collector *collector,
     struct sl_signers_state *signers_state = &collector->signers_state;
     sl_rc rc = SL_OK;
 
-    SL_TRY(sl_signers_load_current(collector->sl, &collector->prod, collector->journal,
-                                   signers_state, err));
+    SL_TRY(sl_signers_load_for_current_quorum(collector->sl, &collector->prod, collector->journal,
+                                              signers_state, err));
     if (job->in != NULL)
         rc = import_signers_file(collector->sl, &collector->prod, collector->journal, job,
                                  signers_state, ret, err);
@@ -201,9 +202,10 @@ static sl_rc ensure_signers_file(struct sl_sign_collector *collector,
     return rc;
 }
 
-sl_rc sl_sign_get_signers_file(struct sl_sign_collector *collector, const struct sl_voice_get *job,
-                               struct sl_buf *file, struct sl_buf *page, struct sl_voice_got *ret,
-                               struct sl_err *err)
+sl_rc sl_sign_load_or_create_signers_file(struct sl_sign_collector *collector,
+                                          const struct sl_voice_get *job, struct sl_buf *file,
+                                          struct sl_buf *page, struct sl_voice_got *ret,
+                                          struct sl_err *err)
 {
     struct sl_err cause = { 0 };
 
@@ -238,6 +240,6 @@ sl_rc sl_voice_announce(struct sl *sl, const struct sl_home_at *at, const char *
         return sl_fail(err, SL_E_USAGE, _("specify the file to write: --out FILE"));
     SL_TRY(sl_file_must_be_new(sl, out, err));
     SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_TRUSTEE, &prod, err));
-    SL_TRY(sl_signers_write_announcement(prod.vault, &text, err));
+    SL_TRY(sl_signers_write_encrypted_key_announcement(prod.vault, &text, err));
     return sl_file_write_new(sl, out, sl_buf_view(&text), err);
 }

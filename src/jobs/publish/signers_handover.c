@@ -17,12 +17,13 @@ static sl_rc load_current_signers_file(struct sl *sl, struct sl_production *prod
 {
     struct sl_signers_state previous;
 
-    SL_TRY(sl_signers_load_current(sl, prod, j, &handover->current, err));
+    SL_TRY(sl_signers_load_for_current_quorum(sl, prod, j, &handover->current, err));
     if (handover->current.quorum.epoch == handover->own.quorum.epoch) {
         sl_signers_state_clear(&handover->current);
         return SL_OK;
     }
-    sl_rc rc = sl_signers_load_before(sl, prod, j, handover->current.quorum.epoch, &previous, err);
+    sl_rc rc = sl_signers_load_newest_before_epoch(sl, prod, j, handover->current.quorum.epoch,
+                                                   &previous, err);
     handover->is_direct_successor =
         previous.quorum.count > 0 && previous.quorum.epoch == handover->own.quorum.epoch;
     sl_signers_state_clear(&previous);
@@ -33,7 +34,7 @@ sl_rc sl_signers_handover_load(struct sl *sl, struct sl_production *prod, struct
                                struct sl_signers_handover *ret, struct sl_err *err)
 {
     *ret = (struct sl_signers_handover){ 0 };
-    SL_TRY(sl_signers_load_own_quorum(sl, prod, j, &ret->own, err));
+    SL_TRY(sl_signers_load_for_own_quorum(sl, prod, j, &ret->own, err));
     return prod->vault->successors.quorum_bytes > 0
                ? load_current_signers_file(sl, prod, j, ret, err)
                : SL_OK;

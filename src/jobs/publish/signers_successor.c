@@ -49,6 +49,6 @@ sl_rc sl_signers_successor_find(struct sl *sl, const char *text_path,
     if (result->outcome != SL_VERIFY_UNKNOWN_SIGNERS && result->outcome != SL_VERIFY_SUCCESSOR)
         return SL_OK;
     /* The size limit is doubled, because the file may have been saved as UTF-16. */
-    return sl_signature_files_scan_folder(sl, text_path, (size_t)2 * SL_SIGNERS_FILE_MAX,
-                                          note_if_successor_signers_file, &search, err);
+    return sl_signature_files_each_file_near_text(sl, text_path, (size_t)2 * SL_SIGNERS_FILE_MAX,
+                                                  note_if_successor_signers_file, &search, err);
 }

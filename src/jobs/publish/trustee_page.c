@@ -19,7 +19,7 @@ sl_rc sl_trustee_page_write(struct sl *sl, const char *out, struct sl_trustee_pa
     *ret = (struct sl_trustee_page){ 0 };
     if (out == NULL)
         return sl_fail(err, SL_E_USAGE, _("specify where to write the page: --out FILE"));
-    sl_rc rc = sl_browser_page_get_trustee(&page, err);
+    sl_rc rc = sl_browser_page_get_trustee_html(&page, err);
     if (rc == SL_E_MISSING)
         return sl_fail(err, rc,
                        _("this program was built without the page for trustees (safelight.html)\n"

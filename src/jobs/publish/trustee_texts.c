@@ -45,7 +45,7 @@ static sl_rc check_rules_for_kind_of_text(const struct sl_production *prod, stru
         return sl_joint_check_list_against_letter(prod, j, &request->handover->own,
                                                   &request->class.list, err);
     case SL_KIND_WITHDRAWAL:
-        if (withdrawal->is_objection || !sl_release_has_own_objection(prod, withdrawal))
+        if (withdrawal->is_objection || !sl_release_did_i_object_to_withdrawal(prod, withdrawal))
             return SL_OK;
         /* WITHDRAW-1: a trustee who has objected must not sign a withdrawal. */
         return sl_fail(err, SL_E_REFUSED,
@@ -108,7 +108,8 @@ static sl_rc check_can_sign(const struct sl_production *prod, struct sl_journal 
     SL_TRY(select_signers_file(prod, request, err));
     /* VOICE-4: a trustee signs nothing while the signers file has a wrong key. */
     SL_TRY(sl_signers_validate_file(signers_state, j, &request->signers, err));
-    SL_TRY(sl_signers_get_own_listed_key(signers_state, prod->vault, &request->signers, &key, err));
+    SL_TRY(sl_signers_get_own_private_key_if_listed(signers_state, prod->vault, &request->signers,
+                                                    &key, err));
     sl_secret_free(key.bytes);
     return SL_OK;
 }
@@ -235,7 +236,7 @@ static bool is_for_other_trustees(const struct sl_vault *v, struct sl_journal *j
     if (v->successors.quorum_bytes == 0)
         return false;
     if (!e->fields->is_signers_file)
-        return sl_journal_decrypt_body(j, e, &body, NULL) == SL_E_REFUSED;
+        return sl_journal_fetch_and_decrypt_body(j, e, &body, NULL) == SL_E_REFUSED;
     return sl_signers_file_read(request->text.text, &signers, NULL) != SL_OK ||
            sl_signers_validate_file(current, j, &signers, NULL) != SL_OK;
 }
@@ -278,8 +279,8 @@ sl_rc sl_trustee_texts_list(struct sl *sl, struct sl_production *prod,
 
     sl_rc rc = sl_signers_handover_load(sl, prod, requesters->journal, &handover, err);
     if (rc == SL_OK)
-        rc =
-            sl_requesters_list_entries(requesters->journal, SL_ENTRY_TEXT, all, &rows, &count, err);
+        rc = sl_requesters_list_ranked_requests(requesters->journal, SL_ENTRY_TEXT, all, &rows,
+                                                &count, err);
     for (size_t i = 0; i < count && rc == SL_OK; i++) {
         struct sl_text_request request = { .handover = &handover };
         if (!needs_signature(prod, requesters->journal, &handover, rows[i].entry))
@@ -319,13 +320,14 @@ static sl_rc check_signature_file_name(const char *out, unsigned number, struct 
 
 /* A refusal is also a real signature, made with a throwaway key. Random bytes would not look like a
  * signature, so even somebody without the text could distinguish a refusal from an approval. */
-static sl_rc make_answer_signature(const struct sl_vault *v, const struct sl_text_request *request,
-                                   bool approve, struct sl_ssh_signature *ret, struct sl_err *err)
+static sl_rc sign_with_own_or_throwaway_key(const struct sl_vault *v,
+                                            const struct sl_text_request *request, bool approve,
+                                            struct sl_ssh_signature *ret, struct sl_err *err)
 {
     struct sl_sign_key key = { 0 };
 
-    SL_TRY(approve ? sl_signers_get_own_listed_key(&request->handover->own, v, &request->signers,
-                                                   &key, err)
+    SL_TRY(approve ? sl_signers_get_own_private_key_if_listed(&request->handover->own, v,
+                                                              &request->signers, &key, err)
                    : sl_sign_key_new(&key, err));
     sl_ssh_sign(&key, request->text.text, ret);
     sl_secret_free(key.bytes);
@@ -345,7 +347,7 @@ static sl_rc publish_signature(struct sl *sl, struct sl_production *prod, struct
     sl_random_bytes(fields.duress_field, sizeof fields.duress_field);
     SL_TRY(sl_signature_body_write(&fields, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);
-    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
 }
 
 static sl_rc add_offline_hint(sl_rc rc, const struct sl_text_request *request, struct sl_err *err)
@@ -357,7 +359,7 @@ static sl_rc add_offline_hint(sl_rc rc, const struct sl_text_request *request, s
                    _("or offline: safelight approve %.*s --out TEXT.%u.sig, and send that file to "
                      "the requester"),
                    SL_REQUEST_ID_SHOW, id, request->handover->own.own_number);
-    return sl_forward_add_offline_advice(rc, hint, err);
+    return sl_forward_append_advice_to_retry_error(rc, hint, err);
 }
 
 static sl_rc sign_or_refuse_text(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -373,7 +375,7 @@ static sl_rc sign_or_refuse_text(struct sl *sl, struct sl_production *prod, stru
                          "that came as a file, do nothing"));
     if (job->out != NULL)
         SL_TRY(check_signature_file_name(job->out, request->handover->own.own_number, err));
-    SL_TRY(make_answer_signature(prod->vault, request, job->yes, &signature, err));
+    SL_TRY(sign_with_own_or_throwaway_key(prod->vault, request, job->yes, &signature, err));
     if (job->yes && request->class.kind == SL_KIND_JOINT_LETTER)
         SL_TRY(
             sl_joint_save_promise(prod, request->history_key.hash, &request->class.promise, err));
@@ -420,7 +422,7 @@ static sl_rc check_and_confirm_text(struct sl *sl, struct sl_production *prod,
     SL_TRY(describe_text_and_record_shown(sl, prod, requesters, request, &line, err));
     if (job->yes) {
         SL_TRY(check_requester_not_revoked(&line, job->vouch, err));
-        SL_TRY(sl_trustee_check_in_refuse_early(&line, job->now, err));
+        SL_TRY(sl_trustee_check_in_require_wait_over(&line, job->now, err));
     }
     if (job->yes && job->watched != NULL)
         SL_TRY(sl_release_compare_with_folder(sl, job->watched, request->text.text,
@@ -431,10 +433,11 @@ static sl_rc check_and_confirm_text(struct sl *sl, struct sl_production *prod,
     return job->yes && job->confirm_text != NULL ? job->confirm_text(job->who, &line, err) : SL_OK;
 }
 
-sl_rc sl_trustee_texts_answer(struct sl *sl, struct sl_production *prod,
-                              const struct sl_requesters *requesters,
-                              const struct sl_journal_entry *e, const struct sl_answer_job *job,
-                              struct sl_answered *ret, struct sl_err *err)
+sl_rc sl_trustee_texts_sign_or_refuse(struct sl *sl, struct sl_production *prod,
+                                      const struct sl_requesters *requesters,
+                                      const struct sl_journal_entry *e,
+                                      const struct sl_answer_job *job, struct sl_answered *ret,
+                                      struct sl_err *err)
 {
     struct sl_journal *j = requesters->journal;
     struct sl_signers_handover handover;

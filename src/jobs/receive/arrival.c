@@ -65,8 +65,8 @@ static size_t mark_pack_or_entry_if_recoverable(const struct sl_arrival_index *i
     return end;
 }
 
-static sl_rc build_index(const struct sl_catalogue *c, struct sl_arrival_index *index,
-                         struct sl_err *err)
+static sl_rc index_objects_and_mark_recoverable(const struct sl_catalogue *c,
+                                                struct sl_arrival_index *index, struct sl_err *err)
 {
     index->at = calloc(c->object_count + 1, sizeof(void *));
     if (index->at == NULL)
@@ -158,7 +158,7 @@ static sl_rc flag_roll_if_entries_missing(struct roll_check *check, const struct
 
 typedef void pack_fn(struct roll_check *check, struct sl_catalogue_object *pack);
 
-static void count_pack(struct roll_check *check, struct sl_catalogue_object *)
+static void count_arrived_pack(struct roll_check *check, struct sl_catalogue_object *)
 {
     check->result->arrived_packs++;
 }
@@ -169,14 +169,14 @@ static void mark_pack_of_whole_roll(struct roll_check *, struct sl_catalogue_obj
 }
 
 /* A pack that came for another roll does not show that the sender has begun to send this one. */
-static void note_if_begun(struct roll_check *check, struct sl_catalogue_object *pack)
+static void note_if_roll_began_to_arrive(struct roll_check *check, struct sl_catalogue_object *pack)
 {
     check->is_begun |= !pack->in_whole_roll;
 }
 
 /* Counts all packs of the roll, and calls `each` for those that are covered. */
-static sl_rc visit_packs(struct roll_check *check, const struct sl_roll *roll, pack_fn *each,
-                         struct sl_err *err)
+static sl_rc count_packs_and_visit_recoverable(struct roll_check *check, const struct sl_roll *roll,
+                                               pack_fn *each, struct sl_err *err)
 {
     SL_AUTO_CLEAR(pack_runs) runs = { 0 };
 
@@ -194,7 +194,7 @@ static sl_rc visit_packs(struct roll_check *check, const struct sl_roll *roll, p
     return SL_OK;
 }
 
-static bool is_finished(const struct sl_journal *j, const struct sl_roll *roll)
+static bool is_offload_finished(const struct sl_journal *j, const struct sl_roll *roll)
 {
     if (!roll->complete)
         return false;
@@ -213,7 +213,7 @@ static enum sl_arrival classify_roll_arrival(const struct sl_journal *j, const s
         return SL_ARRIVAL_PARTIAL;
     if (roll->misread)
         return SL_ARRIVAL_MISREAD;
-    if (!is_finished(j, roll))
+    if (!is_offload_finished(j, roll))
         return SL_ARRIVAL_UNFINISHED;
     return roll->revoked ? SL_ARRIVAL_UNTRUSTED : SL_ARRIVAL_ARRIVED;
 }
@@ -268,7 +268,7 @@ sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_
 
     if (j == NULL)
         return SL_OK;
-    SL_TRY(build_index(&run->catalogue, &index, err));
+    SL_TRY(index_objects_and_mark_recoverable(&run->catalogue, &index, err));
     result->rolls = calloc(sl_journal_total_roll_count(j) + 1, sizeof *result->rolls);
     if (result->rolls == NULL)
         return sl_fail_memory(err);
@@ -278,14 +278,14 @@ sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_
                                     .result = &result->rolls[result->roll_count++] };
         memcpy(check.result->number, roll.number, sizeof check.result->number);
         SL_TRY(flag_roll_if_entries_missing(&check, &roll, err));
-        SL_TRY(visit_packs(&check, &roll, count_pack, err));
+        SL_TRY(count_packs_and_visit_recoverable(&check, &roll, count_arrived_pack, err));
         if (check.result->arrived_packs == check.result->packs)
-            SL_TRY(visit_packs(&check, &roll, mark_pack_of_whole_roll, err));
+            SL_TRY(count_packs_and_visit_recoverable(&check, &roll, mark_pack_of_whole_roll, err));
     }
     for (size_t i = 0; i < result->roll_count; i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct roll_check check = { .index = &index, .result = &result->rolls[i] };
-        SL_TRY(visit_packs(&check, &roll, note_if_begun, err));
+        SL_TRY(count_packs_and_visit_recoverable(&check, &roll, note_if_roll_began_to_arrive, err));
         check.result->state = classify_roll_arrival(j, &roll, &check);
     }
     SL_TRY(count_missing_rolls(run, err));

@@ -52,8 +52,9 @@ struct sl_catalogue_object *sl_catalogue_find_object(const struct sl_catalogue *
     return NULL;
 }
 
-sl_rc sl_catalogue_add_object(struct sl_catalogue *c, const struct sl_id *keeper,
-                              const struct sl_object *name, uint32_t *ret, struct sl_err *err)
+sl_rc sl_catalogue_find_or_add_object(struct sl_catalogue *c, const struct sl_id *keeper,
+                                      const struct sl_object *name, uint32_t *ret,
+                                      struct sl_err *err)
 {
     const struct sl_catalogue_object *known = sl_catalogue_find_object(c, keeper, name);
     const struct sl_catalogue_object added = { .keeper = *keeper, .name = *name };

@@ -60,8 +60,9 @@ struct sl_catalogue_object *sl_catalogue_find_object(const struct sl_catalogue *
                                                      const struct sl_id *keeper,
                                                      const struct sl_object *name);
 /* Sets *ret to the index of the object, which is added as absent if it is unknown. */
-sl_rc sl_catalogue_add_object(struct sl_catalogue *c, const struct sl_id *keeper,
-                              const struct sl_object *name, uint32_t *ret, struct sl_err *err);
+sl_rc sl_catalogue_find_or_add_object(struct sl_catalogue *c, const struct sl_id *keeper,
+                                      const struct sl_object *name, uint32_t *ret,
+                                      struct sl_err *err);
 /* Appends a parcel that has no objects yet, but space for `capacity` of them. */
 sl_rc sl_catalogue_add_parcel(struct sl_catalogue *c, const struct sl_parcel_head *head,
                               size_t capacity, struct sl_err *err);

@@ -84,7 +84,7 @@ static sl_rc add_existing_file_to_catalogue(void *ctx, const struct sl_os_entry 
     (void)snprintf(text, sizeof text, "%.4s/%.33s", l->path + SL_ID_TEXT, entry->name);
     if (sl_object_name_parse(sl_view_of(text), &name, NULL) != SL_OK)
         return SL_OK;
-    SL_TRY(sl_catalogue_add_object(&run->catalogue, &l->keeper, &name, &index, err));
+    SL_TRY(sl_catalogue_find_or_add_object(&run->catalogue, &l->keeper, &name, &index, err));
     struct sl_catalogue_object *o = &run->catalogue.objects[index];
     const bool unchanged = run->os->fstatat(run->os->self, l->dir, entry->name, &st) == 0 &&
                            S_ISREG(st.st_mode) && hash_mtime_and_ctime(&st) == o->stamp &&
@@ -263,7 +263,7 @@ static sl_rc create_and_open_destination(struct sl_receive_run *run, struct sl_e
     return open_destination_folder(run, err);
 }
 
-sl_rc sl_receive_open_destination(struct sl_receive_run *run, struct sl_err *err)
+sl_rc sl_receive_open_and_scan_destination(struct sl_receive_run *run, struct sl_err *err)
 {
     const struct sl_parcels_receive *job = run->job;
     const struct parent_path parent = parent_of(job->to);
@@ -334,7 +334,7 @@ sl_rc sl_receive_store_object(struct sl_receive_run *run, struct sl_catalogue_ob
          attempt < SL_ATTEMPTS_MAX && is_name_taken_by_damaged_file(c, &object); attempt++)
         sl_object_derive_name(&run->name_key, object.name.kind, &object.keeper, object.number,
                               object.shard, attempt, &object.name);
-    SL_TRY(sl_catalogue_add_object(c, &object.keeper, &object.name, &index, err));
+    SL_TRY(sl_catalogue_find_or_add_object(c, &object.keeper, &object.name, &index, err));
     if (c->objects[index].state == SL_CATALOGUE_VERIFIED)
         return SL_OK;
     SL_TRY(open_keeper(run, &object.keeper, &keeper, err));

@@ -30,8 +30,8 @@ static sl_rc add_parcel(struct sl_catalogue *c, const char *path,
     p->damaged = p->label_damaged || reader->whole_count < label->object_count;
     for (; p->object_count < label->object_count; p->object_count++) {
         const struct sl_parcel_object *o = &label->objects[p->object_count];
-        SL_TRY(
-            sl_catalogue_add_object(c, &o->keeper, &o->object, &p->objects[p->object_count], err));
+        SL_TRY(sl_catalogue_find_or_add_object(c, &o->keeper, &o->object,
+                                               &p->objects[p->object_count], err));
     }
     p->path = strdup(path);
     return sl_check_alloc(p->path, err);
@@ -77,7 +77,7 @@ static sl_rc note_zipped_parcels(struct sl_receive_run *run, const struct sl_par
     return SL_OK;
 }
 
-bool sl_receive_has_unextracted_parcels(const struct sl_receive_run *run)
+bool sl_receive_has_parcels_only_in_zip_files(const struct sl_receive_run *run)
 {
     const struct sl_catalogue *c = &run->catalogue;
     bool seen = true;

@@ -144,7 +144,7 @@ static sl_rc read_object(struct sl_cur *in, struct sl_catalogue *c, struct sl_er
     if (kind != SL_OBJECT_SHARD && kind != SL_OBJECT_ENTRY)
         return fail_damaged(err);
     name.kind = kind;
-    SL_TRY(sl_catalogue_add_object(c, &keeper, &name, &index, err));
+    SL_TRY(sl_catalogue_find_or_add_object(c, &keeper, &name, &index, err));
     c->objects[index].stamp = sl_cur_u64(in);
     c->objects[index].unusable = sl_cur_u8(in) != 0;
     return SL_OK;

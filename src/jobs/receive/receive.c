@@ -65,13 +65,13 @@ static bool has_verified_entry(const struct sl_receive_run *run, bool at_known_k
 
 /* The key folder learns of the destination before any shard is stored, so that a restore works
  * after a run that was stopped. */
-static sl_rc load_journal(struct sl_receive_run *run, struct sl_err *err)
+static sl_rc register_destination_and_load_journal(struct sl_receive_run *run, struct sl_err *err)
 {
     struct sl_production *prod = &run->prod;
 
     if (!has_verified_entry(run, false))
         return SL_OK;
-    SL_TRY(sl_received_read_only_from(run->sl, prod, run->job->to, err));
+    SL_TRY(sl_received_restrict_reads_to_folder(run->sl, prod, run->job->to, err));
     if (!run->job->dry_run)
         SL_TRY(sl_received_save_path_and_keepers(run->sl, prod, run->job->to, err));
     if (!has_verified_entry(run, true))
@@ -85,7 +85,7 @@ static sl_rc load_journal(struct sl_receive_run *run, struct sl_err *err)
 static sl_rc receive_entries(struct sl_receive_run *run, struct sl_err *err)
 {
     SL_TRY(sl_receive_verify_existing_objects(run, SL_OBJECT_ENTRY, err));
-    return sl_receive_unpack(run, SL_OBJECT_ENTRY, err);
+    return sl_receive_verify_and_unpack_objects(run, SL_OBJECT_ENTRY, err);
 }
 
 static sl_rc receive_shards(struct sl_receive_run *run, struct sl_err *err)
@@ -94,7 +94,7 @@ static sl_rc receive_shards(struct sl_receive_run *run, struct sl_err *err)
     SL_TRY(sl_receive_save_receipt(run, err));
     sl_rc rc = sl_receive_verify_existing_objects(run, SL_OBJECT_SHARD, err);
     if (rc == SL_OK)
-        rc = sl_receive_unpack(run, SL_OBJECT_SHARD, err);
+        rc = sl_receive_verify_and_unpack_objects(run, SL_OBJECT_SHARD, err);
     /* If this fails too, the next run merely reads the stored shards again. */
     if (rc != SL_OK)
         (void)sl_receive_save_receipt(run, NULL);
@@ -160,7 +160,7 @@ static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct s
     if (only_skipped_files || (result->series_count == 0 && run->journal == NULL))
         return sl_fail(err, SL_E_MISSING, _("'%s' contains no parcels of this production"),
                        sl_printable(run->job->from).text);
-    if (sl_receive_has_unextracted_parcels(run))
+    if (sl_receive_has_parcels_only_in_zip_files(run))
         return sl_fail(err, SL_E_RETRY, _("some parcels could not be read"));
     /* Only the labels show that an absent roll was not sent. */
     const bool labels_unknown = result->series_count == 0;
@@ -180,11 +180,11 @@ sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
 
     *ret = (struct sl_parcels_received){ 0 };
     SL_TRY(open_production_and_alloc_buffers(&run, err));
-    SL_TRY(sl_receive_open_destination(&run, err));
+    SL_TRY(sl_receive_open_and_scan_destination(&run, err));
     SL_TRY(sl_receive_find_parcels(&run, err));
 
     SL_TRY(receive_entries(&run, err));
-    SL_TRY(load_journal(&run, err));
+    SL_TRY(register_destination_and_load_journal(&run, err));
     SL_TRY(sl_receive_match_objects_to_journal(&run, err));
     sl_receive_mark_own_parcels(&run);
     SL_TRY(receive_shards(&run, err));

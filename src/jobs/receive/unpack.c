@@ -46,13 +46,13 @@ static sl_rc unpack_object(struct sl_receive_run *run, struct sl_catalogue_parce
 {
     struct sl_err cause = { 0 };
 
-    if (sl_parcel_reader_read(reader, index, run->buffer, &cause) != SL_OK) {
+    if (sl_parcel_reader_read_object(reader, index, run->buffer, &cause) != SL_OK) {
         if (cause.rc != SL_E_BROKEN && !p->damaged)
             sl_log(run->sl, SL_SAY_WARNING, "%s", cause.text);
         p->damaged = true;
     } else if (!sl_receive_verify_object(run, o)) {
-        flag_why_object_did_not_verify(p, o,
-                                       sl_parcel_reader_matches_label(reader, index, run->buffer));
+        flag_why_object_did_not_verify(
+            p, o, sl_parcel_reader_object_hash_matches(reader, index, run->buffer));
     } else if (run->job->dry_run) {
         o->in_source = true;
     } else {
@@ -87,7 +87,8 @@ static sl_rc unpack_parcel(struct sl_receive_run *run, struct sl_catalogue_parce
     return SL_OK;
 }
 
-sl_rc sl_receive_unpack(struct sl_receive_run *run, enum sl_object_kind kind, struct sl_err *err)
+sl_rc sl_receive_verify_and_unpack_objects(struct sl_receive_run *run, enum sl_object_kind kind,
+                                           struct sl_err *err)
 {
     const struct sl_catalogue *c = &run->catalogue;
 

@@ -111,7 +111,7 @@ static sl_rc identify_objects_of_session(struct name_search *s,
 
     const bool has_shard =
         sl_fetch_find_shard_number(&session->summary, s->keeper, &shard, &assigned);
-    sl_keyring_set_mac_key(s->mac, &session->name_key);
+    sl_keyring_unwrap_as_mac_key(s->mac, &session->name_key);
     while (sl_journal_walk_next(&walk, &e)) {
         if (e.number > next + EXTRA_ENTRIES)
             next = e.number - EXTRA_ENTRIES;

@@ -328,8 +328,8 @@ static sl_rc select_output_kinds(const struct sl_report_get *job, bool wanted[OU
                          sl_printable(kind).text);
 }
 
-sl_rc sl_report_check_options(struct sl *sl, const struct sl_report_get *job,
-                              bool wanted[SL_REPORT_FORMATS], struct sl_err *err)
+sl_rc sl_report_check_options_and_pick_formats(struct sl *sl, const struct sl_report_get *job,
+                                               bool wanted[SL_REPORT_FORMATS], struct sl_err *err)
 {
     bool outputs[OUTPUT_KINDS];
 
@@ -353,9 +353,9 @@ static sl_rc open_report_outputs(const struct sl_report_get *job, const char *na
     return SL_OK;
 }
 
-sl_rc sl_report_export(struct sl *sl, const struct sl_report_get *job, const char *name,
-                       sl_report_writer *writer, void *ctx, struct sl_report_got *ret,
-                       struct sl_err *err)
+sl_rc sl_report_write_to_files_or_stdout(struct sl *sl, const struct sl_report_get *job,
+                                         const char *name, sl_report_writer *writer, void *ctx,
+                                         struct sl_report_got *ret, struct sl_err *err)
 {
     struct report_files *files = calloc(1, sizeof *files);
 
@@ -381,7 +381,7 @@ struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_pr
                                                const struct sl_report_get *job,
                                                char unlock_problem[SL_LOCKER_WARNING_SIZE])
 {
-    sl_quorum_acceptance_warning(prod->vault, j, unlock_problem);
+    sl_quorum_format_too_few_accepted_warning(prod->vault, j, unlock_problem);
     return (struct sl_audit_args){ .os = sl_context_os(sl),
                                    .unlock_problem = unlock_problem,
                                    .key_in_memory =
@@ -410,10 +410,10 @@ static sl_rc fetch_report_and_insert_verdict(void *ctx, const struct sl_report_r
     return rc;
 }
 
-sl_rc sl_report_fetch_by_path(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
-                              const struct sl_report_get *job,
-                              const struct sl_production_path *path, struct sl_report_got *ret,
-                              struct sl_err *err)
+sl_rc sl_report_fetch_and_write_for_roll(struct sl *sl, const struct sl_production *prod,
+                                         struct sl_journal *j, const struct sl_report_get *job,
+                                         const struct sl_production_path *path,
+                                         struct sl_report_got *ret, struct sl_err *err)
 {
     char unlock_problem[SL_LOCKER_WARNING_SIZE];
 
@@ -430,8 +430,8 @@ sl_rc sl_report_fetch_by_path(struct sl *sl, const struct sl_production *prod, s
     fetch->args.one_thread = job->one_thread;
     sl_rc rc = sl_report_get_roll_verdict(&audit_args, path->roll, &fetch->status, err);
     if (rc == SL_OK)
-        rc = sl_report_export(sl, job, path->roll->name, fetch_report_and_insert_verdict, fetch,
-                              ret, err);
+        rc = sl_report_write_to_files_or_stdout(sl, job, path->roll->name,
+                                                fetch_report_and_insert_verdict, fetch, ret, err);
     if (rc == SL_OK) {
         ret->verdict = fetch->status.checked.verdict;
         ret->unplugged = fetch->status.checked.unplugged;
@@ -453,5 +453,5 @@ sl_rc sl_report_fetch(struct sl *sl, const struct sl_report_get *job, struct sl_
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
     SL_TRY(sl_production_load_journal_for_path(sl, &prod, job->roll, &j, &path, err));
-    return sl_report_fetch_by_path(sl, &prod, j, job, &path, ret, err);
+    return sl_report_fetch_and_write_for_roll(sl, &prod, j, job, &path, ret, err);
 }

@@ -208,7 +208,8 @@ static sl_rc add_stored_report_to_set(void *ctx, struct sl_view path, struct sl_
 {
     const unsigned kind = sl_report_format_from_path(path);
 
-    return kind < SL_REPORT_FORMATS ? sl_report_set_put_stored_text(ctx, kind, bytes, err) : SL_OK;
+    return kind < SL_REPORT_FORMATS ? sl_report_set_buffer_roll_report(ctx, kind, bytes, err)
+                                    : SL_OK;
 }
 
 static sl_rc ignore_stored_report_end(void *, struct sl_view, struct sl_err *)
@@ -336,8 +337,8 @@ static sl_rc report_if_one_roll(struct set_report *r, struct sl_err *err)
     if (path.roll == NULL)
         return SL_OK;
     r->result->single = true;
-    return sl_report_fetch_by_path(r->sl, &r->prod, r->journal, &r->job->get, &path,
-                                   &r->result->got, err);
+    return sl_report_fetch_and_write_for_roll(r->sl, &r->prod, r->journal, &r->job->get, &path,
+                                              &r->result->got, err);
 }
 
 static sl_rc select_rolls_and_write_report(struct set_report *r, struct sl_err *err)
@@ -345,7 +346,7 @@ static sl_rc select_rolls_and_write_report(struct set_report *r, struct sl_err *
     const struct sl_report_rolls *job = r->job;
     bool wanted[SL_REPORT_FORMATS], unchanged = true;
 
-    SL_TRY(sl_report_check_options(r->sl, &job->get, wanted, err));
+    SL_TRY(sl_report_check_options_and_pick_formats(r->sl, &job->get, wanted, err));
     if (job->day != NULL)
         SL_TRY(sl_report_day_parse(job->day, sl_members_unix_time(r->sl), r->result->day, err));
     SL_TRY(sl_production_open(r->sl, &job->get.at, &r->prod, err));
@@ -368,8 +369,9 @@ static sl_rc select_rolls_and_write_report(struct set_report *r, struct sl_err *
     r->audit_args =
         sl_report_make_audit_args(r->sl, &r->prod, r->journal, &job->get, r->unlock_problem);
     SL_TRY(sl_report_set_new(r->journal->pager, wanted, job->get.pictures, &r->set, err));
-    SL_TRY(sl_report_export(r->sl, &job->get, job->day != NULL ? r->result->day : "rolls",
-                            write_set_report, r, &r->result->got, err));
+    SL_TRY(sl_report_write_to_files_or_stdout(r->sl, &job->get,
+                                              job->day != NULL ? r->result->day : "rolls",
+                                              write_set_report, r, &r->result->got, err));
     r->result->written = true;
     if (r->heading.complete)
         return SL_OK;

@@ -93,7 +93,8 @@ static void match_prefix_to_request_entry(struct trustee_context *trustee,
     char hash[SL_REQUEST_ID_TEXT], id[SL_ID_TEXT];
     struct loaded_request loaded = { 0 };
 
-    if (e->kind == SL_ENTRY_REQUEST && sl_requests_read_entry(trustee, e, &loaded, NULL) == SL_OK) {
+    if (e->kind == SL_ENTRY_REQUEST &&
+        sl_requests_decrypt_and_verify_entry(trustee, e, &loaded, NULL) == SL_OK) {
         sl_history_request_hash_hex(&loaded.request, hash);
         sl_id_text(&loaded.request.id, id);
         if (trusted && starts_with(hash, search->prefix))
@@ -133,8 +134,9 @@ static sl_rc find_request_by_id(struct trustee_context *trustee, const char *id,
             _("no request that can be answered begins with '%s'\n  see: safelight requests"), id);
     loaded->entry = matches->entry;
     loaded->is_text_to_sign = matches->entry->kind == SL_ENTRY_TEXT;
-    return loaded->is_text_to_sign ? SL_OK
-                                   : sl_requests_read_entry(trustee, matches->entry, loaded, err);
+    return loaded->is_text_to_sign
+               ? SL_OK
+               : sl_requests_decrypt_and_verify_entry(trustee, matches->entry, loaded, err);
 }
 
 static sl_rc read_request_and_check_requester(struct trustee_context *trustee,
@@ -148,9 +150,9 @@ static sl_rc read_request_and_check_requester(struct trustee_context *trustee,
     SL_TRY(sl_file_read(trustee->sl, job->in, _("text of this kind"), &file_text, err));
     size_t index = 0;
     SL_TRY(sl_request_choose_in_file(trustee->sl, job->id, sl_buf_view(&file_text), &index, err));
-    SL_TRY(sl_file_decode_armored_at(job->in, sl_buf_view(&file_text), SL_ARMOR_TEXT_REQUEST, index,
-                                     &loaded->bytes, err));
-    sl_rc rc = sl_requests_verify(trustee, loaded, sl_buf_view(&file_text), err);
+    SL_TRY(sl_file_decode_nth_armored_text(job->in, sl_buf_view(&file_text), SL_ARMOR_TEXT_REQUEST,
+                                           index, &loaded->bytes, err));
+    sl_rc rc = sl_requests_verify_and_find_locker(trustee, loaded, sl_buf_view(&file_text), err);
     if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
     if (rc != SL_OK)
@@ -211,8 +213,8 @@ static sl_rc write_answer_to_journal_or_file(struct trustee_context *trustee,
     memcpy(fields.duress_field, answer->mark, sizeof fields.duress_field);
     SL_TRY(sl_answer_journal_body_write(&fields, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);
-    return sl_signers_publish_and_announce_key(trustee->sl, &trustee->prod, trustee->journal,
-                                               &content, err);
+    return sl_signers_publish_entry_and_announce_key(trustee->sl, &trustee->prod, trustee->journal,
+                                                     &content, err);
 }
 
 static sl_rc add_offline_hint(sl_rc rc, const struct sl_answer_job *job, const char *id,
@@ -224,7 +226,7 @@ static sl_rc add_offline_hint(sl_rc rc, const struct sl_answer_job *job, const c
         hint, sizeof hint,
         _("or answer offline: run safelight %s %.*s --out FILE, and send FILE to the requester"),
         job->yes ? "approve" : "refuse", SL_REQUEST_ID_SHOW, id);
-    return sl_forward_add_offline_advice(rc, hint, err);
+    return sl_forward_append_advice_to_retry_error(rc, hint, err);
 }
 
 static sl_rc find_and_answer_request(struct trustee_context *trustee,
@@ -240,16 +242,17 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
     if (job->in == NULL && strlen(job->id) >= SL_REQUEST_ID_MIN)
         SL_TRY(sl_motions_find_by_prefix(trustee->journal, job->id, &motion, err));
     if (motion != NULL)
-        return sl_motion_vote(trustee->sl, &trustee->prod, trustee->journal, motion, job, ret, err);
+        return sl_motion_vote_or_continue_handover(trustee->sl, &trustee->prod, trustee->journal,
+                                                   motion, job, ret, err);
     if (sl_trustee_texts_is_offline_job(job))
-        return sl_trustee_texts_answer(trustee->sl, &trustee->prod, &trustee->requesters, NULL, job,
-                                       ret, err);
+        return sl_trustee_texts_sign_or_refuse(trustee->sl, &trustee->prod, &trustee->requesters,
+                                               NULL, job, ret, err);
     SL_TRY(job->in != NULL ? read_request_and_check_requester(trustee, job, loaded, err)
                            : find_request_by_id(trustee, job->id, loaded, err));
     if (loaded->is_text_to_sign)
-        return sl_trustee_texts_answer(trustee->sl, &trustee->prod, &trustee->requesters,
-                                       loaded->entry, job, ret, err);
-    sl_requests_describe(trustee, loaded, &ret->line);
+        return sl_trustee_texts_sign_or_refuse(trustee->sl, &trustee->prod, &trustee->requesters,
+                                               loaded->entry, job, ret, err);
+    sl_requests_describe_and_mark_shown(trustee, loaded, &ret->line);
     ret->subject = loaded->subject.shown;
     (void)snprintf(ret->locker, sizeof ret->locker, "%s", ret->line.locker);
     (void)snprintf(ret->reason, sizeof ret->reason, "%s", loaded->request.reason);
@@ -268,8 +271,9 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
     if (job->yes) {
         SL_TRY(sl_requester_check_not_voted_out(trustee->sl, &trustee->state, &loaded->request,
                                                 job->vouch, err));
-        SL_TRY(sl_joint_require_names_to_unlock(trustee->sl, &trustee->prod, trustee->journal,
-                                                loaded->subject.locker, job->names, err));
+        SL_TRY(sl_joint_require_enough_names_to_unlock(trustee->sl, &trustee->prod,
+                                                       trustee->journal, loaded->subject.locker,
+                                                       job->names, err));
     }
     if (job->yes && job->confirm_subject != NULL)
         SL_TRY(job->confirm_subject(job->who, &ret->line, &ret->subject, err));

@@ -45,7 +45,7 @@ static bool can_decrypt_request(struct trustee_context *trustee, const struct sl
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
-    return sl_journal_decrypt_body(trustee->journal, e, &body, NULL) != SL_E_REFUSED;
+    return sl_journal_fetch_and_decrypt_body(trustee->journal, e, &body, NULL) != SL_E_REFUSED;
 }
 
 /* An entry only claims the hash of its request. Of the author's entries that claim the same hash as
@@ -60,7 +60,7 @@ static const struct sl_journal_entry *find_entry_with_request(struct trustee_con
         struct loaded_request loaded = { 0 };
         if (sl_trusted_is_written_by(e, listed->fields->author.key) &&
             sl_entry_has_lower_hash(e, best) &&
-            sl_requests_read_entry(trustee, e, &loaded, NULL) == SL_OK &&
+            sl_requests_decrypt_and_verify_entry(trustee, e, &loaded, NULL) == SL_OK &&
             sl_constant_time_equal(loaded.request.hash, hash, sizeof loaded.request.hash))
             best = e;
         sl_buf_clear(&loaded.bytes);
@@ -76,10 +76,10 @@ static sl_rc list_unlock_request(struct trustee_context *trustee,
     struct sl_request_line line;
     struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_requests_read_entry(trustee, find_entry_with_request(trustee, row->entry),
-                                      &loaded, &cause);
+    sl_rc rc = sl_requests_decrypt_and_verify_entry(
+        trustee, find_entry_with_request(trustee, row->entry), &loaded, &cause);
     if (rc == SL_OK) {
-        sl_requests_describe(trustee, &loaded, &line);
+        sl_requests_describe_and_mark_shown(trustee, &loaded, &line);
         line.production = trustee->prod.vault->alias;
         line.sent = row->sent;
         rc = lister->on_subject != NULL
@@ -109,8 +109,8 @@ static sl_rc list_unlock_requests(struct trustee_context *trustee,
     /* A former or future trustee has no unlock requests to answer. */
     if (sl_quorum_own_trustee_number(trustee->prod.vault) == 0)
         return SL_OK;
-    sl_rc rc = sl_requesters_list_entries(trustee->journal, SL_ENTRY_REQUEST, lister->all, &rows,
-                                          &count, err);
+    sl_rc rc = sl_requesters_list_ranked_requests(trustee->journal, SL_ENTRY_REQUEST, lister->all,
+                                                  &rows, &count, err);
     for (size_t i = 0; i < count && rc == SL_OK; i++)
         rc = list_unlock_request(trustee, lister, &rows[i], err);
     free(rows);

@@ -58,8 +58,9 @@ sl_rc sl_requests_open_trustee_production(struct sl *sl, const struct sl_home_at
 
 /* These checks must pass before the trustee's share is applied to the encrypted locker key: the
  * signature, the locker, the production, the epochs, and the locker's proof. */
-sl_rc sl_requests_verify(struct trustee_context *trustee, struct loaded_request *loaded,
-                         struct sl_view file_text, struct sl_err *err)
+sl_rc sl_requests_verify_and_find_locker(struct trustee_context *trustee,
+                                         struct loaded_request *loaded, struct sl_view file_text,
+                                         struct sl_err *err)
 {
     const struct sl_vault *v = trustee->prod.vault;
 
@@ -70,20 +71,21 @@ sl_rc sl_requests_verify(struct trustee_context *trustee, struct loaded_request 
             sl_fail(err, SL_E_REFUSED,
                     _("this request to the trustees belongs to another production")),
             "not-for-me");
-    SL_TRY(sl_subject_find_for_request(&trustee->sources, &loaded->request, file_text,
-                                       &loaded->subject, err));
+    SL_TRY(sl_subject_find_locker_or_statement(&trustee->sources, &loaded->request, file_text,
+                                               &loaded->subject, err));
     return sl_request_check_matches_locker(&trustee->quorum, &loaded->subject.key, &loaded->request,
                                            err);
 }
 
-sl_rc sl_requests_read_entry(struct trustee_context *trustee, const struct sl_journal_entry *e,
-                             struct loaded_request *loaded, struct sl_err *err)
+sl_rc sl_requests_decrypt_and_verify_entry(struct trustee_context *trustee,
+                                           const struct sl_journal_entry *e,
+                                           struct loaded_request *loaded, struct sl_err *err)
 {
 
     loaded->bytes = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     loaded->entry = e;
-    SL_TRY(sl_journal_decrypt_body(trustee->journal, e, &loaded->bytes, err));
-    SL_TRY(sl_requests_verify(trustee, loaded, (struct sl_view){ 0 }, err));
+    SL_TRY(sl_journal_fetch_and_decrypt_body(trustee->journal, e, &loaded->bytes, err));
+    SL_TRY(sl_requests_verify_and_find_locker(trustee, loaded, (struct sl_view){ 0 }, err));
     if (!sl_constant_time_equal(loaded->request.requester, e->fields->author.key,
                                 sizeof e->fields->author.key))
         return sl_fail(err, SL_E_REFUSED,
@@ -132,8 +134,9 @@ static unsigned count_other_requests_for_locker(const struct trustee_context *tr
     return count;
 }
 
-void sl_requests_describe(struct trustee_context *trustee, const struct loaded_request *loaded,
-                          struct sl_request_line *line)
+void sl_requests_describe_and_mark_shown(struct trustee_context *trustee,
+                                         const struct loaded_request *loaded,
+                                         struct sl_request_line *line)
 {
     struct sl_requester requester;
 

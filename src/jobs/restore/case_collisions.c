@@ -75,8 +75,9 @@ static sl_rc collect_roll_paths(struct restore *r, struct sl_external_sort *rows
         if (sl_restore_plan_load_part(r, part, NULL) != SL_OK)
             continue;
         for (size_t i = 0; i < r->plan->count; i++) {
-            if (!sl_restore_unrenamed_path(r, sl_restore_line_path(r->plan, &r->plan->lines[i]),
-                                           row.path, sizeof row.path))
+            if (!sl_restore_dest_path_with_original_names(
+                    r, sl_restore_line_path(r->plan, &r->plan->lines[i]), row.path,
+                    sizeof row.path))
                 continue;
             compute_caseless_key(&row);
             const size_t bytes = sizeof row.key + strlen(row.path) + 1;

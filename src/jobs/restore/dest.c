@@ -304,7 +304,7 @@ static sl_rc hash_existing_file(struct restore *r, uint64_t until, struct sl_err
     return rc;
 }
 
-bool sl_restore_dest_has_file(struct restore *r, const char *path, uint64_t bytes)
+bool sl_restore_dest_has_file_of_size(struct restore *r, const char *path, uint64_t bytes)
 {
     const char *name = NULL;
     struct stat st;

@@ -88,7 +88,7 @@ bool sl_restore_exists_in_other_case(struct restore *r, int parent_fd, const cha
     if (strcmp(r->listing->folder, r->parent_path) == 0 && listing_has_name(r->listing, name))
         return false;
     return read_folder_listing(r, parent_fd, r->listing) && !listing_has_name(r->listing, name) &&
-           sl_name_index_status(&r->listing->names, NULL) == SL_OK;
+           sl_name_index_check_io_error(&r->listing->names, NULL) == SL_OK;
 }
 
 sl_rc sl_restore_fail_case_collision(const struct restore *r, const char *path, struct sl_err *err)

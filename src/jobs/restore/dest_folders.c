@@ -108,7 +108,7 @@ static sl_rc apply_folder_metadata(const struct restore *r, const struct folder_
     return SL_OK;
 }
 
-sl_rc sl_restore_set_folder_metadata(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_set_all_folder_modes_and_times(struct restore *r, struct sl_err *err)
 {
     struct folder_metadata folder;
 

@@ -72,7 +72,7 @@ sl_rc sl_restore_check_fat_size_limit(const struct restore *r, const struct plan
 {
     if (r->is_fat && l->type == SL_MANIFEST_FILE && l->size > UINT32_MAX)
         return sl_fail(err, SL_E_SYSTEM, _("the file is %s, but FAT allows at most 4 GiB per file"),
-                       sl_amount_format(l->size).text);
+                       sl_amount_format_bytes(l->size).text);
     return SL_OK;
 }
 

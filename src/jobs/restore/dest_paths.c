@@ -17,8 +17,8 @@
 /* This is the longest path passed to one system call. The kernel accepts 4095 bytes. */
 #define SEGMENT_BYTES    3000u
 
-bool sl_restore_unrenamed_path(const struct restore *r, struct sl_view path, char *ret,
-                               size_t capacity)
+bool sl_restore_dest_path_with_original_names(const struct restore *r, struct sl_view path,
+                                              char *ret, size_t capacity)
 {
     bool is_root = path.len == 1 && path.at[0] == '.';
     const char *subfolder = r->args->subfolder != NULL ? r->args->subfolder : "";
@@ -34,7 +34,7 @@ bool sl_restore_unrenamed_path(const struct restore *r, struct sl_view path, cha
 sl_rc sl_restore_dest_path(const struct restore *r, struct sl_view path, char *ret, size_t capacity,
                            struct sl_err *err)
 {
-    if (!sl_restore_unrenamed_path(r, path, ret, capacity) ||
+    if (!sl_restore_dest_path_with_original_names(r, path, ret, capacity) ||
         !sl_restore_make_path_storable(r, ret, capacity))
         return sl_fail(err, SL_E_USAGE, _("a path is too long for the destination"));
     if (strncmp(ret, SL_RESTORE_TEMP_PREFIX, strlen(SL_RESTORE_TEMP_PREFIX)) == 0)

@@ -114,7 +114,7 @@ sl_rc sl_restore_set_attrs_queue_rename(struct restore *r, struct plan_line *l, 
     return SL_OK;
 }
 
-void sl_restore_count_queued_files(const struct restore *r, uint64_t *files, uint64_t *bytes)
+void sl_restore_add_rename_queue_totals(const struct restore *r, uint64_t *files, uint64_t *bytes)
 {
     *files += r->rename_queue->count;
     *bytes += r->rename_queue->bytes;

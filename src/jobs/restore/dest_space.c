@@ -26,7 +26,7 @@ static sl_rc count_bytes_to_write(struct restore *r, uint64_t *bytes, struct sl_
             if (l->type == SL_MANIFEST_FILE && sl_restore_wants_path(r, name) &&
                 !sl_restore_skips_generated(r, l) &&
                 sl_restore_dest_path(r, name, path, sizeof path, NULL) == SL_OK &&
-                !sl_restore_dest_has_file(r, path, l->size))
+                !sl_restore_dest_has_file_of_size(r, path, l->size))
                 *bytes += l->until - l->from;
         }
     }
@@ -61,5 +61,6 @@ sl_rc sl_restore_dest_check_space(struct restore *r, struct sl_err *err)
     return sl_fail(err, SL_E_SYSTEM,
                    _("the destination has only %s free, but the restore needs %s\n"
                      "  free some space, or restore to another disk"),
-                   sl_amount_format(space.free_bytes).text, sl_amount_format(bytes).text);
+                   sl_amount_format_bytes(space.free_bytes).text,
+                   sl_amount_format_bytes(bytes).text);
 }

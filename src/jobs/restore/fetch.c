@@ -219,7 +219,7 @@ static sl_rc decrypt_from_valid_leaves(struct pack_fetch *fetch, uint8_t *payloa
 static sl_rc salvage_damaged_pack(struct pack_fetch *fetch, struct sl_err *err)
 {
     struct pack_job *pack_job = fetch->pack_job;
-    const uint32_t damaged = sl_fetch_damaged_keepers(&pack_job->fetched);
+    const uint32_t damaged = sl_fetched_shards_damaged_keeper_mask(&pack_job->fetched);
     bool decrypted = false;
 
     if (fetch->r->args->whole_shards_only || damaged == 0 ||
@@ -428,7 +428,7 @@ sl_rc sl_restore_fetch_and_decrypt_pack(struct restore *r, const struct plan_ste
         sl_restore_wipe_pack_buffers(r);
     /* Only decryption shows which keeper lies about a disputed pack, so all shards are compared
      * with the data that decrypts. */
-    fetch.suspects_forgery = sl_restore_is_disputed(r->args->journal, &fetch.pack);
+    fetch.suspects_forgery = sl_restore_is_pack_disputed(r->args->journal, &fetch.pack);
     sl_rc rc = fetch.suspects_forgery ? SL_OK : fetch_and_decrypt_needed_leaves(&fetch, &done, err);
     if (rc == SL_OK && !done) {
         rc = fetch_and_decrypt_whole(&fetch, err);
@@ -440,7 +440,7 @@ sl_rc sl_restore_fetch_and_decrypt_pack(struct restore *r, const struct plan_ste
     return rc;
 }
 
-void sl_restore_count_shards_per_keeper(struct restore *r, const struct pack_job *pack_job)
+void sl_restore_add_pack_to_keeper_reports(struct restore *r, const struct pack_job *pack_job)
 {
     r->salvaged_mask |= pack_job->salvaged_mask;
     r->used_spool |= pack_job->used_spool;

@@ -271,7 +271,7 @@ bool sl_restore_skips_generated(const struct restore *r, const struct plan_line 
 sl_rc sl_restore_plan_join_parts(struct restore *r, size_t *part, struct sl_err *err);
 
 /* plan_wanted.c: marks the lines whose data must be fetched, and creates the requested folders. */
-sl_rc sl_restore_mark_files_make_folders(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_mark_wanted_and_create_folders(struct restore *r, struct sl_err *err);
 
 /* plan_pack_order.c */
 /* Plans the sequence of packs for all wanted lines, and may reorder the lines. Uses the journal. */
@@ -310,9 +310,9 @@ void sl_restore_mark_pack_done(struct restore *r);
 sl_rc sl_restore_start_missing_shard_count(struct restore *r, struct sl_err *err);
 void sl_restore_await_missing_shard_count(struct restore *r);
 /* Copies the journal's findings about each keeper into the report. */
-void sl_restore_copy_keeper_status(struct restore *r);
+void sl_restore_fill_keeper_reports_from_journal(struct restore *r);
 /* Adds the missing and withheld shards to the report. Call it once, after the count has ended. */
-void sl_restore_tally_missing_shards(struct restore *r);
+void sl_restore_tally_missing_and_withheld(struct restore *r);
 
 /* same_name_rolls.c: reports other rolls of this name, as a warning if `files_missing`. */
 void sl_restore_report_same_name_rolls(const struct restore *r, bool files_missing);
@@ -334,7 +334,7 @@ sl_rc sl_restore_fetch_and_decrypt_pack(struct restore *r, const struct plan_ste
                                         struct pack_job *pack_job, struct sl_pipeline *pipeline,
                                         struct sl_err *err);
 /* Adds the keepers' results for this pack to the report. One thread at a time. */
-void sl_restore_count_shards_per_keeper(struct restore *r, const struct pack_job *pack_job);
+void sl_restore_add_pack_to_keeper_reports(struct restore *r, const struct pack_job *pack_job);
 /* Warns if packs had to be pieced together from damaged shards. */
 void sl_restore_warn_if_salvaged(const struct restore *r);
 
@@ -383,15 +383,15 @@ sl_rc sl_restore_dest_path(const struct restore *r, struct sl_view path, char *r
 
 /* Like sl_restore_dest_path(), but with the card's own names. Returns false if `capacity` is too
  * small. */
-bool sl_restore_unrenamed_path(const struct restore *r, struct sl_view path, char *ret,
-                               size_t capacity);
+bool sl_restore_dest_path_with_original_names(const struct restore *r, struct sl_view path,
+                                              char *ret, size_t capacity);
 
 /* case_collisions.c */
 
 /* On Windows, finds the paths that differ from another only in case. Call it before any writing. */
 sl_rc sl_restore_find_case_collisions(struct restore *r, struct sl_err *err);
-/* Returns whether the last name of this path, as sl_restore_unrenamed_path() gives it, must be
- * changed. */
+/* Returns whether the last name of this path, as sl_restore_dest_path_with_original_names() gives
+ * it, must be changed. */
 bool sl_restore_has_case_collision(const struct restore *r, struct sl_view path);
 
 /* other_names.c */
@@ -399,7 +399,7 @@ bool sl_restore_has_case_collision(const struct restore *r, struct sl_view path)
 const char *sl_restore_name_extension(const char *name);
 /* Shortens `name`, which is longer than `max_len` bytes. `ret` must hold `max_len` bytes and a
  * NUL. */
-void sl_restore_shorten_name(const char *name, size_t max_len, char *ret);
+void sl_restore_shorten_name_with_hash(const char *name, size_t max_len, char *ret);
 /* Replaces each name in a path that the destination cannot store. Returns false if the path then
  * exceeds `capacity`. */
 bool sl_restore_make_path_storable(const struct restore *r, char *path, size_t capacity);
@@ -425,7 +425,7 @@ sl_rc sl_restore_dest_check_space(struct restore *r, struct sl_err *err);
 sl_rc sl_restore_create_folder(struct restore *r, const struct plan_line *l, const char *path,
                                struct sl_err *err);
 int sl_restore_give_owner_access(const struct restore *r, int fd);
-sl_rc sl_restore_set_folder_metadata(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_set_all_folder_modes_and_times(struct restore *r, struct sl_err *err);
 
 /* dest.c: files */
 sl_rc sl_restore_create_and_prepare_dest(struct restore *r, struct sl_err *err);
@@ -452,7 +452,7 @@ sl_rc sl_restore_set_attrs_queue_rename(struct restore *r, struct plan_line *l, 
 void sl_restore_sync_and_rename_queued(struct restore *r);
 void sl_restore_flush_renames_if_due(struct restore *r);
 /* Adds the queued files to the progress counters. */
-void sl_restore_count_queued_files(const struct restore *r, uint64_t *files, uint64_t *bytes);
+void sl_restore_add_rename_queue_totals(const struct restore *r, uint64_t *files, uint64_t *bytes);
 
 /* dest_case.c: case-insensitive destinations. */
 void sl_restore_probe_case_folding(struct restore *r);
@@ -474,7 +474,7 @@ sl_rc sl_restore_warn_of_unstorable(struct restore *r, struct sl_err *err);
 /* Returns the error for an obstacle at `path`, or in the place of one of its parent folders. */
 sl_rc sl_restore_fail_path_occupied(const char *path, struct sl_err *err);
 /* Returns true if a file of this length exists at `path`. */
-bool sl_restore_dest_has_file(struct restore *r, const char *path, uint64_t bytes);
+bool sl_restore_dest_has_file_of_size(struct restore *r, const char *path, uint64_t bytes);
 /* Checks whether the correct file already exists, as far as this line covers it. Anything else
  * there is an error, except the card's own file that this one replaces (restored while the roll was
  * incomplete). */

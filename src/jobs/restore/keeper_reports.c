@@ -22,8 +22,8 @@ static void count_unlisted_shards(void *ctx, size_t keeper_index)
     unlisted->unreachable = k->unreachable;
     if (k->unreachable)
         return;
-    if (sl_restore_count_missing_shards(r->args->journal, keeper_index, &storage, r->args->roll,
-                                        &missing, &cause) == SL_OK) {
+    if (sl_restore_count_missing_shards_of_roll(r->args->journal, keeper_index, &storage,
+                                                r->args->roll, &missing, &cause) == SL_OK) {
         unlisted->count = missing.missing;
         return;
     }
@@ -52,7 +52,7 @@ void sl_restore_await_missing_shard_count(struct restore *r)
     sl_threads_join(SL_TAKE(r->count_threads));
 }
 
-void sl_restore_copy_keeper_status(struct restore *r)
+void sl_restore_fill_keeper_reports_from_journal(struct restore *r)
 {
     const struct sl_journal *j = r->args->journal;
 
@@ -79,7 +79,7 @@ static void count_withheld_as_lies(struct restore *r)
     }
 }
 
-void sl_restore_tally_missing_shards(struct restore *r)
+void sl_restore_tally_missing_and_withheld(struct restore *r)
 {
     for (size_t i = 0; i < r->args->vault->keeper_count; i++) {
         struct sl_keeper_report *report = &r->result->keepers[i];

@@ -100,8 +100,9 @@ sl_rc sl_restore_list_files(const struct sl_restore_args *args, sl_restore_line_
                                     err);
 }
 
-sl_rc sl_restore_list_extents(const struct sl_restore_args *args, sl_restore_line_fn *callback,
-                              void *ctx, struct sl_err *err)
+sl_rc sl_restore_list_lines_with_extents(const struct sl_restore_args *args,
+                                         sl_restore_line_fn *callback, void *ctx,
+                                         struct sl_err *err)
 {
     return walk_roll_manifest_lines(
         args, &(struct file_walk){ .callback = callback, .ctx = ctx, .with_extents = true }, err);

@@ -131,7 +131,7 @@ static sl_rc count_missing_shards_in_roll(const struct sl_journal *j, struct sha
         bool assigned = false,
              has_shard = sl_fetch_find_shard_number(&s.summary, keeper, &shard, &assigned);
         SL_TRY(sl_journal_io_status(j, err));
-        sl_keyring_set_mac_key(lookup->name_mac, &s.name_key);
+        sl_keyring_unwrap_as_mac_key(lookup->name_mac, &s.name_key);
         for (uint64_t p = 0; p < r.count; p++) {
             enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
             if (has_shard)
@@ -157,10 +157,10 @@ static sl_rc shard_lookup_init(const struct sl_journal *j, size_t keeper_index,
     return sl_mac_new(&lookup->name_mac, err);
 }
 
-sl_rc sl_restore_count_missing_shards(const struct sl_journal *j, size_t keeper_index,
-                                      const struct sl_inventory_args *storage,
-                                      const struct sl_roll *roll, struct sl_restore_missing *ret,
-                                      struct sl_err *err)
+sl_rc sl_restore_count_missing_shards_of_roll(const struct sl_journal *j, size_t keeper_index,
+                                              const struct sl_inventory_args *storage,
+                                              const struct sl_roll *roll,
+                                              struct sl_restore_missing *ret, struct sl_err *err)
 {
     AUTO_SHARD_LOOKUP lookup = { .storage = storage,
                                  .queries_left = max_queries_before_listing(j, keeper_index) };
@@ -188,9 +188,10 @@ static sl_rc count_missing_in_all_rolls(const struct sl_journal *j, size_t keepe
     return SL_OK;
 }
 
-sl_rc sl_restore_find_missing_shards(const struct sl_journal *j, size_t keeper_index,
-                                     const struct sl_inventory_args *storage,
-                                     struct sl_restore_missing_all *ret, struct sl_err *err)
+sl_rc sl_restore_find_missing_shards_of_all_rolls(const struct sl_journal *j, size_t keeper_index,
+                                                  const struct sl_inventory_args *storage,
+                                                  struct sl_restore_missing_all *ret,
+                                                  struct sl_err *err)
 {
     AUTO_SHARD_LOOKUP lookup = { .storage = storage };
 

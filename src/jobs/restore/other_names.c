@@ -56,7 +56,7 @@ static void build_name_with_hash(const char *base, const char *name, size_t max_
                    (int)EXTENSION_MAX, extension);
 }
 
-void sl_restore_shorten_name(const char *name, size_t max_len, char *ret)
+void sl_restore_shorten_name_with_hash(const char *name, size_t max_len, char *ret)
 {
     build_name_with_hash(name, name, max_len, ret);
 }
@@ -210,8 +210,8 @@ void sl_restore_warn_if_renamed(struct restore *r, const struct plan_line *l, co
     char text[2 * DISPLAY_PATH_TEXT + 200];
 
     if (l->from > 0 ||
-        !sl_restore_unrenamed_path(r, sl_restore_line_path(r->plan, l), original,
-                                   sizeof original) ||
+        !sl_restore_dest_path_with_original_names(r, sl_restore_line_path(r->plan, l), original,
+                                                  sizeof original) ||
         strcmp(original, path) == 0)
         return;
     /* A file whose path changed only because its folder was renamed gets no warning, unless no

@@ -47,7 +47,7 @@ bool sl_restore_wants_path(const struct restore *r, struct sl_view path)
 
 sl_rc sl_restore_path_index_io_status(const struct restore *r, struct sl_err *err)
 {
-    return r->args->paths != NULL ? sl_name_index_status(r->args->paths, err) : SL_OK;
+    return r->args->paths != NULL ? sl_name_index_check_io_error(r->args->paths, err) : SL_OK;
 }
 
 const struct plan_extra *sl_restore_get_generated_file_info(const struct plan *p,
@@ -185,7 +185,7 @@ static sl_rc fetch_manifest_from_pack(struct restore *r, struct plan *p, struct 
 
     SL_TRY(sl_restore_alloc_pack_buffers(r, err));
     sl_rc rc = sl_restore_fetch_and_decrypt_pack(r, &last, pack_job, NULL, err);
-    sl_restore_count_shards_per_keeper(r, pack_job);
+    sl_restore_add_pack_to_keeper_reports(r, pack_job);
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading the roll's file list"));
     *ret = (struct sl_view){ pack_job->content + p->part.manifest_offset, p->part.manifest_bytes };
@@ -223,7 +223,7 @@ static sl_rc apply_path_renames(const struct sl_restore_args *args, struct plan 
         l->path_bytes = to.bytes;
         SL_TRY(sl_buf_put(&p->paths, (struct sl_view){ path, to.bytes }, err));
     }
-    return sl_name_index_status(stored, err);
+    return sl_name_index_check_io_error(stored, err);
 }
 
 sl_rc sl_restore_plan_read_manifest(struct restore *r, struct plan *p, struct sl_err *err)

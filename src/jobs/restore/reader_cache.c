@@ -120,8 +120,8 @@ void sl_reader_prefetch_leaves(struct sl_reader *reader, struct reader_pack *p, 
     }
 }
 
-void sl_reader_cache_loaded_leaves(struct sl_reader *reader, struct leaf_load *load,
-                                   const uint8_t *bytes)
+void sl_reader_cache_leaves_or_failure(struct sl_reader *reader, struct leaf_load *load,
+                                       const uint8_t *bytes)
 {
     for (unsigned i = 0; i < load->count; i++) {
         struct cache_slot *slot = find_leaf_slot(reader, load->pack, load->slice, load->first + i);
@@ -164,15 +164,15 @@ static sl_rc copy_from_leaf_or_wait(struct sl_reader *reader, struct reader_pack
                    : sl_fail(err, SL_E_BROKEN,
                              _("too few keepers have an intact copy of this data"));
     if (slot != NULL && slot->state == LEAF_LOADING)
-        sl_reader_ask_others_if_late(reader, slot->load);
+        sl_reader_ask_other_keepers_if_late(reader, slot->load);
     else
         sl_reader_prefetch_leaves(reader, p, slice, leaf, leaf);
     sl_mutex_wait(reader->mutex, READER_POLL_MS);
     return sl_reporter_check_cancelled(reader->args.reporter, err);
 }
 
-sl_rc sl_reader_read_payload(struct sl_reader *reader, struct reader_pack *p, uint64_t at,
-                             size_t len, uint8_t *to, struct sl_err *err)
+sl_rc sl_reader_read_pack_ciphertext(struct sl_reader *reader, struct reader_pack *p, uint64_t at,
+                                     size_t len, uint8_t *to, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
@@ -224,7 +224,7 @@ sl_rc sl_reader_init_cache(struct sl_reader *reader, struct sl_err *err)
     return reader->leaves != NULL && reader->leaf_data != NULL ? SL_OK : sl_fail_memory(err);
 }
 
-void sl_reader_clear_cache(struct sl_reader *reader)
+void sl_reader_free_cache(struct sl_reader *reader)
 {
     free(reader->leaves);
     free(reader->leaf_data);

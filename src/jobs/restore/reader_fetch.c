@@ -162,7 +162,7 @@ static void free_load_if_done(struct sl_reader *reader, struct leaf_load *load)
     if (load->pending > 0)
         return;
     if (!load->finished)
-        sl_reader_cache_loaded_leaves(reader, load, NULL);
+        sl_reader_cache_leaves_or_failure(reader, load, NULL);
     for (unsigned i = 0; i < load->response_count; i++)
         free_request(reader, load->responses[i]);
     load->pack->users--;
@@ -180,7 +180,7 @@ void sl_reader_start_fetching_leaves(struct sl_reader *reader, struct leaf_load 
     free_load_if_done(reader, load);
 }
 
-void sl_reader_ask_others_if_late(struct sl_reader *reader, struct leaf_load *load)
+void sl_reader_ask_other_keepers_if_late(struct sl_reader *reader, struct leaf_load *load)
 {
     unsigned keeper_index = 0;
 
@@ -215,7 +215,7 @@ static void avoid_and_warn_of_lying_keeper(struct sl_reader *reader, unsigned ke
     reader->args.reporter->report(reader->args.reporter->ctx, SL_SAY_WARNING, text);
 }
 
-void sl_reader_report_forged_shard(struct sl_reader *reader, unsigned keeper_index)
+void sl_reader_avoid_and_warn_of_forging_keeper(struct sl_reader *reader, unsigned keeper_index)
 {
     avoid_and_warn_of_lying_keeper(
         reader, keeper_index,
@@ -248,7 +248,7 @@ static void rebuild_and_cache_leaves(struct sl_reader *reader, struct leaf_load 
     load->pending--;
     if (!load->finished) {
         load->error = done ? SL_OK : SL_E_RETRY;
-        sl_reader_cache_loaded_leaves(reader, load, done ? to : NULL);
+        sl_reader_cache_leaves_or_failure(reader, load, done ? to : NULL);
     }
     release_buffer(reader, to);
 }
@@ -276,7 +276,7 @@ static void deliver_fetched_leaves(struct sl_reader *reader, struct leaf_request
         return;
     }
     if (load->shard_numbers[request->keeper_index] == load->slice) {
-        sl_reader_cache_loaded_leaves(reader, load, request->bytes + SL_SHARD_HEADER_BYTES);
+        sl_reader_cache_leaves_or_failure(reader, load, request->bytes + SL_SHARD_HEADER_BYTES);
         free_request(reader, request);
         return;
     }
@@ -465,7 +465,7 @@ static void fetch_requested_leaves(struct sl_reader *reader, struct worker *work
     if (wanted)
         rc = fetch_with_reconnect(reader, worker, request, cached_header, &header, &cause);
     if (rc != SL_OK && sl_copy_state_from_error(rc) == SL_COPY_ALTERED)
-        sl_restore_record_damaged(reader->args.journal, &load->pack->ref, keeper_index);
+        sl_restore_record_damaged_shard(reader->args.journal, &load->pack->ref, keeper_index);
     /* The number of connections is limited, so free this one for another worker. */
     if (max_connections > 0)
         sl_keeper_disconnect(worker->keeper);

@@ -246,7 +246,7 @@ static sl_rc read_payload_from_cache(void *ctx, uint64_t at, size_t len, uint8_t
                                      struct sl_view *ret, struct sl_err *err)
 {
     struct reader_pack *p = ctx;
-    sl_rc rc = sl_reader_read_payload(p->reader, p, at, len, scratch, err);
+    sl_rc rc = sl_reader_read_pack_ciphertext(p->reader, p, at, len, scratch, err);
 
     p->fetch_failed |= rc != SL_OK;
     *ret = (struct sl_view){ scratch, len };
@@ -292,13 +292,13 @@ static sl_rc retry_decrypt_excluding_keepers(struct sl_reader *reader, struct re
             if (decrypt_pack_range(reader, p, offset, bytes, to, NULL) != SL_OK)
                 continue;
             sl_mutex_lock(reader->mutex);
-            sl_reader_report_forged_shard(reader, (unsigned)i);
+            sl_reader_avoid_and_warn_of_forging_keeper(reader, (unsigned)i);
             if (distance > 0)
-                sl_reader_report_forged_shard(reader, (unsigned)(i + distance));
+                sl_reader_avoid_and_warn_of_forging_keeper(reader, (unsigned)(i + distance));
             sl_mutex_unlock(reader->mutex);
             /* Success without a keeper does not prove that it lied. So the pack is recorded as
              * disputed, and no keeper is recorded as a forger. */
-            sl_restore_record_disputed(reader->args.journal, &p->ref);
+            sl_restore_record_disputed_pack(reader->args.journal, &p->ref);
             return SL_OK;
         }
     }
@@ -310,8 +310,9 @@ static sl_rc retry_decrypt_excluding_keepers(struct sl_reader *reader, struct re
                    (uintmax_t)p->ref.number);
 }
 
-sl_rc sl_reader_read_pack(struct sl_reader *reader, struct reader_pack *p, uint64_t offset,
-                          size_t bytes, uint8_t *to, struct sl_err *err)
+sl_rc sl_reader_read_and_decrypt_pack_range(struct sl_reader *reader, struct reader_pack *p,
+                                            uint64_t offset, size_t bytes, uint8_t *to,
+                                            struct sl_err *err)
 {
     sl_mutex_lock(p->decrypt_mutex);
     sl_rc rc = decrypt_pack_range(reader, p, offset, bytes, to, err);
@@ -334,7 +335,7 @@ sl_rc sl_reader_init_pack_slots(struct sl_reader *reader, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_reader_clear_packs(struct sl_reader *reader)
+void sl_reader_free_packs_and_parts(struct sl_reader *reader)
 {
     for (size_t i = 0; i < reader->pack_count; i++) {
         reset_pack_slot(&reader->packs[i]);

@@ -133,7 +133,7 @@ static sl_rc add_node(struct tree_builder *builder, struct reader_node node, str
 
     if (name.len > SL_NAME_MAX) {
         (void)snprintf(full_name, sizeof full_name, "%.*s", (int)name.len, (const char *)name.at);
-        sl_restore_shorten_name(full_name, SL_NAME_MAX, short_name);
+        sl_restore_shorten_name_with_hash(full_name, SL_NAME_MAX, short_name);
         name = sl_view_of(short_name);
     }
     if (builder->node_count == NODES_MAX)
@@ -271,7 +271,7 @@ static sl_rc build_file_tree(struct tree_builder *builder, struct sl_err *err)
                                                  .mtime_s = builder->roll->claimed_time };
     builder->files->nodes = sl_name_index_new(&builder->reader->pager, sizeof(struct reader_node));
     builder->files->extents.pager = &builder->reader->pager;
-    sl_rc rc = sl_restore_list_extents(&args, collect_manifest_line, builder, err);
+    sl_rc rc = sl_restore_list_lines_with_extents(&args, collect_manifest_line, builder, err);
     if (rc != SL_OK && rc != SL_E_MISSING) /* A roll without files appears as an empty folder. */
         return rc;
     SL_TRY(add_sorted_lines_to_tree(builder, err));

@@ -13,7 +13,7 @@ static struct sl_item_id findings_key_of_pack(const struct sl_pack_ref *pack)
     return sl_item_id_make(pack->session.session, pack->number);
 }
 
-bool sl_restore_is_disputed(const struct sl_journal *j, const struct sl_pack_ref *pack)
+bool sl_restore_is_pack_disputed(const struct sl_journal *j, const struct sl_pack_ref *pack)
 {
     return sl_findings_has_disputed_pack(j->findings, findings_key_of_pack(pack), 1);
 }
@@ -34,7 +34,7 @@ static bool all_keepers_answered(const struct sl_vault *v, const struct sl_pack_
 
 void sl_restore_record_bad_shards(const struct sl_journal *j, const struct sl_pack_ref *pack,
                                   const struct sl_fetched_shards *fetched, uint32_t forged_mask,
-                                  bool compared)
+                                  bool all_shards_compared)
 {
     for (size_t i = 0; i < j->vault->keeper_count; i++) {
         const struct sl_shard_result *result = &fetched->results[i];
@@ -44,21 +44,21 @@ void sl_restore_record_bad_shards(const struct sl_journal *j, const struct sl_pa
             sl_findings_set_damaged(j->findings, SL_FOUND_DAMAGED_SHARD, i,
                                     findings_key_of_pack(pack), true);
     }
-    if (compared && forged_mask == 0 && all_keepers_answered(j->vault, pack, fetched))
+    if (all_shards_compared && forged_mask == 0 && all_keepers_answered(j->vault, pack, fetched))
         sl_findings_set_pack_disputed(j->findings, findings_key_of_pack(pack), false);
 }
 
-void sl_restore_record_damaged(const struct sl_journal *j, const struct sl_pack_ref *pack,
-                               size_t keeper_index)
+void sl_restore_record_damaged_shard(const struct sl_journal *j, const struct sl_pack_ref *pack,
+                                     size_t keeper_index)
 {
     sl_findings_set_damaged(j->findings, SL_FOUND_DAMAGED_SHARD, keeper_index,
                             findings_key_of_pack(pack), true);
     sl_findings_save_or_warn(j->findings);
 }
 
-void sl_restore_record_disputed(const struct sl_journal *j, const struct sl_pack_ref *pack)
+void sl_restore_record_disputed_pack(const struct sl_journal *j, const struct sl_pack_ref *pack)
 {
-    if (!sl_restore_is_disputed(j, pack))
+    if (!sl_restore_is_pack_disputed(j, pack))
         sl_findings_set_pack_disputed(j->findings, findings_key_of_pack(pack), true);
     sl_findings_save_or_warn(j->findings);
 }

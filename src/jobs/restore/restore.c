@@ -33,7 +33,7 @@ static sl_rc restore_next_parts(struct restore *r, size_t *part, struct sl_err *
     sl_restore_await_missing_shard_count(r);
     SL_TRY(sl_restore_plan_load_part(r, *part, err));
     SL_TRY(sl_restore_plan_join_parts(r, part, err));
-    SL_TRY(sl_restore_mark_files_make_folders(r, err));
+    SL_TRY(sl_restore_mark_wanted_and_create_folders(r, err));
     if (!r->args->dry_run)
         SL_TRY(sl_restore_plan_pack_order(r, err));
     SL_TRY(sl_restore_start_missing_shard_count(r, err));
@@ -140,7 +140,7 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
     if (!args->dry_run) {
         discard_unfinished_file(r);
         sl_restore_remove_temp_dir(r);
-        SL_TRY(sl_restore_set_folder_metadata(r, err));
+        SL_TRY(sl_restore_set_all_folder_modes_and_times(r, err));
         sl_restore_report_rename_total(r);
         SL_TRY(sl_restore_dest_sync(r, err));
     }
@@ -154,7 +154,7 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
      * keeper. */
     SL_TRY(sl_journal_io_status(args->journal, err));
     /* Update the report, because fetching the parts may have shown that keepers altered entries. */
-    sl_restore_copy_keeper_status(r);
-    sl_restore_tally_missing_shards(r);
+    sl_restore_fill_keeper_reports_from_journal(r);
+    sl_restore_tally_missing_and_withheld(r);
     return sl_journal_io_error_or_rc(args->journal, decide_restore_result(r, err), err);
 }

@@ -74,8 +74,9 @@ sl_rc sl_restore_list_files(const struct sl_restore_args *args, sl_restore_line_
 /* Like sl_restore_list_files(), but passes all lines as the parts store them. A split file appears
  * once per part, with its extents. Every extent names the entry of the part that has its pack, even
  * if that is its own part. */
-sl_rc sl_restore_list_extents(const struct sl_restore_args *args, sl_restore_line_fn *callback,
-                              void *ctx, struct sl_err *err);
+sl_rc sl_restore_list_lines_with_extents(const struct sl_restore_args *args,
+                                         sl_restore_line_fn *callback, void *ctx,
+                                         struct sl_err *err);
 
 /* Receives a roll's generated files: `put` gets the data in order, and `end` is called once the
  * whole file matches the hash in the manifest. */
@@ -146,10 +147,10 @@ struct sl_restore_missing { /* shards that a keeper does not report as complete 
  * few shards are queried individually instead; `storage` is for that listing. Uses the journal's
  * handle, so only one thread at a time may call it for a keeper. Fails if the keeper does not
  * respond, and *ret is then undefined. */
-sl_rc sl_restore_count_missing_shards(const struct sl_journal *j, size_t keeper_index,
-                                      const struct sl_inventory_args *storage,
-                                      const struct sl_roll *roll, struct sl_restore_missing *ret,
-                                      struct sl_err *err);
+sl_rc sl_restore_count_missing_shards_of_roll(const struct sl_journal *j, size_t keeper_index,
+                                              const struct sl_inventory_args *storage,
+                                              const struct sl_roll *roll,
+                                              struct sl_restore_missing *ret, struct sl_err *err);
 
 struct sl_restore_missing_all {
     struct sl_restore_missing sum;
@@ -158,14 +159,15 @@ struct sl_restore_missing_all {
     uint64_t listed;           /* shards that the keeper lists, of any roll */
 };
 void sl_restore_missing_all_clear(struct sl_restore_missing_all *missing);
-/* Like sl_restore_count_missing_shards(), for all rolls, using the keeper's list. The caller clears
- * *ret. */
-sl_rc sl_restore_find_missing_shards(const struct sl_journal *j, size_t keeper_index,
-                                     const struct sl_inventory_args *storage,
-                                     struct sl_restore_missing_all *ret, struct sl_err *err);
+/* Like sl_restore_count_missing_shards_of_roll(), for all rolls, using the keeper's list. The
+ * caller clears *ret. */
+sl_rc sl_restore_find_missing_shards_of_all_rolls(const struct sl_journal *j, size_t keeper_index,
+                                                  const struct sl_inventory_args *storage,
+                                                  struct sl_restore_missing_all *ret,
+                                                  struct sl_err *err);
 
 /* Checks whether the keeper has its shard of one randomly chosen pack of `packs`; true if there are
- * no packs. Threading and failures are as for sl_restore_count_missing_shards(). */
+ * no packs. Threading and failures are as for sl_restore_count_missing_shards_of_roll(). */
 sl_rc sl_restore_keeper_has_random_shard(const struct sl_journal *j, size_t keeper_index,
                                          const struct sl_pack_runs *packs, bool *ret,
                                          struct sl_err *err);

@@ -108,7 +108,7 @@ sl_rc sl_restore_new_state(const struct sl_restore_args *args, bool fetches_cont
     SL_TRY(sl_mutex_new(&r->mutex, err));
     SL_TRY(find_max_shards_needed(args, &r->need_max, &packs, err));
     SL_TRY(sl_sha256_new(&r->hash, err));
-    sl_restore_copy_keeper_status(r);
+    sl_restore_fill_keeper_reports_from_journal(r);
     sl_restore_budget_memory(r, packs, &shard_buffers);
     if (fetches_content)
         SL_TRY(sl_restore_alloc_pack_buffers(r, err));

@@ -105,7 +105,7 @@ static sl_rc stream_packs_in_order_stage(void *ctx, void *item, struct sl_pipeli
     r->reorder_slots[pack_job->step % PACK_JOBS_MAX] = pack_job;
     while ((pack_job = r->reorder_slots[r->next_write % PACK_JOBS_MAX]) != NULL) {
         r->reorder_slots[r->next_write++ % PACK_JOBS_MAX] = NULL;
-        sl_restore_count_shards_per_keeper(r, pack_job);
+        sl_restore_add_pack_to_keeper_reports(r, pack_job);
         SL_TRY(stream_files_in_pack_to_sink(r, pack_job, err));
         sl_restore_mark_pack_done(r);
     }

@@ -48,7 +48,7 @@ static sl_rc fetch_pack_of_extent(struct generated_stream *stream, const struct 
     /* Decrypt the whole pack, because the next files are probably in it too. */
     step.wanted = (struct span){ 0, sl_pack_content_bytes(step.owner->need) };
     sl_rc rc = sl_restore_fetch_and_decrypt_pack(r, &step, &r->pack_jobs[0], NULL, err);
-    sl_restore_count_shards_per_keeper(r, &r->pack_jobs[0]);
+    sl_restore_add_pack_to_keeper_reports(r, &r->pack_jobs[0]);
     stream->has_pack = rc == SL_OK;
     stream->current = step;
     return rc;

@@ -236,7 +236,7 @@ static void report_progress(struct restore *r)
                              .all_bytes = r->total_bytes,
                              .done_files = r->result->files };
 
-    sl_restore_count_queued_files(r, &p.done_files, &p.done_bytes);
+    sl_restore_add_rename_queue_totals(r, &p.done_files, &p.done_bytes);
     if (r->args->reporter->progress != NULL)
         r->args->reporter->progress(r->args->reporter->ctx, &p);
 }
@@ -256,7 +256,7 @@ sl_rc sl_restore_verify_and_commit_stage(void *ctx, void *item, struct sl_pipeli
         sl_restore_sync_and_rename_queued(r);
     else
         sl_restore_flush_renames_if_due(r);
-    sl_restore_count_shards_per_keeper(r, pack_job);
+    sl_restore_add_pack_to_keeper_reports(r, pack_job);
     sl_restore_mark_pack_done(r);
     report_progress(r);
     return SL_OK;

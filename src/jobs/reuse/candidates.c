@@ -55,8 +55,9 @@ static sl_rc record_file_size(struct reuse_search *search, void *ctx, uint64_t n
     return SL_OK;
 }
 
-sl_rc sl_reuse_for_each_card_file(struct reuse_search *search, sl_reuse_file_callback *callback,
-                                  void *ctx, struct sl_err *err)
+sl_rc sl_reuse_for_each_eligible_card_file(struct reuse_search *search,
+                                           sl_reuse_file_callback *callback, void *ctx,
+                                           struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item *item = calloc(1, sizeof *item);
@@ -79,7 +80,7 @@ sl_rc sl_reuse_for_each_card_file(struct reuse_search *search, sl_reuse_file_cal
 
 sl_rc sl_reuse_collect_file_sizes(struct reuse_search *search, struct sl_err *err)
 {
-    sl_rc rc = sl_reuse_for_each_card_file(search, record_file_size, NULL, err);
+    sl_rc rc = sl_reuse_for_each_eligible_card_file(search, record_file_size, NULL, err);
 
     merge_equal_sizes(search);
     return rc;
@@ -241,7 +242,7 @@ static sl_rc collect_candidates_from_roll(struct reuse_search *search, const str
                                     .low_memory = search->args->low_memory };
     struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_restore_list_extents(&args, collect_reuse_candidate, &b, &cause);
+    sl_rc rc = sl_restore_list_lines_with_extents(&args, collect_reuse_candidate, &b, &cause);
     if (b.open)
         search->extent_count = b.file.first;
     return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", cause.text) : SL_OK;

@@ -237,8 +237,8 @@ static sl_rc verify_all_parts(struct reuse_search *search, struct sl_verifier *v
     return rc;
 }
 
-sl_rc sl_reuse_keep_verified_files(struct reuse_search *search, uint32_t *verified,
-                                   struct sl_err *err)
+sl_rc sl_reuse_verify_packs_and_select_files(struct reuse_search *search,
+                                             uint32_t *verified_keepers, struct sl_err *err)
 {
     uint32_t *indexes = calloc(search->range_count + 1, sizeof *indexes);
     struct sl_audit_args args = {
@@ -265,6 +265,6 @@ sl_rc sl_reuse_keep_verified_files(struct reuse_search *search, uint32_t *verifi
         rc = verify_all_parts(search, verifier, indexes, err);
     free(indexes);
     SL_TRY(rc);
-    *verified = keep_files_on_common_keepers(search, verifier);
+    *verified_keepers = keep_files_on_common_keepers(search, verifier);
     return SL_OK;
 }

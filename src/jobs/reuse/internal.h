@@ -56,8 +56,9 @@ void sl_reuse_discard_message(void *ctx, enum sl_level level, const char *text);
 /* Called for each file of the card that could be in an earlier roll, with its index in the walk. */
 typedef sl_rc sl_reuse_file_callback(struct reuse_search *search, void *ctx, uint64_t number,
                                      const struct sl_card_item *item, struct sl_err *err);
-sl_rc sl_reuse_for_each_card_file(struct reuse_search *search, sl_reuse_file_callback *callback,
-                                  void *ctx, struct sl_err *err);
+sl_rc sl_reuse_for_each_eligible_card_file(struct reuse_search *search,
+                                           sl_reuse_file_callback *callback, void *ctx,
+                                           struct sl_err *err);
 sl_rc sl_reuse_collect_file_sizes(struct reuse_search *search, struct sl_err *err);
 sl_rc sl_reuse_index_candidates(struct reuse_search *search, struct sl_err *err);
 uint64_t sl_reuse_hash_path(struct sl_view path);
@@ -65,7 +66,8 @@ uint64_t sl_reuse_hash_path(struct sl_view path);
 /* match.c */
 sl_rc sl_reuse_match_card_files(struct reuse_search *search, struct sl_err *err);
 
-/* check_old_packs.c: fills `verified` in each element of `ranges`, removes from `files` those that
- * too few keepers hold, and sets *verified to the keepers that hold all remaining files. */
-sl_rc sl_reuse_keep_verified_files(struct reuse_search *search, uint32_t *verified,
-                                   struct sl_err *err);
+/* check_old_packs.c: fills `verified_keepers` in each element of `ranges`, removes from `files`
+ * those that too few keepers hold, and sets *verified_keepers to the keepers that hold all
+ * remaining files. */
+sl_rc sl_reuse_verify_packs_and_select_files(struct reuse_search *search,
+                                             uint32_t *verified_keepers, struct sl_err *err);

@@ -213,7 +213,7 @@ sl_rc sl_reuse_match_card_files(struct reuse_search *search, struct sl_err *err)
     if (rc == SL_OK)
         rc = sl_sha256_new(&m.range_hash, err);
     if (rc == SL_OK)
-        rc = sl_reuse_for_each_card_file(search, match_file_to_stored_copy, &m, err);
+        rc = sl_reuse_for_each_eligible_card_file(search, match_file_to_stored_copy, &m, err);
     if (m.piece != NULL)
         sl_wipe(m.piece, PIECE_BYTES); /* The buffer contains footage. */
     free(m.piece);

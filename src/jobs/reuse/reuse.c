@@ -113,8 +113,8 @@ static sl_rc load_journal_and_candidates(struct reuse_search *search, struct sl_
         SL_TRY(sl_journal_load_with_home(search->args->home, search->args->vault, false,
                                          SL_TIMEOUT_SKIP_SLOW, &search->reporter, &search->journal,
                                          err));
-        sl_journal_warn_locker_replaced(search->journal, search->args->locker,
-                                        search->args->reporter);
+        sl_journal_warn_if_locker_replaced(search->journal, search->args->locker,
+                                           search->args->reporter);
     }
     return sl_reuse_index_candidates(search, err);
 }
@@ -200,7 +200,7 @@ static sl_rc find_reusable_files(struct reuse_search *search, struct sl_reuse *r
     SL_TRY(detect_roll_name_mixups(search, ret, err));
     if (search->file_count == 0)
         return SL_OK;
-    if (sl_reuse_keep_verified_files(search, &verified, &cause) != SL_OK)
+    if (sl_reuse_verify_packs_and_select_files(search, &verified, &cause) != SL_OK)
         return report_search_failure(search, &cause, err);
     return collect_reusable_files(search, verified, ret, err);
 }

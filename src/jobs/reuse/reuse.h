@@ -89,7 +89,8 @@ void sl_reuse_free(struct sl_reuse *reuse);
 SL_OWNED(reuse)
 
 /* Verifies everything that a roll's first `parts` parts, and any further parts present, reuse. Sets
- * *verified to the keepers (bit i: keeper i) that hold all of it, or to none if the roll is not
- * found. Fails if the journal cannot be read or the user asks to stop. */
-sl_rc sl_reuse_reverify_roll(const struct sl_reuse_args *args, const struct sl_id *roll,
-                             uint64_t parts, uint32_t *verified, struct sl_err *err);
+ * *verified_keepers to the keepers (bit i: keeper i) that hold all of it, or to none if the roll is
+ * not found. Fails if the journal cannot be read or the user asks to stop. */
+sl_rc sl_reuse_reverify_packs_reused_by_roll(const struct sl_reuse_args *args,
+                                             const struct sl_id *roll, uint64_t parts,
+                                             uint32_t *verified_keepers, struct sl_err *err);

@@ -95,21 +95,22 @@ static sl_rc verify_reused_packs(const struct sl_reuse_args *args, struct sl_jou
     return SL_OK;
 }
 
-sl_rc sl_reuse_reverify_roll(const struct sl_reuse_args *args, const struct sl_id *roll,
-                             uint64_t parts, uint32_t *verified, struct sl_err *err)
+sl_rc sl_reuse_reverify_packs_reused_by_roll(const struct sl_reuse_args *args,
+                                             const struct sl_id *roll, uint64_t parts,
+                                             uint32_t *verified_keepers, struct sl_err *err)
 {
     const struct sl_reporter quiet = { .ctx = args->reporter->ctx,
                                        .is_cancelled = args->reporter->is_cancelled,
                                        .report = sl_reuse_discard_message };
     SL_AUTO_FREE(journal) *j = NULL;
 
-    *verified = 0;
+    *verified_keepers = 0;
     SL_TRY(sl_journal_load_with_home(args->home, args->vault, false, SL_TIMEOUT_SKIP_SLOW, &quiet,
                                      &j, err));
     for (size_t i = 0; i < j->roll_count; i++) {
         const struct sl_roll r = sl_journal_roll_at(j, i);
         if (sl_id_equal(&r.id, roll) && r.part_count >= parts)
-            return verify_reused_packs(args, j, &r, verified, err);
+            return verify_reused_packs(args, j, &r, verified_keepers, err);
     }
     return sl_journal_io_status(j, err);
 }

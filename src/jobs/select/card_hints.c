@@ -97,7 +97,8 @@ bool sl_card_hints_mention_roll(const char *hints, const char *roll)
     return false;
 }
 
-unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders, bool generic)
+unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders,
+                                         bool include_generic)
 {
     unsigned shared = 0;
 
@@ -105,7 +106,7 @@ unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders,
          folders = end) {
         const size_t len = (size_t)(end - folders) - 1;
         if (memmem(hints, strlen(hints), folders, len + 2) != NULL &&
-            (generic || !is_folder_common_to_all_cards(folders + 1, len)))
+            (include_generic || !is_folder_common_to_all_cards(folders + 1, len)))
             shared++;
     }
     return shared;

@@ -19,8 +19,9 @@ bool sl_card_hints_strip_p2_folder(char *folders);
 /* Returns whether the hints have this roll's name, alone or as in "day1_a001". */
 bool sl_card_hints_mention_roll(const char *hints, const char *roll);
 /* Counts the folders that the hints have too. Those that any card may have, such as DCIM, count
- * only with `generic`. */
-unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders, bool generic);
+ * only with `include_generic`. */
+unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders,
+                                         bool include_generic);
 
 enum sl_other_card { SL_OTHER_CARD_NO, SL_OTHER_CARD_MAYBE, SL_OTHER_CARD_YES };
 /* Returns whether hints that do not name `roll` name another card for the clip with these folders

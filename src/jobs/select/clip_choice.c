@@ -91,22 +91,22 @@ static bool is_other_file_of_split_clip(const struct sl_clip_index_entry *primar
 }
 
 static bool belongs_to_same_clip(const struct sl_clip_candidate *primary,
-                                 const struct sl_clip_candidate *c)
+                                 const struct sl_clip_candidate *other)
 {
-    const enum sl_clip_role role = c->file.traits.role;
+    const enum sl_clip_role role = other->file.traits.role;
 
     /* Folders are not compared here, because a camera may start a new folder in the middle of a
      * clip. */
-    if (is_other_file_of_split_clip(&primary->file, &c->file))
+    if (is_other_file_of_split_clip(&primary->file, &other->file))
         return true;
-    if (c->file.folder_id != primary->file.folder_id)
+    if (other->file.folder_id != primary->file.folder_id)
         return false;
-    if (c->rank >= primary->rank && (c->same_extension || !primary->same_extension ||
-                                     c->file.traits.raw || role == SL_CLIP_FRAME))
-        return c->same_extension || !primary->same_extension ||
+    if (other->rank >= primary->rank && (other->same_extension || !primary->same_extension ||
+                                         other->file.traits.raw || role == SL_CLIP_FRAME))
+        return other->same_extension || !primary->same_extension ||
                primary->file.traits.role != SL_CLIP_FRAME;
     if (role == SL_CLIP_VIDEO)
-        return c->file.is_p2;
+        return other->file.is_p2;
     return (role == SL_CLIP_SOUND || role == SL_CLIP_INDEX) &&
            primary->file.traits.role != SL_CLIP_STILL;
 }

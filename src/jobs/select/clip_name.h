@@ -58,8 +58,8 @@ struct sl_clip_keys { /* about 17 KiB */
     size_t count;
     struct sl_clip_key at[SL_CLIP_KEYS_MAX];
 };
-/* Lists the keys to try for a name or path as a person, a cut or sl_name_scanner_scan_text() gives
- * it. The name as written is first, so there is at least one. Fails only if out of memory. */
+/* Lists the keys to try for a name or path as a person, a cut or sl_name_scanner_find_clip_names()
+ * gives it. The name as written is first, so there is at least one. Fails only if out of memory. */
 sl_rc sl_clip_name_make_lookup_keys(const char *written, struct sl_clip_keys *ret,
                                     struct sl_err *err);
 /* Returns whether `key` can mean a stored file that has the same text as its `key` or `series`. */

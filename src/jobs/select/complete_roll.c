@@ -85,8 +85,9 @@ static bool is_complete_roll_of_same_name(const struct sl_roll *other, const str
            sl_journal_same_roll_name(other, roll);
 }
 
-sl_rc sl_complete_roll_find(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
-                            const struct sl_roll *roll, struct sl_roll *ret, struct sl_err *err)
+sl_rc sl_complete_roll_find_for_partial_roll(struct sl *sl, const struct sl_production *prod,
+                                             struct sl_journal *j, const struct sl_roll *roll,
+                                             struct sl_roll *ret, struct sl_err *err)
 {
     struct roll_content own = { 0 };
     sl_rc rc = SL_OK;

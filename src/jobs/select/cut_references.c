@@ -144,8 +144,8 @@ static sl_rc add_scanned_reference(struct cut_reader *r, const struct sl_scanned
                          path, reel, scanned->written, err);
 }
 
-static sl_rc add_name_as_reference(void *ctx, const struct sl_scanned_name *scanned, bool *matched,
-                                   struct sl_err *err)
+static sl_rc add_reference_if_name_is_clip(void *ctx, const struct sl_scanned_name *scanned,
+                                           bool *matched, struct sl_err *err)
 {
     struct cut_reader *r = ctx;
     const size_t len = strlen(scanned->written), unmatched_len = strlen(r->unmatched);
@@ -233,11 +233,11 @@ static sl_rc read_references_from_cut(struct cut_reader *r, struct sl_err *err)
 
     SL_TRY(sl_file_read(r->sl, resolve_fcpxml_bundle(sl_context_os(r->sl), r->file->path, inner),
                         _("edit file"), &text, err));
-    SL_TRY(sl_cut_parse(&xml, sl_buf_view(&text), shown.text, add_media_as_reference, r,
-                        &r->file->format, err));
+    SL_TRY(sl_cut_parse_and_report_media(&xml, sl_buf_view(&text), shown.text,
+                                         add_media_as_reference, r, &r->file->format, err));
     const bool parsed = r->file->references > 0;
-    SL_TRY(sl_name_scanner_scan_text(sl_buf_view(&text), r->index->max_words, add_name_as_reference,
-                                     r, err));
+    SL_TRY(sl_name_scanner_find_clip_names(sl_buf_view(&text), r->index->max_words,
+                                           add_reference_if_name_is_clip, r, err));
     SL_TRY(add_unmatched_name_as_reference(r, err));
     if (!parsed && r->file->references > 0)
         r->file->format = NULL;

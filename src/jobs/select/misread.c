@@ -259,8 +259,9 @@ void sl_misread_warn(struct sl *sl, const struct sl_roll *roll, const struct sl_
     sl_log(sl, SL_SAY_WARNING, "%s", describe_misread_roll(roll, m).text);
 }
 
-sl_rc sl_misread_refuse(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
-                        const struct sl_roll *roll, struct sl_err *err)
+sl_rc sl_misread_fail_with_advice(struct sl *sl, const struct sl_production *prod,
+                                  struct sl_journal *j, const struct sl_roll *roll,
+                                  struct sl_err *err)
 {
     char path[SL_ROLL_PATH_TEXT];
     struct sl_misread m;
@@ -283,7 +284,7 @@ sl_rc sl_misread_hide_rolls_and_warn(struct sl *sl, const struct sl_production *
         SL_TRY(sl_misread_detect_and_find_good(sl, prod, j, &roll, &m, err));
         if (!m.is_misread)
             continue;
-        sl_journal_withhold_roll(j, i);
+        sl_journal_flag_roll_as_withheld(j, i);
         sl_misread_warn(sl, &roll, &m);
     }
     return SL_OK;

@@ -22,8 +22,9 @@ sl_rc sl_misread_detect_and_find_good(struct sl *sl, const struct sl_production 
                                       struct sl_journal *j, const struct sl_roll *roll,
                                       struct sl_misread *ret, struct sl_err *err);
 /* For a misread roll: fails with SL_E_BROKEN, and says which roll to use. */
-sl_rc sl_misread_refuse(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
-                        const struct sl_roll *roll, struct sl_err *err);
+sl_rc sl_misread_fail_with_advice(struct sl *sl, const struct sl_production *prod,
+                                  struct sl_journal *j, const struct sl_roll *roll,
+                                  struct sl_err *err);
 /* Warns that the roll is misread, and names the good roll. */
 void sl_misread_warn(struct sl *sl, const struct sl_roll *roll, const struct sl_misread *m);
 /* Sets `withheld` in every trusted roll that is misread, with a warning. */

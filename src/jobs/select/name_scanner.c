@@ -200,8 +200,8 @@ static sl_rc scan_word_for_clip_names(void *ctx, const char *word, const char *w
     return SL_OK;
 }
 
-sl_rc sl_name_scanner_scan_text(struct sl_view file, size_t max_words, sl_scanned_name_fn *callback,
-                                void *ctx, struct sl_err *err)
+sl_rc sl_name_scanner_find_clip_names(struct sl_view file, size_t max_words,
+                                      sl_scanned_name_fn *callback, void *ctx, struct sl_err *err)
 {
     /* The scanner takes about 20 KiB, so it is not put on the stack. */
     struct name_scanner *scanner = calloc(1, sizeof *scanner);

@@ -28,5 +28,5 @@ typedef sl_rc sl_scanned_name_fn(void *ctx, const struct sl_scanned_name *scanne
                                  struct sl_err *err);
 /* Calls `callback` for every candidate of up to `max_words` words. Fails if it fails or memory runs
  * out. */
-sl_rc sl_name_scanner_scan_text(struct sl_view file, size_t max_words, sl_scanned_name_fn *callback,
-                                void *ctx, struct sl_err *err);
+sl_rc sl_name_scanner_find_clip_names(struct sl_view file, size_t max_words,
+                                      sl_scanned_name_fn *callback, void *ctx, struct sl_err *err);

@@ -90,7 +90,7 @@ static bool rename_proxy_roll_to_original(const struct sl_journal *j, struct sl_
     return true;
 }
 
-sl_rc sl_proxies_hide_other_rolls(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_proxies_keep_and_rename_proxy_rolls(struct sl_journal *j, struct sl_err *err)
 {
     bool keeps_originals = false;
 
@@ -104,8 +104,8 @@ static bool use_original_name_if_proxy(const struct sl_journal *j, struct sl_rol
     return true;
 }
 
-sl_rc sl_proxies_merge_with_originals(struct sl_journal *j, struct sl_name_index *proxy_rolls,
-                                      struct sl_err *err)
+sl_rc sl_proxies_rename_rolls_as_originals(struct sl_journal *j, struct sl_name_index *proxy_rolls,
+                                           struct sl_err *err)
 {
     bool keeps_originals = true;
 

@@ -216,7 +216,7 @@ static sl_rc select_proxy_for_clip(struct proxy_search *s, const struct sl_proxy
     if (paired) {
         const size_t row =
             sl_name_index_lower_bound(&s->files, ORIGINAL_FILES, sl_view_of(clip->proxy));
-        SL_TRY(sl_name_index_status(&s->files, err));
+        SL_TRY(sl_name_index_check_io_error(&s->files, err));
         (void)sl_name_index_get_value(&s->files, row, &from_camera);
         sl_name_index_mark_deleted(&s->files, row);
     }
@@ -267,7 +267,7 @@ static sl_rc warn_of_missing_proxies(struct proxy_search *s, struct sl_err *err)
         sl_log(s->sl, SL_SAY_WARNING, _("roll '%s' has no proxy clip for '%s'"), s->roll.name,
                sl_printable(path).text);
     }
-    return sl_name_index_status(&s->without_proxy, err);
+    return sl_name_index_check_io_error(&s->without_proxy, err);
 }
 
 static sl_rc select_proxies_for_roll(struct proxy_search *s, struct sl_proxy_pairs *clips,

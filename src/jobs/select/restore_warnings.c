@@ -24,7 +24,8 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                        _("the copy from parcels of keeper '%s' is damaged: %s\n"
                          "  to find the parcels that are needed again, run: safelight receive FROM "
                          "TO --read-all"),
-                       k->alias, sl_amount_format_shards(k->lied_shards, k->lied_slips).text);
+                       k->alias,
+                       sl_amount_format_shards_and_entries(k->lied_shards, k->lied_slips).text);
             continue;
         }
         if ((sl_received_keepers_with_copy_in_use(v) >> i & 1) != 0)
@@ -40,19 +41,21 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                    _("keeper '%s' lied: it returned altered data for %s\n"
                      "  %s\n"
                      "  to rebuild the data, run: safelight repair"),
-                   k->alias, sl_amount_format_shards(k->lied_shards, k->lied_slips).text,
+                   k->alias,
+                   sl_amount_format_shards_and_entries(k->lied_shards, k->lied_slips).text,
                    k->first_trouble);
         if (!k->away && k->lacks_shards + k->lacks_slips > unrepairable[i])
             sl_log(sl, SL_SAY_WARNING,
                    _("keeper '%s' lacks %s%s%s\n"
                      "  to rebuild the data, run: safelight repair"),
-                   k->alias, sl_amount_format_shards(k->lacks_shards, k->lacks_slips).text,
+                   k->alias,
+                   sl_amount_format_shards_and_entries(k->lacks_shards, k->lacks_slips).text,
                    k->first_trouble[0] != '\0' ? ": " : "", k->first_trouble);
     }
 }
 
-void sl_restore_warn_of_all_faults(struct sl *sl, const struct sl_vault *v,
-                                   const struct sl_restored *r)
+void sl_restore_warn_of_all_keeper_faults(struct sl *sl, const struct sl_vault *v,
+                                          const struct sl_restored *r)
 {
     static const uint64_t none[SL_KEEPERS_MAX];
 
@@ -61,8 +64,8 @@ void sl_restore_warn_of_all_faults(struct sl *sl, const struct sl_vault *v,
 
 /* Names the lockers that replace the requested ones. This is done after a failure too,
  * because the rolls that were not found may be in them. */
-void sl_restore_warn_of_new_lockers(struct sl *sl, const struct sl_restore *job,
-                                    const struct sl_journal *j)
+void sl_restore_warn_of_replaced_lockers(struct sl *sl, const struct sl_restore *job,
+                                         const struct sl_journal *j)
 {
     const char *const *args = job->words != NULL ? job->words : &job->what;
     const size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;

@@ -7,13 +7,13 @@
 #include "context/production.h"
 
 /* Warn about keepers that were unreachable, lied or lacked data. */
-void sl_restore_warn_of_all_faults(struct sl *sl, const struct sl_vault *v,
-                                   const struct sl_restored *r);
+void sl_restore_warn_of_all_keeper_faults(struct sl *sl, const struct sl_vault *v,
+                                          const struct sl_restored *r);
 /* Does the same, but `unrepairable` counts each keeper's missing shards that no repair can rebuild
  * (REPAIR-12). */
 void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                                        const struct sl_restored *r,
                                        const uint64_t unrepairable[SL_KEEPERS_MAX]);
 /* Name the lockers that replace those of the job's arguments. `j` may be NULL. */
-void sl_restore_warn_of_new_lockers(struct sl *sl, const struct sl_restore *job,
-                                    const struct sl_journal *j);
+void sl_restore_warn_of_replaced_lockers(struct sl *sl, const struct sl_restore *job,
+                                         const struct sl_journal *j);

@@ -97,7 +97,7 @@ static sl_rc find_or_add_roll(struct sl_selection *selection, const struct sl_ro
     const struct sl_selection_roll added = { .roll = roll->index,
                                              .group = (uint32_t)selection->rolls.count + 1 };
 
-    SL_TRY(sl_table_grow(&selection->positions, roll->index + 1, err));
+    SL_TRY(sl_table_grow_to_row_count(&selection->positions, roll->index + 1, err));
     const uint32_t position = sl_table_get_number(&selection->positions, roll->index);
     *ret = position > 0 ? position - 1 : selection->rolls.count;
     if (position > 0)
@@ -107,14 +107,14 @@ static sl_rc find_or_add_roll(struct sl_selection *selection, const struct sl_ro
 }
 
 static sl_rc select_whole_roll(struct sl_selection *selection, const struct sl_roll *roll,
-                               bool named, struct sl_err *err)
+                               bool named_by_user, struct sl_err *err)
 {
     size_t at = 0;
 
     SL_TRY(find_or_add_roll(selection, roll, &at, err));
     struct sl_selection_roll r = sl_selection_roll_at(selection, at);
     r.all_files = true;
-    r.named |= named;
+    r.named |= named_by_user;
     sl_table_set(&selection->rolls, at, &r);
     return SL_OK;
 }
@@ -267,8 +267,8 @@ static sl_rc refuse_misread_unless_explicit(struct resolver *resolver, const cha
     if (!misread.is_misread)
         return SL_OK;
     if (!has_tilde_suffix(arg, path->subpath))
-        return sl_misread_refuse(resolver->sl, resolver->prod, resolver->selection->journal,
-                                 path->roll, err);
+        return sl_misread_fail_with_advice(resolver->sl, resolver->prod,
+                                           resolver->selection->journal, path->roll, err);
     SL_TRY(find_or_add_roll(resolver->selection, path->roll, &at, err));
     struct sl_selection_roll r = sl_selection_roll_at(resolver->selection, at);
     r.numbered = true;
@@ -590,7 +590,7 @@ static sl_rc offer_complete_roll(struct sl *sl, const struct sl_production *prod
 
     if (roll.revoked)
         return SL_OK;
-    SL_TRY(sl_complete_roll_find(sl, prod, j, &roll, &complete, err));
+    SL_TRY(sl_complete_roll_find_for_partial_roll(sl, prod, j, &roll, &complete, err));
     if (complete.index == roll.index)
         return SL_OK;
     if (job->whole != NULL)
@@ -607,15 +607,15 @@ static sl_rc offer_complete_roll(struct sl *sl, const struct sl_production *prod
     return SL_OK;
 }
 
-static sl_rc load_journal_and_merge_proxies(struct sl *sl, struct sl_production *prod,
-                                            const struct sl_restore *job, bool thorough,
-                                            struct sl_selection *ret, struct sl_err *err)
+static sl_rc load_journal_and_rename_proxy_rolls(struct sl *sl, struct sl_production *prod,
+                                                 const struct sl_restore *job, bool thorough,
+                                                 struct sl_selection *ret, struct sl_err *err)
 {
     SL_TRY(sl_production_load_and_sync_journal(sl, prod, thorough, &ret->journal, err));
     if (!job->proxies)
         return SL_OK;
     ret->proxies = ret->in_folders = true;
-    SL_TRY(sl_proxies_merge_with_originals(ret->journal, &ret->proxy_rolls, err));
+    SL_TRY(sl_proxies_rename_rolls_as_originals(ret->journal, &ret->proxy_rolls, err));
     return ret->journal->roll_count + ret->journal->revoked_count > 0 || job->used_in_count > 0
                ? SL_OK
                : sl_fail(err, SL_E_MISSING,
@@ -623,13 +623,13 @@ static sl_rc load_journal_and_merge_proxies(struct sl *sl, struct sl_production 
                            "  to restore the originals, leave out --proxies"));
 }
 
-sl_rc sl_selection_resolve_args(struct sl *sl, struct sl_production *prod,
-                                const struct sl_restore *job, struct sl_selection *ret,
-                                struct sl_err *err)
+sl_rc sl_selection_load_journal_and_select(struct sl *sl, struct sl_production *prod,
+                                           const struct sl_restore *job, struct sl_selection *ret,
+                                           struct sl_err *err)
 {
     bool unchanged = true;
 
-    SL_TRY(load_journal_and_merge_proxies(sl, prod, job, false, ret, err));
+    SL_TRY(load_journal_and_rename_proxy_rolls(sl, prod, job, false, ret, err));
     SL_TRY(build_selection_from_arguments(sl, prod, job, ret, err));
     SL_TRY(refetch_selected_entries(prod, ret, &unchanged, err));
     /* A keeper's copy disagrees with the cache, so read the whole journal from the keepers and
@@ -637,10 +637,10 @@ sl_rc sl_selection_resolve_args(struct sl *sl, struct sl_production *prod,
     if (!unchanged) {
         clear_rolls_and_paths(ret);
         sl_journal_free(SL_TAKE(ret->journal));
-        SL_TRY(load_journal_and_merge_proxies(sl, prod, job, true, ret, err));
+        SL_TRY(load_journal_and_rename_proxy_rolls(sl, prod, job, true, ret, err));
         SL_TRY(build_selection_from_arguments(sl, prod, job, ret, err));
     }
-    SL_TRY(sl_selection_drop_misread(sl, prod, job->used_in_count > 0, ret, err));
+    SL_TRY(sl_selection_withhold_or_swap_misread(sl, prod, job->used_in_count > 0, ret, err));
     for (size_t i = 0; i < ret->rolls.count && !ret->proxies; i++) {
         struct sl_selection_roll r = sl_selection_roll_at(ret, i);
         if (!r.all_files || !r.named)

@@ -40,15 +40,15 @@ struct sl_selection {
     struct sl_table positions;
     bool in_folders; /* each roll gets its own folder, even if there is only one */
     bool proxies;    /* the journal has its proxy rolls under the names of their originals */
-    struct sl_name_index proxy_rolls;         /* see sl_proxies_merge_with_originals() */
+    struct sl_name_index proxy_rolls;         /* see sl_proxies_rename_rolls_as_originals() */
     const struct sl_restore_renames *renames; /* borrowed; or NULL */
 };
 
 /* Resolve the job's arguments. The caller clears *ret, even after a failure. SL_E_MISSING: an
  * argument matches nothing, and the message suggests similar names. */
-sl_rc sl_selection_resolve_args(struct sl *sl, struct sl_production *prod,
-                                const struct sl_restore *job, struct sl_selection *ret,
-                                struct sl_err *err);
+sl_rc sl_selection_load_journal_and_select(struct sl *sl, struct sl_production *prod,
+                                           const struct sl_restore *job, struct sl_selection *ret,
+                                           struct sl_err *err);
 /* Return an empty selection. `pager` must outlive it. */
 struct sl_selection sl_selection_empty(struct sl_pager *pager);
 void sl_selection_clear(struct sl_selection *selection);
@@ -62,8 +62,9 @@ sl_rc sl_selection_add_roll(struct sl_selection *selection, const struct sl_roll
                             struct sl_err *err);
 /* Removes each misread roll whose files are also selected from its good roll, and sets `withheld`
  * in the others, unless they are `numbered` (selection_misread.c). */
-sl_rc sl_selection_drop_misread(struct sl *sl, const struct sl_production *prod, bool for_cut,
-                                struct sl_selection *selection, struct sl_err *err);
+sl_rc sl_selection_withhold_or_swap_misread(struct sl *sl, const struct sl_production *prod,
+                                            bool for_cut, struct sl_selection *selection,
+                                            struct sl_err *err);
 /* Finish the selection: compute its size, and choose each roll's folder. */
 sl_rc sl_selection_dedupe_and_total(struct sl *sl, const struct sl_production *prod,
                                     struct sl_selection *selection, struct sl_err *err);

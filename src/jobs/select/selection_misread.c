@@ -30,8 +30,9 @@ static bool is_covered_by_good_roll(const struct sl_selection *selection,
     return true;
 }
 
-sl_rc sl_selection_drop_misread(struct sl *sl, const struct sl_production *prod, bool for_cut,
-                                struct sl_selection *selection, struct sl_err *err)
+sl_rc sl_selection_withhold_or_swap_misread(struct sl *sl, const struct sl_production *prod,
+                                            bool for_cut, struct sl_selection *selection,
+                                            struct sl_err *err)
 {
     SL_TRY(sl_name_index_build(&selection->paths, err));
     for (size_t i = 0; i < selection->rolls.count; i++) {
@@ -43,7 +44,7 @@ sl_rc sl_selection_drop_misread(struct sl *sl, const struct sl_production *prod,
             sl_misread_warn(sl, &roll, &m);
         if (!m.is_misread || r.numbered)
             continue;
-        sl_journal_withhold_roll(selection->journal, roll.index);
+        sl_journal_flag_roll_as_withheld(selection->journal, roll.index);
         if (m.good_index == SIZE_MAX || !(m.same_card || for_cut))
             continue;
         const struct sl_roll good = sl_journal_roll_at(selection->journal, m.good_index);

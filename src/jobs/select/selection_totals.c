@@ -87,7 +87,7 @@ static sl_rc total_distinct_paths_and_bytes(const struct sl_selection *selection
         r->bytes += p.info.bytes;
         *only_files &= p.info.is_file;
     }
-    return sl_name_index_status(&selection->paths, err);
+    return sl_name_index_check_io_error(&selection->paths, err);
 }
 
 static sl_rc add_file_to_totals(void *ctx, const struct sl_manifest_line *l, struct sl_err *err)
@@ -217,8 +217,8 @@ sl_rc sl_selection_dedupe_and_total(struct sl *sl, const struct sl_production *p
     size_t count = 0;
 
     sl_table_clear(&selection->positions);
-    /* `count` is 0 until the paths are sorted, which sl_selection_drop_misread() may have done
-     * already. */
+    /* `count` is 0 until the paths are sorted, which sl_selection_withhold_or_swap_misread() may
+     * have done already. */
     if (selection->paths.count == 0)
         SL_TRY(sl_name_index_build(&selection->paths, err));
     for (size_t i = 0; i < selection->rolls.count; i++) {

@@ -54,7 +54,7 @@ static sl_rc add_clip_to_report(struct selector *s, const struct sl_clip_index_e
     r->clips[r->clip_count] = (struct sl_used_clip){ .path = strdup(path) };
     SL_TRY(sl_check_alloc(r->clips[r->clip_count].path, err));
     r->clip_count++;
-    return sl_table_grow(&s->uses, r->clip_count, err);
+    return sl_table_grow_to_row_count(&s->uses, r->clip_count, err);
 }
 
 static sl_rc select_candidate_files(struct selector *s, struct sl_clip_candidate *c, uint32_t clip,

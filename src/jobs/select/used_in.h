@@ -2,7 +2,7 @@
  *
  * `--used-in`: reduces a selection to the clips that cuts use. A command calls
  * sl_used_in_keep_clips_of_cuts() and sl_selection_dedupe_and_total(), delivers the selected files,
- * and ends with sl_used_in_fail_if_clips_missing().
+ * and ends with sl_used_in_fail_if_video_missing().
  */
 #pragma once
 
@@ -23,10 +23,10 @@ struct sl_used_in_progress {
 };
 void sl_used_in_count_restored_file(void *progress, uint32_t path_group, struct sl_view path);
 
-/* Returns the command's result, given the result `delivered` of delivering the files. If that is a
+/* Returns the command's result, given the result `restore_rc` of delivering the files. If that is a
  * failure, it is returned unchanged, and media with uncounted files becomes missing. Otherwise:
  *   - SL_E_MISSING: video is missing, or a cut yields nothing.
  *   - SL_E_BROKEN: the only missing video is not uploaded yet.
  *   - SL_OK: also for an empty report. */
-sl_rc sl_used_in_fail_if_clips_missing(struct sl_cut_report *report, sl_rc delivered,
+sl_rc sl_used_in_fail_if_video_missing(struct sl_cut_report *report, sl_rc restore_rc,
                                        struct sl_err *err);

@@ -65,15 +65,15 @@ static const char *format_first_and_count(struct tally t, char *text, size_t siz
     return text;
 }
 
-sl_rc sl_used_in_fail_if_clips_missing(struct sl_cut_report *report, sl_rc delivered,
+sl_rc sl_used_in_fail_if_video_missing(struct sl_cut_report *report, sl_rc restore_rc,
                                        struct sl_err *err)
 {
     struct tally missing = { 0 }, waiting = { 0 };
     char text[sizeof err->text];
 
-    if (delivered != SL_OK) {
+    if (restore_rc != SL_OK) {
         mark_undelivered_as_missing(report);
-        return delivered;
+        return restore_rc;
     }
     for (size_t i = 0; i < report->media_count; i++) {
         const struct sl_used_media *m = &report->media[i];

@@ -136,7 +136,8 @@ static bool is_safe_or_kept(const struct sl_checked *result)
     return result->verdict.safe || result->verdict.kept;
 }
 
-static void withdraw_verdict(struct sl_checked *result, const char *kind, const char *reason)
+static void change_safe_verdict_to_unsafe(struct sl_checked *result, const char *kind,
+                                          const char *reason)
 {
     if (!is_safe_or_kept(result))
         return;
@@ -162,9 +163,10 @@ static sl_rc verify_roll_and_set_verdict(struct check_run *run, const struct sl_
             _("this roll was given up as lost; unless a later roll of the card is "
               "safe, offload the card again"));
     if (run->journal_err.rc != SL_OK)
-        withdraw_verdict(run->result, "journal",
-                         _("other journal entries are damaged, and restoring this roll may need "
-                           "them; run: safelight repair"));
+        change_safe_verdict_to_unsafe(
+            run->result, "journal",
+            _("other journal entries are damaged, and restoring this roll may need "
+              "them; run: safelight repair"));
     /* The roll is safe, so its offload no longer needs to be resumed. */
     if (!run->use_known_results && is_safe_or_kept(run->result))
         (void)sl_state_delete_by_roll_id(run->args->home, run->args->vault, &roll->id, NULL);
@@ -202,9 +204,9 @@ static sl_rc report_roll_result(struct check_run *run, struct sl_err *err)
 
 /* Marks the earlier rolls of the same card as unsafe, because the roll `later` is. `results` holds
  * the verdicts from roll `first` up to the one before `later`. */
-static sl_rc withdraw_earlier_verdicts(struct check_run *run, struct sl_paged *results,
-                                       size_t first, const struct sl_roll *later,
-                                       struct sl_err *err)
+static sl_rc mark_earlier_rolls_of_card_unsafe(struct check_run *run, struct sl_paged *results,
+                                               size_t first, const struct sl_roll *later,
+                                               struct sl_err *err)
 {
     SL_AUTO_CLEAR(same_card) card = { 0 };
     char reason[SL_REASON_TEXT];
@@ -218,7 +220,7 @@ static sl_rc withdraw_earlier_verdicts(struct check_run *run, struct sl_paged *r
             continue;
         const size_t offset = (card.rolls[i] - first) * sizeof *run->result;
         sl_paged_read(results, offset, run->result, sizeof *run->result);
-        withdraw_verdict(run->result, "offered-again", reason);
+        change_safe_verdict_to_unsafe(run->result, "offered-again", reason);
         sl_paged_write(results, offset, run->result, sizeof *run->result);
     }
     return SL_OK;
@@ -238,7 +240,7 @@ static sl_rc verify_and_report_same_name_rolls(struct check_run *run, size_t fir
         SL_TRY(sl_paged_append(&results, run->result, sizeof *run->result, err));
         any_safe |= run->result->verdict.safe && !run->result->verdict.kept;
         if (any_safe && makes_card_unsafe(run->result))
-            SL_TRY(withdraw_earlier_verdicts(run, &results, first, &roll, err));
+            SL_TRY(mark_earlier_rolls_of_card_unsafe(run, &results, first, &roll, err));
     }
     for (size_t offset = 0; offset < results.len; offset += sizeof *run->result) {
         sl_paged_read(&results, offset, run->result, sizeof *run->result);
@@ -354,8 +356,8 @@ static sl_rc report_unsafe_from_local_state(const struct sl_production *prod, co
     SL_TRY(sl_alias_check(roll, _("roll"), err));
     SL_TRY(collect_spool_facts(prod, &facts, err));
     SL_TRY(sl_state_delete_by_roll_name(prod->home, prod->vault, name, true, &unfinished, err));
-    sl_verdict_set_reason(&facts,
-                          unfinished > 0 ? SL_UNSAFE_UNFINISHED_HERE : SL_UNSAFE_NO_LOCAL_RECORD);
+    sl_verdict_flag_unsafe_reason(&facts, unfinished > 0 ? SL_UNSAFE_UNFINISHED_HERE
+                                                         : SL_UNSAFE_NO_LOCAL_RECORD);
     result = calloc(1, sizeof *result);
     SL_TRY(sl_check_alloc(result, err));
     (void)snprintf(result->roll, sizeof result->roll, "%s", name);
@@ -382,7 +384,7 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
     if (job->recall && job->roll != NULL && prod.vault->journal_identity == NULL)
         return report_unsafe_from_local_state(&prod, job->roll, callback, ctx, err);
     SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
-    sl_quorum_acceptance_warning(prod.vault, j, unlock_problem);
+    sl_quorum_format_too_few_accepted_warning(prod.vault, j, unlock_problem);
     if (!job->recall)
         sl_misplaced_files_warn(sl, j);
     if (job->roll == NULL && j->revoked_count > 0)

@@ -192,8 +192,8 @@ static sl_rc find_what_keeper_is_missing(void *ctx, size_t keeper_index, unsigne
         line->shards = query->packs.packs;
         return SL_OK;
     }
-    SL_TRY(sl_restore_find_missing_shards(query->j, keeper_index, &query->inventory_args,
-                                          &query->gaps[keeper_index], err));
+    SL_TRY(sl_restore_find_missing_shards_of_all_rolls(
+        query->j, keeper_index, &query->inventory_args, &query->gaps[keeper_index], err));
     query->listed_now[keeper_index] = true;
     line->shards = query->gaps[keeper_index].listed;
     return SL_OK;
@@ -311,7 +311,7 @@ sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_jour
                                     .inventory_args = shrink_journal_and_budget_listing(prod, j) };
 
     *complete_masks = sl_table_new_numbers(j->pager);
-    SL_TRY(sl_table_grow(complete_masks, sl_journal_trusted_roll_count(j), err));
+    SL_TRY(sl_table_grow_to_row_count(complete_masks, sl_journal_trusted_roll_count(j), err));
     sl_rc rc = collect_trusted_packs(j, &query.packs, err);
     if (rc == SL_OK)
         rc = list_keepers_and_record_results(prod, &query, err);

@@ -40,8 +40,8 @@ sl_rc sl_roll_lookup_known_verdict(const struct sl_audit_args *args, const struc
 
     for (size_t i = 0; i < args->journal->keeper_count; i++)
         if (!args->journal->keepers[i].unreachable &&
-            (sl_restore_count_missing_shards(args->journal, i, &inventory_args, roll, &missing,
-                                             NULL) != SL_OK ||
+            (sl_restore_count_missing_shards_of_roll(args->journal, i, &inventory_args, roll,
+                                                     &missing, NULL) != SL_OK ||
              missing.missing + missing.unfilled + missing.wrong_length > 0))
             updated_args.incomplete_keepers |= 1u << i;
     return sl_audit_check_using_past_results(&updated_args, roll, ret, err);

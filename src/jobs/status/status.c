@@ -100,7 +100,7 @@ static sl_rc compute_roll_sizes_and_verdicts(struct sl *sl, const struct sl_prod
                                         .find_keepers_on_cards = sl_roll_lookup_keepers_on_cards };
     SL_AUTO_FREE(audit_overview) *overview = NULL;
 
-    sl_quorum_acceptance_warning(prod->vault, j, unlock_problem);
+    sl_quorum_format_too_few_accepted_warning(prod->vault, j, unlock_problem);
     SL_TRY(sl_audit_overview_new(&args, &overview, err));
     rolls->assessments = sl_table_new(j->pager, sizeof(struct roll_assessment));
     for (size_t i = 0; i < rolls->complete_masks.count; i++) {
@@ -218,7 +218,9 @@ sl_rc sl_status_old_key_use(const struct sl_status_rolls *rolls, struct sl_old_k
                             struct sl_err *err)
 {
     *ret = (struct sl_old_key_use){ 0 };
-    return rolls->journal != NULL ? sl_old_kits_find_with_rolls(rolls->journal, ret, err) : SL_OK;
+    return rolls->journal != NULL
+               ? sl_old_kits_list_kits_and_exposed_rolls(rolls->journal, ret, err)
+               : SL_OK;
 }
 
 sl_rc sl_status_exposure(const struct sl_status_rolls *rolls, struct sl_exposure *ret,
@@ -245,7 +247,7 @@ static sl_rc count_spooled_and_unfinished(const struct sl_production *prod,
         SL_TRY(sl_spool_count_unverified(spool, keeper, &status->lines[i].answered, err));
         status->waiting_objects += status->lines[i].waiting;
     }
-    return sl_state_count(prod->home, prod->vault, &status->unfinished, err);
+    return sl_state_count_resume_files(prod->home, prod->vault, &status->unfinished, err);
 }
 
 /* A key folder that can only write learns which keepers are reachable, and nothing about their
@@ -264,7 +266,7 @@ static bool can_decrypt_entry(struct sl_journal *j, const struct sl_journal_entr
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
-    return sl_journal_decrypt_body(j, e, &body, NULL) != SL_E_REFUSED;
+    return sl_journal_fetch_and_decrypt_body(j, e, &body, NULL) != SL_E_REFUSED;
 }
 
 /* For a trustee, counts the requests that they have not answered. For anybody else, counts their
@@ -318,7 +320,7 @@ static sl_rc fill_trustee_status(const struct sl_production *prod, struct sl_jou
 {
     struct sl_acceptances acceptances;
     size_t count = 0;
-    const struct sl_trustee_info *trustees = sl_vault_trustees(prod->vault, &count);
+    const struct sl_trustee_info *trustees = sl_vault_current_trustees(prod->vault, &count);
 
     if (prod->vault->quorum_bytes == 0)
         return SL_OK;
@@ -371,7 +373,7 @@ static void fill_journal_counts(const struct sl_journal *j, struct sl_status *st
     status->unknown_entries = j->unknown_kinds;
     status->shut_parts = sl_production_count_locked_parts(j);
     status->unbelieved = j->untrusted;
-    if (__builtin_add_overflow(j->missing, sl_remembered_count_unstored(j),
+    if (__builtin_add_overflow(j->missing, sl_remembered_count_held_by_no_keeper(j),
                                &status->missing_entries))
         status->missing_entries = UINT64_MAX;
     status->convicted = j->convicted;
@@ -463,7 +465,7 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
     sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
-    rolls.has_received_copy = rolls.journal != NULL && sl_received_is_connected(sl, &prod);
+    rolls.has_received_copy = rolls.journal != NULL && sl_received_is_any_copy_available(sl, &prod);
     if (rolls.has_received_copy)
         sl_log(sl, SL_SAY_WARNING, "%s",
                _("this status counts only the keepers; `safelight restore` also reads the rolls "

@@ -148,8 +148,8 @@ static sl_rc submit_draft(struct add_run *run, struct sl_testimony_draft *draft,
 
     if (draft->audience == SL_AUDIENCE_LOCKER &&
         (draft->locker != run->locker || !run->locker_checked))
-        SL_TRY(sl_recipient_follow_replacement(run->sl, &run->state, draft->locker, &draft->locker,
-                                               err));
+        SL_TRY(sl_recipient_newest_locker_for_testimony(run->sl, &run->state, draft->locker,
+                                                        &draft->locker, err));
     sl_rc rc = sl_testimony_draft_submit(draft, &run->prod, run->state.journal, &added, err);
     run->still_in_spool |= added.waits;
     if (added.id[0] != '\0')
@@ -167,7 +167,8 @@ static sl_rc submit_each_testimony_in_message(struct add_run *run, struct sl_tes
         SL_AUTO_CLEAR(testimony_draft) next = { 0 };
         struct sl_err cause = { 0 };
         SL_TRY(create_draft(run, &next, err));
-        sl_rc rc = sl_testimony_import_nth_block(&next, sl_buf_view(&draft->mail), index, &cause);
+        sl_rc rc = sl_testimony_decrypt_nth_block_into_draft(&next, sl_buf_view(&draft->mail),
+                                                             index, &cause);
         if (rc == SL_E_MISSING)
             break;
         if (rc != SL_OK)
@@ -185,7 +186,7 @@ static sl_rc submit_encrypted_file(struct add_run *run, const char *path, struct
     SL_AUTO_CLEAR(testimony_draft) draft = { 0 };
 
     SL_TRY(create_draft(run, &draft, err));
-    SL_TRY(sl_testimony_import_file(&draft, path, err));
+    SL_TRY(sl_testimony_decrypt_file_into_draft(&draft, path, err));
     return submit_each_testimony_in_message(run, &draft, err);
 }
 

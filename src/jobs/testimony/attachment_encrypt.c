@@ -53,7 +53,7 @@ static sl_rc start_encryption(const struct sl_age_recipient *recipient, struct e
 
     SL_TRY(sl_testimony_wiped_buf_new(CHUNK_BYTES, &enc->chunk, err));
     enc->ciphertext = sl_buf_upto(CHUNK_BYTES + SL_AGE_STREAM_SLACK);
-    SL_TRY(sl_age_header_create(recipient, 1, &header, &key, err));
+    SL_TRY(sl_age_header_create_with_new_key(recipient, 1, &header, &key, err));
     sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, false, &enc->writer, err);
     sl_secret_free(key.bytes);
     return rc;

@@ -17,7 +17,7 @@ void sl_consent_reviews_clear(struct sl_consent_reviews *reviews)
     *reviews = (struct sl_consent_reviews){ 0 };
 }
 
-uint64_t sl_consent_next_sequence(uint64_t sequence)
+uint64_t sl_consent_next_review_number(uint64_t sequence)
 {
     return sequence < SEQUENCE_MAX ? sequence + 1 : SEQUENCE_MAX;
 }
@@ -155,7 +155,7 @@ static void mark_listed_reviews_replaced(struct sl_consent_reviews *reviews,
             (old_consent & ~consent) != 0 || (old->withdraws && consent == old_consent);
         highest = old->sequence;
     }
-    review->in_sequence = review->sequence == sl_consent_next_sequence(highest);
+    review->in_sequence = review->sequence == sl_consent_next_review_number(highest);
     for (struct sl_consent_review *old = reviews->at;
          review->in_sequence && old < reviews->at + reviews->count; old++)
         old->replaced |= old != review && id_list_contains_review(after, old);
@@ -278,9 +278,9 @@ static const char *get_author_name(const struct sl_testimony_entry *item)
                                                  : _("unknown key");
 }
 
-sl_rc sl_consent_fail_if_undecided(const struct sl_testimony_entries *entries,
-                                   const struct sl_testimony_item *testimony, unsigned consent,
-                                   struct sl_err *err)
+sl_rc sl_consent_fail_if_withdrawal_undecided(const struct sl_testimony_entries *entries,
+                                              const struct sl_testimony_item *testimony,
+                                              unsigned consent, struct sl_err *err)
 {
     const struct sl_testimony_entry *item =
         find_untrusted_withdrawal(entries, testimony, consent, SL_UNDECIDED);
@@ -302,8 +302,9 @@ sl_rc sl_consent_fail_if_undecided(const struct sl_testimony_entries *entries,
         "undecided");
 }
 
-void sl_consent_warn_if_rejected(struct sl *sl, const struct sl_testimony_entries *entries,
-                                 const struct sl_testimony_item *testimony)
+void sl_consent_warn_of_rejected_withdrawal(struct sl *sl,
+                                            const struct sl_testimony_entries *entries,
+                                            const struct sl_testimony_item *testimony)
 {
     const struct sl_testimony_entry *item =
         find_untrusted_withdrawal(entries, testimony, SL_CONSENT_ALL, SL_REJECTED);

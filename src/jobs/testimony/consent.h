@@ -34,7 +34,7 @@ sl_rc sl_consent_get_current_reviews(const struct sl_testimony_entries *entries,
 void sl_consent_reviews_clear(struct sl_consent_reviews *reviews);
 
 /* Returns the sequence number for a review that replaces one with this number. */
-uint64_t sl_consent_next_sequence(uint64_t sequence);
+uint64_t sl_consent_next_review_number(uint64_t sequence);
 
 /* Fill in the members of `testimony` that come from its reviews. Clear `duplicate_id` if the
  * reviews identify this particular testimony. */
@@ -48,10 +48,11 @@ bool sl_consent_is_withdrawal(const struct sl_testimony_item *testimony, unsigne
 
 /* SL_E_REFUSED, with advice: a revoked or unknown key withdrew some of `consent`, and the
  * administrator has not decided whether that counts. */
-sl_rc sl_consent_fail_if_undecided(const struct sl_testimony_entries *entries,
-                                   const struct sl_testimony_item *testimony, unsigned consent,
-                                   struct sl_err *err);
+sl_rc sl_consent_fail_if_withdrawal_undecided(const struct sl_testimony_entries *entries,
+                                              const struct sl_testimony_item *testimony,
+                                              unsigned consent, struct sl_err *err);
 /* Warn if such a withdrawal was rejected: the administrator may have rejected all work of its key
  * without seeing it. */
-void sl_consent_warn_if_rejected(struct sl *sl, const struct sl_testimony_entries *entries,
-                                 const struct sl_testimony_item *testimony);
+void sl_consent_warn_of_rejected_withdrawal(struct sl *sl,
+                                            const struct sl_testimony_entries *entries,
+                                            const struct sl_testimony_item *testimony);

@@ -124,8 +124,8 @@ static sl_rc check_space_for_encryption(const struct sl_testimony_draft *draft,
                    _("'%s' is too large: encrypting the statement needs %s in the key folder, but "
                      "only %s is free\n"
                      "  nothing was submitted; free some space, or use a smaller file"),
-                   in->display_name.text, sl_amount_format(bytes).text,
-                   sl_amount_format(space.free_bytes).text);
+                   in->display_name.text, sl_amount_format_bytes(bytes).text,
+                   sl_amount_format_bytes(space.free_bytes).text);
 }
 
 /* The hash is submitted with the testimony, before the upload. Even a long video is therefore read
@@ -303,7 +303,7 @@ static sl_rc add_standard_input(struct sl_testimony_draft *draft, struct sl_err 
     SL_TRY(sl_testimony_wiped_buf_new(TEXT_READ_MAX, &input, err));
     SL_TRY(sl_file_read(draft->sl, "-", _("typed text"), &input, err));
     if (sl_testimony_has_armored_block(sl_buf_view(&input)))
-        return sl_testimony_import_message(draft, sl_buf_view(&input), err);
+        return sl_testimony_decrypt_message_into_draft(draft, sl_buf_view(&input), err);
     if (draft->from_terminal)
         warn_of_truncated_lines(draft, sl_buf_view(&input));
     return sl_testimony_draft_add_text(draft, sl_buf_view(&input), _("the typed text"), err);

@@ -70,8 +70,8 @@ static sl_rc check_undecided_withdrawal(const struct exporter *e,
 {
     const unsigned fund = SL_CONSENT_FUND | (e->job->files ? SL_CONSENT_FILES : 0u);
 
-    return sl_consent_fail_if_undecided(&e->record.entries, testimony,
-                                        e->job->court ? SL_CONSENT_COURT : fund, err);
+    return sl_consent_fail_if_withdrawal_undecided(&e->record.entries, testimony,
+                                                   e->job->court ? SL_CONSENT_COURT : fund, err);
 }
 
 static bool is_selected(const struct exporter *e, const struct sl_testimony_item *testimony)
@@ -162,8 +162,8 @@ static sl_rc select_testimonies_with_consent(struct exporter *e, struct sl_err *
 /* Returns true if an unreviewed testimony adds to this one, and so may correct it. A reviewed
  * addition that is left out only causes a warning and is not mentioned in the export, because its
  * author may have refused consent. */
-static bool has_unreviewed_addition(const struct exporter *e,
-                                    const struct sl_testimony_item *original)
+static bool warn_of_additions_and_find_unreviewed(const struct exporter *e,
+                                                  const struct sl_testimony_item *original)
 {
     const struct sl_testimony_list *list = &e->record.testimonies;
     const struct sl_view id = original->submission->id;
@@ -233,8 +233,8 @@ static sl_rc find_text_or_summary_timestamp(const struct exporter *e, struct exp
 static sl_rc sort_and_describe_testimonies(struct exporter *e, struct sl_err *err)
 {
     for (size_t i = 0; i < e->count; i++) {
-        SL_TRY(sl_testimony_make_public_view(&e->record, e->selected[i].testimony,
-                                             &e->selected[i].view, err));
+        SL_TRY(sl_testimony_convert_to_api_struct(&e->record, e->selected[i].testimony,
+                                                  &e->selected[i].view, err));
         SL_TRY(find_text_or_summary_timestamp(e, &e->selected[i], err));
     }
     qsort(e->selected, e->count, sizeof *e->selected, compare_by_timestamp_then_event);
@@ -246,7 +246,8 @@ static sl_rc sort_and_describe_testimonies(struct exporter *e, struct sl_err *er
             (struct sl_export_view_item){ .line = line,
                                           .verified_day = e->selected[i].verified_day.text };
         e->view_items[i].unverified_day = e->selected[i].unverified_day.text;
-        e->view_items[i].amended = has_unreviewed_addition(e, e->selected[i].testimony);
+        e->view_items[i].amended =
+            warn_of_additions_and_find_unreviewed(e, e->selected[i].testimony);
         e->result->amended += e->view_items[i].amended ? 1 : 0;
         for (size_t k = 0; k < e->count; k++)
             if (line->about[0] != '\0' && strcmp(line->about, e->selected[k].view.line.id) == 0)
@@ -302,7 +303,8 @@ static sl_rc write_scrubbed_attachments(struct exporter *e, struct sl_export_out
         const struct sl_testimony_scrub_args args = { output, folder, e->job->memory,
                                                       (unsigned)*copy_count + 1 };
         struct sl_testimony_scrubbed_file *copy = &item->copies[*copy_count];
-        SL_TRY(sl_testimony_scrub_attachment(&e->record, testimony->files[k], &args, copy, err));
+        SL_TRY(sl_testimony_export_scrubbed_attachment(&e->record, testimony->files[k], &args, copy,
+                                                       err));
         if (copy->name[0] == '\0')
             continue;
         item->view.files[(*copy_count)++] =
@@ -356,8 +358,8 @@ static sl_rc write_export(struct exporter *e, struct sl_export_output *output, s
     }
     SL_TRY(sl_export_proofs_write_timestamps(e->sl, &e->proofs, err));
     if (!e->coverage.complete)
-        SL_TRY(render_file_into_export(e, output, "incomplete.txt", sl_export_view_write_incomplete,
-                                       err));
+        SL_TRY(render_file_into_export(e, output, "incomplete.txt",
+                                       sl_export_view_write_incomplete_notice, err));
     SL_TRY(render_file_into_export(e, output, "table.csv", sl_export_view_write_csv, err));
     SL_TRY(render_file_into_export(e, output, "index.html", sl_export_view_write_html, err));
     return sl_export_output_finish(output, err);
@@ -374,7 +376,7 @@ static sl_rc check_export_options(struct sl *sl, const struct sl_record_export *
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     const char *problem =
         job->files && !job->court
-            ? sl_media_sandbox_status_text(sl_media_sandbox_check(sl_context_os(sl)))
+            ? sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(sl_context_os(sl)))
             : NULL;
     return problem == NULL
                ? SL_OK
@@ -396,13 +398,13 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
     ret->incomplete = !e.coverage.complete;
     SL_TRY(select_testimonies_with_consent(&e, err));
     for (size_t i = 0; i < e.count; i++)
-        sl_consent_warn_if_rejected(sl, &e.record.entries, e.selected[i].testimony);
+        sl_consent_warn_of_rejected_withdrawal(sl, &e.record.entries, e.selected[i].testimony);
     SL_TRY(sort_and_describe_testimonies(&e, err));
     SL_TRY(sl_export_proofs_init(&e.record, &output, job->court, &e.proofs, err));
     const struct sl_production_state state =
         sl_production_state_of(&e.record.prod, e.record.journal);
     SL_TRY(job->card != NULL
-               ? sl_export_output_open_archive(sl, &state, job->card, job->out, &output, err)
+               ? sl_export_output_open_encrypted_tar(sl, &state, job->card, job->out, &output, err)
                : sl_export_output_open_folder(sl, job->out, true, &output, err));
     sl_rc rc = write_export(&e, &output, err);
     ret->texts = (unsigned)e.count;

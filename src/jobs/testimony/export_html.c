@@ -101,7 +101,7 @@ static void put_attachment_links(struct sl_writer *writer, const struct sl_expor
         put_raw(writer, "\">");
         put_html_escaped(writer, path);
         put_raw(writer, "</a> ");
-        put_raw(writer, sl_amount_format(f->bytes).text);
+        put_raw(writer, sl_amount_format_bytes(f->bytes).text);
         put_raw(writer, views->for_court ? "<br><small>SHA-256 " : "<small>");
         put_html_escaped(writer, f->sha256);
         put_raw(writer, "</small></p>\n");
@@ -176,8 +176,8 @@ static const char *incomplete_export_notice(void)
              "have withdrawn consent, or corrected a text. Ask the sender before you use it.");
 }
 
-sl_rc sl_export_view_write_incomplete(const struct sl_export_views *views, struct sl_buf *out,
-                                      struct sl_err *err)
+sl_rc sl_export_view_write_incomplete_notice(const struct sl_export_views *views,
+                                             struct sl_buf *out, struct sl_err *err)
 {
     (void)views;
     SL_TRY(sl_buf_put(out, sl_view_of(incomplete_export_notice()), err));

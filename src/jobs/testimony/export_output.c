@@ -48,9 +48,9 @@ sl_rc sl_export_output_open_folder(struct sl *sl, const char *dir, bool must_be_
     return make_folder(sl, dir, must_be_new, err);
 }
 
-sl_rc sl_export_output_open_archive(struct sl *sl, const struct sl_production_state *state,
-                                    const char *contact_path, const char *path,
-                                    struct sl_export_output *ret, struct sl_err *err)
+sl_rc sl_export_output_open_encrypted_tar(struct sl *sl, const struct sl_production_state *state,
+                                          const char *contact_path, const char *path,
+                                          struct sl_export_output *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
     struct sl_age_key key = { 0 };
@@ -64,7 +64,7 @@ sl_rc sl_export_output_open_archive(struct sl *sl, const struct sl_production_st
     SL_TRY(sl_file_must_be_new(sl, path, err));
     SL_TRY(sl_stream_out_init_and_check_path(sl, path, false, &ret->out, err));
     SL_TRY(sl_stream_out_open(sl, &ret->out, err));
-    SL_TRY(sl_age_header_create(&contact.contact.recipient, 1, &header, &key, err));
+    SL_TRY(sl_age_header_create_with_new_key(&contact.contact.recipient, 1, &header, &key, err));
     sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, false, &ret->writer, err);
     sl_secret_free(key.bytes);
     return rc;

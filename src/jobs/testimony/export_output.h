@@ -26,9 +26,9 @@ struct sl_export_output {
 sl_rc sl_export_output_open_folder(struct sl *sl, const char *dir, bool must_be_new,
                                    struct sl_export_output *ret, struct sl_err *err);
 /* Write to one new file, encrypted to the person in the contact file. */
-sl_rc sl_export_output_open_archive(struct sl *sl, const struct sl_production_state *state,
-                                    const char *contact_path, const char *path,
-                                    struct sl_export_output *ret, struct sl_err *err);
+sl_rc sl_export_output_open_encrypted_tar(struct sl *sl, const struct sl_production_state *state,
+                                          const char *contact_path, const char *path,
+                                          struct sl_export_output *ret, struct sl_err *err);
 /* Write to a file that is already open. The caller still owns `fd`. */
 struct sl_export_output sl_export_output_from_fd(struct sl *sl, int fd);
 void sl_export_output_clear(struct sl_export_output *output);

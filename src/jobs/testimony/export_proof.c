@@ -15,11 +15,12 @@
 #include "testimony/export_views.h"
 
 sl_rc sl_export_proofs_init(struct sl_testimony_record *record, struct sl_export_output *output,
-                            bool allow_entries, struct sl_export_proofs *ret, struct sl_err *err)
+                            bool allow_entry_proofs, struct sl_export_proofs *ret,
+                            struct sl_err *err)
 {
     *ret = (struct sl_export_proofs){ .record = record,
                                       .output = output,
-                                      .allow_entries = allow_entries };
+                                      .allow_entries = allow_entry_proofs };
     ret->pages = calloc(record->timestamps.count + 1, sizeof(void *));
     return sl_check_alloc(ret->pages, err);
 }

@@ -28,7 +28,8 @@ struct sl_export_proofs {
 };
 /* `record` and `output` must outlive *ret. The caller clears *ret, even after a failure. */
 sl_rc sl_export_proofs_init(struct sl_testimony_record *record, struct sl_export_output *output,
-                            bool allow_entries, struct sl_export_proofs *ret, struct sl_err *err);
+                            bool allow_entry_proofs, struct sl_export_proofs *ret,
+                            struct sl_err *err);
 void sl_export_proofs_clear(struct sl_export_proofs *proofs);
 /* Write the proof next to the file `name` ("1/text", "1/2.jpg"). Writes nothing if the file has no
  * timestamp. */

@@ -21,8 +21,10 @@ static int compare_verified_first_then_time(const void *a, const void *b)
 
     if ((x->verified_time > 0) != (y->verified_time > 0))
         return x->verified_time > 0 ? -1 : 1;
-    if (sl_timestamps_page_time(x) != sl_timestamps_page_time(y))
-        return sl_timestamps_page_time(x) < sl_timestamps_page_time(y) ? -1 : 1;
+    if (sl_timestamps_verified_or_claimed_time(x) != sl_timestamps_verified_or_claimed_time(y))
+        return sl_timestamps_verified_or_claimed_time(x) < sl_timestamps_verified_or_claimed_time(y)
+                   ? -1
+                   : 1;
     return memcmp(x->hash, y->hash, sizeof x->hash);
 }
 
@@ -63,7 +65,8 @@ static bool same_day_page_covers_all_texts(struct sl_export_proofs *proofs,
                                            const struct sl_timestamps_entry *to)
 {
     if (from == to || (from->verified_time > 0) != (to->verified_time > 0) ||
-        sl_timestamps_page_time(from) / DAY_S != sl_timestamps_page_time(to) / DAY_S)
+        sl_timestamps_verified_or_claimed_time(from) / DAY_S !=
+            sl_timestamps_verified_or_claimed_time(to) / DAY_S)
         return false;
     for (size_t i = 0; i < proofs->count; i++) {
         const struct sl_timestamps_hashes *hashes = &proofs->at[i].hashes;

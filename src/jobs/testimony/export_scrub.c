@@ -108,10 +108,11 @@ static sl_rc write_copy_to_export(struct scrubber *s, struct sl_export_output *o
     return sl_export_output_end_file(output, err);
 }
 
-sl_rc sl_testimony_scrub_attachment(struct sl_testimony_record *record,
-                                    const struct sl_testimony_entry *file,
-                                    const struct sl_testimony_scrub_args *args,
-                                    struct sl_testimony_scrubbed_file *ret, struct sl_err *err)
+sl_rc sl_testimony_export_scrubbed_attachment(struct sl_testimony_record *record,
+                                              const struct sl_testimony_entry *file,
+                                              const struct sl_testimony_scrub_args *args,
+                                              struct sl_testimony_scrubbed_file *ret,
+                                              struct sl_err *err)
 {
     struct sl *sl = args->output->sl;
     AUTO_SCRUBBER s = { .sl = sl,

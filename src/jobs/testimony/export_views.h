@@ -28,8 +28,8 @@ struct sl_export_views {
 #define SL_EXPORT_FILES_PREFIX(court) ((court) ? "" : "copies/")
 sl_rc sl_export_view_write_html(const struct sl_export_views *views, struct sl_buf *out,
                                 struct sl_err *err);
-sl_rc sl_export_view_write_incomplete(const struct sl_export_views *views, struct sl_buf *out,
-                                      struct sl_err *err);
+sl_rc sl_export_view_write_incomplete_notice(const struct sl_export_views *views,
+                                             struct sl_buf *out, struct sl_err *err);
 sl_rc sl_export_view_write_csv(const struct sl_export_views *views, struct sl_buf *out,
                                struct sl_err *err);
 /* The script with which a court verifies the timestamps: src/jobs/testimony/check.sh. */

@@ -186,12 +186,12 @@ static sl_rc decrypt_tar_bytes_into_draft(struct sl_testimony_draft *draft, stru
     return finish_import(&importer, err);
 }
 
-sl_rc sl_testimony_import_message(struct sl_testimony_draft *draft, struct sl_view text,
-                                  struct sl_err *err)
+sl_rc sl_testimony_decrypt_message_into_draft(struct sl_testimony_draft *draft, struct sl_view text,
+                                              struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(text.len));
 
-    SL_TRY(sl_text_extract_age_file(text, &bytes, err));
+    SL_TRY(sl_text_dearmor_age_file_or_copy(text, &bytes, err));
     SL_TRY(decrypt_tar_bytes_into_draft(draft, sl_buf_view(&bytes), err));
     bytes.len = 0;
     if (draft->mail.at != NULL ||
@@ -201,8 +201,9 @@ sl_rc sl_testimony_import_message(struct sl_testimony_draft *draft, struct sl_vi
     return sl_buf_put(&draft->mail, text, err);
 }
 
-sl_rc sl_testimony_import_nth_block(struct sl_testimony_draft *draft, struct sl_view mail,
-                                    size_t index, struct sl_err *err)
+sl_rc sl_testimony_decrypt_nth_block_into_draft(struct sl_testimony_draft *draft,
+                                                struct sl_view mail, size_t index,
+                                                struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(mail.len));
 
@@ -226,8 +227,8 @@ static sl_rc decrypt_tar_stream_into_draft(struct sl_testimony_draft *draft,
     return finish_import(&importer, err);
 }
 
-sl_rc sl_testimony_import_file(struct sl_testimony_draft *draft, const char *path,
-                               struct sl_err *err)
+sl_rc sl_testimony_decrypt_file_into_draft(struct sl_testimony_draft *draft, const char *path,
+                                           struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(MESSAGE_BYTES_MAX);
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
@@ -238,7 +239,7 @@ sl_rc sl_testimony_import_file(struct sl_testimony_draft *draft, const char *pat
         SL_TRY(sl_file_read(draft->sl, path, "", &text, err));
         /* Importing a message also accepts a binary age file, which passes through the armor
          * decoder unchanged. */
-        rc = sl_testimony_import_message(draft, sl_buf_view(&text), err);
+        rc = sl_testimony_decrypt_message_into_draft(draft, sl_buf_view(&text), err);
     } else {
         rc = decrypt_tar_stream_into_draft(draft, &in, err);
     }

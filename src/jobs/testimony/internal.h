@@ -86,14 +86,15 @@ bool sl_testimony_is_encrypted_file(struct sl *sl, const char *path);
 bool sl_testimony_has_armored_block(struct sl_view text);
 /* Decrypt such input into the testimony, whose locker becomes the one that decrypted it.
  * SL_E_REFUSED: no locker that is unlocked in this home can decrypt it. */
-sl_rc sl_testimony_import_file(struct sl_testimony_draft *draft, const char *path,
-                               struct sl_err *err);
-sl_rc sl_testimony_import_message(struct sl_testimony_draft *draft, struct sl_view text,
-                                  struct sl_err *err);
+sl_rc sl_testimony_decrypt_file_into_draft(struct sl_testimony_draft *draft, const char *path,
+                                           struct sl_err *err);
+sl_rc sl_testimony_decrypt_message_into_draft(struct sl_testimony_draft *draft, struct sl_view text,
+                                              struct sl_err *err);
 /* The same for armored block number `index` (from 0) in another testimony's `mail`. SL_E_MISSING:
  * there are not that many. */
-sl_rc sl_testimony_import_nth_block(struct sl_testimony_draft *draft, struct sl_view mail,
-                                    size_t index, struct sl_err *err);
+sl_rc sl_testimony_decrypt_nth_block_into_draft(struct sl_testimony_draft *draft,
+                                                struct sl_view mail, size_t index,
+                                                struct sl_err *err);
 
 /* Encrypt each attachment to one recipient, so that nobody on this machine can read the copies in
  * the key folder. */
@@ -191,9 +192,9 @@ struct sl_testimony_view {
     struct sl_buf strings;
 };
 struct sl_testimony_record;
-sl_rc sl_testimony_make_public_view(const struct sl_testimony_record *record,
-                                    const struct sl_testimony_item *testimony,
-                                    struct sl_testimony_view *ret, struct sl_err *err);
+sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *record,
+                                         const struct sl_testimony_item *testimony,
+                                         struct sl_testimony_view *ret, struct sl_err *err);
 void sl_testimony_view_clear(struct sl_testimony_view *view);
 
 /* A home with its testimony record loaded. The caller clears it, even after a failure. */
@@ -217,9 +218,10 @@ sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
                                     const struct sl_testimony_entry *file,
                                     struct sl_export_output *output, const char *name,
                                     struct sl_err *err);
-/* sl_testimony_scrub_attachment() writes a copy of an attachment without metadata into a folder of
- * `output`. *ret has the copy's name, which is `number` plus an extension. If no such copy can be
- * made, *ret is empty and a warning is given. The original is held in `ram_dir` meanwhile. */
+/* sl_testimony_export_scrubbed_attachment() writes a copy of an attachment without metadata into a
+ * folder of `output`. *ret has the copy's name, which is `number` plus an extension. If no such
+ * copy can be made, *ret is empty and a warning is given. The original is held in `ram_dir`
+ * meanwhile. */
 struct sl_testimony_scrubbed_file {
     char name[SL_ATTACHMENT_NAME_TEXT];
     uint64_t bytes;
@@ -229,17 +231,18 @@ struct sl_testimony_scrub_args {
     const char *folder, *ram_dir;
     unsigned number;
 };
-sl_rc sl_testimony_scrub_attachment(struct sl_testimony_record *record,
-                                    const struct sl_testimony_entry *file,
-                                    const struct sl_testimony_scrub_args *args,
-                                    struct sl_testimony_scrubbed_file *ret, struct sl_err *err);
+sl_rc sl_testimony_export_scrubbed_attachment(struct sl_testimony_record *record,
+                                              const struct sl_testimony_entry *file,
+                                              const struct sl_testimony_scrub_args *args,
+                                              struct sl_testimony_scrubbed_file *ret,
+                                              struct sl_err *err);
 /* Get an attachment's name. Returns false if Safelight would not have generated that name. */
 bool sl_testimony_attachment_name(const struct sl_testimony_entry *file,
                                   char ret[SL_ATTACHMENT_NAME_TEXT]);
 
 /* Write one testimony entry in a session of its own (TELL-5). Locker -1 encrypts it to this key
  * folder's owner. `text` may be empty. */
-sl_rc sl_testimony_publish_entry(struct sl *sl, struct sl_production *prod,
-                                 const struct sl_journal *j, int locker,
-                                 const struct sl_testimony_field *fields, size_t count,
-                                 struct sl_view text, struct sl_err *err);
+sl_rc sl_testimony_encrypt_and_send_entry(struct sl *sl, struct sl_production *prod,
+                                          const struct sl_journal *j, int locker,
+                                          const struct sl_testimony_field *fields, size_t count,
+                                          struct sl_view text, struct sl_err *err);

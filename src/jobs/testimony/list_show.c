@@ -42,8 +42,8 @@ sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_home_at *at,
     SL_TRY(sl_production_home_path(at, home, sizeof home, err));
     SL_TRY(sl_timestamps_read_authorities(sl, home, &ret->authorities, err));
     ret->saved_roots = (struct sl_timestamp_roots){ .sl = sl, .prod = &ret->prod };
-    return sl_timestamps_read(ret->journal, sl_buf_view(&ret->authorities.roots), &ret->saved_roots,
-                              &ret->timestamps, err);
+    return sl_timestamps_read_and_verify_all(ret->journal, sl_buf_view(&ret->authorities.roots),
+                                             &ret->saved_roots, &ret->timestamps, err);
 }
 
 static sl_rc report_testimony(struct sl *sl, const struct sl_testimony_record *record,
@@ -53,9 +53,10 @@ static sl_rc report_testimony(struct sl *sl, const struct sl_testimony_record *r
     SL_AUTO_CLEAR(testimony_view) view = { 0 };
     struct sl_err cause = { 0 };
 
-    if (sl_consent_fail_if_undecided(&record->entries, testimony, SL_CONSENT_ALL, &cause) != SL_OK)
+    if (sl_consent_fail_if_withdrawal_undecided(&record->entries, testimony, SL_CONSENT_ALL,
+                                                &cause) != SL_OK)
         sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
-    SL_TRY(sl_testimony_make_public_view(record, testimony, &view, err));
+    SL_TRY(sl_testimony_convert_to_api_struct(record, testimony, &view, err));
     return callback(ctx, &view.line, err);
 }
 

@@ -98,9 +98,9 @@ static const char *consent_to_string(struct sl_testimony_view *view,
                                        : copy_field(view, testimony->review, "may");
 }
 
-sl_rc sl_testimony_make_public_view(const struct sl_testimony_record *record,
-                                    const struct sl_testimony_item *testimony,
-                                    struct sl_testimony_view *ret, struct sl_err *err)
+sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *record,
+                                         const struct sl_testimony_item *testimony,
+                                         struct sl_testimony_view *ret, struct sl_err *err)
 {
     const struct sl_vault *v = record->prod.vault;
     struct sl_timestamps_hashes hashes;

@@ -170,7 +170,7 @@ static sl_rc withdraw_consent(struct sl *sl, struct sl_testimony_record *record,
         if (rc != SL_OK && rc != SL_E_RETRY)
             return sl_fail(err, rc, "%s", cause.text);
     }
-    return sl_majority_confirm_withdrawal(sl, &record->prod, &written, err);
+    return sl_majority_check_consent_withdrawal_stored(sl, &record->prod, &written, err);
 }
 
 /* Returns true if the same withdrawal is the only current review. It is then not written again,
@@ -195,7 +195,7 @@ static sl_rc check_majority_has_withdrawal(struct sl *sl, struct sl_testimony_re
     struct sl_majority_withdrawal written = { .count = 1 };
 
     memcpy(written.ids[0], review->id.at, SL_RECORD_ID_TEXT - 1);
-    return sl_majority_confirm_withdrawal(sl, &record->prod, &written, err);
+    return sl_majority_check_consent_withdrawal_stored(sl, &record->prod, &written, err);
 }
 
 static bool may_have_missed_entries(const struct sl_testimony_record *record)
@@ -280,7 +280,7 @@ sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, stru
         *err = cause;
     SL_TRY(rc);
 
-    SL_TRY(sl_testimony_make_public_view(&record, testimony, &view, err));
+    SL_TRY(sl_testimony_convert_to_api_struct(&record, testimony, &view, err));
     struct sl_record_sorted review = *previous;
     review.may = job->may != NULL ? job->may : review.may;
     SL_TRY(job->ask(job->who, &view.line, &review, err));

@@ -54,9 +54,9 @@ static sl_rc write_review_entry(struct sl *sl, struct sl_testimony_record *recor
         { "until", sl_view_of(strcmp(review->until, review->date) == 0 ? "" : review->until) },
         { "who", sl_view_of(review->who) },
     };
-    return sl_testimony_publish_entry(sl, &record->prod, record->journal, submission->locker,
-                                      fields, sizeof fields / sizeof *fields,
-                                      sl_view_of(review->summary), err);
+    return sl_testimony_encrypt_and_send_entry(
+        sl, &record->prod, record->journal, submission->locker, fields,
+        sizeof fields / sizeof *fields, sl_view_of(review->summary), err);
 }
 
 /* A review counts only in the locker of its testimony, so it cannot be written to a replacement
@@ -68,7 +68,7 @@ static sl_rc warn_if_locker_key_stolen(struct sl *sl, struct sl_testimony_record
     struct sl_err exposed = { 0 };
 
     if (locker >= 0)
-        SL_TRY(sl_recipient_exposure_warning(&state, locker, &exposed, err));
+        SL_TRY(sl_recipient_format_exposure_warning(&state, locker, &exposed, err));
     if (exposed.rc != SL_OK)
         sl_log(sl, SL_SAY_WARNING,
                _("this review is stored with its testimony in locker '%s', whose key may be "
@@ -101,7 +101,7 @@ sl_rc sl_review_write(struct sl *sl, struct sl_testimony_record *record,
                                      (const char *)old->item->id.at);
             header.sequence = old->sequence > header.sequence ? old->sequence : header.sequence;
         }
-        header.sequence = sl_consent_next_sequence(header.sequence);
+        header.sequence = sl_consent_next_review_number(header.sequence);
         rc = write_review_entry(sl, record, submission, fingerprint, review, &header, err);
     } while (next < current.count && (rc == SL_OK || rc == SL_E_RETRY));
     memcpy(id, header.id, sizeof header.id);
@@ -119,9 +119,9 @@ static sl_rc publish_consent_limit(struct sl *sl, struct sl_production *prod, in
                                                  { "what", sl_view_of("sorted") },
                                                  { "may", sl_view_of(consent) },
                                                  { "prefix", prefix } };
-    sl_rc rc =
-        sl_testimony_publish_entry(sl, prod, NULL, locker, fields, sizeof fields / sizeof *fields,
-                                   (struct sl_view){ 0 }, &cause);
+    sl_rc rc = sl_testimony_encrypt_and_send_entry(sl, prod, NULL, locker, fields,
+                                                   sizeof fields / sizeof *fields,
+                                                   (struct sl_view){ 0 }, &cause);
     return rc == SL_OK || rc == SL_E_RETRY ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }
 

@@ -61,10 +61,10 @@ static sl_rc write_testimony_entry(struct sl_entry_writer *writer, const struct 
     return sl_entry_writer_add(writer, &content, err);
 }
 
-sl_rc sl_testimony_publish_entry(struct sl *sl, struct sl_production *prod,
-                                 const struct sl_journal *j, int locker,
-                                 const struct sl_testimony_field *fields, size_t count,
-                                 struct sl_view text, struct sl_err *err)
+sl_rc sl_testimony_encrypt_and_send_entry(struct sl *sl, struct sl_production *prod,
+                                          const struct sl_journal *j, int locker,
+                                          const struct sl_testimony_field *fields, size_t count,
+                                          struct sl_view text, struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
     struct entry_keys keys = { 0 };

@@ -176,8 +176,8 @@ static sl_rc request_from_all_authorities(struct timestamp_run *run, struct sl_e
         sl_rc rc = request_timestamp(run, authority, hash, &run->replies[i], &stamp, &cause);
         run->roots[i] = sl_buf_upto(SL_TIMESTAMP_ROOT_MAX);
         if (rc == SL_OK)
-            rc = sl_timestamp_export_root(sl_buf_view(&run->replies[i]), trusted, true,
-                                          &run->roots[i], &cause);
+            rc = sl_timestamp_export_root_certificate(sl_buf_view(&run->replies[i]), trusted, true,
+                                                      &run->roots[i], &cause);
         if (rc == SL_E_CANCELLED)
             return sl_fail(err, rc, "%s", cause.text);
         if (rc == SL_OK)
@@ -203,7 +203,8 @@ static bool proofs_fit_on_page(const struct sl_timestamp_page *page, size_t proo
 /* Returns false if the page already has this certificate, or has no space for it. */
 static bool add_root_certificate(struct sl_timestamp_page *page, struct sl_view root)
 {
-    if (sl_timestamps_page_has_root(page, root) || !proofs_fit_on_page(page, 1, root.len))
+    if (sl_timestamps_page_has_root_certificate(page, root) ||
+        !proofs_fit_on_page(page, 1, root.len))
         return false;
     page->proofs[page->proof_count++] = (struct sl_timestamp_proof){ SL_TIMESTAMP_ROOT, root };
     return true;

@@ -29,7 +29,7 @@ static sl_rc open_roots_folder(struct sl_timestamp_roots *store, bool create, st
 
     if (store->filestore != NULL)
         return SL_OK;
-    SL_TRY(create ? sl_home_open_or_create_folder(home, store->prod->vault, FOLDER, &dir.fd, err)
+    SL_TRY(create ? sl_home_open_or_create_subfolder(home, store->prod->vault, FOLDER, &dir.fd, err)
                   : sl_home_open_subfolder(home, store->prod->vault, FOLDER, &dir.fd, err));
     sl_rc rc = sl_filestore_new(sl_home_os(home), dir.fd, &store->filestore, err);
     if (rc != SL_OK)

@@ -67,12 +67,13 @@ void sl_timestamps_hash_page(const struct sl_timestamp_page *page, uint8_t ret[S
     sl_sha256_of((struct sl_view){ text, sizeof text }, ret);
 }
 
-int64_t sl_timestamps_page_time(const struct sl_timestamps_entry *page)
+int64_t sl_timestamps_verified_or_claimed_time(const struct sl_timestamps_entry *page)
 {
     return page->verified_time != 0 ? page->verified_time : page->unverified_time;
 }
 
-bool sl_timestamps_page_has_root(const struct sl_timestamp_page *page, struct sl_view root)
+bool sl_timestamps_page_has_root_certificate(const struct sl_timestamp_page *page,
+                                             struct sl_view root)
 {
     for (size_t i = 0; i < page->proof_count; i++)
         if (page->proofs[i].kind == SL_TIMESTAMP_ROOT && page->proofs[i].bytes.len == root.len &&
@@ -105,14 +106,14 @@ static sl_rc verify_reply_and_save_root(struct sl_timestamps_entry *page, size_t
     } else if (sl_timestamp_verify_reply(bytes, page->hash, NULL, roots, &reply->stamp, NULL) ==
                SL_OK) {
         reply->state = SL_REPLY_VERIFIED;
-        SL_TRY(sl_timestamp_export_root(bytes, roots, true, &reply->root, err));
+        SL_TRY(sl_timestamp_export_root_certificate(bytes, roots, true, &reply->root, err));
         sl_timestamp_roots_save(saved_roots, bytes, sl_buf_view(&reply->root));
     } else if (intact) {
         reply->state = SL_REPLY_UNVERIFIED;
         for (size_t i = 0; i < page->data.proof_count && reply->root.len == 0; i++)
             if (page->data.proofs[i].kind == SL_TIMESTAMP_ROOT)
-                (void)sl_timestamp_export_root(bytes, page->data.proofs[i].bytes, false,
-                                               &reply->root, NULL);
+                (void)sl_timestamp_export_root_certificate(bytes, page->data.proofs[i].bytes, false,
+                                                           &reply->root, NULL);
     }
     return SL_OK;
 }
@@ -151,9 +152,9 @@ void sl_timestamps_clear(struct sl_timestamps *timestamps)
 
 /* Untrusted entries are read too: a timestamp depends on the authorities' signatures, whoever wrote
  * the entry (DATED-5). */
-sl_rc sl_timestamps_read(struct sl_journal *j, struct sl_view roots,
-                         struct sl_timestamp_roots *saved_roots, struct sl_timestamps *ret,
-                         struct sl_err *err)
+sl_rc sl_timestamps_read_and_verify_all(struct sl_journal *j, struct sl_view roots,
+                                        struct sl_timestamp_roots *saved_roots,
+                                        struct sl_timestamps *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
@@ -169,7 +170,7 @@ sl_rc sl_timestamps_read(struct sl_journal *j, struct sl_view roots,
         if (sl_journal_read_journal_body(j, &e, &page->bytes, NULL) == SL_OK &&
             sl_timestamp_page_read(sl_buf_view(&page->bytes), &page->data, NULL) == SL_OK)
             SL_TRY(sl_timestamps_verify_page(page, roots, saved_roots, err));
-        if (sl_timestamps_page_time(page) <= 0)
+        if (sl_timestamps_verified_or_claimed_time(page) <= 0)
             sl_timestamps_entry_clear(&ret->at[--ret->count]);
     }
     return sl_journal_io_status(j, err);
@@ -221,8 +222,10 @@ static bool is_earlier_or_better_proof_page(const struct sl_timestamps_entry *pa
                                             const struct sl_timestamps_entry *other,
                                             const struct sl_timestamps_hashes *hashes)
 {
-    if (other == NULL || sl_timestamps_page_time(page) != sl_timestamps_page_time(other))
-        return other == NULL || sl_timestamps_page_time(page) < sl_timestamps_page_time(other);
+    if (other == NULL || sl_timestamps_verified_or_claimed_time(page) !=
+                             sl_timestamps_verified_or_claimed_time(other))
+        return other == NULL || sl_timestamps_verified_or_claimed_time(page) <
+                                    sl_timestamps_verified_or_claimed_time(other);
     /* Prefer a page with the text's own hash, which, unlike the entry's hash, does not identify the
      * author. */
     const bool has_text_hash = sl_timestamp_page_has_line(&page->data, hashes->text);

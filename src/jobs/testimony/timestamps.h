@@ -57,17 +57,18 @@ sl_rc sl_timestamps_verify_page(struct sl_timestamps_entry *page, struct sl_view
                                 struct sl_timestamp_roots *saved_roots, struct sl_err *err);
 void sl_timestamps_hash_page(const struct sl_timestamp_page *page, uint8_t ret[SL_SHA256_BYTES]);
 /* The page's timestamp, verified or not; 0 if it has none. */
-int64_t sl_timestamps_page_time(const struct sl_timestamps_entry *page);
-bool sl_timestamps_page_has_root(const struct sl_timestamp_page *page, struct sl_view root);
+int64_t sl_timestamps_verified_or_claimed_time(const struct sl_timestamps_entry *page);
+bool sl_timestamps_page_has_root_certificate(const struct sl_timestamp_page *page,
+                                             struct sl_view root);
 
 struct sl_timestamps {
     struct sl_timestamps_entry *at;
     size_t count, capacity;
 };
 /* Read all timestamped pages from the journal. The caller clears *ret, even after a failure. */
-sl_rc sl_timestamps_read(struct sl_journal *j, struct sl_view roots,
-                         struct sl_timestamp_roots *saved_roots, struct sl_timestamps *ret,
-                         struct sl_err *err);
+sl_rc sl_timestamps_read_and_verify_all(struct sl_journal *j, struct sl_view roots,
+                                        struct sl_timestamp_roots *saved_roots,
+                                        struct sl_timestamps *ret, struct sl_err *err);
 void sl_timestamps_clear(struct sl_timestamps *timestamps);
 
 struct sl_testimony_entry;

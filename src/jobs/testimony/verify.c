@@ -332,7 +332,7 @@ sl_rc sl_record_verify(struct sl *sl, const struct sl_record_verify *job,
                          "  if the export came as one file, decrypt and unpack it first"),
                        sl_printable(job->folder).text);
     SL_TRY(read_root_certificates(&v, job->roots, err));
-    SL_TRY(sl_verify_file_names(&v, err));
+    SL_TRY(sl_verify_collect_and_check_file_names(&v, err));
     SL_TRY(sl_verify_timestamp_pages(&v, err));
     SL_TRY(verify_all_statements(&v, err));
     return ret->wrong == 0

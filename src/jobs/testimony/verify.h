@@ -40,7 +40,7 @@ struct sl_verify_name sl_verify_classify_path(const char *path, bool is_folder);
 
 bool sl_verify_is_well_formed_hash_list(struct sl_view page);
 /* `page` must have passed sl_verify_is_well_formed_hash_list(). */
-bool sl_verify_hash_list_contains(struct sl_view page, const uint8_t line[SL_SHA256_BYTES]);
+bool sl_verify_hash_list_contains(struct sl_view page, const uint8_t salted_hash[SL_SHA256_BYTES]);
 
 struct sl_verify_proof {
     struct sl_testimony content;
@@ -82,7 +82,7 @@ struct sl_verify_state {
 /* ---- verify_folder.c: step 1, and what all steps share ---- */
 
 /* Fill v->names, and report every file that is unsigned or does not belong in an export. */
-sl_rc sl_verify_file_names(struct sl_verify_state *v, struct sl_err *err);
+sl_rc sl_verify_collect_and_check_file_names(struct sl_verify_state *v, struct sl_err *err);
 /* Open a regular file of the export, or return -1. This neither follows a link nor blocks. */
 int sl_verify_open_file(const struct sl_verify_state *v, const char *path);
 /* Append a whole file to *ret. SL_E_MISSING: no such regular file; SL_E_BROKEN: it is larger than

@@ -205,7 +205,7 @@ static int compare_pages_first_then_number(const void *a, const void *b)
     return strcmp(x->item, y->item);
 }
 
-sl_rc sl_verify_file_names(struct sl_verify_state *v, struct sl_err *err)
+sl_rc sl_verify_collect_and_check_file_names(struct sl_verify_state *v, struct sl_err *err)
 {
     static const char *const REQUIRED_FILES[] = { "index.html", "table.csv" };
 

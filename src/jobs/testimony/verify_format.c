@@ -103,11 +103,11 @@ bool sl_verify_is_well_formed_hash_list(struct sl_view page)
     return true;
 }
 
-bool sl_verify_hash_list_contains(struct sl_view page, const uint8_t line[SL_SHA256_BYTES])
+bool sl_verify_hash_list_contains(struct sl_view page, const uint8_t salted_hash[SL_SHA256_BYTES])
 {
     char digits[LINE_DIGITS + 1];
 
-    sl_hex_encode((struct sl_view){ line, SL_SHA256_BYTES }, digits);
+    sl_hex_encode((struct sl_view){ salted_hash, SL_SHA256_BYTES }, digits);
     for (size_t offset = 0; offset < page.len; offset += LINE_DIGITS + 1)
         if (memcmp(page.at + offset, digits, LINE_DIGITS) == 0)
             return true;

@@ -167,9 +167,9 @@ static sl_rc find_keepers_with_withdrawal(struct sl *sl, struct sl_production *p
     return SL_OK;
 }
 
-sl_rc sl_majority_confirm_withdrawal(struct sl *sl, struct sl_production *prod,
-                                     const struct sl_majority_withdrawal *withdrawal,
-                                     struct sl_err *err)
+sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_production *prod,
+                                                  const struct sl_majority_withdrawal *withdrawal,
+                                                  struct sl_err *err)
 {
     const uint32_t counted = get_keepers_not_lost(prod->vault);
     struct sl_err cause = { 0 };

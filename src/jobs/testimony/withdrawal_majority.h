@@ -27,6 +27,6 @@ struct sl_majority_withdrawal {
 
 /* Read the journal again, so that this home also remembers the entries. SL_E_RETRY unless more than
  * half of the keepers list each of them. */
-sl_rc sl_majority_confirm_withdrawal(struct sl *sl, struct sl_production *prod,
-                                     const struct sl_majority_withdrawal *withdrawal,
-                                     struct sl_err *err);
+sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_production *prod,
+                                                  const struct sl_majority_withdrawal *withdrawal,
+                                                  struct sl_err *err);

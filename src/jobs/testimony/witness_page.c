@@ -29,7 +29,7 @@ static void describe_missing_acceptances(const struct sl_production_state *state
     if (v->quorum_bytes == 0 || v->locker_identities[locker] != NULL)
         return;
     if (state->journal != NULL)
-        sl_quorum_acceptance_warning(v, state->journal, ret);
+        sl_quorum_format_too_few_accepted_warning(v, state->journal, ret);
     else
         (void)snprintf(
             ret, SL_LOCKER_WARNING_SIZE, "%s",
@@ -43,7 +43,7 @@ static sl_rc write_witness_page(struct sl *sl, const struct sl_age_recipient *to
     char recipient[SL_AGE_RECIPIENT_TEXT];
 
     sl_age_recipient_to_text(to, recipient);
-    SL_TRY(sl_browser_page_write_testimony(sl_view_of(recipient), &page, err));
+    SL_TRY(sl_browser_page_write_testimony_form(sl_view_of(recipient), &page, err));
     SL_TRY(sl_file_write_new(sl, out, sl_buf_view(&page), err));
     sl_signers_fingerprint(sl_buf_view(&page), ret->digits);
     sl_letter_sha256_hex(sl_buf_view(&page), ret->sha256);

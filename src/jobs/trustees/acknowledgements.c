@@ -99,8 +99,8 @@ static sl_rc import_ack_file(struct ack_import *import, const char *path, struct
     SL_TRY(sl_file_read(import->sl, path, _("text of this kind"), &file_text, err));
     for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
         SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(SL_ARMOR_TEXT_MAX);
-        sl_rc rc = sl_file_decode_armored_at(path, sl_buf_view(&file_text), SL_ARMOR_TEXT_ANSWER, i,
-                                             &encrypted, err);
+        sl_rc rc = sl_file_decode_nth_armored_text(path, sl_buf_view(&file_text),
+                                                   SL_ARMOR_TEXT_ANSWER, i, &encrypted, err);
         if (rc == SL_E_MISSING && i > 0)
             break;
         SL_TRY(rc);

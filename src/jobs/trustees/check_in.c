@@ -28,5 +28,5 @@ sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *er
     sl_random_bytes(check_in.duress_field, sizeof check_in.duress_field);
     SL_TRY(sl_check_in_body_write(&check_in, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);
-    return sl_signers_publish_and_announce_key(sl, &prod, j, &content, err);
+    return sl_signers_publish_entry_and_announce_key(sl, &prod, j, &content, err);
 }

@@ -30,7 +30,7 @@ static enum sl_locker_state get_locker_state(const struct sl_vault *v, const str
     if (v->locker_identities[locker] == NULL)
         return SL_LOCKER_SHUT;
     if (is_locker_granted_to_me(v, j, locker) &&
-        !(v->later[locker].is_later && sl_vault_holds_locker_keys(v)))
+        !(v->later[locker].is_later && sl_vault_is_admin_without_trustees(v)))
         return SL_LOCKER_GRANTED;
     return v->quorum_bytes > 0 ? SL_LOCKER_OPENED : SL_LOCKER_HELD;
 }
@@ -41,7 +41,8 @@ static sl_rc list_vault_locker(const struct sl_vault *v, const struct sl_journal
     const struct sl_locker_info *l = &v->lockers[locker];
     const struct sl_later_locker *later = &v->later[locker];
     const struct sl_journal_later_locker *announced = sl_journal_later_locker_by_id(j, &l->id);
-    const struct sl_journal_later_locker *replacement = sl_journal_replacement_locker(j, &l->id);
+    const struct sl_journal_later_locker *replacement =
+        sl_journal_newest_replacement_locker(j, &l->id);
     const int own_replacement = sl_later_lockers_newest_writable(
         v, sl_later_locker_original_locker_id(v, locker), later->depth, false);
     const bool may_write = sl_later_locker_is_writable(v, locker);
@@ -71,7 +72,7 @@ static sl_rc list_journal_locker(const struct sl_journal *j,
                                  void *ctx, struct sl_err *err)
 {
     const struct sl_journal_later_locker *replacement =
-        sl_journal_replacement_locker(j, &l->announced.id);
+        sl_journal_newest_replacement_locker(j, &l->announced.id);
     char recipient[SL_AGE_RECIPIENT_TEXT];
 
     sl_age_recipient_to_text(&l->announced.recipient, recipient);
@@ -126,7 +127,7 @@ static void find_ways_to_unlock_again(struct sl *sl, struct sl_production *prod,
     if (prod->vault->quorum_bytes == 0 ||
         sl_unlock_load_requests_and_answers(&unlock, NULL) != SL_OK)
         return;
-    ret->still_answered = sl_combiner_approvals_needed(&unlock.answers) == 0;
+    ret->still_answered = sl_combiner_count_missing_approvals(&unlock.answers) == 0;
     ret->still_asked = !ret->still_answered &&
                        sl_unlock_find_pending_request(&unlock, sl_members_unix_time(sl)) != NULL;
 }
@@ -140,23 +141,23 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
 
     *ret = (struct sl_closed_locker){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
-    if (sl_later_lockers_add_by_name(&prod, NULL, locker, false, &index, NULL) != SL_OK) {
+    if (sl_later_lockers_find_or_load_by_name(&prod, NULL, locker, false, &index, NULL) != SL_OK) {
         /* The journal may grant a locker that this key folder has not seen yet. */
         SL_AUTO_FREE(journal) *j = NULL;
         (void)sl_production_load_and_sync_journal(sl, &prod, false, &j, NULL);
-        SL_TRY(sl_later_lockers_add_by_name(&prod, j, locker, false, &index, err));
+        SL_TRY(sl_later_lockers_find_or_load_by_name(&prod, j, locker, false, &index, err));
     }
-    if (sl_vault_holds_locker_keys(prod.vault))
+    if (sl_vault_is_admin_without_trustees(prod.vault))
         return sl_fail(err, SL_E_REFUSED,
                        _("locker '%s' cannot be locked: the production has no trustees, so this "
                          "key folder holds its key"),
                        locker);
     ret->was_open = prod.vault->locker_identities[index] != NULL;
-    sl_rc rc = sl_locker_keys_lock(prod.home, prod.vault, index, err);
+    sl_rc rc = sl_locker_keys_replace_with_lock_mark(prod.home, prod.vault, index, err);
     if (rc == SL_OK)
         rc = sl_cache_parts_delete(prod.home, prod.vault, index, err);
-    sl_rc delete_rc =
-        sl_unlock_delete_requests(&prod, index, &ret->requests, rc == SL_OK ? err : NULL);
+    sl_rc delete_rc = sl_unlock_delete_requests_answers_keys(&prod, index, &ret->requests,
+                                                             rc == SL_OK ? err : NULL);
     SL_TRY(rc != SL_OK ? rc : delete_rc);
     find_ways_to_unlock_again(sl, &prod, index, ret);
     return SL_OK;

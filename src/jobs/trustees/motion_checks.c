@@ -170,7 +170,7 @@ static sl_rc count_pending_admin_vote(void *ctx, const struct sl_journal_motion 
     return SL_OK;
 }
 
-sl_rc sl_motion_check_admin_and_quorum_limits(const struct sl_vault *v, const struct sl_journal *j,
+sl_rc sl_motion_check_journal_tables_not_full(const struct sl_vault *v, const struct sl_journal *j,
                                               const struct sl_motion_text *motion,
                                               struct sl_err *err)
 {

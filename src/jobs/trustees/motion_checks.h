@@ -22,7 +22,7 @@ sl_rc sl_motion_check_approvable(const struct sl_journal *j, const struct sl_mot
                                  bool has_trustee_support, struct sl_err *err);
 /* AUTH-5: returns SL_E_REFUSED if a vote by this home's trustee could overflow a reader's
  * tables. */
-sl_rc sl_motion_check_admin_and_quorum_limits(const struct sl_vault *v, const struct sl_journal *j,
+sl_rc sl_motion_check_journal_tables_not_full(const struct sl_vault *v, const struct sl_journal *j,
                                               const struct sl_motion_text *motion,
                                               struct sl_err *err);
 /* Prints the warnings for a trustee who is about to vote for the motion. */

@@ -236,7 +236,7 @@ static sl_rc reshare_own_share(struct sl *sl, struct sl_production *prod, struct
     sl_share_clear(&share);
     SL_TRY(rc);
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
 }
 
 /* ---- handing over to the new trustees ---- */
@@ -277,7 +277,7 @@ static uint32_t other_handovers_mask(const struct sl_journal *j,
         j, (size_t)(from - sl_journal_quorum_chain(j)->quorums), except);
 }
 
-bool sl_motion_has_handed_over(const struct sl_vault *v, const struct sl_journal *j)
+bool sl_motion_has_own_handover_vote(const struct sl_vault *v, const struct sl_journal *j)
 {
     const struct sl_journal_quorum *current = sl_journal_current_quorum(j);
     unsigned own_number = own_trustee_number(current, v);
@@ -372,7 +372,7 @@ static sl_rc publish_handover_vote(struct sl *sl, struct sl_production *prod, st
     SL_TRY(rc);
     SL_TRY(record_only_allowed_handover(prod, &handover->new_quorum.block, err));
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
 }
 
 /* ---- `approve` for a motion that has passed ---- */

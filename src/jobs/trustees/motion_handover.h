@@ -48,7 +48,7 @@ sl_rc sl_motion_handover_do_next_step(struct sl *sl, struct sl_production *prod,
                                       struct sl_err *err);
 /* Returns true if this home's trustee has handed over to other trustees, who decide all later
  * motions. */
-bool sl_motion_has_handed_over(const struct sl_vault *v, const struct sl_journal *j);
+bool sl_motion_has_own_handover_vote(const struct sl_vault *v, const struct sl_journal *j);
 /* Warns a trustee about administrators whom they voted for and whom this motion for new trustees
  * omits. */
 sl_rc sl_motion_warn_omitted_admins(struct sl *sl, const struct sl_vault *v,

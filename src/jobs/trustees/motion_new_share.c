@@ -92,7 +92,7 @@ static sl_rc store_share_and_accept(struct sl *sl, struct sl_production *prod, s
     SL_TRY(sl_vote_create_and_sign(new_quorum, share, &prod->vault->sign_key,
                                    handover->motion->parsed.hash, new_quorum, &body, err));
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
 }
 
 sl_rc sl_motion_accept_new_share(struct sl *sl, struct sl_production *prod, struct sl_journal *j,

@@ -188,7 +188,7 @@ static sl_rc publish_motion(struct sl *sl, struct sl_production *prod, struct sl
             err, SL_E_REFUSED,
             _("the key of this key folder was revoked, so the trustees would not see its motion\n"
               "  call one of them, or anybody else in the production"));
-    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
 }
 
 /* Describes a motion that is not in the journal yet, as if it had been proposed. */
@@ -322,29 +322,31 @@ static sl_rc publish_vote(struct sl *sl, struct sl_production *prod, struct sl_j
     sl_share_clear(&share);
     SL_TRY(rc);
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
 }
 
 /* DEAL-7: a trustee who has handed over to new trustees may no longer vote for an administrator. */
 static sl_rc check_can_vote(struct sl *sl, const struct sl_vault *v, const struct sl_journal *j,
                             const struct sl_journal_motion *motion, struct sl_err *err)
 {
-    if (!motion->parsed.replaces_trustees && sl_motion_has_handed_over(v, j))
+    if (!motion->parsed.replaces_trustees && sl_motion_has_own_handover_vote(v, j))
         return sl_fail(err, SL_E_REFUSED,
                        _("you cannot vote on this motion, because you have handed over to new "
                          "trustees: only they can appoint an administrator"));
     if (motion->passed)
         return SL_OK;
-    SL_TRY(sl_motion_check_admin_and_quorum_limits(v, j, &motion->parsed, err));
+    SL_TRY(sl_motion_check_journal_tables_not_full(v, j, &motion->parsed, err));
     sl_motion_warn_of_suspect_keys(sl, j, motion);
     return motion->parsed.replaces_trustees
                ? sl_motion_warn_omitted_admins(sl, v, j, &motion->parsed, err)
                : SL_OK;
 }
 
-sl_rc sl_motion_vote(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                     const struct sl_journal_motion *motion, const struct sl_answer_job *job,
-                     struct sl_answered *ret, struct sl_err *err)
+sl_rc sl_motion_vote_or_continue_handover(struct sl *sl, struct sl_production *prod,
+                                          struct sl_journal *j,
+                                          const struct sl_journal_motion *motion,
+                                          const struct sl_answer_job *job, struct sl_answered *ret,
+                                          struct sl_err *err)
 {
     struct sl_order_shown line;
 

@@ -120,9 +120,9 @@ static sl_rc find_request_subject(struct sl_subject_sources *sources, const stru
     return rc == SL_E_MISSING && file_text.len > 0 ? sl_fail(err, rc, "%s", cause.text) : rc;
 }
 
-sl_rc sl_subject_find_for_request(struct sl_subject_sources *sources, const struct sl_request *r,
-                                  struct sl_view file_text, struct sl_subject *ret,
-                                  struct sl_err *err)
+sl_rc sl_subject_find_locker_or_statement(struct sl_subject_sources *sources,
+                                          const struct sl_request *r, struct sl_view file_text,
+                                          struct sl_subject *ret, struct sl_err *err)
 {
     *ret = (struct sl_subject){
         .name = "?",

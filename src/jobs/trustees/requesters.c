@@ -22,7 +22,7 @@ sl_rc sl_requesters_load_lookalikes(struct sl_journal *j, struct sl_requesters *
 {
     *ret = (struct sl_requesters){ .journal = j };
     return j == NULL ? SL_OK
-                     : sl_journal_list_duplicate_names(j, &ret->lookalikes, &ret->count, err);
+                     : sl_journal_list_authors_sharing_alias(j, &ret->lookalikes, &ret->count, err);
 }
 
 void sl_requesters_clear(struct sl_requesters *requesters)
@@ -257,8 +257,9 @@ static void number_requests_per_author(struct sl_requester_entry *rows, size_t c
     }
 }
 
-sl_rc sl_requesters_list_entries(const struct sl_journal *j, uint32_t kind, bool all,
-                                 struct sl_requester_entry **ret, size_t *count, struct sl_err *err)
+sl_rc sl_requesters_list_ranked_requests(const struct sl_journal *j, uint32_t kind, bool all,
+                                         struct sl_requester_entry **ret, size_t *count,
+                                         struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
     size_t found = 0, shown = 0;

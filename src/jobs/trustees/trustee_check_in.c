@@ -122,8 +122,8 @@ sl_rc sl_trustee_check_in_describe_timer(struct sl *sl, const struct sl_producti
     return SL_OK;
 }
 
-sl_rc sl_trustee_check_in_refuse_early(const struct sl_text_line *line, bool skip_wait,
-                                       struct sl_err *err)
+sl_rc sl_trustee_check_in_require_wait_over(const struct sl_text_line *line, bool skip_wait,
+                                            struct sl_err *err)
 {
     if (!line->early || skip_wait)
         return SL_OK;

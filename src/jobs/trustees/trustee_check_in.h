@@ -23,5 +23,5 @@ sl_rc sl_trustee_check_in_describe_timer(struct sl *sl, const struct sl_producti
                                          const uint8_t hash[SL_SHA256_BYTES],
                                          struct sl_text_line *line, struct sl_err *err);
 /* VIGIL-3: returns SL_E_REFUSED if it is too early to sign. */
-sl_rc sl_trustee_check_in_refuse_early(const struct sl_text_line *line, bool skip_wait,
-                                       struct sl_err *err);
+sl_rc sl_trustee_check_in_require_wait_over(const struct sl_text_line *line, bool skip_wait,
+                                            struct sl_err *err);

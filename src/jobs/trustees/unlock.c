@@ -32,7 +32,7 @@ static void describe_trustee_answers(const struct sl_unlock_state *unlock, struc
 
     ret->need = unlock->quorum.need;
     size_t count = 0;
-    const struct sl_trustee_info *trustees = sl_vault_trustees(v, &count);
+    const struct sl_trustee_info *trustees = sl_vault_current_trustees(v, &count);
     ret->trustee_count = (unsigned)count;
     ret->yes = ret->no = ret->lied = 0;
     for (unsigned i = 0; i < count; i++) {
@@ -164,7 +164,7 @@ static sl_rc unlock_or_request(struct sl_unlock_state *unlock, const struct sl_o
             sl_log(unlock->sl, SL_SAY_WARNING, "%s", cause.text);
     }
     describe_trustee_answers(unlock, ret);
-    if (sl_combiner_approvals_needed(&unlock->answers) > 0)
+    if (sl_combiner_count_missing_approvals(&unlock->answers) > 0)
         return first_rc == SL_OK ? send_request_or_report_pending(unlock, job, ret, err) : first_rc;
     if (first_rc != SL_OK)
         sl_log(unlock->sl, SL_SAY_WARNING, "%s", err->text);
@@ -215,11 +215,13 @@ static sl_rc find_locker_in_vault_or_journal(struct sl_unlock_state *unlock, con
         SL_TRY(sl_production_load_journal_or_mail(unlock->sl, prod, j, err));
         SL_TRY(sl_testimony_keys_add_as_lockers(prod, *j, name, err));
     }
-    if (sl_later_lockers_add_by_name(prod, NULL, name, may_request, &unlock->locker, NULL) == SL_OK)
+    if (sl_later_lockers_find_or_load_by_name(prod, NULL, name, may_request, &unlock->locker,
+                                              NULL) == SL_OK)
         return SL_OK;
     if (*j == NULL && sl_production_load_journal_or_mail(unlock->sl, prod, j, &cause) != SL_OK)
         sl_log(unlock->sl, SL_SAY_WARNING, "%s", cause.text);
-    SL_TRY(sl_later_lockers_add_by_name(prod, *j, name, may_request, &unlock->locker, err));
+    SL_TRY(
+        sl_later_lockers_find_or_load_by_name(prod, *j, name, may_request, &unlock->locker, err));
     /* The caller must load the journal again, so that any grant of the newly found locker is
      * imported. */
     sl_journal_free(SL_TAKE(*j));
@@ -276,7 +278,7 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
         ret->open = ret->was_open = true;
         return SL_OK;
     }
-    SL_TRY(sl_later_lockers_add_by_name(&prod, j, job->locker, true, &unlock.locker, err));
+    SL_TRY(sl_later_lockers_find_or_load_by_name(&prod, j, job->locker, true, &unlock.locker, err));
     unlock.journal = j;
     return unlock_or_request(&unlock, job, ret, err);
 }

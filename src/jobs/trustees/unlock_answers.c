@@ -83,7 +83,7 @@ static sl_rc load_journal_requests(struct sl_unlock_state *unlock, struct sl_err
     while ((e = sl_trusted_next_entry(unlock->journal, SL_ENTRY_REQUEST, e)) != NULL) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
         if (e->locker == unlock->locker && sl_trusted_is_written_by(e, own_key) &&
-            sl_journal_decrypt_body(unlock->journal, e, &body, NULL) == SL_OK)
+            sl_journal_fetch_and_decrypt_body(unlock->journal, e, &body, NULL) == SL_OK)
             SL_TRY(add_own_request(unlock, sl_buf_view(&body), err));
     }
     return SL_OK;
@@ -138,12 +138,12 @@ static sl_rc verify_and_count_answer(struct sl_unlock_state *unlock, struct sl_v
                        unlock->prod->vault->lockers[unlock->locker].alias);
     size_t count = 0;
     uint32_t bit = 1u << answer->number, invalid_before = unlock->answers.cheaters;
-    sl_rc rc = sl_combiner_add_answer(&unlock->answers, &r->request, answer, err);
+    sl_rc rc = sl_combiner_verify_and_add_answer(&unlock->answers, &r->request, answer, err);
     if (rc == SL_E_REFUSED && (unlock->answers.cheaters & ~invalid_before) != 0)
         sl_log(unlock->sl, SL_SAY_WARNING,
                _("trustee '%s' signed a false answer (its cryptographic proof is invalid); it is "
                  "not counted as an approval"),
-               sl_vault_trustees(unlock->prod->vault, &count)[answer->number - 1].alias);
+               sl_vault_current_trustees(unlock->prod->vault, &count)[answer->number - 1].alias);
     else if (rc == SL_E_REFUSED && (unlock->answers.approved & bit) != 0)
         return SL_OK; /* This trustee's approval is already counted. */
     return rc;
@@ -160,7 +160,8 @@ static sl_rc load_and_count_journal_answers(struct sl_unlock_state *unlock, stru
         const struct sl_unlock_request *r = find_request_by_hash(unlock, e->fields->subject_hash);
         if (r == NULL || r->answer_key == NULL)
             continue;
-        sl_rc rc = sl_journal_decrypt_body_with(unlock->journal, e, r->answer_key, &body, &cause);
+        sl_rc rc = sl_journal_fetch_and_decrypt_body_with(unlock->journal, e, r->answer_key, &body,
+                                                          &cause);
         if (rc == SL_OK)
             rc = verify_and_count_answer(unlock, sl_buf_view(&body), &answer, &cause);
         if (rc == SL_E_SYSTEM)
@@ -260,8 +261,8 @@ static sl_rc import_answer_at(struct sl_unlock_state *unlock, const char *path,
 {
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
-    SL_TRY(
-        sl_file_decode_armored_at(path, file_text, SL_ARMOR_TEXT_ANSWER, index, &encrypted, err));
+    SL_TRY(sl_file_decode_nth_armored_text(path, file_text, SL_ARMOR_TEXT_ANSWER, index, &encrypted,
+                                           err));
     sl_rc rc = import_encrypted_answer(unlock, sl_buf_view(&encrypted), unrelated, err);
     if (rc == SL_OK)
         return SL_OK;
@@ -368,11 +369,11 @@ static sl_rc publish_request(struct sl_unlock_state *unlock, const struct sl_unl
     SL_TRY(sl_request_journal_body_write(&fields, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);
     size_t count = 0;
-    const struct sl_trustee_info *trustees = sl_vault_trustees(v, &count);
+    const struct sl_trustee_info *trustees = sl_vault_current_trustees(v, &count);
     for (size_t i = 0; i < count; i++)
         recipients[content.recipient_count++] = trustees[i].recipient;
     sl_age_identity_to_recipient(v->person, &recipients[content.recipient_count++]);
-    return sl_forward_add_offline_advice(
+    return sl_forward_append_advice_to_retry_error(
         sl_entries_publish(unlock->sl, unlock->prod, unlock->journal, &content, 1, err),
         _("or ask the trustees offline: run safelight unlock LOCKER --out FILE, "
           "and send FILE to the trustees"),
@@ -396,7 +397,7 @@ sl_rc sl_unlock_send_new_request(struct sl_unlock_state *unlock, const char *rea
     (void)snprintf(r.reason, sizeof r.reason, "%s", reason);
     r.expires = expires;
     /* The key is stored before the request is sent, because the answers are useless without it. */
-    SL_TRY(sl_unlock_generate_answer_key(unlock->prod, &r, err));
+    SL_TRY(sl_unlock_generate_and_save_answer_key(unlock->prod, &r, err));
     SL_TRY(sl_request_write_and_sign(&r, &unlock->prod->vault->sign_key, &bytes, err));
     SL_TRY(add_own_request(unlock, sl_buf_view(&bytes), err));
     const struct sl_unlock_request *added = find_request_by_hash(unlock, r.hash);

@@ -64,12 +64,12 @@ sl_rc sl_unlock_write_request_file(struct sl_unlock_state *unlock,
 /* ---- request keys stored in the home (unlock_keys.c) ---- */
 
 /* Generates and stores a key for the answers to this request, and puts its recipient in *r. */
-sl_rc sl_unlock_generate_answer_key(struct sl_production *prod, struct sl_request *r,
-                                    struct sl_err *err);
+sl_rc sl_unlock_generate_and_save_answer_key(struct sl_production *prod, struct sl_request *r,
+                                             struct sl_err *err);
 /* Finds the key that decrypts the answers to a parsed request. Fails only on a disk error. */
 sl_rc sl_unlock_find_answer_key(struct sl_production *prod, struct sl_unlock_request *r,
                                 struct sl_err *err);
 /* Deletes everything stored about one locker: request keys, and requests and answers that were
  * exchanged as files. *key_count receives the number of keys deleted. */
-sl_rc sl_unlock_delete_requests(struct sl_production *prod, int locker, unsigned *key_count,
-                                struct sl_err *err);
+sl_rc sl_unlock_delete_requests_answers_keys(struct sl_production *prod, int locker,
+                                             unsigned *key_count, struct sl_err *err);

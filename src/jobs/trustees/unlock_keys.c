@@ -41,8 +41,8 @@ static void format_public_key(const struct sl_age_identity *identity,
     sl_age_recipient_to_text(&r, ret);
 }
 
-sl_rc sl_unlock_generate_answer_key(struct sl_production *prod, struct sl_request *r,
-                                    struct sl_err *err)
+sl_rc sl_unlock_generate_and_save_answer_key(struct sl_production *prod, struct sl_request *r,
+                                             struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *key = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
@@ -134,8 +134,8 @@ static sl_rc delete_if_about_locker(void *ctx, const char *name, struct sl_err *
     return SL_OK;
 }
 
-sl_rc sl_unlock_delete_requests(struct sl_production *prod, int locker, unsigned *key_count,
-                                struct sl_err *err)
+sl_rc sl_unlock_delete_requests_answers_keys(struct sl_production *prod, int locker,
+                                             unsigned *key_count, struct sl_err *err)
 {
     struct request_cleanup cleanup = { .prod = prod, .locker = &prod->vault->lockers[locker] };
 

@@ -119,7 +119,7 @@ static struct reason_info lookup_reason(enum sl_verdict_reason reason)
                                         : lookup_key_folder_reason(reason);
 }
 
-void sl_verdict_set_reason(struct sl_verdict_facts *f, enum sl_verdict_reason reason)
+void sl_verdict_flag_unsafe_reason(struct sl_verdict_facts *f, enum sl_verdict_reason reason)
 {
     f->reasons |= reason < SL_UNSAFE_COUNT ? 1u << reason : 0;
 }
@@ -129,7 +129,7 @@ void sl_verdict_set_reason_text(struct sl_verdict_facts *f, enum sl_verdict_reas
 {
     va_list ap;
 
-    sl_verdict_set_reason(f, reason);
+    sl_verdict_flag_unsafe_reason(f, reason);
     if (f->message_count == SL_VERDICT_MESSAGES_MAX)
         return;
     f->messages[f->message_count].reason = reason;
@@ -159,7 +159,7 @@ void sl_verdict_reasons_from_flags(struct sl_verdict_facts *f, uint32_t flags)
 
     for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
         if ((flags & lookup_reason(reasons[i]).flag) == 0)
-            sl_verdict_set_reason(f, reasons[i]);
+            sl_verdict_flag_unsafe_reason(f, reasons[i]);
 }
 
 /* ---- Composing the messages ---- */
@@ -257,14 +257,14 @@ static void set_verdict_summary_text(const struct sl_verdict_facts *f, struct sl
             f->is_upper_bound
                 ? _("nothing was offloaded: each of the %u keepers would receive up to about %s")
                 : _("nothing was offloaded: each of the %u keepers would receive about %s"),
-            v->keepers, sl_amount_format(f->bytes_per_keeper).text);
+            v->keepers, sl_amount_format_bytes(f->bytes_per_keeper).text);
     else if (f->basis == SL_BASIS_WRITE_ONLY)
         (void)snprintf(
             to, capacity, "%s",
             _("this machine can only encrypt, so it cannot check the backup without the card"));
     else if (f->lost_packs + f->lost_entries > 0)
         (void)snprintf(to, capacity, _("damaged: %s cannot be rebuilt from the reachable keepers"),
-                       sl_amount_format_packs(f->lost_packs, f->lost_entries).text);
+                       sl_amount_format_packs_and_entries(f->lost_packs, f->lost_entries).text);
     else if (v->safe || v->kept)
         (void)snprintf(to, capacity,
                        _("the footage survives the loss of any %u of the %u verified keepers"),
@@ -311,11 +311,11 @@ static void add_card_and_roll_reasons(const struct sl_verdict_facts *f, struct s
     if (f->lost_packs > 0)
         sl_verdict_add_reason_or_remark(v, "damaged",
                                         _("%s cannot be rebuilt from the reachable keepers"),
-                                        sl_amount_format_packs(f->lost_packs, 0).text);
+                                        sl_amount_format_packs_and_entries(f->lost_packs, 0).text);
     if (f->lost_entries > 0)
-        sl_verdict_add_reason_or_remark(v, "damaged",
-                                        _("%s cannot be read from any reachable keeper"),
-                                        sl_amount_format_packs(0, f->lost_entries).text);
+        sl_verdict_add_reason_or_remark(
+            v, "damaged", _("%s cannot be read from any reachable keeper"),
+            sl_amount_format_packs_and_entries(0, f->lost_entries).text);
 }
 
 /* A roll of proxy clips is never the whole card, so that reason alone does not prevent the verdict

@@ -114,9 +114,10 @@ struct sl_verdict_facts {
     } messages[SL_VERDICT_MESSAGES_MAX];
 };
 
-/* sl_verdict_set_reason() records that a reason applies; sl_verdict_set_reason_text() also records
- * its message. If the table of messages is full, the reason still prevents "safe to format". */
-void sl_verdict_set_reason(struct sl_verdict_facts *f, enum sl_verdict_reason reason);
+/* sl_verdict_flag_unsafe_reason() records that a reason applies; sl_verdict_set_reason_text() also
+ * records its message. If the table of messages is full, the reason still prevents "safe to
+ * format". */
+void sl_verdict_flag_unsafe_reason(struct sl_verdict_facts *f, enum sl_verdict_reason reason);
 void sl_verdict_set_reason_text(struct sl_verdict_facts *f, enum sl_verdict_reason reason,
                                 const char *fmt, ...) SL_PRINTF(3, 4);
 

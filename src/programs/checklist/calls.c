@@ -72,7 +72,7 @@ sl_rc sl_checklist_confirm_code(struct sl_checklist_cmd *cmd, struct sl_err *err
     return SL_OK;
 }
 
-sl_rc sl_checklist_mark_compromised(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_reject_key_and_halt_setup(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct sl_checklist_person *person = NULL;
 
@@ -115,7 +115,7 @@ static void keep_old_and_name_new_production(struct sl_checklist_cmd *cmd)
            list->previous, list->production);
 }
 
-sl_rc sl_checklist_restart(struct sl_checklist_cmd *cmd, struct sl_err *)
+sl_rc sl_checklist_restart_with_new_production(struct sl_checklist_cmd *cmd, struct sl_err *)
 {
     struct sl_checklist *list = cmd->list;
 

@@ -34,8 +34,9 @@ static sl_rc load_invitation_codes(struct sl_checklist_cmd *cmd, struct sl_err *
     for (size_t i = 0; i < cmd->list->person_count; i++) {
         struct sl_checklist_person *person = &cmd->list->people[i];
         if (person->role == SL_CHECKLIST_TRUSTEE)
-            SL_TRY(sl_resume_code_of_file(&resume, sl_checklist_file_names_of(cmd, person).path,
-                                          person->progress.invitation_code, err));
+            SL_TRY(sl_resume_get_verification_code_of_file(
+                &resume, sl_checklist_file_names_of(cmd, person).path,
+                person->progress.invitation_code, err));
     }
     return SL_OK;
 }

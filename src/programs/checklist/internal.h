@@ -63,9 +63,9 @@ sl_rc sl_checklist_check_not_created(const struct sl_checklist *list, struct sl_
 /* ---- keepers.c ---- */
 
 #define SL_CHECKLIST_SPEC_BYTES (SL_ALIAS_MAX + SL_KEEPER_URL_MAX + 2 * SL_KEEPER_LABELS_MAX + 8u)
-sl_checklist_step sl_checklist_add_keeper;
-sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view invitation,
-                                 struct sl_err *err);
+sl_checklist_step sl_checklist_add_or_update_keeper;
+sl_rc sl_checklist_import_keeper_invitation(struct sl_checklist_cmd *cmd, struct sl_view invitation,
+                                            struct sl_err *err);
 /* Fills in the report's raids, and the number of keepers needed to restore. */
 sl_checklist_step sl_checklist_assess_raids_and_need;
 
@@ -85,13 +85,14 @@ sl_rc sl_checklist_encode_contact(const struct sl_checklist_person *person, stru
 sl_checklist_step sl_checklist_update_from_journal;
 /* Invites the editors whose contact files are here. Without trustees, grants them the lockers once
  * they are confirmed. */
-sl_checklist_step sl_checklist_admit_editors;
+sl_checklist_step sl_checklist_invite_or_grant_editors;
 sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
                                  struct sl_err *err);
 
 /* ---- calls.c ---- */
 
-sl_checklist_step sl_checklist_confirm_code, sl_checklist_mark_compromised, sl_checklist_restart;
+sl_checklist_step sl_checklist_confirm_code, sl_checklist_reject_key_and_halt_setup,
+    sl_checklist_restart_with_new_production;
 sl_rc sl_checklist_check_not_compromised(const struct sl_checklist *list, struct sl_err *err);
 
 /* ---- take.c, take_contact.c, take_answers.c ---- */
@@ -103,13 +104,14 @@ sl_rc sl_checklist_fail_unknown_sender(struct sl_checklist_cmd *cmd, const char 
                                        struct sl_err *err);
 sl_rc sl_checklist_fail_damaged_file(struct sl_err *err);
 sl_rc sl_checklist_fail_foreign_file(struct sl_err *err);
-/* `is_only` is true if the imported file has no other contact file. */
-sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view bytes, bool is_only,
-                                  struct sl_err *err);
+/* `is_only_contact_in_file` is true if the imported file has no other contact file. */
+sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view bytes,
+                                  bool is_only_contact_in_file, struct sl_err *err);
 sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view bytes,
                                   struct sl_err *err);
-sl_rc sl_checklist_import_answers(struct sl_checklist_cmd *cmd, const struct sl_buf *texts,
-                                  size_t count, struct sl_err *err);
+sl_rc sl_checklist_import_acceptances_and_answers(struct sl_checklist_cmd *cmd,
+                                                  const struct sl_buf *texts, size_t count,
+                                                  struct sl_err *err);
 /* A request has become ready for the trustees, so each of them is to be asked. */
 void sl_checklist_reset_trustee_answers(struct sl_checklist *list);
 
@@ -123,7 +125,7 @@ struct sl_checklist_tally {
 struct sl_checklist_tally sl_checklist_count_trustees(const struct sl_checklist *list);
 /* Returns whether enough trustees have confirmed their codes on a call to make it safe to encrypt
  * to this production. */
-bool sl_checklist_enough_confirmed(const struct sl_checklist *list);
+bool sl_checklist_enough_trustees_confirmed(const struct sl_checklist *list);
 /* Returns whether this is an editor whose request goes to the trustees. */
 bool sl_checklist_can_forward_request(const struct sl_checklist_cmd *cmd,
                                       const struct sl_checklist_person *person);
@@ -146,5 +148,5 @@ enum sl_outgoing_file sl_checklist_file_to_send(const struct sl_checklist_cmd *c
 
 /* ---- send.c, report.c ---- */
 
-sl_checklist_step sl_checklist_compose_message, sl_checklist_mark_sent;
+sl_checklist_step sl_checklist_write_message_and_attachment, sl_checklist_mark_sent;
 sl_checklist_step sl_checklist_fill_report;

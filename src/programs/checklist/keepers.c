@@ -92,7 +92,7 @@ static sl_rc set_address_and_credentials(struct sl_checklist_cmd *cmd,
     return SL_OK;
 }
 
-sl_rc sl_checklist_add_keeper(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_add_or_update_keeper(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     const struct sl_checklist_job *job = cmd->job;
     const size_t len = strcspn(job->subject, "=");
@@ -140,8 +140,8 @@ static sl_rc find_keeper_for_invitation(struct sl_checklist_cmd *cmd,
     return SL_OK;
 }
 
-sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view invitation,
-                                 struct sl_err *err)
+sl_rc sl_checklist_import_keeper_invitation(struct sl_checklist_cmd *cmd, struct sl_view invitation,
+                                            struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *credentials = NULL;
     char address[SL_KEEPER_URL_MAX + 1];
@@ -163,7 +163,7 @@ sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view in
             SL_TRY(find_keeper_for_invitation(cmd, &row, err));
         if (row == NULL)
             return sl_checklist_fail_unknown_sender(cmd, "keeper", err);
-        SL_TRY(sl_keeper_inherit_labels(&k, row->info.labels, err));
+        SL_TRY(sl_keeper_inherit_labels_except_trust(&k, row->info.labels, err));
         memcpy(k.alias, row->info.alias, sizeof k.alias);
         row->info = k;
         row->exposed = false;
@@ -187,7 +187,7 @@ static void describe_planned_keeper(const struct sl_keeper_info *k, struct sl_ke
     const char *host = strstr(k->url, "://");
 
     line->far = k->url[0] == '\0' || sl_keeper_is_server_url(k->url);
-    (void)sl_keeper_account_can_erase(k->url, &line->account_empties, NULL);
+    (void)sl_keeper_kind_lets_account_erase(k->url, &line->account_empties, NULL);
     sl_keeper_get_label(k->labels, "device", line->device, sizeof line->device);
     sl_keeper_get_label(k->labels, "operator", line->operator_, sizeof line->operator_);
     sl_keeper_get_label(k->labels, "country", line->country, sizeof line->country);
@@ -201,7 +201,7 @@ static void describe_planned_keeper(const struct sl_keeper_info *k, struct sl_ke
 
 /* Returns whether a seizure of this machine would leave no keeper, unless disks were carried away
  * first. */
-static bool raid_leaves_only_removed_disks(const struct sl_checklist_report *report)
+static bool machine_raid_takes_all_including_disks(const struct sl_checklist_report *report)
 {
     for (unsigned i = 0; i < report->raid_count; i++)
         if (strcmp(report->raids[i].what, "machine") == 0)
@@ -213,8 +213,8 @@ static bool raid_leaves_only_removed_disks(const struct sl_checklist_report *rep
  * the film survive a raid. */
 static unsigned default_keepers_needed(const struct sl_checklist_report *report, unsigned keepers)
 {
-    unsigned need = keepers == 0 || raid_leaves_only_removed_disks(report)
-                        ? sl_raid_propose_need(keepers)
+    unsigned need = keepers == 0 || machine_raid_takes_all_including_disks(report)
+                        ? sl_raid_propose_keepers_needed(keepers)
                         : (keepers + 1) / 2;
 
     for (unsigned i = 0; i < report->raid_count; i++)

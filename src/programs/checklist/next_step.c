@@ -28,7 +28,7 @@ struct sl_checklist_tally sl_checklist_count_trustees(const struct sl_checklist 
 /* A trustee whose code was not confirmed on a call may be an impostor. So the unconfirmed trustees
  * must be fewer than a quorum, and their acceptances do not count. If all are confirmed, `kit`
  * counts the acceptances by itself. */
-bool sl_checklist_enough_confirmed(const struct sl_checklist *list)
+bool sl_checklist_enough_trustees_confirmed(const struct sl_checklist *list)
 {
     const struct sl_checklist_tally tally = sl_checklist_count_trustees(list);
 

@@ -12,15 +12,15 @@
 static sl_checklist_step *const STEPS[SL_CHECKLIST_CLOSE + 1] = {
     [SL_CHECKLIST_SET] = sl_checklist_change_settings,
     [SL_CHECKLIST_PERSON] = sl_checklist_add_person,
-    [SL_CHECKLIST_KEEPER] = sl_checklist_add_keeper,
+    [SL_CHECKLIST_KEEPER] = sl_checklist_add_or_update_keeper,
     [SL_CHECKLIST_REMOVE] = sl_checklist_remove_person_or_keeper,
     [SL_CHECKLIST_TAKE] = sl_checklist_import_file,
     [SL_CHECKLIST_CREATE] = sl_checklist_create_production,
-    [SL_CHECKLIST_MESSAGE] = sl_checklist_compose_message,
+    [SL_CHECKLIST_MESSAGE] = sl_checklist_write_message_and_attachment,
     [SL_CHECKLIST_SENT] = sl_checklist_mark_sent,
     [SL_CHECKLIST_CONFIRM] = sl_checklist_confirm_code,
-    [SL_CHECKLIST_DIFFER] = sl_checklist_mark_compromised,
-    [SL_CHECKLIST_RESTART] = sl_checklist_restart,
+    [SL_CHECKLIST_DIFFER] = sl_checklist_reject_key_and_halt_setup,
+    [SL_CHECKLIST_RESTART] = sl_checklist_restart_with_new_production,
 };
 
 static sl_rc create_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
@@ -29,7 +29,7 @@ static sl_rc create_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
     SL_TRY(sl_identity_open_home(cmd->sl, &cmd->at, true, &cmd->home, err));
     SL_TRY(sl_identity_load_or_create(cmd->sl, cmd->home, &cmd->at, "maker", &cmd->me, err));
     SL_TRY(sl_setup_files_lock(cmd->home, &cmd->lock, err));
-    if (sl_setup_files_exist(cmd->home))
+    if (sl_setup_checklist_file_exists(cmd->home))
         return SL_FAIL_AS("has-checklist", err, SL_E_REFUSED,
                           _("this key folder already has a checklist\n"
                             "  continue it with `safelight setup`, or end it with `safelight "
@@ -46,7 +46,7 @@ static sl_rc open_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     const sl_rc rc = sl_identity_open_home(cmd->sl, &cmd->at, false, &cmd->home, err);
 
-    if (rc == SL_E_MISSING || (rc == SL_OK && !sl_setup_files_exist(cmd->home)))
+    if (rc == SL_E_MISSING || (rc == SL_OK && !sl_setup_checklist_file_exists(cmd->home)))
         return SL_FAIL_AS("no-checklist", err, SL_E_MISSING,
                           _("the key folder '%s' has no checklist\n"
                             "  begin one: safelight setup start NAME --situation trustees"),
@@ -84,8 +84,8 @@ static sl_rc admit_editors_or_warn(struct sl_checklist_cmd *cmd, struct sl_err *
     struct sl_err cause = { 0 };
 
     if (cmd->job->action == SL_CHECKLIST_CREATE)
-        return sl_checklist_admit_editors(cmd, err);
-    if (action_needs_journal(cmd) && sl_checklist_admit_editors(cmd, &cause) != SL_OK)
+        return sl_checklist_invite_or_grant_editors(cmd, err);
+    if (action_needs_journal(cmd) && sl_checklist_invite_or_grant_editors(cmd, &cause) != SL_OK)
         sl_log(cmd->sl, SL_SAY_WARNING, "%s", cause.text);
     return sl_check_cancelled(cmd->sl, err);
 }

@@ -120,7 +120,7 @@ static sl_rc write_file_to_send(struct sl_checklist_cmd *cmd, const struct recip
     return sl_file_write_new(cmd->sl, out, sl_buf_view(&file), err);
 }
 
-sl_rc sl_checklist_compose_message(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_write_message_and_attachment(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct recipient to;
 

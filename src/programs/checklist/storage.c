@@ -120,7 +120,8 @@ sl_rc sl_checklist_save_set_hold_and_prune(struct sl_checklist_cmd *cmd, struct 
 {
     struct sl_checklist *list = cmd->list;
 
-    list->hold_lifted |= list->created && !list->compromised && sl_checklist_enough_confirmed(list);
+    list->hold_lifted |=
+        list->created && !list->compromised && sl_checklist_enough_trustees_confirmed(list);
     SL_TRY(write_checklist_if_changed(cmd, err));
     if (list->discarding)
         SL_TRY(delete_abandoned_production(cmd, err));

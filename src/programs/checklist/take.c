@@ -83,7 +83,7 @@ static size_t extract_texts_of_kind(struct file_import *import, enum sl_armor_te
     for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
         struct sl_err cause = { 0 };
         ret[count] = sl_buf_upto(SL_ARMOR_TEXT_MAX);
-        const sl_rc rc = sl_armor_text_read(kind, import->file, i, &ret[count], &cause);
+        const sl_rc rc = sl_armor_text_find_and_decode(kind, import->file, i, &ret[count], &cause);
         if (rc == SL_OK) {
             count++;
             continue;
@@ -105,7 +105,8 @@ static void import_texts_of_kind(struct file_import *import, enum sl_armor_text_
 
     if (kind == SL_ARMOR_TEXT_ANSWER && count > 0)
         keep_first_error_warn_of_rest(
-            import, sl_checklist_import_answers(import->cmd, texts, count, &cause), &cause);
+            import, sl_checklist_import_acceptances_and_answers(import->cmd, texts, count, &cause),
+            &cause);
     for (size_t i = 0; i < count; i++) {
         if (kind == SL_ARMOR_TEXT_CONTACT)
             keep_first_error_warn_of_rest(import,
@@ -130,7 +131,7 @@ static sl_rc import_keeper_invitation(struct file_import *import, struct sl_err 
         return rc == SL_E_MISSING ? SL_OK
                : rc == SL_E_USAGE ? sl_checklist_fail_damaged_file(err)
                                   : rc;
-    return sl_checklist_import_keeper(import->cmd, sl_secret_expose(invitation), err);
+    return sl_checklist_import_keeper_invitation(import->cmd, sl_secret_expose(invitation), err);
 }
 
 /* A trustee who has a key folder may accept with a reply file of `safelight mail`. */

@@ -157,8 +157,9 @@ static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view t
     return SL_OK;
 }
 
-sl_rc sl_checklist_import_answers(struct sl_checklist_cmd *cmd, const struct sl_buf *texts,
-                                  size_t count, struct sl_err *err)
+sl_rc sl_checklist_import_acceptances_and_answers(struct sl_checklist_cmd *cmd,
+                                                  const struct sl_buf *texts, size_t count,
+                                                  struct sl_err *err)
 {
     __attribute__((cleanup(acceptance_files_clear))) struct acceptance_files acks = { 0 };
     struct sl_checklist_person *from = NULL;

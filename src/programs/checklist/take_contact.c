@@ -80,7 +80,8 @@ static sl_rc revoke_old_key_or_restart_setup(struct sl_checklist_cmd *cmd,
                _("the first key of '%s' was never confirmed: if it was a stranger's, change the "
                  "keepers' credentials, which were in the invitation"),
                person->name);
-    return restarts ? sl_checklist_restart(cmd, err) : sl_checklist_revoke_editor(cmd, person, err);
+    return restarts ? sl_checklist_restart_with_new_production(cmd, err)
+                    : sl_checklist_revoke_editor(cmd, person, err);
 }
 
 static bool was_just_imported(const struct sl_checklist_report *report, const char *name)
@@ -91,8 +92,8 @@ static bool was_just_imported(const struct sl_checklist_report *report, const ch
     return false;
 }
 
-sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view bytes, bool is_only,
-                                  struct sl_err *err)
+sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view bytes,
+                                  bool is_only_contact_in_file, struct sl_err *err)
 {
     const char *owner = cmd->job->owner;
     struct sl_contact_info contact;
@@ -100,7 +101,8 @@ sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view b
     if (sl_contact_file_parse(bytes, &contact, NULL) != SL_OK)
         return sl_checklist_fail_damaged_file(err);
     struct sl_checklist_person *person = sl_checklist_find_key_owner(cmd->list, contact.sign_key);
-    if (person != NULL && is_only && owner != NULL && strcmp(owner, person->name) != 0)
+    if (person != NULL && is_only_contact_in_file && owner != NULL &&
+        strcmp(owner, person->name) != 0)
         return fail_key_in_use(person->name, err);
     if (person != NULL) {
         sl_checklist_add_import_to_report(cmd, "contact", person->name, true);

@@ -41,7 +41,7 @@ static sl_rc parse_answer_args(struct sl_cli *c, struct answer_args *args,
         return sl_fail(
             err, SL_E_USAGE,
             _("--out FILE is missing: a request that came as a file is answered with a file"));
-    return sl_cli_reserve_stdout(&c->out, job->out, err);
+    return sl_cli_reserve_stdout_if_dash(&c->out, job->out, err);
 }
 
 /* Shows the unlock request, and asks the trustee to confirm the approval. */
@@ -51,9 +51,9 @@ static sl_rc confirm_unlock_request(void *ctx, const struct sl_request_line *req
     struct sl_cli *c = ctx;
     struct sl_cli_request_text text;
 
-    sl_cli_describe_request(request, subject, &text);
+    sl_cli_describe_unlock_request(request, subject, &text);
     sl_cli_print_stderr(&c->out, "%s", text.text);
-    return sl_cli_require_yes(
+    return sl_cli_require_full_yes_if_terminal(
         c, _("Approve this request? Type yes, or anything else to cancel (typing is hidden): "),
         _("no answer was given"), err);
 }
@@ -65,7 +65,7 @@ static sl_rc confirm_text_to_sign(void *ctx, const struct sl_text_line *request,
 
     SL_TRY(sl_cli_describe_text_to_sign(request, &text, err));
     sl_cli_print_stderr(&c->out, "%s", (const char *)text.at);
-    return sl_cli_require_yes(
+    return sl_cli_require_full_yes_if_terminal(
         c,
         _("Sign this text? Readers will take it as a statement by the film-makers. Type yes, or "
           "anything else to cancel (typing is hidden): "),
@@ -77,7 +77,7 @@ static sl_rc confirm_motion(void *ctx, const struct sl_order_shown *motion, stru
     struct sl_cli *c = ctx;
 
     sl_cli_print_motion(motion, &c->out, true);
-    return sl_cli_require_yes(
+    return sl_cli_require_full_yes_if_terminal(
         c,
         _("Have you spoken with each person named above, and do the verification codes match? Type "
           "yes, or anything else to cancel (typing is hidden): "),
@@ -92,12 +92,12 @@ struct preview {
 };
 
 /* Opens a JSON object with the key `subject`, and returns the writer. */
-static struct sl_json_writer *begin_preview_json(struct preview *preview, const char *subject)
+static struct sl_json_writer *begin_preview_json(struct preview *preview, const char *key)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&preview->c->out, "approve");
 
     preview->shown = true;
-    sl_json_begin_object(writer, subject);
+    sl_json_begin_object(writer, key);
     return writer;
 }
 
@@ -115,9 +115,9 @@ static sl_rc preview_unlock_request(void *ctx, const struct sl_request_line *req
     struct sl_json_writer *writer = begin_preview_json(preview, "would_approve");
     struct sl_cli_request_text text;
 
-    sl_cli_describe_request(request, subject, &text);
+    sl_cli_describe_unlock_request(request, subject, &text);
     sl_cli_print(&preview->c->out, "%s", text.text);
-    sl_cli_request_json(writer, request, subject);
+    sl_cli_unlock_request_json(writer, request, subject);
     return end_preview_and_cancel(writer, err);
 }
 
@@ -161,7 +161,7 @@ static sl_rc dry_run_approval(struct sl_cli *c, struct sl_answer_job job, struct
     return SL_OK;
 }
 
-static void print_delivery_status(struct sl_cli *c, bool delivered)
+static void print_whether_answer_delivered(struct sl_cli *c, bool delivered)
 {
     sl_cli_print(&c->out, "%s",
                  delivered ? _("  the answer is recorded in the journal\n")
@@ -183,7 +183,7 @@ static void report_motion_answer(struct sl_cli *c, const char *command,
                      ? _("you voted for motion %.*s\n")
                      : _("motion %.*s: you have completed all of your steps\n"),
                  SL_REQUEST_ID_SHOW, result->line.id);
-    print_delivery_status(c, delivered);
+    print_whether_answer_delivered(c, delivered);
     sl_json_put_string(writer, "did", result->did);
     sl_json_put_bool(writer, "yes", true);
     sl_json_put_string(writer, "order", result->line.id);
@@ -203,7 +203,7 @@ static void report_signing_answer(struct sl_cli *c, const char *command,
                      _("  the signature is in '%s': send it to the person collecting signatures\n"),
                      sl_cli_escape(job->out).text);
     else
-        print_delivery_status(c, delivered);
+        print_whether_answer_delivered(c, delivered);
     sl_json_put_bool(writer, "yes", job->yes);
     sl_json_put_string(writer, "text", result->line.id);
     sl_cli_json_name(writer, "out", "out64", job->out);
@@ -220,14 +220,14 @@ static void report_unlock_answer(struct sl_cli *c, const char *command,
                           : _("you refused request %.*s, locker '%s'\n"),
                  SL_REQUEST_ID_SHOW, result->line.id, locker.text);
     if (job->out == NULL)
-        print_delivery_status(c, delivered);
+        print_whether_answer_delivered(c, delivered);
     else if (strcmp(job->out, "-") != 0)
         sl_cli_print(&c->out, _("  the answer is in '%s': send it to the requester\n"),
                      sl_cli_escape(job->out).text);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, command);
     sl_json_put_bool(writer, "yes", job->yes);
     sl_cli_json_name(writer, "out", "out64", job->out);
-    sl_cli_request_json(writer, &result->line, &result->subject);
+    sl_cli_unlock_request_json(writer, &result->line, &result->subject);
 }
 
 sl_rc sl_cli_run_approve_or_refuse(struct sl_cli *c, bool approve, struct sl_err *err)
@@ -256,7 +256,7 @@ sl_rc sl_cli_run_approve_or_refuse(struct sl_cli *c, bool approve, struct sl_err
         report_signing_answer(c, args.command, &job, &result, rc == SL_OK);
         return rc;
     }
-    sl_cli_describe_request(&result.line, &result.subject, &text);
+    sl_cli_describe_unlock_request(&result.line, &result.subject, &text);
     if (args.skip_confirmation && approve)
         sl_cli_print(&c->out, "%s", text.text);
     report_unlock_answer(c, args.command, &job, &result, rc == SL_OK);

@@ -374,8 +374,8 @@ sl_rc sl_cli_parse_options(struct sl_cli *c, const struct sl_cli_option *options
     return SL_OK;
 }
 
-sl_rc sl_cli_parse_leading_options(struct sl_cli *c, const struct sl_cli_option *options,
-                                   struct sl_err *err)
+sl_rc sl_cli_parse_options_before_command(struct sl_cli *c, const struct sl_cli_option *options,
+                                          struct sl_err *err)
 {
     return parse_options(c, options, true, err);
 }
@@ -396,8 +396,8 @@ sl_rc sl_cli_get_args(const struct sl_cli *c, unsigned min, unsigned max, const 
     return SL_OK;
 }
 
-sl_rc sl_cli_get_all_args(const struct sl_cli *c, const char *usage, const char *const **ret,
-                          size_t *count, struct sl_err *err)
+sl_rc sl_cli_get_one_or_more_args(const struct sl_cli *c, const char *usage,
+                                  const char *const **ret, size_t *count, struct sl_err *err)
 {
     if (optind >= c->argc)
         return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), usage);

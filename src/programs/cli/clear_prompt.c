@@ -8,7 +8,7 @@
 #include "cli/cmd.h"
 #include "cli/question.h"
 
-void sl_cli_clear_print_result(struct sl_cli_out *o, const struct sl_cleared *result)
+void sl_cli_print_card_overwrite_result(struct sl_cli_out *o, const struct sl_cleared *result)
 {
     if (result->end == SL_CLEARED_REFUSED)
         sl_cli_print_wrapped(o, _("  not overwritten: %s\n"), result->text);
@@ -44,15 +44,15 @@ static void explain_card_overwrite(struct sl_cli_out *o, const struct sl_clear_a
         o,
         _("  %s; clips %llu; clips deleted from it earlier will also be unrecoverable\n"
           "  all %s will be overwritten: about %u to %u minutes\n"),
-        about->maker, (unsigned long long)about->clips, sl_amount_format(about->bytes).text,
+        about->maker, (unsigned long long)about->clips, sl_amount_format_bytes(about->bytes).text,
         about->least_min, about->most_min);
 }
 
 /* Without a terminal, --clear itself counts as the confirmation. A card without clips always needs
  * a typed one, because it is not offloaded first, and so nothing shows which deleted clips would be
  * destroyed. */
-sl_rc sl_cli_clear_confirm(void *ctx, const struct sl_clear_about *about, bool *confirmed,
-                           struct sl_err *err)
+sl_rc sl_cli_confirm_card_overwrite(void *ctx, const struct sl_clear_about *about, bool *confirmed,
+                                    struct sl_err *err)
 {
     struct sl_cli *c = ctx;
     char typed[SL_CLI_ANSWER_BYTES];
@@ -64,8 +64,8 @@ sl_rc sl_cli_clear_confirm(void *ctx, const struct sl_clear_about *about, bool *
         return sl_fail(err, SL_E_REFUSED,
                        _("overwriting this card must be confirmed at a terminal"));
     if (!about->offered)
-        return sl_cli_require_yes(c, _("overwrite the card? (type yes) "), _("nothing was done"),
-                                  err);
+        return sl_cli_require_full_yes_if_terminal(c, _("overwrite the card? (type yes) "),
+                                                   _("nothing was done"), err);
     SL_TRY(sl_cli_ask(c, _("overwrite the card? Type yes, or press Enter to leave it unchanged"),
                       "-", NULL, NULL, typed, err));
     *confirmed = sl_cli_parse_yes(typed) == SL_CLI_ANSWER_YES;

@@ -88,8 +88,8 @@ sl_rc sl_cli_parse_options(struct sl_cli *c, const struct sl_cli_option *options
                            struct sl_err *err);
 /* Parses the options before the command name. Stops at the first argument that is not an option, or
  * after the first option from `options`. */
-sl_rc sl_cli_parse_leading_options(struct sl_cli *c, const struct sl_cli_option *options,
-                                   struct sl_err *err);
+sl_rc sl_cli_parse_options_before_command(struct sl_cli *c, const struct sl_cli_option *options,
+                                          struct sl_err *err);
 /* Appends a value to a repeatable option. Each list has capacity for as many values as there are
  * arguments. */
 void sl_cli_append_option_value(struct sl_cli *c, const struct sl_cli_option *option,
@@ -101,8 +101,8 @@ sl_rc sl_cli_get_args(const struct sl_cli *c, unsigned min, unsigned max, const 
                       const char **ret, struct sl_err *err);
 
 /* Returns all positional arguments; there must be at least one. */
-sl_rc sl_cli_get_all_args(const struct sl_cli *c, const char *usage, const char *const **ret,
-                          size_t *count, struct sl_err *err);
+sl_rc sl_cli_get_one_or_more_args(const struct sl_cli *c, const char *usage,
+                                  const char *const **ret, size_t *count, struct sl_err *err);
 
 /* Consumes the first positional argument as a subcommand, which must be one of `names` ("new",
  * "accept", ..., NULL-terminated), and stores its index in *ret. The remaining arguments are left

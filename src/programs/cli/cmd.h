@@ -75,7 +75,7 @@ struct sl_cli_rows {
 
 /* Formats an unmounted disk as "/dev/sdb1 (LABEL, 2 TB)". */
 struct sl_unmounted;
-struct sl_cli_safe_text sl_cli_unmounted_name(const struct sl_unmounted *u);
+struct sl_cli_safe_text sl_cli_describe_unmounted_disk(const struct sl_unmounted *u);
 
 /* These four functions handle keeper reports. The first tests whether a keeper was unreachable,
  * lied or lacked data, and the second warns about that on standard error. The others write one
@@ -84,8 +84,8 @@ bool sl_cli_keeper_has_problem(const struct sl_keeper_report *report);
 void sl_cli_warn_about_keeper(struct sl_cli_out *o, const struct sl_keeper_report *report);
 void sl_cli_keeper_report_json(struct sl_json_writer *writer,
                                const struct sl_keeper_report *report);
-void sl_cli_keepers_json(struct sl_json_writer *writer, const struct sl_keeper_report *report,
-                         unsigned count);
+void sl_cli_keeper_report_array_json(struct sl_json_writer *writer,
+                                     const struct sl_keeper_report *report, unsigned count);
 
 /* Describes a keeper and what it holds: in two or three lines, or as fields of an open JSON
  * object. */
@@ -98,32 +98,34 @@ void sl_cli_warn_if_only_key(struct sl_cli *c, enum sl_only_key key);
 const char *sl_cli_only_key_json_value(enum sl_only_key key); /* the value for JSON */
 /* Returns the number of keepers that are not marked as permanently lost. */
 unsigned sl_cli_count_keepers_not_lost(const struct sl_status *status);
-/* Reports what each raid would leave, what is left now, and what to do next. `distrusted` is as in
- * struct sl_health. */
-void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *status, uint32_t distrusted,
-                        uint32_t blocked, bool has_received_copy);
-void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_writer *writer,
-                       const struct sl_status *status, uint32_t distrusted, uint32_t blocked);
+/* Reports what each raid would leave, what is left now, and what to do next. `distrusted_mask` is
+ * as in struct sl_health. */
+void sl_cli_print_raid_risks_and_next_steps(struct sl_cli *c, const struct sl_status *status,
+                                            uint32_t distrusted_mask, uint32_t unrepairable_mask,
+                                            bool has_received_copy);
+void sl_cli_raid_risks_and_next_steps_json(const struct sl_cli *c, struct sl_json_writer *writer,
+                                           const struct sl_status *status, uint32_t distrusted_mask,
+                                           uint32_t unrepairable_mask);
 
 /* Writes the kits that are older than a replaced locker as the JSON array "old_kits". */
 struct sl_old_key_use;
-void sl_cli_old_kits_json(struct sl_json_writer *writer, const struct sl_old_key_use *use);
+void sl_cli_outdated_kits_json(struct sl_json_writer *writer, const struct sl_old_key_use *use);
 /* For `status`: prints the kits that may still encrypt to a replaced locker, and the rolls that
  * were encrypted to it after the replacement. Also writes both to the open JSON object. */
-sl_rc sl_cli_report_old_key_use(struct sl_cli *c, const struct sl_status_rolls *rolls,
-                                struct sl_json_writer *writer, struct sl_err *err);
+sl_rc sl_cli_show_exposure_to_revoked_keys(struct sl_cli *c, const struct sl_status_rolls *rolls,
+                                           struct sl_json_writer *writer, struct sl_err *err);
 
 /* Formats a command with the options that select this home, so that the user can run it as printed.
  * `arg` must already be quoted for the shell. */
 #define SL_CLI_COMMAND_BYTES 50000u /* A quote in a path becomes four characters. */
-void sl_cli_format_command(const struct sl_cli *c, const char *command_name, const char *arg,
-                           char *ret);
+void sl_cli_format_suggested_command(const struct sl_cli *c, const char *command_name,
+                                     const char *arg, char *ret);
 
 /* Asks at the terminal, and returns SL_OK if the user types yes. Without a terminal it also returns
  * SL_OK: the command names its subject, and counts as the confirmation. `cancel_message` says what
  * was not done. */
-sl_rc sl_cli_require_yes(struct sl_cli *c, const char *question, const char *cancel_message,
-                         struct sl_err *err);
+sl_rc sl_cli_require_full_yes_if_terminal(struct sl_cli *c, const char *question,
+                                          const char *cancel_message, struct sl_err *err);
 
 /* Implements both `trustee` and `person`. */
 sl_rc sl_cli_run_person_or_trustee(struct sl_cli *c, bool trustee, struct sl_err *err);
@@ -147,7 +149,7 @@ void sl_cli_json_verification_code(struct sl_json_writer *writer, const char *ke
 void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitation *invitation);
 /* Prints how to compare verification codes. `call_advice` is a full sentence that says whom to
  * call. */
-void sl_cli_print_code_advice(struct sl_cli_out *o, const char *call_advice);
+void sl_cli_advise_comparing_codes_aloud(struct sl_cli_out *o, const char *call_advice);
 void sl_cli_invitation_json(struct sl_json_writer *writer,
                             const struct sl_cli_invitation *invitation);
 /* Prints how many arrests would unlock a locker, and how many would block it. Prints nothing if
@@ -155,19 +157,20 @@ void sl_cli_invitation_json(struct sl_json_writer *writer,
 void sl_cli_print_quorum(struct sl_cli_out *o, unsigned quorum, unsigned trustees);
 
 /* Prints the verdict of sl_check_rolls() on each roll, for `check` and for `status ROLL`. */
-sl_rc sl_cli_report_roll_verdicts(struct sl_cli *c, struct sl_check *job, const char *command,
-                                  struct sl_err *err);
+sl_rc sl_cli_check_rolls_and_show_verdicts(struct sl_cli *c, struct sl_check *job,
+                                           const char *command, struct sl_err *err);
 
 /* Describes a request: as text with all untrusted content escaped, or as fields of an open JSON
  * object. */
 struct sl_cli_request_text {
     char text[10240];
 };
-void sl_cli_describe_request(const struct sl_request_line *request,
-                             const struct sl_request_subject *subject,
-                             struct sl_cli_request_text *ret);
-void sl_cli_request_json(struct sl_json_writer *writer, const struct sl_request_line *request,
-                         const struct sl_request_subject *subject);
+void sl_cli_describe_unlock_request(const struct sl_request_line *request,
+                                    const struct sl_request_subject *subject,
+                                    struct sl_cli_request_text *ret);
+void sl_cli_unlock_request_json(struct sl_json_writer *writer,
+                                const struct sl_request_line *request,
+                                const struct sl_request_subject *subject);
 
 /* Describes a trustees' motion: as text on standard output or, with `to_stderr`, on standard error
  * before a question; or as fields of an open JSON object. */
@@ -184,8 +187,8 @@ void sl_cli_text_to_sign_json(struct sl_json_writer *writer, const struct sl_tex
 
 /* Prints which trustees have signed a text, and writes the same as fields of an open JSON object
  * (`writer` NULL: none). */
-void sl_cli_print_signers(struct sl_cli *c, const struct sl_said_letter *result,
-                          struct sl_json_writer *writer);
+void sl_cli_show_which_trustees_signed(struct sl_cli *c, const struct sl_said_letter *result,
+                                       struct sl_json_writer *writer);
 
 /* The `release` subcommands that work on a film's folder. cmd_release.c handles `release check` of
  * a signed text. */

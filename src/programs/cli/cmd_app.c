@@ -29,7 +29,7 @@ sl_rc sl_cmd_app(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, out, err));
     SL_TRY(sl_app_page_write(c->sl, out, &page, err));
     sl_cli_print_wrapped(
         &c->out,

@@ -38,17 +38,18 @@ static void print_plugged_disk(struct sl_cli_out *o, const struct sl_plugged *p)
     else if (p->card && p->clips > 0)
         sl_cli_print(o, _("%s\n  card: %s; clips %llu, files %llu, %s; roll %s\n"), folder.text,
                      p->maker, (unsigned long long)p->clips, (unsigned long long)p->files,
-                     sl_amount_format(p->bytes).text, p->roll);
+                     sl_amount_format_bytes(p->bytes).text, p->roll);
     else if (p->card)
         sl_cli_print(o, _("%s\n  card: %s; no clips on it\n"), folder.text, p->maker);
     else if (p->keepers > 0)
         sl_cli_print(o,
                      _("%s\n"
                        "  keeper's disk; free: %s\n"),
-                     folder.text, p->all_bytes > 0 ? sl_amount_format(p->free_bytes).text : "?");
+                     folder.text,
+                     p->all_bytes > 0 ? sl_amount_format_bytes(p->free_bytes).text : "?");
     else
         sl_cli_print(o, _("%s\n  disk without clips; free: %s\n"), folder.text,
-                     p->all_bytes > 0 ? sl_amount_format(p->free_bytes).text : "?");
+                     p->all_bytes > 0 ? sl_amount_format_bytes(p->free_bytes).text : "?");
     if (p->warning[0] != '\0')
         sl_cli_print(o, "  %s\n", p->warning);
     if (p->half_cleared)
@@ -100,7 +101,7 @@ static sl_rc show_unmounted_disk(void *ctx, const struct sl_unmounted *u, struct
 
     rows->count++;
     sl_cli_print(rows->out, _("%s\n  plugged in, but not mounted: %s\n"),
-                 sl_cli_unmounted_name(u).text, u->reason);
+                 sl_cli_describe_unmounted_disk(u).text, u->reason);
     sl_json_begin_object(rows->writer, NULL);
     sl_json_put_string(rows->writer, "device", u->device);
     sl_cli_json_name(rows->writer, "label", "label64", u->label);
@@ -112,12 +113,12 @@ static sl_rc show_unmounted_disk(void *ctx, const struct sl_unmounted *u, struct
     return sl_cli_flush_if_full(rows->out, err);
 }
 
-struct sl_cli_safe_text sl_cli_unmounted_name(const struct sl_unmounted *u)
+struct sl_cli_safe_text sl_cli_describe_unmounted_disk(const struct sl_unmounted *u)
 {
     char name[200];
 
     (void)snprintf(name, sizeof name, "%s (%s%s%s)", u->device, u->label,
-                   u->label[0] != '\0' ? ", " : "", sl_amount_format(u->bytes).text);
+                   u->label[0] != '\0' ? ", " : "", sl_amount_format_bytes(u->bytes).text);
     return sl_cli_escape(name);
 }
 

@@ -65,11 +65,11 @@ static void print_roll_author_and_date(struct sl_cli_out *o, const struct sl_che
         return;
     if (r->files > 0)
         sl_cli_print_wrapped(o, _("  this roll holds the card as it was on %s: files %llu, %s\n"),
-                             sl_cli_format_date(r->offloaded).text, (unsigned long long)r->files,
-                             sl_amount_format(r->bytes).text);
+                             sl_cli_format_local_time(r->offloaded).text,
+                             (unsigned long long)r->files, sl_amount_format_bytes(r->bytes).text);
     else
         sl_cli_print_wrapped(o, _("  this roll holds the card as it was on %s\n"),
-                             sl_cli_format_date(r->offloaded).text);
+                             sl_cli_format_local_time(r->offloaded).text);
 }
 
 /* Proxy clips do not come from a card, so they are never "safe to format" although nothing is
@@ -242,7 +242,7 @@ static void show_journal_check(struct check_output *output,
     sl_json_put_u64(output->writer, "weak_entries", journal->weak);
     sl_json_put_u64(output->writer, "lost_entries", journal->lost);
     sl_json_put_u64(output->writer, "disputed_entries", journal->disputed);
-    sl_cli_keepers_json(output->writer, journal->keepers, journal->keeper_count);
+    sl_cli_keeper_report_array_json(output->writer, journal->keepers, journal->keeper_count);
     sl_json_end(output->writer);
 }
 
@@ -254,8 +254,8 @@ static bool is_error_unrelated_to_roll(sl_rc rc, const struct sl_err *err)
            (rc == SL_E_MISSING && strcmp(err->kind, "no-roll") != 0);
 }
 
-sl_rc sl_cli_report_roll_verdicts(struct sl_cli *c, struct sl_check *job, const char *command,
-                                  struct sl_err *err)
+sl_rc sl_cli_check_rolls_and_show_verdicts(struct sl_cli *c, struct sl_check *job,
+                                           const char *command, struct sl_err *err)
 {
     struct check_output output = { .out = &c->out,
                                    .writer = sl_cli_json_begin(&c->out, command),
@@ -293,5 +293,5 @@ sl_rc sl_cmd_check(struct sl_cli *c, struct sl_err *err)
     sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
     SL_TRY(sl_cli_parse_options(c, NULL, err));
     SL_TRY(sl_cli_get_args(c, 0, 1, "[ROLL]", &job.roll, err));
-    return sl_cli_report_roll_verdicts(c, &job, "check", err);
+    return sl_cli_check_rolls_and_show_verdicts(c, &job, "check", err);
 }

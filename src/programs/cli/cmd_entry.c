@@ -81,7 +81,7 @@ static sl_rc show_listed_entry(void *ctx, const struct sl_entry_line *entry, str
 
     rows->count++;
     sl_cli_print(rows->out, _("%.12s  %s  %-10s  %s%s\n"), entry->id,
-                 sl_cli_format_date(entry->claimed).text, entry->kind_word,
+                 sl_cli_format_local_time(entry->claimed).text, entry->kind_word,
                  author.text[0] == '\0' ? "?" : author.text, trust_status_text(entry->belief));
     write_entry_json(rows->writer, entry);
     return sl_cli_flush_if_full(rows->out, err);
@@ -102,7 +102,7 @@ static sl_rc run_entry_list(struct sl_cli *c, struct sl_err *err)
 static sl_rc export_journal_entry(struct sl_cli *c, const struct sl_entry_show *job,
                                   struct sl_err *err)
 {
-    SL_TRY(sl_cli_reserve_stdout(&c->out, job->out == NULL ? "-" : job->out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job->out == NULL ? "-" : job->out, err));
     SL_TRY(sl_entry_show_one(c->sl, job, err));
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "entry");
     sl_cli_json_name(writer, "out", "out64", job->out);
@@ -120,7 +120,7 @@ static sl_rc run_entry_verify(struct sl_cli *c, const char *file, const struct e
 {
     struct sl_entry_verified verified = { 0 };
 
-    SL_TRY(sl_cli_reserve_stdout(&c->out, args->body, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args->body, err));
     SL_TRY(sl_entry_verify(c->sl, file, args->contact, args->body, &verified, err));
     sl_cli_print_verified_entry(&c->out, &verified, args->contact);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "entry");

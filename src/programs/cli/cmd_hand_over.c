@@ -42,7 +42,7 @@ const char *sl_cmd_hand_over_help(void)
 
 /* Returns the names of the --used-in files, separated by commas. Without such files, it returns the
  * WHAT arguments. */
-static struct sl_cli_safe_text format_cut_names(const struct sl_hand_over *job)
+static struct sl_cli_safe_text join_cut_or_selection_names(const struct sl_hand_over *job)
 {
     const char *const *names = job->used_in_count > 0 ? job->used_in : job->words;
     const size_t count = job->used_in_count > 0 ? job->used_in_count : job->word_count;
@@ -56,7 +56,8 @@ static struct sl_cli_safe_text format_cut_names(const struct sl_hand_over *job)
 static void print_hand_over_result(struct sl_cli *c, const struct sl_hand_over *job,
                                    const struct sl_handed_over *result)
 {
-    struct sl_cli_safe_text selection = format_cut_names(job), out = sl_cli_escape(job->out);
+    struct sl_cli_safe_text selection = join_cut_or_selection_names(job),
+                            out = sl_cli_escape(job->out);
 
     if (result->tars > 0)
         sl_cli_print(&c->out,
@@ -64,12 +65,12 @@ static void print_hand_over_result(struct sl_cli *c, const struct sl_hand_over *
                          ? _("would encrypt '%s' (files %llu, %s) for '%s', into the file '%s'\n")
                          : _("'%s' (files %llu, %s) is encrypted for '%s', in the file '%s'\n"),
                      selection.text, (unsigned long long)result->files,
-                     sl_amount_format(result->bytes).text, result->to.name, out.text);
+                     sl_amount_format_bytes(result->bytes).text, result->to.name, out.text);
     else
         sl_cli_print(&c->out,
                      job->dry_run ? _("would encrypt '%s' (%s) for '%s', into the file '%s'\n")
                                   : _("'%s' (%s) is encrypted for '%s', in the file '%s'\n"),
-                     selection.text, sl_amount_format(result->bytes).text, result->to.name,
+                     selection.text, sl_amount_format_bytes(result->bytes).text, result->to.name,
                      out.text);
     for (unsigned i = 1; i < result->tars; i++) {
         char name[SL_PATH_MAX + 1];
@@ -79,15 +80,15 @@ static void print_hand_over_result(struct sl_cli *c, const struct sl_hand_over *
     }
     sl_cli_print_verification_code(&c->out, _("verification code (contact file):"),
                                    result->to.words);
-    sl_cli_print_code_advice(&c->out,
-                             _("Before you send the encrypted file, call the recipient. Make "
-                               "sure that you recognise their voice."));
+    sl_cli_advise_comparing_codes_aloud(
+        &c->out, _("Before you send the encrypted file, call the recipient. Make "
+                   "sure that you recognise their voice."));
     if (!result->page_opens)
         sl_cli_print_wrapped(
             &c->out,
             _("A browser can decrypt at most %s. This clip needs a computer with the program age:\n"
               "  age -d -i KEYS -o CLIP FILE\n"),
-            sl_amount_format(SL_PAGE_CLIP_MAX).text);
+            sl_amount_format_bytes(SL_PAGE_CLIP_MAX).text);
 }
 
 static void show_hand_over_result(struct sl_cli *c, const struct sl_hand_over *job,
@@ -120,7 +121,8 @@ static void show_hand_over_result(struct sl_cli *c, const struct sl_hand_over *j
         }
         sl_json_put_u64(writer, "elapsed_ms", result->restored.elapsed_ms);
     }
-    sl_cli_keepers_json(writer, result->restored.keepers, result->restored.keeper_count);
+    sl_cli_keeper_report_array_json(writer, result->restored.keepers,
+                                    result->restored.keeper_count);
 }
 
 sl_rc sl_cmd_hand_over(struct sl_cli *c, struct sl_err *err)
@@ -139,13 +141,14 @@ sl_rc sl_cmd_hand_over(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     if (job.used_in_count == 0 || optind < c->argc)
-        SL_TRY(sl_cli_get_all_args(c, "WHAT", &job.words, &job.word_count, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
+        SL_TRY(sl_cli_get_one_or_more_args(c, "WHAT", &job.words, &job.word_count, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
     job.at = c->at;
     sl_rc rc = sl_hand_over_cut(c->sl, &job, &result, &report, err);
     sl_cli_erase_progress(&c->out);
     if (report.file_count > 0 && rc != SL_E_CANCELLED)
-        sl_cli_print_cut(&c->out, sl_cli_json_begin(&c->out, "hand-over"), &report, !job.dry_run);
+        sl_cli_show_clips_used_in_cut(&c->out, sl_cli_json_begin(&c->out, "hand-over"), &report,
+                                      !job.dry_run);
     if (result.written || result.restored.keeper_count > 0)
         show_hand_over_result(c, &job, &result, result.written);
     return rc;

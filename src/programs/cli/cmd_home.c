@@ -63,7 +63,7 @@ static sl_rc delete_journal_cache(struct sl_cli *c, const struct sl_home_make *j
         sl_cli_print(&c->out, _("nothing to delete: this key folder has no journal cache\n"));
     else
         sl_cli_print(&c->out, _("deleted %s of journal cache from this key folder\n"),
-                     sl_amount_format(deleted.bytes).text);
+                     sl_amount_format_bytes(deleted.bytes).text);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "home");
     sl_json_put_string(writer, "kind", SUBCOMMANDS[SUB_FORGET]);
     sl_json_put_u64(writer, "productions", deleted.productions);

@@ -125,7 +125,7 @@ static void print_init_result(struct sl_cli_out *o, const struct sl_init *job,
         sl_cli_print_invitation(o, &invitation);
     }
     if (result->invited > 0)
-        sl_cli_print_code_advice(
+        sl_cli_advise_comparing_codes_aloud(
             o, _("Meet each of them, or call and make sure that you recognise their voice."));
 }
 
@@ -215,7 +215,7 @@ static sl_rc run_interactive_init(struct sl_cli *c, const struct sl_init *given,
     if (!given->dry_run)
         SL_TRY(sl_cli_init_offer_resume(c, &plan, &resume, err));
     if (resume)
-        return sl_cli_init_copy_key_and_make_kit(c, &plan, err);
+        return sl_cli_init_back_up_home_and_make_kit(c, &plan, err);
     SL_TRY(sl_cli_init_ask_plan(c, &plan, err));
     if (plan.home[0] != '\0')
         plan.job.at.home = plan.home;
@@ -224,11 +224,11 @@ static sl_rc run_interactive_init(struct sl_cli *c, const struct sl_init *given,
     SL_TRY(create_production(c, &plan.job, plan.home[0] != '\0', err));
     if (!given->dry_run) {
         c->at = plan.job.at;
-        SL_TRY(sl_cli_recovery_offer_record(c, store_recovery, true,
-                                            sl_cli_json_begin(&c->out, "init"), err));
+        SL_TRY(sl_cli_recovery_store_record_if_wanted(c, store_recovery, true,
+                                                      sl_cli_json_begin(&c->out, "init"), err));
     }
     return plan.home[0] != '\0' && !given->dry_run
-               ? sl_cli_init_copy_key_and_make_kit(c, &plan, err)
+               ? sl_cli_init_back_up_home_and_make_kit(c, &plan, err)
                : SL_OK;
 }
 
@@ -253,6 +253,6 @@ sl_rc sl_cmd_init(struct sl_cli *c, struct sl_err *err)
     sl_keep_passphrase(c->sl);
     SL_TRY(create_production(c, &job, false, err));
     c->at.production = job.at.production;
-    return sl_cli_recovery_offer_record(c, store_recovery && !job.dry_run, false,
-                                        sl_cli_json_begin(&c->out, "init"), err);
+    return sl_cli_recovery_store_record_if_wanted(c, store_recovery && !job.dry_run, false,
+                                                  sl_cli_json_begin(&c->out, "init"), err);
 }

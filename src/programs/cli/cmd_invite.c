@@ -67,7 +67,7 @@ static void show_invitation(struct sl_cli *c, const struct sl_invited *result, b
     (void)snprintf(call_advice, sizeof call_advice,
                    _("Meet '%s', or call and make sure that you recognise their voice."),
                    sl_cli_escape(result->alias).text);
-    sl_cli_print_code_advice(&c->out, call_advice);
+    sl_cli_advise_comparing_codes_aloud(&c->out, call_advice);
 }
 
 sl_rc sl_cmd_invite(struct sl_cli *c, struct sl_err *err)
@@ -84,7 +84,7 @@ sl_rc sl_cmd_invite(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_get_args(c, job.me ? 0 : 1, job.me ? 0 : 1, "CONTACT", &job.card, err));
     job.at = c->at;
-    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
     SL_TRY(sl_invite_person(c->sl, &job, &result, err));
     show_invitation(c, &result, job.me);
     return SL_OK;

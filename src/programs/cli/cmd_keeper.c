@@ -101,13 +101,13 @@ static sl_rc show_keeper_fill_result(struct sl_cli *c, struct sl_json_writer *wr
     sl_cli_erase_progress(&c->out);
     if (dry_run)
         sl_cli_print(&c->out, _("would be copied: %s, %s\n"),
-                     sl_amount_format_shards(f->shards, f->slips).text,
-                     sl_amount_format(f->bytes).text);
+                     sl_amount_format_shards_and_entries(f->shards, f->slips).text,
+                     sl_amount_format_bytes(f->bytes).text);
     else
         sl_cli_print(&c->out, _("copied: %s, %s; already there: %s\n"),
-                     sl_amount_format_shards(f->shards, f->slips).text,
-                     sl_amount_format(f->bytes).text,
-                     sl_amount_format_shards(f->had_shards, f->had_slips).text);
+                     sl_amount_format_shards_and_entries(f->shards, f->slips).text,
+                     sl_amount_format_bytes(f->bytes).text,
+                     sl_amount_format_shards_and_entries(f->had_shards, f->had_slips).text);
     sl_json_put_bool(writer, "dry_run", dry_run);
     sl_json_put_u64(writer, "shards", f->shards);
     sl_json_put_u64(writer, "slips", f->slips);
@@ -130,7 +130,7 @@ void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
 
     if (l->listed)
         (void)snprintf(holdings, sizeof holdings, _("holds %s"),
-                       sl_amount_format_shards(l->shards, l->slips).text);
+                       sl_amount_format_shards_and_entries(l->shards, l->slips).text);
     sl_cli_print(o, "  %-16s %-7s %s\n", sl_cli_escape(l->alias).text, l->kind,
                  l->lost     ? _("permanently lost")
                  : l->away   ? _("unreachable")
@@ -206,9 +206,10 @@ static void print_keeper_test(struct sl_cli_out *o, const struct sl_keeper_teste
                      (unsigned long long)(t->latency_us % 1000));
     if (t->write_bytes_s > 0)
         sl_cli_print(o, _("  write speed: %s per second\n"),
-                     sl_amount_format(t->write_bytes_s).text);
+                     sl_amount_format_bytes(t->write_bytes_s).text);
     if (t->read_bytes_s > 0)
-        sl_cli_print(o, _("  read speed: %s per second\n"), sl_amount_format(t->read_bytes_s).text);
+        sl_cli_print(o, _("  read speed: %s per second\n"),
+                     sl_amount_format_bytes(t->read_bytes_s).text);
     if (t->left)
         sl_cli_print_wrapped(
             o, "%s", _("  this keeper is append-only, so the 4 MiB of test data remain there\n"));
@@ -432,7 +433,7 @@ static sl_rc mark_keeper_lost(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_get_args(c, 1, 1, "NAME", &name, err));
     SL_TRY(sl_keeper_lost_one(c->sl, &c->at, name, err));
-    sl_cli_format_command(c, "keeper fill ", sl_shell_quoted(name).text, command);
+    sl_cli_format_suggested_command(c, "keeper fill ", sl_shell_quoted(name).text, command);
     sl_cli_print_wrapped(
         &c->out,
         _("keeper '%s' is marked as lost in this key folder: no more data is queued for it\n"

@@ -58,7 +58,7 @@ static sl_rc create_kit(struct sl_cli *c, const struct sl_kit_make *job, struct 
 {
     struct sl_kit_made made = { 0 };
 
-    SL_TRY(sl_cli_reserve_stdout(&c->out, job->out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job->out, err));
     SL_TRY(sl_kit_make_one(c->sl, job, &made, err));
     struct sl_cli_safe_text alias = sl_cli_escape(made.alias), out = sl_cli_escape(job->out);
     sl_cli_print(&c->out, _("kit '%s' is in '%s': it can only write (lockers: %zu)\n"), alias.text,
@@ -125,15 +125,15 @@ static void print_trust_decision(struct sl_cli_out *o, enum sl_decision decision
             o,
             _("one roll by '%s', dated %s, is now trusted; no other untrusted roll from "
               "that revoked key has been marked as trusted\n"),
-            author.text, sl_cli_format_date(d->work.claimed).text);
+            author.text, sl_cli_format_local_time(d->work.claimed).text);
     if (decision != SL_DECISION_ACCEPT)
         sl_cli_print_wrapped(
             o, "%s",
             _("  nothing was deleted; to accept an item after all: safelight kit believe ID\n"));
 }
 
-static sl_rc accept_or_reject_untrusted(struct sl_cli *c, const struct kit_args *args,
-                                        struct sl_err *err)
+static sl_rc accept_or_reject_untrusted_entries(struct sl_cli *c, const struct kit_args *args,
+                                                struct sl_err *err)
 {
     static const char *const DECISION_NAMES[] = { "", "accept", "reject", "reject-all",
                                                   "reject-unknown" };
@@ -213,7 +213,7 @@ sl_rc sl_cmd_kit(struct sl_cli *c, struct sl_err *err)
     struct sl_kit_make *job = &args.job;
 
     SL_TRY(parse_kit_options(c, &args, err));
-    SL_TRY(sl_cli_get_all_args(c, "LOCKER...", &job->lockers, &job->locker_count, err));
+    SL_TRY(sl_cli_get_one_or_more_args(c, "LOCKER...", &job->lockers, &job->locker_count, err));
     const char *first = job->lockers[0], *second = job->lockers[1];
     /* A locker may also be named "revoke", "believe" or "list". The argument is a subcommand only
      * if --out is absent. */
@@ -230,7 +230,7 @@ sl_rc sl_cmd_kit(struct sl_cli *c, struct sl_err *err)
     if (args.again)
         return sl_fail(err, SL_E_USAGE, _("--again can only be used with: kit revoke NAME"));
     if (is_trust_decision)
-        return accept_or_reject_untrusted(c, &args, err);
+        return accept_or_reject_untrusted_entries(c, &args, err);
     if (strcmp(first, "list") == 0 && job->locker_count == 1 && job->out == NULL)
         return list_kits(c, err);
     if (job->out == NULL)

@@ -103,7 +103,7 @@ static sl_rc create_joint_letter(struct sl_cli *c, struct sl_joint_make *job, st
     sl_json_put_u64(writer, "promised", job->names);
     sl_cli_json_name(writer, "locker", "locker64", result.locker);
     sl_json_put_string(writer, "voice_digits", result.voice_digits);
-    sl_cli_print_signers(c, &result.letter, writer);
+    sl_cli_show_which_trustees_signed(c, &result.letter, writer);
     sl_cli_json_name(writer, "page", "page64", result.page);
     sl_json_put_string(writer, "page_digits", result.page_digits);
     sl_json_put_string(writer, "page_sha256", result.page_sha256);
@@ -154,5 +154,5 @@ sl_rc sl_cmd_letter(struct sl_cli *c, struct sl_err *err)
                                            rules[i].option, SUBCOMMANDS[subcommand], err));
     names_job->out = make_job.out;
     return subcommand == SUB_MAKE ? create_joint_letter(c, &make_job, err)
-                                  : sl_cli_letter_run_names(c, &names, err);
+                                  : sl_cli_letter_count_or_review_names(c, &names, err);
 }

@@ -41,8 +41,8 @@ static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item, co
     struct sl_cli_safe_text author = sl_cli_escape(item->author == NULL ? "" : item->author);
 
     sl_cli_print(o, _("%10s  %s  %s  (number %s, files %llu, by %s)%s%s\n"),
-                 item->readable ? sl_amount_format(item->bytes).text : "-",
-                 sl_cli_format_date(item->claimed).text, name, item->number,
+                 item->readable ? sl_amount_format_bytes(item->bytes).text : "-",
+                 sl_cli_format_local_time(item->claimed).text, name, item->number,
                  (unsigned long long)item->files, author.text[0] == '\0' ? "?" : author.text,
                  item->misread ? _("  misread")
                  : item->whole ? ""
@@ -68,10 +68,10 @@ static sl_rc print_listed_path_with_details(struct sl_cli_out *o, const struct s
     else if (item->what == SL_LISTED_ROLL)
         print_roll(o, item, name);
     else if (item->what == SL_LISTED_FOLDER)
-        sl_cli_print(o, "%10s  %s  %s/\n", "-", sl_cli_format_date(item->mtime_s).text, name);
+        sl_cli_print(o, "%10s  %s  %s/\n", "-", sl_cli_format_local_time(item->mtime_s).text, name);
     else
-        sl_cli_print(o, "%10s  %s  %s%s\n", sl_amount_format(item->bytes).text,
-                     sl_cli_format_date(item->mtime_s).text, name,
+        sl_cli_print(o, "%10s  %s  %s%s\n", sl_amount_format_bytes(item->bytes).text,
+                     sl_cli_format_local_time(item->mtime_s).text, name,
                      item->misread ? _("  misread") : "");
     free(name);
     return SL_OK;
@@ -83,8 +83,8 @@ static void write_listed_path_json(struct sl_json_writer *writer, const struct s
 
     sl_json_begin_object(writer, NULL);
     sl_json_put_string(writer, "type", type_names[item->what]);
-    sl_json_put_name(writer, "path", "path64",
-                     (struct sl_view){ (const uint8_t *)item->path, item->path_bytes });
+    sl_json_put_utf8_or_base64(writer, "path", "path64",
+                               (struct sl_view){ (const uint8_t *)item->path, item->path_bytes });
     /* A script may pass every readable item to `restore`, which refuses untrusted and misread
      * rolls. So those do not count as readable. */
     sl_json_put_bool(writer, "readable", item->readable && !item->revoked && !item->misread);
@@ -147,7 +147,7 @@ sl_rc sl_cmd_ls(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     if (optind < c->argc)
-        SL_TRY(sl_cli_get_all_args(c, "WHAT", &patterns, &count, err));
+        SL_TRY(sl_cli_get_one_or_more_args(c, "WHAT", &patterns, &count, err));
     if (listing.nul_separated && c->out.json)
         return sl_fail(err, SL_E_USAGE, _("--json and --null cannot be used together"));
     listing.writer = sl_cli_json_begin(&c->out, "ls");

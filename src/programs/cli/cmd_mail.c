@@ -76,8 +76,8 @@ static sl_rc create_journal_file(struct sl_cli *c, const struct mail_args *args,
 
     SL_TRY(sl_mail_make(c->sl, &c->at, args->out, &made, err));
     sl_cli_print(&c->out, _("journal file '%s' (%s); its newest entry is from %s\n"),
-                 sl_cli_escape(args->out).text, sl_amount_format(made.bytes).text,
-                 sl_cli_format_date(made.newest).text);
+                 sl_cli_escape(args->out).text, sl_amount_format_bytes(made.bytes).text,
+                 sl_cli_format_local_time(made.newest).text);
     sl_cli_print_verification_code(&c->out, _("verification code:"), made.words);
     sl_cli_print_wrapped(
         &c->out, "%s",
@@ -98,8 +98,8 @@ static void describe_journal_file(struct sl_cli_out *out, const struct sl_mail_r
             "  the newest entry by somebody else is from %s\n"
             "  verification code: %s\n"
             "    in numbers: %s\n"),
-          sl_cli_escape(r->sender).text, sl_cli_format_date(r->made).text,
-          sl_cli_format_date(r->newest).text, r->words, numbers);
+          sl_cli_escape(r->sender).text, sl_cli_format_local_time(r->made).text,
+          sl_cli_format_local_time(r->newest).text, r->words, numbers);
     if (r->added == 0)
         print(out, "%s", _("  it contains nothing new\n"));
 }
@@ -110,7 +110,7 @@ static sl_rc confirm_verification_code(void *ctx, const struct sl_mail_report *r
     struct sl_cli *c = ctx;
 
     describe_journal_file(&c->out, report, sl_cli_print_stderr);
-    return sl_cli_require_yes(
+    return sl_cli_require_full_yes_if_terminal(
         c,
         _("Do they match? Compare the codes above with the other person. Type "
           "yes, or anything else to cancel (typing is hidden): "),
@@ -192,7 +192,7 @@ static sl_rc show_whether_mail_files_are_needed(struct sl_cli *c, struct sl_err 
         sl_cli_print(&c->out, "%s", _("a keeper is reachable, so no mail file is needed\n"));
     else if (s.source == SL_MAIL_FROM_COPY)
         sl_cli_print(&c->out, _("working by mail; the newest entry by somebody else is from %s\n"),
-                     sl_cli_format_date(s.newest).text);
+                     sl_cli_format_local_time(s.newest).text);
     else
         sl_cli_print(&c->out, "%s",
                      _("no keeper is reachable, and this key folder has no current journal file\n"
@@ -261,7 +261,7 @@ sl_rc sl_cmd_mail(struct sl_cli *c, struct sl_err *err)
                                       subcommand == SUB_OPEN, err));
     const unsigned file_count = subcommand == SUB_OPEN || subcommand == SUB_CARRY ? 1 : 0;
     SL_TRY(sl_cli_get_args(c, file_count, file_count, file_count > 0 ? "FILE" : "", &args.in, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, args.out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args.out, err));
     args.writer = sl_cli_json_begin_subcommand(&c->out, "mail", SUBCOMMANDS[subcommand]);
     return handlers[subcommand](c, &args, err);
 }

@@ -155,7 +155,7 @@ void sl_cli_print_motion(const struct sl_order_shown *motion, struct sl_cli_out 
         print_proposed_trustees(motion, out, print);
     if (motion->who[0] != '\0' && motion->claimed != 0)
         print(out, _("  proposed by '%s' on %s (by their own clock)\n"),
-              sl_cli_escape(motion->who).text, sl_cli_format_date(motion->claimed).text);
+              sl_cli_escape(motion->who).text, sl_cli_format_local_time(motion->claimed).text);
     if (motion->revoked && !motion->holds)
         print(out, "%s", _("  THE KEY THAT PROPOSED THIS MOTION HAS BEEN REVOKED\n"));
     if (motion->holds)
@@ -244,7 +244,7 @@ static sl_rc show_and_export_motion(struct sl_cli *c, const char *id, const char
 {
     struct sl_order_shown motion = { 0 };
 
-    SL_TRY(sl_cli_reserve_stdout(&c->out, out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, out, err));
     SL_TRY(sl_order_write(c->sl, &c->at, id, out, &motion, err));
     sl_cli_print_motion(&motion, &c->out, false);
     if (out != NULL && strcmp(out, "-") != 0)
@@ -297,13 +297,13 @@ struct settle_output {
     unsigned session_count;
 };
 
-static sl_rc show_old_admin_session(void *ctx, const struct sl_order_run *session,
-                                    struct sl_err *err)
+static sl_rc show_previous_admin_changes(void *ctx, const struct sl_order_run *session,
+                                         struct sl_err *err)
 {
     struct settle_output *s = ctx;
 
     sl_cli_print(&s->c->out, _("%u  '%s', %s%s\n"), ++s->session_count,
-                 sl_cli_escape(session->who).text, sl_cli_format_date(session->claimed).text,
+                 sl_cli_escape(session->who).text, sl_cli_format_local_time(session->claimed).text,
                  session->unseen ? _("; nobody else had seen these changes yet") : "");
     for (const char *line = session->text; *line != '\0';) {
         size_t len = strcspn(line, "\n");
@@ -329,8 +329,8 @@ static sl_rc validate_undo_count(void *ctx, const char *typed, struct sl_err *er
                : sl_fail(err, SL_E_USAGE, _("enter a number from 0 to %u"), s->session_count);
 }
 
-static sl_rc ask_undo_count(void *ctx, unsigned session_count, unsigned *undo_count,
-                            struct sl_err *err)
+static sl_rc ask_how_many_changes_to_cancel(void *ctx, unsigned session_count, unsigned *undo_count,
+                                            struct sl_err *err)
 {
     char typed[SL_CLI_ANSWER_BYTES];
     struct settle_output *s = ctx;
@@ -361,8 +361,9 @@ static sl_rc revoke_previous_admin(struct sl_cli *c, unsigned undo_count, bool d
     struct sl_order_settle job = { .at = c->at,
                                    .undone = undo_count,
                                    .dry_run = dry_run,
-                                   .each = show_old_admin_session,
-                                   .choose = undo_count == UINT_MAX ? ask_undo_count : NULL,
+                                   .each = show_previous_admin_changes,
+                                   .choose = undo_count == UINT_MAX ? ask_how_many_changes_to_cancel
+                                                                    : NULL,
                                    .who = &s };
 
     sl_json_begin_array(s.writer, "runs");
@@ -413,8 +414,8 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
                                              { 0 } };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
-    if (sl_cli_get_all_args(c, "[show ID | maker CONTACT | settle | trustees CONTACT...]",
-                            &operands, &count, NULL) != SL_OK)
+    if (sl_cli_get_one_or_more_args(c, "[show ID | maker CONTACT | settle | trustees CONTACT...]",
+                                    &operands, &count, NULL) != SL_OK)
         return list_motions(c, err);
     bool replaces_trustees = strcmp(operands[0], "trustees") == 0;
     SL_TRY(sl_cli_check_option_allowed(trustees_job.quorum > 0, replaces_trustees, "--quorum",

@@ -105,15 +105,15 @@ static void print_offload_result(struct sl_cli_out *o, const struct sl_verdict *
 {
     sl_cli_print_wrapped(o, _("  files %llu, folders %llu, %s in %s\n"),
                          (unsigned long long)v->files, (unsigned long long)v->folders,
-                         sl_amount_format(v->bytes).text,
+                         sl_amount_format_bytes(v->bytes).text,
                          sl_cli_format_duration(v->elapsed_ms / 1000).text);
     if (v->resumed_bytes > 0)
         sl_cli_print_wrapped(o, _("  of this, %s was encrypted by an earlier run\n"),
-                             sl_amount_format(v->resumed_bytes).text);
+                             sl_amount_format_bytes(v->resumed_bytes).text);
     if (v->referred_files > 0)
         sl_cli_print_wrapped(
             o, _("  already in earlier rolls, so not sent again: files %llu, %s\n"),
-            (unsigned long long)v->referred_files, sl_amount_format(v->referred_bytes).text);
+            (unsigned long long)v->referred_files, sl_amount_format_bytes(v->referred_bytes).text);
     if (v->number[0] != '\0')
         sl_cli_print_wrapped(o, _("  roll number, for checking from another machine: %s\n"),
                              v->number);
@@ -198,7 +198,8 @@ static void add_card_to_verdict_line(struct sl_verdict_line *line, const struct 
  * take out. */
 static void update_verdict_line(const struct card_queue *q)
 {
-    bool with_path = q->detected != NULL && sl_cli_other_cards_connected(q->cli, q->detected);
+    bool with_path =
+        q->detected != NULL && sl_cli_other_cards_may_be_connected(q->cli, q->detected);
     struct sl_verdict_line line = { 0 };
 
     for (size_t i = 0; i < q->count; i++)
@@ -239,7 +240,7 @@ static sl_rc record_and_print_card_result(void *ctx, const struct sl_queued *car
         print_card_verdict(q, q->reported - 1);
     if (has_verdict)
         print_offload_result(o, v);
-    sl_cli_clear_print_result(o, &v->cleared);
+    sl_cli_print_card_overwrite_result(o, &v->cleared);
     if (q->count > 1)
         sl_cli_offload_json_card(writer, card, v, &q->unplugged, outcome);
     else
@@ -314,7 +315,7 @@ static void print_restore_hint(const struct card_queue *q, const struct sl_offlo
         return;
     const struct sl_shell_quoted roll = sl_shell_quoted(q->cards[first_safe].roll);
     if (job->at.kit == NULL)
-        sl_cli_format_command(c, "restore ", roll.text, command);
+        sl_cli_format_suggested_command(c, "restore ", roll.text, command);
     else
         (void)snprintf(command, sizeof command, "safelight restore %s", roll.text);
     sl_cli_print_wrapped_stderr(
@@ -486,7 +487,8 @@ static sl_rc offload_detected_cards(struct sl_cli *c, const struct sl_offload *b
     struct sl_offload job = *base_job;
     const char *cards[SL_CLI_CARDS_MAX], *rolls[SL_CLI_CARDS_MAX];
 
-    SL_TRY(sl_cli_find_cards(c, given->roll_count > 0 ? given->rolls[0] : NULL, &detected, err));
+    SL_TRY(sl_cli_find_cards_and_ask_roll_names(c, given->roll_count > 0 ? given->rolls[0] : NULL,
+                                                &detected, err));
     for (unsigned i = 0; i < detected.count; i++) {
         cards[i] = detected.cards[i].folder;
         rolls[i] = detected.cards[i].roll;
@@ -511,13 +513,13 @@ static sl_rc resume_overwriting_card(struct sl_cli *c, const char *card, struct 
 
     sl_verdict_line_add_card(&unsafe_line, card, false);
     sl_cli_set_verdict_line(&c->out, &unsafe_line);
-    sl_rc rc = sl_clear_rest(c->sl, card, sl_cli_clear_confirm, c, &cleared, err);
+    sl_rc rc = sl_clear_rest(c->sl, card, sl_cli_confirm_card_overwrite, c, &cleared, err);
     sl_cli_erase_progress(&c->out);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "offload");
     sl_cli_json_name(writer, "card", "card64", card);
-    sl_cli_offload_json_cleared(writer, &cleared);
+    sl_cli_offload_json_card_overwrite(writer, &cleared);
     SL_TRY(rc);
-    sl_cli_clear_print_result(&c->out, &cleared);
+    sl_cli_print_card_overwrite_result(&c->out, &cleared);
     sl_verdict_line_add_card(&safe_line, card, true);
     sl_cli_set_verdict_line(&c->out, &safe_line);
     return SL_OK;
@@ -538,10 +540,10 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_check_option_allowed(job.clear, job.unplug == NULL, "--clear", "--unplug", err));
     /* Proxy clips are made from the card, so with --proxies there is no offer to overwrite it. */
     if (job.clear || (sl_cli_can_ask(&c->out) && !job.proxies))
-        job.clear_ask = sl_cli_clear_confirm;
+        job.clear_ask = sl_cli_confirm_card_overwrite;
     if (optind == c->argc && args.roll_count < 2 && sl_cli_can_ask(&c->out))
         return offload_detected_cards(c, &job, &args, err);
-    SL_TRY(sl_cli_get_all_args(c, "CARD", &args.cards, &args.card_count, err));
+    SL_TRY(sl_cli_get_one_or_more_args(c, "CARD", &args.cards, &args.card_count, err));
     /* sl_clear_rest() has no dry run, so --dry-run always needs --to and --roll. */
     if (job.clear && !job.dry_run && args.card_count == 1 && job.locker == NULL &&
         args.roll_count == 0)

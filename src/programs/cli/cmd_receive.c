@@ -101,7 +101,7 @@ static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive 
     sl_cli_print_wrapped(o,
                          job->dry_run ? _("parcels found: %ju; would be stored: %s\n")
                                       : _("parcels found: %ju; verified and stored: %s\n"),
-                         (uintmax_t)r->parcels, sl_amount_format(r->stored_bytes).text);
+                         (uintmax_t)r->parcels, sl_amount_format_bytes(r->stored_bytes).text);
     if (r->waiting > 0)
         sl_cli_print_wrapped(
             o, _("parcels that wait for their journal entries: %ju; do not delete any yet\n"),

@@ -86,7 +86,7 @@ static sl_rc run_rehearsal(struct sl_cli *c, const struct sl_rehearse *job, stru
 
     if (c->out.quiet || c->out.progress == SL_CLI_PROGRESS_JSON)
         return sl_rehearse_all(c->sl, job, err);
-    return sl_rehearse_with_story(c->sl, job, &printer, err);
+    return sl_rehearse_all_with_summary(c->sl, job, &printer, err);
 }
 
 sl_rc sl_cmd_rehearse(struct sl_cli *c, struct sl_err *err)

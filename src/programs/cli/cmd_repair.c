@@ -44,7 +44,7 @@ static void warn_keeper_unreachable(struct sl_cli_out *o, const struct sl_repair
     if (k->reached != 0)
         (void)snprintf(first_line, sizeof first_line,
                        _("keeper '%s' is unreachable; it last answered on %s"), name.text,
-                       sl_cli_format_date(k->reached).text);
+                       sl_cli_format_local_time(k->reached).text);
     else
         (void)snprintf(first_line, sizeof first_line, _("keeper '%s' is unreachable"), name.text);
     sl_cli_warn(o,
@@ -56,7 +56,7 @@ static void warn_keeper_unreachable(struct sl_cli_out *o, const struct sl_repair
                 sl_shell_quoted(k->alias).text);
 }
 
-static void warn_keeper_not_repairable(struct sl_cli_out *o, const struct sl_repaired_keeper *k)
+static void warn_if_keeper_not_repairable(struct sl_cli_out *o, const struct sl_repaired_keeper *k)
 {
     const struct sl_cli_safe_text name = sl_cli_escape(k->alias);
 
@@ -83,7 +83,7 @@ static void warn_keeper_not_repairable(struct sl_cli_out *o, const struct sl_rep
 /* Returns true if some packs can be rebuilt only from a keeper that is marked as lost but still
  * answers. Repair does not read such a keeper. The health counts its data, because `keeper fill`
  * can read it. */
-static bool needs_lost_keeper(const struct sl_repaired *r)
+static bool can_rebuild_only_from_lost_keeper(const struct sl_repaired *r)
 {
     bool any_lost = false;
 
@@ -101,7 +101,7 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
         const struct sl_repaired_keeper *k = &r->keepers[i];
         if (k->away)
             warn_keeper_unreachable(o, k);
-        warn_keeper_not_repairable(o, k);
+        warn_if_keeper_not_repairable(o, k);
         if (k->cached)
             sl_cli_warn(
                 o,
@@ -120,23 +120,24 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
               "  connect the unreachable keepers or mark them as lost, then run repair again\n"
               "  if the keepers must stay apart, copy without that check: safelight keeper fill "
               "NAME"),
-            sl_amount_format_packs(r->waiting_packs, r->waiting_entries).text);
+            sl_amount_format_packs_and_entries(r->waiting_packs, r->waiting_entries).text);
     /* If the health is good, any data that cannot be rebuilt belongs to rolls that the user gave
      * up, and needs no warning. */
     if (r->unbuilt_packs + r->lost_entries > 0 && r->health.level != SL_HEALTH_GOOD)
         sl_cli_warn(o, _("%s cannot be rebuilt from the reachable keepers"),
-                    sl_amount_format_packs(r->unbuilt_packs, r->lost_entries).text);
-    if (needs_lost_keeper(r))
+                    sl_amount_format_packs_and_entries(r->unbuilt_packs, r->lost_entries).text);
+    if (can_rebuild_only_from_lost_keeper(r))
         sl_cli_warn(o, "%s",
                     _("some shards can be rebuilt only from a keeper that is marked as lost, and "
                       "repair does not read such a keeper\n"
                       "  leave it connected, and run for each keeper that lacks shards: safelight "
                       "keeper fill NAME"));
     if (r->disputed_packs + r->disputed_entries > 0)
-        sl_cli_warn(o,
-                    _("not copied: %s, because the keepers disagree about the content; somebody "
-                      "who has the journal key has altered a copy"),
-                    sl_amount_format_packs(r->disputed_packs, r->disputed_entries).text);
+        sl_cli_warn(
+            o,
+            _("not copied: %s, because the keepers disagree about the content; somebody "
+              "who has the journal key has altered a copy"),
+            sl_amount_format_packs_and_entries(r->disputed_packs, r->disputed_entries).text);
     if (r->detail.undecided > 0)
         sl_cli_warn(
             o,
@@ -158,8 +159,8 @@ static void print_keeper_repair(struct sl_cli_out *o, const struct sl_repaired_k
     (void)snprintf(damage, sizeof damage,
                    dry_run ? _("missing or damaged: %s; would be rebuilt: %s")
                            : _("missing or damaged: %s; rebuilt: %s"),
-                   sl_amount_format_shards(shards, entries).text,
-                   sl_amount_format_shards(k->rebuilt_shards, k->copied_entries).text);
+                   sl_amount_format_shards_and_entries(shards, entries).text,
+                   sl_amount_format_shards_and_entries(k->rebuilt_shards, k->copied_entries).text);
     sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(k->alias).text,
                  k->lost                ? _("permanently lost")
                  : shards + entries > 0 ? damage
@@ -172,12 +173,12 @@ static void print_repair_result(struct sl_cli_out *o, const struct sl_repaired *
     if (r->sent_objects > 0)
         sl_cli_print_wrapped(o, _("files that were waiting here, and were sent: %ju\n"),
                              (uintmax_t)r->sent_objects);
-    sl_cli_print_wrapped(o,
-                         dry_run ? _("would be verified: %s (%s to read, %s to write)\n")
-                                 : _("verified: %s (%s read, %s written)\n"),
-                         sl_amount_format_packs(r->verified_packs, r->verified_entries).text,
-                         sl_amount_format(r->read_bytes).text,
-                         sl_amount_format(r->written_bytes).text);
+    sl_cli_print_wrapped(
+        o,
+        dry_run ? _("would be verified: %s (%s to read, %s to write)\n")
+                : _("verified: %s (%s read, %s written)\n"),
+        sl_amount_format_packs_and_entries(r->verified_packs, r->verified_entries).text,
+        sl_amount_format_bytes(r->read_bytes).text, sl_amount_format_bytes(r->written_bytes).text);
     for (unsigned i = 0; i < r->keeper_count; i++)
         print_keeper_repair(o, &r->keepers[i], dry_run);
     if (!r->finished && !dry_run)
@@ -194,7 +195,7 @@ static void write_keeper_json(struct sl_json_writer *writer, const struct sl_rep
     sl_json_put_bool(writer, "lost", k->lost);
     sl_json_put_bool(writer, "cached", k->cached);
     sl_json_put_i64(writer, "reached", k->reached);
-    sl_json_put_string(writer, "obstacle", sl_cli_health_obstacle_name((int)k->obstacle));
+    sl_json_put_string(writer, "obstacle", sl_cli_repair_obstacle_json_name((int)k->obstacle));
     sl_json_put_u64(writer, "missing_shards", k->missing_shards);
     sl_json_put_u64(writer, "damaged_shards", k->damaged_shards);
     sl_json_put_u64(writer, "rebuilt_shards", k->rebuilt_shards);

@@ -119,7 +119,8 @@ static void show_multi_roll_totals(struct report_output *output,
         if (result->day[0] != '\0')
             sl_cli_print(out, _("day: %s (time zone %s)\n"), result->day, result->zone);
         sl_cli_print(out, _("rolls: %ju, clips: %ju, files: %ju, size: %s\n"), (uintmax_t)t->rolls,
-                     (uintmax_t)t->clips, (uintmax_t)t->files, sl_amount_format(t->bytes).text);
+                     (uintmax_t)t->clips, (uintmax_t)t->files,
+                     sl_amount_format_bytes(t->bytes).text);
     }
     sl_json_put_string(output->writer, "day", result->day);
     sl_json_put_string(output->writer, "time_zone", result->zone);
@@ -151,9 +152,9 @@ sl_rc sl_cmd_report(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     if (job.day == NULL || optind < c->argc)
-        SL_TRY(sl_cli_get_all_args(c, "ROLL", &job.names, &job.name_count, err));
+        SL_TRY(sl_cli_get_one_or_more_args(c, "ROLL", &job.names, &job.name_count, err));
     if (job.get.out == NULL)
-        SL_TRY(sl_cli_reserve_stdout(&c->out, "-", err));
+        SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, "-", err));
     job.get.at = c->at;
     const sl_rc rc = sl_report_fetch_rolls(c->sl, &job, &result, err);
     sl_cli_erase_progress(&c->out);

@@ -60,11 +60,11 @@ static sl_rc show_unlock_request(void *ctx, const struct sl_request_line *reques
 
     listing->count++;
     print_production_heading(listing, request->production);
-    sl_cli_describe_request(request, subject, &text);
+    sl_cli_describe_unlock_request(request, subject, &text);
     sl_cli_print(listing->out, "%s", text.text);
     sl_json_begin_object(listing->writer, NULL);
     sl_json_put_string(listing->writer, "production", request->production);
-    sl_cli_request_json(listing->writer, request, subject);
+    sl_cli_unlock_request_json(listing->writer, request, subject);
     sl_json_end(listing->writer);
     return sl_cli_flush_if_full(listing->out, err);
 }

@@ -48,14 +48,14 @@ static void show_restore_result(struct sl_cli *c, const struct sl_restore *job,
                  job->dry_run ? _("would restore: files %llu, folders %llu, %s to '%s'\n")
                               : _("restored: files %llu, folders %llu, %s to '%s'\n"),
                  (unsigned long long)r->files, (unsigned long long)r->folders,
-                 sl_amount_format(r->bytes).text, sl_cli_escape(job->dest).text);
+                 sl_amount_format_bytes(r->bytes).text, sl_cli_escape(job->dest).text);
     if (job->dry_run && r->free_bytes > 0)
         sl_cli_print(
             &c->out,
             r->bytes <= r->free_bytes
                 ? _("  '%s' has %s free\n")
                 : _("  '%s' has only %s free: free some space, or restore to another disk\n"),
-            sl_cli_escape(job->dest).text, sl_amount_format(r->free_bytes).text);
+            sl_cli_escape(job->dest).text, sl_amount_format_bytes(r->free_bytes).text);
     if (r->kept_files > 0)
         sl_cli_print(&c->out, _("  files that were already there and correct: %llu\n"),
                      (unsigned long long)r->kept_files);
@@ -79,7 +79,7 @@ static void show_restore_result(struct sl_cli *c, const struct sl_restore *job,
     sl_json_put_u64(writer, "failed_files", r->failed_files);
     sl_json_put_u64(writer, "free_bytes", r->free_bytes);
     sl_json_put_u64(writer, "elapsed_ms", r->elapsed_ms);
-    sl_cli_keepers_json(writer, r->keepers, r->keeper_count);
+    sl_cli_keeper_report_array_json(writer, r->keepers, r->keeper_count);
 }
 
 struct roll_choice {
@@ -131,7 +131,7 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
     size_t count = 0;
 
     SL_TRY(sl_cli_parse_options(c, options, err));
-    SL_TRY(sl_cli_get_all_args(c, "WHAT DEST", &operands, &count, err));
+    SL_TRY(sl_cli_get_one_or_more_args(c, "WHAT DEST", &operands, &count, err));
     if (count < 2 && job.used_in_count == 0 && !job.proxies)
         return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), "WHAT DEST");
     job.at = c->at;
@@ -143,7 +143,8 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
     sl_rc rc = sl_restore_cut(c->sl, &job, &restored, &report, err);
     sl_cli_erase_progress(&c->out);
     if (report.file_count > 0 && rc != SL_E_CANCELLED)
-        sl_cli_print_cut(&c->out, sl_cli_json_begin(&c->out, "restore"), &report, !job.dry_run);
+        sl_cli_show_clips_used_in_cut(&c->out, sl_cli_json_begin(&c->out, "restore"), &report,
+                                      !job.dry_run);
     if (rc == SL_OK || rc == SL_E_BROKEN || report.file_count > 0 || restored.keeper_count > 0)
         show_restore_result(c, &job, &restored);
     return rc;

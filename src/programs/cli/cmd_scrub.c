@@ -54,7 +54,8 @@ static void print_scrubbed_file(struct sl_cli_out *o, const struct sl_scrubbed_f
     else if (dry_run)
         sl_cli_print(o, _("would copy '%s': %s\n"), file.text, f->name);
     else
-        sl_cli_print(o, _("'%s': %s (%s)\n"), file.text, f->name, sl_amount_format(f->bytes).text);
+        sl_cli_print(o, _("'%s': %s (%s)\n"), file.text, f->name,
+                     sl_amount_format_bytes(f->bytes).text);
     for (size_t i = 0; i < sizeof f->notes / sizeof *f->notes && f->notes[i][0] != '\0'; i++)
         sl_cli_warn(o, "'%s': %s", file.text, f->notes[i]);
 }
@@ -129,7 +130,7 @@ sl_rc sl_cmd_scrub(struct sl_cli *c, struct sl_err *err)
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
-    SL_TRY(sl_cli_get_all_args(c, "FILE...", &job.files, &job.file_count, err));
+    SL_TRY(sl_cli_get_one_or_more_args(c, "FILE...", &job.files, &job.file_count, err));
     SL_TRY(parse_track_option("--picture", picture, &job.picture_track, err));
     SL_TRY(parse_track_option("--sound", sound, &job.sound_track, err));
     output.dry_run = job.dry_run;

@@ -56,7 +56,7 @@ sl_rc sl_cmd_seal(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_get_args(c, 0, 1, "[IN]", &job.in, err));
     job.from = c->at.from;
     SL_TRY(refuse_binary_on_terminal(&job, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out == NULL ? "-" : job.out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out == NULL ? "-" : job.out, err));
     sl_cli_json_name(sl_cli_json_begin(&c->out, c->command), "out", "out64", job.out);
     return sl_seal_file(c->sl, &job, err);
 }

@@ -165,7 +165,7 @@ static void show_step_command(const struct step_list *steps, bool in_this_home,
     char command[SL_CLI_COMMAND_BYTES];
 
     if (in_this_home)
-        sl_cli_format_command(steps->c, arguments, "", command);
+        sl_cli_format_suggested_command(steps->c, arguments, "", command);
     else
         (void)snprintf(command, sizeof command, "safelight %s", arguments);
     sl_cli_print(&steps->c->out, "     %s\n", command);
@@ -311,7 +311,7 @@ static void show_next_steps(struct step_list *steps, const struct sl_seized_done
 
 /* ---- JSON output ---- */
 
-void sl_cli_old_kits_json(struct sl_json_writer *writer, const struct sl_old_key_use *use)
+void sl_cli_outdated_kits_json(struct sl_json_writer *writer, const struct sl_old_key_use *use)
 {
     sl_json_begin_array(writer, "old_kits");
     for (size_t i = 0; i < use->kit_count; i++) {
@@ -347,7 +347,7 @@ static void write_seized_json(struct sl_json_writer *writer, const struct sl_sei
         sl_json_end(writer);
     }
     sl_json_end(writer);
-    sl_cli_old_kits_json(writer, &result->old);
+    sl_cli_outdated_kits_json(writer, &result->old);
 }
 
 /* After a failure no steps are listed, because the error message says what to do next. */

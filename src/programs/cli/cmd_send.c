@@ -64,7 +64,7 @@ static void print_copy_from_disk_command(struct sl_cli *c, const struct sl_disk_
         &c->out,
         _("copied to the disk: %llu of the %llu encrypted files waiting for keeper '%s', %s%s\n"),
         (unsigned long long)result->objects, (unsigned long long)result->waiting, keeper,
-        sl_amount_format(result->bytes).text,
+        sl_amount_format_bytes(result->bytes).text,
         result->full ? _("; the disk is full: send the rest on another disk, or over the network")
                      : "");
     sl_cli_print_wrapped(&c->out, "%s",
@@ -133,7 +133,7 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
             return sl_fail(
                 err, SL_E_USAGE,
                 _("the options for parcels cannot be used with --disk, --stay or --new-kit"));
-        return sl_cli_send_parcels(c, &parcels, err);
+        return sl_cli_make_parcels_or_mark_arrived(c, &parcels, err);
     }
     sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
     SL_TRY(parsed);
@@ -150,7 +150,7 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
         return rc;
     sl_cli_erase_progress(&c->out);
     sl_cli_print(&c->out, N_("sent: %llu object, %s", "sent: %llu objects, %s", sent.objects),
-                 (unsigned long long)sent.objects, sl_amount_format(sent.bytes).text);
+                 (unsigned long long)sent.objects, sl_amount_format_bytes(sent.bytes).text);
     sl_cli_print(
         &c->out, /* The error message names the keepers for which objects are still waiting. */
         N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent.waiting),

@@ -133,13 +133,13 @@ sl_rc sl_cmd_setup(struct sl_cli *c, struct sl_err *err)
     job.quorum = quorum != UINT_MAX ? &quorum : NULL;
     SL_TRY(parse_setup_action_and_subject(c, &job, err));
     SL_TRY(check_setup_options_allowed(&job, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
 
     struct sl_json_writer *writer =
         sl_cli_json_begin_subcommand(&c->out, "setup", ACTIONS[job.action]);
     const sl_rc rc = sl_checklist_run(c->sl, &job, &report, err);
     if (report != NULL && job.action == SL_CHECKLIST_TAKE)
-        sl_cli_setup_report_received(&c->out, writer, report);
+        sl_cli_setup_show_imported_files(&c->out, writer, report);
     SL_TRY(rc);
     sl_cli_setup_checklist_json(writer, report);
     if (job.action == SL_CHECKLIST_MESSAGE)

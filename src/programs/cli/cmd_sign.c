@@ -50,11 +50,11 @@ static void show_trustee_signatures(struct sl_cli *c, const struct sl_say *job,
                 ? _("'%s' can be signed; %u of the %u trustees would be needed to sign it\n")
                 : _("the trustees are asked to sign '%s': %u of %u are needed\n"),
             sl_cli_escape(result->text).text, result->need, result->trustees);
-    sl_cli_print_signers(c, result, writer);
+    sl_cli_show_which_trustees_signed(c, result, writer);
 }
 
-void sl_cli_print_signers(struct sl_cli *c, const struct sl_said_letter *result,
-                          struct sl_json_writer *writer)
+void sl_cli_show_which_trustees_signed(struct sl_cli *c, const struct sl_said_letter *result,
+                                       struct sl_json_writer *writer)
 {
     for (unsigned i = 0; i < result->trustees; i++) {
         const struct sl_signer *signer = &result->by[i];

@@ -54,7 +54,7 @@ static sl_rc confirm_fingerprint(void *ctx, const char *fingerprint, struct sl_e
           "their voice. A key folder keeps the first signers file that it sees,\n"
           "so make sure that this one is genuine.\n"),
         fingerprint);
-    return sl_cli_require_yes(
+    return sl_cli_require_full_yes_if_terminal(
         c,
         _("Do they match? Compare the codes above with the other person. Type "
           "yes, or anything else to cancel (typing is hidden): "),

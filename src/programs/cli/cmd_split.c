@@ -46,7 +46,7 @@ sl_rc sl_cmd_split(struct sl_cli *c, struct sl_err *err)
     if (is_verify && (size > 0 || piece > 0 || job.out != NULL))
         return sl_fail(err, SL_E_USAGE,
                        _("--verify cannot be combined with --size, --piece or --out"));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
     job.at = c->at;
     job.piece_bytes = size;
     job.piece = piece;

@@ -49,13 +49,14 @@ const char *sl_cmd_status_help(void)
 static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_line *l)
 {
     if (l->listed)
-        sl_cli_print(o, _("    holds %s\n"), sl_amount_format_shards(l->shards, l->slips).text);
+        sl_cli_print(o, _("    holds %s\n"),
+                     sl_amount_format_shards_and_entries(l->shards, l->slips).text);
     if (l->listed && l->counted != 0)
         sl_cli_print(o, _("    date on which this keeper last listed its shards: %s\n"),
-                     sl_cli_format_date(l->counted).text);
+                     sl_cli_format_local_time(l->counted).text);
     if (l->proved != 0)
         sl_cli_print(o, _("    last passed verification: %s\n"),
-                     sl_cli_format_date(l->proved).text);
+                     sl_cli_format_local_time(l->proved).text);
     if (l->answered > 0)
         sl_cli_print_wrapped(o,
                              N_("    received but not verified: %llu object; also kept here until "
@@ -87,8 +88,8 @@ static bool needs_landlock_warning(const struct sl_status *s)
     return false;
 }
 
-static void print_keepers(struct sl_cli_out *o, const struct sl_status *s, uint32_t distrusted,
-                          uint32_t blocked)
+static void print_keepers(struct sl_cli_out *o, const struct sl_status *s, uint32_t distrusted_mask,
+                          uint32_t unrepairable_mask)
 {
     sl_cli_print(o, "%s", _("keepers:\n"));
     for (unsigned i = 0; i < s->keeper_count; i++) {
@@ -100,10 +101,10 @@ static void print_keepers(struct sl_cli_out *o, const struct sl_status *s, uint3
                      : sl_cli_keeper_has_problem(k)   ? _("some data is missing")
                                                       : _("reachable"));
         print_keeper_details(o, &s->lines[i]);
-        if ((blocked >> i & 1) != 0 && !k->lost)
+        if ((unrepairable_mask >> i & 1) != 0 && !k->lost)
             sl_cli_print_wrapped(
                 o, "%s", _("    the last attempt to repair it from this key folder failed\n"));
-        else if ((distrusted >> i & 1) != 0 && !k->lost)
+        else if ((distrusted_mask >> i & 1) != 0 && !k->lost)
             sl_cli_print_wrapped(
                 o, "%s",
                 _("    some of its data was found damaged or disputed: run safelight repair\n"));
@@ -184,7 +185,8 @@ static void print_journal_problems(struct sl_cli_out *o, const struct sl_status 
 
 /* Returns a sentence that says how many of the keepers with the complete roll may be lost without
  * losing the roll. */
-static struct sl_cli_safe_text describe_spare_keepers(const struct sl_status_roll *r, unsigned need)
+static struct sl_cli_safe_text describe_tolerated_keeper_losses(const struct sl_status_roll *r,
+                                                                unsigned need)
 {
     struct sl_cli_safe_text shown;
 
@@ -259,8 +261,8 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
 
     sl_cli_print_wrapped(
         o, r->at_most > 0 ? _("  %s: %s, up to %s, by %s: %s\n") : _("  %s: %s, %s, by %s: %s\n"),
-        r->number, sl_cli_format_date(r->claimed).text,
-        sl_amount_format(r->at_most > 0 ? r->at_most : r->bytes).text,
+        r->number, sl_cli_format_local_time(r->claimed).text,
+        sl_amount_format_bytes(r->at_most > 0 ? r->at_most : r->bytes).text,
         sl_cli_escape(r->author[0] != '\0' ? r->author : _("unknown key")).text,
         roll->misread      ? _("misread")
         : r->kept          ? _("kept")
@@ -287,7 +289,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
                          sl_cli_count_keepers_not_lost(s),
                          roll->may_be_in_parcels
                              ? _("to see what has arrived in parcels: safelight receive FROM TO")
-                             : describe_spare_keepers(r, s->need).text);
+                             : describe_tolerated_keeper_losses(r, s->need).text);
     for (unsigned i = 0; i < s->keeper_count; i++)
         if ((roll->health.distrusted >> i & 1) != 0 && !s->keepers[i].lost)
             sl_cli_print_wrapped(
@@ -329,7 +331,8 @@ static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct s
 
 /* Lists the rolls that were written with a revoked key, each with the command that marks only that
  * roll as trusted. */
-static sl_rc print_revoked_rolls(struct sl_cli *c, struct status_view view, struct sl_err *err)
+static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view view,
+                                         struct sl_err *err)
 {
     const struct sl_status *s = view.status;
     char command[SL_CLI_COMMAND_BYTES] = "safelight kit believe ";
@@ -338,7 +341,7 @@ static sl_rc print_revoked_rolls(struct sl_cli *c, struct status_view view, stru
     /* Only the administrator gets the options that select this key folder. Other members pass the
      * command on to the administrator, whose key folder is elsewhere. */
     if (s->maker)
-        sl_cli_format_command(c, "kit believe ", "", command);
+        sl_cli_format_suggested_command(c, "kit believe ", "", command);
     if (s->revoked_count > 0)
         sl_cli_print_wrapped(
             o, "%s",
@@ -361,7 +364,7 @@ static sl_rc print_revoked_rolls(struct sl_cli *c, struct status_view view, stru
                      : r.is.whole ? _("complete")
                                   : _("incomplete"),
                      sl_cli_escape(r.is.author[0] != '\0' ? r.is.author : _("unknown key")).text,
-                     sl_cli_format_date(r.claimed).text);
+                     sl_cli_format_local_time(r.claimed).text);
         if (r.rejected)
             sl_cli_print(o, "%s", _("    rejected by the administrator\n"));
         if (r.entry[0] != '\0')
@@ -397,8 +400,9 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
                  sl_cli_escape(s->production).text, s->need, sl_cli_count_keepers_not_lost(s),
                  s->locker_count);
     print_keepers(o, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view));
-    sl_cli_print_raids(c, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view),
-                       sl_status_has_received_copy(view.rolls));
+    sl_cli_print_raid_risks_and_next_steps(c, s, distrusted_keeper_mask(view),
+                                           unrepairable_keeper_mask(view),
+                                           sl_status_has_received_copy(view.rolls));
     print_trustees(o, s);
     sl_cli_warn_if_only_key(c, s->only_key);
     if (needs_landlock_warning(s))
@@ -408,12 +412,12 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
               "  backups still work; for this protection, use a Linux kernel with Landlock\n"));
     if (s->can_read) {
         SL_TRY(print_rolls(o, view, err));
-        SL_TRY(print_revoked_rolls(c, view, err));
+        SL_TRY(print_rolls_by_revoked_keys(c, view, err));
         sl_cli_print(o, _("journal: entries %llu, written in %llu runs of Safelight\n"),
                      (unsigned long long)s->entries, (unsigned long long)s->sessions);
     } else {
         sl_cli_print(o, "%s", _("this key folder is write-only, so it cannot read the journal\n"));
-        SL_TRY(sl_status_parcels_print_local_rolls(o, s, view.rolls, err));
+        SL_TRY(sl_status_parcels_print_offloaded_here(o, s, view.rolls, err));
     }
     print_journal_problems(o, s);
     sl_cli_print_wrapped(
@@ -552,7 +556,8 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_json_put_u64(writer, "over_heads", s->over_heads);
     sl_json_put_u64(writer, "namesakes", s->namesakes);
     write_trustees_json(writer, s);
-    sl_cli_raids_json(c, writer, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view));
+    sl_cli_raid_risks_and_next_steps_json(c, writer, s, distrusted_keeper_mask(view),
+                                          unrepairable_keeper_mask(view));
     if (s->can_read)
         sl_cli_health_json(c, writer, sl_status_health(view.rolls),
                            sl_status_health_detail(view.rolls));
@@ -578,16 +583,16 @@ static sl_rc show_status(void *ctx, const struct sl_status *s, const struct sl_s
     SL_TRY(print_status(c, view, err));
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "status");
     write_status_json(c, writer, view);
-    SL_TRY(sl_cli_report_old_key_use(c, rolls, writer, err));
+    SL_TRY(sl_cli_show_exposure_to_revoked_keys(c, rolls, writer, err));
     if (sl_status_has_received_copy(rolls))
-        sl_cli_health_print_with_received(c, sl_status_health(rolls),
-                                          sl_status_health_detail(rolls),
-                                          (unsigned)__builtin_popcount(s->here) >= s->need);
+        sl_cli_health_print_with_parcel_advice(c, sl_status_health(rolls),
+                                               sl_status_health_detail(rolls),
+                                               (unsigned)__builtin_popcount(s->here) >= s->need);
     else if (s->can_read)
         sl_cli_health_print_for_status(c, sl_status_health(rolls), sl_status_health_detail(rolls));
     SL_TRY(write_rolls_json(writer, view, err));
     SL_TRY(write_revoked_rolls_json(writer, view, err));
-    return sl_status_parcels_local_rolls_json(writer, rolls, err);
+    return sl_status_parcels_offloaded_here_json(writer, rolls, err);
 }
 
 sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)
@@ -610,6 +615,6 @@ sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)
                          "  to verify one roll again: safelight check %s"),
                        sl_shell_quoted(job.roll).text);
     if (job.roll != NULL)
-        return sl_cli_report_roll_verdicts(c, &job, "status", err);
+        return sl_cli_check_rolls_and_show_verdicts(c, &job, "status", err);
     return sl_status_show(c->sl, &c->at, fetch_all, show_status, c, err);
 }

@@ -165,7 +165,7 @@ static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
     job.id_count = (size_t)(c->argc - optind);
     job.files = args->files;
     job.incomplete = args->incomplete;
-    job.memory = sl_cli_testimony_memory_dir();
+    job.memory = sl_cli_testimony_ram_temp_dir();
     job.court = args->reader != NULL && strcmp(args->reader, "court") == 0;
     if (!job.court && (args->reader == NULL || strcmp(args->reader, "fund") != 0))
         return sl_fail(err, SL_E_USAGE,
@@ -217,7 +217,7 @@ static sl_rc timestamp_testimonies(struct sl_cli *c, struct sl_json_writer *writ
         sl_cli_print(&c->out, "%s", _("all testimonies are already timestamped\n"));
     else
         sl_cli_print(&c->out, _("testimonies timestamped: %u, at %s\n"), result.texts,
-                     sl_cli_format_date(result.since).text);
+                     sl_cli_format_local_time(result.since).text);
     if (result.left > 0)
         sl_cli_print_wrapped(
             &c->out,

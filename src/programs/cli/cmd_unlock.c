@@ -159,7 +159,7 @@ sl_rc sl_cmd_unlock(struct sl_cli *c, struct sl_err *err)
     struct sl_opening state = { 0 };
 
     SL_TRY(parse_unlock_options(c, &job, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
     sl_rc rc = request_or_collect_approvals(c, &job, &state, err);
     bool request_written = rc == SL_OK && job.out != NULL && !state.open;
     sl_cli_erase_progress(&c->out);

@@ -45,8 +45,8 @@ enum sl_cli_answer sl_cli_parse_yes(const char *typed)
     return SL_CLI_ANSWER_OTHER;
 }
 
-sl_rc sl_cli_require_yes(struct sl_cli *c, const char *question, const char *cancel_message,
-                         struct sl_err *err)
+sl_rc sl_cli_require_full_yes_if_terminal(struct sl_cli *c, const char *question,
+                                          const char *cancel_message, struct sl_err *err)
 {
     enum sl_cli_answer answer = SL_CLI_ANSWER_SHORT_YES;
 

@@ -26,7 +26,7 @@ void sl_cli_print_verified_entry(struct sl_cli_out *o, const struct sl_entry_ver
         sl_cli_print(o, _("    this matches the contact file '%s'\n"),
                      sl_cli_escape(contact_file).text);
     sl_cli_print(o, _("  written %s (the author's claim)\n"),
-                 sl_cli_format_date(entry->claimed).text);
+                 sl_cli_format_local_time(entry->claimed).text);
     sl_cli_print(o, _("  the journal entry's content: %s\n"),
                  describe_body_disclosure(entry->has_body, entry->shows_body));
     sl_cli_print(o, _("  the journal entry's content that all members can read: %s\n"),

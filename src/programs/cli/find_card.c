@@ -98,7 +98,7 @@ static void print_card_summary(struct sl_cli_out *o, const struct sl_cli_found_c
 {
     sl_cli_print_wrapped_stderr(
         o, _("card '%s': %s; clips %llu, %s\n"), sl_cli_escape(card->folder).text, card->vendor,
-        (unsigned long long)card->clips, sl_amount_format(card->bytes).text);
+        (unsigned long long)card->clips, sl_amount_format_bytes(card->bytes).text);
 }
 
 struct roll_names {
@@ -119,12 +119,12 @@ static sl_rc validate_roll_name(void *ctx, const char *typed, struct sl_err *err
     return sl_alias_check(sl_view_of(typed), _("roll"), err);
 }
 
-static sl_rc ask_roll_name(struct sl_cli *c, const char *roll, struct roll_names *names,
+static sl_rc ask_roll_name(struct sl_cli *c, const char *suggested_name, struct roll_names *names,
                            unsigned card_index, struct sl_err *err)
 {
     struct sl_cli_found_cards *found = names->found;
     struct sl_cli_found_card *card = &found->cards[card_index];
-    const char *default_name = roll != NULL ? roll : card->roll;
+    const char *default_name = suggested_name != NULL ? suggested_name : card->roll;
     const char *question = _("name of the roll (Enter starts, Ctrl-C cancels)");
     char typed[SL_CLI_ANSWER_BYTES];
 
@@ -138,7 +138,7 @@ static sl_rc ask_roll_name(struct sl_cli *c, const char *roll, struct roll_names
         found->has_other_cards = true;
         return SL_OK;
     }
-    card->default_name_used = roll == NULL && strcmp(typed, default_name) == 0;
+    card->default_name_used = suggested_name == NULL && strcmp(typed, default_name) == 0;
     memcpy(card->roll, typed, sizeof typed);
     if (names->named_count < card_index)
         found->cards[names->named_count] = *card;
@@ -146,8 +146,8 @@ static sl_rc ask_roll_name(struct sl_cli *c, const char *roll, struct roll_names
     return SL_OK;
 }
 
-sl_rc sl_cli_find_cards(struct sl_cli *c, const char *roll, struct sl_cli_found_cards *ret,
-                        struct sl_err *err)
+sl_rc sl_cli_find_cards_and_ask_roll_names(struct sl_cli *c, const char *first_roll_name,
+                                           struct sl_cli_found_cards *ret, struct sl_err *err)
 {
     struct roll_names names = { .found = ret };
 
@@ -156,7 +156,7 @@ sl_rc sl_cli_find_cards(struct sl_cli *c, const char *roll, struct sl_cli_found_
     if (ret->count == 1)
         print_card_summary(&c->out, &ret->cards[0]);
     if (c->at.kit == NULL)
-        SL_TRY(sl_cli_find_kit(c, ret->cards[0].folder, ret->kit, err));
+        SL_TRY(sl_cli_find_or_ask_for_kit(c, ret->cards[0].folder, ret->kit, err));
     if (ret->kit[0] != '\0')
         sl_cli_print_wrapped_stderr(&c->out,
                                     N_("the card will be encrypted with the kit '%s'\n",
@@ -173,7 +173,7 @@ sl_rc sl_cli_find_cards(struct sl_cli *c, const char *roll, struct sl_cli_found_
               "press Ctrl-C to cancel all.\n"),
             ret->count);
     for (unsigned i = 0; i < ret->count; i++)
-        SL_TRY(ask_roll_name(c, i == 0 ? roll : NULL, &names, i, err));
+        SL_TRY(ask_roll_name(c, i == 0 ? first_roll_name : NULL, &names, i, err));
     ret->count = names.named_count;
     if (ret->count == 0)
         return sl_fail(err, SL_E_CANCELLED, _("every card was skipped: nothing was done"));
@@ -208,7 +208,8 @@ static sl_rc note_if_newly_mounted(void *ctx, const char *folder, struct sl_err 
     return SL_OK;
 }
 
-bool sl_cli_other_cards_connected(const struct sl_cli *c, const struct sl_cli_found_cards *found)
+bool sl_cli_other_cards_may_be_connected(const struct sl_cli *c,
+                                         const struct sl_cli_found_cards *found)
 {
     struct folder_check check = { .known = sl_buf_view(&found->folders) };
 

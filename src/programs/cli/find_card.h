@@ -25,13 +25,15 @@ struct sl_cli_found_cards {
     bool has_other_cards;        /* another possible card is plugged in */
     struct sl_buf folders;       /* all folders mounted then, NUL-terminated */
 };
-/* Finds all connected cards, shows them, and asks for their roll names. `roll` is the name given on
- * the command line for the first card, or NULL. Returns SL_E_MISSING if no card has clips, or if
- * there is no kit or production to write with. The caller must clear *ret, even after a failure. */
-sl_rc sl_cli_find_cards(struct sl_cli *c, const char *roll, struct sl_cli_found_cards *ret,
-                        struct sl_err *err);
+/* Finds all connected cards, shows them, and asks for their roll names. `first_roll_name` is the
+ * name given on the command line for the first card, or NULL. Returns SL_E_MISSING if no card has
+ * clips, or if there is no kit or production to write with. The caller must clear *ret, even after
+ * a failure. */
+sl_rc sl_cli_find_cards_and_ask_roll_names(struct sl_cli *c, const char *first_roll_name,
+                                           struct sl_cli_found_cards *ret, struct sl_err *err);
 void sl_cli_found_cards_clear(struct sl_cli_found_cards *found);
 
 /* Returns whether a possible card other than these is connected now: one that was skipped, or
  * plugged in later. Does not access any of them. */
-bool sl_cli_other_cards_connected(const struct sl_cli *c, const struct sl_cli_found_cards *found);
+bool sl_cli_other_cards_may_be_connected(const struct sl_cli *c,
+                                         const struct sl_cli_found_cards *found);

@@ -141,8 +141,8 @@ static bool is_offload_or_send_command(const struct sl_cli_command *command)
     return strcmp(command->name, "offload") == 0 || strcmp(command->name, "send") == 0;
 }
 
-sl_rc sl_cli_find_home_and_retry(struct sl_cli *c, const struct sl_cli_command *command,
-                                 struct sl_err *err)
+sl_rc sl_cli_offer_plugged_homes_and_retry(struct sl_cli *c, const struct sl_cli_command *command,
+                                           struct sl_err *err)
 {
     struct key_menu homes = { .cli = c };
     unsigned choice = 0;
@@ -179,8 +179,8 @@ static sl_rc add_kit_to_menu(void *ctx, const char *path, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_cli_find_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_BYTES],
-                      struct sl_err *err)
+sl_rc sl_cli_find_or_ask_for_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_BYTES],
+                                 struct sl_err *err)
 {
     struct key_menu kits = { .cli = c };
     unsigned choice = 0;

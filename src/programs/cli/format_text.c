@@ -9,7 +9,7 @@
 
 #include "base/user_paths.h"
 
-int sl_cli_format_text(char **ret, const char *fmt, va_list ap)
+int sl_cli_vasprintf_converting_paths(char **ret, const char *fmt, va_list ap)
 {
     const int len = vasprintf(ret, fmt, ap);
 

@@ -10,4 +10,4 @@
 
 /* Like vasprintf(). The format "%s" alone passes its text unchanged: use it for whatever a user
  * wrote, such as a reason or a testimony. */
-int sl_cli_format_text(char **ret, const char *fmt, va_list ap) SL_PRINTF(2, 0);
+int sl_cli_vasprintf_converting_paths(char **ret, const char *fmt, va_list ap) SL_PRINTF(2, 0);

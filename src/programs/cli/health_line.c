@@ -84,7 +84,7 @@ static void describe_health(struct text_buffer line, const struct sl_health *hea
                     _("health: good: any %u of %u keepers may be lost without losing the film; "
                       "everything was verified since %.*s"),
                     health->may_be_lost, health->keepers, (int)sizeof "2027-03-02" - 1,
-                    sl_cli_format_date(health->verified_since).text);
+                    sl_cli_format_local_time(health->verified_since).text);
         break;
     case SL_HEALTH_UNKNOWN:
         if (health->roll[0] != '\0')
@@ -139,22 +139,24 @@ static void format_next_step_command(const struct sl_cli *c, const struct sl_hea
 {
     ret[0] = '\0';
     if (health->next == SL_STEP_REPAIR)
-        sl_cli_format_command(c, "repair", "", ret);
+        sl_cli_format_suggested_command(c, "repair", "", ret);
     else if (health->next == SL_STEP_SALVAGE && health->roll[0] == '\0')
-        sl_cli_format_command(c, "repair --lost-entries", "", ret);
+        sl_cli_format_suggested_command(c, "repair --lost-entries", "", ret);
     else if (health->next == SL_STEP_SALVAGE || health->next == SL_STEP_GIVE_UP)
-        sl_cli_format_command(c, "repair --lost ", health->number, ret);
+        sl_cli_format_suggested_command(c, "repair --lost ", health->number, ret);
     else if (health->next == SL_STEP_RECONNECT || health->next == SL_STEP_MARK_LOST)
-        sl_cli_format_command(c, "keeper lost ", sl_shell_quoted(health->keeper).text, ret);
+        sl_cli_format_suggested_command(c, "keeper lost ", sl_shell_quoted(health->keeper).text,
+                                        ret);
     else if (health->next == SL_STEP_FILL)
-        sl_cli_format_command(c, "keeper fill ", sl_shell_quoted(health->keeper).text, ret);
+        sl_cli_format_suggested_command(c, "keeper fill ", sl_shell_quoted(health->keeper).text,
+                                        ret);
     else if (health->next == SL_STEP_DECIDE)
-        sl_cli_format_command(c, health->restorable ? "kit believe " : "kit believe --reject ",
-                              detail->entry, ret);
+        sl_cli_format_suggested_command(
+            c, health->restorable ? "kit believe " : "kit believe --reject ", detail->entry, ret);
     else if (health->next == SL_STEP_ADD_KEEPER ||
              (health->next == SL_STEP_FIX_KEEPER && detail->obstacle == SL_OBSTACLE_STORAGE &&
               health->restorable))
-        sl_cli_format_command(c, "keeper add ", "NAME=PLACE", ret);
+        sl_cli_format_suggested_command(c, "keeper add ", "NAME=PLACE", ret);
 }
 
 static void advise_on_repair_obstacle(struct text_buffer line, const struct sl_health *health,
@@ -202,7 +204,7 @@ static void advise_next_step(struct text_buffer line, const struct sl_health *he
     if (health->next == SL_STEP_RECONNECT && health->keeper_reached != 0)
         append_text(line, _("; keeper '%s' is unreachable, and was last verified on %.*s"),
                     keeper.text, (int)sizeof "2027-03-02" - 1,
-                    sl_cli_format_date(health->keeper_reached).text);
+                    sl_cli_format_local_time(health->keeper_reached).text);
     else if (health->next == SL_STEP_RECONNECT)
         append_text(line, _("; keeper '%s' is unreachable"), keeper.text);
     switch (health->next) {
@@ -300,9 +302,9 @@ void sl_cli_health_print_for_status(struct sl_cli *c, const struct sl_health *he
         text);
 }
 
-void sl_cli_health_print_with_received(struct sl_cli *c, const struct sl_health *health,
-                                       const struct sl_health_detail *detail,
-                                       bool has_enough_keepers)
+void sl_cli_health_print_with_parcel_advice(struct sl_cli *c, const struct sl_health *health,
+                                            const struct sl_health_detail *detail,
+                                            bool has_enough_keepers)
 {
     char text[SL_CLI_HEALTH_BYTES] = "", command[SL_CLI_COMMAND_BYTES];
     struct sl_health without_step = *health;
@@ -314,8 +316,8 @@ void sl_cli_health_print_with_received(struct sl_cli *c, const struct sl_health 
     }
     without_step.next = SL_STEP_NONE;
     describe_health((struct text_buffer){ text, sizeof text }, &without_step, detail);
-    sl_cli_format_command(c, has_enough_keepers ? "keeper fill NAME" : "keeper add NAME=PLACE", "",
-                          command);
+    sl_cli_format_suggested_command(
+        c, has_enough_keepers ? "keeper fill NAME" : "keeper add NAME=PLACE", "", command);
     sl_cli_print_wrapped(
         &c->out,
         has_enough_keepers
@@ -328,7 +330,7 @@ void sl_cli_health_print_with_received(struct sl_cli *c, const struct sl_health 
 
 /* ---- JSON ---- */
 
-const char *sl_cli_health_obstacle_name(int obstacle)
+const char *sl_cli_repair_obstacle_json_name(int obstacle)
 {
     static const char *const NAMES[] = { "none", "credentials", "storage", "names" };
 
@@ -363,7 +365,7 @@ void sl_cli_health_json(const struct sl_cli *c, struct sl_json_writer *writer,
     sl_json_put_string(writer, "obstacle",
                        must_choose_keeper_copy(health, detail)
                            ? "copies"
-                           : sl_cli_health_obstacle_name(detail->obstacle));
+                           : sl_cli_repair_obstacle_json_name(detail->obstacle));
     sl_json_put_u64(writer, "undecided", detail->undecided);
     sl_json_put_string(writer, "entry", detail->entry);
     sl_json_begin_array(writer, "unreachable");

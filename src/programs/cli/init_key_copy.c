@@ -69,7 +69,7 @@ static sl_rc offer_disk_for_key_copy(void *ctx, const struct sl_plugged *disk, s
                                     folder.text);
     else if (disk->free_bytes < HOME_FREE_BYTES_MIN)
         sl_cli_print_wrapped_stderr(o, _("'%s' has too little space: only %s is free\n"),
-                                    folder.text, sl_amount_format(disk->free_bytes).text);
+                                    folder.text, sl_amount_format_bytes(disk->free_bytes).text);
     else if (sl_cli_init_check_writable(o->os, disk->folder, &cause) != SL_OK)
         sl_cli_print_wrapped_stderr(o, "%s\n", cause.text);
     else if (menu->count < SL_CLI_INIT_DISKS_MAX && strlen(disk->folder) <= SL_PATH_MAX) {
@@ -146,7 +146,7 @@ static sl_rc ask_disk_for_copy(struct disk_menu *menu, bool use_planned,
     while (choice == 0) {
         menu->count = 0;
         SL_TRY(sl_plugged_list(menu->cli->sl, offer_disk_for_key_copy, menu, err));
-        SL_TRY(sl_cli_init_list_unmounted(menu->cli, err));
+        SL_TRY(sl_cli_init_print_unmounted_disks(menu->cli, err));
         choice = use_planned ? find_planned_copy_disk_in_menu(menu) : 0;
         if (choice > 0)
             break;
@@ -291,9 +291,10 @@ static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_ini
 
 /* Makes sure that the home is not the film's only key: copies it and sets `copy_path`, or has the
  * recovery phrase written down. */
-static sl_rc back_up_home_key(struct sl_cli *c, const struct sl_cli_init_plan *plan,
-                              struct sl_home_held *home, char copy_path[SL_KIT_PATH_BYTES],
-                              bool *phrase_written, struct sl_err *err)
+static sl_rc copy_home_or_write_down_phrase(struct sl_cli *c, const struct sl_cli_init_plan *plan,
+                                            struct sl_home_held *home,
+                                            char copy_path[SL_KIT_PATH_BYTES], bool *phrase_written,
+                                            struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
@@ -318,7 +319,7 @@ static sl_rc back_up_key_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan 
     bool phrase_written = false;
     struct stat st;
 
-    SL_TRY(back_up_home_key(c, plan, home, copy_path, &phrase_written, err));
+    SL_TRY(copy_home_or_write_down_phrase(c, plan, home, copy_path, &phrase_written, err));
     const struct sl_os *os = c->out.os;
     /* The user may have unplugged the first stick to free a port. Then the kit is made from the
      * copy. */
@@ -345,8 +346,8 @@ static sl_rc back_up_key_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan 
     return SL_OK;
 }
 
-sl_rc sl_cli_init_copy_key_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan *plan,
-                                        struct sl_err *err)
+sl_rc sl_cli_init_back_up_home_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan *plan,
+                                            struct sl_err *err)
 {
     struct sl_home_held *home = NULL;
     struct sl_home_at at = c->at;

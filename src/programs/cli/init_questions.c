@@ -96,7 +96,7 @@ static sl_rc add_disk_to_menu_if_usable(void *ctx, const struct sl_plugged *disk
                                     folder.text);
     else if (disk->free_bytes < FREE_BYTES_MIN)
         sl_cli_print_wrapped_stderr(o, _("'%s' has too little space: only %s is free\n"),
-                                    folder.text, sl_amount_format(disk->free_bytes).text);
+                                    folder.text, sl_amount_format_bytes(disk->free_bytes).text);
     else if (sl_cli_init_check_writable(o->os, disk->folder, &cause) != SL_OK)
         sl_cli_print_wrapped_stderr(o, "%s\n", cause.text);
     else if (p->count < SL_CLI_INIT_DISKS_MAX && strlen(disk->folder) <= SL_PATH_MAX) {
@@ -109,7 +109,7 @@ static sl_rc add_disk_to_menu_if_usable(void *ctx, const struct sl_plugged *disk
         p->count++;
         sl_cli_print_wrapped_stderr(
             o, _("%u. '%s': free %s%s\n"), p->count, folder.text,
-            sl_amount_format(d->free_bytes).text,
+            sl_amount_format_bytes(d->free_bytes).text,
             d->in_use
                 ? _("; this disk already has a production's folder, perhaps from a failed setup")
                 : "");
@@ -122,11 +122,11 @@ static sl_rc add_disk_to_menu_if_usable(void *ctx, const struct sl_plugged *disk
 static sl_rc print_unmounted_disk(void *ctx, const struct sl_unmounted *disk, struct sl_err *)
 {
     sl_cli_print_wrapped_stderr(ctx, _("%s is plugged in, but not mounted: %s\n"),
-                                sl_cli_unmounted_name(disk).text, disk->reason);
+                                sl_cli_describe_unmounted_disk(disk).text, disk->reason);
     return SL_OK;
 }
 
-sl_rc sl_cli_init_list_unmounted(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cli_init_print_unmounted_disks(struct sl_cli *c, struct sl_err *err)
 {
     return sl_plugged_unmounted(c->sl, print_unmounted_disk, &c->out, err);
 }
@@ -134,7 +134,7 @@ sl_rc sl_cli_init_list_unmounted(struct sl_cli *c, struct sl_err *err)
 static sl_rc list_disks_and_require_two(struct planner *p, struct sl_err *err)
 {
     SL_TRY(sl_plugged_list(p->cli->sl, add_disk_to_menu_if_usable, p, err));
-    SL_TRY(sl_cli_init_list_unmounted(p->cli, err));
+    SL_TRY(sl_cli_init_print_unmounted_disks(p->cli, err));
     if (p->count == 0)
         return sl_fail(
             err, SL_E_MISSING,
@@ -251,7 +251,7 @@ static sl_rc ask_trustees_and_quorum(struct planner *p, struct sl_err *err)
 
 /* Returns the menu number of the disk with the least free space, apart from the key's disk. Prefers
  * disks that no other production uses. */
-static unsigned find_smallest_disk(const struct planner *p)
+static unsigned suggest_disk_for_key_folder(const struct planner *p)
 {
     unsigned best = 0;
 
@@ -276,7 +276,8 @@ static sl_rc ask_which_disk_holds_key(struct planner *p, struct sl_err *err)
                          "trustees you need a third for the key folder\n"
                          "  plug in one more; a small USB stick is enough"));
     return ask_number(p, _("number of the disk to carry away, which will hold the key"),
-                      find_smallest_disk(p), (struct range){ 1, p->count }, &p->key_disk, err);
+                      suggest_disk_for_key_folder(p), (struct range){ 1, p->count }, &p->key_disk,
+                      err);
 }
 
 /* Skips the question with fewer than four disks, because two must remain for the footage. */
@@ -288,7 +289,7 @@ static sl_rc ask_key_copy_disk(struct planner *p, struct sl_err *err)
         SL_TRY(ask_number(
             p,
             _("number of another disk for the key folder's copy (0: one that you plug in later)"),
-            find_smallest_disk(p), (struct range){ 0, p->count }, &p->copy_disk, err));
+            suggest_disk_for_key_folder(p), (struct range){ 0, p->count }, &p->copy_disk, err));
     while (p->copy_disk == p->key_disk);
     return SL_OK;
 }
@@ -448,7 +449,7 @@ static sl_rc ask_keeper_names(struct planner *p, struct sl_err *err)
 static sl_rc ask_tolerated_disk_losses(struct planner *p, struct sl_err *err)
 {
     unsigned total = p->keeper_count, lost = 1;
-    const unsigned need = sl_raid_propose_need(total);
+    const unsigned need = sl_raid_propose_keepers_needed(total);
 
     sl_cli_print_wrapped_stderr(
         &p->cli->out, "%s",
@@ -606,7 +607,7 @@ sl_rc sl_cli_init_ask_plan(struct sl_cli *c, struct sl_cli_init_plan *ret, struc
                       validate_production_name, &p, ret->production, err));
     SL_TRY(build_init_args(&p, err));
     print_equivalent_commands(&p);
-    SL_TRY(sl_cli_ask_final_confirmation(
+    SL_TRY(sl_cli_require_y_or_yes(
         c, _("Nothing has been written yet. Type yes to create the production"), err));
     for (unsigned i = 0; i < p.keeper_count && !ret->job.dry_run; i++)
         SL_TRY(sl_plugged_test(c->sl, keeper_disk(&p, i)->folder, err));

@@ -26,7 +26,7 @@ struct sl_cli_init_plan {
 sl_rc sl_cli_init_ask_plan(struct sl_cli *c, struct sl_cli_init_plan *ret, struct sl_err *err);
 
 /* Lists the disks that are plugged in but not mounted, each with the likely reason. */
-sl_rc sl_cli_init_list_unmounted(struct sl_cli *c, struct sl_err *err);
+sl_rc sl_cli_init_print_unmounted_disks(struct sl_cli *c, struct sl_err *err);
 
 /* Returns SL_OK if a file can be written in `folder`. Leaves nothing there. */
 sl_rc sl_cli_init_check_writable(const struct sl_os *os, const char *folder, struct sl_err *err);

@@ -57,7 +57,7 @@ void sl_cli_json_verification_code(struct sl_json_writer *writer, const char *ke
     sl_json_put_string(writer, numbers_key, numbers);
 }
 
-void sl_cli_print_code_advice(struct sl_cli_out *o, const char *call_advice)
+void sl_cli_advise_comparing_codes_aloud(struct sl_cli_out *o, const char *call_advice)
 {
     sl_cli_print_wrapped(
         o, "%s\n%s", call_advice,

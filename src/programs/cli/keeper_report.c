@@ -24,20 +24,22 @@ void sl_cli_warn_about_keeper(struct sl_cli_out *o, const struct sl_keeper_repor
     if (report->away)
         sl_cli_warn(o, _("keeper '%s' is unreachable%s%s"), name.text, separator, first_problem);
     if (report->lied_shards + report->lied_slips > 0)
-        sl_cli_warn(o,
-                    _("keeper '%s' lied: it returned altered data for %s%s%s\n"
-                      "  to rebuild the data, run: safelight repair"),
-                    name.text,
-                    sl_amount_format_shards(report->lied_shards, report->lied_slips).text,
-                    separator, first_problem);
+        sl_cli_warn(
+            o,
+            _("keeper '%s' lied: it returned altered data for %s%s%s\n"
+              "  to rebuild the data, run: safelight repair"),
+            name.text,
+            sl_amount_format_shards_and_entries(report->lied_shards, report->lied_slips).text,
+            separator, first_problem);
     if (report->lacks_shards + report->lacks_slips > 0)
-        sl_cli_warn(o,
-                    _("keeper '%s' is missing %s%s%s\n"
-                      "  to rebuild the data, run: safelight repair"),
-                    name.text,
-                    sl_amount_format_shards(report->lacks_shards, report->lacks_slips).text,
-                    report->lied_shards + report->lied_slips > 0 ? "" : separator,
-                    report->lied_shards + report->lied_slips > 0 ? "" : first_problem);
+        sl_cli_warn(
+            o,
+            _("keeper '%s' is missing %s%s%s\n"
+              "  to rebuild the data, run: safelight repair"),
+            name.text,
+            sl_amount_format_shards_and_entries(report->lacks_shards, report->lacks_slips).text,
+            report->lied_shards + report->lied_slips > 0 ? "" : separator,
+            report->lied_shards + report->lied_slips > 0 ? "" : first_problem);
 }
 
 void sl_cli_keeper_report_json(struct sl_json_writer *writer, const struct sl_keeper_report *report)
@@ -53,8 +55,8 @@ void sl_cli_keeper_report_json(struct sl_json_writer *writer, const struct sl_ke
     sl_cli_json_message(writer, "first_trouble", report->first_trouble);
 }
 
-void sl_cli_keepers_json(struct sl_json_writer *writer, const struct sl_keeper_report *report,
-                         unsigned count)
+void sl_cli_keeper_report_array_json(struct sl_json_writer *writer,
+                                     const struct sl_keeper_report *report, unsigned count)
 {
     sl_json_begin_array(writer, "keepers");
     for (unsigned i = 0; i < count; i++, report++) {

@@ -212,8 +212,8 @@ static void report_name_totals(struct name_printer *printer,
     sl_cli_json_name(printer->writer, "out", "out64", result->written ? args->job.out : NULL);
 }
 
-sl_rc sl_cli_letter_run_names(struct sl_cli *c, struct sl_cli_letter_names_args *args,
-                              struct sl_err *err)
+sl_rc sl_cli_letter_count_or_review_names(struct sl_cli *c, struct sl_cli_letter_names_args *args,
+                                          struct sl_err *err)
 {
     struct sl_joint_names *job = &args->job;
     const bool has_decisions =
@@ -227,7 +227,7 @@ sl_rc sl_cli_letter_run_names(struct sl_cli *c, struct sl_cli_letter_names_args 
         return sl_fail(err, SL_E_USAGE,
                        _("--voice FILE is only for counting a joint letter's names: omit it to "
                          "list, keep or remove names"));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, job->out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job->out, err));
     struct name_printer printer = { .cli = c,
                                     .writer =
                                         sl_cli_json_begin_subcommand(&c->out, "letter", "names") };

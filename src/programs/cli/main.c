@@ -101,7 +101,7 @@ static sl_rc run_command(struct sl_cli *c, struct sl_err *err)
     c->command = command->name;
     sl_rc rc = command->run(c, err);
     if (rc == SL_E_MISSING && strcmp(err->kind, "no-home") == 0)
-        rc = sl_cli_find_home_and_retry(c, command, err);
+        rc = sl_cli_offer_plugged_homes_and_retry(c, command, err);
     if (rc == SL_E_MISSING && strcmp(err->kind, "no-home") == 0 && c->accepts_kit) {
         size_t used = strlen(err->text);
         (void)snprintf(err->text + used, sizeof err->text - used, "\n  %s",
@@ -125,7 +125,7 @@ static sl_rc dispatch_command_line(struct sl_cli *c, struct sl_err *err)
 
     /* --json is detected early, so that it also applies to an error in an earlier argument. */
     c->out.json = has_option(c->argc, c->argv, NULL, "--json");
-    sl_rc rc = sl_cli_parse_leading_options(c, options, err);
+    sl_rc rc = sl_cli_parse_options_before_command(c, options, err);
     if (rc != SL_OK)
         return append_help_hint(rc, NULL, err);
     if (help)

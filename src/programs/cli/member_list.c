@@ -74,9 +74,9 @@ static void print_member(struct sl_cli_out *o, const struct sl_person_line *memb
         sl_cli_print_verification_code(o, _("verification code (their invitation):"),
                                        member->invitation_words);
     if (member->named != 0)
-        sl_cli_print(o, _("  added %s\n"), sl_cli_format_date(member->named).text);
+        sl_cli_print(o, _("  added %s\n"), sl_cli_format_local_time(member->named).text);
     if (member->wrote != 0)
-        sl_cli_print(o, _("  last active %s\n"), sl_cli_format_date(member->wrote).text);
+        sl_cli_print(o, _("  last active %s\n"), sl_cli_format_local_time(member->wrote).text);
     if (member->rolls > 0)
         sl_cli_print(o, _("  rolls: %llu\n"), (unsigned long long)member->rolls);
     print_member_lockers(o, member, true, _("  granted lockers:"));

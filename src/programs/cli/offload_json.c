@@ -39,7 +39,8 @@ static void write_mhl_counts(struct sl_json_writer *writer, const struct sl_verd
     sl_json_end(writer);
 }
 
-void sl_cli_offload_json_cleared(struct sl_json_writer *writer, const struct sl_cleared *cleared)
+void sl_cli_offload_json_card_overwrite(struct sl_json_writer *writer,
+                                        const struct sl_cleared *cleared)
 {
     if (cleared->end == SL_CLEARED_NOT)
         return;
@@ -67,7 +68,7 @@ void sl_cli_offload_json_result(struct sl_json_writer *writer, const struct sl_v
     sl_json_put_bool(writer, "dry_run", v->left_out);
     write_offload_counts(writer, v);
     write_mhl_counts(writer, &v->mhl);
-    sl_cli_offload_json_cleared(writer, &v->cleared);
+    sl_cli_offload_json_card_overwrite(writer, &v->cleared);
 }
 
 void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_queued *card,

@@ -15,4 +15,5 @@ void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_que
                               const struct sl_verdict *v, const struct sl_unplugged *unplugged,
                               const struct sl_err *outcome);
 /* Adds whether the card was overwritten, if that was requested. */
-void sl_cli_offload_json_cleared(struct sl_json_writer *writer, const struct sl_cleared *cleared);
+void sl_cli_offload_json_card_overwrite(struct sl_json_writer *writer,
+                                        const struct sl_cleared *cleared);

@@ -12,7 +12,7 @@ void sl_cli_warn_if_only_key(struct sl_cli *c, enum sl_only_key key)
 
     if (key == SL_KEY_ELSEWHERE)
         return;
-    sl_cli_format_command(c, "home abroad --out DIR", "", command);
+    sl_cli_format_suggested_command(c, "home abroad --out DIR", "", command);
     sl_cli_print_wrapped(
         &c->out,
         key == SL_KEY_HERE

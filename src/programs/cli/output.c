@@ -117,17 +117,18 @@ static void format_wrap_and_print(struct sl_cli_out *o, bool wrap_sentences, con
 
     if (o->json)
         return;
-    int len = sl_cli_format_text(&text, fmt, ap);
+    int len = sl_cli_vasprintf_converting_paths(&text, fmt, ap);
     if (len < 0) {
         if (o->stdout_error.rc == SL_OK)
             (void)sl_fail_memory(&o->stdout_error);
         return;
     }
     struct sl_view output = { (const uint8_t *)text, (size_t)len };
-    const bool wrapped = wrap_sentences && on_screen
-                             ? sl_cli_wrap_text(text, &text_layout, &lines, NULL) == SL_OK
-                             : code_layout.columns > 0 && strlen(text) == output.len &&
-                                   sl_cli_wrap_codes(text, &code_layout, &lines, NULL) == SL_OK;
+    const bool wrapped =
+        wrap_sentences && on_screen
+            ? sl_cli_wrap_text(text, &text_layout, &lines, NULL) == SL_OK
+            : code_layout.columns > 0 && strlen(text) == output.len &&
+                  sl_cli_wrap_only_verification_codes(text, &code_layout, &lines, NULL) == SL_OK;
     if (wrapped)
         output = sl_buf_view(&lines);
     if (o->stdout_reserved)
@@ -161,7 +162,7 @@ void sl_cli_mark_verdict_printed(struct sl_cli_out *o, const char *verdict)
         (void)snprintf(o->printed_verdict, sizeof o->printed_verdict, "%s", verdict);
 }
 
-sl_rc sl_cli_reserve_stdout(struct sl_cli_out *o, const char *out_path, struct sl_err *err)
+sl_rc sl_cli_reserve_stdout_if_dash(struct sl_cli_out *o, const char *out_path, struct sl_err *err)
 {
     if (out_path == NULL || strcmp(out_path, "-") != 0)
         return SL_OK;
@@ -237,7 +238,7 @@ void sl_cli_json_name(struct sl_json_writer *writer, const char *key, const char
         name = memcpy(path, name, strlen(name) + 1);
         sl_user_path_for_json(path);
     }
-    sl_json_put_name(writer, key, key64, sl_view_of(name));
+    sl_json_put_utf8_or_base64(writer, key, key64, sl_view_of(name));
 }
 
 void sl_cli_json_finish(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err)

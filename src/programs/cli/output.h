@@ -66,7 +66,7 @@ unsigned sl_cli_terminal_width(const struct sl_cli_out *o, int fd);
 /* ---- results ---- */
 
 /* Prints text for people; prints nothing with --json. Names in it must already be escaped. At a
- * terminal, the text passes through sl_cli_wrap_codes(). */
+ * terminal, the text passes through sl_cli_wrap_only_verification_codes(). */
 void sl_cli_print(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
 /* Like sl_cli_print(), for sentences and not for table rows: at a terminal, sl_cli_wrap_text()
  * wraps them. */
@@ -76,7 +76,7 @@ void sl_cli_mark_verdict_printed(struct sl_cli_out *o, const char *verdict);
 /* If `out_path` is "-", reserves standard output for the file that the command writes. That is
  * SL_E_USAGE with --json, which needs standard output itself. Does nothing for any other path, or
  * for NULL. */
-sl_rc sl_cli_reserve_stdout(struct sl_cli_out *o, const char *out_path, struct sl_err *err);
+sl_rc sl_cli_reserve_stdout_if_dash(struct sl_cli_out *o, const char *out_path, struct sl_err *err);
 /* Writes bytes unchanged to standard output. */
 void sl_cli_write_stdout(struct sl_cli_out *o, struct sl_view bytes);
 /* Writes the buffered output. Returns SL_E_SYSTEM once standard output has failed. */
@@ -96,7 +96,8 @@ struct sl_json_writer *sl_cli_json_begin_subcommand(struct sl_cli_out *o, const 
 /* Writes a message as a JSON field. If it was truncated inside a UTF-8 character, that character is
  * dropped. */
 void sl_cli_json_message(struct sl_json_writer *writer, const char *key, const char *message);
-/* Writes a name of arbitrary bytes, as sl_json_put_name() does. Writes nothing for NULL. */
+/* Writes a name of arbitrary bytes, as sl_json_put_utf8_or_base64() does. Writes nothing for
+ * NULL. */
 void sl_cli_json_name(struct sl_json_writer *writer, const char *key, const char *key64,
                       const char *name);
 /* Adds "exit" and, if rc is not SL_OK, "error", and closes the JSON object. */
@@ -123,9 +124,9 @@ void sl_cli_erase_progress(struct sl_cli_out *o);
 
 int sl_cli_exit_code(sl_rc rc);       /* listed in safelight(1) */
 const char *sl_cli_rc_name(sl_rc rc); /* "ok", "usage", ...: for JSON, never translated */
-/* Prepares the text that signal handlers print when the user asks to stop. `erase` is the sequence
- * that erases the progress display. */
-void sl_cli_set_texts_for_stop_signals(struct sl_cli_out *o, const char *erase);
+/* Prepares the text that signal handlers print when the user asks to stop. `erase_sequence` is the
+ * sequence that erases the progress display. */
+void sl_cli_set_texts_for_stop_signals(struct sl_cli_out *o, const char *erase_sequence);
 
 /* ---- the verdict ---- */
 

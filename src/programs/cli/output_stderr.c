@@ -34,11 +34,12 @@ void sl_cli_print_stderr(struct sl_cli_out *o, const char *fmt, ...)
 
     sl_cli_erase_progress(o);
     va_start(ap, fmt);
-    int len = sl_cli_format_text(&text, fmt, ap);
+    int len = sl_cli_vasprintf_converting_paths(&text, fmt, ap);
     va_end(ap);
     if (len < 0)
         return;
-    if (layout.columns > 0 && sl_cli_wrap_codes(text, &layout, &lines, NULL) == SL_OK)
+    if (layout.columns > 0 &&
+        sl_cli_wrap_only_verification_codes(text, &layout, &lines, NULL) == SL_OK)
         sl_cli_write_stderr(o, (const char *)lines.at, lines.len);
     else
         sl_cli_write_stderr(o, text, (size_t)len);
@@ -211,7 +212,7 @@ static void print_json_progress(struct sl_cli_out *o, const struct sl_progress *
 
 /* The messages for the first and the second stop signal both end with the verdict: either may be
  * the program's last output, and a warning may come between them. */
-void sl_cli_set_texts_for_stop_signals(struct sl_cli_out *o, const char *erase)
+void sl_cli_set_texts_for_stop_signals(struct sl_cli_out *o, const char *erase_sequence)
 {
     struct sl_cli_verdict_text verdict = { "" };
     char text[SL_CLI_SIGNAL_TEXT_BYTES];
@@ -224,7 +225,7 @@ void sl_cli_set_texts_for_stop_signals(struct sl_cli_out *o, const char *erase)
     (void)snprintf(text, sizeof text,
                    _("%ssafelight: stopping; interrupt again to quit at once\n"
                      "%s%s"),
-                   erase, verdict.text, end);
+                   erase_sequence, verdict.text, end);
     sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_STOPPING, sl_view_of(o->quiet ? "" : text));
     (void)snprintf(text, sizeof text, "%s%s", verdict.text, end);
     sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_LAST, sl_view_of(text));
@@ -262,7 +263,7 @@ void sl_cli_report_progress(struct sl_cli_out *o, const struct sl_progress *prog
     bool automatic = o->progress == SL_CLI_PROGRESS_AUTO && !o->quiet,
          can_move_cursor = o->stderr_is_tty && !o->dumb_terminal;
 
-    if (!sl_cli_bar_update(&o->bar, progress, now, REDRAW_INTERVAL_MS))
+    if (!sl_cli_bar_update_if_redraw_due(&o->bar, progress, now, REDRAW_INTERVAL_MS))
         return;
     set_texts_for_signal_handlers(o, progress, now,
                                   can_move_cursor && (bar_requested || automatic));

@@ -71,7 +71,7 @@ static sl_rc create_keys_and_contact_file(struct sl_cli *c, const struct person_
     if (args->name == NULL || args->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("%s new needs --name NAME and --out FILE"),
                        args->command);
-    SL_TRY(sl_cli_reserve_stdout(&c->out, args->out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args->out, err));
     SL_TRY(sl_contact_make(c->sl, &job, &contact, err));
     report_contact(c, args, args->out, &contact);
     if (contact.person.found)
@@ -171,7 +171,7 @@ static sl_rc confirm_invitation_codes(void *ctx, const struct sl_accepted *resul
                 "Their machine should show the same codes. Nothing is stored, and no keeper is\n"
                 "contacted, until you confirm that they match.\n"),
         result->words, numbers, result->maker_words, inviter_numbers);
-    return sl_cli_require_yes(
+    return sl_cli_require_full_yes_if_terminal(
         c,
         _("Do they match? Compare the codes above with the other person. Type "
           "yes, or anything else to cancel (typing is hidden): "),
@@ -237,7 +237,7 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
     /* The passphrase is needed again if a recovery record is stored afterwards. */
     sl_keep_passphrase(c->sl);
     SL_TRY(sl_cli_get_args(c, args->is_trustee ? 0 : 1, 1, "INVITATION", &job.invitation, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, args->out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args->out, err));
     if (args->dry_run)
         return preview_invitation(c, args, job, err);
     sl_rc rc = sl_accept_by_mail(c->sl, &job, args->mail, &result, err);
@@ -249,7 +249,7 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
     else
         report_membership(c, args, &result);
     if (result.handed_on)
-        sl_cli_recovery_report_production(c, args->writer, &result);
+        sl_cli_recovery_show_restored_access(c, args->writer, &result);
     if (job.invitation == NULL)
         return report_inherited_share_ack(c, args, &result, rc);
     sl_cli_print_verification_code(&c->out, _("verification code (invitation):   "), result.words);
@@ -259,7 +259,7 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
         sl_cli_print(&c->out, "%s", _("This key folder has already accepted this invitation.\n"));
     if (result.number > 0)
         print_acknowledgement_status(c, args, delivered);
-    sl_cli_print_code_advice(
+    sl_cli_advise_comparing_codes_aloud(
         &c->out,
         _("Meet the administrator, or call and make sure that you recognise their voice."));
     if (delivered && !result.ordered && (result.number > 0 || result.granted > 0))
@@ -280,8 +280,8 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
     if (rc != SL_OK || args->out != NULL || args->mail != NULL)
         return rc;
     c->at.production = result.production;
-    return sl_cli_recovery_offer_record(c, args->recovery.store_record, !args->codes_compared,
-                                        args->writer, err);
+    return sl_cli_recovery_store_record_if_wanted(c, args->recovery.store_record,
+                                                  !args->codes_compared, args->writer, err);
 }
 
 static sl_rc run_verify_share(struct sl_cli *c, const struct person_args *args, struct sl_err *err)
@@ -298,7 +298,7 @@ static sl_rc run_export_signing_key(struct sl_cli *c, const struct person_args *
                                     struct sl_err *err)
 {
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, args->out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args->out, err));
     SL_TRY(sl_voice_announce(c->sl, &c->at, args->out, err));
     sl_cli_print_wrapped(
         &c->out,
@@ -315,7 +315,7 @@ static sl_rc run_write_trustee_page(struct sl_cli *c, const struct person_args *
     struct sl_trustee_page page;
 
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, args->out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args->out, err));
     SL_TRY(sl_trustee_page_write(c->sl, args->out, &page, err));
     sl_cli_print_wrapped(
         &c->out,
@@ -355,7 +355,7 @@ static void print_revocation(struct sl_cli *c, const char *name, const struct sl
                      _("Lockers that the revoked person was granted or has requested:\n"));
     for (unsigned i = 0; i < r->locker_count; i++)
         sl_cli_print(&c->out, "  %s\n", sl_cli_escape(r->lockers[i]).text);
-    sl_cli_format_command(c, "seized ", sl_shell_quoted(name).text, command);
+    sl_cli_format_suggested_command(c, "seized ", sl_shell_quoted(name).text, command);
     sl_cli_print(&c->out, _("To protect future cards, replace their lockers:\n  %s\n"), command);
     sl_cli_print_wrapped(
         &c->out, "%s",

@@ -39,7 +39,7 @@ struct sl_cli_time_text sl_cli_format_duration(uint64_t seconds)
     return ret;
 }
 
-struct sl_cli_time_text sl_cli_format_date(int64_t seconds)
+struct sl_cli_time_text sl_cli_format_local_time(int64_t seconds)
 {
     struct sl_cli_time_text ret = { "-" };
     time_t t = (time_t)seconds;
@@ -120,8 +120,8 @@ static void reset_for_new_task(struct sl_cli_bar *bar, const char *task,
     bar->stored.sample_bytes = p->held_bytes;
 }
 
-bool sl_cli_bar_update(struct sl_cli_bar *bar, const struct sl_progress *p, uint64_t now_ns,
-                       unsigned interval_ms)
+bool sl_cli_bar_update_if_redraw_due(struct sl_cli_bar *bar, const struct sl_progress *p,
+                                     uint64_t now_ns, unsigned interval_ms)
 {
     char task[sizeof bar->task];
 
@@ -160,13 +160,13 @@ static struct progress_fields format_progress_fields(const struct sl_cli_bar *ba
         (void)snprintf(fields.text[FIELD_PERCENT], FIELD_BYTES, " %3u%%",
                        (unsigned)((double)done / (double)p->all_bytes * 100.0));
         (void)snprintf(total_text, sizeof total_text, _(" of %s"),
-                       sl_amount_format(p->all_bytes).text);
+                       sl_amount_format_bytes(p->all_bytes).text);
     }
-    (void)snprintf(fields.text[FIELD_AMOUNT], FIELD_BYTES, "  %s%s", sl_amount_format(done).text,
-                   total_text);
+    (void)snprintf(fields.text[FIELD_AMOUNT], FIELD_BYTES, "  %s%s",
+                   sl_amount_format_bytes(done).text, total_text);
     if (elapsed_ns(bar->start_ns, now_ns) > NS_PER_S / 2)
         (void)snprintf(fields.text[FIELD_RATE], FIELD_BYTES, "  %s/s",
-                       sl_amount_format((uint64_t)bar->overall.rate).text);
+                       sl_amount_format_bytes((uint64_t)bar->overall.rate).text);
     if (bar->has_estimate)
         (void)snprintf(fields.text[FIELD_REMAINING], FIELD_BYTES, _("  %s left"),
                        sl_cli_format_duration(seconds_remaining(bar, now_ns)).text);
@@ -210,7 +210,8 @@ void sl_cli_bar_format(const struct sl_cli_bar *bar, const struct sl_progress *p
 
     min_width = min_width < line->columns ? min_width : line->columns;
     unsigned available = drop_fields_to_fit(&fields, line->columns, min_width) + min_width;
-    (void)sl_cli_line_append_name(line, bar->task, task_width < available ? task_width : available);
+    (void)sl_cli_line_append_fixed_width(line, bar->task,
+                                         task_width < available ? task_width : available);
     steps = available >= task_width + steps + 3 ? steps : steps / 2;
     if (p->all_bytes > 0 && line->columns >= BAR_COLUMNS_MIN &&
         available >= task_width + steps + 3 && sl_cli_line_append(line, " "))
@@ -243,7 +244,7 @@ static void write_keeper_progress(struct sl_json_writer *writer, const struct sl
     for (unsigned i = 0; i < p->keeper_count; i++) {
         const struct sl_progress_keeper *k = &p->keepers[i];
         sl_json_begin_object(writer, NULL);
-        sl_json_put_name(writer, "name", "name64", sl_view_of(k->alias));
+        sl_json_put_utf8_or_base64(writer, "name", "name64", sl_view_of(k->alias));
         sl_json_put_u64(writer, "done_bytes", k->done_bytes);
         sl_json_put_u64(writer, "all_bytes", k->all_bytes);
         sl_json_put_u64(writer, "waiting_bytes", k->waiting_bytes);
@@ -268,7 +269,7 @@ sl_rc sl_cli_bar_json(const struct sl_cli_bar *bar, const struct sl_progress *p,
     sl_json_put_u64(&writer, "done_files", p->done_files);
     sl_json_put_u64(&writer, "all_files", p->all_files);
     if (p->name != NULL)
-        sl_json_put_name(&writer, "name", "name64", sl_view_of(p->name));
+        sl_json_put_utf8_or_base64(&writer, "name", "name64", sl_view_of(p->name));
     sl_json_put_u64(&writer, "bytes_s", (uint64_t)bar->overall.rate);
     if (bar->has_estimate)
         sl_json_put_u64(&writer, "left_s", seconds_remaining(bar, now_ns));

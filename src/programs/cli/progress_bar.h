@@ -31,8 +31,8 @@ struct sl_cli_bar {
 
 /* Records the progress and returns whether to draw now: on the first call, on completion, and at
  * most every `interval_ms` in between. */
-bool sl_cli_bar_update(struct sl_cli_bar *bar, const struct sl_progress *p, uint64_t now_ns,
-                       unsigned interval_ms);
+bool sl_cli_bar_update_if_redraw_due(struct sl_cli_bar *bar, const struct sl_progress *p,
+                                     uint64_t now_ns, unsigned interval_ms);
 
 /* Formats the progress bar: "offload A001 [#####.....]  50%  1.2 GB of 2.4 GB  85.0 MB/s  0:14
  * left". The remaining time counts down, and is estimated again only when it is off by an eighth.
@@ -57,4 +57,4 @@ struct sl_cli_time_text sl_cli_format_duration(uint64_t seconds);
  * it with the wall clock, and the UTC offset serves readers elsewhere. Anything that leaves this
  * machine (reports, requests, checksum manifests) uses UTC instead, so that it does not reveal
  * where it was written. */
-struct sl_cli_time_text sl_cli_format_date(int64_t seconds);
+struct sl_cli_time_text sl_cli_format_local_time(int64_t seconds);

@@ -46,9 +46,10 @@ static void append_stage_line(struct panel *panel, const char *name, uint64_t by
     struct sl_cli_line line = { .columns = panel->columns };
 
     (void)sl_cli_line_append(&line, "  ");
-    (void)sl_cli_line_append_name(&line, name, NAME_COLUMNS_NARROW);
-    (void)sl_cli_line_append(&line, " %10s", sl_amount_format(bytes).text);
-    (void)sl_cli_line_append(&line, " %10s/s", sl_amount_format((uint64_t)average->rate).text);
+    (void)sl_cli_line_append_fixed_width(&line, name, NAME_COLUMNS_NARROW);
+    (void)sl_cli_line_append(&line, " %10s", sl_amount_format_bytes(bytes).text);
+    (void)sl_cli_line_append(&line, " %10s/s",
+                             sl_amount_format_bytes((uint64_t)average->rate).text);
     append_line(panel, &line);
 }
 
@@ -87,7 +88,8 @@ static void append_keeper_line(struct panel *panel, const struct sl_progress *p,
     double total = k->all_bytes > 0 ? (double)k->all_bytes : 1.0;
 
     (void)sl_cli_line_append(&line, "  ");
-    (void)sl_cli_line_append_name(&line, k->alias, wide ? NAME_COLUMNS : NAME_COLUMNS_NARROW);
+    (void)sl_cli_line_append_fixed_width(&line, k->alias,
+                                         wide ? NAME_COLUMNS : NAME_COLUMNS_NARROW);
     (void)sl_cli_line_append(&line, " ");
     (void)sl_cli_line_append_bar(&line, wide ? SL_CLI_LINE_BAR_STEPS_MAX : STEPS_NARROW,
                                  k->done_bytes, keeper_pending_bytes(p, k), k->all_bytes);
@@ -99,7 +101,8 @@ static void append_keeper_line(struct panel *panel, const struct sl_progress *p,
     else if (k->unproved)
         (void)sl_cli_line_append(&line, "%s", _("  unverified"));
     if (k->waiting_bytes > 0)
-        (void)sl_cli_line_append(&line, _("  %s waiting"), sl_amount_format(k->waiting_bytes).text);
+        (void)sl_cli_line_append(&line, _("  %s waiting"),
+                                 sl_amount_format_bytes(k->waiting_bytes).text);
     append_line(panel, &line);
 }
 

@@ -37,7 +37,7 @@ void sl_cli_print_wrapped_stderr(struct sl_cli_out *o, const char *fmt, ...)
     va_list ap;
 
     va_start(ap, fmt);
-    int len = sl_cli_format_text(&text, fmt, ap);
+    int len = sl_cli_vasprintf_converting_paths(&text, fmt, ap);
     va_end(ap);
     if (len < 0)
         return;
@@ -131,7 +131,7 @@ sl_rc sl_cli_ask_text(struct sl_cli *c, const char *question, size_t max,
     return sl_cli_ask(c, question, NULL, validate_text_length, &max, ret, err);
 }
 
-sl_rc sl_cli_ask_final_confirmation(struct sl_cli *c, const char *question, struct sl_err *err)
+sl_rc sl_cli_require_y_or_yes(struct sl_cli *c, const char *question, struct sl_err *err)
 {
     char typed[SL_CLI_ANSWER_BYTES];
 

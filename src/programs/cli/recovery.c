@@ -31,8 +31,8 @@ static bool ask_to_store_recovery_record(struct sl_cli *c)
     return len > 0 && sl_cli_parse_yes(typed) == SL_CLI_ANSWER_YES;
 }
 
-sl_rc sl_cli_recovery_offer_record(struct sl_cli *c, bool requested, bool may_ask,
-                                   struct sl_json_writer *writer, struct sl_err *err)
+sl_rc sl_cli_recovery_store_record_if_wanted(struct sl_cli *c, bool requested, bool may_ask,
+                                             struct sl_json_writer *writer, struct sl_err *err)
 {
     struct sl_way_back_left result;
 
@@ -53,8 +53,8 @@ sl_rc sl_cli_recovery_offer_record(struct sl_cli *c, bool requested, bool may_as
 
 /* ---- the command `person restore` ---- */
 
-void sl_cli_recovery_report_production(struct sl_cli *c, struct sl_json_writer *writer,
-                                       const struct sl_accepted *result)
+void sl_cli_recovery_show_restored_access(struct sl_cli *c, struct sl_json_writer *writer,
+                                          const struct sl_accepted *result)
 {
     struct sl_cli_safe_text trustees = sl_cli_escape(result->trustee_names);
 
@@ -110,7 +110,7 @@ static sl_rc print_rejoined_production(void *ctx, const struct sl_accepted *resu
     sl_json_put_u64(printer->writer, "lockers", result->lockers);
     sl_json_put_u64(printer->writer, "granted", result->granted);
     sl_json_put_bool(printer->writer, "again", result->again);
-    sl_cli_recovery_report_production(printer->c, printer->writer, result);
+    sl_cli_recovery_show_restored_access(printer->c, printer->writer, result);
     sl_json_end(printer->writer);
     return sl_cli_flush_if_full(&printer->c->out, err);
 }
@@ -143,7 +143,7 @@ sl_rc sl_cli_recovery_restore_person(struct sl_cli *c, const struct sl_back *arg
     job.film = print_rejoined_production;
     job.who = &printer;
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
     if (job.keeper != NULL)
         sl_json_begin_array(writer, "films");
     sl_rc rc = sl_person_back(c->sl, &job, &result, err);

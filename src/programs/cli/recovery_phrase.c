@@ -89,7 +89,7 @@ sl_rc sl_cli_recovery_run_phrase_command(struct sl_cli *c, const struct sl_cli_r
 
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     if (args->store_record)
-        return sl_cli_recovery_offer_record(c, true, false, writer, err);
+        return sl_cli_recovery_store_record_if_wanted(c, true, false, writer, err);
     if (!args->test) {
         SL_TRY(sl_cli_recovery_show_phrase(c, writer, err));
         sl_cli_print(&c->out, "%s",

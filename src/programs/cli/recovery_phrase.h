@@ -16,13 +16,13 @@ struct sl_cli_recovery_args { /* options about the recovery phrase */
 
 /* Stores a recovery record for the production in c->at if `requested`. Otherwise, if `may_ask` and
  * there is a terminal, asks the user whether to store one. */
-sl_rc sl_cli_recovery_offer_record(struct sl_cli *c, bool requested, bool may_ask,
-                                   struct sl_json_writer *writer, struct sl_err *err);
+sl_rc sl_cli_recovery_store_record_if_wanted(struct sl_cli *c, bool requested, bool may_ask,
+                                             struct sl_json_writer *writer, struct sl_err *err);
 /* Implements `person restore`, and prints each recovered production and the user's role in it. */
 sl_rc sl_cli_recovery_restore_person(struct sl_cli *c, const struct sl_back *job,
                                      struct sl_json_writer *writer, struct sl_err *err);
-void sl_cli_recovery_report_production(struct sl_cli *c, struct sl_json_writer *writer,
-                                       const struct sl_accepted *result);
+void sl_cli_recovery_show_restored_access(struct sl_cli *c, struct sl_json_writer *writer,
+                                          const struct sl_accepted *result);
 
 /* Prints this home's recovery phrase, with advice on writing it down. */
 sl_rc sl_cli_recovery_show_phrase(struct sl_cli *c, struct sl_json_writer *writer,

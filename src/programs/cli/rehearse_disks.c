@@ -35,7 +35,7 @@ static sl_rc add_disk_to_menu(void *ctx, const struct sl_plugged *disk, struct s
     if (!menu->out->json)
         sl_cli_print_stderr(menu->out, "  %u  %s  %s  %s\n", menu->count,
                             sl_cli_escape(disk->folder).text,
-                            sl_amount_format(disk->all_bytes).text, disk->maker);
+                            sl_amount_format_bytes(disk->all_bytes).text, disk->maker);
     return sl_buf_put(menu->folders,
                       (struct sl_view){ (const uint8_t *)disk->folder, strlen(disk->folder) + 1 },
                       err);
@@ -153,7 +153,7 @@ static void print_disk_results(struct sl_cli_out *o, const struct sl_disktest *t
     else if (test->dry_run)
         sl_cli_print_wrapped(o,
                              _("  The test would write %s to a new folder, and then remove it.\n"),
-                             sl_amount_format(test->bytes).text);
+                             sl_amount_format_bytes(test->bytes).text);
     for (enum sl_disktest_check check = 0; check < SL_DISK_CHECK_COUNT; check++)
         if (!test->dry_run || facts->results[check] != SL_DISK_SKIPPED)
             print_check_result(o, facts, check);
@@ -227,5 +227,5 @@ sl_rc sl_cli_rehearse_disks(struct sl_cli *c, const char *report_folder, unsigne
         _("The report is in '%s'. It has no names or serial numbers, and was not sent "
           "anywhere. This test does not decide whether a card can be formatted.\n"),
         sl_cli_escape(report).text);
-    return sl_disktest_outcome(&test, err);
+    return sl_disktest_require_checks_passed(&test, err);
 }

@@ -142,7 +142,7 @@ static void report_release_made(struct sl_cli *c, const struct sl_release_make *
     else if (result->written)
         sl_cli_print(&c->out, _("'%s' was written: it lists %zu files\n"),
                      sl_cli_escape(result->list.text).text, result->files);
-    sl_cli_print_signers(c, &result->list, writer);
+    sl_cli_show_which_trustees_signed(c, &result->list, writer);
     sl_json_put_bool(writer, "dry_run", job->dry_run);
     sl_cli_json_name(writer, "text", "text64", result->list.text);
     sl_json_put_string(writer, "sha256", result->list.sha256);
@@ -222,7 +222,7 @@ static void report_withdrawal(struct sl_cli *c, const struct sl_release_against 
               "  send '%s' and its signatures to everyone who has the film: the withdrawal takes\n"
               "  effect after 14 days, unless a trustee objects\n"),
             result->signers, result->trustees, sl_cli_escape(result->text).text);
-    sl_cli_print_signers(c, result, writer);
+    sl_cli_show_which_trustees_signed(c, result, writer);
 }
 
 static sl_rc withdraw_asking_reason(struct sl_cli *c, const struct sl_release_against *job,

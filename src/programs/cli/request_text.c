@@ -84,7 +84,7 @@ static void append_statement_author(struct sl_cli_request_text *out,
     if (subject->namesakes > 0)
         append_text(
             out, _("    ANOTHER KEY HAS THE SAME NAME AS THE AUTHOR: THE AUTHOR WAS ADDED ON %s\n"),
-            sl_cli_format_date(subject->named).text);
+            sl_cli_format_local_time(subject->named).text);
     if (subject->revoked)
         append_text(out, "%s",
                     _("    THE AUTHOR'S KEY IS REVOKED: SOMEBODY ELSE MAY HAVE USED IT\n"));
@@ -104,18 +104,18 @@ static void append_request_dates(struct sl_cli_request_text *out,
         append_text(out, "%s", _("  the request has no date"));
     else
         append_text(out, _("  requested on %s (their claim)"),
-                    sl_cli_format_date(request->claimed).text);
+                    sl_cli_format_local_time(request->claimed).text);
     if (request->expires == 0)
         append_text(out, "%s", _("; it does not expire\n"));
     else
-        append_text(out, _("; expires %s\n"), sl_cli_format_date(request->expires).text);
+        append_text(out, _("; expires %s\n"), sl_cli_format_local_time(request->expires).text);
     if (request->expired)
         append_text(out, "%s", _("  this request has expired, by this machine's clock\n"));
 }
 
-void sl_cli_describe_request(const struct sl_request_line *request,
-                             const struct sl_request_subject *subject,
-                             struct sl_cli_request_text *ret)
+void sl_cli_describe_unlock_request(const struct sl_request_line *request,
+                                    const struct sl_request_subject *subject,
+                                    struct sl_cli_request_text *ret)
 {
     struct sl_cli_safe_text requester = sl_cli_escape(request->who),
                             locker = sl_cli_escape(request->locker);
@@ -124,7 +124,7 @@ void sl_cli_describe_request(const struct sl_request_line *request,
     ret->text[0] = '\0';
     if (request->namesakes > 0)
         append_text(ret, _("ANOTHER KEY IS ALSO CALLED '%s': THIS REQUESTER WAS ADDED ON %s\n"),
-                    requester.text, sl_cli_format_date(request->named).text);
+                    requester.text, sl_cli_format_local_time(request->named).text);
     append_text(ret, _("request %.*s\n"), SL_REQUEST_ID_SHOW, request->id);
     if (requester.text[0] == '\0')
         append_text(ret, _("  someone whose key is unknown here asks to unlock locker '%s'\n"),
@@ -192,8 +192,9 @@ static void write_statement_json(struct sl_json_writer *writer,
     sl_json_end(writer);
 }
 
-void sl_cli_request_json(struct sl_json_writer *writer, const struct sl_request_line *request,
-                         const struct sl_request_subject *subject)
+void sl_cli_unlock_request_json(struct sl_json_writer *writer,
+                                const struct sl_request_line *request,
+                                const struct sl_request_subject *subject)
 {
     sl_json_put_string(writer, "request", request->id);
     sl_cli_json_name(writer, "who", "who64", request->who);

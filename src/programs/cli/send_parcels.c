@@ -13,14 +13,14 @@
 
 static const char *const STATE_CODES[] = { "only-here", "packed", "arrived" };
 
-static uint64_t upload_seconds(uint64_t bytes)
+static uint64_t estimate_upload_seconds(uint64_t bytes)
 {
     return (bytes + UPLOAD_BYTES_PER_SECOND - 1) / UPLOAD_BYTES_PER_SECOND;
 }
 
-static void print_upload_time(struct sl_cli *c, uint64_t bytes)
+static void print_estimated_upload_time(struct sl_cli *c, uint64_t bytes)
 {
-    const unsigned long long minutes = (upload_seconds(bytes) + 59) / 60;
+    const unsigned long long minutes = (estimate_upload_seconds(bytes) + 59) / 60;
 
     sl_cli_print(&c->out, _("  time to upload at 2 Mbit/s: %llu h %02llu min\n"), minutes / 60,
                  minutes % 60);
@@ -38,9 +38,9 @@ static void print_planned_parcel_count_and_size(void *ctx, size_t parcels, uint6
 
     sl_cli_erase_progress(&c->out);
     sl_cli_print(&c->out, _("parcels to make: %llu (%s)\n"), (unsigned long long)parcels,
-                 sl_amount_format(bytes).text);
+                 sl_amount_format_bytes(bytes).text);
     if (!printer->courier)
-        print_upload_time(c, bytes);
+        print_estimated_upload_time(c, bytes);
     (void)sl_cli_flush(&c->out, NULL);
 }
 
@@ -83,8 +83,8 @@ static bool has_proxy_roll(const struct sl_parcels_sent *sent)
     return false;
 }
 
-static void print_what_is_left(struct sl_cli *c, const struct sl_parcels_send *job,
-                               const struct sl_parcels_sent *sent, sl_rc rc)
+static void print_footage_not_yet_packed(struct sl_cli *c, const struct sl_parcels_send *job,
+                                         const struct sl_parcels_sent *sent, sl_rc rc)
 {
     if (sent->left_bytes > 0 && !sent->full && job->again == NULL) {
         if (!job->courier && !has_proxy_roll(sent))
@@ -93,9 +93,9 @@ static void print_what_is_left(struct sl_cli *c, const struct sl_parcels_send *j
                                    "offload with --proxies to make one.\n"));
         sl_cli_print_wrapped(&c->out,
                              _("left for later: %s; run the same command again to continue\n"),
-                             sl_amount_format(sent->left_bytes).text);
+                             sl_amount_format_bytes(sent->left_bytes).text);
         if (!job->courier)
-            print_upload_time(c, sent->left_bytes);
+            print_estimated_upload_time(c, sent->left_bytes);
     }
     if (sent->unknown_packs > 0 && rc == SL_OK)
         sl_cli_print_wrapped(&c->out, "%s",
@@ -110,7 +110,7 @@ static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
         print_roll(c, &sent->rolls[i]);
     if (sent->parcel_count > 0 && !job->dry_run) {
         sl_cli_print(&c->out, _("written: %s, series %s, numbers:"),
-                     sl_amount_format(sent->bytes).text, sent->series);
+                     sl_amount_format_bytes(sent->bytes).text, sent->series);
         print_parcel_number_ranges(c, sent->numbers, sent->parcel_count);
         sl_cli_print_wrapped(
             &c->out, "%s",
@@ -129,7 +129,7 @@ static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
         sl_cli_print_wrapped(
             &c->out, "%s",
             _("There is nothing new to pack. To replace lost parcels, use --again NUMBERS.\n"));
-    print_what_is_left(c, job, sent, rc);
+    print_footage_not_yet_packed(c, job, sent, rc);
 }
 
 static void write_rolls_json(struct sl_json_writer *writer, const struct sl_parcels_sent *sent)
@@ -160,7 +160,7 @@ static void write_parcels_json(struct sl_json_writer *writer, const struct sl_pa
         sl_json_put_u64(writer, NULL, sent->numbers[i]);
     sl_json_end(writer);
     sl_json_put_u64(writer, "bytes", sent->bytes);
-    sl_json_put_u64(writer, "upload_seconds", upload_seconds(sent->bytes));
+    sl_json_put_u64(writer, "upload_seconds", estimate_upload_seconds(sent->bytes));
     sl_json_put_u64(writer, "left_bytes", sent->left_bytes);
     sl_json_put_u64(writer, "left_out", sent->left_out);
     sl_json_put_u64(writer, "unknown_packs", sent->unknown_packs);
@@ -181,7 +181,7 @@ static sl_rc make_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
                                    .ctx = &printer };
 
     if (optind < c->argc)
-        SL_TRY(sl_cli_get_all_args(c, "ROLL", &job.rolls, &job.roll_count, err));
+        SL_TRY(sl_cli_get_one_or_more_args(c, "ROLL", &job.rolls, &job.roll_count, err));
     if (options->budget != NULL)
         SL_TRY(sl_cli_parse_size(options->budget, "--budget", &job.budget, err));
     if (options->parcel_size != NULL)
@@ -201,7 +201,7 @@ static sl_rc mark_named_rolls_arrived(struct sl_cli *c, bool dry_run, struct sl_
     const char *const *rolls = NULL;
     size_t count = 0;
 
-    SL_TRY(sl_cli_get_all_args(c, "ROLL", &rolls, &count, err));
+    SL_TRY(sl_cli_get_one_or_more_args(c, "ROLL", &rolls, &count, err));
     SL_TRY(sl_parcels_mark_arrived(c->sl, &c->at, rolls, count, dry_run, sent, err));
     sl_cli_erase_progress(&c->out);
     for (size_t i = 0; i < sent->roll_count; i++)
@@ -220,8 +220,9 @@ bool sl_cli_has_parcel_option(const struct sl_cli_parcel_options *options)
     return has_packing_option(options) || options->dry_run || options->arrived;
 }
 
-sl_rc sl_cli_send_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *options,
-                          struct sl_err *err)
+sl_rc sl_cli_make_parcels_or_mark_arrived(struct sl_cli *c,
+                                          const struct sl_cli_parcel_options *options,
+                                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(parcels_sent) sent = { 0 };
 

@@ -207,8 +207,8 @@ void sl_cli_setup_checklist_json(struct sl_json_writer *writer,
         sl_json_put_string(writer, "message", report->message);
 }
 
-void sl_cli_setup_report_received(struct sl_cli_out *o, struct sl_json_writer *writer,
-                                  const struct sl_checklist_report *report)
+void sl_cli_setup_show_imported_files(struct sl_cli_out *o, struct sl_json_writer *writer,
+                                      const struct sl_checklist_report *report)
 {
     sl_json_begin_array(writer, "taken");
     for (unsigned i = 0; i < report->imported_count; i++) {

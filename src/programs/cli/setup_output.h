@@ -11,5 +11,5 @@ void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklis
 void sl_cli_setup_checklist_json(struct sl_json_writer *writer,
                                  const struct sl_checklist_report *report);
 /* Reports what `setup take` found, also if it failed for a part of the file. */
-void sl_cli_setup_report_received(struct sl_cli_out *o, struct sl_json_writer *writer,
-                                  const struct sl_checklist_report *report);
+void sl_cli_setup_show_imported_files(struct sl_cli_out *o, struct sl_json_writer *writer,
+                                      const struct sl_checklist_report *report);

@@ -67,8 +67,8 @@ static sl_rc report_exposed_lockers(struct sl_cli *c, const struct sl_status_rol
     return SL_OK;
 }
 
-sl_rc sl_cli_report_old_key_use(struct sl_cli *c, const struct sl_status_rolls *rolls,
-                                struct sl_json_writer *writer, struct sl_err *err)
+sl_rc sl_cli_show_exposure_to_revoked_keys(struct sl_cli *c, const struct sl_status_rolls *rolls,
+                                           struct sl_json_writer *writer, struct sl_err *err)
 {
     SL_AUTO_CLEAR(old_key_use) use = { 0 };
     sl_rc rc = SL_OK;
@@ -76,7 +76,7 @@ sl_rc sl_cli_report_old_key_use(struct sl_cli *c, const struct sl_status_rolls *
     SL_TRY(report_exposed_lockers(c, rolls, writer, err));
     SL_TRY(sl_status_old_key_use(rolls, &use, err));
     print_outdated_kits(&c->out, &use);
-    sl_cli_old_kits_json(writer, &use);
+    sl_cli_outdated_kits_json(writer, &use);
     if (use.roll_count > 0)
         sl_cli_print(&c->out, "%s", _("rolls that were written after a locker was replaced:\n"));
     sl_json_begin_array(writer, "exposed_rolls");

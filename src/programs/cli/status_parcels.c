@@ -9,12 +9,12 @@
 #include "base/message.h"
 
 /* "Only here" would be false for a roll that servers can restore, or that no disk here holds. */
-static bool depends_on_local_disks(const struct sl_status *s, uint32_t holders)
+static bool depends_on_local_disks(const struct sl_status *s, uint32_t keepers_with_roll)
 {
     unsigned folders = 0, servers = 0;
 
     for (unsigned i = 0; i < s->keeper_count; i++) {
-        if ((holders >> i & 1) == 0)
+        if ((keepers_with_roll >> i & 1) == 0)
             continue;
         if (strcmp(s->lines[i].kind, "folder") == 0)
             folders++;
@@ -26,26 +26,27 @@ static bool depends_on_local_disks(const struct sl_status *s, uint32_t holders)
 
 static const char *describe_roll_delivery_state(const struct sl_status *s,
                                                 const struct sl_status_parcels *roll,
-                                                uint32_t holders)
+                                                uint32_t keepers_with_roll)
 {
     if (roll->state == SL_PARCELS_ARRIVED)
         return _("arrived, as you were told");
     if (roll->state == SL_PARCELS_PACKED)
         return _("packed");
-    return depends_on_local_disks(s, holders) ? _("only here") : _("not sent from here");
+    return depends_on_local_disks(s, keepers_with_roll) ? _("only here") : _("not sent from here");
 }
 
 void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status *s,
-                                  const struct sl_status_parcels *roll, uint32_t holders)
+                                  const struct sl_status_parcels *roll, uint32_t keepers_with_roll)
 {
     sl_cli_print(o,
                  roll->is_proxy ? _("    parcels: %s (proxy clips, not a card)\n")
                                 : _("    parcels: %s\n"),
-                 describe_roll_delivery_state(s, roll, holders));
+                 describe_roll_delivery_state(s, roll, keepers_with_roll));
 }
 
-sl_rc sl_status_parcels_print_local_rolls(struct sl_cli_out *o, const struct sl_status *s,
-                                          const struct sl_status_rolls *rolls, struct sl_err *err)
+sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o, const struct sl_status *s,
+                                             const struct sl_status_rolls *rolls,
+                                             struct sl_err *err)
 {
     const size_t count = sl_status_parcels_count(rolls);
 
@@ -72,8 +73,8 @@ void sl_status_parcels_delivery_json(struct sl_json_writer *writer,
                                                           : "only-here");
 }
 
-sl_rc sl_status_parcels_local_rolls_json(struct sl_json_writer *writer,
-                                         const struct sl_status_rolls *rolls, struct sl_err *err)
+sl_rc sl_status_parcels_offloaded_here_json(struct sl_json_writer *writer,
+                                            const struct sl_status_rolls *rolls, struct sl_err *err)
 {
     struct sl_status_parcels roll;
     sl_rc rc = SL_OK;

@@ -8,16 +8,18 @@
 
 #include "cli/cmd.h"
 
-/* Prints the lines below a roll of the journal. `holders` has a bit for each keeper with all of
- * it. */
+/* Prints the lines below a roll of the journal. `keepers_with_roll` has a bit for each keeper with
+ * all of it. */
 void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status *s,
-                                  const struct sl_status_parcels *roll, uint32_t holders);
+                                  const struct sl_status_parcels *roll, uint32_t keepers_with_roll);
 /* Prints the rolls that a write-only key knows. */
-sl_rc sl_status_parcels_print_local_rolls(struct sl_cli_out *o, const struct sl_status *s,
-                                          const struct sl_status_rolls *rolls, struct sl_err *err);
+sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o, const struct sl_status *s,
+                                             const struct sl_status_rolls *rolls,
+                                             struct sl_err *err);
 
 /* Write the field "parcels" of one roll, and the array "parcel_rolls". */
 void sl_status_parcels_delivery_json(struct sl_json_writer *writer,
                                      const struct sl_status_parcels *roll);
-sl_rc sl_status_parcels_local_rolls_json(struct sl_json_writer *writer,
-                                         const struct sl_status_rolls *rolls, struct sl_err *err);
+sl_rc sl_status_parcels_offloaded_here_json(struct sl_json_writer *writer,
+                                            const struct sl_status_rolls *rolls,
+                                            struct sl_err *err);

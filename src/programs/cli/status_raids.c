@@ -51,8 +51,8 @@ struct step_sink {
     uint32_t blocked;    /* keepers at which the last repair or fill failed */
 };
 
-void sl_cli_format_command(const struct sl_cli *c, const char *command_name, const char *arg,
-                           char *ret)
+void sl_cli_format_suggested_command(const struct sl_cli *c, const char *command_name,
+                                     const char *arg, char *ret)
 {
     char home[PATH_BYTES], production[PATH_BYTES], kit[PATH_BYTES];
     bool with_production = c->at.production != NULL, with_kit = c->at.kit != NULL;
@@ -72,7 +72,7 @@ static void suggest_command(const struct step_sink *sink, const char *command_na
     char command[SL_CLI_COMMAND_BYTES];
 
     if (actor == NULL)
-        sl_cli_format_command(sink->cli, command_name, arg, command);
+        sl_cli_format_suggested_command(sink->cli, command_name, arg, command);
     else /* Another person runs this command with their own home, so our --home is omitted. */
         (void)snprintf(command, sizeof command, "safelight %s%s", command_name, arg);
     sink->on_step(sink->ctx, command, actor);
@@ -161,8 +161,8 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
             _("  unreachable: '%s'; does someone have it? This keeper will count again "
               "when it is reachable\n"),
             sl_cli_escape(status->keepers[i].alias).text);
-        sl_cli_format_command(c, "keeper lost ", sl_shell_quoted(status->keepers[i].alias).text,
-                              command);
+        sl_cli_format_suggested_command(c, "keeper lost ",
+                                        sl_shell_quoted(status->keepers[i].alias).text, command);
         if (status->can_read) /* A kit cannot mark a keeper as lost. */
             sl_cli_print_wrapped(o, _("    if the keeper is permanently lost: %s\n"), command);
     }
@@ -172,10 +172,11 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
                                "offloaded again\n"));
 }
 
-void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *status, uint32_t distrusted,
-                        uint32_t blocked, bool has_received_copy)
+void sl_cli_print_raid_risks_and_next_steps(struct sl_cli *c, const struct sl_status *status,
+                                            uint32_t distrusted_mask, uint32_t unrepairable_mask,
+                                            bool has_received_copy)
 {
-    struct step_sink sink = { c, print_next_step, &c->out, distrusted, blocked };
+    struct step_sink sink = { c, print_next_step, &c->out, distrusted_mask, unrepairable_mask };
     const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status);
 
     /* A raid is omitted if all of its keepers are already unreachable. */
@@ -201,10 +202,11 @@ static void write_next_step_json(void *ctx, const char *command, const char *act
     sl_cli_json_message(ctx, NULL, command);
 }
 
-void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_writer *writer,
-                       const struct sl_status *status, uint32_t distrusted, uint32_t blocked)
+void sl_cli_raid_risks_and_next_steps_json(const struct sl_cli *c, struct sl_json_writer *writer,
+                                           const struct sl_status *status, uint32_t distrusted_mask,
+                                           uint32_t unrepairable_mask)
 {
-    struct step_sink sink = { c, write_next_step_json, writer, distrusted, blocked };
+    struct step_sink sink = { c, write_next_step_json, writer, distrusted_mask, unrepairable_mask };
     const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status);
 
     sl_cli_raid_list_json(writer, status->raids, status->raid_count, &keepers);

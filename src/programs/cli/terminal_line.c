@@ -66,7 +66,7 @@ bool sl_cli_line_append(struct sl_cli_line *line, const char *fmt, ...)
            append_if_fits(line, text, (size_t)len, sl_cli_line_text_width(text));
 }
 
-bool sl_cli_line_append_name(struct sl_cli_line *line, const char *name, unsigned columns)
+bool sl_cli_line_append_fixed_width(struct sl_cli_line *line, const char *name, unsigned columns)
 {
     char escaped[ESCAPED_NAME_BYTES];
     struct sl_view rest = sl_view_of(name);

@@ -28,7 +28,7 @@ unsigned sl_cli_line_text_width(const char *text);
 bool sl_cli_line_append(struct sl_cli_line *line, const char *fmt, ...) SL_PRINTF(2, 3);
 /* Appends a name of arbitrary bytes, escaped, in exactly `columns`: truncated with a '~', or padded
  * with spaces. */
-bool sl_cli_line_append_name(struct sl_cli_line *line, const char *name, unsigned columns);
+bool sl_cli_line_append_fixed_width(struct sl_cli_line *line, const char *name, unsigned columns);
 /* Appends a bar of `steps` characters, "[#####---..]": done, in progress, and remaining. */
 #define SL_CLI_LINE_BAR_STEPS_MAX 20u
 bool sl_cli_line_append_bar(struct sl_cli_line *line, unsigned steps, uint64_t done,

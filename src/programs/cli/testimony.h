@@ -24,7 +24,7 @@ void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_record_line *t
 void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_record_line *testimony);
 
 /* Returns a folder that is kept only in memory on nearly every Linux system. */
-const char *sl_cli_testimony_memory_dir(void);
+const char *sl_cli_testimony_ram_temp_dir(void);
 
 /* Submits testimony from the named files, or from what the user types. */
 sl_rc sl_cli_testimony_add(struct sl_cli *c, const struct sl_cli_testimony_args *args,

@@ -81,12 +81,12 @@ static sl_rc warn_and_confirm_statement_risk(struct sl_cli *c, const char *reade
           "about the film. The safest statement is one that is never written.\n"));
     if (strcmp(reader, "trustees") != 0 || !sl_cli_can_ask(&c->out))
         return SL_OK;
-    return sl_cli_ask_final_confirmation(
+    return sl_cli_require_y_or_yes(
         c, _("if you are silenced, may the trustees show your statement? Type yes"), err);
 }
 
 /* $XDG_RUNTIME_DIR is preferred, because it is private to this user. */
-const char *sl_cli_testimony_memory_dir(void)
+const char *sl_cli_testimony_ram_temp_dir(void)
 {
     const char *runtime_dir = getenv("XDG_RUNTIME_DIR");
 
@@ -102,10 +102,10 @@ sl_rc sl_cli_testimony_add(struct sl_cli *c, const struct sl_cli_testimony_args 
                                  .locker = args->to,
                                  .about = args->about,
                                  .reader = args->reader,
-                                 .memory = sl_cli_testimony_memory_dir() };
+                                 .memory = sl_cli_testimony_ram_temp_dir() };
 
     if (optind < c->argc)
-        SL_TRY(sl_cli_get_all_args(c, "FILE...", &job.files, &job.file_count, err));
+        SL_TRY(sl_cli_get_one_or_more_args(c, "FILE...", &job.files, &job.file_count, err));
     job.typed = reads_from_terminal(&job);
     if (job.reader != NULL && c->at.kit == NULL)
         SL_TRY(warn_and_confirm_statement_risk(c, job.reader, err));

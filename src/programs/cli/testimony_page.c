@@ -34,7 +34,7 @@ sl_rc sl_cli_testimony_write_page(struct sl_cli *c, struct sl_json_writer *write
     struct sl_tell_page_made result;
 
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_reserve_stdout(&c->out, args->out, err));
+    SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args->out, err));
     SL_TRY(sl_make_tell_page(c->sl, &job, &result, err));
     print_witness_page_instructions(c, args->out, &result);
     if (args->locker == NULL && strcmp(result.locker, "notes") != 0)

@@ -133,7 +133,7 @@ void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_record_line *t
         print_verbatim(o, "  ", preview);
     for (size_t i = 0; i < testimony->file_count; i++)
         sl_cli_print(o, _("  file     %s, %s%s\n"), sl_cli_escape(testimony->files[i].name).text,
-                     sl_amount_format(testimony->files[i].bytes).text,
+                     sl_amount_format_bytes(testimony->files[i].bytes).text,
                      testimony->files[i].there ? ""
                      : testimony->files[i].shut
                          ? _(": its locker is locked here, or the file did not arrive")

@@ -53,7 +53,7 @@ static void append_check_in_status(const struct sl_text_line *request, char head
         header,
         _("  this key folder first saw the request to sign on %s; the requester has checked in %u "
           "times since\n"),
-        sl_cli_format_date(request->first_seen).text, request->heard);
+        sl_cli_format_local_time(request->first_seen).text, request->heard);
     if (request->heard == 0)
         append_text(
             header, "%s",
@@ -73,7 +73,8 @@ static void describe_signing_request(const struct sl_text_line *request, char re
     ret[0] = '\0';
     if (request->namesakes > 0)
         append_text(ret, _("ANOTHER KEY IS ALSO CALLED '%s': THIS REQUESTER WAS ADDED ON %s\n"),
-                    sl_cli_escape(request->who).text, sl_cli_format_date(request->named).text);
+                    sl_cli_escape(request->who).text,
+                    sl_cli_format_local_time(request->named).text);
     append_text(ret, _("text %s\n"), request->id);
     if (request->who[0] == '\0')
         append_text(ret, "%s", _("  this request to sign came as a file\n"));
@@ -82,7 +83,7 @@ static void describe_signing_request(const struct sl_text_line *request, char re
             ret,
             _("  '%s' wants this text signed in the film-makers' name; requested on %s (their "
               "claim)\n"),
-            sl_cli_escape(request->who).text, sl_cli_format_date(request->claimed).text);
+            sl_cli_escape(request->who).text, sl_cli_format_local_time(request->claimed).text);
     if (request->revoked)
         append_text(
             ret, "%s",

@@ -227,8 +227,8 @@ sl_rc sl_cli_wrap_text(const char *text, const struct sl_cli_wrap_layout *layout
     return wrap_lines(text, false, layout, out, err);
 }
 
-sl_rc sl_cli_wrap_codes(const char *text, const struct sl_cli_wrap_layout *layout,
-                        struct sl_buf *out, struct sl_err *err)
+sl_rc sl_cli_wrap_only_verification_codes(const char *text, const struct sl_cli_wrap_layout *layout,
+                                          struct sl_buf *out, struct sl_err *err)
 {
     return wrap_lines(text, true, layout, out, err);
 }

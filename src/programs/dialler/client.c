@@ -32,16 +32,16 @@ static bool is_valid_target(const struct sl_dial_target *target)
            memchr(target->user, '\0', sizeof target->user) != NULL && target->port <= UINT16_MAX;
 }
 
-int sl_dial_client_start(const struct sl_program_command *program,
-                         const struct sl_dial_target *target, int calls, struct sl_fd *reports,
-                         struct sl_dial_client **ret)
+int sl_dial_client_start_network_process(const struct sl_program_command *program,
+                                         const struct sl_dial_target *target, int calls_fd,
+                                         struct sl_fd *reports, struct sl_dial_client **ret)
 {
     if (!is_valid_target(target))
         return EINVAL;
     struct sl_dial_client *client = calloc(1, sizeof *client);
     if (client == NULL)
         return ENOMEM;
-    const int error = sl_dial_child_start_program(program, calls, &client->network);
+    const int error = sl_dial_child_start_program(program, calls_fd, &client->network);
     if (error != 0) {
         free(client);
         return error;

@@ -13,11 +13,11 @@
 
 struct sl_dial_client;
 
-/* Starts the network process, and gives it a copy of the socket `calls`. Returns an errno value, or
- * returns 0 and takes ownership of the socket *reports. */
-int sl_dial_client_start(const struct sl_program_command *program,
-                         const struct sl_dial_target *target, int calls, struct sl_fd *reports,
-                         struct sl_dial_client **ret);
+/* Starts the network process, and gives it a copy of the socket `calls_fd`. Returns an errno value,
+ * or returns 0 and takes ownership of the socket *reports. */
+int sl_dial_client_start_network_process(const struct sl_program_command *program,
+                                         const struct sl_dial_target *target, int calls_fd,
+                                         struct sl_fd *reports, struct sl_dial_client **ret);
 /* Kills and reaps its processes, and then closes the socket for reports. */
 void sl_dial_client_free(struct sl_dial_client *client);
 

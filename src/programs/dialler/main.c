@@ -51,8 +51,8 @@ static void receive_target_and_start_client(struct dialler *d, size_t capacity)
         return;
     struct sl_dial_report first = { .error = EMFILE };
     if (d->count < capacity)
-        first.error = sl_dial_client_start(&d->network_program, &target, calls.fd, &reports,
-                                           &d->clients[d->count]);
+        first.error = sl_dial_client_start_network_process(&d->network_program, &target, calls.fd,
+                                                           &reports, &d->clients[d->count]);
     if (first.error == 0)
         d->count++;
     sl_fd_clear(&calls);

@@ -85,8 +85,9 @@ static sl_rc open_disk_and_collect_facts(struct sl_disktest_work *work,
         return SL_FAIL_AS("disk-full", err, SL_E_SYSTEM,
                           _("'%s' has %s free, but the test needs %s\n"
                             "  free some space, or choose a smaller test file with --clip-mb"),
-                          sl_printable(work->folder).text, sl_amount_format(space.free_bytes).text,
-                          sl_amount_format(needed).text);
+                          sl_printable(work->folder).text,
+                          sl_amount_format_bytes(space.free_bytes).text,
+                          sl_amount_format_bytes(needed).text);
     return SL_OK;
 }
 
@@ -222,7 +223,7 @@ static bool any_disk_check_has_result(const struct sl_disktest *test,
     return false;
 }
 
-sl_rc sl_disktest_outcome(const struct sl_disktest *test, struct sl_err *err)
+sl_rc sl_disktest_require_checks_passed(const struct sl_disktest *test, struct sl_err *err)
 {
     if (any_disk_check_has_result(test, SL_DISK_FAILED))
         return SL_FAIL_AS(

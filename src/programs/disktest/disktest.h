@@ -71,7 +71,7 @@ struct sl_disktest {
  * folder or a full disk is refused before anything is written. */
 sl_rc sl_disktest_run(struct sl *sl, const struct sl_disktest *test, struct sl_err *err);
 /* Returns SL_OK only if no check failed and none is unknown. */
-sl_rc sl_disktest_outcome(const struct sl_disktest *test, struct sl_err *err);
+sl_rc sl_disktest_require_checks_passed(const struct sl_disktest *test, struct sl_err *err);
 
 /* Stable names, for JSON and the report. */
 const char *sl_disktest_check_name(enum sl_disktest_check check);

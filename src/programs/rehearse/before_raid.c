@@ -211,7 +211,7 @@ static sl_rc expect_only_shards_and_entries(struct sl_rehearsal *r, struct sl_er
 {
     struct sl_raid_keeper_view *view = &r->keeper_view;
 
-    SL_TRY(sl_raid_inspect_keeper(r->os, r->work_dir.fd, SL_WORK_KEEPERS "/1", view, err));
+    SL_TRY(sl_raid_count_keeper_objects(r->os, r->work_dir.fd, SL_WORK_KEEPERS "/1", view, err));
     if (view->others > 0 || view->shards == 0 || view->entries == 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal failed: a keeper should hold files of exactly two sizes, 4 "
@@ -276,8 +276,8 @@ static sl_rc expect_nobody_can_unlock(struct sl_rehearsal *r, const struct sl_ra
             return sl_fail(
                 err, SL_E_BROKEN,
                 _("the rehearsal failed: a locker is unlocked although no trustee approved"));
-        SL_TRY(
-            sl_rehearse_expect_no_access(r, people[i], SL_CAMERA_LOCKER "/" SL_CAMERA_ROLL, err));
+        SL_TRY(sl_rehearse_expect_restore_refused(r, people[i], SL_CAMERA_LOCKER "/" SL_CAMERA_ROLL,
+                                                  err));
     }
     sl_log(r->sl, SL_SAY_INFO,
            _("nobody can read the footage alone: the administrator and the editor each try, and "
@@ -290,18 +290,18 @@ static sl_rc expect_no_keys_on_set(struct sl_rehearsal *r, struct sl_raid_keys *
 {
     uint64_t control_matches = 0;
 
-    SL_TRY(sl_raid_collect_keys(r->os, r->work_dir.fd, SL_WORK_PEOPLE, keys, err));
-    SL_TRY(sl_raid_search_for_keys(r->os, r->work_dir.fd, SL_WORK_PEOPLE, keys, &control_matches,
-                                   err));
+    SL_TRY(sl_raid_collect_private_keys(r->os, r->work_dir.fd, SL_WORK_PEOPLE, keys, err));
+    SL_TRY(sl_raid_count_key_matches_in_folder(r->os, r->work_dir.fd, SL_WORK_PEOPLE, keys,
+                                               &control_matches, err));
     /* The search must find the keys where they are known to be. Otherwise, finding none on the
      * laptop would prove nothing. */
     if (keys->count < SL_REHEARSE_TRUSTEES + 2 || control_matches < keys->count)
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal's key folders do not contain the expected keys"));
-    SL_TRY(sl_raid_collect_keys(r->os, r->work_dir.fd, SL_WORK_ADMIN, keys, err));
+    SL_TRY(sl_raid_collect_private_keys(r->os, r->work_dir.fd, SL_WORK_ADMIN, keys, err));
     r->team_key_count = keys->count;
-    SL_TRY(sl_raid_search_for_keys(r->os, r->work_dir.fd, SL_WORK_CAPTURE, keys, &r->keys_on_set,
-                                   err));
+    SL_TRY(sl_raid_count_key_matches_in_folder(r->os, r->work_dir.fd, SL_WORK_CAPTURE, keys,
+                                               &r->keys_on_set, err));
     if (r->keys_on_set > 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal found someone's private key on the simulated laptop on "
@@ -314,7 +314,7 @@ static sl_rc expect_no_keys_on_set(struct sl_rehearsal *r, struct sl_raid_keys *
     return SL_OK;
 }
 
-sl_rc sl_rehearse_check_secrecy(struct sl_rehearsal *r, struct sl_err *err)
+sl_rc sl_rehearse_expect_nobody_can_decrypt(struct sl_rehearsal *r, struct sl_err *err)
 {
     SL_AUTO_CLEAR(raid_keys) keys = { 0 };
 

@@ -181,8 +181,8 @@ static sl_rc sign_altered_answer(const struct sl_age_identity *trustee, struct s
     return SL_OK;
 }
 
-sl_rc sl_rehearse_forge_answer(struct sl_rehearsal *r, enum sl_actor trustee, const char *from,
-                               const char *to, struct sl_err *err)
+sl_rc sl_rehearse_corrupt_approval_proof(struct sl_rehearsal *r, enum sl_actor trustee,
+                                         const char *from, const char *to, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *trustee_key = NULL, *editor = NULL;
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(TEXT_MAX), answer = sl_buf_upto(ANSWER_BYTES),

@@ -127,7 +127,7 @@ struct sl_work_path sl_rehearse_work_path(const struct sl_rehearsal *r, const ch
  * can read it. */
 sl_rc sl_rehearse_create_and_hash_card(struct sl_rehearsal *r, struct sl_err *err);
 sl_rc sl_rehearse_offload(struct sl_rehearsal *r, struct sl_err *err);
-sl_rc sl_rehearse_check_secrecy(struct sl_rehearsal *r, struct sl_err *err);
+sl_rc sl_rehearse_expect_nobody_can_decrypt(struct sl_rehearsal *r, struct sl_err *err);
 
 /* setup.c: create the contact files, the production and the kit. The kit must be refused until
  * enough trustees have accepted their invitations. */
@@ -139,8 +139,8 @@ void sl_rehearse_set_home_paths(struct sl_rehearsal *r);
 
 /* unlock.c: returns SL_OK only if this person cannot restore `roll`, and the attempt writes
  * nothing. */
-sl_rc sl_rehearse_expect_no_access(struct sl_rehearsal *r, enum sl_actor person, const char *roll,
-                                   struct sl_err *err);
+sl_rc sl_rehearse_expect_restore_refused(struct sl_rehearsal *r, enum sl_actor person,
+                                         const char *roll, struct sl_err *err);
 /* The editor requests SL_CAMERA_LOCKER and unlocks it as this round specifies. One approval must
  * not be enough, and a false answer must be attributed and not counted. */
 sl_rc sl_rehearse_unlock_locker(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_err *err);
@@ -150,14 +150,14 @@ sl_rc sl_rehearse_expect_audio_locked(struct sl_rehearsal *r, struct sl_err *err
 
 /* false_answer.c: read the valid answer `from` (a name in the folder), which this trustee gave the
  * editor as a file. Write it to `to` with an altered proof, signed and encrypted again. */
-sl_rc sl_rehearse_forge_answer(struct sl_rehearsal *r, enum sl_actor trustee, const char *from,
-                               const char *to, struct sl_err *err);
+sl_rc sl_rehearse_corrupt_approval_proof(struct sl_rehearsal *r, enum sl_actor trustee,
+                                         const char *from, const char *to, struct sl_err *err);
 
 /* raid_rounds.c: restore without a raid, and after each of the first two raids. The results are in
  * r->rounds. */
-sl_rc sl_rehearse_run_raids(struct sl_rehearsal *r, struct sl_err *err);
+sl_rc sl_rehearse_restore_after_partial_raids(struct sl_rehearsal *r, struct sl_err *err);
 /* Erase every keeper and every copy of the footage, and restore from the parcels. */
-sl_rc sl_rehearse_run_last_raid(struct sl_rehearsal *r, struct sl_err *err);
+sl_rc sl_rehearse_restore_after_total_raid(struct sl_rehearsal *r, struct sl_err *err);
 
 /* parcels.c: the laptop on set packs every roll into parcels, with only its kit. */
 sl_rc sl_rehearse_send_parcels(struct sl_rehearsal *r, struct sl_err *err);
@@ -175,7 +175,7 @@ const char *sl_rehearse_format_size(uint64_t bytes, char ret[32]);
 /* release.c: a festival receives the film-makers' signers file. Later it receives the film,
  * and then a coerced withdrawal that has no effect. */
 sl_rc sl_rehearse_export_signers(struct sl_rehearsal *r, struct sl_err *err);
-sl_rc sl_rehearse_release_film(struct sl_rehearsal *r, struct sl_err *err);
+sl_rc sl_rehearse_release_and_forced_withdrawal(struct sl_rehearsal *r, struct sl_err *err);
 
 /* Progress reporting for passes over the card's bytes. `ctx` is the rehearsal. */
 void sl_rehearse_start_progress(struct sl_rehearsal *r, const char *task, uint64_t bytes,

@@ -105,12 +105,12 @@ static sl_rc collect_keys_from_file(void *ctx, const struct sl_tree_file *file, 
     return rc;
 }
 
-sl_rc sl_raid_collect_keys(const struct sl_os *os, int dir, const char *name,
-                           struct sl_raid_keys *ret, struct sl_err *err)
+sl_rc sl_raid_collect_private_keys(const struct sl_os *os, int dir, const char *folder,
+                                   struct sl_raid_keys *ret, struct sl_err *err)
 {
     struct key_collector c = { os, ret };
 
-    return sl_tree_walk(os, dir, name, collect_keys_from_file, &c, err);
+    return sl_tree_walk(os, dir, folder, collect_keys_from_file, &c, err);
 }
 
 /* ---- searching files for the keys ---- */
@@ -184,8 +184,9 @@ static sl_rc count_key_matches_in_file(void *ctx, const struct sl_tree_file *fil
     }
 }
 
-sl_rc sl_raid_search_for_keys(const struct sl_os *os, int dir, const char *name,
-                              const struct sl_raid_keys *keys, uint64_t *ret, struct sl_err *err)
+sl_rc sl_raid_count_key_matches_in_folder(const struct sl_os *os, int dir, const char *folder,
+                                          const struct sl_raid_keys *keys, uint64_t *ret,
+                                          struct sl_err *err)
 {
     struct key_search s = { .os = os, .count = (size_t)keys->count * ENCODINGS_PER_KEY };
     size_t patterns_size = (s.count > 0 ? s.count : 1) * sizeof *s.patterns;
@@ -198,7 +199,7 @@ sl_rc sl_raid_search_for_keys(const struct sl_os *os, int dir, const char *name,
     for (unsigned i = 0; rc == SL_OK && i < keys->count; i++)
         make_key_encodings(s.patterns + (size_t)i * ENCODINGS_PER_KEY, keys->secret[i]);
     if (rc == SL_OK)
-        rc = sl_tree_walk(os, dir, name, count_key_matches_in_file, &s, err);
+        rc = sl_tree_walk(os, dir, folder, count_key_matches_in_file, &s, err);
     if (rc == SL_OK)
         *ret = s.matches;
     if (s.patterns != NULL)

@@ -33,7 +33,7 @@ static void forward_progress(void *ctx, const struct sl_progress *progress)
         log->caller.progress(log->caller.who, progress);
 }
 
-void sl_message_log_start(struct sl_message_log *log, struct sl *sl)
+void sl_message_log_start_holding_back(struct sl_message_log *log, struct sl *sl)
 {
     const struct sl_talk callbacks = { log, hold_or_forward_message, forward_progress };
 
@@ -41,7 +41,7 @@ void sl_message_log_start(struct sl_message_log *log, struct sl *sl)
     log->caller = sl_callbacks_replace(sl, &callbacks);
 }
 
-void sl_message_log_stop(struct sl_message_log *log, bool replay)
+void sl_message_log_stop_holding_back(struct sl_message_log *log, bool replay)
 {
     if (log->sl == NULL)
         return;

@@ -17,6 +17,6 @@ struct sl_message_log {
 };
 
 /* Starts to intercept the messages of `sl`. *log must not move until it is stopped. */
-void sl_message_log_start(struct sl_message_log *log, struct sl *sl);
+void sl_message_log_start_holding_back(struct sl_message_log *log, struct sl *sl);
 /* Stops intercepting, and reports the messages if `replay` is set. Ignores a zeroed log. */
-void sl_message_log_stop(struct sl_message_log *log, bool replay);
+void sl_message_log_stop_holding_back(struct sl_message_log *log, bool replay);

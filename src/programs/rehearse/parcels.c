@@ -30,7 +30,7 @@ sl_rc sl_rehearse_send_parcels(struct sl_rehearsal *r, struct sl_err *err)
            _("the laptop on set packs %s of parcels (numbered, encrypted files) with only its "
              "kit, and a courier takes them abroad"),
            sl_rehearse_format_size(sent.bytes, size));
-    sl_story_print_send(r);
+    sl_story_print_parcels_sent(r);
     return SL_OK;
 }
 
@@ -54,6 +54,6 @@ sl_rc sl_rehearse_receive_parcels(struct sl_rehearsal *r, struct sl_err *err)
                roll->number);
     }
     r->parcels_received = received.parcels - received.damaged;
-    sl_story_print_receive(r);
+    sl_story_print_parcels_received(r);
     return SL_OK;
 }

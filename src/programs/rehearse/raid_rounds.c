@@ -176,7 +176,7 @@ static sl_rc restore_pre_raid_state(struct sl_rehearsal *r, struct sl_err *err)
     return replace_folder(r, SL_WORK_SAVED_PEOPLE, SL_WORK_PEOPLE, err);
 }
 
-sl_rc sl_rehearse_run_raids(struct sl_rehearsal *r, struct sl_err *err)
+sl_rc sl_rehearse_restore_after_partial_raids(struct sl_rehearsal *r, struct sl_err *err)
 {
     r->rounds[0] = (struct sl_raid){ .approvers = { SL_ACTOR_ANA, SL_ACTOR_BO } };
     r->rounds[1] = (struct sl_raid){ .wiped = { 1, 4 }, .approvers = { SL_ACTOR_BO, SL_ACTOR_CY } };
@@ -203,7 +203,7 @@ sl_rc sl_rehearse_run_raids(struct sl_rehearsal *r, struct sl_err *err)
 
 /* The earlier raids have taken the card, the laptop and the administrator's key folder. The other
  * key folders are rolled back, so that no unlocked locker or cached entry can help the restore. */
-static sl_rc take_every_disk(struct sl_rehearsal *r, struct sl_err *err)
+static sl_rc simulate_seizure_of_every_disk(struct sl_rehearsal *r, struct sl_err *err)
 {
     static const char *const seized[] = { SL_WORK_KEEPERS, SL_WORK_RESTORED, SL_WORK_FILM,
                                           SL_WORK_SEIZED };
@@ -220,14 +220,14 @@ static sl_rc take_every_disk(struct sl_rehearsal *r, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_rehearse_run_last_raid(struct sl_rehearsal *r, struct sl_err *err)
+sl_rc sl_rehearse_restore_after_total_raid(struct sl_rehearsal *r, struct sl_err *err)
 {
     struct sl_raid *raid = &r->rounds[SL_REHEARSE_LAST];
 
     *raid = (struct sl_raid){ .takes_every_disk = true,
                               .approvers = { SL_ACTOR_ANA, SL_ACTOR_CY },
                               .uses_files = true };
-    SL_TRY(take_every_disk(r, err));
+    SL_TRY(simulate_seizure_of_every_disk(r, err));
     sl_story_print_losses(r, raid);
     SL_TRY(sl_rehearse_receive_parcels(r, err));
     return unlock_restore_and_compare(r, raid, err);

@@ -39,8 +39,8 @@ static sl_rc count_object_by_size(void *ctx, const struct sl_tree_file *file, st
     return SL_OK;
 }
 
-sl_rc sl_raid_inspect_keeper(const struct sl_os *os, int dir, const char *name,
-                             struct sl_raid_keeper_view *ret, struct sl_err *err)
+sl_rc sl_raid_count_keeper_objects(const struct sl_os *os, int dir, const char *name,
+                                   struct sl_raid_keeper_view *ret, struct sl_err *err)
 {
     struct sl_raid_keeper_view view = { 0 };
 

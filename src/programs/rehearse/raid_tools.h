@@ -17,8 +17,8 @@ struct sl_raid_keeper_view {  /* everything that one keeper's disk reveals */
     char names[SL_RAID_NAMES_SHOWN][65];
 };
 /* Inspect the keeper in the folder `name` of `dir`. */
-sl_rc sl_raid_inspect_keeper(const struct sl_os *os, int dir, const char *name,
-                             struct sl_raid_keeper_view *ret, struct sl_err *err);
+sl_rc sl_raid_count_keeper_objects(const struct sl_os *os, int dir, const char *name,
+                                   struct sl_raid_keeper_view *ret, struct sl_err *err);
 
 struct sl_raid_tampering {                    /* how much of a lying keeper's data was altered */
     uint64_t shards, entries;                 /* objects it holds */
@@ -39,12 +39,13 @@ struct sl_raid_keys {
     /* age identities that were collected from one folder tree, to search for in others */
     unsigned char secret[SL_RAID_KEYS_MAX][32];
 };
-/* Add every age identity that appears as text in the files under `name` to *ret, without
+/* Add every age identity that appears as text in the files under `folder` to *ret, without
  * duplicates. Files over 16 MiB are skipped, because a home has none. */
-sl_rc sl_raid_collect_keys(const struct sl_os *os, int dir, const char *name,
-                           struct sl_raid_keys *ret, struct sl_err *err);
-/* Count the places under `name` where one of the keys appears: in age's text form or as hex, in
+sl_rc sl_raid_collect_private_keys(const struct sl_os *os, int dir, const char *folder,
+                                   struct sl_raid_keys *ret, struct sl_err *err);
+/* Count the places under `folder` where one of the keys appears: in age's text form or as hex, in
  * either case, or as raw bytes. */
-sl_rc sl_raid_search_for_keys(const struct sl_os *os, int dir, const char *name,
-                              const struct sl_raid_keys *keys, uint64_t *ret, struct sl_err *err);
+sl_rc sl_raid_count_key_matches_in_folder(const struct sl_os *os, int dir, const char *folder,
+                                          const struct sl_raid_keys *keys, uint64_t *ret,
+                                          struct sl_err *err);
 void sl_raid_keys_clear(struct sl_raid_keys *keys);

@@ -27,10 +27,10 @@ static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
         sl_rehearse_export_signers,
         sl_rehearse_offload,
         sl_rehearse_send_parcels,
-        sl_rehearse_check_secrecy,
-        sl_rehearse_run_raids,
-        sl_rehearse_release_film,
-        sl_rehearse_run_last_raid,
+        sl_rehearse_expect_nobody_can_decrypt,
+        sl_rehearse_restore_after_partial_raids,
+        sl_rehearse_release_and_forced_withdrawal,
+        sl_rehearse_restore_after_total_raid,
     };
 
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
@@ -75,17 +75,17 @@ static sl_rc remove_or_keep_work_dir(struct sl_rehearsal *r, sl_rc rc, struct sl
 static sl_rc rehearse_and_clean_up(struct sl_rehearsal *r, struct sl_err *err)
 {
     if (r->printer != NULL && !r->printer->verbose)
-        sl_message_log_start(&r->log, r->sl);
+        sl_message_log_start_holding_back(&r->log, r->sl);
     sl_story_print_title(r);
     sl_rc rc = run_rehearsal_steps(r, err);
-    sl_message_log_stop(&r->log, rc != SL_OK && rc != SL_E_CANCELLED);
+    sl_message_log_stop_holding_back(&r->log, rc != SL_OK && rc != SL_E_CANCELLED);
     SL_TRY(remove_or_keep_work_dir(r, rc, err));
     sl_story_print_success(r);
     return SL_OK;
 }
 
-sl_rc sl_rehearse_with_story(struct sl *sl, const struct sl_rehearse *job,
-                             const struct sl_story_printer *printer, struct sl_err *err)
+sl_rc sl_rehearse_all_with_summary(struct sl *sl, const struct sl_rehearse *job,
+                                   const struct sl_story_printer *printer, struct sl_err *err)
 {
     struct sl_rehearsal *r = calloc(1, sizeof *r);
 
@@ -114,5 +114,5 @@ sl_rc sl_rehearse_with_story(struct sl *sl, const struct sl_rehearse *job,
 
 sl_rc sl_rehearse_all(struct sl *sl, const struct sl_rehearse *job, struct sl_err *err)
 {
-    return sl_rehearse_with_story(sl, job, NULL, err);
+    return sl_rehearse_all_with_summary(sl, job, NULL, err);
 }

@@ -17,5 +17,5 @@ struct sl_story_printer {
 /* Works like sl_rehearse_all(), but prints the story. Other messages are reported only if the
  * rehearsal fails; unexpected warnings are reported at once. With a NULL printer, there is no story
  * and every message is reported. */
-sl_rc sl_rehearse_with_story(struct sl *sl, const struct sl_rehearse *job,
-                             const struct sl_story_printer *printer, struct sl_err *err);
+sl_rc sl_rehearse_all_with_summary(struct sl *sl, const struct sl_rehearse *job,
+                                   const struct sl_story_printer *printer, struct sl_err *err);

@@ -74,7 +74,7 @@ void sl_story_print_offload(const struct sl_rehearsal *r)
                   : _("do not format: copies cannot be verified here (-v shows why)"));
 }
 
-void sl_story_print_send(const struct sl_rehearsal *r)
+void sl_story_print_parcels_sent(const struct sl_rehearsal *r)
 {
     print_row(r, "send",
               N_("a courier takes a copy abroad, in %llu parcel (an encrypted file)",
@@ -96,7 +96,8 @@ void sl_story_print_losses(const struct sl_rehearsal *r, const struct sl_raid *r
         print_row(r, _("seized"),
                   _("the card, the laptop, the administrator's keys, keepers %u and %u"),
                   raid->wiped[0], raid->wiped[1]);
-        /* sl_rehearse_check_secrecy() has shown this, before the raid erased anything. */
+        /* sl_rehearse_expect_nobody_can_decrypt() has shown this, before the raid erased
+         * anything. */
         print_row(r, _("searched"),
                   _("the keepers hold only ciphertext, and no seized key reads footage"));
     } else {
@@ -158,7 +159,7 @@ void sl_story_print_withdrawal(const struct sl_rehearsal *r, const struct sl_rel
               check->counted, check->needed);
 }
 
-void sl_story_print_receive(const struct sl_rehearsal *r)
+void sl_story_print_parcels_received(const struct sl_rehearsal *r)
 {
     print_row(r, "receive",
               _("abroad, the editor verifies %llu of %llu parcels: nothing is missing"),

@@ -13,12 +13,12 @@ void sl_story_print_title(const struct sl_rehearsal *r);
 void sl_story_print_card(const struct sl_rehearsal *r);
 void sl_story_print_setup(const struct sl_rehearsal *r);
 void sl_story_print_offload(const struct sl_rehearsal *r);
-void sl_story_print_send(const struct sl_rehearsal *r);
+void sl_story_print_parcels_sent(const struct sl_rehearsal *r);
 void sl_story_print_losses(const struct sl_rehearsal *r, const struct sl_raid *raid);
 void sl_story_print_unlock(const struct sl_rehearsal *r, const struct sl_raid *raid);
 void sl_story_print_restore(const struct sl_rehearsal *r, const struct sl_raid *raid);
 void sl_story_print_release(const struct sl_rehearsal *r, const struct sl_release_checked *check);
 void sl_story_print_withdrawal(const struct sl_rehearsal *r,
                                const struct sl_release_checked *check);
-void sl_story_print_receive(const struct sl_rehearsal *r);
+void sl_story_print_parcels_received(const struct sl_rehearsal *r);
 void sl_story_print_success(const struct sl_rehearsal *r);

@@ -19,8 +19,8 @@
 
 /* ---- checking that a restore is refused ---- */
 
-sl_rc sl_rehearse_expect_no_access(struct sl_rehearsal *r, enum sl_actor person, const char *roll,
-                                   struct sl_err *err)
+sl_rc sl_rehearse_expect_restore_refused(struct sl_rehearsal *r, enum sl_actor person,
+                                         const char *roll, struct sl_err *err)
 {
     struct sl_restored result;
     struct sl_err cause = { 0 };
@@ -193,12 +193,12 @@ sl_rc sl_rehearse_unlock_locker(struct sl_rehearsal *r, struct sl_raid *raid, st
     if (raid->false_trustee != 0) {
         format_answer_path(raid->false_trustee, to_falsify);
         SL_TRY(approve_as_trustee(r, raid, raid->false_trustee, &request, err));
-        SL_TRY(
-            sl_rehearse_forge_answer(r, raid->false_trustee, to_falsify, FALSE_ANSWER_FILE, err));
+        SL_TRY(sl_rehearse_corrupt_approval_proof(r, raid->false_trustee, to_falsify,
+                                                  FALSE_ANSWER_FILE, err));
     }
     SL_TRY(expect_too_few_approvals(r, raid, raid->uses_files ? first_answers : NULL, err));
-    SL_TRY(
-        sl_rehearse_expect_no_access(r, SL_ACTOR_EDITOR, SL_CAMERA_LOCKER "/" SL_CAMERA_ROLL, err));
+    SL_TRY(sl_rehearse_expect_restore_refused(r, SL_ACTOR_EDITOR,
+                                              SL_CAMERA_LOCKER "/" SL_CAMERA_ROLL, err));
     SL_TRY(approve_as_trustee(r, raid, raid->approvers[1], &request, err));
     return expect_locker_unlocks(r, raid->uses_files ? last_answers : NULL, err);
 }
@@ -248,5 +248,6 @@ sl_rc sl_rehearse_expect_audio_locked(struct sl_rehearsal *r, struct sl_err *err
             err, SL_E_BROKEN,
             _("in the rehearsal, an approval for locker '%s' wrongly counted for locker '%s' too"),
             SL_CAMERA_LOCKER, SL_AUDIO_LOCKER);
-    return sl_rehearse_expect_no_access(r, SL_ACTOR_EDITOR, SL_AUDIO_LOCKER "/" SL_AUDIO_ROLL, err);
+    return sl_rehearse_expect_restore_refused(r, SL_ACTOR_EDITOR, SL_AUDIO_LOCKER "/" SL_AUDIO_ROLL,
+                                              err);
 }

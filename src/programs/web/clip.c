@@ -80,7 +80,7 @@ unsigned web_handle_issue_file_access_ticket(const struct web_request *request)
     if (ticket.run_id == 0)
         return 410;
     if (is_mount &&
-        (!web_decode_field(request->fields, "path", path) || !web_path_has_no_dotdot(path)))
+        (!web_decode_base64_field(request->fields, "path", path) || !web_path_has_no_dotdot(path)))
         return 400;
     if (is_mount && !is_mounted(server, name))
         return 202;
@@ -100,8 +100,9 @@ unsigned web_handle_issue_file_access_ticket(const struct web_request *request)
 
 /* A file from a card is always served as video, whatever it contains, so that no browser executes
  * it. Our own pages include their own Content Security Policy. */
-unsigned web_clip_open(struct web_server *server, struct sl_view ticket, struct sl_view range,
-                       struct web_clip *ret, struct sl_httpd_reply *reply)
+unsigned web_open_file_for_ticket(struct web_server *server, struct sl_view ticket,
+                                  struct sl_view range, struct web_clip *ret,
+                                  struct sl_httpd_reply *reply)
 {
     struct web_ticket found = { 0 };
     struct stat st;

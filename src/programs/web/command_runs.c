@@ -82,7 +82,7 @@ static void parse_progress_warnings_and_prompts(struct web_run *run, struct sl_v
             run->progress.len = 0;
             (void)sl_buf_put(&run->progress, sl_buf_view(&run->stderr_line), NULL);
         }
-        web_warnings_collect(run, sl_buf_view(&run->stderr_line));
+        web_warnings_store_if_warning(run, sl_buf_view(&run->stderr_line));
         web_step_store_if_question(run, sl_buf_view(&run->stderr_line));
         run->stderr_line.len = 0;
     }

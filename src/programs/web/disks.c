@@ -107,7 +107,7 @@ static bool refresh_mounts_and_detect_new(struct web_server *server)
     SL_AUTO_CLEAR(buf) current = sl_buf_upto(LIST_MAX);
 
     if (sl_mounts_read(server->os, &mounts, NULL) != SL_OK ||
-        sl_mounts_each_removable_id(&mounts, append_disk_to_list, &current, NULL) != SL_OK ||
+        sl_mounts_each_removable_with_id(&mounts, append_disk_to_list, &current, NULL) != SL_OK ||
         !lists_differ(&current, &server->mounts, NULL))
         return false;
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)

@@ -126,7 +126,8 @@ typedef unsigned web_route(const struct web_request *request);
 
 struct sl_httpd_handler web_make_http_handler(struct web_server *server);
 /* Decodes a base64 field, which may hold any bytes except NUL. */
-bool web_decode_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_MAX + 1]);
+bool web_decode_base64_field(const struct sl_json *fields, const char *key,
+                             char ret[SL_PATH_MAX + 1]);
 
 /* ---- session.c ---- */
 
@@ -194,14 +195,14 @@ void web_step_write_json(struct sl_json_writer *writer, const struct web_run *ru
 
 /* Stores a line of standard error if it is a warning: with the run if that is shared, otherwise
  * with its window. */
-void web_warnings_collect(struct web_run *run, struct sl_view line);
+void web_warnings_store_if_warning(struct web_run *run, struct sl_view line);
 /* Writes the warnings as members of the open JSON object. */
 void web_warnings_write_json(struct sl_json_writer *writer, const struct web_warnings *warnings);
 void web_warnings_clear(struct web_warnings *warnings);
 
 /* ---- keys.c; called without the spinlock ---- */
 
-web_route web_handle_list_keys, web_rate_or_suggest_passphrase;
+web_route web_handle_list_kits_and_homes, web_rate_or_suggest_passphrase;
 
 /* ---- clip.c; called without the spinlock ---- */
 
@@ -210,8 +211,9 @@ struct web_clip {
     uint64_t offset;
 };
 web_route web_handle_issue_file_access_ticket;
-unsigned web_clip_open(struct web_server *server, struct sl_view ticket, struct sl_view range,
-                       struct web_clip *ret, struct sl_httpd_reply *reply);
+unsigned web_open_file_for_ticket(struct web_server *server, struct sl_view ticket,
+                                  struct sl_view range, struct web_clip *ret,
+                                  struct sl_httpd_reply *reply);
 /* Parses an HTTP Range header with a single range, within `size` bytes. Returns false for any other
  * text. */
 bool sl_web_parse_http_range(struct sl_view text, uint64_t size, uint64_t *from, uint64_t *count);

@@ -251,15 +251,15 @@ static bool append_keeper_args(const struct args_builder *builder)
 
     for (unsigned i = 0; i < SL_KEEPERS_MAX && ok; i++) {
         (void)snprintf(key, sizeof key, "keeper%u", i);
-        if (!web_decode_field(fields, key, name))
+        if (!web_decode_base64_field(fields, key, name))
             return i > 0;
         (void)snprintf(key, sizeof key, "disk%u", i);
-        ok = strpbrk(name, "=,") == NULL && web_decode_field(fields, key, disk) &&
+        ok = strpbrk(name, "=,") == NULL && web_decode_base64_field(fields, key, disk) &&
              web_is_connected_disk(builder->request->server, disk) &&
              (i == 0 || end_arg(builder)) && append_text(builder, "--keeper=") &&
              append_text(builder, name) && append_text(builder, "=") && append_text(builder, disk);
         (void)snprintf(key, sizeof key, "device%u", i);
-        if (ok && web_decode_field(fields, key, device))
+        if (ok && web_decode_base64_field(fields, key, device))
             ok = strchr(device, ',') == NULL && append_text(builder, ",device=") &&
                  append_text(builder, device);
     }
@@ -302,7 +302,7 @@ static bool append_contact_args(const struct args_builder *builder)
 
     for (unsigned i = 0; i < WEB_UPLOADS_MAX && ok; i++) {
         (void)snprintf(key, sizeof key, "alias%u", i);
-        if (!web_decode_field(builder->request->fields, key, alias))
+        if (!web_decode_base64_field(builder->request->fields, key, alias))
             return i > 0;
         ok = strpbrk(alias, "=/") == NULL && (i == 0 || end_arg(builder)) &&
              append_text(builder, alias) && append_text(builder, "=") &&
@@ -345,7 +345,7 @@ static bool validate_and_expand_placeholder(const struct args_builder *builder, 
         return append_upload_path(builder, key + strlen("upload"));
     if (strcmp(key, "contacts") == 0)
         return append_contact_args(builder);
-    if (!web_decode_field(builder->request->fields, key, value))
+    if (!web_decode_base64_field(builder->request->fields, key, value))
         return false;
     if (strcmp(key, "server") == 0)
         return is_server_url(value) && append_text(builder, value);
@@ -378,7 +378,7 @@ static bool append_repeated_arg(const struct args_builder *builder, struct sl_vi
 
     for (unsigned i = 0;; i++) {
         (void)snprintf(key, sizeof key, "each%u", i);
-        if (!web_decode_field(builder->request->fields, key, value))
+        if (!web_decode_base64_field(builder->request->fields, key, value))
             return true;
         if (sl_buf_put(builder->args, option, NULL) != SL_OK || !append_arg(builder, "", value))
             return false;
@@ -441,13 +441,13 @@ static bool append_kit_or_home_args(const struct args_builder *builder)
     const struct web_request *request = builder->request;
     char production[SL_PATH_MAX + 1], *key_path = builder->run->key_path;
 
-    if (web_decode_field(request->fields, "kit", key_path))
+    if (web_decode_base64_field(request->fields, "kit", key_path))
         return is_allowed_key_path(request, key_path) &&
                append_arg(builder, "--home=", request->settings->home) &&
                append_arg(builder, "--kit=", key_path);
-    return web_decode_field(request->fields, "home", key_path) &&
+    return web_decode_base64_field(request->fields, "home", key_path) &&
            is_allowed_key_path(request, key_path) &&
-           web_decode_field(request->fields, "production", production) &&
+           web_decode_base64_field(request->fields, "production", production) &&
            append_arg(builder, "--home=", key_path) &&
            append_arg(builder, "--production=", production);
 }

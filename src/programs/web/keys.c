@@ -25,7 +25,7 @@ struct key_lister {
 static void write_kit_json(const struct key_lister *lister, const char *path, bool clicked)
 {
     sl_json_begin_object(lister->writer, NULL);
-    sl_json_put_name(lister->writer, "kit", "kit64", sl_view_of(path));
+    sl_json_put_utf8_or_base64(lister->writer, "kit", "kit64", sl_view_of(path));
     sl_json_put_bool(lister->writer, "clicked", clicked);
     sl_json_end(lister->writer);
 }
@@ -46,8 +46,9 @@ static void write_home_json_unless_filtered(const struct key_lister *lister, con
         strcmp(lister->settings->production, production) != 0)
         return;
     sl_json_begin_object(lister->writer, NULL);
-    sl_json_put_name(lister->writer, "home", "home64", sl_view_of(path));
-    sl_json_put_name(lister->writer, "production", "production64", sl_view_of(production));
+    sl_json_put_utf8_or_base64(lister->writer, "home", "home64", sl_view_of(path));
+    sl_json_put_utf8_or_base64(lister->writer, "production", "production64",
+                               sl_view_of(production));
     sl_json_put_bool(lister->writer, "own", strcmp(path, lister->settings->home) == 0);
     sl_json_end(lister->writer);
 }
@@ -81,7 +82,7 @@ static void list_home_if_has_checklist(const struct key_lister *lister, const ch
         lister->os->fstatat(lister->os->self, SL_OS_CWD, path, &st) != 0)
         return;
     sl_json_begin_object(lister->writer, NULL);
-    sl_json_put_name(lister->writer, "home", "home64", sl_view_of(home));
+    sl_json_put_utf8_or_base64(lister->writer, "home", "home64", sl_view_of(home));
     sl_json_end(lister->writer);
 }
 
@@ -107,7 +108,7 @@ static sl_rc write_drive_label_json(void *ctx, const char *disk, struct sl_err *
     return SL_OK;
 }
 
-unsigned web_handle_list_keys(const struct web_request *request)
+unsigned web_handle_list_kits_and_homes(const struct web_request *request)
 {
     SL_AUTO_FREE(home) *home = NULL;
     const struct web_server *server = request->server;
@@ -115,8 +116,8 @@ unsigned web_handle_list_keys(const struct web_request *request)
     const struct sl_home_at at = { .home = lister.settings->home };
 
     if (server->options->person != NULL)
-        sl_json_put_name(request->writer, "person", "person64",
-                         sl_view_of(server->options->person));
+        sl_json_put_utf8_or_base64(request->writer, "person", "person64",
+                                   sl_view_of(server->options->person));
     sl_json_begin_array(request->writer, "keys");
     if (lister.settings->kit[0] != '\0')
         write_kit_json(&lister, lister.settings->kit, true);
@@ -126,7 +127,7 @@ unsigned web_handle_list_keys(const struct web_request *request)
           SL_OK;
     ok &= sl_plugged_homes(server->sl, write_plugged_home_json, &lister, NULL) == SL_OK;
     sl_json_end(request->writer);
-    sl_json_put_name(request->writer, "home", "home64", sl_view_of(at.home));
+    sl_json_put_utf8_or_base64(request->writer, "home", "home64", sl_view_of(at.home));
     sl_json_begin_array(request->writer, "setups");
     list_home_if_has_checklist(&lister, at.home);
     ok &= sl_plugged_folders(server->sl, list_checklists_on_disk, &lister, NULL) == SL_OK;
@@ -138,7 +139,7 @@ unsigned web_handle_list_keys(const struct web_request *request)
      * the film. */
     sl_json_begin_array(request->writer, "proposed_need");
     for (unsigned disks = 0; disks <= SL_KEEPERS_MAX; disks++)
-        sl_json_put_u64(request->writer, NULL, sl_raid_propose_need(disks));
+        sl_json_put_u64(request->writer, NULL, sl_raid_propose_keepers_needed(disks));
     sl_json_end(request->writer);
     return ok ? 200 : 503;
 }
@@ -151,7 +152,8 @@ unsigned web_rate_or_suggest_passphrase(const struct web_request *request)
     char passphrase[SL_VERIFICATION_CODE_BYTES];
 
     if (request->input.len > 0) {
-        sl_json_put_bool(request->writer, "weak", sl_passphrase_weakness(request->input) != NULL);
+        sl_json_put_bool(request->writer, "weak",
+                         sl_passphrase_describe_weakness(request->input) != NULL);
         return 200;
     }
     sl_bip39_generate_passphrase(passphrase);

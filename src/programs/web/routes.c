@@ -27,7 +27,7 @@ static const struct route {
     { "/stop", web_handle_stop_run, false },
     { "/forget", web_handle_forget_run, false },
     { "/leave", web_handle_close_window, false },
-    { "/keys", web_handle_list_keys, true },
+    { "/keys", web_handle_list_kits_and_homes, true },
     { "/ticket", web_handle_issue_file_access_ticket, true },
     { "/passphrase", web_rate_or_suggest_passphrase, true },
     { "/reply", web_handle_step_reply, false },
@@ -42,7 +42,8 @@ struct http_exchange {
     struct web_settings settings;
 };
 
-bool web_decode_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_MAX + 1])
+bool web_decode_base64_field(const struct sl_json *fields, const char *key,
+                             char ret[SL_PATH_MAX + 1])
 {
     size_t len = 0;
 
@@ -73,15 +74,17 @@ static unsigned set_reply_text(struct sl_httpd_reply *reply, const char *text)
     return sl_buf_put(&reply->body, sl_view_of(text), NULL) == SL_OK ? 200 : 503;
 }
 
-static unsigned serve_page_or_clip(struct web_server *server, const struct sl_httpd_request *http,
-                                   struct http_exchange *exchange, struct sl_httpd_reply *reply)
+static unsigned serve_page_or_ticket_file(struct web_server *server,
+                                          const struct sl_httpd_request *http,
+                                          struct http_exchange *exchange,
+                                          struct sl_httpd_reply *reply)
 {
     const size_t len = strlen(TICKET_PREFIX);
 
     if (http->target.len > len && memcmp(http->target.at, TICKET_PREFIX, len) == 0)
-        return web_clip_open(server,
-                             (struct sl_view){ http->target.at + len, http->target.len - len },
-                             http->range, &exchange->clip, reply);
+        return web_open_file_for_ticket(
+            server, (struct sl_view){ http->target.at + len, http->target.len - len }, http->range,
+            &exchange->clip, reply);
     if (!sl_view_is(http->target, "/"))
         return 404;
     reply->content_type = "text/html; charset=utf-8";
@@ -133,7 +136,7 @@ static void check_and_route_request(void *ctx, const struct sl_httpd_request *ht
     if (*state == NULL)
         reply->status = 503;
     else if (strcmp(http->method, "GET") == 0)
-        reply->status = serve_page_or_clip(ctx, http, *state, reply);
+        reply->status = serve_page_or_ticket_file(ctx, http, *state, reply);
     else if (strcmp(http->method, "POST") == 0)
         reply->status = authenticate_and_route_post(ctx, http, *state, reply);
     else
@@ -190,7 +193,7 @@ static void parse_body_and_run_route(void *ctx, void *state, struct sl_httpd_rep
     text = sl_buf_upto(0);
 }
 
-static ssize_t read_clip(void *, void *state, uint64_t offset, uint8_t *buffer, size_t count)
+static ssize_t read_ticket_file(void *, void *state, uint64_t offset, uint8_t *buffer, size_t count)
 {
     const struct web_clip *clip = &((const struct http_exchange *)state)->clip;
 
@@ -213,5 +216,5 @@ static void free_request_state(void *, void *state)
 struct sl_httpd_handler web_make_http_handler(struct web_server *server)
 {
     return (struct sl_httpd_handler){ server, check_and_route_request, parse_body_and_run_route,
-                                      read_clip, free_request_state };
+                                      read_ticket_file, free_request_state };
 }

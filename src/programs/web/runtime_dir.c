@@ -146,8 +146,8 @@ void web_runtime_remove_leftovers(const struct web_runtime *runtime)
 
 /* ---- deciding which process is the server ---- */
 
-sl_rc web_runtime_lock_start_stop(const struct web_runtime *runtime, struct sl_fd *ret,
-                                  struct sl_err *err)
+sl_rc web_runtime_acquire_start_stop_lock(const struct web_runtime *runtime, struct sl_fd *ret,
+                                          struct sl_err *err)
 {
     const struct sl_os *os = runtime->dir.os;
 

@@ -53,8 +53,8 @@ void web_runtime_remove_leftovers(const struct web_runtime *runtime);
 
 /* Waits until no other process is starting or ending, and holds the `turn` lock until *ret is
  * closed. */
-sl_rc web_runtime_lock_start_stop(const struct web_runtime *runtime, struct sl_fd *ret,
-                                  struct sl_err *err);
+sl_rc web_runtime_acquire_start_stop_lock(const struct web_runtime *runtime, struct sl_fd *ret,
+                                          struct sl_err *err);
 /* Sets *port to the port of the running server. If it is 0, there is none, and this process is the
  * server until *ret is closed. */
 sl_rc web_runtime_find_or_claim_server(const struct web_runtime *runtime, struct sl_fd *ret,

@@ -60,7 +60,7 @@ static unsigned reply_with_card_path(const struct web_request *request, struct w
     char disk[SL_PATH_MAX + 1];
 
     if (!starts_with(sl_buf_view(&run->step), RETURN_CARD_PREFIX) ||
-        !web_decode_field(request->fields, "disk", disk) || strpbrk(disk, "\r\n") != NULL ||
+        !web_decode_base64_field(request->fields, "disk", disk) || strpbrk(disk, "\r\n") != NULL ||
         !web_is_connected_disk(request->server, disk))
         return 400;
     memcpy(run->disk, disk, sizeof disk);

@@ -11,7 +11,7 @@
 /* With this limit in bytes, the warnings of all runs fit into one reply. */
 #define WARNINGS_MAX   32768u
 
-void web_warnings_collect(struct web_run *run, struct sl_view line)
+void web_warnings_store_if_warning(struct web_run *run, struct sl_view line)
 {
     const bool shared = (run->job->flags & WEB_SHARED) != 0;
 

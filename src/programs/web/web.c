@@ -106,8 +106,8 @@ static sl_rc start_server(struct web_process *process, struct sl_err *err)
     SL_TRY(web_system_prepare(process->server.os, err));
     (void)web_poll_and_check_still_needed(&process->server);
     (void)snprintf(address, sizeof address, "127.0.0.1:%u", process->server.options->port);
-    sl_rc rc = sl_httpd_new(process->server.os, address, (struct sl_view){ 0 }, &handler,
-                            &process->httpd, err);
+    sl_rc rc = sl_httpd_create_and_listen(process->server.os, address, (struct sl_view){ 0 },
+                                          &handler, &process->httpd, err);
     if (rc != SL_OK && process->server.options->port != 0)
         return sl_fail(err, rc,
                        _("port %u is in use, or you are not allowed to use it\n"
@@ -128,7 +128,7 @@ static sl_rc ensure_server_and_open_window(struct web_process *process, struct s
     const struct sl_web *options = process->server.options;
     unsigned port = 0;
 
-    SL_TRY(web_runtime_lock_start_stop(&process->runtime, &start_stop_lock, err));
+    SL_TRY(web_runtime_acquire_start_stop_lock(&process->runtime, &start_stop_lock, err));
     SL_TRY(web_runtime_find_or_claim_server(&process->runtime, &process->server_lock, &port, err));
     process->server.port = port;
     if (port == 0)
@@ -172,7 +172,7 @@ static bool poll_and_lock_if_server_can_exit(struct web_process *process,
     if (web_poll_and_check_still_needed(&process->server) ||
         web_runtime_has_unused_token(&process->runtime))
         return false;
-    if (web_runtime_lock_start_stop(&process->runtime, start_stop_lock, NULL) == SL_OK &&
+    if (web_runtime_acquire_start_stop_lock(&process->runtime, start_stop_lock, NULL) == SL_OK &&
         !web_runtime_has_unused_token(&process->runtime) &&
         !web_poll_and_check_still_needed(&process->server))
         return true;
@@ -201,7 +201,7 @@ static void stop_runs_and_server(struct web_process *process, struct sl_fd *star
         sl_spinlock_unlock(&server->spinlock);
     }
     if (start_stop_lock->fd < 0)
-        (void)web_runtime_lock_start_stop(&process->runtime, start_stop_lock, NULL);
+        (void)web_runtime_acquire_start_stop_lock(&process->runtime, start_stop_lock, NULL);
     sl_httpd_free(process->httpd);
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
         if (run->id != 0)

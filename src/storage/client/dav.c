@@ -18,9 +18,10 @@ static struct dav_keeper *as_dav_keeper(struct sl_keeper *k)
     return (struct dav_keeper *)k;
 }
 
-void sl_dav_build_path(const struct dav_keeper *d, const char *rest, char ret[SL_DAV_PATH_TEXT])
+void sl_dav_build_path(const struct dav_keeper *d, const char *relative_path,
+                       char ret[SL_DAV_PATH_TEXT])
 {
-    (void)snprintf(ret, SL_DAV_PATH_TEXT, "/%s/%s", d->folder, rest);
+    (void)snprintf(ret, SL_DAV_PATH_TEXT, "/%s/%s", d->folder, relative_path);
 }
 
 void sl_dav_object_path(const struct dav_keeper *d, const struct sl_object *o,
@@ -59,7 +60,7 @@ sl_rc sl_dav_send_request(struct dav_keeper *d, const struct dav_request *reques
                                          .capacity = request->capacity,
                                          .append_to = request->append_to,
                                          .is_idempotent = request->retry };
-    sl_rc rc = sl_net_send_request(d->net, &http, ret, err);
+    sl_rc rc = sl_net_send_http_with_retries(d->net, &http, ret, err);
     d->unreachable = rc != SL_OK;
     return rc;
 }
@@ -215,8 +216,8 @@ static sl_rc copy_resource_to_stat(void *ctx, const struct sl_dav_resource *reso
     char name[2];
 
     (void)err;
-    if (!sl_dav_child_name(resource->href, query->dav->keeper.host, query->path, name,
-                           sizeof name) ||
+    if (!sl_dav_child_name_from_href(resource->href, query->dav->keeper.host, query->path, name,
+                                     sizeof name) ||
         name[0] != '\0')
         return SL_OK;
     query->resource = *resource;
@@ -302,8 +303,8 @@ static sl_rc send_move(struct dav_keeper *d, const char *from, const char *to, b
 /* A server behind a reverse proxy that terminates TLS sees our request as http://, and Apache
  * answers 502 if the Destination header has another scheme. So after a first 502, the other scheme
  * is tried at once. */
-sl_rc sl_dav_move(struct dav_keeper *d, const char *from, const char *to, bool retry,
-                  struct sl_net_response *ret, struct sl_err *err)
+sl_rc sl_dav_move_without_overwrite(struct dav_keeper *d, const char *from, const char *to,
+                                    bool retry, struct sl_net_response *ret, struct sl_err *err)
 {
     bool tls = strncmp(d->base_url, "https:", 6) == 0;
     sl_rc rc = send_move(d, from, to, retry && !tls, ret, err);

@@ -60,7 +60,8 @@ struct dav_request {
 };
 
 /* Build paths of the form "/<folder>/<rest>". */
-void sl_dav_build_path(const struct dav_keeper *d, const char *rest, char ret[SL_DAV_PATH_TEXT]);
+void sl_dav_build_path(const struct dav_keeper *d, const char *relative_path,
+                       char ret[SL_DAV_PATH_TEXT]);
 void sl_dav_object_path(const struct dav_keeper *d, const struct sl_object *o,
                         char ret[SL_DAV_PATH_TEXT]);
 
@@ -90,8 +91,8 @@ sl_rc sl_dav_stat(struct dav_keeper *d, enum sl_access_role role, const char *pa
 /* Creates a folder with MKCOL, and succeeds if it already exists. `existed` may be NULL. */
 sl_rc sl_dav_make_folder(struct dav_keeper *d, const char *path, bool *existed, struct sl_err *err);
 /* Sends a MOVE that must not overwrite anything. *ret is the server's response. */
-sl_rc sl_dav_move(struct dav_keeper *d, const char *from, const char *to, bool retry,
-                  struct sl_net_response *ret, struct sl_err *err);
+sl_rc sl_dav_move_without_overwrite(struct dav_keeper *d, const char *from, const char *to,
+                                    bool retry, struct sl_net_response *ret, struct sl_err *err);
 /* Deletes one of our temporary files as a best-effort cleanup. The result is ignored. */
 void sl_dav_delete(struct dav_keeper *d, const char *path);
 
@@ -126,11 +127,12 @@ struct sl_dav_lock_wait {
 };
 
 /* Tries to take the lock for moving a file to the name of `o`. *ret is true on success; release the
- * lock with sl_dav_unlock(). Repeated calls with the same *lock_wait eventually remove a lock left
- * by a dead process. */
-sl_rc sl_dav_try_lock(struct dav_keeper *d, const struct sl_object *o,
-                      struct sl_dav_lock_wait *lock_wait, bool *ret, struct sl_err *err);
-void sl_dav_unlock(struct dav_keeper *d, const struct sl_object *o);
+ * lock with sl_dav_unlock_object_name(). Repeated calls with the same *lock_wait eventually remove
+ * a lock left by a dead process. */
+sl_rc sl_dav_try_lock_object_name(struct dav_keeper *d, const struct sl_object *o,
+                                  struct sl_dav_lock_wait *lock_wait, bool *ret,
+                                  struct sl_err *err);
+void sl_dav_unlock_object_name(struct dav_keeper *d, const struct sl_object *o);
 /* Deletes the folder of released locks. */
 void sl_dav_delete_released_locks(struct dav_keeper *d);
 

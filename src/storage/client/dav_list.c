@@ -43,7 +43,8 @@ struct listing {
 static bool get_child_name(struct listing *l, const struct sl_dav_resource *resource, char *name,
                            size_t capacity)
 {
-    if (!sl_dav_child_name(resource->href, l->dav->keeper.host, l->server_path, name, capacity)) {
+    if (!sl_dav_child_name_from_href(resource->href, l->dav->keeper.host, l->server_path, name,
+                                     capacity)) {
         l->foreign_count++;
         return false;
     }
@@ -86,14 +87,14 @@ static sl_rc list_file_if_object(void *ctx, const struct sl_dav_resource *resour
 }
 
 /* Calls `each` for every resource in one folder. A missing folder counts as empty. */
-static sl_rc list_folder(struct dav_keeper *d, struct listing *l, const char *rest,
+static sl_rc list_folder(struct dav_keeper *d, struct listing *l, const char *relative_path,
                          sl_dav_resource_fn *each, struct sl_err *err)
 {
     char path[SL_DAV_PATH_TEXT];
     struct sl_err cause;
 
     l->saw_folder = false;
-    sl_dav_build_path(d, rest, path);
+    sl_dav_build_path(d, relative_path, path);
     build_server_path(d, path, l->server_path);
     sl_rc rc = sl_dav_propfind(d, SL_ACCESS_READ, path, true, each, l, NULL, &cause);
     if (rc == SL_E_MISSING)
@@ -105,7 +106,8 @@ static sl_rc list_folder(struct dav_keeper *d, struct listing *l, const char *re
     }
     if (!l->saw_folder)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the server was asked to list '%s' but listed a different folder"), rest);
+                       _("the server was asked to list '%s' but listed a different folder"),
+                       relative_path);
     return SL_OK;
 }
 
@@ -167,8 +169,8 @@ static sl_rc collect_temp_file_or_lock(void *ctx, const struct sl_dav_resource *
 
     (void)err;
     if (scan->count == TEMP_CLEANUP_MAX || resource->modified_s < 0 ||
-        !sl_dav_child_name(resource->href, scan->dav->keeper.host, scan->server_path, name,
-                           sizeof name))
+        !sl_dav_child_name_from_href(resource->href, scan->dav->keeper.host, scan->server_path,
+                                     name, sizeof name))
         return SL_OK;
     const char *hex = resource->is_folder && name[0] != '\0' && name[1] == '-' ? name + 2 : name;
     struct sl_view text = sl_view_of(hex);

@@ -51,8 +51,8 @@ static void build_lock_path(const struct dav_keeper *d, const struct sl_object *
     sl_dav_build_path(d, rest, ret);
 }
 
-sl_rc sl_dav_try_lock(struct dav_keeper *d, const struct sl_object *o,
-                      struct sl_dav_lock_wait *lock_wait, bool *ret, struct sl_err *err)
+sl_rc sl_dav_try_lock_object_name(struct dav_keeper *d, const struct sl_object *o,
+                                  struct sl_dav_lock_wait *lock_wait, bool *ret, struct sl_err *err)
 {
     struct lock_stamp stamp = { -1 };
     char path[SL_DAV_PATH_TEXT];
@@ -100,14 +100,15 @@ static void next_trash_path(struct dav_keeper *d, char ret[SL_DAV_PATH_TEXT])
     sl_dav_build_path(d, rest, ret);
 }
 
-void sl_dav_unlock(struct dav_keeper *d, const struct sl_object *o)
+void sl_dav_unlock_object_name(struct dav_keeper *d, const struct sl_object *o)
 {
     char path[SL_DAV_PATH_TEXT], to[SL_DAV_PATH_TEXT];
     struct sl_net_response response = { 0 };
 
     build_lock_path(d, o, path);
     next_trash_path(d, to);
-    if (sl_dav_move(d, path, to, false, &response, NULL) != SL_OK || response.status / 100 != 2) {
+    if (sl_dav_move_without_overwrite(d, path, to, false, &response, NULL) != SL_OK ||
+        response.status / 100 != 2) {
         sl_dav_delete(d, path);
         /* Another client may have deleted our trash folder as a stale temporary file, so start a
          * new one next time. */

@@ -135,7 +135,7 @@ sl_rc sl_dav_multistatus_parse(struct sl_view in, sl_dav_resource_fn *each, void
 {
     struct parser parser = { .each = each, .ctx = ctx };
 
-    return sl_xml_read(in, parse_multistatus_element, &parser, err);
+    return sl_xml_parse_small_document(in, parse_multistatus_element, &parser, err);
 }
 
 /* ---- dates ---- */
@@ -201,8 +201,8 @@ static bool skip_matching_host(const char **href, const char *host)
     return *at == '/';
 }
 
-bool sl_dav_child_name(const char *href, const char *host, const char *path, char *ret,
-                       size_t capacity)
+bool sl_dav_child_name_from_href(const char *href, const char *host, const char *path, char *ret,
+                                 size_t capacity)
 {
     char decoded[SL_DAV_HREF_MAX + 1];
     size_t len = strlen(path);

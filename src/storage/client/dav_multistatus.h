@@ -34,5 +34,5 @@ int64_t sl_dav_parse_date(struct sl_view text);
  * '/') on `host`. The result is percent-decoded, has no trailing '/', and is "" for the folder
  * itself. Returns false if `href` is elsewhere, is deeper, or does not fit in `capacity` bytes. The
  * port is ignored, because servers behind a relay report it wrongly. */
-bool sl_dav_child_name(const char *href, const char *host, const char *path, char *ret,
-                       size_t capacity);
+bool sl_dav_child_name_from_href(const char *href, const char *host, const char *path, char *ret,
+                                 size_t capacity);

@@ -247,8 +247,9 @@ static sl_rc upload_once_and_check_size(struct dav_keeper *d, const char *temp_p
 
 /* Each attempt uses a new temporary name, because the server may still be receiving an earlier
  * attempt. */
-static sl_rc upload_with_retries(struct dav_keeper *d, const struct sl_view *pieces, size_t count,
-                                 char temp_path[SL_DAV_PATH_TEXT], struct sl_err *err)
+static sl_rc upload_temp_file_with_retries(struct dav_keeper *d, const struct sl_view *pieces,
+                                           size_t count, char temp_path[SL_DAV_PATH_TEXT],
+                                           struct sl_err *err)
 {
     uint64_t timeout_ns = sl_net_stall_timeout_ms(d->net) * UINT64_C(1000000);
     unsigned timeouts = 0;
@@ -316,11 +317,11 @@ static sl_rc move_under_lock(struct dav_keeper *d, const struct sl_object *o, co
     char path[SL_DAV_PATH_TEXT];
 
     sl_dav_object_path(d, o, path);
-    SL_TRY(sl_dav_try_lock(d, o, lock_wait, locked, err));
+    SL_TRY(sl_dav_try_lock_object_name(d, o, lock_wait, locked, err));
     if (!*locked)
         return SL_OK;
-    sl_rc rc = sl_dav_move(d, temp_path, path, false, response, err);
-    sl_dav_unlock(d, o);
+    sl_rc rc = sl_dav_move_without_overwrite(d, temp_path, path, false, response, err);
+    sl_dav_unlock_object_name(d, o);
     return rc;
 }
 
@@ -392,7 +393,7 @@ sl_rc sl_dav_put(struct sl_keeper *k, const struct sl_object *name, const struct
     bool moved = false;
 
     SL_TRY(sl_dav_create_or_clean_temp_dir(d, err));
-    SL_TRY(upload_with_retries(d, pieces, count, temp_path, err));
+    SL_TRY(upload_temp_file_with_retries(d, pieces, count, temp_path, err));
     sl_rc rc = move_to_final_name(d, name, temp_path, pieces, count, &moved, err);
     if (!moved && rc != SL_E_CANCELLED)
         sl_dav_delete(d, temp_path);

@@ -45,10 +45,10 @@ static sl_rc test_move_does_not_overwrite(struct dav_keeper *d, const char *firs
     SL_TRY(sl_dav_write_file(d, second, &CONTENT_TWO, 1, &response, err));
     if (response.status / 100 != 2)
         return sl_dav_fail_response(d, &response, err);
-    SL_TRY(sl_dav_move(d, first, target, true, &response, err));
+    SL_TRY(sl_dav_move_without_overwrite(d, first, target, true, &response, err));
     if (response.status != 201 && response.status != 204)
         return sl_dav_fail_response(d, &response, err);
-    SL_TRY(sl_dav_move(d, second, target, true, &response, err));
+    SL_TRY(sl_dav_move_without_overwrite(d, second, target, true, &response, err));
     SL_TRY(remote_file_equals_bytes(d, target, &CONTENT_ONE, &kept, err));
     if (response.status != 412 || !kept)
         return sl_fail(err, SL_E_REFUSED,

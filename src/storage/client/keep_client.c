@@ -85,7 +85,7 @@ static sl_rc send_request_with_bearer_token(struct keep_keeper *k,
         .append_to = request->append_to,
         .is_idempotent = true, /* Every request of this protocol is idempotent. */
     };
-    sl_rc rc = sl_net_send_request(k->net, &http, ret, err);
+    sl_rc rc = sl_net_send_http_with_retries(k->net, &http, ret, err);
     sl_wipe(auth_header, sizeof auth_header);
     return rc;
 }

@@ -138,7 +138,7 @@ static sl_rc load_s3_bucket_and_tls_settings(struct s3_keeper *k,
     return sl_net_new(config->os, config->net, &k->trust.net, &k->net, err);
 }
 
-sl_rc sl_s3_list_first_key(struct s3_keeper *k, struct s3_response *ret, struct sl_err *err)
+sl_rc sl_s3_try_listing_one_object(struct s3_keeper *k, struct s3_response *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(S3_PAGE_MAX);
     struct s3_page parsed = { 0 };
@@ -164,7 +164,7 @@ static sl_rc test_bucket_access(struct s3_keeper *k, struct sl_err *err)
 {
     struct s3_response response = { 0 };
 
-    SL_TRY(sl_s3_list_first_key(k, &response, err));
+    SL_TRY(sl_s3_try_listing_one_object(k, &response, err));
     return s3_is_success(&response) || sl_s3_is_denied(&response)
                ? SL_OK
                : sl_s3_fail_response(k, &response, _("list the bucket"), err);
@@ -188,7 +188,7 @@ static void s3_ping(struct sl_keeper *k)
 {
     struct s3_response response = { 0 };
 
-    (void)sl_s3_list_first_key(as_s3_keeper(k), &response, NULL);
+    (void)sl_s3_try_listing_one_object(as_s3_keeper(k), &response, NULL);
 }
 
 const struct sl_client sl_s3_client = {

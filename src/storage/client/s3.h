@@ -74,12 +74,13 @@ struct s3_response {
 };
 
 /* Signs and sends a request. Returns SL_OK for any response, whatever its status, and SL_E_REFUSED
- * if there are no keys for the role. Otherwise fails like sl_net_send_request(). */
+ * if there are no keys for the role. Otherwise fails like sl_net_send_http_with_retries(). */
 sl_rc sl_s3_send_request(struct s3_keeper *k, const struct s3_call *call, struct s3_response *ret,
                          struct sl_err *err);
 /* Requests a listing of one name under our root, with any available keys. SL_E_BROKEN: the response
  * is not a valid listing. */
-sl_rc sl_s3_list_first_key(struct s3_keeper *k, struct s3_response *ret, struct sl_err *err);
+sl_rc sl_s3_try_listing_one_object(struct s3_keeper *k, struct s3_response *ret,
+                                   struct sl_err *err);
 /* Converts an unexpected response into an error. `action` is a phrase for the message, such as
  * "store an object". Never returns SL_OK. */
 sl_rc sl_s3_fail_response(const struct s3_keeper *k, const struct s3_response *response,
@@ -92,7 +93,7 @@ static inline bool s3_is_success(const struct s3_response *response)
 }
 /* Returns true for "access denied", which is not a failure when permissions are being tested. */
 bool sl_s3_is_denied(const struct s3_response *response);
-int64_t sl_s3_unix_time(const struct s3_keeper *k);
+int64_t sl_s3_local_clock_seconds(const struct s3_keeper *k);
 
 /* Returns true for a 400 that may be caused by a header that this store rejects or requires. */
 bool sl_s3_is_unexplained_bad_request(const struct s3_response *response);

@@ -155,7 +155,7 @@ sl_rc sl_s3_page_parse(struct sl_view in, const char *root, enum sl_object_kind 
                        struct s3_page *ret, struct sl_err *err)
 {
     struct page_parser parser = { .root = root, .kind = kind };
-    sl_rc rc = sl_xml_read(in, parse_s3_listing_element, &parser, err);
+    sl_rc rc = sl_xml_parse_small_document(in, parse_s3_listing_element, &parser, err);
 
     if (rc == SL_OK && !parser.saw_is_truncated)
         rc = sl_fail(err, SL_E_BROKEN,

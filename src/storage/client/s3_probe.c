@@ -114,7 +114,7 @@ static sl_rc test_list_permission(struct s3_keeper *k, struct sl_keeper_permissi
 {
     struct s3_response response = { 0 };
 
-    SL_TRY(sl_s3_list_first_key(k, &response, err));
+    SL_TRY(sl_s3_try_listing_one_object(k, &response, err));
     return permission_from_response(k, &response, _("list the bucket"), &ret->list, err);
 }
 
@@ -174,7 +174,7 @@ static sl_rc find_probe_version(struct probe *p, struct version *ret, struct sl_
     SL_TRY(sl_s3_send_request(p->keeper, &call, &response, err));
     if (!s3_is_success(&response))
         return SL_OK;
-    return sl_xml_read(sl_buf_view(&body), parse_version_id_element, ret, err);
+    return sl_xml_parse_small_document(sl_buf_view(&body), parse_version_id_element, ret, err);
 }
 
 static sl_rc try_delete_as_role(struct probe *p, enum s3_role role, enum sl_keeper_permission *ret,
@@ -316,7 +316,7 @@ static sl_rc fetch_bucket_setting(struct s3_keeper *k, const char *setting, bool
         return *known || sl_s3_is_denied(&response) || response.http.status == 501
                    ? SL_OK
                    : sl_s3_fail_response(k, &response, _("read the bucket's settings"), err);
-    return sl_xml_read(sl_buf_view(&body), parse_bucket_setting_element, ret, err);
+    return sl_xml_parse_small_document(sl_buf_view(&body), parse_bucket_setting_element, ret, err);
 }
 
 sl_rc sl_s3_describe_deletion_protection(struct sl_keeper *keeper, char ret[SL_KEEPER_NOTE_TEXT],

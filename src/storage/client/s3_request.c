@@ -35,7 +35,7 @@ bool sl_s3_find_credentials(const struct s3_keeper *k, enum s3_role role, struct
 
 /* ---- time ---- */
 
-int64_t sl_s3_unix_time(const struct s3_keeper *k)
+int64_t sl_s3_local_clock_seconds(const struct s3_keeper *k)
 {
     struct timespec now = { 0 };
 
@@ -73,7 +73,7 @@ static sl_rc fail_clock_skew(const struct s3_keeper *k, const struct s3_response
                              struct sl_err *err)
 {
     struct sl_view date = sl_view_of(response->http.date);
-    int64_t server_s = sl_dav_parse_date(date), local_s = sl_s3_unix_time(k);
+    int64_t server_s = sl_dav_parse_date(date), local_s = sl_s3_local_clock_seconds(k);
 
     if (server_s < 0)
         return sl_fail(err, SL_E_REFUSED,
@@ -238,7 +238,7 @@ static sl_rc sign_request(const struct s3_keeper *k, const struct s3_call *call,
                                      .query_count = call->query_count,
                                      .headers = call->headers,
                                      .header_count = call->header_count,
-                                     .seconds = sl_s3_unix_time(k) };
+                                     .seconds = sl_s3_local_clock_seconds(k) };
 
     if (!sl_s3_find_credentials(k, call->role, &keys))
         return sl_fail(
@@ -266,7 +266,8 @@ static void parse_error_body(const struct s3_call *call, size_t out_start,
             b->len > from ? (struct sl_view){ b->at + from, b->len - from } : (struct sl_view){ 0 };
     }
     /* If the body is not valid XML, only the HTTP status is used. */
-    if (xml.len > 0 && sl_xml_read(xml, parse_s3_error_element, ret, &ignored) != SL_OK)
+    if (xml.len > 0 &&
+        sl_xml_parse_small_document(xml, parse_s3_error_element, ret, &ignored) != SL_OK)
         ret->code[0] = ret->region[0] = ret->endpoint[0] = '\0';
 }
 
@@ -306,7 +307,7 @@ static sl_rc send_signed_request(struct s3_keeper *k, const struct s3_call *call
     lines->all[call->header_count + 1] = s->content;
     lines->all[call->header_count + 2] = s->authorization;
     lines->all[call->header_count + 3] = s->token;
-    SL_TRY(sl_net_send_request(k->net, &request, &ret->http, err));
+    SL_TRY(sl_net_send_http_with_retries(k->net, &request, &ret->http, err));
     sl_net_get_peer_fingerprint(k->net, &peer);
     sl_client_save_responding_server_key(&k->keeper, &peer);
     if (!s3_is_success(ret))

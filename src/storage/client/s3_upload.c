@@ -60,7 +60,7 @@ static void add_object_lock_headers(const struct s3_keeper *k, struct header_val
 
     if (k->lock_days == 0)
         return;
-    sl_s3_format_timestamp(sl_s3_unix_time(k) + (int64_t)k->lock_days * 86400, stamp);
+    sl_s3_format_timestamp(sl_s3_local_clock_seconds(k) + (int64_t)k->lock_days * 86400, stamp);
     (void)snprintf(values->retain_until, sizeof values->retain_until,
                    "%.4s-%.2s-%.2sT%.2s:%.2s:%.2sZ", stamp, stamp + 4, stamp + 6, stamp + 9,
                    stamp + 11, stamp + 13);

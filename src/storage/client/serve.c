@@ -67,8 +67,9 @@ bool sl_serve_receive_run_and_answer_call(struct sl_serve_state *s)
     if (!receive_job(s, &job))
         return false;
     sl_serve_configure_network(s, &job.call);
-    reply->rc = job.call.operation >= SL_OP_TIMESTAMP ? sl_serve_job_without_open_keeper(&job, &err)
-                                                      : sl_serve_keeper_job(s, &job, &err);
+    reply->rc = job.call.operation >= SL_OP_TIMESTAMP
+                    ? sl_serve_job_without_open_keeper(&job, &err)
+                    : sl_serve_dispatch_keeper_operation(s, &job, &err);
     reply->text = sl_view_of(reply->rc == SL_OK ? job.text : err.text);
     if (reply->rc != SL_OK) {
         reply->reason = err.kind;

@@ -49,5 +49,6 @@ struct sl_serve_job { /* one call */
 void sl_serve_configure_network(struct sl_serve_state *s, const struct sl_remote_call_header *call);
 bool sl_serve_send_reply_with_progress(struct sl_serve_state *s, struct sl_remote_reply *reply);
 /* serve_keeper.c has the operations on a keeper, and serve_requests.c the others. */
-sl_rc sl_serve_keeper_job(struct sl_serve_state *s, struct sl_serve_job *job, struct sl_err *err);
+sl_rc sl_serve_dispatch_keeper_operation(struct sl_serve_state *s, struct sl_serve_job *job,
+                                         struct sl_err *err);
 sl_rc sl_serve_job_without_open_keeper(struct sl_serve_job *job, struct sl_err *err);

@@ -99,7 +99,8 @@ static sl_rc measure_speed(struct sl_keeper *k, struct sl_serve_job *job, struct
     return SL_OK;
 }
 
-sl_rc sl_serve_keeper_job(struct sl_serve_state *s, struct sl_serve_job *job, struct sl_err *err)
+sl_rc sl_serve_dispatch_keeper_operation(struct sl_serve_state *s, struct sl_serve_job *job,
+                                         struct sl_err *err)
 {
     const struct sl_remote_call_header *call = &job->call;
     struct sl_object name = { .kind = call->object_kind };

@@ -36,7 +36,7 @@ static sl_rc post_timestamp_request(struct sl_serve_job *job, struct sl_err *err
     struct sl_net_response response;
 
     SL_TRY(sl_net_new(job->config.os, job->config.net, NULL, &net, err));
-    SL_TRY(sl_net_send_request(net, &request, &response, err));
+    SL_TRY(sl_net_send_http_with_retries(net, &request, &response, err));
     if (response.status != 200)
         return sl_fail(err, SL_E_RETRY, _("the server answered with HTTP status %u"),
                        response.status);
@@ -58,7 +58,7 @@ static sl_rc fetch_certificate_fingerprint(const struct sl_keeper_config *config
 
     (void)snprintf(url, sizeof url, "https://%s/", sl_endpoint_format(e, server));
     SL_TRY(sl_net_new(config->os, config->net, NULL, &net, err));
-    sl_rc rc = sl_net_send_request(net, &request, &response, err);
+    sl_rc rc = sl_net_send_http_with_retries(net, &request, &response, err);
     if (!sl_net_get_certificate_hash(net, hash))
         return rc != SL_OK ? rc
                            : sl_fail(err, SL_E_REFUSED, _("the server sent an invalid response"));
@@ -104,8 +104,8 @@ static sl_rc compact_ssh_key(struct sl_serve_job *job, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *key = NULL;
 
-    SL_TRY(sl_ssh_compact_private_key(get_job_text(job, SL_TEXT_CREDENTIALS),
-                                      get_job_text(job, SL_TEXT_KEY_PASSPHRASE), &key, err));
+    SL_TRY(sl_ssh_compact_rsa_private_key(get_job_text(job, SL_TEXT_CREDENTIALS),
+                                          get_job_text(job, SL_TEXT_KEY_PASSPHRASE), &key, err));
     return set_job_result(job, sl_secret_expose(key), err);
 }
 

@@ -283,8 +283,8 @@ struct range_read {
 static sl_rc fetch_range(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
     struct range_read *range = arg;
-    sl_rc rc =
-        sl_sftp_read(k, range->name, range->length, range->from, range->count, range->to, err);
+    sl_rc rc = sl_sftp_check_size_and_read_range(k, range->name, range->length, range->from,
+                                                 range->count, range->to, err);
 
     range->forbidden = rc == SL_E_SYSTEM && sl_ssh_was_permission_denied(k->ssh);
     return rc;
@@ -382,9 +382,10 @@ static sl_rc test_read_and_list(struct sftp_keeper *k, void *arg, struct sl_err 
         sl_ssh_list_folders(k->ssh, paths, 1, clear_wanted_name_if_listed, &unseen, NULL) == SL_OK;
     if (test->permissions.write == SL_PERMISSION_YES) {
         can_list &= unseen == NULL;
-        bool can_read = sl_sftp_read(k, test->temp, sizeof read_buffer, 0, sizeof read_buffer,
-                                     read_buffer, NULL) == SL_OK &&
-                        memcmp(read_buffer, PROBE, sizeof read_buffer) == 0;
+        bool can_read =
+            sl_sftp_check_size_and_read_range(k, test->temp, sizeof read_buffer, 0,
+                                              sizeof read_buffer, read_buffer, NULL) == SL_OK &&
+            memcmp(read_buffer, PROBE, sizeof read_buffer) == 0;
         test->permissions.read = test->permissions.verify =
             can_read ? SL_PERMISSION_YES : SL_PERMISSION_NO;
     }
@@ -454,8 +455,8 @@ static sl_rc time_probe_read(struct sftp_keeper *k, void *arg, struct sl_err *er
     struct speed_test *test = arg;
     uint64_t start_ns = k->os->monotonic_ns(k->os->self);
 
-    if (sl_sftp_read(k, test->temp, SL_SHARD_BYTES, 0, SL_SHARD_BYTES, test->read_buffer, NULL) ==
-        SL_OK)
+    if (sl_sftp_check_size_and_read_range(k, test->temp, SL_SHARD_BYTES, 0, SL_SHARD_BYTES,
+                                          test->read_buffer, NULL) == SL_OK)
         test->speed.read_ns = k->os->monotonic_ns(k->os->self) - start_ns;
     return check_still_connected(k, err);
 }

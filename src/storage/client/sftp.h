@@ -41,8 +41,9 @@ typedef sl_rc (*sftp_job)(struct sftp_keeper *k, void *arg, struct sl_err *err);
 sl_rc sl_sftp_connect_and_run_with_retries(struct sftp_keeper *k, enum sftp_role role, sftp_job job,
                                            void *arg, struct sl_err *err);
 
-/* Builds the path `base`/`rest`. */
-void sl_sftp_build_path(const struct sftp_keeper *k, const char *rest, char ret[SFTP_PATH_TEXT]);
+/* Builds the path `base`/`relative_path`. */
+void sl_sftp_build_path(const struct sftp_keeper *k, const char *relative_path,
+                        char ret[SFTP_PATH_TEXT]);
 
 struct sftp_upload {
     char name[SL_OBJECT_TEXT];
@@ -59,8 +60,9 @@ sl_rc sl_sftp_put(struct sftp_keeper *k, void *arg, struct sl_err *err);
 sl_rc sl_sftp_write_temp_and_remove_stale(struct sftp_keeper *k, const char *temp,
                                           const struct sl_view *pieces, size_t count,
                                           struct sl_err *err);
-sl_rc sl_sftp_read(struct sftp_keeper *k, const char *rest, uint64_t length, uint64_t from,
-                   size_t count, uint8_t *to, struct sl_err *err);
+sl_rc sl_sftp_check_size_and_read_range(struct sftp_keeper *k, const char *relative_path,
+                                        uint64_t expected_size, uint64_t from, size_t count,
+                                        uint8_t *to, struct sl_err *err);
 
 sl_rc sl_sftp_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_object_fn each,
                    void *ctx, uint64_t *foreign_count, struct sl_err *err);

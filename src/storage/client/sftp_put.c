@@ -17,9 +17,10 @@
 /* One cleanup removes at most this many files. A later handle removes the rest. */
 #define TEMP_CLEANUP_MAX 256u
 
-void sl_sftp_build_path(const struct sftp_keeper *k, const char *rest, char ret[SFTP_PATH_TEXT])
+void sl_sftp_build_path(const struct sftp_keeper *k, const char *relative_path,
+                        char ret[SFTP_PATH_TEXT])
 {
-    (void)snprintf(ret, SFTP_PATH_TEXT, "%s/%s", k->base, rest);
+    (void)snprintf(ret, SFTP_PATH_TEXT, "%s/%s", k->base, relative_path);
 }
 
 /* ---- temporary files ---- */
@@ -67,11 +68,12 @@ static void remove_stale_temps(struct sftp_keeper *k, uint32_t now)
 }
 
 /* Creates a folder, unless it already exists. */
-static sl_rc ensure_remote_folder(struct sftp_keeper *k, const char *rest, struct sl_err *err)
+static sl_rc ensure_remote_folder(struct sftp_keeper *k, const char *relative_path,
+                                  struct sl_err *err)
 {
     char path[SFTP_PATH_TEXT];
 
-    sl_sftp_build_path(k, rest, path);
+    sl_sftp_build_path(k, relative_path, path);
     sl_rc rc = sl_ssh_mkdir(k->ssh, path, err);
     if (rc == SL_E_MISSING)
         return sl_fail(
@@ -100,21 +102,22 @@ sl_rc sl_sftp_write_temp_and_remove_stale(struct sftp_keeper *k, const char *tem
 
 /* ---- objects ---- */
 
-/* Returns SL_E_MISSING if the file does not exist, SL_E_BROKEN if its size is not `length`, and
- * SL_E_REFUSED if it is not a regular file. */
-static sl_rc read_range_to_sink(struct sftp_keeper *k, const char *rest, uint64_t length,
-                                uint64_t from, size_t count, struct sl_ssh_sink sink,
-                                struct sl_err *err)
+/* Returns SL_E_MISSING if the file does not exist, SL_E_BROKEN if its size is not `expected_size`,
+ * and SL_E_REFUSED if it is not a regular file. */
+static sl_rc read_range_to_sink(struct sftp_keeper *k, const char *relative_path,
+                                uint64_t expected_size, uint64_t from, size_t count,
+                                struct sl_ssh_sink sink, struct sl_err *err)
 {
     char path[SFTP_PATH_TEXT];
     uint64_t bytes = 0;
 
-    sl_sftp_build_path(k, rest, path);
-    SL_TRY(sl_ssh_read_range(k->ssh, path, length, from, count, sink, &bytes, err));
-    if (bytes != length)
+    sl_sftp_build_path(k, relative_path, path);
+    SL_TRY(sl_ssh_read_range_if_size_matches(k->ssh, path, expected_size, from, count, sink, &bytes,
+                                             err));
+    if (bytes != expected_size)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the stored file %s has %llu bytes at the keeper instead of %llu"), rest,
-                       (unsigned long long)bytes, (unsigned long long)length);
+                       _("the stored file %s has %llu bytes at the keeper instead of %llu"),
+                       relative_path, (unsigned long long)bytes, (unsigned long long)expected_size);
     return SL_OK;
 }
 
@@ -123,11 +126,12 @@ static void copy_block(void *to, size_t at, struct sl_view bytes)
     memcpy((uint8_t *)to + at, bytes.at, bytes.len);
 }
 
-sl_rc sl_sftp_read(struct sftp_keeper *k, const char *rest, uint64_t length, uint64_t from,
-                   size_t count, uint8_t *to, struct sl_err *err)
+sl_rc sl_sftp_check_size_and_read_range(struct sftp_keeper *k, const char *relative_path,
+                                        uint64_t expected_size, uint64_t from, size_t count,
+                                        uint8_t *to, struct sl_err *err)
 {
-    return read_range_to_sink(k, rest, length, from, count, (struct sl_ssh_sink){ copy_block, to },
-                              err);
+    return read_range_to_sink(k, relative_path, expected_size, from, count,
+                              (struct sl_ssh_sink){ copy_block, to }, err);
 }
 
 /* Data is compared as it arrives, because buffering a whole object would need 4 MiB for each
@@ -219,13 +223,13 @@ static sl_rc rename_to_final_name(struct sftp_keeper *k, const char *temp,
 
     sl_sftp_build_path(k, temp, from);
     sl_sftp_build_path(k, upload->name, to);
-    sl_rc rc = sl_ssh_rename(k->ssh, from, to, err);
+    sl_rc rc = sl_ssh_rename_without_overwrite(k->ssh, from, to, err);
     if (rc == SL_E_MISSING) {
         (void)snprintf(folder, sizeof folder, "%.1s", upload->name);
         SL_TRY(ensure_remote_folder(k, folder, err));
         (void)snprintf(folder, sizeof folder, "%.4s", upload->name);
         SL_TRY(ensure_remote_folder(k, folder, err));
-        rc = sl_ssh_rename(k->ssh, from, to, err);
+        rc = sl_ssh_rename_without_overwrite(k->ssh, from, to, err);
     }
     if (rc == SL_E_MISSING)
         rc = sl_fail(err, SL_E_RETRY,

@@ -119,7 +119,7 @@ sl_rc sl_stored_entry_encrypt_with_key(const struct sl_stored_entry *s,
         SL_TRY(sl_age_header_create_with_key(journal_key, 1, key, &header, err));
         return encrypt_with_random_nonce(s, sl_buf_view(&header), key, ret, err);
     }
-    SL_TRY(sl_age_header_create(journal_key, 1, &header, &random_key, err));
+    SL_TRY(sl_age_header_create_with_new_key(journal_key, 1, &header, &random_key, err));
     sl_rc rc = encrypt_with_random_nonce(s, sl_buf_view(&header), &random_key, ret, err);
     sl_secret_free(random_key.bytes);
     return rc;

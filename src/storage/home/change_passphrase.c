@@ -31,9 +31,9 @@ static sl_rc decrypt_with_either_passphrase(const struct reencryption *job, cons
 
     *already_changed = false;
     if (c->old != NULL)
-        rc = sl_home_read_encrypted(job->home, path, c->old, ret, err);
+        rc = sl_home_read_and_decrypt_file(job->home, path, c->old, ret, err);
     if (rc == SL_E_REFUSED && c->new != NULL) {
-        rc = sl_home_read_encrypted(job->home, path, c->new, ret, err);
+        rc = sl_home_read_and_decrypt_file(job->home, path, c->new, ret, err);
         *already_changed = rc == SL_OK;
     }
     return sl_note(err, rc, _("unlocking '%s'"), path);
@@ -112,7 +112,7 @@ static sl_rc reencrypt_share(const struct reencryption *job, const struct sl_vau
     if (!job->should_write)
         return SL_OK;
     *job->file_count += already_changed ? 0 : 1;
-    return sl_home_share_rewrite(job->home, v, share, job->change, err);
+    return sl_home_share_store_with_new_passphrase(job->home, v, share, job->change, err);
 }
 
 static sl_rc reencrypt_vault_and_share(void *ctx, const char *alias, struct sl_err *err)
@@ -141,8 +141,9 @@ static sl_rc reencrypt_all_files(struct reencryption *job, struct sl_err *err)
     return sl_home_list_productions(job->home, reencrypt_vault_and_share, job, err);
 }
 
-sl_rc sl_home_reencrypt(struct sl_home *h, const struct sl_home_passphrase_change *c,
-                        unsigned *file_count, struct sl_err *err)
+sl_rc sl_home_reencrypt_for_new_passphrase(struct sl_home *h,
+                                           const struct sl_home_passphrase_change *c,
+                                           unsigned *file_count, struct sl_err *err)
 {
     struct reencryption job = { h, c, false, file_count };
 
@@ -194,7 +195,8 @@ static void try_passphrase_on_file(struct passphrase_attempt *attempt, const cha
 
     /* A lack of memory must not be reported as the next file's wrong passphrase. */
     if (attempt->rc != SL_OK && attempt->rc != SL_E_SYSTEM && sl_home_has_file(attempt->home, path))
-        attempt->rc = sl_home_read_encrypted(attempt->home, path, attempt->passphrase, &text, err);
+        attempt->rc =
+            sl_home_read_and_decrypt_file(attempt->home, path, attempt->passphrase, &text, err);
 }
 
 static sl_rc try_passphrase_on_vault(void *ctx, const char *alias, struct sl_err *err)

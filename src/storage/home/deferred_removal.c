@@ -29,8 +29,8 @@ static sl_rc open_file_to_defer_removal(void *ctx, const struct sl_os_entry *ent
     return SL_OK;
 }
 
-void sl_deferred_removal_open_files(struct sl_deferred_removal *deferred, struct sl_home *h,
-                                    const struct sl_vault *v, const char *folder)
+void sl_deferred_removal_hold_files_open(struct sl_deferred_removal *deferred, struct sl_home *h,
+                                         const struct sl_vault *v, const char *folder)
 {
     SL_AUTO_FD dir = { sl_home_os(h), -1 };
     SL_AUTO_FREE(filestore) *store = NULL;

@@ -19,6 +19,6 @@ struct sl_deferred_removal {
 };
 /* Opens the files in one folder of a production. Any that cannot be opened or do not fit are merely
  * removed more slowly. */
-void sl_deferred_removal_open_files(struct sl_deferred_removal *deferred, struct sl_home *h,
-                                    const struct sl_vault *v, const char *folder);
+void sl_deferred_removal_hold_files_open(struct sl_deferred_removal *deferred, struct sl_home *h,
+                                         const struct sl_vault *v, const char *folder);
 void sl_deferred_removal_clear(struct sl_deferred_removal *deferred);

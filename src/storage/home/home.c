@@ -21,12 +21,12 @@ const struct sl_os *sl_home_os(const struct sl_home *h)
     return h->os;
 }
 
-void sl_home_set_journal_memory(struct sl_home *h, size_t bytes)
+void sl_home_set_journal_memory_limit(struct sl_home *h, size_t bytes)
 {
     h->journal_memory = bytes;
 }
 
-size_t sl_home_get_journal_memory(const struct sl_home *h)
+size_t sl_home_get_journal_memory_limit(const struct sl_home *h)
 {
     return h->journal_memory;
 }
@@ -267,9 +267,9 @@ sl_rc sl_home_check_empty(struct sl_home *h, struct sl_err *err)
 
 /* ---- loading and storing vault files ---- */
 
-sl_rc sl_home_read_encrypted(struct sl_home *h, const char *path,
-                             const struct sl_secret *passphrase, struct sl_secret **ret,
-                             struct sl_err *err)
+sl_rc sl_home_read_and_decrypt_file(struct sl_home *h, const char *path,
+                                    const struct sl_secret *passphrase, struct sl_secret **ret,
+                                    struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_HOME_FILE_BYTES_MAX);
 
@@ -277,9 +277,10 @@ sl_rc sl_home_read_encrypted(struct sl_home *h, const char *path,
     return sl_home_passphrase_decrypt(sl_buf_view(&file), passphrase, ret, err);
 }
 
-sl_rc sl_home_prompt_and_read(struct sl_home *h, const char *path,
-                              const struct sl_passphrase_from *from, struct sl_secret **passphrase,
-                              struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_home_prompt_and_decrypt_file(struct sl_home *h, const char *path,
+                                      const struct sl_passphrase_from *from,
+                                      struct sl_secret **passphrase, struct sl_secret **ret,
+                                      struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_HOME_FILE_BYTES_MAX);
 
@@ -338,7 +339,7 @@ sl_rc sl_home_load_vault(struct sl_home *h, const char *alias,
             return sl_fail(err, SL_E_MISSING, _("the key folder '%s' has no production '%s'"),
                            h->display_path, name);
         SL_TRY(rc);
-        rc = sl_home_prompt_and_read(h, path, from, &typed, &text, err);
+        rc = sl_home_prompt_and_decrypt_file(h, path, from, &typed, &text, err);
         SL_TRY(sl_note(err, rc, _("unlocking production '%s'"), name));
     }
     SL_TRY(parse_vault_with_alias(text, name, ret, err));
@@ -358,7 +359,7 @@ sl_rc sl_home_load_vault_no_prompt(struct sl_home *h, const char *alias,
     sl_rc rc = sl_home_read_plaintext(h, path, &text, err);
     if (rc == SL_E_MISSING && passphrase != NULL) {
         build_production_path(path, alias, "vault.age");
-        rc = sl_home_read_encrypted(h, path, passphrase, &text, err);
+        rc = sl_home_read_and_decrypt_file(h, path, passphrase, &text, err);
     }
     SL_TRY(rc);
     return parse_vault_with_alias(text, alias, ret, err);
@@ -425,7 +426,7 @@ sl_rc sl_home_overwrite_vault(struct sl_home *h, const struct sl_vault *v,
      * folder, so raising one file's factor would slow down only the owner. */
     unsigned work_factor = 0;
     if (passphrase != NULL)
-        SL_TRY(sl_home_read_max_work_factor(h, path, &work_factor, err));
+        SL_TRY(sl_home_raise_to_file_work_factor(h, path, &work_factor, err));
     SL_TRY(sl_home_encode_vault_file(
         v, passphrase, work_factor != 0 ? work_factor : SL_AGE_WORK_DEFAULT, &file, err));
     struct sl_view bytes = sl_secret_expose(file);
@@ -461,11 +462,11 @@ static sl_rc make_standard_subfolders(struct sl_home *h, const struct sl_vault *
 
     sl_home_production_path(v, "", path);
     path[strlen(path) - 1] = '\0'; /* This removes the trailing slash. */
-    return sl_filestore_make_folders(h->store, path, names, sizeof names / sizeof *names, err);
+    return sl_filestore_make_subfolders(h->store, path, names, sizeof names / sizeof *names, err);
 }
 
-sl_rc sl_home_open_or_create_folder(struct sl_home *h, const struct sl_vault *v, const char *name,
-                                    int *ret, struct sl_err *err)
+sl_rc sl_home_open_or_create_subfolder(struct sl_home *h, const struct sl_vault *v,
+                                       const char *name, int *ret, struct sl_err *err)
 {
     SL_AUTO_FD existing = { h->os, -1 };
     struct sl_err cause = { 0 };

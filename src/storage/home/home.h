@@ -117,7 +117,7 @@ sl_rc sl_vault_encode(const struct sl_vault *v, struct sl_secret **ret, struct s
 sl_rc sl_vault_parse(struct sl_view text, struct sl_vault **ret, struct sl_err *err);
 
 /* Returns the current trustees. Trustee number i is at index i - 1. */
-const struct sl_trustee_info *sl_vault_trustees(const struct sl_vault *v, size_t *count);
+const struct sl_trustee_info *sl_vault_current_trustees(const struct sl_vault *v, size_t *count);
 
 /* Returns the index of the locker with this name, or -1. */
 int sl_vault_find_locker(const struct sl_vault *v, const char *alias);
@@ -125,7 +125,7 @@ int sl_vault_find_locker_by_id(const struct sl_vault *v, const struct sl_id *id,
 /* Returns true if the vault file holds the lockers' identities. This applies only to the creator of
  * a production without trustees, and to copies of that home. Everybody else stores unlocked or
  * granted lockers in separate files (locker_keys.h). */
-bool sl_vault_holds_locker_keys(const struct sl_vault *v);
+bool sl_vault_is_admin_without_trustees(const struct sl_vault *v);
 /* Returns every identity that this home can decrypt with: those of its readable lockers, and its
  * owner's. They are borrowed. */
 #define SL_VAULT_IDENTITIES_MAX (SL_LOCKERS_MAX + 1u)
@@ -147,8 +147,8 @@ SL_OWNED(home)
  * the journal of 100 TB. */
 #define SL_JOURNAL_MEMORY_DEFAULT (72u << 20)
 #define SL_JOURNAL_MEMORY_LOW     (20u << 20)
-void sl_home_set_journal_memory(struct sl_home *h, size_t bytes);
-size_t sl_home_get_journal_memory(const struct sl_home *h);
+void sl_home_set_journal_memory_limit(struct sl_home *h, size_t bytes);
+size_t sl_home_get_journal_memory_limit(const struct sl_home *h);
 
 /* Loads the production `alias`. NULL selects the only one; if there are several, SL_E_USAGE lists
  * them. If the vault has a passphrase, it is requested and returned in *passphrase, which is
@@ -190,9 +190,10 @@ sl_rc sl_home_overwrite_vault(struct sl_home *h, const struct sl_vault *v,
 
 /* Opens a folder of a production ("state", "spool", "seen"), creating it if necessary. The caller
  * closes the descriptor. */
-sl_rc sl_home_open_or_create_folder(struct sl_home *h, const struct sl_vault *v, const char *name,
-                                    int *ret, struct sl_err *err);
-/* Like sl_home_open_or_create_folder(), but returns SL_E_MISSING instead of creating the folder. */
+sl_rc sl_home_open_or_create_subfolder(struct sl_home *h, const struct sl_vault *v,
+                                       const char *name, int *ret, struct sl_err *err);
+/* Like sl_home_open_or_create_subfolder(), but returns SL_E_MISSING instead of creating the
+ * folder. */
 sl_rc sl_home_open_subfolder(struct sl_home *h, const struct sl_vault *v, const char *name,
                              int *ret, struct sl_err *err);
 const struct sl_os *sl_home_os(const struct sl_home *h);

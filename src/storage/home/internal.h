@@ -21,8 +21,8 @@ struct sl_home {
     const struct sl_os *os;
     struct sl_filestore *store;
     char display_path[SL_HOME_PATH_MAX];
-    size_t journal_memory;          /* see sl_home_set_journal_memory() */
-    unsigned inherited_work_factor; /* see sl_home_inherit_work_factor() */
+    size_t journal_memory;          /* see sl_home_set_journal_memory_limit() */
+    unsigned inherited_work_factor; /* see sl_home_set_min_work_factor() */
 };
 
 bool sl_home_has_file(const struct sl_home *h, const char *path);
@@ -32,19 +32,20 @@ void sl_home_production_path(const struct sl_vault *v, const char *name,
 
 /* Read a whole file of the home into guarded memory, either decrypting it with a passphrase or as
  * plaintext. */
-sl_rc sl_home_read_encrypted(struct sl_home *h, const char *path,
-                             const struct sl_secret *passphrase, struct sl_secret **ret,
-                             struct sl_err *err);
-/* Like sl_home_read_encrypted(), but first asks for the home's passphrase, which is returned in
- * *passphrase. */
-sl_rc sl_home_prompt_and_read(struct sl_home *h, const char *path,
-                              const struct sl_passphrase_from *from, struct sl_secret **passphrase,
-                              struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_home_read_and_decrypt_file(struct sl_home *h, const char *path,
+                                    const struct sl_secret *passphrase, struct sl_secret **ret,
+                                    struct sl_err *err);
+/* Like sl_home_read_and_decrypt_file(), but first asks for the home's passphrase, which is returned
+ * in *passphrase. */
+sl_rc sl_home_prompt_and_decrypt_file(struct sl_home *h, const char *path,
+                                      const struct sl_passphrase_from *from,
+                                      struct sl_secret **passphrase, struct sl_secret **ret,
+                                      struct sl_err *err);
 sl_rc sl_home_read_plaintext(struct sl_home *h, const char *path, struct sl_secret **ret,
                              struct sl_err *err);
 /* Raises *work_factor to the work factor of this file, if the file exists and has a higher one. */
-sl_rc sl_home_read_max_work_factor(struct sl_home *h, const char *path, unsigned *work_factor,
-                                   struct sl_err *err);
+sl_rc sl_home_raise_to_file_work_factor(struct sl_home *h, const char *path, unsigned *work_factor,
+                                        struct sl_err *err);
 /* Encrypts with a passphrase. This initialises *ret; the caller clears it. */
 sl_rc sl_home_passphrase_encrypt(struct sl_view plain, const struct sl_secret *passphrase,
                                  unsigned work_factor, struct sl_buf *ret, struct sl_err *err);
@@ -67,6 +68,7 @@ sl_rc sl_home_format_identity(const char *name, const struct sl_age_identity *pe
 sl_rc sl_home_parse_identity(struct sl_view text, struct sl_age_identity **ret, struct sl_err *err);
 
 /* Rewrites a share under the passphrase c->new. A decryptable file exists at every moment. */
-sl_rc sl_home_share_rewrite(struct sl_home *h, const struct sl_vault *v,
-                            const struct sl_secret *share,
-                            const struct sl_home_passphrase_change *c, struct sl_err *err);
+sl_rc sl_home_share_store_with_new_passphrase(struct sl_home *h, const struct sl_vault *v,
+                                              const struct sl_secret *share,
+                                              const struct sl_home_passphrase_change *c,
+                                              struct sl_err *err);

@@ -81,13 +81,14 @@ struct sl_home_passphrase_change { /* either may be NULL: no passphrase */
 /* Reports whether anything in the home is protected by a passphrase. */
 sl_rc sl_home_has_passphrase(struct sl_home *h, bool *ret, struct sl_err *err);
 /* Obtains the passphrase of a home that has encrypted files. A typed passphrase must decrypt at
- * least one of them. One from any other source is not checked here: sl_home_reencrypt() checks it,
- * and resumes an interrupted run. */
+ * least one of them. One from any other source is not checked here:
+ * sl_home_reencrypt_for_new_passphrase() checks it, and resumes an interrupted run. */
 sl_rc sl_home_ask_passphrase(struct sl_home *h, const struct sl_passphrase_from *from,
                              struct sl_secret **ret, struct sl_err *err);
 /* Re-encrypts everything from `old` to `new`, and counts the files in *file_count. A file that
  * `new` already decrypts was converted by an interrupted run. Each file is replaced atomically.
  * SL_E_REFUSED: neither passphrase decrypts some file; the message names it, and nothing was
  * changed. */
-sl_rc sl_home_reencrypt(struct sl_home *h, const struct sl_home_passphrase_change *c,
-                        unsigned *file_count, struct sl_err *err);
+sl_rc sl_home_reencrypt_for_new_passphrase(struct sl_home *h,
+                                           const struct sl_home_passphrase_change *c,
+                                           unsigned *file_count, struct sl_err *err);

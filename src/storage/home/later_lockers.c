@@ -21,8 +21,8 @@ enum { FLAG_CREATED_HERE = 1, FLAG_READY = 2, FLAG_REQUESTED = 4 };
 
 /* ---- encoding and decoding ---- */
 
-sl_rc sl_later_locker_write(const struct sl_later_locker *l, struct sl_view encrypted_key,
-                            struct sl_buf *out, struct sl_err *err)
+sl_rc sl_later_locker_encode_record(const struct sl_later_locker *l, struct sl_view encrypted_key,
+                                    struct sl_buf *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) announced = sl_buf_upto(SL_LOCKER_NAME_BYTES_MAX);
     struct sl_writer writer = sl_writer_to(out, err);
@@ -41,8 +41,8 @@ sl_rc sl_later_locker_write(const struct sl_later_locker *l, struct sl_view encr
     return sl_writer_finish(&writer);
 }
 
-sl_rc sl_later_locker_read(struct sl_view in, struct sl_later_locker *ret,
-                           struct sl_view *encrypted_key, struct sl_err *err)
+sl_rc sl_later_locker_parse_record(struct sl_view in, struct sl_later_locker *ret,
+                                   struct sl_view *encrypted_key, struct sl_err *err)
 {
     const char *what = _("the key folder's record of a locker");
     struct sl_cur c = sl_cur_over(in);
@@ -100,7 +100,7 @@ static sl_rc decrypt_and_verify_locker_file(struct sl_home *h, const struct sl_v
         return sl_fail(err, SL_E_BROKEN,
                        _("a file in the key folder's subfolder 'lockers' is damaged, or was not "
                          "written by this key folder"));
-    return sl_later_locker_read(bytes, ret, encrypted_key, err);
+    return sl_later_locker_parse_record(bytes, ret, encrypted_key, err);
 }
 
 /* ---- the table of lockers in memory ---- */
@@ -169,8 +169,8 @@ bool sl_later_locker_has_slot_for_grant(const struct sl_vault *v)
     return v->locker_count + (for_grants + 3) / 4 < SL_LOCKERS_MAX;
 }
 
-sl_rc sl_later_locker_append(struct sl_vault *v, const struct sl_later_locker *l,
-                             struct sl_view encrypted_key, int *ret, struct sl_err *err)
+sl_rc sl_later_locker_add_to_vault(struct sl_vault *v, const struct sl_later_locker *l,
+                                   struct sl_view encrypted_key, int *ret, struct sl_err *err)
 {
     const size_t at = v->locker_count;
 
@@ -202,7 +202,7 @@ sl_rc sl_later_locker_save(struct sl_home *h, struct sl_vault *v, int locker, st
     const struct sl_later_locker *l = &v->later[locker];
     char name[SL_ID_TEXT], tag[SL_SECRET_FILE_NAME_MAX + 1];
 
-    SL_TRY(sl_later_locker_write(l, sl_buf_view(&v->encrypted_keys[locker]), &bytes, err));
+    SL_TRY(sl_later_locker_encode_record(l, sl_buf_view(&v->encrypted_keys[locker]), &bytes, err));
     SL_TRY(compute_authentication_tag(v, sl_buf_view(&bytes), tag, err));
     SL_TRY(sl_buf_put(&bytes, sl_view_of(tag), err));
     sl_id_text(&l->announced.id, name);
@@ -220,7 +220,7 @@ sl_rc sl_later_locker_load(struct sl_home *h, struct sl_vault *v, const struct s
 
     sl_id_text(id, name);
     SL_TRY(decrypt_and_verify_locker_file(h, v, name, &file, &l, &encrypted_key, err));
-    return sl_later_locker_append(v, &l, encrypted_key, ret, err);
+    return sl_later_locker_add_to_vault(v, &l, encrypted_key, ret, err);
 }
 
 struct locker_scan {

@@ -19,8 +19,8 @@ sl_rc sl_later_locker_load(struct sl_home *h, struct sl_vault *v, const struct s
 
 /* Appends a locker in memory only. `encrypted_key` is its key as encrypted to the quorum, or empty.
  * SL_E_REFUSED: the table is full. */
-sl_rc sl_later_locker_append(struct sl_vault *v, const struct sl_later_locker *l,
-                             struct sl_view encrypted_key, int *ret, struct sl_err *err);
+sl_rc sl_later_locker_add_to_vault(struct sl_vault *v, const struct sl_later_locker *l,
+                                   struct sl_view encrypted_key, int *ret, struct sl_err *err);
 /* Stores later locker number `locker` of the vault in the home `h`. */
 sl_rc sl_later_locker_save(struct sl_home *h, struct sl_vault *v, int locker, struct sl_err *err);
 
@@ -41,7 +41,7 @@ void sl_later_locker_name_with_id(const struct sl_locker_name *n, size_t digits,
                                   char ret[SL_ALIAS_MAX + 1]);
 
 /* Convert what is remembered to and from its stored form. *encrypted_key points into `in`. */
-sl_rc sl_later_locker_write(const struct sl_later_locker *l, struct sl_view encrypted_key,
-                            struct sl_buf *out, struct sl_err *err);
-sl_rc sl_later_locker_read(struct sl_view in, struct sl_later_locker *ret,
-                           struct sl_view *encrypted_key, struct sl_err *err);
+sl_rc sl_later_locker_encode_record(const struct sl_later_locker *l, struct sl_view encrypted_key,
+                                    struct sl_buf *out, struct sl_err *err);
+sl_rc sl_later_locker_parse_record(struct sl_view in, struct sl_later_locker *ret,
+                                   struct sl_view *encrypted_key, struct sl_err *err);

@@ -44,8 +44,8 @@ static sl_rc check_key_matches_locker(const struct sl_vault *v, int locker,
         l->alias);
 }
 
-sl_rc sl_locker_keys_store(struct sl_home *h, const struct sl_vault *v, int locker,
-                           const struct sl_age_identity *identity, struct sl_err *err)
+sl_rc sl_locker_keys_store_unless_locked(struct sl_home *h, const struct sl_vault *v, int locker,
+                                         const struct sl_age_identity *identity, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(age_identity) *existing = NULL;
@@ -94,8 +94,8 @@ bool sl_locker_keys_has_key(struct sl_home *h, const struct sl_vault *v, const s
 
 /* ---- locking a locker ---- */
 
-sl_rc sl_locker_keys_lock(struct sl_home *h, const struct sl_vault *v, int locker,
-                          struct sl_err *err)
+sl_rc sl_locker_keys_replace_with_lock_mark(struct sl_home *h, const struct sl_vault *v, int locker,
+                                            struct sl_err *err)
 {
     struct sl_view mark = sl_view_of(LOCK_MARK);
     char name[NAME_SIZE];
@@ -133,7 +133,7 @@ bool sl_locker_keys_is_unlocked(struct sl_home *h, const struct sl_vault *v, int
 
     /* Without a personal key, or for the administrator of a production without trustees, any locker
      * keys are in the vault file itself. */
-    if (v->person == NULL || sl_vault_holds_locker_keys(v))
+    if (v->person == NULL || sl_vault_is_admin_without_trustees(v))
         return v->locker_identities[locker] != NULL;
     return sl_locker_keys_load(h, v, locker, &identity, NULL) == SL_OK && identity != NULL;
 }
@@ -163,9 +163,9 @@ static sl_rc store_legacy_key_or_mark_locked(struct sl_home *h, const struct sl_
     sl_rc rc = sl_locker_keys_load(h, v, locker, &existing, err);
     if (rc == SL_OK || rc == SL_E_SYSTEM)
         return rc;
-    return !abroad && rc == SL_E_MISSING
-               ? sl_locker_keys_lock(h, v, locker, err)
-               : sl_locker_keys_store(h, v, locker, v->locker_identities[locker], err);
+    return !abroad && rc == SL_E_MISSING ? sl_locker_keys_replace_with_lock_mark(h, v, locker, err)
+                                         : sl_locker_keys_store_unless_locked(
+                                               h, v, locker, v->locker_identities[locker], err);
 }
 
 sl_rc sl_locker_keys_migrate_legacy(struct sl_home *h, struct sl_vault *v,
@@ -173,7 +173,7 @@ sl_rc sl_locker_keys_migrate_legacy(struct sl_home *h, struct sl_vault *v,
 {
     bool any_migrated = false, abroad = !sl_home_has_identity(h);
 
-    if (v->person == NULL || sl_vault_holds_locker_keys(v))
+    if (v->person == NULL || sl_vault_is_admin_without_trustees(v))
         return SL_OK;
     for (size_t i = 0; i < v->locker_count; i++) {
         if (v->locker_identities[i] == NULL)

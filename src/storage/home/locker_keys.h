@@ -11,8 +11,9 @@
 
 /* Stores the identity of locker number `locker`, unless the owner has locked it. SL_E_BROKEN: the
  * identity belongs to another locker. */
-sl_rc sl_locker_keys_store(struct sl_home *h, const struct sl_vault *v, int locker,
-                           const struct sl_age_identity *identity, struct sl_err *err);
+sl_rc sl_locker_keys_store_unless_locked(struct sl_home *h, const struct sl_vault *v, int locker,
+                                         const struct sl_age_identity *identity,
+                                         struct sl_err *err);
 /* Loads a locker's identity, which the caller owns. *ret stays NULL if the owner locked it.
  * SL_E_MISSING: it was never unlocked or granted here. */
 sl_rc sl_locker_keys_load(struct sl_home *h, const struct sl_vault *v, int locker,
@@ -22,8 +23,8 @@ bool sl_locker_keys_has_key(struct sl_home *h, const struct sl_vault *v, const s
                             uint32_t epoch);
 
 /* Atomically deletes a locker's key and marks the locker as locked. */
-sl_rc sl_locker_keys_lock(struct sl_home *h, const struct sl_vault *v, int locker,
-                          struct sl_err *err);
+sl_rc sl_locker_keys_replace_with_lock_mark(struct sl_home *h, const struct sl_vault *v, int locker,
+                                            struct sl_err *err);
 bool sl_locker_keys_has_lock_mark(struct sl_home *h, const struct sl_vault *v, int locker);
 /* The same for a later locker, which need not be in the vault. */
 bool sl_locker_keys_id_has_lock_mark(struct sl_home *h, const struct sl_vault *v,

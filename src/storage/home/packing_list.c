@@ -99,11 +99,12 @@ sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, s
 /* ---- names and keys ---- */
 
 static struct sl_id derive_list_id(const struct sl_packing_lists *lists,
-                                   const uint8_t entry[SL_SHA256_BYTES])
+                                   const uint8_t entry_hash[SL_SHA256_BYTES])
 {
     struct sl_id id;
 
-    sl_hkdf_sha256(sl_secret_expose(lists->key.bytes), (struct sl_view){ entry, SL_SHA256_BYTES },
+    sl_hkdf_sha256(sl_secret_expose(lists->key.bytes),
+                   (struct sl_view){ entry_hash, SL_SHA256_BYTES },
                    sl_view_of("safelight/1 packing list name"), id.bytes, sizeof id.bytes);
     return id;
 }
@@ -155,7 +156,7 @@ sl_rc sl_packing_lists_open(struct sl_home *h, const struct sl_vault *v, bool cr
     lists->os = sl_home_os(h);
     lists->key = v->state_key;
     lists->loaded = sl_buf_upto(FILE_BYTES_MAX);
-    SL_TRY(create ? sl_home_open_or_create_folder(h, v, FOLDER, &dir.fd, err)
+    SL_TRY(create ? sl_home_open_or_create_subfolder(h, v, FOLDER, &dir.fd, err)
                   : sl_home_open_subfolder(h, v, FOLDER, &dir.fd, err));
     SL_TRY(sl_filestore_new(lists->os, dir.fd, &lists->store, err));
     dir.fd = -1;
@@ -173,12 +174,12 @@ void sl_packing_lists_free(struct sl_packing_lists *lists)
 }
 
 sl_rc sl_packing_lists_store_uncommitted(struct sl_packing_lists *lists,
-                                         const uint8_t entry[SL_SHA256_BYTES],
+                                         const uint8_t entry_hash[SL_SHA256_BYTES],
                                          const struct sl_packing_list *list, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(FILE_BYTES_MAX);
     SL_AUTO_FREE(aead) *aead = NULL;
-    const struct sl_id id = derive_list_id(lists, entry);
+    const struct sl_id id = derive_list_id(lists, entry_hash);
     const struct file_names names = make_file_names(&id);
     uint8_t salt[SALT_BYTES], tag[SL_AEAD_TAG_BYTES];
     struct sl_os_space space = { 0 };
@@ -196,11 +197,11 @@ sl_rc sl_packing_lists_store_uncommitted(struct sl_packing_lists *lists,
     return sl_filestore_replace(lists->store, names.prepared, pieces, 3, err);
 }
 
-sl_rc sl_packing_lists_commit(struct sl_packing_lists *lists, const uint8_t entry[SL_SHA256_BYTES],
-                              struct sl_err *err)
+sl_rc sl_packing_lists_commit(struct sl_packing_lists *lists,
+                              const uint8_t entry_hash[SL_SHA256_BYTES], struct sl_err *err)
 {
     const struct sl_os *os = lists->os;
-    const struct sl_id id = derive_list_id(lists, entry);
+    const struct sl_id id = derive_list_id(lists, entry_hash);
     const struct file_names names = make_file_names(&id);
     const int dir = sl_filestore_dir_fd(lists->store);
     uint64_t bytes = 0;
@@ -232,8 +233,8 @@ static sl_rc visit_if_committed_packing_list(void *ctx, const struct sl_os_entry
     return visitor->each(visitor->ctx, &id, err);
 }
 
-sl_rc sl_packing_lists_visit(struct sl_packing_lists *lists, sl_packing_list_fn *each, void *ctx,
-                             struct sl_err *err)
+sl_rc sl_packing_lists_each_committed_id(struct sl_packing_lists *lists, sl_packing_list_fn *each,
+                                         void *ctx, struct sl_err *err)
 {
     return sl_filestore_list(lists->store, "", visit_if_committed_packing_list,
                              &(struct visitor){ each, ctx }, err);

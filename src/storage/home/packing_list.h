@@ -44,16 +44,16 @@ SL_OWNED(packing_lists)
 
 /* Durably stores the list of the part whose entry has this hash. Readers do not see it yet. */
 sl_rc sl_packing_lists_store_uncommitted(struct sl_packing_lists *lists,
-                                         const uint8_t entry[SL_SHA256_BYTES],
+                                         const uint8_t entry_hash[SL_SHA256_BYTES],
                                          const struct sl_packing_list *list, struct sl_err *err);
 /* Durably makes that list visible, unless it already is. SL_E_MISSING: it was not prepared. */
-sl_rc sl_packing_lists_commit(struct sl_packing_lists *lists, const uint8_t entry[SL_SHA256_BYTES],
-                              struct sl_err *err);
+sl_rc sl_packing_lists_commit(struct sl_packing_lists *lists,
+                              const uint8_t entry_hash[SL_SHA256_BYTES], struct sl_err *err);
 
 /* Calls `each` with the id of every committed list, in no particular order. */
 typedef sl_rc sl_packing_list_fn(void *ctx, const struct sl_id *id, struct sl_err *err);
-sl_rc sl_packing_lists_visit(struct sl_packing_lists *lists, sl_packing_list_fn *each, void *ctx,
-                             struct sl_err *err);
+sl_rc sl_packing_lists_each_committed_id(struct sl_packing_lists *lists, sl_packing_list_fn *each,
+                                         void *ctx, struct sl_err *err);
 /* Reads one list. ret->shards is valid until the next call. SL_E_BROKEN: it is damaged. */
 sl_rc sl_packing_lists_load(struct sl_packing_lists *lists, const struct sl_id *id,
                             struct sl_packing_list *ret, struct sl_err *err);

@@ -194,7 +194,7 @@ static unsigned score_passphrase(struct sl_view text)
     return sum;
 }
 
-const char *sl_passphrase_weakness(struct sl_view passphrase)
+const char *sl_passphrase_describe_weakness(struct sl_view passphrase)
 {
     if (count_characters(passphrase) < SL_PASSPHRASE_CHARS_MIN)
         return _("the passphrase has fewer than 10 characters");

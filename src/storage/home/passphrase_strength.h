@@ -12,4 +12,4 @@
 
 /* Returns a sentence that explains why the passphrase would be guessed at once ("it is ..."), or
  * NULL if it is not among the weakest. */
-const char *sl_passphrase_weakness(struct sl_view passphrase);
+const char *sl_passphrase_describe_weakness(struct sl_view passphrase);

@@ -65,7 +65,7 @@ static sl_rc open_folder_and_derive_state_name(struct sl_home *h, const struct s
     memcpy(ret->retired_name, ret->name, 2 * NAME_BYTES);
     memcpy(ret->retired_name + 2 * NAME_BYTES, STATE_RETIRED_SUFFIX, sizeof STATE_RETIRED_SUFFIX);
     memcpy(ret->name + 2 * NAME_BYTES, ".grown", sizeof ".grown");
-    SL_TRY(sl_home_open_or_create_folder(h, v, "state", &dir, err));
+    SL_TRY(sl_home_open_or_create_subfolder(h, v, "state", &dir, err));
     sl_rc rc = sl_filestore_new(sl_home_os(h), dir, &ret->store, err);
     if (rc != SL_OK)
         (void)sl_home_os(h)->close(sl_home_os(h)->self, dir);

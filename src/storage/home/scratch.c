@@ -93,7 +93,7 @@ sl_rc sl_scratch_create_unnamed_file(struct sl_home *home, const struct sl_vault
     char name[sizeof NAME + 17] = NAME;
     uint64_t number = 0;
 
-    SL_TRY(sl_home_open_or_create_folder(home, v, "state", &dir.fd, err));
+    SL_TRY(sl_home_open_or_create_subfolder(home, v, "state", &dir.fd, err));
     /* The name is random on Windows, where a deleted file may keep its name until it is closed. */
     if (os->cannot_bypass_cache) {
         if (os->random(os->self, &number, sizeof number) != 0)

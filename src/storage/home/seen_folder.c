@@ -21,8 +21,8 @@ sl_rc sl_seen_folder_open(struct sl_seen_folder *f, struct sl_home *h, const str
     int dir = -1;
 
     *f = (struct sl_seen_folder){ .os = sl_home_os(h), .vault = v, .lock = { NULL, -1 } };
-    SL_TRY(
-        (create ? sl_home_open_or_create_folder : sl_home_open_subfolder)(h, v, "seen", &dir, err));
+    SL_TRY((create ? sl_home_open_or_create_subfolder : sl_home_open_subfolder)(h, v, "seen", &dir,
+                                                                                err));
     sl_rc rc = sl_filestore_new(f->os, dir, &f->store, err);
     if (rc != SL_OK)
         (void)f->os->close(f->os->self, dir);
@@ -73,8 +73,8 @@ sl_rc sl_seen_folder_lock(struct sl_seen_folder *f, struct sl_err *err)
                      "entries that it has seen"));
 }
 
-sl_rc sl_seen_folder_read_file(const struct sl_seen_folder *f, const char *name,
-                               struct sl_buf *plain, struct sl_err *err)
+sl_rc sl_seen_folder_read_and_decrypt(const struct sl_seen_folder *f, const char *name,
+                                      struct sl_buf *plain, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(plain->limit + AGE_OVERHEAD_BYTES);
     struct sl_age_identity *const journal_key[] = { f->vault->journal_identity };
@@ -83,8 +83,8 @@ sl_rc sl_seen_folder_read_file(const struct sl_seen_folder *f, const char *name,
     return sl_age_decrypt(sl_buf_view(&file), journal_key, 1, plain, err);
 }
 
-sl_rc sl_seen_folder_replace_file(const struct sl_seen_folder *f, const char *name,
-                                  struct sl_view plain, struct sl_err *err)
+sl_rc sl_seen_folder_encrypt_and_replace(const struct sl_seen_folder *f, const char *name,
+                                         struct sl_view plain, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(plain.len + AGE_OVERHEAD_BYTES);
 

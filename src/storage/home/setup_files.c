@@ -14,7 +14,7 @@
 
 #define NAMES_BYTES_MAX (16u << 20)
 
-bool sl_setup_files_exist(const struct sl_home *h)
+bool sl_setup_checklist_file_exists(const struct sl_home *h)
 {
     return sl_home_has_file(h, SL_SETUP_FOLDER "/" SL_SETUP_CHECKLIST_FILE);
 }

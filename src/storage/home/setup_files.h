@@ -10,7 +10,7 @@
 #define SL_SETUP_FOLDER         "setup"
 #define SL_SETUP_CHECKLIST_FILE "list.age"
 
-bool sl_setup_files_exist(const struct sl_home *h);
+bool sl_setup_checklist_file_exists(const struct sl_home *h);
 /* Keeps other commands out until *ret is closed. SL_E_RETRY: another one is running. */
 sl_rc sl_setup_files_lock(struct sl_home *h, struct sl_fd *ret, struct sl_err *err);
 

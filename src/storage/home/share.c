@@ -30,9 +30,10 @@ static sl_rc encrypt_share(struct sl_home *h, const struct sl_vault *v, struct s
     return sl_age_encrypt(&recipient, 1, share, ret, err);
 }
 
-sl_rc sl_home_share_rewrite(struct sl_home *h, const struct sl_vault *v,
-                            const struct sl_secret *share,
-                            const struct sl_home_passphrase_change *c, struct sl_err *err)
+sl_rc sl_home_share_store_with_new_passphrase(struct sl_home *h, const struct sl_vault *v,
+                                              const struct sl_secret *share,
+                                              const struct sl_home_passphrase_change *c,
+                                              struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted = { 0 };
     char path[SL_HOME_SUBPATH_MAX];
@@ -54,7 +55,7 @@ sl_rc sl_home_share_store(struct sl_home *h, const struct sl_vault *v,
                           const struct sl_secret *share, const struct sl_secret *passphrase,
                           bool low_memory, struct sl_err *err)
 {
-    return sl_home_share_rewrite(
+    return sl_home_share_store_with_new_passphrase(
         h, v, share, &(struct sl_home_passphrase_change){ NULL, passphrase, low_memory }, err);
 }
 
@@ -66,7 +67,7 @@ static sl_rc decrypt_share_file(struct sl_home *h, const struct sl_vault *v, con
     struct sl_age_identity *const identities[] = { v->person };
 
     if (passphrase != NULL)
-        return sl_home_read_encrypted(h, path, passphrase, ret, err);
+        return sl_home_read_and_decrypt_file(h, path, passphrase, ret, err);
     if (v->person == NULL)
         return sl_fail(
             err, SL_E_MISSING,

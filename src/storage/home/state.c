@@ -287,7 +287,7 @@ sl_rc sl_state_open_folder(struct sl_home *h, const struct sl_vault *v, struct s
 {
     int dir = -1;
 
-    SL_TRY(sl_home_open_or_create_folder(h, v, "state", &dir, err));
+    SL_TRY(sl_home_open_or_create_subfolder(h, v, "state", &dir, err));
     sl_rc rc = sl_filestore_new(sl_home_os(h), dir, ret, err);
     if (rc != SL_OK)
         (void)sl_home_os(h)->close(sl_home_os(h)->self, dir);

@@ -160,8 +160,8 @@ sl_rc sl_state_delete_by_roll_id(struct sl_home *h, const struct sl_vault *v,
                                  const struct sl_id *roll, struct sl_err *err);
 
 /* Counts the states in this home: rolls that were begun and are not yet safe. */
-sl_rc sl_state_count(struct sl_home *h, const struct sl_vault *v, unsigned *ret,
-                     struct sl_err *err);
+sl_rc sl_state_count_resume_files(struct sl_home *h, const struct sl_vault *v, unsigned *ret,
+                                  struct sl_err *err);
 
 /* Abandons a roll by deleting every state with its name, for any card and locker, and counts them
  * in *deleted. What the keepers hold remains; the part that was in progress when the run was killed

@@ -225,7 +225,8 @@ static sl_rc count_if_resume_state_file(void *ctx, const struct sl_os_entry *ent
     return SL_OK;
 }
 
-sl_rc sl_state_count(struct sl_home *h, const struct sl_vault *v, unsigned *ret, struct sl_err *err)
+sl_rc sl_state_count_resume_files(struct sl_home *h, const struct sl_vault *v, unsigned *ret,
+                                  struct sl_err *err)
 {
     SL_AUTO_FREE(filestore) *store = NULL;
 

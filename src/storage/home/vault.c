@@ -69,7 +69,7 @@ int sl_vault_find_locker_by_id(const struct sl_vault *v, const struct sl_id *id,
     return -1;
 }
 
-const struct sl_trustee_info *sl_vault_trustees(const struct sl_vault *v, size_t *count)
+const struct sl_trustee_info *sl_vault_current_trustees(const struct sl_vault *v, size_t *count)
 {
     bool has_successors = v->successors.quorum_bytes > 0;
 
@@ -77,7 +77,7 @@ const struct sl_trustee_info *sl_vault_trustees(const struct sl_vault *v, size_t
     return has_successors ? v->successors.trustees : v->trustees;
 }
 
-bool sl_vault_holds_locker_keys(const struct sl_vault *v)
+bool sl_vault_is_admin_without_trustees(const struct sl_vault *v)
 {
     return v->quorum_bytes == 0 && v->role == SL_ROLE_ADMIN;
 }
@@ -165,7 +165,7 @@ static sl_rc write_lockers(struct sl_writer *writer, const struct sl_vault *v, s
         write_number(writer, " ", l->epoch);
         write_text(writer, " ", l->alias);
         write_recipient(writer, " ", &l->recipient);
-        if (v->locker_identities[i] != NULL && sl_vault_holds_locker_keys(v))
+        if (v->locker_identities[i] != NULL && sl_vault_is_admin_without_trustees(v))
             SL_TRY(write_identity(writer, " ", v->locker_identities[i], err));
         if (v->encrypted_keys[i].len > 0)
             write_hex(writer, "\nsealed ", sl_buf_view(&v->encrypted_keys[i]));

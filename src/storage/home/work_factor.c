@@ -21,8 +21,8 @@ unsigned sl_work_factor_choose(bool low_memory, unsigned at_least)
     return work_factor > at_least ? work_factor : at_least;
 }
 
-sl_rc sl_home_read_max_work_factor(struct sl_home *h, const char *path, unsigned *work_factor,
-                                   struct sl_err *err)
+sl_rc sl_home_raise_to_file_work_factor(struct sl_home *h, const char *path, unsigned *work_factor,
+                                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_HOME_FILE_BYTES_MAX);
 
@@ -47,7 +47,7 @@ static sl_rc update_max_work_factor(void *ctx, const char *alias, struct sl_err 
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         char path[SL_HOME_SUBPATH_MAX];
         (void)snprintf(path, sizeof path, "productions/%s/%s", alias, names[i]);
-        SL_TRY(sl_home_read_max_work_factor(scan->home, path, &scan->work_factor, err));
+        SL_TRY(sl_home_raise_to_file_work_factor(scan->home, path, &scan->work_factor, err));
     }
     return SL_OK;
 }
@@ -58,13 +58,14 @@ sl_rc sl_home_choose_work_factor(struct sl_home *h, bool low_memory, unsigned *r
     struct work_factor_scan scan = { h,
                                      sl_work_factor_choose(low_memory, h->inherited_work_factor) };
 
-    SL_TRY(sl_home_read_max_work_factor(h, SL_HOME_IDENTITY_ENCRYPTED, &scan.work_factor, err));
+    SL_TRY(
+        sl_home_raise_to_file_work_factor(h, SL_HOME_IDENTITY_ENCRYPTED, &scan.work_factor, err));
     SL_TRY(sl_home_list_productions(h, update_max_work_factor, &scan, err));
     *ret = scan.work_factor;
     return SL_OK;
 }
 
-void sl_home_inherit_work_factor(struct sl_home *h, unsigned work_factor)
+void sl_home_set_min_work_factor(struct sl_home *h, unsigned work_factor)
 {
     h->inherited_work_factor = work_factor;
 }

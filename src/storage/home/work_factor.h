@@ -19,4 +19,4 @@ sl_rc sl_home_choose_work_factor(struct sl_home *h, bool low_memory, unsigned *r
                                  struct sl_err *err);
 
 /* Sets a minimum for this handle. Call it before storing keys that come from another home. */
-void sl_home_inherit_work_factor(struct sl_home *h, unsigned work_factor);
+void sl_home_set_min_work_factor(struct sl_home *h, unsigned work_factor);

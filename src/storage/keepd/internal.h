@@ -52,11 +52,12 @@ void sl_keepd_invitation_path(char ret[KEEPD_PATH_TEXT], const char *id, const c
 sl_rc sl_keepd_invitation_load(const struct keepd_root *r, const char *id,
                                struct keepd_invitation *ret, struct sl_err *err);
 /* Gets the folder that the invitation is bound to. Returns SL_E_MISSING if it is not bound yet. */
-sl_rc sl_keepd_load_folder_id(const struct keepd_root *r, const char *id, struct sl_id *ret,
-                              struct sl_err *err);
+sl_rc sl_keepd_load_folder_id(const struct keepd_root *r, const char *invitation_id,
+                              struct sl_id *ret, struct sl_err *err);
 /* Opens a file store in that folder, which must exist. The caller owns *ret. */
-sl_rc sl_keepd_open_folder(const struct keepd_root *r, const char *id, const struct sl_id *folder,
-                           struct sl_filestore **ret, struct sl_err *err);
+sl_rc sl_keepd_open_production_folder(const struct keepd_root *r, const char *invitation_id,
+                                      const struct sl_id *folder, struct sl_filestore **ret,
+                                      struct sl_err *err);
 /* Counts the objects in the store, and totals their nominal sizes by kind. */
 sl_rc sl_keepd_count_objects(const struct sl_filestore *store, uint64_t *objects, uint64_t *bytes,
                              struct sl_err *err);
@@ -118,8 +119,8 @@ struct keepd_tenant *sl_keepd_authenticate(struct sl_keepd *k, struct sl_view to
                                            enum keepd_role *ret);
 /* Binds the tenant to a folder, and creates the folder. Returns SL_E_REFUSED if it is bound to
  * another. */
-sl_rc sl_keepd_bind_folder(struct sl_keepd *k, struct keepd_tenant *t, const struct sl_id *folder,
-                           struct sl_err *err);
+sl_rc sl_keepd_create_folder_for_invitation(struct sl_keepd *k, struct keepd_tenant *t,
+                                            const struct sl_id *folder, struct sl_err *err);
 sl_rc sl_keepd_acquire_store(struct sl_keepd *k, struct keepd_tenant *t, struct sl_filestore **ret,
                              struct sl_err *err);
 void sl_keepd_release_store(struct keepd_tenant *t, struct sl_filestore *store);
@@ -130,11 +131,12 @@ uint64_t sl_keepd_available_space(struct sl_keepd *k, const struct keepd_tenant 
 
 /* entry_token.c: the entry token. Derives it from the write and read tokens, and stores its hash
  * once. Returns SL_E_REFUSED if a different hash is already stored. The caller wipes `token`. */
-sl_rc sl_keepd_create_entry_token(struct keepd_root *r, const char *id,
-                                  const uint8_t write_token[SL_KEEP_TOKEN_BYTES],
-                                  const uint8_t read_token[SL_KEEP_TOKEN_BYTES],
-                                  uint8_t token[SL_KEEP_TOKEN_BYTES], struct sl_err *err);
-void sl_keepd_load_entry_token(const struct keepd_root *r, struct keepd_tenant *t);
+sl_rc sl_keepd_derive_entry_token_and_save_hash(struct keepd_root *r, const char *id,
+                                                const uint8_t write_token[SL_KEEP_TOKEN_BYTES],
+                                                const uint8_t read_token[SL_KEEP_TOKEN_BYTES],
+                                                uint8_t token[SL_KEEP_TOKEN_BYTES],
+                                                struct sl_err *err);
+void sl_keepd_load_entry_token_hash_and_count(const struct keepd_root *r, struct keepd_tenant *t);
 /* Enables the entry token for a client that presents the write and read tokens. Returns an HTTP
  * status. */
 unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,
@@ -155,7 +157,7 @@ struct keepd_operation { /* the tenant of a request, and the resources that it h
 };
 bool sl_keepd_acquire_buffer(struct keepd_operation *op);
 bool sl_keepd_lock_object_name(struct keepd_operation *op, const struct sl_object *name);
-void sl_keepd_release_resources(struct keepd_operation *op);
+void sl_keepd_release_buffer_lock_and_file(struct keepd_operation *op);
 unsigned sl_keepd_put_object(struct keepd_operation *op, const struct sl_object *name);
 /* Opens an object's file as op->fd. `flags` is 0 or O_DIRECT. */
 unsigned sl_keepd_open_object(struct keepd_operation *op, const struct sl_object *name, int flags);

@@ -70,8 +70,9 @@ sl_rc sl_keepd_revoke_invitation(const struct sl_os *os, const char *root, const
 
 /* Gives the named invitation new tokens for the same stored objects, even if it was revoked. The
  * caller frees *ret. Returns SL_E_REFUSED while a daemon is running. */
-sl_rc sl_keepd_renew_tokens(const struct sl_os *os, const char *root, const char *name,
-                            struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_keepd_replace_tokens_and_unrevoke(const struct sl_os *os, const char *root,
+                                           const char *name, struct sl_secret **ret,
+                                           struct sl_err *err);
 
 /* sl_keepd_get_status_page_url() gets the URL of the owner's status page, for a browser on this
  * machine. It contains a secret, so the caller wipes *ret. Returns SL_E_MISSING if the folder holds

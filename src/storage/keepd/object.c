@@ -96,7 +96,7 @@ static void close_object_file(struct keepd_operation *op)
     op->fd = -1;
 }
 
-void sl_keepd_release_resources(struct keepd_operation *op)
+void sl_keepd_release_buffer_lock_and_file(struct keepd_operation *op)
 {
     struct sl_keepd *k = op->keepd;
 

@@ -52,7 +52,7 @@ static sl_rc load_and_report_invitation_usage(void *ctx, const struct sl_os_entr
     info.revoked = sl_filestore_file_size(l->root->store, path, &bytes, NULL) == SL_OK;
     rc = sl_keepd_load_folder_id(l->root, entry->name, &id, err);
     if (rc == SL_OK)
-        rc = sl_keepd_open_folder(l->root, entry->name, &id, &folder, err);
+        rc = sl_keepd_open_production_folder(l->root, entry->name, &id, &folder, err);
     info.bound = rc == SL_OK;
     if (rc == SL_OK)
         rc = sl_keepd_count_objects(folder, &info.objects, &info.used, err);
@@ -148,8 +148,8 @@ static sl_rc generate_tokens(struct keepd_root *r, const char *id,
         sl_random_bytes(token[role], sizeof token[role]);
         sl_sha256_of((struct sl_view){ token[role], sizeof token[role] }, invitation->hash[role]);
     }
-    sl_rc rc = sl_keepd_create_entry_token(r, id, token[KEEPD_WRITE], token[KEEPD_READ],
-                                           token[KEEPD_ENTRY], err);
+    sl_rc rc = sl_keepd_derive_entry_token_and_save_hash(
+        r, id, token[KEEPD_WRITE], token[KEEPD_READ], token[KEEPD_ENTRY], err);
     for (size_t role = 0; role < KEEPD_ROLES; role++) {
         memcpy(to, labels[role], strlen(labels[role]));
         to += strlen(labels[role]);
@@ -222,8 +222,9 @@ static sl_rc remove_if_exists(const struct keepd_root *r, const char *id, const 
 /* The daemon must be stopped: it reads an invitation once, so it would go on accepting the old
  * tokens. The revocation is lifted last, so that a crash at any point cannot make a revoked token
  * valid again. */
-sl_rc sl_keepd_renew_tokens(const struct sl_os *os, const char *root, const char *name,
-                            struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_keepd_replace_tokens_and_unrevoke(const struct sl_os *os, const char *root,
+                                           const char *name, struct sl_secret **ret,
+                                           struct sl_err *err)
 {
     __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock_fd = -1 };
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(KEEPD_TEXT_MAX);

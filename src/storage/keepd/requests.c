@@ -207,7 +207,8 @@ static unsigned check_body_length_and_set_buffer(struct request_state *req,
 
 static unsigned bind_invitation_to_folder(struct request_state *req)
 {
-    sl_rc rc = sl_keepd_bind_folder(req->op.keepd, req->op.tenant, &req->target.folder, NULL);
+    sl_rc rc = sl_keepd_create_folder_for_invitation(req->op.keepd, req->op.tenant,
+                                                     &req->target.folder, NULL);
 
     return sl_keepd_http_status_counting_errors(req->op.keepd, rc);
 }
@@ -271,7 +272,7 @@ static void begin_keeper_request(void *ctx, const struct sl_httpd_request *http,
     unsigned status = authorise_and_dispatch(ctx, req, http, reply);
     if (status == 0)
         return;
-    sl_keepd_release_resources(&req->op);
+    sl_keepd_release_buffer_lock_and_file(&req->op);
     reply->omit_headers = http->token.len == 0;
     if (reply->omit_headers) {
         reply->status = status;
@@ -328,7 +329,7 @@ static void release_request_resources(void *ctx, void *state)
     if (req == NULL)
         return;
     if (req->op.tenant != NULL || req->op.fd >= 0)
-        sl_keepd_release_resources(&req->op);
+        sl_keepd_release_buffer_lock_and_file(&req->op);
     sl_wipe(req, sizeof *req);
     free(req);
 }

@@ -86,7 +86,7 @@ static sl_rc create_tls_identity(struct keepd_root *r, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *pem = NULL;
 
-    SL_TRY(sl_certificate_new(&pem, err));
+    SL_TRY(sl_certificate_generate_with_key(&pem, err));
     struct sl_view bytes = sl_secret_expose(pem);
     sl_rc rc = sl_filestore_put_if_absent(r->store, IDENTITY_FILE, &bytes, 1, err);
     return rc == SL_E_REFUSED ? SL_OK : rc;
@@ -143,25 +143,26 @@ sl_rc sl_keepd_invitation_load(const struct keepd_root *r, const char *id,
     return sl_keepd_invitation_parse(sl_buf_view(&text), ret, err);
 }
 
-sl_rc sl_keepd_load_folder_id(const struct keepd_root *r, const char *id, struct sl_id *ret,
-                              struct sl_err *err)
+sl_rc sl_keepd_load_folder_id(const struct keepd_root *r, const char *invitation_id,
+                              struct sl_id *ret, struct sl_err *err)
 {
     char path[KEEPD_PATH_TEXT];
     uint8_t text[SL_ID_TEXT - 1];
 
-    sl_keepd_invitation_path(path, id, "folder");
+    sl_keepd_invitation_path(path, invitation_id, "folder");
     SL_TRY(sl_filestore_read_into(r->store, path, text, sizeof text, err));
     return sl_id_parse((struct sl_view){ text, sizeof text }, ret, err);
 }
 
-sl_rc sl_keepd_open_folder(const struct keepd_root *r, const char *id, const struct sl_id *folder,
-                           struct sl_filestore **ret, struct sl_err *err)
+sl_rc sl_keepd_open_production_folder(const struct keepd_root *r, const char *invitation_id,
+                                      const struct sl_id *folder, struct sl_filestore **ret,
+                                      struct sl_err *err)
 {
     const struct sl_os *os = r->os;
     char path[KEEPD_PATH_TEXT], name[SL_ID_TEXT];
 
     sl_id_text(folder, name);
-    sl_keepd_invitation_path(path, id, name);
+    sl_keepd_invitation_path(path, invitation_id, name);
     SL_AUTO_FD f = { os, os->open(os->self, sl_filestore_dir_fd(r->store), path,
                                   O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, RESOLVE_FLAGS) };
     if (f.fd < 0)

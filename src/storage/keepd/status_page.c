@@ -66,11 +66,12 @@ sl_rc sl_keepd_render_status_page(struct sl_keepd *k, struct sl_buf *ret, struct
                   : _("The disk failed to write or read. Check whether it is full or "
                       "disconnected, and look for errors in the system log.")));
     (void)snprintf(text, sizeof text, _("%s in %" PRIu64 " encrypted objects"),
-                   sl_amount_format(s.used).text, s.objects);
+                   sl_amount_format_bytes(s.used).text, s.objects);
     SL_TRY(append_html_row(ret, _("stored"), text, err));
     format_utc_time(s.created_s, text, sizeof text);
     SL_TRY(append_html_row(ret, _("keeper created"), text, err));
-    SL_TRY(append_html_row(ret, _("free on this disk"), sl_amount_format(s.free_bytes).text, err));
+    SL_TRY(append_html_row(ret, _("free on this disk"), sl_amount_format_bytes(s.free_bytes).text,
+                           err));
     format_utc_time(s.last_test_s, text, sizeof text);
     SL_TRY(append_html_row(ret, _("last successful write test"),
                            text[0] != '\0' ? text : _("never"), err));

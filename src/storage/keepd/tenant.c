@@ -46,7 +46,7 @@ static sl_rc load_tenant_usage(struct sl_keepd *k, struct keepd_tenant *t, struc
     if (rc == SL_E_MISSING)
         return SL_OK;
     SL_TRY(rc);
-    SL_TRY(sl_keepd_open_folder(&k->root, t->id, &t->folder, &folder, err));
+    SL_TRY(sl_keepd_open_production_folder(&k->root, t->id, &t->folder, &folder, err));
     SL_TRY(sl_keepd_count_objects(folder, &objects, &bytes, err));
     atomic_store(&t->used, bytes);
     atomic_store(&t->objects, objects);
@@ -74,7 +74,7 @@ static sl_rc load_new_tenant(void *ctx, const struct sl_os_entry *entry, struct 
         free(t);
         return SL_OK;
     }
-    sl_keepd_load_entry_token(&k->root, t);
+    sl_keepd_load_entry_token_hash_and_count(&k->root, t);
     atomic_store_explicit(&k->tenants[count], t, memory_order_release);
     atomic_store(&k->tenant_count, count + 1);
     return SL_OK;
@@ -161,8 +161,8 @@ struct keepd_tenant *sl_keepd_authenticate(struct sl_keepd *k, struct sl_view to
 
 /* ---- binding an invitation to a folder ---- */
 
-static sl_rc bind_folder_locked(struct sl_keepd *k, struct keepd_tenant *t,
-                                const struct sl_id *folder, struct sl_err *err)
+static sl_rc create_and_bind_folder_under_lock(struct sl_keepd *k, struct keepd_tenant *t,
+                                               const struct sl_id *folder, struct sl_err *err)
 {
     char path[KEEPD_PATH_TEXT], text[SL_ID_TEXT];
     struct sl_view bytes = { (const uint8_t *)text, SL_ID_TEXT - 1 };
@@ -184,11 +184,11 @@ static sl_rc bind_folder_locked(struct sl_keepd *k, struct keepd_tenant *t,
     return SL_OK;
 }
 
-sl_rc sl_keepd_bind_folder(struct sl_keepd *k, struct keepd_tenant *t, const struct sl_id *folder,
-                           struct sl_err *err)
+sl_rc sl_keepd_create_folder_for_invitation(struct sl_keepd *k, struct keepd_tenant *t,
+                                            const struct sl_id *folder, struct sl_err *err)
 {
     sl_spinlock_lock(k->os, &k->root_lock);
-    sl_rc rc = bind_folder_locked(k, t, folder, err);
+    sl_rc rc = create_and_bind_folder_under_lock(k, t, folder, err);
     sl_spinlock_unlock(&k->root_lock);
     return rc;
 }
@@ -205,7 +205,7 @@ sl_rc sl_keepd_acquire_store(struct sl_keepd *k, struct keepd_tenant *t, struct 
             return SL_OK;
         }
     }
-    return sl_keepd_open_folder(&k->root, t->id, &t->folder, ret, err);
+    return sl_keepd_open_production_folder(&k->root, t->id, &t->folder, ret, err);
 }
 
 void sl_keepd_release_store(struct keepd_tenant *t, struct sl_filestore *store)

@@ -17,9 +17,9 @@ static const char *const ROLE_NAMES[ALL_ROLES + 1] = { "write", "read", "audit",
 
 /* ---- parsing the names and values of credentials ---- */
 
-int sl_credentials_role_of_name(struct sl_view name, size_t *prefix)
+int sl_credentials_role_of_name(struct sl_view name, size_t *prefix_len)
 {
-    *prefix = 0;
+    *prefix_len = 0;
     for (int i = 0; i < ALL_ROLES; i++) {
         size_t len = strlen(ROLE_NAMES[i]);
         if (name.len < len || memcmp(name.at, ROLE_NAMES[i], len) != 0)
@@ -28,7 +28,7 @@ int sl_credentials_role_of_name(struct sl_view name, size_t *prefix)
             return i;
         /* Version 0.1 does not accept "entry." as a role prefix. */
         if (name.at[len] == '.' && i != SL_ACCESS_ENTRY) {
-            *prefix = len + 1;
+            *prefix_len = len + 1;
             return i;
         }
     }
@@ -235,8 +235,8 @@ sl_rc sl_credentials_for_role(const struct sl_secret *credentials, enum sl_acces
     return filter_by_roles(credentials, 1u << role, ret, has_roles, err);
 }
 
-sl_rc sl_credentials_for_reader(const struct sl_secret *credentials, struct sl_secret **ret,
-                                struct sl_err *err)
+sl_rc sl_credentials_without_write_role(const struct sl_secret *credentials, struct sl_secret **ret,
+                                        struct sl_err *err)
 {
     bool has_roles = false;
 

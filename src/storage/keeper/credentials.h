@@ -60,8 +60,8 @@ sl_rc sl_credentials_for_role(const struct sl_secret *credentials, enum sl_acces
                               struct sl_secret **ret, bool *has_roles, struct sl_err *err);
 /* Like sl_credentials_for_role(), for a member: keeps the credentials to read, audit and add
  * entries, but not those to write. */
-sl_rc sl_credentials_for_reader(const struct sl_secret *credentials, struct sl_secret **ret,
-                                struct sl_err *err);
+sl_rc sl_credentials_without_write_role(const struct sl_secret *credentials, struct sl_secret **ret,
+                                        struct sl_err *err);
 
 /* Copies `credentials` (NULL: none) and sets `entry=` to `token` in hex, replacing any existing
  * value. The caller owns *ret. */

@@ -14,9 +14,9 @@ struct credential {
     size_t name_len;
 };
 
-/* Returns the role that a name belongs to, or ALL_ROLES. *prefix is the length of its prefix, such
- * as "write.", or 0. */
-int sl_credentials_role_of_name(struct sl_view name, size_t *prefix);
+/* Returns the role that a name belongs to, or ALL_ROLES. *prefix_len is the length of its prefix,
+ * such as "write.", or 0. */
+int sl_credentials_role_of_name(struct sl_view name, size_t *prefix_len);
 /* Return whether a name or a value is well-formed. */
 bool sl_credentials_is_valid_name(struct sl_view name);
 bool sl_credentials_is_valid_value(struct sl_view value);

@@ -188,7 +188,7 @@ static sl_rc make_prefix_folders(struct dir_keeper *k, enum sl_object_kind kind,
         if (names == NULL || needed[i])
             prefixes[used++] = text[i];
     }
-    return used > 0 ? sl_filestore_make_folders(k->store, folder, prefixes, used, err) : SL_OK;
+    return used > 0 ? sl_filestore_make_subfolders(k->store, folder, prefixes, used, err) : SL_OK;
 }
 
 /* Creates all subfolders at once after PRECREATE_AFTER_SHARDS shards, because a large offload will

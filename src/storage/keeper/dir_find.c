@@ -209,16 +209,16 @@ static sl_rc count_or_rename_other_copies(const struct sl_keeper_config *config,
     return SL_OK;
 }
 
-sl_rc sl_keeper_count_other_copies(const struct sl_keeper_config *config, const char *root,
-                                   unsigned *ret, struct sl_err *err)
+sl_rc sl_keeper_count_duplicate_folders(const struct sl_keeper_config *config,
+                                        const char *chosen_root, unsigned *ret, struct sl_err *err)
 {
-    return count_or_rename_other_copies(config, root, false, ret, err);
+    return count_or_rename_other_copies(config, chosen_root, false, ret, err);
 }
 
-sl_rc sl_keeper_rename_other_copies(const struct sl_keeper_config *config, const char *root,
-                                    unsigned *ret, struct sl_err *err)
+sl_rc sl_keeper_rename_duplicate_folders(const struct sl_keeper_config *config,
+                                         const char *chosen_root, unsigned *ret, struct sl_err *err)
 {
     /* Check that the chosen copy exists before anything is renamed. */
-    SL_TRY(sl_keeper_count_other_copies(config, root, ret, err));
-    return count_or_rename_other_copies(config, root, true, ret, err);
+    SL_TRY(sl_keeper_count_duplicate_folders(config, chosen_root, ret, err));
+    return count_or_rename_other_copies(config, chosen_root, true, ret, err);
 }

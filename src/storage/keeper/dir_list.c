@@ -38,7 +38,7 @@ static sl_rc list_file_if_object(void *ctx, const struct sl_os_entry *entry, str
         sl_keeper_dir_find_misplaced_in_prefix(listing->keeper, listing->kind, listing->prefix);
         return SL_OK;
     }
-    if (sl_keeper_dir_any_copy_has(listing->keeper, listing->copy, &name))
+    if (sl_keeper_dir_is_in_first_folder_copies(listing->keeper, listing->copy, &name))
         return SL_OK;
     /* The file is examined without opening it, because a keeper has one file for every entry and
      * pack. */
@@ -132,7 +132,7 @@ sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keepe
     sl_rc rc = tolerate_access_denied(
         d, sl_filestore_list(d->store, top, list_prefix_folder, &listing, &cause), &cause, err);
     if (rc == SL_OK)
-        sl_keeper_dir_scan_duplicates(d, kind);
+        sl_keeper_dir_scan_sync_conflict_folders(d, kind);
     for (listing.copy = 1; rc == SL_OK && listing.copy < d->copy_count; listing.copy++)
         rc = list_other_copy(&listing, top, err);
     if (rc == SL_OK)

@@ -222,7 +222,7 @@ static void find_duplicate_keeper_folders(struct dir_keeper *k)
     (void)sl_filestore_list_with_fd(parent, "", &s.dir, add_sibling_if_duplicate, &s, NULL);
 }
 
-void sl_keeper_dir_scan_duplicates(struct dir_keeper *k, enum sl_object_kind kind)
+void sl_keeper_dir_scan_sync_conflict_folders(struct dir_keeper *k, enum sl_object_kind kind)
 {
     if (misplaced_list_for(k, kind)->searched)
         return;
@@ -240,7 +240,7 @@ void sl_keeper_dir_find_misplaced_in_prefix(struct dir_keeper *k, enum sl_object
     if (misplaced_list_for(k, kind)->prefix_searched[prefix])
         return;
     misplaced_list_for(k, kind)->prefix_searched[prefix] = true;
-    sl_keeper_dir_scan_duplicates(k, kind);
+    sl_keeper_dir_scan_sync_conflict_folders(k, kind);
     (void)snprintf(s.path, sizeof s.path, "%c/%02x", (char)kind, prefix);
     for (; s.copy < k->copy_count; s.copy++)
         find_misplaced_in_folder(&s);
@@ -308,13 +308,13 @@ bool sl_keeper_dir_find_nth_other_object_copy(struct dir_keeper *k, const struct
     return true;
 }
 
-bool sl_keeper_dir_any_copy_has(const struct dir_keeper *k, unsigned count,
-                                const struct sl_object *name)
+bool sl_keeper_dir_is_in_first_folder_copies(const struct dir_keeper *k, unsigned copy_count,
+                                             const struct sl_object *name)
 {
     char path[SL_OBJECT_TEXT];
     uint64_t bytes = 0;
 
-    for (unsigned i = 0; i < count; i++) {
+    for (unsigned i = 0; i < copy_count; i++) {
         sl_object_name_text(name, path);
         if (sl_filestore_file_size(k->copies[i].store, path, &bytes, NULL) == SL_OK)
             return true;
@@ -330,7 +330,7 @@ static bool is_best_file_for_missing_object(const struct dir_keeper *k,
 {
     memcpy(name->name, list->files[i].name, sizeof name->name);
     return (i == 0 || memcmp(list->files[i - 1].name, name->name, sizeof name->name) != 0) &&
-           !sl_keeper_dir_any_copy_has(k, k->copy_count, name);
+           !sl_keeper_dir_is_in_first_folder_copies(k, k->copy_count, name);
 }
 
 sl_rc sl_keeper_dir_list_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
@@ -385,7 +385,7 @@ static void count_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
     struct search all = { .keeper = k, .kind = kind, .path = { (char)kind } };
     struct sl_object name = { .kind = kind };
 
-    sl_keeper_dir_scan_duplicates(k, kind);
+    sl_keeper_dir_scan_sync_conflict_folders(k, kind);
     for (unsigned i = 0; i < k->copy_count; i++)
         (void)sl_filestore_list(k->copies[i].store, all.path, scan_if_prefix_folder, &all, NULL);
     const struct misplaced_list *list = sorted_misplaced_list(k, kind);
@@ -396,7 +396,7 @@ static void count_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
                 k->copies[list->files[i].copy].name, list->files[i].path);
 }
 
-void sl_keeper_find_misplaced(struct sl_keeper *keeper, struct sl_misplaced_files *ret)
+void sl_keeper_count_misplaced_files(struct sl_keeper *keeper, struct sl_misplaced_files *ret)
 {
     struct dir_keeper *k = (struct dir_keeper *)keeper;
 

@@ -62,13 +62,13 @@ struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
 /* Adds a copy to read from. If the handle takes the descriptor, *folder becomes -1. */
 void sl_keeper_dir_add_folder_to_search(struct dir_keeper *k, int *folder, const char *name,
                                         bool duplicate);
-/* Returns whether one of the first `count` copies of the folder has a file at the object's standard
- * path. */
-bool sl_keeper_dir_any_copy_has(const struct dir_keeper *k, unsigned count,
-                                const struct sl_object *name);
+/* Returns whether one of the first `copy_count` copies of the folder has a file at the object's
+ * standard path. */
+bool sl_keeper_dir_is_in_first_folder_copies(const struct dir_keeper *k, unsigned copy_count,
+                                             const struct sl_object *name);
 /* These functions search for misplaced objects. The first searches folders such as "f (1)" and
  * "f/ac (1)". The second also searches "f/ac". */
-void sl_keeper_dir_scan_duplicates(struct dir_keeper *k, enum sl_object_kind kind);
+void sl_keeper_dir_scan_sync_conflict_folders(struct dir_keeper *k, enum sl_object_kind kind);
 void sl_keeper_dir_find_misplaced_in_prefix(struct dir_keeper *k, enum sl_object_kind kind,
                                             uint8_t prefix);
 /* Lists the objects that only these searches have found. */
@@ -99,11 +99,11 @@ sl_rc sl_keeper_dir_check_not_received(const struct sl_os *os, int root, int fol
 
 /* These implement the keeper's operations for a handle that has a fallback. */
 void sl_keeper_fallback_free(struct sl_keeper_fallback *fallback);
-sl_rc sl_keeper_fallback_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from,
-                             size_t count, uint8_t *to, struct sl_err *err);
-sl_rc sl_keeper_fallback_list(struct sl_keeper *k, enum sl_object_kind kind,
-                              sl_keeper_object_fn each, void *ctx, uint64_t *foreign_count,
-                              struct sl_err *err);
+sl_rc sl_keeper_get_with_fallback(struct sl_keeper *k, const struct sl_object *name, uint64_t from,
+                                  size_t count, uint8_t *to, struct sl_err *err);
+sl_rc sl_keeper_list_including_fallback(struct sl_keeper *k, enum sl_object_kind kind,
+                                        sl_keeper_object_fn each, void *ctx,
+                                        uint64_t *foreign_count, struct sl_err *err);
 /* These two return false for a handle without a fallback. */
 bool sl_keeper_fallback_has(struct sl_keeper *k, const struct sl_object *name);
 bool sl_keeper_fallback_toggle_for_object(struct sl_keeper *k, const struct sl_object *name);

@@ -69,7 +69,7 @@ sl_rc sl_keeper_open(const struct sl_keeper_config *config, struct sl_keeper **r
     return SL_OK;
 }
 
-sl_rc sl_keeper_account_can_erase(const char *url, bool *ret, struct sl_err *err)
+sl_rc sl_keeper_kind_lets_account_erase(const char *url, bool *ret, struct sl_err *err)
 {
     const struct sl_keeper_kind *kind = NULL;
 
@@ -115,7 +115,7 @@ static sl_rc fail_if_keeper_has_two_copies(const struct sl_keeper *k, struct sl_
         k->display_name, k->duplicate_path);
 }
 
-static sl_rc check_writable(const struct sl_keeper *k, struct sl_err *err)
+static sl_rc refuse_received_or_duplicated_keeper(const struct sl_keeper *k, struct sl_err *err)
 {
     return k->is_received && k->read_only
                ? sl_keeper_fail_only_received_copy(k->display_name, SL_E_RETRY, err)
@@ -127,7 +127,7 @@ sl_rc sl_keeper_create_folders_for_puts(struct sl_keeper *k, const struct sl_obj
 {
     if (k->kind->prepare_puts == NULL)
         return SL_OK;
-    SL_TRY(check_writable(k, err));
+    SL_TRY(refuse_received_or_duplicated_keeper(k, err));
     return sl_keeper_add_name_to_error(k, k->kind->prepare_puts(k, names, count, err), err);
 }
 
@@ -135,7 +135,7 @@ sl_rc sl_keeper_put(struct sl_keeper *k, const struct sl_object *name, const str
                     size_t count, struct sl_err *err)
 {
     assert(sl_pieces_total_bytes(pieces, count) == sl_object_bytes(name->kind));
-    SL_TRY(check_writable(k, err));
+    SL_TRY(refuse_received_or_duplicated_keeper(k, err));
     return sl_keeper_add_name_to_error(k, k->kind->put(k, name, pieces, count, err), err);
 }
 
@@ -169,12 +169,12 @@ sl_rc sl_keeper_get(struct sl_keeper *k, const struct sl_object *name, uint64_t 
 
     assert(from <= bytes && count <= bytes - from);
     if (k->fallback != NULL)
-        return sl_keeper_fallback_get(k, name, from, count, to, err);
+        return sl_keeper_get_with_fallback(k, name, from, count, to, err);
     return sl_keeper_add_name_to_error(k, k->kind->get(k, name, from, count, to, err), err);
 }
 
-sl_rc sl_keeper_get_uncached(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
-                             enum sl_proof *ret, struct sl_err *err)
+sl_rc sl_keeper_get_uncached_if_possible(struct sl_keeper *k, const struct sl_object *name,
+                                         uint8_t *to, enum sl_proof *ret, struct sl_err *err)
 {
     bool direct = false;
 
@@ -226,8 +226,9 @@ sl_rc sl_keeper_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_ob
 
     if (foreign_count == NULL)
         foreign_count = &ignored;
-    return k->fallback != NULL ? sl_keeper_fallback_list(k, kind, each, ctx, foreign_count, err)
-                               : k->kind->list(k, kind, each, ctx, foreign_count, err);
+    return k->fallback != NULL
+               ? sl_keeper_list_including_fallback(k, kind, each, ctx, foreign_count, err)
+               : k->kind->list(k, kind, each, ctx, foreign_count, err);
 }
 
 sl_rc sl_keeper_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
@@ -259,13 +260,13 @@ void sl_keeper_random_temp_name(char ret[SL_KEEPER_TEMP_TEXT])
     (void)snprintf(ret, SL_KEEPER_TEMP_TEXT, "t/%s", text);
 }
 
-bool sl_keeper_parse_object_name(enum sl_object_kind kind, uint8_t folder, const char *name,
+bool sl_keeper_parse_object_name(enum sl_object_kind kind, uint8_t prefix, const char *name,
                                  struct sl_object *ret)
 {
     struct sl_view hex = sl_view_of(name);
 
     ret->kind = kind;
-    return sl_hex_decode(hex, ret->name, sizeof ret->name) && ret->name[0] == folder;
+    return sl_hex_decode(hex, ret->name, sizeof ret->name) && ret->name[0] == prefix;
 }
 
 void sl_keeper_get_location(struct sl_keeper *k, struct sl_keeper_location *ret)
@@ -290,7 +291,7 @@ sl_rc sl_keeper_test_permissions(struct sl_keeper *k, struct sl_keeper_permissio
 {
     struct sl_keeper_permissions p = { 0 };
 
-    SL_TRY(check_writable(k, err));
+    SL_TRY(refuse_received_or_duplicated_keeper(k, err));
     SL_TRY(sl_keeper_add_name_to_error(k, k->kind->test_permissions(k, &p, err), err));
     *ret = p;
     return SL_OK;
@@ -316,7 +317,7 @@ static sl_rc time_and_verify_test_upload(struct sl_keeper *k, uint64_t *noise, u
     struct sl_view bytes = { (const uint8_t *)noise, SL_SHARD_BYTES };
 
     fill_with_noise(noise, SL_SHARD_BYTES / sizeof *noise);
-    SL_TRY(check_writable(k, err));
+    SL_TRY(refuse_received_or_duplicated_keeper(k, err));
     SL_TRY(sl_keeper_add_name_to_error(k, k->kind->measure_speed(k, bytes, read_buffer, ret, err),
                                        err));
     if (ret->read_ns > 0 && memcmp(read_buffer, bytes.at, bytes.len) != 0)

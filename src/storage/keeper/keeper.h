@@ -163,7 +163,7 @@ bool sl_keeper_is_server_url(const char *url);
 
 /* Sets *ret if anyone with the account could erase this kind of keeper. Fails like
  * sl_keeper_kind_of(). */
-sl_rc sl_keeper_account_can_erase(const char *url, bool *ret, struct sl_err *err);
+sl_rc sl_keeper_kind_lets_account_erase(const char *url, bool *ret, struct sl_err *err);
 
 /* Connects to a keeper and opens its folder. A folder on a disk is found by its name, wherever that
  * disk is mounted. If two disks hold copies of the folder, the handle reads from one; every write
@@ -218,8 +218,8 @@ sl_rc sl_keeper_get(struct sl_keeper *k, const struct sl_object *name, uint64_t 
 /* Reads a whole object into `to`, which must be aligned to a page, and bypasses this machine's
  * caches where it can. *ret says whether the read counts as a verification. Fails like
  * sl_keeper_get(). */
-sl_rc sl_keeper_get_uncached(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
-                             enum sl_proof *ret, struct sl_err *err);
+sl_rc sl_keeper_get_uncached_if_possible(struct sl_keeper *k, const struct sl_object *name,
+                                         uint8_t *to, enum sl_proof *ret, struct sl_err *err);
 
 /* Registers a token at the keeper that can only add entries. *ret receives its bytes for
  * sl_credentials_with_entry_token(), and is the same on every call. Requires both write and read
@@ -296,11 +296,12 @@ sl_rc sl_keeper_dir_write_test(const struct sl_os *os, const char *folder, struc
 /* Stores a small new file under `t/` of a folder keeper, reads it back, and removes it. */
 sl_rc sl_keeper_dir_test_round_trip(struct sl_keeper *k, struct sl_err *err);
 
-/* Chooses between copies of a keeper's folder. The one in `root` remains the keeper's. Every other
- * connected copy is renamed durably, with its content untouched; *ret counts them. SL_E_MISSING:
- * `root` has no copy. */
-sl_rc sl_keeper_rename_other_copies(const struct sl_keeper_config *config, const char *root,
-                                    unsigned *ret, struct sl_err *err);
+/* Chooses between copies of a keeper's folder. The one in `chosen_root` remains the keeper's. Every
+ * other connected copy is renamed durably, with its content untouched; *ret counts them.
+ * SL_E_MISSING: `chosen_root` has no copy. */
+sl_rc sl_keeper_rename_duplicate_folders(const struct sl_keeper_config *config,
+                                         const char *chosen_root, unsigned *ret,
+                                         struct sl_err *err);
 
 /* Returns a one-sentence note for `status`, or "": for example, whether an SFTP server syncs or
  * whether a bucket locks objects. */
@@ -314,7 +315,7 @@ sl_rc sl_keeper_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEX
 void sl_keeper_random_temp_name(char ret[SL_KEEPER_TEMP_TEXT]);
 /* Parses `name`, as listed in the folder "<kind>/<folder in hex>". Returns false unless it is an
  * object name that belongs in that folder. */
-bool sl_keeper_parse_object_name(enum sl_object_kind kind, uint8_t folder, const char *name,
+bool sl_keeper_parse_object_name(enum sl_object_kind kind, uint8_t prefix, const char *name,
                                  struct sl_object *ret);
 
 /* ---- keeper specifications and labels ---- */
@@ -329,15 +330,16 @@ bool sl_keeper_is_sftp_without_host_key(const struct sl_keeper_info *k);
 /* Looks up the host key in `known_hosts`, or in the credential `known-hosts` if there is one, and
  * adds the label `host-key`. Makes no connection. SL_E_REFUSED: the key is unknown, and the message
  * says how to obtain it. SL_E_USAGE: the labels would be too long. */
-sl_rc sl_keeper_pin_host_key(struct sl_keeper_info *k, const struct sl_secret *credentials,
-                             struct sl_view known_hosts, struct sl_err *err);
+sl_rc sl_keeper_pin_key_from_known_hosts(struct sl_keeper_info *k,
+                                         const struct sl_secret *credentials,
+                                         struct sl_view known_hosts, struct sl_err *err);
 /* Copies the value of one label (such as "device"), or "", into `ret`, truncated to `capacity`
  * bytes. */
 void sl_keeper_get_label(const char *labels, const char *label, char *ret, size_t capacity);
 /* Completes the newly given labels of *k with those in `old_labels` that they omit, except the
  * labels that say how a server is authenticated. SL_E_USAGE: the labels would be too long. */
-sl_rc sl_keeper_inherit_labels(struct sl_keeper_info *k, const char *old_labels,
-                               struct sl_err *err);
+sl_rc sl_keeper_inherit_labels_except_trust(struct sl_keeper_info *k, const char *old_labels,
+                                            struct sl_err *err);
 /* Reduces these keepers' labels to what a machine on set needs: the connection settings, and which
  * keepers share a device. Operator and country are removed, and device names are replaced by
  * numbers. */

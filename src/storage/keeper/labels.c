@@ -141,7 +141,8 @@ static bool is_authentication_label(const char *label)
     return false;
 }
 
-sl_rc sl_keeper_inherit_labels(struct sl_keeper_info *k, const char *old_labels, struct sl_err *err)
+sl_rc sl_keeper_inherit_labels_except_trust(struct sl_keeper_info *k, const char *old_labels,
+                                            struct sl_err *err)
 {
     char value[SL_KEEPER_LABELS_MAX + 1], *labels = k->labels;
 

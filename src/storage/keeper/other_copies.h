@@ -23,8 +23,9 @@ struct sl_misplaced_files {
     struct sl_misplaced_count unsearched;   /* beyond the limits of the search */
 };
 /* Searches the whole keeper. */
-void sl_keeper_find_misplaced(struct sl_keeper *k, struct sl_misplaced_files *ret);
+void sl_keeper_count_misplaced_files(struct sl_keeper *k, struct sl_misplaced_files *ret);
 
-/* Counts the copies that sl_keeper_rename_other_copies() would rename, and fails as it would. */
-sl_rc sl_keeper_count_other_copies(const struct sl_keeper_config *config, const char *root,
-                                   unsigned *ret, struct sl_err *err);
+/* Counts the copies that sl_keeper_rename_duplicate_folders() would rename, and fails as it
+ * would. */
+sl_rc sl_keeper_count_duplicate_folders(const struct sl_keeper_config *config,
+                                        const char *chosen_root, unsigned *ret, struct sl_err *err);

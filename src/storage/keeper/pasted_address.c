@@ -324,8 +324,8 @@ static sl_rc parse_address_line(char *text, const char *kind, struct sl_pasted_a
                                               : parse_url_and_detect_protocol(text, kind, p, err);
 }
 
-sl_rc sl_pasted_address_parse(struct sl_view text, const char *kind, struct sl_pasted_address *ret,
-                              struct sl_err *err)
+sl_rc sl_pasted_address_parse(struct sl_view text, const char *default_protocol,
+                              struct sl_pasted_address *ret, struct sl_err *err)
 {
     char line[SL_PASTED_ADDRESS_MAX + 1] = "";
     struct sl_pasted_address p = { 0 };
@@ -334,7 +334,7 @@ sl_rc sl_pasted_address_parse(struct sl_view text, const char *kind, struct sl_p
         memchr(text.at, '\0', text.len) != NULL)
         return fail_unless_address_valid(false, err);
     memcpy(line, text.at, text.len);
-    sl_rc rc = parse_address_line(line, kind, &p, err);
+    sl_rc rc = parse_address_line(line, default_protocol, &p, err);
     sl_wipe(line, sizeof line);
     SL_TRY(rc);
     if (strcmp(p.url.scheme, "sftp") == 0 && p.url.path[0] == '\0')

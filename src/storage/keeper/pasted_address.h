@@ -17,10 +17,10 @@ struct sl_pasted_address {
     char labels[SL_KEEPER_LABELS_MAX + 1];
 };
 
-/* `kind` is "sftp", "webdav", "s3" or "", and applies only if the address does not show its kind.
- * Errors never repeat the text, which may contain a password. */
-sl_rc sl_pasted_address_parse(struct sl_view text, const char *kind, struct sl_pasted_address *ret,
-                              struct sl_err *err);
+/* `default_protocol` is "sftp", "webdav", "s3" or "", and applies only if the address does not show
+ * its kind. Errors never repeat the text, which may contain a password. */
+sl_rc sl_pasted_address_parse(struct sl_view text, const char *default_protocol,
+                              struct sl_pasted_address *ret, struct sl_err *err);
 /* Sets the account, and appends a folder or bucket to the path. Either may be "". */
 sl_rc sl_pasted_address_add_account_and_folder(struct sl_pasted_address *p, const char *account,
                                                const char *folder, struct sl_err *err);

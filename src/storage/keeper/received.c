@@ -148,9 +148,9 @@ static sl_rc add_received_copy(void *ctx, struct dir_found_copy *copy, struct sl
     return sl_check_alloc(search->keeper->store, err);
 }
 
-sl_rc sl_keeper_find_received(const struct sl_keeper_config *config,
-                              const struct sl_received_folders *folders, struct sl_keeper **ret,
-                              struct sl_err *err)
+sl_rc sl_keeper_find_and_open_received_copies(const struct sl_keeper_config *config,
+                                              const struct sl_received_folders *folders,
+                                              struct sl_keeper **ret, struct sl_err *err)
 {
     struct received_search search = { .config = config };
 
@@ -169,11 +169,12 @@ static sl_rc find_received_copy_in_folder(const struct sl_os *os, const char *ro
     struct sl_received_folders folders = { .count = 1 };
 
     (void)snprintf(folders.at[0], sizeof folders.at[0], "%s", root);
-    return sl_keeper_find_received(&config, &folders, ret, err);
+    return sl_keeper_find_and_open_received_copies(&config, &folders, ret, err);
 }
 
-sl_rc sl_keeper_open_any_copy(const struct sl_os *os, const char *root, const struct sl_id *id,
-                              struct sl_keeper **ret, struct sl_err *err)
+sl_rc sl_keeper_open_received_or_original(const struct sl_os *os, const char *root,
+                                          const struct sl_id *id, struct sl_keeper **ret,
+                                          struct sl_err *err)
 {
     const struct sl_keeper_config config = { .os = os, .url = root, .labels = "", .folder = id };
 

@@ -36,13 +36,14 @@ struct sl_received_folders { /* absolute paths, the newest first */
 
 /* Opens one read-only handle for all received copies of a keeper: those in `folders`, and those
  * that the search for the keeper itself passes over. *ret stays NULL if there is none. */
-sl_rc sl_keeper_find_received(const struct sl_keeper_config *config,
-                              const struct sl_received_folders *folders, struct sl_keeper **ret,
-                              struct sl_err *err);
+sl_rc sl_keeper_find_and_open_received_copies(const struct sl_keeper_config *config,
+                                              const struct sl_received_folders *folders,
+                                              struct sl_keeper **ret, struct sl_err *err);
 
 /* Opens the keeper `id` in `root`, or its received copy, for a caller that only reads. */
-sl_rc sl_keeper_open_any_copy(const struct sl_os *os, const char *root, const struct sl_id *id,
-                              struct sl_keeper **ret, struct sl_err *err);
+sl_rc sl_keeper_open_received_or_original(const struct sl_os *os, const char *root,
+                                          const struct sl_id *id, struct sl_keeper **ret,
+                                          struct sl_err *err);
 
 /* Stores an entry through a read-only handle of a received copy. The keeper still needs it. */
 sl_rc sl_keeper_put_in_received(struct sl_keeper *k, const struct sl_object *name,

@@ -60,8 +60,8 @@ bool sl_keeper_fallback_toggle_for_object(struct sl_keeper *k, const struct sl_o
 }
 
 /* A damaged file is reported first. The caller then asks for the other copy (other_copies.h). */
-sl_rc sl_keeper_fallback_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from,
-                             size_t count, uint8_t *to, struct sl_err *err)
+sl_rc sl_keeper_get_with_fallback(struct sl_keeper *k, const struct sl_object *name, uint64_t from,
+                                  size_t count, uint8_t *to, struct sl_err *err)
 {
     struct sl_keeper *received = k->fallback->received;
 
@@ -108,9 +108,9 @@ static sl_rc list_if_complete(void *ctx, const struct sl_object *name, uint64_t 
     return listing->each(listing->ctx, name, bytes, err);
 }
 
-sl_rc sl_keeper_fallback_list(struct sl_keeper *k, enum sl_object_kind kind,
-                              sl_keeper_object_fn each, void *ctx, uint64_t *foreign_count,
-                              struct sl_err *err)
+sl_rc sl_keeper_list_including_fallback(struct sl_keeper *k, enum sl_object_kind kind,
+                                        sl_keeper_object_fn each, void *ctx,
+                                        uint64_t *foreign_count, struct sl_err *err)
 {
     struct joint_listing listing = { .keeper = k, .each = each, .ctx = ctx };
     struct sl_keeper *received = k->fallback->received;

@@ -117,7 +117,8 @@ static sl_rc start_network_process(struct exchange *x, struct sl_err *err)
     SL_TRY(
         sl_transport_start_network_process(r->os, r->settings, &r->endpoint, &r->transport, err));
     sl_remote_deadline_reset_idle_timers(&x->deadline);
-    while ((got = sl_transport_receive_report(r->transport, &started, SL_REMOTE_TICK_MS)) == 0)
+    while ((got = sl_transport_receive_dialler_report(r->transport, &started, SL_REMOTE_TICK_MS)) ==
+           0)
         SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x->deadline, err));
     if (got < 0)
         return fail_process_died(x, err);
@@ -248,7 +249,7 @@ static sl_rc record_server_ip_from_dialler(struct exchange *x, struct sl_err *er
     struct sl_remote *r = x->remote;
     struct sl_dial_report report;
 
-    while (sl_transport_receive_report(r->transport, &report, 0) > 0) {
+    while (sl_transport_receive_dialler_report(r->transport, &report, 0) > 0) {
         const bool direct = r->settings->proxy[0] == '\0';
         r->is_this_machine |= direct && report.is_local != 0;
         if (direct && !r->connected) {

@@ -22,8 +22,8 @@ sl_rc sl_remote_fetch_fingerprint(const struct sl_keeper_config *config,
 sl_rc sl_remote_find_sftp_home_dir(const struct sl_keeper_config *config, struct sl_net_url *ret,
                                    struct sl_err *err);
 
-/* These are sl_ssh_find_known_host_key() and sl_ssh_compact_private_key(), in a process that cannot
- * connect. */
+/* These are sl_ssh_find_known_host_key() and sl_ssh_compact_rsa_private_key(), in a process that
+ * cannot connect. */
 sl_rc sl_remote_find_known_host_key(struct sl_view known_hosts, const char *url,
                                     char ret[SL_FINGERPRINT_TEXT], struct sl_err *err);
 sl_rc sl_remote_compact_ssh_key(struct sl_view key, struct sl_view passphrase,

@@ -167,8 +167,8 @@ ssize_t sl_transport_receive(struct sl_transport *t, uint8_t *to, size_t count, 
     return sl_socket_receive(t->calls.fd, to, count, timeout_ms);
 }
 
-ssize_t sl_transport_receive_report(struct sl_transport *t, struct sl_dial_report *ret,
-                                    unsigned timeout_ms)
+ssize_t sl_transport_receive_dialler_report(struct sl_transport *t, struct sl_dial_report *ret,
+                                            unsigned timeout_ms)
 {
     if (!poll_socket(&t->reports, false, timeout_ms))
         return 0;

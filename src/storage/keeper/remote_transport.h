@@ -26,5 +26,5 @@ SL_OWNED(transport)
 ssize_t sl_transport_send(struct sl_transport *t, struct sl_view bytes, unsigned timeout_ms);
 ssize_t sl_transport_receive(struct sl_transport *t, uint8_t *to, size_t count,
                              unsigned timeout_ms);
-ssize_t sl_transport_receive_report(struct sl_transport *t, struct sl_dial_report *ret,
-                                    unsigned timeout_ms);
+ssize_t sl_transport_receive_dialler_report(struct sl_transport *t, struct sl_dial_report *ret,
+                                            unsigned timeout_ms);

@@ -92,8 +92,9 @@ static sl_rc fail_unknown_host_key(const struct sl_keeper_info *k, const struct 
         u->host, k->alias, port, u->host, u->user, u->host);
 }
 
-sl_rc sl_keeper_pin_host_key(struct sl_keeper_info *k, const struct sl_secret *credentials,
-                             struct sl_view known_hosts, struct sl_err *err)
+sl_rc sl_keeper_pin_key_from_known_hosts(struct sl_keeper_info *k,
+                                         const struct sl_secret *credentials,
+                                         struct sl_view known_hosts, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) given = { 0 };
     struct sl_net_url u;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Selects the credentials of an SFTP keeper. sftp_pin.c also implements sl_keeper_pin_host_key().
+ * Selects the credentials of an SFTP keeper. sftp_pin.c also implements
+ * sl_keeper_pin_key_from_known_hosts().
  */
 #pragma once
 

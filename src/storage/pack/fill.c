@@ -79,7 +79,8 @@ uint64_t sl_pack_used_bytes(const struct sl_pack *p)
     return p->filled - SL_PACK_HEADER_BYTES;
 }
 
-int sl_pack_next_iovecs(struct sl_pack *p, uint64_t want, struct iovec iovecs[SL_PACK_IOVECS_MAX])
+int sl_pack_get_free_space_iovecs(struct sl_pack *p, uint64_t want,
+                                  struct iovec iovecs[SL_PACK_IOVECS_MAX])
 {
     uint64_t at = p->filled;
     int count = 0;
@@ -93,7 +94,7 @@ int sl_pack_next_iovecs(struct sl_pack *p, uint64_t want, struct iovec iovecs[SL
     return count;
 }
 
-void sl_pack_mark_filled(struct sl_pack *p, uint64_t count)
+void sl_pack_advance_fill_position(struct sl_pack *p, uint64_t count)
 {
     assert(!p->encrypted && count <= sl_pack_free_bytes(p));
     p->filled += count;
@@ -125,7 +126,7 @@ sl_rc sl_pack_encrypt(struct sl_pack *p, const struct sl_age_recipient *recipien
     assert(!p->encrypted);
     p->age_header.len = 0;
     sl_pack_wipe_key(p);
-    SL_TRY(sl_age_header_create(recipient, 1, &p->age_header, &p->key, err));
+    SL_TRY(sl_age_header_create_with_new_key(recipient, 1, &p->age_header, &p->key, err));
     sl_random_bytes(p->nonce, sizeof p->nonce);
     SL_TRY(sl_age_payload_new(&p->key, p->nonce, &cipher, err));
     pad_with_zeroes(p);

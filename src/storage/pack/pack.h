@@ -5,9 +5,9 @@
  * (docs/format/pack.md). This module fills, encrypts and decrypts one pack in memory. shard/ turns
  * it into shards, and offload/ and restore/ move it.
  *
- * Content is read from the card directly into its place in the payload. sl_pack_next_iovecs()
- * returns the gaps between the chunks' tags, so nothing is copied and chunks are encrypted in
- * place.
+ * Content is read from the card directly into its place in the payload.
+ * sl_pack_get_free_space_iovecs() returns the gaps between the chunks' tags, so nothing is copied
+ * and chunks are encrypted in place.
  */
 #pragma once
 
@@ -19,7 +19,7 @@
 #include "crypto/age.h"
 #include "format/pack_header.h"
 
-#define SL_PACK_IOVECS_MAX 32u /* chunks one call of sl_pack_next_iovecs() spans: 2 MiB */
+#define SL_PACK_IOVECS_MAX 32u /* chunks one call of sl_pack_get_free_space_iovecs() spans: 2 MiB */
 
 /* A pack under construction. Its buffer holds need x SL_SLICE_BYTES, aligned to 4096. */
 struct sl_pack {
@@ -47,12 +47,13 @@ void sl_pack_begin(struct sl_pack *p, const struct sl_pack_header *header);
 uint64_t sl_pack_free_bytes(const struct sl_pack *p);
 uint64_t sl_pack_used_bytes(const struct sl_pack *p);
 
-/* sl_pack_next_iovecs() fills up to SL_PACK_IOVECS_MAX `iovecs` with the destinations of the next
- * content, and returns how many. Together they hold at most `want` bytes, and no more than still
- * fits. Then call sl_pack_mark_filled() with the number of bytes actually written to them, in
- * order. */
-int sl_pack_next_iovecs(struct sl_pack *p, uint64_t want, struct iovec iovecs[SL_PACK_IOVECS_MAX]);
-void sl_pack_mark_filled(struct sl_pack *p, uint64_t count);
+/* sl_pack_get_free_space_iovecs() fills up to SL_PACK_IOVECS_MAX `iovecs` with the destinations of
+ * the next content, and returns how many. Together they hold at most `want` bytes, and no more than
+ * still fits. Then call sl_pack_advance_fill_position() with the number of bytes actually written
+ * to them, in order. */
+int sl_pack_get_free_space_iovecs(struct sl_pack *p, uint64_t want,
+                                  struct iovec iovecs[SL_PACK_IOVECS_MAX]);
+void sl_pack_advance_fill_position(struct sl_pack *p, uint64_t count);
 
 /* Appends bytes from the caller, such as a manifest. They must fit. */
 void sl_pack_append(struct sl_pack *p, struct sl_view in);

@@ -165,8 +165,8 @@ void sl_parcel_reader_clear(struct sl_parcel_reader *reader)
     *reader = (struct sl_parcel_reader){ 0 };
 }
 
-sl_rc sl_parcel_reader_read(const struct sl_parcel_reader *reader, size_t index, uint8_t *to,
-                            struct sl_err *err)
+sl_rc sl_parcel_reader_read_object(const struct sl_parcel_reader *reader, size_t index, uint8_t *to,
+                                   struct sl_err *err)
 {
     uint8_t header[SL_TAR_BLOCK], expected[SL_TAR_BLOCK];
     struct sl_view got_header, got_content;
@@ -185,8 +185,8 @@ sl_rc sl_parcel_reader_read(const struct sl_parcel_reader *reader, size_t index,
     return SL_OK;
 }
 
-bool sl_parcel_reader_matches_label(const struct sl_parcel_reader *reader, size_t index,
-                                    const uint8_t *content)
+bool sl_parcel_reader_object_hash_matches(const struct sl_parcel_reader *reader, size_t index,
+                                          const uint8_t *content)
 {
     uint8_t hash[SL_SHA256_BYTES];
 

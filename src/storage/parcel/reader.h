@@ -32,10 +32,10 @@ void sl_parcel_reader_clear(struct sl_parcel_reader *reader);
 /* Reads object number `index` of the label into `to`, which must hold sl_object_bytes() of its
  * kind. Returns SL_E_BROKEN if it is cut off or its tar header is wrong; the other objects can
  * still be read. After a failure, the content of `to` is undefined. */
-sl_rc sl_parcel_reader_read(const struct sl_parcel_reader *reader, size_t index, uint8_t *to,
-                            struct sl_err *err);
+sl_rc sl_parcel_reader_read_object(const struct sl_parcel_reader *reader, size_t index, uint8_t *to,
+                                   struct sl_err *err);
 
 /* Returns whether the label has the SHA-256 of `content`. For an object that does not verify, this
  * distinguishes damage in transit from an object that the sender packed like that. */
-bool sl_parcel_reader_matches_label(const struct sl_parcel_reader *reader, size_t index,
-                                    const uint8_t *content);
+bool sl_parcel_reader_object_hash_matches(const struct sl_parcel_reader *reader, size_t index,
+                                          const uint8_t *content);

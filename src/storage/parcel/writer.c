@@ -89,9 +89,9 @@ void sl_parcel_writer_free(struct sl_parcel_writer *writer)
     free(writer);
 }
 
-sl_rc sl_parcel_writer_add(struct sl_parcel_writer *writer, const struct sl_id *keeper,
-                           const struct sl_object *object, struct sl_view content,
-                           struct sl_err *err)
+sl_rc sl_parcel_writer_add_object(struct sl_parcel_writer *writer, const struct sl_id *keeper,
+                                  const struct sl_object *object, struct sl_view content,
+                                  struct sl_err *err)
 {
     const struct sl_os *os = writer->file.os;
     struct sl_parcel_object row = { .keeper = *keeper, .object = *object };
@@ -116,7 +116,7 @@ sl_rc sl_parcel_writer_add(struct sl_parcel_writer *writer, const struct sl_id *
     return SL_OK;
 }
 
-void sl_parcel_writer_drop_last(struct sl_parcel_writer *writer, size_t count)
+void sl_parcel_writer_drop_last_objects(struct sl_parcel_writer *writer, size_t count)
 {
     struct sl_parcel_label *label = &writer->label;
 

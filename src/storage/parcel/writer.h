@@ -23,11 +23,11 @@ void sl_parcel_writer_free(struct sl_parcel_writer *writer);
 SL_OWNED(parcel_writer)
 
 /* Appends an object. `content` must have the size of its kind. */
-sl_rc sl_parcel_writer_add(struct sl_parcel_writer *writer, const struct sl_id *keeper,
-                           const struct sl_object *object, struct sl_view content,
-                           struct sl_err *err);
+sl_rc sl_parcel_writer_add_object(struct sl_parcel_writer *writer, const struct sl_id *keeper,
+                                  const struct sl_object *object, struct sl_view content,
+                                  struct sl_err *err);
 /* Removes the last `count` objects, such as the shards of a pack that has too few good ones. */
-void sl_parcel_writer_drop_last(struct sl_parcel_writer *writer, size_t count);
+void sl_parcel_writer_drop_last_objects(struct sl_parcel_writer *writer, size_t count);
 
 /* Writes the label, and durably names the file, replacing an earlier parcel with that name. `bytes`
  * receives the file's size, and may be NULL. Afterwards the writer can only be freed. */

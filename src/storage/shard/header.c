@@ -224,9 +224,10 @@ static bool encode_and_verify_stripe(struct leaf_stripe *stripe, const uint8_t *
     return same;
 }
 
-sl_rc sl_shard_make_headers_only(struct sl_aead *aead, unsigned need, const uint8_t *payload,
-                                 const struct sl_shard_output *shards, size_t count, size_t first,
-                                 struct sl_err *err)
+sl_rc sl_shard_make_headers_and_test_decode(struct sl_aead *aead, unsigned need,
+                                            const uint8_t *payload,
+                                            const struct sl_shard_output *shards, size_t count,
+                                            size_t first, struct sl_err *err)
 {
     __attribute__((cleanup(leaf_stripe_clear))) struct leaf_stripe stripe = { .need = need };
 
@@ -395,8 +396,8 @@ sl_rc sl_shard_verify(struct sl_aead *aead, const struct sl_shard_id *id, struct
                : fail_altered_leaf(id, (unsigned)__builtin_ctzll(*altered_leaves), err);
 }
 
-uint64_t sl_shard_valid_leaves(struct sl_aead *aead, const struct sl_shard_id *id,
-                               const uint8_t *object, uint64_t leaves)
+uint64_t sl_shard_find_valid_leaves_mask(struct sl_aead *aead, const struct sl_shard_id *id,
+                                         const uint8_t *object, uint64_t leaves)
 {
     uint64_t valid = 0;
 

@@ -125,11 +125,12 @@ void sl_shard_encode_and_tag_all(struct sl_aead *aead, const struct sl_shard_cod
 /* Computes only the headers, for when there is no memory for the parity slices; `slice` is ignored.
  * Before tagging, it decodes the data from `need` of the shards, starting at index `first` and
  * wrapping around. Returns SL_E_BROKEN if the result differs from the payload. */
-sl_rc sl_shard_make_headers_only(struct sl_aead *aead, unsigned need, const uint8_t *payload,
-                                 const struct sl_shard_output *shards, size_t count, size_t first,
-                                 struct sl_err *err);
-/* After sl_shard_make_headers_only(), recomputes one complete shard (SL_SHARD_BYTES) into `to`.
- * Returns SL_E_BROKEN if it does not match the earlier tags. */
+sl_rc sl_shard_make_headers_and_test_decode(struct sl_aead *aead, unsigned need,
+                                            const uint8_t *payload,
+                                            const struct sl_shard_output *shards, size_t count,
+                                            size_t first, struct sl_err *err);
+/* After sl_shard_make_headers_and_test_decode(), recomputes one complete shard (SL_SHARD_BYTES)
+ * into `to`. Returns SL_E_BROKEN if it does not match the earlier tags. */
 sl_rc sl_shard_recompute_and_verify(unsigned need, const uint8_t *payload,
                                     const struct sl_shard_output *shard, uint8_t *to,
                                     struct sl_err *err);
@@ -154,5 +155,5 @@ sl_rc sl_shard_verify(struct sl_aead *aead, const struct sl_shard_id *id, struct
 
 /* Returns those of `leaves` (bit i: leaf i) that match their tags in `object` (SL_SHARD_BYTES),
  * whether or not its header is valid. Only for SHARD-12. */
-uint64_t sl_shard_valid_leaves(struct sl_aead *aead, const struct sl_shard_id *id,
-                               const uint8_t *object, uint64_t leaves);
+uint64_t sl_shard_find_valid_leaves_mask(struct sl_aead *aead, const struct sl_shard_id *id,
+                                         const uint8_t *object, uint64_t leaves);

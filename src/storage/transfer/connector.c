@@ -145,8 +145,8 @@ void sl_connector_record_timed_reachability(const struct sl_connector *connector
     sl_mutex_unlock(tracker->mutex);
 }
 
-sl_rc sl_connector_open_real_keeper(const struct sl_connector *connector, size_t keeper_index,
-                                    struct sl_keeper **ret, struct sl_err *err)
+sl_rc sl_connector_open_ignoring_received(const struct sl_connector *connector, size_t keeper_index,
+                                          struct sl_keeper **ret, struct sl_err *err)
 {
     struct sl_keeper_config config;
     struct sl_err cause = { 0 };

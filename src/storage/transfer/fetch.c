@@ -76,14 +76,14 @@ static sl_rc read_back_and_compare(struct sl_keeper *k, const struct sl_object *
 }
 
 sl_rc sl_fetch_verify_object(struct sl_keeper *k, const struct sl_object *name,
-                             struct sl_view bytes, struct sl_aligned_memory scratch,
+                             struct sl_view expected, struct sl_aligned_memory scratch,
                              enum sl_copy_state *ret, struct sl_err *err)
 {
     enum sl_proof proof = SL_PROOF_NONE;
-    sl_rc rc = sl_keeper_verify(k, name, &bytes, 1, scratch, &proof, err);
+    sl_rc rc = sl_keeper_verify(k, name, &expected, 1, scratch, &proof, err);
 
     if (rc == SL_E_REFUSED || (rc == SL_OK && proof == SL_PROOF_NONE))
-        rc = read_back_and_compare(k, name, bytes, scratch, &proof, err);
+        rc = read_back_and_compare(k, name, expected, scratch, &proof, err);
     if (rc == SL_OK)
         *ret = sl_proof_is_sufficient(proof) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
     return rc;
@@ -174,7 +174,7 @@ static sl_rc fetch_uncached_and_verify_shard(struct fetch_worker *worker,
     enum sl_proof proof = SL_PROOF_NONE;
 
     sl_keyring_unwrap(&request->pack.tag_key, sl_secret_fill(worker->tag_key.bytes));
-    SL_TRY(sl_keeper_get_uncached(worker->keeper, name, to, &proof, err));
+    SL_TRY(sl_keeper_get_uncached_if_possible(worker->keeper, name, to, &proof, err));
     SL_TRY(sl_shard_verify(worker->aead, &id, (struct sl_view){ to, SL_SHARD_BYTES }, NULL, err));
     *ret = sl_proof_is_sufficient(proof) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
     return SL_OK;
@@ -509,16 +509,18 @@ void sl_fetcher_set_priority_pack(struct sl_fetcher *fetcher, size_t sequence)
 }
 
 sl_rc sl_fetcher_verify_shards(struct sl_fetcher *fetcher, const struct sl_pack_ref *pack,
-                               const uint8_t *const bytes[SL_KEEPERS_MAX],
+                               const uint8_t *const expected_shards[SL_KEEPERS_MAX],
                                struct sl_shard_result *results, struct sl_err *err)
 {
     struct shard_request requests[SL_KEEPERS_MAX];
     unsigned count = 0;
 
     for (unsigned i = 0; i < fetcher->vault->keeper_count; i++) {
-        struct shard_request request = { .pack = *pack, .keeper_index = i, .expected = bytes[i] };
+        struct shard_request request = { .pack = *pack,
+                                         .keeper_index = i,
+                                         .expected = expected_shards[i] };
         bool assigned = false;
-        if (bytes[i] == NULL ||
+        if (expected_shards[i] == NULL ||
             !sl_fetch_find_shard_number(&pack->session, &fetcher->vault->keepers[i],
                                         &request.number, &assigned))
             continue;

@@ -32,7 +32,7 @@ void sl_keep_first_error_line(char *ret, size_t capacity, const char *text);
  * back if this kind has no other way to verify it, or if the credentials do not permit one. *ret is
  * SL_COPY_VERIFIED or SL_COPY_CACHED. */
 sl_rc sl_fetch_verify_object(struct sl_keeper *k, const struct sl_object *name,
-                             struct sl_view bytes, struct sl_aligned_memory scratch,
+                             struct sl_view expected, struct sl_aligned_memory scratch,
                              enum sl_copy_state *ret, struct sl_err *err);
 /* Converts a failed read or verification into the state of the keeper's copy. */
 enum sl_copy_state sl_copy_state_from_error(sl_rc rc);
@@ -124,7 +124,7 @@ void sl_fetcher_set_priority_pack(struct sl_fetcher *fetcher, size_t sequence);
  * skip that keeper. Waits for all of them, and stores each result in `results`. Fails like
  * sl_fetcher_get_shards(). */
 sl_rc sl_fetcher_verify_shards(struct sl_fetcher *fetcher, const struct sl_pack_ref *pack,
-                               const uint8_t *const bytes[SL_KEEPERS_MAX],
+                               const uint8_t *const expected_shards[SL_KEEPERS_MAX],
                                struct sl_shard_result *results, struct sl_err *err);
 
 /* Marks a keeper that returned bad data, so that it is asked after the others. */

@@ -25,7 +25,7 @@ struct salvage {
     uint8_t numbers[SL_LEAVES][SL_NEED_MAX];
 };
 
-uint32_t sl_fetch_damaged_keepers(const struct sl_fetched_shards *fetched)
+uint32_t sl_fetched_shards_damaged_keeper_mask(const struct sl_fetched_shards *fetched)
 {
     uint32_t damaged = 0;
 
@@ -111,8 +111,9 @@ static void collect_leaves_from_keeper(struct sl_fetcher *fetcher, struct salvag
             do {
                 const uint64_t got =
                     read_leaves(worker.keeper, &name, leaves_needed_from(s, id.number), s->object);
-                copy_valid_leaves(s, id.number, s->object,
-                                  sl_shard_valid_leaves(worker.aead, &id, s->object, got));
+                copy_valid_leaves(
+                    s, id.number, s->object,
+                    sl_shard_find_valid_leaves_mask(worker.aead, &id, s->object, got));
             } while (sl_keeper_switch_to_next_object_copy(worker.keeper, &name));
         }
     }
@@ -142,7 +143,7 @@ static sl_rc rebuild_pack_from_valid_leaves(struct sl_fetcher *fetcher, struct s
                                             const struct sl_fetched_shards *fetched, bool *complete,
                                             struct sl_err *err)
 {
-    const uint32_t damaged = sl_fetch_damaged_keepers(fetched) & ~s->pack->skip;
+    const uint32_t damaged = sl_fetched_shards_damaged_keeper_mask(fetched) & ~s->pack->skip;
 
     for (unsigned i = 0; i < fetched->count; i++)
         if ((s->pack->skip >> fetched->keeper_index[i] & 1) == 0)

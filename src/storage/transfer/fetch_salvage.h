@@ -8,7 +8,7 @@
 #include "transfer/fetch.h"
 
 /* Returns the keepers (bit i: keeper i) whose shard is altered or unreadable. */
-uint32_t sl_fetch_damaged_keepers(const struct sl_fetched_shards *fetched);
+uint32_t sl_fetched_shards_damaged_keeper_mask(const struct sl_fetched_shards *fetched);
 
 /* Takes each leaf from the first k shards in which its tag is valid: the whole ones in `fetched`,
  * then the damaged ones, which are read again. The keepers in pack->skip are not used. `payload`

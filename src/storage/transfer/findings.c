@@ -156,7 +156,7 @@ static sl_rc read_findings_file(const struct sl_findings *f, struct sl_finding_l
 
     sl_rc rc = sl_seen_folder_open(&folder, f->home, f->vault, false, err);
     if (rc == SL_OK)
-        rc = sl_seen_folder_read_file(&folder, FILE_NAME, &plain, err);
+        rc = sl_seen_folder_read_and_decrypt(&folder, FILE_NAME, &plain, err);
     if (rc == SL_OK)
         return sl_finding_list_read(sl_buf_view(&plain), ret, err);
     return rc == SL_E_MISSING ? SL_OK : rc;
@@ -231,7 +231,7 @@ static sl_rc merge_with_file_and_save(struct sl_findings *f, struct sl_err *err)
         SL_TRY(copy_list(&f->stored, &merged, err));
     apply_unsaved_changes_to_list(f, &merged);
     SL_TRY(sl_finding_list_write(&merged, &plain, err));
-    SL_TRY(sl_seen_folder_replace_file(&folder, FILE_NAME, sl_buf_view(&plain), err));
+    SL_TRY(sl_seen_folder_encrypt_and_replace(&folder, FILE_NAME, sl_buf_view(&plain), err));
     SL_TRY(copy_list(&merged, &f->current, err));
     SL_TRY(copy_list(&merged, &f->stored, err));
     f->changed = false;

@@ -30,8 +30,8 @@ struct sl_keeper_tracker {
 };
 
 /* Opens the keeper itself, and never a received copy. */
-sl_rc sl_connector_open_real_keeper(const struct sl_connector *connector, size_t keeper_index,
-                                    struct sl_keeper **ret, struct sl_err *err);
+sl_rc sl_connector_open_ignoring_received(const struct sl_connector *connector, size_t keeper_index,
+                                          struct sl_keeper **ret, struct sl_err *err);
 
 /* The batches of entries that one spool handle stored (spool_batch.c). Their rows are known once
  * the handle has locked the batch. All rows for one keeper belong to one thread. */

@@ -235,7 +235,8 @@ static sl_rc add_listed_object_to_inventory(void *ctx, const struct sl_object *n
 sl_rc sl_inventory_fill_from_keeper(struct sl_inventory *inv, struct sl_keeper *k,
                                     enum sl_object_kind kind, struct sl_err *err)
 {
-    sl_rc rc = sl_object_names_list_keeper(k, kind, add_listed_object_to_inventory, inv, err);
+    sl_rc rc =
+        sl_object_names_list_and_check_sizes(k, kind, add_listed_object_to_inventory, inv, err);
     sl_rc finish_rc = sl_inventory_sort_for_lookup(inv, rc == SL_OK ? err : NULL);
 
     return rc != SL_OK ? rc : finish_rc;

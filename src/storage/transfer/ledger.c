@@ -147,7 +147,7 @@ static bool decode_row_and_verify_mac(const struct sl_ledger *l, struct sl_view 
 static sl_rc add_row_in_memory(struct ledger_section *section, const struct ledger_row *row,
                                struct sl_err *err)
 {
-    SL_TRY(sl_ledger_rows_add(&section->rows, row, err));
+    SL_TRY(sl_ledger_rows_add_if_new(&section->rows, row, err));
     section->last_number = row->number > section->last_number ? row->number : section->last_number;
     return SL_OK;
 }
@@ -396,7 +396,7 @@ static sl_rc load_ledger(struct sl_home *h, const struct sl_vault *v, struct sl_
                    (struct sl_view){ (const uint8_t *)label, sizeof label }, l->mac_key,
                    sizeof l->mac_key);
     SL_TRY(sl_mutex_new(&l->mutex, err));
-    SL_TRY(sl_home_open_or_create_folder(h, v, "ledger", &l->dir.fd, err));
+    SL_TRY(sl_home_open_or_create_subfolder(h, v, "ledger", &l->dir.fd, err));
     for (size_t i = 0; i < SECTION_COUNT; i++)
         SL_TRY(read_rows_of_other_processes(l, &l->sections[i], err));
     SL_TRY(sl_ledger_import_legacy_files(l, h, v, err));
@@ -564,14 +564,14 @@ bool sl_ledger_find_state(struct sl_ledger *l, uint32_t state_mask, const struct
     return found;
 }
 
-sl_rc sl_ledger_refresh(struct sl_ledger *l, uint32_t *ret, struct sl_err *err)
+sl_rc sl_ledger_refresh(struct sl_ledger *l, uint32_t *last_unfinished_row, struct sl_err *err)
 {
     sl_mutex_lock(l->mutex);
     sl_rc rc = read_rows_of_other_processes(l, &l->sections[SECTION_PERMANENT], err);
     if (rc == SL_OK)
         rc = read_rows_of_other_processes(l, &l->sections[SECTION_UNFINISHED], err);
     if (rc == SL_OK)
-        *ret = l->sections[SECTION_UNFINISHED].last_number;
+        *last_unfinished_row = l->sections[SECTION_UNFINISHED].last_number;
     sl_mutex_unlock(l->mutex);
     return rc;
 }

@@ -68,7 +68,7 @@ bool sl_ledger_find_state(struct sl_ledger *l, uint32_t state_mask, const struct
 struct sl_ledger_range {
     uint32_t from, to;
 };
-sl_rc sl_ledger_refresh(struct sl_ledger *l, uint32_t *ret, struct sl_err *err);
+sl_rc sl_ledger_refresh(struct sl_ledger *l, uint32_t *last_unfinished_row, struct sl_err *err);
 bool sl_ledger_has_all_rows(struct sl_ledger *l, const struct sl_ledger_range *range);
 
 /* Merges many ledger files into one. `all_finished` means that no roll is unfinished and the spool

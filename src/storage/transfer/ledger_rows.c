@@ -51,7 +51,7 @@ static sl_rc grow_index_if_needed(struct ledger_rows *r, struct sl_err *err)
     if (r->all.count * 2 < r->slots.count)
         return SL_OK;
     sl_table_clear(&r->slots);
-    SL_TRY(sl_table_grow(&r->slots, count, err));
+    SL_TRY(sl_table_grow_to_row_count(&r->slots, count, err));
     for (size_t i = 0; i < r->all.count; i++)
         add_row_to_index(r, i);
     return SL_OK;
@@ -82,7 +82,8 @@ struct ledger_row sl_ledger_rows_find_newest(const struct ledger_rows *r,
     return best;
 }
 
-sl_rc sl_ledger_rows_add(struct ledger_rows *r, const struct ledger_row *row, struct sl_err *err)
+sl_rc sl_ledger_rows_add_if_new(struct ledger_rows *r, const struct ledger_row *row,
+                                struct sl_err *err)
 {
     struct ledger_row candidate;
 

@@ -24,7 +24,8 @@ struct ledger_rows sl_ledger_rows_new(struct sl_pager *pager);
 void sl_ledger_rows_clear(struct ledger_rows *r); /* removes all rows */
 struct ledger_row sl_ledger_rows_get(const struct ledger_rows *r, size_t index);
 /* Adds a row unless it already exists. An interrupted merge leaves duplicates. */
-sl_rc sl_ledger_rows_add(struct ledger_rows *r, const struct ledger_row *row, struct sl_err *err);
+sl_rc sl_ledger_rows_add_if_new(struct ledger_rows *r, const struct ledger_row *row,
+                                struct sl_err *err);
 /* Returns the row with this tag and the highest number. Number 0 means that there is none. */
 struct ledger_row sl_ledger_rows_find_newest(const struct ledger_rows *r,
                                              const uint8_t tag[TAG_BYTES]);

@@ -172,8 +172,9 @@ static bool read_entry(struct parcel_keeper *k, const struct packed_entry *entry
                                  NULL) == SL_OK &&
            entry->index < parcel.whole_count &&
            parcel.label.objects[entry->index].object.kind == SL_OBJECT_ENTRY &&
-           sl_parcel_reader_read(&parcel, entry->index, k->content, NULL) == SL_OK &&
-           (!must_match_label || sl_parcel_reader_matches_label(&parcel, entry->index, k->content));
+           sl_parcel_reader_read_object(&parcel, entry->index, k->content, NULL) == SL_OK &&
+           (!must_match_label ||
+            sl_parcel_reader_object_hash_matches(&parcel, entry->index, k->content));
 }
 
 static bool read_any_copy(struct parcel_keeper *k, const struct sl_object *name,
@@ -223,8 +224,9 @@ static const struct sl_keeper_kind PARCELS = {
     .scheme = "parcels", .free = parcels_free, .get = parcels_get, .list = parcels_list
 };
 
-sl_rc sl_parcel_entries_open(const struct sl_os *os, const char *folder, const struct sl_id *keeper,
-                             struct sl_keeper **ret, struct sl_err *err)
+sl_rc sl_parcel_entries_open_as_keeper(const struct sl_os *os, const char *folder,
+                                       const struct sl_id *keeper, struct sl_keeper **ret,
+                                       struct sl_err *err)
 {
     struct parcel_keeper *k = calloc(1, sizeof *k);
 

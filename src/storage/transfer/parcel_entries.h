@@ -20,5 +20,6 @@ sl_rc sl_parcel_entries_list_keepers(const struct sl_os *os, const char *folder,
 
 /* Opens a read-only handle that counts as a received copy, and has no shards. *ret stays NULL if
  * the parcels have no entry of this keeper. */
-sl_rc sl_parcel_entries_open(const struct sl_os *os, const char *folder, const struct sl_id *keeper,
-                             struct sl_keeper **ret, struct sl_err *err);
+sl_rc sl_parcel_entries_open_as_keeper(const struct sl_os *os, const char *folder,
+                                       const struct sl_id *keeper, struct sl_keeper **ret,
+                                       struct sl_err *err);

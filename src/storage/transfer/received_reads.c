@@ -49,16 +49,18 @@ static sl_rc open_received_copies(const struct sl_connector *connector, size_t k
 
     sl_vault_keeper_config(connector->os, connector->vault, keeper_index, &config);
     if (settings->parcels[0] != '\0')
-        return sl_parcel_entries_open(connector->os, settings->parcels, config.folder, ret, err);
+        return sl_parcel_entries_open_as_keeper(connector->os, settings->parcels, config.folder,
+                                                ret, err);
     if (settings->use == SL_RECEIVED_ONLY)
         config.keeper_count = 0; /* The connected disks are not searched. */
-    return sl_keeper_find_received(&config, &settings->folders, ret, err);
+    return sl_keeper_find_and_open_received_copies(&config, &settings->folders, ret, err);
 }
 
 /* Opening a server may send nothing, so its first handle asks for an object. An address that failed
  * is not tried again, because every handle would wait for it. */
-static sl_rc open_if_answering(const struct sl_connector *connector, size_t keeper_index,
-                               struct sl_keeper **ret, struct sl_err *err)
+static sl_rc open_keeper_or_flag_replaced_by_copy(const struct sl_connector *connector,
+                                                  size_t keeper_index, struct sl_keeper **ret,
+                                                  struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
     struct sl_keeper_tracker *tracker = connector->vault->keeper_tracker;
@@ -71,8 +73,8 @@ static sl_rc open_if_answering(const struct sl_connector *connector, size_t keep
     const bool tried = strcmp(state->tried_url, url) == 0;
     const bool skip = (tried && state->replaced) || tracker->received.use == SL_RECEIVED_ONLY;
     sl_mutex_unlock(tracker->mutex);
-    sl_rc rc =
-        skip ? SL_E_RETRY : sl_connector_open_real_keeper(connector, keeper_index, &k, &cause);
+    sl_rc rc = skip ? SL_E_RETRY
+                    : sl_connector_open_ignoring_received(connector, keeper_index, &k, &cause);
     if (rc == SL_OK && !tried && sl_keeper_is_server_url(url))
         rc = sl_keeper_has_object(k, &(struct sl_object){ .kind = SL_OBJECT_ENTRY }, &unused,
                                   &cause);
@@ -101,8 +103,8 @@ sl_rc sl_connector_open_keeper(const struct sl_connector *connector, size_t keep
         return sl_fail(err, SL_E_MISSING, _("'%s' does not contain this keeper's data"),
                        sl_received_path_display(tracker->received.folders.at[0]).text);
     if (received == NULL)
-        return sl_connector_open_real_keeper(connector, keeper_index, ret, err);
-    SL_TRY(open_if_answering(connector, keeper_index, &real, err));
+        return sl_connector_open_ignoring_received(connector, keeper_index, ret, err);
+    SL_TRY(open_keeper_or_flag_replaced_by_copy(connector, keeper_index, &real, err));
     if (real != NULL && use == SL_RECEIVED_ALWAYS)
         SL_TRY(sl_keeper_set_fallback(real, SL_TAKE(received),
                                       &tracker->received_states[keeper_index].supplemented, err));

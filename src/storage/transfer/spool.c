@@ -38,7 +38,7 @@ static sl_rc open_spool_handle(struct sl_home *h, const struct sl_vault *v, stru
     s->home = h;
     s->vault = v;
     SL_TRY(sl_ledger_open(h, v, &s->ledger, err));
-    SL_TRY(sl_home_open_or_create_folder(h, v, "spool", &dir.fd, err));
+    SL_TRY(sl_home_open_or_create_subfolder(h, v, "spool", &dir.fd, err));
     SL_TRY(sl_filestore_new(s->os, dir.fd, &s->store, err));
     dir.fd = -1; /* The file store now owns the descriptor. */
     *ret = SL_TAKE(s);
@@ -522,8 +522,9 @@ sl_rc sl_spool_read_and_verify(struct sl_spool *s, const struct sl_id *keeper, b
 
 /* ---- Deleting copies that are no longer needed ---- */
 
-sl_rc sl_spool_record_verified(struct sl_spool *s, const struct sl_id *group,
-                               const struct sl_id *const *keepers, size_t count, struct sl_err *err)
+sl_rc sl_spool_record_group_verified_in_ledger(struct sl_spool *s, const struct sl_id *group,
+                                               const struct sl_id *const *keepers, size_t count,
+                                               struct sl_err *err)
 {
     struct sl_ledger_fact facts[SL_KEEPERS_MAX];
 

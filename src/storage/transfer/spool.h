@@ -75,9 +75,9 @@ sl_rc sl_spool_delete_unverified(struct sl_spool *s, const struct sl_id *keeper,
 /* Records the keepers whose copies were verified, for a group that still has objects here. With k+1
  * of them, sl_spool_prune_and_compact_ledger() deletes the group's accepted but unverified objects.
  * If this is not recorded, they are merely kept longer. */
-sl_rc sl_spool_record_verified(struct sl_spool *s, const struct sl_id *group,
-                               const struct sl_id *const *keepers, size_t count,
-                               struct sl_err *err);
+sl_rc sl_spool_record_group_verified_in_ledger(struct sl_spool *s, const struct sl_id *group,
+                                               const struct sl_id *const *keepers, size_t count,
+                                               struct sl_err *err);
 
 /* Count the objects that wait for one keeper, and those that it accepted but that are
  * unverified. */
@@ -113,7 +113,7 @@ sl_rc sl_spool_iter_next(struct sl_spool *s, const struct sl_id *keeper, struct 
                          struct sl_object *ret, struct sl_err *err);
 /* Counts the waiting shards of the roll that the last returned object belongs to, including that
  * object. */
-uint64_t sl_spool_iter_left_in_roll(const struct sl_spool_iter *iter);
+uint64_t sl_spool_iter_shards_left_in_roll(const struct sl_spool_iter *iter);
 void sl_spool_iter_clear(struct sl_spool_iter *iter);
 
 /* Sets a waiting object's timestamp to `time_s`, which determines its position in the queue. Also

@@ -159,7 +159,7 @@ sl_rc sl_spool_iter_next(struct sl_spool *s, const struct sl_id *keeper, struct 
     return SL_OK;
 }
 
-uint64_t sl_spool_iter_left_in_roll(const struct sl_spool_iter *iter)
+uint64_t sl_spool_iter_shards_left_in_roll(const struct sl_spool_iter *iter)
 {
     uint64_t count = 0;
 

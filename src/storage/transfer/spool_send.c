@@ -96,12 +96,12 @@ static void send_spooled_object(struct sl_uploader *up, struct upload_queue *que
                                 .name = *name,
                                 .piece_count = 1,
                                 .state = ITEM_SPOOLED,
-                                .left_in_roll = sl_spool_iter_left_in_roll(&queue->iter) };
+                                .left_in_roll = sl_spool_iter_shards_left_in_roll(&queue->iter) };
     struct sl_err cause = { 0 };
 
     sl_rc rc = read_item_from_spool(&item, false, buffer, &cause);
     if (rc == SL_E_MISSING) { /* Another run has already sent the object. */
-        sl_upload_queue_reduce_pending(up, queue, name->kind);
+        sl_upload_queue_count_sent_clear_stall(up, queue, name->kind);
         return;
     }
     /* The checksum failed on two reads, so the local disk has damaged the object. */
@@ -116,7 +116,7 @@ static void send_spooled_object(struct sl_uploader *up, struct upload_queue *que
         }
     }
     if (rc == SL_OK) {
-        sl_upload_queue_reduce_pending(up, queue, name->kind);
+        sl_upload_queue_count_sent_clear_stall(up, queue, name->kind);
         sl_upload_item_update_spool_and_stats(up, &item);
     } else if (rc != SL_E_CANCELLED) {
         sl_upload_queue_record_failure(up, queue, rc, &cause);

@@ -84,8 +84,8 @@ static void prune_spool_and_record_verified(struct sl_uploader *up, struct sl_sp
             verified[verified_count++] = keeper;
     }
     if (submission->spooled != 0 || (submission->unverified != 0 && !enough))
-        (void)sl_spool_record_verified(spool, &submission->items[0].group, verified, verified_count,
-                                       NULL);
+        (void)sl_spool_record_group_verified_in_ledger(spool, &submission->items[0].group, verified,
+                                                       verified_count, NULL);
 }
 
 void sl_upload_item_release(struct sl_uploader *up, struct sl_spool *spool,
@@ -161,7 +161,7 @@ bool sl_upload_item_generate_shard(struct sl_uploader *up, struct upload_item *i
     return true;
 }
 
-bool sl_uploader_is_short_of_memory(const struct sl_uploader *up)
+bool sl_uploader_submitter_waits_for_memory(const struct sl_uploader *up)
 {
     return (up->waiting_for & SL_WAIT_FOR_MEMORY) != 0 && up->packs >= up->args.max_packs;
 }
@@ -193,8 +193,8 @@ static void upload_or_spool_and_release(struct sl_uploader *up, struct upload_qu
 {
     bool unreachable = queue->status.state == SL_UPLOAD_UNREACHABLE,
          is_shard = item->submission->request.kind == SL_OBJECT_SHARD;
-    bool should_copy =
-        is_shard && !unreachable && !up->args.one_thread && sl_uploader_is_short_of_memory(up);
+    bool should_copy = is_shard && !unreachable && !up->args.one_thread &&
+                       sl_uploader_submitter_waits_for_memory(up);
     const bool must_generate = item->piece_count == 0;
     uint8_t *buffer =
         must_generate || (should_copy && has_spare_buffer(up)) ? acquire_buffer(up) : NULL;
@@ -249,7 +249,7 @@ static void resume_queue_if_keeper_is_back(struct sl_uploader *up, struct upload
         return;
     sl_keeper_free(SL_TAKE(queue->keeper));
     sl_mutex_unlock(up->args.mutex);
-    bool reachable = sl_upload_queue_probe_keeper(up, queue, &location);
+    bool reachable = sl_upload_queue_probe_if_keeper_answers(up, queue, &location);
     sl_mutex_lock(up->args.mutex);
     queue->unreachable_ns = up->args.os->monotonic_ns(up->args.os->self);
     queue->failed_probes = reachable ? 0 : queue->failed_probes + 1;

@@ -80,7 +80,7 @@ bool sl_estimate_format_proxy_time_left(const struct sl_upload_estimate *estimat
         (void)snprintf(
             ret, SL_ESTIMATE_TEXT,
             _("proxy clips: %s to send; they can be restored from remote keepers in %s"),
-            sl_amount_format(remaining.total).text,
+            sl_amount_format_bytes(remaining.total).text,
             sl_estimate_format_duration(remaining.until_restorable / estimate->bytes_per_s).text);
     return remaining.complete_keepers >= estimate->need;
 }
@@ -100,12 +100,13 @@ void sl_estimate_format_originals_time_left(const struct sl_upload_estimate *est
         (void)snprintf(
             ret, SL_ESTIMATE_TEXT,
             _("originals: %s to send; at this speed, all remote keepers will have them in %s"),
-            sl_amount_format(remaining.total).text, sl_estimate_format_duration(total_s).text);
+            sl_amount_format_bytes(remaining.total).text,
+            sl_estimate_format_duration(total_s).text);
     else
         (void)snprintf(ret, SL_ESTIMATE_TEXT,
                        _("originals: %s to send; at this speed, %u remote keepers will have them "
                          "in %s, and all %u in %s"),
-                       sl_amount_format(remaining.total).text, estimate->need,
+                       sl_amount_format_bytes(remaining.total).text, estimate->need,
                        sl_estimate_format_duration((proxies.total + remaining.until_restorable) /
                                                    estimate->bytes_per_s)
                            .text,

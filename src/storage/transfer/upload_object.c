@@ -61,7 +61,7 @@ static void notify_scheduler_of_upload(void *ctx)
     const struct put_context *context = ctx;
 
     if (needs_scheduler_turn(context->up, context->item))
-        sl_scheduler_mark_uploaded(context->up, context->item->queue);
+        sl_scheduler_count_shard_and_pause_turn(context->up, context->item->queue);
 }
 
 static sl_rc upload_and_verify_item(struct sl_uploader *up, struct upload_item *item,
@@ -128,8 +128,9 @@ sl_rc sl_upload_queue_connect(struct upload_queue *queue, struct sl_err *err)
 
 /* The probe uses a short timeout. With the timeout for transfers, a host that drops packets would
  * block its queue for minutes. */
-bool sl_upload_queue_probe_keeper(struct sl_uploader *up, const struct upload_queue *queue,
-                                  struct sl_keeper_location *ret)
+bool sl_upload_queue_probe_if_keeper_answers(struct sl_uploader *up,
+                                             const struct upload_queue *queue,
+                                             struct sl_keeper_location *ret)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
 
@@ -255,7 +256,7 @@ static bool is_keeper_on_card(const struct sl_uploader *up, const struct upload_
  * note that an empty spool no longer proves anything about this keeper. */
 static sl_rc keep_as_unverified_or_remove_from_spool(struct sl_uploader *up,
                                                      struct upload_item *item, bool on_card,
-                                                     bool enough, struct sl_err *err)
+                                                     bool has_enough_verified, struct sl_err *err)
 {
     const struct sl_id none = { { 0 } }, *keeper = &item->queue->info->id;
     struct sl_spool *spool = item->queue->spool;
@@ -264,7 +265,7 @@ static sl_rc keep_as_unverified_or_remove_from_spool(struct sl_uploader *up,
     if (item->submission == NULL && item->result != SL_COPY_VERIFIED &&
         up->args.vault->journal_identity != NULL)
         SL_TRY(sl_ledger_mark_unverified_send(up->args.home, up->args.vault, keeper, err));
-    if (only_accepted && !enough)
+    if (only_accepted && !has_enough_verified)
         return (spooled ? sl_spool_move_to_unverified : sl_spool_put_unverified)(
             spool, &item->group, keeper, &item->name, item->pieces, item->piece_count, err);
     return spooled ? sl_spool_record_state_and_remove(spool, item->result,
@@ -273,8 +274,8 @@ static sl_rc keep_as_unverified_or_remove_from_spool(struct sl_uploader *up,
                    : SL_OK;
 }
 
-void sl_upload_queue_reduce_pending(struct sl_uploader *up, struct upload_queue *queue,
-                                    enum sl_object_kind kind)
+void sl_upload_queue_count_sent_clear_stall(struct sl_uploader *up, struct upload_queue *queue,
+                                            enum sl_object_kind kind)
 {
     uint64_t bytes = sl_object_bytes(kind), *pending = &queue->status.pending_bytes;
 
@@ -347,7 +348,7 @@ void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *it
         item->state = ITEM_FINISHING;
     sl_mutex_unlock(up->args.mutex);
     if (rc == SL_OK) {
-        sl_upload_queue_reduce_pending(up, queue, item->name.kind);
+        sl_upload_queue_count_sent_clear_stall(up, queue, item->name.kind);
         sl_upload_item_update_spool_and_stats(up, item);
         return;
     }

@@ -143,7 +143,7 @@ bool sl_upload_item_generate_shard(struct sl_uploader *up, struct upload_item *i
 bool sl_uploader_is_stopped(const struct sl_uploader *up); /* by the submitter or by the user */
 /* Returns true if the submitter is waiting for memory and the queues hold all of it. Call it with
  * the mutex held. */
-bool sl_uploader_is_short_of_memory(const struct sl_uploader *up);
+bool sl_uploader_submitter_waits_for_memory(const struct sl_uploader *up);
 bool sl_upload_queue_has_work(const struct upload_queue *queue);
 void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *cause);
 
@@ -161,12 +161,13 @@ sl_rc sl_upload_item_send_with_retries(struct sl_uploader *up, struct upload_ite
  * keepers' copies are verified. */
 void sl_upload_item_update_spool_and_stats(struct sl_uploader *up, struct upload_item *item);
 /* Subtracts an accepted object from the pending bytes. */
-void sl_upload_queue_reduce_pending(struct sl_uploader *up, struct upload_queue *queue,
-                                    enum sl_object_kind kind);
+void sl_upload_queue_count_sent_clear_stall(struct sl_uploader *up, struct upload_queue *queue,
+                                            enum sl_object_kind kind);
 sl_rc sl_upload_queue_connect(struct upload_queue *queue, struct sl_err *err);
 /* Probes once, with a separate handle, whether the keeper responds, and returns its location. */
-bool sl_upload_queue_probe_keeper(struct sl_uploader *up, const struct upload_queue *queue,
-                                  struct sl_keeper_location *ret);
+bool sl_upload_queue_probe_if_keeper_answers(struct sl_uploader *up,
+                                             const struct upload_queue *queue,
+                                             struct sl_keeper_location *ret);
 void sl_upload_queue_record_failure(struct sl_uploader *up, struct upload_queue *queue, sl_rc rc,
                                     const struct sl_err *cause);
 

@@ -137,21 +137,22 @@ static bool probe_if_only_others_are_stalled(struct sl_uploader *up, struct uplo
     struct sl_keeper_location location;
 
     sl_mutex_unlock(up->args.mutex);
-    bool reachable = sl_upload_queue_probe_keeper(up, queue, &location);
+    bool reachable = sl_upload_queue_probe_if_keeper_answers(up, queue, &location);
     sl_mutex_lock(up->args.mutex);
     for (uint64_t start_ns = now_ns(up); !up->quit && now_ns(up) - start_ns < RECOVERY_NS;)
         sl_mutex_wait(up->args.mutex, TICK_MS * 5);
     return reachable && can_start_upload(up, queue, true);
 }
 
-bool sl_scheduler_wait_for_turn(struct sl_uploader *up, struct upload_queue *queue, uint64_t left)
+bool sl_scheduler_wait_for_turn(struct sl_uploader *up, struct upload_queue *queue,
+                                uint64_t shards_left_in_roll)
 {
     sl_mutex_lock(up->args.mutex);
     if (queue->turn.state == SL_TURN_PAUSED)
         queue->turn.pause_ns = now_ns(up) - queue->turn.since_ns;
     else if (queue->turn.state == SL_TURN_IDLE && queue->turn.sent < up->last_turn_sent)
         queue->turn.sent = up->last_turn_sent;
-    queue->turn.left = left;
+    queue->turn.left = shards_left_in_roll;
     queue->turn.shard = queue->info->shard;
     set_turn_state(up, queue, SL_TURN_WAITING);
     while (!up->quit && !can_start_upload(up, queue, false) &&
@@ -171,7 +172,7 @@ void sl_scheduler_mark_uploading(struct sl_uploader *up, struct upload_queue *qu
     sl_mutex_unlock(up->args.mutex);
 }
 
-void sl_scheduler_mark_uploaded(struct sl_uploader *up, struct upload_queue *queue)
+void sl_scheduler_count_shard_and_pause_turn(struct sl_uploader *up, struct upload_queue *queue)
 {
     sl_mutex_lock(up->args.mutex);
     uint64_t duration_ns = now_ns(up) - queue->turn.since_ns;

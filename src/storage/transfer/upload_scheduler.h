@@ -53,13 +53,14 @@ bool sl_scheduler_has_less_sent_plus_unsent(const struct sl_scheduler_turn *x,
 
 struct sl_uploader;
 struct upload_queue;
-/* Waits until this queue may send an object of a roll that has `left` objects remaining. Returns
- * false if stopped. */
-bool sl_scheduler_wait_for_turn(struct sl_uploader *up, struct upload_queue *queue, uint64_t left);
+/* Waits until this queue may send an object of a roll that has `shards_left_in_roll` objects
+ * remaining. Returns false if stopped. */
+bool sl_scheduler_wait_for_turn(struct sl_uploader *up, struct upload_queue *queue,
+                                uint64_t shards_left_in_roll);
 /* Records that the queue starts sending without waiting for its turn. */
 void sl_scheduler_mark_uploading(struct sl_uploader *up, struct upload_queue *queue);
 /* Records that the keeper has received the bytes. */
-void sl_scheduler_mark_uploaded(struct sl_uploader *up, struct upload_queue *queue);
+void sl_scheduler_count_shard_and_pause_turn(struct sl_uploader *up, struct upload_queue *queue);
 /* Records that the queue has nothing more to send, or no connection. */
 void sl_scheduler_mark_idle(struct sl_uploader *up, struct upload_queue *queue);
 

@@ -149,7 +149,7 @@ static bool is_delayed_by_slow_queue(struct sl_uploader *up, unsigned *max_pendi
         *max_pending = items > *max_pending ? items : *max_pending;
     }
     return idle && *max_pending > 0 &&
-           (sl_uploader_is_short_of_memory(up) ||
+           (sl_uploader_submitter_waits_for_memory(up) ||
             (up->waiting_for & ~(unsigned)SL_WAIT_FOR_MEMORY) != 0) &&
            !up->spool_full && up->to_spool.head == NULL;
 }

@@ -50,10 +50,10 @@ bool sl_authority_is_or_was_admin(const struct sl_journal *j,
 sl_rc sl_authority_index_trustees(struct sl_journal *j, struct sl_err *err);
 /* Returns whether these votes have passed a motion for new trustees, and stores the status of those
  * trustees in *ret. */
-bool sl_authority_elects_trustees(const struct sl_quorum_chain *chain,
-                                  const struct sl_motion_text *motion,
-                                  const uint32_t votes[SL_QUORUMS_MAX],
-                                  enum sl_trustee_status *ret);
+bool sl_authority_motion_elects_trustees(const struct sl_quorum_chain *chain,
+                                         const struct sl_motion_text *motion,
+                                         const uint32_t votes[SL_QUORUMS_MAX],
+                                         enum sl_trustee_status *ret);
 /* Works like sl_journal_find_elected_trustee(), but includes the trustees of the setup entry, whose
  * `motion` is zero. */
 bool sl_authority_find_trustee(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],

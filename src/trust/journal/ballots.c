@@ -141,7 +141,7 @@ static sl_rc verify_vote(const struct sl_ballots *b, const struct sl_ballot *row
     return SL_OK;
 }
 
-sl_rc sl_ballots_verify_votes(struct sl_ballots *b, const struct sl_quorum *q, size_t index,
+sl_rc sl_ballots_verify_votes(struct sl_ballots *b, const struct sl_quorum *q, size_t quorum_index,
                               struct sl_err *err)
 {
     for (size_t i = 0; i < b->votes.count; i++) {
@@ -150,7 +150,7 @@ sl_rc sl_ballots_verify_votes(struct sl_ballots *b, const struct sl_quorum *q, s
         SL_TRY(verify_vote(b, &row, q, &valid, err));
         if (!valid)
             continue;
-        row.verified |= 1u << index;
+        row.verified |= 1u << quorum_index;
         sl_table_set(&b->votes, i, &row);
     }
     return sl_pager_status(b->bodies.pager, err);

@@ -51,8 +51,8 @@ size_t sl_ballots_seek_motion(const struct sl_table *t, const uint8_t motion[SL_
 sl_rc sl_ballots_read_motion(const struct sl_ballots *b, const uint8_t motion[SL_SHA256_BYTES],
                              struct sl_motion_text *ret, bool *found, struct sl_err *err);
 
-/* Verifies every vote of q's epoch against `q`, which is quorum `index` of the chain. */
-sl_rc sl_ballots_verify_votes(struct sl_ballots *b, const struct sl_quorum *q, size_t index,
+/* Verifies every vote of q's epoch against `q`, which is quorum `quorum_index` of the chain. */
+sl_rc sl_ballots_verify_votes(struct sl_ballots *b, const struct sl_quorum *q, size_t quorum_index,
                               struct sl_err *err);
 
 struct sl_tally { /* the votes for one cited hash */

@@ -26,7 +26,7 @@ static bool prioritise_locker_for_bundle(const struct sl_journal *j,
 
     if (l == NULL)
         return locker_index < 0 || !j->vault->later[locker_index].is_later;
-    const bool replaced = sl_journal_replacement_locker(j, &locker->id) != NULL;
+    const bool replaced = sl_journal_newest_replacement_locker(j, &locker->id) != NULL;
     sl_spare_raise_session_priority(ranks, l->session, replaced ? RANK_NEEDED : RANK_FIRST);
     for (uint32_t left = l->depth;
          left > 0 && (l = sl_journal_later_locker_by_id(j, &l->announced.replaces)) != NULL; left--)
@@ -127,7 +127,7 @@ static sl_rc build_bundle_content(const struct sl_bundle_args *args, const uint8
     *complete = sl_journal_role_of(j, author, alias) != 0;
     if (!*complete)
         return SL_OK;
-    uint8_t *ranks = sl_spare_rank_authority_sessions(j, RANK_NEEDED);
+    uint8_t *ranks = sl_spare_rank_setup_and_succession(j, RANK_NEEDED);
     SL_TRY(sl_check_alloc(ranks, err));
     prioritise_author_and_keeper_entries(j, author, ranks);
     prioritise_seizures_for_bundle(j, ranks);
@@ -138,9 +138,9 @@ static sl_rc build_bundle_content(const struct sl_bundle_args *args, const uint8
     return rc;
 }
 
-sl_rc sl_bundle_write_content(const struct sl_bundle_args *args,
-                              const uint8_t author[SL_SIGN_PUBLIC_BYTES], struct sl_buf *out,
-                              struct sl_err *err)
+sl_rc sl_bundle_append_unencrypted(const struct sl_bundle_args *args,
+                                   const uint8_t author[SL_SIGN_PUBLIC_BYTES], struct sl_buf *out,
+                                   struct sl_err *err)
 {
     bool complete = false;
 
@@ -178,7 +178,8 @@ sl_rc sl_bundle_make_for_machine(const struct sl_bundle_args *args, struct sl_va
     return SL_OK;
 }
 
-sl_rc sl_bundle_write_own(const struct sl_bundle_args *args, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_bundle_append_encrypted_for_own_key(const struct sl_bundle_args *args, struct sl_buf *out,
+                                             struct sl_err *err)
 {
     bool complete = false;
 

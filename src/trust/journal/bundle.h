@@ -22,16 +22,16 @@ struct sl_bundle_args {
 
 /* Appends the unencrypted content of a bundle for this author. It appends nothing if the entries do
  * not authorise the key. */
-sl_rc sl_bundle_write_content(const struct sl_bundle_args *args,
-                              const uint8_t author[SL_SIGN_PUBLIC_BYTES], struct sl_buf *out,
-                              struct sl_err *err);
+sl_rc sl_bundle_append_unencrypted(const struct sl_bundle_args *args,
+                                   const uint8_t author[SL_SIGN_PUBLIC_BYTES], struct sl_buf *out,
+                                   struct sl_err *err);
 /* Gives a kit or an on-set key folder its bundle, for its own lockers. Returns SL_E_RETRY if the
  * entries for its key or for one of its lockers are not available. */
 sl_rc sl_bundle_make_for_machine(const struct sl_bundle_args *args, struct sl_vault *machine,
                                  struct sl_err *err);
 /* Appends the encrypted bundle for the vault's own sessions. An older kit has none. */
-sl_rc sl_bundle_write_own(const struct sl_bundle_args *args, struct sl_buf *out,
-                          struct sl_err *err);
+sl_rc sl_bundle_append_encrypted_for_own_key(const struct sl_bundle_args *args, struct sl_buf *out,
+                                             struct sl_err *err);
 
 /* Takes the next piece from an encrypted bundle, as the body of *entry. False: none is left. */
 bool sl_bundle_attach_next_piece(struct sl_view *rest, struct sl_entry_args *entry);

@@ -147,7 +147,7 @@ sl_rc sl_cache_open(struct sl_home *h, const struct sl_vault *v, const struct sl
     cache->reporter = reporter;
     cache->locker = SL_CACHE_HOME_KEY;
     cache->dir = cache->file = (struct sl_fd){ cache->os, -1 };
-    SL_TRY(sl_home_open_or_create_folder(h, v, "seen", &cache->dir.fd, err));
+    SL_TRY(sl_home_open_or_create_subfolder(h, v, "seen", &cache->dir.fd, err));
     SL_TRY(sl_cache_open_files(cache, err));
     *ret = SL_TAKE(cache);
     return SL_OK;
@@ -355,7 +355,7 @@ static sl_rc write_entry_rows(struct sl_cache *cache, size_t session,
     SL_TRY(sl_cache_ensure_writer(cache, &started, err));
     if (started)
         sl_table_clear(&cache->written);
-    SL_TRY(sl_table_grow(&cache->written, session + 1, err));
+    SL_TRY(sl_table_grow_to_row_count(&cache->written, session + 1, err));
     w = get_rows_already_cached_for_session(cache, session);
     SL_TRY(sl_pager_status(cache->written.bytes.pager, err));
     if (w.session == 0)

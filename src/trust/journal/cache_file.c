@@ -194,7 +194,7 @@ sl_rc sl_cache_file_add_row(struct sl_cache_file_writer *file, struct sl_cache_r
     if (row->kind == SL_CACHE_ROW_ENTRY)
         SL_TRY(append_entry_body_to_chunk(file, body, &row->body, err));
     SL_TRY(reserve_chunk_space(file, &file->rows, row->bytes.len + ROW_FIXED_BYTES, err));
-    SL_TRY(sl_cache_row_write(row, &file->rows.bytes, err));
+    SL_TRY(sl_cache_row_encode(row, &file->rows.bytes, err));
     if (number != NULL)
         *number = file->row_counts[row->kind];
     file->row_counts[row->kind]++;
@@ -357,7 +357,7 @@ sl_rc sl_cache_file_next_row(struct sl_cache_file *file, struct sl_cache_row *re
 {
     for (;;) {
         uint32_t from = (uint32_t)(SL_AGE_CHUNK_BYTES - file->cursor.left);
-        SL_TRY(sl_cache_row_read(&file->cursor, ret, err));
+        SL_TRY(sl_cache_row_decode(&file->cursor, ret, err));
         if (ret->kind != SL_CACHE_ROW_END) {
             if ((ret->kind == SL_CACHE_ROW_PART) != (file->locker != SL_CACHE_HOME_KEY))
                 return sl_fail(err, SL_E_BROKEN,
@@ -407,7 +407,7 @@ sl_rc sl_cache_file_read_row_at(struct sl_cache_file *file, const struct sl_cach
 
     SL_TRY(get_decrypted_bytes_at(file, &file->cached_rows, at, &rest, err));
     struct sl_cur c = sl_cur_over(rest);
-    return sl_cache_row_read(&c, ret, err);
+    return sl_cache_row_decode(&c, ret, err);
 }
 
 sl_rc sl_cache_file_read_body(struct sl_cache_file *file, const struct sl_cache_range *body,

@@ -70,7 +70,7 @@ static bool select_session_and_test_if_listed(struct cache_reader *r, uint32_t s
 
     if (r->current_row != session) {
         sl_table_get(&r->sessions, session, &r->current);
-        sl_keyring_set_mac_key(r->name_mac, &r->current.data.name_key);
+        sl_keyring_unwrap_as_mac_key(r->name_mac, &r->current.data.name_key);
     }
     r->current_row = session;
     for (size_t i = 0; i < j->keeper_count; i++)

@@ -218,7 +218,8 @@ void sl_cache_merge_files(const struct sl_cache *cache, const struct sl_journal 
         reopened->dir = (struct sl_fd){ os, os->open(os->self, cache->dir.fd, ".",
                                                      O_RDONLY | O_DIRECTORY, 0, 0) };
     }
-    if (reopened != NULL && sl_table_grow(&merger.is_copied, j->entry_count, NULL) == SL_OK &&
+    if (reopened != NULL &&
+        sl_table_grow_to_row_count(&merger.is_copied, j->entry_count, NULL) == SL_OK &&
         reopened->dir.fd >= 0 && os->lock(os->self, reopened->dir.fd) == 0 &&
         sl_cache_open_files(reopened, NULL) == SL_OK)
         merge_smallest_files(&merger);

@@ -160,7 +160,7 @@ sl_rc sl_cache_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl
     cache->os = sl_home_os(h);
     cache->vault = v;
     cache->records.pager = pager;
-    SL_TRY(sl_home_open_or_create_folder(h, v, "seen", &dir.fd, err));
+    SL_TRY(sl_home_open_or_create_subfolder(h, v, "seen", &dir.fd, err));
     for (size_t i = 0; i < v->locker_count; i++)
         if (v->locker_identities[i] != NULL)
             load_locker_cache(cache, dir.fd, (int)i);
@@ -276,7 +276,7 @@ static sl_rc save_locker_cache(struct sl_home *h, struct sl_cache *cache,
 {
     const struct sl_os *os = cache->os;
 
-    SL_TRY(sl_home_open_or_create_folder(h, j->vault, "seen", &cache->dir.fd, err));
+    SL_TRY(sl_home_open_or_create_subfolder(h, j->vault, "seen", &cache->dir.fd, err));
     SL_TRY(write_part_rows(cache, j, err));
     if (os->lock(os->self, cache->dir.fd) != 0 ||
         !sl_locker_keys_is_unlocked(h, j->vault, cache->locker))

@@ -26,7 +26,7 @@ static void encode_entry_row(const struct sl_cache_row *r, struct sl_writer *wri
     sl_writer_view(writer, r->bytes);
 }
 
-sl_rc sl_cache_row_write(const struct sl_cache_row *r, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_cache_row_encode(const struct sl_cache_row *r, struct sl_buf *out, struct sl_err *err)
 {
     struct sl_writer writer = sl_writer_to(out, err);
 
@@ -57,7 +57,7 @@ static void decode_entry_row(struct sl_cur *c, struct sl_cache_row *r)
     r->bytes = sl_cur_take(c, sl_cur_u32(c));
 }
 
-sl_rc sl_cache_row_read(struct sl_cur *c, struct sl_cache_row *ret, struct sl_err *err)
+sl_rc sl_cache_row_decode(struct sl_cur *c, struct sl_cache_row *ret, struct sl_err *err)
 {
     struct sl_cache_row r = { .kind = SL_CACHE_ROW_END };
     uint8_t kind = c->left > 0 ? sl_cur_u8(c) : SL_CACHE_ROW_END;

@@ -44,6 +44,6 @@ struct sl_cache_row {
     struct sl_cache_range body;
 };
 
-sl_rc sl_cache_row_write(const struct sl_cache_row *r, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_cache_row_encode(const struct sl_cache_row *r, struct sl_buf *out, struct sl_err *err);
 /* Reads the next row, or SL_CACHE_ROW_END. Returns SL_E_BROKEN if the row is malformed. */
-sl_rc sl_cache_row_read(struct sl_cur *c, struct sl_cache_row *ret, struct sl_err *err);
+sl_rc sl_cache_row_decode(struct sl_cur *c, struct sl_cache_row *ret, struct sl_err *err);

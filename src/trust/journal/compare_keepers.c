@@ -18,7 +18,7 @@ static bool session_uses_keeper(const struct sl_session_summary *s, const struct
 static sl_rc map_entries_to_listing_rows(const struct sl_journal *j, const struct entry_listing *l,
                                          struct sl_table *ret, struct sl_err *err)
 {
-    SL_TRY(sl_table_grow(ret, j->entry_count, err));
+    SL_TRY(sl_table_grow_to_row_count(ret, j->entry_count, err));
     for (size_t i = 0; i < l->rows.count; i++) {
         const struct listing_row listed = sl_listing_row_at(l, i);
         if (listed.entry > 0 && sl_listing_row_may_be_valid(&listed))
@@ -73,7 +73,7 @@ static sl_rc match_entries_to_keeper_listing(struct sl_journal *j, size_t keeper
             request.listed = sl_listing_row_at(k->listing, row - 1);
         } else {
             const struct sl_wrapped_key key = sl_journal_session_at(j, e.session).name_key;
-            sl_keyring_set_mac_key(name_mac, &key);
+            sl_keyring_unwrap_as_mac_key(name_mac, &key);
         }
         const bool listed = row > 0 || sl_journal_find_in_listing(j, k, &e, name_mac, &request);
         record_copy_held_missing_or_bad(j, keeper_index, &e, listed ? &request.listed : NULL);

@@ -16,7 +16,7 @@ sl_rc sl_journal_fetch_and_decrypt(struct sl_journal *j, struct sl_journal_keepe
                                    struct sl_buf *plain, struct decrypted_entry *ret,
                                    struct sl_err *err)
 {
-    sl_rc rc = sl_journal_get_from_any_copy(j, k->handle, name, stored, err);
+    sl_rc rc = sl_journal_get_entry_trying_duplicates(j, k->handle, name, stored, err);
 
     /* Retry once, because the error may be temporary, and a repair would then store the entry again
      * needlessly. */

@@ -171,8 +171,9 @@ static sl_rc collect_authors(const struct sl_journal *j, bool with_elected,
     return SL_OK;
 }
 
-sl_rc sl_journal_list_duplicate_names(const struct sl_journal *j, struct sl_journal_author **ret,
-                                      size_t *count, struct sl_err *err)
+sl_rc sl_journal_list_authors_sharing_alias(const struct sl_journal *j,
+                                            struct sl_journal_author **ret, size_t *count,
+                                            struct sl_err *err)
 {
     struct sl_journal_author *all = NULL;
     size_t leading_count = 0, total = 0, kept = 0;

@@ -25,8 +25,9 @@ void sl_journal_normalise_alias(const char *alias, enum sl_role role, char ret[S
 /* Lists every key whose name, or a lookalike, another key also has. Keys with one name are
  * adjacent, oldest first. Write-only machines are included only if a person has the same name. The
  * caller frees *ret. */
-sl_rc sl_journal_list_duplicate_names(const struct sl_journal *j, struct sl_journal_author **ret,
-                                      size_t *count, struct sl_err *err);
+sl_rc sl_journal_list_authors_sharing_alias(const struct sl_journal *j,
+                                            struct sl_journal_author **ret, size_t *count,
+                                            struct sl_err *err);
 
 /* Lists every key from the setup entry or added by an administrator, each once: the administrator,
  * the trustees, then the rest, oldest first. The caller frees *ret. */

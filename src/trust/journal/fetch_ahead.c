@@ -79,7 +79,7 @@ static void fetch_into_slot(struct prefetcher *p, size_t request, struct sl_keep
     if (unreachable)
         (void)sl_fail(&s->error, SL_E_RETRY, _("the keeper became unreachable"));
     else
-        (void)sl_journal_get_from_any_copy(p->j, handle, &name, s->stored, &s->error);
+        (void)sl_journal_get_entry_trying_duplicates(p->j, handle, &name, s->stored, &s->error);
 }
 
 /* Returns whether this worker fetches from this keeper. If each keeper has several workers, each

@@ -108,8 +108,8 @@ static sl_rc fetch_and_decrypt_body(struct sl_journal *j, const struct sl_journa
                                         identities->count, body, err);
 }
 
-sl_rc sl_journal_decrypt_body(struct sl_journal *j, const struct sl_journal_entry *e,
-                              struct sl_buf *body, struct sl_err *err)
+sl_rc sl_journal_fetch_and_decrypt_body(struct sl_journal *j, const struct sl_journal_entry *e,
+                                        struct sl_buf *body, struct sl_err *err)
 {
     struct identity_list identities;
 
@@ -119,9 +119,9 @@ sl_rc sl_journal_decrypt_body(struct sl_journal *j, const struct sl_journal_entr
     return rc;
 }
 
-sl_rc sl_journal_decrypt_body_with(struct sl_journal *j, const struct sl_journal_entry *e,
-                                   struct sl_age_identity *identity, struct sl_buf *body,
-                                   struct sl_err *err)
+sl_rc sl_journal_fetch_and_decrypt_body_with(struct sl_journal *j, const struct sl_journal_entry *e,
+                                             struct sl_age_identity *identity, struct sl_buf *body,
+                                             struct sl_err *err)
 {
     const struct identity_list identities = { { identity }, 1 };
 

@@ -79,7 +79,7 @@ static sl_rc matches_known_entry(const struct sl_journal *j, const struct entry_
     if (!*ret)
         return SL_OK;
     const struct sl_journal_entry known = sl_journal_entry_at(j, at);
-    *ret = sl_journal_request_matches(j, request, &known);
+    *ret = sl_journal_is_fetch_request_for_entry(j, request, &known);
     return sl_journal_io_status(j, err);
 }
 

@@ -200,7 +200,7 @@ static sl_rc mark_needed_sessions_must_keep(struct limiter *limiter, struct sl_e
     struct sl_journal *j = limiter->j;
     const struct journal_tables *t = j->tables;
 
-    sl_journal_each_seen_session(j, keep_session_seen_by_other, limiter);
+    sl_journal_each_session_in_trusted_heads(j, keep_session_seen_by_other, limiter);
     SL_TRY(sl_journal_index_parts(j, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);

@@ -144,7 +144,7 @@ sl_rc sl_journal_requeue_needed_deferred(struct sl_journal *j, bool *more, struc
     if (t->deferred_count == 0)
         return SL_OK;
     SL_TRY(sl_journal_set_session_roles_and_trust(j, err));
-    sl_journal_each_seen_session(j, mark_seen_session_for_reading, t);
+    sl_journal_each_session_in_trusted_heads(j, mark_seen_session_for_reading, t);
     for (size_t i = 0; i < t->range_count; i++)
         mark_seen_session_for_reading(t, j, t->ranges[i].head.session,
                                       t->ranges[i].position.session);
@@ -239,8 +239,8 @@ sl_rc sl_journal_record_dropped_entry(struct sl_journal *j, const struct sl_jour
 
 /* Lists the entries that the next load can skip: those that are still deferred, and those that this
  * load dropped. */
-sl_rc sl_journal_list_dropped(const struct sl_journal *j, struct sl_rollback_record *ret,
-                              struct sl_err *err)
+sl_rc sl_journal_list_flood_entries_to_skip(const struct sl_journal *j,
+                                            struct sl_rollback_record *ret, struct sl_err *err)
 {
     const struct journal_tables *t = j->tables;
     struct sl_rollback_record record = { .rows = calloc(t->deferred_count + t->dropped_count + 1,

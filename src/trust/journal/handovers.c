@@ -78,7 +78,7 @@ sl_rc sl_motions_get_new_quorum(const struct sl_journal *j, const struct sl_jour
         *ret = (struct sl_journal_quorum){ 0 };
     if (*is_final || dealt == NULL)
         return sl_journal_io_status(j, err);
-    SL_TRY(sl_vote_subject_hash(motion->parsed.hash, dealt, cited, err));
+    SL_TRY(sl_vote_hash_motion_and_new_quorum(motion->parsed.hash, dealt, cited, err));
     const struct sl_tally t = sl_ballots_tally_votes(get_ballots(j), motion->parsed.hash, cited);
     return build_new_quorum_from_tally(j, motion, &t, dealt, ret, err);
 }
@@ -189,12 +189,12 @@ static sl_rc emit_motion_and_votes_of_tally(const struct evidence_walk *walk,
 }
 
 sl_rc sl_motions_each_passed_text_and_vote(const struct sl_journal *j, size_t quorum,
-                                           const uint8_t except[SL_SIGN_PUBLIC_BYTES],
+                                           const uint8_t skip_if_written_by[SL_SIGN_PUBLIC_BYTES],
                                            sl_motions_evidence_fn *each, void *ctx,
                                            struct sl_err *err)
 {
     const struct sl_journal_quorum *q = &sl_journal_quorum_chain(j)->quorums[quorum];
-    const struct evidence_walk walk = { j, quorum, except, each, ctx };
+    const struct evidence_walk walk = { j, quorum, skip_if_written_by, each, ctx };
     struct sl_tally t;
 
     for (size_t row = 0; sl_ballots_next_tally(get_ballots(j), &row, &t);) {

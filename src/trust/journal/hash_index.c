@@ -73,7 +73,7 @@ static sl_rc grow_index(struct sl_hash_index *index, struct sl_err *err)
     SL_AUTO_CLEAR(table) other = sl_table_new(index->slots.bytes.pager, sizeof(struct slot));
     const struct sl_table old = index->slots;
 
-    SL_TRY(sl_table_grow(&other, old.count > 0 ? 2 * old.count : INITIAL_SLOTS, err));
+    SL_TRY(sl_table_grow_to_row_count(&other, old.count > 0 ? 2 * old.count : INITIAL_SLOTS, err));
     for (size_t i = 0; i < old.count; i++) {
         struct slot s;
         sl_table_get(&old, i, &s);

@@ -152,7 +152,7 @@ static sl_rc require_entries_up_to_seen_head(struct sl_journal *j, const struct 
     return sl_journal_expect_entries_up_to_head(j, &head, seen->seen_by, err);
 }
 
-sl_rc sl_journal_find_missing_from_heads(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_count_cited_but_missing_entries(struct sl_journal *j, struct sl_err *err)
 {
     struct journal_tables *t = j->tables;
 
@@ -187,7 +187,8 @@ static struct sl_session_head get_head_of_list(const struct journal_tables *t,
     return seen_head_at(t, sl_table_get_number(&t->seen, l->from + number)).head;
 }
 
-void sl_journal_each_seen_session(const struct sl_journal *j, seen_session_fn *each, void *ctx)
+void sl_journal_each_session_in_trusted_heads(const struct sl_journal *j, seen_session_fn *each,
+                                              void *ctx)
 {
     for (size_t i = 0; i < j->tables->heads_lists.count; i++) {
         const struct heads_list l = heads_list_at(j->tables, i);
@@ -245,11 +246,11 @@ sl_rc sl_journal_list_heads(const struct sl_journal *j, struct sl_session_head r
     return sl_journal_io_status(j, err);
 }
 
-int64_t sl_journal_first_seen_time_of(const struct sl_table *since, size_t session)
+int64_t sl_journal_first_seen_time_of(const struct sl_table *first_seen_times, size_t session)
 {
     int64_t when = 0;
 
-    sl_table_get(since, session, &when);
+    sl_table_get(first_seen_times, session, &when);
     return when;
 }
 
@@ -258,7 +259,7 @@ int64_t sl_journal_first_seen_time_of(const struct sl_table *since, size_t sessi
  * administrator's session is used instead. */
 static int64_t trusted_time_when_heads_were_seen(const struct sl_journal *j,
                                                  const struct heads_list *l,
-                                                 const struct sl_table *since)
+                                                 const struct sl_table *first_seen_times)
 {
     char alias[SL_ALIAS_MAX + 1];
     size_t entry = sl_journal_find_entry(j, l->session, l->number);
@@ -267,7 +268,7 @@ static int64_t trusted_time_when_heads_were_seen(const struct sl_journal *j,
         return INT64_MAX;
     return sl_authority_is_or_was_admin(j, sl_journal_session_at(j, l->session).summary.author,
                                         alias)
-               ? sl_journal_first_seen_time_of(since, l->session)
+               ? sl_journal_first_seen_time_of(first_seen_times, l->session)
                : sl_journal_entry_at(j, entry).claimed_time;
 }
 

@@ -256,10 +256,11 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_data *s,
  * entries with one number (load_entries.c). */
 sl_rc sl_journal_add_entry_or_convict(struct sl_journal *j, size_t session,
                                       const struct decrypted_entry *decrypted, struct sl_err *err);
-/* Reads up to `max` unidentified stored entries from keepers `first` to `last` - 1, taking one from
- * each in turn. */
-sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first, size_t last, size_t max,
-                                       const struct sl_reporter *reporter, struct sl_err *err);
+/* Reads up to `max_entries` unidentified stored entries from keepers `first_keeper` to `end_keeper`
+ * - 1, taking one from each in turn. */
+sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first_keeper, size_t end_keeper,
+                                       size_t max_entries, const struct sl_reporter *reporter,
+                                       struct sl_err *err);
 /* Reads one copy of each unknown entry, asking one keeper after another. */
 sl_rc sl_journal_fetch_each_entry_once(struct sl_journal *j, const struct sl_reporter *reporter,
                                        struct sl_err *err);
@@ -327,9 +328,9 @@ sl_rc sl_journal_store_if_motion_or_vote(struct sl_journal *j, size_t session,
                                          const struct decrypted_entry *decrypted,
                                          struct sl_err *err);
 
-/* Returns whether `e` is a trusted part. With `revoked`, it also accepts a part that is untrusted
- * only because its author's key is revoked or unknown. */
-bool sl_journal_is_usable_part(const struct sl_journal_entry *e, bool revoked);
+/* Returns whether `e` is a trusted part. With `include_untrusted`, it also accepts a part that is
+ * untrusted only because its author's key is revoked or unknown. */
+bool sl_journal_is_usable_part(const struct sl_journal_entry *e, bool include_untrusted);
 
 /* Assemble the rolls from the entries (rolls.c). sl_journal_assemble_locked_rolls() does so for
  * locked lockers, for either trusted or revoked rolls (unreadable_rolls.c). */
@@ -344,7 +345,7 @@ sl_rc sl_journal_append_roll(struct sl_journal *j, const struct sl_roll *r, stru
 
 /* Returns the session by the same author whose roll this one resumes, or session_count
  * (unreadable_rolls.c). */
-size_t sl_journal_resumed_session(const struct sl_journal *j, size_t session);
+size_t sl_journal_find_session_resumed_by(const struct sl_journal *j, size_t session);
 
 /* Computes the number of the roll that is written in this session (roll_number.c). */
 void sl_journal_roll_number(const struct sl_journal *j, size_t session,
@@ -356,7 +357,8 @@ sl_rc sl_journal_index_parts(struct sl_journal *j, struct sl_err *err);
 /* Sort the verdicts, trusted or by a revoked key, and find the first one on the roll whose last
  * part has this hash (verdicts.c). */
 sl_rc sl_journal_build_verdict_index(struct sl_journal *j, struct sl_err *err);
-size_t sl_journal_first_verdict(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES]);
+size_t sl_journal_seek_first_verdict_on_part(const struct sl_journal *j,
+                                             const uint8_t part[SL_SHA256_BYTES]);
 /* Reads verdict number `at`. Returns false if it is not on this roll; the following ones are not
  * either. */
 bool sl_journal_get_verdict(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES],
@@ -382,7 +384,7 @@ sl_rc sl_journal_record_entry_heads(struct sl_journal *j, const struct decrypted
                                     const struct sl_journal_entry *e, struct sl_err *err);
 sl_rc sl_journal_parse_and_add_session_heads(struct sl_journal *j, struct sl_view list,
                                              struct heads_range *ret, struct sl_err *err);
-sl_rc sl_journal_find_missing_from_heads(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_count_cited_but_missing_entries(struct sl_journal *j, struct sl_err *err);
 /* Frees the heads. After the comparison and the flood limit, only sl_journal_first_seen_times()
  * needs them. */
 void sl_journal_free_heads(struct journal_tables *t);
@@ -390,7 +392,8 @@ void sl_journal_free_heads(struct journal_tables *t);
  * session. */
 typedef void seen_session_fn(void *ctx, const struct sl_journal *j,
                              const uint8_t session[SL_SESSION_BYTES], size_t seen_by);
-void sl_journal_each_seen_session(const struct sl_journal *j, seen_session_fn *each, void *ctx);
+void sl_journal_each_session_in_trusted_heads(const struct sl_journal *j, seen_session_fn *each,
+                                              void *ctx);
 /* sl_journal_expect_entries_up_to_head() records that session `seen_by` has seen head->number (at
  * least 1) entries of a session, the last with this hash. After all such calls,
  * sl_journal_recount_missing_entries() counts the entries that no keeper returned
@@ -428,8 +431,8 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
                                  struct sl_journal **ret, struct sl_err *err);
 /* In order: defer the entries that an earlier load dropped; reinstate those that there is reason to
  * trust; count the rest. sl_journal_record_dropped_entry() records a dropped entry, and
- * sl_journal_list_dropped() returns all entries to skip next time, which the caller clears
- * (flood_skipped.c). */
+ * sl_journal_list_flood_entries_to_skip() returns all entries to skip next time, which the caller
+ * clears (flood_skipped.c). */
 sl_rc sl_journal_defer_fetching_flood_entries(struct sl_journal *j,
                                               const struct sl_rollback_record *dropped,
                                               struct sl_err *err);
@@ -441,8 +444,8 @@ bool sl_journal_is_session_deferred(const struct sl_journal *j,
                                     const uint8_t session[SL_SESSION_BYTES]);
 sl_rc sl_journal_record_dropped_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                       struct sl_err *err);
-sl_rc sl_journal_list_dropped(const struct sl_journal *j, struct sl_rollback_record *ret,
-                              struct sl_err *err);
+sl_rc sl_journal_list_flood_entries_to_skip(const struct sl_journal *j,
+                                            struct sl_rollback_record *ret, struct sl_err *err);
 
 /* Counts the entries that this home saw earlier as missing, but records nothing new
  * (rollback_check.c). */
@@ -463,11 +466,11 @@ void sl_journal_free_mail(struct journal_tables *t);
 sl_rc sl_journal_import_cache(struct sl_journal *j, bool thorough, struct sl_err *err);
 
 /* sl_journal_fetch_control_entries() reads every possible control entry, and one entry of every
- * other session. When reading is finished, sl_journal_add_unread_entries() adds the entries known
- * only by name (load_control.c). */
+ * other session. When reading is finished, sl_journal_add_placeholders_for_unread() adds the
+ * entries known only by name (load_control.c). */
 sl_rc sl_journal_fetch_control_entries(struct sl_journal *j, const struct sl_reporter *reporter,
                                        struct sl_err *err);
-sl_rc sl_journal_add_unread_entries(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_add_placeholders_for_unread(struct sl_journal *j, struct sl_err *err);
 
 /* sl_journal_flag_and_defer_retried() records an entry stored under a later attempt's name, and
  * sets *deferred if it must wait. After all others are read, sl_journal_fetch_retried_entries()
@@ -481,12 +484,14 @@ sl_rc sl_journal_flag_and_defer_retried(struct sl_journal *j, const struct entry
 sl_rc sl_journal_fetch_retried_entries(struct sl_journal *j, const struct sl_reporter *reporter,
                                        struct sl_err *err);
 
-/* sl_journal_mark_suspect_names() marks names that must be read again even if their entry is known.
- * After keepers are compared, sl_journal_list_suspect_names() returns the names to mark next time,
- * which the caller clears (suspect_names.c). */
-void sl_journal_mark_suspect_names(struct sl_journal *j, const struct sl_rollback_record *saved);
-sl_rc sl_journal_list_suspect_names(struct sl_journal *j, const struct sl_rollback_record *saved,
-                                    struct sl_rollback_record *ret, struct sl_err *err);
+/* sl_journal_flag_bad_copies_to_recheck() marks names that must be read again even if their entry
+ * is known. After keepers are compared, sl_journal_list_bad_copies_to_recheck() returns the names
+ * to mark next time, which the caller clears (suspect_names.c). */
+void sl_journal_flag_bad_copies_to_recheck(struct sl_journal *j,
+                                           const struct sl_rollback_record *saved);
+sl_rc sl_journal_list_bad_copies_to_recheck(struct sl_journal *j,
+                                            const struct sl_rollback_record *saved,
+                                            struct sl_rollback_record *ret, struct sl_err *err);
 
 /* Records which keepers hold each entry, and counts each keeper's missing, altered and unrecognised
  * entries. Call it after sl_journal_evaluate_trust() (compare_keepers.c). */
@@ -494,7 +499,7 @@ sl_rc sl_journal_tally_copies_per_keeper(struct sl_journal *j, struct sl_err *er
 
 /* Counts a keeper as behind, not at fault, for members' and trustees' entries that reached only
  * other keepers. Call it after keepers are compared (replicate.c). */
-void sl_journal_mark_unreplicated(struct sl_journal *j);
+void sl_journal_recount_unreplicated_as_behind(struct sl_journal *j);
 
 /* Drops sessions over the per-author limits. Call it once everything is read, evaluated and
  * compared with the keepers' listings (flood_limit.c). */
@@ -508,8 +513,9 @@ bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_ke
                                 const struct sl_journal_entry *e, struct sl_mac *name_mac,
                                 struct entry_request *ret);
 /* Returns whether `request` has the name under which its keeper lists this entry. */
-bool sl_journal_request_matches(const struct sl_journal *j, const struct entry_request *request,
-                                const struct sl_journal_entry *e);
+bool sl_journal_is_fetch_request_for_entry(const struct sl_journal *j,
+                                           const struct entry_request *request,
+                                           const struct sl_journal_entry *e);
 /* Records that the keeper returned wrong bytes for this name. */
 void sl_journal_mark_copy_wrong(const struct entry_request *request);
 

@@ -266,8 +266,8 @@ const char *sl_journal_locker_name(const struct sl_journal *j, const struct sl_i
     return l != NULL ? l->local_name : NULL;
 }
 
-const struct sl_journal_later_locker *sl_journal_replacement_locker(const struct sl_journal *j,
-                                                                    const struct sl_id *id)
+const struct sl_journal_later_locker *
+sl_journal_newest_replacement_locker(const struct sl_journal *j, const struct sl_id *id)
 {
     const struct sl_journal_later_locker *old = sl_journal_later_locker_by_id(j, id),
                                          *newest = NULL;
@@ -294,12 +294,12 @@ bool sl_journal_same_roll_in_replacement(const struct sl_journal *j, const struc
            sl_journal_same_roll_name(roll, &moved);
 }
 
-void sl_journal_warn_locker_replaced(const struct sl_journal *j, int locker,
-                                     const struct sl_reporter *reporter)
+void sl_journal_warn_if_locker_replaced(const struct sl_journal *j, int locker,
+                                        const struct sl_reporter *reporter)
 {
     const struct sl_locker_info *old = j != NULL ? &j->vault->lockers[locker] : NULL;
     const struct sl_journal_later_locker *l =
-        j != NULL ? sl_journal_replacement_locker(j, &old->id) : NULL;
+        j != NULL ? sl_journal_newest_replacement_locker(j, &old->id) : NULL;
     char text[800];
 
     if (l == NULL || reporter == NULL || reporter->report == NULL)
@@ -316,8 +316,9 @@ void sl_journal_warn_locker_replaced(const struct sl_journal *j, int locker,
 
 /* Tries every encrypted key with the locker's id (LATER-4). A forged entry can have the right id
  * with another ciphertext point C, or the right C with an invalid proof. */
-sl_rc sl_journal_later_locker_key(struct sl_journal *j, const struct sl_journal_later_locker *l,
-                                  struct sl_locker_key *ret, struct sl_err *err)
+sl_rc sl_journal_fetch_encrypted_locker_key(struct sl_journal *j,
+                                            const struct sl_journal_later_locker *l,
+                                            struct sl_locker_key *ret, struct sl_err *err)
 {
     const struct sl_vault *v = j->vault;
     struct sl_quorum q;
@@ -373,8 +374,8 @@ static uint32_t keepers_holding_session_up_to(struct sl_journal *j,
     return candidates;
 }
 
-sl_rc sl_journal_later_locker_keepers(struct sl_journal *j, const struct sl_id *id, bool read_back,
-                                      uint32_t *ret, struct sl_err *err)
+sl_rc sl_journal_keepers_with_locker_entries(struct sl_journal *j, const struct sl_id *id,
+                                             bool read_back, uint32_t *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(journal_buffers) buffers = { 0 };
     uint32_t found = 0;
@@ -412,24 +413,25 @@ static sl_rc copy_and_verify_entry(struct sl_journal *j, const struct sl_journal
                                                                                   : SL_E_BROKEN;
 }
 
-sl_rc sl_journal_replicate_later_locker(struct sl_journal *j, const struct sl_id *id,
-                                        uint32_t *copies, struct sl_err *err)
+sl_rc sl_journal_replicate_locker_entries(struct sl_journal *j, const struct sl_id *id,
+                                          uint32_t *holder_mask, struct sl_err *err)
 {
     SL_AUTO_CLEAR(journal_buffers) buffers = { 0 };
     const struct sl_journal_later_locker *l = sl_journal_later_locker_by_id(j, id);
 
     if (l == NULL || !l->trusted ||
-        sl_journal_entries_before_gap(j, l->session) <= l->entry->number)
+        sl_journal_count_entries_before_gap(j, l->session) <= l->entry->number)
         return SL_OK;
     SL_TRY(sl_journal_buffers_init(&buffers, err));
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_SKIP_SLOW);
-    for (size_t i = 0; i < j->keeper_count && __builtin_popcount(*copies) <= j->vault->need; i++) {
+    for (size_t i = 0; i < j->keeper_count && __builtin_popcount(*holder_mask) <= j->vault->need;
+         i++) {
         bool good = sl_journal_keeper_answered(&j->keepers[i]) &&
-                    ((*copies | j->vault->lost) >> i & 1) == 0;
+                    ((*holder_mask | j->vault->lost) >> i & 1) == 0;
         struct sl_journal_walk w = sl_journal_begin_session_walk(j, l->session);
         for (struct sl_journal_entry e; good && sl_journal_walk_next(&w, &e);)
             good = copy_and_verify_entry(j, &e, i, &buffers) == SL_OK;
-        *copies |= good ? 1u << i : 0;
+        *holder_mask |= good ? 1u << i : 0;
     }
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
     return sl_journal_io_status(j, err);

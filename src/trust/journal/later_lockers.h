@@ -34,26 +34,27 @@ const struct sl_journal_later_locker *sl_journal_later_locker_by_name(const stru
 /* Returns this home's name for any locker, or NULL if it is unknown. */
 const char *sl_journal_locker_name(const struct sl_journal *j, const struct sl_id *id);
 /* Returns the newest trusted replacement of any locker, or NULL. */
-const struct sl_journal_later_locker *sl_journal_replacement_locker(const struct sl_journal *j,
-                                                                    const struct sl_id *id);
+const struct sl_journal_later_locker *
+sl_journal_newest_replacement_locker(const struct sl_journal *j, const struct sl_id *id);
 /* Returns whether `other` has the name of `roll`, and is in a replacement of its locker. A card
  * that was offloaded before and after a seizure has two such rolls. */
 bool sl_journal_same_roll_in_replacement(const struct sl_journal *j, const struct sl_roll *roll,
                                          const struct sl_roll *other);
 /* Warns if locker number `locker` of the vault has been replaced. */
-void sl_journal_warn_locker_replaced(const struct sl_journal *j, int locker,
-                                     const struct sl_reporter *reporter);
+void sl_journal_warn_if_locker_replaced(const struct sl_journal *j, int locker,
+                                        const struct sl_reporter *reporter);
 
 /* Finds a later locker's key as encrypted to the quorum, with a valid proof and the right id.
  * SL_E_MISSING: no reachable keeper has one. */
-sl_rc sl_journal_later_locker_key(struct sl_journal *j, const struct sl_journal_later_locker *l,
-                                  struct sl_locker_key *ret, struct sl_err *err);
+sl_rc sl_journal_fetch_encrypted_locker_key(struct sl_journal *j,
+                                            const struct sl_journal_later_locker *l,
+                                            struct sl_locker_key *ret, struct sl_err *err);
 
 /* Returns the keepers (bit i: keeper i) that list the trusted entries which announce this locker
  * and hold its key. With `read_back`, each copy is also fetched and verified. */
-sl_rc sl_journal_later_locker_keepers(struct sl_journal *j, const struct sl_id *id, bool read_back,
-                                      uint32_t *ret, struct sl_err *err);
-/* Copies the locker's entries to reachable keepers that are not in *copies, until k + 1 have them.
- * Adds each keeper that returns them unchanged. */
-sl_rc sl_journal_replicate_later_locker(struct sl_journal *j, const struct sl_id *id,
-                                        uint32_t *copies, struct sl_err *err);
+sl_rc sl_journal_keepers_with_locker_entries(struct sl_journal *j, const struct sl_id *id,
+                                             bool read_back, uint32_t *ret, struct sl_err *err);
+/* Copies the locker's entries to reachable keepers that are not in *holder_mask, until k + 1 have
+ * them. Adds each keeper that returns them unchanged. */
+sl_rc sl_journal_replicate_locker_entries(struct sl_journal *j, const struct sl_id *id,
+                                          uint32_t *holder_mask, struct sl_err *err);

@@ -72,7 +72,8 @@ sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct entry_
     r.listing->rows = sl_table_new(pager, ROW_BYTES);
     r.listing->prefix_index = sl_table_new_numbers(pager);
     r.listing->compact_states = sl_table_new(pager, 1);
-    sl_rc rc = sl_object_names_list_keeper(k, SL_OBJECT_ENTRY, append_name_to_listing, &r, err);
+    sl_rc rc =
+        sl_object_names_list_and_check_sizes(k, SL_OBJECT_ENTRY, append_name_to_listing, &r, err);
     if (rc == SL_OK)
         rc = sl_table_add_rows(&r.listing->rows, r.rows, r.count, err);
     if (rc == SL_OK)
@@ -227,7 +228,7 @@ sl_rc sl_listing_compact_verified_rows(struct entry_listing *l, size_t entries, 
 {
     size_t kept = 0;
 
-    SL_TRY(sl_table_grow(&l->compact_states, entries, err));
+    SL_TRY(sl_table_grow_to_row_count(&l->compact_states, entries, err));
     for (size_t i = 0; i < l->rows.count; i++) {
         const struct listing_row listed = sl_listing_row_at(l, i);
         if (listed.state == LISTED_VERIFIED && listed.first_attempt && listed.entry > 0 &&

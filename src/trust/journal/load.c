@@ -127,7 +127,7 @@ static sl_rc load_entries_from_cache_and_keepers(struct sl_journal *j,
     if (reporter != NULL)
         SL_TRY(sl_reporter_check_cancelled(reporter, err));
     SL_TRY(sl_journal_defer_fetching_flood_entries(j, &state->dropped, err));
-    sl_journal_mark_suspect_names(j, &state->suspect);
+    sl_journal_flag_bad_copies_to_recheck(j, &state->suspect);
     SL_TRY(sl_journal_import_cache(j, thorough, err));
     if (thorough)
         SL_TRY(sl_journal_fetch_unknown_entries(j, 0, j->keeper_count, SIZE_MAX, reporter, err));
@@ -141,7 +141,7 @@ static sl_rc load_entries_from_cache_and_keepers(struct sl_journal *j,
     SL_TRY(fetch_reinstated_entries(j, reporter, err));
     SL_TRY(sl_journal_fetch_retried_entries(j, reporter, err));
     SL_TRY(sl_spare_import_copies(j, reporter, err));
-    SL_TRY(sl_journal_add_unread_entries(j, err));
+    SL_TRY(sl_journal_add_placeholders_for_unread(j, err));
     for (size_t i = 0; i < j->keeper_count; i++) {
         if (!j->keepers[i].unreachable)
             continue;
@@ -165,7 +165,7 @@ sl_rc sl_journal_evaluate_without_keepers(struct sl_journal *j, struct sl_err *e
     SL_TRY(sl_spare_import_copies(j, NULL, err));
     SL_TRY(sl_journal_evaluate_trust(j, err));
     j->keepers_compared = true;
-    return sl_journal_find_missing_from_heads(j, err);
+    return sl_journal_count_cited_but_missing_entries(j, err);
 }
 
 static sl_rc read_and_evaluate_entries(struct sl_journal *j, const struct sl_journal_state *state,
@@ -180,7 +180,7 @@ static sl_rc read_and_evaluate_entries(struct sl_journal *j, const struct sl_jou
     sl_cache_parts_free(SL_TAKE(j->part_cache));
     SL_TRY(sl_journal_evaluate_trust(j, err));
     sl_journal_count_deferred_as_dropped(j);
-    SL_TRY(sl_journal_find_missing_from_heads(j, err));
+    SL_TRY(sl_journal_count_cited_but_missing_entries(j, err));
     return sl_journal_tally_copies_per_keeper(j, err);
 }
 
@@ -195,7 +195,7 @@ sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool tho
 }
 
 /* A received copy is partial by design, and its gaps are not the keeper's. */
-static void excuse_received_copies(struct sl_journal *j)
+static void ignore_gaps_in_received_copies(struct sl_journal *j)
 {
     for (struct sl_journal_keeper *k = j->keepers; k < j->keepers + j->keeper_count; k++) {
         struct sl_err cause = { 0 };
@@ -212,8 +212,8 @@ static void excuse_received_copies(struct sl_journal *j)
 static sl_rc build_rolls_and_indexes(struct sl_journal *j, bool thorough, struct sl_err *err)
 {
     sl_table_clear(&j->tables->load_states);
-    sl_journal_mark_unreplicated(j);
-    excuse_received_copies(j);
+    sl_journal_recount_unreplicated_as_behind(j);
+    ignore_gaps_in_received_copies(j);
     SL_TRY(sl_journal_drop_sessions_over_flood_limit(j, err));
     if (!thorough)
         sl_journal_free_heads(j->tables);

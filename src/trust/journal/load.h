@@ -218,7 +218,7 @@ SL_OWNED(journal)
 struct sl_journal_entry sl_journal_entry_at(const struct sl_journal *j, size_t index);
 struct sl_journal_session sl_journal_session_at(const struct sl_journal *j, size_t index);
 struct sl_roll sl_journal_roll_at(const struct sl_journal *j, size_t index);
-void sl_journal_withhold_roll(struct sl_journal *j, size_t index);
+void sl_journal_flag_roll_as_withheld(struct sl_journal *j, size_t index);
 /* Returns the number of rolls before the revoked ones. */
 size_t sl_journal_trusted_roll_count(const struct sl_journal *j);
 size_t sl_journal_total_roll_count(const struct sl_journal *j);
@@ -258,14 +258,14 @@ size_t sl_journal_remaining_memory(const struct sl_journal *j, size_t budget);
 
 /* Decrypts the body with the vault's locker keys and personal key, and appends it to *body. Returns
  * SL_E_REFUSED if it is encrypted to other keys, and SL_E_MISSING if the entry has no body. */
-sl_rc sl_journal_decrypt_body(struct sl_journal *j, const struct sl_journal_entry *e,
-                              struct sl_buf *body, struct sl_err *err);
+sl_rc sl_journal_fetch_and_decrypt_body(struct sl_journal *j, const struct sl_journal_entry *e,
+                                        struct sl_buf *body, struct sl_err *err);
 /* Does the same with one identity that is not in the vault, such as a request's. */
-sl_rc sl_journal_decrypt_body_with(struct sl_journal *j, const struct sl_journal_entry *e,
-                                   struct sl_age_identity *identity, struct sl_buf *body,
-                                   struct sl_err *err);
-/* Works like sl_journal_decrypt_body(), and sets *used_identity to the identity that decrypted the
- * body, borrowed from the vault. A cached body needs no keeper. */
+sl_rc sl_journal_fetch_and_decrypt_body_with(struct sl_journal *j, const struct sl_journal_entry *e,
+                                             struct sl_age_identity *identity, struct sl_buf *body,
+                                             struct sl_err *err);
+/* Works like sl_journal_fetch_and_decrypt_body(), and sets *used_identity to the identity that
+ * decrypted the body, borrowed from the vault. A cached body needs no keeper. */
 sl_rc sl_journal_decrypt_body_get_key(struct sl_journal *j, const struct sl_journal_entry *e,
                                       struct sl_buf *body,
                                       const struct sl_age_identity **used_identity,

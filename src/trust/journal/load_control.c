@@ -89,7 +89,7 @@ static sl_rc match_names_of_adjacent_entries(struct sl_journal *j, struct sl_mac
     if ((number >= s.matched_from && number < s.matched_to) || number >= UINT32_MAX)
         return SL_OK;
     const struct sl_wrapped_key key = sl_journal_session_at(j, session).name_key;
-    sl_keyring_set_mac_key(name_mac, &key);
+    sl_keyring_unwrap_as_mac_key(name_mac, &key);
     SL_TRY(mark_entry_known_by_name_only(j, name_mac, session, to++, &is_listed, err));
     for (is_listed = true; is_listed && to < UINT32_MAX; to += is_listed ? 1 : 0)
         SL_TRY(mark_entry_known_by_name_only(j, name_mac, session, to, &is_listed, err));
@@ -231,7 +231,7 @@ static sl_rc append_unread_entry(struct sl_journal *j, const struct unread_entry
     return sl_journal_append_entry(j, &e, err);
 }
 
-sl_rc sl_journal_add_unread_entries(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_add_placeholders_for_unread(struct sl_journal *j, struct sl_err *err)
 {
     for (size_t i = 0; i < j->keeper_count && j->tables->unread.count > 0; i++)
         for (size_t n = 0; !j->keepers[i].unreachable && n < j->keepers[i].listing->rows.count;
@@ -265,7 +265,7 @@ static sl_rc record_as_newest_in_session(struct sl_journal *j, const struct entr
     if (at == j->entry_count)
         return SL_OK;
     struct sl_journal_entry entry = sl_journal_entry_at(j, at);
-    if (!entry.unread || !sl_journal_request_matches(j, request, &entry))
+    if (!entry.unread || !sl_journal_is_fetch_request_for_entry(j, request, &entry))
         return SL_OK;
     memcpy(row.other.hash, decrypted->hash, sizeof decrypted->hash);
     SL_TRY(sl_journal_store_entry_row(j, &entry, &row, err));

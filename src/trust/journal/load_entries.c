@@ -170,7 +170,7 @@ static sl_rc mark_known_entries_in_listing(struct sl_journal *j, struct sl_journ
         const struct sorted_entry sorted = sl_journal_sorted_entry_at(j, i);
         if (sorted.session != session) {
             const struct sl_wrapped_key key = sl_journal_session_at(j, sorted.session).name_key;
-            sl_keyring_set_mac_key(name_mac, &key);
+            sl_keyring_unwrap_as_mac_key(name_mac, &key);
             session = sorted.session;
         }
         mark_known_entry_in_listing(j, k, sorted, name_mac);
@@ -192,29 +192,30 @@ static bool make_request_if_unknown(struct sl_journal_keeper *k, size_t row,
     return ret->listed.state == LISTED_UNKNOWN;
 }
 
-sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first, size_t last, size_t max,
-                                       const struct sl_reporter *reporter, struct sl_err *err)
+sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first_keeper, size_t end_keeper,
+                                       size_t max_entries, const struct sl_reporter *reporter,
+                                       struct sl_err *err)
 {
     struct entry_request *requests = calloc(REQUEST_BATCH + SL_KEEPERS_MAX, sizeof *requests);
     size_t count = 0, from = SIZE_MAX, longest = 0;
     sl_rc rc = SL_OK;
 
     SL_TRY(sl_check_alloc(requests, err));
-    for (size_t i = first; i < last; i++) {
+    for (size_t i = first_keeper; i < end_keeper; i++) {
         const struct entry_listing *l = j->keepers[i].listing;
         if (j->keepers[i].unreachable || l->unknown_count == 0)
             continue;
         from = l->unknown_from < from ? l->unknown_from : from;
         longest = l->rows.count > longest ? l->rows.count : longest;
     }
-    for (size_t n = from; rc == SL_OK && n < longest && max > 0; n++) {
-        for (size_t i = first; i < last && count < max; i++)
+    for (size_t n = from; rc == SL_OK && n < longest && max_entries > 0; n++) {
+        for (size_t i = first_keeper; i < end_keeper && count < max_entries; i++)
             count += make_request_if_unknown(&j->keepers[i], n, &requests[count]) ? 1 : 0;
-        if (count == 0 || (count < REQUEST_BATCH && count < max && n + 1 < longest))
+        if (count == 0 || (count < REQUEST_BATCH && count < max_entries && n + 1 < longest))
             continue;
         rc = sl_journal_fetch_batch(j, requests, count, decrypt_and_import_fetched_entry, reporter,
                                     err);
-        max -= count;
+        max_entries -= count;
         count = 0;
     }
     free(requests);

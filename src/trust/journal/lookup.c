@@ -48,8 +48,9 @@ bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_ke
     return found;
 }
 
-bool sl_journal_request_matches(const struct sl_journal *j, const struct entry_request *request,
-                                const struct sl_journal_entry *e)
+bool sl_journal_is_fetch_request_for_entry(const struct sl_journal *j,
+                                           const struct entry_request *request,
+                                           const struct sl_journal_entry *e)
 {
     struct entry_request expected;
 

@@ -26,8 +26,8 @@ sl_rc sl_journal_load_mail(const struct sl_os *os, struct sl_home *home, const s
                            struct sl_mail *mail, struct sl_journal **ret, struct sl_err *err);
 bool sl_journal_is_from_mail(const struct sl_journal *j);
 
-/* Returns the latest time that a trusted entry claims, or 0. Entries by the key `except` (may be
- * NULL), and times more than a day after `now`, do not count: they would make an old file look
- * new. */
-int64_t sl_journal_newest_entry_time(const struct sl_journal *j, const uint8_t *except,
+/* Returns the latest time that a trusted entry claims, or 0. Entries by the key `ignored_author`
+ * (may be NULL), and times more than a day after `now`, do not count: they would make an old file
+ * look new. */
+int64_t sl_journal_newest_entry_time(const struct sl_journal *j, const uint8_t *ignored_author,
                                      int64_t now);

@@ -214,14 +214,15 @@ bool sl_journal_is_from_mail(const struct sl_journal *j)
     return j->tables->mail != NULL;
 }
 
-int64_t sl_journal_newest_entry_time(const struct sl_journal *j, const uint8_t *except, int64_t now)
+int64_t sl_journal_newest_entry_time(const struct sl_journal *j, const uint8_t *ignored_author,
+                                     int64_t now)
 {
     int64_t newest = 0;
 
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
         if (s.newest == SIZE_MAX ||
-            (except != NULL && sl_journal_same_key(s.summary.author, except)))
+            (ignored_author != NULL && sl_journal_same_key(s.summary.author, ignored_author)))
             continue;
         const int64_t claimed_time = sl_journal_entry_at(j, s.newest).claimed_time;
         if (claimed_time > newest && claimed_time - DAY_S <= now)

@@ -52,7 +52,7 @@ static void init_tables(struct journal_tables *t, struct sl_pager *p)
 sl_rc sl_journal_create_tables(struct sl_journal *j, struct sl_home *home, struct sl_err *err)
 {
     const size_t memory_limit =
-        home != NULL ? sl_home_get_journal_memory(home) : SL_JOURNAL_MEMORY_LOW;
+        home != NULL ? sl_home_get_journal_memory_limit(home) : SL_JOURNAL_MEMORY_LOW;
     struct journal_tables *t = j->tables = calloc(1, sizeof *t);
     struct sl_mutex *mutex = NULL;
 

@@ -97,7 +97,7 @@ static bool is_misread_refuted_by_later_read(const struct sl_journal *j,
         return false;
     size_t session = sl_journal_entry_at(j, roll->verdict).session;
     for (size_t steps = 0; session < j->session_count && steps < j->session_count; steps++) {
-        session = sl_journal_resumed_session(j, session);
+        session = sl_journal_find_session_resumed_by(j, session);
         if (session == mark->session)
             return true;
     }
@@ -149,7 +149,7 @@ sl_rc sl_journal_flag_misread_rolls(struct sl_journal *j, struct sl_err *err)
     return sl_journal_io_status(j, err);
 }
 
-void sl_journal_withhold_roll(struct sl_journal *j, size_t index)
+void sl_journal_flag_roll_as_withheld(struct sl_journal *j, size_t index)
 {
     struct sl_roll roll = sl_journal_roll_at(j, index);
 

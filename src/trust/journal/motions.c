@@ -29,7 +29,7 @@ static bool has_motion_passed(const struct sl_quorum_chain *chain,
     enum sl_trustee_status status = SL_TRUSTEE_SUPERSEDED;
 
     if (m->parsed.replaces_trustees)
-        return sl_authority_elects_trustees(chain, &m->parsed, m->votes, &status) &&
+        return sl_authority_motion_elects_trustees(chain, &m->parsed, m->votes, &status) &&
                status != SL_TRUSTEE_SUPERSEDED;
     const uint32_t passed = sl_authority_passing_quorums(chain, m->votes);
     const size_t admin = sl_authority_admin_index(chain, m->parsed.new_admin.key);

@@ -47,6 +47,6 @@ sl_rc sl_motions_is_handover_started(const struct sl_journal *j, const struct sl
 typedef sl_rc sl_motions_evidence_fn(void *ctx, uint32_t kind, struct sl_view body,
                                      struct sl_err *err);
 sl_rc sl_motions_each_passed_text_and_vote(const struct sl_journal *j, size_t quorum,
-                                           const uint8_t except[SL_SIGN_PUBLIC_BYTES],
+                                           const uint8_t skip_if_written_by[SL_SIGN_PUBLIC_BYTES],
                                            sl_motions_evidence_fn *each, void *ctx,
                                            struct sl_err *err);

@@ -18,7 +18,7 @@ sl_rc sl_remembered_load_journal(struct sl_home *home, const struct sl_vault *v,
 /* Returns whether the entry can be read and stored again without any keeper's own copy. */
 bool sl_remembered_has_entry(const struct sl_journal *j, const struct sl_journal_entry *e);
 /* Counts the trusted entries that no reachable keeper holds. `missing` does not include them. */
-uint64_t sl_remembered_count_unstored(const struct sl_journal *j);
+uint64_t sl_remembered_count_held_by_no_keeper(const struct sl_journal *j);
 
 /* Remembers the entries of a journal, as every load from keepers does. A failure is a warning. */
 void sl_remembered_save_control_entries(struct sl_journal *j, struct sl_home *home,

@@ -69,7 +69,7 @@ static void recount_missing_copy_as_behind(struct sl_journal *j, size_t keeper_i
     k->behind++;
 }
 
-void sl_journal_mark_unreplicated(struct sl_journal *j)
+void sl_journal_recount_unreplicated_as_behind(struct sl_journal *j)
 {
     uint32_t folder_keepers = 0;
 

@@ -137,7 +137,7 @@ size_t sl_journal_entry_index(const struct sl_journal *j, size_t session, uint64
     return sl_journal_find_entry(j, session, number);
 }
 
-uint64_t sl_journal_entries_before_gap(const struct sl_journal *j, size_t session)
+uint64_t sl_journal_count_entries_before_gap(const struct sl_journal *j, size_t session)
 {
     uint64_t count = 0;
 

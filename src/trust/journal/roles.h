@@ -35,6 +35,6 @@ size_t sl_journal_entry_index(const struct sl_journal *j, size_t session, uint64
  * caller clears *ret, even after a failure. */
 sl_rc sl_journal_first_seen_times(const struct sl_journal *j, struct sl_table *ret,
                                   struct sl_err *err);
-int64_t sl_journal_first_seen_time_of(const struct sl_table *since, size_t session);
+int64_t sl_journal_first_seen_time_of(const struct sl_table *first_seen_times, size_t session);
 /* Returns the number of entries that a session has before its first missing one. */
-uint64_t sl_journal_entries_before_gap(const struct sl_journal *j, size_t session);
+uint64_t sl_journal_count_entries_before_gap(const struct sl_journal *j, size_t session);

@@ -10,12 +10,12 @@
 void sl_journal_roll_number(const struct sl_journal *j, size_t session,
                             char ret[SL_ROLL_NUMBER_TEXT])
 {
-    size_t previous = sl_journal_resumed_session(j, session), steps = 0;
+    size_t previous = sl_journal_find_session_resumed_by(j, session), steps = 0;
 
     /* The steps are limited, because a stolen key can link sessions in a cycle. */
     while (previous < j->session_count && steps++ < j->session_count) {
         session = previous;
-        previous = sl_journal_resumed_session(j, session);
+        previous = sl_journal_find_session_resumed_by(j, session);
     }
     const struct sl_journal_session s = sl_journal_session_at(j, session);
     /* The roll's first session may be only at unreachable keepers. Its key is enough, and the

@@ -55,7 +55,7 @@ static struct roll_progress roll_size_before_offload_run(const struct sl_journal
     struct sl_journal_entry e;
 
     for (size_t at = p.session, steps = 0; at < j->session_count && steps < j->session_count;
-         at = sl_journal_resumed_session(j, at), steps++) {
+         at = sl_journal_find_session_resumed_by(j, at), steps++) {
         for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, at);
              sl_journal_walk_next(&w, &e);) {
             if (e.number >= below || e.readable || !sl_journal_is_usable_part(&e, revoked))
@@ -91,7 +91,7 @@ sl_rc sl_journal_link_proxy_sessions(const struct sl_journal *j, bool revoked, s
     struct roll_progress earlier;
     struct verdict v;
 
-    SL_TRY(sl_table_grow(ret, j->session_count, err));
+    SL_TRY(sl_table_grow_to_row_count(ret, j->session_count, err));
     SL_TRY(list_unfinished_proxy_rolls(j, revoked, &unfinished, err));
     for (size_t i = 0; unfinished.count > 0 && i < j->tables->verdicts.count; i++) {
         sl_table_get(&j->tables->verdicts, i, &v);

@@ -140,7 +140,7 @@ static sl_rc load_record_file(const struct sl_seen_folder *folder, const char *n
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_ROLLBACK_BYTES_MAX);
 
-    SL_TRY(sl_seen_folder_read_file(folder, name, &plain, err));
+    SL_TRY(sl_seen_folder_read_and_decrypt(folder, name, &plain, err));
     return sl_rollback_record_read(sl_buf_view(&plain), v->production, ret, err);
 }
 
@@ -151,7 +151,7 @@ static sl_rc save_record_file(const struct sl_seen_folder *folder, const char *n
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_ROLLBACK_BYTES_MAX);
 
     SL_TRY(sl_rollback_record_write(record, v->production, &plain, err));
-    return sl_seen_folder_replace_file(folder, name, sl_buf_view(&plain), err);
+    return sl_seen_folder_encrypt_and_replace(folder, name, sl_buf_view(&plain), err);
 }
 
 /* ---- merging the saved record with the loaded journal ---- */
@@ -469,11 +469,11 @@ static bool save_cache_and_dropped_and_suspect_names(const struct sl_seen_folder
 {
     struct sl_rollback_record current = { 0 };
 
-    if (sl_journal_list_dropped(j, &current, NULL) == SL_OK &&
+    if (sl_journal_list_flood_entries_to_skip(j, &current, NULL) == SL_OK &&
         (j->tables->dropped_count > 0 || current.count != state->dropped.count))
         (void)save_record_file(folder, DROPPED_FILE, j->vault, &current, NULL);
     sl_rollback_record_clear(&current);
-    if (sl_journal_list_suspect_names(j, &state->suspect, &current, NULL) == SL_OK &&
+    if (sl_journal_list_bad_copies_to_recheck(j, &state->suspect, &current, NULL) == SL_OK &&
         sl_journal_io_status(j, NULL) == SL_OK)
         save_record_if_changed(folder, SUSPECT_FILE, j, &state->suspect, &current);
     sl_rollback_record_clear(&current);

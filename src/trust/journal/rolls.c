@@ -12,13 +12,13 @@
 #include "journal/decisions.h"
 #include "journal/internal.h"
 
-bool sl_journal_is_usable_part(const struct sl_journal_entry *e, bool revoked)
+bool sl_journal_is_usable_part(const struct sl_journal_entry *e, bool include_untrusted)
 {
     return e->kind == SL_ENTRY_PART &&
-           (e->trust == SL_TRUST_YES || (revoked && sl_decision_is_by_untrusted_key(e)));
+           (e->trust == SL_TRUST_YES || (include_untrusted && sl_decision_is_by_untrusted_key(e)));
 }
 
-static bool has_revoked_parts(const struct sl_journal *j)
+static bool has_parts_by_untrusted_keys(const struct sl_journal *j)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
@@ -115,7 +115,7 @@ static int max_verified_keepers_in_verdicts(const struct sl_journal *j, struct p
     struct verdict v;
     int max = 0;
 
-    for (size_t i = sl_journal_first_verdict(j, end.hash);
+    for (size_t i = sl_journal_seek_first_verdict_on_part(j, end.hash);
          sl_journal_get_verdict(j, end.hash, i, &v); i++) {
         int verified = __builtin_popcount(v.body.verified);
         if (v.entry.trust == end.trust && verified > max)
@@ -160,7 +160,7 @@ static sl_rc collect_roll_parts(struct sl_journal *j, struct roll_span s, struct
     roll->complete = part_link_at(s, i).last;
     roll->first_part = parts->count;
     roll->part_count = (size_t)part_link_at(s, i).number + 1;
-    SL_TRY(sl_table_grow(parts, roll->first_part + roll->part_count, err));
+    SL_TRY(sl_table_grow_to_row_count(parts, roll->first_part + roll->part_count, err));
     for (size_t left = roll->part_count; left > 0; left--) {
         const struct part_link l = part_link_at(s, i);
         sl_table_set_number(parts, roll->first_part + left - 1, l.entry);
@@ -206,13 +206,13 @@ static sl_rc assemble_roll(struct sl_journal *j, struct roll_span s, bool revoke
     return sl_table_add(to, &r, err);
 }
 
-static sl_rc collect_readable_parts(const struct sl_journal *j, bool revoked, struct sl_table *ret,
-                                    struct sl_err *err)
+static sl_rc collect_readable_parts(const struct sl_journal *j, bool include_untrusted,
+                                    struct sl_table *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         struct sl_part_fields fields;
-        if (!e.readable || !sl_journal_is_usable_part(&e, revoked))
+        if (!e.readable || !sl_journal_is_usable_part(&e, include_untrusted))
             continue;
         SL_TRY(sl_journal_part_fields(j, &e, &fields, err));
         struct part_link l = { .roll = fields.body.roll,
@@ -304,7 +304,7 @@ static sl_rc append_rolls_with_unique_names(struct sl_journal *j, const struct s
 sl_rc sl_journal_assemble_rolls(struct sl_journal *j, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) readable = sl_table_new(j->pager, sizeof(struct sl_roll));
-    const bool revoked = has_revoked_parts(j);
+    const bool revoked = has_parts_by_untrusted_keys(j);
 
     SL_TRY(sl_journal_build_verdict_index(j, err));
     SL_TRY(assemble_readable_rolls(j, false, &readable, err));

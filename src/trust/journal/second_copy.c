@@ -17,8 +17,9 @@ static bool can_decrypt_entry(const struct sl_journal *j, const uint8_t *bytes)
                                    &buffers.plain, &stored, NULL) == SL_OK;
 }
 
-sl_rc sl_journal_get_from_any_copy(const struct sl_journal *j, struct sl_keeper *k,
-                                   const struct sl_object *name, uint8_t *to, struct sl_err *err)
+sl_rc sl_journal_get_entry_trying_duplicates(const struct sl_journal *j, struct sl_keeper *k,
+                                             const struct sl_object *name, uint8_t *to,
+                                             struct sl_err *err)
 {
     for (bool more = k->duplicate_path[0] != '\0'; more;
          more = sl_keeper_switch_to_next_object_copy(k, name))
@@ -28,7 +29,7 @@ sl_rc sl_journal_get_from_any_copy(const struct sl_journal *j, struct sl_keeper 
     return sl_keeper_get(k, name, 0, SL_STORED_ENTRY_BYTES, to, err);
 }
 
-bool sl_journal_keeper_has_second_copy(const struct sl_journal *j, size_t keeper_index)
+bool sl_journal_keeper_has_duplicate_folder(const struct sl_journal *j, size_t keeper_index)
 {
     const struct sl_keeper *k = j->keepers[keeper_index].handle;
 

@@ -41,12 +41,12 @@ static sl_rc sign_and_encode_session_block(struct sl_session_writer *w,
 sl_rc sl_session_writer_new(const struct sl_os *os, const struct sl_vault *v,
                             struct sl_session_writer **ret, struct sl_err *err)
 {
-    return sl_session_writer_new_with_key(os, v, NULL, ret, err);
+    return sl_session_writer_new_with_name_key(os, v, NULL, ret, err);
 }
 
-sl_rc sl_session_writer_new_with_key(const struct sl_os *os, const struct sl_vault *v,
-                                     const struct sl_name_key *name_key,
-                                     struct sl_session_writer **ret, struct sl_err *err)
+sl_rc sl_session_writer_new_with_name_key(const struct sl_os *os, const struct sl_vault *v,
+                                          const struct sl_name_key *name_key,
+                                          struct sl_session_writer **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(session_writer) *w = calloc(1, sizeof *w);
 

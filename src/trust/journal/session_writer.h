@@ -33,9 +33,9 @@ sl_rc sl_session_writer_new(const struct sl_os *os, const struct sl_vault *v,
                             struct sl_session_writer **ret, struct sl_err *err);
 /* Does the same with a given name key, which is copied (BACK-3). If `name_key` is NULL, a random
  * key is used. */
-sl_rc sl_session_writer_new_with_key(const struct sl_os *os, const struct sl_vault *v,
-                                     const struct sl_name_key *name_key,
-                                     struct sl_session_writer **ret, struct sl_err *err);
+sl_rc sl_session_writer_new_with_name_key(const struct sl_os *os, const struct sl_vault *v,
+                                          const struct sl_name_key *name_key,
+                                          struct sl_session_writer **ret, struct sl_err *err);
 void sl_session_writer_free(struct sl_session_writer *w); /* wipes the session's keys */
 SL_OWNED(session_writer)
 

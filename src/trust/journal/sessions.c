@@ -69,7 +69,7 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_data *s,
 
     memcpy(new.block_hash, s->block_hash, sizeof new.block_hash);
     SL_TRY(sl_paged_append(&t->sessions, &new, sizeof new, err));
-    SL_TRY(sl_table_grow(&t->load_states, ++j->session_count, err));
+    SL_TRY(sl_table_grow_to_row_count(&t->load_states, ++j->session_count, err));
     j->max_need = s->summary.need > j->max_need ? s->summary.need : j->max_need;
     return sl_journal_index_session(j, new.index, err);
 }

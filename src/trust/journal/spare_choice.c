@@ -33,7 +33,7 @@ static void raise_vote_session_priority(void *ctx, size_t session)
     sl_spare_raise_session_priority(r->ranks, session, flood ? RANK_LAST : r->rank);
 }
 
-uint8_t *sl_spare_rank_authority_sessions(const struct sl_journal *j, enum spare_rank rank)
+uint8_t *sl_spare_rank_setup_and_succession(const struct sl_journal *j, enum spare_rank rank)
 {
     struct rank_context r = { j, calloc(j->session_count + 1, 1), rank };
     char alias[SL_ALIAS_MAX + 1];
@@ -68,7 +68,7 @@ static enum spare_rank priority_for_remembering_entry(const struct sl_journal *j
     if (e->trust != SL_TRUST_YES)
         return by_administrator ? RANK_LAST : RANK_NONE;
     /* A remaining entry that no administrator wrote is a motion or a vote. Those that already count
-     * get a higher rank from sl_spare_rank_authority_sessions(). */
+     * get a higher rank from sl_spare_rank_setup_and_succession(). */
     if (!by_administrator)
         return RANK_LAST;
     return e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_LOCKER_NAME ? RANK_NEEDED
@@ -120,7 +120,7 @@ static void fetch_and_mark_entries_to_save(struct sl_journal *j, size_t session,
 sl_rc sl_spare_select_copies_to_save(struct sl_journal *j, const struct sl_reporter *reporter,
                                      bool *full, struct sl_err *err)
 {
-    uint8_t *ranks = sl_spare_rank_authority_sessions(j, RANK_FIRST);
+    uint8_t *ranks = sl_spare_rank_setup_and_succession(j, RANK_FIRST);
     size_t trusted_space = TRUSTED_BYTES, lowest_rank_space = LOWEST_RANK_BYTES;
     struct sl_err cause = { 0 };
 

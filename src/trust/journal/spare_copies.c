@@ -93,7 +93,7 @@ bool sl_remembered_has_entry(const struct sl_journal *j, const struct sl_journal
     return sl_spare_find_copy(j, e) != NULL;
 }
 
-uint64_t sl_remembered_count_unstored(const struct sl_journal *j)
+uint64_t sl_remembered_count_held_by_no_keeper(const struct sl_journal *j)
 {
     const struct sl_entry_set *set = &j->tables->spare.set;
     uint64_t count = 0;

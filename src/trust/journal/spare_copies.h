@@ -75,7 +75,7 @@ sl_rc sl_journal_load_from_set(struct sl_home *home, const struct sl_vault *v,
 enum spare_rank { RANK_NONE, RANK_LAST, RANK_USEFUL, RANK_NEEDED, RANK_FIRST };
 /* Returns a rank for each session: `rank` for the setup and the chain of authority, and RANK_NONE
  * for all others. The caller frees it. NULL: out of memory. */
-uint8_t *sl_spare_rank_authority_sessions(const struct sl_journal *j, enum spare_rank rank);
+uint8_t *sl_spare_rank_setup_and_succession(const struct sl_journal *j, enum spare_rank rank);
 void sl_spare_raise_session_priority(uint8_t *ranks, size_t session, enum spare_rank rank);
 /* Marks the copies that a key folder should remember, and fetches those that the journal lacks.
  * Sets *full if trusted entries are left out. */

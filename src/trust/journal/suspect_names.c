@@ -23,7 +23,8 @@ static bool find_name_at_keeper(const struct sl_journal_keeper *k,
     return !k->unreachable && sl_listing_find(k->listing, row->session, ret);
 }
 
-void sl_journal_mark_suspect_names(struct sl_journal *j, const struct sl_rollback_record *saved)
+void sl_journal_flag_bad_copies_to_recheck(struct sl_journal *j,
+                                           const struct sl_rollback_record *saved)
 {
     for (size_t i = 0; i < saved->count; i++)
         for (size_t k = 0; k < j->keeper_count; k++) {
@@ -72,8 +73,9 @@ static void deduplicate_and_truncate(struct sl_rollback_record *record)
     record->count = kept < SL_ROLLBACK_SESSIONS_MAX ? kept : SL_ROLLBACK_SESSIONS_MAX;
 }
 
-sl_rc sl_journal_list_suspect_names(struct sl_journal *j, const struct sl_rollback_record *saved,
-                                    struct sl_rollback_record *ret, struct sl_err *err)
+sl_rc sl_journal_list_bad_copies_to_recheck(struct sl_journal *j,
+                                            const struct sl_rollback_record *saved,
+                                            struct sl_rollback_record *ret, struct sl_err *err)
 {
     size_t capacity = saved->count + 1;
 

@@ -75,7 +75,7 @@ static size_t find_untrusted_partless_resumer(const struct sl_journal *j, size_t
     for (size_t i = 0; i < j->session_count; i++)
         if (sl_journal_session_at(j, i).resumes &&
             (sl_journal_session_at(j, i).revoked || sl_journal_session_at(j, i).role == 0) &&
-            !session_has_parts(j, i) && sl_journal_resumed_session(j, i) == session)
+            !session_has_parts(j, i) && sl_journal_find_session_resumed_by(j, i) == session)
             return i;
     return j->session_count;
 }
@@ -100,7 +100,7 @@ sl_rc sl_journal_list_sessions_to_trust(const struct sl_journal *j,
         SL_TRY(add_session_to_trust(j, at, entries, ret, err));
         const struct sl_journal_session s = sl_journal_session_at(j, at);
         entries = s.resumes ? s.resumed.entries : 0;
-        at = sl_journal_resumed_session(j, at);
+        at = sl_journal_find_session_resumed_by(j, at);
         if (at == j->session_count && entries > 0)
             return fail_entries_missing(err);
     }

@@ -33,9 +33,10 @@ bool sl_journal_is_current_trustee(const struct sl_journal *j,
 
 /* ---- trustees elected by motions ---- */
 
-bool sl_authority_elects_trustees(const struct sl_quorum_chain *chain,
-                                  const struct sl_motion_text *motion,
-                                  const uint32_t votes[SL_QUORUMS_MAX], enum sl_trustee_status *ret)
+bool sl_authority_motion_elects_trustees(const struct sl_quorum_chain *chain,
+                                         const struct sl_motion_text *motion,
+                                         const uint32_t votes[SL_QUORUMS_MAX],
+                                         enum sl_trustee_status *ret)
 {
     const uint32_t passed = sl_authority_passing_quorums(chain, votes);
     uint32_t electing_quorums = 0;
@@ -94,7 +95,7 @@ sl_rc sl_authority_index_trustees(struct sl_journal *j, struct sl_err *err)
         bool found = false;
         if (!t.for_block && sl_authority_passing_quorums(&a->chain, t.voters) != 0)
             SL_TRY(sl_ballots_read_motion(&a->ballots, t.motion, &m->parsed, &found, err));
-        if (found && sl_authority_elects_trustees(&a->chain, &m->parsed, t.voters, &status))
+        if (found && sl_authority_motion_elects_trustees(&a->chain, &m->parsed, t.voters, &status))
             SL_TRY(add_trustees_of_motion(&a->trustees, &m->parsed, status, err));
     }
     return sl_table_sort(&a->trustees, compare_by_key_then_status, NULL, err);

@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-size_t sl_journal_resumed_session(const struct sl_journal *j, size_t session)
+size_t sl_journal_find_session_resumed_by(const struct sl_journal *j, size_t session)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, session);
 
@@ -70,7 +70,7 @@ static size_t previous_session_of_roll(const struct sl_journal *j, const struct 
 {
     const uint32_t link = sl_table_get_number(proxies, session);
 
-    return link > 0 ? link - 1 : sl_journal_resumed_session(j, session);
+    return link > 0 ? link - 1 : sl_journal_find_session_resumed_by(j, session);
 }
 
 /* Assembles the roll that ends in `last_session`. The length of the chain is limited, because a
@@ -125,7 +125,7 @@ sl_rc sl_journal_assemble_locked_rolls(struct sl_journal *j, bool revoked, struc
 
     SL_TRY(sl_journal_link_proxy_sessions(j, revoked, &proxies, err));
     /* The extra row takes the flag when a session's predecessor is not found. */
-    SL_TRY(sl_table_grow(&flags, j->session_count + 1, err));
+    SL_TRY(sl_table_grow_to_row_count(&flags, j->session_count + 1, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         if (is_locked_part(&e, revoked))

@@ -37,7 +37,8 @@ sl_rc sl_journal_build_verdict_index(struct sl_journal *j, struct sl_err *err)
     return sl_table_sort(&j->tables->verdicts, compare_by_last_part, NULL, err);
 }
 
-size_t sl_journal_first_verdict(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES])
+size_t sl_journal_seek_first_verdict_on_part(const struct sl_journal *j,
+                                             const uint8_t part[SL_SHA256_BYTES])
 {
     struct verdict first = { .entry.index = 0 };
 
@@ -83,7 +84,7 @@ static bool is_verdict_superseded(const struct sl_journal *j, const struct sl_ro
             !verdict_matches_roll(j, &other, roll))
             continue;
         while (at != v->entry.session && at != j->session_count && steps++ < j->session_count)
-            at = sl_journal_resumed_session(j, at);
+            at = sl_journal_find_session_resumed_by(j, at);
         if (at == v->entry.session)
             return true;
     }
@@ -156,7 +157,7 @@ static void merge_user_declarations_into_roll(const struct sl_journal *j, const 
 struct sl_verdict_body sl_journal_set_latest_verdict_on_roll(const struct sl_journal *j,
                                                              struct sl_roll *roll)
 {
-    const size_t first = sl_journal_first_verdict(j, roll->last_part_hash);
+    const size_t first = sl_journal_seek_first_verdict_on_part(j, roll->last_part_hash);
     struct sl_verdict_body chosen = { 0 };
     struct verdict v;
 

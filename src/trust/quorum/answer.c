@@ -281,8 +281,8 @@ sl_rc sl_quorum_check_answer_signature(const struct sl_quorum *q, const struct s
     return SL_OK;
 }
 
-sl_rc sl_answer_check_matches_request(const struct sl_answer_args *args, const struct sl_answer *a,
-                                      struct sl_err *err)
+sl_rc sl_answer_check_signature_and_request(const struct sl_answer_args *args,
+                                            const struct sl_answer *a, struct sl_err *err)
 {
     SL_TRY(sl_quorum_check_answer_signature(args->quorum, a, err));
     SL_TRY(sl_request_check_matches_locker(args->quorum, args->locker, args->request, err));

@@ -164,8 +164,8 @@ static sl_rc fail_text_not_found(enum sl_armor_text_kind kind, struct sl_view st
                      "or contact file"));
 }
 
-sl_rc sl_armor_text_read(enum sl_armor_text_kind kind, struct sl_view message, size_t index,
-                         struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_armor_text_find_and_decode(enum sl_armor_text_kind kind, struct sl_view message,
+                                    size_t index, struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) stripped = sl_buf_upto(SL_TEXT_OUTPUT_MAX(SL_ARMOR_TEXT_INPUT_MAX));
     struct sl_view body = { 0 };

@@ -81,14 +81,15 @@ sl_rc sl_combiner_init(const struct sl_quorum *q, const struct sl_locker_key *lo
     return SL_OK;
 }
 
-sl_rc sl_combiner_add_answer(struct sl_combiner *combiner, const struct sl_request *request,
-                             const struct sl_answer *a, struct sl_err *err)
+sl_rc sl_combiner_verify_and_add_answer(struct sl_combiner *combiner,
+                                        const struct sl_request *request, const struct sl_answer *a,
+                                        struct sl_err *err)
 {
     struct sl_answer_args args = { .quorum = combiner->quorum,
                                    .locker = combiner->locker,
                                    .request = request };
 
-    SL_TRY(sl_answer_check_matches_request(&args, a, err));
+    SL_TRY(sl_answer_check_signature_and_request(&args, a, err));
     uint32_t bit = 1u << a->number;
     /* Verify the proof before checking for a repeat, so that a false answer is reported even if it
      * comes after the same trustee's valid one. */
@@ -110,7 +111,7 @@ sl_rc sl_combiner_add_answer(struct sl_combiner *combiner, const struct sl_reque
     return SL_OK;
 }
 
-unsigned sl_combiner_approvals_needed(const struct sl_combiner *combiner)
+unsigned sl_combiner_count_missing_approvals(const struct sl_combiner *combiner)
 {
     unsigned approvals = (unsigned)__builtin_popcount(combiner->approved);
 
@@ -120,7 +121,7 @@ unsigned sl_combiner_approvals_needed(const struct sl_combiner *combiner)
 sl_rc sl_combiner_decrypt_locker_key(const struct sl_combiner *combiner,
                                      struct sl_age_identity **ret, struct sl_err *err)
 {
-    unsigned missing = sl_combiner_approvals_needed(combiner);
+    unsigned missing = sl_combiner_count_missing_approvals(combiner);
     uint8_t numbers[SL_TRUSTEES_MAX];
     struct sl_point partials[SL_TRUSTEES_MAX], shared;
     size_t count = 0;

@@ -20,7 +20,7 @@ static sl_rc check_page_embedded(const char *page, struct sl_err *err)
                : sl_fail(err, SL_E_MISSING, _("this program was built without the browser pages"));
 }
 
-sl_rc sl_browser_page_get_trustee(struct sl_view *ret, struct sl_err *err)
+sl_rc sl_browser_page_get_trustee_html(struct sl_view *ret, struct sl_err *err)
 {
     SL_TRY(check_page_embedded(sl_trustee_page, err));
     *ret = page_as_view(sl_trustee_page);
@@ -47,8 +47,8 @@ sl_rc sl_browser_page_write_joint_letter(struct sl_view lines, struct sl_buf *ou
     return assemble_page(sl_letter_page_head, lines, sl_letter_page_tail, out, err);
 }
 
-sl_rc sl_browser_page_write_testimony(struct sl_view recipient, struct sl_buf *out,
-                                      struct sl_err *err)
+sl_rc sl_browser_page_write_testimony_form(struct sl_view recipient, struct sl_buf *out,
+                                           struct sl_err *err)
 {
     return assemble_page(sl_witness_page_head, recipient, sl_witness_page_tail, out, err);
 }

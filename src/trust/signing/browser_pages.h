@@ -14,11 +14,11 @@
 sl_rc sl_browser_page_write_verifier(struct sl_view signers, struct sl_buf *out,
                                      struct sl_err *err);
 /* Points *ret to the page for trustees, which is static data. Returns SL_E_MISSING as above. */
-sl_rc sl_browser_page_get_trustee(struct sl_view *ret, struct sl_err *err);
+sl_rc sl_browser_page_get_trustee_html(struct sl_view *ret, struct sl_err *err);
 
 /* Appends the page that encrypts to this recipient ("age1..."). Returns SL_E_MISSING as above. */
-sl_rc sl_browser_page_write_testimony(struct sl_view recipient, struct sl_buf *out,
-                                      struct sl_err *err);
+sl_rc sl_browser_page_write_testimony_form(struct sl_view recipient, struct sl_buf *out,
+                                           struct sl_err *err);
 /* Appends the page of a joint letter, with these lines embedded (LETTER-10). Returns SL_E_MISSING
  * as above. */
 sl_rc sl_browser_page_write_joint_letter(struct sl_view lines, struct sl_buf *out,

@@ -294,7 +294,7 @@ static void find_and_hash_links_and_addresses(char *text, struct sl_duplicate_tr
         hash_token_if_link_or_address(token, t);
 }
 
-void sl_duplicate_traits_from_name(const struct sl_joint_name *n, struct sl_duplicate_traits *ret)
+void sl_duplicate_traits_from_signer(const struct sl_joint_name *n, struct sl_duplicate_traits *ret)
 {
     char contact[TEXT_SIZE];
 

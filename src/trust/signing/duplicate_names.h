@@ -22,7 +22,8 @@ struct sl_duplicate_traits {
     size_t contact_count;
 };
 /* Computes the traits of a name, which must be valid. */
-void sl_duplicate_traits_from_name(const struct sl_joint_name *n, struct sl_duplicate_traits *ret);
+void sl_duplicate_traits_from_signer(const struct sl_joint_name *n,
+                                     struct sl_duplicate_traits *ret);
 
 bool sl_duplicate_traits_match(const struct sl_duplicate_traits *a,
                                const struct sl_duplicate_traits *b);

@@ -27,14 +27,15 @@ static sl_rc verify_signatures(const struct sl_signature_search *search,
 
 sl_rc sl_signature_search_init(struct sl_signature_search *search,
                                const struct sl_signers_file *signers, struct sl_view text,
-                               const struct sl_view named[SL_TRUSTEES_MAX], struct sl_err *err)
+                               const struct sl_view found_by_file_name[SL_TRUSTEES_MAX],
+                               struct sl_err *err)
 {
     *search = (struct sl_signature_search){ .signers = signers, .text = text };
-    memcpy(search->signatures, named, sizeof search->signatures);
+    memcpy(search->signatures, found_by_file_name, sizeof search->signatures);
     return verify_signatures(search, search->signatures, &search->result, err);
 }
 
-bool sl_signature_search_is_complete(const struct sl_signature_search *search)
+bool sl_signature_search_has_all_signers(const struct sl_signature_search *search)
 {
     return search->result.valid_count >= search->signers->count;
 }

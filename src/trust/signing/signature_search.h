@@ -20,17 +20,18 @@ struct sl_signature_search { /* must not be moved or copied */
     char storage[SL_TRUSTEES_MAX][SL_SSH_SIGNATURE_TEXT + 1];
 };
 
-/* Starts with the signatures that have the expected file names. `signers`, `text` and `named` are
- * borrowed. */
+/* Starts with the signatures that have the expected file names. `signers`, `text` and
+ * `found_by_file_name` are borrowed. */
 sl_rc sl_signature_search_init(struct sl_signature_search *search,
                                const struct sl_signers_file *signers, struct sl_view text,
-                               const struct sl_view named[SL_TRUSTEES_MAX], struct sl_err *err);
+                               const struct sl_view found_by_file_name[SL_TRUSTEES_MAX],
+                               struct sl_err *err);
 /* Tries a signature from a file of any name. It is used if it is valid for the text and its signer
  * has no valid signature yet. */
 sl_rc sl_signature_search_add_if_valid(struct sl_signature_search *search,
                                        const struct sl_ssh_signature *s, struct sl_err *err);
 /* Returns true if more signatures would change nothing. */
-bool sl_signature_search_is_complete(const struct sl_signature_search *search);
+bool sl_signature_search_has_all_signers(const struct sl_signature_search *search);
 
 /* Returns the number that the signature's key has in this signers file, or 0 if the key is not in
  * the file. */
