@@ -20,7 +20,7 @@ static struct {
     uint8_t hash[SL_SHA256_BYTES];
 } shown_letter;
 
-/* ---- the letter ---- */
+/* ---- verifying the embedded joint letter ---- */
 
 /* Verifies the letter's signatures (LETTER-1), and reports "letter", "names" and "recipient" to the
  * script. If too few trustees signed, it reports only an error, because unverified content must not
@@ -52,7 +52,7 @@ PAGE_CALL(page_read_letter)
     page_pass_text_to_script("recipient", recipient);
 }
 
-/* ---- the signer's name ---- */
+/* ---- validating and encoding the signer's name and contact details ---- */
 
 /* Reads and validates a field. It drops the spaces and invisible marks that keyboards and address
  * books put around a name or a phone number. */

@@ -75,7 +75,7 @@ void trustee_report_name(void)
         page_pass_text_to_script("name", current_trustee.name);
 }
 
-/* ---- a new person ---- */
+/* ---- generating a new person's keys and contact file ---- */
 
 /* Erases the keys and all other state of the current user. */
 PAGE_CALL(page_forget)
@@ -118,7 +118,7 @@ PAGE_CALL(page_create_identity)
     (void)trustee_ok_or_report_error(generate_identity_and_contact(NULL), "name");
 }
 
-/* ---- the passphrase ---- */
+/* ---- suggesting a passphrase, and encrypting the private key with it ---- */
 
 /* Generates a random passphrase. It has six words, so it is reported to the script in the same form
  * as a verification code. */
@@ -158,7 +158,7 @@ PAGE_CALL(page_lock)
         trustee_pass_key_file_to_script();
 }
 
-/* ---- the key file ---- */
+/* ---- decrypting and loading a person's key file ---- */
 
 /* Returns NULL if the age file is encrypted with a passphrase, as an identity must be. Otherwise
  * returns an error code. */
@@ -247,7 +247,7 @@ PAGE_CALL(page_unlock)
         page_pass_text_to_script("trustee", "");
 }
 
-/* ---- the recovery phrase ---- */
+/* ---- showing the recovery phrase, and recreating the keys from it ---- */
 
 /* Reports the recovery phrase, as 24 numbers, under the name "paper". */
 PAGE_CALL(page_show_recovery_phrase)

@@ -115,7 +115,7 @@ PAGE_CALL(page_read_text_request)
     page_pass_bytes_to_script("text", text);
 }
 
-/* ---- the signers file ---- */
+/* ---- checking this trustee's key in the signers file ---- */
 
 static sl_rc get_trustee_signing_key(struct sl_sign_key *ret)
 {
@@ -196,7 +196,7 @@ PAGE_CALL(page_list_letter_signed)
         trustee_report_error("letter-unsigned");
 }
 
-/* ---- signing ---- */
+/* ---- signing the validated text with the trustee's key ---- */
 
 PAGE_CALL(page_sign)
 {

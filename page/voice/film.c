@@ -27,7 +27,7 @@ static struct {
     char first_altered[ESCAPED_PATH_BYTES], first_unlisted[ESCAPED_PATH_BYTES];
 } film;
 
-/* ---- the release ---- */
+/* ---- verifying the signatures of the film's file list, RELEASE.txt ---- */
 
 static sl_rc verify_and_load_release(struct sl_err *err)
 {
@@ -74,7 +74,7 @@ PAGE_CALL(page_film_begin_check)
         page_pass_text_to_script("file", film.release->files[i].path);
 }
 
-/* ---- the film's files ---- */
+/* ---- comparing the film's files with the hashes in its release ---- */
 
 /* Copies the path from input slot 0 into `ret` as a C string, and returns `ret`. */
 static const char *copy_input_path(char ret[SL_PATH_MAX + 1])
@@ -160,7 +160,7 @@ PAGE_CALL(page_film_count_extra_file)
         (void)sl_message_escape(page_get_input(0), film.first_unlisted, sizeof film.first_unlisted);
 }
 
-/* ---- withdrawals and the final result ---- */
+/* ---- checking whether the film was withdrawn, and reporting the result ---- */
 
 /* Reports "withdrawal" if the text in input slot 0 is a withdrawal of this release. Its signatures
  * are checked later. */

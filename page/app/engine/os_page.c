@@ -42,7 +42,7 @@ static uint64_t inode_from_path(const char *path)
     return XXH3_64bits(path, strlen(path));
 }
 
-/* ---- files ---- */
+/* ---- file operations, forwarded to the page's script ---- */
 
 static int page_open_file(void *, int dir, const char *path, int flags, mode_t, uint64_t resolve)
 {
@@ -224,7 +224,7 @@ static int get_empty_disk_name(void *, int, char ret[SL_OS_DISK_TEXT])
     return 0;
 }
 
-/* ---- time, randomness, the process ---- */
+/* ---- clocks, random bytes, memory use and exit ---- */
 
 static int page_wall_clock(void *, struct timespec *ret)
 {

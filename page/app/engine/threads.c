@@ -41,7 +41,7 @@ static void sleep_until_woken(const void *address, double ms)
     (void)page_call(CALL_SLEEP, (intptr_t)address, 0, 0, 0, ms);
 }
 
-/* ---- threads ---- */
+/* ---- creating and joining threads ---- */
 
 struct thread {
     void *(*routine)(void *);
