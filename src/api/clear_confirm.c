@@ -12,7 +12,7 @@
 #include "base/message.h"
 #include "context/production.h"
 
-/* ---- Confirmation before an offload ---- */
+/* ---- Asking, before an offload, whether to overwrite the card ---- */
 
 static struct sl_clear_args make_clear_args(struct sl *sl, const struct sl_reporter *reporter,
                                             const char *card, const char *roll)
@@ -72,7 +72,7 @@ sl_rc sl_clear_ask_to_overwrite_cards(struct sl *sl, const struct sl_offload *jo
     return rc;
 }
 
-/* ---- Clearing without an offload ---- */
+/* ---- Overwriting an empty card without an offload ---- */
 
 struct card_snapshots {
     struct sl_clear_snapshot before, after;

@@ -22,7 +22,7 @@
 #include "reporting/report.h"
 #include "transfer/spool.h"
 
-/* ---- The destination of an offload ---- */
+/* ---- Choosing the production, locker and keepers of an offload ---- */
 
 /* Returns a bit mask of the keepers that --without names. Keepers marked as lost are always
  * included in the mask. */
@@ -185,7 +185,7 @@ sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *
     return SL_OK;
 }
 
-/* ---- Checks before the queue starts ---- */
+/* ---- Refusing duplicate cards and roll names before the queue starts ---- */
 
 /* Gets the device and inode, which identify a folder under any path. Returns false on an error,
  * which the card's own offload reports later. */
@@ -369,7 +369,7 @@ static sl_rc report_ready_verdicts(struct sl_card_result *results, size_t count,
     return SL_OK;
 }
 
-/* ---- Proxy clips, and running the queue ---- */
+/* ---- Offloading all cards of a queue, and their proxy clips ---- */
 
 static sl_rc send_or_defer_camera_proxies(const struct sl_offload *job,
                                           struct sl_offload_args *args,
