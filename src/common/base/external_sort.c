@@ -35,7 +35,7 @@ static int compare_views_bytewise(struct sl_view a, struct sl_view b)
     return cmp != 0 ? cmp : (a.len > b.len) - (a.len < b.len);
 }
 
-/* ---- items in memory ---- */
+/* ---- buffering items in memory, and spilling them as sorted runs ---- */
 
 static int compare_items_at_offsets(const void *a, const void *b, void *buffer)
 {

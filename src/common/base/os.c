@@ -83,7 +83,7 @@ void sl_fd_clear(struct sl_fd *f)
     errno = saved_errno;
 }
 
-/* ---- child processes ---- */
+/* ---- starting, waiting for and killing child processes ---- */
 
 int sl_child_start(const struct sl_os *os, const struct sl_os_start_args *start_args,
                    struct sl_child *ret)

@@ -51,7 +51,7 @@ struct mount_info {
 static void walk_from_file_to_disks(struct storage_walk *w, int fd);
 static void walk_from_device_to_disks(struct storage_walk *w, const char *folder);
 
-/* ---- recording results ---- */
+/* ---- recording the disk names and errors that the storage walk finds ---- */
 
 /* Adds a name to the set of disks, which is a string such as "sda+sdb". */
 static void add_disk_name(struct storage_walk *w, const char *name)
@@ -74,7 +74,7 @@ static void record_cache_drop_error(struct storage_walk *w, int errnum)
         w->drop_errno = errnum;
 }
 
-/* ---- block devices in /sys ---- */
+/* ---- following block devices in /sys down to their physical disks ---- */
 
 static int read_sysfs_line(const char *folder, const char *file, char *to, size_t capacity)
 {
@@ -259,7 +259,7 @@ static void walk_btrfs_devices(struct storage_walk *w, const char *folder)
         walk_from_device_to_disks(w, folder);
 }
 
-/* ---- the mount table, servers and overlays ---- */
+/* ---- finding the file server or overlay layer behind a mount ---- */
 
 static int find_mount_info(int fd, struct mount_info *ret)
 {
@@ -442,7 +442,7 @@ static void walk_overlay_upper_layer(struct storage_walk *w, int file, struct mo
         (void)close(fd);
 }
 
-/* ---- the storage under a file ---- */
+/* ---- finding the disks under a file, and dropping their caches ---- */
 
 /* ZFS has its own cache, and treats O_DIRECT only as a hint. The shared folders of a virtual
  * machine (9p, VirtualBox, VMware) are cached by its host. eCryptfs reads its underlying files

@@ -29,7 +29,7 @@
 /* Smaller partitions hold only system data such as boot loaders. */
 #define VOLUME_BYTES_MIN     (16u << 20)
 
-/* ---- partition types ---- */
+/* ---- recognising partition types that are reserved for the system ---- */
 
 bool sl_os_volumes_is_reserved_type(const char *type)
 {

@@ -94,7 +94,7 @@ void sl_table_set_number(struct sl_table *t, size_t row, size_t number)
     sl_table_set(t, row, &value);
 }
 
-/* ---- sorting ---- */
+/* ---- merge-sorting the rows of a paged table ---- */
 
 struct sorted_run {
     size_t next, end;  /* the range of rows that are not read yet */

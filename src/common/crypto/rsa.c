@@ -61,7 +61,7 @@ static void free_key(EVP_PKEY **k)
 
 #define AUTO(kind) __attribute__((cleanup(free_##kind)))
 
-/* ---- from PEM to the compact form ---- */
+/* ---- converting an RSA private key from PEM to the compact form ---- */
 
 sl_rc sl_rsa_compact_from_numbers(const struct sl_view numbers[SL_RSA_COMPACT_NUMBERS],
                                   struct sl_secret **ret, struct sl_err *err)
@@ -116,7 +116,7 @@ sl_rc sl_rsa_compact_from_pem(struct sl_view pem, const char *passphrase, struct
                           "the usual kind of RSA key"));
 }
 
-/* ---- from the compact form to PEM ---- */
+/* ---- converting an RSA private key from the compact form to PEM ---- */
 
 bool sl_rsa_is_compact(struct sl_view key)
 {

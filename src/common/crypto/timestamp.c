@@ -36,7 +36,7 @@ OWNED(store, X509_STORE, X509_STORE_free)
 OWNED(chain, X509_STORE_CTX, X509_STORE_CTX_free)
 #define AUTO(kind) __attribute__((cleanup(free_##kind)))
 
-/* ---- building requests ---- */
+/* ---- building timestamp requests ---- */
 
 static bool set_nonce(TS_REQ *req, const uint8_t *nonce)
 {
@@ -85,7 +85,7 @@ sl_rc sl_timestamp_build_request(const uint8_t hash[SL_SHA256_BYTES],
     return rc;
 }
 
-/* ---- verifying replies ---- */
+/* ---- verifying a timestamp authority's replies ---- */
 
 static bool read_signing_time(TS_RESP *resp, time_t *ret)
 {

@@ -118,7 +118,7 @@ static void clean_up_after_request(void *ctx, struct MHD_Connection *connection,
     free(exchange);
 }
 
-/* ---- request headers ---- */
+/* ---- parsing an HTTP request's headers ---- */
 
 static const char *get_request_header(struct MHD_Connection *connection, const char *name)
 {
@@ -170,7 +170,7 @@ static void parse_request_headers(struct MHD_Connection *connection,
         info != NULL && httpd_is_local_client(info->client_addr, &exchange->server->address);
 }
 
-/* ---- responses ---- */
+/* ---- answering HTTP requests ---- */
 
 static ssize_t supply_response_body(void *request_ctx, uint64_t offset, char *to, size_t count)
 {

@@ -40,7 +40,7 @@ static bool apply_rate_limit(struct sl_net_attempt *attempt, bool is_upload, siz
     return keep_going;
 }
 
-/* ---- the request body ---- */
+/* ---- supplying the request body to libcurl ---- */
 
 static size_t supply_request_body(char *to, size_t size, size_t count, void *ctx)
 {
@@ -85,7 +85,7 @@ static int seek_request_body(void *ctx, curl_off_t offset, int origin)
     return left == 0 ? CURL_SEEKFUNC_OK : CURL_SEEKFUNC_FAIL;
 }
 
-/* ---- the response body ---- */
+/* ---- receiving the response body, within its size limit ---- */
 
 static bool has_response_buffer_or_callback(const struct sl_net_request *request)
 {
@@ -152,7 +152,7 @@ static size_t receive_response_body(char *from, size_t size, size_t count, void 
     return apply_rate_limit(attempt, false, total) ? total : 0;
 }
 
-/* ---- the response headers ---- */
+/* ---- parsing the HTTP response headers ---- */
 
 /* Returns whether `line` is the header `name`. If so, *ret is its value without surrounding
  * spaces. */
@@ -281,7 +281,7 @@ static size_t parse_response_header(char *from, size_t size, size_t count, void 
     return abort_if_body_too_long(attempt) ? 0 : total;
 }
 
-/* ---- progress and timeouts ---- */
+/* ---- aborting a transfer that stalls, is too slow or is cancelled ---- */
 
 /* Returns the bytes that the server has acknowledged. If the system does not report them, returns
  * `sent`, which is libcurl's count. */

@@ -68,7 +68,7 @@ static sl_rc fail_aborted_attempt(struct sl_net *net, struct sl_err *err)
                    net->host_port);
 }
 
-/* ---- TLS ---- */
+/* ---- error messages for TLS handshakes and certificates ---- */
 
 static sl_rc fail_untrusted_certificate(struct sl_net *net, CURL *curl, struct sl_err *err)
 {

@@ -129,7 +129,7 @@ static sl_rc validate_request_and_build_headers(struct sl_net *net,
     return SL_OK;
 }
 
-/* ---- logging in ---- */
+/* ---- HTTP Basic and Digest authentication ---- */
 
 /* libcurl needs a NUL-terminated string, which it copies. Our temporary string is in guarded
  * memory. */
@@ -259,7 +259,7 @@ static sl_rc try_request_once(struct sl_net *net, struct prepared_request *prepa
     return rc;
 }
 
-/* ---- retries ---- */
+/* ---- retrying a failed HTTP request ---- */
 
 bool sl_net_is_retryable_status(unsigned status)
 {

@@ -64,7 +64,7 @@ static sl_rc fail_already_exists(const char *path, struct sl_err *err)
                    sl_message_escape(sl_view_of(path), escaped, sizeof escaped));
 }
 
-/* ---- opening and closing ---- */
+/* ---- opening and closing files on the SFTP server ---- */
 
 static uint32_t build_sftp_open_request(struct sl_ssh *ssh, const char *path, uint32_t flags)
 {
@@ -102,7 +102,7 @@ static sl_rc create_new_file(struct sl_ssh *ssh, const char *path, struct sftp_h
                   : sl_ssh_status_to_error(&status, _("created"), path, err);
 }
 
-/* ---- writing ---- */
+/* ---- writing, renaming and syncing files on the SFTP server ---- */
 
 struct write_state {
     uint32_t stat_id; /* ID of the request for the file's size; 0: not sent yet */
@@ -305,7 +305,7 @@ sl_rc sl_ssh_sync_folders(struct sl_ssh *ssh, const char *const *paths, size_t c
     return SL_OK;
 }
 
-/* ---- reading ---- */
+/* ---- reading a range of a file with pipelined SFTP requests ---- */
 
 /* A block that was requested and has not fully arrived. */
 struct block_request {
@@ -455,7 +455,7 @@ sl_rc sl_ssh_read_range_if_size_matches(struct sl_ssh *ssh, const char *path,
     return rc;
 }
 
-/* ---- folders, removal and free space ---- */
+/* ---- creating folders, removing paths and querying free space over SFTP ---- */
 
 sl_rc sl_ssh_mkdir(struct sl_ssh *ssh, const char *path, struct sl_err *err)
 {

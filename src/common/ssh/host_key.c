@@ -68,7 +68,7 @@ static bool import_host_key(ssh_key from, struct host_key *ret)
     return is_valid;
 }
 
-/* ---- the known_hosts file ---- */
+/* ---- looking up a server's keys in a known_hosts file ---- */
 
 /* Consumes one line, and returns it without its line ending and leading spaces. */
 static struct sl_view next_trimmed_line(struct sl_view *text)

@@ -28,7 +28,7 @@ sl_rc sl_ssh_copy_secret_with_nul(struct sl_view text, struct sl_secret **ret, s
     return SL_OK;
 }
 
-/* ---- loading a key ---- */
+/* ---- parsing an SSH private key from memory ---- */
 
 static sl_rc expand_key_to_pem(struct sl_view key, struct sl_secret **ret, struct sl_err *err)
 {
@@ -83,7 +83,7 @@ sl_rc sl_ssh_parse_private_key(struct sl_view key, struct sl_view passphrase, ss
     return SL_OK;
 }
 
-/* ---- compacting a key ---- */
+/* ---- shrinking an SSH private key to fit in a keeper's credentials ---- */
 
 /* Decodes the base64 between the BEGIN and END lines. */
 static sl_rc decode_key_armor(struct sl_view file, struct sl_secret **ret, struct sl_err *err)

@@ -18,7 +18,7 @@
 
 #define EXTENDED_MAX 64u /* vendor-specific attributes that one file may have */
 
-/* ---- requests ---- */
+/* ---- encoding SFTP requests ---- */
 
 static void append_raw_bytes(struct sftp_request *request, const void *at, size_t len)
 {
@@ -73,7 +73,7 @@ void sftp_fill_in_request_length(struct sftp_request *request)
     store_be32(request->at, (uint32_t)request->len - 4);
 }
 
-/* ---- responses ---- */
+/* ---- decoding SFTP responses ---- */
 
 static uint32_t read_be32(struct sl_cur *c)
 {

@@ -40,7 +40,7 @@ static size_t unescape_and_keep_base64(struct sl_view in, uint32_t *ret)
     return len;
 }
 
-/* ---- age files in ASCII armor ---- */
+/* ---- finding age files in ASCII armor ---- */
 
 static sl_rc decode_base64_and_visit_file(const struct age_search *search, struct sl_view base64,
                                           struct sl_err *err)
@@ -80,7 +80,7 @@ static sl_rc visit_armored_age_files(const struct age_search *search, struct sl_
     return SL_OK;
 }
 
-/* ---- mail parts in Base64: attachments, and text in non-Latin alphabets ---- */
+/* ---- searching the Base64 parts of a mail (attachments, non-Latin text) for age files ---- */
 
 static sl_rc visit_binary_and_armored_age_files(const struct age_search *search,
                                                 struct sl_view file, unsigned depth,
@@ -131,7 +131,7 @@ static sl_rc search_text_for_age_files(const struct age_search *search, struct s
                               : SL_OK;
 }
 
-/* ---- searching a whole input ---- */
+/* ---- searching a whole input for binary and armored age files ---- */
 
 /* Binary age files may follow each other, with text between them. If anything other than text
  * follows the expected number of bytes, the age file is too long, and is reported as empty. */

@@ -12,7 +12,7 @@
 #define PREFIX_LEN_MIN 4u /* No two words of the word list share their first four letters. */
 #define WORD_LEN_MAX   32u
 
-/* ---- words typed as letters ---- */
+/* ---- looking up a recovery word that was typed as letters ---- */
 
 static bool starts_with(const char *word, const char *typed, size_t len)
 {
@@ -63,7 +63,7 @@ static void find_bip39_word_or_suggestions(const char *typed, struct sl_phrase_w
         suggest_similar_words(typed, word);
 }
 
-/* ---- words typed as numbers ---- */
+/* ---- reading the digits of a recovery word that was typed as a number ---- */
 
 static bool is_digit(utf8proc_int32_t point)
 {
