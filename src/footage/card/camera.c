@@ -117,7 +117,7 @@ static void count_case_collision(struct sl_camera_scan *scan, struct sl_view pat
     scan->name_hashes[at] = hash;
 }
 
-/* ---- series of clip numbers ---- */
+/* ---- tracking which clip numbers each reel has ---- */
 
 static void set_bit(uint64_t *bits, uint32_t at)
 {

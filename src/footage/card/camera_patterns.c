@@ -279,7 +279,7 @@ const size_t sl_camera_vendor_count = sizeof sl_camera_vendors / sizeof *sl_came
 _Static_assert(sizeof sl_camera_vendors / sizeof *sl_camera_vendors <= SL_CAMERA_VENDORS_MAX,
                "too many camera types");
 
-/* ---- pattern matching ---- */
+/* ---- matching a path against a manufacturer's name pattern ---- */
 
 static bool is_digit(uint8_t b)
 {

@@ -78,7 +78,7 @@ static bool is_bit_set(const uint64_t *bits, uint32_t at)
     return (bits[at / 64] >> at % 64 & 1) != 0;
 }
 
-/* ---- manufacturer and reel ---- */
+/* ---- deciding the card's camera manufacturer and reel name ---- */
 
 static uint64_t count_vendor_clips(const struct sl_camera_scan *scan, size_t vendor_index)
 {
@@ -158,7 +158,7 @@ static void report_reel_name(const struct sl_camera_scan *scan, struct sl_camera
         (void)snprintf(report->reel, sizeof report->reel, "%s", first->reel);
 }
 
-/* ---- remarks on clips ---- */
+/* ---- remarks on missing, incomplete and empty clips ---- */
 
 /* After its highest clip number, a camera restarts at 1. A card then has both high and low numbers,
  * and the widest gap between them does not mean that clips are missing. Returns the number before
@@ -300,7 +300,7 @@ static void remark_on_missing_or_empty_clips(const struct sl_camera_scan *scan,
                    SL_CAMERA_SERIES_MAX);
 }
 
-/* ---- remarks on file names ---- */
+/* ---- remarks on file names that other systems cannot store ---- */
 
 static void remark_on_unportable_names(const struct sl_camera_scan *scan,
                                        struct sl_camera_report *report)

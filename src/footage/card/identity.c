@@ -137,7 +137,7 @@ sl_rc sl_card_largest_read_samples(struct sl_card *card, const struct sl_card_la
                : SL_OK;
 }
 
-/* ---- computing the identity ---- */
+/* ---- hashing the listing and file samples into the card's identity ---- */
 
 #define QUARTER_HOUR_S 900
 

@@ -116,7 +116,7 @@ void sl_proxy_scan_free(struct sl_proxy_scan *scan)
     free(scan);
 }
 
-/* ---- pattern matching ---- */
+/* ---- matching a path against a manufacturer's proxy pattern ---- */
 
 static bool match_proxy_pattern(const char *p, const char *at, struct captures c,
                                 struct captures *ret)
@@ -284,7 +284,7 @@ bool sl_proxy_pairs_is_audio(const char *path)
                            is_extension_in(dot + 1, others, sizeof others / sizeof *others));
 }
 
-/* ---- paths in the proxy roll ---- */
+/* ---- choosing each proxy clip's path in the proxy roll ---- */
 
 /* Prefers the clip's own extension, because Kdenlive finds a proxy by its full name; other editors
  * ignore the extension. Unless it is MXF, a proxy is a MOV or MP4 file, whatever extension the

@@ -101,7 +101,7 @@ static bool is_camera_folder(const struct sl_os *os, int parent, const char *nam
     return false;
 }
 
-/* ---- one level of the path: a folder and its siblings ---- */
+/* ---- finding the unread siblings of one folder on the card's path ---- */
 
 struct level {
     const struct sl_os *os;

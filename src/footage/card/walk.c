@@ -127,7 +127,7 @@ static sl_rc push_and_list_folder(struct sl_card_walk *w, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- visiting one item ---- */
+/* ---- describing, counting and hashing one file or folder of the card ---- */
 
 static bool ends_with_ignoring_case(const char *name, const char *tail)
 {

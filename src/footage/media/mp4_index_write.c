@@ -58,7 +58,7 @@ static void patch_u32(struct box_writer *out, size_t at, uint32_t value)
         memcpy(out->buf->at + at, &big_endian, sizeof big_endian);
 }
 
-/* ---- sample tables ---- */
+/* ---- writing a track's sample tables ---- */
 
 static void put_run_length_box(struct box_writer *out, uint32_t type, uint32_t version,
                                const struct mp4_runs *r)
@@ -155,7 +155,7 @@ static void put_sample_tables(struct box_writer *out, struct sl_view stbl,
     end_box(out, box);
 }
 
-/* ---- patching the durations ---- */
+/* ---- copying the `moov` box with the real track durations ---- */
 
 /* Returns the track's duration after time `from`, in the movie's timescale, or UINT32_MAX if it
  * does not fit in 32 bits. */

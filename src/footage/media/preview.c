@@ -132,7 +132,7 @@ sl_rc sl_preview_sanitize_jpeg(struct sl_view jpeg, struct sl_buf *ret, struct s
     return sl_buf_put(ret, sl_buf_view(&sanitized), err);
 }
 
-/* ---- running ffmpeg ---- */
+/* ---- extracting a clip's thumbnail with ffmpeg ---- */
 
 /* Extracts the last key frame at or before `at_ms`, so that no other frame has to be decoded.
  * ffmpeg gets one thread, because each extra thread buffers its own frames, and the offload needs

@@ -14,7 +14,7 @@ static uint16_t read_be16(struct sl_cur *c)
     return __builtin_bswap16(sl_cur_u16(c));
 }
 
-/* ---- JPEG ---- */
+/* ---- checking that a JPEG has only allowed segments ---- */
 
 enum {
     JPEG_BEGIN = 0xffd8,
@@ -58,7 +58,7 @@ bool scrub_allowlist_accepts_jpeg(struct sl_view in)
     return false;
 }
 
-/* ---- PNG ---- */
+/* ---- checking that a PNG has only allowed chunks ---- */
 
 bool scrub_allowlist_accepts_png(struct sl_view in)
 {
@@ -87,7 +87,7 @@ bool scrub_allowlist_accepts_png(struct sl_view in)
     return false;
 }
 
-/* ---- MP4 ---- */
+/* ---- checking that an MP4 index has only allowed boxes ---- */
 
 enum box_content {
     HOLDS_VALUES,

@@ -204,7 +204,7 @@ sl_rc sl_mhl_generation_commit_all(struct sl_mhl_generation_adder *adder, struct
     return SL_OK;
 }
 
-/* ---- adding folders and files ---- */
+/* ---- adding folders and files to the new manifests ---- */
 
 sl_rc sl_mhl_generation_begin_or_add_folder(struct sl_mhl_generation_adder *adder,
                                             const struct sl_card_item *item, struct sl_err *err)

@@ -311,7 +311,7 @@ sl_rc sl_mhl_check_note_unreadable_folder(struct sl_mhl_check *c, struct sl_view
     return sl_pager_status(c->env.pager, err);
 }
 
-/* ---- checking files ---- */
+/* ---- comparing each file with the manifests that list it ---- */
 
 sl_rc sl_mhl_check_begin_file_get_hash_kinds(struct sl_mhl_check *c, struct sl_view path,
                                              unsigned *ret, struct sl_err *err)

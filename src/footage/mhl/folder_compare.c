@@ -100,7 +100,7 @@ static enum child_role folder_role_in_parent_hash(const struct sl_mhl_check *c, 
     return h->contents.count > 1 ? CHILD_SKIPPED : CHILD_INVALIDATES;
 }
 
-/* ---- opening and closing folders ---- */
+/* ---- entering folders, and comparing their hashes when the walk leaves them ---- */
 
 /* Compares a finished folder's hashes with every history that lists it, and records the results.
  * The search upwards stops at a history that was extended without its parent, because the parent's

@@ -392,7 +392,7 @@ static sl_rc open_and_read_manifest(struct history_loader *loader, struct sl_vie
     return verify_and_index_manifest(loader, file.fd, link, err);
 }
 
-/* ---- the chain file, which lists the manifests ---- */
+/* ---- reading and checking the chain file, which lists the manifests ---- */
 
 /* Describes the defect in a chain file in which manifest number `current` follows number `last`. */
 static void describe_chain_gap(uint32_t last, uint32_t current, char *ret, size_t capacity)

@@ -8,7 +8,7 @@
 #include "mhl/index_internal.h"
 #include "mhl/paths.h"
 
-/* ---- renamed files ---- */
+/* ---- applying file renames to the path index ---- */
 
 /* A file rename is kept apart from the index's entries until its manifest ends. */
 struct pending_rename {
@@ -90,7 +90,7 @@ sl_rc sl_mhl_index_apply_file_renames(struct sl_mhl_index *idx, struct sl_err *e
     return SL_OK;
 }
 
-/* ---- renamed folders ---- */
+/* ---- applying folder renames to the path index ---- */
 
 /* At most this many successive folder renames are applied to one path. Further ones are ignored. */
 #define RENAME_HOPS_MAX 64

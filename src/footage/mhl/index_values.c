@@ -61,7 +61,7 @@ static void read_value_node(const struct sl_mhl_index *idx, uint32_t at, struct 
                   hash_or_size_length(ret->kind));
 }
 
-/* ---- reading and comparing values ---- */
+/* ---- reading and comparing a file's recorded sizes and digests ---- */
 
 static void read_manifest_name(const struct sl_mhl_index *idx, uint32_t manifest,
                                char ret[SL_NAME_MAX + 1])
@@ -154,7 +154,7 @@ bool sl_mhl_index_get_content_id(const struct sl_mhl_index *idx, const struct sl
     return sizes == 1 && best_rank > 0 && same_kind == 1;
 }
 
-/* ---- adding values ---- */
+/* ---- adding sizes and digests to an index entry ---- */
 
 static sl_rc add_hash_or_size_to_entry(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
                                        uint32_t kind, uint32_t manifest, const void *value,

@@ -68,7 +68,7 @@ void sl_mhl_moved_clear(struct sl_mhl_moved *m)
     *m = (struct sl_mhl_moved){ 0 };
 }
 
-/* ---- keys of the lookup table ---- */
+/* ---- building the keys that look up missing files by size or content ---- */
 
 static struct sl_view make_size_key(const uint64_t *size)
 {

@@ -52,7 +52,7 @@ static void put_roll_cell_and_end_row(struct report_writer *w, const char *roll)
     report_put_raw(w, CRLF);
 }
 
-/* ---- rows with the roll's metadata ---- */
+/* ---- writing the CSV rows with the roll's metadata ---- */
 
 struct table {
     struct report_writer *w;
@@ -146,7 +146,7 @@ static void put_csv_columns_and_fact_rows(struct report_writer *w, const struct 
     put_fact_rows((struct table){ w, f->hash_count + sizeof EMPTY_CLIP_CELLS - 1, NULL }, f);
 }
 
-/* ---- rows for the card's files and folders ---- */
+/* ---- writing the CSV rows for the card's files and folders ---- */
 
 /* Writes two cells: `name`, and `name64` (base64) if the first cannot hold the path's exact
  * bytes. */
@@ -282,7 +282,7 @@ const struct report_format_ops report_csv = { "csv",
                                               find_verdict_offset,
                                               put_verdict_as_csv };
 
-/* ---- the report on a set of rolls ---- */
+/* ---- writing the CSV report on a set of rolls ---- */
 
 static struct table make_multi_roll_csv_table(struct report_writer *w, const char *roll)
 {

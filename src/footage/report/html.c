@@ -20,7 +20,7 @@
 
 #define VERDICT_MARKER "<!--verdict-->\n"
 
-/* ---- the page's header ---- */
+/* ---- writing the HTML report's header, totals and offload details ---- */
 
 void report_html_put_csp_and_style(struct report_writer *w, const char *extra_css)
 {
@@ -145,7 +145,7 @@ static void put_html_head_and_roll_facts(struct report_writer *w, const struct s
     report_html_put_facts(w, f);
 }
 
-/* ---- the table of the card's files ---- */
+/* ---- writing the HTML table of the card's files ---- */
 
 struct sl_view report_parent_folder(struct sl_view path)
 {

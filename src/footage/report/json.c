@@ -187,7 +187,7 @@ const struct report_format_ops report_json = { "json",
                                                find_verdict_offset,
                                                put_verdict_as_json };
 
-/* ---- the report on a set of rolls ---- */
+/* ---- writing the JSON report on a set of rolls ---- */
 
 static void begin_json_with_set_totals(struct report_writer *w,
                                        const struct sl_report_set_heading *h,

@@ -42,7 +42,7 @@ const char *sl_report_format_name(enum sl_report_format format)
     return get_format_ops(format)->name;
 }
 
-/* ---- output helpers ---- */
+/* ---- writing text, numbers and times for all report formats ---- */
 
 struct sl_view report_drop_partial_char_check_utf8(struct report_writer *w, const char *text)
 {

@@ -80,7 +80,7 @@ sl_rc sl_report_set_buffer_roll_report(struct sl_report_set *s, enum sl_report_f
     return SL_OK;
 }
 
-/* ---- adding one roll ---- */
+/* ---- adding one roll's section to the combined report ---- */
 
 static sl_rc flush_to_paged(struct report_writer *w, struct sl_paged *to)
 {
