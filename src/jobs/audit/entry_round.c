@@ -27,7 +27,8 @@ struct batch {
     struct audit *audit;
     size_t count;
     struct sl_entry_copies copies[BATCH_ENTRIES];
-    /* The results per keeper. Each thread writes only to its own keeper's element. */
+    /* The results of verifying a batch of entries, for each keeper. Each thread writes only to its
+     * own keeper's element. */
     struct {
         bool unreachable;
         enum sl_copy_state state[BATCH_ENTRIES];

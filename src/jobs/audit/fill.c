@@ -21,7 +21,7 @@
 #include "transfer/ledger_verified.h"
 #include "transfer/put.h"
 
-/* ---- Copying shards ---- */
+/* ---- Rebuilding shards and storing them at the new keeper ---- */
 
 /* Asking the new keeper first costs one read, while rebuilding the shard would cost k reads. */
 static bool keeper_has_valid_shard(struct audit *audit, struct audit_worker *worker,
@@ -143,7 +143,7 @@ static void add_pack_to_keeper_fill_totals(struct audit *audit, const struct pac
     audit->filled->bytes += check->sent ? SL_SHARD_BYTES : 0;
 }
 
-/* ---- Copying entries ---- */
+/* ---- Copying journal entries to the new keeper ---- */
 
 static sl_rc put_entry_at_new_keeper(struct audit *audit, const struct sl_journal_entry *e,
                                      struct sl_err *err)

@@ -15,7 +15,7 @@
 #include "journal/unsent_entries.h"
 #include "transfer/spool.h"
 
-/* ---- Data that waits in this home ---- */
+/* ---- Detecting unsent data in this key folder ---- */
 
 static sl_rc detect_unsent_data_in_spool(struct audit *audit, struct sl_err *err)
 {
@@ -106,7 +106,7 @@ static void add_unfinished_offload_fact(const struct audit *audit, const struct 
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_OTHER_OFFLOAD);
 }
 
-/* ---- Later rolls in the journal ---- */
+/* ---- Finding a later roll with the same name ---- */
 
 static bool is_later_complete_same_name_roll(const struct sl_roll *r, const struct sl_roll *than,
                                              size_t len)

@@ -12,7 +12,7 @@
 #include "pipeline/threads.h"
 #include "transfer/findings.h"
 
-/* ---- Connections and memory ---- */
+/* ---- Connecting to the keepers, and allocating the workers' buffers ---- */
 
 sl_rc sl_audit_connect_worker_to_keeper(struct audit *audit, struct audit_worker *worker,
                                         size_t keeper_index, struct sl_err *err)

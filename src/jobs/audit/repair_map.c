@@ -19,7 +19,7 @@ struct listings {
     struct sl_inventory *inventories[SL_KEEPERS_MAX];
 };
 
-/* ---- The fixed order of packs ---- */
+/* ---- Sorting the packs, and converting between pack ids and rows of the map ---- */
 
 static int compare_u64(uint64_t a, uint64_t b)
 {

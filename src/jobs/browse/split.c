@@ -30,7 +30,7 @@ static void report_progress(struct sl *sl, uint64_t done, uint64_t total)
     sl_log_progress(sl, &p);
 }
 
-/* ---- restoring one piece ---- */
+/* ---- restoring one piece of a clip ---- */
 
 static sl_rc find_clip_by_path(struct sl_look *reader, const char *path, struct sl_look_thing *ret,
                                struct sl_err *err)

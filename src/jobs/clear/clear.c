@@ -124,7 +124,7 @@ static sl_rc delete_listed_card_folders(struct clear_state *c, struct sl_err *er
     return sl_clear_sync_card(c, err);
 }
 
-/* ---- The marker file ---- */
+/* ---- Creating the file that marks the card as being cleared ---- */
 
 static bool create_marker_file(struct clear_state *c)
 {

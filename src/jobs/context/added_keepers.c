@@ -30,7 +30,7 @@ struct chosen_keepers {
     bool quiet;
 };
 
-/* ---- Choosing the keepers ---- */
+/* ---- Choosing which of the known and added keepers this home uses ---- */
 
 static bool share_id_shard_or_alias(const struct sl_keeper_info *a, const struct sl_keeper_info *b)
 {

@@ -58,7 +58,7 @@ bool sl_append_rights_obtain_token(struct sl_vault *v, size_t keeper_index, stru
            add_entry_token(v, keeper_index, sl_secret_expose(token), NULL) == SL_OK;
 }
 
-/* ---- Adopting tokens from the journal ---- */
+/* ---- Adopting the keepers' access tokens from the journal ---- */
 
 static sl_rc adopt_token_from_entry(struct sl_vault *v, struct sl_journal *j,
                                     const struct sl_journal_entry *e, bool *changed,
@@ -151,7 +151,7 @@ sl_rc sl_append_rights_adopt_tokens(struct sl *sl, struct sl_production *prod, s
     return SL_OK;
 }
 
-/* ---- Publishing tokens (administrator only) ---- */
+/* ---- Publishing the keepers' access tokens in the journal (administrator only) ---- */
 
 static sl_rc publish_token_entries(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                    uint32_t keeper_mask, struct sl_err *err)

@@ -114,7 +114,7 @@ sl_rc sl_file_write_private(struct sl *sl, const char *path, struct sl_view byte
     return write_new_file(sl, path, true, bytes, err);
 }
 
-/* ---- Armoured texts ---- */
+/* ---- Reading and writing ASCII-armoured text files ---- */
 
 sl_rc sl_file_read_armored(struct sl *sl, const char *path, enum sl_armor_text_kind kind,
                            struct sl_buf *ret, struct sl_err *err)
@@ -149,7 +149,7 @@ sl_rc sl_file_write_armored(struct sl *sl, const char *path, enum sl_armor_text_
     return sl_file_write_new(sl, path, sl_buf_view(&text), err);
 }
 
-/* ---- Contact files ---- */
+/* ---- Reading contact files, and deriving aliases and paths from them ---- */
 
 /* Returns the file's name without its extension. The result is empty if that is not a valid alias,
  * or if a browser or a mail program chose it. */
@@ -259,7 +259,7 @@ sl_rc sl_file_path_from_contact(struct sl *sl, const struct sl_contact_file *c, 
     return SL_OK;
 }
 
-/* ---- Encrypted files ---- */
+/* ---- Encrypting and decrypting small age files; path helpers ---- */
 
 sl_rc sl_file_encrypt_armored(struct sl_view secret, const struct sl_age_recipient *to,
                               struct sl_buf *ret, struct sl_err *err)

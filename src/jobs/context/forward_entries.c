@@ -31,7 +31,8 @@ struct forwarder {
 
 /* ---- Sending this home's spooled entries ---- */
 
-/* An entry that seems to be at a keeper may then be only in a received copy (RECEIVED-5). */
+/* Returns whether a received copy was read. If so, an entry that seems to be at a keeper may be
+ * only in that copy (RECEIVED-5). */
 static bool has_read_received_copy(const struct forwarder *fwd)
 {
     return sl_received_keepers_with_copy_in_use(fwd->vault) != 0;

@@ -100,7 +100,7 @@ sl_rc sl_keeper_claims_read(struct sl *sl, struct sl_journal *j, struct sl_keepe
     return SL_OK;
 }
 
-/* ---- Collecting evidence and ranking ---- */
+/* ---- Ranking conflicting keepers by who added them and whether they are in use ---- */
 
 /* Marks the keepers that the setup entry lists. If that entry cannot be fetched, all of the vault's
  * keepers are marked, because any may be listed there. */

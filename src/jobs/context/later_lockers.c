@@ -67,7 +67,7 @@ static sl_rc add_locker_to_vault(struct sl_production *prod, struct sl_journal *
     return SL_OK;
 }
 
-/* ---- Accepting grants ---- */
+/* ---- Saving the locker keys that were granted to this person ---- */
 
 sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journal_entry *e,
                                      struct sl_age_identity **ret, struct sl_err *err)
@@ -267,7 +267,7 @@ sl_rc sl_later_lockers_find_or_load_by_name(struct sl_production *prod, struct s
                : SL_OK;
 }
 
-/* ---- Reporting replacements ---- */
+/* ---- Warning that newer rolls are in a replacement locker ---- */
 
 static void warn_of_replacement_locker(struct sl *sl, const struct sl_journal *j, const char *old,
                                        const struct sl_journal_later_locker *l, bool readable_too)

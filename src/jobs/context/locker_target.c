@@ -49,7 +49,7 @@ int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_i
     return newest;
 }
 
-/* ---- Lockers that too few keepers have (LATER-6) ---- */
+/* ---- Refusing a new locker whose entries too few keepers have stored (LATER-6) ---- */
 
 sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journal *j, int locker,
                                      const char *next_command, struct sl_err *err)

@@ -142,7 +142,7 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
     return sl_set_error_kind(err, SL_E_REFUSED, "mail-revoked");
 }
 
-/* ---- The home's copy of the journal ---- */
+/* ---- Reading and saving the home's copy of the journal that came by mail ---- */
 
 static sl_rc read_saved_journal_copy(const struct sl_seen_folder *f, struct sl_mail *ret,
                                      struct sl_err *err)
@@ -210,7 +210,7 @@ sl_rc sl_mail_copy_delete(const struct sl_production *prod, struct sl_err *err)
     return sl_filestore_remove(f.store, COPY_NAME, err);
 }
 
-/* ---- Loading the journal from the copy ---- */
+/* ---- Loading the journal from mailed entries instead of the keepers ---- */
 
 sl_rc sl_mail_load_journal(const struct sl_production *prod, const struct sl_mail *entries,
                            struct sl_journal **ret, struct sl_err *err)

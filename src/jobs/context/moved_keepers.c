@@ -57,7 +57,7 @@ const struct sl_journal_entry *sl_moved_keeper_latest_entry(struct sl_journal *j
     return last;
 }
 
-/* ---- Testing an address ---- */
+/* ---- Testing whether a keeper's entries are at an address ---- */
 
 /* Cancels the listing at the first object, because a keeper may hold a hundred thousand. */
 static sl_rc stop_at_first_object(void *ctx, const struct sl_object *name, uint64_t bytes,
@@ -142,7 +142,7 @@ sl_rc sl_moved_keeper_reject_shared_folder(struct sl *sl, const struct sl_vault 
     return SL_OK;
 }
 
-/* ---- Adopting a new address ---- */
+/* ---- Adopting a moved keeper's new address ---- */
 
 static void set_keeper_address(struct sl_keeper_info *k, const struct sl_keeper_info *to)
 {

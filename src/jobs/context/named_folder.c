@@ -136,7 +136,7 @@ sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, cons
     return add_keeper_if_ours(sl, v, &id, ret, err);
 }
 
-/* ---- Reading the journal from the folder ---- */
+/* ---- Reading the journal from a folder that the user named ---- */
 
 void sl_named_folder_set_temporary_keeper(struct sl *sl, struct sl_vault *v, const char *root,
                                           const struct sl_id *id, struct sl_named_folder_slot *ret)
@@ -221,7 +221,7 @@ static sl_rc adopt_keepers_from_folder_journal(struct sl *sl, struct sl_producti
     return sl_added_keepers_adopt(sl, prod, j, SL_TIMEOUT_INTERACTIVE, err);
 }
 
-/* ---- Using the folder as a keeper ---- */
+/* ---- Saving a folder that the user named as a keeper's path ---- */
 
 sl_rc sl_named_folder_reset_repair_round(struct sl_production *prod, size_t keeper_index,
                                          struct sl_err *err)

@@ -109,7 +109,7 @@ static sl_rc load_control_journal_apply_changes(struct sl *sl, struct sl_product
     return rc;
 }
 
-/* ---- Reading the state ---- */
+/* ---- Loading the journal, and noting which keepers did not answer ---- */
 
 static sl_rc load_journal_in_mode(struct sl *sl, struct sl_production *prod,
                                   enum sl_production_read_mode mode, struct sl_journal **ret,

@@ -47,7 +47,7 @@ unsigned sl_quorum_own_trustee_number(const struct sl_vault *v)
     return sl_quorum_trustee_number(&q, own_key);
 }
 
-/* ---- Encrypted locker keys ---- */
+/* ---- Finding a locker's key that is encrypted to the trustees ---- */
 
 static bool has_id_and_epoch(const struct sl_locker_key *l, const struct sl_id *id, uint32_t epoch)
 {
@@ -116,7 +116,7 @@ sl_rc sl_quorum_find_encrypted_locker_key(const struct sl_vault *v, struct sl_jo
     return sl_fail(err, SL_E_MISSING, _("this key folder does not know the requested locker"));
 }
 
-/* ---- The trustees' acceptances ---- */
+/* ---- Verifying the trustees' acceptances against the test locker ---- */
 
 struct acceptance_test { /* the test locker and the one request that every acceptance answers */
     struct sl_quorum quorum;

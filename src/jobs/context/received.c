@@ -19,7 +19,7 @@
 /* This secret file has one path on each line. */
 #define FOLDERS_FILE "parcel-folders"
 
-/* ---- The remembered folders ---- */
+/* ---- Loading and saving the list of folders with received copies ---- */
 
 /* Returns false if the list is full. */
 static bool append_received_folder_once(struct sl_received_folders *folders, struct sl_view path)
@@ -76,7 +76,7 @@ static sl_rc save_received_folder_paths(const struct sl_production *prod,
                                 sl_buf_view(&text), err);
 }
 
-/* ---- Reading received copies ---- */
+/* ---- Allowing a command to read received copies of keepers ---- */
 
 void sl_received_allow_reading_copies(struct sl *sl, struct sl_production *prod,
                                       enum sl_received_use use)
@@ -127,7 +127,7 @@ sl_rc sl_received_restrict_reads_to_folder(struct sl *sl, struct sl_production *
     return SL_OK;
 }
 
-/* ---- Adding a folder ---- */
+/* ---- Registering a folder of received copies in this home ---- */
 
 sl_rc sl_received_reject_keeper_folder(struct sl *sl, struct sl_production *prod, const char *path,
                                        struct sl_err *err)
@@ -187,7 +187,7 @@ sl_rc sl_received_save_path_and_keepers(struct sl *sl, struct sl_production *pro
     return sl_keepers_update_from_journal(sl, prod, SL_TIMEOUT_INTERACTIVE, err);
 }
 
-/* ---- Messages ---- */
+/* ---- Reporting whether a received copy is available or in use ---- */
 
 void sl_received_report_copy_in_use(struct sl *sl, const struct sl_journal *j)
 {

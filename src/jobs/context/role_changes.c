@@ -37,7 +37,7 @@ static void save_own_role_as_admin(struct sl *sl, struct sl_production *prod)
            prod->vault->alias);
 }
 
-/* ---- Replacement of the trustees ---- */
+/* ---- Saving new trustees, and wiping a former trustee's secrets ---- */
 
 static void save_new_trustees(struct sl *sl, struct sl_production *prod,
                               const struct sl_journal_quorum *q)

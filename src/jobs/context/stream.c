@@ -34,7 +34,7 @@ int sl_stream_open_parent_dir(const struct sl_os *os, const char *path)
     return os->open(os->self, SL_OS_CWD, folder, O_RDONLY | O_DIRECTORY, 0, 0);
 }
 
-/* ---- Input ---- */
+/* ---- Reading from a file, a pipe or memory ---- */
 
 sl_rc sl_stream_in_open(const struct sl *sl, const char *path, struct sl_stream_in *ret,
                         struct sl_err *err)
@@ -108,7 +108,7 @@ void sl_stream_in_clear(struct sl_stream_in *in)
     in->fd = -1;
 }
 
-/* ---- Output ---- */
+/* ---- Writing to a pipe, or to a .part file that is renamed when complete ---- */
 
 /* Returns SL_OK with *found false if nothing exists at the output path. Symbolic links are
  * followed, so that a path such as /dev/stdout is treated like its target. */

@@ -63,7 +63,7 @@ bool sl_testimony_key_find(struct sl_journal *j, const struct sl_id *id, struct 
     return false;
 }
 
-/* ---- Names of statements ---- */
+/* ---- Converting between a statement's id and its "text-" name ---- */
 
 static int compare_ids(const void *a, const void *b)
 {

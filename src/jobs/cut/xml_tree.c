@@ -124,7 +124,7 @@ static sl_rc build_id_index(struct cut_tree *t, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- building the tree ---- */
+/* ---- building the element tree of an XML cut ---- */
 
 /* Also turns "&#38;" into '&'. libxml2 leaves that escape in attributes, because it does not expand
  * entities. */

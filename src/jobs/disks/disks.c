@@ -82,7 +82,7 @@ sl_rc sl_plugged_unmounted(struct sl *sl, sl_unmounted_each *callback, void *ctx
     return SL_OK;
 }
 
-/* ---- The write test ---- */
+/* ---- Testing whether a disk can store footage ---- */
 
 sl_rc sl_plugged_test(struct sl *sl, const char *folder, struct sl_err *err)
 {

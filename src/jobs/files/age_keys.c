@@ -35,7 +35,7 @@ void sl_age_keys_identities_clear(struct sl_age_keys_identities *ids)
     *ids = (struct sl_age_keys_identities){ 0 };
 }
 
-/* ---- Parsing lines ---- */
+/* ---- Parsing the lines of a key file ---- */
 
 static bool starts_with(struct sl_view text, const char *prefix)
 {
@@ -82,7 +82,7 @@ static size_t parse_plugin_name(struct sl_view text, char ret[PLUGIN_NAME_BYTES]
     return len;
 }
 
-/* ---- Recipients ---- */
+/* ---- Reading recipients (age public keys) ---- */
 
 static sl_rc parse_and_add_recipient(struct sl_age_keys_recipients *recipients, struct sl_view text,
                                      struct sl_err *err)
@@ -174,7 +174,7 @@ sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_seal *job
     return SL_OK;
 }
 
-/* ---- Identities ---- */
+/* ---- Reading identities (age private keys) ---- */
 
 /* Reads a whole file into guarded memory: *text of *len bytes, which the caller frees. */
 static sl_rc read_secret_file(const struct sl *sl, struct sl_stream_in *in, struct sl_secret **text,

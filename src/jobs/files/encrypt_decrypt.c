@@ -91,7 +91,7 @@ static sl_rc read_next_chunk(struct file_stream *stream, uint8_t *chunk, size_t 
     return SL_OK;
 }
 
-/* ---- Encrypting ---- */
+/* ---- Encrypting a file in the age format ---- */
 
 static sl_rc create_age_header(const struct sl *sl, const struct sl_seal *job,
                                const struct sl_stream_out *out, struct sl_buf *header,
@@ -184,7 +184,7 @@ sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
     return rc == SL_OK ? rc : sl_note(err, rc, _("encrypting '%s'"), in.display_name.text);
 }
 
-/* ---- Decrypting ---- */
+/* ---- Decrypting an age file ---- */
 
 struct unlock_state {
     const struct sl *sl;

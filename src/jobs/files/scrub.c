@@ -34,7 +34,7 @@ struct scrubber {
     bool created_folder;
 };
 
-/* ---- Progress ---- */
+/* ---- Reporting progress and checking for cancellation ---- */
 
 static bool is_cancelled(void *ctx)
 {
@@ -57,7 +57,7 @@ static void report_frame_progress(void *ctx, uint64_t frames)
     report_progress(s, (uint64_t)((fraction < 1 ? fraction : 1) * (double)s->file_bytes));
 }
 
-/* ---- Copying one file ---- */
+/* ---- Copying one file without its metadata ---- */
 
 static sl_rc write_output(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
@@ -189,7 +189,7 @@ static sl_rc copy_file_without_metadata(struct scrubber *s, struct sl_scrubbed_f
     return SL_OK;
 }
 
-/* ---- Copying all files ---- */
+/* ---- Preparing the output folder, and scrubbing each file into it ---- */
 
 /* The folder must be empty, so that nobody mistakes an old file for a scrubbed copy or sends it
  * with the copies. */

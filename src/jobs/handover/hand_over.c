@@ -44,7 +44,7 @@ static sl_rc flush_ciphertext(struct sl_hand_over_output *output, struct sl_err 
     return SL_OK;
 }
 
-/* ---- one encrypted file ---- */
+/* ---- writing one encrypted output file ---- */
 
 sl_rc sl_hand_over_output_start_encryption(struct sl_hand_over_output *output, struct sl_err *err)
 {

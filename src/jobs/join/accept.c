@@ -162,7 +162,7 @@ static sl_rc read_and_check_invitation(struct acceptance *a, struct sl_accepted 
     return sl_set_error_kind(err, SL_E_USAGE, "other-role");
 }
 
-/* ---- Building the vault ---- */
+/* ---- Building the vault from the invitation, and checking it against the journal ---- */
 
 /* Another person's invitation may only have read credentials. An invitation to oneself may have an
  * administrator's write credentials. */
@@ -305,7 +305,7 @@ static sl_rc check_invitation_in_journal(struct acceptance *a, const struct sl_q
     return q->count > 0 ? sl_invitation_check_lockers(a->vault, q, err) : SL_OK;
 }
 
-/* ---- The trustee's acknowledgement ---- */
+/* ---- Acknowledging a trustee's share, or accepting a new one from the dealers ---- */
 
 /* Writes the acknowledgement to the --out file as text, or else to the journal. */
 static sl_rc publish_trustee_ack_or_write_to_file(struct acceptance *a, struct sl_production *prod,
@@ -341,7 +341,7 @@ static sl_rc accept_dealt_share_if_new_trustee(struct acceptance *a, struct sl_p
     return sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
 }
 
-/* ---- Storing the production ---- */
+/* ---- Saving the invitation's production in the home ---- */
 
 /* The result of searching the home for the invitation's production. */
 struct existing_production {

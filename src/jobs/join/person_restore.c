@@ -38,7 +38,7 @@ static void recovery_clear(struct recovery *recovery)
 }
 #define AUTO_RECOVERY __attribute__((cleanup(recovery_clear))) struct recovery
 
-/* ---- The home ---- */
+/* ---- Saving the recovered identity in the home ---- */
 
 /* A home belongs to one person, so another person's identity is never overwritten. */
 static sl_rc check_home_is_own(struct recovery *recovery, struct sl_err *err)
@@ -74,7 +74,7 @@ static sl_rc save_identity_or_check_owner(struct recovery *recovery, struct sl_e
     return SL_OK;
 }
 
-/* ---- The contact file ---- */
+/* ---- Writing the recovered person's contact file ---- */
 
 static sl_rc choose_contact_name(struct recovery *recovery, struct sl_err *err)
 {
@@ -110,7 +110,7 @@ static sl_rc write_contact_file(struct recovery *recovery, struct sl_person_show
     return sl_identity_write_contact(recovery->sl, &job, recovery->me.person, ret, err);
 }
 
-/* ---- The productions ---- */
+/* ---- Rejoining productions from their recovery records ---- */
 
 /* Several keepers in one folder may each have a record of the same production. Only the newest
  * record is kept. */

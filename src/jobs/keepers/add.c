@@ -130,7 +130,7 @@ static sl_rc append_keeper_to_vault(struct sl *sl, const struct sl_keeper_add *j
     return SL_OK;
 }
 
-/* ---- The journal entry ---- */
+/* ---- Publishing the new keeper's KEEPER entry in the journal ---- */
 
 /* Returns whether the setup entry or a trusted KEEPER entry names this keeper. */
 static bool is_keeper_in_journal(struct sl_journal *j, const struct sl_keeper_info *info)
@@ -177,7 +177,7 @@ static sl_rc publish_keeper_entry(struct sl *sl, struct sl_production *prod,
     return rc;
 }
 
-/* ---- The command ---- */
+/* ---- Running `keeper add`: creating, publishing and filling the keeper ---- */
 
 static sl_rc create_and_save_keeper(struct sl *sl, struct sl_production *prod, size_t keeper_index,
                                     struct sl_err *err)

@@ -147,7 +147,8 @@ static sl_rc fill_keeper_from_its_received_copy(struct sl *sl, const struct sl_v
     return rc;
 }
 
-/* The fill has counted these objects as already there. */
+/* Moves the objects that came from the received copy from the "already there" counts to the
+ * "copied" counts. */
 static void count_as_copied(const struct sl_filled *copied, struct sl_filled *result)
 {
     result->shards += copied->shards;

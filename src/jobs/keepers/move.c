@@ -19,7 +19,7 @@
 #include "members/person_list.h"
 #include "members/stale_credentials.h"
 
-/* ---- Parsing the new address ---- */
+/* ---- Parsing the keeper's new address and credentials ---- */
 
 static void remove_host_key_label(char *labels)
 {
@@ -108,7 +108,7 @@ static sl_rc set_keeper_address_in_memory(struct sl *sl, const struct sl_keeper_
     return pin_host_key(sl, &job->at, v, keeper_index, labels_given, err);
 }
 
-/* ---- Checking the new address ---- */
+/* ---- Checking that the keeper's data is at the new address ---- */
 
 /* The user may have named the wrong disk or folder, so the error says if another keeper is
  * there. */
@@ -147,7 +147,7 @@ static sl_rc check_keeper_at_new_address(struct sl *sl, const struct sl_vault *v
                          v->keepers[keeper_index].alias);
 }
 
-/* ---- The journal entry ---- */
+/* ---- Publishing the keeper's new address as a MOVED entry ---- */
 
 /* Other homes use the MOVED entry with the latest time (DEED-21), so the new entry must be dated
  * after the last one. */
@@ -190,7 +190,7 @@ static sl_rc publish_moved_entry(struct sl *sl, struct sl_production *prod, stru
     return sl_entries_publish(sl, prod, j, &content, 1, err);
 }
 
-/* ---- The command ---- */
+/* ---- Running `keeper move`: changing the address or the credentials ---- */
 
 static sl_rc list_who_needs_new_credentials(struct sl *sl, const struct sl_keeper_move *job,
                                             struct sl_production *prod, size_t keeper_index,

@@ -183,7 +183,7 @@ sl_rc sl_mail_reply(struct sl *sl, const struct sl_home_at *at, const char *out,
     return SL_OK;
 }
 
-/* ---- the key folder's copy of the journal ---- */
+/* ---- deleting the imported journal file, and reporting where the journal comes from ---- */
 
 sl_rc sl_mail_forget(struct sl *sl, const struct sl_home_at *at, bool *had_copy, struct sl_err *err)
 {

@@ -22,7 +22,7 @@
 
 #define FOLDER_TRIES_MAX 9u
 
-/* ---- Notes about copies ---- */
+/* ---- Recording whether the keys have a backup: a copy of the home, or a recovery phrase ---- */
 
 static void hash_resume_args_for_home_copy(struct sl_resume *resume)
 {
@@ -208,7 +208,7 @@ bool sl_copies_have_same_origin(const struct sl_os *os, const char *a, const cha
            other.has_common_note;
 }
 
-/* ---- Making a copy ---- */
+/* ---- Copying a home to another disk ---- */
 
 sl_rc sl_copies_clone_with_new_state_key(const struct sl_vault *from, struct sl_vault **ret,
                                          struct sl_err *err)

@@ -127,7 +127,7 @@ int64_t sl_members_unix_time(const struct sl *sl)
     return os->clock(os->self, &now) == 0 ? now.tv_sec : 0;
 }
 
-/* ---- Verification codes ---- */
+/* ---- Converting a verification code from words to numbers ---- */
 
 static unsigned find_in_word_list(const char *word, size_t len)
 {

@@ -13,7 +13,7 @@
 #include "format/control_bodies.h"
 #include "members/signers_state.h"
 
-/* ---- Building the vault ---- */
+/* ---- Building a vault from an invitation ---- */
 
 static sl_rc copy_to_new_buffer(struct sl_view from, size_t max_len, struct sl_buf *to,
                                 struct sl_err *err)
@@ -68,7 +68,7 @@ sl_rc sl_invitation_fill_vault(const struct sl_invitation *invitation,
     return copy_quorum_to_vault(invitation, setup, v, err);
 }
 
-/* ---- Checking the lockers and the share ---- */
+/* ---- Verifying the invitation's locker keys and share against the quorum ---- */
 
 sl_rc sl_invitation_check_lockers(const struct sl_vault *v, const struct sl_quorum *q,
                                   struct sl_err *err)
@@ -127,7 +127,7 @@ sl_rc sl_invitation_parse_and_verify_share(const struct sl_invitation *invitatio
         cause.text, admin_code);
 }
 
-/* ---- The trustee's acknowledgement ---- */
+/* ---- Making the trustee's acknowledgement: an approval for the test locker ---- */
 
 sl_rc sl_invitation_approve_test_locker_as_ack(const struct sl_vault *v,
                                                const struct sl_share *share, struct sl_answer *ret,

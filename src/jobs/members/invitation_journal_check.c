@@ -30,7 +30,7 @@ struct journal_check {
     bool inviter_revoked;
 };
 
-/* ---- Evidence from one journal ---- */
+/* ---- Looking up the inviter and the invitee in one journal ---- */
 
 /* An administrator cannot revoke a trustee or another administrator, so an entry that claims to do
  * so does not count (DEED-11). */
@@ -126,7 +126,7 @@ static sl_rc collect_invitation_evidence(struct journal_check *check, struct sl_
     return fetch_omitted_locker_keys(check, j, err);
 }
 
-/* ---- The original keepers, at their original addresses ---- */
+/* ---- Reading the journal from the setup entry's keepers, at their original addresses ---- */
 
 /* A vault's keepers, saved while the vault temporarily lists others. */
 struct saved_keepers {
@@ -187,7 +187,7 @@ static sl_rc get_evidence_at_setup_keepers(struct journal_check *check, struct s
     return rc;
 }
 
-/* ---- Collecting and evaluating the evidence ---- */
+/* ---- Deciding whether the journal confirms an invitation ---- */
 
 sl_rc sl_invitation_get_evidence_from_keepers(struct sl *sl, const struct sl_invitation *invitation,
                                               const struct sl_setup_entry *setup,

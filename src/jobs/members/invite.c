@@ -139,7 +139,7 @@ sl_rc sl_invite_write_file(struct sl *sl, const struct sl_invite_args *args,
                        : sl_note(err, rc, _("writing the invitation for '%s'"), args->to->alias);
 }
 
-/* ---- Journal entries ---- */
+/* ---- Writing a GRANT entry: a locker's key, encrypted to one person ---- */
 
 sl_rc sl_invite_write_grant_entry(struct sl_entry_writer *writer, const struct sl_vault *v,
                                   int locker, const struct sl_contact_file *to, struct sl_err *err)

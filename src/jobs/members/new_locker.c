@@ -26,7 +26,7 @@
 
 #define SUFFIX_BYTES 11u /* "-" and the digits of a replacement's number */
 
-/* ---- Names and chains of replacements ---- */
+/* ---- Finding and naming a locker's replacements ---- */
 
 /* Looks up a locker's position in its chain of replacements. This also works for lockers from
  * setup. Returns false if the locker is unknown. */
@@ -110,7 +110,7 @@ static sl_rc fail_name_taken(const char *name, struct sl_err *err)
     return sl_set_error_kind(err, SL_E_REFUSED, "name-taken");
 }
 
-/* ---- The locker's key ---- */
+/* ---- Generating the new locker's key ---- */
 
 /* Generates the locker's key, encrypted to the trustees. The original quorum is read
  * from the journal, where those who unlock the locker will also read it. */
@@ -181,7 +181,7 @@ static sl_rc create_locker(struct sl *sl, struct sl_production *prod, struct sl_
     return sl_later_locker_save(prod->home, v, *ret, err);
 }
 
-/* ---- The locker's journal entries ---- */
+/* ---- Publishing the new locker's journal entries, and verifying their copies ---- */
 
 static sl_rc write_locker_key_entry(struct sl_entry_writer *writer, const struct sl_vault *v,
                                     int locker, struct sl_err *err)

@@ -14,7 +14,7 @@
 #include "journal/roles.h"
 #include "members/trusted_entries.h"
 
-/* ---- Was a kit made before the replacement? ---- */
+/* ---- Deciding whether a kit was made before a locker was replaced ---- */
 
 /* Returns whether an unrevoked kit was made before the locker was replaced. If the order is
  * unclear, the kit counts as old. */
@@ -55,7 +55,7 @@ static sl_rc did_kit_miss_replacement(struct sl_journal *j, const struct sl_jour
     return SL_OK;
 }
 
-/* ---- Old kits ---- */
+/* ---- Listing the kits that still encrypt to a replaced locker ---- */
 
 static bool is_kit_listed(const struct sl_old_key_use *use, const char *alias)
 {

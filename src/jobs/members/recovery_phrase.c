@@ -33,7 +33,7 @@ struct phrase_input {
     char line[LINE_MAX];
 };
 
-/* ---- Parsing one line ---- */
+/* ---- Parsing one typed line of the recovery phrase ---- */
 
 /* Lists the words that are one typing error away, such as "able, apple or maple". */
 static void list_similar_words(const struct sl_phrase_word *word, char *ret, size_t capacity)
@@ -100,7 +100,7 @@ static sl_rc parse_phrase_line(struct phrase_input *input, size_t len, struct sl
     return sl_fail(err, SL_E_USAGE, "%s", sentence);
 }
 
-/* ---- Reading from a file descriptor or the terminal ---- */
+/* ---- Reading the recovery phrase from a file descriptor or the terminal ---- */
 
 /* Reads one byte at a time, so that input after the phrase's last line remains for other
  * readers. */
@@ -184,7 +184,7 @@ static sl_rc phrase_input_new(struct sl_secret **buffer, struct phrase_input **r
     return SL_OK;
 }
 
-/* ---- Correcting mistakes ---- */
+/* ---- Correcting wrong or reordered words in the recovery phrase ---- */
 
 /* What a candidate phrase is tested against: a contact file, or a keeper's recovery records. */
 struct phrase_check {

@@ -21,7 +21,7 @@
  * encryption overhead. */
 #define BODY_MAX (SL_STORED_ENTRY_BYTES - (8u << 10))
 
-/* ---- The record's content ---- */
+/* ---- Encoding the recovery record, which is an invitation to oneself ---- */
 
 static sl_rc make_own_contact(const struct sl_vault *v, struct sl_contact_file *ret,
                               struct sl_err *err)
@@ -76,7 +76,7 @@ static sl_rc encode_record_body(struct sl_recovery_invitation *invitation, struc
                      "  keep a copy of this key folder instead"));
 }
 
-/* ---- Numbering a person's records ---- */
+/* ---- Choosing the number and keys of a person's next recovery record ---- */
 
 static sl_rc is_name_key_used(const struct sl_journal *j, const struct sl_name_key *name_key,
                               bool *ret, struct sl_err *err)
@@ -116,7 +116,7 @@ static sl_rc derive_next_record_keys(const struct sl_journal *j, const struct sl
     return sl_recovery_keys_derive(v->person, 0, ret, err);
 }
 
-/* ---- Storing the record ---- */
+/* ---- Storing the recovery record at the keepers ---- */
 
 static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
                                      const struct sl_journal *j,

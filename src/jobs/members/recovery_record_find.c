@@ -39,7 +39,7 @@ static void record_search_clear(struct record_search *search)
     free(search->ciphertext);
 }
 
-/* ---- Verifying one record ---- */
+/* ---- Decrypting and verifying one recovery record ---- */
 
 /* Checks that this person signed the record. Every reader of the journal learns the record's file
  * key, and could store a forged record under its name (BACK-6). */
@@ -103,7 +103,7 @@ static sl_rc decrypt_and_verify_record(struct record_search *search,
     return sl_secret_copy(sl_buf_view(&body), &search->record.plain, err);
 }
 
-/* ---- Searching one keeper ---- */
+/* ---- Searching one keeper for the newest recovery record ---- */
 
 /* Tries the highest record number first. An invalid record is skipped, and its error is kept in
  * case no valid one is found. */
@@ -150,7 +150,7 @@ static sl_rc find_recovery_record_in_keeper(struct record_search *search, const 
     return rc;
 }
 
-/* ---- Searching the path that the user gave ---- */
+/* ---- Searching the path that the user gave for recovery records ---- */
 
 static bool parse_keeper_folder_name(const char *name, struct sl_id *ret)
 {

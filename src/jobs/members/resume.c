@@ -29,7 +29,7 @@ static sl_rc make_note_name(const struct sl_resume *resume, const char *prefix,
     return sl_secret_file_derive_name(resume->vault, prefix, "safelight/1 begun", hash, ret, err);
 }
 
-/* ---- Notes about commands ---- */
+/* ---- Recording that a command has started or finished ---- */
 
 void sl_resume_clear(struct sl_resume *resume)
 {
@@ -95,7 +95,7 @@ sl_rc sl_resume_mark_finished(struct sl_resume *resume, struct sl_err *err)
     return write_command_note(resume, STATE_FINISHED, (struct sl_view){ 0 }, err);
 }
 
-/* ---- Notes about output files ---- */
+/* ---- Recognising the invitations and kits that an earlier run wrote ---- */
 
 /* What the home records about an invitation or a kit that it wrote. */
 struct output_note {
@@ -325,7 +325,7 @@ const char *sl_resume_code_for_invitee(const struct sl_resume_codes *codes,
     return "";
 }
 
-/* ---- Notes about keepers' folders ---- */
+/* ---- Recording new keepers' ids, so that a resumed command reuses their folders ---- */
 
 static void hash_keeper_url_and_credentials(struct sl_resume *resume, size_t keeper_index)
 {
@@ -393,7 +393,7 @@ sl_rc sl_resume_note_keeper_ids(struct sl_home *home, const struct sl_vault *v, 
     return SL_OK;
 }
 
-/* ---- Checking for any note ---- */
+/* ---- Checking whether any command was started for a production ---- */
 
 static sl_rc set_flag_if_command_note(void *ctx, const char *name, struct sl_err *err)
 {

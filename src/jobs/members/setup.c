@@ -212,7 +212,7 @@ void sl_setup_warn_if_test_uploads_fail(struct sl *sl, struct sl_vault *v)
     }
 }
 
-/* ---- Journal entries ---- */
+/* ---- Writing the production's first journal entries: setup, lockers and grants ---- */
 
 static sl_rc write_locker_entry(struct sl_entry_writer *writer, const struct sl_locker_body *fields,
                                 struct sl_err *err)

@@ -232,7 +232,7 @@ sl_rc sl_setup_generate_shares(struct setup_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- Encrypting the locker keys ---- */
+/* ---- Encrypting the locker keys to the trustees' quorum ---- */
 
 static sl_rc encrypt_locker_key(const struct sl_quorum *q, const struct sl_id *id, uint32_t epoch,
                                 const struct sl_age_identity *identity,
@@ -282,7 +282,7 @@ sl_rc sl_setup_encrypt_keys_and_make_test_locker(struct setup_run *run, struct s
     return create_test_locker(run, err);
 }
 
-/* ---- Invitations ---- */
+/* ---- Writing the invitations for the trustees and the people with grants ---- */
 
 static sl_rc write_invitation(struct setup_run *run, const struct sl_contact_file *to,
                               struct sl_invite_args *args, struct sl_init_done *result,

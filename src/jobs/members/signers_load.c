@@ -17,7 +17,7 @@
 
 #define ANY_EPOCH UINT64_MAX /* above the epoch of every quorum */
 
-/* ---- Finding the quorum ---- */
+/* ---- Finding the newest quorum before a given epoch ---- */
 
 static const struct sl_journal_quorum *find_past_quorum(const struct sl_journal *j,
                                                         uint64_t below_epoch)
@@ -62,7 +62,7 @@ static sl_rc find_newest_quorum(const struct sl_vault *v, const struct sl_journa
     return SL_OK;
 }
 
-/* ---- Signers files in the journal ---- */
+/* ---- Deciding which signers file in the journal to trust ---- */
 
 static sl_rc read_signers_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                 struct sl_buf *body, struct sl_text_journal_body *text,
@@ -206,7 +206,7 @@ static void warn_of_other_signers_files(struct sl *sl, const struct sl_vault *v,
     }
 }
 
-/* ---- Loading the state of one quorum ---- */
+/* ---- Loading one quorum's signers file from the home or the journal ---- */
 
 static sl_rc load_saved_signers_file(struct sl *sl, const struct sl_production *prod,
                                      struct sl_signers_state *state, struct sl_err *err)
@@ -252,7 +252,7 @@ static bool has_any_signers_file(const struct sl_signers_state *state)
     return state->parsed.count > 0 || state->ambiguous.count > 0;
 }
 
-/* ---- Choosing the quorum to load ---- */
+/* ---- Choosing the quorum whose signers file is loaded ---- */
 
 sl_rc sl_signers_load_for_current_quorum(struct sl *sl, struct sl_production *prod,
                                          struct sl_journal *j, struct sl_signers_state *ret,

@@ -20,7 +20,7 @@ void sl_signers_state_clear(struct sl_signers_state *state)
     *state = (struct sl_signers_state){ 0 };
 }
 
-/* ---- Announced keys ---- */
+/* ---- Looking up the signing keys that trustees announced in the journal ---- */
 
 /* Returns whether the entry announces the key of trustee `number` of this quorum. Two rival motions
  * may have the same epoch, so a later trustee must have written the entry personally. */
@@ -205,7 +205,7 @@ sl_rc sl_signers_get_own_private_key_if_listed(const struct sl_signers_state *st
                    state->own_number);
 }
 
-/* ---- Collecting signatures ---- */
+/* ---- Verifying and counting the trustees' signatures on a text ---- */
 
 /* Adds one trustee's answer to the tally. Sets *counted to `e` if the entry has a valid
  * signature. */

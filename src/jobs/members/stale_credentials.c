@@ -26,7 +26,7 @@ struct change_times {
     int64_t for_writers, for_readers;
 };
 
-/* ---- Which roles a change affects ---- */
+/* ---- Finding whether the writers' or the readers' credentials changed ---- */
 
 static bool are_secrets_equal(const struct sl_secret *a, const struct sl_secret *b)
 {
@@ -60,7 +60,7 @@ sl_rc sl_stale_credentials_find_roles(const struct sl_secret *before, const stru
     return SL_OK;
 }
 
-/* ---- Recording the time of a change ---- */
+/* ---- Recording when a keeper's credentials changed ---- */
 
 static void credential_change_note_name(const struct sl_vault *v, size_t keeper_index,
                                         char ret[NOTE_NAME])

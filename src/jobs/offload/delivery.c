@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-/* ---- sending entries ---- */
+/* ---- uploading journal entries to the keepers ---- */
 
 /* Stops the run because neither the keeper nor the spool accepts the keeper's data. Everything
  * already written remains, and the offload can resume once there is space. The mutex must be

@@ -349,7 +349,7 @@ static struct sl_unplugged make_verdict_from_facts(const struct offload *o,
     return unplugged;
 }
 
-/* ---- results for the rest of the offload ---- */
+/* ---- making the verdict, its flags and caveats, and the ledger record ---- */
 
 /* Returns the verdict's flags, assuming that the user's answers in a guided offload are true. */
 static uint32_t verdict_flags_trusting_user_answers(const struct offload *o)

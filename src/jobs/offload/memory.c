@@ -111,7 +111,7 @@ static size_t card_metadata_memory(const struct offload *o)
            (o->second_reads[CHECK_WORKERS] != NULL ? request_bytes : 0);
 }
 
-/* ---- dividing the rest among the buffers ---- */
+/* ---- dividing the remaining memory among pack and shard buffers ---- */
 
 static size_t buffer_memory_budget(const struct offload *o)
 {

@@ -240,7 +240,7 @@ static sl_rc begin_mhl_generation(struct offload *o, struct sl_err *err)
     return sl_mhl_writer_new(&args, &sink, &mhl->writer, err);
 }
 
-/* ---- checking and recording each item ---- */
+/* ---- checking each file or folder against the card's MHL, and adding it to the new one ---- */
 
 sl_rc sl_offload_mhl_check_and_add_folder(struct offload *o, struct sl_err *err)
 {
@@ -350,7 +350,7 @@ sl_rc sl_offload_mhl_check_and_add_file(struct offload *o, const struct sl_conte
     return mhl->writer != NULL ? add_file_to_generation(mhl, item, &digests, result, err) : SL_OK;
 }
 
-/* ---- finishing the generation and the check ---- */
+/* ---- finishing the new MHL generation and the check of the card's MHL ---- */
 
 static sl_rc compute_manifest_c4_hash(struct offload_mhl *mhl, uint8_t ret[SL_HASH_BYTES_MAX],
                                       struct sl_err *err)
@@ -444,7 +444,7 @@ void sl_offload_mhl_reset(struct offload *o)
     mhl->counts = (struct sl_mhl_counts){ 0 };
 }
 
-/* ---- results for the verdict ---- */
+/* ---- results of the MHL check, for the verdict ---- */
 
 struct sl_verdict_mhl sl_offload_mhl_get_counts(const struct offload *o)
 {

@@ -38,7 +38,7 @@ static const struct sl_pipeline_stage STAGES[] = {
     { sl_offload_queue_upload_stage, 1, PACK_BUFFERS_MAX },
 };
 
-/* ---- setting up a run ---- */
+/* ---- setting up an offload's keeper slots, session and pack buffers ---- */
 
 static sl_rc assign_keeper_slots(struct offload *o, struct sl_err *err)
 {
@@ -128,7 +128,7 @@ static sl_rc compute_manifest_capacity(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the steps of a run ---- */
+/* ---- the steps of an offload, from scanning the card to the verdict ---- */
 
 /* Returns the worst state of any data that this run or an earlier one sent to the keeper. */
 static enum sl_copy_state worst_copy_state_at_keeper(const struct offload *o, size_t slot)

@@ -17,7 +17,7 @@
 #include "offload/proxies_internal.h"
 #include "transfer/spool.h"
 
-/* ---- saving and loading the progress ---- */
+/* ---- saving and loading which proxy clips are already stored ---- */
 
 #define PROGRESS_VERSION 1u
 

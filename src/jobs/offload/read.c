@@ -128,7 +128,7 @@ void sl_offload_count_file_or_folder(struct reader *r)
     r->bytes += r->item->stamp.size;
 }
 
-/* ---- reading one item ---- */
+/* ---- reading one file or folder into the pack and the manifest ---- */
 
 static void start_manifest_line(struct offload *o)
 {
@@ -371,7 +371,7 @@ void sl_offload_start_split_file_line(struct offload *o)
     o->reader.line->from = o->reader.file_offset;
 }
 
-/* ---- the pipeline stage ---- */
+/* ---- the pipeline stage that reads the card ---- */
 
 /* Does one step of reading. Sets *submitted if a pack went to the next stage, because it was full
  * or its part ended. */

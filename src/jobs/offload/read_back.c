@@ -65,7 +65,7 @@ static struct checksum session_has_checksums_marker(const struct sl_name_key *na
     return mark;
 }
 
-/* ---- recording checksums ---- */
+/* ---- recording the checksums of uploaded objects for the read-back ---- */
 
 static sl_rc queue_checksum_for_ledger(struct offload *o, const struct checksum *c,
                                        struct sl_err *err)
@@ -147,7 +147,7 @@ bool sl_unplug_are_checksums_missing(const struct offload *o)
     return missing;
 }
 
-/* ---- reading back ---- */
+/* ---- reading the roll back from the keepers, and comparing checksums ---- */
 
 void sl_unplug_report_progress(struct offload *o, uint64_t added_bytes)
 {

@@ -18,7 +18,7 @@
 #define FOLDER_NAMES_MAX 64u
 #define PIECE_BYTES      (64u << 10)
 
-/* ---- before the card is read ---- */
+/* ---- collecting clips and camera details for the report, before the card is read ---- */
 
 sl_rc sl_reports_create_thumbnail_extractor(struct offload *o, struct sl_err *err)
 {
@@ -284,7 +284,7 @@ void sl_reports_reset(struct offload *o)
     memset(o->reports.files, 0, sizeof o->reports.files);
 }
 
-/* ---- the user's local copy ---- */
+/* ---- writing the user's local copy of the report ---- */
 
 static sl_rc copy_report_with_verdict(const struct offload *o, unsigned format,
                                       const struct sl_report_verdict *verdict, struct sl_err *err)

@@ -68,7 +68,7 @@ static sl_rc record_unreadable_range(struct rescue *r, uint64_t from, uint64_t b
     return SL_OK;
 }
 
-/* ---- reading one window of a file ---- */
+/* ---- reading one window of a damaged file around its bad sectors ---- */
 
 /* Sets *readable if the whole range was read. Otherwise the range is zeroed in the window. */
 static sl_rc try_read_range(struct rescue *r, uint64_t at, size_t bytes, bool *readable,

@@ -12,7 +12,7 @@
 #include "journal/load.h"
 #include "offload/internal.h"
 
-/* ---- before the card is read ---- */
+/* ---- finding and verifying reusable files before the card is read ---- */
 
 /* Comparing old packs requires the locker's private key, and verifying them at the keepers requires
  * the journal key. */

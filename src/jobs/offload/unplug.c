@@ -62,7 +62,7 @@ static sl_rc fail_not_started(struct sl_err *err)
         "not-started");
 }
 
-/* ---- before copying ---- */
+/* ---- asking the user about the keepers and the card before copying ---- */
 
 /* A server cannot be unplugged, so it always counts as missing. */
 static uint32_t find_missing_keepers(const struct sl_offload_args *args)
@@ -200,7 +200,7 @@ void sl_unplug_warn_if_home_on_keeper_disk(const struct offload *o)
     }
 }
 
-/* ---- while copying ---- */
+/* ---- stopping the copy if a keeper is unplugged ---- */
 
 sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err)
 {

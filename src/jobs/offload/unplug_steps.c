@@ -109,7 +109,7 @@ static void mark_keepers_failing_write_test(struct offload *o, uint32_t slots)
     }
 }
 
-/* ---- the steps for the user ---- */
+/* ---- guiding the user to unplug and reconnect the card and the disks ---- */
 
 /* Returns true if the user says that the step is done. */
 static bool ask_user_to_do_step(struct offload *o, enum sl_unplug_step step, uint32_t slots,

@@ -18,7 +18,7 @@ static int compare_numbers(uint64_t a, uint64_t b)
     return (a > b) - (a < b);
 }
 
-/* ---- the packs of one part ---- */
+/* ---- listing the packs of one part of a roll ---- */
 
 struct part_context {
     const struct sl_journal *journal;
@@ -72,8 +72,9 @@ static sl_rc append_packs_of_part(const struct sl_journal *j, const struct sl_jo
     return SL_OK;
 }
 
-/* The length of the encrypted body shows this without the locker's key. Every age header in it is
- * as long as its own, and a manifest that lists a file is longer than any roll's name. */
+/* The length of a part's encrypted body shows, without the locker's key, whether the manifest can
+ * be in it. Every age header in the body is as long as its own, and a manifest that lists a file is
+ * longer than any roll's name. */
 static bool is_too_short_for_manifest(struct sl_view body, size_t packs)
 {
     size_t header = 0;
@@ -102,7 +103,7 @@ bool sl_journal_packs_hold_manifest(struct sl_journal *j, const struct sl_journa
     return rc != SL_OK || is_too_short_for_manifest(stored.body, part->pack_count);
 }
 
-/* ---- the packs of a roll ---- */
+/* ---- listing and counting the packs of a whole roll ---- */
 
 static int compare_packs(const void *a, const void *b, void *)
 {

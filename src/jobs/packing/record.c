@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The record of parcels in memory.
+ * Looks up and adds rolls, entries, packs and parcels in the sender's in-memory record of parcels.
  */
 #include "packing/record.h"
 

@@ -24,9 +24,10 @@ struct journal_source {
     struct sl_source base;
     struct sl_journal *journal;
     struct sl_table indexes; /* for each of base.rolls, its index in the journal */
-    struct sl_table packs;   /* those of `listed_roll` */
-    size_t listed_roll;      /* SIZE_MAX: none */
-    size_t examined_part;    /* the index of the entry that `manifest_in_pack` is of, or SIZE_MAX */
+    struct sl_table packs;   /* the packs of the roll `listed_roll` */
+    /* the roll whose packs are cached in `packs`, or SIZE_MAX if there is none */
+    size_t listed_roll;
+    size_t examined_part; /* the index of the entry that `manifest_in_pack` is of, or SIZE_MAX */
     bool manifest_in_pack;
     struct sl_journal_shards shards;
 };
@@ -53,8 +54,9 @@ static int compare_by_trust_and_age(const void *a, const void *b, void *journal)
     return cmp != 0 ? cmp : memcmp(x.last_part_hash, y.last_part_hash, sizeof x.last_part_hash);
 }
 
-/* The qualification shows this without the locker's key. A roll without one, because it is
- * unfinished or old (BODY-27), is recognised only if its name is readable. */
+/* A roll's qualification shows, without the locker's key, whether it holds proxy clips. A roll
+ * without one, because it is unfinished or old (BODY-27), is recognised only if its name is
+ * readable. */
 bool sl_source_holds_proxy_clips(const struct sl_roll *roll)
 {
     if (roll->qualification_flags != 0)
@@ -228,7 +230,7 @@ static sl_rc find_roll(struct sl_source *base, const char *typed, size_t *ret, s
     return sl_set_error_kind(err, SL_E_MISSING, "no-roll");
 }
 
-/* ---- packs ---- */
+/* ---- locating and reading a roll's packs ---- */
 
 static sl_rc cache_pack_list_of_roll(struct journal_source *s, size_t roll, struct sl_err *err)
 {
@@ -306,7 +308,7 @@ static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t index,
     return sl_journal_shards_read(&s->shards, roll, pack, each, ctx, err);
 }
 
-/* ---- opening and closing ---- */
+/* ---- opening and freeing the source that reads the journal ---- */
 
 static void free_source(struct sl_source *base)
 {

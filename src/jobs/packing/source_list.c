@@ -19,7 +19,7 @@ struct listed_part {
     uint64_t run, number;
     uint64_t first_run; /* the run that began its roll */
     size_t roll_index;
-    uint64_t first_pack, pack_count; /* within its roll */
+    uint64_t first_pack, pack_count; /* the range of this part's packs within its roll */
     uint32_t keepers;
     bool is_last, is_proxy;
 };
@@ -32,7 +32,7 @@ struct list_source {
     const struct listed_part *loaded; /* the part that `list` describes, or NULL */
     struct sl_packing_list list;
     struct sl_spool *spool; /* opened when a disk first lacks a shard */
-    uint8_t *buffer;        /* SL_SPOOL_BUFFER_BYTES */
+    uint8_t *buffer; /* holds the shard that is being read; its size is SL_SPOOL_BUFFER_BYTES */
 };
 
 static bool find_keeper_index(const struct list_source *s, const struct sl_id *id, size_t *ret)
@@ -289,14 +289,14 @@ static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t pack, sl_so
     return good == need ? SL_OK : sl_source_fail_too_few_shards(base, roll, good, absent, err);
 }
 
-/* ---- counting the shards that no list has ---- */
+/* ---- counting the shards that are in no packing list ---- */
 
 /* Names are random, so their first bytes distinguish them. These take 4 MB for a disk of 2 TB. */
 #define PREFIX_BYTES 8u
 
 struct unknown_count {
     const struct sl_reporter *reporter;
-    struct sl_view listed; /* sorted prefixes */
+    struct sl_view listed; /* the first bytes of each shard name in the packing lists, sorted */
     uint64_t shards;
 };
 
@@ -360,7 +360,7 @@ static sl_rc count_unknown_packs(struct sl_source *base, uint64_t *ret, struct s
     return SL_OK;
 }
 
-/* ---- opening and closing ---- */
+/* ---- opening and freeing the source that reads packing lists ---- */
 
 static void free_list_source(struct sl_source *base)
 {

@@ -15,7 +15,7 @@ struct open_parcel {
     struct sl_packing *run;
     struct sl_recorded_parcel *recorded;
     struct sl_parcel_writer *writer;
-    size_t pack_shards; /* of the current pack, already written */
+    size_t pack_shards; /* number of the current pack's shards that are already written */
     bool write_failed;
     struct sl_number_list omitted; /* positions of the items that could not be read */
 };

@@ -41,7 +41,7 @@ static struct sl_joint_signer *find_signer_by_id(const struct sl_joint_signers *
     return NULL;
 }
 
-/* ---- saved answers: each row is a signer's id and one byte for the answer ---- */
+/* ---- loading and saving confirmations: each row is a signer's id and one answer byte ---- */
 
 static sl_rc read_answer_file(const struct sl_joint_signers *signers, unsigned id_digit,
                               char name[SL_SECRET_FILE_NAME_MAX + 1], struct sl_buf *rows,

@@ -42,7 +42,7 @@ void sl_joint_collection_clear(struct sl_joint_collection *collected)
     *collected = (struct sl_joint_collection){ 0 };
 }
 
-/* ---- one encrypted name ---- */
+/* ---- recognising and counting one encrypted name ---- */
 
 /* LETTER-2: an encrypted name is an age file of a fixed size, with one recipient. */
 static bool is_encrypted_name(struct sl_view file)

@@ -198,7 +198,7 @@ static sl_rc write_letter_page(struct sl *sl, const struct sl_letter_builder *bu
     return join_path(builder->job->out, PAGE_FILE, ret->page, err);
 }
 
-/* ---- the command ---- */
+/* ---- running `letter make` ---- */
 
 /* The names can be encrypted only to the production's first locker, so the command fails if that
  * locker's key may be stolen. */

@@ -62,7 +62,7 @@ static void mark_duplicates_and_count_answers(const struct sl_joint_signers *sig
     ret->opened = true;
 }
 
-/* ---- answers given on the command line ---- */
+/* ---- keeping or removing names as the command line says ---- */
 
 static sl_rc find_signer_by_id_prefix(const struct sl_joint_signers *signers, const char *id,
                                       size_t *ret, struct sl_err *err)
@@ -123,7 +123,7 @@ static sl_rc apply_keep_and_strike_options(const struct sl_joint_signers *signer
     return sl_joint_save_signer_confirmations(signers, err);
 }
 
-/* ---- answers given at a prompt ---- */
+/* ---- asking the user which names to keep ---- */
 
 /* The first pass asks about undecided names, and the second about kept names that may be
  * duplicates. It stops once too few names remain for the letter to be published, so that nobody is
@@ -209,7 +209,7 @@ static sl_rc write_name_list(struct sl *sl, const struct sl_joint_signers *signe
     return SL_OK;
 }
 
-/* ---- the command ---- */
+/* ---- running `letter names` ---- */
 
 static sl_rc find_letter_locker(const struct sl_production *prod,
                                 const struct sl_joint_letter_file *letter, int *ret,

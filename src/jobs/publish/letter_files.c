@@ -108,7 +108,7 @@ sl_rc sl_letter_check_signable(struct sl_view letter, struct sl_err *err)
     return sl_letter_classify_for_signing(letter, &class, err);
 }
 
-/* ---- translations ---- */
+/* ---- linking a translation to its original letter ---- */
 
 static sl_rc hash_original_letter(struct sl *sl, const char *path, uint8_t ret[SL_SHA256_BYTES],
                                   struct sl_err *err)

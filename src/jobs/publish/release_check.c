@@ -222,7 +222,7 @@ static sl_rc verify_release_files(struct release_verifier *verifier, struct sl_e
     return sl_release_folder_walk(&verifier->folder, report_if_unlisted, verifier, err);
 }
 
-/* ---- withdrawals ---- */
+/* ---- checking whether the release was withdrawn ---- */
 
 static sl_rc tally_withdrawal_signatures(struct release_verifier *verifier, struct sl_view list,
                                          struct sl_err *err)
@@ -239,7 +239,7 @@ static sl_rc tally_withdrawal_signatures(struct release_verifier *verifier, stru
     return SL_OK;
 }
 
-/* ---- the result ---- */
+/* ---- reporting the result of `release check` ---- */
 
 /* TEXT-4: the title and other details are not shown if the signers file arrived with the film,
  * because anybody could have made that file. */

@@ -310,7 +310,7 @@ sl_rc sl_release_folder_hash_and_search_file(struct sl_release_folder *folder, c
     return SL_OK;
 }
 
-/* ---- modification times ---- */
+/* ---- rounding modification times down to midnight ---- */
 
 static bool is_midnight(const struct timespec *t)
 {

@@ -281,7 +281,7 @@ static sl_rc sign_objection(struct withdrawal_run *run, struct sl_said_letter *r
     return sl_letter_write_signature(run->folder.sl, ret->signature, &signature, &ret->known, err);
 }
 
-/* ---- the two commands ---- */
+/* ---- running the commands that withdraw a release or object to a withdrawal ---- */
 
 static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_against *job,
                                    sl_rc (*action)(struct withdrawal_run *run,

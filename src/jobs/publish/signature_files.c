@@ -22,7 +22,7 @@
 #define MAIL_FILE_MAX      65536u
 #define DIR_BATCH_SIZE     32u
 
-/* ---- the signers file ---- */
+/* ---- loading the signers file ---- */
 
 sl_rc sl_signature_files_load_signers(struct sl *sl, const char *text_path,
                                       const char *signers_path, struct sl_buf *file,

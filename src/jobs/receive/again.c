@@ -12,10 +12,12 @@ enum {                    /* what is known about one number of a series */
        LACKING = 2,       /* one of its labels lists a known entry or pack that is not here */
        ONCE_COMPLETE = 4, /* an earlier run had all its content */
        TWIN_COMPLETE = 8, /* the other copy of its entries has come */
-       ONLY_SHARDS = 16,  /* it follows the entries of its run */
+       /* the parcel comes after its run's parcels of entries, so it holds only shards */
+       ONLY_SHARDS = 16,
 };
 
-struct content { /* of one parcel */
+/* summary of the states of one parcel's objects */
+struct content {
     bool all_verified, any_needed, any_known_needed, has_shards, has_unusable;
 };
 
@@ -45,7 +47,7 @@ struct series {
     const struct sl_catalogue_parcel *parcels;
     size_t parcel_count;
     uint32_t count, since;
-    uint8_t *facts; /* for each number up to `count` */
+    uint8_t *facts; /* flags such as COMPLETE, for each parcel number up to `count` */
 };
 
 /* The count comes from the highest parcel, so a wrong one is corrected by any later parcel. */

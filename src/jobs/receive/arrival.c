@@ -20,7 +20,7 @@ static void sl_arrival_index_clear(struct sl_arrival_index *index)
     free(index->at);
 }
 
-/* ---- Which packs and entries the destination covers ---- */
+/* ---- Finding the packs and entries that can be recovered from the destination ---- */
 
 /* All shards of one pack compare as equal, and so do all copies of one entry. */
 static int compare_kind_session_then_number(const struct sl_catalogue_object *x,
@@ -110,7 +110,7 @@ static bool is_pack_or_entry_recoverable(const struct sl_arrival_index *index,
     return o != NULL && o->number == number && o->covered;
 }
 
-/* ---- Judging a roll ---- */
+/* ---- Deciding whether a roll has arrived ---- */
 
 struct roll_check {
     const struct sl_arrival_index *index;

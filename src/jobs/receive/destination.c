@@ -161,7 +161,7 @@ sl_rc sl_receive_verify_existing_objects(struct sl_receive_run *run, enum sl_obj
     return SL_OK;
 }
 
-/* ---- The receipt ---- */
+/* ---- Loading and saving the receipt, which lists what earlier runs received ---- */
 
 static void load_receipt(struct sl_receive_run *run)
 {
@@ -206,7 +206,7 @@ sl_rc sl_receive_save_receipt(struct sl_receive_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- Opening the folder ---- */
+/* ---- Opening the destination folder ---- */
 
 static sl_rc open_destination_folder(struct sl_receive_run *run, struct sl_err *err)
 {

@@ -172,7 +172,7 @@ sl_rc sl_receive_find_parcels(struct sl_receive_run *run, struct sl_err *err)
 
 /* ---- Recognising this production's parcels ---- */
 
-enum ownership { OWNER_UNKNOWN, OWNER_OTHER, OWNER_THIS }; /* the later outweighs the earlier */
+enum ownership { OWNER_UNKNOWN, OWNER_OTHER, OWNER_THIS }; /* in rising order of precedence */
 
 static enum ownership classify_parcel_as_ours_or_foreign(const struct sl_receive_run *run,
                                                          const struct sl_catalogue_parcel *p)

@@ -31,7 +31,7 @@ void sl_receipt_path(const uint8_t production[SL_PRODUCTION_BYTES], char ret[SL_
     (void)snprintf(ret, SL_RECEIPT_PATH_TEXT, "receipts/%s", name);
 }
 
-/* ---- Encoding ---- */
+/* ---- Encoding the receipt ---- */
 
 /* Anybody can write a label. One that names nothing of this production is forgotten with its file,
  * so that it cannot ask for numbers for ever. */
@@ -125,7 +125,7 @@ sl_rc sl_receipt_encode(const struct sl_catalogue *c, const uint8_t production[S
     return sl_writer_finish(&w);
 }
 
-/* ---- Decoding ---- */
+/* ---- Decoding the receipt ---- */
 
 static sl_rc fail_damaged(struct sl_err *err)
 {

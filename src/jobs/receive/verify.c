@@ -72,7 +72,8 @@ bool sl_receive_verify_object(struct sl_receive_run *run, struct sl_catalogue_ob
 
 /* ---- Identifying objects by their names ---- */
 
-struct name_search { /* for the objects of one keeper, under the names of one attempt */
+/* a search that identifies one keeper's objects by the names of one attempt */
+struct name_search {
     struct sl_receive_run *run;
     const struct sl_keeper_info *keeper;
     struct sl_mac *mac; /* has the name key of the current session */

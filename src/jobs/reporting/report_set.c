@@ -201,7 +201,7 @@ static void make_heading(struct set_report *r)
     warn_if_rolls_might_be_missing(r);
 }
 
-/* ---- Adding one roll ---- */
+/* ---- Adding one roll to the report ---- */
 
 static sl_rc add_stored_report_to_set(void *ctx, struct sl_view path, struct sl_view bytes,
                                       struct sl_err *err)

@@ -94,7 +94,7 @@ sl_rc sl_requests_decrypt_and_verify_entry(struct trustee_context *trustee,
     return SL_OK;
 }
 
-/* ---- earlier answers ---- */
+/* ---- looking up this trustee's earlier answer to a request ---- */
 
 /* Answers are encrypted to the requester, so only the record in the key folder shows how this
  * trustee answered. */

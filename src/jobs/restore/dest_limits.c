@@ -65,7 +65,7 @@ sl_rc sl_restore_probe_dest_limits(struct restore *r, struct sl_err *err)
     return sl_check_alloc(r->allowed_names, err);
 }
 
-/* ---- checking one file's size ---- */
+/* ---- checking one file against the size limit of FAT ---- */
 
 sl_rc sl_restore_check_fat_size_limit(const struct restore *r, const struct plan_line *l,
                                       struct sl_err *err)
@@ -76,7 +76,7 @@ sl_rc sl_restore_check_fat_size_limit(const struct restore *r, const struct plan
     return SL_OK;
 }
 
-/* ---- checking a whole roll in advance ---- */
+/* ---- finding, in advance, the roll's files that the destination cannot store ---- */
 
 /* When these rows are sorted, paths that differ only in case become neighbours. */
 struct path_row {

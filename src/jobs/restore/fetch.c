@@ -32,7 +32,7 @@ struct pack_fetch {
     const uint8_t *payload;
 };
 
-/* ---- decoding and decrypting ---- */
+/* ---- decoding a pack from its shards, and decrypting it ---- */
 
 static sl_rc read_payload_from_slices(void *ctx, uint64_t at, size_t len, uint8_t *scratch,
                                       struct sl_view *ret, struct sl_err *err)

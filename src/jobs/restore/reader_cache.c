@@ -208,7 +208,7 @@ void sl_reader_evict_pack_leaves(struct sl_reader *reader, const struct reader_p
     sl_mutex_unlock(reader->mutex);
 }
 
-/* ---- setup and cleanup ---- */
+/* ---- allocating and freeing the leaf cache ---- */
 
 sl_rc sl_reader_init_cache(struct sl_reader *reader, struct sl_err *err)
 {

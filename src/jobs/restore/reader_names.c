@@ -477,7 +477,7 @@ sl_rc sl_reader_read_file(struct sl_reader *reader, uint64_t file, struct sl_loo
     return SL_OK;
 }
 
-/* ---- setup and cleanup ---- */
+/* ---- creating and freeing the random-access reader ---- */
 
 static sl_rc compute_locker_mtimes(struct sl_reader *reader, struct sl_err *err)
 {

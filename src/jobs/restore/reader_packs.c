@@ -322,7 +322,7 @@ sl_rc sl_reader_read_and_decrypt_pack_range(struct sl_reader *reader, struct rea
     return rc;
 }
 
-/* ---- setup and cleanup ---- */
+/* ---- creating and freeing the slots for open packs ---- */
 
 sl_rc sl_reader_init_pack_slots(struct sl_reader *reader, struct sl_err *err)
 {

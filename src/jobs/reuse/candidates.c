@@ -11,7 +11,7 @@
 #include "restore/restore.h"
 #include "reuse/internal.h"
 
-/* ---- file sizes on the card ---- */
+/* ---- collecting the sizes of the card's files ---- */
 
 static int compare_by_size(const void *a, const void *b)
 {
@@ -86,7 +86,7 @@ sl_rc sl_reuse_collect_file_sizes(struct reuse_search *search, struct sl_err *er
     return rc;
 }
 
-/* ---- files in earlier rolls ---- */
+/* ---- indexing the files of earlier rolls that have the size of a file on the card ---- */
 
 /* Collects the extents of a file that may be split across several parts. */
 struct candidate_builder {

@@ -17,7 +17,7 @@
  * and checksum manifests. */
 #define OFFLOAD_BYTES (12u << 20)
 
-/* ---- checking one pack ---- */
+/* ---- comparing one old pack with the card's files ---- */
 
 /* The state for checking one part of an earlier roll. */
 struct part_check {
@@ -103,7 +103,7 @@ static sl_rc mark_ranges_matching_card_hash(void *ctx, const struct sl_verified_
     return SL_OK;
 }
 
-/* ---- checking one part ---- */
+/* ---- verifying the entry and packs of one earlier part ---- */
 
 static sl_rc verify_part_packs(struct part_check *check, struct sl_verifier *verifier,
                                struct sl_err *err)
@@ -191,7 +191,7 @@ static uint32_t keep_files_on_common_keepers(struct reuse_search *search,
     return common;
 }
 
-/* ---- checking all parts ---- */
+/* ---- verifying all earlier parts that may hold the card's files ---- */
 
 static int compare_part_pack_then_offset(const void *a, const void *b, void *ctx)
 {

@@ -101,7 +101,7 @@ static void set_search_deadline(struct reuse_search *search)
                                              .report = sl_reuse_discard_message };
 }
 
-/* ---- the steps of the search ---- */
+/* ---- searching earlier rolls for the card's files ---- */
 
 /* A failure here is harmless: the whole card is then sent. */
 static sl_rc load_journal_and_candidates(struct reuse_search *search, struct sl_err *err)

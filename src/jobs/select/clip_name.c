@@ -34,7 +34,7 @@ bool sl_clip_name_is_footage_ext(const char *extension)
     return is_one_of(extension, FOOTAGE_EXTS, sizeof FOOTAGE_EXTS / sizeof *FOOTAGE_EXTS);
 }
 
-/* ---- names and extensions ---- */
+/* ---- normalising clip names, and classifying their extensions ---- */
 
 #define IS_IN(word, list) is_one_of(word, list, sizeof(list) / sizeof *(list))
 
@@ -169,7 +169,7 @@ static bool strip_editor_suffix(char *name)
     return true;
 }
 
-/* ---- frames and numbered stills ---- */
+/* ---- distinguishing the frames of a sequence from numbered stills ---- */
 
 static uint64_t parse_leading_number(const char *text)
 {
@@ -221,7 +221,7 @@ static bool is_sequence_frame(const char *folder, const char *stem, size_t at,
            ((at > 0 && stem[at - 1] == '.') || is_last_folder_named(folder, stem, prefix));
 }
 
-/* ---- the key of a stored file ---- */
+/* ---- computing a stored file's clip key (the name that a clip's files share) ---- */
 
 static void classify_frame_or_still(const char *folder, struct sl_clip_file *file)
 {
@@ -268,7 +268,7 @@ sl_rc sl_clip_name_get_key_and_traits(const char *path, struct sl_clip_file *ret
     return SL_OK;
 }
 
-/* ---- the keys to try for a name that was typed or found in a timeline ---- */
+/* ---- building the clip keys to look up for a name that was typed or found in a timeline ---- */
 
 static void add_key(struct sl_clip_keys *keys, const struct sl_clip_key *key)
 {

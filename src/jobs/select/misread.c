@@ -113,7 +113,7 @@ static enum match_level compare_file_lists(const struct sl_table *own, const str
     return overall == SAME_TIMES || own->count == other->count ? overall : NO_MATCH;
 }
 
-/* ---- finding the good roll ---- */
+/* ---- finding a verified roll of the same card as a misread roll ---- */
 
 struct good_roll_search {
     struct sl_restore_args args; /* for reading the roll that may be misread */
@@ -229,7 +229,7 @@ sl_rc sl_misread_detect_and_find_good(struct sl *sl, const struct sl_production 
     return SL_OK;
 }
 
-/* ---- messages ---- */
+/* ---- warning of misread rolls, and refusing or hiding them ---- */
 
 static struct sl_err describe_misread_roll(const struct sl_roll *roll, const struct sl_misread *m)
 {

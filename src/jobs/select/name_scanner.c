@@ -128,7 +128,7 @@ static void track_path_components(struct name_scanner *scanner, unsigned gap)
         scanner->name_start = scanner->count;
 }
 
-/* ---- event lines of an edit decision list (EDL) ---- */
+/* ---- finding reel names in the event lines of an edit decision list (EDL) ---- */
 
 static bool is_number(const char *word)
 {

@@ -121,7 +121,7 @@ sl_rc sl_proxies_rename_rolls_as_originals(struct sl_journal *j, struct sl_name_
     return sl_journal_filter_rolls(j, use_original_name_if_proxy, &keeps_originals, err);
 }
 
-/* ---- converting the user's arguments ---- */
+/* ---- converting typed paths between originals and their proxy clips ---- */
 
 char *sl_proxies_strip_roll_suffix(const char *arg)
 {

@@ -44,7 +44,7 @@ struct resolver {
     struct sl_paged hits;
 };
 
-/* ---- the selected rolls and paths ---- */
+/* ---- storing and reading the rolls and paths selected for a restore ---- */
 
 struct sl_selection sl_selection_empty(struct sl_pager *pager)
 {
@@ -140,7 +140,7 @@ sl_rc sl_selection_add_path(struct sl_selection *selection, const struct sl_roll
     return sl_name_index_add(&selection->paths, r.group, path, info, err);
 }
 
-/* ---- resolving one argument ---- */
+/* ---- resolving one argument of a restore to rolls or a search term ---- */
 
 /* With --used-in, a locker such as `camera` includes the lockers that replace it. */
 static bool is_roll_in_locker(const struct resolver *resolver, const struct sl_roll *roll,
@@ -499,7 +499,7 @@ static sl_rc search_and_select_terms(struct resolver *resolver, struct sl_err *e
     return rc;
 }
 
-/* ---- resolving all arguments ---- */
+/* ---- building the selection from all arguments of a restore ---- */
 
 static void resolver_clear(struct resolver *resolver)
 {

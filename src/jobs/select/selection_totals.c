@@ -9,7 +9,7 @@
 
 #include "select/selection.h"
 
-/* ---- the selected paths of one roll ---- */
+/* ---- deduplicating and totalling the selected paths of one roll ---- */
 
 struct path_iterator {
     size_t row, end;
@@ -126,7 +126,7 @@ static sl_rc compute_roll_totals(struct sl *sl, const struct sl_production *prod
     return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", cause.text) : SL_OK;
 }
 
-/* ---- rolls with the same name ---- */
+/* ---- detecting cards offloaded twice, and roll names used in several lockers ---- */
 
 struct roll_name_row {
     char name[SL_ROLL_NAME_TEXT];

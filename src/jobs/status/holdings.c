@@ -154,7 +154,7 @@ void sl_holdings_invalidate_listings(const struct sl_production *prod, const str
         save_keeper_completeness_in_ledger(prod, &recent.items[0], 0, keepers);
 }
 
-/* ---- Querying the keepers ---- */
+/* ---- Asking the keepers which shards they lack ---- */
 
 struct holdings_query {
     struct sl_journal *j;

@@ -54,7 +54,7 @@ void sl_testimony_draft_clear(struct sl_testimony_draft *draft)
     *draft = (struct sl_testimony_draft){ 0 };
 }
 
-/* ---- Attachments ---- */
+/* ---- Attaching files to the draft ---- */
 
 /* Returns "jpg" for "Summons.JPG". The rest of the name is dropped, because it could identify the
  * witness. */
@@ -199,7 +199,7 @@ sl_rc sl_testimony_new_ram_attachment(struct sl_testimony_draft *draft, const ch
     return *fd >= 0 ? SL_OK : sl_fail_errno(err, _("cannot store the testimony in memory"));
 }
 
-/* ---- Texts ---- */
+/* ---- Adding text to the draft ---- */
 
 static bool has_text_extension(const char *path)
 {

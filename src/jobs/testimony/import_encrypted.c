@@ -105,7 +105,7 @@ static sl_rc add_extracted_file_to_draft(void *ctx, struct sl_err *err)
     return sl_testimony_hash_attachment(draft, &draft->files[draft->file_count - 1], err);
 }
 
-/* ---- Decrypting ---- */
+/* ---- Decrypting a witness's testimony into the draft ---- */
 
 static sl_rc unlock_with_any_locker(void *self, struct sl_view header, struct sl_age_key *key,
                                     struct sl_err *err)

@@ -226,7 +226,7 @@ static sl_rc withdraw_by_id_prefix(struct sl *sl, struct sl_production *prod,
                    (int)strcspn(cause->text, "\n"), cause->text);
 }
 
-/* ---- The command ---- */
+/* ---- Running `testimony sort`, which records a review ---- */
 
 /* An administrator can revoke members, but neither a trustee nor an administrator (DEED-11), so
  * those two roles need a different test. */

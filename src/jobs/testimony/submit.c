@@ -266,7 +266,7 @@ static sl_rc choose_entry_keys(const struct sl_testimony_draft *draft, const str
     return SL_OK;
 }
 
-/* ---- Submitting ---- */
+/* ---- Submitting the draft to the keepers ---- */
 
 static sl_rc check_can_submit(const struct sl_testimony_draft *draft, const struct sl_vault *v,
                               struct sl_err *err)

@@ -277,7 +277,7 @@ static sl_rc verify_all_statements(struct sl_verify_state *v, struct sl_err *err
     return SL_OK;
 }
 
-/* ---- The command ---- */
+/* ---- Running `testimony verify` ---- */
 
 static void verify_state_clear(struct sl_verify_state *v)
 {

@@ -15,7 +15,7 @@
 #define LINE_DIGITS      SL_HEX_LEN(SL_SHA256_BYTES)
 #define BODY_HASH_OFFSET 160u /* position of the body's hash in a journal entry's record */
 
-/* ---- File names ---- */
+/* ---- Classifying the file names in an export ---- */
 
 /* In a pattern, '#' matches a number, which is stored in numbers[], and '*' matches a file's
  * extension. */
@@ -90,7 +90,7 @@ struct sl_verify_name sl_verify_classify_path(const char *path, bool is_folder)
     return (struct sl_verify_name){ .kind = SL_VERIFY_PATH_UNKNOWN };
 }
 
-/* ---- Pages of hashes ---- */
+/* ---- Checking and searching a timestamped list of hashes ---- */
 
 bool sl_verify_is_well_formed_hash_list(struct sl_view page)
 {
@@ -114,7 +114,7 @@ bool sl_verify_hash_list_contains(struct sl_view page, const uint8_t salted_hash
     return false;
 }
 
-/* ---- Proof files ---- */
+/* ---- Parsing the proof files NAME.bin and NAME.entry ---- */
 
 /* Checks that the journal entry belongs to `body`, and computes the entry's salted hash, which is
  * what was timestamped (DATED-2). */

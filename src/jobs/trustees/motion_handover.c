@@ -220,7 +220,7 @@ sl_rc sl_motion_handover_describe(const struct sl_vault *v, struct sl_journal *j
     return SL_OK;
 }
 
-/* ---- re-sharing ---- */
+/* ---- splitting this trustee's share among the new trustees ---- */
 
 static sl_rc reshare_own_share(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                const struct sl_motion_handover *handover, struct sl_err *err)

@@ -28,7 +28,7 @@ static void trustee_proposal_clear(struct trustee_proposal *proposal)
     sl_production_clear(&proposal->prod);
 }
 
-/* ---- choosing the dealers ---- */
+/* ---- choosing the dealers: the current trustees who pass their shares on ---- */
 
 static int64_t last_activity_time(const struct sl_journal *j,
                                   const uint8_t key[SL_SIGN_PUBLIC_BYTES])

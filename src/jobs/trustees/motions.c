@@ -304,7 +304,7 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
                    ret->yes, ret->trustees, ret->need, SL_REQUEST_ID_SHOW, ret->id);
 }
 
-/* ---- voting ---- */
+/* ---- voting for a motion ---- */
 
 static sl_rc publish_vote(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                           const struct sl_motion_text *proposal, struct sl_err *err)

@@ -119,7 +119,7 @@ sl_rc sl_requester_check_allowed(const struct sl_production_state *state,
                    alias);
 }
 
-/* ---- an administrator who is being replaced ---- */
+/* ---- refusing requests from an administrator who is being replaced ---- */
 
 struct votes_against {
     const struct sl_journal *journal;
