@@ -13,7 +13,7 @@
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
 
-/* ---- Reading the journal ---- */
+/* ---- Updating each person's progress from the journal ---- */
 
 /* A person's kit has their name, such as "sara", or "sara-2" after the first kit was revoked. */
 static bool is_kit_of_person(struct sl_checklist *list, const struct sl_journal_author *kit,
@@ -82,7 +82,7 @@ sl_rc sl_checklist_update_from_journal(struct sl_checklist_cmd *cmd, struct sl_e
     return mark_people_who_have_kits(cmd, err);
 }
 
-/* ---- Editors ---- */
+/* ---- Inviting editors, granting them lockers, and revoking them ---- */
 
 static sl_rc fail_if_no_keeper_reachable(const struct sl_checklist_cmd *cmd,
                                          const struct sl_checklist_person *person,

@@ -23,7 +23,7 @@ void sl_checklist_free(struct sl_checklist *list)
     free(list);
 }
 
-/* ---- Encoding ---- */
+/* ---- Encoding the checklist as bytes ---- */
 
 static void write_text(struct sl_writer *writer, const char *text)
 {

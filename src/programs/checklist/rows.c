@@ -9,7 +9,7 @@
 #include "base/confusables.h"
 #include "checklist/internal.h"
 
-/* ---- Finding rows ---- */
+/* ---- Finding a person or keeper in the checklist ---- */
 
 struct sl_checklist_person *sl_checklist_find_person(struct sl_checklist *list, const char *name)
 {

@@ -40,7 +40,7 @@ static sl_rc find_recipient_and_file_to_send(struct sl_checklist_cmd *cmd, struc
                       name);
 }
 
-/* ---- The message ---- */
+/* ---- Composing the message in the recipient's language ---- */
 
 static void add_paragraph(struct sl_checklist_report *report, enum sl_checklist_language language,
                           enum sl_message which)
@@ -79,7 +79,7 @@ static void compose_person_message(struct sl_checklist_cmd *cmd,
         add_paragraph(cmd->report, person->language, SL_MESSAGE_WITH_REQUEST);
 }
 
-/* ---- The attached file ---- */
+/* ---- Writing the file that is attached to the message ---- */
 
 static sl_rc append_ready_editor_requests(const struct sl_checklist_cmd *cmd, struct sl_buf *file,
                                           struct sl_err *err)

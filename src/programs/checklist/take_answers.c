@@ -9,7 +9,7 @@
 
 #include "checklist/internal.h"
 
-/* ---- Requests ---- */
+/* ---- Importing an editor's request to unlock a locker ---- */
 
 void sl_checklist_reset_trustee_answers(struct sl_checklist *list)
 {
@@ -68,7 +68,7 @@ sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view b
     return SL_OK;
 }
 
-/* ---- Acceptances ---- */
+/* ---- Writing the trustees' acceptances to the journal ---- */
 
 static bool can_administrator_decrypt(const struct sl_vault *v, struct sl_view text)
 {
@@ -119,7 +119,7 @@ static sl_rc write_acceptances_to_journal(struct sl_checklist_cmd *cmd,
     return rc == SL_E_REFUSED && cmd->journal != NULL ? sl_checklist_fail_foreign_file(err) : rc;
 }
 
-/* ---- Answers ---- */
+/* ---- Storing the trustees' encrypted answers, to forward them to the editor ---- */
 
 /* `from` is the trustee whose acceptance precedes this answer in the file, or NULL if there is
  * none. */

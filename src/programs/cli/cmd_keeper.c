@@ -259,7 +259,7 @@ static sl_rc show_keeper_test(void *ctx, const struct sl_keeper_tested *t, struc
     return sl_cli_flush_if_full(rows->out, err);
 }
 
-/* ---- the subcommands ---- */
+/* ---- running the subcommands of `keeper` ---- */
 
 enum { SUB_ADD, SUB_FILL, SUB_LIST, SUB_TEST, SUB_CHOOSE, SUB_MOVE, SUB_LOST, SUB_TRY };
 static const char *const SUBCOMMANDS[] = { "add",  "fill", "list", "test", "choose",

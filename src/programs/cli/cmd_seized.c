@@ -309,7 +309,7 @@ static void show_next_steps(struct step_list *steps, const struct sl_seized_done
         advise_revoking_old_kits(steps, result);
 }
 
-/* ---- JSON output ---- */
+/* ---- writing what was revoked and replaced as JSON ---- */
 
 void sl_cli_outdated_kits_json(struct sl_json_writer *writer, const struct sl_old_key_use *use)
 {

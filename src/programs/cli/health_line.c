@@ -328,7 +328,7 @@ void sl_cli_health_print_with_parcel_advice(struct sl_cli *c, const struct sl_he
         text, command);
 }
 
-/* ---- JSON ---- */
+/* ---- writing the health as JSON ---- */
 
 const char *sl_cli_repair_obstacle_json_name(int obstacle)
 {

@@ -20,7 +20,7 @@
  * caches. */
 #define HOME_FREE_BYTES_MIN UINT64_C(8000000)
 
-/* ---- choosing a disk for the copy ---- */
+/* ---- choosing a disk for the copy of the key folder ---- */
 
 struct copy_disk {
     char folder[SL_PATH_MAX + 1u], physical_disk[160];
@@ -197,7 +197,7 @@ static sl_rc copy_home_to_second_disk(struct sl_cli *c, const struct sl_cli_init
     return sl_cli_flush(&c->out, err);
 }
 
-/* ---- the alternative: a recovery phrase on paper ---- */
+/* ---- writing down the recovery phrase instead of copying the key folder ---- */
 
 static sl_rc validate_yes_or_empty(void *ctx, const char *typed, struct sl_err *err)
 {

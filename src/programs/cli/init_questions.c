@@ -339,7 +339,7 @@ static sl_rc ask_keeper_disks(struct planner *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- keepers that seem to be on the same physical disk ---- */
+/* ---- asking for labels of keepers that seem to be on the same physical disk ---- */
 
 static bool shares_physical_disk(struct planner *p, unsigned keeper_index)
 {
@@ -501,7 +501,7 @@ static sl_rc validate_production_name(void *ctx, const char *typed, struct sl_er
                    sl_cli_escape(kit).text);
 }
 
-/* ---- turning the answers into arguments ---- */
+/* ---- turning the user's answers into the arguments of `init` ---- */
 
 static sl_rc build_init_args(struct planner *p, struct sl_err *err)
 {

@@ -67,7 +67,7 @@ void sl_cli_out_clear(struct sl_cli_out *o)
     sl_buf_clear(&o->printed_warnings);
 }
 
-/* ---- results on standard output ---- */
+/* ---- writing results to standard output ---- */
 
 sl_rc sl_cli_flush(struct sl_cli_out *o, struct sl_err *err)
 {

@@ -140,7 +140,7 @@ void sl_cli_report_final_error(struct sl_cli_out *o, const struct sl_err *err)
         sl_cli_report_error(o, err);
 }
 
-/* ---- the progress display ---- */
+/* ---- drawing and erasing the progress display ---- */
 
 void sl_cli_erase_progress(struct sl_cli_out *o)
 {

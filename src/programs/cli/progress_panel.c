@@ -38,7 +38,7 @@ static void append_line(struct panel *panel, const struct sl_cli_line *line)
     append_text(panel, "\033[K");
 }
 
-/* ---- one line for each stage ---- */
+/* ---- formatting a progress line for each stage of an offload ---- */
 
 static void append_stage_line(struct panel *panel, const char *name, uint64_t bytes,
                               const struct sl_cli_bar_rate *average)
@@ -69,7 +69,7 @@ static unsigned append_stage_lines(struct panel *panel, const struct sl_cli_bar 
     return 4;
 }
 
-/* ---- one line for each keeper ---- */
+/* ---- formatting a progress line for each keeper ---- */
 
 /* Returns the bytes that are ready for this keeper but not stored there yet. */
 static uint64_t keeper_pending_bytes(const struct sl_progress *p,
@@ -142,7 +142,7 @@ static void append_keeper_lines(struct panel *panel, const struct sl_progress *p
     append_line(panel, &line);
 }
 
-/* ---- the complete panel ---- */
+/* ---- rendering the complete progress panel ---- */
 
 sl_rc sl_cli_panel_render(const struct sl_cli_bar *bar, const struct sl_progress *p,
                           uint64_t now_ns, unsigned columns, unsigned rows, struct sl_buf *out,

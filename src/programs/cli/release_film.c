@@ -15,7 +15,7 @@
 #define EXTRA_FILES_SHOWN_MAX 20u
 #define ANSWER_BYTES_MAX      200u /* limit for a typed title, cut name or reason */
 
-/* ---- release check ---- */
+/* ---- `release check`: verifying a released film ---- */
 
 struct check_printer {
     struct sl_cli *c;
@@ -124,7 +124,7 @@ sl_rc sl_cli_release_check(struct sl_cli *c, const struct sl_release_check *args
     return rc;
 }
 
-/* ---- release make ---- */
+/* ---- `release make`: asking the trustees to sign a film's release ---- */
 
 static void report_release_made(struct sl_cli *c, const struct sl_release_make *job,
                                 const struct sl_release_made *result, bool complete)
@@ -189,7 +189,7 @@ sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job, struct 
     return rc;
 }
 
-/* ---- release withdraw, release object ---- */
+/* ---- withdrawing a film, or objecting to its withdrawal ---- */
 
 static void print_objection(struct sl_cli *c, const struct sl_release_against *job,
                             const struct sl_said_letter *result)

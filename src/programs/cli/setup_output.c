@@ -10,7 +10,7 @@
 #include "cli/cmd.h"
 #include "cli/raid_list.h"
 
-/* ---- the checklist as text ---- */
+/* ---- printing the setup checklist as text ---- */
 
 static const char *describe_checklist_step(const char *step)
 {
@@ -119,7 +119,7 @@ void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklis
         sl_cli_print_wrapped(o, "%s", _("everything is done; to delete this list: setup close\n"));
 }
 
-/* ---- the checklist as JSON ---- */
+/* ---- writing the setup checklist as JSON ---- */
 
 static void write_string_array(struct sl_json_writer *writer, const char *key,
                                const char *const *items)

@@ -124,7 +124,7 @@ static void suggest_next_steps(const struct step_sink *sink, const struct sl_sta
                         status->maker ? NULL : _("the administrator"));
 }
 
-/* ---- output as text ---- */
+/* ---- printing the possible raids and the next steps as text ---- */
 
 static void print_next_step(void *ctx, const char *command, const char *actor)
 {
@@ -194,7 +194,7 @@ void sl_cli_print_raid_risks_and_next_steps(struct sl_cli *c, const struct sl_st
     suggest_next_steps(&sink, status);
 }
 
-/* ---- output as JSON ---- */
+/* ---- writing the possible raids and the next steps as JSON ---- */
 
 static void write_next_step_json(void *ctx, const char *command, const char *actor)
 {

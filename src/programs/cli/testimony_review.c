@@ -72,7 +72,7 @@ static sl_rc ask_optional(struct review_form *form, const char *question, const 
     return SL_OK;
 }
 
-/* ---- dates in the future ---- */
+/* ---- confirming an incident's date that is in the future ---- */
 
 /* At a terminal, asks the user whether to keep a future date. A script gets a warning, and the date
  * is accepted only if it is plausible. */
@@ -264,7 +264,7 @@ static sl_rc ask_review_questions(struct review_form *form, const struct sl_reco
                : SL_OK;
 }
 
-/* ---- reviewing from options ---- */
+/* ---- filling in a review from command-line options ---- */
 
 static sl_rc apply_review_options(struct review_form *form, struct sl_record_sorted *review,
                                   struct sl_err *err)

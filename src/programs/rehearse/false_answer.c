@@ -32,7 +32,7 @@
 #define KEY_INFO         "safelight/1 person signing key"
 #define PURPOSE          "safelight/1 answer"
 
-/* ---- files in the rehearsal's folder ---- */
+/* ---- reading and writing files in the rehearsal's folder ---- */
 
 static sl_rc read_work_dir_file(struct sl_rehearsal *r, const char *name, char ret[TEXT_MAX + 1],
                                 struct sl_err *err)
@@ -75,7 +75,7 @@ static sl_rc load_person_identity(struct sl_rehearsal *r, enum sl_actor person,
     return rc;
 }
 
-/* ---- the text encoding of an answer ---- */
+/* ---- decoding and encoding the text form of a trustee's answer ---- */
 
 /* Decodes the base64 between the BEGIN and END lines, and drops the checksum at its end. */
 static sl_rc decode_answer_text(const char *text, struct sl_buf *ret, struct sl_err *err)
@@ -119,7 +119,7 @@ static sl_rc encode_answer_text(struct sl_view answer, struct sl_buf *ret, struc
     return sl_buf_put(ret, sl_view_of(END_LINE), err);
 }
 
-/* ---- decrypting the answer ---- */
+/* ---- decrypting the trustee's answer ---- */
 
 /* Each request has its own key, which the editor's key folder stores encrypted to the editor. This
  * decrypts the answer with the key in the file `name`. */
@@ -164,7 +164,7 @@ static sl_rc decrypt_with_any_request_key(struct sl_rehearsal *r, struct sl_age_
         _("in the rehearsal, the editor cannot decrypt the trustee's answer to their request"));
 }
 
-/* ---- forging the answer ---- */
+/* ---- altering the proof in the trustee's answer, and signing it again ---- */
 
 static sl_rc sign_altered_answer(const struct sl_age_identity *trustee, struct sl_buf *answer,
                                  struct sl_err *err)

@@ -51,7 +51,7 @@ static sl_rc read_small_file(const struct sl_os *os, const struct sl_tree_file *
     return SL_OK;
 }
 
-/* ---- collecting the keys ---- */
+/* ---- collecting the private keys that a folder tree contains ---- */
 
 struct key_collector {
     const struct sl_os *os;

@@ -199,7 +199,7 @@ sl_rc sl_rehearse_restore_after_partial_raids(struct sl_rehearsal *r, struct sl_
     return SL_OK;
 }
 
-/* ---- the last raid ---- */
+/* ---- simulating the last raid, which leaves only the parcels ---- */
 
 /* The earlier raids have taken the card, the laptop and the administrator's key folder. The other
  * key folders are rolled back, so that no unlocked locker or cached entry can help the restore. */

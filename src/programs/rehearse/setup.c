@@ -214,7 +214,7 @@ static sl_rc expect_kit_created(struct sl_rehearsal *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- the whole setup ---- */
+/* ---- running all steps of the production's setup ---- */
 
 sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err)
 {

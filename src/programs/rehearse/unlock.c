@@ -38,7 +38,7 @@ sl_rc sl_rehearse_expect_restore_refused(struct sl_rehearsal *r, enum sl_actor p
     return SL_OK;
 }
 
-/* ---- the editor's request ---- */
+/* ---- requesting a locker as the editor ---- */
 
 /* Sends a request, or collects its answers. `answer_files` is NULL, or a NULL-terminated list of
  * paths in the rehearsal's folder. */
@@ -82,7 +82,7 @@ static sl_rc request_camera_locker(struct sl_rehearsal *r, const struct sl_raid 
     return SL_OK;
 }
 
-/* ---- the trustees' answers ---- */
+/* ---- approving the editor's request as a trustee ---- */
 
 /* The request that a trustee is shown before approving must be exactly the one that the editor
  * made. A trustee who has to vouch for the key knows no alias for it. */
@@ -128,7 +128,7 @@ static sl_rc approve_as_trustee(struct sl_rehearsal *r, const struct sl_raid *ra
     return expect_shown_request_matches(request, &answer.line, job.vouch, err);
 }
 
-/* ---- collecting the answers ---- */
+/* ---- collecting the trustees' answers as the editor ---- */
 
 /* Checks that one approval does not unlock the locker. A false answer must not count; this records
  * whether its trustee was identified. */

@@ -97,7 +97,7 @@ bool web_is_on_connected_disk(const struct web_server *server, const char *path)
     return false;
 }
 
-/* ---- detecting changes ---- */
+/* ---- detecting disks that were plugged in or removed ---- */
 
 /* Returns whether a disk was mounted. Comparing the ids also detects a card that replaced another
  * at the same folder between two polls. */

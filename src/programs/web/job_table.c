@@ -422,7 +422,7 @@ static bool expand_arg_pattern(const struct args_builder *builder, const char *p
     return end_arg(builder);
 }
 
-/* ---- options that select the kit or home ---- */
+/* ---- appending the options that select the kit or key folder ---- */
 
 static bool is_allowed_key_path(const struct web_request *request, const char *path)
 {

@@ -36,7 +36,7 @@ bool web_token_matches(struct sl_view candidate, const char token[WEB_TOKEN_TEXT
            sl_constant_time_equal(candidate.at, token, candidate.len);
 }
 
-/* ---- files in the runtime folder ---- */
+/* ---- writing and deleting files in the runtime folder ---- */
 
 void sl_web_runtime_clear(struct web_runtime *runtime)
 {
@@ -187,7 +187,7 @@ sl_rc web_runtime_publish_port(const struct web_runtime *runtime, const struct s
     return SL_OK;
 }
 
-/* ---- start tokens ---- */
+/* ---- storing and consuming the one-time tokens that open a window ---- */
 
 sl_rc web_runtime_store_token(const struct web_runtime *runtime, const char token[WEB_TOKEN_TEXT],
                               const struct web_settings *settings, struct sl_err *err)

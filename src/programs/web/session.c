@@ -21,7 +21,7 @@ int64_t web_now_s(const struct web_server *server)
     return now.tv_sec;
 }
 
-/* ---- the idle timeout ---- */
+/* ---- ending the session when the user is idle ---- */
 
 static void reset_idle_timer(struct web_server *server)
 {
@@ -124,7 +124,7 @@ static unsigned prune_and_count_windows(struct web_server *server)
     return count;
 }
 
-/* ---- polling, and reporting the state ---- */
+/* ---- polling the runs, and reporting their state to the windows ---- */
 
 bool web_poll_and_check_still_needed(struct web_server *server)
 {

@@ -29,7 +29,7 @@ struct web_process {
     char token[WEB_TOKEN_TEXT], address[SL_HTTPD_LISTEN_TEXT + WEB_TOKEN_TEXT];
 };
 
-/* ---- the window's settings ---- */
+/* ---- building the window's settings from the command line ---- */
 
 /* The argument is a kit file or a card. A card needs no setting, because the window shows every
  * connected card. */
@@ -95,7 +95,7 @@ static sl_rc build_window_settings(struct sl *sl, const struct sl_web *options,
     return SL_OK;
 }
 
-/* ---- startup ---- */
+/* ---- starting the server and the browser ---- */
 
 static sl_rc start_server(struct web_process *process, struct sl_err *err)
 {
@@ -151,7 +151,7 @@ static sl_rc ensure_server_and_open_window(struct web_process *process, struct s
     return web_browser_start(&process->browser, process->server.port, err);
 }
 
-/* ---- shutdown ---- */
+/* ---- stopping the browser, the runs and the server ---- */
 
 /* Returns false if the browser never used its start token. */
 static bool close_browser_and_test_if_connected(struct web_process *process)
