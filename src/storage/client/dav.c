@@ -33,7 +33,7 @@ void sl_dav_object_path(const struct dav_keeper *d, const struct sl_object *o,
     sl_dav_build_path(d, text, ret);
 }
 
-/* ---- requests ---- */
+/* ---- sending WebDAV requests, and explaining their errors ---- */
 
 sl_rc sl_dav_send_request(struct dav_keeper *d, const struct dav_request *request,
                           struct sl_net_response *ret, struct sl_err *err)
@@ -333,7 +333,7 @@ void sl_dav_delete(struct dav_keeper *d, const char *path)
     (void)sl_dav_send_request(d, &request, &response, NULL);
 }
 
-/* ---- opening and closing ---- */
+/* ---- opening and closing a WebDAV keeper ---- */
 
 static void dav_free(struct sl_keeper *k)
 {
@@ -536,7 +536,7 @@ static sl_rc dav_open(struct sl_keeper *k, const struct sl_keeper_config *config
     return SL_OK;
 }
 
-/* ---- free space, and removing the folder ---- */
+/* ---- querying free space, and deleting the production's folder on the server ---- */
 
 static sl_rc dav_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {

@@ -24,7 +24,7 @@ static void build_server_path(const struct dav_keeper *d, const char *path,
     (void)snprintf(ret, SERVER_PATH_TEXT, "%s%s", d->path, path);
 }
 
-/* ---- objects ---- */
+/* ---- listing the objects on the WebDAV server ---- */
 
 struct listing {
     const struct dav_keeper *dav;
@@ -139,7 +139,7 @@ sl_rc sl_dav_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_objec
     return SL_OK;
 }
 
-/* ---- temporary files ---- */
+/* ---- naming temporary files, and deleting stale ones ---- */
 
 void sl_dav_random_temp_path(const struct dav_keeper *d, char ret[SL_DAV_PATH_TEXT])
 {

@@ -138,7 +138,7 @@ sl_rc sl_dav_multistatus_parse(struct sl_view in, sl_dav_resource_fn *each, void
     return sl_xml_parse_small_document(in, parse_multistatus_element, &parser, err);
 }
 
-/* ---- dates ---- */
+/* ---- parsing HTTP dates ---- */
 
 static bool parse_digits(const uint8_t *at, size_t count, int *ret)
 {
@@ -173,7 +173,7 @@ int64_t sl_dav_parse_date(struct sl_view text)
     return timegm(&tm);
 }
 
-/* ---- URLs ---- */
+/* ---- extracting a file's name from a URL in a WebDAV listing ---- */
 
 /* Advances *href to the path in "http://host:port/path". Returns false if the URL names another
  * host. */

@@ -26,7 +26,7 @@ static sl_rc fail_wrong_length(const struct sl_object *o, uint64_t bytes, struct
                    (unsigned long long)bytes, sl_object_bytes(o->kind));
 }
 
-/* ---- reading ---- */
+/* ---- downloading objects from the WebDAV server ---- */
 
 /* Returns true if a Content-Range header, such as "bytes 5-9/40", has exactly the requested range.
  * *total is the file's size, or UINT64_MAX for "*". */
@@ -215,7 +215,7 @@ sl_rc sl_dav_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_
     return *forbidden ? SL_OK : rc;
 }
 
-/* ---- writing ---- */
+/* ---- uploading an object under a temporary name, and moving it into place ---- */
 
 static sl_rc upload_once_and_check_size(struct dav_keeper *d, const char *temp_path,
                                         const struct sl_view *pieces, size_t count,

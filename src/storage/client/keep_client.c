@@ -47,7 +47,7 @@ static struct keep_keeper *as_keep_keeper(struct sl_keeper *k)
     return (struct keep_keeper *)k;
 }
 
-/* ---- requests ---- */
+/* ---- choosing an access token and sending a request to the keeper server ---- */
 
 struct keep_request {
     const char *method;
@@ -152,7 +152,7 @@ static struct sl_keep_target target_for_object(const struct keep_keeper *k,
     return (struct sl_keep_target){ .kind = SL_KEEP_OBJECT, .folder = k->folder, .object = *name };
 }
 
-/* ---- opening and closing ---- */
+/* ---- opening and closing the connection to a keeper server ---- */
 
 static void keep_free(struct sl_keeper *keeper)
 {
@@ -367,7 +367,7 @@ static sl_rc keep_get(struct sl_keeper *k, const struct sl_object *name, uint64_
     return fetch_range(as_keep_keeper(k), name, 0, 1, &byte, err);
 }
 
-/* ---- listing ---- */
+/* ---- listing the keeper server's objects, page by page ---- */
 
 /* Returns the name of the object that the tests of permissions and speed use. The server never
  * deletes, so each folder reuses one name for each kind. */
@@ -438,7 +438,7 @@ static sl_rc keep_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_ke
     return SL_OK;
 }
 
-/* ---- free space ---- */
+/* ---- querying the keeper server's free space ---- */
 
 static sl_rc keep_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {

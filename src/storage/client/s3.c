@@ -34,7 +34,7 @@ static void s3_free(struct sl_keeper *keeper)
     free(k);
 }
 
-/* ---- configuration ---- */
+/* ---- parsing an S3 keeper's address and labels, and opening the keeper ---- */
 
 /* Upper case and '_' are accepted because S3 allowed them in its first years, and some buckets
  * still have them. */

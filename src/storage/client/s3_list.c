@@ -13,7 +13,7 @@
 #include "client/s3.h"
 #include "xml/xml.h"
 
-/* ---- parsing one page ---- */
+/* ---- parsing one page of a bucket's listing ---- */
 
 struct page_parser {
     struct s3_page page;
@@ -176,7 +176,7 @@ void sl_s3_page_clear(struct s3_page *p)
     *p = (struct s3_page){ 0 };
 }
 
-/* ---- fetching all pages ---- */
+/* ---- fetching all pages of a bucket's listing ---- */
 
 struct listing {
     struct s3_keeper *keeper;

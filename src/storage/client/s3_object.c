@@ -27,7 +27,7 @@ static void build_object_key(const struct s3_keeper *k, const struct sl_object *
     (void)snprintf(ret, S3_KEY_TEXT, "%.*s%s", (int)(S3_KEY_TEXT - SL_OBJECT_TEXT), k->root, text);
 }
 
-/* ---- reading ---- */
+/* ---- downloading S3 objects, and checking their size ---- */
 
 struct range_headers {
     char request[64], expected[80];
@@ -250,7 +250,7 @@ static sl_rc compare_stored_object(struct s3_keeper *k, const struct sl_object *
     return SL_OK;
 }
 
-/* ---- evidence for the main process ---- */
+/* ---- fetching an object's MD5 or content, for the main process to verify ---- */
 
 sl_rc sl_s3_get_md5_from_etag(struct sl_keeper *k, const struct sl_object *name,
                               const uint8_t[SL_KEEP_NONCE_BYTES], struct sl_remote_evidence *ret,
@@ -285,7 +285,7 @@ sl_rc sl_s3_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_t
     return *forbidden ? SL_OK : rc;
 }
 
-/* ---- storing ---- */
+/* ---- uploading an S3 object without overwriting an existing one ---- */
 
 static sl_rc send_object(struct s3_keeper *k, const struct sl_object *name,
                          const struct sl_view *pieces, size_t count, bool if_absent,

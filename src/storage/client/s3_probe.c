@@ -277,7 +277,7 @@ sl_rc sl_s3_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, uint8_
     return SL_OK;
 }
 
-/* ---- the bucket's settings ---- */
+/* ---- reading the bucket's object lock and versioning settings ---- */
 
 struct bucket_settings {
     bool has_object_lock, has_versioning;

@@ -16,7 +16,7 @@
 #include "net/net.h"
 #include "xml/xml.h"
 
-/* ---- credentials ---- */
+/* ---- choosing the S3 access key for a role ---- */
 
 bool sl_s3_find_credentials(const struct s3_keeper *k, enum s3_role role, struct sl_s3_key *ret)
 {
@@ -33,7 +33,7 @@ bool sl_s3_find_credentials(const struct s3_keeper *k, enum s3_role role, struct
     return role == S3_ROLE_ANY && sl_s3_find_credentials(k, S3_ROLE_WRITER, ret);
 }
 
-/* ---- time ---- */
+/* ---- reading this machine's clock, to sign requests ---- */
 
 int64_t sl_s3_local_clock_seconds(const struct s3_keeper *k)
 {
@@ -43,7 +43,7 @@ int64_t sl_s3_local_clock_seconds(const struct s3_keeper *k)
     return now.tv_sec;
 }
 
-/* ---- error responses ---- */
+/* ---- turning S3 error responses into messages ---- */
 
 static void set_field_if_empty(struct sl_view text, char ret[S3_FIELD_TEXT])
 {

@@ -20,7 +20,7 @@ static struct sftp_keeper *as_sftp_keeper(struct sl_keeper *k)
     return (struct sftp_keeper *)k;
 }
 
-/* ---- credentials and URL ---- */
+/* ---- parsing an SFTP keeper's credentials and URL ---- */
 
 static sl_rc load_private_key(struct sftp_keeper *k, enum sftp_role role, struct sl_err *err)
 {
@@ -79,7 +79,7 @@ static sl_rc parse_server_url(struct sftp_keeper *k, const struct sl_keeper_conf
     return SL_OK;
 }
 
-/* ---- connecting ---- */
+/* ---- connecting to the SFTP server, and reconnecting after a failure ---- */
 
 static sl_rc ensure_connected(struct sftp_keeper *k, enum sftp_role role, struct sl_err *err)
 {
@@ -137,7 +137,7 @@ sl_rc sl_sftp_connect_and_run_with_retries(struct sftp_keeper *k, enum sftp_role
     }
 }
 
-/* ---- opening ---- */
+/* ---- opening an SFTP keeper, and finding or creating its folder ---- */
 
 static sl_rc check_root_exists(struct sftp_keeper *k, struct sl_err *err)
 {
@@ -250,7 +250,7 @@ sl_rc sl_sftp_find_home_dir(const struct sl_keeper_config *config, struct sl_net
     return rc;
 }
 
-/* ---- objects ---- */
+/* ---- storing and reading objects over SFTP ---- */
 
 static struct sftp_upload make_upload_args(const struct sl_object *name,
                                            const struct sl_view *pieces, size_t count)

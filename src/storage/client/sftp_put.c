@@ -23,7 +23,7 @@ void sl_sftp_build_path(const struct sftp_keeper *k, const char *relative_path,
     (void)snprintf(ret, SFTP_PATH_TEXT, "%s/%s", k->base, relative_path);
 }
 
-/* ---- temporary files ---- */
+/* ---- uploading temporary files, and deleting stale ones ---- */
 
 struct stale_temps {
     uint32_t now;
@@ -100,7 +100,7 @@ sl_rc sl_sftp_write_temp_and_remove_stale(struct sftp_keeper *k, const char *tem
     return rc;
 }
 
-/* ---- objects ---- */
+/* ---- reading and comparing stored objects, and giving an upload its final name ---- */
 
 /* Returns SL_E_MISSING if the file does not exist, SL_E_BROKEN if its size is not `expected_size`,
  * and SL_E_REFUSED if it is not a regular file. */

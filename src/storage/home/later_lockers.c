@@ -19,7 +19,7 @@
 
 enum { FLAG_CREATED_HERE = 1, FLAG_READY = 2, FLAG_REQUESTED = 4 };
 
-/* ---- encoding and decoding ---- */
+/* ---- encoding, decoding and authenticating the record of a later locker ---- */
 
 sl_rc sl_later_locker_encode_record(const struct sl_later_locker *l, struct sl_view encrypted_key,
                                     struct sl_buf *out, struct sl_err *err)
@@ -103,7 +103,7 @@ static sl_rc decrypt_and_verify_locker_file(struct sl_home *h, const struct sl_v
     return sl_later_locker_parse_record(bytes, ret, encrypted_key, err);
 }
 
-/* ---- the table of lockers in memory ---- */
+/* ---- finding and adding later lockers in the vault in memory ---- */
 
 const struct sl_later_locker *sl_later_locker_find_saved(const struct sl_vault *v,
                                                          const struct sl_id *id)
@@ -194,7 +194,7 @@ sl_rc sl_later_locker_add_to_vault(struct sl_vault *v, const struct sl_later_loc
     return SL_OK;
 }
 
-/* ---- saving and loading ---- */
+/* ---- saving and loading the key folder's records of later lockers ---- */
 
 sl_rc sl_later_locker_save(struct sl_home *h, struct sl_vault *v, int locker, struct sl_err *err)
 {

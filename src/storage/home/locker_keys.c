@@ -149,7 +149,7 @@ sl_rc sl_locker_keys_remove_lock_mark(struct sl_home *h, const struct sl_vault *
     return sl_secret_file_delete(h, v, SL_SECRET_DIR_LOCKER_KEYS, name, err);
 }
 
-/* ---- migration from the older vault format ---- */
+/* ---- moving locker keys from an older vault file to their own files ---- */
 
 /* Handles a locker key that is only in an older vault file. A key folder for abroad was created
  * with the key there and could not lock the locker, so the key is kept. In a person's own key

@@ -31,11 +31,11 @@ _Static_assert(sizeof(struct sl_listed_shard) == SL_NAME_BYTES + SL_PACKING_LIST
 struct sl_packing_lists {
     const struct sl_os *os;
     struct sl_filestore *store;
-    struct sl_state_key key; /* borrowed from the vault */
+    struct sl_state_key key; /* the state key, which the vault owns and frees */
     struct sl_buf loaded;
 };
 
-/* ---- the layout ---- */
+/* ---- encoding and parsing a packing list ---- */
 
 /* Every list has space for a full part, so that its size does not reveal the size of a card. */
 static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out, struct sl_err *err)
@@ -96,7 +96,7 @@ sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, s
     return SL_OK;
 }
 
-/* ---- names and keys ---- */
+/* ---- deriving a packing list's file name and encryption key ---- */
 
 static struct sl_id derive_list_id(const struct sl_packing_lists *lists,
                                    const uint8_t entry_hash[SL_SHA256_BYTES])
@@ -144,7 +144,7 @@ static sl_rc create_file_cipher(const struct sl_packing_lists *lists,
     return SL_OK;
 }
 
-/* ---- the folder ---- */
+/* ---- storing, committing and loading packing lists in the key folder ---- */
 
 sl_rc sl_packing_lists_open(struct sl_home *h, const struct sl_vault *v, bool create,
                             struct sl_packing_lists **ret, struct sl_err *err)

@@ -97,7 +97,7 @@ sl_rc sl_request_note_load(struct sl_home *h, const struct sl_vault *v,
     return sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, ret, err);
 }
 
-/* ---- listing notes ---- */
+/* ---- listing the stored notes about requests ---- */
 
 struct note_scan {
     struct sl_home *home;
@@ -152,7 +152,7 @@ sl_rc sl_request_notes_list(struct sl_home *h, const struct sl_vault *v,
     return sl_secret_files_list(h, v, SL_SECRET_DIR_REQUESTS, load_listed_request_note, &scan, err);
 }
 
-/* ---- migration from the older file names ---- */
+/* ---- moving request notes from their older file names to derived names ---- */
 
 /* A note that already exists under the new name is kept. That happens if a run was killed between
  * writing the new file and deleting the old one. */

@@ -74,7 +74,7 @@ void sl_scratch_free(struct sl_scratch *s)
     free(s);
 }
 
-/* ---- the unnamed temporary file ---- */
+/* ---- creating the unnamed temporary file, and writing and reading its encrypted chunks ---- */
 
 static sl_rc fail_temp_write(struct sl_err *err)
 {
@@ -186,7 +186,7 @@ static sl_rc read_and_decrypt_chunk(const struct sl_scratch *s, uint64_t chunk,
     return SL_OK;
 }
 
-/* ---- appending and reading ---- */
+/* ---- appending to and reading from the temporary storage ---- */
 
 sl_rc sl_scratch_append(struct sl_scratch *s, struct sl_view bytes, struct sl_err *err)
 {

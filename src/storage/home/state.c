@@ -48,7 +48,7 @@ void sl_state_slot_free(struct sl_state_slot *slot)
     free(slot);
 }
 
-/* ---- file names ---- */
+/* ---- deriving a resume state's file names and roll tag ---- */
 
 /* The prefix depends only on the roll's name and the state key, so that a roll's state can be
  * deleted without its card. A holder of the state key can test guessed roll names against it, but
@@ -246,7 +246,7 @@ sl_rc sl_state_load_legacy_spool_list(struct sl_state_slot *slot, uint64_t count
     return sl_buf_put(ret, (struct sl_view){ encrypted, len }, err);
 }
 
-/* ---- choosing and locking a slot ---- */
+/* ---- choosing and locking the slot for an offload's resume state ---- */
 
 static bool is_lock_file_still_linked(const struct sl_state_slot *slot)
 {

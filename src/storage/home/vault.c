@@ -95,7 +95,7 @@ size_t sl_vault_list_identities(const struct sl_vault *v,
     return count;
 }
 
-/* ---- writing ---- */
+/* ---- writing the text of a vault file ---- */
 
 /* This function and the following ones write `prefix` before the value. */
 static void write_text(struct sl_writer *writer, const char *prefix, const char *text)
@@ -243,7 +243,7 @@ sl_rc sl_vault_encode(const struct sl_vault *v, struct sl_secret **ret, struct s
     return sl_secret_copy(sl_buf_view(&text), ret, err);
 }
 
-/* ---- reading ---- */
+/* ---- parsing and validating the text of a vault file ---- */
 
 static bool parse_fixed_hex(struct sl_view *line, uint8_t *to, size_t len)
 {

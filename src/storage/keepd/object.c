@@ -114,7 +114,7 @@ void sl_keepd_release_buffer_lock_and_file(struct keepd_operation *op)
     op->buffer = NULL;
 }
 
-/* ---- storing ---- */
+/* ---- storing an uploaded object within the quota ---- */
 
 /* Marks an object as just uploaded, after the same bytes were sent again. A write token gets proofs
  * only for recent uploads (KEEP-16). */
@@ -167,7 +167,7 @@ unsigned sl_keepd_put_object(struct keepd_operation *op, const struct sl_object 
     return status;
 }
 
-/* ---- reading ---- */
+/* ---- opening a stored object for reading ---- */
 
 unsigned sl_keepd_open_object(struct keepd_operation *op, const struct sl_object *name, int flags)
 {
@@ -265,7 +265,7 @@ unsigned sl_keepd_prove_storage(struct keepd_operation *op, const struct sl_keep
     return rc == SL_OK ? 200 : 500;
 }
 
-/* ---- listing ---- */
+/* ---- listing stored objects, one sorted page at a time ---- */
 
 /* Collects the lowest names above `after`. It holds up to two pages of names before they are sorted
  * and truncated. */

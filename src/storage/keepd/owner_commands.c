@@ -131,7 +131,7 @@ sl_rc sl_keepd_revoke_invitation(const struct sl_os *os, const char *root, const
     return sl_filestore_put_if_absent(r.store, path, &marker, 1, err);
 }
 
-/* ---- inviting ---- */
+/* ---- creating an invitation and its access tokens ---- */
 
 /* Generates the tokens. *ret receives their text for the invited production, and the server keeps
  * only their hashes. */
@@ -206,7 +206,7 @@ sl_rc sl_keepd_invite(const struct sl_os *os, const char *root, const char *name
     return SL_OK;
 }
 
-/* ---- renewing ---- */
+/* ---- replacing an invitation's access tokens ---- */
 
 static sl_rc remove_if_exists(const struct keepd_root *r, const char *id, const char *file_name,
                               struct sl_err *err)

@@ -218,7 +218,7 @@ void sl_keepd_release_store(struct keepd_tenant *t, struct sl_filestore *store)
     sl_filestore_free(store);
 }
 
-/* ---- quotas ---- */
+/* ---- reserving space within the server's and the invitation's quotas ---- */
 
 static bool add_within_quota(atomic_uint_least64_t *used, uint64_t bytes, uint64_t quota)
 {

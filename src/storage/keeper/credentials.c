@@ -180,7 +180,7 @@ bool sl_credentials_get(const struct sl_secret *credentials, enum sl_access_role
     return sl_credentials_find_value(sl_secret_expose(credentials), (int)role, name, ret);
 }
 
-/* ---- restricting to roles ---- */
+/* ---- selecting the credentials that belong to certain roles ---- */
 
 /* Returns true if a role in the bit set `roles` has its own credential with this name. */
 static bool has_role_override(struct sl_view text, unsigned roles, struct sl_view name)

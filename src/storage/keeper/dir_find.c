@@ -149,7 +149,7 @@ sl_rc sl_keeper_dir_find_received(const struct sl_keeper_config *config,
     return search_paths_and_disks(&s, err);
 }
 
-/* ---- choosing between copies ---- */
+/* ---- keeping one copy of a keeper's folder, and renaming the others ---- */
 
 struct choice {
     const struct sl_os *os;

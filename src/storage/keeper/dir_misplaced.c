@@ -246,7 +246,7 @@ void sl_keeper_dir_find_misplaced_in_prefix(struct dir_keeper *k, enum sl_object
         find_misplaced_in_folder(&s);
 }
 
-/* ---- using the search results ---- */
+/* ---- looking up and listing the misplaced objects that were found ---- */
 
 /* Sorts by object name. Among the files of one object, complete ones come first. */
 static int compare_by_name_then_complete_first(const void *a, const void *b)
@@ -367,7 +367,7 @@ bool sl_keeper_switch_to_next_object_copy(struct sl_keeper *keeper, const struct
     return k->rejected > 0 || sl_keeper_fallback_toggle_for_object(keeper, name);
 }
 
-/* ---- counts for messages ---- */
+/* ---- counting misplaced files, to report them to the user ---- */
 
 static sl_rc scan_if_prefix_folder(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {

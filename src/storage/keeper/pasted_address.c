@@ -73,7 +73,7 @@ static sl_rc parse_host_and_path(const char *text, struct sl_net_url *u, struct 
         sl_net_url_percent_decode(sl_view_of(text + len), u->path, sizeof u->path), err);
 }
 
-/* ---- SSH ---- */
+/* ---- parsing scp addresses, and ssh or sftp commands ---- */
 
 static bool parse_port(const char *text, struct sl_net_url *u)
 {
@@ -138,7 +138,7 @@ static sl_rc parse_ssh_arguments(char *text, struct sl_net_url *u, struct sl_err
                                      err);
 }
 
-/* ---- S3 ---- */
+/* ---- finding the bucket and region in an S3 provider's address ---- */
 
 static const struct provider {
     const char *domain;
@@ -203,7 +203,7 @@ static bool normalise_s3_address(struct sl_pasted_address *p)
                        given.path));
 }
 
-/* ---- WebDAV ---- */
+/* ---- turning the address of a Nextcloud page into a WebDAV address ---- */
 
 /* Returns where one of Nextcloud's own pages begins in the path, or NULL. */
 static char *find_nextcloud_web_ui_path(char *path)

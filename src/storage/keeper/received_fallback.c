@@ -77,7 +77,7 @@ sl_rc sl_keeper_get_with_fallback(struct sl_keeper *k, const struct sl_object *n
         received, received->kind->get(received, name, from, count, to, err), err);
 }
 
-/* ---- Listing each object once ---- */
+/* ---- Listing a keeper and its received copy together, each object once ---- */
 
 struct joint_listing {
     struct sl_keeper *keeper;

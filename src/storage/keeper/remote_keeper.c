@@ -120,7 +120,7 @@ static sl_rc call_without_args(struct sl_keeper *k, enum sl_remote_operation ope
         k, (struct sl_remote_request){ .call.operation = (uint8_t)operation }, ret, err);
 }
 
-/* ---- opening and closing ---- */
+/* ---- opening and closing a remote keeper ---- */
 
 static sl_rc remote_open(struct sl_keeper *keeper, const struct sl_keeper_config *config,
                          struct sl_err *err)
@@ -171,7 +171,7 @@ static void remote_free(struct sl_keeper *keeper)
     free(k);
 }
 
-/* ---- objects ---- */
+/* ---- storing, reading and listing objects through the network process ---- */
 
 static sl_rc remote_put(struct sl_keeper *k, const struct sl_object *name,
                         const struct sl_view *pieces, size_t count, struct sl_err *err)
@@ -349,7 +349,7 @@ static sl_rc keep_enable_and_derive_entry_token(struct sl_keeper *k, struct sl_s
     return has_both ? SL_OK : sl_remote_fail_bad_reply(err);
 }
 
-/* ---- tables of operations ---- */
+/* ---- the function table of each kind of remote keeper ---- */
 
 #define FORWARDED                                                                                  \
     .handle_size = sizeof(struct remote_keeper), .free = remote_free,                              \

@@ -16,7 +16,7 @@ static const char *const REASONS[] = {
 #define REASON_COUNT (sizeof REASONS / sizeof *REASONS)
 #define KEY_DIGITS   (SL_NET_KEY_TEXT - 1)
 
-/* ---- writing ---- */
+/* ---- encoding a reply in the network process ---- */
 
 static void put_uint_le(uint8_t **at, uint64_t number, size_t bytes)
 {
@@ -91,7 +91,7 @@ void sl_remote_encode_list_item(const struct sl_object *name, uint64_t bytes,
     put_uint_le(&to, bytes, 8);
 }
 
-/* ---- reading ---- */
+/* ---- decoding and validating a reply in the main process ---- */
 
 static uint8_t read_bounded_u8(struct sl_cur *c, unsigned max)
 {

@@ -261,7 +261,7 @@ sl_rc sl_shard_recompute_and_verify(unsigned need, const uint8_t *payload,
     return memcmp(to, shard->header, SL_SHARD_HEADER_BYTES) == 0 ? SL_OK : fail_faulty_memory(err);
 }
 
-/* ---- verification ---- */
+/* ---- verifying a shard's header and leaves against their tags ---- */
 
 /* The header's tag is computed with the tag's own bytes set to zero (SHARD-8). */
 static bool is_header_tag_valid(struct sl_aead *aead, struct sl_view in)

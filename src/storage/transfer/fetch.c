@@ -89,7 +89,7 @@ sl_rc sl_fetch_verify_object(struct sl_keeper *k, const struct sl_object *name,
     return rc;
 }
 
-/* ---- Running one request ---- */
+/* ---- Fetching or verifying one shard at one keeper ---- */
 
 sl_rc sl_fetch_worker_connect(struct sl_fetcher *fetcher, struct fetch_worker *worker,
                               unsigned keeper_index, struct sl_err *err)

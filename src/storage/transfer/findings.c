@@ -41,7 +41,7 @@ struct sl_item_id sl_item_id_make(const uint8_t session[SL_SESSION_BYTES], uint6
     return item;
 }
 
-/* ---- The sorted list in memory ---- */
+/* ---- Searching and editing the sorted list of findings in memory ---- */
 
 /* Returns the index of the first row that does not sort before `key`. */
 static size_t lower_bound(const struct sl_finding_list *l, const struct sl_finding_row *key)
@@ -145,7 +145,7 @@ static sl_rc copy_list(const struct sl_finding_list *from, struct sl_finding_lis
     return SL_OK;
 }
 
-/* ---- Loading and saving the file ---- */
+/* ---- Loading and saving the file of findings ---- */
 
 /* A missing file is an empty list. */
 static sl_rc read_findings_file(const struct sl_findings *f, struct sl_finding_list *ret,

@@ -80,7 +80,7 @@ static void hash_name(const struct sl_inventory *inv, const struct sl_object *na
                          ret);
 }
 
-/* ---- The temporary file ---- */
+/* ---- Writing and reading name hashes in the temporary file ---- */
 
 static bool write_hashes_to_temp_file(const struct sl_inventory *inv,
                                       const struct sl_object_names *hashes, uint64_t at)

@@ -142,7 +142,7 @@ static bool decode_row_and_verify_mac(const struct sl_ledger *l, struct sl_view 
     return true;
 }
 
-/* ---- Rows in memory ---- */
+/* ---- Keeping ledger rows in memory, and detecting missing ones ---- */
 
 static sl_rc add_row_in_memory(struct ledger_section *section, const struct ledger_row *row,
                                struct sl_err *err)
@@ -187,7 +187,7 @@ static void reset_section(struct ledger_section *section)
                                         .own_file = section->own_file };
 }
 
-/* ---- Reading and writing the files ---- */
+/* ---- Reading and writing the ledger's files ---- */
 
 /* A power cut can leave zeros instead of a row. They do not count as an altered row. */
 static const uint8_t ZERO_ROW[ROW_BYTES];

@@ -82,7 +82,7 @@ bool sl_ledger_has_unverified_send(struct sl_home *h, const struct sl_vault *v,
     return keeper_has_state_or_ledger_unreadable(h, v, SL_COPY_ACCEPTED, keeper, NULL);
 }
 
-/* ---- The record of one roll ---- */
+/* ---- Reading and saving each keeper's state for one roll ---- */
 
 /* Only the states that sl_ledger_save_roll_keeper_states() writes are looked up, because each state
  * costs one hash. */

@@ -28,7 +28,7 @@ struct parcel_walk {
     void *ctx;
     unsigned depth;
     const char *folder;
-    sl_rc *result; /* of the last visit */
+    sl_rc *result; /* the result of the last call of `visit` */
 };
 
 /* Files and subfolders that cannot be read are skipped here. `receive` reports them. */
@@ -102,12 +102,12 @@ sl_rc sl_parcel_entries_list_keepers(const struct sl_os *os, const char *folder,
         folder, &store, err);
 }
 
-/* ---- The handle ---- */
+/* ---- A read-only keeper handle that serves journal entries from parcels ---- */
 
 struct packed_entry {
     struct sl_object name;
-    char *path;   /* of its parcel */
-    size_t index; /* in the parcel's label */
+    char *path;   /* the path of the parcel that contains the entry */
+    size_t index; /* the entry's index among the objects in the parcel's label */
 };
 
 struct parcel_keeper {
@@ -115,7 +115,8 @@ struct parcel_keeper {
     const struct sl_os *os;
     struct sl_id id;
     struct sl_filestore *store;
-    struct packed_entry *entries; /* sorted by name; several parcels may have one entry */
+    /* sorted by name; the same journal entry may be in several parcels */
+    struct packed_entry *entries;
     size_t count, capacity;
     uint8_t content[SL_STORED_ENTRY_BYTES];
 };

@@ -29,7 +29,7 @@
 #define FILES_PER_CALL   16u
 #define ROW_PIECES       3u
 
-/* ---- The batch files of one handle ---- */
+/* ---- Tracking the batch files that one spool handle owns ---- */
 
 /* A batch file that this handle is responsible for. */
 struct batch_file {
@@ -251,7 +251,7 @@ sl_rc sl_spool_lock_and_load_batches(struct sl_spool *s, struct sl_err *err)
     return SL_OK;
 }
 
-/* ---- Finishing a batch ---- */
+/* ---- Queueing a batch's unsent entries, and deleting its files ---- */
 
 static bool vault_has_keeper(const struct sl_vault *v, const struct sl_id *keeper)
 {

@@ -21,7 +21,7 @@
 /* The limit for the read-back buffers of all queues. With more keepers, each buffer is smaller. */
 #define SCRATCH_TOTAL_BYTES (10u << 20)
 
-/* ---- Upload items ---- */
+/* ---- Queueing upload items, reporting their results and releasing them ---- */
 
 void sl_upload_list_append(struct item_list *list, struct upload_item *item)
 {

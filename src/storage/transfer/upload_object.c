@@ -199,7 +199,7 @@ sl_rc sl_upload_item_send_with_retries(struct sl_uploader *up, struct upload_ite
     }
 }
 
-/* ---- Recording the result ---- */
+/* ---- Recording an upload's result in the spool and in the queue's status ---- */
 
 void sl_upload_queue_record_failure(struct sl_uploader *up, struct upload_queue *queue, sl_rc rc,
                                     const struct sl_err *cause)
