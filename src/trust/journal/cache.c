@@ -18,7 +18,7 @@
 /* The folder is scanned again if another process merges cache files during the scan. */
 #define SCANS_MAX  8u
 
-/* ---- warnings ---- */
+/* ---- reporting warnings about the journal cache ---- */
 
 static void report_warning(const struct sl_cache *cache, const char *what,
                            const struct sl_err *cause)
@@ -31,7 +31,7 @@ static void report_warning(const struct sl_cache *cache, const char *what,
     cache->reporter->report(cache->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-/* ---- existing cache files ---- */
+/* ---- opening and reading existing cache files ---- */
 
 static void close_cache_file(struct open_cache_file *file)
 {
@@ -205,7 +205,7 @@ sl_rc sl_cache_get_body(struct sl_cache *cache, const struct sl_cache_position *
     return sl_cache_file_read_body(cache->files[position->file - 1].reader, body, ret, err);
 }
 
-/* ---- the set of cached entries ---- */
+/* ---- tracking which entries are already cached ---- */
 
 static uint64_t hash_prefix(const uint8_t hash[SL_SHA256_BYTES])
 {

@@ -17,7 +17,7 @@
 #define SALT_MAGIC           "SLWROTE\n"
 #define TAG_BYTES            ((SL_SALT_BYTES - SL_MAGIC_BYTES) / 2)
 
-/* ---- Encoding and decoding (LTEXT-1) ---- */
+/* ---- Encoding and decoding the LOCKER text (LTEXT-1) ---- */
 
 sl_rc sl_locker_text_write(const struct sl_locker_text *t, struct sl_buf *out, struct sl_err *err)
 {
@@ -157,7 +157,7 @@ static bool is_authentic_statement(const struct sl_locker_text *t)
            (t->name[0] == '\0' || match == SL_AUTHOR_MATCH_NAME);
 }
 
-/* ---- Finding the text in a message (LTEXT-2) ---- */
+/* ---- Finding and verifying the LOCKER text in a request's message (LTEXT-2) ---- */
 
 static sl_rc verify_locker_text(const struct sl_quorum *q, const struct sl_locker_text *t,
                                 struct sl_err *err)

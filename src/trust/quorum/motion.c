@@ -148,7 +148,7 @@ static sl_rc validate_motion(const struct sl_motion_text *motion, sl_rc invalid_
     return motion->replaces_trustees ? validate_new_trustees(motion, invalid_rc, err) : SL_OK;
 }
 
-/* ---- Writing ---- */
+/* ---- Writing the text of a motion ---- */
 
 static sl_rc write_field(const char *name, const char *value, struct sl_buf *out,
                          struct sl_err *err)
@@ -262,7 +262,7 @@ sl_rc sl_motion_text_write(struct sl_motion_text *motion, struct sl_buf *out, st
     return SL_OK;
 }
 
-/* ---- Parsing: the values are extracted, validated, written again and compared ---- */
+/* ---- Parsing a motion: its values are extracted, validated, written again and compared ---- */
 
 static bool parse_number(struct sl_view text, uint64_t max, uint64_t *ret)
 {

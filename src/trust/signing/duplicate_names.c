@@ -40,7 +40,7 @@ static uint32_t next_code_point(struct sl_view *in, struct sl_view *bytes)
     return code_point;
 }
 
-/* ---- Hashing the name ---- */
+/* ---- Normalising and hashing a signer's name ---- */
 
 /* People write some Arabic letters with or without their hamza or other mark. Returns the base
  * letter as UTF-8, or NULL for any other character. */
@@ -100,7 +100,7 @@ static void compute_name_hashes(struct sl_view name, struct sl_duplicate_traits 
     sl_wipe(skeleton, sizeof skeleton);
 }
 
-/* ---- Hashing the contact details ---- */
+/* ---- Normalising and hashing a signer's contact details ---- */
 
 static void add_contact_hash(struct sl_duplicate_traits *t, const char *full, const char *shortened)
 {

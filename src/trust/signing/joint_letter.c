@@ -92,7 +92,7 @@ unsigned sl_joint_promise_find_line(struct sl_view text)
     return 0;
 }
 
-/* ---- One signer's name and contact details ---- */
+/* ---- Validating, writing and parsing one signer's name and contact details ---- */
 
 /* A line must look on a terminal and in the list exactly as it is stored: no control or invisible
  * characters, and no space at either end (LETTER-5). */
@@ -164,7 +164,7 @@ bool sl_joint_name_and_contact_read(struct sl_view plain, struct sl_joint_name *
     return valid;
 }
 
-/* ---- The published list of names ---- */
+/* ---- Writing and parsing a joint letter's published list of names ---- */
 
 sl_rc sl_joint_check_enough_names(unsigned remaining, unsigned promised, struct sl_err *err)
 {

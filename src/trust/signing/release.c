@@ -39,7 +39,7 @@ bool sl_release_has_header(struct sl_view text)
     return sl_field_has_prefix(text, FIRST_LINE);
 }
 
-/* ---- Validating paths ---- */
+/* ---- Validating the file paths in a release ---- */
 
 /* Returns whether `suffix` is a trustee's number followed by ".sig", such as "3.sig". */
 static bool is_trustee_signature_suffix(const char *suffix)
