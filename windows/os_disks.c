@@ -34,7 +34,7 @@ struct file_system {
     bool read_only;
 };
 
-/* ---- asking the drivers ---- */
+/* ---- asking Windows' drivers for a volume's disks and file system ---- */
 
 /* Sends the IOCTL `code` to a device. Returns a view of the reply, which is empty on failure. */
 static struct sl_view send_ioctl_to_device(const wchar_t *name, DWORD code,
@@ -130,7 +130,7 @@ static struct backing_disks find_disks_of_drive(char letter)
     return find_disks_of_volume((const wchar_t[]){ '\\', '?', '?', '\\', (wchar_t)letter, ':', 0 });
 }
 
-/* ---- the volume of a file ---- */
+/* ---- describing the volume and disks that hold an open file ---- */
 
 /* exFAT's allocation bitmap uses clusters but is not a listed file, so it is subtracted from the
  * used space. */

@@ -16,7 +16,7 @@
 #define TRANSFER_MAX (1u << 30)
 #define AWAKE_BYTES  (8u << 20)
 
-/* ---- opening ---- */
+/* ---- opening files with POSIX flags, and emulating special Linux files ---- */
 
 static int allocate_fd_for_handle(HANDLE handle, bool seekable)
 {

@@ -56,7 +56,7 @@ DWORD nt_get_reparse_tag(HANDLE handle)
     return (info.FileAttributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0 ? info.ReparseTag : 0;
 }
 
-/* ---- from a handle to its volume ---- */
+/* ---- finding the volume and parent folder of an open handle ---- */
 
 int nt_get_kernel_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
 {
@@ -123,7 +123,7 @@ static HANDLE open_parent_folder(HANDLE folder)
     return truncate_path_and_open_folder(name, len);
 }
 
-/* ---- the base folder of a path ---- */
+/* ---- finding the drive, network folder or working folder at which a path starts ---- */
 
 static bool is_letter(char c)
 {

@@ -31,7 +31,7 @@ struct launch_args {
 static struct child *children;
 static SRWLOCK children_lock = SRWLOCK_INIT;
 
-/* ---- the list of children ---- */
+/* ---- the list of running child processes ---- */
 
 static void register_child_process(struct child *child)
 {
@@ -251,7 +251,7 @@ int nt_interrupt_child(void *, int id)
                          : nt_set_errno_if_win32_failed(SetEvent(child->stop_event));
 }
 
-/* ---- running to completion ---- */
+/* ---- running a program until it exits, and capturing its output ---- */
 
 /* Reads to the end even if `out` is full, so that the child does not block. */
 static bool capture_output(int fd, struct sl_buf *out)

@@ -51,7 +51,7 @@ sl_rc sl_record_date(struct sl *, const struct sl_home_at *, struct sl_record_da
         err);
 }
 
-/* ---- options of offload ---- */
+/* ---- refusing the offload options that do not work on Windows ---- */
 
 sl_rc sl_cli_offload_check_supported(const struct sl_offload *job, struct sl_err *err)
 {

@@ -25,7 +25,7 @@ struct web_system_features web_system_get_features(void)
     return (struct web_system_features){ .mount = false, .remote_keepers = false };
 }
 
-/* ---- the runtime folder ---- */
+/* ---- creating the window's private folder for temporary files ---- */
 
 /* Fails for a folder without a drive letter, which is on another computer. */
 static bool get_runtime_folder_path(wchar_t wide[MAX_PATH], char path[WEB_RUNTIME_PATH_MAX])
