@@ -46,7 +46,8 @@ static sl_rc name_exists_in_folder(const struct sl_os *os, int dir, const char *
                : sl_fail_errno(err, _("cannot read '%s'"), name);
 }
 
-static bool has_parcel_label(const struct sl_os *os, int root)
+static sl_rc find_parcel_label(const struct sl_os *os, int root, const char *keeper_folder,
+                               bool *found, struct sl_err *err)
 {
     SL_AUTO_FD dir = { os, os->open(os->self, root, ".", DIR_FLAGS, 0, 0) };
     struct sl_os_entry names[NAMES_PER_BATCH];
@@ -54,12 +55,15 @@ static bool has_parcel_label(const struct sl_os *os, int root)
     uint32_t number = 0;
     ssize_t count = 0;
 
-    while (dir.fd >= 0 && (count = os->list(os->self, dir.fd, names, NAMES_PER_BATCH)) > 0)
+    *found = false;
+    while (!*found && dir.fd >= 0 &&
+           (count = os->list(os->self, dir.fd, names, NAMES_PER_BATCH)) > 0)
         for (ssize_t i = 0; i < count; i++)
-            if (strstr(names[i].name, ".sha256") != NULL &&
-                sl_parcel_name_parse(sl_view_of(names[i].name), &series, &number))
-                return true;
-    return false;
+            *found |= strstr(names[i].name, ".sha256") != NULL &&
+                      sl_parcel_name_parse(sl_view_of(names[i].name), &series, &number);
+    if (dir.fd < 0 || count < 0)
+        return sl_fail_errno(err, _("cannot read '%s'"), keeper_folder);
+    return SL_OK;
 }
 
 /* `tar` leaves no mark. But it unpacks the labels beside the folder, and does not create the folder
@@ -69,14 +73,16 @@ static sl_rc detect_received_or_untarred_folder(const struct sl_os *os, int root
                                                 struct sl_err *err)
 {
     char early_mark[EARLY_MARK_SIZE];
-    bool marked = false, written = false;
+    bool marked = false, written = false, has_label = false;
 
     (void)snprintf(early_mark, sizeof early_mark, EARLY_MARK_FORMAT, name);
     SL_TRY(name_exists_in_folder(os, root, early_mark, &marked, err));
     if (!marked)
         SL_TRY(name_exists_in_folder(os, folder, MARK_NAME, &marked, err));
     SL_TRY(name_exists_in_folder(os, folder, "t", &written, err));
-    *ret = marked ? FROM_RECEIVE : !written && has_parcel_label(os, root) ? FROM_TAR : FROM_KEEPER;
+    if (!marked && !written)
+        SL_TRY(find_parcel_label(os, root, name, &has_label, err));
+    *ret = marked ? FROM_RECEIVE : has_label ? FROM_TAR : FROM_KEEPER;
     return SL_OK;
 }
 
