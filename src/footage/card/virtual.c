@@ -41,7 +41,7 @@ struct sl_virtual_card {
     atomic_size_t fd_node[FDS_MAX], listed_count[FDS_MAX];
 };
 
-/* ---- the tree of virtual folders and files ---- */
+/* ---- the virtual card's folders and files ---- */
 
 static int compare_nodes(const void *a, const void *b)
 {

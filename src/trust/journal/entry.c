@@ -73,7 +73,7 @@ sl_rc sl_journal_entry_has_hash(const struct sl_journal *j, size_t entry,
     return SL_OK;
 }
 
-/* ---- storing entries ---- */
+/* ---- writing entries to the journal's tables ---- */
 
 void sl_journal_update_entry(struct sl_journal *j, const struct sl_journal_entry *e)
 {
