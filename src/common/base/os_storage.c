@@ -117,8 +117,8 @@ static unsigned walk_linked_devices(struct storage_walk *w, const char *folder)
         count++;
         (void)snprintf(link_path, sizeof link_path, "%s/%s", folder, d->d_name);
         if (read_sysfs_line(link_path, "dev", text, sizeof text) == 0 &&
-            sscanf(text, "%u:%u", &major_number, &minor_number) ==
-                2 && /* NOLINT(cert-err34-c): the kernel wrote it */
+            /* NOLINTNEXTLINE(cert-err34-c): the kernel wrote it */
+            sscanf(text, "%u:%u", &major_number, &minor_number) == 2 &&
             find_sysfs_folder(w, major_number, minor_number, device) == 0)
             walk_from_device_to_disks(w, device);
         else
