@@ -151,7 +151,8 @@ static sl_rc index_keeper_entries_in_parcel(void *ctx, const char *path,
         SL_TRY(sl_array_grow(&at, k->count, &k->capacity, sizeof *k->entries, err));
         k->entries = at;
         k->entries[k->count] = (struct packed_entry){ o->object, strdup(path), i };
-        SL_TRY(sl_check_alloc(k->entries[k->count++].path, err));
+        SL_TRY(sl_check_alloc(k->entries[k->count].path, err));
+        k->count++;
     }
     return SL_OK;
 }
