@@ -26,7 +26,7 @@ const world = {
     keys: /** @type {Told[]} */ ([]), // kits and homes
     home: "", // this laptop's own key folder, which may not exist
     setups: /** @type {string[]} */ ([]), // key folders that have a checklist
-    proposedNeed: /** @type {number[]} */ ([]), // sl_raid_propose_keepers_needed(), by the number of disks
+    proposedNeed: /** @type {number[]} */ ([]), // the proposed k, by the number of disks
 };
 
 const AUTOMOUNT_MS = 1500; // a desktop has mounted a new disk by then, if it can
